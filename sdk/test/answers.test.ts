@@ -51,6 +51,8 @@ const SAID: Readonly<Record<Meaning, readonly Said[]>> = {
     [-32000, "block 7 exists but transaction indexing is not yet complete, please try again later", "eth_getLogs"],
     [-32602, "request beyond head block: requested 8, head 7"],
     [-32000, "block 8 is not executed (last executed: 7)"],
+    [-32000, "requested block range [7, 9] is beyond latest executed block 8", "eth_getLogs"],
+    [-32000, "node is still initializing", "eth_getLogs"],
     [-32001, "0x5af1 could not be found"],
     [-32000, "pending state is not available"],
     [-39001, "Unknown block"],
@@ -96,6 +98,7 @@ const BROADCASTS: Readonly<Record<BroadcastMeaning, readonly string[]>> = {
     "OldNonce",
     "Nonce too low",
     "nonce has already been used",
+    "STALE: mined",
   ],
   outbid: [
     "replacement transaction underpriced",
@@ -112,7 +115,16 @@ const BROADCASTS: Readonly<Record<BroadcastMeaning, readonly string[]>> = {
     "Transaction nonce is too distant from current sender nonce",
   ],
   poor: ["insufficient funds for gas * price + value", "InsufficientFunds", "Upfront cost exceeds account balance"],
-  refused: ["invalid sender", "intrinsic gas too low", "exceeds block gas limit", "InvalidTxChainId: wrong chain"],
+  refused: [
+    "invalid sender",
+    "intrinsic gas too low",
+    "exceeds block gas limit",
+    "InvalidTxChainId: wrong chain",
+    "insufficient gas for floor data gas cost",
+    "Transaction size exceeds maximum allowed size",
+    "transaction invalid",
+    "failed to recover sender",
+  ],
   unknown: ["gateway timeout", "backend offline", "something that nobody has said before"],
 };
 

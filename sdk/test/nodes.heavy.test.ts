@@ -1,28 +1,34 @@
 import { expect } from "chai";
-import { type ClientName, DIALECTS } from "../../test/lib/rpc/dialects.ts";
+import { type ClientName, DIALECTS, FEW } from "../../test/lib/rpc/dialects.ts";
 import { RpcService } from "../../test/lib/rpc/service.ts";
 import { until } from "../../test/lib/until.ts";
 import { topicsOf } from "../src/client/events/decode.ts";
+import { eventsNamed } from "../src/client/events/logs.ts";
 import { watchEvents } from "../src/client/events/watch.ts";
 import {
   type Client,
   type ClientOptions,
   ConunError,
   con,
-  getBalance,
   isContractError,
   readContract,
   transfer,
 } from "../src/index.ts";
 import { compiled } from "../src/protocol/abi/contracts.ts";
+import type { ContractEvent } from "../src/protocol/events.ts";
 import type { Address, Hex } from "../src/protocol/primitives.ts";
+import { TxChain } from "../src/transactions/chain.ts";
+import type { TxRecord } from "../src/transactions/record.ts";
 import { Bench } from "./support/bench.ts";
+
+type Transfer = ContractEvent<"token", "Transfer">;
 
 describe("Ethereum's clients, each behind a balancer with one that lags", function () {
   this.timeout(120_000);
   let bench: Bench;
   let service: RpcService;
   let direct: Client;
+  let holder: Client;
 
   const through = (key: number, options: Partial<ClientOptions> = {}): Promise<Client> =>
     bench.client(key, { rpc: service.url, pool: { timeoutMs: 2_000, backoffMs: 20 }, pollingMs: 50, ...options });
@@ -31,6 +37,7 @@ describe("Ethereum's clients, each behind a balancer with one that lags", functi
   before(async () => {
     bench = await Bench.start();
     direct = await bench.client(undefined);
+    holder = await bench.client(0);
     service = await RpcService.open(bench.anvil.url);
   });
   after(async () => {
@@ -41,21 +48,50 @@ describe("Ethereum's clients, each behind a balancer with one that lags", functi
 
   for (const [index, name] of (Object.keys(DIALECTS) as ClientName[]).entries()) {
     const to = `0x${`${index + 1}`.repeat(40)}` as Address;
+    const topics = [topicsOf("token", ["Transfer"]), undefined, [`0x${to.slice(2).padStart(64, "0")}` as Hex]];
+    const transfers = async (client: Client) => {
+      const found: Transfer[] = [];
+      for await (const one of eventsNamed(client, "token", ["Transfer"], [undefined, [to]], { fromBlock: 0 }))
+        found.push(one);
+      return found;
+    };
 
     it(`${name}: events come all, once and in order; what several programs send with one key is all mined`, async () => {
       service.faults = { client: name, lag: 2 };
       const programs = [await through(0), await through(0)] as const;
       const amounts = [1n, 2n, 3n, 4n, 5n, 6n];
       const sent = Promise.all(amounts.map((amount, i) => transfer(programs[i % 2] as Client, { to, amount })));
-      const seen = new Map<bigint, number>();
-      const topics = [topicsOf("token", ["Transfer"]), undefined, [`0x${to.slice(2).padStart(64, "0")}` as Hex]];
+      let seen: Transfer[] = [];
       for await (const { events, rewoundTo = Infinity } of watchEvents(programs[0], "token", topics, {})) {
-        for (const [amount, block] of seen) if (block > rewoundTo) seen.delete(amount);
-        for (const event of events) if (event.name === "Transfer") seen.set(event.value, event.log.blockNumber);
-        if (seen.size === amounts.length) break;
+        seen = [...seen.filter(({ log }) => log.blockNumber <= rewoundTo), ...(events as readonly Transfer[])];
+        if (seen.length >= amounts.length) break;
       }
       await sent;
-      expect(await getBalance(direct, { address: to })).to.equal(21n);
+      expect(seen.map(({ value }) => value)).to.have.members(amounts);
+      expect(seen).to.deep.equal(await transfers(direct));
+    });
+
+    it(`${name}: more logs, of more blocks, than it gives at once come all`, async () => {
+      await blocksEvery(0);
+      await bench.anvil.request("evm_setAutomine", true);
+      for (let more = 0; more <= FEW; more++) await transfer(holder, { to, amount: 1n });
+      service.faults = { client: name };
+      expect(await transfers(await through(0)))
+        .to.have.length.above(FEW)
+        .and.deep.equal(await transfers(direct));
+    });
+
+    it(`${name}: who took a transaction's number is found, or known to be forgotten`, async () => {
+      const { receipt } = await transfer(holder, { to, amount: 1n });
+      await bench.anvil.request("anvil_mine", "0x8");
+      const chain = new TxChain((await through(0)).provider);
+      service.faults = { client: name };
+      const owner = { hash: receipt.hash, block: receipt.blockNumber };
+      expect(await chain.ownerOf(receipt.from, receipt.nonce)).to.deep.equal(owner);
+      service.faults = { client: name, keepsStates: 4 };
+      expect(await chain.ownerOf(receipt.from, receipt.nonce)).to.equal("forgotten");
+      const lost = { attempts: [{ hash: `0x${"5a".repeat(32)}` }] } as unknown as TxRecord;
+      expect(await chain.knows(lost), "a transaction that it never had").to.equal(false);
     });
 
     it(`${name}: contracts' errors are known, before a transaction is sent and after it lost a race`, async () => {
@@ -79,7 +115,7 @@ describe("Ethereum's clients, each behind a balancer with one that lags", functi
       ).to.deep.equal([true]);
     });
 
-    it(`${name}: a transaction that is not mined is replaced; a state that is gone is called so`, async () => {
+    it(`${name}: a transaction that is not mined is replaced; a state that is gone is no answer`, async () => {
       service.faults = { client: name, lag: 2 };
       await blocksEvery(0);
       const hurried = await through(0, { tx: { replaceAfterMs: 300 } });
@@ -92,7 +128,8 @@ describe("Ethereum's clients, each behind a balancer with one that lags", functi
       const { block } = bench.deployment;
       const gone = await readContract(hurried, "token", "totalSupply", [], { block }).catch((error: unknown) => error);
       expect(gone).to.be.instanceOf(ConunError).with.property("code", "CHAIN_UNAVAILABLE");
-      expect((gone as ConunError).hint).to.include("archive");
+      // Besu does not say why.
+      if (name !== "besu") expect((gone as ConunError).hint).to.include("archive");
     });
   }
 });

@@ -17,6 +17,7 @@ import {
 } from "../src/index.ts";
 import { compiled } from "../src/protocol/abi/contracts.ts";
 import type { Address } from "../src/protocol/primitives.ts";
+import { GAS_JITTER, withMargin } from "../src/transactions/chain.ts";
 import { KEYS } from "./support/keys.ts";
 
 const TO = "0x00000000000000000000000000000000000000aa" as Address;
@@ -419,5 +420,14 @@ describe("transaction manager", function () {
     const manager = await make({}, poor.privateKey);
     const error = await manager.send({ ...CALL, value: 0n }, { gasLimit: 21_000n }).catch((e: unknown) => e);
     expect(error).to.be.instanceOf(ConunError).with.property("code", "GAS_TOO_LOW");
+  });
+});
+
+describe("the margin of gas", () => {
+  it("is a quarter and some, but makes nothing too large for Ethereum that would fit", () => {
+    const most = 2n ** 24n;
+    expect(withMargin(400_000n)).to.equal(560_000n);
+    expect(withMargin(15_000_000n) + BigInt(GAS_JITTER)).to.equal(most);
+    expect(withMargin(20_000_000n), "for a chain that allows more").to.equal(25_060_000n);
   });
 });

@@ -43,7 +43,7 @@ const TEXTS: readonly (readonly [RegExp, Meaning])[] = [
     "pruned",
   ],
   [
-    /beyond (the )?(current )?head|(header|block)( (#|number )?\S+)? not found|header for hash not found|unknown block|blocks? (specified|is out of range)|block is out of range|unfinalized data|not currently canonical|range is in the future|is not executed|could not be found|pending (state|block) is not available|indexing is not yet complete/i,
+    /beyond (the )?(current )?head|(header|block)( (#|number )?\S+)? not found|header for hash not found|unknown block|blocks? (specified|is out of range)|block is out of range|unfinalized data|not currently canonical|range is in the future|is not executed|could not be found|pending (state|block) is not available|indexing is not yet complete|beyond latest|initializing/i,
     "behind",
   ],
   [
@@ -129,7 +129,7 @@ const BROADCASTS: readonly (readonly [RegExp, BroadcastMeaning])[] = [
     /already ?(known|imported|exists)|known transaction|same hash|already in (the )?(mem)?pool|transaction is already/i,
     "accepted",
   ],
-  [/nonce (is )?too low|nonce has already been used|old ?nonce|nonce.*expired|^mined$/i, "nonceUsed"],
+  [/nonce (is )?too low|nonce has already been used|old ?nonce|nonce.*expired|(^|: )mined$/i, "nonceUsed"],
   [
     /replacement ?(transaction|fee|not ?allowed).*|fee too low to replace|could not replace|another transaction with same nonce|replaced by transaction/i,
     "outbid",
@@ -140,7 +140,7 @@ const BROADCASTS: readonly (readonly [RegExp, BroadcastMeaning])[] = [
     "notNow",
   ],
   [
-    /invalid (sender|signature|chain|transaction)|wrong chain|intrinsic ?gas|gas ?limit|oversized|too large|negative value|not supported|replay-protected|configured cap|fee cap exceeded|higher than max fee|not an? eoa|sender is ?contract|not authori[sz]ed|initcode|method .*(not|does not)|rlp|typed transaction/i,
+    /invalid (sender|signature|chain|transaction)|wrong chain|intrinsic ?gas|gas ?limit|oversized|too large|negative value|not supported|unsupported transaction|replay-protected|configured cap|fee cap exceeded|higher than max fee|not an? eoa|sender is ?contract|not authori[sz]ed|initcode|method .*(not|does not)|rlp|typed transaction|size exceeds|floor data gas|transaction invalid|recover sender/i,
     "refused",
   ],
 ];

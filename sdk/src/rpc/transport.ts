@@ -43,8 +43,17 @@ export interface Transport {
 export function requireAnswer(answer: RpcAnswer, payload: RpcPayload, waitMs = 0): RpcAnswer {
   const { error } = answer;
   if (isSilentlyBehind(answer, payload)) throw new EndpointError("it has not got the block", "behind");
+  if (isCutShort(answer)) return { id: answer.id, error: CUT_SHORT };
   if (error == null || isAnswer(error, payload.method)) return answer;
   throw new EndpointError(error.message, meaningOf(error, payload.method), { waitMs });
+}
+
+/** What a part of an answer is taken for: less has to be asked. */
+const CUT_SHORT = { code: -32005, message: "too many logs" };
+
+/** Nethermind can be set to send logs as it finds them, and says behind the last one whether these were all. */
+function isCutShort(answer: RpcAnswer): boolean {
+  return "_streamStatus" in answer && answer._streamStatus !== "complete";
 }
 
 /** Questions about the state, which always have a value. */

@@ -8,6 +8,7 @@ import {
   toQuantity,
 } from "ethers";
 import { chainError, revertData, silenceOf } from "../errors/revert.ts";
+import { max } from "../protocol/amounts.ts";
 import { type Address, type Hex, sameAddress } from "../protocol/primitives.ts";
 import { type BroadcastMeaning, meaningOfBroadcast, rpcErrorIn } from "../rpc/answers.ts";
 import { highestBlock, onNewest, sawBlock } from "../rpc/newest.ts";
@@ -45,6 +46,16 @@ export interface Mined {
  * last one writes over it, and adds two words of storage when it is mined later.
  */
 const SPARE_GAS = 60_000n;
+/** Gas limits differ by up to this much from one transaction to the next. */
+export const GAS_JITTER = 4096;
+/** Gas that Ethereum allows one transaction (EIP-7825), less what may be added to a limit. */
+const MOST_GAS = 2n ** 24n - BigInt(GAS_JITTER);
+
+/** A margin for what other transactions may change in between, as far as it does not make the transaction too large. */
+export function withMargin(gas: bigint): bigint {
+  const ample = gas + gas / 4n + SPARE_GAS;
+  return gas <= MOST_GAS && ample > MOST_GAS ? MOST_GAS : ample;
+}
 
 /** What the transaction manager asks of the chain. */
 export class TxChain {
@@ -79,10 +90,14 @@ export class TxChain {
     await this.#tryOut(call, on, "Trying out the transaction", (request) => this.provider.call(request));
   }
 
-  /** Gas for a call, with a margin for what other transactions may change in between. */
+  /** Gas for a call, with a margin. */
   async estimateGas(call: TransactionRequest, on: TrialState): Promise<bigint> {
-    const gas = await this.#tryOut(call, on, "Estimating gas", (request) => this.#gasOf(request));
-    return gas + gas / 4n + SPARE_GAS;
+    const [gas, alone] = await Promise.all([
+      this.#tryOut(call, on, "Estimating gas", (request) => this.#gasOf(request)),
+      // Mined before what others have sent, it does what it would have left to them.
+      on === "contested" ? this.#gasOf({ ...call, blockTag: "latest" }).catch(() => 0n) : 0n,
+    ]);
+    return withMargin(max(gas, alone));
   }
 
   /** Hands signed bytes to the chain. Never throws. */
@@ -144,7 +159,7 @@ export class TxChain {
 
   /** What a mined transaction logged; undefined while no node has its receipt. */
   async logsOf(hash: Hex): Promise<TxLogs | undefined> {
-    const look = async () => (await this.provider.getTransactionReceipt(hash)) ?? undefined;
+    const look = async () => (await this.provider.getTransactionReceipt(hash).catch(refusedIsNull)) ?? undefined;
     const found = await pollUntilFound(look, PAUSE_MS);
     return found && logsIn(found);
   }
@@ -152,7 +167,7 @@ export class TxChain {
   /** Whether a node still knows the newest attempt. */
   async knows(record: TxRecord): Promise<boolean> {
     const hash = record.attempts.at(-1)?.hash;
-    return hash !== undefined && (await this.provider.getTransaction(hash)) !== null;
+    return hash !== undefined && (await this.provider.getTransaction(hash).catch(refusedIsNull)) !== null;
   }
 
   /**
@@ -180,8 +195,10 @@ export class TxChain {
       else low = middle;
     }
     const block = await pollUntilFound(async () => (await this.provider.getBlock(high, true)) ?? undefined, PAUSE_MS);
-    const found = block?.prefetchedTransactions.find((tx) => tx.nonce === nonce && sameAddress(tx.from, account));
-    return found && { hash: found.hash as Hex, block: high };
+    if (block === undefined) return undefined;
+    const found = block.prefetchedTransactions.find((tx) => tx.nonce === nonce && sameAddress(tx.from, account));
+    // Besu counts 0 where it has no state any more: the search ends at the oldest block that it keeps.
+    return found === undefined ? "forgotten" : { hash: found.hash as Hex, block: high };
   }
 
   /** ethers would leave out the block, and with it what a node that lags refuses. */

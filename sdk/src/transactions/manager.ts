@@ -5,7 +5,7 @@ import { failure } from "../errors/failure.ts";
 import { silenceOf } from "../errors/revert.ts";
 import { type Address, address } from "../protocol/primitives.ts";
 import { steadyNow } from "../steady-time.ts";
-import { type Mined, TxChain } from "./chain.ts";
+import { GAS_JITTER, type Mined, TxChain } from "./chain.ts";
 import { firstFees, ownFees, raisedFees } from "./fees.ts";
 import { Nonces } from "./nonces.ts";
 import type { TxCall, TxOptions, TxReceipt, TxRecord } from "./record.ts";
@@ -190,7 +190,7 @@ class Manager implements TransactionManager {
         throw error;
       }));
     // Makes its hash its own: where a node lags, an equal payment of an earlier process would be taken for this one.
-    const gasLimit = gas + BigInt(Math.floor(Math.random() * 4096));
+    const gasLimit = gas + BigInt(Math.floor(Math.random() * GAS_JITTER));
     options.signal?.throwIfAborted();
     const record: TxRecord = {
       id: `${this.#settings.now().toString(36)}-${(this.#counter++).toString(36)}-${randomPart()}`,

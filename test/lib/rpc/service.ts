@@ -188,6 +188,5 @@ function isNth(count: number, every: number | undefined): boolean {
 }
 
 function envelope({ id }: RpcRequest, reply: RpcReply) {
-  const said = "error" in reply ? { error: reply.error } : { result: reply.result };
-  return { jsonrpc: "2.0", id, ...said };
+  return { ...reply, jsonrpc: "2.0", id };
 }
