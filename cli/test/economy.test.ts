@@ -62,6 +62,7 @@ describe("sale, vesting, fees, research, treasury and votes", function () {
     await market.pass(400);
     expect(await ask("vote", "execute", proposal)).to.include({ state: "queued" });
     expect(await ask("vote", "execute", proposal)).to.include({ state: "executed" });
+    expect(await ask("vote", "execute", proposal), "whoever comes second").to.include({ state: "executed" });
     return proposal as string;
   };
 

@@ -98,6 +98,7 @@ export { type Explanation, sentence as describeEvent, type TimelineEntry, whyUns
 export type { LazyBytes, Stdin, TaskInput, TaskInputs } from "./requester/inputs.ts";
 export { type Cancelled, Job, type ResultsOptions, type Settled, type WaitOptions } from "./requester/job.ts";
 export { type GetJobStateParameters, getJobState } from "./requester/job-state.ts";
+export { unlessDone } from "./requester/late.ts";
 export type { FailedTask, Measurement } from "./requester/measure.ts";
 export { type Odds, type OddsOfJobSettings, type OddsSettings, oddsOf, oddsOfJob } from "./requester/odds.ts";
 export type {
@@ -109,7 +110,7 @@ export type {
   TimeoutOptions,
 } from "./requester/options.ts";
 export type { TaskResult } from "./requester/outputs.ts";
-export { requireBalance, requirePrepaid } from "./requester/pay.ts";
+export { approveAndStake, requireBalance, requirePrepaid } from "./requester/pay.ts";
 export type { GoneOutputs } from "./requester/pipeline/again.ts";
 export type { PipelineOptions, PipelineProgress, PipelineStage } from "./requester/pipeline/options.ts";
 export type { JoinOptions } from "./requester/pipeline/outputs.ts";

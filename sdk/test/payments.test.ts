@@ -5,7 +5,16 @@ import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { expect } from "chai";
 import { Wallet } from "ethers";
-import { type Conun, con, type Job, type Written } from "../src/index.ts";
+import {
+  type Address,
+  approveAndStake,
+  type Conun,
+  con,
+  fromUnits,
+  getAccount,
+  type Job,
+  type Written,
+} from "../src/index.ts";
 import { paymentTurn } from "../src/node/payment-turn.ts";
 import { Bench } from "./support/bench.ts";
 import { KEYS } from "./support/keys.ts";
@@ -75,6 +84,15 @@ describe("payments of several programs with one key", function () {
     await Promise.all([approving, other.deposit(con("1")), job.fund(con("1"))]);
     expect((await other.prepaid()) - before).to.equal(con("5"));
     expect((await job.state()).funded).to.equal(con("4"));
+  });
+
+  it("stake all that each was to stake", async () => {
+    const programs = [await bench.client(0), await bench.client(0)];
+    await inOneBlock(2, () => Promise.all(programs.map((one, i) => approveAndStake(one, { amount: con(`${i + 1}`) }))));
+    const { stake } = await getAccount(await bench.client(undefined), {
+      owner: new Wallet(KEYS[0] as string).address as Address,
+    });
+    expect(fromUnits(stake)).to.equal(con("3"));
   });
 
   it("are all made where six begin at the same moment", async () => {

@@ -78,6 +78,9 @@ describe("planning a job", () => {
           expect(spec.minStepPrice).to.equal(spec.maxStepPrice);
           const cost = estimateCost(spec, measured, TERMS);
           expect(cost.worstCase <= cost.suggestedBudget && cost.suggestedBudget <= cost.tiedUp).to.equal(true);
+          // Whoever has little is not asked for more than the job needs to run well.
+          const needed = estimateCost(spec, measured, TERMS, 0n).suggestedBudget;
+          expect(estimateCost(spec, measured, TERMS, needed).suggestedBudget).to.equal(needed);
           const steps = (measured?.meanSteps ?? 0n) <= spec.limits.steps;
           if (steps) expect(cost.expected <= cost.tiedUp).to.equal(true);
           // What is suggested is planned the same way, and enough.

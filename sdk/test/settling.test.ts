@@ -73,6 +73,14 @@ describe("ending a job", function () {
       .that.matches(/^3 of 3 tasks waited for a worker.* 1 expired/);
   });
 
+  it("has a block made where its time is over and the chain makes none by itself", async () => {
+    const job = await map({ match: 5 });
+    const settling = job.settle();
+    // Some blocks tell the chain's pace.
+    for (let block = 0; block < 3; block++) await sleep(300).then(() => bench.anvil.request("evm_mine"));
+    expect(await settling).to.include({ spent: 0n, refunded: BUDGET });
+  });
+
   it("brings back to the prepaid balance what such claims held", async () => {
     await conun.deposit(BUDGET);
     const job = await conun.map(PROGRAM, ["10"], { budget: BUDGET, prepaid: true, timeouts: { execute: 5 } });

@@ -8,6 +8,7 @@ export * from "./keystore.ts";
 export { loadDeployment, loadNetwork, type NetworkDefinition, type NetworkOptions, saveNetwork } from "./networks.ts";
 export { askPassword, credentialPassword, filePassword, type PasswordSource, promptPassword } from "./passwords.ts";
 export { conunPaths, type Paths, type UsualPaths } from "./paths.ts";
+export { paymentTurn } from "./payment-turn.ts";
 export { type EngineOptions, engineOf } from "./scripts/engines.ts";
 export { type BuildOptions, buildProgram } from "./scripts/program.ts";
 export { connectExternalSigner, type ExternalSigner, type ExternalSignerOptions } from "./signer/external.ts";

@@ -2,6 +2,8 @@
 const KEPT = 9;
 /** Seconds for a block before two were seen: no chain that people use takes longer. */
 const LONGEST = 12;
+/** A chain seems to make no block by itself when it is late by so many, and by so many seconds at least. */
+const LATE = { blocks: 5, seconds: 10 } as const;
 
 /** A block, with its time in Unix seconds. */
 export interface Moment {
@@ -26,6 +28,11 @@ export class BlockPace {
   /** Seconds for a block. The shortest ones tell: where blocks come only for transactions, the others say nothing. */
   get seconds(): number {
     return Math.min(LONGEST, ...this.#steps);
+  }
+
+  /** Milliseconds without a block after which none seems to come unless somebody sends something. */
+  get quietMs(): number {
+    return 1000 * Math.max(LATE.seconds, LATE.blocks * this.seconds);
   }
 
   /**

@@ -9,7 +9,7 @@ import { MEASURED_TASKS, type Measurement } from "./measure.ts";
 import { type Odds, oddsOfJob } from "./odds.ts";
 import type { EstimateOptions } from "./options.ts";
 import { type CostEstimate, estimateCost, planJob } from "./plan.ts";
-import { measureFor, viewChain } from "./prepare.ts";
+import { fundsOf, measureFor, viewChain } from "./prepare.ts";
 import type { LoadedProgram } from "./program.ts";
 
 /** What a job is expected to cost and how it will be cut. */
@@ -63,7 +63,7 @@ export async function estimateJob(
     measured,
   };
   const spec = planJob(options, work, chain, { requester: client.address ?? NOBODY, salt: ZERO_HASH });
-  const cost = estimateCost(spec, measured, chain.terms);
+  const cost = estimateCost(spec, measured, chain.terms, await fundsOf(client, options));
   const fees = await client.provider.getFeeData();
   return {
     ...cost,

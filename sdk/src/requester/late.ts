@@ -1,10 +1,9 @@
 import type { Client } from "../client/client.ts";
 import { newestBlock } from "../client/head.ts";
-import type { Written } from "../client/write.ts";
 import { isContractError } from "../errors/contracts.ts";
 import { ConunError } from "../errors/error.ts";
-import type { ContractName } from "../protocol/abi/contracts.ts";
 import { pollUntilFound } from "../rpc/poll.ts";
+import type { TxReceipt } from "../transactions/record.ts";
 
 /**
  * Whether a contract refused something without saying why. So it is where a transaction was right when it was sent, and others
@@ -15,7 +14,7 @@ export function isUnexplained(error: unknown): boolean {
 }
 
 interface Wanted {
-  readonly send: () => Promise<Written<ContractName>>;
+  readonly send: () => Promise<{ readonly receipt: Pick<TxReceipt, "blockNumber"> }>;
   /** Whether the chain has what was wanted. */
   readonly isDone: () => Promise<boolean>;
 }

@@ -6,14 +6,15 @@ import { getGameClock } from "../dispute/actions/resolver.ts";
 import { getDisputeEvents, readTrail } from "../dispute/events.ts";
 import { clockEnd } from "../dispute/game/words.ts";
 import type { DisputeEvent } from "../protocol/events.ts";
+import type { BlockPace } from "../protocol/pace.ts";
 import { NOBODY } from "../protocol/primitives.ts";
 import type { JobState } from "../protocol/state.ts";
 import { unlessDone } from "./late.ts";
 
 /** Seconds of the chain's time between two looks while nothing that is known can run out. */
 const LOOK_SECONDS = 30;
-/** Seconds in which the sides end it themselves, who are paid for that: one transaction is enough. */
-const SIDES_FIRST_SECONDS = 10;
+/** Seconds, beside a turn, in which the sides end it themselves, who are paid for that: one transaction is enough. */
+const SIDES_FIRST_SECONDS = 8;
 
 type Beginning = DisputeEvent<"PositionChallenged" | "ChunkDemanded">;
 
@@ -25,9 +26,11 @@ export class Overdue {
   readonly #client: Client;
   /** Unix seconds of the chain before which nothing can run out. */
   #notBefore = 0;
+  readonly #pace: BlockPace;
 
-  constructor(client: Client) {
+  constructor(client: Client, pace: BlockPace) {
     this.#client = client;
+    this.#pace = pace;
   }
 
   /**
@@ -47,7 +50,7 @@ export class Overdue {
         if (event.name !== "PositionChallenged" && event.name !== "ChunkDemanded") continue;
         const until = await this.#endOf(event, options, resolver);
         if (until === undefined) continue;
-        const due = until + SIDES_FIRST_SECONDS;
+        const due = until + SIDES_FIRST_SECONDS + Math.ceil(this.#pace.turnMs(this.#client.pollingMs) / 1000);
         if (due >= now) {
           ends.push(due + 1);
           continue;

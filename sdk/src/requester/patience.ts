@@ -1,5 +1,5 @@
 import { current, isHeld } from "../protocol/batch.ts";
-import { BlockPace, type Moment } from "../protocol/pace.ts";
+import type { BlockPace } from "../protocol/pace.ts";
 import type { BatchState } from "../protocol/state.ts";
 
 /** Milliseconds in which workers put together what they settle, and some blocks. */
@@ -15,22 +15,20 @@ export class Patience {
   /** Milliseconds by lot: the same job may be waited for in two places. */
   readonly #lotMs = Math.random() * LOT_MS;
   readonly #since = new Map<bigint, number>();
-  readonly #pace = new BlockPace();
+  readonly #pace: BlockPace;
   #isFirst = true;
 
   /** @param pollingMs Milliseconds between two looks at the chain. */
-  constructor(pollingMs: number) {
+  constructor(pollingMs: number, pace: BlockPace) {
+    this.#pace = pace;
     this.#pollingMs = pollingMs;
   }
 
   /**
    * Those of these batches whose turn has come, all of which others could have moved on by now. What could move at the very
    * first look has been waiting for longer than anybody knows: nobody else cares.
-   *
-   * @param moment The newest block that was seen.
    */
-  over(batches: readonly BatchState[], moment: Moment): readonly BatchState[] {
-    this.#pace.see(moment);
+  over(batches: readonly BatchState[]): readonly BatchState[] {
     const turnMs = this.#pace.turnMs(this.#pollingMs);
     const now = performance.now();
     const known = new Set(batches.map(({ batch }) => batch));

@@ -1,6 +1,7 @@
 import { sleep } from "../abort.ts";
 import { deposit, getPrepaid } from "../client/actions/market/accounts.ts";
 import { fund, post, postWithPermit } from "../client/actions/market/jobs.ts";
+import { stake } from "../client/actions/registry/stake.ts";
 import { approve, getAllowance, getBalance } from "../client/actions/token.ts";
 import type { Client } from "../client/client.ts";
 import { signing, type WriteOptions, type Written } from "../client/write.ts";
@@ -98,9 +99,30 @@ export function payAndDeposit(client: Client, amount: bigint, options: WriteOpti
   });
 }
 
-async function approveOnce(client: Client, amount: bigint, signal: AbortSignal | undefined): Promise<void> {
-  const approved = await allowance(client, amount, signal);
-  if (approved < amount) await approve(client, { spender: client.deployment.market, amount, signal });
+/**
+ * Stakes CON, approving it first where that is needed. Other programs may do the same with this key at the same time.
+ *
+ * @throws ConunError `BALANCE_TOO_LOW`, and what `stake` throws.
+ *
+ * @example await approveAndStake(client, { amount: con("100") });
+ */
+export function approveAndStake(
+  client: Client,
+  { amount, ...options }: { readonly amount: bigint } & WriteOptions,
+): Promise<Written<"registry">> {
+  return pay(client, options, async (write) => {
+    await approveOnce(client, amount, write.signal, client.deployment.registry);
+    return stake(client, { amount, ...write });
+  });
+}
+
+async function approveOnce(
+  client: Client,
+  amount: bigint,
+  signal: AbortSignal | undefined,
+  spender: Address = client.deployment.market,
+): Promise<void> {
+  if ((await allowance(client, amount, signal, spender)) < amount) await approve(client, { spender, amount, signal });
 }
 
 /**
@@ -137,11 +159,16 @@ export async function requirePrepaid(client: Client, amount: bigint, signal?: Ab
   throw failure("PREPAID_TOO_LOW", message, { details: { address: requester, balance, needed: amount } });
 }
 
-/** What the market may take. Throws `BALANCE_TOO_LOW` if the account does not even hold the amount. */
-async function allowance(client: Client, amount: bigint, signal: AbortSignal | undefined): Promise<bigint> {
+/** What a contract may take. Throws `BALANCE_TOO_LOW` if the account does not even hold the amount. */
+async function allowance(
+  client: Client,
+  amount: bigint,
+  signal: AbortSignal | undefined,
+  spender: Address = client.deployment.market,
+): Promise<bigint> {
   const owner = signing(client).address;
   const [approved] = await Promise.all([
-    getAllowance(client, { owner, spender: client.deployment.market, signal }),
+    getAllowance(client, { owner, spender, signal }),
     requireBalance(client, amount, signal),
   ]);
   return approved;

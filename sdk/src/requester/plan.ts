@@ -36,6 +36,8 @@ const LEAST_BATCHES = 8n;
 const BATCHES_AT_ONCE = { votes: 4n, proofs: 16n } as const;
 /** Wei of CON that are little enough to be tied up so that all batches can run at once: what is not used comes back. */
 const LITTLE = 5n * 10n ** 18n;
+/** Of an account that has less than so many times that, such a part is little. */
+const LITTLE_PARTS = 10n;
 const BATCH_STEPS_BOUND = 1n << 48n;
 const MAX_SLOTS = 16;
 const LEAST_EXECUTE = 300;
@@ -253,8 +255,13 @@ export interface CostEstimate {
   readonly suggestedBudget: bigint;
 }
 
-/** What a planned job is expected to cost. */
-export function estimateCost(spec: JobSpec, measured: Measurement | undefined, terms: Terms): CostEstimate {
+/** What a planned job is expected to cost. @param funds Wei of CON that its requester has; plenty if left out. */
+export function estimateCost(
+  spec: JobSpec,
+  measured: Measurement | undefined,
+  terms: Terms,
+  funds?: bigint,
+): CostEstimate {
   const cost: CostView = {
     taskFee: spec.taskFee,
     stepPrice: spec.maxStepPrice,
@@ -274,7 +281,8 @@ export function estimateCost(spec: JobSpec, measured: Measurement | undefined, t
   const expected = gross + fees;
   const atOnce = spec.resolver === NOBODY ? BATCHES_AT_ONCE.votes : BATCHES_AT_ONCE.proofs;
   const wished = max(expected + expected / 5n + worstCase, atOnce * worstCase);
-  const suggestedBudget = min(tiedUp, max(wished, LITTLE));
+  const little = funds === undefined ? LITTLE : min(LITTLE, funds / LITTLE_PARTS);
+  const suggestedBudget = min(tiedUp, max(wished, little));
   return { worstCase, tiedUp, expected, fees, suggestedBudget };
 }
 

@@ -1,5 +1,7 @@
 import { abortable } from "../abort.ts";
+import { getPrepaid } from "../client/actions/market/accounts.ts";
 import { getChainParameters, getResolverStatus, getTerms } from "../client/actions/market/rules.ts";
+import { getBalance } from "../client/actions/token.ts";
 import type { Client } from "../client/client.ts";
 import { signing } from "../client/write.ts";
 import { getGameParameters } from "../dispute/actions/resolver.ts";
@@ -115,7 +117,7 @@ export async function prepareJob(
   const { tasksRoot, taskCount } = published;
   const work = { programId: program.id, tasksRoot, taskCount, manifestDigest: manifest.digest, measured };
   const plan = planJob(options, work, chain, { requester, salt });
-  const cost = estimateCost(plan, measured, chain.terms);
+  const cost = estimateCost(plan, measured, chain.terms, await fundsOf(client, options));
   const spec = options.budget === undefined ? { ...plan, budget: cost.suggestedBudget } : plan;
   if (options.budget === undefined) await requireFunds(client, spec.budget, signal);
   else if (!isSponsored(spec)) requireEnough(spec.budget, cost, measured);
@@ -178,4 +180,14 @@ function tooSmall(budget: bigint, cost: CostEstimate, what: string, needed: bigi
       details: { budget, needed, suggestedBudget: cost.suggestedBudget },
     },
   );
+}
+
+/** Wei of CON that the client's account has to pay a job with; undefined without an account. */
+export async function fundsOf(
+  client: Client,
+  { prepaid, signal }: Pick<MapOptions, "prepaid" | "signal">,
+): Promise<bigint | undefined> {
+  const { address } = client;
+  if (address === undefined) return undefined;
+  return prepaid ? getPrepaid(client, { requester: address, signal }) : getBalance(client, { address, signal });
 }

@@ -8,6 +8,8 @@ interface Refusal {
   readonly code: string;
   /** Unix seconds of the chain. */
   readonly until: number;
+  /** When it is over by itself; undefined if it does not say. */
+  readonly end: number | undefined;
   /** What the batch was. */
   readonly stand: string;
 }
@@ -26,10 +28,17 @@ export class Refusals {
     return refusal !== undefined && now < refusal.until && refusal.stand === standOf(batch) ? refusal.code : undefined;
   }
 
+  /** Whether the market's last refusal is over by itself after one time, and no later than another. */
+  endsBetween({ batch }: BatchState, from: number, to: number): boolean {
+    const { end = from } = this.#known.get(batch) ?? {};
+    return from < end && end <= to;
+  }
+
   /** Takes in what the market said at a time. */
   add(batch: BatchState, { code, details }: Pick<ConunError, "code" | "details">, now: number): void {
-    const until = Math.min(endOf(batch, details) ?? now, now + LONGEST_SECONDS);
-    this.#known.set(batch.batch, { code, until, stand: standOf(batch) });
+    const end = endOf(batch, details);
+    const until = Math.min(end ?? now, now + LONGEST_SECONDS);
+    this.#known.set(batch.batch, { code, until, end, stand: standOf(batch) });
   }
 }
 

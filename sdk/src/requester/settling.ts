@@ -5,12 +5,13 @@ import { expire, settle } from "../client/actions/market/work.ts";
 import type { Client } from "../client/client.ts";
 import { getMarketEvents } from "../client/events/get.ts";
 import { encodeCall } from "../client/read.ts";
-import type { WriteOptions } from "../client/write.ts";
+import { signing, type WriteOptions } from "../client/write.ts";
 import { mapAtOnce } from "../concurrent.ts";
 import { ConunError } from "../errors/error.ts";
 import { chainError } from "../errors/revert.ts";
 import { current, isHeld } from "../protocol/batch.ts";
 import type { JobSpec } from "../protocol/market.ts";
+import { BlockPace } from "../protocol/pace.ts";
 import { type Address, type Hex, sameAddress } from "../protocol/primitives.ts";
 import type { BatchState, JobState } from "../protocol/state.ts";
 import { unlessDone } from "./late.ts";
@@ -18,6 +19,7 @@ import { Overdue } from "./overdue.ts";
 import { Patience } from "./patience.ts";
 import { isLeft, isOver } from "./progress.ts";
 import { Refusals } from "./refusals.ts";
+import { Standstill } from "./standstill.ts";
 
 /** Batches in one transaction. */
 const SETTLED_AT_ONCE = 20;
@@ -35,6 +37,8 @@ export class Settling {
   readonly #settled: Patience;
   /** Has workers go first who take over what others have left. */
   readonly #left: Patience;
+  readonly #pace = new BlockPace();
+  readonly #standstill = new Standstill(this.#pace);
   #ready: readonly BatchState[] = [];
   #seenAt: Hex | undefined;
   #triedAt: Hex | undefined;
@@ -42,9 +46,9 @@ export class Settling {
   constructor(client: Client, options: WriteOptions) {
     this.#client = client;
     this.#options = options;
-    this.#overdue = new Overdue(client);
-    this.#settled = new Patience(client.pollingMs);
-    this.#left = new Patience(client.pollingMs);
+    this.#overdue = new Overdue(client, this.#pace);
+    this.#settled = new Patience(client.pollingMs, this.#pace);
+    this.#left = new Patience(client.pollingMs, this.#pace);
   }
 
   /**
@@ -55,6 +59,8 @@ export class Settling {
    * @returns Block from which on the chain tells of it; 0 if there was nothing to do.
    */
   async moveOn(state: JobState, now: number): Promise<number> {
+    const moment = { block: state.block, time: now };
+    this.#pace.see(moment);
     let last = 0;
     if (this.#seenAt !== state.blockHash) {
       const held = [...state.batches.values()].filter((batch) => {
@@ -65,12 +71,13 @@ export class Settling {
       this.#ready = held.filter((_, i) => reasons[i] === undefined);
       this.#seenAt = state.blockHash;
     }
+    const later = this.#standstill.timeOf(moment);
+    if (later !== undefined && this.#runsOut(state, now, later)) return this.#makeBlock();
     if (this.#triedAt === state.blockHash) return last;
     const left = [...state.batches.values()].filter((batch) => isLeft(batch, now));
-    const moment = { block: state.block, time: now };
-    const due = this.#settled.over(this.#ready, moment).map(({ batch }) => batch);
+    const due = this.#settled.over(this.#ready).map(({ batch }) => batch);
     // Once nobody can claim any more, nobody else has a use for what was left.
-    const ended = isOver(state, now) ? left : this.#left.over(left, moment);
+    const ended = isOver(state, now) ? left : this.#left.over(left);
     if (due.length + ended.length === 0) return last;
     this.#triedAt = state.blockHash;
     for (let at = 0; at < due.length; at += SETTLED_AT_ONCE) {
@@ -78,6 +85,20 @@ export class Settling {
     }
     const blocks = await mapAtOnce(AT_ONCE, ended, (batch) => this.#expire(state, batch));
     return Math.max(last, ...blocks);
+  }
+
+  /** Whether something that the job waits for is over at a later time. */
+  #runsOut(state: JobState, now: number, later: number): boolean {
+    const changes = (batch: BatchState): boolean =>
+      isLeft(batch, later) !== isLeft(batch, now) || this.#refusals.endsBetween(batch, now, later);
+    return isOver(state, later) !== isOver(state, now) || [...state.batches.values()].some(changes);
+  }
+
+  /** Sends the smallest transaction that there is, so that the chain's time goes on. */
+  async #makeBlock(): Promise<number> {
+    const { tx, address } = signing(this.#client);
+    const { signal } = this.#options;
+    return (await tx.send({ to: address, data: "0x", kind: "block" }, { signal })).blockNumber;
   }
 
   async #settle(spec: JobSpec, batches: readonly bigint[]): Promise<number> {

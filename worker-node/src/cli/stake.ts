@@ -1,12 +1,19 @@
-import { approve, authorise, type Client, getMarketCap, type Hex, setMarketCap, signOperator, stake } from "@conun/sdk";
+import {
+  approveAndStake,
+  authorise,
+  type Client,
+  getMarketCap,
+  type Hex,
+  setMarketCap,
+  signOperator,
+} from "@conun/sdk";
 import type { Signer } from "ethers";
 
 const CONSENT_SECONDS = 3600;
 
 /** Stakes CON of the client's account. */
 export async function deposit(client: Client, wei: bigint, signal: AbortSignal): Promise<void> {
-  await approve(client, { spender: client.deployment.registry, amount: wei, signal });
-  await stake(client, { amount: wei, signal });
+  await approveAndStake(client, { amount: wei, signal });
 }
 
 /** Makes room for `units` more under the account's cap of a market or resolver. */

@@ -1,5 +1,6 @@
+import { join } from "node:path";
 import { address, type Client, type Hex } from "@conun/sdk";
-import { assertKeyAllowed, connectExternalSigner, unlockKeystore } from "@conun/sdk/node";
+import { assertKeyAllowed, connectExternalSigner, conunPaths, paymentTurn, unlockKeystore } from "@conun/sdk/node";
 import type { Signer } from "ethers";
 import { withClient } from "../cli/network.ts";
 import { storedPasswords } from "../cli/passwords.ts";
@@ -43,7 +44,11 @@ export async function asOwner(
     const owner = (await signer.getAddress()) as Hex;
     assertKeyAllowed(owner, deployment.chainId);
     await withClient({ rpc, deployment, signer, signal }, async (client) => {
-      const more = await work({ client, owner, signal, agree: (question) => agree(context, question) });
+      // Each reads stake and caps, and then changes them.
+      const endTurn = await paymentTurn(client, join(conunPaths().data, "staking"))(signal);
+      const more = await work({ client, owner, signal, agree: (question) => agree(context, question) }).finally(
+        endTurn,
+      );
       const shown = await readStake(client, owner, signal);
       out.result({ ...shown, ...(more ?? {}) }, stakeText(shown));
     });

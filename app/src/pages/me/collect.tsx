@@ -1,4 +1,4 @@
-import type { Conun, JobId } from "@conun/sdk";
+import type { ContractName, Conun, JobId, Written } from "@conun/sdk";
 import type { Due } from "../../core/holdings.ts";
 import { Con } from "../../parts/amount.tsx";
 import { meWords as t } from "../../text/me.ts";
@@ -32,15 +32,18 @@ async function amountNow(due: Due, { client, address: owner = "0x" }: Conun): Pr
 async function bring(due: Due, amount: bigint, conun: Conun): Promise<unknown> {
   const { client } = conun;
   const sdk = await import("@conun/sdk");
+  // The owner's workers bring home the same.
+  const once = (send: () => Promise<Written<ContractName>>) =>
+    sdk.unlessDone(client, undefined, { send, isDone: async () => (await amountNow(due, conun)) < amount });
   switch (due.kind) {
     case "earned":
-      return sdk.withdraw(client);
+      return once(() => sdk.withdraw(client));
     case "prepaid":
       return sdk.withdrawPrepaid(client, { amount });
     case "leaving":
-      return sdk.withdrawUnbonded(client, { unbondingId: due.id });
+      return once(() => sdk.withdrawUnbonded(client, { unbondingId: due.id }));
     case "reward":
-      return sdk.claimReward(client, { month: due.month });
+      return once(() => sdk.claimReward(client, { month: due.month }));
     case "job":
       return (await conun.attach(due.job.id as JobId, { fromBlock: due.job.block })).cancel();
   }

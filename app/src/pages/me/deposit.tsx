@@ -28,11 +28,9 @@ async function putIn(wait: number): Promise<void> {
     [t.risk, t.riskNote],
   ] as const;
   const note = account.value?.kind === "browser" ? t.putInTwice : t.putInLead;
-  await approve({ title: t.vouch, lines, note, act: t.putIn }, async ({ client }) => {
-    const sdk = await import("@conun/sdk");
-    await sdk.approve(client, { spender: client.deployment.registry, amount });
-    return sdk.stake(client, { amount });
-  });
+  await approve({ title: t.vouch, lines, note, act: t.putIn }, async ({ client }) =>
+    (await import("@conun/sdk")).approveAndStake(client, { amount }),
+  );
 }
 
 async function takeOut(wait: number): Promise<void> {

@@ -1,4 +1,4 @@
-import type { Address } from "@conun/sdk";
+import { type Address, unlessDone } from "@conun/sdk";
 import {
   type Choice,
   castVote,
@@ -195,18 +195,24 @@ export function voteExecute(context: Context, id: bigint): Promise<void> {
   const { signal } = context;
   return act(context, { would: "the proposal would be moved on" }, async ({ client }) => {
     const proposal = await getProposal(client, { id, signal });
+    // Anybody may do it, and all who want it do so at the same time.
+    const moveOn = (step: typeof queueProposal, ...done: Proposal["state"][]) =>
+      unlessDone(client, signal, {
+        send: () => step(client, { proposal, signal }),
+        isDone: async () => done.includes((await getProposal(client, { id, signal })).state),
+      });
     if (proposal.state === "succeeded") {
-      await queueProposal(client, { proposal, signal });
+      await moveOn(queueProposal, "queued", "executed");
       const { readyAt } = await getProposal(client, { id, signal });
       const text = `it waits in the timelock; run this again from ${timeText(readyAt ?? 0)} on`;
       return { value: { proposal: id, state: "queued", readyAt }, text };
     }
-    if (proposal.state !== "queued") {
+    if (proposal.state !== "queued" && proposal.state !== "executed") {
       throw cliError("USAGE", `The proposal is ${proposal.state}: there is nothing to carry out now.`, {
         hint: "`conun vote show` says how the vote stands, and when it closes.",
       });
     }
-    await executeProposal(client, { proposal, signal });
+    if (proposal.state === "queued") await moveOn(executeProposal, "executed");
     return { value: { proposal: id, state: "executed" }, text: "carried out" };
   });
 }

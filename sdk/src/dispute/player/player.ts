@@ -223,7 +223,7 @@ export class DisputePlayer {
       const sight = await this.#reader.look(block.number, [...this.#findings.values()], signal);
       const price = await gasPriceOf(client);
       const ended = await this.#games.update(sight, signal);
-      if (ended && this.#context.share?.hasMoved !== false) await this.#takeOut(price, block.number, signal);
+      if (ended) await this.#takeOut(price, block.number, signal);
       this.#sortOut(sight, block.number, block.timestamp);
       const play = await this.#play(sight, block, price, signal);
       this.#next.plan(play, sight.view.findings, block.timestamp);

@@ -37,11 +37,6 @@ export class Share {
     else this.#ours.delete(place);
   }
 
-  /** Whether this program has made any move: what games leave is for it to take out. */
-  get hasMoved(): boolean {
-    return this.#ours.size > 0;
-  }
-
   /**
    * What is left to do for this program; the rest waits for others.
    *

@@ -11,10 +11,12 @@ import {
   type DisputeSource,
   describeError,
   getAssignment,
+  getDemandStatus,
   getDisputeEvents,
   type Hex,
   type JobMaterial,
   readContract,
+  unlessDone,
 } from "@conun/sdk";
 import { lastAttempt } from "@conun/sdk/protocol";
 import { leavesOf } from "@conun/sdk/storage";
@@ -109,7 +111,7 @@ export class Answerer extends Component<
     }
     if ((this.#notBefore.get(id) ?? 0) > steadyNow()) return true;
     this.#answering.add(id);
-    const doing = state === "open" ? this.#answer(id, asked, resolver) : this.#close(asked, resolver);
+    const doing = state === "open" ? this.#answer(id, asked, resolver) : this.#close(id, asked, resolver);
     void doing
       .catch((error) => {
         this.#notBefore.set(id, steadyNow() + RETRY_MS);
@@ -153,11 +155,14 @@ export class Answerer extends Component<
   }
 
   /** Payment waits for whoever asked and may follow an answer up, and no longer. */
-  async #close(asked: Demand, resolver: Address): Promise<void> {
+  async #close(id: Hex, asked: Demand, resolver: Address): Promise<void> {
     const { client, log, signal, source } = this.parts;
     const { spec } = await source.job(asked.jobId, { signal });
-    const { receipt } = await closeDemand(client, { asked, spec, resolver, signal });
-    log.info({ ...placeOf(asked), tx: receipt.hash }, "ended the wait for a data request that was answered");
+    await unlessDone(client, signal, {
+      send: () => closeDemand(client, { asked, spec, resolver, signal }),
+      isDone: async () => (await getDemandStatus(client, { id, resolver, signal })).state !== "held",
+    });
+    log.info(placeOf(asked), "ended the wait for a data request that was answered");
   }
 
   async #shown(asked: Demand, material: JobMaterial, signal: AbortSignal): Promise<Answer> {

@@ -1,4 +1,5 @@
-import { claimReward, describeError, formatCon, getClaimable, monthOf } from "@conun/sdk";
+import { setTimeout as sleep } from "node:timers/promises";
+import { claimReward, describeError, formatCon, getClaimable, monthOf, unlessDone } from "@conun/sdk";
 import { Component } from "../../component.ts";
 import { valueIn } from "../../strategy/funds.ts";
 import type { Service, Shared } from "../service.ts";
@@ -9,6 +10,8 @@ const AGAIN = 86_400;
 const CLAIMABLE = 2n;
 /** Gas of a claim, and some more. */
 const GAS = 140_000n;
+/** Looks at the chain in which a moment is drawn: a month ends for all workers of an owner at once. */
+const LOT_LOOKS = 50;
 
 /** Claims the owner's rewards of past months when they are worth a transaction. The owner gets them, whoever sends it. */
 export class RewardClaims
@@ -33,12 +36,25 @@ export class RewardClaims
 
   async #claim(owner: `0x${string}`, current: bigint): Promise<void> {
     const { client, log, signal } = this.parts;
+    await sleep(Math.random() * LOT_LOOKS * client.pollingMs, undefined, { signal });
     for (let month = current - CLAIMABLE; month < current; month++) {
-      const { work, base } = await getClaimable(client, { owner, month, signal });
-      const amount = work + base;
+      const claimable = async (): Promise<bigint> => {
+        const { work, base } = await getClaimable(client, { owner, month, signal });
+        return work + base;
+      };
+      const amount = await claimable();
       if (amount === 0n || !(await this.#isWorthIt(amount, month === current - CLAIMABLE))) continue;
-      const { receipt } = await claimReward(client, { owner, month, signal });
-      log.info({ owner, amount: formatCon(amount), tx: receipt.hash }, "claimed a month's reward for the owner");
+      await unlessDone(client, signal, {
+        send: async () => {
+          const sent = await claimReward(client, { owner, month, signal });
+          log.info(
+            { owner, amount: formatCon(amount), tx: sent.receipt.hash },
+            "claimed a month's reward for the owner",
+          );
+          return sent;
+        },
+        isDone: async () => (await claimable()) === 0n,
+      });
     }
   }
 

@@ -1,4 +1,4 @@
-import { describeError, formatCon, withdraw } from "@conun/sdk";
+import { describeError, formatCon, getCredit, unlessDone, withdraw } from "@conun/sdk";
 import { Component } from "../../component.ts";
 import { steadyNow } from "../../steady-time.ts";
 import type { Service, Shared } from "../service.ts";
@@ -25,7 +25,14 @@ export class Treasurer
     const { account, client, config, log, signal } = this.parts;
     const { owner, credit } = account.state;
     if (owner === undefined || credit === 0n || credit < config.pay.withdraw_above) return;
-    const { receipt } = await withdraw(client, { owner, signal });
-    log.info({ owner, amount: formatCon(credit), tx: receipt.hash }, "withdrew earnings to the owner");
+    // The owner, or another of its workers, may do the same.
+    await unlessDone(client, signal, {
+      send: async () => {
+        const sent = await withdraw(client, { owner, signal });
+        log.info({ owner, amount: formatCon(credit), tx: sent.receipt.hash }, "withdrew earnings to the owner");
+        return sent;
+      },
+      isDone: async () => (await getCredit(client, { owner, signal })) < credit,
+    });
   }
 }
