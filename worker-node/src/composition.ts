@@ -20,6 +20,7 @@ import { disputeSource } from "./runtime/dispute-source.ts";
 import { JobLibrary } from "./runtime/library.ts";
 import { StorageClients } from "./runtime/storage.ts";
 import { AccountKeeper } from "./services/account-keeper.ts";
+import { BlockMaker } from "./services/block-maker.ts";
 import { isBusy } from "./services/busy.ts";
 import { ClockWatch } from "./services/clock-watch.ts";
 import { Answerer } from "./services/disputes/answerer.ts";
@@ -30,7 +31,6 @@ import { Disputes } from "./services/disputes/disputes.ts";
 import { GameBooks } from "./services/disputes/game-books.ts";
 import { Rewards } from "./services/disputes/rewards.ts";
 import { BatchClocks } from "./services/duties/batch-clocks.ts";
-import { BlockMaker } from "./services/duties/block-maker.ts";
 import { Duties } from "./services/duties/duties.ts";
 import { LapsedClaims } from "./services/duties/lapsed-claims.ts";
 import { OpenCommitments } from "./services/duties/open-commitments.ts";
@@ -140,14 +140,15 @@ export function compose({ client, config, database, keeper, metrics, modules, op
   const retries = new Retries({ ...shared, preparer });
   const committer = new Committer({ ...shared, preparer, retries });
   const jobs = new JobChoice({ ...shared, preparer, shortage: () => disputes.shortage });
-  const batches = new BatchChoice({ ...shared, preparer, helped: phones?.work.helped });
+  const blocks = new BlockMaker(shared);
+  const batches = new BatchChoice({ ...shared, preparer, blocks, helped: phones?.work.helped });
   const producer = new Producer({ ...shared, jobs, batches, runner, committer });
   if (!works) producer.drain();
 
   const commitments = new OpenCommitments(shared);
   const publisher = new Publisher({ ...shared, runner });
   const clocks = new BatchClocks(shared);
-  const duties: Duties = new Duties({ ...shared, commitments, publisher, clocks, blocks: new BlockMaker(shared) });
+  const duties: Duties = new Duties({ ...shared, commitments, publisher, clocks, blocks });
 
   const recomputer = new Recomputer(shared);
   const inspector = new Inspector({ ...shared, recomputer });

@@ -21,8 +21,8 @@ import type { BatchView, JobView } from "../strategy/view.ts";
 
 /** Blocks for which an operator that claimed something, or has just joined, counts as being at work. */
 export const AT_WORK_BLOCKS = 1_000;
-/** Operators that are remembered as such, at most. */
-const MAX_RIVALS = 16;
+/** Operators that are remembered as such, at most: the latest. */
+const MAX_AT_WORK = 32;
 
 type Mutable<T> = { -readonly [K in keyof T]: T[K] };
 interface Job extends Omit<Mutable<JobView>, "batches" | "mine"> {
@@ -39,8 +39,8 @@ export class MarketView {
   readonly #former = new Map<Hex, Job>();
   readonly #operator: Address;
   readonly #asksInTurn: boolean;
-  /** Others that claimed something, with the block, the latest last. */
-  readonly #rivals = new Map<Address, number>();
+  /** The last block in which each operator claimed something or joined, this one's too. */
+  readonly #atWork = new Map<Address, number>();
   #lost: MarketEvent<"AssignmentRefuted" | "AssignmentExpired">[] = [];
   #block = 0;
 
@@ -63,18 +63,17 @@ export class MarketView {
     return this.#jobs.get(id);
   }
 
-  /** Operators of others that are at work on the market. */
-  get rivals(): readonly Address[] {
-    return [...this.#rivals].filter(([, block]) => block + AT_WORK_BLOCKS >= this.#block).map(([rival]) => rival);
+  /** Who is at work on the market, with the last block that showed it. */
+  get atWork(): ReadonlyMap<Address, number> {
+    return new Map([...this.#atWork].filter(([, block]) => block + AT_WORK_BLOCKS >= this.#block));
   }
 
   /** Takes in that an operator was at work in a block. */
   sawAtWork(operator: Address, block: number): void {
-    if (sameAddress(operator, this.#operator)) return;
-    this.#rivals.delete(operator);
-    this.#rivals.set(operator, block);
-    const [oldest] = this.#rivals.keys();
-    if (this.#rivals.size > MAX_RIVALS && oldest !== undefined) this.#rivals.delete(oldest);
+    this.#atWork.set(operator, Math.max(block, this.#atWork.get(operator) ?? 0));
+    if (this.#atWork.size <= MAX_AT_WORK) return;
+    const [oldest] = [...this.#atWork].reduce((least, one) => (one[1] < least[1] ? one : least));
+    this.#atWork.delete(oldest);
   }
 
   /** What was read since this was last called of the operator's results that were refuted, and its claims that ran out. */
@@ -99,7 +98,7 @@ export class MarketView {
       job.mine.clear();
     }
     this.#jobs.clear();
-    this.#rivals.clear();
+    this.#atWork.clear();
     this.#lost = [];
     this.#block = 0;
   }

@@ -2,11 +2,10 @@ import { type Client, getRegistryEvents } from "@conun/sdk";
 import { AT_WORK_BLOCKS, type MarketView } from "./market-view.ts";
 
 /**
- * Tells the view who has joined lately, while it has seen nobody at work: in a market's first job all begin at the same moment,
- * and would take the same batches.
+ * Tells the view who has joined lately: in their first job all of them begin at the same moment, and would take the same
+ * batches.
  */
 export async function meetNewcomers(client: Client, market: MarketView, signal: AbortSignal): Promise<void> {
-  if (market.rivals.length > 0) return;
   const fromBlock = Math.max(client.deployment.block, market.block - AT_WORK_BLOCKS);
   for await (const { events } of getRegistryEvents(client, { names: ["OperatorAuthorised"], fromBlock, signal })) {
     for (const event of events) {

@@ -83,6 +83,17 @@ export function pickBatches(job: JobView, self: Self, options: Search): Picked {
   return { picks, skipped, cursor };
 }
 
+/** As {@link pickBatches}, among the batches that have their part of the budget already. */
+export function pickReserved(job: JobView, self: Self, options: Search): readonly Pick[] {
+  const picks: Pick[] = [];
+  for (const batch of job.batches.keys()) {
+    if (picks.length === options.want) break;
+    const found = isReserved(job, batch) ? look(job, batch, self, options) : "budget-short";
+    if (typeof found !== "string") picks.push(found);
+  }
+  return picks;
+}
+
 function look(job: JobView, batch: bigint, self: Self, options: Search): Pick | RefusalReason {
   const { busy, aside, isDue = () => true } = options;
   if (busy.has(batch)) return "all-done";

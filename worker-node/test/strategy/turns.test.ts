@@ -6,15 +6,14 @@ import { account, jobOf, SELF, word } from "../lib/samples.ts";
 
 const operators = fc.uniqueArray(fc.integer({ min: 1, max: 1_000_000 }), { minLength: 1, maxLength: 17 });
 
-/** The turn of each operator at a batch, as each of them reckons it. */
-const turnsAt = (batch: bigint, all: readonly ReturnType<typeof account>[], job = word(7)): number[] =>
-  all.map((self) =>
-    turnsOf(
-      job,
-      self,
-      all.filter((one) => one !== self),
-    )(batch),
-  );
+const JOB = { id: word(7), postedBlock: 100 };
+type Operator = ReturnType<typeof account>;
+
+/** The turn of each operator at a batch, as each of them reckons it. @param gone Were at work before the job, and are no more. */
+function turnsAt(batch: bigint, all: readonly Operator[], gone: readonly Operator[] = [], seenAt = 100): number[] {
+  const atWork = new Map([...gone.map((one) => [one, 99] as const), ...all.map((one) => [one, seenAt] as const)]);
+  return all.map((self) => turnsOf(JOB, self, atWork)(batch));
+}
 
 describe("turns to begin a batch", () => {
   it("are the same for all who know one another: one is first, one second, and so on", () => {
@@ -22,6 +21,19 @@ describe("turns to begin a batch", () => {
       fc.property(operators, fc.bigInt({ min: 0n, max: 2n ** 64n }), (numbers, batch) => {
         const turns = turnsAt(batch, numbers.map(account)).sort((a, b) => a - b);
         expect(turns).to.deep.equal(numbers.map((_, turn) => turn));
+      }),
+    );
+  });
+
+  it("are short where many have gone, and still nobody has that of another who is known to be there", () => {
+    const gone = Array.from({ length: 30 }, (_, i) => account(2_000_000 + i));
+    fc.assert(
+      fc.property(operators, fc.bigInt({ min: 0n, max: 2n ** 64n }), (numbers, batch) => {
+        const all = numbers.map(account);
+        const turns = turnsAt(batch, all, gone);
+        expect(new Set(turns).size).to.equal(all.length);
+        expect(Math.min(...turns)).to.be.at.most(1);
+        expect(Math.min(...turnsAt(batch, all, gone, 99)), "before any has shown itself").to.be.at.most(5);
       }),
     );
   });

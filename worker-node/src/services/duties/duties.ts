@@ -16,10 +16,10 @@ import { steadyNow } from "../../steady-time.ts";
 import type { Commitment } from "../../store/journal.ts";
 import { type Duty, dutyOf } from "../../strategy/duty.ts";
 import { batchKey, type JobView } from "../../strategy/view.ts";
+import type { BlockMaker } from "../block-maker.ts";
 import { KeyedThrottle } from "../keyed-throttle.ts";
 import type { Service, Shared } from "../service.ts";
 import type { BatchClocks } from "./batch-clocks.ts";
-import type { BlockMaker } from "./block-maker.ts";
 import type { OpenCommitment, OpenCommitments } from "./open-commitments.ts";
 import type { Publisher } from "./publisher.ts";
 
@@ -252,7 +252,7 @@ export class Duties extends Component<DutiesParts> implements Service {
       notBefore: steadyNow() + wait,
       code: told.code,
       block: isContractError(error, "AuditNotDrawn") ? follower.state.block : undefined,
-      roused: before?.roused || (refused && at <= clock.now() && blocks.make(follower.pace.seconds)),
+      roused: before?.roused || (refused && at <= clock.now() && blocks.make()),
     });
     clocks.forget(key);
     // Whoever settles first does it for all: the others lose nothing. What is refused again for the same reason was told.

@@ -4,11 +4,12 @@ import type { Allocation } from "../../chain/account.ts";
 import { Component } from "../../component.ts";
 import { steadyNow } from "../../steady-time.ts";
 import { room } from "../../strategy/capacity.ts";
-import { type Picked, pickBatches, type Search, type Pick as Slot } from "../../strategy/pick.ts";
+import { type Picked, pickBatches, pickReserved, type Search, type Pick as Slot } from "../../strategy/pick.ts";
 import { type Refusal, type RefusalReason, refuse } from "../../strategy/refusal.ts";
 import { batchSeconds, chooseMode, judgeTime, lookaheadFor, type Mode, margin } from "../../strategy/timing.ts";
 import { turnsOf } from "../../strategy/turns.ts";
 import { isReserved, type JobView, type Self } from "../../strategy/view.ts";
+import type { BlockMaker } from "../block-maker.ts";
 import type { Shared } from "../service.ts";
 import type { Draft } from "./drafts.ts";
 import type { PreparedJob, Preparer } from "./preparer.ts";
@@ -49,12 +50,13 @@ export class BatchChoice extends Component<
     | "signal"
   > & {
     readonly preparer: Preparer;
+    readonly blocks: BlockMaker;
     /** Seconds of a core that others take over. */
     readonly helped?: ((taskSeconds: number) => number) | undefined;
   }
 > {
   async choose(prepared: PreparedJob, held: Allocation): Promise<readonly Choice[]> {
-    const { drafts, draws, preparer, refusals } = this.parts;
+    const { blocks, drafts, draws, preparer, refusals } = this.parts;
     const { job } = prepared;
     const plan = this.#plan(prepared);
     const limit = "reason" in plan ? plan : this.#room(job, held, plan.batches);
@@ -63,12 +65,14 @@ export class BatchChoice extends Component<
       return [];
     }
     const { mode, seconds } = plan;
-    const { picks, skipped, cursor } = this.#pick(prepared, held.self, {
+    const search: Search = {
       ...(await draws.chances(job, held.self)),
       worth: (stepPrice: bigint) => preparer.isWorth(job, stepPrice),
       ...{ want: limit.count, cursor: prepared.cursor, busy: drafts.batches(job.id), aside: drafts.aside(job) },
-    });
+    };
+    const { picks, skipped, cursor } = this.#pick(prepared, held.self, search);
     if (picks.length === 0) {
+      if (skipped["not-drawn"] !== undefined) blocks.make();
       prepared.cursor = cursor;
       refusals.accepted(job.id, skipped);
       return [];
@@ -79,13 +83,15 @@ export class BatchChoice extends Component<
     if (affordable.length < picks.length) counts["budget-short"] = picks.length - affordable.length;
     else prepared.cursor = cursor;
     refusals.accepted(job.id, counts);
-    if (affordable.length === 0) {
+    // What somebody has begun, or left, needs no money: and until it has ended none may come free.
+    const slots = affordable.length > 0 ? affordable : pickReserved(job, held.self, search);
+    if (slots.length === 0) {
       prepared.short = { changedAt: job.changedAt, until: steadyNow() + SHORT_MS };
       return [];
     }
-    if (mode === "claim-first") return [{ mode, slots: affordable }];
-    const hurried = await this.#hurried(job, affordable, seconds);
-    const rest = affordable.filter((slot) => !hurried.includes(slot));
+    if (mode === "claim-first") return [{ mode, slots }];
+    const hurried = await this.#hurried(job, slots, seconds);
+    const rest = slots.filter((slot) => !hurried.includes(slot));
     return [
       { mode: "claim-first", slots: hurried },
       { mode, slots: rest },
@@ -98,7 +104,7 @@ export class BatchChoice extends Component<
     const { job } = prepared;
     // As long as a lottery is held, that says who is first.
     if (search.drawn !== OPEN_LOTTERY) return pickBatches(job, self, search);
-    const turns = turnsOf(job.id, self.operator, market.rivals);
+    const turns = turnsOf(job, self.operator, market.atWork);
     const own = pickBatches(job, self, { ...search, isDue: (batch) => turns(batch) === 0 });
     if (own.picks.length > 0 || own.skipped["others-first"] === undefined) {
       prepared.idleSince = undefined;
@@ -173,12 +179,13 @@ export class BatchChoice extends Component<
     const { client, signal } = this.parts;
     const { free } = await getJob(client, { jobId: job.id as JobId, signal });
     let left = free;
-    const fits = (batch: bigint): boolean => {
-      if (!isReserved(job, batch)) left -= worstCase(batch);
-      return left >= 0n || isReserved(job, batch);
-    };
-    for (const draft of this.#planned) if (draft.job === job) fits(draft.batch);
-    return slots.filter(({ batch }) => fits(batch));
+    const needs = (batch: bigint): bigint => (isReserved(job, batch) ? 0n : worstCase(batch));
+    for (const draft of this.#planned) if (draft.job === job) left -= needs(draft.batch);
+    return slots.filter(({ batch }) => {
+      if (needs(batch) > 0n && needs(batch) > left) return false;
+      left -= needs(batch);
+      return true;
+    });
   }
 
   /** Slots of batches that somebody has committed to, which may be closed before their result is there. */

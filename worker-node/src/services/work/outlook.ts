@@ -60,8 +60,9 @@ export class Outlooks extends Component<
     const aside = drafts.asideUntil(job, batch);
     if (aside !== undefined) return { why: "set-aside", at: aside };
     if (refused !== undefined) return because(refused);
-    const turn = turnsOf(job.id, self.operator, market.rivals)(batch);
-    const { idleSince = now } = preparer.known(job) ?? {};
+    const turn = turnsOf(job, self.operator, market.atWork)(batch);
+    const { idleSince = now, short } = preparer.known(job) ?? {};
+    if (short !== undefined && short.until > now) return { why: "budget-short", at: short.until };
     const due = idleSince + turn * follower.pace.turnMs(client.pollingMs);
     return due > now ? { why: "others-first", at: due } : { why: "next", at: now + ROUND_MS };
   }

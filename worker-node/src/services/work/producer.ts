@@ -55,7 +55,10 @@ export class Producer extends Component<ProducerParts> implements Service {
 
   /** Whether a batch is held on chain or about to be, or has a result that may still be committed. */
   get unfinished(): boolean {
-    return this.parts.drafts.all.some(({ held, stage }) => held !== undefined || stage !== "running");
+    return this.parts.drafts.all.some(
+      // What waits for the job's budget may wait for a whole window.
+      ({ held, stage, waitsAt }) => held !== undefined || (stage !== "running" && waitsAt === undefined),
+    );
   }
 
   /**
