@@ -1,5 +1,5 @@
 import { sameAddress } from "@conun/sdk";
-import { Ledger } from "../../test/lib/ledger.ts";
+import { failuresIn, Ledger } from "../../test/lib/ledger.ts";
 import type { Market } from "../../test/lib/market.ts";
 import type { Person } from "../../test/lib/person.ts";
 import { round } from "../lib/figures.ts";
@@ -23,7 +23,12 @@ export function races(market: Market, person: Person, workers: number, signal: A
     return [
       {
         ...{ name: `failed_${workers}`, value: round(failed / claims.length), unit: "of claims" },
-        ...{ goal: workers === 4 ? 0.02 : null, note: `${failed} of ${claims.length}, ${TASKS} short tasks` },
+        ...{
+          goal: workers === 4 ? 0.02 : null,
+          note: `${failed} of ${claims.length}, ${TASKS} short tasks${failuresIn(own)
+            .map((line) => `; ${line}`)
+            .join("")}`,
+        },
       },
       {
         ...{ name: `lost_gas_${workers}`, value: round(gasOf(lost) / gasOf(own)), unit: "of workers' gas" },

@@ -1,5 +1,5 @@
 import { type Crew, type CrewOptions, hireCrew } from "../../cli/src/local/crew.ts";
-import { findGeth } from "../../test/lib/geth.ts";
+import { findGeth, startGeth } from "../../test/lib/geth.ts";
 import { Market } from "../../test/lib/market.ts";
 
 /** A lottery as real chains have it; who is silent in a game loses it within two minutes. */
@@ -11,7 +11,7 @@ export async function openMarket(): Promise<{ readonly market: Market; readonly 
   const geth = findGeth();
   if (geth === undefined)
     return { market: await Market.open(CHAIN, GAMES, { blockSeconds: 1 }), where: "on the development chain" };
-  return { market: await Market.onGeth(geth, CHAIN, GAMES), where: "on geth" };
+  return { market: await Market.on(await startGeth(geth), CHAIN, GAMES), where: "on geth" };
 }
 
 /** Has workers with the defaults that everybody gets, one core each, as long as `use` takes. */
