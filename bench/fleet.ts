@@ -74,7 +74,7 @@ interface Measured {
 async function real(context: BenchContext, size: Size): Promise<Measured> {
   const market = await Market.open({ minWindow: 10, lotteryBlocks: 0 }, {}, CHAIN);
   try {
-    const service = await RpcService.open(market.anvil.url);
+    const service = await RpcService.open(market.node.url);
     market.defer(() => service.stop());
     const requester = await market.requester(con("1000000"));
     const groups = join(market.folder, "fleet.toml");

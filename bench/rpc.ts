@@ -26,7 +26,7 @@ const TIMEOUT = { seconds: 900 };
 export const run: Bench = async (context) => {
   const market = await Market.open({ minWindow: 10, lotteryBlocks: 0 }, { answerFloor: 900, gameFloor: 1800 }, CHAIN);
   try {
-    const service = await RpcService.open(market.anvil.url);
+    const service = await RpcService.open(market.node.url);
     market.defer(() => service.stop());
     const requester = await market.requester(con("10000"), market.storage.url, 500);
     const config = { work: ["cores = 1"], price: ['per_task = "0.000000000001"'] };

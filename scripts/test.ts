@@ -1,13 +1,15 @@
 // Runs the tests: `pnpm test [suite or file ...] [--grep TEXT] [--bail]`, with `--heavy` also `*.heavy.test.ts`, some
 // 40 minutes more on two cores, and property tests from a seed of their own each time (test/lib/seed.ts); with
 // `--changed` those that an edit since the last commit may have broken, the nearest first, as many as take half a
-// minute. The last line is `N passed, N failed, N skipped`, or "nothing ran: " and why after `--changed`; the exit code
-// is 1 when a test failed, 2 on a wrong call.
+// minute; with `--geth` scenarios of the SDK, the worker, the commands, disputes and the web app on a real node. The
+// last line is `N passed, N failed, N skipped`, or "nothing ran: " and why after `--changed`; the exit code is 1 when a
+// test failed, 2 on a wrong call.
 import { availableParallelism } from "node:os";
 import { parseArgs } from "node:util";
 import { main } from "./lib/main.ts";
 import { prepareApp, prepareContracts, prepareSubgraph } from "./prepare.ts";
 import { affected, notCovered } from "./suites/changed.ts";
+import { GETH_LANES } from "./suites/geth.ts";
 import { add, NOTHING, type Outcome, summaryLine } from "./suites/outcome.ts";
 import { runSuite, type SuiteOptions } from "./suites/run-suite.ts";
 import { type Suite, selectSuites } from "./suites/suites.ts";
@@ -34,14 +36,26 @@ async function readCommandLine() {
       grep: { type: "string" },
       bail: { type: "boolean" },
       changed: { type: "boolean" },
+      geth: { type: "boolean" },
     },
   });
   if (values.heavy) process.env.CONUN_SEED ??= "random";
-  const options = { bail: values.bail ?? false, ...(values.grep === undefined ? {} : { grep: values.grep }) };
-  if (!values.changed) return { suites: selectSuites(positionals, values.heavy ?? false), options };
+  const { bail = false, geth = false, heavy = false, changed, grep } = values;
+  const options = { bail, geth, ...(grep === undefined ? {} : { grep }) };
+  if (geth && positionals.length === 0)
+    return { lanes: GETH_LANES.map((files) => selectSuites(files, false)), options };
+  if (!changed) return { lanes: lanesOf(selectSuites(positionals, heavy)), options };
   const found = await affected();
   for (const line of notCovered(found)) say(line);
-  return { suites: found.now.length === 0 ? [] : selectSuites(found.now, false), options };
+  return { lanes: found.now.length === 0 ? undefined : lanesOf(selectSuites(found.now, false)), options };
+}
+
+function lanesOf(suites: readonly Suite[]): Suite[][] {
+  const filled = suites.filter(({ files }) => files.length > 0);
+  const missing = filled.find(({ name }) => !LANES.flat().includes(name));
+  if (missing !== undefined) throw new Error(`the suite "${missing.name}" has no place in scripts/test.ts`);
+  const lanes = LANES.map((names) => names.flatMap((name) => filled.filter((suite) => suite.name === name)));
+  return lanes.filter((lane) => lane.length > 0);
 }
 
 interface Result {
@@ -82,18 +96,14 @@ async function inLanes(lanes: readonly (readonly Suite[])[], options: SuiteOptio
 }
 
 await main(async () => {
-  const { suites, options } = await readCommandLine();
-  if (suites.length === 0) return 0;
-  const filled = suites.filter(({ files }) => files.length > 0);
-  if (filled.some(({ name }) => !WITHOUT_CONTRACTS.has(name))) await prepareContracts();
-  if (filled.some(({ name }) => name === "subgraph" || name === "app")) await prepareSubgraph();
-  if (filled.some(({ name }) => name === "app")) await prepareApp();
+  const { lanes, options } = await readCommandLine();
+  if (lanes === undefined) return 0;
+  const suites = lanes.flat();
+  if (suites.some(({ name }) => !WITHOUT_CONTRACTS.has(name))) await prepareContracts();
+  if (suites.some(({ name }) => name === "subgraph" || name === "app")) await prepareSubgraph();
+  if (suites.some(({ name }) => name === "app")) await prepareApp();
   const beside = availableParallelism() > 1 && !options.bail;
-  const missing = filled.find(({ name }) => !LANES.flat().includes(name));
-  if (missing !== undefined) throw new Error(`the suite "${missing.name}" has no place in scripts/test.ts`);
-  const lanes = LANES.map((names) => names.flatMap((name) => filled.filter((suite) => suite.name === name)));
-  const busy = lanes.filter((lane) => lane.length > 0);
-  const results = await (beside && busy.length > 1 ? inLanes(busy, options) : inTurn(busy.flat(), options));
+  const results = await (beside && lanes.length > 1 ? inLanes(lanes, options) : inTurn(suites, options));
   const total = results.reduce((sum, { outcome }) => add(sum, outcome), NOTHING);
   say("");
   for (const { suite, outcome, seconds } of results) {

@@ -9,6 +9,8 @@ import type { Suite } from "./suites.ts";
 export interface SuiteOptions {
   readonly grep?: string;
   readonly bail: boolean;
+  /** Whether markets are opened on geth, not on the development chain. */
+  readonly geth?: boolean;
   /** Shows what the suite printed, all at once when it has ended; it prints as it goes where this is left out. */
   readonly show?: (output: string) => void;
 }
@@ -29,6 +31,7 @@ function command(suite: Suite, options: SuiteOptions): string[] {
     at("scripts/suites/mocha-reporter.ts"),
     ...(options.grep === undefined ? [] : ["--grep", options.grep]),
     ...(options.bail ? ["--bail"] : []),
+    ...(options.geth ? ["--require", at("test/lib/needs-geth.ts")] : []),
     ...suite.files,
   ];
 }
@@ -86,11 +89,12 @@ export async function runSuite(suite: Suite, options: SuiteOptions): Promise<Out
   const path = join(folder, "outcome.json");
   const printed = join(folder, "output.txt");
   const output = options.show === undefined ? undefined : openSync(printed, "w");
+  const node = options.geth ? { CONUN_TEST_NODE: "geth" } : {};
   try {
     const child = spawn(process.execPath, command(suite, options), {
       cwd: ROOT,
       // Tests start hundreds of processes from the same sources: each compiles them in two thirds of the time.
-      env: { NODE_COMPILE_CACHE: at("cache", "node"), ...process.env, CONUN_TEST_OUTCOME: path },
+      env: { NODE_COMPILE_CACHE: at("cache", "node"), ...process.env, ...node, CONUN_TEST_OUTCOME: path },
       stdio: ["ignore", output ?? "inherit", output ?? "inherit"],
       detached: process.platform !== "win32",
     });

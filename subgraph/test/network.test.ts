@@ -57,8 +57,8 @@ describe("The subgraph of a network", function () {
 
   it("answers the SDK's questions about the past as the chain does", async () => {
     const { market } = indexed;
-    const { deployment, anvil } = market;
-    const client = await createClient({ rpc: anvil.url, deployment, subgraph: await indexed.url });
+    const { deployment, node } = market;
+    const client = await createClient({ rpc: node.url, deployment, subgraph: await indexed.url });
     market.defer(() => client.close());
     const history = new History(client);
     const { address: owner } = past.honest;

@@ -61,7 +61,7 @@ export class Cafe {
 
   static async open(): Promise<Cafe> {
     const market = await Market.open(CHAIN, {}, { chainId: CHAIN_ID });
-    const endpoint = await Endpoint.open(market.anvil.url);
+    const endpoint = await Endpoint.open(market.node.url);
     market.defer(() => endpoint.stop());
     const port = await freePort();
     const seats = await Seats.open(SEATS, port);

@@ -1,22 +1,25 @@
 import { type ChildProcess, spawn } from "node:child_process";
 import { realpathSync } from "node:fs";
 import { createRequire } from "node:module";
-import { type ChainNode, request } from "./node.ts";
+import { type ChainNode, MNEMONIC, request } from "./node.ts";
 
 /** A development chain of its own for a test. */
 export interface Anvil extends ChainNode {
-  /** The mnemonic of its funded accounts: publicly known. */
-  readonly mnemonic: string;
   /** Ends the node and starts it again at the same address, with the chain as it is, or as it was when it was saved. */
   restart(saved?: unknown): Promise<void>;
   /** The chain as it is, for {@link Anvil.restart}. */
   save(): Promise<unknown>;
 }
 
-const MNEMONIC = "test test test test test test test test test test test junk";
 const START_MS = 20_000;
 /** It would write states of old blocks to the home of whoever tests, and leave them there. */
 const IN_MEMORY = ["--max-persisted-states", "0"];
+
+/** A node for what anvil alone can do. Throws Error for any other. */
+export function asAnvil(node: ChainNode): Anvil {
+  if (!("save" in node)) throw new Error("this needs a development chain: see itWithAnvil");
+  return node as Anvil;
+}
 
 /** Starts anvil. @param args Further arguments, like `--no-mining`. */
 export function startAnvil(...args: readonly string[]): Promise<Anvil> {

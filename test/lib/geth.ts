@@ -1,8 +1,10 @@
 import { type ChildProcess, spawn } from "node:child_process";
-import { accessSync, constants, mkdtempSync, rmSync } from "node:fs";
+import { accessSync, constants, mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { homedir, tmpdir } from "node:os";
 import { delimiter, join } from "node:path";
-import { type ChainNode, request } from "./node.ts";
+import { developmentAddress, developmentSigner } from "@conun/sdk/node";
+import { encryptKeystoreJsonSync, toQuantity, Wallet } from "ethers";
+import { type ChainNode, MNEMONIC, request } from "./node.ts";
 import { until } from "./until.ts";
 
 /** How to get geth: for those whose tests were left out. */
@@ -11,6 +13,12 @@ export const GET_GETH = "go install github.com/ethereum/go-ethereum/cmd/geth@lat
 const START_MS = 60_000;
 /** As on Ethereum: the contracts of a whole market fit into some blocks. */
 const GAS_LIMIT = 60_000_000;
+/** Accounts of the mnemonic that have coins, and their wei: as on the development chain. */
+const ACCOUNTS = 20;
+const COINS = 10n ** 22n;
+/** Wei that tests can be given in all, and what is offered for the gas of that. */
+const PURSE = 10n ** 26n;
+const GAS_PRICE = 10n ** 10n;
 
 /** Path of geth: where programs are, or where Go puts them. Undefined if it is not installed. */
 export function findGeth(): string | undefined {
@@ -33,16 +41,17 @@ function isProgram(path: string): boolean {
 }
 
 /**
- * Starts geth with a chain of its own, which makes a block a second. Nobody can set its time forward, and its account
- * with coins is unlocked.
+ * Starts geth with a chain of its own, which makes a block a second. Nobody can set its time forward.
  */
 export async function startGeth(program: string): Promise<ChainNode> {
   const folder = mkdtempSync(join(tmpdir(), "conun-geth-"));
+  leaveKey(folder);
   const child = spawn(
     program,
     [
       ...["--dev", "--dev.period", "1", "--dev.gaslimit", String(GAS_LIMIT), "--datadir", folder],
       ...["--http", "--http.addr", "127.0.0.1", "--http.port", "0", "--http.api", "eth,net,web3,debug"],
+      ...["--http.corsdomain", "*"], // for the web app
       ...["--port", "0", "--nodiscover", "--maxpeers", "0", "--ipcdisable", "--verbosity", "3"],
     ],
     { stdio: ["ignore", "ignore", "pipe"] },
@@ -62,21 +71,35 @@ export async function startGeth(program: string): Promise<ChainNode> {
   try {
     const url = await listening(child);
     const ask = (method: string, ...params: unknown[]) => request(url, method, params);
-    const [rich] = (await ask("eth_accounts")) as [string];
-    // The node would give two transfers that come at the same moment one number.
-    let sent: Promise<unknown> = Promise.resolve();
-    const fund = async (account: string, wei: bigint) => {
-      const transfer = { from: rich, to: account, value: `0x${wei.toString(16)}` };
-      const sending = sent.then(() => ask("eth_sendTransaction", transfer));
-      sent = sending.catch(() => undefined);
-      const hash = await sending;
-      await until("coins arrive", async () => (await ask("eth_getTransactionReceipt", hash)) !== null);
-    };
-    return { url, request: ask, fund, stop };
+    const fund = await openPurse(url);
+    await Promise.all(Array.from({ length: ACCOUNTS - 1 }, (_, index) => fund(developmentAddress(index + 1), COINS)));
+    return { url, mnemonic: MNEMONIC, request: ask, fund, stop };
   } catch (error) {
     await stop();
     throw error;
   }
+}
+
+/** geth gives all coins to the first key that it finds, and signs with it. */
+function leaveKey(folder: string): void {
+  const keys = join(folder, "keystore");
+  mkdirSync(keys);
+  writeFileSync(join(keys, "first.json"), encryptKeystoreJsonSync(developmentSigner(0), "", { scrypt: { N: 2 } }));
+}
+
+/** Gives coins from an account of its own: the first one is the tests' to use, with all its numbers. */
+async function openPurse(url: string): Promise<ChainNode["fund"]> {
+  const mined = async (method: string, transaction: unknown): Promise<void> => {
+    const hash = await request(url, method, [transaction]);
+    const receipt = () => request(url, "eth_getTransactionReceipt", [hash]).catch(() => null); // while it builds its index
+    await until("coins arrive", async () => (await receipt()) !== null);
+  };
+  const purse = Wallet.createRandom();
+  await mined("eth_sendTransaction", { from: developmentAddress(0), to: purse.address, value: toQuantity(PURSE) });
+  const terms = { chainId: (await request(url, "eth_chainId", [])) as string, gasLimit: 100_000, gasPrice: GAS_PRICE };
+  let nonce = 0;
+  return async (to, value) =>
+    mined("eth_sendRawTransaction", await purse.signTransaction({ ...terms, type: 0, to, value, nonce: nonce++ }));
 }
 
 function listening(child: ChildProcess): Promise<string> {

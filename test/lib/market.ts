@@ -28,11 +28,11 @@ import {
   toUnits,
   transfer,
 } from "@conun/sdk";
-import { developmentAddress, developmentSigner } from "@conun/sdk/node";
+import { developmentSigner } from "@conun/sdk/node";
 import { type HDNodeWallet, Wallet } from "ethers";
 import type { Workplace } from "../../cli/src/local/market.ts";
-import { type Anvil, startAnvil } from "./anvil.ts";
-import { startGeth } from "./geth.ts";
+import { type Anvil, asAnvil } from "./anvil.ts";
+import { startChosenNode } from "./chosen-node.ts";
 import type { ChainNode } from "./node.ts";
 import { mixer } from "./programs.ts";
 import { StorageProcess } from "./storage.ts";
@@ -100,38 +100,21 @@ export class Market {
   ): Promise<Market> {
     // Hundreds of scenarios do not wait for blocks: what several transactions in one do is seen where a pace is given, and on geth.
     const pace = ["--block-time", String(blockSeconds ?? 1), ...(blockSeconds === undefined ? ["--mixed-mining"] : [])];
-    const anvil = await startAnvil("--chain-id", String(chainId), ...pace, "--hardfork", "cancun");
-    return Market.#on(anvil, chain, games);
+    return Market.on(
+      await startChosenNode("--chain-id", String(chainId), ...pace, "--hardfork", "cancun"),
+      chain,
+      games,
+    );
   }
 
-  /**
-   * Opens one on geth, whose time nobody can set forward: what waits for an hour takes an hour.
-   *
-   * @param program Path of geth.
-   */
-  static async onGeth(
-    program: string,
-    chain: Partial<ChainParameters> = {},
-    games: Partial<GameParameters> = {},
-  ): Promise<Market> {
-    const geth = await startGeth(program);
-    try {
-      await geth.fund(developmentAddress(0), 100n * COINS);
-    } catch (error) {
-      await geth.stop();
-      throw error;
-    }
-    return Market.#on(geth, chain, games);
-  }
-
-  static async #on(node: ChainNode, chain: Partial<ChainParameters>, games: Partial<GameParameters>): Promise<Market> {
+  /** Opens one on a node, which ends with it. Parameters as for {@link Market.open}. */
+  static async on(node: ChainNode, chain: Partial<ChainParameters>, games: Partial<GameParameters>): Promise<Market> {
     const folder = mkdtempSync(join(tmpdir(), "conun-scenario-"));
     try {
       const storage = new StorageProcess(folder, "storage");
       const { chainParameters, gameParameters, ...local } = parametersOf.local;
       const parameters = {
         ...local,
-        holder: developmentAddress(0),
         chainParameters: { ...chainParameters, ...chain },
         gameParameters: { ...gameParameters, ...games },
       };
@@ -158,8 +141,7 @@ export class Market {
 
   /** The node, for what development chains alone can do. */
   get anvil(): Anvil {
-    if (!("save" in this.node)) throw new Error("this market is not on a development chain");
-    return this.node as Anvil;
+    return asAnvil(this.node);
   }
 
   /** Ends everything; the folder stays until {@link Market.remove}. */

@@ -1,6 +1,10 @@
+export const MNEMONIC = "test test test test test test test test test test test junk";
+
 /** A node with a chain of its own for a test, on a free port of this machine. */
 export interface ChainNode {
   readonly url: string;
+  /** The mnemonic of its funded accounts: publicly known. The node itself signs for the first one. */
+  readonly mnemonic: string;
   /** A raw request to the node. */
   request(method: string, ...params: unknown[]): Promise<unknown>;
   /** Gives a new account so much of the chain's coin, in wei. */

@@ -18,12 +18,12 @@ const PRIMES: readonly (readonly [string, string])[] = [
 describeScenarios("nothing but the two commands", con("1"), (stage) => {
   it("an owner stakes and authorises, an operator works, a requester prepays and gets its files, each with a key of its own", async () => {
     const { market, requester } = stage();
-    const { folder, deployment, anvil, storage } = market;
+    const { folder, deployment, node, storage } = market;
     const password = join(folder, PASSWORD_FILE);
     const deploymentFile = join(folder, "deployment.json");
     writeFileSync(password, market.password, { mode: 0o600 });
     writeFileSync(deploymentFile, JSON.stringify(deployment));
-    const network = ["--rpc", anvil.url, "--deployment", deploymentFile, "--output", "json"];
+    const network = ["--rpc", node.url, "--deployment", deploymentFile, "--output", "json"];
     const run = async (source: string, args: readonly string[], input?: string): Promise<Record<string, unknown>> => {
       const name = args
         .slice(0, 2)
@@ -48,9 +48,10 @@ describeScenarios("nothing but the two commands", con("1"), (stage) => {
     const worker = (args: readonly string[]) => run("worker-node/src/main.ts", [...args, ...machine, ...places]);
     writeFileSync(join(folder, "worker.toml"), `lock_dir = ${JSON.stringify(join(folder, "locks"))}\n`);
     const { operator } = await worker(["init"]);
-    await market.setCoins(String(operator), 10n ** 20n);
+    await node.fund(String(operator), 10n ** 20n);
     const purse = ["--wallet", join(folder, "owner.json"), "--wallet-password-file", password, "--yes"];
     await worker(["stake", "setup", "500", ...purse]);
+    expect(await worker(["doctor"])).to.include({ fail: 0 });
     const working = ["start", ...machine, ...places, ...network];
     const running = start("worker-node/src/main.ts", working, { name: "worker", folder });
     await running.line();

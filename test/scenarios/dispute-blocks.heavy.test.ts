@@ -1,5 +1,6 @@
 import { con } from "@conun/sdk";
 import { expect } from "chai";
+import { isOnGeth } from "../lib/chosen-node.ts";
 import { begun } from "../lib/dispute/affair.ts";
 import { Hand } from "../lib/dispute/hand.ts";
 import { LIES } from "../lib/dispute/lies.ts";
@@ -21,16 +22,15 @@ describeDisputes(
       this.timeout(1_200_000);
       const { market, requester } = stage();
       const { client } = requester;
-      // One block a second, whoever sends what.
-      await market.request("evm_setIntervalMining", 1);
+      // One block a second, whoever sends what: geth does so by itself.
+      if (!isOnGeth) await market.request("evm_setIntervalMining", 1);
       const watch = await market.hire({
         name: "watcher",
         watches: true,
         config: { watch: ["share = 1", "cores = 1"] },
       });
       await watch.start();
-      const liars: Hand[] = [];
-      for (const _ of PLAYED) liars.push(await Hand.hire(market, STAKE));
+      const liars = await Promise.all(PLAYED.map(() => Hand.hire(market, STAKE)));
       await Promise.all(
         PLAYED.map(async ({ manner, position = 0, tasks = 1, tell, what }, i) => {
           const liar = liars[i] as Hand;

@@ -81,7 +81,7 @@ describeDisputes("a chain that does not behave", (stage) => {
 
   it("the watcher's connection breaks with every move: it goes on when it is back, and wins", async () => {
     const { market, requester } = stage();
-    const wire = await openWire(market.anvil.url);
+    const wire = await openWire(market.node.url);
     market.defer(() => wire.stop());
     const { worker, seat, said } = await lying();
     const watcher = await Watcher.hire(market, { rpc: wire.url });

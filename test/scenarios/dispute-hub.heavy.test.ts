@@ -18,8 +18,8 @@ describeDisputes(
       const owner = await market.account();
       const worker = await market.hire(forProofs("worker", { owner }));
       const hub = await market.hire({ name: "hub", watches: true, config: { defend: [`for = ["${owner.address}"]`] } });
-      const { deployment, anvil } = market;
-      const wallet = await createClient({ rpc: anvil.url, deployment, signer: owner, pollingMs: 30 });
+      const { deployment, node } = market;
+      const wallet = await createClient({ rpc: node.url, deployment, signer: owner, pollingMs: 30 });
       market.defer(() => wallet.close());
       await setDefender(wallet, { defender: hub.operator });
 

@@ -14,7 +14,7 @@ const CUT_MS = 4_000;
 describeScenarios("a connection to the chain that fails", con("1000"), (stage) => {
   it("drops while a batch is computed and before it is revealed: the worker goes on when it is back", async () => {
     const { market, requester } = stage();
-    const wire = await openWire(market.anvil.url);
+    const wire = await openWire(market.node.url);
     market.defer(() => wire.stop());
     const config = { work: ["cores = 1", "short_batch_seconds = 0"] };
     const [worker] = await market.staff({ name: "remote", rpc: wire.url.replace("http", "ws"), config });
@@ -45,7 +45,7 @@ describeScenarios("a service of the chain that misbehaves", con("1000"), (stage)
     const { market } = stage();
     // One of two nodes lags, receipts are late, broadcasts time out though they arrive, and the first block is not there.
     const faults = { lag: 2, receiptsAfterMs: 1_500, errorEvery: 37, timeoutEvery: 2, headless: true };
-    const service = await RpcService.open(market.anvil.url, faults);
+    const service = await RpcService.open(market.node.url, faults);
     market.defer(() => service.stop());
     const [worker] = await market.staff({ name: "patient", rpc: service.url });
     if (worker === undefined) throw new Error("nobody was hired");

@@ -28,7 +28,7 @@ describe("a defender that looks at the chain from time to time", function () {
   });
 
   it("sees each move in time though a node lags, wins, and asks for little", async () => {
-    const service = await RpcService.open(market.anvil.url, { lag: 3 });
+    const service = await RpcService.open(market.node.url, { lag: 3 });
     market.defer(() => service.stop());
     const requester = await market.requester(con("100"), market.storage.url, 500);
     const config = { work: ["cores = 1"], price: ['per_task = "0.000000000001"'] };

@@ -15,7 +15,7 @@ import { settleExactly, stakeLost } from "../lib/scenario.ts";
 const FAULTS: ServiceFaults = { lag: 3, receiptsAfterMs: 3_000, errorEvery: 29, timeoutEvery: 3 };
 
 async function serviceOf(market: Market, faults = FAULTS): Promise<RpcService> {
-  const service = await RpcService.open(market.anvil.url, faults);
+  const service = await RpcService.open(market.node.url, faults);
   market.defer(() => service.stop());
   return service;
 }

@@ -84,19 +84,19 @@ describeScenarios("storage that fails", con("1000"), (stage) => {
 
   it("a storage that asks for a token: it takes the outputs of the job's worker, who has none, and nothing else", async () => {
     const { market } = stage();
-    const { folder, anvil, deployment } = market;
+    const { folder, node, deployment } = market;
     const [tokenFile, deploymentFile] = [join(folder, "token"), join(folder, "deployment-of-storage.json")];
     const token = "a token that the worker does not have";
     writeFileSync(tokenFile, token, { mode: 0o600 });
     writeFileSync(deploymentFile, JSON.stringify(deployment));
-    const chain = ["--rpc", anvil.url, "--deployment", deploymentFile];
+    const chain = ["--rpc", node.url, "--deployment", deploymentFile];
     const guarded = new StorageProcess(folder, "guarded", ["--token-file", tokenFile, ...chain]);
     await guarded.start();
     market.defer(() => guarded.stop());
     const signer = await market.account();
     await market.give(signer.address, con("100"));
     const place = { storage: guarded.url, storageToken: token };
-    const requester = await Conun.connect({ rpc: anvil.url, deployment, signer, ...place, pollingMs: 50 });
+    const requester = await Conun.connect({ rpc: node.url, deployment, signer, ...place, pollingMs: 50 });
     market.defer(() => requester.close());
 
     const job = await post(requester, [mixerInput(1000, 10), mixerInput(1000, 11)], { batchSize: 1 });
@@ -126,10 +126,10 @@ describeScenarios("storage that fails", con("1000"), (stage) => {
     market.defer(() => closed.stop());
     const signer = await market.account();
     await market.give(signer.address, con("100"));
-    const { anvil, deployment } = market;
+    const { node, deployment } = market;
     const service = httpStorage({ url: closed.url, token: "another token" });
     const deaf = Object.assign(service, { expectOutputs: undefined });
-    const requester = await Conun.connect({ rpc: anvil.url, deployment, signer, storage: deaf, pollingMs: 50 });
+    const requester = await Conun.connect({ rpc: node.url, deployment, signer, storage: deaf, pollingMs: 50 });
     market.defer(() => requester.close());
     const job = await post(requester, [mixerInput(1000, 12)], { batchSize: 1 });
     await refusalOf(["outputs-refused"]);

@@ -33,7 +33,7 @@ describeScenarios(
 
     before(async () => {
       const { market } = stage();
-      const hire = () => Hand.hire(market, con("100"), market.anvil.url, market.deployment.market);
+      const hire = () => Hand.hire(market, con("100"), market.node.url, market.deployment.market);
       hands = [await hire(), await hire()];
       [honest] = (await market.staff({ name: "ada" })) as [WorkerProcess];
     });

@@ -20,7 +20,7 @@ describeScenarios(
     it("a job goes round between two owners of different stake, and nobody claims before it is drawn", async () => {
       const { market, requester } = stage();
       // The chain has moved on before it is asked for the seed.
-      const wire = await openWire(market.anvil.url, { text: DRAW, ms: 1500 });
+      const wire = await openWire(market.node.url, { text: DRAW, ms: 1500 });
       market.defer(() => wire.stop());
       const config = { work: ["cores = 1", "lookahead_seconds = 1"] };
       const small = await market.hire({ name: "small", config, rpc: wire.url, stake: con("250") });

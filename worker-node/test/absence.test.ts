@@ -39,8 +39,8 @@ describe("a worker that was away", function () {
     stage = await Stage.open(GAMES);
     folder = stage.folder();
     await stage.staff(OWNER, OPERATOR, 0n, 10n ** 21n);
-    const { anvil, deployment } = stage;
-    attacker = await createClient({ rpc: anvil.url, deployment, signer: stage.wallet(ATTACKER), pollingMs: 50 });
+    const { node, deployment } = stage;
+    attacker = await createClient({ rpc: node.url, deployment, signer: stage.wallet(ATTACKER), pollingMs: 50 });
   });
   after(async () => {
     await worker?.stop();
@@ -53,7 +53,7 @@ describe("a worker that was away", function () {
     lines = [];
     worker = await createWorker({
       operator: stage.wallet(OPERATOR),
-      ...{ rpc: stage.anvil.url, deployment: stage.deployment, dataDir: folder, lockDir: folder },
+      ...{ rpc: stage.node.url, deployment: stage.deployment, dataDir: folder, lockDir: folder },
       ...{ config: { work: { cores: 1 } }, log: pino({}, { write: (line) => void lines.push(JSON.parse(line)) }) },
     });
     await worker.start();

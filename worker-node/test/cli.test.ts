@@ -22,7 +22,7 @@ describe("conun-worker, the command", function () {
     folder = mkdtempSync(join(tmpdir(), "conun-worker-cli-"));
     writeFileSync(join(folder, "password"), "correct horse\n", { mode: 0o600 });
     await saveNetwork(
-      { name: "local", rpc: [stage.anvil.url], storage: [stage.storage.url], deployment: stage.deployment },
+      { name: "local", rpc: [stage.node.url], storage: [stage.storage.url], deployment: stage.deployment },
       { path: join(folder, "local-network.json") },
     );
   });

@@ -43,8 +43,8 @@ describe("disputes of a worker", function () {
     stage = await Stage.open(GAMES);
     await stage.staff(1, HONEST, 0n, 10n ** 21n);
     await stage.staff(3, LIAR, 0n, 10n ** 21n);
-    const { anvil, deployment } = stage;
-    attacker = await createClient({ rpc: anvil.url, deployment, signer: stage.wallet(ATTACKER), pollingMs: 50 });
+    const { node, deployment } = stage;
+    attacker = await createClient({ rpc: node.url, deployment, signer: stage.wallet(ATTACKER), pollingMs: 50 });
   });
   afterEach(async function () {
     if (this.currentTest?.state === "failed") for (const log of logs) process.stderr.write(`${log()}\n`);
@@ -62,7 +62,7 @@ describe("disputes of a worker", function () {
   function launch(index: number, folder: string, more: Partial<ProcessOptions> = {}): ChildProcess {
     const options: ProcessOptions = {
       privateKey: stage.wallet(index).privateKey as Hex,
-      rpc: stage.anvil.url,
+      rpc: stage.node.url,
       deployment: stage.deployment,
       dataDir: folder,
       lockDir: folder,
@@ -101,7 +101,7 @@ describe("disputes of a worker", function () {
     const liar = await createWorker(
       {
         operator: stage.wallet(LIAR),
-        ...{ rpc: stage.anvil.url, deployment: stage.deployment, log, config: { work: { cores: 1 } } },
+        ...{ rpc: stage.node.url, deployment: stage.deployment, log, config: { work: { cores: 1 } } },
         ...{ dataDir: stage.folder(), lockDir: stage.folder() },
       },
       {

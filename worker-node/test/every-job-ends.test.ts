@@ -1,10 +1,21 @@
 import { setTimeout as sleep } from "node:timers/promises";
-import { batchCount, con, getJobState, getTerms, type JobId, type JobState } from "@conun/sdk";
+import {
+  batchCount,
+  claim,
+  close,
+  con,
+  createClient,
+  getJobState,
+  getTerms,
+  type JobId,
+  type JobState,
+} from "@conun/sdk";
 import { isHeld } from "@conun/sdk/protocol";
 import { expect } from "chai";
 import fc from "fast-check";
 import { pino } from "pino";
 import { worstCaseOf } from "../../sdk/src/requester/plan.ts";
+import { until } from "../../test/lib/until.ts";
 import { createWorker } from "../src/node.ts";
 import type { Worker, WorkerModules } from "../src/worker.ts";
 import { primesUpTo, Stage } from "./lib/stage.ts";
@@ -61,13 +72,19 @@ describe("every job ends", function () {
     const log = pino({ level: "info" }, { write: (line: string) => void lines.push(`${n} ${nature}: ${line}`) });
     const worker = await createWorker(
       {
-        ...{ operator: stage.wallet(2 * n + 2), rpc: stage.anvil.url, deployment: stage.deployment, log },
+        ...{ operator: stage.wallet(2 * n + 2), rpc: stage.node.url, deployment: stage.deployment, log },
         ...{ dataDir: stage.folder(), lockDir: stage.folder(), config: { work: { cores: 1 } } },
       },
       modulesOf(nature, seconds),
     );
     await worker.start();
     return worker;
+  }
+
+  async function worstCaseOfBatch(size: number): Promise<bigint> {
+    const { requesterFee: fee } = await getTerms(stage.requester);
+    const cost = { taskFee: 0n, stepPrice: CHEAP.maxStepPrice, replicas: 1, maxReplicas: 1, fee };
+    return worstCaseOf(BigInt(size), CHEAP.limits.steps, cost);
   }
 
   /** Batches that have not ended and that nobody holds. */
@@ -88,6 +105,24 @@ describe("every job ends", function () {
     }
   }
 
+  it("also where all of its budget is held by a claim that somebody has left, far from where a worker looks first", async () => {
+    const [tasks, operator] = [40, stage.wallet(2).address];
+    const { jobId, spec } = await stage.post({
+      inputs: primesUpTo(...Array.from({ length: tasks }, (_, i) => i)),
+      ...stage.provable({ ...CHEAP, commitTimeout: 10 }),
+      budget: await worstCaseOfBatch(1),
+    });
+    const batch = (BigInt(operator) + 30n) % BigInt(tasks);
+    const gone = await createClient({ rpc: stage.node.url, deployment: stage.deployment, signer: stage.wallet(4) });
+    await claim(gone, { spec, claims: [{ batch, slot: 0 }] }).finally(() => gone.close());
+    await stage.pass(11);
+    const worker = await hire(0, "honest", 0);
+    const isSettled = async () =>
+      (await getJobState(stage.requester, { jobId })).batches.get(batch)?.status === "settled";
+    await until("the batch is taken over", isSettled, { seconds: 60 }).finally(() => worker.stop());
+    await close(stage.requester, { spec });
+  });
+
   it("whatever its shape and whoever works on it; and each batch that nobody holds has somebody who will take it", async () => {
     await fc.assert(
       fc.asyncProperty(shapes, async ({ tasks, batches, seconds, held, natures }) => {
@@ -100,9 +135,7 @@ describe("every job ends", function () {
           (["honest", ...natures] as const).map((nature, n) => hire(n, nature, seconds / tasks)),
         );
         try {
-          const { requesterFee: fee } = await getTerms(stage.requester);
-          const cost = { taskFee: 0n, stepPrice: CHEAP.maxStepPrice, replicas: 1, maxReplicas: 1, fee };
-          const each = worstCaseOf(BigInt(batchSize), CHEAP.limits.steps, cost);
+          const each = await worstCaseOfBatch(batchSize);
           // Not so little that there are hundreds of rounds. Tasks take a twentieth of their steps at most.
           const atOnce = BigInt(Math.max(held, Math.ceil(count / 12)));
           const { jobId } = await stage.post({

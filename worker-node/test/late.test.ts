@@ -33,7 +33,7 @@ describe("a worker that wakes when the time for its claims is over", function ()
     let runs = 0;
     worker = await createWorker(
       {
-        ...{ operator: stage.wallet(OPERATOR), rpc: stage.anvil.url, deployment: stage.deployment },
+        ...{ operator: stage.wallet(OPERATOR), rpc: stage.node.url, deployment: stage.deployment },
         ...{ dataDir, lockDir: dataDir, log, config: { work: { cores: 1, short_batch_seconds: 0 } } },
       },
       {

@@ -28,7 +28,7 @@ describe("somebody who starts a worker without stake", function () {
     folder = stage.folder();
     signer = await startSigner([stage.wallet(OPERATOR).privateKey]);
     await saveNetwork(
-      { name: "local", rpc: [stage.anvil.url], storage: [stage.storage.url], deployment: stage.deployment },
+      { name: "local", rpc: [stage.node.url], storage: [stage.storage.url], deployment: stage.deployment },
       { path: join(folder, "local-network.json") },
     );
   });

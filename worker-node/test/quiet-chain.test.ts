@@ -15,7 +15,7 @@ describe("a worker on a chain that makes blocks only for transactions", function
   let worker: Worker | undefined;
 
   before(async () => {
-    stage = await Stage.open();
+    stage = await Stage.open({}, { lotteryBlocks: 1 });
     await stage.staff(OWNER, OPERATOR, con("100"), con("1000"));
     await stage.anvil.request("evm_setIntervalMining", 0);
     await stage.anvil.request("evm_setAutomine", true);
@@ -25,10 +25,10 @@ describe("a worker on a chain that makes blocks only for transactions", function
     await stage?.close();
   });
 
-  it("brings a job to its end though nobody else sends anything, and sends little for that", async () => {
+  it("brings a job to its end through its lottery and its window though nobody else sends anything, and sends little for that", async () => {
     const dataDir = stage.folder();
     worker = await createWorker({
-      ...{ operator: stage.wallet(OPERATOR), rpc: stage.anvil.url, deployment: stage.deployment },
+      ...{ operator: stage.wallet(OPERATOR), rpc: stage.node.url, deployment: stage.deployment },
       ...{ dataDir, lockDir: dataDir, log: pino({ level: process.env.LOG_LEVEL ?? "silent" }) },
       config: { work: { cores: 1 } },
     });
@@ -40,6 +40,6 @@ describe("a worker on a chain that makes blocks only for transactions", function
     });
     const events = new Set(state.timeline.map(({ log }) => log.blockNumber));
     const blocks = (await stage.requester.provider.getBlockNumber()) - state.postedBlock + 1;
-    expect(blocks - events.size, "blocks without an event").to.be.at.most(2);
+    expect(blocks - events.size, "blocks without an event").to.be.at.most(4);
   });
 });

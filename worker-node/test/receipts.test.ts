@@ -18,7 +18,7 @@ describe("a worker whose endpoint shows no receipts", function () {
   before(async () => {
     stage = await Stage.open();
     await stage.staff(OWNER, OPERATOR);
-    service = await RpcService.open(stage.anvil.url, { receiptsAfterMs: 3_600_000 });
+    service = await RpcService.open(stage.node.url, { receiptsAfterMs: 3_600_000 });
   });
   after(async () => {
     await Promise.all([...workers].map((worker) => worker.stop()));

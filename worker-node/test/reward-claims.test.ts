@@ -23,11 +23,11 @@ describe("rewards of past months", function () {
   }
 
   it("are claimed by the worker, for its owner", async () => {
-    const { requester, anvil, deployment } = stage;
+    const { requester, node, deployment } = stage;
     const month = await readContract(requester, "rewards", "firstMonth", []);
     await toMonth(month);
     const worker = await createWorker({
-      ...{ operator: stage.wallet(2), rpc: anvil.url, deployment, dataDir: stage.folder(), lockDir: stage.folder() },
+      ...{ operator: stage.wallet(2), rpc: node.url, deployment, dataDir: stage.folder(), lockDir: stage.folder() },
       config: { work: { cores: 1 }, pay: { withdraw_above: "0" } },
       log: pino({ level: "silent" }),
     });

@@ -44,7 +44,7 @@ describe("conun-worker stake", function () {
     await writeKeystore(options.wallet, privateKey, [filePassword(password)], { scryptN: 4096 });
     await transfer(stage.requester, { to: owner(), amount: con("2000") });
     const env = { CONUN_CONFIG_DIR: folder, CONUN_DATA_DIR: folder };
-    const loaded = loadConfig({ env, flags: { rpc: [stage.anvil.url], deployment } });
+    const loaded = loadConfig({ env, flags: { rpc: [stage.node.url], deployment } });
     const out: CommandContext["out"] = {
       ...{ format: "json", live: false, raw: async () => undefined },
       result: (value, text) => {

@@ -35,7 +35,7 @@ describe("workers that hold the same batches", function () {
     for (let n = 0; n < WORKERS; n++) {
       const dataDir = stage.folder();
       const worker = await createWorker({
-        ...{ operator: stage.wallet(2 * n + 2), rpc: stage.anvil.url, deployment: stage.deployment },
+        ...{ operator: stage.wallet(2 * n + 2), rpc: stage.node.url, deployment: stage.deployment },
         ...{ dataDir, lockDir: dataDir, log, config: { work: { cores: 1 } } },
       });
       workers.push(worker);

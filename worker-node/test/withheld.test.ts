@@ -47,11 +47,11 @@ describe("withheld results", function () {
   before(async () => {
     stage = await Stage.open(GAMES);
     await stage.staff(OWNER, LIAR, 0n, 10n ** 21n);
-    const { anvil, deployment } = stage;
-    liar = await createClient({ rpc: anvil.url, deployment, signer: stage.wallet(LIAR), pollingMs: 50 });
+    const { node, deployment } = stage;
+    liar = await createClient({ rpc: node.url, deployment, signer: stage.wallet(LIAR), pollingMs: 50 });
     watcher = await createWorker({
       operator: stage.wallet(WATCHER),
-      ...{ rpc: anvil.url, deployment, dataDir: stage.folder(), lockDir: stage.folder(), works: false },
+      ...{ rpc: node.url, deployment, dataDir: stage.folder(), lockDir: stage.folder(), works: false },
       ...{ log: pino({ level: "silent" }), config: { work: { cores: 1 }, watch: { enabled: true, share: 1 } } },
     });
     await watcher.start();

@@ -5,6 +5,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { con, getAccount, getBalance, getCredit, getJobState, type Hex, type JobId, type JobState } from "@conun/sdk";
 import { expect } from "chai";
 import { pino } from "pino";
+import { itWithAnvil } from "../../test/lib/chosen-node.ts";
 import type { ConfigInput } from "../src/config/schema.ts";
 import { WorkerError, workerError } from "../src/errors.ts";
 import { createWorker } from "../src/node.ts";
@@ -56,7 +57,7 @@ describe("worker", function () {
     const worker = await createWorker(
       {
         operator: stage.wallet(operatorOf(n)),
-        rpc: stage.anvil.url,
+        rpc: stage.node.url,
         deployment: stage.deployment,
         dataDir,
         lockDir: stage.folder(),
@@ -154,7 +155,7 @@ describe("worker", function () {
     expect(other.stake < 1_000_000_000n).to.equal(true);
   });
 
-  it("comes again where too few came for a quorum, with the result that it has", async () => {
+  itWithAnvil("comes again where too few came for a quorum, with the result that it has", async () => {
     let runs = 0;
     const counting: WorkerModules = {
       execute: (honest) => (task, signal) => {
@@ -264,7 +265,7 @@ describe("worker", function () {
     const lockDir = stage.folder();
     const options = {
       operator: stage.wallet(operatorOf(0)),
-      rpc: stage.anvil.url,
+      rpc: stage.node.url,
       deployment: stage.deployment,
       lockDir,
     };

@@ -3,8 +3,8 @@ import { Conun, con } from "@conun/sdk";
 import { expect } from "chai";
 import { startApp } from "../../../cli/src/local/app.ts";
 import { startForgers } from "../../../cli/src/local/forgers.ts";
-import { startLocalMarket } from "../../../cli/src/local/market.ts";
 import { barriers } from "../lib/axe.ts";
+import { startMarket } from "../lib/market.ts";
 import { hasBrowser, visit } from "../lib/stage.ts";
 
 const PRIMES = readFileSync(new URL("../../../examples/primes/primes.wasm", import.meta.url));
@@ -22,7 +22,7 @@ describe("a wrong result in a real browser", function () {
 
   it("is refuted from the page alone, over a reload; its dispute shows the step that decided, offline too", async () => {
     const { signal } = new AbortController();
-    const market = await startLocalMarket({ signal });
+    const market = await startMarket({ signal });
     stage.defer(() => market.stop());
     const { chain, deployment, storage } = market;
     const forgers = await startForgers(market, [market.account(10)], { signal, onError: () => undefined });

@@ -1,6 +1,7 @@
 import { type Address, Conun, con, jobId } from "@conun/sdk";
 import { expect } from "chai";
 import type { Page } from "playwright-core";
+import { itWithAnvil } from "../../../test/lib/chosen-node.ts";
 import { barriers } from "../lib/axe.ts";
 import { approvedProject } from "../lib/project.ts";
 import { hasBrowser, openStage, type Stage } from "../lib/stage.ts";
@@ -65,7 +66,8 @@ describe("the token's economy, by somebody with a wallet", function () {
     expect(await barriers(page)).to.deep.equal([]);
   });
 
-  it("buys CON with a permit, after it was told what is taken and what comes back", async () => {
+  // The page has the local chain sign the permit.
+  itWithAnvil("buys CON with a permit, after it was told what is taken and what comes back", async () => {
     await page.goto(`${stage.url}#/economy/sale`);
     await page.getByLabel("What you pay").fill("1.5");
     await page.getByText("for $3,000").waitFor();
@@ -92,7 +94,7 @@ describe("the token's economy, by somebody with a wallet", function () {
     await page.locator(".large").getByText("12.5").waitFor();
   });
 
-  it("posts work that a research project pays for", async () => {
+  itWithAnvil("posts work that a research project pays for", async () => {
     const { address } = stage.market.account(READER);
     const id = await approvedProject(stage.market, address as Address, con("50"));
     await page.reload();

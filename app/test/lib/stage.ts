@@ -2,9 +2,10 @@ import { con } from "@conun/sdk";
 import type { Browser, BrowserContextOptions, Page } from "playwright-core";
 import { startApp } from "../../../cli/src/local/app.ts";
 import { hireCrew } from "../../../cli/src/local/crew.ts";
-import { type LocalMarket, startLocalMarket } from "../../../cli/src/local/market.ts";
+import type { LocalMarket } from "../../../cli/src/local/market.ts";
 import { startSubgraph } from "../../../subgraph/node/subgraph.ts";
 import { hasBrowser, launch } from "./chromium.ts";
+import { startMarket } from "./market.ts";
 
 export { hasBrowser };
 
@@ -53,9 +54,11 @@ export function openStage({ graph = false }: { readonly graph?: boolean } = {}):
 
 async function build(graph: boolean): Promise<Stage> {
   const { signal } = new AbortController();
-  const market = await startLocalMarket({ sale: {}, signal });
+  const market = await startMarket({ sale: {}, signal });
   stage.defer(() => market.stop());
-  for (let index = 1; index < 4; index++) await market.give(market.account(index).address, con("10000"));
+  await market.setUp(() =>
+    Promise.all([1, 2, 3].map((index) => market.give(market.account(index).address, con("10000")))),
+  );
   const owners = [0, 1].map((index) => ({ owner: market.account(FIRST_OWNER + index) }));
   const crew = await hireCrew(market, owners, { logLevel: "silent", signal });
   stage.defer(() => crew.stop());

@@ -1,9 +1,11 @@
+import { developmentAddress, developmentSigner } from "@conun/sdk/node";
+import { JsonRpcProvider, type TransactionRequest, type Wallet } from "ethers";
 import type { Page } from "playwright-core";
 
 export interface TestWalletOptions {
-  /** Address of the local chain, which signs: its accounts are open to anyone. */
+  /** Address of the chain. */
   readonly rpc: string;
-  /** Account that the wallet has first. */
+  /** Account that the wallet has first: it has the keys of all that the local chain funds. */
   readonly address: string;
   /** Id of the chain that the wallet is on first, where that is another one than the page's. */
   readonly chainId?: number;
@@ -25,7 +27,12 @@ interface Inside {
   readonly calls: string[];
   use(address: string | undefined): void;
 }
-type WithWallet = typeof globalThis & { testWallet: Inside };
+type WithWallet = typeof globalThis & {
+  testWallet: Inside;
+  testWalletSigns(method: string, params: unknown): Promise<string>;
+};
+
+const ACCOUNTS = 20;
 
 /**
  * A wallet that announces itself to the page by EIP-6963 as those of people do, and agrees to everything.
@@ -35,7 +42,42 @@ type WithWallet = typeof globalThis & { testWallet: Inside };
  * await walletOf(page).refuse(true);
  */
 export async function installWallet(page: Page, options: TestWalletOptions): Promise<void> {
+  await page.exposeFunction("testWalletSigns", (method: string, params: unknown) =>
+    method === "eth_sendTransaction" ? send(options.rpc, params) : signTyped(params),
+  );
   await page.addInitScript(wallet, options);
+}
+
+function keyOf(address: string): Wallet {
+  for (let index = 0; index < ACCOUNTS; index++) {
+    if (developmentAddress(index).toLowerCase() === address.toLowerCase()) return developmentSigner(index);
+  }
+  throw new Error(`the wallet has no key of ${address}`);
+}
+
+/** Chooses number and fees, as wallets do. @returns the hash. */
+async function send(rpc: string, params: unknown): Promise<string> {
+  const [{ from, to, data, value, gas }] = params as [{ from: string; gas?: string } & Required<TransactionRequest>];
+  const provider = new JsonRpcProvider(rpc);
+  try {
+    return (
+      await keyOf(from)
+        .connect(provider)
+        .sendTransaction({ to, data, value, gasLimit: gas ?? null })
+    ).hash;
+  } finally {
+    provider.destroy();
+  }
+}
+
+function signTyped(params: unknown): Promise<string> {
+  const [address, text] = params as [string, string];
+  const {
+    domain,
+    types: { EIP712Domain: _, ...types },
+    message,
+  } = JSON.parse(text);
+  return keyOf(address).signTypedData(domain, types, message);
 }
 
 export function walletOf(page: Page): TestWallet {
@@ -104,6 +146,9 @@ function wallet({ rpc, address, chainId, isNew = false }: TestWalletOptions): vo
           if (!known) fail(4902, "Unrecognized chain ID.");
           chain = undefined;
           return null;
+        case "eth_sendTransaction":
+        case "eth_signTypedData_v4":
+          return (globalThis as WithWallet).testWalletSigns(method, params);
         default:
           return ask(method, params);
       }

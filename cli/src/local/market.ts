@@ -53,9 +53,13 @@ const PATH = "m/44'/60'/0'/0/";
 
 /** Starts a market on this machine; all of it listens on the loopback interface only and is kept in memory. */
 export async function startLocalMarket(options: LocalMarketOptions): Promise<LocalMarket> {
+  return startMarketOn(await startChain({ port: options.port ?? 0, signal: options.signal }), options);
+}
+
+/** As {@link startLocalMarket}, on a chain that signs for its first account. The chain ends with the market. */
+export async function startMarketOn(chain: Chain, options: Omit<LocalMarketOptions, "port">): Promise<LocalMarket> {
   const { signal } = options;
   await using started = new AsyncDisposableStack();
-  const chain = await startChain({ port: options.port ?? 0, signal });
   started.defer(() => chain.stop());
   const storage = createStorageService({ dataDir: null, httpPort: options.storagePort ?? 0 });
   const starting = startStorage(storage);

@@ -39,7 +39,7 @@ export async function openIndexed(): Promise<Indexed> {
     const { deployment, folder, storage } = market;
     const copy = { build: BUILD, folder: join(folder, "subgraph"), deployment, network: NETWORK };
     const manifest = await copySubgraph(copy);
-    const places = { rpc: market.anvil.url, ipfs: storage.url, postgres: (await database).url };
+    const places = { rpc: market.node.url, ipfs: storage.url, postgres: (await database).url };
     return startGraphNode({ ...places, manifest, network: NETWORK, signal, log: (line) => log.push(line) });
   };
   const node = start();

@@ -67,7 +67,7 @@ export async function live(market: Market): Promise<Past> {
   const [requester, sponsor] = [await market.requester(con("1000")), await market.requester(con("50"))];
   const { market: votes, disputeGame: proofs } = market.deployment;
   const scopes = [votes, votes, votes, proofs, proofs];
-  const hands = await Promise.all(scopes.map((scope) => Hand.hire(market, STAKE, market.anvil.url, scope)));
+  const hands = await Promise.all(scopes.map((scope) => Hand.hire(market, STAKE, market.node.url, scope)));
   const [ann, liar, leaving, honest, forger] = hands as [Hand, Hand, Hand, Hand, Hand];
 
   const stage = { market, requester };

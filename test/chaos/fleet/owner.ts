@@ -33,8 +33,8 @@ export class Owner {
 
   static async create(market: Market): Promise<Owner> {
     const wallet = await market.account();
-    const { anvil, deployment } = market;
-    const client = await createClient({ rpc: anvil.url, deployment, signer: wallet, pollingMs: 100 });
+    const { node, deployment } = market;
+    const client = await createClient({ rpc: node.url, deployment, signer: wallet, pollingMs: 100 });
     market.defer(() => client.close());
     return new Owner(market, wallet, client);
   }

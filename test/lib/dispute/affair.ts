@@ -89,7 +89,7 @@ export function begun(market: Market, client: Client, { job }: Seat, at: { id: H
 /** A connection with a new account that has coins: somebody who challenges by hand. */
 export async function stranger(market: Market): Promise<Client> {
   const signer = await market.account();
-  const client = await createClient({ rpc: market.anvil.url, deployment: market.deployment, signer, pollingMs: 30 });
+  const client = await createClient({ rpc: market.node.url, deployment: market.deployment, signer, pollingMs: 30 });
   market.defer(() => client.close());
   return client;
 }

@@ -81,7 +81,7 @@ export class Hand {
   static async hire(
     market: Market,
     amount: bigint,
-    rpc: string = market.anvil.url,
+    rpc: string = market.node.url,
     scope: Address = market.deployment.disputeGame as Address,
   ): Promise<Hand> {
     const { deployment } = market;

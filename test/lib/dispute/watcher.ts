@@ -54,7 +54,7 @@ export class Watcher {
   }
 
   /** With coins for many games, playing at once. */
-  static async hire(market: Market, { rpc = market.anvil.url, of, ...settings }: Settings = {}): Promise<Watcher> {
+  static async hire(market: Market, { rpc = market.node.url, of, ...settings }: Settings = {}): Promise<Watcher> {
     const { signer = of === undefined ? await market.account() : undefined, ...options } = settings;
     const { deployment } = market;
     const client = of?.client ?? (await createClient({ rpc, deployment, signer, pollingMs: POLLING_MS }));

@@ -41,7 +41,7 @@ describe("fleet", function () {
     groups = join(dataDir, "fleet.toml");
     writeFileSync(groups, "[groups.default]\ncores = 1\n");
     hub = await createWorker({
-      ...{ operator: stage.wallet(2), rpc: stage.anvil.url, deployment: stage.deployment, log },
+      ...{ operator: stage.wallet(2), rpc: stage.node.url, deployment: stage.deployment, log },
       ...{ dataDir, lockDir: stage.folder() },
       // The hub's own machine computes nothing.
       config: { run: { mode: "never" }, work: { cores: 1 }, fleet: { enabled: true, port: 0, file: groups } },

@@ -37,7 +37,7 @@ describe("idle: a worker whose owner comes back", function () {
   async function hire(config: ConfigInput): Promise<void> {
     worker = await createWorker(
       {
-        ...{ operator: stage.wallet(2), rpc: stage.anvil.url, deployment: stage.deployment, log: createLog("silent") },
+        ...{ operator: stage.wallet(2), rpc: stage.node.url, deployment: stage.deployment, log: createLog("silent") },
         ...{ dataDir: stage.folder(), lockDir: stage.folder() },
         config: { ...config, work: { cores: 1, ...config.work } },
       },

@@ -33,7 +33,7 @@ export function killWorkers(place: () => JournalPlace): void {
     const folder = place().folder();
     const options: ProcessOptions = {
       privateKey: stage.wallet(OPERATOR).privateKey as Hex,
-      rpc: stage.anvil.url,
+      rpc: stage.node.url,
       deployment: stage.deployment,
       dataDir: folder,
       lockDir: folder,

@@ -57,7 +57,7 @@ export class Hubs {
     const stage = this.#stage;
     const options: ProcessOptions = {
       ...(await this.#settings(await testPostgres())),
-      ...{ privateKey: stage.wallet(OPERATOR).privateKey as Hex, rpc: stage.anvil.url, deployment: stage.deployment },
+      ...{ privateKey: stage.wallet(OPERATOR).privateKey as Hex, rpc: stage.node.url, deployment: stage.deployment },
       ...{ lockDir: stage.folder(), kill: undefined },
     };
     const child = spawn(process.execPath, ["--conditions=conun-source", SCRIPT, JSON.stringify(options)], {
@@ -70,11 +70,11 @@ export class Hubs {
 
   /** A hub that takes over when the one before it ends. */
   async standBy(postgres: string): Promise<Standby> {
-    const { anvil, deployment } = this.#stage;
+    const { node, deployment } = this.#stage;
     const { port, ...settings } = await this.#settings(postgres);
     const operator = this.#stage.wallet(OPERATOR);
     const hub = await createWorker({
-      ...{ ...settings, rpc: anvil.url, deployment, log, operator },
+      ...{ ...settings, rpc: node.url, deployment, log, operator },
       lockDir: settings.dataDir,
     });
     this.#ends.push(() => hub.stop());

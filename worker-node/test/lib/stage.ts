@@ -33,7 +33,9 @@ import {
 } from "@conun/sdk/storage";
 import { pin, programId, type TaskInput } from "@conun/vm";
 import { HDNodeWallet, type Wallet } from "ethers";
-import { type Anvil, startAnvil } from "../../../test/lib/anvil.ts";
+import { type Anvil, asAnvil } from "../../../test/lib/anvil.ts";
+import { startChosenNode } from "../../../test/lib/chosen-node.ts";
+import type { ChainNode } from "../../../test/lib/node.ts";
 
 /** What a test may change of a job. */
 export type JobOptions = Partial<JobSpec> & { readonly inputs: readonly TaskInput[]; readonly program?: Uint8Array };
@@ -54,15 +56,15 @@ const CHEAP = {
 
 /** A chain with the contracts, a storage service, a requester with CON, and folders that go away. */
 export class Stage {
-  readonly anvil: Anvil;
+  readonly node: ChainNode;
   readonly deployment: Deployment;
   readonly storage: StorageService;
   readonly requester: Client;
   readonly #folders: string[] = [];
   #salt = 0;
 
-  private constructor(anvil: Anvil, deployment: Deployment, storage: StorageService, requester: Client) {
-    this.anvil = anvil;
+  private constructor(node: ChainNode, deployment: Deployment, storage: StorageService, requester: Client) {
+    this.node = node;
     this.deployment = deployment;
     this.storage = storage;
     this.requester = requester;
@@ -70,7 +72,15 @@ export class Stage {
 
   /** @param games and @param chain What parameters differ in from those of the local chain. */
   static async open(games: Partial<GameParameters> = {}, chain: Partial<ChainParameters> = {}): Promise<Stage> {
-    const anvil = await startAnvil("--accounts", "20", "--hardfork", "cancun", "--block-time", "1", "--mixed-mining");
+    const node = await startChosenNode(
+      "--accounts",
+      "20",
+      "--hardfork",
+      "cancun",
+      "--block-time",
+      "1",
+      "--mixed-mining",
+    );
     const storage = createStorageService({ dataDir: null });
     try {
       const { gameParameters, chainParameters, ...local } = parametersOf.local;
@@ -79,19 +89,24 @@ export class Stage {
         chainParameters: { ...chainParameters, ...chain },
         gameParameters: { ...gameParameters, ...games },
       };
-      const [deployment] = await Promise.all([deployLocal(anvil.url, { parameters }), storage.start()]);
-      const signer = wallet(anvil, 0);
-      const requester = await createClient({ rpc: anvil.url, signer, deployment });
+      const [deployment] = await Promise.all([deployLocal(node.url, { parameters }), storage.start()]);
+      const signer = wallet(node, 0);
+      const requester = await createClient({ rpc: node.url, signer, deployment });
       await approve(requester, { spender: deployment.market, amount: con("1000000") });
-      return new Stage(anvil, deployment, storage, requester);
+      return new Stage(node, deployment, storage, requester);
     } catch (error) {
-      await anvil.stop();
+      await node.stop();
       throw error;
     }
   }
 
+  /** The node, for what development chains alone can do. */
+  get anvil(): Anvil {
+    return asAnvil(this.node);
+  }
+
   wallet(index: number): Wallet | HDNodeWallet {
-    return wallet(this.anvil, index);
+    return wallet(this.node, index);
   }
 
   folder(): string {
@@ -107,11 +122,11 @@ export class Stage {
    * @param proofs For jobs whose results are judged.
    */
   async staff(owner: number, operator: number, votes = con("1000"), proofs = 0n): Promise<void> {
-    const { deployment, requester, anvil } = this;
+    const { deployment, requester, node } = this;
     const ownerWallet = this.wallet(owner);
     const amount = votes + proofs;
     await transfer(requester, { to: ownerWallet.address as Hex, amount });
-    const client = await createClient({ rpc: anvil.url, signer: ownerWallet, deployment });
+    const client = await createClient({ rpc: node.url, signer: ownerWallet, deployment });
     try {
       const operatorWallet = this.wallet(operator);
       const deadline = 4_000_000_000;
@@ -202,11 +217,11 @@ export class Stage {
   async close(): Promise<void> {
     await this.requester.close();
     await this.storage.stop();
-    await this.anvil.stop();
+    await this.node.stop();
     for (const folder of this.#folders) rmSync(folder, { recursive: true, force: true });
   }
 }
 
-function wallet({ mnemonic }: Anvil, index: number): HDNodeWallet {
+function wallet({ mnemonic }: ChainNode, index: number): HDNodeWallet {
   return HDNodeWallet.fromPhrase(mnemonic, undefined, `m/44'/60'/0'/0/${index}`);
 }

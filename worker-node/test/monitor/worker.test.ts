@@ -19,7 +19,7 @@ describe("monitor of a worker", function () {
     await stage.staff(1, 2);
     dataDir = stage.folder();
     worker = await createWorker({
-      ...{ operator: stage.wallet(2), rpc: stage.anvil.url, deployment: stage.deployment, dataDir },
+      ...{ operator: stage.wallet(2), rpc: stage.node.url, deployment: stage.deployment, dataDir },
       ...{ lockDir: stage.folder(), log: createLog("silent") },
       config: { work: { cores: 1 }, monitor: { enabled: true, port: 0 } },
     });

@@ -1,16 +1,9 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { con, type Hex } from "@conun/sdk";
-import { serveApp } from "@conun/worker-node/cli";
 import { expect } from "chai";
-import { ChainJob } from "../../app/src/data/job-chain.ts";
-import { chainLog } from "../../app/src/data/log.ts";
-import { type Network, networks } from "../../app/src/data/network.ts";
-import { loadWorkers } from "../../app/src/data/workers.ts";
-import { hasBrowser, launch } from "../../app/test/lib/chromium.ts";
 import { startForgers } from "../../cli/src/local/forgers.ts";
 import { at } from "../../scripts/lib/workspace.ts";
-import { findGeth, GET_GETH } from "../lib/geth.ts";
 import { type Entry, failuresIn, Ledger } from "../lib/ledger.ts";
 import { Market } from "../lib/market.ts";
 import { type Ended, Person } from "../lib/person.ts";
@@ -34,12 +27,7 @@ const LOST_RACES = 0.1;
 const CHAIN = { lotteryBlocks: 4 };
 const GAMES = { answerFloor: 60, gameFloor: 120 };
 
-const geth = findGeth();
-if (geth === undefined) {
-  process.stdout.write(`No geth here, so nothing is tried on a real node. To get it: ${GET_GETH}\n`);
-}
-
-describe("the market on geth, with the defaults that everybody has", function () {
+describe("the market at a block a second, with the defaults that everybody has", function () {
   this.timeout(300_000);
   this.slow(60_000);
   let market: Market;
@@ -64,9 +52,8 @@ describe("the market on geth, with the defaults that everybody has", function ()
     return files.map((file) => readFileSync(join(person.folder, folder, file), "utf8"));
   }
 
-  before(async function () {
-    if (geth === undefined) this.skip();
-    market = await Market.onGeth(geth, CHAIN, GAMES);
+  before(async () => {
+    market = await Market.open(CHAIN, GAMES, { blockSeconds: 1 });
     ledger = await Ledger.open(market.node);
     const names = ["ada", "grace", "emmy", "joan"];
     const hired = market.staff(...names.map((name) => ({ name, proofs: con("1000") })));
@@ -82,23 +69,11 @@ describe("the market on geth, with the defaults that everybody has", function ()
     if (this.currentTest?.state === "failed") process.stderr.write(`${market.logs}\n`);
   });
 
-  it("the quick start's job, in the terminal and in the web app", async () => {
+  it("the quick start's job", async () => {
     const map = ["job", "map", PRIMES, "--lines", "-", "--name", "Primes", "--out", "results", "--output", "json"];
     const { jobId } = JSON.parse(await conun(person, map, INPUTS)) as { jobId: Hex };
     expect(outputs("results", OUTPUTS.length)).to.deep.equal(OUTPUTS);
     expect(await conun(person, ["job", "list"])).to.include(jobId);
-
-    const { deployment, node, storage } = market;
-    const { chainId } = deployment;
-    const network: Network = { id: "geth", name: "Geth", chainId, rpc: [node.url], storage: [storage.url], deployment };
-    networks.value = { state: "ready", networks: [network], chosen: network };
-    const { signal } = new AbortController();
-    expect(await new ChainJob(jobId).look(signal)).to.include({ tasks: OUTPUTS.length, isClosed: true });
-    expect(await loadWorkers(signal)).to.have.length(workers.length);
-    expect((await chainLog(signal)).map(({ name }) => name)).to.include.members(["JobPosted", "AssignmentPaid"]);
-
-    if (hasBrowser) await expectPage(network, `#/job/${jobId}`, "Primes");
-    else process.stdout.write("      no Chromium here: the web app was not opened\n");
   });
 
   it("a job of many short tasks", async () => {
@@ -171,16 +146,3 @@ describe("the market on geth, with the defaults that everybody has", function ()
 /** Lines of a log that speak of an error, or warn. */
 const errorsIn = (log: string): string[] =>
   log.split("\n").filter((line) => /"level":[4-6]0|\b[A-Z]+_[A-Z_]+: /.test(line));
-
-/** Opens a page of the web app in a browser and waits for its heading. */
-async function expectPage(network: Network, place: string, heading: string): Promise<void> {
-  await using opened = new AsyncDisposableStack();
-  const app = await serveApp({ networks: () => ({ networks: [network] }), port: 0 });
-  if (app === undefined) throw new Error("The web app is not built: node scripts/prepare.ts app");
-  opened.defer(() => app.stop());
-  const browser = await launch();
-  opened.defer(() => browser.close());
-  const page = await browser.newPage();
-  await page.goto(`${app.url}${place}`);
-  await page.getByRole("heading", { name: heading }).waitFor();
-}
