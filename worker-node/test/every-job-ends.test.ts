@@ -123,6 +123,18 @@ describe("every job ends", function () {
     await close(stage.requester, { spec });
   });
 
+  it("and its last, shorter batch does not wait for the others' pay where the budget holds exactly what all need", async () => {
+    const budget = (await worstCaseOfBatch(3)) * 2n + (await worstCaseOfBatch(1));
+    const changes = stage.provable({ ...CHEAP, batchSize: 3, challengeWindow: 3_600 });
+    const { jobId } = await stage.post({ inputs: primesUpTo(1, 2, 3, 4, 5, 6, 7), ...changes, budget });
+    const worker = await hire(0, "honest", 0);
+    const areShown = async () => {
+      const { batches } = await getJobState(stage.requester, { jobId });
+      return [...batches.values()].filter(({ status }) => status === "revealed").length === 3;
+    };
+    await until("all three are shown", areShown, { seconds: 60 }).finally(() => worker.stop());
+  });
+
   it("whatever its shape and whoever works on it; and each batch that nobody holds has somebody who will take it", async () => {
     await fc.assert(
       fc.asyncProperty(shapes, async ({ tasks, batches, seconds, held, natures }) => {

@@ -40,6 +40,18 @@ describe("timing", () => {
     );
   });
 
+  it("takes a job that can be claimed for less than a minute, until the last quarter of that", () => {
+    const short = {
+      mode: "run-first",
+      ahead: 0,
+      seconds: 1,
+      commitTimeout: 300,
+      posting: { from: 100, to: 140 },
+    } as const;
+    expect(judgeTime({ ...short, now: 102 })).to.equal(undefined);
+    expect(judgeTime({ ...short, now: 130 })?.reason).to.equal("posting-over");
+  });
+
   it("gives back in time what it cannot finish", () => {
     const at = (now: number) => mustRelease({ left: 30, deadline: 100, commitTimeout: 40, now });
     expect(at(60)).to.equal(false);
