@@ -20,13 +20,18 @@ const say = (line: string): boolean => process.stdout.write(`${line}\n`);
 const WITHOUT_CONTRACTS = new Set(["scripts", "vm"]);
 
 /**
- * Suites that run beside one another, because none of them keeps two cores busy. Both lanes take about as long, and have
- * first what computes, then what starts processes and waits for them.
+ * Rounds of lanes: the lanes of a round run beside one another, and take about as long. First comes what computes, a lane
+ * for each of two cores; then what starts processes and waits for them, and for blocks.
  */
-const LANES: readonly (readonly string[])[] = [
-  ["scripts", "solidity", "contracts", "onchain", "released", "worker-node", "subgraph", "examples", "app"],
-  ["vm", "sdk", "scenarios", "cli"],
+const ROUNDS: readonly (readonly (readonly string[])[])[] = [
+  [
+    ["solidity", "contracts", "subgraph"],
+    ["scripts", "vm", "onchain", "released", "examples", "app"],
+  ],
+  [["scenarios"], ["worker-node"], ["sdk", "cli"]],
 ];
+
+type Lanes = readonly (readonly Suite[])[];
 
 async function readCommandLine() {
   const { values, positionals } = parseArgs({
@@ -43,19 +48,21 @@ async function readCommandLine() {
   const { bail = false, geth = false, heavy = false, changed, grep } = values;
   const options = { bail, geth, ...(grep === undefined ? {} : { grep }) };
   if (geth && positionals.length === 0)
-    return { lanes: GETH_LANES.map((files) => selectSuites(files, false)), options };
-  if (!changed) return { lanes: lanesOf(selectSuites(positionals, heavy)), options };
+    return { rounds: [GETH_LANES.map((files) => selectSuites(files, false))], options };
+  if (!changed) return { rounds: roundsOf(selectSuites(positionals, heavy)), options };
   const found = await affected();
   for (const line of notCovered(found)) say(line);
-  return { lanes: found.now.length === 0 ? undefined : lanesOf(selectSuites(found.now, false)), options };
+  return { rounds: found.now.length === 0 ? undefined : roundsOf(selectSuites(found.now, false)), options };
 }
 
-function lanesOf(suites: readonly Suite[]): Suite[][] {
+function roundsOf(suites: readonly Suite[]): readonly Lanes[] {
   const filled = suites.filter(({ files }) => files.length > 0);
-  const missing = filled.find(({ name }) => !LANES.flat().includes(name));
+  const missing = filled.find(({ name }) => !ROUNDS.flat(2).includes(name));
   if (missing !== undefined) throw new Error(`the suite "${missing.name}" has no place in scripts/test.ts`);
-  const lanes = LANES.map((names) => names.flatMap((name) => filled.filter((suite) => suite.name === name)));
-  return lanes.filter((lane) => lane.length > 0);
+  const laneOf = (names: readonly string[]) => names.flatMap((name) => filled.filter((suite) => suite.name === name));
+  const rounds = ROUNDS.map((lanes) => lanes.map(laneOf).filter((lane) => lane.length > 0));
+  // Where there are few, none has to wait for a core.
+  return rounds.flat().length <= 2 ? [rounds.flat()] : rounds;
 }
 
 interface Result {
@@ -81,8 +88,8 @@ async function inTurn(suites: readonly Suite[], options: SuiteOptions): Promise<
   return results;
 }
 
-/** Runs lanes of suites beside one another; a suite prints when it has ended. */
-async function inLanes(lanes: readonly (readonly Suite[])[], options: SuiteOptions): Promise<Result[]> {
+/** Runs the lanes of each round beside one another; a suite prints when it has ended. */
+async function inRounds(rounds: readonly Lanes[], options: SuiteOptions): Promise<Result[]> {
   const run = async (lane: readonly Suite[]): Promise<Result[]> => {
     const results: Result[] = [];
     for (const suite of lane) {
@@ -92,18 +99,20 @@ async function inLanes(lanes: readonly (readonly Suite[])[], options: SuiteOptio
     }
     return results;
   };
-  return (await Promise.all(lanes.map(run))).flat();
+  const results: Result[] = [];
+  for (const lanes of rounds) results.push(...(await Promise.all(lanes.map(run))).flat());
+  return results;
 }
 
 await main(async () => {
-  const { lanes, options } = await readCommandLine();
-  if (lanes === undefined) return 0;
-  const suites = lanes.flat();
+  const { rounds, options } = await readCommandLine();
+  if (rounds === undefined) return 0;
+  const suites = rounds.flat(2);
   if (suites.some(({ name }) => !WITHOUT_CONTRACTS.has(name))) await prepareContracts();
   if (suites.some(({ name }) => name === "subgraph" || name === "app")) await prepareSubgraph();
   if (suites.some(({ name }) => name === "app")) await prepareApp();
   const beside = availableParallelism() > 1 && !options.bail;
-  const results = await (beside && lanes.length > 1 ? inLanes(lanes, options) : inTurn(suites, options));
+  const results = await (beside && rounds.flat().length > 1 ? inRounds(rounds, options) : inTurn(suites, options));
   const total = results.reduce((sum, { outcome }) => add(sum, outcome), NOTHING);
   say("");
   for (const { suite, outcome, seconds } of results) {
