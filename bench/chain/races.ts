@@ -1,5 +1,5 @@
 import { sameAddress } from "@conun/sdk";
-import { failuresIn, Ledger } from "../../test/lib/ledger.ts";
+import { failuresIn, gasOf, Ledger } from "../../test/lib/ledger.ts";
 import type { Market } from "../../test/lib/market.ts";
 import type { Person } from "../../test/lib/person.ts";
 import { round } from "../lib/figures.ts";
@@ -18,7 +18,6 @@ export function races(market: Market, person: Person, workers: number, signal: A
     const own = (await ledger.close()).filter(({ from }) => operators.some((one) => sameAddress(one, from)));
     const claims = own.filter(({ call }) => call.startsWith("claim"));
     const lost = own.filter(({ failure }) => failure !== undefined);
-    const gasOf = (entries: typeof own) => entries.reduce((sum, { gas }) => sum + gas, 0);
     const failed = claims.filter(({ failure }) => failure !== undefined).length;
     return [
       {

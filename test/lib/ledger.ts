@@ -92,9 +92,11 @@ function callOf(input: string): string {
   return contracts.map((one) => one.getFunction(selector)?.name).find((name) => name !== undefined) ?? selector;
 }
 
+export const gasOf = (entries: readonly Entry[]): number => entries.reduce((sum, { gas }) => sum + gas, 0);
+
 /** Failed transactions by call and reason, one a line, for people. */
 export function failuresIn(entries: readonly Entry[]): string[] {
   const failed = entries.filter(({ failure }) => failure !== undefined);
   const groups = Map.groupBy(failed, ({ call, failure }) => `${call}: ${failure}`);
-  return [...groups].map(([what, all]) => `${all.length} x ${what}, ${all.reduce((sum, { gas }) => sum + gas, 0)} gas`);
+  return [...groups].map(([what, all]) => `${all.length} x ${what}, ${gasOf(all)} gas`);
 }

@@ -4,7 +4,7 @@ import { con, type Hex } from "@conun/sdk";
 import { expect } from "chai";
 import { startForgers } from "../../cli/src/local/forgers.ts";
 import { at } from "../../scripts/lib/workspace.ts";
-import { type Entry, failuresIn, Ledger } from "../lib/ledger.ts";
+import { type Entry, failuresIn, gasOf, Ledger } from "../lib/ledger.ts";
 import { Market } from "../lib/market.ts";
 import { type Ended, Person } from "../lib/person.ts";
 import type { WorkerProcess } from "../lib/worker.ts";
@@ -21,8 +21,8 @@ const OUTPUTS = COUNTS.map(([, count]) => count);
 const SHORT_TASKS = 200;
 /** What a claim fails with where other workers were faster. */
 const TAKEN = ["SlotTaken", "NothingFree"];
-/** Share of claims that may fail so. */
-const LOST_RACES = 0.1;
+/** Share of all gas that may be lost so. */
+const LOST_GAS = 0.01;
 /** A chain with a lottery, as real ones have; who is silent in a game loses it within two minutes. */
 const CHAIN = { lotteryBlocks: 4 };
 const GAMES = { answerFloor: 60, gameFloor: 120 };
@@ -137,9 +137,9 @@ describe("the market at a block a second, with the defaults that everybody has",
     const isRace = ({ call, failure = "" }: Entry) => call.startsWith("claim") && TAKEN.includes(failure);
     const failed = failuresIn(entries.filter((entry) => !isRace(entry)));
     expect({ errors: [...told, ...logged], failed }).to.deep.equal({ errors: [], failed: [] });
-    const claims = entries.filter(({ call }) => call.startsWith("claim"));
-    const lost = claims.filter(isRace).length;
-    expect(lost, `claims of ${claims.length} that lost a race`).to.be.lessThanOrEqual(claims.length * LOST_RACES);
+    const lost = entries.filter(isRace);
+    process.stdout.write(`      races lost: ${failuresIn(lost).join("; ") || "none"}, of ${gasOf(entries)} in all\n`);
+    expect(gasOf(lost), "gas of claims that lost a race").to.be.at.most(gasOf(entries) * LOST_GAS);
   });
 });
 

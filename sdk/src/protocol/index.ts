@@ -10,7 +10,7 @@ export {
 } from "./batch.ts";
 export { termsFor } from "./fees.ts";
 export * from "./filling.ts";
-export { type Drawn, drawLottery, type Lottery, lotteryEnd, OPEN_LOTTERY } from "./lottery.ts";
+export { type Drawn, drawLottery, type Lottery, lotteryEnd, OPEN_LOTTERY, ticketsOf } from "./lottery.ts";
 export { BlockPace, type Moment } from "./pace.ts";
 export { revealDeadline } from "./revealing.ts";
 export { firstSlots, isAuditSlot, isProvable, PROVABLE_STEPS, quorum } from "./slots.ts";

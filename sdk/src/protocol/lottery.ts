@@ -41,6 +41,16 @@ export function drawLottery({ jobId, owner, seed, age, blocks, stake, total }: L
   if (known ? age >= blocks : age !== 0) return OPEN_LOTTERY;
   if (!known || total === 0n) return () => false;
   const threshold = (stake << BigInt(8 * TICKET_BYTES + Math.floor(age / DOUBLING_BLOCKS))) / total;
+  const ticketOf = ticketsOf({ jobId, owner, seed });
+  return (batch, slot) => ticketOf(batch, slot) < threshold;
+}
+
+/** An owner's ticket for each slot: the lower it is, the less stake it takes to be drawn. */
+export function ticketsOf({
+  jobId,
+  owner,
+  seed,
+}: Pick<Lottery, "jobId" | "owner" | "seed">): (batch: bigint, slot: number) => bigint {
   const words = new Uint8Array(5 * WORD);
   words.set(toBytes(seed), 0);
   words.set(toBytes(jobId), WORD);
@@ -52,6 +62,6 @@ export function drawLottery({ jobId, owner, seed, age, blocks, stake, total }: L
     const ticket = keccak(words);
     let value = 0n;
     for (let i = 0; i < TICKET_BYTES; i++) value = (value << 8n) | BigInt(ticket[i] ?? 0);
-    return value < threshold;
+    return value;
   };
 }

@@ -37,6 +37,11 @@ export class Draws extends Component<DrawsParts> {
     return { drawn, audits: await this.#audits.open(job, self, block, signal), now: clock.now() };
   }
 
+  /** The seed of a job's lottery, as far as {@link chances} has read it. */
+  seedOf({ id }: JobView): Hex | undefined {
+    return this.#lotteries.seedOf(id);
+  }
+
   /** What may be open to it at best. No request is made. */
   prospects(job: JobView, self: Self): Chances {
     return { audits: this.#audits.candidates(job, self), now: this.parts.clock.now() };

@@ -66,6 +66,11 @@ export class Lotteries {
     return drawn;
   }
 
+  /** The seed of a job's lottery, once it was read. */
+  seedOf(job: Hex): Hex | undefined {
+    return this.#origins.get(job)?.seed?.value;
+  }
+
   forget(job: Hex): void {
     this.#entries.delete(job);
     this.#origins.delete(job);

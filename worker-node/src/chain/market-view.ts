@@ -17,7 +17,7 @@ import {
   reduceBatch,
   untouched,
 } from "@conun/sdk/protocol";
-import type { BatchView, JobView } from "../strategy/view.ts";
+import type { AtWork, BatchView, JobView } from "../strategy/view.ts";
 
 /** Blocks for which an operator that claimed something, or has just joined, counts as being at work. */
 export const AT_WORK_BLOCKS = 1_000;
@@ -39,8 +39,8 @@ export class MarketView {
   readonly #former = new Map<Hex, Job>();
   readonly #operator: Address;
   readonly #asksInTurn: boolean;
-  /** The last block in which each operator claimed something or joined, this one's too. */
-  readonly #atWork = new Map<Address, number>();
+  /** Operators that claimed something or joined, this one too. */
+  readonly #atWork = new Map<Address, AtWork>();
   #lost: MarketEvent<"AssignmentRefuted" | "AssignmentExpired">[] = [];
   #block = 0;
 
@@ -63,17 +63,18 @@ export class MarketView {
     return this.#jobs.get(id);
   }
 
-  /** Who is at work on the market, with the last block that showed it. */
-  get atWork(): ReadonlyMap<Address, number> {
-    return new Map([...this.#atWork].filter(([, block]) => block + AT_WORK_BLOCKS >= this.#block));
+  /** Who is at work on the market. */
+  get atWork(): readonly AtWork[] {
+    return [...this.#atWork.values()].filter(({ block }) => block + AT_WORK_BLOCKS >= this.#block);
   }
 
-  /** Takes in that an operator was at work in a block. */
-  sawAtWork(operator: Address, block: number): void {
-    this.#atWork.set(operator, Math.max(block, this.#atWork.get(operator) ?? 0));
+  /** Takes in an event that shows an operator at work. */
+  sawAtWork({ operator, owner, log }: Omit<AtWork, "block"> & Pick<MarketEvent, "log">): void {
+    const block = Math.max(log.blockNumber, this.#atWork.get(operator)?.block ?? 0);
+    this.#atWork.set(operator, { operator, owner, block });
     if (this.#atWork.size <= MAX_AT_WORK) return;
-    const [oldest] = [...this.#atWork].reduce((least, one) => (one[1] < least[1] ? one : least));
-    this.#atWork.delete(oldest);
+    const oldest = [...this.#atWork.values()].reduce((least, one) => (one.block < least.block ? one : least));
+    this.#atWork.delete(oldest.operator);
   }
 
   /** What was read since this was last called of the operator's results that were refuted, and its claims that ran out. */
@@ -135,7 +136,7 @@ export class MarketView {
       this.#jobs.set(jobId, job);
       return;
     }
-    if (event.name === "BatchClaimed") this.sawAtWork(event.operator, event.log.blockNumber);
+    if (event.name === "BatchClaimed") this.sawAtWork(event);
     if (!("jobId" in event)) return;
     const job = this.#jobs.get(event.jobId);
     if (job === undefined) return;

@@ -9,7 +9,7 @@ export async function meetNewcomers(client: Client, market: MarketView, signal: 
   const fromBlock = Math.max(client.deployment.block, market.block - AT_WORK_BLOCKS);
   for await (const { events } of getRegistryEvents(client, { names: ["OperatorAuthorised"], fromBlock, signal })) {
     for (const event of events) {
-      if (event.name === "OperatorAuthorised") market.sawAtWork(event.operator, event.log.blockNumber);
+      if (event.name === "OperatorAuthorised") market.sawAtWork(event);
     }
   }
 }

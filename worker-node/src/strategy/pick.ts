@@ -54,8 +54,8 @@ export interface Search extends Chances {
   readonly busy: ReadonlySet<bigint>;
   /** Batches that could not be had a moment ago, and are left alone for a while. */
   readonly aside?: ReadonlySet<bigint>;
-  /** Whether it is this worker's turn to take a batch that nobody holds; always if left out. */
-  readonly isDue?: (batch: bigint) => boolean;
+  /** Whether it is this worker's turn to take a slot that is no audit's; always if left out. */
+  readonly isDue?: (batch: bigint, slot: number) => boolean;
 }
 
 /**
@@ -95,12 +95,12 @@ export function pickReserved(job: JobView, self: Self, options: Search): readonl
 }
 
 function look(job: JobView, batch: bigint, self: Self, options: Search): Pick | RefusalReason {
-  const { busy, aside, isDue = () => true } = options;
+  const { busy, aside, audits, isDue = () => true } = options;
   if (busy.has(batch)) return "all-done";
   const found = freeSlot(job, job.batches.get(batch), batch, self, options);
   if (typeof found === "string") return found;
   if (aside?.has(batch)) return "set-aside";
-  return isReserved(job, batch) || isDue(batch) ? found : "others-first";
+  return audits?.has(batch) || isDue(batch, found.slot) ? found : "others-first";
 }
 
 /** The slot of a batch that the worker would claim, or why there is none: `not-drawn` if only the lottery forbids it. */

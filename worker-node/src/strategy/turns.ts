@@ -1,5 +1,6 @@
 import { type Address, type Hex, sameAddress } from "@conun/sdk";
-import type { JobView } from "./view.ts";
+import { ticketsOf } from "@conun/sdk/protocol";
+import type { AtWork, JobView, Self } from "./view.ts";
 
 /**
  * How many turns a worker waits before it takes each batch of a job that nobody has touched: 0 for the first. All workers that
@@ -7,16 +8,14 @@ import type { JobView } from "./view.ts";
  *
  * Each of those before it who has shown itself since the job was posted has a turn. The others may be gone, and share theirs:
  * one for all where this worker has shown itself, else one more each time that their number doubles.
- *
- * @param atWork The last block in which each operator was seen at work.
  */
 export function turnsOf(
   { id, postedBlock }: Pick<JobView, "id" | "postedBlock">,
   self: Address,
-  atWork: ReadonlyMap<Address, number>,
+  atWork: readonly AtWork[],
 ): (batch: bigint) => number {
   const own = seedOf(id, self);
-  const all = [...atWork].map(([operator, block]) => ({
+  const all = atWork.map(({ operator, block }) => ({
     seed: seedOf(id, operator),
     isSelf: sameAddress(operator, self),
     isHere: block >= postedBlock,
@@ -29,6 +28,30 @@ export function turnsOf(
     const here = before.filter(({ isHere }) => isHere).length;
     const unseen = before.length - here;
     return here + (isKnown ? Math.min(1, unseen) : Math.ceil(Math.log2(1 + unseen)));
+  };
+}
+
+/**
+ * The same while a lottery is held, for slots that a worker is drawn for: others may be drawn too. The lowest ticket goes
+ * first, and among the workers of one owner the usual order decides. Nobody waits for more than one turn: who has the lower
+ * ticket may have too little stake for it.
+ */
+export function lotteryTurnsOf(
+  job: Pick<JobView, "id" | "postedBlock">,
+  seed: Hex,
+  { operator, owner }: Pick<Self, "operator" | "owner">,
+  atWork: readonly AtWork[],
+): (batch: bigint, slot: number) => number {
+  const own = ticketsOf({ jobId: job.id, seed, owner });
+  const others = atWork.map((one) => ticketsOf({ jobId: job.id, seed, owner: one.owner }));
+  const colleagues = turnsOf(
+    job,
+    operator,
+    atWork.filter((one) => sameAddress(one.owner, owner)),
+  );
+  return (batch, slot) => {
+    const ticket = own(batch, slot);
+    return colleagues(batch) > 0 || others.some((theirs) => theirs(batch, slot) < ticket) ? 1 : 0;
   };
 }
 

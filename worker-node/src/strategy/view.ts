@@ -35,6 +35,11 @@ export interface Self {
   readonly allotmentId: number;
 }
 
+/** An operator on the market, with the last block in which it claimed something or joined. */
+export interface AtWork extends Pick<Self, "operator" | "owner"> {
+  readonly block: number;
+}
+
 /** A batch among those of all jobs. */
 export function batchKey(job: Hex, batch: bigint): string {
   return `${job}/${batch}`;

@@ -1,7 +1,8 @@
+import { drawLottery } from "@conun/sdk/protocol";
 import { expect } from "chai";
 import fc from "fast-check";
 import { pickBatches } from "../../src/strategy/pick.ts";
-import { turnsOf } from "../../src/strategy/turns.ts";
+import { lotteryTurnsOf, turnsOf } from "../../src/strategy/turns.ts";
 import { account, jobOf, SELF, word } from "../lib/samples.ts";
 
 const operators = fc.uniqueArray(fc.integer({ min: 1, max: 1_000_000 }), { minLength: 1, maxLength: 17 });
@@ -9,9 +10,11 @@ const operators = fc.uniqueArray(fc.integer({ min: 1, max: 1_000_000 }), { minLe
 const JOB = { id: word(7), postedBlock: 100 };
 type Operator = ReturnType<typeof account>;
 
+const seen = (block: number) => (operator: Operator) => ({ operator, owner: operator, block });
+
 /** The turn of each operator at a batch, as each of them reckons it. @param gone Were at work before the job, and are no more. */
 function turnsAt(batch: bigint, all: readonly Operator[], gone: readonly Operator[] = [], seenAt = 100): number[] {
-  const atWork = new Map([...gone.map((one) => [one, 99] as const), ...all.map((one) => [one, seenAt] as const)]);
+  const atWork = [...gone.map(seen(99)), ...all.map(seen(seenAt))];
   return all.map((self) => turnsOf(JOB, self, atWork)(batch));
 }
 
@@ -38,6 +41,24 @@ describe("turns to begin a batch", () => {
     );
   });
 
+  it("let one alone go first of all who are drawn in a lottery, also where an owner has several workers", () => {
+    const seed = word(99);
+    const atWork = [1, 2, 3, 4, 5, 6].map((n) => ({
+      operator: account(10 + n),
+      owner: account(1 + (n % 4)),
+      block: 99,
+    }));
+    const lottery = { jobId: JOB.id, seed, age: 1, blocks: 64, stake: 1n, total: 4n };
+    let contested = 0;
+    for (let batch = 0n; batch < 200n; batch++) {
+      const drawn = atWork.filter(({ owner }) => drawLottery({ ...lottery, owner })(batch, 0));
+      const first = drawn.filter((self) => lotteryTurnsOf(JOB, seed, self, atWork)(batch, 0) === 0);
+      expect(first).to.have.length(Math.min(1, drawn.length));
+      if (drawn.length > 1) contested++;
+    }
+    expect(contested).to.be.above(50);
+  });
+
   it("give everybody about as many batches to begin with", () => {
     const all = [11, 22, 33, 44].map(account);
     const first = [0, 0, 0, 0];
@@ -48,7 +69,7 @@ describe("turns to begin a batch", () => {
     for (const count of first) expect(count).to.be.within(180, 320);
   });
 
-  it("leave to others what is theirs to begin, but not what somebody holds already or an audit", () => {
+  it("leave to others what is theirs to begin", () => {
     const search = { want: 20, cursor: 0n, busy: new Set<bigint>(), now: 500 };
     const odd = (batch: bigint) => batch % 2n === 1n;
     const { picks, skipped } = pickBatches(jobOf(), SELF, { ...search, isDue: odd, aside: new Set([1n]) });

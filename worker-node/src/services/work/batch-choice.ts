@@ -7,7 +7,7 @@ import { room } from "../../strategy/capacity.ts";
 import { type Picked, pickBatches, pickReserved, type Search, type Pick as Slot } from "../../strategy/pick.ts";
 import { type Refusal, type RefusalReason, refuse } from "../../strategy/refusal.ts";
 import { batchSeconds, chooseMode, judgeTime, lookaheadFor, type Mode, margin } from "../../strategy/timing.ts";
-import { turnsOf } from "../../strategy/turns.ts";
+import { lotteryTurnsOf, turnsOf } from "../../strategy/turns.ts";
 import { isReserved, type JobView, type Self } from "../../strategy/view.ts";
 import type { BlockMaker } from "../block-maker.ts";
 import type { Shared } from "../service.ts";
@@ -100,12 +100,10 @@ export class BatchChoice extends Component<
 
   /** What is this worker's to begin. Where that is nothing it takes what others have left, the longer the more. */
   #pick(prepared: PreparedJob, self: Self, search: Search): Picked {
-    const { client, follower, market } = this.parts;
+    const { client, follower } = this.parts;
     const { job } = prepared;
-    // As long as a lottery is held, that says who is first.
-    if (search.drawn !== OPEN_LOTTERY) return pickBatches(job, self, search);
-    const turns = turnsOf(job, self.operator, market.atWork);
-    const own = pickBatches(job, self, { ...search, isDue: (batch) => turns(batch) === 0 });
+    const turns = this.#turns(job, self, search);
+    const own = pickBatches(job, self, { ...search, isDue: (batch, slot) => turns(batch, slot) === 0 });
     if (own.picks.length > 0 || own.skipped["others-first"] === undefined) {
       prepared.idleSince = undefined;
       return own;
@@ -113,8 +111,18 @@ export class BatchChoice extends Component<
     const { idleSince = steadyNow() } = prepared;
     prepared.idleSince = idleSince;
     const turnMs = follower.pace.turnMs(client.pollingMs);
-    const isDue = (batch: bigint) => steadyNow() >= idleSince + turns(batch) * turnMs;
+    const isDue = (batch: bigint, slot: number) => steadyNow() >= idleSince + turns(batch, slot) * turnMs;
     return pickBatches(job, self, { ...search, isDue });
+  }
+
+  /** How many turns this worker waits for each slot. */
+  #turns(job: JobView, self: Self, { drawn }: Search): (batch: bigint, slot: number) => number {
+    const { draws, market } = this.parts;
+    const seed = draws.seedOf(job);
+    if (drawn !== OPEN_LOTTERY && seed !== undefined) return lotteryTurnsOf(job, seed, self, market.atWork);
+    const turns = turnsOf(job, self.operator, market.atWork);
+    // What somebody has begun has only so much time to be filled.
+    return (batch) => (isReserved(job, batch) ? 0 : turns(batch));
   }
 
   /** How many batches of a job can be done in time, beside what is in hand. */
