@@ -8,6 +8,7 @@ import { con, formatCon } from "@conun/sdk";
 import { Conun } from "@conun/sdk/node";
 import { expect } from "chai";
 import { picky } from "../../test/lib/programs.ts";
+import { until } from "../../test/lib/until.ts";
 import { conun, type Ended } from "./lib/cli.ts";
 
 const MAIN = new URL("../src/main.ts", import.meta.url).pathname;
@@ -363,7 +364,7 @@ describe("job commands on a local network", function () {
     const { code, value, stderr } = await map(
       ...NOBODY_TAKES,
       "--match-timeout",
-      "3",
+      "12",
       "--budget",
       "1",
       "--out",
@@ -371,7 +372,7 @@ describe("job commands on a local network", function () {
     );
     expect(value).to.include({ ok: false, written: 0, missing: 2, spent: "0", refunded: con("1").toString() });
     expect(stderr).to.match(/NO_MATCH/);
-    expect(stderr).to.match(/warning: its time is too short for any worker: 3 s/);
+    expect(stderr).to.match(/warning: its time is too short for any worker: 12 s/);
     expect(code).to.equal(3);
     const explained = await json("job", "explain", value.jobId, "0");
     expect(explained.value).to.include({ stage: "waiting" });
@@ -427,6 +428,29 @@ describe("job commands on a local network", function () {
     const ended = await json("job", "map", PRIMES, ...inputs, ...chosen, "--budget", budget, "--yes", ...out);
     expect(ended.stderr).to.match(/Some tasks wait: 0\.\d+ CON of the budget.*larger --budget/);
     expect(ended.value).to.include({ ok: true, written: 2 });
+  });
+
+  it("a budget that does not reach to the last batch: warned of before, and named once it is used up", async () => {
+    const job = [PRIMES, "--lines", await lines("10", "1000"), "--batch-size", "1", "--steps", "10000000"];
+    const { value } = await json("job", "estimate", ...job);
+    const budget = ["--budget", formatCon(BigInt(String(value.worstCase)))];
+    const child = start("job", "map", ...job, ...budget, "--yes", "--out", path("used-up"));
+    let said = "";
+    child.stderr?.on("data", (piece) => {
+      said += piece;
+    });
+    const cancel = await until("it says so", () => /used up: .* job cancel (0x\w+)/.exec(said)?.[1], {
+      seconds: 90,
+      context: () => said,
+    });
+    expect(said).to.match(/warning: the budget will not reach to the last batch: .*give 0\.\d+ CON at least/);
+    let explained = "";
+    for (const task of ["0", "1"]) explained += (await command("job", "explain", cancel, task)).stdout;
+    expect(explained).to.include("the budget is used up");
+    const ended = once(child, "close");
+    await json("job", "cancel", cancel, "--yes");
+    await ended;
+    expect(said).to.include("1 of 2 tasks");
   });
 
   it("ctrl-C detaches: exit 130, says how to come back, and the job goes on", async () => {

@@ -74,10 +74,10 @@ describe("ending a job", function () {
   });
 
   it("has a block made where its time is over and the chain makes none by itself", async () => {
-    const job = await map({ match: 5 });
+    const job = await map({ match: 15 });
     const settling = job.settle();
     // Some blocks tell the chain's pace.
-    for (let block = 0; block < 3; block++) await sleep(300).then(() => bench.anvil.request("evm_mine"));
+    for (let block = 0; block < 5; block++) await sleep(500).then(() => bench.anvil.request("evm_mine"));
     expect(await settling).to.include({ spent: 0n, refunded: BUDGET });
   });
 

@@ -1,4 +1,6 @@
 import {
+  estimateCost,
+  getTerms,
   type JobSpec,
   type Measurement,
   type Program,
@@ -11,6 +13,7 @@ import type { Context } from "../../globals.ts";
 import { conText } from "../../output/output.ts";
 import { confirmSpending, describeEstimate, warningsOf } from "./confirm.ts";
 import { estimateOptions, type JobOptions } from "./options.ts";
+import { describeShortfall } from "./short.ts";
 import { describeFailures, describeHurry, describeRefusal, requireAble } from "./warnings.ts";
 
 export interface Agreed {
@@ -38,13 +41,19 @@ export async function agreeOnBudget(
   const warn = (text: string | undefined) => text !== undefined && context.out.note(`warning: ${text}`);
   warn(describeHurry(options.matchTimeout));
   if (options.budget !== undefined && !context.dryRun && context.yes) {
+    const terms = await getTerms(client, { signal: context.signal });
+    let found: Measurement | undefined;
     return {
       budget: options.budget,
       onMeasured: (measured) => {
+        found = measured;
         requireAble(measured);
         warn(describeFailures(measured));
       },
-      onPlanned: (spec) => warn(describeRefusal(spec, client)),
+      onPlanned: (spec) => {
+        warn(describeRefusal(spec, client));
+        warn(describeShortfall(spec, estimateCost(spec, found, terms), found));
+      },
     };
   }
   const { signal } = context;
@@ -60,6 +69,7 @@ export async function agreeOnBudget(
   }
   context.out.note(text);
   requireAble(estimate.measured);
+  warn(describeShortfall(estimate.spec, estimate, estimate.measured));
   const isSound = warningsOf(estimate, client).length === 0;
   if (!isSound && context.yes) context.out.note("warning: it is posted all the same (--yes)");
   const all = isSound ? "" : " all the same";

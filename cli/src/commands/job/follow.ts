@@ -3,7 +3,7 @@ import type { Conun } from "@conun/sdk/node";
 import type { Context } from "../../globals.ts";
 import { conText } from "../../output/output.ts";
 import { progressBar } from "../../output/progress.ts";
-import { shortText } from "./short.ts";
+import { shortText, usedUpText } from "./short.ts";
 import { windowText } from "./window.ts";
 
 /**
@@ -19,7 +19,7 @@ export async function followProgress(
   signal: AbortSignal,
 ): Promise<void> {
   const show = progressBar(context.out);
-  const notes = new Set(windows ? [shortText, windowText] : [shortText]);
+  const notes = new Set([shortText, usedUpText, ...(windows ? [windowText] : [])]);
   try {
     for await (const progress of job.progress({ signal })) {
       show.tell(shareOf(progress), progressText(progress));

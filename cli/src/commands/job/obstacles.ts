@@ -1,6 +1,7 @@
 import { DEFAULT_PRICES, formatCon, getJob, getWorstCase, type Job } from "@conun/sdk";
 import type { Conun } from "@conun/sdk/node";
 import { conText } from "../../output/output.ts";
+import { usedUpAdvice } from "./short.ts";
 import { describeHurry, describeRefusal } from "./warnings.ts";
 
 /** What may keep workers from a batch that nobody holds, the surest first, with what to do about it. */
@@ -10,16 +11,20 @@ export async function obstaclesOf(
   batch: bigint,
   signal: AbortSignal,
 ): Promise<readonly string[]> {
-  const [{ free, postedAt, seed }, needed] = await Promise.all([
+  const [{ free, reserved, postedAt, seed }, needed] = await Promise.all([
     getJob(client, { jobId: id, signal }),
     getWorstCase(client, { spec, batch, signal }),
   ]);
   const isShort = seed !== 0 && free < needed;
   const short = `${conText(free)} of the budget are free, and this batch needs ${conText(needed)}`;
+  const waits =
+    reserved > 0n
+      ? `it waits until others are paid: ${short}; with a larger --budget all run at once`
+      : `the budget is used up: ${short}. ${usedUpAdvice(id)}`;
   const found = [
     describeRefusal(spec, client),
     describeHurry(spec.postingDeadline - postedAt),
-    isShort ? `it waits until others are paid: ${short}; with a larger --budget all run at once` : undefined,
+    isShort ? waits : undefined,
     await lowPrice(history, spec, signal),
   ];
   return found.filter((text) => text !== undefined);

@@ -1,5 +1,18 @@
-import { formatCon, getJob, type Job, type Progress } from "@conun/sdk";
+import {
+  batchCount,
+  batchRange,
+  type CostEstimate,
+  formatCon,
+  getJob,
+  getWorstCase,
+  type Job,
+  type JobSpec,
+  type Measurement,
+  type Progress,
+} from "@conun/sdk";
 import type { Conun } from "@conun/sdk/node";
+import { COMMAND } from "../../name.ts";
+import { conText } from "../../output/output.ts";
 
 /** What a requester hears where tasks wait although machines are free; undefined where the job's budget is not the reason. */
 export async function shortText(
@@ -15,4 +28,45 @@ export async function shortText(
   if (last?.name !== "BatchClaimed" || free >= last.reserved) return undefined;
   const held = `${formatCon(reserved)} CON of the budget are held for results until they are paid`;
   return `Some tasks wait: ${held}. With a larger --budget all run at once, and what is left of it comes back.`;
+}
+
+/** What a requester hears where nothing runs and what is left of the budget holds no further batch; else undefined. */
+export async function usedUpText(
+  { client }: Conun,
+  job: Job,
+  { waiting, claimed, committed, revealed, spent }: Progress,
+  signal: AbortSignal,
+): Promise<string | undefined> {
+  if (waiting === 0 || claimed + committed + revealed > 0 || spent === 0n) return undefined;
+  const { spec, id: jobId } = job;
+  // The last batch may be shorter than the others.
+  const last = batchCount(spec) - 1n;
+  const isLastOpen = ((await job.state({ signal })).batches.get(last)?.status ?? "open") === "open";
+  const [{ free, reserved }, needed] = await Promise.all([
+    getJob(client, { jobId, signal }),
+    getWorstCase(client, { spec, batch: isLastOpen ? last : 0n, signal }),
+  ]);
+  if (reserved > 0n || free >= needed) return undefined;
+  const short = `${conText(free)} are left, and a batch begins only with ${conText(needed)}`;
+  return `The budget is used up: ${short}. ${usedUpAdvice(jobId)}.`;
+}
+
+export const usedUpAdvice = (jobId: string): string =>
+  `End the job with \`${COMMAND} job cancel ${jobId}\` and post the rest with a larger --budget, or add money in the web app`;
+
+/** Why a budget will be used up before the last batch can begin; undefined if it will not, or nobody knows. */
+export function describeShortfall(
+  spec: JobSpec,
+  { expected, worstCase }: CostEstimate,
+  measured: Measurement | undefined,
+): string | undefined {
+  if (measured === undefined || measured.cut || spec.budget === 0n) return undefined;
+  const [full, last] = [0n, batchCount(spec) - 1n].map((batch) => BigInt(batchRange(spec, batch).count)) as [
+    bigint,
+    bigint,
+  ];
+  const needed = (expected * (spec.taskCount - last)) / spec.taskCount + (worstCase * last) / full;
+  if (spec.budget >= needed) return undefined;
+  const why = "a batch begins only while all that it may cost is free";
+  return `the budget will not reach to the last batch: ${why}; give ${conText(needed)} at least`;
 }
