@@ -106,13 +106,13 @@ describe("every job ends", function () {
   }
 
   it("also where all of its budget is held by a claim that somebody has left, far from where a worker looks first", async () => {
-    const [tasks, operator] = [40, stage.wallet(2).address];
+    const [tasks, operator] = [300, stage.wallet(2).address];
     const { jobId, spec } = await stage.post({
       inputs: primesUpTo(...Array.from({ length: tasks }, (_, i) => i)),
       ...stage.provable({ ...CHEAP, commitTimeout: 10 }),
       budget: await worstCaseOfBatch(1),
     });
-    const batch = (BigInt(operator) + 30n) % BigInt(tasks);
+    const batch = (BigInt(operator) + 290n) % BigInt(tasks);
     const gone = await createClient({ rpc: stage.node.url, deployment: stage.deployment, signer: stage.wallet(4) });
     await claim(gone, { spec, claims: [{ batch, slot: 0 }] }).finally(() => gone.close());
     await stage.pass(11);
