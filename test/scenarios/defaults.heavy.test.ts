@@ -21,8 +21,8 @@ const OUTPUTS = COUNTS.map(([, count]) => count);
 const SHORT_TASKS = 200;
 /** What a claim fails with where other workers were faster. */
 const TAKEN = ["SlotTaken", "NothingFree"];
-/** Share of all gas that may be lost so. */
-const LOST_GAS = 0.01;
+/** Share of all gas that may be lost so: the further slots of a batch by votes are open to all at once. */
+const LOST_GAS = 0.02;
 /** A chain with a lottery, as real ones have; who is silent in a game loses it within two minutes. */
 const CHAIN = { lotteryBlocks: 4 };
 const GAMES = { answerFloor: 60, gameFloor: 120 };
