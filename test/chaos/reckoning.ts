@@ -64,7 +64,7 @@ function twiceCommitted(transactions: Iterable<Transaction>): readonly string[] 
   const seen = new Map<string, Set<string>>();
   for (const { data, from } of transactions) {
     const call = callOf(data);
-    if (call !== "claimAndCommit" && call !== "commit") continue;
+    if (call !== "claimFreeAndCommit" && call !== "commit") continue;
     const [job, claims] = MARKET.decodeFunctionData(call, data) as unknown as [unknown, readonly Claim[]];
     for (const { batch, slot, turn = 0n, commitment } of claims) {
       const key = `${from} ${job} ${batch}/${slot}/${turn}`;

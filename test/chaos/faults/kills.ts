@@ -5,11 +5,11 @@ import type { Fault } from "./fault.ts";
 
 /** A moment comes within this time, or the hub is killed at any other. */
 const PATIENCE_SECONDS = 25;
-const COMMIT = ["commit", "claimAndCommit"];
+const COMMIT = ["commit", "claimFreeAndCommit"];
 
 /** What the hub did last, by what it was about to say or had said to the chain. */
 const STAGES: readonly (readonly [name: string, moment: Moment, calls: readonly string[]])[] = [
-  ["while it computes what it claimed", "sent", ["claim"]],
+  ["while it computes what it claimed", "sent", ["claimFree"]],
   ["when its journal has a commitment", "planned", COMMIT],
   ["when it has signed a commitment", "signed", COMMIT],
   ["when it has sent a commitment", "sent", COMMIT],

@@ -13,6 +13,7 @@ export const network: readonly Fault[] = [
   {
     name: "connections dead without a word",
     said: /gone without a word/,
+    mayPass: true, // a hub that is killed meanwhile never hears of it
     strike: async ({ seats }, random) => forAWhile(pick(seats.switches, random).deaden, () => undefined),
   },
   {
