@@ -1,6 +1,7 @@
+import { once } from "node:events";
 import { readdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
 import { createServer, type Server } from "node:http";
-import type { AddressInfo } from "node:net";
+import { type AddressInfo, connect } from "node:net";
 import { join } from "node:path";
 import { expect } from "chai";
 import { rawCid } from "../../src/storage/cid.ts";
@@ -257,6 +258,23 @@ describe("storage service: two of them", () => {
       );
     } finally {
       await Promise.all(readers.map((reader) => reader.stop()));
+    }
+  });
+
+  it("serve a peer while many others are still shaking hands", async function () {
+    this.timeout(30_000);
+    const bytes = noise(5_000, 650);
+    const { cid } = await a.storage.put(bytes);
+    const port = Number(/\/tcp\/(\d+)/.exec(a.multiaddrs[0] ?? "")?.[1]);
+    const slow = Array.from({ length: 60 }, () => connect(port, "127.0.0.1").on("error", () => {}));
+    const reader = new HeliaStorage({ dataDir: null, listen: [] });
+    try {
+      await Promise.all([reader.start(), ...slow.map((socket) => once(socket, "connect"))]);
+      same(await reader.get(cid, { providers: a.multiaddrs }), bytes);
+      expect(slow.filter(({ destroyed }) => destroyed)).to.have.length(0);
+    } finally {
+      for (const socket of slow) socket.destroy();
+      await reader.stop();
     }
   });
 

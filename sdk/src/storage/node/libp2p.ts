@@ -74,7 +74,12 @@ export async function startPeerNode(options: PeerNodeOptions): Promise<PeerNode>
     connectionEncrypters: [noise()],
     streamMuxers: [yamux({ maxEarlyStreams: EARLY_STREAMS })],
     services: { identify: identify() },
-    connectionManager: { maxConnections: MAX_CONNECTIONS, inboundConnectionThreshold: CONNECTIONS_PER_SECOND },
+    connectionManager: {
+      maxConnections: MAX_CONNECTIONS,
+      // All of them may be shaking hands: with the usual 10, the eleventh would be cut off.
+      maxIncomingPendingConnections: MAX_CONNECTIONS,
+      inboundConnectionThreshold: CONNECTIONS_PER_SECOND,
+    },
   });
   const { logger } = libp2p;
   const parts = { libp2p, blockstore: blockstore as Blockstore, logger, routing: noRouting, getHasher: noHasher };
