@@ -197,7 +197,7 @@ dataSources:
       kind: ethereum/events
       apiVersion: 0.0.9
       language: wasm/assemblyscript
-      file: ./src/sale.ts
+      file: ./src/economy/sale.ts
       entities: []
       abis:
         - name: TokenSale
@@ -230,7 +230,7 @@ dataSources:
       kind: ethereum/events
       apiVersion: 0.0.9
       language: wasm/assemblyscript
-      file: ./src/fees.ts
+      file: ./src/economy/fees.ts
       entities: []
       abis:
         - name: FeeSplitter
@@ -253,7 +253,7 @@ dataSources:
       kind: ethereum/events
       apiVersion: 0.0.9
       language: wasm/assemblyscript
-      file: ./src/fees.ts
+      file: ./src/economy/fees.ts
       entities: []
       abis:
         - name: RewardDistributor
@@ -274,7 +274,7 @@ dataSources:
       kind: ethereum/events
       apiVersion: 0.0.9
       language: wasm/assemblyscript
-      file: ./src/research.ts
+      file: ./src/economy/research.ts
       entities: []
       abis:
         - name: ResearchFund
@@ -311,7 +311,7 @@ dataSources:
       kind: ethereum/events
       apiVersion: 0.0.9
       language: wasm/assemblyscript
-      file: ./src/treasury.ts
+      file: ./src/economy/treasury.ts
       entities: []
       abis:
         - name: Treasury
@@ -338,7 +338,7 @@ dataSources:
       kind: ethereum/events
       apiVersion: 0.0.9
       language: wasm/assemblyscript
-      file: ./src/governor.ts
+      file: ./src/economy/governor.ts
       entities: []
       abis:
         - name: ConunGovernor
@@ -383,7 +383,7 @@ dataSources:
       kind: ethereum/events
       apiVersion: 0.0.9
       language: wasm/assemblyscript
-      file: ./src/governor.ts
+      file: ./src/economy/governor.ts
       entities: []
       abis:
         - name: Veto
@@ -402,7 +402,7 @@ dataSources:
       kind: ethereum/events
       apiVersion: 0.0.9
       language: wasm/assemblyscript
-      file: ./src/vesting.ts
+      file: ./src/economy/vesting.ts
       entities: []
       abis:
         - name: VestingVault
@@ -425,7 +425,7 @@ dataSources:
       kind: ethereum/events
       apiVersion: 0.0.9
       language: wasm/assemblyscript
-      file: ./src/vesting.ts
+      file: ./src/economy/vesting.ts
       entities: []
       abis:
         - name: VestingVault
@@ -448,7 +448,7 @@ dataSources:
       kind: ethereum/events
       apiVersion: 0.0.9
       language: wasm/assemblyscript
-      file: ./src/vesting.ts
+      file: ./src/economy/vesting.ts
       entities: []
       abis:
         - name: VestingVault
@@ -471,7 +471,7 @@ dataSources:
       kind: ethereum/events
       apiVersion: 0.0.9
       language: wasm/assemblyscript
-      file: ./src/vesting.ts
+      file: ./src/economy/vesting.ts
       entities: []
       abis:
         - name: VestingVault
@@ -494,7 +494,7 @@ dataSources:
       kind: ethereum/events
       apiVersion: 0.0.9
       language: wasm/assemblyscript
-      file: ./src/vesting.ts
+      file: ./src/economy/vesting.ts
       entities: []
       abis:
         - name: VestingVault

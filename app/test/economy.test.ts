@@ -1,16 +1,16 @@
 import { expect } from "chai";
-import { changesOf, isKnown, type Rules } from "../src/core/economy-decision.ts";
-import { parting, receivedOf } from "../src/core/economy-fees.ts";
-import { publicLink } from "../src/core/economy-links.ts";
-import { dollars, parseAmount, shortAmount } from "../src/core/economy-money.ts";
-import { wantedOf } from "../src/core/economy-propose.ts";
-import { aboutOf } from "../src/core/economy-research.ts";
-import { bracketsOf, filledOf } from "../src/core/economy-sale.ts";
-import { bandsOf, type Holding, timesBetween } from "../src/core/economy-supply.ts";
-import { dueOf, useOf } from "../src/core/economy-treasury.ts";
-import { courseOf, tallyOf } from "../src/core/economy-vote.ts";
+import { dollars, parseAmount, shortAmount } from "../src/core/amounts.ts";
+import { changesOf, isKnown, type Rules } from "../src/core/economy/decision.ts";
+import { parting, receivedOf } from "../src/core/economy/fees.ts";
+import { publicLink } from "../src/core/economy/links.ts";
+import { wantedOf } from "../src/core/economy/propose.ts";
+import { aboutOf } from "../src/core/economy/research.ts";
+import { bracketsOf, filledOf } from "../src/core/economy/sale.ts";
+import { bandsOf, type Holding, timesBetween } from "../src/core/economy/supply.ts";
+import { dueOf, useOf } from "../src/core/economy/treasury.ts";
+import { courseOf, tallyOf } from "../src/core/economy/vote.ts";
 import type { Sentences } from "../src/core/events/sentence.ts";
-import { decisions } from "../src/text/economy-decisions.ts";
+import { decisions } from "../src/text/economy/decisions.ts";
 
 const CON = 10n ** 18n;
 const RULES: Rules = {

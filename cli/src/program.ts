@@ -41,7 +41,7 @@ export function createProgram(signal: AbortSignal, serve?: ServeSubgraph): Comma
   demo
     .command("economy")
     .description("a sale that fails and one that succeeds, a vote, a month of fees and rewards, a job for research")
-    .action(act(async () => (await import("./commands/demo-economy.ts")).demoEconomyCommand));
+    .action(act(async () => (await import("./commands/economy/demo.ts")).demoEconomyCommand));
 
   const dev = program
     .command("dev")

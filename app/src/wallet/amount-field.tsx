@@ -1,6 +1,6 @@
 import type { Signal } from "@preact/signals";
 import type { JSX } from "preact";
-import { parseAmount } from "../core/economy-money.ts";
+import { parseAmount } from "../core/amounts.ts";
 import { meWords as t } from "../text/me.ts";
 import { Field } from "./field.tsx";
 import "./wallet.css";

@@ -1,6 +1,6 @@
 import type { JSX } from "preact";
-import { readFees } from "../../data/economy-fees.ts";
-import { readSupply } from "../../data/economy-supply.ts";
+import { readFees } from "../../data/economy/fees.ts";
+import { readSupply } from "../../data/economy/supply.ts";
 import { network } from "../../data/network.ts";
 import { useQuery } from "../../data/query.ts";
 import { href } from "../../frame/place.ts";
@@ -11,7 +11,7 @@ import { Having } from "../../parts/economy/having.tsx";
 import { Supply } from "../../parts/economy/supply.tsx";
 import { Unlocking } from "../../parts/economy/unlocking.tsx";
 import { Page, Section } from "../../parts/page.tsx";
-import { economy as t } from "../../text/economy.ts";
+import { economy as t } from "../../text/economy/economy.ts";
 import { account } from "../../wallet/account.ts";
 
 const EVERY_MS = 60_000;

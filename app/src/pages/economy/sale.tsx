@@ -1,7 +1,7 @@
 import type { Address } from "@conun/sdk";
 import type { JSX } from "preact";
 import { day, relativeTime } from "../../core/format.ts";
-import { readPurchase, readSale, type SaleNow } from "../../data/economy-sale.ts";
+import { readPurchase, readSale, type SaleNow } from "../../data/economy/sale.ts";
 import { useQuery } from "../../data/query.ts";
 import { Answer } from "../../parts/answer.tsx";
 import { Buy } from "../../parts/economy/buy.tsx";
@@ -12,7 +12,7 @@ import { Progress } from "../../parts/economy/progress.tsx";
 import { Purchase } from "../../parts/economy/purchase.tsx";
 import { now } from "../../parts/now.ts";
 import { Page, Section } from "../../parts/page.tsx";
-import { sale as t } from "../../text/economy-sale.ts";
+import { sale as t } from "../../text/economy/sale.ts";
 import { language } from "../../text/language.ts";
 import { account } from "../../wallet/account.ts";
 

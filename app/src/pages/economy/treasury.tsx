@@ -1,5 +1,5 @@
 import type { JSX } from "preact";
-import { readTreasury } from "../../data/economy-treasury.ts";
+import { readTreasury } from "../../data/economy/treasury.ts";
 import { useQuery } from "../../data/query.ts";
 import { Answer, Empty } from "../../parts/answer.tsx";
 import { Budget } from "../../parts/economy/budget.tsx";
@@ -7,7 +7,7 @@ import { Having } from "../../parts/economy/having.tsx";
 import { Payments } from "../../parts/economy/payments.tsx";
 import { Sum } from "../../parts/economy/sum.tsx";
 import { Page, Section } from "../../parts/page.tsx";
-import { treasury as t } from "../../text/economy-treasury.ts";
+import { treasury as t } from "../../text/economy/treasury.ts";
 
 const EVERY_MS = 60_000;
 

@@ -1,7 +1,7 @@
 import type { JSX } from "preact";
-import { titleOf } from "../../core/economy-vote.ts";
-import { readBallots } from "../../data/economy-ballot.ts";
-import { type Decision, type Decisions, isOver, readDecisions } from "../../data/economy-votes.ts";
+import { titleOf } from "../../core/economy/vote.ts";
+import { readBallots } from "../../data/economy/ballot.ts";
+import { type Decision, type Decisions, isOver, readDecisions } from "../../data/economy/votes.ts";
 import { network } from "../../data/network.ts";
 import { useQuery } from "../../data/query.ts";
 import type { PageParameters } from "../../frame/match.ts";
@@ -18,7 +18,7 @@ import { Mine } from "../../parts/economy/mine.tsx";
 import { Move, VetoNote } from "../../parts/economy/move.tsx";
 import { Tally } from "../../parts/economy/tally.tsx";
 import { Page, Section } from "../../parts/page.tsx";
-import { votes as t } from "../../text/economy-votes.ts";
+import { votes as t } from "../../text/economy/votes.ts";
 
 const EVERY_MS = 10_000;
 

@@ -1,6 +1,6 @@
 import type { JSX } from "preact";
-import { titleOf } from "../../core/economy-vote.ts";
-import { type Decision, type Decisions, isOver, readDecisions } from "../../data/economy-votes.ts";
+import { titleOf } from "../../core/economy/vote.ts";
+import { type Decision, type Decisions, isOver, readDecisions } from "../../data/economy/votes.ts";
 import { useQuery } from "../../data/query.ts";
 import { href } from "../../frame/place.ts";
 import { again } from "../../parts/again.ts";
@@ -13,7 +13,7 @@ import { Propose } from "../../parts/economy/propose.tsx";
 import { Tally } from "../../parts/economy/tally.tsx";
 import { Voting } from "../../parts/economy/voting.tsx";
 import { Page, Section } from "../../parts/page.tsx";
-import { votes as t } from "../../text/economy-votes.ts";
+import { votes as t } from "../../text/economy/votes.ts";
 
 const EVERY_MS = 15_000;
 /** Sentences about one proposal in the list. */

@@ -1,7 +1,7 @@
 import type { Address } from "@conun/sdk";
 import type { JSX } from "preact";
 import { network } from "../../data/network.ts";
-import { Act } from "../../parts/economy/act.tsx";
+import { Act } from "../../parts/act.tsx";
 import { meWords as t } from "../../text/me.ts";
 
 /** Where CON is play money: more of it. */

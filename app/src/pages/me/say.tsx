@@ -3,7 +3,7 @@ import { useSignal } from "@preact/signals";
 import type { JSX } from "preact";
 import { refusalOf } from "../../core/receiver.ts";
 import { network } from "../../data/network.ts";
-import { Act } from "../../parts/economy/act.tsx";
+import { Act } from "../../parts/act.tsx";
 import { Voting } from "../../parts/economy/voting.tsx";
 import { Section } from "../../parts/page.tsx";
 import { meWords as t } from "../../text/me.ts";

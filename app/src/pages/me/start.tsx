@@ -1,6 +1,6 @@
 import type { JSX } from "preact";
 import { network } from "../../data/network.ts";
-import { Act } from "../../parts/economy/act.tsx";
+import { Act } from "../../parts/act.tsx";
 import { meWords as t } from "../../text/me.ts";
 
 /** For whoever has no account yet: one click where there is something to try with, else the choice. */

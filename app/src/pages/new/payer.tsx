@@ -1,8 +1,8 @@
 import type { Address, Hex } from "@conun/sdk";
 import type { JSX } from "preact";
-import { aboutOf } from "../../core/economy-research.ts";
-import { readMember } from "../../data/economy-project.ts";
-import { readProject } from "../../data/economy-research.ts";
+import { aboutOf } from "../../core/economy/research.ts";
+import { readMember } from "../../data/economy/project.ts";
+import { readProject } from "../../data/economy/research.ts";
 import { network } from "../../data/network.ts";
 import { useQuery } from "../../data/query.ts";
 import { href } from "../../frame/place.ts";

@@ -1,8 +1,8 @@
 import type { Sale } from "@conun/sdk/economy";
 import type { JSX } from "preact";
-import { dollars } from "../../core/economy-money.ts";
-import { bracketsOf, filledOf } from "../../core/economy-sale.ts";
-import { sale as t } from "../../text/economy-sale.ts";
+import { dollars } from "../../core/amounts.ts";
+import { bracketsOf, filledOf } from "../../core/economy/sale.ts";
+import { sale as t } from "../../text/economy/sale.ts";
 import { language } from "../../text/language.ts";
 import "./sale.css";
 

@@ -1,9 +1,9 @@
 import type { Budget as Known, Payment } from "@conun/sdk/economy";
 import type { JSX } from "preact";
-import { partOf } from "../../core/economy-sale.ts";
-import { useOf } from "../../core/economy-treasury.ts";
+import { partOf } from "../../core/economy/sale.ts";
+import { useOf } from "../../core/economy/treasury.ts";
 import { day } from "../../core/format.ts";
-import { treasury as t } from "../../text/economy-treasury.ts";
+import { treasury as t } from "../../text/economy/treasury.ts";
 import { language } from "../../text/language.ts";
 import { Account } from "../account.tsx";
 import { Sum } from "./sum.tsx";

@@ -1,8 +1,8 @@
 import type { JSX } from "preact";
-import { courseOf, STEPS } from "../../core/economy-vote.ts";
+import { courseOf, STEPS } from "../../core/economy/vote.ts";
 import { relativeTime } from "../../core/format.ts";
-import type { Decision } from "../../data/economy-votes.ts";
-import { votes as t } from "../../text/economy-votes.ts";
+import type { Decision } from "../../data/economy/votes.ts";
+import { votes as t } from "../../text/economy/votes.ts";
 import { language } from "../../text/language.ts";
 import { now } from "../now.ts";
 import "./votes.css";

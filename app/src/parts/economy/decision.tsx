@@ -1,11 +1,11 @@
 import type { DescribedCall } from "@conun/sdk/economy";
 import type { JSX } from "preact";
-import { changesOf, isKnown, type Rules, rawValue } from "../../core/economy-decision.ts";
+import { changesOf, isKnown, type Rules, rawValue } from "../../core/economy/decision.ts";
 import { capital, fill, nameOf, type Piece, type Sentences } from "../../core/events/sentence.ts";
-import type { Background } from "../../data/economy-votes.ts";
+import type { Background } from "../../data/economy/votes.ts";
 import { network } from "../../data/network.ts";
-import { decisions } from "../../text/economy-decisions.ts";
-import { votes as t } from "../../text/economy-votes.ts";
+import { decisions } from "../../text/economy/decisions.ts";
+import { votes as t } from "../../text/economy/votes.ts";
 import { moreEvents } from "../../text/events-more.ts";
 import { language } from "../../text/language.ts";
 import { Account } from "../account.tsx";

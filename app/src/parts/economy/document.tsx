@@ -1,10 +1,10 @@
 import type { Payment } from "@conun/sdk/economy";
 import { useSignal } from "@preact/signals";
 import type { JSX } from "preact";
-import { publicLink } from "../../core/economy-links.ts";
+import { publicLink } from "../../core/economy/links.ts";
 import { shortHex } from "../../core/format.ts";
-import { digestOf, fetchDocument } from "../../data/economy-document.ts";
-import { treasury as t } from "../../text/economy-treasury.ts";
+import { digestOf, fetchDocument } from "../../data/economy/document.ts";
+import { treasury as t } from "../../text/economy/treasury.ts";
 import { Copy } from "../copy.tsx";
 import "./treasury.css";
 

@@ -1,13 +1,13 @@
 import type { JSX } from "preact";
-import { parting, RECEIVERS, receivedOf } from "../../core/economy-fees.ts";
+import { parting, RECEIVERS, receivedOf } from "../../core/economy/fees.ts";
 import { percent, shortCon } from "../../core/format.ts";
-import type { Fees as Known } from "../../data/economy-fees.ts";
-import { economy as t } from "../../text/economy.ts";
+import type { Fees as Known } from "../../data/economy/fees.ts";
+import { economy as t } from "../../text/economy/economy.ts";
 import { language } from "../../text/language.ts";
 import { approve } from "../../wallet/approve.tsx";
+import { Act } from "../act.tsx";
 import { Con } from "../amount.tsx";
 import { now } from "../now.ts";
-import { Act } from "./act.tsx";
 import "./fees.css";
 
 const MILLION = 1e6;

@@ -1,11 +1,11 @@
 import type { Hex } from "@conun/sdk";
 import { useSignal } from "@preact/signals";
 import type { JSX } from "preact";
-import { parseAmount } from "../../core/economy-money.ts";
-import { research as t } from "../../text/economy-research.ts";
+import { parseAmount } from "../../core/amounts.ts";
+import { research as t } from "../../text/economy/research.ts";
 import { approve } from "../../wallet/approve.tsx";
+import { Act } from "../act.tsx";
 import { Con } from "../amount.tsx";
-import { Act } from "./act.tsx";
 import { Amount } from "./inputs.tsx";
 import "./research.css";
 

@@ -1,7 +1,7 @@
 import type { ComponentChildren, JSX } from "preact";
 import { network } from "../../data/network.ts";
 import { href } from "../../frame/place.ts";
-import { economy as t } from "../../text/economy.ts";
+import { economy as t } from "../../text/economy/economy.ts";
 import { Empty } from "../answer.tsx";
 import "./economy.css";
 

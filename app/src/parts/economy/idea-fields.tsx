@@ -1,11 +1,11 @@
 import type { Asset } from "@conun/sdk/economy";
 import type { JSX } from "preact";
-import type { Fields, Idea } from "../../core/economy-propose.ts";
+import type { Fields, Idea } from "../../core/economy/propose.ts";
 import { brief } from "../../core/events/sentence.ts";
-import { readProposable } from "../../data/economy-propose.ts";
-import type { Background } from "../../data/economy-votes.ts";
+import { readProposable } from "../../data/economy/propose.ts";
+import type { Background } from "../../data/economy/votes.ts";
 import { useQuery } from "../../data/query.ts";
-import { proposing as t } from "../../text/economy-propose.ts";
+import { proposing as t } from "../../text/economy/propose.ts";
 import { Choice, Text } from "./inputs.tsx";
 
 const PURPOSES = ["platform", "services", "operation"] as const;

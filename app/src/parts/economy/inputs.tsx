@@ -1,7 +1,7 @@
 import type { Signal } from "@preact/signals";
 import type { JSX } from "preact";
 import { useId } from "preact/hooks";
-import { parseAmount } from "../../core/economy-money.ts";
+import { parseAmount } from "../../core/amounts.ts";
 import { meWords as t } from "../../text/me.ts";
 import "./economy.css";
 

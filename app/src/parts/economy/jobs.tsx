@@ -3,16 +3,16 @@ import type { Project } from "@conun/sdk/economy";
 import type { JSX } from "preact";
 import { shortCon, shortHex, wholeNumber } from "../../core/format.ts";
 import { reader } from "../../data/conun.ts";
-import { type ProjectJob, readProjectJobs } from "../../data/economy-project.ts";
+import { type ProjectJob, readProjectJobs } from "../../data/economy/project.ts";
 import { useQuery } from "../../data/query.ts";
 import { href } from "../../frame/place.ts";
-import { research as t } from "../../text/economy-research.ts";
+import { research as t } from "../../text/economy/research.ts";
 import { language } from "../../text/language.ts";
 import { approve } from "../../wallet/approve.tsx";
+import { Act } from "../act.tsx";
 import { again } from "../again.ts";
 import { Con } from "../amount.tsx";
 import { Answer } from "../answer.tsx";
-import { Act } from "./act.tsx";
 import "./research.css";
 
 interface JobsProps {

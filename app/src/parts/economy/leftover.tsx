@@ -1,12 +1,12 @@
 import type { Sale } from "@conun/sdk/economy";
 import type { JSX } from "preact";
-import { readLeft } from "../../data/economy-sale.ts";
+import { readLeft } from "../../data/economy/sale.ts";
 import { useQuery } from "../../data/query.ts";
-import { sale as t } from "../../text/economy-sale.ts";
+import { sale as t } from "../../text/economy/sale.ts";
 import { approve } from "../../wallet/approve.tsx";
+import { Act } from "../act.tsx";
 import { Con } from "../amount.tsx";
 import { Section } from "../page.tsx";
-import { Act } from "./act.tsx";
 import { Sum } from "./sum.tsx";
 
 interface LeftoverProps {

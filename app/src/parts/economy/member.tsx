@@ -1,20 +1,20 @@
 import type { Address, Hex } from "@conun/sdk";
 import { useSignal } from "@preact/signals";
 import type { JSX } from "preact";
-import { parseAmount } from "../../core/economy-money.ts";
+import { parseAmount } from "../../core/amounts.ts";
 import { isAddress } from "../../core/events/filter.ts";
 import { shortHex } from "../../core/format.ts";
 import { isJobId } from "../../core/job.ts";
-import { readMember } from "../../data/economy-project.ts";
-import type { FundedProject } from "../../data/economy-research.ts";
+import { readMember } from "../../data/economy/project.ts";
+import type { FundedProject } from "../../data/economy/research.ts";
 import { useQuery } from "../../data/query.ts";
 import { href } from "../../frame/place.ts";
-import { research as t } from "../../text/economy-research.ts";
+import { research as t } from "../../text/economy/research.ts";
 import { account } from "../../wallet/account.ts";
 import { approve } from "../../wallet/approve.tsx";
 import { Account } from "../account.tsx";
+import { Act } from "../act.tsx";
 import { Con } from "../amount.tsx";
-import { Act } from "./act.tsx";
 import { Amount, held, Text } from "./inputs.tsx";
 import "./research.css";
 

@@ -1,8 +1,8 @@
 import type { Address } from "@conun/sdk";
 import type { ComponentChildren, JSX } from "preact";
-import { votes as t } from "../../text/economy-votes.ts";
+import { votes as t } from "../../text/economy/votes.ts";
 import { account, signer } from "../../wallet/account.ts";
-import { Act } from "./act.tsx";
+import { Act } from "../act.tsx";
 import "./votes.css";
 
 /** What is about the reader's own account; where none is chosen yet, a way to choose one. */

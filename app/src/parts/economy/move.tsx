@@ -1,13 +1,13 @@
 import { useSignal } from "@preact/signals";
 import type { JSX } from "preact";
-import { titleOf } from "../../core/economy-vote.ts";
+import { titleOf } from "../../core/economy/vote.ts";
 import { day } from "../../core/format.ts";
-import type { Decision, Decisions } from "../../data/economy-votes.ts";
-import { votes as t } from "../../text/economy-votes.ts";
+import type { Decision, Decisions } from "../../data/economy/votes.ts";
+import { votes as t } from "../../text/economy/votes.ts";
 import { language } from "../../text/language.ts";
 import { account } from "../../wallet/account.ts";
 import { approve } from "../../wallet/approve.tsx";
-import { Act } from "./act.tsx";
+import { Act } from "../act.tsx";
 import { held, Text } from "./inputs.tsx";
 
 interface MoveProps {

@@ -1,14 +1,14 @@
 import type { Payment } from "@conun/sdk/economy";
 import type { JSX } from "preact";
-import { dueOf } from "../../core/economy-treasury.ts";
+import { dueOf } from "../../core/economy/treasury.ts";
 import { relativeTime } from "../../core/format.ts";
-import type { Treasury } from "../../data/economy-treasury.ts";
-import { treasury as t } from "../../text/economy-treasury.ts";
+import type { Treasury } from "../../data/economy/treasury.ts";
+import { treasury as t } from "../../text/economy/treasury.ts";
 import { language } from "../../text/language.ts";
 import { approve } from "../../wallet/approve.tsx";
 import { Account } from "../account.tsx";
+import { Act } from "../act.tsx";
 import { now as clock } from "../now.ts";
-import { Act } from "./act.tsx";
 import { Document } from "./document.tsx";
 import { Sum } from "./sum.tsx";
 import "./treasury.css";

@@ -1,9 +1,9 @@
 import type { JSX } from "preact";
-import { dollars } from "../../core/economy-money.ts";
-import { partOf, passed } from "../../core/economy-sale.ts";
+import { dollars } from "../../core/amounts.ts";
+import { partOf, passed } from "../../core/economy/sale.ts";
 import { day, shortCon } from "../../core/format.ts";
-import type { SaleNow } from "../../data/economy-sale.ts";
-import { sale as t } from "../../text/economy-sale.ts";
+import type { SaleNow } from "../../data/economy/sale.ts";
+import { sale as t } from "../../text/economy/sale.ts";
 import { language } from "../../text/language.ts";
 import { placed } from "./placed.ts";
 import "./sale.css";

@@ -1,10 +1,10 @@
 import { useSignal } from "@preact/signals";
 import type { JSX } from "preact";
-import { aboutOf } from "../../core/economy-research.ts";
-import { partOf } from "../../core/economy-sale.ts";
+import { aboutOf } from "../../core/economy/research.ts";
+import { partOf } from "../../core/economy/sale.ts";
 import { day, percent, shortCon } from "../../core/format.ts";
-import type { FundedProject } from "../../data/economy-research.ts";
-import { research as t } from "../../text/economy-research.ts";
+import type { FundedProject } from "../../data/economy/research.ts";
+import { research as t } from "../../text/economy/research.ts";
 import { language } from "../../text/language.ts";
 import { Account } from "../account.tsx";
 import { Con } from "../amount.tsx";

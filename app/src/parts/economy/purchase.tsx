@@ -1,13 +1,13 @@
 import type { Purchase as Known } from "@conun/sdk/economy";
 import type { JSX } from "preact";
 import { day, relativeTime, shortCon } from "../../core/format.ts";
-import type { SaleNow } from "../../data/economy-sale.ts";
-import { sale as t } from "../../text/economy-sale.ts";
+import type { SaleNow } from "../../data/economy/sale.ts";
+import { sale as t } from "../../text/economy/sale.ts";
 import { language } from "../../text/language.ts";
 import { approve } from "../../wallet/approve.tsx";
+import { Act } from "../act.tsx";
 import { Con } from "../amount.tsx";
 import { now as clock } from "../now.ts";
-import { Act } from "./act.tsx";
 import { Sum } from "./sum.tsx";
 
 interface PurchaseProps {

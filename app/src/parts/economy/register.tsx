@@ -1,9 +1,9 @@
 import { useSignal } from "@preact/signals";
 import type { JSX } from "preact";
-import { aboutOf } from "../../core/economy-research.ts";
-import { research as t } from "../../text/economy-research.ts";
+import { aboutOf } from "../../core/economy/research.ts";
+import { research as t } from "../../text/economy/research.ts";
 import { approve } from "../../wallet/approve.tsx";
-import { Act } from "./act.tsx";
+import { Act } from "../act.tsx";
 import { held, Text } from "./inputs.tsx";
 
 /** Registers a research project; the form opens when somebody wants to. */

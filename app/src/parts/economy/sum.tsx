@@ -1,6 +1,6 @@
 import type { Asset } from "@conun/sdk/economy";
 import type { JSX } from "preact";
-import { dollars, shortAmount } from "../../core/economy-money.ts";
+import { dollars, shortAmount } from "../../core/amounts.ts";
 import { decimal } from "../../core/format.ts";
 import { language } from "../../text/language.ts";
 

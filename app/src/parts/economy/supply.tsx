@@ -1,11 +1,11 @@
 import { useSignal } from "@preact/signals";
 import type { JSX, TargetedPointerEvent } from "preact";
 import { useMemo } from "preact/hooks";
-import { type Band, bandsOf, type Holding, timesBetween, yearsBetween } from "../../core/economy-supply.ts";
+import { type Band, bandsOf, type Holding, timesBetween, yearsBetween } from "../../core/economy/supply.ts";
 import { capital } from "../../core/events/sentence.ts";
 import { day, percent, shortNumber, toNumber } from "../../core/format.ts";
-import type { Supply as Known } from "../../data/economy-supply.ts";
-import { economy as t } from "../../text/economy.ts";
+import type { Supply as Known } from "../../data/economy/supply.ts";
+import { economy as t } from "../../text/economy/economy.ts";
 import { language } from "../../text/language.ts";
 import { Con } from "../amount.tsx";
 import "./economy.css";

@@ -1,8 +1,8 @@
 import type { Proposal } from "@conun/sdk/economy";
 import type { JSX } from "preact";
-import { tallyOf } from "../../core/economy-vote.ts";
+import { tallyOf } from "../../core/economy/vote.ts";
 import { shortCon } from "../../core/format.ts";
-import { votes as t } from "../../text/economy-votes.ts";
+import { votes as t } from "../../text/economy/votes.ts";
 import { language } from "../../text/language.ts";
 import { Con } from "../amount.tsx";
 import { placed } from "./placed.ts";

@@ -1,20 +1,20 @@
 import type { Address } from "@conun/sdk";
 import type { Vault } from "@conun/sdk/economy";
 import type { JSX } from "preact";
-import { curveOf, type Locked } from "../../core/economy-unlocking.ts";
+import { curveOf, type Locked } from "../../core/economy/unlocking.ts";
 import { day, relativeTime, shortCon } from "../../core/format.ts";
-import { type Unlocking as Known, readUnlocking } from "../../data/economy-mine.ts";
+import { type Unlocking as Known, readUnlocking } from "../../data/economy/mine.ts";
 import { network } from "../../data/network.ts";
 import { useQuery } from "../../data/query.ts";
-import { economy } from "../../text/economy.ts";
-import { mine as t } from "../../text/economy-mine.ts";
+import { economy } from "../../text/economy/economy.ts";
+import { mine as t } from "../../text/economy/mine.ts";
 import { language } from "../../text/language.ts";
 import { approve } from "../../wallet/approve.tsx";
+import { Act } from "../act.tsx";
 import { Con } from "../amount.tsx";
 import { Answer } from "../answer.tsx";
 import { now as clock } from "../now.ts";
 import { Section } from "../page.tsx";
-import { Act } from "./act.tsx";
 import { Purchase } from "./purchase.tsx";
 import "./unlocking.css";
 

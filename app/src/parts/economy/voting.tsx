@@ -1,14 +1,14 @@
 import type { Address } from "@conun/sdk";
 import type { JSX } from "preact";
-import { type Voting as Known, readVoting } from "../../data/economy-mine.ts";
+import { type Voting as Known, readVoting } from "../../data/economy/mine.ts";
 import { network } from "../../data/network.ts";
 import { useQuery } from "../../data/query.ts";
-import { votes as t } from "../../text/economy-votes.ts";
+import { votes as t } from "../../text/economy/votes.ts";
 import { approve } from "../../wallet/approve.tsx";
 import { Account } from "../account.tsx";
+import { Act } from "../act.tsx";
 import { Con } from "../amount.tsx";
 import { Answer } from "../answer.tsx";
-import { Act } from "./act.tsx";
 import "./votes.css";
 
 const EVERY_MS = 30_000;

@@ -1,0 +1,25 @@
+import { texts } from "../language.ts";
+
+/** Words about what unlocks for one account. */
+export const mine = texts({
+  en: {
+    title: "What unlocks for you",
+    picture: (now: string, all: string) => `${now} of ${all} are unlocked now. The list below says the same.`,
+    unlocked: "unlocked now",
+    bought: "Bought in the sale",
+    release: "Have it sent",
+    releaseTitle: (con: string) => `Have ${con} sent to you`,
+    amount: "Unlocked",
+    releaseNote: "It goes to the account that it belongs to. Anybody can do this.",
+  },
+  ko: {
+    title: "나에게 풀리는 CON",
+    picture: (now, all) => `${all} 가운데 ${now}이 지금 풀려 있습니다. 아래 목록도 같은 내용입니다.`,
+    unlocked: "지금 풀림",
+    bought: "판매에서 산 CON",
+    release: "받기",
+    releaseTitle: (con) => `${con} 받기`,
+    amount: "풀린 양",
+    releaseNote: "주인의 계정으로 갑니다. 누구나 할 수 있습니다.",
+  },
+});
