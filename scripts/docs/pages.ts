@@ -1,7 +1,6 @@
 import { apiPage } from "./api.ts";
 import { errorsPage } from "./errors.ts";
 import { eventsPage } from "./events.ts";
-import { graphPage } from "./graph.ts";
 import { instructionsPage } from "./instructions.ts";
 import { loweringPage } from "./lowering.ts";
 import { networksPage } from "./networks.ts";
@@ -17,7 +16,6 @@ export const PAGES: readonly Page[] = [
   errorsPage,
   eventsPage,
   apiPage,
-  graphPage,
   instructionsPage,
   loweringPage,
   networksPage,
