@@ -20,7 +20,7 @@ export class DoubtCheck
     for (const draft of drafts.all) {
       if (draft.stage !== "computed" || !books.isDoubtful(draft.job.id, draft.batch)) continue;
       const prepared = preparer.known(draft.job);
-      if (prepared === undefined) drafts.drop(draft, "a phone that computed it gave wrong answers");
+      if (prepared === undefined) draft.drop("a phone that computed it gave wrong answers");
       else void runner.run(draft, prepared);
     }
   }

@@ -3,7 +3,8 @@ import { expect } from "chai";
 import { workerError } from "../../src/errors.ts";
 import { createLog } from "../../src/log.ts";
 import { BatchRunner } from "../../src/services/work/batch-runner.ts";
-import { type Draft, Drafts } from "../../src/services/work/drafts.ts";
+import type { Draft } from "../../src/services/work/draft.ts";
+import { Drafts } from "../../src/services/work/drafts.ts";
 import type { PreparedJob } from "../../src/services/work/preparer.ts";
 import { Producer } from "../../src/services/work/producer.ts";
 import { steadyNow } from "../../src/steady-time.ts";
@@ -15,9 +16,9 @@ const job = jobOf();
 const prepared = { job, known: new Map(), taskSeconds: 1, material: { inputs: async () => [] } };
 
 /** A runner on a machine that fails at every task. */
-function failing(drafts: Drafts, suspended: string[]): BatchRunner {
+function failing(suspended: string[]): BatchRunner {
   return new BatchRunner({
-    ...{ drafts, signal, log: createLog("silent"), wake: () => undefined },
+    ...{ signal, log: createLog("silent"), wake: () => undefined },
     config: { work: { cores: 1, maxBatchOutputBytes: 1 } },
     clock: { now: () => 0 },
     computer: { run: () => Promise.reject(workerError("HOST_FAILURE", "no memory")), crowding: () => 1 },
@@ -59,13 +60,13 @@ describe("batches", () => {
   it("a job on which this machine fails is put aside, but not where the batch was given up before", async () => {
     const drafts = new Drafts();
     const suspended: string[] = [];
-    const runner = failing(drafts, suspended);
-    const draft = drafts.add({ job, batch: 0n, tasks: 1, mode: "run-first", stage: "running" });
+    const runner = failing(suspended);
+    const draft = drafts.add({ job, batch: 0n, tasks: 1, mode: "run-first" });
     await runner.run(draft, prepared as unknown as PreparedJob);
     expect(suspended).to.deep.equal([`${job.id} host-failure`]);
     expect(drafts.size).to.equal(0);
-    const given = drafts.add({ job, batch: 1n, tasks: 1, mode: "run-first", stage: "running" });
-    drafts.drop(given, "others took the batch");
+    const given = drafts.add({ job, batch: 1n, tasks: 1, mode: "run-first" });
+    given.drop("others took the batch");
     await runner.run(given, prepared as unknown as PreparedJob);
     expect(suspended).to.have.length(1);
   });
@@ -92,7 +93,9 @@ describe("batches", () => {
     const kept = ["user", "no-seat", undefined].map((reason) => {
       const drafts = new Drafts();
       const held = { slot: 0, turn: 0, deadline: 1, block: 1 };
-      const draft = drafts.add({ job, batch: 0n, tasks: 1, mode: "claim-first", stage: "running", held });
+      const draft = drafts.add({ job, batch: 0n, tasks: 1, mode: "claim-first" });
+      draft.hold(held);
+      draft.run();
       claiming(drafts, prepared, async () => [], reason === undefined ? reason : { reason }).drain();
       return !draft.abort.signal.aborted;
     });
@@ -104,7 +107,7 @@ describe("batches", () => {
     const full = Object.assign(new Error("no space left on device"), { code: "ENOSPC" });
     const tries = [full, undefined];
     const runner = new BatchRunner({
-      ...{ drafts, signal, log: createLog("silent"), wake: () => undefined, journal: { newest: () => undefined } },
+      ...{ signal, log: createLog("silent"), wake: () => undefined, journal: { newest: () => undefined } },
       config: { work: { maxBatchOutputBytes: 1 } },
       computer: { run: () => expect.fail("its tasks are known") },
       bundles: {
@@ -116,7 +119,7 @@ describe("batches", () => {
       preparer: { succeeded: () => undefined, tasks: async () => [{ index: 0n }] },
     } as never);
     const outcome = { kind: "halted", code: 0, output: new Uint8Array(0), steps: 1n };
-    const draft = drafts.add({ job, batch: 0n, tasks: 1, mode: "claim-first", stage: "running" });
+    const draft = drafts.add({ job, batch: 0n, tasks: 1, mode: "claim-first" });
     await runner.run(draft, { ...prepared, known: new Map([[0n, outcome]]) } as unknown as PreparedJob);
     expect([draft.stage, tries.length]).to.deep.equal(["computed", 0]);
   });

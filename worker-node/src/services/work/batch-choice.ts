@@ -11,7 +11,7 @@ import { lotteryTurnsOf, turnsOf } from "../../strategy/turns.ts";
 import { isReserved, type JobView, type Self } from "../../strategy/view.ts";
 import type { BlockMaker } from "../block-maker.ts";
 import type { Shared } from "../service.ts";
-import type { Draft } from "./drafts.ts";
+import type { Draft } from "./draft.ts";
 import type { PreparedJob, Preparer } from "./preparer.ts";
 
 /** Batches taken on of one job in one go, at most. */

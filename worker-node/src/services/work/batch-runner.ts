@@ -11,7 +11,7 @@ import { taskPay } from "../../strategy/policy.ts";
 import { refuse } from "../../strategy/refusal.ts";
 import type { JobView } from "../../strategy/view.ts";
 import type { Shared } from "../service.ts";
-import type { Draft } from "./drafts.ts";
+import type { Draft, DraftResult } from "./draft.ts";
 import type { PreparedJob, Preparer } from "./preparer.ts";
 
 /** Milliseconds between two tries to write to a full disk. */
@@ -19,7 +19,7 @@ const ROOM_MS = 2_000;
 
 /** Brings drafts to their results. */
 export class BatchRunner extends Component<
-  Pick<Shared, "bundles" | "clock" | "config" | "drafts" | "journal" | "log" | "signal" | "wake"> & {
+  Pick<Shared, "bundles" | "clock" | "config" | "journal" | "log" | "signal" | "wake"> & {
     readonly computer: Pick<Computes, "run" | "crowding">;
     readonly preparer: Preparer;
     /** Whether a result rests on somebody's word that is not to be trusted. */
@@ -27,19 +27,18 @@ export class BatchRunner extends Component<
   }
 > {
   async run(draft: Draft, prepared: PreparedJob): Promise<void> {
-    const { drafts, log, preparer, wake } = this.parts;
-    draft.stage = "running";
+    const { log, preparer, wake } = this.parts;
+    draft.run();
     try {
-      draft.result = (await this.#kept(draft)) ?? (await this.#compute(draft, prepared));
+      const result = (await this.#kept(draft)) ?? (await this.#compute(draft, prepared));
       draft.abort.signal.throwIfAborted();
-      draft.stage = "computed";
-      const { job, batch, result } = draft;
+      draft.finish(result);
+      const { job, batch } = draft;
       preparer.succeeded(job.id);
       log.debug({ job: job.id, batch: `${batch}`, totalSteps: `${result.totalSteps}` }, "batch is computed");
     } catch (error) {
-      if (draft.stage !== "running") return;
       const stopped = draft.abort.signal.aborted;
-      drafts.drop(draft, describeError(error).message);
+      if (draft.stage === "running") draft.drop(describeError(error).message);
       if (!stopped) this.failed(prepared, error);
     }
     wake();
@@ -47,7 +46,7 @@ export class BatchRunner extends Component<
 
   /** Runs a batch whose claim was taken up, as soon as its job is ready again. */
   async resume(draft: Draft): Promise<void> {
-    const { clock, drafts, log, preparer, signal } = this.parts;
+    const { clock, log, preparer, signal } = this.parts;
     const until = (draft.held?.deadline ?? 0) - clock.now();
     for (let waited = 0; waited < until / 2 && !signal.aborted && draft.stage === "running"; waited++) {
       const prepared = preparer.get(draft.job);
@@ -56,7 +55,7 @@ export class BatchRunner extends Component<
     }
     if (signal.aborted || draft.stage !== "running") return;
     log.warn({ job: draft.job.id, batch: `${draft.batch}` }, "a claim cannot be worked on in time");
-    drafts.drop(draft, "program or inputs are not to be had");
+    draft.drop("program or inputs are not to be had");
   }
 
   /** Runs a batch again whose outputs were lost; the result has to be what was committed to. */
@@ -87,13 +86,13 @@ export class BatchRunner extends Component<
   }
 
   /** The result of a batch that was computed before: too few came for a quorum, and it is tried again. */
-  async #kept({ job, batch }: Draft): Promise<Draft["result"]> {
+  async #kept({ job, batch }: Draft): Promise<DraftResult | undefined> {
     const { bundles, isDoubtful, journal } = this.parts;
     const entry = isDoubtful?.(job.id, batch) ? undefined : journal.newest(job.id, batch);
     return entry !== undefined && (await bundles.has(entry.bundle)) ? entry : undefined;
   }
 
-  async #compute(draft: Draft, prepared: PreparedJob): Promise<NonNullable<Draft["result"]>> {
+  async #compute(draft: Draft, prepared: PreparedJob): Promise<DraftResult> {
     const { computer, preparer } = this.parts;
     const { job, batch, abort } = draft;
     const { known, material, taskSeconds } = prepared;

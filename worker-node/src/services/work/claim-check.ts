@@ -3,7 +3,7 @@ import { Component } from "../../component.ts";
 import { freeSlot } from "../../strategy/pick.ts";
 import { mustRelease, PATIENCE_SECONDS } from "../../strategy/timing.ts";
 import type { Service, Shared } from "../service.ts";
-import type { Draft } from "./drafts.ts";
+import type { Draft } from "./draft.ts";
 import type { Preparer } from "./preparer.ts";
 
 /** Holds drafts against the chain: claims that are gone, work that is in vain, and time that does not suffice. */
@@ -25,31 +25,29 @@ export class ClaimCheck
 
   /** A claim that is not on chain any more is none: blocks were undone, or its time was over and another took it. */
   #checkHeld(draft: Draft): void {
-    const { drafts, follower, log } = this.parts;
-    const { job, batch, held, stage } = draft;
-    if (held === undefined || follower.state.block < held.block) return;
-    if (stage !== "running" && stage !== "computed" && stage !== "failed") return;
+    const { follower, log } = this.parts;
+    const { job, batch, held } = draft;
+    if (held === undefined || follower.state.block < held.block || !draft.can("loseHold")) return;
     const { slot, turn } = held;
     const view = job.batches.get(batch);
     const now = view !== undefined && job.mine.get(batch) === slot ? lastAttempt(view, slot) : undefined;
     if (now?.turn === turn && now.status === "claimed") {
-      if (now.deadline !== held.deadline) draft.held = { ...held, deadline: now.deadline };
+      if (now.deadline !== held.deadline) draft.hold({ ...held, deadline: now.deadline });
       return;
     }
     log.warn({ job: job.id, batch: `${batch}`, slot, turn }, "a claim is not on chain any more");
-    draft.held = undefined;
-    if (stage === "failed") drafts.remove(draft);
+    draft.loseHold();
   }
 
   /** A held batch that cannot be finished any more is given back while that is possible. */
   #checkTime(draft: Draft): void {
-    const { clock, computer, drafts, gate, preparer } = this.parts;
+    const { clock, computer, gate, preparer } = this.parts;
     const { held, job, stage } = draft;
     if (held === undefined || (stage !== "running" && stage !== "computed")) return;
     const now = clock.now();
     if (now > held.deadline) {
-      draft.held = undefined;
-      drafts.drop(draft, "the claim's time is over");
+      draft.loseHold();
+      draft.drop("the claim's time is over");
       return;
     }
     if (stage === "computed") return;
@@ -57,17 +55,17 @@ export class ClaimCheck
     const stands = Math.max(0, (standsUntil - Date.now()) / 1000);
     const left = stands + ((draft.tasks - draft.done) * (preparer.known(job)?.taskSeconds ?? 0)) / computer.cores;
     const isLate = mustRelease({ left, deadline: held.deadline, commitTimeout: job.spec.commitTimeout, now });
-    if (gate.standsMs > PATIENCE_SECONDS * 1000) drafts.drop(draft, "tasks stand still for too long");
-    else if (isLate) drafts.drop(draft, `${left.toFixed(0)} s of work left, ${held.deadline - now} s of time`);
+    if (gate.standsMs > PATIENCE_SECONDS * 1000) draft.drop("tasks stand still for too long");
+    else if (isLate) draft.drop(`${left.toFixed(0)} s of work left, ${held.deadline - now} s of time`);
   }
 
   /** A batch that others took before its tasks began is dropped: nobody would pay for it. */
   #checkOthers(draft: Draft): void {
-    const { account, draws, drafts } = this.parts;
+    const { account, draws } = this.parts;
     const { job, batch, held, stage } = draft;
     const self = account.for(job.spec)?.self;
     if (held !== undefined || stage !== "running" || draft.started > 0 || self === undefined) return;
     const free = freeSlot(job, job.batches.get(batch), batch, self, draws.prospects(job, self));
-    if (typeof free === "string") drafts.drop(draft, "others took the batch");
+    if (typeof free === "string") draft.drop("others took the batch");
   }
 }

@@ -10,7 +10,7 @@ import { freeSlot, type Pick as Slot } from "../../strategy/pick.ts";
 import type { JobView, Self } from "../../strategy/view.ts";
 import { KeyedThrottle } from "../keyed-throttle.ts";
 import type { Service, Shared } from "../service.ts";
-import type { Draft, HeldSlot } from "./drafts.ts";
+import type { Draft, HeldSlot } from "./draft.ts";
 import type { Preparer } from "./preparer.ts";
 import type { Retries } from "./retries.ts";
 
@@ -31,9 +31,7 @@ export class Committer
 
   round(): void {
     const now = steadyNow();
-    const due = this.parts.drafts.all.filter(
-      ({ job, notBefore, waitsAt = job.changedAt }) => notBefore <= now || waitsAt !== job.changedAt,
-    );
+    const due = this.parts.drafts.all.filter((draft) => draft.isDue(now));
     for (const [job, drafts] of Map.groupBy(due, (draft) => draft.job)) {
       const computed = drafts.filter(({ stage }) => stage === "computed");
       const [short, held] = [true, false].map((isShort) =>
@@ -60,19 +58,22 @@ export class Committer
         const sent = await claimFree(client, parameters);
         const { blockNumber } = sent.receipt;
         for (const event of sent.events) {
-          const draft = event.name === "BatchClaimed" && drafts.find(({ batch }) => batch === event.batch);
-          if (draft) draft.held = { slot: event.slot, turn: event.turn, deadline: event.deadline, block: blockNumber };
+          if (event.name !== "BatchClaimed") continue;
+          const draft = drafts.find(({ batch }) => batch === event.batch);
+          // The view may have told of the claim before its receipt came, and the draft has gone on since.
+          if (!draft?.can("hold")) continue;
+          draft.hold({ slot: event.slot, turn: event.turn, deadline: event.deadline, block: blockNumber });
         }
         return sent;
       };
       await this.parts.outbox.send(take, { spec: job.spec, claims }, "claimed", facts);
-      for (const draft of drafts) if (draft.held === undefined) this.parts.drafts.remove(draft);
+      for (const draft of drafts) if (draft.held === undefined && draft.stage === "claiming") draft.end();
       return drafts.filter(({ held }) => held !== undefined);
     } catch (error) {
       const offender = batchOf(error);
       const rest = drafts.filter(({ batch }) => batch !== offender);
       if (offender === undefined || rest.length === 0) throw error;
-      for (const draft of drafts) if (draft.batch === offender) this.parts.drafts.remove(draft);
+      for (const draft of drafts) if (draft.batch === offender && draft.stage === "claiming") draft.end();
       const others = slots.filter(({ batch }) => batch !== offender);
       return this.claim(job, rest, others);
     }
@@ -84,10 +85,7 @@ export class Committer
     const more = due.length < GROUP && drafts.all.some((draft) => draft.job === job && draft.stage === "running");
     if (due.length === 0 || !this.#throttle.free(key, more)) return;
     const group = due.slice(0, GROUP);
-    for (const draft of group) {
-      draft.stage = draft.stage === "failed" ? "releasing" : "committing";
-      draft.waitsAt = undefined;
-    }
+    for (const draft of group) draft.send();
     this.#throttle.take(key);
     void send(group)
       .catch((error) => retries.failed(job, group, error))
@@ -131,7 +129,7 @@ export class Committer
     for (const draft of chosen.filter(({ batch }) => won.has(batch))) {
       retries.remember(job, "won");
       drafts.setAside(draft);
-      drafts.remove(draft);
+      draft.end();
     }
     // Who was faster is known by now, but for what the budget did not hold.
     retries.again(
@@ -141,7 +139,7 @@ export class Committer
   }
 
   async #commitHeld(job: JobView, group: readonly Draft[]): Promise<void> {
-    const { account, drafts, journal, outbox, retries } = this.parts;
+    const { account, journal, outbox, retries } = this.parts;
     const self = account.for(job.spec)?.self;
     if (self === undefined) return retries.again(group);
     const entries = group.map((draft) => this.#entry(draft, draft.held as HeldSlot, self));
@@ -149,17 +147,17 @@ export class Committer
     const commits = entries.map(({ batch, slot, commitment }) => ({ batch, slot, commitment }));
     const facts = { job: job.id, batches: commits.length };
     await outbox.send(commit, { jobId: job.id as JobId, commits }, "committed", facts);
-    for (const draft of group) drafts.remove(draft);
+    for (const draft of group) draft.end();
   }
 
   async #release(draft: Draft): Promise<void> {
-    const { drafts, outbox } = this.parts;
+    const { outbox } = this.parts;
     const { job, batch, held, failure: reason } = draft;
     if (held !== undefined) {
       const facts = { job: job.id, batch: `${batch}`, reason };
       await outbox.send(release, { spec: job.spec, batch, slot: held.slot }, "gave a batch back", facts, "warn");
     }
-    drafts.remove(draft);
+    draft.end();
   }
 
   /** The commitment for an assignment: the one in the journal if there is one, so that it is never another. */

@@ -1,55 +1,7 @@
 import type { Hex } from "@conun/sdk";
 import { steadyNow } from "../../steady-time.ts";
-import type { Mode } from "../../strategy/timing.ts";
 import { batchKey, type JobView } from "../../strategy/view.ts";
-
-export type DraftStage =
-  /** The claim is on its way. */
-  | "claiming"
-  /** Waits for a core, or runs. */
-  | "running"
-  /** Has its result; the commitment is next. */
-  | "computed"
-  /** The commitment is on its way. */
-  | "committing"
-  /** Cannot be finished; it is given back. */
-  | "failed"
-  /** The release is on its way. */
-  | "releasing";
-
-/** A claim that stands on chain. */
-export interface HeldSlot {
-  readonly slot: number;
-  readonly turn: number;
-  /** Unix seconds. */
-  readonly deadline: number;
-  /** Block of the claim: the view knows it from then on. */
-  readonly block: number;
-}
-
-/** A batch that is being worked on and has no commitment on chain yet. */
-export interface Draft {
-  readonly job: JobView;
-  readonly batch: bigint;
-  readonly tasks: number;
-  readonly mode: Mode;
-  readonly abort: AbortController;
-  stage: DraftStage;
-  /** Tasks that began, and that ended with a result. */
-  started: number;
-  done: number;
-  held: HeldSlot | undefined;
-  result: { readonly resultRoot: Hex; readonly totalSteps: bigint; readonly bundle: string } | undefined;
-  failure: string | undefined;
-  /** Commitments that others were faster than. */
-  misses: number;
-  /** Block of the batch's last event when a slot was chosen last. */
-  seen?: number;
-  /** Milliseconds since 1970 before which nothing is sent for it. */
-  notBefore: number;
-  /** Block of the job's last event when its batch could not be claimed: with the next one that is tried again at once. */
-  waitsAt: number | undefined;
-}
+import { Draft, type DraftStart } from "./draft.ts";
 
 /** A batch that is left alone for now. */
 interface Aside {
@@ -81,39 +33,18 @@ export class Drafts {
     return this.#drafts.size;
   }
 
-  add(draft: Pick<Draft, "job" | "batch" | "tasks" | "mode" | "stage"> & Partial<Draft>): Draft {
-    const whole: Draft = {
-      abort: new AbortController(),
-      started: 0,
-      done: 0,
-      held: undefined,
-      result: undefined,
-      failure: undefined,
-      misses: 0,
-      notBefore: 0,
-      waitsAt: undefined,
-      ...draft,
-    };
-    this.#drafts.set(batchKey(draft.job.id, draft.batch), whole);
-    return whole;
+  /** Begins a draft; it is here until it ends. */
+  add(start: DraftStart): Draft {
+    const key = batchKey(start.job.id, start.batch);
+    const draft: Draft = new Draft(start, () => {
+      if (this.#drafts.get(key) === draft) this.#drafts.delete(key);
+    });
+    this.#drafts.set(key, draft);
+    return draft;
   }
 
   find(job: Hex, batch: bigint): Draft | undefined {
     return this.#drafts.get(batchKey(job, batch));
-  }
-
-  remove(draft: Draft): void {
-    if (this.find(draft.job.id, draft.batch) === draft) this.#drafts.delete(batchKey(draft.job.id, draft.batch));
-  }
-
-  /** Ends a draft that will have no result: it is given back if it is held on chain, else forgotten. */
-  drop(draft: Draft, why: string): void {
-    if (draft.held === undefined) this.remove(draft);
-    else {
-      draft.stage = "failed";
-      draft.failure = why;
-    }
-    draft.abort.abort(new Error(why));
   }
 
   /**

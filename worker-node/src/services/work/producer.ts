@@ -8,7 +8,7 @@ import type { Service, Shared } from "../service.ts";
 import type { BatchChoice, Choice } from "./batch-choice.ts";
 import type { BatchRunner } from "./batch-runner.ts";
 import type { Committer } from "./committer.ts";
-import type { Draft } from "./drafts.ts";
+import type { Draft } from "./draft.ts";
 import type { JobChoice } from "./job-choice.ts";
 import type { PreparedJob } from "./preparer.ts";
 
@@ -49,7 +49,7 @@ export class Producer extends Component<ProducerParts> implements Service {
     const standsStill = gate.hold !== undefined && gate.hold.reason !== "no-seat";
     for (const draft of drafts.all) {
       const isVain = draft.held === undefined || standsStill;
-      if (isVain && draft.stage === "running") drafts.drop(draft, "the worker stops");
+      if (isVain && draft.stage === "running") draft.drop("the worker stops");
     }
   }
 
@@ -57,7 +57,7 @@ export class Producer extends Component<ProducerParts> implements Service {
   get unfinished(): boolean {
     return this.parts.drafts.all.some(
       // What waits for the job's budget may wait for a whole window.
-      ({ held, stage, waitsAt }) => held !== undefined || (stage !== "running" && waitsAt === undefined),
+      ({ held, stage, waitsForJob }) => held !== undefined || (stage !== "running" && !waitsForJob),
     );
   }
 
@@ -74,7 +74,7 @@ export class Producer extends Component<ProducerParts> implements Service {
       const sent = ((batch && lastAttempt(batch, entry.slot))?.turn ?? -1) >= entry.turn;
       if (job === undefined || sent || drafts.find(job.id, entry.batch) !== undefined) continue;
       const tasks = batchRange(job.spec, entry.batch).count;
-      drafts.add({ job, batch: entry.batch, tasks, mode: "run-first", stage: "computed", result: entry });
+      drafts.add({ job, batch: entry.batch, tasks, mode: "run-first", result: entry });
     }
   }
 
@@ -102,29 +102,24 @@ export class Producer extends Component<ProducerParts> implements Service {
     const { drafts, runner } = this.parts;
     if (slots.length === 0) return;
     const { job } = prepared;
-    const stage = mode === "run-first" ? "running" : "claiming";
-    const begun = slots.map(({ batch }) =>
-      drafts.add({ job, batch, tasks: batchRange(job.spec, batch).count, mode, stage }),
-    );
+    const begun = slots.map(({ batch }) => drafts.add({ job, batch, tasks: batchRange(job.spec, batch).count, mode }));
     if (mode === "claim-first") void this.#claim(prepared, begun, slots);
     else for (const draft of begun) void runner.run(draft, prepared);
   }
 
   /** Claims batches whose inputs are here and were checked, then runs them. */
   async #claim(prepared: PreparedJob, begun: readonly Draft[], slots: Choice["slots"]): Promise<void> {
-    const { committer, drafts, runner, signal } = this.parts;
+    const { committer, runner, signal } = this.parts;
     try {
       for (const { batch } of begun) await prepared.material.inputs(batch, signal);
-      if (this.#draining) for (const draft of begun) drafts.remove(draft);
-      else {
-        const claimed = await committer.claim(prepared.job, begun, slots);
-        for (const draft of claimed) if (draft.stage === "claiming") void runner.run(draft, prepared);
-      }
+      const claimed = this.#draining ? [] : await committer.claim(prepared.job, begun, slots);
+      for (const draft of claimed) if (draft.stage === "claiming") void runner.run(draft, prepared);
     } catch (error) {
-      for (const draft of begun) if (draft.stage === "claiming") drafts.remove(draft);
       // Gas is too dear, or the chain is away: that does not change at once.
       if (!(error instanceof ContractError)) prepared.notBefore = steadyNow() + CLAIM_AGAIN_MS;
       runner.failed(prepared, error);
+    } finally {
+      for (const draft of begun) if (draft.stage === "claiming") draft.end();
     }
   }
 
@@ -141,15 +136,13 @@ export class Producer extends Component<ProducerParts> implements Service {
       if (clock.now() > deadline || (this.#waiting && stored !== undefined)) continue;
       const held = { slot, turn, deadline, block: view?.block ?? 0 };
       const tasks = batchRange(job.spec, batch).count;
-      const draft = known ?? drafts.add({ job, batch, tasks, mode: "claim-first", stage: "running" });
-      draft.stage = "running";
-      draft.held = held;
+      const draft = known ?? drafts.add({ job, batch, tasks, mode: "claim-first" });
+      draft.hold(held);
+      draft.run();
       if (known === undefined)
         log.info({ job: job.id, batch: `${batch}`, slot, stored: stored !== undefined }, "took up a claim");
-      if (stored?.allotment === self.allotmentId) {
-        draft.result = stored;
-        draft.stage = "computed";
-      } else void runner.resume(draft);
+      if (stored?.allotment === self.allotmentId) draft.finish(stored);
+      else void runner.resume(draft);
     }
   }
 }

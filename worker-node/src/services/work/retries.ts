@@ -5,7 +5,7 @@ import { WorkerError } from "../../errors.ts";
 import { steadyNow } from "../../steady-time.ts";
 import { isReserved, type JobView } from "../../strategy/view.ts";
 import type { Shared } from "../service.ts";
-import type { Draft } from "./drafts.ts";
+import type { Draft } from "./draft.ts";
 import type { Preparer } from "./preparer.ts";
 
 /** A computed batch that the chain has refused so often is left alone for a while. */
@@ -22,18 +22,15 @@ export class Retries extends Component<
 > {
   /** Has drafts sent again after a pause. */
   again(group: readonly Draft[], pauseMs = RETRY_MS): void {
-    for (const draft of group) {
-      if (!this.#isCurrent(draft)) continue;
-      if (draft.stage === "committing") draft.stage = "computed";
-      if (draft.stage === "releasing") draft.stage = "failed";
-      draft.notBefore = steadyNow() + pauseMs;
-    }
+    for (const draft of group) draft.retry(steadyNow() + pauseMs);
   }
 
   /** Takes in that a transaction for drafts of a job was not mined. */
-  failed(job: JobView, group: readonly Draft[], error: unknown): void {
+  failed(job: JobView, sent: readonly Draft[], error: unknown): void {
     const { log, signal } = this.parts;
     if (signal.aborted) return;
+    // Some were let go or put off before the transaction was made, and may have gone on since.
+    const group = sent.filter(({ isSent }) => isSent);
     const refused = error instanceof ContractError;
     if (isContractError(error, "NothingFree", "BudgetTooSmall")) {
       this.#late(job, group, error);
@@ -46,7 +43,7 @@ export class Retries extends Component<
       const entry = group.find((draft) => error.message.includes(`batch ${draft.batch} `)) ?? group[0];
       if (entry !== undefined) this.#giveUp(entry, error.message);
     }
-    for (const draft of group) if (draft.batch === offender && this.#isCurrent(draft)) this.#missed(draft, error);
+    for (const draft of group) if (draft.batch === offender && draft.isSent) this.#missed(draft, error);
     const others = group.filter(({ batch }) => batch !== offender);
     this.again(others, offender === undefined ? RETRY_MS : 0);
     if (offender !== undefined || !refused) return;
@@ -60,7 +57,7 @@ export class Retries extends Component<
     drafts.setAside(draft, draft.seen);
     log.info({ job: draft.job.id, batch: `${draft.batch}`, why }, "others were faster");
     this.remember(draft.job, "lost");
-    drafts.remove(draft);
+    draft.end();
   }
 
   /** Keeps how a batch that was run before it was claimed ended. */
@@ -80,8 +77,7 @@ export class Retries extends Component<
     const late = last ? [last] : group;
     this.parts.log.debug({ job: job.id, batches: late.length, why: error.message }, "computed batches wait");
     this.again(group, 0);
-    this.again(late, WAIT_MS);
-    for (const draft of late) draft.waitsAt = job.changedAt;
+    for (const draft of late) draft.retry(steadyNow() + WAIT_MS, true);
   }
 
   #missed(draft: Draft, error: unknown): void {
@@ -93,11 +89,7 @@ export class Retries extends Component<
 
   #giveUp(draft: Draft, why: string): void {
     if (draft.held === undefined) this.lost(draft, why);
-    else if (draft.stage === "releasing") this.parts.drafts.remove(draft);
-    else this.parts.drafts.drop(draft, why);
-  }
-
-  #isCurrent(draft: Draft): boolean {
-    return this.parts.drafts.find(draft.job.id, draft.batch) === draft;
+    else if (draft.can("drop")) draft.drop(why);
+    else draft.end(); // It is its release that the chain refuses.
   }
 }
