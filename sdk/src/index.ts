@@ -1,8 +1,10 @@
+export type * from "./client/actions/aliases.ts";
 export * from "./client/actions/machine.ts";
 export * from "./client/actions/market/accounts.ts";
 export * from "./client/actions/market/batches.ts";
 export * from "./client/actions/market/getJobSpec.ts";
 export * from "./client/actions/market/jobs.ts";
+export * from "./client/actions/market/released.ts";
 export * from "./client/actions/market/rules.ts";
 export * from "./client/actions/market/work.ts";
 export * from "./client/actions/market.ts";

@@ -14,7 +14,9 @@ import {
   expire,
   getAccount,
   getAllotment,
+  getAuditRate,
   getBalance,
+  getBarred,
   getCredit,
   getDrawn,
   getJob,
@@ -539,7 +541,11 @@ describe("SDK on a real chain", function () {
       ),
     ).to.equal(true);
     await bench.pass(6);
+    const asked = { jobId: again.id, spec: again.spec, batch: 0n, owner };
+    expect(await getBarred(conun.client, asked)).to.equal(false);
     await expire(conun.client, { spec: again.spec, batch: 0n, slot: 0 });
+    expect(await marketActions(conun.client).getBarred(asked)).to.equal(true);
+    expect(await getAuditRate(conun.client, asked), "of a job by votes").to.equal(0);
     const turn = (await again.state()).batches.get(0n)?.assignments[0];
     expect(turn?.status).to.equal("expired");
     expect((turn?.penaltyUnits ?? 0n) > 0n).to.equal(true);

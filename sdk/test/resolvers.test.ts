@@ -26,6 +26,7 @@ import {
   getChainParameters,
   getContests,
   getDemandPayment,
+  getDemandPlaces,
   getDemandStatus,
   getDisputeEvents,
   getGameClock,
@@ -250,6 +251,8 @@ describe("resolvers: a second version of the machine beside the first", function
     const underSecond = await challenge(stranger, { ...at(next, 0n), resolver: second });
     const asked = await demandChunk(stranger, { ...at(old, 0n), kind: "output" });
     expect(await getContests(stranger, { jobId: old.jobId, batch: 0n, slot: 0 })).to.equal(2n);
+    const places = await getDemandPlaces(stranger, { jobId: old.jobId, batch: 0n, slot: 0, turn: 0 });
+    expect(places.filter((until) => until > 0)).to.have.length(1);
     expect(await getGameClock(stranger, { id: underSecond.id, resolver: second })).to.include({ state: "challenged" });
     expect(await getGameClock(stranger, { id: underSecond.id })).to.include({ state: "none" });
     const { challengerBond, defenderBond } = await getGameClock(stranger, { id: lost.id });

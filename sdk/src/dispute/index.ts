@@ -14,11 +14,9 @@ export type {
   Segment,
   Side,
 } from "../protocol/dispute.ts";
+export type * from "./actions/aliases.ts";
 export {
-  type GetBondsParameters,
   type GetBondsReturn,
-  type GetDemandPaymentParameters,
-  type GetDemandPaymentReturn,
   getBonds,
   getDemandPayment,
   type WorkingCapital,

@@ -5,7 +5,6 @@ import type { TxReceipt } from "../../transactions/record.ts";
 import type { Client } from "../client.ts";
 import { type ReadOptions, readContract } from "../read.ts";
 import { type WriteOptions, writeContract } from "../write.ts";
-import type { ParametersOf, ReturnOf } from "./parameters.ts";
 import { type Bound, bindActions } from "./roles.ts";
 
 /** Parameters of {@link getInitialState}. */
@@ -28,7 +27,6 @@ export function getInitialState(client: Client, parameters: GetInitialStateParam
   const args = { ...parameters, opening: toHex(toBytes(parameters.opening)) };
   return readContract(client, "machine", "initialState", args, parameters);
 }
-export type GetInitialStateReturn = ReturnOf<typeof getInitialState>;
 
 /** A step of a program on the machine, and what shows it. */
 export interface ShownStep {
@@ -51,8 +49,6 @@ const stepArguments = ({ programId, state, tape }: ShownStep) => ({ programId, s
 export function getNextState(client: Client, parameters: ReadOptions & ShownStep): Promise<Hex> {
   return readContract(client, "machine", "step", stepArguments(parameters), parameters);
 }
-export type GetNextStateParameters = ParametersOf<typeof getNextState>;
-export type GetNextStateReturn = ReturnOf<typeof getNextState>;
 
 /** Parameters of {@link getOutcome}. */
 export interface GetOutcomeParameters extends ReadOptions {
@@ -108,7 +104,6 @@ export async function verifyStep(client: Client, parameters: WriteOptions & Show
   const next = await getNextState(client, { programId, state, tape, signal, block: receipt.blockNumber });
   return { next, receipt };
 }
-export type VerifyStepParameters = ParametersOf<typeof verifyStep>;
 
 const actions = { getInitialState, getNextState, getOutcome, verifyStep };
 

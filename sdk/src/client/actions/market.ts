@@ -3,6 +3,7 @@ import * as accounts from "./market/accounts.ts";
 import * as batches from "./market/batches.ts";
 import { getJobSpec } from "./market/getJobSpec.ts";
 import * as jobs from "./market/jobs.ts";
+import * as released from "./market/released.ts";
 import * as rules from "./market/rules.ts";
 import * as work from "./market/work.ts";
 import { type Bound, bindActions } from "./roles.ts";
@@ -10,6 +11,7 @@ import { type Bound, bindActions } from "./roles.ts";
 type Actions = typeof accounts &
   typeof batches &
   typeof jobs &
+  typeof released &
   typeof rules &
   typeof work & {
     getJobSpec: typeof getJobSpec;
@@ -17,5 +19,5 @@ type Actions = typeof accounts &
 
 /** All actions of the market with the client filled in. Importing single actions keeps a bundle smaller. */
 export function marketActions(client: Client): Bound<Actions> {
-  return bindActions(client, { ...accounts, ...batches, ...jobs, ...rules, ...work, getJobSpec });
+  return bindActions(client, { ...accounts, ...batches, ...jobs, ...released, ...rules, ...work, getJobSpec });
 }

@@ -1,7 +1,7 @@
 import type { Client } from "../client.ts";
 import { readContract } from "../read.ts";
 import { signing, type Written, writeContract } from "../write.ts";
-import type { ParametersOf, ReadParameters, ReturnOf, WriteParameters } from "./parameters.ts";
+import type { ReadParameters, WriteParameters } from "./parameters.ts";
 
 const MONTH_SECONDS = 2_592_000;
 
@@ -20,8 +20,6 @@ export function getClaimable(
 ): Promise<{ readonly work: bigint; readonly base: bigint }> {
   return readContract(client, "rewards", "claimable", parameters, parameters);
 }
-export type GetClaimableParameters = ParametersOf<typeof getClaimable>;
-export type GetClaimableReturn = ReturnOf<typeof getClaimable>;
 
 /**
  * Has an owner paid its reward for a month; anyone may call.
@@ -35,5 +33,3 @@ export function claimReward(
   const { owner = signing(client).address, month } = parameters;
   return writeContract(client, "rewards", "claim", { owner, month }, parameters);
 }
-export type ClaimRewardParameters = ParametersOf<typeof claimReward>;
-export type ClaimRewardReturn = ReturnOf<typeof claimReward>;

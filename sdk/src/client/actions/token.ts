@@ -4,7 +4,7 @@ import type { Hex } from "../../protocol/primitives.ts";
 import type { Client } from "../client.ts";
 import { readContract } from "../read.ts";
 import { signing, type Written, writeContract } from "../write.ts";
-import type { ParametersOf, ReadParameters, ReturnOf, WriteParameters } from "./parameters.ts";
+import type { ReadParameters, WriteParameters } from "./parameters.ts";
 import { type Bound, bindActions } from "./roles.ts";
 
 /**
@@ -16,8 +16,6 @@ export function approve(client: Client, parameters: WriteParameters<"spender" | 
   const { spender, amount: value } = parameters;
   return writeContract(client, "token", "approve", { spender, value }, parameters);
 }
-export type ApproveParameters = ParametersOf<typeof approve>;
-export type ApproveReturn = ReturnOf<typeof approve>;
 
 /**
  * Sends CON from the client's account.
@@ -28,8 +26,6 @@ export function transfer(client: Client, parameters: WriteParameters<"to" | "amo
   const { to, amount: value } = parameters;
   return writeContract(client, "token", "transfer", { to, value }, parameters);
 }
-export type TransferParameters = ParametersOf<typeof transfer>;
-export type TransferReturn = ReturnOf<typeof transfer>;
 
 /**
  * Wei of an owner's CON that a spender may take.
@@ -39,8 +35,6 @@ export type TransferReturn = ReturnOf<typeof transfer>;
 export function getAllowance(client: Client, parameters: ReadParameters<"owner" | "spender">): Promise<bigint> {
   return readContract(client, "token", "allowance", parameters, parameters);
 }
-export type GetAllowanceParameters = ParametersOf<typeof getAllowance>;
-export type GetAllowanceReturn = ReturnOf<typeof getAllowance>;
 
 /**
  * Wei of CON that an account holds.
@@ -50,8 +44,6 @@ export type GetAllowanceReturn = ReturnOf<typeof getAllowance>;
 export function getBalance(client: Client, parameters: ReadParameters<"address">): Promise<bigint> {
   return readContract(client, "token", "balanceOf", { account: parameters.address }, parameters);
 }
-export type GetBalanceParameters = ParametersOf<typeof getBalance>;
-export type GetBalanceReturn = ReturnOf<typeof getBalance>;
 
 /** What {@link signPermit} gives: a signature in the parts that contracts take. */
 export interface SignPermitReturn {
@@ -98,7 +90,6 @@ export async function signPermit(
     throw chainError(error, "Signing the permit");
   }
 }
-export type SignPermitParameters = ParametersOf<typeof signPermit>;
 
 const PERMIT_TYPES = {
   Permit: [

@@ -87,10 +87,6 @@ async function bondFee(client: Client, options: ResolverRead): Promise<bigint> {
   return fee < minFee ? minFee : fee > maxFee ? maxFee : fee;
 }
 
-export type GetBondsParameters = ResolverRead;
-export type GetDemandPaymentParameters = ResolverRead;
-export type GetDemandPaymentReturn = bigint;
-
 /** Wei of the chain's own coin that challenges at a time take. */
 export interface WorkingCapital {
   /** Bonds, with room for a base fee that rises. A winner has them back, less the gas of the defence. */

@@ -142,31 +142,6 @@ export function getDemandStatus(
   return readContract(client, resolverAt(parameters.resolver), "demandStatus", parameters, parameters);
 }
 
-/**
- * Until when the four places for data requests against a result are taken, unix seconds; the first is the requester's alone.
- *
- * @throws ConunError `RESOLVER_MISSING`, `CHAIN_UNAVAILABLE`.
- *
- * @example
- * const [mine, ...others] = await getDemandPlaces(client, { jobId, batch: 0n, slot: 0, turn: 0 });
- */
-export function getDemandPlaces(client: Client, parameters: ResolverRead & AssignmentRef): Promise<readonly number[]> {
-  return readContract(client, resolverAt(parameters.resolver), "demandPlaces", parameters, parameters);
-}
-
-export type DemandChunkParameters = Parameters<typeof demandChunk>[1];
-export type DemandAfterParameters = Parameters<typeof demandAfter>[1];
-export type DemandAfterReturn = DemandChunkReturn;
-export type AnswerDemandParameters = Parameters<typeof answerDemand>[1];
-export type AnswerDemandReturn = Called;
-export type TimeoutDemandParameters = Parameters<typeof timeoutDemand>[1];
-export type TimeoutDemandReturn = Called;
-export type CloseDemandParameters = Parameters<typeof closeDemand>[1];
-export type CloseDemandReturn = Called;
-export type CollectDemandParameters = Parameters<typeof collectDemand>[1];
-export type CollectDemandReturn = Called;
-export type CancelDemandParameters = Parameters<typeof cancelDemand>[1];
-export type CancelDemandReturn = Called;
-export type GetDemandStatusParameters = Parameters<typeof getDemandStatus>[1];
-export type GetDemandPlacesParameters = Parameters<typeof getDemandPlaces>[1];
-export type GetDemandPlacesReturn = readonly number[];
+/** @deprecated Use `readContract` with `demandPlaces`. */
+export const getDemandPlaces = (client: Client, parameters: ResolverRead & AssignmentRef): Promise<readonly number[]> =>
+  readContract(client, resolverAt(parameters.resolver), "demandPlaces", parameters, parameters);

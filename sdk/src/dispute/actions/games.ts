@@ -199,25 +199,3 @@ export function cancelGame(client: Client, parameters: ResolverCall<"game", "seg
   const { segment = NO_SEGMENT } = parameters;
   return callResolver(client, "cancel", { ...parameters, segment }, parameters);
 }
-
-export type ChallengeParameters = Parameters<typeof challenge>[1];
-export type ChallengeAfterParameters = Parameters<typeof challengeAfter>[1];
-export type ChallengeAfterReturn = ChallengeReturn;
-export type OpenGameParameters = Parameters<typeof openGame>[1];
-export type OpenGameReturn = Called;
-export type DivideGameParameters = Parameters<typeof divideGame>[1];
-export type DivideGameReturn = Called;
-export type PickPartParameters = Parameters<typeof pickPart>[1];
-export type PickPartReturn = Called;
-export type PickAndProveParameters = Parameters<typeof pickAndProve>[1];
-export type PickAndProveReturn = Called;
-export type ProveGameParameters = Parameters<typeof proveGame>[1];
-export type ProveGameReturn = Called;
-export type ConcedeGameParameters = Parameters<typeof concedeGame>[1];
-export type ConcedeGameReturn = Called;
-export type TimeoutGameParameters = Parameters<typeof timeoutGame>[1];
-export type TimeoutGameReturn = Called;
-export type CollectGameParameters = Parameters<typeof collectGame>[1];
-export type CollectGameReturn = Called;
-export type CancelGameParameters = Parameters<typeof cancelGame>[1];
-export type CancelGameReturn = Called;

@@ -123,17 +123,3 @@ export function getGameClock(client: Client, parameters: ResolverRead & { readon
 export function getSegmentHash(client: Client, parameters: ResolverRead & { readonly id: Hex }): Promise<Hex> {
   return readContract(client, resolverAt(parameters.resolver), "segmentHash", parameters, parameters);
 }
-
-export type GetBondCreditParameters = Parameters<typeof getBondCredit>[1];
-export type GetBondCreditReturn = bigint;
-export type WithdrawBondsParameters = Parameters<typeof withdrawBonds>[1];
-export type WithdrawBondsReturn = Called;
-export type GetDefenderParameters = Parameters<typeof getDefender>[1];
-export type GetDefenderReturn = Address;
-export type SetDefenderParameters = Parameters<typeof setDefender>[1];
-export type SetDefenderReturn = Called;
-export type GetGameParametersParameters = ResolverRead;
-export type GetGameClockParameters = ResolverRead & { readonly id: Hex };
-export type GetGameClockReturn = GameClock;
-export type GetSegmentHashParameters = ResolverRead & { readonly id: Hex };
-export type GetSegmentHashReturn = Hex;

@@ -2,7 +2,7 @@ import type { AssignmentStatus, AuditStatus, BatchStatus } from "../../../protoc
 import { type AllotmentId, type Hex, type ResultRoot, ZERO_HASH } from "../../../protocol/primitives.ts";
 import type { Client } from "../../client.ts";
 import { readContract } from "../../read.ts";
-import { numbered, type ParametersOf, type ReadParameters, type ReturnOf } from "../parameters.ts";
+import { numbered, type ReadParameters } from "../parameters.ts";
 
 /** What {@link getBatch} gives. */
 export interface GetBatchReturn {
@@ -29,7 +29,6 @@ export interface GetBatchReturn {
 export function getBatch(client: Client, parameters: ReadParameters<"jobId" | "batch">): Promise<GetBatchReturn> {
   return readContract(client, "market", "batch", numbered(parameters), parameters);
 }
-export type GetBatchParameters = ParametersOf<typeof getBatch>;
 
 /** What {@link getAssignment} gives. */
 export interface GetAssignmentReturn {
@@ -58,7 +57,6 @@ export async function getAssignment(
   const found = await readContract(client, "market", "assignment", numbered(parameters), parameters);
   return { ...found.current, commitmentOrRoot: found.commitmentOrRoot };
 }
-export type GetAssignmentParameters = ParametersOf<typeof getAssignment>;
 
 /**
  * The accepted result of a settled batch; undefined otherwise.
@@ -72,8 +70,6 @@ export async function getResultRoot(
   const root = await readContract(client, "market", "resultRoot", numbered(parameters), parameters);
   return root === ZERO_HASH ? undefined : root;
 }
-export type GetResultRootParameters = ParametersOf<typeof getResultRoot>;
-export type GetResultRootReturn = ReturnOf<typeof getResultRoot>;
 
 /**
  * When the results of a batch can be paid, as they stand: until then they can be challenged. Unix seconds; zero while not
@@ -84,33 +80,6 @@ export type GetResultRootReturn = ReturnOf<typeof getResultRoot>;
 export async function getWindowEnd(client: Client, parameters: ReadParameters<"spec" | "batch">): Promise<number> {
   return Number(await readContract(client, "market", "windowEnd", numbered(parameters), parameters));
 }
-export type GetWindowEndParameters = ParametersOf<typeof getWindowEnd>;
-export type GetWindowEndReturn = ReturnOf<typeof getWindowEnd>;
-
-/**
- * How many challenges and data requests are open against a slot's result; nothing of its batch is paid until there are none.
- * @throws ConunError `CHAIN_UNAVAILABLE`.
- * @example const open = await getContests(client, { jobId, batch: 0n, slot: 0 });
- */
-export function getContests(client: Client, parameters: ReadParameters<"jobId" | "batch" | "slot">): Promise<bigint> {
-  return readContract(client, "market", "contests", numbered(parameters), parameters);
-}
-export type GetContestsParameters = ParametersOf<typeof getContests>;
-export type GetContestsReturn = ReturnOf<typeof getContests>;
-
-/**
- * How often a batch would be audited if this owner claimed a slot of it now, in parts of a million; zero for jobs by votes.
- * @throws ConunError ContractError `BatchOutOfRange`; `CHAIN_UNAVAILABLE`.
- * @example const share = (await getAuditRate(client, { spec, batch: 0n, owner })) / 1e6;
- */
-export async function getAuditRate(
-  client: Client,
-  parameters: ReadParameters<"spec" | "batch" | "owner">,
-): Promise<number> {
-  return Number(await readContract(client, "market", "auditRateOf", numbered(parameters), parameters));
-}
-export type GetAuditRateParameters = ParametersOf<typeof getAuditRate>;
-export type GetAuditRateReturn = ReturnOf<typeof getAuditRate>;
 
 /** What {@link getAuditStatus} gives. */
 export interface GetAuditStatusReturn {
@@ -132,4 +101,3 @@ export async function getAuditStatus(
   const { status, rate } = await readContract(client, "market", "auditStatus", numbered(parameters), parameters);
   return { status, rate: Number(rate) };
 }
-export type GetAuditStatusParameters = ParametersOf<typeof getAuditStatus>;

@@ -3,13 +3,7 @@ import type { Client } from "../../client.ts";
 import { readContract } from "../../read.ts";
 import { signing, type Written, writeContract } from "../../write.ts";
 import { requireEvent } from "../event.ts";
-import {
-  numbered,
-  type ParametersOf,
-  type ReadParameters,
-  type ReturnOf,
-  type WriteParameters,
-} from "../parameters.ts";
+import type { ReadParameters, WriteParameters } from "../parameters.ts";
 import { signPermit } from "../token.ts";
 
 type Posted = Written<"market"> & { readonly jobId: JobId };
@@ -30,8 +24,6 @@ const posted = (written: Written<"market">): Posted => ({
 export async function post(client: Client, parameters: WriteParameters<"spec" | "hint">): Promise<Posted> {
   return posted(await writeContract(client, "market", "post", parameters, parameters));
 }
-export type PostParameters = ParametersOf<typeof post>;
-export type PostReturn = ReturnOf<typeof post>;
 
 /**
  * As `post`, with the budget out of the prepaid balance of the client's account: nothing has to be approved.
@@ -41,8 +33,6 @@ export type PostReturn = ReturnOf<typeof post>;
 export async function postPrepaid(client: Client, parameters: WriteParameters<"spec" | "hint">): Promise<Posted> {
   return posted(await writeContract(client, "market", "postPrepaid", parameters, parameters));
 }
-export type PostPrepaidParameters = ParametersOf<typeof postPrepaid>;
-export type PostPrepaidReturn = ReturnOf<typeof postPrepaid>;
 
 /**
  * Posts a job with a signed permit for its budget in place of an approval: one transaction.
@@ -57,8 +47,6 @@ export async function postWithPermit(
   const permit = await signPermit(client, { spender: client.deployment.market, amount: spec.budget, deadline });
   return posted(await writeContract(client, "market", "postWithPermit", { spec, hint, ...permit }, parameters));
 }
-export type PostWithPermitParameters = ParametersOf<typeof postWithPermit>;
-export type PostWithPermitReturn = ReturnOf<typeof postWithPermit>;
 
 /**
  * Adds to a job's budget; the client's account becomes one of its payers and must have approved the amount.
@@ -68,8 +56,6 @@ export type PostWithPermitReturn = ReturnOf<typeof postWithPermit>;
 export function fund(client: Client, parameters: WriteParameters<"spec" | "amount">): Promise<Written<"market">> {
   return writeContract(client, "market", "fund", parameters, parameters);
 }
-export type FundParameters = ParametersOf<typeof fund>;
-export type FundReturn = ReturnOf<typeof fund>;
 
 /**
  * Closes a job: nothing more is claimed, what is free goes back to the payers. The requester at any time, anyone after
@@ -80,8 +66,6 @@ export type FundReturn = ReturnOf<typeof fund>;
 export function close(client: Client, parameters: WriteParameters<"spec">): Promise<Written<"market">> {
   return writeContract(client, "market", "close", parameters, parameters);
 }
-export type CloseParameters = ParametersOf<typeof close>;
-export type CloseReturn = ReturnOf<typeof close>;
 
 /**
  * As `close`, or `refund` where the job is closed already, for a job of the client's account: what comes back goes into its
@@ -92,8 +76,6 @@ export type CloseReturn = ReturnOf<typeof close>;
 export function closePrepaid(client: Client, parameters: WriteParameters<"spec">): Promise<Written<"market">> {
   return writeContract(client, "market", "closePrepaid", parameters, parameters);
 }
-export type ClosePrepaidParameters = ParametersOf<typeof closePrepaid>;
-export type ClosePrepaidReturn = ReturnOf<typeof closePrepaid>;
 
 /**
  * Pays a payer its share of what a closed job has not spent and not reserved; anyone may call.
@@ -109,19 +91,6 @@ export async function refund(
   const event = written.events.find((one) => one.name === "JobRefunded"); // the last payer's share may be nothing
   return { ...written, amount: event?.amount ?? 0n };
 }
-export type RefundParameters = ParametersOf<typeof refund>;
-export type RefundReturn = ReturnOf<typeof refund>;
-
-/**
- * Tells the job's callback of a settled batch; may be repeated.
- * @throws ConunError ContractError `CallbackNone`, `BatchNotSettled`, `CallbackGasTooLow`.
- * @example await notify(client, { spec, batch: 0n });
- */
-export function notify(client: Client, parameters: WriteParameters<"spec" | "batch">): Promise<Written<"market">> {
-  return writeContract(client, "market", "notify", numbered(parameters), parameters);
-}
-export type NotifyParameters = ParametersOf<typeof notify>;
-export type NotifyReturn = ReturnOf<typeof notify>;
 
 /** What {@link getJob} gives. */
 export interface GetJobReturn {
@@ -143,7 +112,6 @@ export interface GetJobReturn {
 export function getJob(client: Client, parameters: ReadParameters<"jobId">): Promise<GetJobReturn> {
   return readContract(client, "market", "job", parameters, parameters);
 }
-export type GetJobParameters = ParametersOf<typeof getJob>;
 
 /**
  * What a payer can get back now, in wei.
@@ -153,8 +121,6 @@ export type GetJobParameters = ParametersOf<typeof getJob>;
 export function getRefundable(client: Client, parameters: ReadParameters<"spec" | "payer">): Promise<bigint> {
   return readContract(client, "market", "refundable", parameters, parameters);
 }
-export type GetRefundableParameters = ParametersOf<typeof getRefundable>;
-export type GetRefundableReturn = ReturnOf<typeof getRefundable>;
 
 /**
  * Wei that a claim reserves for a batch of this specification.
@@ -165,19 +131,3 @@ export function getWorstCase(client: Client, parameters: ReadParameters<"spec", 
   const { spec, batch: batchIndex = 0n } = parameters;
   return readContract(client, "market", "worstCase", { spec, batchIndex }, parameters);
 }
-export type GetWorstCaseParameters = ParametersOf<typeof getWorstCase>;
-export type GetWorstCaseReturn = ReturnOf<typeof getWorstCase>;
-
-/**
- * Wei for 10^9 steps that a batch pays if it is first claimed at `time`.
- * @throws ConunError `CHAIN_UNAVAILABLE`.
- * @example const wei = await getStepPriceAt(client, { spec, postedAt, time });
- */
-export function getStepPriceAt(
-  client: Client,
-  parameters: ReadParameters<"spec" | "postedAt" | "time">,
-): Promise<bigint> {
-  return readContract(client, "market", "stepPriceAt", parameters, parameters);
-}
-export type GetStepPriceAtParameters = ParametersOf<typeof getStepPriceAt>;
-export type GetStepPriceAtReturn = ReturnOf<typeof getStepPriceAt>;

@@ -2,7 +2,7 @@ import type { ChainParameters, ResolverStatus, Terms } from "../../../protocol/m
 import type { Client } from "../../client.ts";
 import { type ReadOptions, readContract } from "../../read.ts";
 import { type WriteOptions, type Written, writeContract } from "../../write.ts";
-import type { ParametersOf, ReadParameters, ReturnOf, WriteParameters } from "../parameters.ts";
+import type { ReadParameters } from "../parameters.ts";
 
 /** Parameters of {@link getTerms}. */
 export interface GetTermsParameters extends ReadOptions {
@@ -22,7 +22,6 @@ export async function getTerms(
   const number = parameters.number ?? (await readContract(client, "market", "currentTerms", [], parameters));
   return { ...(await readContract(client, "market", "terms", { number }, parameters)), number };
 }
-export type GetTermsReturn = ReturnOf<typeof getTerms>;
 
 /**
  * Numbers of the chain, fixed at deployment.
@@ -32,8 +31,6 @@ export type GetTermsReturn = ReturnOf<typeof getTerms>;
 export function getChainParameters(client: Client, parameters: ReadOptions = {}): Promise<ChainParameters> {
   return readContract(client, "market", "chainParameters", [], parameters);
 }
-export type GetChainParametersParameters = ParametersOf<typeof getChainParameters>;
-export type GetChainParametersReturn = ReturnOf<typeof getChainParameters>;
 
 /**
  * Where a resolver stands in the market: `added`, so jobs can name it, `void`, which is disabled for good, or `unknown`.
@@ -43,20 +40,6 @@ export type GetChainParametersReturn = ReturnOf<typeof getChainParameters>;
 export function getResolverStatus(client: Client, parameters: ReadParameters<"resolver">): Promise<ResolverStatus> {
   return readContract(client, "market", "resolverStatus", parameters, parameters);
 }
-export type GetResolverStatusParameters = ParametersOf<typeof getResolverStatus>;
-export type GetResolverStatusReturn = ReturnOf<typeof getResolverStatus>;
-
-/**
- * Gives a slash that rests in quarantine back to its owner, where the resolver that brought it about is disabled; anyone may
- * call.
- * @throws ConunError ContractError `SlashNotRestorable`, `QuarantineUnknown`, `NotReservingMarket`.
- * @example await restore(client, { quarantineId: 0n });
- */
-export function restore(client: Client, parameters: WriteParameters<"quarantineId">): Promise<Written<"market">> {
-  return writeContract(client, "market", "restore", parameters, parameters);
-}
-export type RestoreParameters = ParametersOf<typeof restore>;
-export type RestoreReturn = ReturnOf<typeof restore>;
 
 /**
  * Sends collected protocol fees to the fee receiver; anyone may call.
@@ -66,8 +49,6 @@ export type RestoreReturn = ReturnOf<typeof restore>;
 export function collectFees(client: Client, parameters: WriteOptions = {}): Promise<Written<"market">> {
   return writeContract(client, "market", "collectFees", [], parameters);
 }
-export type CollectFeesParameters = ParametersOf<typeof collectFees>;
-export type CollectFeesReturn = ReturnOf<typeof collectFees>;
 
 /**
  * Protocol fees collected and not sent yet, in wei.
@@ -77,5 +58,3 @@ export type CollectFeesReturn = ReturnOf<typeof collectFees>;
 export function getFees(client: Client, parameters: ReadOptions = {}): Promise<bigint> {
   return readContract(client, "market", "fees", [], parameters);
 }
-export type GetFeesParameters = ParametersOf<typeof getFees>;
-export type GetFeesReturn = ReturnOf<typeof getFees>;

@@ -3,13 +3,7 @@ import type { Hex, JobId } from "../../../protocol/primitives.ts";
 import type { Client } from "../../client.ts";
 import { readContract } from "../../read.ts";
 import { type WriteOptions, type Written, writeContract } from "../../write.ts";
-import {
-  numbered,
-  type ParametersOf,
-  type ReadParameters,
-  type ReturnOf,
-  type WriteParameters,
-} from "../parameters.ts";
+import { numbered, type ReadParameters, type WriteParameters } from "../parameters.ts";
 
 /** Parameters of {@link claim}. */
 export interface ClaimParameters extends WriteOptions {
@@ -28,7 +22,6 @@ export interface ClaimParameters extends WriteOptions {
 export function claim(client: Client, parameters: ClaimParameters): Promise<Written<"market">> {
   return writeContract(client, "market", "claim", parameters, parameters);
 }
-export type ClaimReturn = ReturnOf<typeof claim>;
 
 /**
  * As {@link claim}, and leaves out what others were faster with: slots that somebody has taken, and batches that the job's free budget
@@ -39,8 +32,6 @@ export type ClaimReturn = ReturnOf<typeof claim>;
 export function claimFree(client: Client, parameters: ClaimParameters): Promise<Written<"market">> {
   return writeContract(client, "market", client.deployment.claimsWhole ? "claim" : "claimFree", parameters, parameters);
 }
-export type ClaimFreeParameters = ClaimParameters;
-export type ClaimFreeReturn = ReturnOf<typeof claimFree>;
 
 /** Parameters of {@link claimAndCommit}. */
 export interface ClaimAndCommitParameters extends WriteOptions {
@@ -64,7 +55,6 @@ export interface ClaimAndCommitParameters extends WriteOptions {
 export function claimAndCommit(client: Client, parameters: ClaimAndCommitParameters): Promise<Written<"market">> {
   return writeContract(client, "market", "claimAndCommit", parameters, parameters);
 }
-export type ClaimAndCommitReturn = ReturnOf<typeof claimAndCommit>;
 
 /**
  * As {@link claimAndCommit}, and leaves out what others were faster with, as {@link claimFree} does.
@@ -75,8 +65,6 @@ export function claimFreeAndCommit(client: Client, parameters: ClaimAndCommitPar
   const name = client.deployment.claimsWhole ? "claimAndCommit" : "claimFreeAndCommit";
   return writeContract(client, "market", name, parameters, parameters);
 }
-export type ClaimFreeAndCommitParameters = ClaimAndCommitParameters;
-export type ClaimFreeAndCommitReturn = ReturnOf<typeof claimFreeAndCommit>;
 
 /** Parameters of {@link commit}. */
 export interface CommitParameters extends WriteOptions {
@@ -92,7 +80,6 @@ export interface CommitParameters extends WriteOptions {
 export function commit(client: Client, parameters: CommitParameters): Promise<Written<"market">> {
   return writeContract(client, "market", "commit", parameters, parameters);
 }
-export type CommitReturn = ReturnOf<typeof commit>;
 
 /** Parameters of {@link reveal}. */
 export interface RevealParameters extends WriteOptions {
@@ -116,7 +103,6 @@ export interface RevealParameters extends WriteOptions {
 export function reveal(client: Client, parameters: RevealParameters): Promise<Written<"market">> {
   return writeContract(client, "market", "reveal", [parameters.jobId, parameters.openings], parameters);
 }
-export type RevealReturn = ReturnOf<typeof reveal>;
 
 /**
  * Says where the outputs of a revealed result are; operator or owner. For who moved them, or whose result somebody else
@@ -130,8 +116,6 @@ export function announce(
 ): Promise<Written<"market">> {
   return writeContract(client, "market", "announce", numbered(parameters), parameters);
 }
-export type AnnounceParameters = ParametersOf<typeof announce>;
-export type AnnounceReturn = ReturnOf<typeof announce>;
 
 /**
  * Gives a claimed slot back, for a quarter of the expiry penalty; operator or owner.
@@ -144,8 +128,6 @@ export function release(
 ): Promise<Written<"market">> {
   return writeContract(client, "market", "release", numbered(parameters), parameters);
 }
-export type ReleaseParameters = ParametersOf<typeof release>;
-export type ReleaseReturn = ReturnOf<typeof release>;
 
 /**
  * Ends a claim whose deadline is over, without claiming the slot; anyone may call.
@@ -158,8 +140,6 @@ export function expire(
 ): Promise<Written<"market">> {
   return writeContract(client, "market", "expire", numbered(parameters), parameters);
 }
-export type ExpireParameters = ParametersOf<typeof expire>;
-export type ExpireReturn = ReturnOf<typeof expire>;
 
 /** Parameters of {@link settle}. */
 export interface SettleParameters extends WriteOptions {
@@ -181,7 +161,6 @@ export function settle(client: Client, parameters: SettleParameters): Promise<Wr
   const { spec, batches, payOut = true } = parameters;
   return writeContract(client, "market", "settle", { spec, batches, payOut }, parameters);
 }
-export type SettleReturn = ReturnOf<typeof settle>;
 
 /**
  * Whether an owner may claim this slot now, and if not, from when on.
@@ -198,16 +177,3 @@ export function getDrawn(
 }> {
   return readContract(client, "market", "drawn", numbered(parameters), parameters);
 }
-export type GetDrawnParameters = ParametersOf<typeof getDrawn>;
-export type GetDrawnReturn = ReturnOf<typeof getDrawn>;
-
-/**
- * Whether an owner gave a slot of the batch back or let it expire, and may not come again.
- * @throws ConunError `CHAIN_UNAVAILABLE`.
- * @example if (await getBarred(client, { jobId, batch, owner })) return;
- */
-export function getBarred(client: Client, parameters: ReadParameters<"jobId" | "batch" | "owner">): Promise<boolean> {
-  return readContract(client, "market", "barred", numbered(parameters), parameters);
-}
-export type GetBarredParameters = ParametersOf<typeof getBarred>;
-export type GetBarredReturn = ReturnOf<typeof getBarred>;

@@ -3,7 +3,7 @@ import type { Client } from "../../client.ts";
 import { readContract } from "../../read.ts";
 import { type WriteOptions, type Written, writeContract } from "../../write.ts";
 import { requireEvent } from "../event.ts";
-import type { ParametersOf, ReadParameters, ReturnOf, WriteParameters } from "../parameters.ts";
+import type { ReadParameters, WriteParameters } from "../parameters.ts";
 
 /** Parameters of {@link authorise}. */
 export interface AuthoriseParameters extends WriteOptions {
@@ -36,7 +36,6 @@ export async function authorise(
   const written = await writeContract(client, "registry", "authorise", args, parameters);
   return { ...written, allotmentId: requireEvent(written.events, "OperatorAuthorised").allotmentId };
 }
-export type AuthoriseReturn = ReturnOf<typeof authorise>;
 
 /**
  * Ends an operator's authorisation: no new assignment; its allocation goes back as its assignments end.
@@ -46,8 +45,6 @@ export type AuthoriseReturn = ReturnOf<typeof authorise>;
 export function revoke(client: Client, parameters: WriteParameters<"allotmentId">): Promise<Written<"registry">> {
   return writeContract(client, "registry", "revoke", { id: parameters.allotmentId }, parameters);
 }
-export type RevokeParameters = ParametersOf<typeof revoke>;
-export type RevokeReturn = ReturnOf<typeof revoke>;
 
 /**
  * Sets an allocation of the client's account; it cannot fall below what is reserved.
@@ -61,8 +58,6 @@ export function setAllotment(
   const { allotmentId: id, units } = parameters;
   return writeContract(client, "registry", "setAllotment", { id, units }, parameters);
 }
-export type SetAllotmentParameters = ParametersOf<typeof setAllotment>;
-export type SetAllotmentReturn = ReturnOf<typeof setAllotment>;
 
 /**
  * Opts in to a market, or to a resolver: at most this much of the account's stake may be allocated to it.
@@ -76,8 +71,6 @@ export function setMarketCap(
   const { capUnits, market = client.deployment.market } = parameters;
   return writeContract(client, "registry", "setMarketCap", { market, capUnits }, parameters);
 }
-export type SetMarketCapParameters = ParametersOf<typeof setMarketCap>;
-export type SetMarketCapReturn = ReturnOf<typeof setMarketCap>;
 
 /** What {@link getAllotment} gives. */
 export interface GetAllotmentReturn {
@@ -103,7 +96,6 @@ export async function getAllotment(
   const { owner, units, reserved } = await readContract(client, "registry", "allotment", args, parameters);
   return { owner, units, reserved, free: units - reserved };
 }
-export type GetAllotmentParameters = ParametersOf<typeof getAllotment>;
 
 /**
  * The number of an operator's allocation in a market; zero if it has none.
@@ -114,8 +106,6 @@ export function getAllotmentOf(client: Client, parameters: ReadParameters<"opera
   const { operator, market = client.deployment.market } = parameters;
   return readContract(client, "registry", "allotmentOf", { operator, market }, parameters);
 }
-export type GetAllotmentOfParameters = ParametersOf<typeof getAllotmentOf>;
-export type GetAllotmentOfReturn = ReturnOf<typeof getAllotmentOf>;
 
 /**
  * An owner's cap for a market and what it has allocated there, in units.
@@ -129,8 +119,6 @@ export function getMarketCap(
   const { owner, market = client.deployment.market } = parameters;
   return readContract(client, "registry", "marketCap", { owner, market }, parameters);
 }
-export type GetMarketCapParameters = ParametersOf<typeof getMarketCap>;
-export type GetMarketCapReturn = ReturnOf<typeof getMarketCap>;
 
 /**
  * The owner that an operator works for; undefined if none.
@@ -141,5 +129,3 @@ export async function getOwnerOf(client: Client, parameters: ReadParameters<"ope
   const owner = await readContract(client, "registry", "ownerOf", parameters, parameters);
   return owner === NOBODY ? undefined : owner;
 }
-export type GetOwnerOfParameters = ParametersOf<typeof getOwnerOf>;
-export type GetOwnerOfReturn = ReturnOf<typeof getOwnerOf>;

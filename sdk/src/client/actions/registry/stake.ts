@@ -2,7 +2,7 @@ import type { Client } from "../../client.ts";
 import { type ReadOptions, readContract } from "../../read.ts";
 import { signing, type Written, writeContract } from "../../write.ts";
 import { requireEvent } from "../event.ts";
-import type { ParametersOf, ReadParameters, ReturnOf, WriteParameters } from "../parameters.ts";
+import type { ReadParameters, WriteParameters } from "../parameters.ts";
 import { signPermit } from "../token.ts";
 
 /**
@@ -16,8 +16,6 @@ export function stake(client: Client, parameters: WriteParameters<"amount", "own
   const { owner = signing(client).address, amount } = parameters;
   return writeContract(client, "registry", "stake", { owner, amount }, parameters);
 }
-export type StakeParameters = ParametersOf<typeof stake>;
-export type StakeReturn = ReturnOf<typeof stake>;
 
 /**
  * Stakes CON of the client's account with a signed permit in place of an approval.
@@ -32,8 +30,6 @@ export async function stakeWithPermit(
   const permit = await signPermit(client, { spender: client.deployment.registry, amount, deadline });
   return writeContract(client, "registry", "stakeWithPermit", { amount, ...permit }, parameters);
 }
-export type StakeWithPermitParameters = ParametersOf<typeof stakeWithPermit>;
-export type StakeWithPermitReturn = ReturnOf<typeof stakeWithPermit>;
 
 /**
  * Begins to unbond free stake of the client's account.
@@ -54,8 +50,6 @@ export async function unbond(
   const { unbondingId, readyAt } = requireEvent(written.events, "UnbondingStarted");
   return { ...written, unbondingId, readyAt };
 }
-export type UnbondParameters = ParametersOf<typeof unbond>;
-export type UnbondReturn = ReturnOf<typeof unbond>;
 
 /**
  * Pays unbonded stake out to its owner; anyone may call.
@@ -69,8 +63,6 @@ export function withdrawUnbonded(
   const { owner = signing(client).address, unbondingId } = parameters;
   return writeContract(client, "registry", "withdrawUnbonded", { owner, unbondingId }, parameters);
 }
-export type WithdrawUnbondedParameters = ParametersOf<typeof withdrawUnbonded>;
-export type WithdrawUnbondedReturn = ReturnOf<typeof withdrawUnbonded>;
 
 /**
  * Burns what a slash put in quarantine, once its time is over; anyone may call.
@@ -83,8 +75,6 @@ export function burnQuarantined(
 ): Promise<Written<"registry">> {
   return writeContract(client, "registry", "burnQuarantined", parameters, parameters);
 }
-export type BurnQuarantinedParameters = ParametersOf<typeof burnQuarantined>;
-export type BurnQuarantinedReturn = ReturnOf<typeof burnQuarantined>;
 
 /** What {@link getAccount} gives. */
 export interface GetAccountReturn {
@@ -109,7 +99,6 @@ export async function getAccount(client: Client, parameters: ReadParameters<"own
   const account = await readContract(client, "registry", "account", parameters, parameters);
   return { ...account, free: account.stake - account.allotted };
 }
-export type GetAccountParameters = ParametersOf<typeof getAccount>;
 
 /**
  * Stake on its way out; zero units if there is none of this number.
@@ -126,8 +115,6 @@ export function getUnbonding(
 }> {
   return readContract(client, "registry", "unbonding", parameters, parameters);
 }
-export type GetUnbondingParameters = ParametersOf<typeof getUnbonding>;
-export type GetUnbondingReturn = ReturnOf<typeof getUnbonding>;
 
 /**
  * Sum of all accounts' stake, in units.
@@ -137,8 +124,6 @@ export type GetUnbondingReturn = ReturnOf<typeof getUnbonding>;
 export function getTotalStake(client: Client, parameters: ReadOptions = {}): Promise<bigint> {
   return readContract(client, "registry", "totalStake", [], parameters);
 }
-export type GetTotalStakeParameters = ParametersOf<typeof getTotalStake>;
-export type GetTotalStakeReturn = ReturnOf<typeof getTotalStake>;
 
 /**
  * Units of an owner's stake that count in a lottery whose seed was drawn at `since`.
@@ -148,8 +133,6 @@ export type GetTotalStakeReturn = ReturnOf<typeof getTotalStake>;
 export function getLotteryStake(client: Client, parameters: ReadParameters<"owner" | "since">): Promise<bigint> {
   return readContract(client, "registry", "lotteryStake", parameters, parameters);
 }
-export type GetLotteryStakeParameters = ParametersOf<typeof getLotteryStake>;
-export type GetLotteryStakeReturn = ReturnOf<typeof getLotteryStake>;
 
 /** What {@link getRegistryConstants} gives. */
 export interface GetRegistryConstantsReturn {
@@ -177,7 +160,6 @@ export async function getRegistryConstants(
   ]);
   return { unit, unbonding, quarantine };
 }
-export type GetRegistryConstantsParameters = ParametersOf<typeof getRegistryConstants>;
 
 /**
  * What the registry owes in wei: stake, unbonding and quarantine.
@@ -187,5 +169,3 @@ export type GetRegistryConstantsParameters = ParametersOf<typeof getRegistryCons
 export function getRegistryLiabilities(client: Client, parameters: ReadOptions = {}): Promise<bigint> {
   return readContract(client, "registry", "liabilities", [], parameters);
 }
-export type GetRegistryLiabilitiesParameters = ParametersOf<typeof getRegistryLiabilities>;
-export type GetRegistryLiabilitiesReturn = ReturnOf<typeof getRegistryLiabilities>;
