@@ -75,7 +75,7 @@ export default defineConfig({
     },
   },
   networks: {
-    hardhatMainnet: { type: "edr-simulated", chainType: "l1", hardfork: "cancun" },
+    hardhatMainnet: { type: "edr-simulated", chainType: "l1" },
     hardhatOp: { type: "edr-simulated", chainType: "op" },
     localhost: { type: "http", chainType: "l1", url: "http://127.0.0.1:8545" },
     // Any public network: CONUN_RPC_URL and CONUN_DEPLOYER_KEY from the encrypted keystore or the environment.

@@ -32,7 +32,8 @@ class OutcomeReporter extends mocha.reporters.Spec {
     runner.once("end", () => {
       const slow = [...seconds].filter(([, time]) => time >= SLOW_SECONDS).sort(([, a], [, b]) => b - a);
       for (const [file, time] of slow) process.stdout.write(`  ${time.toFixed(0)} s  ${file}\n`);
-      const isUsual = !process.argv.includes("--grep") && process.env.CONUN_TEST_NODE === undefined;
+      const chain = process.env.CONUN_TEST_NODE ?? process.env.CONUN_TEST_HARDFORK;
+      const isUsual = !process.argv.includes("--grep") && chain === undefined;
       if (isUsual && runner.failures === 0) for (const [file, time] of seconds) keepTime(file, time);
       const path = process.env.CONUN_TEST_OUTCOME;
       if (path === undefined) return;

@@ -3,6 +3,7 @@ import { writeFileSync } from "node:fs";
 import { relative } from "node:path";
 import { createHardhatRuntimeEnvironment } from "hardhat/hre";
 import config from "../../hardhat.config.ts";
+import { CHOSEN_HARDFORK } from "../../test/lib/hardfork.ts";
 import { at, ROOT } from "../lib/workspace.ts";
 import type { Failure, Outcome } from "./outcome.ts";
 
@@ -18,7 +19,10 @@ const isCounted = process.env.HARDHAT_COVERAGE === "true";
 // Contracts that count their lines are not those that are deployed: they are kept apart.
 const apart = { ...config.paths, artifacts: "./cache/coverage/artifacts", cache: "./cache/coverage" };
 const chosen = isCounted ? { ...config, paths: apart } : config;
-const hre = await createHardhatRuntimeEnvironment(chosen, { config: at("hardhat.config.ts") }, ROOT);
+// They run by the rules of a network: by the newest that Hardhat calls stable where none are chosen.
+const rules = { type: "edr-simulated", ...(CHOSEN_HARDFORK && { hardfork: CHOSEN_HARDFORK }) } as const;
+const options = { config: at("hardhat.config.ts"), network: "rules" };
+const hre = await createHardhatRuntimeEnvironment({ ...chosen, networks: { rules } }, options, ROOT);
 // Tests deploy contracts by name, and those are built only where they are asked for.
 if (isCounted) await hre.tasks.getTask("build").run({ noTests: true });
 const task = hre.tasks.getTask(["test", "solidity"]);

@@ -2,6 +2,7 @@ import { artifactOf, resolverDecision } from "@conun/contracts/deploy";
 import { assignmentId, commitment, toHex } from "@conun/vm";
 import { expect } from "chai";
 import { AbiCoder, Interface, type InterfaceAbi } from "ethers";
+import { ANVIL_HARDFORK } from "../../test/lib/hardfork.ts";
 import { until } from "../../test/lib/until.ts";
 import {
   type Address,
@@ -82,7 +83,7 @@ describe("resolvers: a second version of the machine beside the first", function
   const allotments = new Map<string, AllotmentId>();
 
   before(async () => {
-    bench = await Bench.start("--hardfork", "cancun");
+    bench = await Bench.start("--hardfork", ANVIL_HARDFORK);
     const clients = await Promise.all([0, 1, 2, 3, 4].map((key) => bench.client(key)));
     [treasury, requester, loyal, open, stranger] = clients as [Client, Client, Client, Client, Client];
     first = treasury.deployment.disputeGame as Address;

@@ -32,7 +32,7 @@ import { developmentSigner } from "@conun/sdk/node";
 import { type HDNodeWallet, Wallet } from "ethers";
 import type { Workplace } from "../../cli/src/local/market.ts";
 import { type Anvil, asAnvil } from "./anvil.ts";
-import { startChosenNode } from "./chosen-node.ts";
+import { type NodeOptions, startChosenNode } from "./chosen-node.ts";
 import type { ChainNode } from "./node.ts";
 import { mixer } from "./programs.ts";
 import { StorageProcess } from "./storage.ts";
@@ -41,7 +41,6 @@ import { WorkerProcess, type WorkerSettings } from "./worker.ts";
 
 /** CON that each owner stakes. */
 export const STAKE = con("1000");
-const CHAIN_ID = 31337;
 /** Until then a consent holds. */
 const FAR = 4_000_000_000;
 const COINS = 10n ** 20n;
@@ -96,15 +95,11 @@ export class Market {
   static async open(
     chain: Partial<ChainParameters> = {},
     games: Partial<GameParameters> = {},
-    { chainId = CHAIN_ID, blockSeconds }: { readonly chainId?: number; readonly blockSeconds?: number } = {},
+    { blockSeconds, ...node }: Omit<NodeOptions, "mining"> & { readonly blockSeconds?: number } = {},
   ): Promise<Market> {
     // Hundreds of scenarios do not wait for blocks: what several transactions in one do is seen where a pace is given, and on geth.
-    const pace = ["--block-time", String(blockSeconds ?? 1), ...(blockSeconds === undefined ? ["--mixed-mining"] : [])];
-    return Market.on(
-      await startChosenNode("--chain-id", String(chainId), ...pace, "--hardfork", "cancun"),
-      chain,
-      games,
-    );
+    const mining = { everySeconds: blockSeconds ?? 1, atOnce: blockSeconds === undefined };
+    return Market.on(await startChosenNode({ ...node, mining }), chain, games);
   }
 
   /** Opens one on a node, which ends with it. Parameters as for {@link Market.open}. */
@@ -167,7 +162,7 @@ export class Market {
   }
 
   async setCoins(account: string, wei: bigint): Promise<void> {
-    await this.request("anvil_setBalance", account, `0x${wei.toString(16)}`);
+    await this.request("hardhat_setBalance", account, `0x${wei.toString(16)}`);
   }
 
   /** A new account with coins, whose key nothing may print. */

@@ -12,6 +12,14 @@ export interface ChainNode {
   stop(): Promise<void>;
 }
 
+/** When a development chain makes blocks. */
+export interface Mining {
+  /** For each transaction as it comes; yes if left out. */
+  readonly atOnce?: boolean;
+  /** By the clock; never if left out. */
+  readonly everySeconds?: number;
+}
+
 /** Sends a request to a node. Throws Error with what it answered if that is an error. */
 export async function request(url: string, method: string, params: readonly unknown[]): Promise<unknown> {
   const response = await fetch(url, {

@@ -1,6 +1,7 @@
 import type { ChainParameters, GameParameters } from "@conun/contracts/deploy";
 import { type Conun, getAccount, getJob, type Job, type Settled } from "@conun/sdk";
 import { expect } from "chai";
+import type { Hardfork } from "./hardfork.ts";
 import { Market, STAKE } from "./market.ts";
 import { filesWithSecrets } from "./secrets.ts";
 import { PASSWORD_FILE, type WorkerProcess } from "./worker.ts";
@@ -21,6 +22,8 @@ export interface Setting {
   readonly chain?: Partial<ChainParameters>;
   /** What the parameters of games differ in. */
   readonly games?: Partial<GameParameters>;
+  /** The rules of the chain, where they are not those of all tests. */
+  readonly hardfork?: Hardfork | undefined;
   /** Whether workers run as processes of their own; yes if left out. */
   readonly staffed?: boolean;
 }
@@ -35,7 +38,7 @@ export function describeScenarios(
   title: string,
   budget: bigint,
   scenarios: (stage: () => Stage) => void,
-  { chain = {}, games = {}, staffed = true }: Setting = {},
+  { chain = {}, games = {}, hardfork, staffed = true }: Setting = {},
 ): void {
   describe(title, function () {
     this.timeout(TIMEOUT_MS);
@@ -48,7 +51,7 @@ export function describeScenarios(
     };
 
     before(async () => {
-      market = await Market.open(chain, games);
+      market = await Market.open(chain, games, { hardfork });
       requester = await market.requester(budget);
     });
     afterEach(async function () {

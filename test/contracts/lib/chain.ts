@@ -1,5 +1,6 @@
 import { AbiCoder, Interface, type InterfaceAbi, type LogDescription } from "ethers";
 import hre from "hardhat";
+import { HARDFORK, type Hardfork, rulesOf } from "../../lib/hardfork.ts";
 
 /** A chain inside this process, spoken to without any layer in between: tens of thousands of calls run through it. */
 export interface Chain {
@@ -11,13 +12,21 @@ export interface Chain {
 export interface ChainOptions {
   readonly chainId?: number;
   readonly accounts?: number;
+  readonly hardfork?: Hardfork;
 }
 
 /** Starts a chain. It makes a block for every transaction. */
-export async function startChain({ chainId = 31337, accounts = 20 }: ChainOptions = {}): Promise<Chain> {
+export async function startChain(options: ChainOptions = {}): Promise<Chain> {
+  const { chainId = 31337, accounts = 20, hardfork = HARDFORK } = options;
   const connection = await hre.network.create({
     network: "hardhatMainnet",
-    override: { chainId, accounts: { count: accounts }, allowBlocksWithSameTimestamp: true, initialBaseFeePerGas: 0 },
+    override: {
+      ...rulesOf(hardfork),
+      chainId,
+      accounts: { count: accounts },
+      allowBlocksWithSameTimestamp: true,
+      initialBaseFeePerGas: 0,
+    },
   });
   const request = <T>(method: string, ...params: unknown[]) =>
     connection.provider.request({ method, params }) as Promise<T>;

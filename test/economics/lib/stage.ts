@@ -10,6 +10,7 @@ import { type ConunParameters, deployWith, parametersOf, resolverDecision } from
 import { Interface, type InterfaceAbi, MaxUint256, toQuantity } from "ethers";
 import hre from "hardhat";
 import { At, type Chain, Refusal } from "../../contracts/lib/chain.ts";
+import { HARDFORK, rulesOf } from "../../lib/hardfork.ts";
 import type { Assumptions } from "./assumptions.ts";
 import { greatest, least } from "./extremes.ts";
 
@@ -198,6 +199,7 @@ async function openChain(): Promise<Chain> {
   const connection = await hre.network.create({
     network: "hardhatMainnet",
     override: {
+      ...rulesOf(HARDFORK),
       accounts: { count: CAST.length },
       allowBlocksWithSameTimestamp: true,
       initialBaseFeePerGas: 0,

@@ -1,5 +1,6 @@
 import { con, type Job, type JobOptions, type Program } from "@conun/sdk";
 import { expect } from "chai";
+import type { Hardfork } from "../hardfork.ts";
 import type { Hire } from "../market.ts";
 import { mixer, mixerInput } from "../programs.ts";
 import { describeScenarios, type Stage } from "../scenario.ts";
@@ -14,8 +15,14 @@ export const WINDOW = 7200;
  * As {@link describeScenarios}, for games; after each scenario the resolver holds exactly what it owes, too.
  *
  * @param staffed Whether workers run as processes of their own.
+ * @param hardfork The rules of the chain, where they are not those of all tests.
  */
-export function describeDisputes(title: string, scenarios: (stage: () => Stage) => void, staffed = false): void {
+export function describeDisputes(
+  title: string,
+  scenarios: (stage: () => Stage) => void,
+  staffed = false,
+  hardfork?: Hardfork,
+): void {
   const checked = (stage: () => Stage): void => {
     afterEach("the resolver holds what it owes", async () => {
       const { held, owed } = await resolverDebts(stage().requester.client);
@@ -25,7 +32,7 @@ export function describeDisputes(title: string, scenarios: (stage: () => Stage) 
   };
   // An audit's slot has to be open as long as a busy machine takes to fill it.
   const chain = { minWindow: 10, ...(staffed ? { fillTimeout: 600 } : {}) };
-  describeScenarios(title, con("10000"), checked, { chain, games: CLOCKS, staffed });
+  describeScenarios(title, con("10000"), checked, { chain, games: CLOCKS, hardfork, staffed });
 }
 
 /** Wei of CON that a worker has staked that is hired by {@link forProofs}. */

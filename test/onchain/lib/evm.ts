@@ -1,5 +1,6 @@
 import { id } from "ethers";
 import { startAnvil } from "../../lib/anvil.ts";
+import { ANVIL_HARDFORK } from "../../lib/hardfork.ts";
 import { codeOf, compile, readSource } from "./compile.ts";
 
 const HARNESS = "test/onchain/contracts/Batch.sol";
@@ -44,7 +45,7 @@ export interface Evm {
 export async function startEvm(): Promise<Evm> {
   const harness = codeOf(compile({ [HARNESS]: readSource(HARNESS) }), "Batch");
   const limits = ["--gas-limit", `${2n * RUN_GAS}`, "--no-request-size-limit", "--memory-limit", `${2 ** 32}`];
-  const anvil = await startAnvil("--hardfork", "cancun", "--no-mining", ...limits);
+  const anvil = await startAnvil("--hardfork", ANVIL_HARDFORK, "--no-mining", ...limits);
   const place = async (address: string, code: string): Promise<void> => {
     await anvil.request("anvil_setCode", address, code);
   };

@@ -72,15 +72,7 @@ export class Stage {
 
   /** @param games and @param chain What parameters differ in from those of the local chain. */
   static async open(games: Partial<GameParameters> = {}, chain: Partial<ChainParameters> = {}): Promise<Stage> {
-    const node = await startChosenNode(
-      "--accounts",
-      "20",
-      "--hardfork",
-      "cancun",
-      "--block-time",
-      "1",
-      "--mixed-mining",
-    );
+    const node = await startChosenNode({ mining: { everySeconds: 1 } });
     const storage = createStorageService({ dataDir: null });
     try {
       const { gameParameters, chainParameters, ...local } = parametersOf.local;

@@ -21,6 +21,7 @@ import {
 } from "@conun/vm";
 import { Wallet } from "ethers";
 import { type Anvil, startAnvil } from "../../../../test/lib/anvil.ts";
+import { ANVIL_HARDFORK } from "../../../../test/lib/hardfork.ts";
 import { DisputePlayer } from "../../../src/dispute/player/player.ts";
 import type { PlayerEvent, PlayerOptions } from "../../../src/dispute/player/player-types.ts";
 import type { DisputeSource, JobMaterial } from "../../../src/dispute/source.ts";
@@ -126,7 +127,7 @@ export class GameStage {
   }
 
   static async start(...args: string[]): Promise<GameStage> {
-    const anvil = await startAnvil("--hardfork", "cancun", ...args);
+    const anvil = await startAnvil("--hardfork", ANVIL_HARDFORK, ...args);
     const { local } = parametersOf;
     const gameParameters = { ...local.gameParameters, answerFloor: CLOCKS.answer, gameFloor: CLOCKS.game };
     const deployment = await deployLocal(anvil.url, { parameters: { ...local, gameParameters } });
