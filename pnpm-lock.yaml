@@ -229,18 +229,12 @@ importers:
       '@foundry-rs/anvil':
         specifier: 1.7.1
         version: 1.7.1
-      '@inquirer/prompts':
-        specifier: 8.8.0
-        version: 8.8.0(@types/node@24.19.2)
       '@nomicfoundation/ignition-core':
         specifier: 3.1.9
         version: 3.1.9
       cli-progress:
         specifier: 3.12.0
         version: 3.12.0
-      cli-table3:
-        specifier: 0.6.5
-        version: 0.6.5
       commander:
         specifier: 15.1.0
         version: 15.1.0
@@ -477,6 +471,12 @@ importers:
       '@homebridge/dbus-native':
         specifier: 0.7.9
         version: 0.7.9
+      '@inquirer/prompts':
+        specifier: 8.8.0
+        version: 8.8.0(@types/node@24.19.2)
+      cli-table3:
+        specifier: 0.6.5
+        version: 0.6.5
       commander:
         specifier: 15.1.0
         version: 15.1.0

@@ -1,22 +1,16 @@
 import { join, resolve } from "node:path";
 import { conunPaths } from "@conun/sdk/node";
-import { problemsOf, readToml } from "@conun/worker-node/cli";
+import { listOf, overlay, problemsOf, readConfigFile, readVariables } from "@conun/worker-node/cli";
 import { z } from "zod";
 import { cliError } from "./errors.ts";
-
-const list = (item: z.ZodType<string>) =>
-  z.preprocess(
-    (value) => (typeof value === "string" ? value.split(",").map((part) => part.trim()) : value),
-    z.array(item),
-  );
 
 const configSchema = z.strictObject({
   /** Name of a network: `local`, or one of networks.json beside the configuration. */
   network: z.string().min(1).default("local"),
   /** Endpoints of the chain, HTTP or WebSocket, in a list or with commas. Default: the network's own. */
-  rpc: list(z.url()).default([]),
+  rpc: listOf(z.url()).default([]),
   /** Storage services. Default: the network's own. */
-  storage: list(z.url()).default([]),
+  storage: listOf(z.url()).default([]),
   /** GraphQL address of a subgraph. Default: the network's own. */
   subgraph: z.url({ protocol: /^https?$/ }).optional(),
   /** File with the token of the (first) storage service, where it asks for one. */
@@ -60,20 +54,16 @@ export function loadConfig(
   file: string | undefined,
   env: NodeJS.ProcessEnv = process.env,
 ): Config {
-  const named = file ?? env.CONUN_CONFIG;
-  const path = resolve(named ?? join(conunPaths(env).config, "conun.toml"));
-  const values =
-    readToml(path, {
-      mustExist: named !== undefined,
-      fail: (message, cause) => cliError("CONFIG_INVALID", message, { cause }),
-    }) ?? {};
-  check(values, path);
-  const variables = Object.fromEntries(CONFIG_KEYS.map((key) => [key, env[`CONUN_${key.toUpperCase()}`] || undefined]));
-  for (const stronger of [variables, flags]) {
+  const usual = join(conunPaths(env).config, "conun.toml");
+  const read = readConfigFile(file ?? env.CONUN_CONFIG, usual, cliError);
+  let values = read.values ?? {};
+  check(values, read.path);
+  const keys = CONFIG_KEYS.map((key) => [key]);
+  for (const stronger of [readVariables(keys, env), flags]) {
     // Who names a wallet means no signer that was named before, and the other way round.
     if (stronger.wallet !== undefined) delete values.signer;
     if (stronger.signer !== undefined) delete values.wallet;
-    for (const key of CONFIG_KEYS) if (stronger[key] !== undefined) values[key] = stronger[key];
+    values = overlay(values, stronger);
   }
   const config = check(values, "the configuration", flags);
   return { ...config, walletFile: resolve(config.wallet ?? join(conunPaths(env).config, "wallet.json")) };

@@ -1,14 +1,10 @@
 import { ConunError, type ErrorTable, exitCode } from "@conun/sdk";
-import { commandErrors, errorsOf } from "@conun/worker-node/cli";
+import { commandErrors, configInvalid, errorsOf } from "@conun/worker-node/cli";
 
 /** The command line's own error codes: exit code, what each means, what to do about it. */
 export const cliErrors = {
   ...commandErrors,
-  CONFIG_INVALID: {
-    exit: exitCode.usage,
-    what: "The configuration holds an unknown key or a value that does not fit.",
-    hint: "Correct the key that is named; docs/cli.md lists all of them.",
-  },
+  CONFIG_INVALID: configInvalid("docs/cli.md"),
   INPUTS_EMPTY: {
     exit: exitCode.usage,
     what: "There is nothing to run: no input was found.",

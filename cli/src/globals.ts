@@ -1,4 +1,4 @@
-import { collect } from "@conun/worker-node/cli";
+import { addNetworkOptions, collect } from "@conun/worker-node/cli";
 import type { Command } from "commander";
 import { CONFIG_KEYS, type Config, loadConfig } from "./config.ts";
 import { type Output, processOutput } from "./output/output.ts";
@@ -16,14 +16,9 @@ export interface Context {
 }
 
 export function addGlobalOptions(command: Command): Command {
-  return command
-    .option("--network <name>", "network to use (default: local)")
-    .option("--rpc <url>", "endpoint of the chain; repeat it for several", collect)
+  return addNetworkOptions(command, "lists and prices of the past come from it")
     .option("--storage <url>", "storage service; repeat it for several", collect)
-    .option("--subgraph <url>", "GraphQL address of a subgraph: lists and prices of the past come from it")
     .option("--storage-token-file <file>", "file with the token of the (first) storage service")
-    .option("--deployment <file>", "addresses of the contracts, for networks that are not known")
-    .option("--config <file>", "configuration file in TOML")
     .option("--wallet <file>", "encrypted key of the requester")
     .option("--password-file <file>", "file that holds the wallet's password")
     .option("--signer <url>", "external signer that has the requester's key, in place of a wallet")

@@ -1,8 +1,7 @@
 import { openSync } from "node:fs";
 import { ReadStream } from "node:tty";
 import { type PasswordSource, promptPassword } from "@conun/sdk/node";
-import { storedPasswords as savedPasswords } from "@conun/worker-node/cli";
-import { password } from "@inquirer/prompts";
+import { askHidden, storedPasswords as savedPasswords } from "@conun/worker-node/cli";
 import { cliError } from "./errors.ts";
 import type { Context } from "./globals.ts";
 
@@ -46,7 +45,7 @@ export async function atTerminal<T>({ signal }: Context, questions: (ask: Ask) =
   const input = process.stdin.isTTY === true ? process.stdin : startingTerminal();
   if (input === undefined) return undefined;
   try {
-    return await questions((message) => password({ message }, { input, output: process.stderr, signal }));
+    return await questions((message) => askHidden(message, { input, signal }));
   } finally {
     if (input !== process.stdin) input.destroy();
   }

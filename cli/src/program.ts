@@ -1,5 +1,5 @@
-import { actions, everyCommand, HELP } from "@conun/worker-node/cli";
-import { Command } from "commander";
+import { actions, commandLine } from "@conun/worker-node/cli";
+import type { Command } from "commander";
 import { addDisputeCommands } from "./commands/dispute/commands.ts";
 import { addEconomyCommands } from "./commands/economy/commands.ts";
 import { addJobOptions, addresses, addWaitingOptions, amount, whole } from "./commands/job/options.ts";
@@ -23,11 +23,11 @@ const FOLDER = "inputs: each file is the standard input of one task, those of su
  * @param serve Serves the subgraph of the network that `dev` starts.
  */
 export function createProgram(signal: AbortSignal, serve?: ServeSubgraph): Command {
-  const program = new Command("conun")
-    .description("Run programs on other people's machines, and pay for what they prove to have computed.")
-    .version(VERSION)
-    .configureHelp(HELP)
-    .exitOverride();
+  const program = commandLine(
+    "conun",
+    "Run programs on other people's machines, and pay for what they prove to have computed.",
+    VERSION,
+  );
   addGlobalOptions(program);
 
   const act = actions<Context>((command) => contextOf(command, signal));
@@ -166,7 +166,6 @@ export function createProgram(signal: AbortSignal, serve?: ServeSubgraph): Comma
 
   addEconomyCommands(program, act);
 
-  for (const command of everyCommand(program)) command.exitOverride();
   return program;
 }
 

@@ -1,5 +1,5 @@
 import { ConunError, type ErrorTable, exitCode } from "@conun/sdk";
-import { commandErrors, errorsOf } from "./cli/errors.ts";
+import { commandErrors, configInvalid, errorsOf } from "./cli/errors.ts";
 
 /** What is behind errors that nothing on this machine explains, most of all after a disk image was copied. */
 export const OTHER_MACHINE = "Another machine may use this operator key: stop one of the two.";
@@ -7,11 +7,7 @@ export const OTHER_MACHINE = "Another machine may use this operator key: stop on
 /** The worker's own error codes: exit code, what each means, what to do about it. */
 export const workerErrors = {
   ...commandErrors,
-  CONFIG_INVALID: {
-    exit: exitCode.usage,
-    what: "The configuration holds an unknown key or a value that does not fit.",
-    hint: "Correct the key that is named; docs/worker.md lists all of them.",
-  },
+  CONFIG_INVALID: configInvalid("docs/worker.md"),
   PASSWORD_EMPTY: {
     exit: exitCode.wallet,
     what: "A new key cannot have an empty password.",

@@ -1,5 +1,5 @@
 import { formatCon } from "@conun/sdk";
-import { counted } from "../cli/amounts.ts";
+import { count } from "../cli/amounts.ts";
 import { leftOpen, ranOut } from "../services/status/left-open.ts";
 import { obstaclesIn } from "../services/status/obstacles.ts";
 import type { WorkerStatus } from "../services/status/worker-status.ts";
@@ -25,7 +25,7 @@ export function mattersOf(status: WorkerStatus, minGas: bigint): readonly Matter
   }
   const late = status.commitments.filter(({ at, status: stage }) => stage === "committed" && at === undefined).length;
   if (late > 0) {
-    const text = `${counted(late, "result")} should have been shown by now, or the bonds are lost: look at the log.`;
+    const text = `${count(late, "result")} should have been shown by now, or the bonds are lost: look at the log.`;
     found.push({ key: "reveal", text, over: "No result is late any more.", patienceMs: 3 * MINUTE_MS });
   }
   for (const { job, batch, slot, slashed, tx } of status.refuted) {

@@ -20,9 +20,9 @@ export function toNumber(wei: bigint): number {
   return Number(wei) / Number(CON);
 }
 
-/** So many of something that is named in the singular. */
-export function counted(count: number, name: string): string {
-  return `${count} ${name}${count === 1 ? "" : "s"}`;
+/** A number with its noun: `1 task`, `2 tasks`. */
+export function count(number: number | bigint, one: string, many = `${one}s`): string {
+  return `${number} ${Number(number) === 1 ? one : many}`;
 }
 
 /** About so many CON. */

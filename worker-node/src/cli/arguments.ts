@@ -1,7 +1,17 @@
-import { InvalidArgumentError } from "commander";
+import { type Command, InvalidArgumentError } from "commander";
 
 export function collect(value: string, before: readonly string[] = []): readonly string[] {
   return [...before, value];
+}
+
+/** Options that say which network is used, and where the rest is configured. @param fromSubgraph What the program asks one. */
+export function addNetworkOptions(command: Command, fromSubgraph: string): Command {
+  return command
+    .option("--network <name>", "network to use (default: local)")
+    .option("--rpc <url>", "endpoint of the chain; repeat it for several", collect)
+    .option("--subgraph <url>", `GraphQL address of a subgraph: ${fromSubgraph}`)
+    .option("--deployment <file>", "addresses of the contracts, for networks that are not known")
+    .option("--config <file>", "configuration file in TOML");
 }
 
 /** A parser of whole numbers in a range, ends included: decimal digits and nothing else. */

@@ -18,6 +18,15 @@ export const commandErrors = {
   },
 } as const satisfies ErrorTable;
 
+/** The error of a configuration. @param manual The page that lists the program's keys. */
+export function configInvalid<Manual extends string>(manual: Manual) {
+  return {
+    exit: exitCode.usage,
+    what: "The configuration holds an unknown key or a value that does not fit.",
+    hint: `Correct the key that is named; ${manual} lists all of them.`,
+  } as const;
+}
+
 /** What may be added to an error; the hint takes the place of its table's. */
 export type ErrorDetails = Partial<Pick<ConunErrorParts, "hint" | "cause" | "details">>;
 

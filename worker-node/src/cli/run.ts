@@ -1,5 +1,5 @@
 import { type ConunError, exitCode, exitCodeOf } from "@conun/sdk";
-import { type Command, CommanderError, Help, type HelpConfiguration } from "commander";
+import { Command, CommanderError, Help, type HelpConfiguration } from "commander";
 import type { commandErrors } from "./errors.ts";
 import { processOutput } from "./output.ts";
 
@@ -65,6 +65,11 @@ export const HELP: HelpConfiguration = {
   subcommandTerm: (command) => Help.prototype.subcommandTerm(command).replace(/\|\S+/, ""),
   commandUsage: (command) => Help.prototype.commandUsage(command).replace(/\|\S+/, ""),
 };
+
+/** The root of a program. Its commands inherit how help looks, and that they throw where commander would end the process. */
+export function commandLine(name: string, description: string, version: string): Command {
+  return new Command(name).description(description).version(version).configureHelp(HELP).exitOverride();
+}
 
 /** A command's function: it gets the context, then the arguments and the options as commander parsed them. */
 type Work<C> = (context: C, ...given: never[]) => Promise<unknown>;

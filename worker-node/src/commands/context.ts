@@ -1,7 +1,7 @@
 import type { Client } from "@conun/sdk";
 import type { NetworkDefinition } from "@conun/sdk/node";
 import { type Command, Option } from "commander";
-import { collect } from "../cli/arguments.ts";
+import { addNetworkOptions } from "../cli/arguments.ts";
 import { configuredNetwork, withClient } from "../cli/network.ts";
 import { type Output, type OutputFormat, processOutput } from "../cli/output.ts";
 import { type LoadedConfig, loadConfig } from "../config/load.ts";
@@ -15,12 +15,7 @@ export interface CommandContext {
 }
 
 export function addGlobalOptions(command: Command): Command {
-  return command
-    .option("--network <name>", "network to use (default: local)")
-    .option("--rpc <url>", "endpoint of the chain; repeat it for several", collect)
-    .option("--subgraph <url>", "GraphQL address of a subgraph: earnings are read there")
-    .option("--deployment <file>", "addresses of the contracts, for networks that are not known")
-    .option("--config <file>", "configuration file in TOML")
+  return addNetworkOptions(command, "earnings are read there")
     .option("--state-dir <folder>", "where journal and outputs are kept")
     .option("--key <file>", "the operator's encrypted key")
     .option("--password-file <file>", "file that holds the password of the operator's key")

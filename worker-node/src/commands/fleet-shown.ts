@@ -1,9 +1,18 @@
 import { conText, duration } from "../cli/output.ts";
 import { qrText } from "../cli/qr.ts";
+import { type Columns, table } from "../cli/table.ts";
 import { readJoinCode } from "../fleet/join-code.ts";
 import type { SeatReport } from "../fleet/report.ts";
 import { unseenTodo } from "../fleet/unseen.ts";
 import { isOwn, nearAddresses } from "../phones/address.ts";
+
+const COLUMNS: Columns<SeatReport> = {
+  name: ({ name }) => name,
+  group: ({ now }) => now?.group ?? "",
+  state: ({ now }) => stateOf(now),
+  tasks: ({ tasks }) => `${tasks} tasks`,
+  earned: ({ earned }) => conText(earned),
+};
 
 /** What is told of a fleet beside its machines. */
 export interface FleetShown {
@@ -22,7 +31,8 @@ const ALONE = `The worker runs without its fleet: no other machine can compute f
 
 /** A fleet for a terminal: the machines stand last, where they stay in sight. */
 export function fleetText(seats: readonly SeatReport[], { days, joinCode, problem, isAlone }: FleetShown): string {
-  const machines = seats.length === 0 ? [NOBODY] : [table(seats), ...todos(seats), totals(seats, days)];
+  const machines =
+    seats.length === 0 ? [NOBODY] : [table(seats, COLUMNS, { titles: false }), ...todos(seats), totals(seats, days)];
   return [
     ...(joinCode === undefined ? [] : [joinText(joinCode)]),
     ...(problem === undefined ? [] : [`fleet.toml is not used: ${problem}`]),
@@ -43,25 +53,6 @@ export function joinText(joinCode: string): string {
   if (!isOwn(readJoinCode(joinCode).host)) return how;
   const near = nearAddresses().map((address) => `\n  conun-worker start --fleet ${address}`);
   return `${how}\n\nOnly this machine can reach it. For others start with this machine's address:${near.join("")}`;
-}
-
-function table(seats: readonly SeatReport[]): string {
-  const rows = seats.map(({ name, now, tasks, earned }) => [
-    name,
-    now?.group ?? "",
-    stateOf(now),
-    `${tasks} tasks`,
-    conText(earned),
-  ]);
-  const widths = [0, 1, 2, 3].map((column) => Math.max(...rows.map((row) => row[column]?.length ?? 0)));
-  return rows
-    .map((row) =>
-      row
-        .map((cell, i) => cell.padEnd(widths[i] ?? 0))
-        .join("  ")
-        .trimEnd(),
-    )
-    .join("\n");
 }
 
 function stateOf(now: SeatReport["now"]): string {

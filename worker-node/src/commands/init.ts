@@ -3,11 +3,11 @@ import { dirname } from "node:path";
 import { address, signOperator } from "@conun/sdk";
 import { createKeystore, type PasswordSource } from "@conun/sdk/node";
 import { pairs, timeText } from "../cli/output.ts";
+import { askHidden, hasTerminal } from "../cli/questions.ts";
 import { defaultPaths } from "../config/paths.ts";
 import { workerError } from "../errors.ts";
 import { type CommandContext, networkOf } from "./context.ts";
 import { hasOperator, operatorAddress, operatorPassword, unlockOperator } from "./operator.ts";
-import { askHidden, hasTerminal } from "./prompt.ts";
 import { scopesOf } from "./stake-allocation.ts";
 
 export interface InitOptions {
@@ -96,10 +96,10 @@ function newPassword({ loaded }: CommandContext): PasswordSource[] {
 
 async function askTwice(): Promise<string> {
   for (;;) {
-    const first = await askHidden("New password of the operator's key: ");
+    const first = await askHidden("New password of the operator's key");
     if (first === "") throw workerError("PASSWORD_EMPTY", "The password is empty.");
-    if (first === (await askHidden("Again: "))) return first;
-    process.stderr.write("They differ. Once more.\n");
+    if (first === (await askHidden("Once more"))) return first;
+    process.stderr.write("They differ.\n");
   }
 }
 

@@ -9,17 +9,17 @@ import {
 } from "@conun/sdk/node";
 import type { Signer } from "ethers";
 import { storedPasswords } from "../cli/passwords.ts";
+import { terminalPassword } from "../cli/questions.ts";
 import type { LoadedConfig } from "../config/load.ts";
 import { workerError } from "../errors.ts";
 import { remembered } from "../remembered.ts";
-import { terminalPassword } from "./prompt.ts";
 
 /** Name of the systemd credential with the password of the operator's key. */
 const CREDENTIAL = "conun-worker";
 
 /** Where the password of the operator's key comes from: file, systemd credential, terminal. */
 export function operatorPassword({ config }: LoadedConfig): PasswordSource[] {
-  const asked = terminalPassword("Password of the operator's key: ");
+  const asked = terminalPassword("Password of the operator's key");
   return [...storedPasswords(config.key.password_file, CREDENTIAL), ...asked];
 }
 

@@ -4,10 +4,10 @@ import { assertKeyAllowed, connectExternalSigner, conunPaths, paymentTurn, unloc
 import type { Signer } from "ethers";
 import { withClient } from "../cli/network.ts";
 import { storedPasswords } from "../cli/passwords.ts";
+import { confirm, hasTerminal, terminalPassword } from "../cli/questions.ts";
 import { defaultPaths } from "../config/paths.ts";
 import { workerError } from "../errors.ts";
 import { type CommandContext, networkOf } from "./context.ts";
-import { confirm, hasTerminal, terminalPassword } from "./prompt.ts";
 import { forPeople } from "./stake-checks.ts";
 import { readStake, stakeText } from "./stake-shown.ts";
 
@@ -63,12 +63,13 @@ async function ownerSigner(options: OwnerOptions, signal: AbortSignal): Promise<
     const account = walletAccount === undefined ? undefined : address(walletAccount, "--wallet-account");
     return connectExternalSigner(walletSigner, { account, signal });
   }
-  const question = "Password of the owner's wallet: ";
+  const question = "Password of the owner's wallet";
   return unlockKeystore(wallet, [...storedPasswords(walletPasswordFile), ...terminalPassword(question)]);
 }
 
-async function agree({ yes }: CommandContext, question: string): Promise<void> {
+async function agree({ signal, yes }: CommandContext, question: string): Promise<void> {
   if (yes) return;
   if (!hasTerminal()) throw workerError("CONFIRMATION_MISSING", question);
-  if (!(await confirm(question))) throw workerError("CONFIRMATION_MISSING", "It was not confirmed; nothing was sent.");
+  if (!(await confirm(question, false, { signal })))
+    throw workerError("CONFIRMATION_MISSING", "It was not confirmed; nothing was sent.");
 }

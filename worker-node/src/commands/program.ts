@@ -1,6 +1,6 @@
-import { Command } from "commander";
+import type { Command } from "commander";
 import { whole } from "../cli/arguments.ts";
-import { type Actions, actions, everyCommand, HELP } from "../cli/run.ts";
+import { type Actions, actions, commandLine } from "../cli/run.ts";
 import { VERSION } from "../version.ts";
 import { addGlobalOptions, type CommandContext, contextOf } from "./context.ts";
 import { addInstallation } from "./installation.ts";
@@ -15,10 +15,11 @@ const runs = () => import("./start.ts");
  * @param exit Called with the exit code of a command that ended by itself with another than 0.
  */
 export function createProgram(signal: AbortSignal, exit: (code: number) => void): Command {
-  const program = new Command("conun-worker")
-    .description("Lets this machine work for CONUN: claims tasks, runs them in a sandbox, is paid to the step.")
-    .version(VERSION)
-    .configureHelp(HELP);
+  const program = commandLine(
+    "conun-worker",
+    "Lets this machine work for CONUN: claims tasks, runs them in a sandbox, is paid to the step.",
+    VERSION,
+  );
   addGlobalOptions(program);
 
   const act = actions((command) => contextOf(command, signal), exit);
@@ -115,7 +116,6 @@ export function createProgram(signal: AbortSignal, exit: (code: number) => void)
     .action(act(async () => (await import("./doctor.ts")).doctorCommand));
   addInstallation(program, act);
   addStake(program.command("stake").description("the owner's side: stake, operators, unbonding"), act);
-  for (const command of everyCommand(program)) command.exitOverride();
   return program;
 }
 

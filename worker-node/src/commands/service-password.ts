@@ -2,10 +2,10 @@ import { existsSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { failure } from "@conun/sdk";
 import { filePassword, unlockKeystore } from "@conun/sdk/node";
+import { askHidden, hasTerminal } from "../cli/questions.ts";
 import type { LoadedConfig } from "../config/load.ts";
 import { writeWhole } from "../store/whole-file.ts";
 import { hasOperator, keyMissing } from "./operator.ts";
-import { askHidden, hasTerminal } from "./prompt.ts";
 
 /**
  * Finds the file with the password of the operator's key, which a service cannot ask for, and tries it. Where there is
@@ -28,7 +28,7 @@ export async function passwordFileFor(loaded: LoadedConfig): Promise<string | un
       hint: `Write it into ${beside}, readable by you alone, or name its file with --password-file.`,
     });
   }
-  const password = await askHidden(`Password of the operator's key, kept for the service in ${beside}: `);
+  const password = await askHidden(`Password of the operator's key, kept for the service in ${beside}`);
   await unlockKeystore(loaded.keyFile, [async () => password]);
   await writeWhole(beside, Buffer.from(`${password}\n`));
   return beside;

@@ -1,7 +1,8 @@
 import { existsSync } from "node:fs";
 import { resolve } from "node:path";
+import { variableOf } from "../cli/config.ts";
 import { pairs } from "../cli/output.ts";
-import { variableOf } from "../config/load.ts";
+import { confirm, hasTerminal } from "../cli/questions.ts";
 import { workerError } from "../errors.ts";
 import { typed } from "../installation/commands.ts";
 import { DEBIAN_UNIT, thisProgram } from "../installation/program.ts";
@@ -18,7 +19,6 @@ import { leftOpen } from "../services/status/left-open.ts";
 import { readStatus } from "../services/status/status-file.ts";
 import type { CommandContext } from "./context.ts";
 import { hasOperator } from "./operator.ts";
-import { confirm, hasTerminal } from "./prompt.ts";
 import { nextSteps, startsBy } from "./service-advice.ts";
 import { passwordFileFor } from "./service-password.ts";
 import { localState } from "./status.ts";
@@ -169,9 +169,9 @@ async function isUntouched(service: Service): Promise<boolean> {
   return held === undefined || readNote(service)?.held === digestOf(held);
 }
 
-async function requireConsent({ yes }: CommandContext, { title }: Service): Promise<void> {
+async function requireConsent({ signal, yes }: CommandContext, { title }: Service): Promise<void> {
   const message = `There is ${title} already that was written or changed by hand.`;
-  if (yes || (hasTerminal() && (await confirm(`${message} Replace or remove it?`)))) return;
+  if (yes || (hasTerminal() && (await confirm(`${message} Replace or remove it?`, false, { signal })))) return;
   throw workerError("SERVICE_CHANGED", message);
 }
 

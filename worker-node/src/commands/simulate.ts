@@ -1,6 +1,7 @@
 import { getOwnerOf } from "@conun/sdk";
 import { resolversOf } from "../chain/resolvers.ts";
 import type { Output } from "../cli/output.ts";
+import { ask, hasTerminal } from "../cli/questions.ts";
 import { rulesOf } from "../idle/rules.ts";
 import { type Advice, adviceOn } from "../simulate/advice.ts";
 import { wholeText } from "../simulate/describe.ts";
@@ -12,7 +13,6 @@ import { readDatabase } from "../store/database.ts";
 import { Notes } from "../store/notes.ts";
 import { type CommandContext, reading } from "./context.ts";
 import { hasOperator, operatorAddress } from "./operator.ts";
-import { ask, hasTerminal } from "./prompt.ts";
 
 /** What this machine would have earned in the last seven days, and whether to stake. */
 export async function simulateCommand(context: CommandContext): Promise<void> {
@@ -62,6 +62,6 @@ async function askWatts({ earned, prices }: SimulatedWeek, { live }: Output): Pr
   const { watts, perKwh, conPrice } = prices;
   const isUsed = earned > 0n && watts === undefined && perKwh !== undefined && conPrice !== undefined;
   if (!isUsed || !live || !hasTerminal()) return undefined;
-  const said = Number(await ask("How many watts more does this machine draw while it works? (Enter leaves it out) "));
+  const said = Number(await ask("How many watts more does this machine draw while it works? (Enter leaves it out)"));
   return said > 0 && Number.isFinite(said) ? said : undefined;
 }

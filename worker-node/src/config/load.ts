@@ -1,5 +1,6 @@
 import { join, resolve } from "node:path";
-import { problemsOf, readToml } from "../cli/toml.ts";
+import { type Environment, overlay, readConfigFile, readVariables, type Settings, variableOf } from "../cli/config.ts";
+import { problemsOf } from "../cli/toml.ts";
 import { workerError } from "../errors.ts";
 import { defaultPaths } from "./paths.ts";
 import { CONFIG_KEYS, type Config, type ConfigInput, configSchema } from "./schema.ts";
@@ -8,9 +9,8 @@ import { CONFIG_KEYS, type Config, type ConfigInput, configSchema } from "./sche
 export interface ConfigSources {
   /** Path of the file. Default: `CONUN_WORKER_CONFIG`, else the platform's usual place, where it may be missing. */
   readonly file?: string | undefined;
-  readonly env?: Readonly<Record<string, string | undefined>>;
-  /** Values by dotted key: `{ "work.cores": 2 }`; undefined ones are left out. */
-  readonly flags?: Readonly<Record<string, unknown>>;
+  readonly env?: Environment;
+  readonly flags?: Settings;
 }
 
 /** A configuration with its places resolved. */
@@ -52,17 +52,10 @@ export function loadConfig(sources: ConfigSources = {}): LoadedConfig {
   const env = sources.env ?? process.env;
   const paths = defaultPaths(env);
   const named = sources.file ?? env.CONUN_WORKER_CONFIG;
-  const path = resolve(named ?? paths.config);
-  const fromFile = readToml(path, {
-    mustExist: named !== undefined,
-    fail: (message, cause) => workerError("CONFIG_INVALID", message, { cause }),
-  });
-  const variables = readVariables(env);
-  const flags = Object.entries(sources.flags ?? {}).filter(([, value]) => value !== undefined);
+  const { path, values: fromFile } = readConfigFile(named, paths.config, workerError);
   parseConfig((fromFile ?? {}) as ConfigInput, path);
-  const merged = structuredClone(fromFile ?? {});
-  for (const [key, value] of variables.values) assign(merged, key, value);
-  for (const [key, value] of flags) assign(merged, key.split("."), value);
+  const common = { "key.password_file": env.CONUN_PASSWORD_FILE || undefined };
+  const merged = overlay(fromFile ?? {}, readVariables(CONFIG_KEYS, env), common, sources.flags ?? {});
   const config = parseConfig(merged as ConfigInput, "the configuration (file, CONUN_* variables, flags together)");
   const stateDir = resolve(config.state_dir ?? paths.state);
   return {
@@ -73,39 +66,13 @@ export function loadConfig(sources: ConfigSources = {}): LoadedConfig {
     lockDir: resolve(config.lock_dir ?? paths.locks),
     keyFile: resolve(config.key.file ?? paths.key),
     databaseFile: join(stateDir, "worker.db"),
-    strangers: variables.strangers,
+    strangers: strangersIn(env),
   };
 }
 
-/** Name of the variable for a key: `["work", "cores"]` is `CONUN_WORK_CORES`. */
-export function variableOf(key: readonly string[]): string {
-  return `CONUN_${key.join("_").toUpperCase()}`;
-}
-
-type Table = Record<string, unknown>;
-
-function readVariables(env: Readonly<Record<string, string | undefined>>) {
-  const keys = new Map(CONFIG_KEYS.map((key) => [variableOf(key), key]));
-  const values: [readonly string[], string][] = [];
-  const strangers: string[] = [];
-  for (const [name, value] of Object.entries(env)) {
-    if (!name.startsWith("CONUN_") || value === undefined || value === "") continue;
-    const key = keys.get(name);
-    if (key !== undefined) values.push([key, value]);
-    else if (!OTHER_VARIABLES.has(name)) strangers.push(name);
-  }
-  if (env.CONUN_PASSWORD_FILE) values.push([["key", "password_file"], env.CONUN_PASSWORD_FILE]);
-  return { values, strangers };
-}
-
-function assign(target: Table, key: readonly string[], value: unknown): void {
-  let table = target;
-  for (const part of key.slice(0, -1)) {
-    const next = (table[part] ?? {}) as Table;
-    table[part] = next;
-    table = next;
-  }
-  table[key.at(-1) as string] = value;
+function strangersIn(env: Environment): string[] {
+  const known = new Set([...CONFIG_KEYS.map(variableOf), ...OTHER_VARIABLES]);
+  return Object.keys(env).filter((name) => name.startsWith("CONUN_") && env[name] && !known.has(name));
 }
 
 /** Checks a configuration and fills in its defaults. Throws WorkerError CONFIG_INVALID naming the keys. */

@@ -1,6 +1,7 @@
 import { availableParallelism } from "node:os";
 import { con } from "@conun/sdk";
 import { z } from "zod";
+import { listOf } from "../cli/config.ts";
 import { parseHours } from "../idle/hours.ts";
 
 const MIB = 2 ** 20;
@@ -31,17 +32,6 @@ const money = z
     return { amount: Number(amount), currency };
   });
 const flag = z.union([z.boolean(), z.enum(["true", "false"]).transform((value) => value === "true")]);
-const list = <T extends z.ZodType>(item: T) =>
-  z.preprocess(
-    (value) =>
-      typeof value === "string"
-        ? value
-            .split(",")
-            .map((part) => part.trim())
-            .filter(Boolean)
-        : value,
-    z.array(item),
-  );
 /** In a variable, commas after a time separate entries; others stand between days. */
 const hours = z.preprocess(
   (value) => (typeof value === "string" ? value.split(/(?<=\d)\s*[,;]\s*/).filter(Boolean) : value),
@@ -63,7 +53,7 @@ export const configSchema = z
     /** `local`, or a name of networks.json in the configuration folder. */
     network: z.string().min(1).default("local"),
     /** Endpoints of the chain, HTTP or WebSocket; the next one is used when one fails or lags. Default: the network's own. */
-    rpc: list(z.url({ protocol: /^(https?|wss?)$/ })).default([]),
+    rpc: listOf(z.url({ protocol: /^(https?|wss?)$/ })).default([]),
     /** GraphQL address of a subgraph, which `earnings` asks. Default: the network's own. */
     subgraph: z.url({ protocol: /^https?$/ }).optional(),
     /** File with the addresses of the contracts. Default: the network's own. */
@@ -148,13 +138,13 @@ export const configSchema = z
     accept: z
       .strictObject({
         /** Only work for these requesters. Default: all. */
-        requesters: list(address).default([]).transform(lower),
+        requesters: listOf(address).default([]).transform(lower),
         /** Only run programs with these ids. Default: all. */
-        programs: list(digest).default([]).transform(lower),
+        programs: listOf(digest).default([]).transform(lower),
         /** Take jobs that need several equal results and have no slot to spare: a single false one voids the batch, unpaid. */
         without_spare: flag.default(false),
         /** Contracts that may judge results; an empty list means jobs by votes alone. Default: the network's own. */
-        resolvers: list(address)
+        resolvers: listOf(address)
           .optional()
           .transform((values) => values && lower(values)),
         /** Longest window of a job whose results are judged: so long the bond is bound after the reveal. */
@@ -164,9 +154,9 @@ export const configSchema = z
     refuse: z
       .strictObject({
         /** Never work for these requesters. */
-        requesters: list(address).default([]).transform(lower),
+        requesters: listOf(address).default([]).transform(lower),
         /** Never run programs with these ids. */
-        programs: list(digest).default([]).transform(lower),
+        programs: listOf(digest).default([]).transform(lower),
       })
       .prefault({}),
     defend: z
@@ -178,7 +168,7 @@ export const configSchema = z
          */
         games: z.coerce.number().int().nonnegative().default(2),
         /** Owners whose results are defended too; they name this key with `conun-worker stake defender`. */
-        for: list(address).default([]).transform(lower),
+        for: listOf(address).default([]).transform(lower),
         /** Challenge whoever reveals another result for a batch that this worker holds a slot of. */
         rivals: flag.default(true),
       })
@@ -192,7 +182,7 @@ export const configSchema = z
         /** Share of their tasks that is run again. Below 1 a single wrong task may be missed. */
         sample: z.coerce.number().gt(0).max(1).default(1),
         /** Results for these requesters are looked at first, all of them, in full. */
-        requesters: list(address).default([]).transform(lower),
+        requesters: listOf(address).default([]).transform(lower),
         /** Tasks of looks at a time; they wait while any task of the worker's own does. Default: half of `work.cores`, all with `watch`. */
         cores: count.optional(),
         /** Results that take longer are left alone. */
@@ -292,7 +282,7 @@ export const configSchema = z
         /** Longest wait for one object of a job. */
         timeout_seconds: positive.default(60),
         /** More places to store outputs at, besides those that a job names. */
-        publish: list(z.string().min(1)).default([]),
+        publish: listOf(z.string().min(1)).default([]),
       })
       .prefault({}),
     monitor: z
@@ -310,7 +300,7 @@ export const configSchema = z
         /** Address that gets `{"text": "...", "content": "..."}` by POST when something needs you: Slack, Discord, ntfy. */
         webhook: z.url({ protocol: /^https?$/ }).optional(),
         /** Program with its arguments that gets the text on standard input, such as `["mail", "-s", "CONUN", "me@example.org"]`. */
-        command: list(z.string().min(1)).default([]),
+        command: listOf(z.string().min(1)).default([]),
         /** Hours after which a machine of the fleet that was there is missed. */
         seat_hours: positive.default(24),
       })

@@ -1,4 +1,4 @@
-import { counted, moneyText, roughCon, roughly, toNumber } from "../cli/amounts.ts";
+import { count, moneyText, roughCon, roughly, toNumber } from "../cli/amounts.ts";
 import { pairs } from "../cli/output.ts";
 import { hoursByDay } from "../cli/picture.ts";
 import type { Advice } from "./advice.ts";
@@ -23,13 +23,13 @@ export function wholeText(week: SimulatedWeek, { text, command }: Advice): strin
   const worth = conPrice === undefined ? "" : `, worth ${moneyText(toNumber(kept) * conPrice, currency)}`;
   const drawn = speed.watts === undefined ? "" : `, ${roughly(speed.watts)} W more while it works`;
   const rows = pairs([
-    ["earned", `${roughCon(earned)} with about ${counted(Math.round(results), "result")}`],
+    ["earned", `${roughCon(earned)} with about ${count(Math.round(results), "result")}`],
     ...costRows(costs, prices),
     ["left", `${roughCon(kept)}${worth}`],
     ["workers", workersText(week)],
     [
       "machine",
-      `${counted(speed.cores, "task")} at a time, ${roughly(speed.stepsPerSecond / 1e9)} * 10^9 steps a second each${drawn}`,
+      `${count(speed.cores, "task")} at a time, ${roughly(speed.stepsPerSecond / 1e9)} * 10^9 steps a second each${drawn}`,
     ],
   ]);
   return [
@@ -63,7 +63,7 @@ function heldBackText(reasons: readonly HeldBack[]): string {
   const told = reasons
     .slice(0, REASONS)
     .flatMap(({ reason, meaning, jobs, results, pay, example }) => [
-      `  ${reason}: ${counted(results, "result")} of ${counted(jobs, "job")}, for which others got ${roughCon(pay)}`,
+      `  ${reason}: ${count(results, "result")} of ${count(jobs, "job")}, for which others got ${roughCon(pay)}`,
       `    ${meaning}`,
       `      ${example.job.slice(0, 12)}..  ${example.detail}`,
     ]);

@@ -3,7 +3,8 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { con } from "@conun/sdk";
 import { expect } from "chai";
-import { loadConfig, variableOf } from "../../src/config/load.ts";
+import { variableOf } from "../../src/cli/config.ts";
+import { loadConfig } from "../../src/config/load.ts";
 import { CONFIG_KEYS } from "../../src/config/schema.ts";
 import { WorkerError } from "../../src/errors.ts";
 

@@ -10,8 +10,7 @@ import {
   type Provenance,
 } from "@conun/sdk";
 import { firstSlots } from "@conun/sdk/protocol";
-import { describePrices, describeSource, describeStanding } from "@conun/worker-node/cli";
-import { confirm } from "@inquirer/prompts";
+import { confirm, describePrices, describeSource, describeStanding } from "@conun/worker-node/cli";
 import { cliError } from "../../errors.ts";
 import type { Context } from "../../globals.ts";
 import { conText, count, pairs, type Row } from "../../output/output.ts";
@@ -120,9 +119,6 @@ function describeMeasurement({ tasks, meanSteps, maxSteps, seconds, cut }: NonNu
 export async function confirmSpending(context: Context, question: string, expected = true): Promise<void> {
   if (context.yes) return;
   if (process.stdin.isTTY !== true) throw cliError("CONFIRMATION_MISSING", `Not confirmed: ${question}`);
-  const answer = await confirm(
-    { message: question, default: expected },
-    { signal: context.signal, output: process.stderr },
-  );
+  const answer = await confirm(question, expected, { signal: context.signal });
   if (!answer) throw cliError("USAGE", "Not confirmed; nothing was sent.", { hint: "Run it again when you want it." });
 }

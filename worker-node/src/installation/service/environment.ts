@@ -1,7 +1,8 @@
 import { isAbsolute, join, resolve } from "node:path";
 import { conunPaths } from "@conun/sdk/node";
+import { variableOf } from "../../cli/config.ts";
 import { readToml } from "../../cli/toml.ts";
-import { type LoadedConfig, variableOf } from "../../config/load.ts";
+import type { LoadedConfig } from "../../config/load.ts";
 import { CONFIG_KEYS } from "../../config/schema.ts";
 
 const PATHS = ["state_dir", "lock_dir", "deployment", "key.file", "key.password_file"];

@@ -1,4 +1,4 @@
-import { counted } from "../../cli/amounts.ts";
+import { count } from "../../cli/amounts.ts";
 import { duration } from "../../cli/output.ts";
 import { workerErrors } from "../../errors.ts";
 import type { WorkerStatus } from "./worker-status.ts";
@@ -45,7 +45,7 @@ export function obstaclesIn(
     });
   found.push(...accountObstacles({ owner, works, gas: BigInt(account.gas) }, minGas));
   if (unopened > 0) {
-    const what = `${counted(unopened, "result")} that this operator committed to cannot be shown from here.`;
+    const what = `${count(unopened, "result")} that this operator committed to cannot be shown from here.`;
     found.push({ code: "unopened", what, todo: workerErrors.OPENING_MISSING.hint });
   }
   if (state === "draining")
