@@ -2,6 +2,7 @@ import { existsSync, readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import asc from "assemblyscript/asc";
 import { type BuiltFile, wasmConstant } from "./built-file.ts";
+import { loopSource } from "./fast/loop.ts";
 
 const packageDirectory = fileURLToPath(new URL("..", import.meta.url));
 const common = ["--runtime", "stub", "--noAssert"];
@@ -31,6 +32,7 @@ async function compile(
 
 /** A source file of the package. The compiler looks for imports in several places: what is not there is no error. */
 function sourceText(name: string): string | null {
+  if (name === "assembly/machine/generated/loop.ts") return loopSource();
   const path = packageDirectory + name;
   return existsSync(path) ? readFileSync(path, "utf8") : null;
 }

@@ -3,7 +3,6 @@ import { writeFile } from "node:fs/promises";
 import { fileURLToPath } from "node:url";
 import { assemblyFiles } from "./assembly.ts";
 import type { BuiltFile } from "./built-file.ts";
-import { loopFile } from "./fast/loop.ts";
 import { opcodeFiles } from "./opcodes.ts";
 import { preludeFile } from "./prelude.ts";
 import { shimFile } from "./shim.ts";
@@ -12,7 +11,6 @@ import { vectorHelpersFile } from "./vector-helpers.ts";
 /** In this order: the last ones are compiled from those before. */
 export const BUILT_FILES: readonly BuiltFile[] = [
   ...opcodeFiles,
-  loopFile,
   shimFile,
   preludeFile,
   vectorHelpersFile,

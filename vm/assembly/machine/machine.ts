@@ -29,6 +29,7 @@ import {
   setRegister,
   WRITTEN,
 } from "./layout";
+// No file: scripts/fast/loop.ts writes it for the compiler.
 import { PAUSE, placeOf, run, single } from "./generated/loop";
 import { REGION_GLOBALS, REGION_MEMORY, REGION_STACK } from "./regions";
 import { mark, own, readable, reserveGuest, writable } from "./pages";

@@ -1,18 +1,16 @@
 import { HANDLERS } from "../../src/machine/fast/handlers.ts";
-import type { BuiltFile } from "../built-file.ts";
 import { FUSED } from "./fused.ts";
 import { ALONE, SINGLES } from "./handlers.ts";
 
-const NOTE = "Made by vm/scripts/fast/loop.ts. Do not edit.";
 const handlers = [...SINGLES, ...FUSED.map(({ handler }) => handler)];
 const numberOf = (name: string): number => HANDLERS.indexOf(name);
 
-function loop(): string {
+/** AssemblyScript of the interpreter's loop, which `assembly/machine/machine.ts` imports as `./generated/loop`. */
+export function loopSource(): string {
   const cases = handlers.map(
     ({ name, body }, number) => `      case ${number}: { // ${name}\n        ${body(ALONE)}\n      }\n`,
   );
-  return `// ${NOTE}
-
+  return `
 import {
   BEYOND, CODE, COUNT, DONE, ENDED, ENTERED, FP, FP_END, GLOBALS, GUEST, HIGHEST, LOWEST, MARKS, NO_MEMORY, PAGE_BITS, PAGES,
   PAUSED, PC, REGISTERS, register, setRegister, STACK, STEP, STEP_PC, WRITTEN,
@@ -78,5 +76,3 @@ ${cases.join("")}      default: unreachable();
 }
 `;
 }
-
-export const loopFile: BuiltFile = { path: "vm/assembly/machine/generated/loop.ts", render: loop };
