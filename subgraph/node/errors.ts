@@ -5,7 +5,7 @@ export const subgraphErrors = {
   GRAPH_UNAVAILABLE: {
     exit: exitCode.unexpected,
     what: "graph-node or its database does not run on this machine.",
-    hint: "Use Linux x64 with glibc 2.34 or newer, install with optional dependencies, and have PostgreSQL 14 or newer: `apt install postgresql`, or conda-forge's. `dev` runs without them.",
+    hint: "Use Linux x64 with glibc 2.34 or newer, install with optional dependencies, and have PostgreSQL 14 or newer and a C compiler: `apt install postgresql gcc`, or conda-forge's. `dev` runs without them.",
   },
   GRAPH_NOT_STARTED: {
     exit: exitCode.unexpected,

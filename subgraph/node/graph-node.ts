@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from "node:timers/promises";
-import { fileURLToPath } from "node:url";
 import { ask } from "./ask.ts";
 import { startChild } from "./child.ts";
+import { buildFence } from "./fence/fence.ts";
 import { freePorts } from "./ports.ts";
 import { findGraphNode } from "./programs.ts";
 import { type IndexingStatus, indexingStatus, reach } from "./status.ts";
@@ -58,8 +58,6 @@ const SETTINGS = {
   GRAPH_LOG: "info",
 } as const;
 
-/** Has it listen on the loopback interface only. */
-const FENCE = fileURLToPath(new URL("fence/loopback.so", import.meta.url));
 /** What `gnd dev` calls its first subgraph. */
 const NAME = "subgraph-0";
 
@@ -79,7 +77,7 @@ export async function startGraphNode(options: GraphNodeOptions): Promise<GraphNo
   const node = startChild(gnd, ["dev", ...args], {
     name: "graph-node",
     atOnce: "SIGKILL",
-    env: { ...SETTINGS, POSTGRES_URL: postgres, LD_PRELOAD: FENCE },
+    env: { ...SETTINGS, ...buildFence(gnd), POSTGRES_URL: postgres },
     log,
   });
   try {

@@ -9,14 +9,14 @@ const GND = "@graphprotocol/gnd-linux-x64";
 const OLDEST = 14;
 /** Where Debian keeps PostgreSQL, a folder for each version; only some of its commands are on the PATH. */
 const DEBIAN = "/usr/lib/postgresql";
+const COMPILERS = ["cc", "gcc", "clang"];
 
 /** A program's path, or a sentence that says why there is none. */
 type Found = { readonly path: string } | { readonly why: string };
 
 /** Why graph-node or its database cannot run here, as a sentence; undefined where they can. */
 export function whyNoGraphNode(): string | undefined {
-  const found = graphNode();
-  return "why" in found ? found.why : whyNoPostgres();
+  return [graphNode(), compiler()].find((found) => "why" in found)?.why ?? whyNoPostgres();
 }
 
 /** Why PostgreSQL cannot run here, as a sentence; undefined where it can. */
@@ -30,6 +30,9 @@ export const findGraphNode = (): string => pathOf(graphNode());
 
 /** Folder of PostgreSQL's programs. Throws SubgraphError `GRAPH_UNAVAILABLE` where there is none. */
 export const findPostgres = (): string => pathOf(postgres());
+
+/** Path of a C compiler. Throws SubgraphError `GRAPH_UNAVAILABLE` where there is none. */
+export const findCompiler = (): string => pathOf(compiler());
 
 function pathOf(found: Found): string {
   if ("why" in found) throw subgraphError("GRAPH_UNAVAILABLE", found.why);
@@ -45,6 +48,15 @@ function graphNode(): Found {
   const { status, stderr, error } = spawnSync(path, ["--version"], { encoding: "utf8" });
   if (status === 0) return { path };
   return { why: `graph-node does not run here: ${error?.message ?? stderr.trim().split("\n").at(-1)}` };
+}
+
+function compiler(): Found {
+  const folders = (process.env.PATH ?? "").split(delimiter);
+  const path = COMPILERS.flatMap((name) => folders.map((folder) => join(folder, name))).find(existsSync);
+  if (path !== undefined) return { path };
+  return {
+    why: `There is no C compiler here (${COMPILERS.join(", ")}) for what keeps graph-node on the loopback interface.`,
+  };
 }
 
 /** A file of an installed package, which need not export it. */

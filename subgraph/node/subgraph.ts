@@ -5,7 +5,7 @@ import { headOf } from "./ask.ts";
 import { copySubgraph } from "./copy.ts";
 import { type GraphNode, startGraphNode } from "./graph-node.ts";
 import { startPostgres } from "./postgres.ts";
-import { findGraphNode } from "./programs.ts";
+import { findCompiler, findGraphNode } from "./programs.ts";
 
 /** Which network a subgraph follows. */
 export interface SubgraphOptions {
@@ -33,7 +33,9 @@ const NETWORK = "local";
 export async function startSubgraph(options: SubgraphOptions): Promise<GraphNode> {
   const { rpc, storage, deployment, port = 0, signal, log } = options;
   await using started = new AsyncDisposableStack();
-  findGraphNode(); // where it cannot run, no database is of use
+  // Where it cannot run, no database is of use.
+  findGraphNode();
+  findCompiler();
   const postgres = await startPostgres({ signal });
   started.defer(() => postgres.stop());
   const folder = temporaryFolder("conun-subgraph-");

@@ -1,9 +1,6 @@
 /*
  * graph-node listens on all interfaces and has no setting for that. Loaded before the C library (LD_PRELOAD), this has
- * it listen on the loopback interface only. loopback.so is this file, for Linux x64:
- *
- *   gcc -Os -shared -fPIC -nostdlib -fno-stack-protector -fno-asynchronous-unwind-tables -fcf-protection=none \
- *     -fno-ident -s -Wl,--build-id=none,-z,noseparate-code,--hash-style=gnu -o loopback.so loopback.c
+ * it listen on the loopback interface only. For Linux x64; fence.ts builds it.
  */
 #include <errno.h>
 #include <netinet/in.h>
