@@ -3,9 +3,9 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { mustRun } from "../lib/run.ts";
 
-/** The short name of a commit, which is also that of its folder in `test/released`. */
+/** The short name of a commit, which is also that of its record in `test/released`. */
 export const nameOfCommit = async (commit: string): Promise<string> =>
-  (await mustRun("git", ["rev-parse", "--verify", "--short=7", `${commit}^{commit}`])).trim();
+  (await mustRun("git", ["rev-parse", "--verify", "--short=8", `${commit}^{commit}`])).trim();
 
 /** Runs `action` on a commit that lies in a folder of its own, its dependencies installed and its contracts built. */
 export async function withCheckout<T>(commit: string, action: (root: string) => Promise<T>): Promise<T> {

@@ -30,7 +30,7 @@ describe("what a release offered", function () {
   };
 
   it("is known", () => {
-    expect(RELEASES.map(({ name }) => name)).to.include("25cce15");
+    expect(RELEASES.map(({ name }) => name)).to.include.members(["25cce15", "c25de997"]);
   });
 
   it("is still there: commands, arguments and flags", async () => {

@@ -27,7 +27,7 @@ export class Release {
   }
 
   get commit(): string {
-    return execFileSync("git", ["rev-parse", "--short=7", "HEAD"], { cwd: this.#checkout }).toString().trim();
+    return execFileSync("git", ["rev-parse", "--short=8", "HEAD"], { cwd: this.#checkout }).toString().trim();
   }
 
   /** Installs it as its lockfile says, and builds its contracts. */

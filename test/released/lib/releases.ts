@@ -1,7 +1,8 @@
-import { readdirSync, readFileSync } from "node:fs";
-import { join } from "node:path";
+import { readdirSync } from "node:fs";
+import { basename, join } from "node:path";
 import { at } from "../../../scripts/lib/workspace.ts";
 import type { OFFERS, Offer } from "../../../scripts/released/offer.ts";
+import { RECORD_ENDING, readRecord } from "../../../scripts/released/record.ts";
 
 const FOLDER = at("test", "released");
 
@@ -18,13 +19,18 @@ export interface Release {
   readonly types: (folder: string) => string;
 }
 
-/** All releases: the folders that are called after a commit. */
+/** All releases: one for each record. */
 export const RELEASES: readonly Release[] = readdirSync(FOLDER)
-  .filter((name) => /^[0-9a-f]{7,40}$/.test(name))
-  .map((name) => {
-    const read = (file: string): string => readFileSync(join(FOLDER, name, file), "utf8");
+  .filter((file) => file.endsWith(RECORD_ENDING))
+  .map((file) => {
+    const record = readRecord(join(FOLDER, file));
+    const read = (part: string): string => {
+      const text = record.get(part);
+      if (text === undefined) throw new Error(`test/released/${file} holds no ${part}`);
+      return text;
+    };
     return {
-      name,
+      name: basename(file, RECORD_ENDING),
       offer: (kind) => JSON.parse(read(`${kind}.json`)),
       exports: JSON.parse(read("exports.json")),
       types: (folder) => read(`types/${folder}.d.ts`),
