@@ -87,7 +87,7 @@ class Collector {
     const known = this.#named.get(target);
     if (known !== undefined) return known;
     const nodes = (target.declarations ?? []).filter(isOwn);
-    if (nodes.length === 0) return undefined;
+    if (nodes.length === 0 && !isOwnModule(target)) return undefined;
     const name = this.#free(wanted);
     this.#named.set(target, name);
     return name;
@@ -98,8 +98,16 @@ class Collector {
     for (const [symbol, name] of this.#named) {
       if (this.#texts.has(name)) continue;
       const nodes = (symbol.declarations ?? []).filter(isOwn);
-      this.#texts.set(name, nodes.map((node) => this.#textOf(node)).join("\n"));
+      const texts = isOwnModule(symbol) ? [this.#moduleText(symbol, name)] : nodes.map((node) => this.#textOf(node));
+      this.#texts.set(name, texts.join("\n"));
     }
+  }
+
+  /** A module that is imported whole, as an object of the values that it exports. */
+  #moduleText(module: ts.Symbol, name: string): string {
+    const values = this.#checker.getTypeOfSymbol(module).getProperties();
+    const members = values.map((value) => `  readonly ${value.name}: typeof ${this.#nameOf(value, value.name)};\n`);
+    return `declare const ${name}: {\n${members.sort().join("")}};\n`;
   }
 
   /** Follows aliases to the declaration, or to the package that it is imported from. */
@@ -197,6 +205,9 @@ function isOwn(node: ts.Node): boolean {
     parent !== undefined && ts.isSourceFile(parent) && ts.isExternalModule(parent) && !isGenerated(parent.fileName)
   );
 }
+
+const isOwnModule = ({ valueDeclaration: node }: ts.Symbol): boolean =>
+  node !== undefined && ts.isSourceFile(node) && !isGenerated(node.fileName);
 
 /** Members of a class that its users cannot reach. */
 function isOutsider(node: ts.Node): boolean {
