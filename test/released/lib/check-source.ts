@@ -56,9 +56,10 @@ export function checkSource(declarations: string, exports: Readonly<Record<strin
     }
   }
   const released = new Released(source, new Set(today.keys()));
+  const isLeftOut = (node: ts.Node): boolean => released.isMark(node) || isProtected(node);
   for (const statement of released.statements) {
     const isOffered = today.has(nameOf(statement) ?? "");
-    const text = isOffered ? releasedType(source, statement, released) : textOf(source, statement, released.isMark);
+    const text = isOffered ? releasedType(source, statement, released) : textOf(source, statement, isLeftOut);
     lines.push(...text.split("\n"));
   }
   const { given, handedOver } = released.directions();
@@ -80,6 +81,10 @@ type TypeStatement = ts.InterfaceDeclaration | ts.TypeAliasDeclaration;
 
 const isType = (statement: ts.Statement): statement is TypeStatement =>
   ts.isInterfaceDeclaration(statement) || ts.isTypeAliasDeclaration(statement);
+
+/** No user reaches such a member of a class that is not offered, and with it no other class could be like this one. */
+const isProtected = (node: ts.Node): boolean =>
+  ts.isClassElement(node) && (ts.getCombinedModifierFlags(node) & ts.ModifierFlags.Protected) !== 0;
 
 const id = (local: string): string => local.replaceAll("$", "_");
 
