@@ -1,6 +1,8 @@
 // What a job costs on chain: the gas of all its transactions, from posting to payment. Every slot that is touched was in
 // use before, results are 32 bytes, hints are as long as real ones, approvals and staking are not counted; the chain holds
-// no lotteries, but for `single_lottery`. Where the gas goes: docs/design/gas.md.
+// no lotteries, but for `single_lottery`. Values and goals are by the prices of `osaka`, with those of `amsterdam` beside
+// them. Where the gas goes: docs/design/gas.md.
+import type { Hardfork } from "../test/lib/hardfork.ts";
 import { GasBench, type Steps, total } from "./gas/measure.ts";
 import { measureSale } from "./gas/sale.ts";
 import type { Bench, Report, Row } from "./lib/report.ts";
@@ -31,12 +33,16 @@ function numbered(steps: Steps): Steps {
 /** Batches that one call takes along in `batch_marginal`; a worker sends up to 16. */
 const TOGETHER = 10;
 
-/** Measures all figures. */
-export async function measureGas(log: (line: string) => void = () => undefined, signal?: AbortSignal): Promise<Report> {
-  const bench = await GasBench.start();
+/** Measures all figures by the prices of one hardfork. */
+export async function measureGas(
+  hardfork: Hardfork,
+  log: (line: string) => void = () => undefined,
+  signal?: AbortSignal,
+): Promise<Report> {
+  const bench = await GasBench.start(hardfork);
   const note = (line: string): void => {
     signal?.throwIfAborted();
-    log(line);
+    log(`${hardfork}: ${line}`);
   };
   try {
     note("single tasks");
@@ -46,7 +52,7 @@ export async function measureGas(log: (line: string) => void = () => undefined, 
     note("a single task whose result can be challenged");
     const optimistic = withSteps("single_optimistic", await bench.singleOptimistic(), 320_000);
     note("a single task where a lottery is held");
-    const drawn = withSteps("single_lottery", await onChainWithLottery((held) => held.single()), null);
+    const drawn = withSteps("single_lottery", await onChainWithLottery(hardfork, (held) => held.single()), null);
     note("batches of one task");
     const together = withSteps("batch_marginal", await bench.marginal(TOGETHER), 114_000);
     const pairs = withSteps("batch_marginal_pair", await bench.marginal(2), null);
@@ -58,7 +64,7 @@ export async function measureGas(log: (line: string) => void = () => undefined, 
     note("withdrawing");
     const withdraw = await bench.withdrawAfter(100);
     note("the sale, and rewards");
-    const sale = await measureSale();
+    const sale = await measureSale(hardfork);
     const [firstReward, laterReward] = await bench.rewards();
     return {
       rows: [
@@ -90,8 +96,8 @@ export async function measureGas(log: (line: string) => void = () => undefined, 
 }
 
 /** Lotteries as on a public network. */
-async function onChainWithLottery(measure: (bench: GasBench) => Promise<Steps>): Promise<Steps> {
-  const bench = await GasBench.start(128);
+async function onChainWithLottery(hardfork: Hardfork, measure: (bench: GasBench) => Promise<Steps>): Promise<Steps> {
+  const bench = await GasBench.start(hardfork, 128);
   try {
     return await measure(bench);
   } finally {
@@ -99,4 +105,17 @@ async function onChainWithLottery(measure: (bench: GasBench) => Promise<Steps>):
   }
 }
 
-export const run: Bench = ({ log, signal }) => measureGas(log, signal);
+/** What a job, and a further batch by itself, are to stay below by `amsterdam`. */
+const DEAR_GOALS: Readonly<Record<string, number>> = { single: 400_000, batch_marginal_alone: 400_000 };
+
+export const run: Bench = async ({ log, signal }) => {
+  const { rows } = await measureGas("osaka", log, signal);
+  const dear = new Map((await measureGas("amsterdam", log, signal)).rows.map(({ name, value }) => [name, value]));
+  return {
+    rows: rows.map((row) => {
+      const goal = DEAR_GOALS[row.name]?.toLocaleString("en");
+      const values = { osaka: row.value, amsterdam: dear.get(row.name) as number };
+      return { ...row, values, ...(goal === undefined ? {} : { note: `goal by amsterdam: ${goal}` }) };
+    }),
+  };
+};

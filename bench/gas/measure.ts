@@ -1,7 +1,8 @@
 import { feeSplitterAbi, rewardDistributorAbi } from "@conun/contracts";
 import { Interface, toQuantity } from "ethers";
-import { At } from "../../test/contracts/lib/chain.ts";
-import { CON, endow, enlist, LOCAL, type Spec, type Stage, setStage } from "../../test/contracts/lib/stage.ts";
+import { At, startChain } from "../../test/contracts/lib/chain.ts";
+import { CON, endow, enlist, LOCAL, type Spec, type Stage, setStageOn } from "../../test/contracts/lib/stage.ts";
+import type { Hardfork } from "../../test/lib/hardfork.ts";
 import { Job, type Work, type Worker } from "./jobs.ts";
 
 /** A step of a job's life and its gas, in order. */
@@ -43,9 +44,9 @@ export class GasBench {
   }
 
   /** @param lotteryBlocks Length of the chain's lotteries; zero: none are held. */
-  static async start(lotteryBlocks = 0): Promise<GasBench> {
+  static async start(hardfork: Hardfork, lotteryBlocks = 0): Promise<GasBench> {
     const chainParameters = { ...LOCAL.chainParameters, lotteryBlocks };
-    const stage = await setStage({ ...LOCAL, chainParameters });
+    const stage = await setStageOn(await startChain({ hardfork }), { ...LOCAL, chainParameters });
     const [, requester, stranger, ...owners] = stage.chain.accounts as [string, string, string, ...string[]];
     await endow(stage, requester, 1_000_000n * CON);
     await endow(stage, stranger, CON);

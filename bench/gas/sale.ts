@@ -2,22 +2,25 @@ import { deployLocal, deployLocalEconomy } from "@conun/contracts/deploy";
 import { type Address, con, createClient, transfer, writeContract } from "@conun/sdk";
 import { buy, COIN, claimPurchase, getSale, signSalePermit } from "@conun/sdk/economy";
 import { HDNodeWallet, Mnemonic, parseEther, parseUnits } from "ethers";
-import { startAnvil } from "../../test/lib/anvil.ts";
+import { startDevelopmentNode } from "../../test/lib/chosen-node.ts";
+import type { Hardfork } from "../../test/lib/hardfork.ts";
 
 const DAY = 86_400;
 /** Beyond the time for the listing, and the lock. */
 const HALF_YEAR = 182 * DAY;
 
 /** Gas of a purchase by somebody who has not bought before, with coins and with a stablecoin, and of having the CON. */
-export async function measureSale(): Promise<Readonly<Record<"coins" | "dollars" | "claim", number>>> {
-  const anvil = await startAnvil();
-  const rpc = anvil.url;
-  const mnemonic = Mnemonic.fromPhrase(anvil.mnemonic);
+export async function measureSale(
+  hardfork: Hardfork,
+): Promise<Readonly<Record<"coins" | "dollars" | "claim", number>>> {
+  const node = await startDevelopmentNode({ hardfork });
+  const rpc = node.url;
+  const mnemonic = Mnemonic.fromPhrase(node.mnemonic);
   const clientOf = (account: number, deployment: Awaited<ReturnType<typeof deployLocal>>) =>
     createClient({ rpc, deployment, signer: HDNodeWallet.fromMnemonic(mnemonic, `m/44'/60'/0'/0/${account}`) });
   const pass = async (seconds: number) => {
-    await anvil.request("evm_increaseTime", seconds);
-    await anvil.request("evm_mine");
+    await node.request("evm_increaseTime", seconds);
+    await node.request("evm_mine");
   };
   try {
     const sale = { softCap: parseEther("1"), secondRound: DAY, duration: 2 * DAY };
@@ -49,7 +52,7 @@ export async function measureSale(): Promise<Readonly<Record<"coins" | "dollars"
     const { receipt } = await claimPurchase(buyer.client);
     return { coins, dollars, claim: Number(receipt.gasUsed) };
   } finally {
-    await anvil.stop();
+    await node.stop();
   }
 }
 

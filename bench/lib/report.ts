@@ -8,6 +8,8 @@ export interface Row {
   readonly value: number;
   readonly unit: string;
   readonly goal: number | null;
+  /** The figure under each of several conditions, by their names; `value` and `goal` are of the first. */
+  readonly values?: Readonly<Record<string, number>>;
   /** What is to be known about it: where it was found, how it was counted. */
   readonly note?: string;
 }
@@ -51,20 +53,21 @@ const digits = (value: number): string => value.toLocaleString("en", { maximumSi
 
 /** A table for people: figure, unit, goal. */
 export function formatTable({ rows }: Report): string {
-  const cells = rows.map(({ name, value, unit, goal, note }) => [
+  const columns = Object.keys(rows[0]?.values ?? { value: 0 });
+  const cells = rows.map(({ name, value, values, unit, goal, note }) => [
     name,
-    digits(value),
+    ...columns
+      .map((column, i) => (i === 0 ? value : values?.[column]))
+      .map((one) => (one === undefined ? "" : digits(one))),
     unit,
     goal === null ? "" : digits(goal),
     note ?? "",
   ]);
-  const table = [
-    ["figure", "value", "unit", "goal", rows.some(({ note }) => note !== undefined) ? "note" : ""],
-    ...cells,
-  ];
+  const head = ["figure", ...columns, "unit", "goal", rows.some(({ note }) => note !== undefined) ? "note" : ""];
+  const table = [head, ...cells];
   const width = (column: number): number => Math.max(...table.map((line) => line[column]?.length ?? 0));
-  const widths = [0, 1, 2, 3, 4].map(width);
-  const numeric = new Set([1, 3]);
+  const widths = head.map((_, i) => width(i));
+  const numeric = new Set([...columns, "goal"].map((name) => head.indexOf(name)));
   return table
     .map((line) =>
       line

@@ -63,4 +63,12 @@ describe("bench", () => {
       "x        1.0123  ms",
     ]);
   });
+
+  it("prints a figure under several conditions side by side", () => {
+    const rows = [{ name: "post", value: 91, values: { osaka: 91, amsterdam: 172 }, unit: "gas", goal: 100 }];
+    expect(formatTable({ rows }).split("\n")).to.deep.equal([
+      "figure  osaka  amsterdam  unit  goal",
+      "post       91        172  gas    100",
+    ]);
+  });
 });
