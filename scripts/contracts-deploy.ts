@@ -21,7 +21,8 @@ await main(async () => {
   const chainId = await chainOf(values.network);
   const id = values.id ?? `chain-${chainId}`;
   const parameters = values.parameters ?? parametersFile(chainId);
-  const module = readParameters(parameters).feeReceiver === undefined ? "Conun" : "ConunOwnReceiver";
+  const { feeReceiver, seedTick } = readParameters(parameters);
+  const module = `Conun${seedTick === undefined ? "" : "Timed"}${feeReceiver === undefined ? "" : "OwnReceiver"}`;
   const code = await ignite(values.network, module, { parameters, id });
   if (code !== 0) return 1;
   const deployment = deploymentFromJournal(at("ignition", "deployments", id));

@@ -2,6 +2,7 @@
 pragma solidity 0.8.37;
 
 import {IBlockSeed, ISeed} from "../interfaces/ISeed.sol";
+import {BlockHashes} from "../libraries/BlockHashes.sol";
 import {SafeCast} from "@openzeppelin/contracts/utils/math/SafeCast.sol";
 
 /// @title Seeds from block hashes
@@ -9,9 +10,6 @@ import {SafeCast} from "@openzeppelin/contracts/utils/math/SafeCast.sol";
 /// keeps them in its history contract (EIP-2935), and after 256 elsewhere. Who builds a block can choose its hash, and
 /// with it who comes first or that a batch of its own is spared an audit; no more rests on it.
 contract BlockHashSeed is IBlockSeed {
-    /// @dev Where all chains that have the history contract keep it.
-    address private constant HISTORY = 0x0000F90827F1C53a10cb7A02335B175320002935;
-
     /// @inheritdoc IBlockSeed
     function isOfBlocks() external pure returns (bool) {
         return true;
@@ -25,11 +23,6 @@ contract BlockHashSeed is IBlockSeed {
     /// @inheritdoc ISeed
     function draw(uint32 number) external view returns (bytes32 value, uint256 age) {
         if (block.number <= number) return (0, 0);
-        age = block.number - number;
-        // The opcode gives zero for all but the last 256 blocks.
-        value = blockhash(number);
-        if (value != 0) return (value, age);
-        (bool known, bytes memory kept) = HISTORY.staticcall(abi.encode(number));
-        if (known && kept.length == 32) value = bytes32(kept);
+        return (BlockHashes.read(number), block.number - number);
     }
 }

@@ -34,7 +34,7 @@ const OF_FEES = new Set<string>(["treasury", "splitter", "research", "rewards"])
 function constructorArguments(d: Deployment, p: FullParameters): Readonly<Record<Key, readonly unknown[]>> {
   return {
     token: [p.holder],
-    seed: [],
+    seed: p.seedTick === undefined ? [] : [p.seedTick],
     timelock: [p.timelockDelay, p.proposer, p.vetoer],
     registry: [d.token, p.unbonding, p.quarantine],
     annex: [[d.token, d.registry, d.seed, d.timelock, p.guardian, chainInOrder(p)]],
@@ -107,9 +107,8 @@ export async function checkCode(
   parameters: FullParameters,
 ): Promise<void> {
   const given = constructorArguments(deployment, parameters);
-  const contracts = (Object.keys(CONTRACT_NAMES) as Key[]).map(
-    (key) => [key, CONTRACT_NAMES[key], deployment[key], given[key]] as const,
-  );
+  const names = parameters.seedTick === undefined ? CONTRACT_NAMES : { ...CONTRACT_NAMES, seed: "TimedSeed" };
+  const contracts = (Object.keys(names) as Key[]).map((key) => [key, names[key], deployment[key], given[key]] as const);
   const game = deployment.disputeGame;
   const part = ["disputeGame part", "AnswerCheck", game && partOf(game), [deployment.machine]] as const;
   for (const [key, name, address, values] of [...contracts, part]) {

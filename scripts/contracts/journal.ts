@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { type Address, type Deployment, parseDeployment } from "@conun/contracts";
-import { conunModule } from "@conun/contracts/deploy";
+import { conunModule, timedModule } from "@conun/contracts/deploy";
 
 interface JournalEntry {
   readonly type: string;
@@ -25,7 +25,7 @@ export function deploymentFromJournal(folder: string): Deployment {
   const contracts = Object.fromEntries(
     (Object.keys(conunModule.results) as (keyof typeof conunModule.results)[]).map((key) => [
       key,
-      addresses[conunModule.results[key].id],
+      addresses[conunModule.results[key].id] ?? addresses[timedModule.results[key].id],
     ]),
   );
   return parseDeployment({

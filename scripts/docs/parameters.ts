@@ -1,5 +1,12 @@
 import { readFileSync } from "node:fs";
-import { ALLOCATIONS, type Allocation, FOUNDATION_CON, parametersOf, SALE_CON } from "@conun/contracts/deploy";
+import {
+  ALLOCATIONS,
+  type Allocation,
+  type ConunParameters,
+  FOUNDATION_CON,
+  parametersOf,
+  SALE_CON,
+} from "@conun/contracts/deploy";
 import { at } from "../lib/workspace.ts";
 import { fieldsOf } from "./comments.ts";
 import { heading, type Page, table } from "./page.ts";
@@ -11,7 +18,7 @@ const CHAINS = { local: "local", baseSepolia: "Base Sepolia", sepolia: "Sepolia"
 
 const SOURCE = "contracts/src/deploy/parameters.ts";
 
-type Numbers = Readonly<Record<string, number>>;
+type Numbers = Readonly<Record<string, number | undefined>>;
 type ChainName = keyof typeof CHAINS;
 
 /** Numbers that are set together: where they are in a chain's parameters, and where comments say what they mean. */
@@ -41,6 +48,11 @@ const GROUPS: readonly Group[] = [
     meanings: () => membersOf("contracts/interfaces/IMarketTypes.sol", "ChainParameters"),
   },
   {
+    title: "Seeds",
+    of: (chain) => ({ seedTick: (parametersOf[chain] as ConunParameters).seedTick }),
+    meanings: () => fieldsOf(SOURCE, "ConunParameters"),
+  },
+  {
     title: "Games about results",
     of: (chain) => parametersOf[chain].gameParameters,
     meanings: () => membersOf("contracts/interfaces/IDisputeGame.sol", "Parameters"),
@@ -60,7 +72,7 @@ function groupSection({ title, of, meanings }: Group): string {
   const rows = Object.keys(of("local")).map((name) => {
     const meaning = known.get(name);
     if (meaning === undefined) throw new Error(`no comment says what ${name} means`);
-    return [`\`${name}\``, meaning, ...chains.map((chain) => (of(chain)[name] ?? 0).toLocaleString("en-US"))];
+    return [`\`${name}\``, meaning, ...chains.map((chain) => of(chain)[name]?.toLocaleString("en-US") ?? "left out")];
   });
   return `## ${title}\n\n${table(["name", "meaning", ...Object.values(CHAINS)], rows)}`;
 }

@@ -52,6 +52,25 @@ describe("deployLocal", function () {
     expect(same.notes.join()).to.match(/^resolver 0x[0-9a-fA-F]{40}: not proposed yet/);
   });
 
+  it("gives seeds that age by the clock to parameters with a tick, whoever receives the fees", async () => {
+    const provider = new JsonRpcProvider(anvil.url, undefined, { staticNetwork: true });
+    try {
+      for (const receiver of [{}, { feeReceiver: `0x${"ab".repeat(20)}` }]) {
+        const untimed = { ...parametersOf.local, ...receiver };
+        const deployment = await deployLocal(anvil.url, { parameters: { ...untimed, seedTick: 2 } });
+        const differences = async (parameters: ConunParameters) => {
+          const result = await checkDeployment(provider, deployment, withRoles(parameters, deployment.deployer));
+          return result.differences.map(({ what }) => what).join();
+        };
+        expect(await differences({ ...untimed, seedTick: 2 })).to.equal("");
+        expect(await differences({ ...untimed, seedTick: 3 })).to.match(/^seed immutable/);
+        expect(await differences(untimed)).to.equal("seed code hash");
+      }
+    } finally {
+      provider.destroy();
+    }
+  });
+
   it("says why it failed", async () => {
     const stranger = "0x000000000000000000000000000000000000dEaD";
     await expectRejection(deployLocal(anvil.url, { deployer: stranger }), DeploymentFailedError);

@@ -9,6 +9,7 @@ describe("contract sizes", () => {
   for (const name of [
     "ConunToken",
     "BlockHashSeed",
+    "TimedSeed",
     "ConunTimelock",
     "WorkerRegistry",
     "JobMarket",

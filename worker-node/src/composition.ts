@@ -40,6 +40,7 @@ import { Treasurer } from "./services/duties/treasurer.ts";
 import { JobKeeper } from "./services/job-keeper.ts";
 import { Loop } from "./services/loop.ts";
 import { Rounds } from "./services/rounds.ts";
+import { SeedKeeper } from "./services/seed-keeper.ts";
 import type { Shared } from "./services/service.ts";
 import { Refutations } from "./services/status/refutations.ts";
 import { Reporter } from "./services/status/reporter.ts";
@@ -180,6 +181,7 @@ export function compose({ client, config, database, keeper, metrics, modules, op
       ...[accountKeeper, refutations, jobKeeper, producer, new ClaimCheck({ ...shared, preparer })],
       ...[...(phones?.services({ preparer, runner }) ?? []), committer],
       ...[new LapsedClaims(shared), duties, watcher, disputes, rewards, bookmark, reporter, treasurer, rewardClaims],
+      new SeedKeeper(shared),
       new FreeHours(shared),
       new Takings({ ...shared, counts }),
       ...(fleet?.services(shared) ?? []),

@@ -4,7 +4,14 @@ export { type Decision, decisionTo, handoverDecision, resolverDecision } from ".
 export { type DeployOptions, deployLocal, deployWith } from "./deploy.ts";
 export { ALLOCATIONS, type Allocation, economyModule, FOUNDATION_CON, SALE_CON, saleModule } from "./economy.ts";
 export { deployLocalEconomy, deployLocalSale, type LocalSaleOptions } from "./local-economy.ts";
-export { conunModule, HIGHEST_STEP_PRICE, moduleFor, ownReceiverModule } from "./module.ts";
+export {
+  conunModule,
+  HIGHEST_STEP_PRICE,
+  moduleFor,
+  ownReceiverModule,
+  timedModule,
+  timedOwnReceiverModule,
+} from "./module.ts";
 export { DeploymentFailedError, withInstantBlocks } from "./node.ts";
 export * from "./parameters.ts";
 export { httpProvider, RpcRequestError } from "./provider.ts";

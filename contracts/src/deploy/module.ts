@@ -13,10 +13,16 @@ function role(m: IgnitionModuleBuilder, name: string) {
   return m.getParameter(name, m.getAccount(0));
 }
 
+/** Deploys where seeds come from. */
+type Seed<S> = (m: IgnitionModuleBuilder) => S;
+
+const blockSeed = (m: IgnitionModuleBuilder) => m.contract("BlockHashSeed", []);
+const timedSeed = (m: IgnitionModuleBuilder) => m.contract("TimedSeed", [m.getParameter("seedTick")]);
+
 /** What the market works with. */
-function foundation(m: IgnitionModuleBuilder) {
+function foundation<S extends ContractFuture<string>>(m: IgnitionModuleBuilder, seedOf: Seed<S>) {
   const token = m.contract("ConunToken", [role(m, "holder")]);
-  const seed = m.contract("BlockHashSeed", []);
+  const seed = seedOf(m);
   const timelock = m.contract("ConunTimelock", [
     m.getParameter("timelockDelay"),
     role(m, "proposer"),
@@ -48,13 +54,9 @@ function market(
   return { market, machine, disputeGame };
 }
 
-/**
- * The deployment of CONUN on one chain, for Hardhat Ignition. Numbers have no defaults: they come from
- * `ignition/parameters/<chain>.json5`. Roles that the parameters leave out fall to the deploying account. Protocol fees
- * go to treasury, research and rewards.
- */
-export const conunModule = buildModule("Conun", (m) => {
-  const base = foundation(m);
+/** Protocol fees go to treasury, research and rewards. */
+function sharingFees<S extends ContractFuture<string>>(m: IgnitionModuleBuilder, seedOf: Seed<S>) {
+  const base = foundation(m, seedOf);
   const council = role(m, "vetoer");
   const treasury = m.contract("Treasury", [base.token, base.timelock, council]);
   const splitter = m.contract("FeeSplitter", [base.token, base.timelock, treasury]);
@@ -64,15 +66,35 @@ export const conunModule = buildModule("Conun", (m) => {
   const rewards = m.contract("RewardDistributor", [work.market, splitter, research]);
   m.call(splitter, "connect", [research, rewards]);
   return { ...base, ...work, treasury, splitter, research, rewards };
-});
+}
+
+/** Protocol fees go to whom the parameters name. */
+function withOwnReceiver<S extends ContractFuture<string>>(m: IgnitionModuleBuilder, seedOf: Seed<S>) {
+  const base = foundation(m, seedOf);
+  return { ...base, ...market(m, base.annex, role(m, "feeReceiver")) };
+}
+
+/**
+ * The deployment of CONUN on one chain, for Hardhat Ignition. Numbers have no defaults: they come from
+ * `ignition/parameters/<chain>.json5`. Roles that the parameters leave out fall to the deploying account. Protocol fees
+ * go to treasury, research and rewards.
+ */
+export const conunModule = buildModule("Conun", (m) => sharingFees(m, blockSeed));
 
 /** The same where the parameters name somebody who receives all protocol fees. */
-export const ownReceiverModule = buildModule("Conun", (m) => {
-  const base = foundation(m);
-  return { ...base, ...market(m, base.annex, role(m, "feeReceiver")) };
-});
+export const ownReceiverModule = buildModule("Conun", (m) => withOwnReceiver(m, blockSeed));
+
+/** As {@link conunModule} where the parameters have a `seedTick`: seeds age by the clock. */
+export const timedModule = buildModule("Conun", (m) => sharingFees(m, timedSeed));
+
+/** As {@link ownReceiverModule} where the parameters have a `seedTick`. */
+export const timedOwnReceiverModule = buildModule("Conun", (m) => withOwnReceiver(m, timedSeed));
 
 /** The module for these parameters. */
-export function moduleFor({ feeReceiver }: Pick<ConunParameters, "feeReceiver">): IgnitionModule {
+export function moduleFor({
+  feeReceiver,
+  seedTick,
+}: Pick<ConunParameters, "feeReceiver" | "seedTick">): IgnitionModule {
+  if (seedTick !== undefined) return feeReceiver === undefined ? timedModule : timedOwnReceiverModule;
   return feeReceiver === undefined ? conunModule : ownReceiverModule;
 }

@@ -52,6 +52,11 @@ export interface ConunParameters extends Partial<Roles> {
   readonly unbonding: number;
   /** Seconds that slashed stake rests before it is burned and shared. */
   readonly quarantine: number;
+  /**
+   * For chains with fast blocks: seconds that count as one of `lotteryBlocks`, however many blocks are made. Seeds can be
+   * kept then, and `fillTimeout` has to be shorter than a million blocks. Left out, blocks count.
+   */
+  readonly seedTick?: number;
   readonly terms: TermsParameters;
   readonly chainParameters: ChainParameters;
   readonly gameParameters: GameParameters;

@@ -10,16 +10,16 @@ export interface Lottery {
   readonly owner: Address;
   /** The seed's value; zero while nobody knows it, and once it is gone. */
   readonly seed: Hex;
-  /** Blocks since the seed became known; 0: not known yet. */
+  /** Blocks since the seed became known, or ticks where seeds age by the clock (`TimedSeed`); 0: not known yet. */
   readonly age: number;
-  /** Blocks after which all may claim. */
+  /** The age from which on all may claim. */
   readonly blocks: number;
   /** Units that the owner had before the job was posted, and those of all owners. */
   readonly stake: bigint;
   readonly total: bigint;
 }
 
-/** Blocks in which an owner's chance stays the same; `Lottery.DOUBLING_BLOCKS` of the contracts. */
+/** Blocks, or ticks, in which an owner's chance stays the same; `Lottery.DOUBLING_BLOCKS` of the contracts. */
 const DOUBLING_BLOCKS = 8;
 /** `Lottery.LONGEST` of the contracts. */
 const LONGEST_SECONDS = 3600;

@@ -93,8 +93,10 @@ export class Reference {
 
   /** Lets a lottery pass that has begun: then everybody may claim. */
   async passLottery(): Promise<void> {
-    const { lotteryBlocks } = this.stage.parameters.chainParameters;
-    if (lotteryBlocks > 0) await this.stage.request("hardhat_mine", toQuantity(lotteryBlocks + 2));
+    const { chainParameters, seedTick = 1 } = this.stage.parameters;
+    const { lotteryBlocks } = chainParameters;
+    if (lotteryBlocks > 0)
+      await this.stage.request("hardhat_mine", toQuantity(lotteryBlocks + 2), toQuantity(seedTick));
   }
 
   /** Lets the time pass in which slots can be filled. */

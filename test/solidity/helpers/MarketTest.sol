@@ -33,7 +33,7 @@ abstract contract MarketTest is OperatorTest {
         vm.warp(1_800_000_000);
         token = IConunToken(Deploy.contractNamed("ConunToken", abi.encode(address(this))));
         registry = IWorkerRegistry(Deploy.contractNamed("WorkerRegistry", abi.encode(token, 7 days, 14 days)));
-        seed = ISeed(Deploy.contractNamed("BlockHashSeed", ""));
+        seed = ISeed(_seed());
         market = IJobMarket(_deployMarket(_terms(), _chain()));
         _fundPayer(REQUESTER);
         _fundPayer(SPONSOR);
@@ -49,6 +49,10 @@ abstract contract MarketTest is OperatorTest {
             vm.stopPrank();
         }
         vm.warp(vm.getBlockTimestamp() + 1);
+    }
+
+    function _seed() internal virtual returns (address) {
+        return Deploy.contractNamed("BlockHashSeed", "");
     }
 
     function _deployMarket(

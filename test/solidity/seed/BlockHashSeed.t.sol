@@ -3,16 +3,10 @@ pragma solidity 0.8.37;
 
 import {BlockHashSeed} from "../../../contracts/seed/BlockHashSeed.sol";
 import {SafeCast} from "@openzeppelin/contracts/utils/math/SafeCast.sol";
+import {HISTORY, HISTORY_CODE, KEPT} from "../helpers/History.sol";
 import {Test} from "../lib/Test.sol";
 
 contract BlockHashSeedTest is Test {
-    /// @dev EIP-2935: its address, its code, and how many hashes it keeps, each at its number's remainder.
-    address private constant HISTORY = 0x0000F90827F1C53a10cb7A02335B175320002935;
-    bytes private constant CODE =
-        hex"3373fffffffffffffffffffffffffffffffffffffffe14604657602036036042575f35600143038111604257611fff81430311"
-        hex"604257611fff9006545f5260205ff35b5f5ffd5b5f35611fff60014303065500";
-    uint256 private constant KEPT = 8_191;
-
     BlockHashSeed internal seed = new BlockHashSeed();
 
     function test_next_isNotKnownYet() public {
@@ -45,7 +39,7 @@ contract BlockHashSeedTest is Test {
 
     /// @dev On a chain that keeps them in its history contract.
     function testFuzz_draw_livesFor8191BlocksWhereTheyAreKept(uint32 number, uint16 age) public {
-        vm.etch(HISTORY, CODE);
+        vm.etch(HISTORY, HISTORY_CODE);
         number = uint32(bound(number, 1, type(uint32).max - 10_000));
         age = uint16(bound(age, 257, 9_000));
         bytes32 hash = keccak256(abi.encode(number));
@@ -57,7 +51,7 @@ contract BlockHashSeedTest is Test {
     }
 
     function test_draw_atTheEndOfTheHistory() public {
-        vm.etch(HISTORY, CODE);
+        vm.etch(HISTORY, HISTORY_CODE);
         vm.store(HISTORY, bytes32(uint256(20_000) % KEPT), keccak256("kept"));
         vm.roll(20_000 + KEPT);
         (bytes32 value, ) = seed.draw(20_000);

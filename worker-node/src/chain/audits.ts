@@ -8,11 +8,12 @@ import {
   type JobId,
   sameAddress,
 } from "@conun/sdk";
-import { fillEnd, isAudited, isBarred, isFilled, isHeld, mayBeDrawn } from "@conun/sdk/protocol";
+import { fillEnd, isAudited, isBarred, isFilled, isHeld, lotteryEnd, mayBeDrawn } from "@conun/sdk/protocol";
 import type { BatchView, JobView, Self } from "../strategy/view.ts";
 import type { Account } from "./account.ts";
 import type { ChainClock } from "./clock.ts";
 import type { MarketView } from "./market-view.ts";
+import { type Seeds, secondsUntil } from "./seeds.ts";
 
 const NEVER = Number.POSITIVE_INFINITY;
 /** Seconds around the time at which an answer ends in which each block may bring another one. */
@@ -37,12 +38,14 @@ export class Audits {
   readonly #client: Client;
   readonly #account: Account;
   readonly #clock: ChainClock;
+  readonly #seeds: Seeds;
   readonly #answers = new Map<Hex, Map<bigint, Answer>>();
 
-  constructor(client: Client, account: Account, clock: ChainClock) {
+  constructor(client: Client, account: Account, clock: ChainClock, seeds: Seeds) {
     this.#client = client;
     this.#account = account;
     this.#clock = clock;
+    this.#seeds = seeds;
   }
 
   /** Batches of a job that may be drawn, and that the owner may audit. No request is made. */
@@ -115,6 +118,12 @@ export class Audits {
     const until = audit.status === "waiting" || audit.status === "none" ? now + 1 : NEVER;
     if (!isAudited(audit, jobId, batch.batch, batch.seed.hash)) return { from: NEVER, until };
     const { may, atAge } = await getDrawn(client, { spec, batch: batch.batch, slot: batch.slots, owner, signal });
-    return { from: may ? 0 : batch.seed.block + Number(atAge), until };
+    if (may) return { from: 0, until };
+    const tick = await this.#seeds.tick();
+    if (tick === undefined) return { from: batch.seed.block + Number(atAge), until };
+    // The seed ages by the clock, from the last commitment on: that is not before this time.
+    const since = times.fillDeadline - (batch.committed === batch.slots ? 0 : parameters.fillTimeout);
+    const turn = Math.min(since + secondsUntil(Number(atAge), tick), lotteryEnd(since));
+    return { from: NEVER, until: Math.min(until, Math.max(turn, now + 1)) };
   }
 }

@@ -8,6 +8,7 @@ import type { ChainClock } from "./clock.ts";
 import type { Follower } from "./follower.ts";
 import { Lotteries } from "./lotteries.ts";
 import type { MarketView } from "./market-view.ts";
+import { Seeds } from "./seeds.ts";
 
 export interface DrawsParts {
   readonly client: Client;
@@ -19,14 +20,16 @@ export interface DrawsParts {
 
 /** What is drawn by lot: whose turn it is to claim slots of a job, and which of its batches are audited. */
 export class Draws extends Component<DrawsParts> {
+  readonly seeds: Seeds;
   readonly #lotteries: Lotteries;
   readonly #audits: Audits;
 
   constructor(parts: DrawsParts) {
     super(parts);
     const { client, account, clock } = parts;
-    this.#lotteries = new Lotteries(client, account, clock);
-    this.#audits = new Audits(client, account, clock);
+    this.seeds = new Seeds(client);
+    this.#lotteries = new Lotteries(client, account, clock, this.seeds);
+    this.#audits = new Audits(client, account, clock, this.seeds);
   }
 
   /** What is open to the operator in a job as of the newest block. */

@@ -1,12 +1,10 @@
-import { iJobMarketAbi, iSeedAbi } from "@conun/contracts";
 import { type Client, getJob, getLotteryStake, getTotalStake, type Hex, type JobId } from "@conun/sdk";
 import { type Drawn, drawLottery, lotteryEnd, OPEN_LOTTERY } from "@conun/sdk/protocol";
-import { Contract } from "ethers";
-import { remembered } from "../remembered.ts";
 import { steadyNow } from "../steady-time.ts";
 import type { JobView, Self } from "../strategy/view.ts";
 import type { Account } from "./account.ts";
 import type { ChainClock } from "./clock.ts";
+import { ageAfter, type Seeds } from "./seeds.ts";
 
 interface Entry {
   /** The block at which the lottery was read last. */
@@ -37,14 +35,15 @@ export class Lotteries {
   readonly #client: Client;
   readonly #account: Account;
   readonly #clock: ChainClock;
+  readonly #seeds: Seeds;
   readonly #entries = new Map<Hex, Entry>();
   readonly #origins = new Map<Hex, Origin>();
-  readonly #seeds = new Map<"", Promise<Contract>>();
 
-  constructor(client: Client, account: Account, clock: ChainClock) {
+  constructor(client: Client, account: Account, clock: ChainClock, seeds: Seeds) {
     this.#client = client;
     this.#account = account;
     this.#clock = clock;
+    this.#seeds = seeds;
   }
 
   /**
@@ -97,7 +96,7 @@ export class Lotteries {
     const { number, postedAt } = origin;
     if (number === 0 || this.#clock.mined() >= lotteryEnd(postedAt)) return OPEN_LOTTERY;
     if (origin.seed === undefined) {
-      const { seed, age } = await this.#draw(number, block);
+      const { seed, age } = await this.#seeds.draw(number, block);
       if (BigInt(seed) === 0n) return drawLottery({ jobId: job.id, owner, blocks, stake: 0n, total: 0n, seed, age });
       origin = { ...origin, seed: { value: seed, age, block } };
     }
@@ -111,31 +110,8 @@ export class Lotteries {
     this.#origins.set(job.id, origin);
     const { seed, stake = 0n, total = 0n } = origin;
     const { value, age: then, block: at } = seed as NonNullable<Origin["seed"]>;
-    return drawLottery({
-      jobId: job.id,
-      owner,
-      blocks,
-      stake,
-      total,
-      seed: value,
-      age: then + Math.max(0, block - at),
-    });
-  }
-
-  /** The seed as of a block, for its age is counted on from there: the chain's newest may be further on. */
-  async #draw(number: number, block: number): Promise<{ readonly seed: Hex; readonly age: number }> {
-    const contract = await remembered(this.#seeds, "", () => this.#seedContract());
-    const [value, age] = (await contract.getFunction("draw").staticCall(number, { blockTag: block })) as [
-      string,
-      bigint,
-    ];
-    return { seed: value as Hex, age: Number(age) };
-  }
-
-  async #seedContract(): Promise<Contract> {
-    const { provider, deployment } = this.#client;
-    const market = new Contract(deployment.market, iJobMarketAbi, provider);
-    const address = (await market.getFunction("seed").staticCall()) as string;
-    return new Contract(address, iSeedAbi, provider);
+    const tick = await this.#seeds.tick();
+    const age = tick === undefined ? then + Math.max(0, block - at) : ageAfter(this.#clock.mined() - postedAt, tick);
+    return drawLottery({ jobId: job.id, owner, blocks, stake, total, seed: value, age });
   }
 }

@@ -2,7 +2,13 @@ import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { Deployment } from "@conun/contracts";
-import { type ChainParameters, deployLocal, type GameParameters, parametersOf } from "@conun/contracts/deploy";
+import {
+  type ChainParameters,
+  type ConunParameters,
+  deployLocal,
+  type GameParameters,
+  parametersOf,
+} from "@conun/contracts/deploy";
 import {
   approve,
   authorise,
@@ -34,7 +40,7 @@ import {
 import { pin, programId, type TaskInput } from "@conun/vm";
 import { HDNodeWallet, type Wallet } from "ethers";
 import { type Anvil, asAnvil } from "../../../test/lib/anvil.ts";
-import { startChosenNode } from "../../../test/lib/chosen-node.ts";
+import { type NodeOptions, startChosenNode } from "../../../test/lib/chosen-node.ts";
 import type { ChainNode } from "../../../test/lib/node.ts";
 
 /** What a test may change of a job. */
@@ -71,13 +77,18 @@ export class Stage {
   }
 
   /** @param games and @param chain What parameters differ in from those of the local chain. */
-  static async open(games: Partial<GameParameters> = {}, chain: Partial<ChainParameters> = {}): Promise<Stage> {
-    const node = await startChosenNode({ mining: { everySeconds: 1 } });
+  static async open(
+    games: Partial<GameParameters> = {},
+    chain: Partial<ChainParameters> = {},
+    { hardfork, ...seeds }: Pick<NodeOptions, "hardfork"> & Pick<ConunParameters, "seedTick"> = {},
+  ): Promise<Stage> {
+    const node = await startChosenNode({ hardfork, mining: { everySeconds: 1 } });
     const storage = createStorageService({ dataDir: null });
     try {
       const { gameParameters, chainParameters, ...local } = parametersOf.local;
       const parameters = {
         ...local,
+        ...seeds,
         chainParameters: { ...chainParameters, ...chain },
         gameParameters: { ...gameParameters, ...games },
       };

@@ -1,0 +1,2 @@
+// For parameters with a `seedTick`.
+export { timedModule as default } from "../../contracts/src/deploy/module.ts";

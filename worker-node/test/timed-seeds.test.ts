@@ -1,0 +1,96 @@
+import { timedSeedAbi } from "@conun/contracts";
+import { claimAndCommit, con, createClient, getJobState, type JobId } from "@conun/sdk";
+import { expect } from "chai";
+import { Contract, id, toQuantity, ZeroHash } from "ethers";
+import { pino } from "pino";
+import { itWithAnvil } from "../../test/lib/chosen-node.ts";
+import { createWorker } from "../src/node.ts";
+import type { Worker } from "../src/worker.ts";
+import { primesUpTo, Stage } from "./lib/stage.ts";
+import { until } from "./lib/wait.ts";
+
+const [OWNER, OPERATOR, OTHER_OWNER, OTHER] = [1, 2, 3, 4];
+const [TICK, TICKS] = [2, 4];
+/** Seconds after which all may claim. Stake that is not an hour old is never drawn before. */
+const LOTTERY = (TICKS - 1) * TICK;
+/** Seconds that a worker waits at most for somebody to take an audit; and for which one can be taken. */
+const [PATIENCE, FILL] = [600, 30 * 86_400];
+
+describe("a worker where seeds age by the clock", function () {
+  this.timeout(120_000);
+  let stage: Stage;
+  let worker: Worker | undefined;
+  let log = "";
+
+  const start = async (works: boolean): Promise<void> => {
+    const dataDir = stage.folder();
+    worker = await createWorker({
+      ...{ operator: stage.wallet(OPERATOR), rpc: stage.node.url, deployment: stage.deployment, works },
+      ...{ dataDir, lockDir: dataDir, log: pino({ level: "debug" }, { write: (line: string) => (log += line) }) },
+      config: { work: { cores: 1 } },
+    });
+    await worker.start();
+  };
+  /** Blocks in no time. */
+  const mine = (blocks: number) => stage.anvil.request("anvil_mine", toQuantity(blocks), "0x0");
+  const timeOf = async (block: number) => (await stage.requester.provider.getBlock(block))?.timestamp ?? 0;
+  const claimed = (jobId: JobId, slot: number) =>
+    until(`slot ${slot} is claimed`, async () => {
+      const { timeline } = await getJobState(stage.requester, { jobId });
+      return timeline.find((event) => event.name === "BatchClaimed" && event.slot === slot)?.log.blockNumber;
+    });
+
+  /** A batch of somebody else that is drawn for an audit, once the worker runs; and the block of its seed. */
+  const drawnBatch = async (works: boolean) => {
+    const { jobId, spec } = await stage.post({ inputs: primesUpTo(100), ...stage.provable({ auditRate: 1_000_000 }) });
+    await stage.pass(LOTTERY);
+    const client = await createClient({
+      rpc: stage.node.url,
+      signer: stage.wallet(OTHER),
+      deployment: stage.deployment,
+    });
+    const claims = [{ batch: 0n, slot: 0, turn: 0, commitment: id("anything") as JobId }];
+    const { receipt } = await claimAndCommit(client, { spec, claims }).finally(() => client.close());
+    await start(works);
+    return { jobId, block: receipt.blockNumber };
+  };
+
+  before(async () => {
+    stage = await Stage.open({}, { lotteryBlocks: TICKS, fillTimeout: FILL }, { seedTick: TICK, hardfork: "osaka" });
+    await stage.staff(OWNER, OPERATOR, con("100"), con("1000"));
+    await stage.staff(OTHER_OWNER, OTHER, con("100"), con("1000"));
+  });
+  afterEach(() => worker?.stop());
+  after(() => stage?.close());
+
+  itWithAnvil("waits for its turn in a job's lottery by the clock, however many blocks come", async () => {
+    await start(true);
+    const { jobId } = await stage.post({ inputs: primesUpTo(100), maxReplicas: 1 });
+    const { postedBlock } = await getJobState(stage.requester, { jobId });
+    await until("ten lotteries of blocks are made", async () => {
+      await mine(TICKS);
+      return (await stage.requester.provider.getBlockNumber()) > postedBlock + 10 * TICKS || undefined;
+    });
+    expect((await timeOf(await claimed(jobId, 0))) - (await timeOf(postedBlock))).to.be.at.least(LOTTERY);
+    expect(log).to.not.match(/NOT_DRAWN_YET/);
+  });
+
+  itWithAnvil("and in that of an audit", async () => {
+    const { jobId, block } = await drawnBatch(true);
+    await mine(10 * TICKS);
+    expect((await timeOf(await claimed(jobId, 1))) - (await timeOf(block))).to.be.at.least(LOTTERY);
+    expect(log).to.not.match(/NOT_DRAWN_YET/);
+  });
+
+  itWithAnvil("has the seed of an audit that nobody takes kept before the chain forgets it", async () => {
+    const { block } = await drawnBatch(false);
+    const { provider } = stage.requester;
+    const kept = () => new Contract(stage.deployment.seed, timedSeedAbi, provider).getFunction("kept")(block);
+    expect(await kept(), "while there is time").to.equal(ZeroHash);
+    const value = await until("it is kept", async () => {
+      await stage.pass(PATIENCE);
+      return (await kept()) === ZeroHash ? undefined : kept();
+    });
+    expect(value).to.equal((await provider.getBlock(block))?.hash);
+  });
+});
