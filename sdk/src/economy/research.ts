@@ -84,7 +84,7 @@ async function readProject(
 
 /**
  * Registers a project that the client's account leads. Governance approves it.
- * @param about What it is, or where to read it; 4,096 bytes at most.
+ * `about` says what it is, or where to read it; 4,096 bytes at most.
  * @example const { id } = await registerProject(client, { about: "https://folding.example" });
  */
 export async function registerProject(
@@ -109,8 +109,7 @@ export function setMember(
 }
 
 /**
- * Gives CON to an active project, or to all.
- * @param id The project; all of them if left out.
+ * Gives CON to an active project, or to all if `id` is left out.
  * @throws ConunError ContractError `ProjectNotActive`, `ERC20InsufficientBalance`.
  * @example await donate(client, { id, amount: con("100") });
  */

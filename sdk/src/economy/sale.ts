@@ -204,7 +204,7 @@ export function claimPurchase(
 
 /**
  * Has the client's account paid back what it paid into a sale that failed, in one transaction for each asset.
- * @param to Who receives it; the account itself if left out.
+ * `to` receives it; the account itself if left out.
  * @returns What came back.
  * @throws ConunError ContractError `SaleNotOver` if the sale did not fail; what an asset's own contract refuses, once all
  * others came back.

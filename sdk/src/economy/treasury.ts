@@ -98,8 +98,7 @@ export async function getPayments(
 
 /**
  * Announces a payment out of a budget; only its spender. It can be made a week later.
- * @param digest Digest of the document that it rests on.
- * @param hint Where to read that document.
+ * `digest` is that of the document that it rests on, `hint` says where to read it.
  * @throws ConunError ContractError `NotAllowed`, `BudgetNotOpen`, `BudgetExceeded`.
  * @example const { id } = await announcePayment(client, { budget: 0n, to, amount, digest, hint: "ipfs://bafy..." });
  */

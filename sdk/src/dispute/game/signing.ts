@@ -37,9 +37,9 @@ export function partWord(part: number): Hex {
  * of one game; the segment alone does not tell which, it can be the same in several rounds.
  *
  * @param context Chain and resolver.
- * @param segment Hash of the segment before the move; zero before the position was opened.
- * @param round Rounds that are done before the move; 0 if left out.
- * @param data `openingHash`, the root of the midpoints, `partWord`; zero to concede.
+ * @param move.segment Hash of the segment before the move; zero before the position was opened.
+ * @param move.round Rounds that are done before the move; 0 if left out.
+ * @param move.data `openingHash`, the root of the midpoints, `partWord`; zero to concede.
  */
 export function moveTypedData(
   context: { readonly chainId: number; readonly resolver: Address },

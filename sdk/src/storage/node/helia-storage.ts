@@ -134,7 +134,7 @@ export class HeliaStorage implements StorageNode {
     return pin ?? this.pin(file.cid, options);
   }
 
-  /** Stores and pins content that has to have a CID and a size; of any other nothing stays. See {@link storeChecked}. */
+  /** Stores and pins content that has to have a CID and a size; of any other nothing stays. See `storeChecked`. */
   async putChecked(content: AsyncIterable<Uint8Array>, terms: UploadTerms): Promise<Pin> {
     return storeChecked(content, terms, this.#started());
   }
