@@ -1,8 +1,10 @@
-// Builds the app: `dist/`, which any web server serves, and the same as one file for the commands that serve it.
+// Builds the app: `dist/`, which any web server serves, and the same as one file for the commands that serve it, with
+// the page about a worker's machine, which only they can serve.
 import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join, relative, sep } from "node:path";
 import { createTarGzip } from "nanotar";
 import { build } from "vite";
+import { buildMachinePage } from "./machine-page.ts";
 
 const root = join(import.meta.dirname, "..");
 const dist = join(root, "dist");
@@ -15,6 +17,6 @@ const files = readdirSync(dist, { recursive: true, withFileTypes: true })
   .map((path) => ({
     name: relative(dist, path).split(sep).join("/"),
     data: new Uint8Array(readFileSync(path)),
-    attrs: { mtime: 0 },
   }));
-writeFileSync(join(root, "app.tar.gz"), await createTarGzip(files));
+const all = [...files, ...(await buildMachinePage())].map((file) => ({ ...file, attrs: { mtime: 0 } }));
+writeFileSync(join(root, "app.tar.gz"), await createTarGzip(all));

@@ -34,13 +34,15 @@ describe("the page about a machine", () => {
     return promise;
   }
 
-  it("is one file that may ask nobody but its server", async () => {
-    const { status, policy, body } = await ask("/");
-    expect(status).to.equal(200);
-    expect(policy).to.match(
-      /^default-src 'none'; script-src 'sha256-[^']+'; style-src 'sha256-[^']+'; connect-src 'self';/,
-    );
-    expect(body).to.not.match(/https?:|src=|href=/);
+  it("may load from nobody but its server, and ask nobody else", async () => {
+    const { policy } = await ask("/");
+    expect(policy).to.match(/^default-src 'none'(; [a-z-]+ '(self|none)')+$/);
+  });
+
+  it("is all that is served of the web app", async () => {
+    for (const path of ["/networks.json", "/sw.js", "/app.webmanifest", "/machine/index.html"]) {
+      expect((await ask(path)).status, path).to.equal(404);
+    }
   });
 
   it("tells the state of a list of machines", async () => {

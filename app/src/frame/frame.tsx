@@ -8,12 +8,12 @@ import { routes } from "../pages/routes.ts";
 import { Mark } from "../parts/account.tsx";
 import { now } from "../parts/now.ts";
 import { common as t } from "../text/common.ts";
-import { chooseLanguage, LANGUAGES, language } from "../text/language.ts";
+import { language } from "../text/language.ts";
 import { account } from "../wallet/account.ts";
 import { MissingNetwork } from "./missing-network.tsx";
 import { href, place } from "./place.ts";
+import { Preferences } from "./preferences.tsx";
 import { Routes } from "./routes.tsx";
-import { theme, toggleTheme } from "./theme.ts";
 
 const LINKS = [
   ["/jobs", "jobs"],
@@ -106,22 +106,7 @@ function Footer(): JSX.Element {
           </select>
         </label>
       ) : null}
-      <label>
-        {t.language}{" "}
-        <select
-          value={language.value}
-          onChange={(event) => chooseLanguage(event.currentTarget.value === "ko" ? "ko" : "en")}
-        >
-          {LANGUAGES.map(({ code, name }) => (
-            <option key={code} value={code}>
-              {name}
-            </option>
-          ))}
-        </select>
-      </label>
-      <button type="button" class="plain" onClick={toggleTheme}>
-        {theme.value === "dark" ? t.light : t.dark}
-      </button>
+      <Preferences />
     </footer>
   );
 }

@@ -1,29 +1,60 @@
-import type { HoldReason } from "../idle/rules.ts";
-import type { RefusalReason } from "../strategy/refusal.ts";
-import type { MachineReport } from "./machine-report.ts";
+import type { HoldReason } from "../../../worker-node/src/idle/rules.ts";
+import type { RefusalReason } from "../../../worker-node/src/strategy/refusal.ts";
+import { language, texts } from "./language.ts";
 
-/** Words of the page in one language. */
-export interface PageWords {
-  readonly title: string;
-  readonly states: Readonly<Record<MachineReport["state"], string>>;
-  readonly cores: string;
-  readonly week: string;
-  /** With `%` where costs are named. */
-  readonly after: string;
-  readonly and: string;
-  readonly gas: string;
-  readonly electricity: string;
-  readonly byDay: string;
-  readonly byHour: string;
-  readonly why: string;
-  readonly gone: string;
-  /** How many machines of a fleet compute, in place of `%`. */
-  readonly fleet: string;
-  /** What one does that computes, with the tasks in its hands in place of `%`. */
-  readonly computes: string;
-  /** Reasons by their code, whole with what to do; where one is absent the program's own words stand. */
-  readonly reasons: Readonly<Record<string, string>>;
-}
+/** Words of the page about a worker's machine. */
+export const machineWords = texts({
+  en: {
+    title: "This machine",
+    off: "off",
+    silent: "does not answer",
+    stopping: "is stopping",
+    watching: "checks others",
+    working: "at work",
+    idle: "idle",
+    cores: (running: number, limit: number) => `${running}/${limit} cores`,
+    week: "Earned in the last 7 days",
+    after: (costs: string) => `, after ${costs}`,
+    and: " and ",
+    gas: "gas",
+    electricity: "electricity",
+    byDay: "By day",
+    byHour: "By hour of the day",
+    why: "Why it does not earn more",
+    gone: "The worker's page is closed. Start it again with conun-worker page.",
+    fleet: (computing: number, all: number) => `${computing}/${all} machines of the fleet compute`,
+    machine: "Machine",
+    now: "Now",
+    earned: "Last 7 days",
+    daysAgo: (days: number) => new Intl.RelativeTimeFormat("en", { numeric: "auto" }).format(-days, "day"),
+    computes: (tasks: number) => `computes, ${tasks} tasks in hand`,
+  },
+  ko: {
+    title: "이 컴퓨터",
+    off: "꺼짐",
+    silent: "응답 없음",
+    stopping: "멈추는 중",
+    watching: "검사 중",
+    working: "일하는 중",
+    idle: "쉬는 중",
+    cores: (running: number, limit: number) => `${running}/${limit} 코어`,
+    week: "지난 7일 동안 번 금액",
+    after: (costs: string) => ` (${costs} 제외)`,
+    and: "와 ",
+    gas: "수수료",
+    electricity: "전기 요금",
+    byDay: "날짜별",
+    byHour: "시간대별",
+    why: "더 벌지 못하는 이유",
+    gone: "페이지가 닫혔습니다. conun-worker page로 다시 여세요.",
+    fleet: (computing: number, all: number) => `연결된 컴퓨터 ${computing}/${all} 대가 일하는 중`,
+    machine: "컴퓨터",
+    now: "지금",
+    earned: "지난 7일",
+    daysAgo: (days: number) => new Intl.RelativeTimeFormat("ko", { numeric: "auto" }).format(-days, "day"),
+    computes: (tasks: number) => `일하는 중 (과제 ${tasks}개)`,
+  },
+});
 
 /** What is in the way of everything. */
 const OBSTACLES = {
@@ -102,53 +133,10 @@ const REFUSALS: Readonly<Record<RefusalReason, string>> = {
 /** Why a machine of a fleet does not compute, beside the reasons that every machine has. */
 const SEATS = { "not-connected": "연결되어 있지 않습니다.", starting: "방금 연결되었습니다." };
 
-export const WORDS: Readonly<Record<"en" | "ko", PageWords>> = {
-  en: {
-    title: "This machine on CONUN",
-    states: {
-      off: "off",
-      silent: "does not answer",
-      stopping: "is stopping",
-      watching: "checks others",
-      working: "at work",
-      idle: "idle",
-    },
-    cores: "cores",
-    week: "earned in the last 7 days",
-    after: ", after %",
-    and: " and ",
-    gas: "gas",
-    electricity: "electricity",
-    byDay: "By day",
-    byHour: "By hour of the day",
-    why: "Why it does not earn more",
-    gone: "The worker's page is closed. Start it again with conun-worker page.",
-    fleet: "% machines of the fleet compute",
-    computes: "computes, % tasks in hand",
-    reasons: {},
-  },
-  ko: {
-    title: "CONUN의 이 컴퓨터",
-    states: {
-      off: "꺼짐",
-      silent: "응답 없음",
-      stopping: "멈추는 중",
-      watching: "검사 중",
-      working: "일하는 중",
-      idle: "쉬는 중",
-    },
-    cores: "코어",
-    week: "지난 7일 동안 번 금액",
-    after: " (% 제외)",
-    and: "와 ",
-    gas: "수수료",
-    electricity: "전기 요금",
-    byDay: "날짜별",
-    byHour: "시간대별",
-    why: "더 벌지 못하는 이유",
-    gone: "페이지가 닫혔습니다. conun-worker page로 다시 여세요.",
-    fleet: "연결된 컴퓨터 % 대가 일하는 중",
-    computes: "일하는 중 (과제 %개)",
-    reasons: { ...OBSTACLES, ...HOLDS, ...REFUSALS, ...SEATS },
-  },
-};
+const KOREAN_REASONS: ReadonlyMap<string, string> = new Map(
+  Object.entries({ ...OBSTACLES, ...HOLDS, ...REFUSALS, ...SEATS }),
+);
+
+/** A reason by its code, whole with what to do; undefined where the worker's own words stand, which are English. */
+export const translatedReason = (code: string): string | undefined =>
+  language.value === "ko" ? KOREAN_REASONS.get(code) : undefined;

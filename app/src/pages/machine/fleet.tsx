@@ -1,0 +1,52 @@
+import type { JSX } from "preact";
+import type { SeatRow } from "../../../../worker-node/src/page/machine-report.ts";
+import { Section } from "../../parts/page.tsx";
+import { machineWords as t } from "../../text/machine.ts";
+import { Bars, roughly } from "./bars.tsx";
+import { Reason } from "./reason.tsx";
+
+function Seat({ of: { name, group, reason, running, days } }: { readonly of: SeatRow }): JSX.Element {
+  return (
+    <tr>
+      <td data-name={t.machine}>
+        <span>
+          <bdi>{name}</bdi>
+          <span class="below">{group}</span>
+        </span>
+      </td>
+      <td data-name={t.now}>
+        {reason === undefined ? <span class="computes">{t.computes(running)}</span> : <Reason of={reason} />}
+      </td>
+      <td data-name={t.earned} class="figure">
+        <div>
+          <span class="amount">{roughly(days.reduce((sum, con) => sum + con, 0))} CON</span>
+          <Bars of={days.map((con, at) => ({ name: t.daysAgo(days.length - 1 - at), con }))} />
+        </div>
+      </td>
+    </tr>
+  );
+}
+
+/** The machines that compute for this one. */
+export function Fleet({ seats }: { readonly seats: readonly SeatRow[] }): JSX.Element {
+  return (
+    <Section title={t.fleet(seats.filter(({ reason }) => reason === undefined).length, seats.length)}>
+      <table class="table">
+        <thead>
+          <tr>
+            <th scope="col">{t.machine}</th>
+            <th scope="col">{t.now}</th>
+            <th scope="col" class="figure">
+              {t.earned}
+            </th>
+          </tr>
+        </thead>
+        <tbody>
+          {seats.map((seat) => (
+            <Seat key={seat.name} of={seat} />
+          ))}
+        </tbody>
+      </table>
+    </Section>
+  );
+}

@@ -1,0 +1,24 @@
+import { useEffect, useState } from "preact/hooks";
+import type { PageData } from "../../../../worker-node/src/page/machine-report.ts";
+
+const REFRESH_MS = 5_000;
+
+/** What the worker's command says, asked for again and again; `gone` while it does not answer. */
+export function useReport(): PageData | "loading" | "gone" {
+  const [report, setReport] = useState<PageData | "loading" | "gone">("loading");
+  useEffect(() => {
+    const left = new AbortController();
+    const ask = async (): Promise<void> => {
+      try {
+        const answer = await fetch("./machines.json", { signal: left.signal });
+        setReport(answer.ok ? ((await answer.json()) as PageData) : "gone");
+      } catch {
+        setReport("gone");
+      }
+      if (!left.signal.aborted) setTimeout(ask, REFRESH_MS);
+    };
+    void ask();
+    return () => left.abort();
+  }, []);
+  return report;
+}
