@@ -77,6 +77,14 @@ export default defineConfig({
   networks: {
     hardhatMainnet: { type: "edr-simulated", chainType: "l1" },
     hardhatOp: { type: "edr-simulated", chainType: "op" },
+    // For rehearsing at Sepolia's prices. There gas for new state does not count against a transaction's cap (EIP-8037).
+    amsterdam: {
+      type: "edr-simulated",
+      chainType: "l1",
+      hardfork: "amsterdam",
+      transactionGasCap: false,
+      blockGasLimit: 200_000_000,
+    },
     localhost: { type: "http", chainType: "l1", url: "http://127.0.0.1:8545" },
     // Any public network: CONUN_RPC_URL and CONUN_DEPLOYER_KEY from the encrypted keystore or the environment.
     public: {

@@ -3,7 +3,7 @@
 // Exit code 0: all as it should be; 1: differences, one a line; 2: could not be checked.
 import { parseArgs } from "node:util";
 import { withRoles } from "@conun/contracts/deploy";
-import { BrowserProvider, JsonRpcProvider, type Provider } from "ethers";
+import { BrowserProvider, type JsonRpcApiProvider, JsonRpcProvider } from "ethers";
 import hre from "hardhat";
 import { checkDeployment } from "./contracts/check.ts";
 import { describeDifference } from "./contracts/differences.ts";
@@ -12,7 +12,7 @@ import { main } from "./lib/main.ts";
 
 const say = (line: string): boolean => process.stdout.write(`${line}\n`);
 
-async function connect(network: string | undefined, rpc: string | undefined): Promise<Provider> {
+async function connect(network: string | undefined, rpc: string | undefined): Promise<JsonRpcApiProvider> {
   if (rpc !== undefined) return new JsonRpcProvider(rpc, undefined, { staticNetwork: true });
   if (network === undefined) throw new Error("name the chain: --network NAME (of hardhat.config.ts) or --rpc URL");
   const { provider } = await hre.network.create(network);

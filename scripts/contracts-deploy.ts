@@ -1,9 +1,13 @@
 // Deploys CONUN with Hardhat Ignition and writes down where it is:
 // `pnpm contracts:deploy --network NAME [--parameters FILE] [--id ID] [--out FILE]`.
 // Without --out the deployment goes into contracts/deployments.json, which @conun/contracts publishes.
+import { mkdtempSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
 import { parseArgs } from "node:util";
-import { parametersFile, readParameters } from "./contracts/files.ts";
-import { chainOf, ignite, publish } from "./contracts/ignite.ts";
+import { measureGas, whyUnfit } from "@conun/contracts/deploy";
+import { copyParameters, parametersFile, readParameters } from "./contracts/files.ts";
+import { askChain, chainOf, ignite, publish } from "./contracts/ignite.ts";
 import { deploymentFromJournal } from "./contracts/journal.ts";
 import { main } from "./lib/main.ts";
 import { at } from "./lib/workspace.ts";
@@ -18,12 +22,20 @@ await main(async () => {
     },
   });
   if (values.network === undefined) throw new Error("name the network of hardhat.config.ts: --network NAME");
+  const unfit = await askChain(values.network, whyUnfit);
+  if (unfit !== undefined) throw new Error(unfit);
   const chainId = await chainOf(values.network);
   const id = values.id ?? `chain-${chainId}`;
-  const parameters = values.parameters ?? parametersFile(chainId);
-  const { feeReceiver, seedTick } = readParameters(parameters);
+  const file = values.parameters ?? parametersFile(chainId);
+  const { feeReceiver, seedTick, gasParameters = await askChain(values.network, measureGas) } = readParameters(file);
+  process.stdout.write(`gas of disputes: ${JSON.stringify(gasParameters)}\n`);
+  const folder = mkdtempSync(join(tmpdir(), "conun-parameters-"));
+  const parameters = join(folder, "parameters.json5");
+  copyParameters(file, parameters, { gasParameters });
   const module = `Conun${seedTick === undefined ? "" : "Timed"}${feeReceiver === undefined ? "" : "OwnReceiver"}`;
-  const code = await ignite(values.network, module, { parameters, id });
+  const code = await ignite(values.network, module, { parameters, id }).finally(() =>
+    rmSync(folder, { recursive: true }),
+  );
   if (code !== 0) return 1;
   const deployment = deploymentFromJournal(at("ignition", "deployments", id));
   process.stdout.write(`written to ${publish(deployment, values.out)}; check it with pnpm contracts:check\n`);

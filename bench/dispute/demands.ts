@@ -16,7 +16,7 @@ import { concat, getBytes } from "ethers";
 import { type Answer, answerCode, answerInput, answerOutput } from "../../sdk/src/dispute/demand/demand.ts";
 import { KERNEL, prepare } from "./play.ts";
 import { LIMITS, type Revealed, reveal } from "./result.ts";
-import { type RowGroup, row } from "./rows.ts";
+import { byHardfork, type RowGroup, row } from "./rows.ts";
 import { type DisputeStage, setDisputeStage } from "./stage.ts";
 
 /** Tasks of the batch, and bytes of what is asked for. */
@@ -34,16 +34,14 @@ interface Held extends Revealed {
 interface Asked {
   readonly demand: number;
   readonly answer: number;
-  /** The least that the answer's calldata costs where each of its bytes does 40 gas, and one of zero 10 (EIP-7623). */
-  readonly floor: number;
 }
 
 /**
  * Demands and their answers: whole chunks of random bytes, out of regions of 1 MiB in a batch of 1,024 tasks. Something
  * was demanded of that result before, and answered.
  */
-export const demandRows: RowGroup = async ({ log }) => {
-  const stage = await setDisputeStage();
+export const demandRows: RowGroup = byHardfork(async (hardfork, { log }) => {
+  const stage = await setDisputeStage({ hardfork });
   try {
     await prepare(stage);
     const held = await hold(stage);
@@ -56,16 +54,15 @@ export const demandRows: RowGroup = async ({ log }) => {
     ];
     return [
       row("demand_gas", output.demand),
-      row("answer_gas", Math.max(output.answer, output.floor)),
+      row("answer_gas", Math.max(output.answer, input.answer, code.answer)),
       row("answer_output", output.answer),
       row("answer_input", input.answer),
       row("answer_code", code.answer),
-      row("answer_calldata_floor", output.floor),
     ];
   } finally {
     await stage.chain.close();
   }
-};
+});
 
 async function hold(stage: DisputeStage): Promise<Held> {
   const [, requester, worker] = stage.chain.accounts as [string, string, string];
@@ -116,7 +113,5 @@ async function ask(stage: DisputeStage, { spec, jobId, answers }: Held, kind: nu
   const shown = (answers[kind] as (index: number) => Answer)(index);
   const args = [[jobId, 0, 0, 0, kind, 0, index], spec, shown];
   const answer = await stage.move(worker, 0n, "answer", ...args);
-  const bytes = getBytes(stage.game.abi.encodeFunctionData("answer", args));
-  const floor = 21_000 + bytes.reduce((sum, byte) => sum + (byte === 0 ? 10 : 40), 0);
-  return { demand, answer, floor };
+  return { demand, answer };
 }

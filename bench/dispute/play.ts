@@ -45,7 +45,9 @@ export async function play(stage: DisputeStage, lying: boolean): Promise<Moves> 
   const end = toHex(told.stateRoot());
   const states = (indices: readonly number[]): string[] => {
     const honest = truth.states(indices.filter((index) => index < liesFrom));
-    return [...honest, ...indices.slice(honest.length).map(() => end)];
+    // As many different states as a true trace has: repeated ones would be cheaper to send.
+    const lies = other.states(indices.filter((index) => index >= liesFrom && index < length));
+    return [...honest, ...lies, ...indices.slice(honest.length + lies.length).map(() => end)];
   };
 
   // The job, and the worker's result.

@@ -1,12 +1,14 @@
-import { conunTimelockAbi, disputeGameAbi } from "@conun/contracts";
-import { artifactOf } from "@conun/contracts/deploy";
-import { AbiCoder, Interface, type InterfaceAbi, toQuantity, ZeroHash } from "ethers";
-import { At } from "../../test/contracts/lib/chain.ts";
-import { LOCAL, type Stage, setStage } from "../../test/contracts/lib/stage.ts";
+import { disputeGameAbi } from "@conun/contracts";
+import { toQuantity } from "ethers";
+import { cheapestForm } from "../../sdk/src/dispute/game/packing.ts";
+import type { Hex } from "../../sdk/src/protocol/primitives.ts";
+import { At, startChain } from "../../test/contracts/lib/chain.ts";
+import { LOCAL, type Stage, setStageOn } from "../../test/contracts/lib/stage.ts";
+import { HARDFORK, type Hardfork } from "../../test/lib/hardfork.ts";
 
-const GWEI = 10 ** 9;
+const GAS = "0xe4e1c0";
 /** Of a game on a chain with a quick clock: nobody lets it run out here. */
-const PARAMETERS = [3600, 7200, GWEI, 500 * GWEI] as const;
+const CLOCKS = { answerFloor: 3600, gameFloor: 7200 } as const;
 
 /** A chain with CONUN and a resolver that jobs can name. */
 export interface DisputeStage extends Stage {
@@ -15,33 +17,29 @@ export interface DisputeStage extends Stage {
   move(from: string, value: bigint, name: string, ...args: readonly unknown[]): Promise<number>;
 }
 
-/** Deploys the game and lets the timelock add it. */
-export async function setDisputeStage(): Promise<DisputeStage> {
-  const stage = await setStage();
+/** How a stage is set. */
+export interface StageOptions {
+  readonly hardfork?: Hardfork;
+  /** Whether moves are sent as they stand also where the SDK packs them. */
+  readonly plain?: boolean;
+}
+
+/** Deploys CONUN with a game whose clocks are long. */
+export async function setDisputeStage({ hardfork = HARDFORK, plain }: StageOptions = {}): Promise<DisputeStage> {
+  const gameParameters = { ...LOCAL.gameParameters, ...CLOCKS };
+  const stage = await setStageOn(await startChain({ hardfork }), { ...LOCAL, gameParameters });
   const { chain, deployment, market } = stage;
-  const [deployer] = chain.accounts as [string];
-  const raw = async (from: string, to: string | undefined, data: string, value = 0n) => {
-    const gas = "0xe4e1c0";
-    const sent = { from, ...(to === undefined ? {} : { to }), data, gas, value: toQuantity(value) };
-    const hash = await chain.request<string>("eth_sendTransaction", sent);
-    return chain.request<{ gasUsed: string; contractAddress: string }>("eth_getTransactionReceipt", hash);
-  };
-  const { bytecode, abi } = artifactOf("DisputeGame");
-  const inputs = new Interface(abi as InterfaceAbi).deploy.inputs;
-  const given = AbiCoder.defaultAbiCoder().encode(inputs, [market.address, deployment.machine, PARAMETERS]);
-  const { contractAddress } = await raw(deployer, undefined, bytecode + given.slice(2));
-  const timelock = new At(chain, deployment.timelock, conunTimelockAbi);
-  const call = [market.address, 0, market.abi.encodeFunctionData("addResolver", [contractAddress]), ZeroHash, ZeroHash];
-  await timelock.send(deployer, "schedule", ...call, LOCAL.timelockDelay);
-  await stage.travel(LOCAL.timelockDelay + 1);
-  await timelock.send(deployer, "execute", ...call);
-  const game = new At(chain, contractAddress, disputeGameAbi, [market.abi]);
+  const game = new At(chain, deployment.disputeGame as string, disputeGameAbi, [market.abi]);
+  const { dataByte } = await game.call<{ readonly dataByte: bigint }>("gasParameters");
   return {
     ...stage,
     game,
     move: async (from, value, name, ...args) => {
-      const { gasUsed } = await raw(from, game.address, game.abi.encodeFunctionData(name, args), value);
-      return Number(gasUsed);
+      const call = game.abi.encodeFunctionData(name, args) as Hex;
+      const data = plain === true ? call : cheapestForm(name, call, dataByte);
+      const sent = { from, to: game.address, data, gas: GAS, value: toQuantity(value) };
+      const hash = await chain.request<string>("eth_sendTransaction", sent);
+      return Number((await chain.request<{ gasUsed: string }>("eth_getTransactionReceipt", hash)).gasUsed);
     },
   };
 }

@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 pragma solidity 0.8.37;
 
+import {Packing} from "./Packing.sol";
 import {IDemands} from "../interfaces/IDemands.sol";
 import {IDisputeGame} from "../interfaces/IDisputeGame.sol";
+import {IDisputeGas} from "../interfaces/IDisputeGas.sol";
 import {Math} from "@openzeppelin/contracts/utils/math/Math.sol";
 
 /// @title Coins in games: bonds, what winners are credited, and how it is paid out
@@ -10,19 +12,14 @@ import {Math} from "@openzeppelin/contracts/utils/math/Math.sol";
 /// the defender is paid the gas of its moves as it makes them: so the coins of a few moves defend a result against any
 /// number of challengers, and nobody is paid for more than it spent. A defender puts in nothing: its stake is at risk
 /// already.
-abstract contract Bonds is IDisputeGame {
-    /// @dev Gas that all moves of a defender take at most in the longest game; `pnpm bench dispute` measures it.
-    uint256 internal constant DEFENDER_GAS = 930_000;
-    /// @dev Gas of an answer to a demand, same place: a whole chunk of an output of 1 MiB, in a batch of 1,024 tasks.
-    uint256 internal constant ANSWER_GAS = 275_000;
-
-    /// @dev Of these, an opening with its first midpoints, and a division.
-    uint256 internal constant OPEN_GAS = 235_000;
-    uint256 internal constant DIVIDE_GAS = 104_000;
-
-    /// @dev What a move takes before and after it is measured, and for each byte that is not zero.
+abstract contract Bonds is IDisputeGame, Packing {
+    uint256 private constant TRANSACTION_GAS = 21_000;
+    /// @dev What a move takes before and after it is measured, and for each of its bytes, a fourth of which are zeros.
     uint256 private constant MOVE_GAS = 33_000;
-    uint256 private constant BYTE_GAS = 16;
+    uint256 private constant BYTE_GAS = 13;
+
+    /// @dev The first so many divisions are paid, together with the last of them: a payment costs gas as well.
+    uint256 internal constant PAID_DIVISIONS = 3;
 
     uint256 private constant MULTIPLE = 3;
     /// @dev What an answer is paid, in halves of its gas.
@@ -31,23 +28,52 @@ abstract contract Bonds is IDisputeGame {
     uint256 internal immutable MIN_FEE;
     uint256 internal immutable MAX_FEE;
 
+    /// @dev See `GasParameters`.
+    uint256 private immutable DEFENCE_GAS;
+    uint256 internal immutable OPEN_GAS;
+    uint256 internal immutable DIVIDE_GAS;
+    uint256 private immutable ANSWER_GAS;
+    uint256 private immutable NEW_WORD_GAS;
+    uint256 private immutable DATA_BYTE_GAS;
+
     mapping(address account => uint256) private _credits;
 
-    constructor(uint256 minFee, uint256 maxFee) {
+    constructor(uint256 minFee, uint256 maxFee, GasParameters memory gas) {
+        if (gas.open < TRANSACTION_GAS) revert ParametersOutOfBounds("open");
+        if (gas.divide < TRANSACTION_GAS) revert ParametersOutOfBounds("divide");
+        if (gas.answer < TRANSACTION_GAS) revert ParametersOutOfBounds("answer");
+        // What a defender is paid for its moves is a third of the bond at most.
+        if (gas.defence < gas.open + PAID_DIVISIONS * gas.divide) revert ParametersOutOfBounds("defence");
         if (minFee == 0) revert ParametersOutOfBounds("minFee");
         // The greatest bond fits its 72 bits.
-        if (maxFee < minFee || maxFee * DEFENDER_GAS * MULTIPLE > type(uint72).max) {
+        if (maxFee < minFee || maxFee * gas.defence * MULTIPLE > type(uint72).max) {
             revert ParametersOutOfBounds("maxFee");
         }
         // And the greatest payment its 64.
-        if ((maxFee * ANSWER_GAS * PAID_HALVES) / 2 > type(uint64).max) revert ParametersOutOfBounds("maxFee");
+        if ((maxFee * gas.answer * PAID_HALVES) / 2 > type(uint64).max) revert ParametersOutOfBounds("maxFee");
         MIN_FEE = minFee;
         MAX_FEE = maxFee;
+        DEFENCE_GAS = gas.defence;
+        OPEN_GAS = gas.open;
+        DIVIDE_GAS = gas.divide;
+        ANSWER_GAS = gas.answer;
+        NEW_WORD_GAS = gas.newWord;
+        DATA_BYTE_GAS = gas.dataByte;
+    }
+
+    /// @inheritdoc IDisputeGas
+    function gasParameters() external view returns (GasParameters memory gas) {
+        gas.defence = uint32(DEFENCE_GAS);
+        gas.open = uint32(OPEN_GAS);
+        gas.divide = uint32(DIVIDE_GAS);
+        gas.answer = uint32(ANSWER_GAS);
+        gas.newWord = uint32(NEW_WORD_GAS);
+        gas.dataByte = uint32(DATA_BYTE_GAS);
     }
 
     /// @inheritdoc IDisputeGame
     function challengerBond() public view returns (uint256) {
-        return MULTIPLE * DEFENDER_GAS * _fee();
+        return MULTIPLE * DEFENCE_GAS * _fee();
     }
 
     /// @inheritdoc IDisputeGame
@@ -82,15 +108,24 @@ abstract contract Bonds is IDisputeGame {
         return uint72(msg.value);
     }
 
-    /// @dev What a move costs its sender, at most at the price of gas that the bond was reckoned with.
-    /// @param bond What the challenger put in.
+    /// @dev Gas that a move takes its sender: what it used, or the least that its bytes cost (EIP-7623).
     /// @param begun Gas that was left when the move began.
     /// @param most Gas that a move of its kind takes.
-    function _costOf(uint256 bond, uint256 begun, uint256 most) internal view returns (uint256) {
+    function _gasOf(uint256 begun, uint256 most) internal view returns (uint256) {
+        uint256 size = _sentBytes();
         unchecked {
-            // Gas only gets less, and the product is a part of the bond.
-            uint256 used = MOVE_GAS + BYTE_GAS * msg.data.length + begun - gasleft();
-            return Math.min(used, most) * Math.min(tx.gasprice, bond / (MULTIPLE * DEFENDER_GAS));
+            // Gas only gets less.
+            uint256 used = MOVE_GAS + BYTE_GAS * size + begun - gasleft();
+            return Math.min(Math.max(used, TRANSACTION_GAS + DATA_BYTE_GAS * size), most);
+        }
+    }
+
+    /// @dev What gas costs the sender, at most at the price that the bond was reckoned with.
+    /// @param bond What the challenger put in.
+    function _costOf(uint256 bond, uint256 gas) internal view returns (uint256) {
+        unchecked {
+            // The product is a part of the bond.
+            return gas * Math.min(tx.gasprice, bond / (MULTIPLE * DEFENCE_GAS));
         }
     }
 

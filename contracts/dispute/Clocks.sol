@@ -5,7 +5,8 @@ import {IDisputeGame} from "../interfaces/IDisputeGame.sol";
 import {GameId} from "../types/Types.sol";
 
 /// @dev `IDisputeGame.Clock` as it is stored. Bits, low to high: state 8, round 8, movedAt 32, defenderLeft 32,
-/// challengerLeft 32, challengerBond 72. A defender has no bond.
+/// challengerLeft 32, challengerBond 72. A defender has no bond. Above them the gas of the divisions that are paid
+/// together 40, and whether the segment stands in the word that games share 1.
 type ClockWord is uint256;
 
 using Clocks for ClockWord global;
@@ -27,6 +28,8 @@ library Clocks {
     uint256 private constant CHALLENGER_LEFT = 80;
     uint256 private constant SECONDS_MASK = type(uint32).max;
     uint256 private constant BOND = 112;
+    uint256 private constant DIVISIONS_GAS = 184;
+    uint256 private constant SHARES = 1 << 224;
 
     /// @notice The clock of a position that was challenged just now.
     function challenged(uint32 left, uint72 bond_) internal view returns (ClockWord) {
@@ -57,9 +60,22 @@ library Clocks {
         return ClockWord.wrap(rest | (uint256(left) << DEFENDER_LEFT) | (uint256(left) << CHALLENGER_LEFT));
     }
 
-    /// @notice Takes a part of the bond, which is its highest bits: more than there is reverts.
+    /// @notice Takes a part of the bond: more than there is reverts.
     function less(ClockWord self, uint256 cost) internal pure returns (ClockWord) {
-        return ClockWord.wrap(ClockWord.unwrap(self) - (cost << BOND));
+        uint256 rest = ClockWord.unwrap(self) & ~(uint256(type(uint72).max) << BOND);
+        return ClockWord.wrap(rest | ((self.bond() - cost) << BOND));
+    }
+
+    /// @notice Notes the gas of one more division; there are few, each below 2^32.
+    function withDivision(ClockWord self, uint256 gas) internal pure returns (ClockWord) {
+        unchecked {
+            return ClockWord.wrap(ClockWord.unwrap(self) + (gas << DIVISIONS_GAS));
+        }
+    }
+
+    /// @notice Notes that the game's segment stands in the word that games share.
+    function sharing(ClockWord self) internal pure returns (ClockWord) {
+        return ClockWord.wrap(ClockWord.unwrap(self) | SHARES);
     }
 
     /// @notice The clock of a game that is over; all else stays to be read.
@@ -84,6 +100,19 @@ library Clocks {
 
     function bond(ClockWord self) internal pure returns (uint72) {
         return uint72(ClockWord.unwrap(self) >> BOND);
+    }
+
+    function divisionsGas(ClockWord self) internal pure returns (uint40) {
+        return uint40(ClockWord.unwrap(self) >> DIVISIONS_GAS);
+    }
+
+    function shares(ClockWord self) internal pure returns (bool) {
+        return ClockWord.unwrap(self) & SHARES != 0;
+    }
+
+    /// @notice Whether the game was begun and is not over.
+    function runs(ClockWord self) internal pure returns (bool) {
+        return self.state() != NONE && self.state() != OVER;
     }
 
     /// @notice When the clock of whoever has to move ends.

@@ -18,7 +18,8 @@ import {Tags} from "../libraries/Tags.sol";
 import {AllotmentId, DemandId, GameId, ResultRoot} from "../types/Types.sol";
 
 /// @title The judge of provable results
-/// @dev Immutable and without administration. Two words of storage a game; everything else is brought along and hashed.
+/// @dev Immutable and without administration. Two words of storage a game, one of which serves game after game;
+/// everything else is brought along and hashed.
 contract DisputeGame is Demands {
     using Bisection for Pick;
 
@@ -30,13 +31,19 @@ contract DisputeGame is Demands {
 
     /// @dev A `ClockWord` each.
     mapping(GameId => uint256 word) private _clocks;
+    /// @dev Of games that were opened while another one had the shared word.
     mapping(GameId => bytes32) private _segments;
+    /// @dev The word that games have one after the other, and the last one that took it: a new word costs several times
+    /// as much as a changed one. Neither is ever zero.
+    bytes32 private _sharedSegment = bytes32(uint256(1));
+    GameId private _sharer = GameId.wrap(bytes32(uint256(1)));
 
     constructor(
         IJobMarket market_,
         IStateMachine machine_,
-        Parameters memory values
-    ) Results(market_, machine_, values) {}
+        Parameters memory values,
+        GasParameters memory gas
+    ) Results(market_, machine_, values, gas) {}
 
     // ------------------------------------------------------------------ first moves
 
@@ -109,8 +116,9 @@ contract DisputeGame is Demands {
         bytes32 first = Openings.checkTrace(machine, spec, opening);
         emit PositionOpened(play.id, mover, msg.sender, opening.leaf, opening.path, first, opening.end, 0);
         bytes32 midpoints = divided ? Bisection.post(play.id, 0, opening.midpoints, opening.end) : bytes32(0);
-        bytes32 segment = _hashOf(first, opening.end, midpoints, mover, msg.sender);
-        _saveAndPay(play, segment, _costOf(play.clock.bond(), begun, OPEN_GAS));
+        _placeSegment(play);
+        _saveSegment(play, _hashOf(first, opening.end, midpoints, mover, msg.sender));
+        _saveAndPay(play, _gasOf(begun, OPEN_GAS));
     }
 
     // ------------------------------------------------------------------ rounds
@@ -126,15 +134,16 @@ contract DisputeGame is Demands {
         uint256 begun = gasleft();
         Play memory play;
         _load(play, game, Clocks.DIVIDING);
-        bytes32 hash = _requireSegment(play.id, segment);
+        bytes32 hash = _requireSegment(play, segment);
         uint8 round = play.clock.round();
         bytes32 root = Bisection.post(play.id, round, midpoints, segment.end);
         if (mover != segment.defender) _requireDefender(play.id, _allotment(game), mover);
         _requireConsent(play.id, hash, round, DIVIDE, root, mover, signature);
         play.clock = play.clock.moved(play.id, Clocks.PICKING);
-        // Half way, for three: a payment costs gas as well.
-        uint256 cost = round == 3 ? 3 * _costOf(play.clock.bond(), begun, DIVIDE_GAS) : 0;
-        _saveAndPay(play, LowLevel.hashSegment(segment, root), cost);
+        _saveSegment(play, LowLevel.hashSegment(segment, root));
+        if (round != 0 && round <= PAID_DIVISIONS) play.clock = play.clock.withDivision(_gasOf(begun, DIVIDE_GAS));
+        if (round == PAID_DIVISIONS) _saveAndPay(play, play.clock.divisionsGas());
+        else _saveClock(play);
     }
 
     /// @inheritdoc IDisputeGame
@@ -147,7 +156,8 @@ contract DisputeGame is Demands {
         Play memory play;
         _load(play, game, Clocks.PICKING);
         _pick(play, game, segment, choice, signature);
-        _save(play, _hashOf(choice.before, choice.end, 0, segment.defender, segment.payer));
+        _saveSegment(play, _hashOf(choice.before, choice.end, 0, segment.defender, segment.payer));
+        _saveClock(play);
     }
 
     /// @inheritdoc IDisputeGame
@@ -179,7 +189,7 @@ contract DisputeGame is Demands {
         Play memory play;
         _load(play, game, Clocks.PROVING);
         _requireSpec(spec, game.jobId);
-        _requireSegment(play.id, segment);
+        _requireSegment(play, segment);
         bool right = machine.step(spec.programId, segment.before, tape) == segment.end;
         if (right) _endForDefender(play, game, spec, segment.payer, Ending.Step);
         else _endForChallenger(play, game, spec, Ending.Step);
@@ -209,7 +219,7 @@ contract DisputeGame is Demands {
         Play memory play;
         _loadRunning(play, game, segment);
         _requireSpec(spec, game.jobId);
-        _requireConsent(play.id, _segments[play.id], play.clock.round(), CONCEDE, 0, mover, signature);
+        _requireConsent(play.id, _segmentOf(play), play.clock.round(), CONCEDE, 0, mover, signature);
         if (mover == game.challenger) {
             // Before the position was opened nobody has paid on the other side: the owner of the assignment is who won.
             address payer =
@@ -272,7 +282,7 @@ contract DisputeGame is Demands {
         Pick calldata choice,
         bytes calldata signature
     ) private {
-        bytes32 hash = _requireSegment(play.id, segment);
+        bytes32 hash = _requireSegment(play, segment);
         uint8 round = play.clock.round();
         _requireConsent(play.id, hash, round, PICK, bytes32(choice.part), game.challenger, signature);
         if (!choice.holds(round, segment)) revert PickUnknown(play.id);
@@ -323,16 +333,34 @@ contract DisputeGame is Demands {
         _award(winner, amount);
     }
 
-    /// @dev Pays the sender of a defender's move what it cost, out of the challenger's bond.
-    function _saveAndPay(Play memory play, bytes32 segment, uint256 cost) private {
+    /// @dev Pays the sender of a defender's move for so much gas, out of the challenger's bond.
+    function _saveAndPay(Play memory play, uint256 gas) private {
+        uint256 cost = _costOf(play.clock.bond(), gas);
         play.clock = play.clock.less(cost);
-        _save(play, segment);
+        _saveClock(play);
         _award(msg.sender, cost);
     }
 
-    function _save(Play memory play, bytes32 segment) private {
+    function _saveClock(Play memory play) private {
         _clocks[play.id] = ClockWord.unwrap(play.clock);
-        _segments[play.id] = segment;
+    }
+
+    /// @dev Gives a game that is opened the shared word, unless a game that runs has it. No call reads the segment of
+    /// a game that is over.
+    function _placeSegment(Play memory play) private {
+        if (ClockWord.wrap(_clocks[_sharer]).runs()) return;
+        _sharer = play.id;
+        play.clock = play.clock.sharing();
+    }
+
+    function _saveSegment(Play memory play, bytes32 segment) private {
+        if (play.clock.shares()) _sharedSegment = segment;
+        else _segments[play.id] = segment;
+    }
+
+    /// @dev Of a game that runs.
+    function _segmentOf(Play memory play) private view returns (bytes32) {
+        return play.clock.shares() ? _sharedSegment : _segments[play.id];
     }
 
     /// @dev Reads a game into memory that the caller made: a returned struct would be made twice.
@@ -344,12 +372,12 @@ contract DisputeGame is Demands {
     /// @dev A game that is not over, with its segment if it has one.
     function _loadRunning(Play memory play, Game calldata game, Segment calldata segment) private view {
         _loadAny(play, game);
-        if (play.clock.state() != Clocks.CHALLENGED) _requireSegment(play.id, segment);
+        if (play.clock.state() != Clocks.CHALLENGED) _requireSegment(play, segment);
     }
 
     function _loadAny(Play memory play, Game calldata game) private view {
         _read(play, game);
-        if (play.clock.state() == Clocks.NONE || play.clock.state() == Clocks.OVER) _refuse(play);
+        if (!play.clock.runs()) _refuse(play);
     }
 
     function _read(Play memory play, Game calldata game) private view {
@@ -363,9 +391,9 @@ contract DisputeGame is Demands {
         revert GameStateWrong(play.id, GameState(state));
     }
 
-    function _requireSegment(GameId id, Segment calldata segment) private view returns (bytes32 hash) {
+    function _requireSegment(Play memory play, Segment calldata segment) private view returns (bytes32 hash) {
         hash = LowLevel.hashSegment(segment, segment.midpoints);
-        if (hash != _segments[id]) revert SegmentUnknown(id);
+        if (hash != _segmentOf(play)) revert SegmentUnknown(play.id);
     }
 
     /// @dev As `keccak256(abi.encode(Segment(...)))`.
@@ -405,7 +433,9 @@ contract DisputeGame is Demands {
     }
 
     /// @inheritdoc IDisputeGame
+    /// @dev Zero as well once the game is over and a later one has its word.
     function segmentHash(GameId id) external view returns (bytes32) {
-        return _segments[id];
+        bool shares = GameId.unwrap(id) == GameId.unwrap(_sharer) && ClockWord.wrap(_clocks[id]).shares();
+        return shares ? _sharedSegment : _segments[id];
     }
 }

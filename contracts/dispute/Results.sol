@@ -33,8 +33,9 @@ abstract contract Results is Bonds, Movers {
     constructor(
         IJobMarket market_,
         IStateMachine machine_,
-        Parameters memory values
-    ) Bonds(values.minFee, values.maxFee) Movers(market_.registry()) {
+        Parameters memory values,
+        GasParameters memory gas
+    ) Bonds(values.minFee, values.maxFee, gas) Movers(market_.registry()) {
         if (values.answerFloor == 0 || values.answerFloor > LONGEST_FLOOR) revert ParametersOutOfBounds("answerFloor");
         if (values.gameFloor == 0 || values.gameFloor > LONGEST_FLOOR) revert ParametersOutOfBounds("gameFloor");
         market = market_;

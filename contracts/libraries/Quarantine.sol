@@ -10,18 +10,24 @@ library Quarantine {
     /// @param reward Units of it that are the beneficiary's.
     /// @param releaseAt When it may be burned.
     /// @param allotmentId Whose it was.
+    /// @param beneficiaryKey Where its beneficiary stands; zero: it has none.
     struct Entry {
         uint56 units;
         uint56 reward;
         uint40 releaseAt;
         AllotmentId allotmentId;
+        uint72 beneficiaryKey;
     }
 
-    /// @param beneficiaries Who is rewarded, where there is a reward.
+    /// @param beneficiaries Who is rewarded, where there is a reward. An address stays under its last 71 bits, so that
+    /// its next reward takes no new word; where another address stands there, it stands under the entry's number.
     struct State {
         mapping(uint256 id => Entry) entries;
-        mapping(uint256 id => address) beneficiaries;
+        mapping(uint256 key => address) beneficiaries;
     }
+
+    /// @dev Set in keys that are made of addresses: numbers of entries are below 2^48.
+    uint72 private constant BY_ADDRESS = 1 << 71;
 
     /// @param id A number that no entry had.
     function put(
@@ -38,6 +44,18 @@ library Quarantine {
         (entry.releaseAt, entry.allotmentId) = (uint40(releaseAt), allotmentId);
     }
 
+    /// @notice Names who is rewarded out of an entry.
+    function assign(State storage self, uint256 id, address beneficiary) internal {
+        if (beneficiary == address(0)) return;
+        uint72 key = uint72(uint160(beneficiary)) | BY_ADDRESS;
+        address known = self.beneficiaries[key];
+        if (known != beneficiary) {
+            if (known != address(0)) key = uint72(id);
+            self.beneficiaries[key] = beneficiary;
+        }
+        self.entries[id].beneficiaryKey = key;
+    }
+
     /// @notice Makes a part of an entry the reward of one more beneficiary, as an entry of its own.
     /// @param part A number that no entry had.
     /// @return done Whether as much was left to be burned.
@@ -52,7 +70,7 @@ library Quarantine {
         if (units == 0 || entry.units - entry.reward < units) return false;
         self.entries[id].units = entry.units - uint56(units);
         put(self, part, entry.allotmentId, units, units, entry.releaseAt);
-        self.beneficiaries[part] = beneficiary;
+        assign(self, part, beneficiary);
         return true;
     }
 
@@ -64,7 +82,7 @@ library Quarantine {
         Entry memory entry = self.entries[id];
         if (entry.units == 0) revert IWorkerRegistry.QuarantineUnknown(id);
         if (block.timestamp < entry.releaseAt) revert IWorkerRegistry.QuarantineNotOver(id, entry.releaseAt);
-        beneficiary = self.beneficiaries[id];
+        beneficiary = self.beneficiaries[entry.beneficiaryKey];
         _remove(self, id);
         return (entry.units, entry.reward, beneficiary);
     }
@@ -78,7 +96,7 @@ library Quarantine {
     }
 
     function _remove(State storage self, uint256 id) private {
+        if (self.entries[id].beneficiaryKey == id) delete self.beneficiaries[id];
         delete self.entries[id];
-        delete self.beneficiaries[id];
     }
 }

@@ -314,7 +314,7 @@ contract WorkerRegistry is IWorkerRegistry, EIP712 {
         _quarantine.put(quarantineId, id, slashUnits, rewardUnits, releaseAt);
         emit Slashed(id, owner, msg.sender, quarantineId, slashUnits, releaseAt);
         if (beneficiary == address(0)) return (owner, quarantineId);
-        _quarantine.beneficiaries[quarantineId] = beneficiary;
+        _quarantine.assign(quarantineId, beneficiary);
         emit RewardAssigned(quarantineId, beneficiary, rewardUnits);
     }
 

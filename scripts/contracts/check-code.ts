@@ -40,7 +40,7 @@ function constructorArguments(d: Deployment, p: FullParameters): Readonly<Record
     annex: [[d.token, d.registry, d.seed, d.timelock, p.guardian, chainInOrder(p)]],
     market: [d.annex, d.splitter ?? p.feeReceiver, termsInOrder(p)],
     machine: [],
-    disputeGame: [d.market, d.machine, gameInOrder(p)],
+    disputeGame: [d.market, d.machine, gameInOrder(p), p.gasParameters],
     treasury: [d.token, d.timelock, p.vetoer],
     splitter: [d.token, d.timelock, d.treasury],
     research: [d.market, d.timelock, p.vetoer, p.highestStepPrice ?? HIGHEST_STEP_PRICE],

@@ -1,6 +1,7 @@
 import { conunTimelockAbi, conunTokenAbi, type Deployment, jobMarketAbi, workerRegistryAbi } from "@conun/contracts";
-import { CHAIN_NAMES, type FullParameters } from "@conun/contracts/deploy";
-import { Contract, type InterfaceAbi, type Provider, ZeroAddress } from "ethers";
+import { CANCUN_GAS, CHAIN_NAMES, type FullParameters } from "@conun/contracts/deploy";
+import { Contract, type InterfaceAbi, type JsonRpcApiProvider, type Provider, ZeroAddress } from "ethers";
+import { checkChain, deployedGas } from "./check-chain.ts";
 import { checkCode, checkEconomy } from "./check-code.ts";
 import { checkResolver } from "./check-resolver.ts";
 import { checkRoles } from "./check-roles.ts";
@@ -55,13 +56,15 @@ async function checkTimelock(compare: Comparison, provider: Provider, d: Deploym
 
 /** Reads everything about a deployment that can be read from a chain again and compares it with what was meant. */
 export async function checkDeployment(
-  provider: Provider,
+  provider: JsonRpcApiProvider,
   deployment: Deployment,
   parameters: FullParameters,
 ): Promise<Comparison> {
   const compare = new Comparison();
   compare.equal("chain id", deployment.chainId, (await provider.getNetwork()).chainId);
-  await checkCode(compare, provider, deployment, parameters);
+  const gas = await deployedGas(provider, deployment);
+  await checkChain(compare, provider, parameters, gas);
+  await checkCode(compare, provider, deployment, { gasParameters: gas ?? CANCUN_GAS, ...parameters });
   await checkEconomy(compare, provider, deployment);
   // Without the right code the getters have no meaning, or are not there.
   if (compare.differences.some(({ what }) => / code( hash)?$/.test(what))) return compare;

@@ -1,4 +1,4 @@
-import { existsSync, readFileSync } from "node:fs";
+import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { type Deployment, deploymentOf, parseDeployment } from "@conun/contracts";
 import { CHAIN_NAMES, type ConunParameters } from "@conun/contracts/deploy";
 import json5 from "json5";
@@ -21,6 +21,12 @@ export function readParameters(path: string): ConunParameters {
   const { Conun } = json5.parse<{ Conun?: ConunParameters }>(readFileSync(path, "utf8"));
   if (Conun === undefined) throw new Error(`${path} has no section "Conun"`);
   return Conun;
+}
+
+/** Writes a copy of a parameter file in which some parameters are set. */
+export function copyParameters(path: string, copy: string, values: Partial<ConunParameters>): void {
+  const all = json5.parse<{ Conun: ConunParameters }>(readFileSync(path, "utf8"));
+  writeFileSync(copy, json5.stringify({ ...all, Conun: { ...all.Conun, ...values } }));
 }
 
 /** Reads a deployment file; without one, the published deployment on the chain. */

@@ -2,16 +2,21 @@ import { spawn } from "node:child_process";
 import { readFileSync, writeFileSync } from "node:fs";
 import { relative } from "node:path";
 import type { Deployment } from "@conun/contracts";
+import type { EIP1193Provider } from "@nomicfoundation/ignition-core";
 import hre from "hardhat";
 import { at, bin, ROOT } from "../lib/workspace.ts";
 
 const PUBLISHED = at("contracts", "deployments.json");
 
-/** Chain id of a network of hardhat.config.ts. */
-export async function chainOf(network: string): Promise<number> {
-  const { provider } = await hre.network.create(network);
-  return Number(await provider.request({ method: "eth_chainId" }));
+/** Asks the chain of a network of hardhat.config.ts something, and disconnects. */
+export async function askChain<T>(network: string, ask: (provider: EIP1193Provider) => Promise<T>): Promise<T> {
+  const connection = await hre.network.create(network);
+  return ask(connection.provider).finally(() => connection.close());
 }
+
+/** Chain id of a network of hardhat.config.ts. */
+export const chainOf = async (network: string): Promise<number> =>
+  Number(await askChain(network, (provider) => provider.request({ method: "eth_chainId" })));
 
 /** Runs Ignition's own command: it asks before it sends, and takes up a deployment that broke off. */
 export function ignite(

@@ -206,6 +206,7 @@ const EXPORTS: readonly string[] = [
   "getFees",
   "getGameClock",
   "getGameParameters",
+  "getMoveGas",
   "getInitialState",
   "getJob",
   "getJobSpec",

@@ -1,7 +1,7 @@
 import type { Deployment } from "@conun/contracts";
 import { ADDRESS_OF } from "./copy.ts";
 
-/** What The Graph calls the chains that CONUN may be on, by chain id. */
+/** What The Graph calls the chains that CONUN may be on, by chain id. Arbitrum is refused now; what is there can be read. */
 const NAMES: ReadonlyMap<number, string> = new Map([
   [1, "mainnet"],
   [10, "optimism"],

@@ -2,9 +2,11 @@ import type { EIP1193Provider } from "@nomicfoundation/ignition-core";
 import { getAddress } from "ethers";
 import { type Address, CONTRACT_KEYS, type ConunAddresses, type Deployment } from "../deployment.ts";
 import { parametersOf } from "../generated/parameters.ts";
+import { whyUnfit } from "./chains.ts";
 import { resolverDecision } from "./decision.ts";
+import { measureGas } from "./gas.ts";
 import { moduleFor } from "./module.ts";
-import { accountsOf, decide, deployModule, nodeOf, withInstantBlocks } from "./node.ts";
+import { accountsOf, DeploymentFailedError, decide, deployModule, nodeOf, withInstantBlocks } from "./node.ts";
 import { type ConunParameters, ignitionParameters } from "./parameters.ts";
 import { httpProvider } from "./provider.ts";
 
@@ -22,7 +24,7 @@ export interface DeployOptions {
  * Deploys CONUN through a provider whose accounts are unlocked (anvil, Hardhat). Nothing is kept on disk. Where the
  * timelock has no delay and the provider holds the proposer's key, jobs can name the game as their resolver at once.
  * @returns Addresses and the first block that can hold an event.
- * @throws DeploymentFailedError with Ignition's reasons.
+ * @throws DeploymentFailedError with Ignition's reasons, or for a chain on which CONUN does not work.
  */
 export async function deployWith(provider: EIP1193Provider, options: DeployOptions = {}): Promise<Deployment> {
   options.signal?.throwIfAborted();
@@ -31,7 +33,10 @@ export async function deployWith(provider: EIP1193Provider, options: DeployOptio
 
 async function deployAll(provider: EIP1193Provider, options: DeployOptions): Promise<Deployment> {
   const node = await nodeOf(provider, options.deployer);
-  const parameters: ConunParameters = options.parameters ?? parametersOf.local;
+  const unfit = await whyUnfit(provider);
+  if (unfit !== undefined) throw new DeploymentFailedError(unfit);
+  const given: ConunParameters = options.parameters ?? parametersOf.local;
+  const parameters = { ...given, gasParameters: given.gasParameters ?? (await measureGas(provider)) };
   const block = Number(await provider.request({ method: "eth_blockNumber" })) + 1;
   const found = await deployModule(node, moduleFor(parameters), ignitionParameters(parameters));
   const addresses = Object.fromEntries(

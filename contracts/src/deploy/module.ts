@@ -4,6 +4,7 @@ import {
   type IgnitionModule,
   type IgnitionModuleBuilder,
 } from "@nomicfoundation/ignition-core";
+import { CANCUN_GAS } from "./gas.ts";
 import type { ConunParameters } from "./parameters.ts";
 
 /** Wei for 10^9 steps that research grants pay at most until governance says otherwise: some ten times the usual. */
@@ -50,7 +51,8 @@ function market(
 ) {
   const market = m.contract("JobMarket", [annex, feeReceiver, m.getParameter("terms")]);
   const machine = m.contract("Machine", []);
-  const disputeGame = m.contract("DisputeGame", [market, machine, m.getParameter("gameParameters")]);
+  const gas = m.getParameter("gasParameters", { ...CANCUN_GAS });
+  const disputeGame = m.contract("DisputeGame", [market, machine, m.getParameter("gameParameters"), gas]);
   return { market, machine, disputeGame };
 }
 
@@ -75,7 +77,7 @@ function withOwnReceiver<S extends ContractFuture<string>>(m: IgnitionModuleBuil
 }
 
 /**
- * The deployment of CONUN on one chain, for Hardhat Ignition. Numbers have no defaults: they come from
+ * The deployment of CONUN on one chain, for Hardhat Ignition. Numbers but those of gas have no defaults: they come from
  * `ignition/parameters/<chain>.json5`. Roles that the parameters leave out fall to the deploying account. Protocol fees
  * go to treasury, research and rewards.
  */

@@ -28,6 +28,16 @@ export interface GameParameters {
   readonly maxFee: number;
 }
 
+/** Gas by the rules of a chain, fixed at deployment; see `IDisputeGas.GasParameters`. */
+export interface GasParameters {
+  readonly defence: number;
+  readonly open: number;
+  readonly divide: number;
+  readonly answer: number;
+  readonly newWord: number;
+  readonly dataByte: number;
+}
+
 /** Who is who in a deployment. */
 export interface Roles {
   /** Receives the whole supply of CON. */
@@ -60,17 +70,20 @@ export interface ConunParameters extends Partial<Roles> {
   readonly terms: TermsParameters;
   readonly chainParameters: ChainParameters;
   readonly gameParameters: GameParameters;
+  /** What moves of disputes take; measured on the chain if left out. */
+  readonly gasParameters?: GasParameters;
   /** Wei for 10^9 steps that research grants pay at most at first; ten times the usual price if left out. */
   readonly highestStepPrice?: bigint;
 }
 
 /** The parameters in the form that Ignition takes. */
 export function ignitionParameters(parameters: ConunParameters): DeploymentParameters {
-  const { terms, chainParameters, gameParameters, ...rest } = parameters;
+  const { terms, chainParameters, gameParameters, gasParameters, ...rest } = parameters;
   const groups = {
     terms: { ...terms },
     chainParameters: { ...chainParameters },
     gameParameters: { ...gameParameters },
+    ...(gasParameters === undefined ? {} : { gasParameters: { ...gasParameters } }),
   };
   return { Conun: { ...rest, ...groups } };
 }

@@ -2,7 +2,7 @@ import type { TransactionReceipt } from "ethers";
 import { failure } from "../errors/failure.ts";
 import { type ContractAt, type ContractName, kindOf } from "../protocol/abi/contracts.ts";
 import type { ContractEvent } from "../protocol/events.ts";
-import { type Address, sameAddress } from "../protocol/primitives.ts";
+import { type Address, type Hex, sameAddress } from "../protocol/primitives.ts";
 import type { TransactionManager } from "../transactions/manager.ts";
 import type { TxLogs, TxOptions, TxReceipt } from "../transactions/record.ts";
 import { contractAddress } from "./address.ts";
@@ -33,8 +33,20 @@ export async function writeContract<C extends ContractName, F extends FunctionNa
   options: WriteOptions = {},
   value?: bigint,
 ): Promise<Written<C>> {
+  signing(client);
+  return sendCall(client, contract, { kind: name, data: encodeCall(kindOf(contract), name, args) }, options, value);
+}
+
+/** The same for a call that is encoded already; `kind` names its function. */
+export async function sendCall<C extends ContractName>(
+  client: Client,
+  contract: ContractAt<C>,
+  encoded: { readonly kind: string; readonly data: Hex },
+  options: WriteOptions,
+  value?: bigint,
+): Promise<Written<C>> {
   const { tx } = signing(client);
-  const call = { to: contractAddress(client, contract), data: encodeCall(kindOf(contract), name, args), kind: name };
+  const call = { to: contractAddress(client, contract), ...encoded };
   const receipt = await tx.send(value === undefined ? call : { ...call, value }, pickTxOptions(options));
   return { receipt, events: eventsOf(client, contract, receipt) };
 }

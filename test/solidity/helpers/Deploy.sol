@@ -2,6 +2,7 @@
 pragma solidity 0.8.37;
 
 import {IConunToken} from "../../../contracts/interfaces/IConunToken.sol";
+import {IDisputeGas} from "../../../contracts/interfaces/IDisputeGas.sol";
 import {IMarketTypes} from "../../../contracts/interfaces/IMarketTypes.sol";
 import {ISeed} from "../../../contracts/interfaces/ISeed.sol";
 import {IWorkerRegistry} from "../../../contracts/interfaces/IWorkerRegistry.sol";
@@ -33,6 +34,11 @@ library Deploy {
     ) internal returns (address) {
         address annex = contractNamed("MarketAnnex", abi.encode(setup));
         return contractNamed("JobMarket", abi.encode(annex, feeReceiver, terms));
+    }
+
+    /// @dev What moves take by the rules of `cancun`.
+    function cancunGas() internal pure returns (IDisputeGas.GasParameters memory) {
+        return IDisputeGas.GasParameters(930_000, 235_000, 104_000, 275_000, 22_100, 16);
     }
 
     function contractNamed(string memory name, bytes memory arguments) internal returns (address deployed) {

@@ -54,6 +54,23 @@ contract ShareTest is RegistryTest {
         registry.slashSharing(id, 20e6, FINDER, 0);
     }
 
+    /// @dev An address is stored once under its last bits. Who has the same ones takes nothing of another's, whoever
+    /// came first and whichever entry is burned first.
+    function testFuzz_burn_beneficiariesWhoseAddressesEndAlike(uint8 order) public {
+        address twin = address(uint160(FINDER) | (1 << 100));
+        address[5] memory named = [FINDER, twin, FINDER, address(0), twin];
+        uint256[5] memory entries;
+        for (uint256 i = 0; i < 5; i++) entries[i] = _slash(8e6, named[i], named[i] == address(0) ? 0 : (i + 1) * 1e5);
+        vm.warp(vm.getBlockTimestamp() + 14 days);
+        for (uint256 i = 0; i < 5; i++) _burn(entries[(i + order) % 5]);
+        assertEq(token.balanceOf(FINDER), 4e5 * UNIT, "the first");
+        assertEq(token.balanceOf(twin), 7e5 * UNIT, "its twin");
+        uint256 later = _slash(8e6, FINDER, 1e5);
+        vm.warp(vm.getBlockTimestamp() + 14 days);
+        _burn(later);
+        assertEq(token.balanceOf(FINDER), 5e5 * UNIT, "known from before");
+    }
+
     function test_shareReward_onlyByTheMarketThatSlashed() public {
         uint256 slash = _slash(20e6, FINDER, 5e6);
         _share(OTHER, slash, OTHER, 5e6);

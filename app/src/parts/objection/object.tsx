@@ -82,15 +82,16 @@ async function challenge(job: Job, found: Recheck, address: Address): Promise<vo
 async function object(id: JobId, found: Recheck): Promise<void> {
   const conun = await signer();
   const { client, address = "0x" } = conun;
-  const [job, { gameCost, MOVE_GAS, workingCapital }] = await Promise.all([
+  const [job, { gameCost, getMoveGas, workingCapital }] = await Promise.all([
     conun.attach(id),
     import("@conun/sdk/dispute"),
   ]);
   const [first, ...rest] = await wrongNow(job, found);
   const games = 1 + rest.length;
-  const [{ bonds, total }, held] = await Promise.all([
+  const [{ bonds, total }, held, moves] = await Promise.all([
     workingCapital(client, { games, resolver: job.spec.resolver }),
     client.provider.getBalance(address),
+    getMoveGas(client, { resolver: job.spec.resolver }),
   ]);
   const { coin = "ETH" } = network();
   const text = (wei: bigint): string => `${shortCon(wei, language.value)} ${coin}`;
@@ -111,7 +112,7 @@ async function object(id: JobId, found: Recheck): Promise<void> {
         </>
       ),
       act: t.act,
-      gas: gameCost("challenger", 0n, MOVE_GAS, 1n) * BigInt(games),
+      gas: gameCost("challenger", 0n, moves, 1n) * BigInt(games),
     },
     () => challenge(job, found, address),
   );

@@ -6,16 +6,12 @@ import type { Address } from "../../protocol/primitives.ts";
 import { TxChain } from "../../transactions/chain.ts";
 import { resolverAt } from "../events.ts";
 import { gasOfGame, withRoom } from "../game/cost.ts";
-import { MOVE_GAS, type MoveGas } from "../game/play.ts";
+import type { MoveGas } from "../game/play.ts";
 import type { ResolverRead } from "./call.ts";
+import { getMoveGas, resolverGas } from "./gas.ts";
 
-/**
- * Gas that bonds are reckoned from: three times that of the other side's moves; see `Bonds.sol`. The games of some deployments
- * ask defenders for one as well.
- */
-const BOND_GAS = { challenger: 2_778_000n, defender: 2_055_000n } as const;
-/** Gas that an answer is paid for: one and a half times what it takes; see `Bonds.sol`. */
-const PAID_GAS = 405_000n;
+/** Gas that bonds and the payment of an answer are reckoned from, by resolvers that do not tell theirs. */
+const OLDER_GAS = { challenger: 2_778_000n, defender: 2_055_000n, answer: 405_000n } as const;
 
 /** Wei of the chain's own coin. */
 export interface GetBondsReturn {
@@ -35,14 +31,16 @@ export interface GetBondsReturn {
  */
 export async function getBonds(client: Client, parameters: ResolverRead = {}): Promise<GetBondsReturn> {
   const at = resolverAt(parameters.resolver);
-  const [challenger, defender, fee] = await Promise.all([
+  const [challenger, defender, fee, gas] = await Promise.all([
     readContract(client, at, "challengerBond", [], parameters),
     readContract(client, at, "defenderBond", [], parameters),
     bondFee(client, parameters),
+    resolverGas(client, parameters),
   ]);
   return {
-    challenger: max(challenger, BOND_GAS.challenger * fee),
-    defender: defender === 0n ? 0n : max(defender, BOND_GAS.defender * fee),
+    // Three times what the defence takes; see `Bonds.sol`.
+    challenger: max(challenger, (gas === undefined ? OLDER_GAS.challenger : 3n * gas.defence) * fee),
+    defender: defender === 0n ? 0n : max(defender, OLDER_GAS.defender * fee),
   };
 }
 
@@ -56,11 +54,13 @@ export async function getBonds(client: Client, parameters: ResolverRead = {}): P
  */
 export async function getDemandPayment(client: Client, parameters: ResolverRead = {}): Promise<bigint> {
   const at = resolverAt(parameters.resolver);
-  const [told, fee] = await Promise.all([
+  const [told, fee, gas] = await Promise.all([
     readContract(client, at, "demandPayment", [], parameters),
     bondFee(client, parameters),
+    resolverGas(client, parameters),
   ]);
-  return max(told, PAID_GAS * fee);
+  // One and a half times what it takes.
+  return max(told, gas === undefined ? OLDER_GAS.answer * fee : (3n * gas.answer * fee) / 2n);
 }
 
 /** A side's bond with room for a base fee that rises until the block that includes it. */
@@ -101,7 +101,7 @@ export async function workingCapital(
   client: Client,
   parameters: { readonly games?: number; readonly resolver?: Address | undefined; readonly gas?: MoveGas } = {},
 ): Promise<WorkingCapital> {
-  const { games = 1, resolver, gas = MOVE_GAS } = parameters;
+  const { games = 1, resolver, gas = await getMoveGas(client, { resolver }) } = parameters;
   const [{ challenger }, price] = await Promise.all([getBonds(client, { resolver }), gasPriceOf(client)]);
   const bonds = BigInt(games) * withRoom(challenger);
   const cost = BigInt(games) * gasOfGame("challenger", gas) * price;

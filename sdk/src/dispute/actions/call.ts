@@ -1,12 +1,14 @@
 import type { BytesLike } from "@conun/vm";
 import type { Client } from "../../client/client.ts";
-import type { FunctionName, NamedArguments, ReadOptions } from "../../client/read.ts";
-import { type WriteOptions, type Written, writeContract } from "../../client/write.ts";
+import { encodeCall, type FunctionName, type NamedArguments, type ReadOptions } from "../../client/read.ts";
+import { sendCall, signing, type WriteOptions, type Written } from "../../client/write.ts";
 import type { DemandKind, Game, Opening, Pick as PartPick, Segment } from "../../protocol/dispute.ts";
 import type { JobSpec } from "../../protocol/market.ts";
 import type { Address, Hex } from "../../protocol/primitives.ts";
 import type { Answer, Demand } from "../demand/demand.ts";
 import { resolverAt } from "../events.ts";
+import { cheapestForm } from "../game/packing.ts";
+import { resolverGas } from "./gas.ts";
 
 interface AtResolver {
   /** The job's resolver; the deployment's game if left out. */
@@ -70,12 +72,15 @@ export type ResolverCall<Needed extends keyof ResolverValues, Optional extends k
 export type Called = Written<"disputeGame">;
 
 /** Sends a transaction to the resolver that the parameters name. */
-export function callResolver<F extends FunctionName<"disputeGame">>(
+export async function callResolver<F extends FunctionName<"disputeGame">>(
   client: Client,
   name: F,
   args: NamedArguments<"disputeGame", F>,
   parameters: AtResolver & WriteOptions,
   value?: bigint,
 ): Promise<Called> {
-  return writeContract(client, resolverAt(parameters.resolver), name, args, parameters, value);
+  signing(client);
+  const call = encodeCall("disputeGame", name, args);
+  const data = cheapestForm(name, call, (await resolverGas(client, parameters))?.dataByte);
+  return sendCall(client, resolverAt(parameters.resolver), { kind: name, data }, parameters, value);
 }

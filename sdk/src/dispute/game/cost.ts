@@ -1,6 +1,30 @@
+import { max } from "../../protocol/amounts.ts";
 import type { Side } from "../../protocol/dispute.ts";
-import type { MoveGas } from "./play.ts";
+import { MOVE_GAS, type MoveGas } from "./play.ts";
 import { ROUNDS } from "./rounds.ts";
+
+/** Gas by the rules of a resolver's chain; see `IDisputeGas.GasParameters`. */
+export type ResolverGas = Readonly<Record<"defence" | "open" | "divide" | "answer" | "newWord" | "dataByte", bigint>>;
+
+/** What a resolver says on the chains that {@link MOVE_GAS} is made for. */
+const USUAL = { open: 235_000n, divide: 104_000n, newWord: 22_100n } as const;
+const TRANSACTION_GAS = 21_000n;
+const PICK_BYTES = 900n;
+/** New words of a refutation: what rests in quarantine and for whom, the stake's history, and who is barred. */
+const REFUTATION_WORDS = 4n;
+
+/** Upper estimates of the gas of moves on a chain with these rules. */
+export function moveGasOf({ open, divide, newWord, dataByte }: ResolverGas): MoveGas {
+  const dearer = max(0n, newWord - USUAL.newWord);
+  return {
+    challenge: MOVE_GAS.challenge + dearer,
+    open: (MOVE_GAS.open * open) / USUAL.open,
+    divide: (MOVE_GAS.divide * divide) / USUAL.divide,
+    pick: max(MOVE_GAS.pick, TRANSACTION_GAS + PICK_BYTES * dataByte),
+    prove: MOVE_GAS.prove + REFUTATION_WORDS * dearer,
+    close: MOVE_GAS.close + dearer,
+  };
+}
 
 /** Room for a base fee that rises until the block that includes the move. */
 export const withRoom = (bond: bigint): bigint => (bond * 5n) / 4n;

@@ -74,7 +74,7 @@ export interface Policy {
 
 export type MoveGas = Readonly<Record<"challenge" | "open" | "divide" | "pick" | "prove" | "close", bigint>>;
 
-/** Upper estimates of the gas of moves (docs/design/disputes.md, section 10). */
+/** Upper estimates of the gas of moves by the rules of `cancun`; `getMoveGas` has those of a chain. */
 export const MOVE_GAS: MoveGas = {
   challenge: 130_000n,
   open: 320_000n,

@@ -10,10 +10,12 @@ import { type Hex, sameAddress } from "../../protocol/primitives.ts";
 import { forgetBlocks, seenBlock } from "../../rpc/newest.ts";
 import { MAX_POLLS } from "../../rpc/poll.ts";
 import { gasPriceOf, workingCapital } from "../actions/bonds.ts";
+import { getMoveGas, resolverGas } from "../actions/gas.ts";
 import { getBondCredit } from "../actions/resolver.ts";
 import { feeWorth } from "../game/game-moves.ts";
 import { nextMoves } from "../game/next-moves.ts";
-import { MOVE_GAS, type Move, type Play, type Policy } from "../game/play.ts";
+import { cheapestForm } from "../game/packing.ts";
+import { MOVE_GAS, type Move, type MoveGas, type Play, type Policy } from "../game/play.ts";
 import { keyOf } from "../game/words.ts";
 import { DisputeReader, type Finding, type Seat, type Sight } from "./dispute-reader.ts";
 import { type BookNews, DEEP, GameBook } from "./game-book.ts";
@@ -62,6 +64,8 @@ export class DisputePlayer {
   readonly #next: NextLook;
   /** Games that are none of ours, nor about a result that we have to do with. */
   #others: ReadonlySet<Hex> = new Set();
+  /** Gas of moves on this chain, once the resolver was asked. */
+  #gas: MoveGas = MOVE_GAS;
   #wake = new AbortController();
   #woken = true;
   #head = "";
@@ -174,11 +178,12 @@ export class DisputePlayer {
   /** Wei of the chain's coin that so many challenges at a time take: bonds with room, and the gas of all moves. */
   async workingCapital(games = 1): Promise<bigint> {
     const { client, resolver } = this.#context;
+    this.#gas = await getMoveGas(client, { resolver });
     return (await workingCapital(client, { games, resolver, gas: this.#policy.gas })).total;
   }
 
   get #policy(): Policy {
-    return { minProfit: 0n, gas: MOVE_GAS, ...this.#options.policy };
+    return { minProfit: 0n, gas: this.#gas, ...this.#options.policy };
   }
 
   readonly #tell = (event: PlayerEvent): void => this.#options.onEvent?.(event);
@@ -274,7 +279,8 @@ export class DisputePlayer {
   }
 
   async #play(sight: Sight, block: SeenBlock, gasPrice: bigint, signal: AbortSignal): Promise<Play> {
-    const { client, me } = this.#context;
+    const { client, me, resolver } = this.#context;
+    this.#gas = await getMoveGas(client, { resolver, signal });
     const { reserve = 0n, marginSeconds = client.chainId === LOCAL_CHAIN_ID ? 3 : 300 } = this.#options;
     const balance = await abortable(client.provider.getBalance(me), signal);
     const { defends } = sight;
@@ -289,7 +295,7 @@ export class DisputePlayer {
   }
 
   async #move(move: Move, sight: Sight, block: number, signal: AbortSignal): Promise<void> {
-    const { me } = this.#context;
+    const { client, me, resolver } = this.#context;
     if ("finding" in move) {
       const { jobId, batch, slot, turn } = move.finding;
       const { position, value } = move.deed;
@@ -304,6 +310,7 @@ export class DisputePlayer {
     const call = moveCall(deed, { game: game.game, segment: game.trail.segment, spec, mover: me });
     const value = deed.kind === "open" ? deed.value : 0n;
     const maxFeePerGas = this.#options.maxFeePerGas ?? feeWorth(game, sight.defends.has(game.id), this.#policy.gas);
-    this.#sender.send(key, move, { ...call, value, maxFeePerGas }, block, signal);
+    const data = cheapestForm(call.kind, call.data, (await resolverGas(client, { resolver, signal }))?.dataByte);
+    this.#sender.send(key, move, { ...call, data, value, maxFeePerGas }, block, signal);
   }
 }

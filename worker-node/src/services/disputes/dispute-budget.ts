@@ -1,4 +1,4 @@
-import { type Address, type Client, formatCon, getBonds, MOVE_GAS } from "@conun/sdk";
+import { type Address, type Client, formatCon, getBonds, getMoveGas, type MoveGas } from "@conun/sdk";
 import type { Config } from "../../config/schema.ts";
 import { steadyNow } from "../../steady-time.ts";
 import { challengeCost, challengesLeft, defenceCost, type Prices } from "../../strategy/funds.ts";
@@ -23,7 +23,7 @@ export class DisputeBudget {
   readonly #client: Client;
   readonly #config: Config;
   readonly #resolver: Address | undefined;
-  #prices: Prices | undefined;
+  #prices: (Prices & { readonly moves: MoveGas }) | undefined;
   #readAt = 0;
 
   /** @param resolver The contract whose bonds count; undefined: there are no disputes here. */
@@ -39,11 +39,17 @@ export class DisputeBudget {
     const resolver = this.#resolver;
     if (resolver === undefined || now < this.#readAt + REFRESH_MS) return;
     const client = this.#client;
-    const [{ gasPrice, maxFeePerGas }, { challenger, defender }] = await Promise.all([
+    const [{ gasPrice, maxFeePerGas }, { challenger, defender }, moves] = await Promise.all([
       client.provider.getFeeData(),
       getBonds(client, { resolver, signal }),
+      getMoveGas(client, { resolver, signal }),
     ]);
-    this.#prices = { gasPrice: gasPrice ?? maxFeePerGas ?? 0n, challengerBond: challenger, defenderBond: defender };
+    this.#prices = {
+      gasPrice: gasPrice ?? maxFeePerGas ?? 0n,
+      challengerBond: challenger,
+      defenderBond: defender,
+      moves,
+    };
     this.#readAt = now;
   }
 
@@ -56,9 +62,10 @@ export class DisputeBudget {
   state(balance: bigint, bound: bigint): DisputeFunds | undefined {
     if (this.#prices === undefined) return undefined;
     const { defend, gas, watch } = this.#config;
-    const perDefence = defenceCost(this.#prices, MOVE_GAS, 1);
-    const perChallenge = challengeCost(this.#prices, MOVE_GAS);
-    const defence = defenceCost(this.#prices, MOVE_GAS, defend.games);
+    const { moves } = this.#prices;
+    const perDefence = defenceCost(this.#prices, moves, 1);
+    const perChallenge = challengeCost(this.#prices, moves);
+    const defence = defenceCost(this.#prices, moves, defend.games);
     const everyday = gas.min_balance;
     const challenges = challengesLeft({ balance, everyday, defence, perChallenge, bound, capital: watch.capital });
     const missing = everyday + defence > balance ? everyday + defence - balance : 0n;
