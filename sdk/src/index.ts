@@ -19,6 +19,7 @@ export * from "./client/actions/token.ts";
 export * from "./client/client.ts";
 export type { Cursor } from "./client/events/cursor.ts";
 export { decodeEvent } from "./client/events/decode.ts";
+export { readAgain } from "./client/events/doubts.ts";
 export {
   type EventSpan,
   getMarketEvents,
@@ -28,7 +29,10 @@ export {
 } from "./client/events/get.ts";
 export { type JobPage, type PostedJob, watchJobs } from "./client/events/jobs.ts";
 export type { EventRange } from "./client/events/logs.ts";
-export { requireLogs } from "./client/events/past.ts";
+export { distrustLogs, requireLogs } from "./client/events/proof.ts";
+export { EventReader, type Page, type ReaderOptions } from "./client/events/reader.ts";
+export { contractEvents, type EventSource } from "./client/events/source.ts";
+export { timesOf } from "./client/events/times.ts";
 export { type EventPage, type WatchOptions, watchMarketEvents } from "./client/events/watch.ts";
 export { type ContractArguments, type FunctionName, type ReadOptions, readContract } from "./client/read.ts";
 export { eventsOf, type WriteOptions, type Written, writeContract } from "./client/write.ts";

@@ -11,7 +11,7 @@ import {
 type Said = readonly [code: number, message: string, method?: string];
 
 /** What services say: QuickNode, proxyd, dRPC, Infura, Alchemy, Ankr, public nodes, and the nodes behind them. */
-const SAID: Readonly<Record<Meaning, readonly Said[]>> = {
+const SAID: Readonly<Record<Exclude<Meaning, "logless">, readonly Said[]>> = {
   reverted: [
     [3, "execution reverted: Stopped"],
     [-32015, "VM execution error."],

@@ -7,7 +7,7 @@ import * as sdk from "../src/index.ts";
 
 const KIB = 1024;
 /** Everything but ethers, which most web apps have anyway. */
-const LIMIT = 215 * KIB;
+const LIMIT = 220 * KIB;
 /** With all of ethers that is used. Whoever plays games needs the machine: that is 40 KiB. */
 const LIMIT_WITH_ETHERS = 315 * KIB;
 
@@ -94,6 +94,7 @@ const EXPORTS: readonly string[] = [
   "DEFAULT_LIMITS",
   "DEFAULT_PRICES",
   "DisputePlayer",
+  "EventReader",
   "History",
   "Job",
   "LOCAL_CHAIN_ID",
@@ -146,6 +147,7 @@ const EXPORTS: readonly string[] = [
   "concedeGame",
   "contractErrorCode",
   "contractErrors",
+  "contractEvents",
   "createClient",
   "createTransactionManager",
   "currentAssignments",
@@ -160,6 +162,7 @@ const EXPORTS: readonly string[] = [
   "describeError",
   "describeEvent",
   "disputeActions",
+  "distrustLogs",
   "divideGame",
   "encodeClock",
   "encodeJobSpec",
@@ -271,6 +274,7 @@ const EXPORTS: readonly string[] = [
   "postWithPermit",
   "progressOf",
   "proveGame",
+  "readAgain",
   "readContract",
   "readGame",
   "receiptOf",
@@ -311,6 +315,7 @@ const EXPORTS: readonly string[] = [
   "taskCost",
   "timeoutDemand",
   "timeoutGame",
+  "timesOf",
   "toUnits",
   "tokenActions",
   "traceEvidence",

@@ -124,8 +124,15 @@ describe("RPC addresses", function () {
   });
 
   it("leaves out an address that lags behind the others", async () => {
-    for (let i = 0; i < 10; i++) await anvil.request("evm_mine");
-    a.freeze("0x2");
+    await anvil.request("anvil_mine", "0xa", "0x0");
+    const head = Number(await anvil.request("eth_blockNumber"));
+    a.freeze(`0x${(head - 8).toString(16)}`);
+    const patient = new RpcPool(urls, { ...FAST, checkEveryMs: 0 });
+    await patient.ask(ask("eth_blockNumber"));
+    expect(patient.health()[0], "eight blocks of one second are no lag").to.include({ ok: true });
+    patient.close();
+
+    await anvil.request("anvil_mine", "0x4", "0x2");
     const pool = new RpcPool(urls, { ...FAST, checkEveryMs: 0 });
     const { result } = await pool.ask(ask("eth_blockNumber"));
     expect(Number(result)).to.be.at.least(10);

@@ -1,6 +1,7 @@
 import type { Client } from "../client/client.ts";
 import type { EventSpan } from "../client/events/get.ts";
-import { decodeLogs, logRanges } from "../client/events/logs.ts";
+import { logRanges } from "../client/events/logs.ts";
+import { decodeLog, type EventSource, eventsIn } from "../client/events/source.ts";
 import { type ContractName, loadedContracts } from "../protocol/abi/contracts.ts";
 import type { ContractEvent } from "../protocol/events.ts";
 import type { Address } from "../protocol/primitives.ts";
@@ -30,17 +31,23 @@ export async function* getAllEvents(
   client: Client,
   { fromBlock = client.deployment.block, toBlock, signal }: EventSpan = {},
 ): AsyncGenerator<DeploymentEvents, void, undefined> {
-  const contracts = contractsOf(client);
-  const addresses = [...contracts.keys()] as Address[];
-  for await (const range of logRanges(client, addresses, { fromBlock, toBlock, signal })) {
-    const events = range.logs.flatMap((log) => {
-      const contract = contracts.get(log.address.toLowerCase());
-      if (contract === undefined) return [];
-      return decodeLogs(contract, [log]).map((event) => ({ ...event, contract }) as DeploymentEvent);
-    });
-    events.sort((a, b) => a.log.blockNumber - b.log.blockNumber || a.log.logIndex - b.log.logIndex);
-    yield { events, toBlock: range.toBlock };
+  const source = deploymentEvents(client);
+  for await (const range of logRanges(client, source.queries, { fromBlock, toBlock, signal })) {
+    yield { events: eventsIn(source, range.logs), toBlock: range.toBlock };
   }
+}
+
+/** The events of every contract of the deployment, for an `EventReader`. */
+export function deploymentEvents(client: Client): EventSource<DeploymentEvent> {
+  const contracts = contractsOf(client);
+  return {
+    queries: [{ addresses: [...contracts.keys()] as Address[] }],
+    decode: (log) => {
+      const contract = contracts.get(log.address.toLowerCase());
+      const event = contract && decodeLog(contract, log);
+      return event && ({ ...event, contract } as DeploymentEvent);
+    },
+  };
 }
 
 /** What stands at each address of the deployment, in small letters. */

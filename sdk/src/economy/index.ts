@@ -7,7 +7,7 @@ export type { PaymentStatus, ProposalState, Purpose, SaleStatus } from "../proto
 export { type Asset, COIN, getAsset, getHolding, requireHolding } from "./assets.ts";
 export { type DescribedCall, describeCall, encodeCall, functionsOf, proposable } from "./calls.ts";
 export { economyErrors } from "./errors.ts";
-export { type DeploymentEvent, type DeploymentEvents, getAllEvents } from "./events.ts";
+export { type DeploymentEvent, type DeploymentEvents, deploymentEvents, getAllEvents } from "./events.ts";
 export { type FeeShares, type FeeSplit, getFeeSplit, type SplitFees, splitFees } from "./fees.ts";
 export * from "./permit.ts";
 export * from "./research.ts";

@@ -1,11 +1,9 @@
 import type { Client } from "../client/client.ts";
-import { Trail } from "../client/events/cursor.ts";
 import { anyOf } from "../client/events/decode.ts";
-import { type EventSpan, getMarketEvents, marketTopics } from "../client/events/get.ts";
+import { marketTopics } from "../client/events/get.ts";
 import { postedJob } from "../client/events/jobs.ts";
-import { blockEvents, type EventRange, eventRanges } from "../client/events/logs.ts";
-import { SHALLOW } from "../client/events/past.ts";
-import { type BlockHead, newestBlock } from "../client/head.ts";
+import { EventReader } from "../client/events/reader.ts";
+import { contractEvents } from "../client/events/source.ts";
 import { failure } from "../errors/failure.ts";
 import { sum } from "../protocol/amounts.ts";
 import { isBatchEvent, reduceBatch, untouched } from "../protocol/batch.ts";
@@ -27,8 +25,11 @@ export interface GetJobStateParameters {
   readonly signal?: AbortSignal | undefined;
 }
 
-/** What is read, and from where on. */
-type Wanted = Pick<GetJobStateParameters, "jobId" | "fromBlock" | "batch" | "signal">;
+/** What is told of a job as a whole. */
+const JOB_EVENTS = ["JobPosted", "JobFunded", "JobClosed", "JobRefunded"] as const;
+
+/** Where reading stood when a state was made, and through which client. */
+const readers = new WeakMap<JobState, { readonly client: Client; readonly reader: EventReader<MarketEvent> }>();
 
 /**
  * A job's whole state, derived from its events alone, in bounded ranges of blocks.
@@ -40,129 +41,46 @@ type Wanted = Pick<GetJobStateParameters, "jobId" | "fromBlock" | "batch" | "sig
  * state = await getJobState(client, { jobId, from: state }); // reads new blocks only
  */
 export async function getJobState(client: Client, parameters: GetJobStateParameters): Promise<JobState> {
-  const { from: older, ...wanted } = parameters;
-  const { jobId, fromBlock, batch, signal } = wanted;
-  let from = older;
-  const state = await pollUntilFound(
-    async () => {
-      const read = await readOn(client, wanted, from);
-      if (read === "undone") from = undefined;
-      return read === "undone" ? readOn(client, wanted, undefined).then(asState) : asState(read);
-    },
-    client.pollingMs,
-    signal,
-  );
-  if (state !== undefined) return state;
+  const { jobId, from, fromBlock, batch, signal } = parameters;
+  const kept = from && readers.get(from);
+  const reader = kept?.client === client ? kept.reader.fork() : readerOf(client, parameters);
+  let known = from;
+  const look = async (): Promise<JobState | undefined> => {
+    for await (const { events, cursor, rewoundTo } of reader.read(signal)) {
+      if (known !== undefined && events.length === 0 && rewoundTo === undefined) {
+        known = { ...known, block: cursor.block, blockHash: cursor.hash };
+        continue;
+      }
+      const builder = new JobBuilder(client, rewoundTo === undefined ? known : undefined);
+      const stays = rewoundTo === undefined ? [] : known?.timeline.filter(({ log }) => log.blockNumber <= rewoundTo);
+      for (const event of [...(stays ?? []), ...events]) builder.add(event);
+      known = builder.state(cursor.block, cursor.hash);
+    }
+    return known;
+  };
+  const state = await pollUntilFound(look, client.pollingMs, signal);
+  if (state !== undefined) {
+    if (state !== from) readers.set(state, { client, reader });
+    return state;
+  }
   // What it says was undone for good, or the job was posted again in an earlier block.
   if (from !== undefined || fromBlock !== undefined) return getJobState(client, { jobId, batch, signal });
   throw failure("JOB_UNKNOWN", `No job ${jobId} was posted on chain ${client.chainId}.`);
 }
 
-/** Blocks after which the newest ones are read once more. */
-const AGAIN_AFTER = 8;
-
-const asState = (read: JobState | "undone" | undefined): JobState | undefined => (read === "undone" ? undefined : read);
-
-/**
- * The same job some blocks earlier, by state; undefined: before all blocks. From there on it is read again, for a node
- * that lags leaves events out.
- */
-const settledOf = new WeakMap<JobState, JobState | undefined>();
-
-/**
- * One reading, on top of an older state.
- *
- * @returns undefined where the nodes that answered do not know all that was there before, or have not got the job yet;
- * "undone" where the older state is not of this chain any more.
- */
-async function readOn(
-  client: Client,
-  wanted: Wanted,
-  from: JobState | undefined,
-): Promise<JobState | "undone" | undefined> {
-  const { signal } = wanted;
-  const trail = new Trail(client, undefined);
-  const block = await newestBlock(client, 0, signal);
-  const blockHash = block.hash;
-  if (from?.blockHash === blockHash) return from;
-  if (from !== undefined && block.number < from.block) return undefined;
-  const settled = from !== undefined && settledOf.has(from) ? settledOf.get(from) : from;
-  if (from?.blockHash === block.parentHash && wanted.batch === undefined && block.number % AGAIN_AFTER !== 0) {
-    const next = await readNext(client, wanted, from, block).catch(() => undefined); // a node that has not got it yet
-    signal?.throwIfAborted();
-    if (next !== undefined) {
-      settledOf.set(next, settled);
-      return next;
-    }
-  }
-  const fromBlock =
-    settled === undefined ? (from?.postedBlock ?? wanted.fromBlock ?? client.deployment.block) : settled.block + 1;
-  const [fresh, before] = await Promise.all([
-    eventsIn(client, { ...wanted, fromBlock, toBlock: block.number }),
-    from && trail.hashOf(from.block, signal),
-  ]);
-  if (from !== undefined && before !== from.blockHash) return before === undefined ? undefined : "undone";
-  const known = from === undefined ? 0 : from.timeline.length - (settled?.timeline.length ?? 0);
-  if (fresh.filter(({ log }) => log.blockNumber <= (from?.block ?? 0)).length < known) return undefined;
-  // A reorganisation while it was read mixes two histories: read again.
-  if ((await trail.hashOf(block.number, signal)) !== blockHash) return undefined;
-  const deep = block.number - SHALLOW;
-  const base =
-    deep - fromBlock < SHALLOW ? settled : settle(client, settled, fresh, deep, await trail.hashOf(deep, signal));
-  const builder = new JobBuilder(client, base);
-  for (const event of fresh) if (event.log.blockNumber > (base?.block ?? -1)) builder.add(event);
-  const state = builder.state(block.number, blockHash);
-  if (state !== undefined) settledOf.set(state, base);
-  return state;
-}
-
-/** A state with the block on top of it, which is read alone. */
-async function readNext(
-  client: Client,
-  { jobId, signal }: Wanted,
-  from: JobState,
-  { number, hash }: BlockHead,
-): Promise<JobState | undefined> {
-  const { events } = await blockEvents(client, "market", { topics: marketTopics({ jobId }), number, hash, signal });
-  if (events.length === 0) return { ...from, block: number, blockHash: hash };
-  const builder = new JobBuilder(client, from);
-  for (const event of events) builder.add(event);
-  return builder.state(number, hash);
-}
-
-/** The state at a block that is so deep that all nodes have it; the older one if the job was not there yet. */
-function settle(
-  client: Client,
-  settled: JobState | undefined,
-  fresh: readonly MarketEvent[],
-  deep: number,
-  hash: Hex | undefined,
-): JobState | undefined {
-  if (hash === undefined) return settled;
-  const builder = new JobBuilder(client, settled);
-  for (const event of fresh) if (event.log.blockNumber <= deep) builder.add(event);
-  return builder.state(deep, hash) ?? settled;
-}
-
-async function eventsIn(
-  client: Client,
-  { jobId, batch, ...span }: Pick<Wanted, "jobId" | "batch"> & EventSpan & { readonly fromBlock: number },
-): Promise<MarketEvent[]> {
-  if (batch === undefined) return gather(getMarketEvents(client, { jobId, ...span }));
-  const both = await Promise.all([
-    gather(getMarketEvents(client, { jobId, names: JOB_EVENTS, ...span })),
-    gather(eventRanges(client, "market", { topics: [undefined, [jobId], anyOf([batch])], ...span })),
-  ]);
-  return both.flat().sort((a, b) => a.log.blockNumber - b.log.blockNumber || a.log.logIndex - b.log.logIndex);
-}
-
-/** What is told of a job as a whole. */
-const JOB_EVENTS = ["JobPosted", "JobFunded", "JobClosed", "JobRefunded"] as const;
-
-async function gather(ranges: AsyncIterable<EventRange<"market">>): Promise<MarketEvent[]> {
-  const all: MarketEvent[] = [];
-  for await (const { events } of ranges) all.push(...events);
-  return all;
+function readerOf(client: Client, { jobId, from, fromBlock, batch }: GetJobStateParameters): EventReader<MarketEvent> {
+  const source =
+    batch === undefined
+      ? contractEvents(client, "market", marketTopics({ jobId }))
+      : contractEvents(client, "market", marketTopics({ jobId, names: JOB_EVENTS }), [
+          undefined,
+          [jobId],
+          anyOf([batch]),
+        ]);
+  return new EventReader(client, source, {
+    cursor: from && { block: from.block, hash: from.blockHash },
+    fromBlock: from?.postedBlock ?? fromBlock ?? client.deployment.block,
+  });
 }
 
 /** Collects events into a job's state. */

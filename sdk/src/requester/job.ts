@@ -1,7 +1,7 @@
 import { abortable } from "../abort.ts";
 import type { Client } from "../client/client.ts";
+import { SHALLOW } from "../client/events/depth.ts";
 import type { PostedJob } from "../client/events/jobs.ts";
-import { SHALLOW } from "../client/events/past.ts";
 import { blockAt, newestBlock } from "../client/head.ts";
 import { chainTime } from "../client/time.ts";
 import { signing, type WriteOptions, type Written } from "../client/write.ts";

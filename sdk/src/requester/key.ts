@@ -11,9 +11,11 @@ import {
 import { abortable } from "../abort.ts";
 import { getJob } from "../client/actions/market/jobs.ts";
 import type { Client } from "../client/client.ts";
+import { deepBlock, SHALLOW } from "../client/events/depth.ts";
 import { type PostedJob, postedJob } from "../client/events/jobs.ts";
 import { eventsNamed } from "../client/events/logs.ts";
-import { requireLogs, SHALLOW } from "../client/events/past.ts";
+import { requireLogs } from "../client/events/proof.ts";
+import { newestBlock } from "../client/head.ts";
 import { eventsOf } from "../client/write.ts";
 import { failure } from "../errors/failure.ts";
 import type { MarketEvent } from "../protocol/events.ts";
@@ -55,10 +57,16 @@ export async function findBySalt(
   await nothingPending(client, requester, signal);
   const { deployment } = client;
   await requireLogs(client, deployment.block, { again: true, signal });
-  const span = { fromBlock: deployment.block, signal };
-  for await (const event of eventsNamed(client, "market", ["JobPosted"], [undefined, [requester]], span)) {
-    const job = withSalt(client, [event], salt);
-    if (job !== undefined) return job;
+  const head = await newestBlock(client, 0, signal);
+  // Where blocks come fast a node may lack more of them than the transactions tell of: these are asked for many times.
+  const unsure = (await deepBlock(client, head, signal)) + 1;
+  const again = unsure < head.number - SHALLOW ? Array<number>(MAX_POLLS).fill(unsure) : [];
+  for (const fromBlock of [deployment.block, ...again]) {
+    const span = { fromBlock, signal };
+    for await (const event of eventsNamed(client, "market", ["JobPosted"], [undefined, [requester]], span)) {
+      const job = withSalt(client, [event], salt);
+      if (job !== undefined) return job;
+    }
   }
   await requireLogs(client, deployment.block, { again: true, signal });
   for await (const receipt of newestReceipts(client, requester, signal)) {

@@ -17,6 +17,8 @@ export type Meaning =
   | "behind"
   /** The node has not got it any more. */
   | "pruned"
+  /** It leaves out logs that it must have. */
+  | "logless"
   /** More than is given at once: ask for less. */
   | "tooMuch"
   /** A no that every node would give. */
@@ -105,6 +107,7 @@ export function isSilence(meaning: Meaning): boolean {
 export const SILENCE_HINTS: Readonly<Partial<Record<Meaning, string>>> = {
   limited: "The service allows fewer requests: wait, take a larger plan, or add another RPC address.",
   behind: "The node lags behind the chain: wait, or add another RPC address.",
+  logless: "The node leaves out logs: add another RPC address, and tell whoever runs this one.",
   pruned: "The node has deleted blocks of the past: add an RPC address of a node that keeps them (an archive).",
 };
 

@@ -5,7 +5,7 @@ import type { EndpointError, RpcAnswer, RpcPayload, Transport } from "./transpor
 /** How one RPC address is doing. */
 export interface EndpointHealth {
   readonly url: string;
-  /** False while it is left out because it failed or lags behind. */
+  /** False while it is left out because it failed, lags behind, or leaves out logs. */
   readonly ok: boolean;
   /** Newest block that it has shown; undefined before the first look. */
   readonly head: number | undefined;
@@ -14,10 +14,31 @@ export interface EndpointHealth {
   /** Failures in all. */
   readonly errors: number;
   readonly lastError: string | undefined;
+  /** Why it is not asked for logs, while that is so. */
+  readonly lacksLogs?: string;
+}
+
+/** A block of which an address told fewer logs than there are. */
+export interface LogWitness {
+  readonly hash: string;
+  /** Logs that it has, at least. */
+  readonly logs: number;
+}
+
+/** Why an address is not asked for logs; times are steady. */
+interface Distrust {
+  readonly reason: string;
+  readonly witness: LogWitness | undefined;
+  readonly until: number;
+  askAt: number;
 }
 
 const COOL_DOWN_MS = 1_000;
 const MAX_COOL_DOWN_MS = 30_000;
+/** Milliseconds for which logs are not believed: where no block can clear the address, and where one can, unless it does. */
+const DISTRUST_MS = { plain: 60_000, witnessed: 900_000 } as const;
+/** Milliseconds between two questions about that block. */
+const WITNESS_MS = 5_000;
 
 /** One RPC address with what is known of its health. */
 export class Endpoint {
@@ -30,6 +51,7 @@ export class Endpoint {
   #coolUntil = 0;
   #toldUntil = 0;
   #lastError: string | undefined;
+  #distrust: Distrust | undefined;
 
   constructor(url: string, timeoutMs: number) {
     this.url = url;
@@ -74,10 +96,38 @@ export class Endpoint {
     this.#coolUntil = this.#toldUntil;
   }
 
+  /** Takes in that it left out logs. */
+  lacksLogs(reason: string, witness: LogWitness | undefined, now: number): void {
+    this.#errors++;
+    this.#lastError = reason;
+    const until = now + DISTRUST_MS[witness === undefined ? "plain" : "witnessed"];
+    this.#distrust = { reason, witness, until, askAt: now + WITNESS_MS };
+  }
+
+  /** Whether its logs are believed. */
+  tellsLogs(now: number): boolean {
+    return this.#distrust === undefined || now >= this.#distrust.until;
+  }
+
+  /** Asks for the logs that it left out, from time to time, and believes it again once it tells them. */
+  async retryLogs(now: number, signal: AbortSignal): Promise<void> {
+    const distrust = this.#distrust;
+    if (distrust?.witness === undefined || now < distrust.askAt || this.tellsLogs(now)) return;
+    distrust.askAt = now + WITNESS_MS;
+    const params = [{ blockHash: distrust.witness.hash }];
+    const answer = await this.ask({ id: 0, jsonrpc: "2.0", method: "eth_getLogs", params }, signal).catch(
+      () => undefined,
+    );
+    const isWhole = Array.isArray(answer?.result) && answer.result.length >= distrust.witness.logs;
+    if (isWhole && this.#distrust === distrust) this.#distrust = undefined;
+  }
+
   health(now: number): EndpointHealth {
+    const reason = this.tellsLogs(now) ? undefined : this.#distrust?.reason;
     return {
+      ...(reason === undefined ? {} : { lacksLogs: reason }),
       url: this.url,
-      ok: this.ready(now),
+      ok: this.ready(now) && reason === undefined,
       head: this.#head,
       latencyMs: this.#latency,
       errors: this.#errors,

@@ -2,7 +2,7 @@ import { sleep } from "../abort.ts";
 import { failure } from "../errors/failure.ts";
 import { steadyNow } from "../steady-time.ts";
 import { type Meaning, meaningOfBroadcast, SILENCE_HINTS } from "./answers.ts";
-import { Endpoint, type EndpointHealth } from "./endpoint.ts";
+import { Endpoint, type EndpointHealth, type LogWitness } from "./endpoint.ts";
 import { EndpointError, type RpcAnswer, type RpcPayload } from "./transport.ts";
 
 /** How a pool of RPC addresses behaves. */
@@ -13,7 +13,7 @@ export interface RpcPoolOptions {
   readonly rounds?: number;
   /** Milliseconds before the second round, doubled for each further one; 250. */
   readonly backoffMs?: number;
-  /** Blocks that an address may be behind the best one before it is left out; 3. */
+  /** Blocks that an address may be behind the best one before it is left out; if left out, 3 that took more than 6 seconds. */
   readonly maxLag?: number;
   /** Milliseconds between two looks at every address's head; 15,000. */
   readonly checkEveryMs?: number;
@@ -23,6 +23,8 @@ export interface RpcPoolOptions {
 const ONCE = /^(eth_sendTransaction|eth_sign|personal_|wallet_)/;
 /** Rounds in which a block is waited for that a node has not got yet. */
 const ROUNDS_BEHIND = 12;
+/** How far an address may be behind the best one, where nobody says: both has to be exceeded. */
+const LAG = { blocks: 3, seconds: 6 } as const;
 /** Milliseconds that a service may ask to be left alone before that is an error. */
 const LONGEST_WAIT_MS = 60_000;
 
@@ -32,10 +34,12 @@ const LONGEST_WAIT_MS = 60_000;
  */
 export class RpcPool {
   readonly #endpoints: readonly Endpoint[];
-  readonly #options: Required<RpcPoolOptions>;
+  readonly #options: RpcPoolOptions & Required<Omit<RpcPoolOptions, "maxLag">>;
   readonly #closed = new AbortController();
   #current = 0;
   #checkedAt = 0;
+  /** The address that told the last logs. */
+  #logsFrom: Endpoint | undefined;
 
   /** @throws ConunError `ARGUMENT_INVALID` if there is no address, or one that is neither http(s) nor ws(s). */
   constructor(urls: readonly string[], options: RpcPoolOptions = {}) {
@@ -44,7 +48,7 @@ export class RpcPool {
       if (/^(https?|wss?):\/\/./.test(url) && URL.canParse(url)) continue;
       throw failure("ARGUMENT_INVALID", `rpc: "${url}" is not an http(s) or ws(s) address.`);
     }
-    this.#options = { timeoutMs: 15_000, rounds: 4, backoffMs: 250, maxLag: 3, checkEveryMs: 15_000, ...options };
+    this.#options = { timeoutMs: 15_000, rounds: 4, backoffMs: 250, checkEveryMs: 15_000, ...options };
     this.#endpoints = [...new Set(urls)].map((url) => new Endpoint(url, this.#options.timeoutMs));
   }
 
@@ -52,6 +56,11 @@ export class RpcPool {
   health(): readonly EndpointHealth[] {
     const now = steadyNow();
     return this.#endpoints.map((endpoint) => endpoint.health(now));
+  }
+
+  /** Stops asking the address that told the last logs for any, until it tells those of the witness. */
+  lacksLogs(reason: string, witness?: LogWitness): void {
+    this.#logsFrom?.lacksLogs(reason, witness, steadyNow());
   }
 
   /** Interrupts every request, and ends every connection. */
@@ -65,17 +74,23 @@ export class RpcPool {
     const { rounds, backoffMs, checkEveryMs } = this.#options;
     const signal = this.#closed.signal;
     if (this.#endpoints.length > 1 && steadyNow() - this.#checkedAt > checkEveryMs) await this.#compareHeads(signal);
+    const isLogs = payload.method === "eth_getLogs";
+    if (isLogs) for (const endpoint of this.#endpoints) void endpoint.retryLogs(steadyNow(), signal);
     let last: EndpointError | undefined;
     let unsure = false;
     let behind = 0;
     for (let round = 0; round < rounds; round++) {
+      if (isLogs && this.#isLogless()) throw this.#unavailable(payload.method, "logless");
       const told = this.#toldMs();
       if (told > LONGEST_WAIT_MS) break;
       const pause = Math.max(told, round > 0 ? backoffMs * 2 ** (round - 1) : behind > 0 ? backoffMs : 0);
       if (pause > 0) await sleep(pause, signal);
       for (const [index, endpoint] of this.#candidates(round > 0)) {
+        if (isLogs && !endpoint.tellsLogs(steadyNow())) continue;
         try {
           const answer = await endpoint.ask(payload, signal);
+          if (isLogs && !endpoint.tellsLogs(steadyNow())) continue;
+          if (isLogs) this.#logsFrom = endpoint;
           if (index !== this.#current && endpoint.ready(steadyNow())) this.#current = index;
           // An address that did not answer may have the transaction: what another one says of it then is no refusal.
           if (unsure && answer.error != null && meaningOfBroadcast(answer.error) !== "accepted") {
@@ -94,6 +109,13 @@ export class RpcPool {
       if (last?.meaning === "behind" && ++behind < ROUNDS_BEHIND) round--;
     }
     throw this.#unavailable(payload.method, unsure ? "unanswered" : last?.meaning);
+  }
+
+  /** Whether an address leaves out logs, and no other one can be asked for them now. */
+  #isLogless(): boolean {
+    const now = steadyNow();
+    const believed = this.#endpoints.filter((endpoint) => endpoint.tellsLogs(now));
+    return believed.length < this.#endpoints.length && !believed.some((endpoint) => endpoint.ready(now));
   }
 
   /** Milliseconds until the first address may be asked again, where all asked to be left alone. */
@@ -127,9 +149,14 @@ export class RpcPool {
     );
     await Promise.race([Promise.all(looks), sleep(Math.min(2_000, this.#options.timeoutMs), signal)]);
     const best = Math.max(...ready.map((endpoint) => endpoint.head ?? 0));
+    const leader = ready.find(({ head }) => head === best);
+    const { maxLag } = this.#options;
     for (const endpoint of ready) {
       const lag = best - (endpoint.head ?? best);
-      if (lag > this.#options.maxLag) endpoint.coolDown(`${lag} blocks behind the other addresses`, steadyNow());
+      if (lag <= (maxLag ?? LAG.blocks)) continue;
+      if (maxLag === undefined && leader && (await secondsBetween(leader, best - lag, best, signal)) <= LAG.seconds)
+        continue;
+      endpoint.coolDown(`${lag} blocks behind the other addresses`, steadyNow());
     }
   }
 
@@ -141,6 +168,19 @@ export class RpcPool {
       details: { method, meaning },
     });
   }
+}
+
+/** Seconds from one block to another, as an address tells them; not a number if it does not. */
+async function secondsBetween(endpoint: Endpoint, from: number, to: number, signal: AbortSignal): Promise<number> {
+  const timeOf = async (block: number): Promise<number> => {
+    const params = [`0x${block.toString(16)}`, false];
+    const answer = await endpoint.ask({ id: 0, jsonrpc: "2.0", method: "eth_getBlockByNumber", params }, signal);
+    return Number((answer.result as { readonly timestamp?: string } | null)?.timestamp);
+  };
+  return Promise.all([timeOf(from), timeOf(to)]).then(
+    ([earlier, later]) => later - earlier,
+    () => Number.NaN,
+  );
 }
 
 /** An address without user, password, path and query, which often hold an access key. */

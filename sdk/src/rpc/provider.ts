@@ -5,6 +5,8 @@ import {
   type JsonRpcError,
   type JsonRpcPayload,
   type JsonRpcResult,
+  type Log,
+  type LogParams,
   Network,
   type Provider,
   TransactionReceipt,
@@ -43,6 +45,12 @@ class PoolProvider extends JsonRpcApiProvider {
     const { l1Fee } = value as { l1Fee?: unknown };
     const receipt = super._wrapTransactionReceipt(value, network);
     return typeof l1Fee === "string" ? new RollupReceipt(receipt, this, BigInt(l1Fee)) : receipt;
+  }
+
+  override _wrapLog(value: LogParams, network: Network): Log {
+    // Nodes that do not know a block's time leave it out, or say zero.
+    const time = Number((value as { blockTimestamp?: unknown }).blockTimestamp) || undefined;
+    return Object.assign(super._wrapLog(value, network), { time });
   }
 
   override async _send(payload: JsonRpcPayload | JsonRpcPayload[]): Promise<(JsonRpcResult | JsonRpcError)[]> {

@@ -59,6 +59,7 @@ export async function askLagging(ask: Upstream, request: RpcRequest, faults: Nod
       { ...query, toBlock: lacks(query.toBlock) || !isNumber(query.toBlock) ? hex(head) : query.toBlock },
     ]);
   }
+  if (method === "eth_getBlockReceipts" && lacks(params[0])) return { result: null };
   const at = BLOCK_AT[method];
   if (at !== undefined) {
     const block = params[at] ?? "latest";

@@ -12,8 +12,16 @@ export interface ServiceFaults extends Partial<NodeFaults> {
   readonly hides?: readonly string[];
   /** Newest blocks whose state its nodes still have, if a client is named. */
   readonly keepsStates?: number;
-  /** Logs of older blocks than these newest are gone: the answer is empty. */
+  /** Logs of older blocks than these newest are gone, with their receipts: the answer is empty. */
   readonly keepsLogs?: number;
+  /** Logs that `eth_getLogs` leaves out without a word. */
+  readonly omitsLogs?: "all" | "half";
+  /** Whether its headers say nothing of logs. */
+  readonly noBlooms?: boolean;
+  /** Addresses whose logs it gives at once. */
+  readonly logAddresses?: number;
+  /** Makes the balancer choose otherwise. */
+  readonly seed?: number;
   /** Whether it lacks the chain's first block, as nodes do that began at a later one. */
   readonly headless?: boolean;
   /** Blocks whose logs it gives at once. */
@@ -50,7 +58,7 @@ export class RpcService {
   readonly #target: string;
   readonly #server: Server;
   readonly #receiptsSeen = new Map<string, number>();
-  #random = 1;
+  #random: number;
   #requests = 0;
   #broadcasts = 0;
   #second = 0;
@@ -59,6 +67,7 @@ export class RpcService {
   private constructor(target: string, faults: ServiceFaults) {
     this.#target = target;
     this.faults = faults;
+    this.#random = faults.seed ?? 1;
     this.#server = createServer((request, response) => {
       this.#serve(request, response).catch((error: Error) => response.writeHead(502).end(error.message));
     });
@@ -124,6 +133,17 @@ export class RpcService {
   }
 
   async #answer(request: RpcRequest, lags: boolean): Promise<RpcReply> {
+    const { omitsLogs, noBlooms = false } = this.faults;
+    const reply = await this.#fromNode(request, lags);
+    if (!("result" in reply) || reply.result === null) return reply;
+    if (request.method === "eth_getLogs" && omitsLogs !== undefined) {
+      return { result: (reply.result as unknown[]).filter((_, i) => omitsLogs === "half" && i % 2 === 1) };
+    }
+    const isHeader = noBlooms && request.method === "eth_getBlockByNumber";
+    return isHeader ? { result: { ...(reply.result as object), logsBloom: undefined } } : reply;
+  }
+
+  async #fromNode(request: RpcRequest, lags: boolean): Promise<RpcReply> {
     const { lag = 0, client, receiptsAfterMs = 0, keepsLogs, l1Fee } = this.faults;
     const { beyond = client === undefined ? "empty" : "error" } = this.faults;
     const lacking = this.#lacking(request);
@@ -136,7 +156,7 @@ export class RpcService {
       this.#receiptsSeen.set(hash, since);
       if (Date.now() < since + receiptsAfterMs) return { result: null };
     }
-    if (request.method === "eth_getLogs" && keepsLogs !== undefined) {
+    if (/^eth_get(Logs|BlockReceipts)$/.test(request.method) && keepsLogs !== undefined) {
       const oldest = Number(resultOf(await this.#ask("eth_blockNumber", []))) - keepsLogs;
       const { result } = (await this.#ask(request.method, request.params)) as { result?: { blockNumber: string }[] };
       return { result: (result ?? []).filter(({ blockNumber }) => Number(blockNumber) > oldest) };
@@ -151,12 +171,15 @@ export class RpcService {
 
   /** What a plan does not give, or a node does not have. */
   #lacking({ method, params }: RpcRequest): RpcReply | undefined {
-    const { headless = false, logSpan = Infinity, hides = [] } = this.faults;
+    const { headless = false, logSpan = Infinity, logAddresses = Infinity, hides = [] } = this.faults;
     const [first] = params;
     if (hides.includes(method)) return { result: null };
     if (headless && method === "eth_getBlockByNumber" && Number(first) === 0) return { result: null };
     if (method !== "eth_getLogs") return undefined;
-    const { fromBlock, toBlock } = first as { readonly fromBlock?: string; readonly toBlock?: string };
+    const { address, fromBlock, toBlock } = first as Readonly<Record<string, unknown>>;
+    if (Array.isArray(address) && address.length > logAddresses) {
+      return { error: { code: -32602, message: `A maximum of ${logAddresses} addresses is allowed` } };
+    }
     if (!(Number(toBlock) - Number(fromBlock) >= logSpan)) return undefined;
     const message = `You can make eth_getLogs requests with up to a ${logSpan} block range.`;
     return { error: { code: -32600, message } };

@@ -1,16 +1,20 @@
-import type { LogPlace } from "../../protocol/events.ts";
-import { SHALLOW } from "./past.ts";
+import type { ChainLog } from "./source.ts";
 
 /** How many events were told of the newest blocks. */
 export interface Told {
-  /** The first block that is read again. */
+  /** The first block that is read again: all before it are deep. */
   readonly from: number;
   /** Numbers of events, by block; none where a block is left out. */
   readonly counts: Readonly<Record<number, number>>;
 }
 
-/** Events as far as their places count. */
-type Placed = readonly { readonly log: Pick<LogPlace, "blockNumber"> }[];
+/** Where what a node says now is not what was told. */
+export interface Difference {
+  /** The first block that differs. */
+  readonly block: number;
+  /** A block of which it says less, and how many were told of that one. */
+  readonly less: { readonly block: number; readonly told: number } | undefined;
+}
 
 /**
  * Remembers what was told of the newest blocks, which are read again until they are deep: a node that has not got a block
@@ -35,10 +39,10 @@ export class Recent {
     return this.#from;
   }
 
-  /** Takes in what was told, up to a block. */
-  add(events: Placed, upTo: number): void {
-    for (const [block, count] of countOf(events)) this.#counts.set(block, count);
-    this.#from = Math.max(this.#from, upTo - SHALLOW + 1);
+  /** Takes in what was told. @param deep A block up to which all were just read, and are deep. */
+  add(logs: readonly ChainLog[], deep: number): void {
+    for (const [block, count] of countOf(logs)) this.#counts.set(block, count);
+    this.#from = Math.max(this.#from, deep + 1);
     for (const block of this.#counts.keys()) if (block < this.#from) this.#counts.delete(block);
   }
 
@@ -48,25 +52,21 @@ export class Recent {
     for (const block of this.#counts.keys()) if (block > above) this.#counts.delete(block);
   }
 
-  /**
-   * Compares what was told of some blocks with what is there now.
-   *
-   * @returns The first block that differs, and whether the node knows less than was told: then it lags.
-   */
-  compare(events: Placed, from: number, to: number): { readonly block: number; readonly less: boolean } | undefined {
-    const now = countOf(events);
-    const blocks = [...new Set([...now.keys(), ...this.#counts.keys()])].filter(
-      (block) => block >= from && block <= to,
-    );
-    const differing = blocks.filter((block) => now.get(block) !== this.#counts.get(block)).sort((a, b) => a - b);
-    const [block] = differing;
-    if (block === undefined) return undefined;
-    return { block, less: differing.some((one) => (now.get(one) ?? 0) < (this.#counts.get(one) ?? 0)) };
+  /** Compares what was told of some blocks with what is there now. */
+  compare(logs: readonly ChainLog[], from: number, to: number): Difference | undefined {
+    if (from > to) return undefined;
+    const now = countOf(logs);
+    const differing = [...new Set([...now.keys(), ...this.#counts.keys()])]
+      .filter((block) => block >= from && block <= to && now.get(block) !== this.#counts.get(block))
+      .sort((a, b) => a - b)
+      .map((block) => ({ block, told: this.#counts.get(block) ?? 0 }));
+    const [first] = differing;
+    return first && { block: first.block, less: differing.find(({ block, told }) => (now.get(block) ?? 0) < told) };
   }
 }
 
-function countOf(events: Placed): Map<number, number> {
+function countOf(logs: readonly ChainLog[]): Map<number, number> {
   const counts = new Map<number, number>();
-  for (const { log } of events) counts.set(log.blockNumber, (counts.get(log.blockNumber) ?? 0) + 1);
+  for (const { blockNumber } of logs) counts.set(blockNumber, (counts.get(blockNumber) ?? 0) + 1);
   return counts;
 }

@@ -1,8 +1,11 @@
-import { type Cursor, Trail as Places } from "../../client/events/cursor.ts";
-import { SHALLOW } from "../../client/events/past.ts";
+import { topicsOf } from "../../client/events/decode.ts";
+import { EventReader } from "../../client/events/reader.ts";
+import { contractEvents } from "../../client/events/source.ts";
+import type { BlockHead } from "../../client/head.ts";
 import type { Game } from "../../protocol/dispute.ts";
+import type { DisputeEvent } from "../../protocol/events.ts";
 import type { Hex } from "../../protocol/primitives.ts";
-import { gameOf, getDisputeEvents } from "../events.ts";
+import { gameOf, resolverAt } from "../events.ts";
 import type { PlayerContext } from "./player-types.ts";
 
 /** A game that was begun. */
@@ -21,94 +24,65 @@ const MOVES = ["PositionChallenged", "PositionOpened", "SegmentDivided", "PartPi
 /** Games of which something is new; `all`: blocks were undone, or somebody else defends. */
 export type BookNews = ReadonlySet<Hex> | "all";
 
-/** Blocks after which an end counts as one that is never undone. */
-export const DEEP = 128;
-
-/**
- * All games of a resolver, as its events tell them. Blocks that are undone are read again, and so are the newest ones each
- * time: a node that lags says that nothing happened in a block that it has not got.
- */
+/** All games of a resolver, as its events tell them. */
 export class GameBook {
-  readonly #context: PlayerContext;
-  readonly #places: Places;
+  readonly #reader: EventReader<DisputeEvent>;
   readonly #games = new Map<Hex, ListedGame>();
-  /** Events that were told, with their blocks, as long as these are read again. */
-  readonly #told = new Map<string, number>();
-  readonly #first: number;
-  #next: number;
-  #head = 0;
+  /** What was read, and not handed out yet: a reading may fail half way. */
+  #news: Set<Hex> | "all" = new Set();
 
   /** @param fromBlock The first block in which a game may have begun. */
-  constructor(context: PlayerContext, fromBlock: number) {
-    this.#context = context;
-    this.#places = new Places(context.client, undefined);
-    this.#first = fromBlock;
-    this.#next = fromBlock;
+  constructor({ client, resolver }: PlayerContext, fromBlock: number) {
+    const source = contractEvents(client, resolverAt(resolver), [topicsOf("disputeGame", [...MOVES, "DefenderSet"])]);
+    this.#reader = new EventReader(client, source, { fromBlock });
   }
 
   get games(): readonly ListedGame[] {
     return [...this.#games.values()];
   }
 
+  /** Whether a block is so old that it is never undone. */
+  isDeep(block: number): boolean {
+    return block < this.#reader.unsureFrom;
+  }
+
   /** Whether a game ended so long ago that nothing about it can change. */
   isDone({ overAt }: ListedGame): boolean {
-    return overAt !== undefined && overAt + DEEP <= this.#head;
+    return overAt !== undefined && this.isDeep(overAt);
   }
 
   /** The first block of which anything is still needed: games that run began there or later. */
   get resumeBlock(): number {
-    let first = this.#again;
+    let first = this.#reader.unsureFrom;
     for (const game of this.#games.values()) if (!this.isDone(game)) first = Math.min(first, game.block);
     return first;
   }
 
-  /** Where the newest blocks begin, which are read again. */
-  get #again(): number {
-    return Math.max(this.#first, this.#next - SHALLOW);
+  /** Reads on, up to a block, and says what is new since the last time. */
+  async read(head: BlockHead, signal?: AbortSignal): Promise<BookNews> {
+    for await (const { events, rewoundTo } of this.#reader.read(signal, { head })) {
+      if (rewoundTo !== undefined) this.#undo(rewoundTo);
+      for (const event of events) this.#add(event);
+    }
+    const news = this.#news;
+    this.#news = new Set();
+    return news;
   }
 
-  /** Reads on, up to a block, and says what is new since the last time. */
-  async read(head: Cursor & { readonly parentHash: Hex }, signal?: AbortSignal): Promise<BookNews> {
-    this.#head = head.block;
-    const { last } = this.#places;
-    const news = new Set<Hex>();
-    if (last?.hash === head.hash) return news;
-    let isAll = false;
-    if (last !== undefined && last.hash !== head.parentHash) {
-      const undone = await this.#places.rewind(head.block, signal);
-      if (undone !== undefined) this.#undo(undone);
-      isAll = undone !== undefined;
+  #add(event: DisputeEvent): void {
+    if (event.name === "DefenderSet") this.#news = "all";
+    else if ("id" in event && this.#news !== "all") this.#news.add(event.id);
+    const { blockNumber: block } = event.log;
+    if (event.name === "PositionChallenged") {
+      this.#games.set(event.id, { id: event.id, game: gameOf(event), block, overAt: undefined });
+    } else if (event.name === "GameOver") {
+      const known = this.#games.get(event.id);
+      if (known !== undefined) this.#games.set(event.id, { ...known, overAt: block });
     }
-    const { client, resolver } = this.#context;
-    const span = { resolver, fromBlock: this.#again, toBlock: head.block, signal };
-    for await (const { events, toBlock } of getDisputeEvents(client, { names: [...MOVES, "DefenderSet"], ...span })) {
-      for (const event of events) {
-        const { blockHash, blockNumber, logIndex } = event.log;
-        const name = `${blockHash}/${logIndex}`;
-        if (!this.#told.has(name)) {
-          if (event.name === "DefenderSet") isAll = true;
-          else if ("id" in event) news.add(event.id);
-        }
-        this.#told.set(name, blockNumber);
-        if (event.name === "PositionChallenged") {
-          const { id, log } = event;
-          const overAt = this.#games.get(id)?.overAt;
-          this.#games.set(id, { id, game: gameOf(event), block: log.blockNumber, overAt });
-        } else if (event.name === "GameOver") {
-          const { id, log } = event;
-          const known = this.#games.get(id);
-          if (known !== undefined) this.#games.set(id, { ...known, overAt: log.blockNumber });
-        }
-      }
-      this.#next = Math.max(this.#next, toBlock + 1);
-    }
-    if (head.block >= (this.#places.last?.block ?? 0)) this.#places.push({ block: head.block, hash: head.hash });
-    for (const [name, block] of this.#told) if (block < this.#again) this.#told.delete(name);
-    return isAll ? "all" : news;
   }
 
   #undo(block: number): void {
-    this.#next = block + 1;
+    this.#news = "all";
     for (const game of [...this.#games.values()]) {
       if (game.block > block) this.#games.delete(game.id);
       else if (game.overAt !== undefined && game.overAt > block) {

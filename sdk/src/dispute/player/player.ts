@@ -18,7 +18,7 @@ import { cheapestForm } from "../game/packing.ts";
 import { MOVE_GAS, type Move, type MoveGas, type Play, type Policy } from "../game/play.ts";
 import { keyOf } from "../game/words.ts";
 import { DisputeReader, type Finding, type Seat, type Sight } from "./dispute-reader.ts";
-import { type BookNews, DEEP, GameBook } from "./game-book.ts";
+import { type BookNews, GameBook } from "./game-book.ts";
 import { GameKnowledge } from "./knowledge.ts";
 import { NextLook } from "./next-look.ts";
 import { PlayedGames } from "./played-games.ts";
@@ -221,8 +221,7 @@ export class DisputePlayer {
     if (block.hash === this.#head && !this.#woken && !isDue) return;
     const woken = this.#woken;
     this.#woken = false;
-    const place = { block: block.number, hash: block.hash, parentHash: block.parentHash };
-    const news = await this.#book.read(place, signal);
+    const news = await this.#book.read(block, signal);
     if (news === "all") this.#reader.forget();
     if (!this.#isIdle && (woken || this.#concerns(news) || this.#next.isDue(block.timestamp))) {
       const sight = await this.#reader.look(block.number, [...this.#findings.values()], signal);
@@ -264,7 +263,7 @@ export class DisputePlayer {
       }
       const since = this.#past.get(key) ?? block;
       this.#past.set(key, since);
-      if (since + DEEP > block) continue;
+      if (!this.#book.isDeep(since)) continue;
       this.#past.delete(key);
       this.#findings.delete(key);
     }

@@ -1,5 +1,5 @@
 import type { Client } from "../../client/client.ts";
-import { SHALLOW } from "../../client/events/past.ts";
+import { SHALLOW } from "../../client/events/depth.ts";
 import { blockAt, newestBlock } from "../../client/head.ts";
 import type { Hex } from "../../protocol/primitives.ts";
 import type { Place } from "../blocks.ts";

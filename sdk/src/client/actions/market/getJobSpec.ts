@@ -1,11 +1,14 @@
-import { abortable } from "../../../abort.ts";
 import { failure } from "../../../errors/failure.ts";
+import { silenceOf } from "../../../errors/revert.ts";
+import { firstBlockSince } from "../../../history/blocks.ts";
 import type { JobId } from "../../../protocol/primitives.ts";
 import { pollUntilFound } from "../../../rpc/poll.ts";
 import type { Client } from "../../client.ts";
-import { getMarketEvents } from "../../events/get.ts";
+import { type EventSpan, getMarketEvents } from "../../events/get.ts";
 import { type PostedJob, postedJob } from "../../events/jobs.ts";
-import { SHALLOW } from "../../events/past.ts";
+import { requireLogs } from "../../events/proof.ts";
+import { newestBlock } from "../../head.ts";
+import { readContract } from "../../read.ts";
 
 /** Parameters of {@link getJobSpec}. */
 export interface GetJobSpecParameters {
@@ -25,29 +28,33 @@ export type GetJobSpecReturn = PostedJob;
  * @example const { spec, hint } = await getJobSpec(client, { jobId });
  */
 export async function getJobSpec(client: Client, parameters: GetJobSpecParameters): Promise<GetJobSpecReturn> {
-  const { jobId, signal } = parameters;
-  let fromBlock = parameters.fromBlock ?? client.deployment.block;
-  const look = async (): Promise<PostedJob | undefined> => {
-    const toBlock = await abortable(client.provider.getBlockNumber(), signal);
-    for await (const { events } of getMarketEvents(client, {
-      jobId,
-      fromBlock,
-      toBlock,
-      signal,
-      names: ["JobPosted"],
-    })) {
-      const event = events[0];
-      if (event === undefined) continue;
-      const job = postedJob(client, event);
-      if (job === undefined) {
-        throw failure("SPEC_MISMATCH", `The specification served for ${jobId} is not that job's.`);
-      }
-      return job;
-    }
-    fromBlock = Math.max(fromBlock, toBlock - SHALLOW); // only the newest blocks may be told later
-    return undefined;
+  const { jobId, fromBlock = client.deployment.block, signal } = parameters;
+  const told = await postingIn(client, jobId, { fromBlock, signal }).catch((error: unknown) => {
+    if (silenceOf(error) !== "logless") throw error;
+  });
+  if (told !== undefined) return told;
+  // That no log tells of it says nothing: the market knows whether it was posted, and when.
+  const posted = async () => (await readContract(client, "market", "job", [jobId], { signal })).postedAt || undefined;
+  const postedAt = await pollUntilFound(posted, client.pollingMs / 4, signal);
+  const look = async (time: number): Promise<PostedJob | undefined> => {
+    const head = await newestBlock(client, 0, signal);
+    const [first, after] = await Promise.all([time, time + 1].map((one) => firstBlockSince(client, one, head, signal)));
+    if (first === undefined || after === undefined || first >= after || after <= fromBlock) return undefined;
+    await requireLogs(client, first, { again: true, signal });
+    return postingIn(client, jobId, { fromBlock: first, toBlock: after - 1, signal });
   };
-  const job = await pollUntilFound(look, client.pollingMs / 4, signal);
-  if (job === undefined) throw failure("JOB_UNKNOWN", `No job ${jobId} was posted on chain ${client.chainId}.`);
+  const job = postedAt && (await pollUntilFound(() => look(postedAt), client.pollingMs / 4, signal));
+  if (!job) throw failure("JOB_UNKNOWN", `No job ${jobId} was posted on chain ${client.chainId}.`);
   return job;
+}
+
+async function postingIn(client: Client, jobId: JobId, span: EventSpan): Promise<PostedJob | undefined> {
+  for await (const { events } of getMarketEvents(client, { ...span, jobId, names: ["JobPosted"] })) {
+    const [event] = events;
+    if (event === undefined) continue;
+    const job = postedJob(client, event);
+    if (job === undefined) throw failure("SPEC_MISMATCH", `The specification served for ${jobId} is not that job's.`);
+    return job;
+  }
+  return undefined;
 }
