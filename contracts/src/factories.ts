@@ -1,4 +1,3 @@
 /** TypeChain factories. They carry bytecode: not for browsers that only talk to deployed contracts. */
-
-export { DisputeGame__factory } from "./game-factory.ts";
+export * as dispute from "./dispute-factories.ts";
 export * from "./generated/typechain/factories/index.ts";

@@ -77,9 +77,9 @@ function withOwnReceiver<S extends ContractFuture<string>>(m: IgnitionModuleBuil
 }
 
 /**
- * The deployment of CONUN on one chain, for Hardhat Ignition. Numbers but those of gas have no defaults: they come from
- * `ignition/parameters/<chain>.json5`. Roles that the parameters leave out fall to the deploying account. Protocol fees
- * go to treasury, research and rewards.
+ * The deployment of CONUN on one chain, for Hardhat Ignition. Numbers come from `ignition/parameters/<chain>.json5`, those
+ * of gas from `measureGas`. Roles that the parameters leave out fall to the deploying account. Protocol fees go to
+ * treasury, research and rewards.
  */
 export const conunModule = buildModule("Conun", (m) => sharingFees(m, blockSeed));
 

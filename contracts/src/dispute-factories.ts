@@ -1,6 +1,8 @@
 import type { AddressLike, ContractDeployTransaction, ContractRunner } from "ethers";
 import { CANCUN_GAS } from "./deploy/gas.ts";
-import { DisputeGame__factory as Generated } from "./generated/typechain/factories/index.ts";
+import { DisputeGame__factory as Generated } from "./generated/typechain/factories/dispute/index.ts";
+
+export * from "./generated/typechain/factories/dispute/index.ts";
 
 type Full = Parameters<Generated["deploy"]>;
 type Arguments = Full | [market: AddressLike, machine: AddressLike, values: Full[2], overrides?: Full[4]];
