@@ -1,5 +1,5 @@
 import type { DatabaseSync } from "node:sqlite";
-import type { Address } from "@conun/sdk";
+import type { Address, JobId } from "@conun/sdk";
 import { Account } from "./chain/account.ts";
 import { Bookmark } from "./chain/bookmark.ts";
 import { ChainClock } from "./chain/clock.ts";
@@ -42,6 +42,7 @@ import { Loop } from "./services/loop.ts";
 import { Rounds } from "./services/rounds.ts";
 import { SeedKeeper } from "./services/seed-keeper.ts";
 import type { Shared } from "./services/service.ts";
+import { StateCheck } from "./services/state-check.ts";
 import { Refutations } from "./services/status/refutations.ts";
 import { Reporter } from "./services/status/reporter.ts";
 import { Inspector } from "./services/watch/inspector.ts";
@@ -106,7 +107,7 @@ export function compose({ client, config, database, keeper, metrics, modules, op
     client,
     isBusy: () => signal.aborted || follower.awaited || !follower.ready || isBusy({ ...shared, duties }),
     isCalm: () => computer.running >= computer.cores && !duties.waitsForOthers && !disputes.running,
-    isNews: () => logPoll.isNews(follower.state.block),
+    isNews: () => logPoll.isNews(Math.min(market.unsureFrom || Infinity, follower.state.block)),
     answerSeconds: () => disputes.answerSeconds,
   });
   const follower: Follower = new Follower({
@@ -117,8 +118,8 @@ export function compose({ client, config, database, keeper, metrics, modules, op
       rounds.see(events);
       loop.wake();
     },
-    onRewound: () => {
-      counts.reorganised();
+    onRewound: (reorganised) => {
+      if (reorganised) counts.reorganised();
       rounds.takeUp();
     },
   });
@@ -135,6 +136,11 @@ export function compose({ client, config, database, keeper, metrics, modules, op
     refusals: new RefusalBook(),
   };
 
+  const stateCheck: StateCheck = new StateCheck({
+    ...shared,
+    answerSeconds: () => disputes.answerSeconds,
+    isMet: ({ job, ...place }) => disputes.isMet({ jobId: job as JobId, ...place }),
+  });
   const preparer = new Preparer(shared);
   const phones = works && config.phones.enabled ? openCrew({ ...shared, database, execute }) : undefined;
   const runner = new BatchRunner({ ...shared, ...phones?.work, preparer });
@@ -146,7 +152,7 @@ export function compose({ client, config, database, keeper, metrics, modules, op
   const producer = new Producer({ ...shared, jobs, batches, runner, committer });
   if (!works) producer.drain();
 
-  const commitments = new OpenCommitments(shared);
+  const commitments = new OpenCommitments({ ...shared, stateCheck });
   const publisher = new Publisher({ ...shared, runner });
   const clocks = new BatchClocks(shared);
   const duties: Duties = new Duties({ ...shared, commitments, publisher, clocks, blocks });
@@ -178,10 +184,11 @@ export function compose({ client, config, database, keeper, metrics, modules, op
     follower,
     services: [
       new ClockWatch({ log }),
-      ...[accountKeeper, refutations, jobKeeper, producer, new ClaimCheck({ ...shared, preparer })],
+      ...[accountKeeper, refutations, jobKeeper, producer, new ClaimCheck({ ...shared, preparer, stateCheck })],
       ...[...(phones?.services({ preparer, runner }) ?? []), committer],
       ...[new LapsedClaims(shared), duties, watcher, disputes, rewards, bookmark, reporter, treasurer, rewardClaims],
       new SeedKeeper(shared),
+      stateCheck,
       new FreeHours(shared),
       new Takings({ ...shared, counts }),
       ...(fleet?.services(shared) ?? []),

@@ -63,6 +63,7 @@ const OBSTACLES = {
   silent: "작업 프로그램이 한동안 소식이 없습니다. 기록을 확인하고 다시 시작하세요.",
   "chain-error": "체인을 읽을 수 없습니다. conun-worker doctor로 확인하세요.",
   "fleet-file": "fleet.toml에 잘못된 곳이 있습니다. conun-worker why로 확인하세요.",
+  "endpoint-logs": "연결한 노드가 기록을 빠뜨립니다. conun-worker why로 확인하고 다른 주소를 추가하세요.",
   "chain-silent": "새 블록이 보이지 않습니다. conun-worker doctor로 연결을 확인하세요.",
   stopping: "작업 프로그램이 멈추는 중입니다.",
   watching: "다른 작업자의 결과를 검사하기만 합니다.",

@@ -41,8 +41,9 @@ export async function blockHead(provider: Provider, block: number | "latest"): P
     timestamp: Number(timestamp),
   };
   const bloom = "logsBloom" in found ? found.logsBloom : undefined;
-  // Some chains leave it empty whatever their blocks log.
-  return bloom?.length === 514 && (hasLogs(bloom) || Number(found.gasUsed) === 0) ? { ...head, bloom } : head;
+  if (hasLogs(bloom) && bloom.length === 514) return { ...head, bloom };
+  // Some chains leave it empty whatever their blocks log: only a block that used no gas has none for sure.
+  return Number(found.gasUsed) === 0 ? { ...head, bloom: "0x0" } : head;
 }
 
 /** As {@link blockHead}. Throws `CHAIN_UNAVAILABLE`, and the signal's reason. */

@@ -19,6 +19,13 @@ export function mattersOf(status: WorkerStatus, minGas: bigint): readonly Matter
   for (const { code, what, todo } of obstaclesIn(status, minGas)) {
     if (code === "no-coins") {
       found.push({ key: "gas", text: `${what} ${todo}`, over: "The operator has coins again.", patienceMs: 0 });
+    } else if (code === "endpoint-logs" && !found.some(({ key }) => key === "logs")) {
+      found.push({
+        key: "logs",
+        text: `${what} ${todo}`,
+        over: "The endpoints tell all logs again.",
+        patienceMs: 5 * MINUTE_MS,
+      });
     } else if (code.startsWith("chain-") && !found.some(({ key }) => key === "chain")) {
       found.push(noChain(what, status));
     }

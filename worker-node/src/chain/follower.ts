@@ -1,9 +1,21 @@
 import { setTimeout as sleep } from "node:timers/promises";
-import { type Client, type Cursor, describeError, type Hex, type MarketEvent, watchMarketEvents } from "@conun/sdk";
+import {
+  type Client,
+  type Cursor,
+  describeError,
+  eventsOf,
+  type Hex,
+  type MarketEvent,
+  readAgain,
+  requireLogs,
+  type TxReceipt,
+  watchMarketEvents,
+} from "@conun/sdk";
 import { BlockPace } from "@conun/sdk/protocol";
 import type { Logger } from "pino";
 import { Component } from "../component.ts";
 import type { ChainClock } from "./clock.ts";
+import { EndpointLog } from "./endpoint-log.ts";
 import type { MarketView } from "./market-view.ts";
 import type { PollingSchedule } from "./polling-schedule.ts";
 import { untilAnswered } from "./until-answered.ts";
@@ -26,14 +38,17 @@ export interface FollowerOptions {
   /** Where to begin; undefined: at the deployment. */
   readonly from: Cursor | undefined;
   readonly onPage: (cursor: Cursor, events: readonly MarketEvent[]) => void;
-  /** Called when the view is whole again after blocks were undone, before the page's `onPage`. */
-  readonly onRewound: () => void;
+  /** Called when the view is whole again after blocks were undone or events were missed, before the page's `onPage`. */
+  readonly onRewound: (reorganised: boolean) => void;
 }
 
 const RETRY_MS = 1_000;
 const REWOUND = "Chains do that; what was undone is sent again. If it happens often, look at the endpoints.";
+const MISSED = "A node lagged, or left logs out. If it happens often, look at the endpoints.";
+/** Times that the newest blocks are read again for the events of a transaction: it may have been undone. */
+const LOOKS = 3;
 
-/** Keeps the market view up with the chain; reads again from its beginning when a reorganisation undid blocks. */
+/** Keeps the market view up with the chain; reads again from its beginning when blocks were undone or events were missed. */
 export class Follower extends Component<FollowerOptions> {
   readonly pace = new BlockPace();
   readonly #stopping = new AbortController();
@@ -43,11 +58,16 @@ export class Follower extends Component<FollowerOptions> {
   #from: Cursor | undefined;
   #head = 0;
   #ready = false;
-  #rewound = false;
+  /** Set while it is read anew. */
+  #rewound: { readonly reorganised: boolean } | undefined;
+  /** How many events of each transaction the view has, as long as their block is not deep. */
+  readonly #told = new Map<string, { readonly block: number; readonly events: number }>();
+  readonly #endpoints: EndpointLog;
 
   constructor(options: FollowerOptions) {
     super(options);
     this.#from = options.from;
+    this.#endpoints = new EndpointLog({ pool: options.client.rpc, log: options.log });
   }
 
   get state(): ChainState {
@@ -78,14 +98,33 @@ export class Follower extends Component<FollowerOptions> {
 
   async reached(block: number, signal: AbortSignal): Promise<void> {
     if (this.#state.block < block) this.parts.polling.hurry();
-    while (this.#state.block < block) {
-      signal.throwIfAborted();
-      const { promise, resolve } = Promise.withResolvers<void>();
-      this.#waiting.add(resolve);
-      signal.addEventListener("abort", () => resolve(), { once: true });
-      await promise;
-      this.#waiting.delete(resolve);
+    while (this.#state.block < block) await this.#nextPage(signal);
+  }
+
+  /** Resolves when the view has the block of a transaction. Events of it that the view lacks then are asked for at once. */
+  async caughtUpWith(receipt: TxReceipt, signal: AbortSignal): Promise<void> {
+    const { client, polling, view } = this.parts;
+    const { hash, blockNumber } = receipt;
+    const { length } = eventsOf(client, "market", receipt);
+    for (let looks = 0; ; looks++) {
+      await this.reached(blockNumber, signal);
+      if (looks === LOOKS || view.isDeep(blockNumber) || (this.#told.get(hash)?.events ?? 0) >= length) return;
+      await requireLogs(client, blockNumber, { again: true, signal }).catch(() => undefined); // only to name who lacks them
+      readAgain(client);
+      polling.hurry();
+      await this.#nextPage(signal);
     }
+  }
+
+  async #nextPage(signal: AbortSignal): Promise<void> {
+    signal.throwIfAborted();
+    const { promise, resolve } = Promise.withResolvers<void>();
+    const end = (): void => resolve();
+    this.#waiting.add(resolve);
+    signal.addEventListener("abort", end, { once: true });
+    await promise;
+    signal.removeEventListener("abort", end);
+    this.#waiting.delete(resolve);
   }
 
   async #run(): Promise<void> {
@@ -100,7 +139,8 @@ export class Follower extends Component<FollowerOptions> {
         await sleep(RETRY_MS, undefined, { signal: this.#stopping.signal }).catch(() => undefined);
       }
       this.#ready = false;
-      this.#head = this.#state.block;
+      this.#head = Math.max(this.#state.block, this.#rewound?.reorganised === false ? view.block : 0);
+      this.#told.clear();
       view.clear();
     }
   }
@@ -114,19 +154,34 @@ export class Follower extends Component<FollowerOptions> {
     if (from !== undefined && from.block >= this.#head && (await this.#cursorAt(from.block))?.hash === from.hash) {
       await this.#arrived(from, []);
     }
-    const pages = watchMarketEvents(client, { cursor: from, pause: polling.pause, signal });
-    for await (const { events, cursor, rewoundTo, time } of pages) {
+    const onLook = (error: Error | undefined): void => {
+      this.#endpoints.look();
+      this.#state = { ...this.#state, error: error?.message };
+    };
+    const pages = watchMarketEvents(client, { cursor: from, pause: polling.pause, onLook, signal });
+    for await (const { events, cursor, rewoundTo, reorganised = false, time } of pages) {
       if (rewoundTo !== undefined) {
-        log.warn({ rewoundTo, hint: REWOUND }, "blocks were reorganised; reading again");
-        this.#rewound = true;
+        if (reorganised) log.warn({ rewoundTo, hint: REWOUND }, "blocks were reorganised; reading again");
+        else log.warn({ rewoundTo, hint: MISSED }, "events were missed; reading again");
+        this.#rewound = { reorganised: reorganised || this.#rewound?.reorganised === true };
         this.#state = { ...this.#state, block: rewoundTo };
         if (from !== undefined && rewoundTo <= from.block) this.#from = await this.#cursorAt(rewoundTo);
         return;
       }
       view.apply(events, cursor.block, before);
+      this.#count(events, cursor);
       before = cursor;
       await this.#arrived(cursor, events, time);
     }
+  }
+
+  #count(events: readonly MarketEvent[], { told }: Cursor): void {
+    const { view } = this.parts;
+    view.unsureFrom = told?.from ?? 0;
+    for (const { transactionHash, blockNumber: block } of events.map(({ log }) => log)) {
+      this.#told.set(transactionHash, { block, events: (this.#told.get(transactionHash)?.events ?? 0) + 1 });
+    }
+    for (const [hash, { block }] of this.#told) if (view.isDeep(block)) this.#told.delete(hash);
   }
 
   /** The view holds everything up to here. */
@@ -144,8 +199,8 @@ export class Follower extends Component<FollowerOptions> {
     if (cursor.block >= this.#head) {
       this.#ready = true;
       view.settle();
-      if (this.#rewound) onRewound();
-      this.#rewound = false;
+      if (this.#rewound !== undefined) onRewound(this.#rewound.reorganised);
+      this.#rewound = undefined;
       onPage(cursor, events);
     }
     for (const resolve of this.#waiting) resolve();

@@ -1,4 +1,4 @@
-import { type Address, type Client, describeError, sameAddress } from "@conun/sdk";
+import { type Address, type Client, describeError, sameAddress, silenceOf } from "@conun/sdk";
 import { type Log, zeroPadValue } from "ethers";
 import type { Logger } from "pino";
 import { Component } from "../component.ts";
@@ -13,8 +13,6 @@ export interface LogPollOptions {
   readonly onStake: () => void;
 }
 
-/** Blocks before the last one that was read that are looked at once more. */
-const AGAIN = 8;
 /** Polls at which one log is news: who reads after the first may ask a node that has not got it yet. */
 const TIMES = 2;
 
@@ -26,11 +24,11 @@ export class LogPoll extends Component<LogPollOptions> {
   /** How often each of the newest logs was news, and its block. */
   readonly #told = new Map<string, { readonly times: number; readonly block: number }>();
 
-  /** @param block The last block that was read. */
+  /** @param block The first block that may hold more than was read. */
   async isNews(block: number): Promise<boolean> {
     const { client, log, resolvers } = this.parts;
     const { market, registry } = client.deployment;
-    const fromBlock = Math.max(client.deployment.block, block - AGAIN);
+    const fromBlock = Math.max(client.deployment.block, block);
     try {
       const logs = await client.provider.getLogs({ address: [market, registry, ...resolvers], fromBlock });
       const news = logs.filter((one) => (this.#told.get(nameOf(one))?.times ?? 0) < TIMES);
@@ -43,7 +41,8 @@ export class LogPoll extends Component<LogPollOptions> {
       return news.length > 0;
     } catch (error) {
       log.debug({ error: describeError(error) }, "polling for logs failed");
-      return false;
+      // Then the chain is read by its receipts.
+      return silenceOf(error) === "logless";
     }
   }
 

@@ -19,8 +19,11 @@ import {
 } from "@conun/sdk/protocol";
 import type { AtWork, BatchView, JobView } from "../strategy/view.ts";
 
-/** Blocks for which an operator that claimed something, or has just joined, counts as being at work. */
-export const AT_WORK_BLOCKS = 1_000;
+/**
+ * For how long an operator that claimed something, or has just joined, counts as being at work: eight times as long as a block
+ * takes to get deep, which is a good quarter of an hour, and so many blocks at least.
+ */
+const AT_WORK = { depths: 8, blocks: 1_000 } as const;
 /** Operators that are remembered as such, at most: the latest. */
 const MAX_AT_WORK = 32;
 
@@ -43,6 +46,8 @@ export class MarketView {
   readonly #atWork = new Map<Address, AtWork>();
   #lost: MarketEvent<"AssignmentRefuted" | "AssignmentExpired">[] = [];
   #block = 0;
+  /** The first block that is not deep: it may be undone, or hold more than was told. */
+  unsureFrom = 0;
 
   /** @param asksInTurn Whether the market asks for votes one after the other; see `ClientDeployment`. */
   constructor(operator: Address, asksInTurn = false) {
@@ -63,9 +68,20 @@ export class MarketView {
     return this.#jobs.get(id);
   }
 
+  /** Whether a block is so old that what was told of it stays. */
+  isDeep(block: number): boolean {
+    return block < this.unsureFrom;
+  }
+
+  /** The block from which on a sign of life counts. */
+  get atWorkFrom(): number {
+    const depth = this.unsureFrom === 0 ? 0 : this.#block - this.unsureFrom;
+    return this.#block - Math.max(AT_WORK.blocks, AT_WORK.depths * depth);
+  }
+
   /** Who is at work on the market. */
   get atWork(): readonly AtWork[] {
-    return [...this.#atWork.values()].filter(({ block }) => block + AT_WORK_BLOCKS >= this.#block);
+    return [...this.#atWork.values()].filter(({ block }) => block >= this.atWorkFrom);
   }
 
   /** Takes in an event that shows an operator at work. */
@@ -102,6 +118,7 @@ export class MarketView {
     this.#atWork.clear();
     this.#lost = [];
     this.#block = 0;
+    this.unsureFrom = 0;
   }
 
   /** Everything was read again: what did not come back is gone. */

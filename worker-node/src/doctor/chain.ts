@@ -16,6 +16,7 @@ import {
 } from "@conun/sdk";
 import type { NetworkDefinition } from "@conun/sdk/node";
 import { isDevelopmentKey } from "@conun/sdk/node";
+import { LACKS_LOGS } from "../chain/endpoint-log.ts";
 import { isDisabled, resolversOf } from "../chain/resolvers.ts";
 import { withClient } from "../cli/network.ts";
 import { hasOperator, operatorAddress } from "../commands/operator.ts";
@@ -83,7 +84,10 @@ function isForeign(error: unknown): boolean {
 async function logs(client: Client, signal: AbortSignal): Promise<CheckResult[]> {
   const { block } = client.deployment;
   await requireLogs(client, block, { signal });
-  return [ok("logs", `there from block ${block} on`)];
+  const lacking = (client.rpc?.health() ?? []).flatMap(({ url, lacksLogs }) =>
+    lacksLogs === undefined ? [] : [warn("logs", `${new URL(url).origin} ${lacksLogs}`, LACKS_LOGS)],
+  );
+  return lacking.length > 0 ? lacking : [ok("logs", `there from block ${block} on`)];
 }
 
 async function gas({ config }: LoadedConfig, client: Client, operator: Hex): Promise<CheckResult[]> {

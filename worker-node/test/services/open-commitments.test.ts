@@ -7,7 +7,7 @@ import { account, assignmentOf, batchOf, commitmentOf, jobOf, SELF, word } from 
 import { statusOf } from "../lib/status.ts";
 
 /** What a worker with this journal takes for its own in a job; all its entries are about one assignment. */
-function lookAt(entries: readonly Commitment[], jobs: readonly JobView[], lines: object[] = []) {
+function lookAt(entries: readonly Commitment[], jobs: readonly JobView[], lines: object[] = [], confirms = () => true) {
   const left = new Set(entries);
   const journal = {
     all: () => [...left],
@@ -15,7 +15,12 @@ function lookAt(entries: readonly Commitment[], jobs: readonly JobView[], lines:
     forget: () => left.clear(),
   };
   const commitments = new OpenCommitments({
-    ...{ journal, market: { jobs, job: () => jobs[0], block: 100 }, results: { idOf: () => word(1) } },
+    ...{
+      journal,
+      market: { jobs, job: () => jobs[0], isDeep: () => true },
+      stateCheck: { confirms },
+      results: { idOf: () => word(1) },
+    },
     ...{ bundles: { remove: async () => {} }, log: { error: (facts: object) => void lines.push(facts) } },
   } as never);
   return { commitments, open: () => [...commitments.byJob()].flatMap(([, open]) => open) };
@@ -67,6 +72,8 @@ describe("a commitment that this worker did not make", () => {
       const { commitments, open } = lookAt([entry], [job]);
       expect(open(), status).to.deep.equal([]);
       expect(commitments.owes(job), status).to.equal(false);
+      const unconfirmed = lookAt([entry], [job], [], () => false).commitments;
+      expect(await unconfirmed.forgetEnded(), "not before the market says so too").to.deep.equal([]);
       expect(await commitments.forgetEnded(), status).to.deep.equal([entry]);
     }
   });

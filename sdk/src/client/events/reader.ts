@@ -229,7 +229,8 @@ export class EventReader<E extends Placed> {
     const { queries } = this.#source;
     const proved = mayHold(header.bloom, queries) ? await provedLogs(client, header, signal) : [];
     if (doubtsOf(client).length !== doubts) return false;
-    if (proved === undefined || fitting(queries, proved).length < told) return true;
+    const all = proved ?? (await (await import("./receipts.ts")).receiptLogs(client, header).catch(() => undefined));
+    if (all === undefined || fitting(queries, all).length < told) return true;
     distrustLogs(client, `left out logs of block ${block}`);
     return false;
   }

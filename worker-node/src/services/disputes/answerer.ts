@@ -1,18 +1,21 @@
 import {
   type Address,
   type Answer,
+  type AssignmentRef,
   answerCode,
   answerDemand,
   answerInput,
   answerOutput,
   batchRange,
   closeDemand,
+  contractEvents,
   type Demand,
+  type DisputeEvent,
   type DisputeSource,
   describeError,
+  EventReader,
   getAssignment,
   getDemandStatus,
-  getDisputeEvents,
   type Hex,
   type JobMaterial,
   readContract,
@@ -28,9 +31,13 @@ import type { Shared } from "../service.ts";
 import type { Defence } from "./defence.ts";
 
 const FROM = "demands-from";
-/** Blocks that are read again: a reorganisation may bring a data request back. */
-const AGAIN = 64;
 const RETRY_MS = 5_000;
+
+/** A resolver's data requests that may still wait for us, and where reading stands. */
+interface Inbox {
+  readonly reader: EventReader<DisputeEvent>;
+  readonly open: Map<Hex, DisputeEvent<"ChunkDemanded">>;
+}
 
 /** Answers data requests for chunks of results that this worker answers for. They are paid in advance, and silence costs S. */
 export class Answerer extends Component<
@@ -41,7 +48,7 @@ export class Answerer extends Component<
 > {
   readonly #answering = new Set<Hex>();
   readonly #notBefore = new Map<Hex, number>();
-  readonly #over = new Set<Hex>();
+  readonly #inboxes = new Map<Address, Inbox>();
   #block = -1;
   /** When the first answer is free of whoever may follow it up. Unix seconds. */
   #heldUntil = Number.POSITIVE_INFINITY;
@@ -53,13 +60,24 @@ export class Answerer extends Component<
     return this.#answered;
   }
 
+  /** Whether a data request about a result waits for us. */
+  isAsked({ jobId, batch, slot }: AssignmentRef): boolean {
+    const open = [...this.#inboxes.values()].flatMap((inbox) => [...inbox.open.values()]);
+    return open.some((one) => one.jobId === jobId && one.batch === batch && one.slot === slot);
+  }
+
+  /** Has the next round look, although no block is new. */
+  takeUp(): void {
+    this.#block = -1;
+  }
+
   /** Looks for data requests, once a block that was read, and answers those that are ours. */
   round(): void {
     const { clock, follower, log, signal } = this.parts;
     const { block } = follower.state;
     const isDue = this.#notBefore.size > 0 || clock.mined() > this.#heldUntil;
     if (this.#looking !== undefined || (block === this.#block && !isDue)) return;
-    this.#looking = this.#look(block)
+    this.#looking = this.#look()
       .then(() => {
         this.#block = block;
       })
@@ -71,23 +89,36 @@ export class Answerer extends Component<
       });
   }
 
-  async #look(block: number): Promise<void> {
+  async #look(): Promise<void> {
     const { client, notes, resolvers, signal } = this.parts;
     this.#heldUntil = Number.POSITIVE_INFINITY;
     for (const resolver of resolvers) {
       const key = `${FROM}/${resolver.toLowerCase()}`;
-      const fromBlock = notes.get<number>(key)?.value ?? client.deployment.block;
-      let oldest = block;
-      const span = { fromBlock, toBlock: block, signal };
-      for await (const { events } of getDisputeEvents(client, { resolver, names: ["ChunkDemanded"], ...span })) {
-        for (const event of events) {
-          if (event.name !== "ChunkDemanded" || this.#over.has(event.id)) continue;
-          if (await this.#consider(event.id, event, resolver)) oldest = Math.min(oldest, event.log.blockNumber);
-        }
+      const fromBlock = notes.get<number>(key)?.value;
+      const { reader, open } = this.#inboxOf(resolver, fromBlock);
+      // The follower's look at the newest block is good enough.
+      for await (const { events, rewoundTo = Infinity } of reader.read(signal, { maxAgeMs: 60 * client.pollingMs })) {
+        for (const [id, { log }] of open) if (log.blockNumber > rewoundTo) open.delete(id);
+        for (const event of events) if (event.name === "ChunkDemanded") open.set(event.id, event);
       }
-      const next = Math.max(client.deployment.block, oldest - AGAIN);
-      if (next > fromBlock) notes.set(key, next);
+      let next = reader.unsureFrom;
+      for (const [id, asked] of open) {
+        if (await this.#consider(id, asked, resolver)) next = Math.min(next, asked.log.blockNumber);
+        else open.delete(id);
+      }
+      if (next !== fromBlock) notes.set(key, next);
     }
+  }
+
+  #inboxOf(address: Address, fromBlock: number | undefined): Inbox {
+    const { client } = this.parts;
+    const source = contractEvents(client, { contract: "disputeGame", address });
+    const inbox = this.#inboxes.get(address) ?? {
+      reader: new EventReader(client, source, { fromBlock }),
+      open: new Map(),
+    };
+    this.#inboxes.set(address, inbox);
+    return inbox;
   }
 
   /** Whether a data request still waits for us: for an answer, or for the end of the time in which it may be followed up. */
@@ -124,7 +155,6 @@ export class Answerer extends Component<
 
   /** Nothing can be done about a data request any more. */
   #forget(id: Hex): false {
-    this.#over.add(id);
     this.#notBefore.delete(id);
     return false;
   }

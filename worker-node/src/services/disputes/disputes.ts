@@ -1,6 +1,7 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import {
   type Address,
+  type AssignmentRef,
   con,
   DisputePlayer,
   type DisputeSource,
@@ -120,6 +121,18 @@ export class Disputes extends Component<DisputesParts> implements Service {
       log.info({ job: look.job, batch: `${look.batch}`, slot: look.slot, wrong: look.wrong.map(String) }, "accused");
     }
     this.#waiting = open.length - this.#accused.size;
+  }
+
+  /** What was read of games and data requests may not be all. */
+  takeUp(): void {
+    this.parts.answerer.takeUp();
+    for (const player of this.#players.values()) player.wake();
+  }
+
+  /** Whether a game or a data request about a result is known here, or none would be answered anyway. */
+  isMet(result: AssignmentRef): boolean {
+    const players = [...this.#players.values()];
+    return players.length === 0 || this.parts.answerer.isAsked(result) || players.some((one) => one.isOpen(result));
   }
 
   get running(): boolean {

@@ -5,9 +5,8 @@ import { workerErrors } from "../../errors.ts";
 import type { Commitment } from "../../store/journal.ts";
 import type { BatchView, JobView } from "../../strategy/view.ts";
 import type { Shared } from "../service.ts";
+import type { StateCheck } from "../state-check.ts";
 
-/** Blocks after which an ended assignment is forgotten: a reorganisation may bring it back before. */
-const FORGET_AFTER = 64;
 /** Seconds for which commitments of a job are kept that is not on chain: it may come back with its blocks. */
 const KEEP_UNKNOWN = 3600;
 /** Seconds after its commitment for which the outputs of a result that was accepted are still handed out. */
@@ -24,7 +23,9 @@ export interface OpenCommitment {
 
 /** Knows until when commitments are needed, and forgets them after that with all that was kept for them. */
 export class OpenCommitments extends Component<
-  Pick<Shared, "bundles" | "jobData" | "journal" | "log" | "market" | "results">
+  Pick<Shared, "bundles" | "jobData" | "journal" | "log" | "market" | "results"> & {
+    readonly stateCheck: Pick<StateCheck, "confirms">;
+  }
 > {
   /** Commitments without an opening, as of the last look. */
   #orphans: ReadonlySet<Hex> = new Set();
@@ -48,10 +49,12 @@ export class OpenCommitments extends Component<
     return this.parts.journal.all().some((entry) => entry.job === job.id && paidOf(job, entry) !== undefined);
   }
 
-  /** Forgets those of assignments that have ended, or never came about, and says which. */
+  /** Forgets those of assignments that have ended, or never came about, once the market has confirmed that; says which. */
   async forgetEnded(): Promise<readonly Commitment[]> {
-    const { bundles, jobData, journal, market } = this.parts;
-    const over = journal.all().filter((entry) => this.#isOver(market.job(entry.job), entry));
+    const { bundles, jobData, journal, market, stateCheck } = this.parts;
+    const over = journal
+      .all()
+      .filter((entry) => this.#isOver(market.job(entry.job), entry) && stateCheck.confirms(entry));
     if (over.length === 0) return over;
     journal.forget(over.map(({ assignment }) => assignment));
     const needed = journal.bundles();
@@ -90,7 +93,8 @@ export class OpenCommitments extends Component<
   #isOver(job: JobView | undefined, entry: Commitment): boolean {
     if (job === undefined) return entry.createdAt + KEEP_UNKNOWN < Date.now() / 1000;
     const batch = job.batches.get(entry.batch);
-    if (batch === undefined || this.parts.market.block < batch.block + FORGET_AFTER) return false;
+    // A reorganisation may bring it back until then.
+    if (batch === undefined || !this.parts.market.isDeep(batch.block)) return false;
     if (paidOf(job, entry) !== undefined) return false;
     if (batch.status === "settled" || batch.status === "refunded") return true;
     const held = lastAttempt(batch, entry.slot);

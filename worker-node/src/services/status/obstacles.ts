@@ -1,3 +1,4 @@
+import { LACKS_LOGS } from "../../chain/endpoint-log.ts";
 import { count } from "../../cli/amounts.ts";
 import { duration } from "../../cli/output.ts";
 import { workerErrors } from "../../errors.ts";
@@ -36,6 +37,10 @@ export function obstaclesIn(
   }
   if (chain.error !== undefined)
     found.push({ code: "chain-error", what: `The chain cannot be read: ${chain.error}`, todo: "conun-worker doctor" });
+  for (const { origin, lacksLogs } of chain.endpoints) {
+    if (lacksLogs !== undefined)
+      found.push({ code: "endpoint-logs", what: `${origin} ${lacksLogs}.`, todo: LACKS_LOGS });
+  }
   const silent = (Date.now() - chain.seenAt) / 1000;
   if (silent > SILENT)
     found.push({

@@ -120,5 +120,11 @@ export class Reporter
 }
 
 function endpointsOf(pool: RpcPool | undefined): EndpointStatus[] {
-  return (pool?.health() ?? []).map(({ url, ok, head, errors }) => ({ origin: new URL(url).origin, ok, head, errors }));
+  return (pool?.health() ?? []).map(({ url, ok, head, errors, lacksLogs }) => ({
+    origin: new URL(url).origin,
+    ok,
+    head,
+    errors,
+    lacksLogs,
+  }));
 }

@@ -3,6 +3,7 @@ import { Component } from "../../component.ts";
 import { freeSlot } from "../../strategy/pick.ts";
 import { mustRelease, PATIENCE_SECONDS } from "../../strategy/timing.ts";
 import type { Service, Shared } from "../service.ts";
+import type { StateCheck } from "../state-check.ts";
 import type { Draft } from "./draft.ts";
 import type { Preparer } from "./preparer.ts";
 
@@ -11,6 +12,7 @@ export class ClaimCheck
   extends Component<
     Pick<Shared, "account" | "clock" | "computer" | "drafts" | "draws" | "follower" | "gate" | "log"> & {
       readonly preparer: Preparer;
+      readonly stateCheck: Pick<StateCheck, "confirms">;
     }
   >
   implements Service
@@ -25,7 +27,7 @@ export class ClaimCheck
 
   /** A claim that is not on chain any more is none: blocks were undone, or its time was over and another took it. */
   #checkHeld(draft: Draft): void {
-    const { follower, log } = this.parts;
+    const { account, follower, log, stateCheck } = this.parts;
     const { job, batch, held } = draft;
     if (held === undefined || follower.state.block < held.block || !draft.can("loseHold")) return;
     const { slot, turn } = held;
@@ -35,6 +37,8 @@ export class ClaimCheck
       if (now.deadline !== held.deadline) draft.hold({ ...held, deadline: now.deadline });
       return;
     }
+    const allotment = account.for(job.spec)?.self.allotmentId;
+    if (allotment !== undefined && !stateCheck.confirms({ job: job.id, batch, slot, allotment })) return;
     log.warn({ job: job.id, batch: `${batch}`, slot, turn }, "a claim is not on chain any more");
     draft.loseHold();
   }

@@ -1,0 +1,11 @@
+import { describeGaps } from "./lib/gap-cases.ts";
+
+describeGaps(
+  "a worker whose endpoint leaves out logs",
+  [
+    { from: "claim", omitsLogs: "half", alone: false },
+    { from: "commitment", omitsLogs: "all", alone: true },
+    { from: "commitment", omitsLogs: "all", alone: false, noBlooms: true },
+  ],
+  true,
+);
