@@ -152,3 +152,4 @@ export {
   type TxStatus,
 } from "./transactions/record.ts";
 export { MemoryTxStore, type TxStore } from "./transactions/store.ts";
+export { getWordGas } from "./transactions/word-gas.ts";

@@ -234,6 +234,7 @@ const EXPORTS: readonly string[] = [
   "getTotalStake",
   "getUnbonding",
   "getWindowEnd",
+  "getWordGas",
   "getWorstCase",
   "hash",
   "isAbort",

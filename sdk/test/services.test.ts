@@ -80,8 +80,19 @@ describe("services that answer as real ones do", function () {
   });
 
   it("the fee for a transaction's bytes on the chain below a rollup is part of its cost", async () => {
-    const { receipt } = await transfer(await through({ l1Fee: 12_345 }), { to: TO, amount: 1n });
+    const { receipt } = await transfer(await through({ receiptFields: { l1Fee: 12_345 } }), { to: TO, amount: 1n });
     expect(receipt.cost).to.equal(receipt.gasUsed * receipt.gasPrice + 12_345n);
+  });
+
+  it("so is the fee of a rollup's operator, by the rule of before Jovian and by the one since", async () => {
+    const fees = { l1Fee: 10, operatorFeeScalar: 2_000_000, operatorFeeConstant: 7 };
+    for (const [receiptFields, perGas] of [
+      [fees, 2n],
+      [{ ...fees, daFootprintGasScalar: 400 }, 200_000_000n],
+    ] as const) {
+      const { receipt } = await transfer(await through({ receiptFields }), { to: TO, amount: 1n });
+      expect(receipt.cost).to.equal(receipt.gasUsed * (receipt.gasPrice + perGas) + 17n);
+    }
   });
 
   it("events that a lagging node leaves out are told later, each once, after a restart too", async () => {

@@ -1,6 +1,9 @@
 import { expect } from "chai";
 import { JsonRpcProvider, Wallet } from "ethers";
-import { type Anvil, startAnvil } from "../../test/lib/anvil.ts";
+import { startDevelopmentNode } from "../../test/lib/chosen-node.ts";
+import type { Hardfork } from "../../test/lib/hardfork.ts";
+import type { ChainNode } from "../../test/lib/node.ts";
+import { RpcService } from "../../test/lib/rpc/service.ts";
 import { sleep } from "../src/abort.ts";
 import {
   ConunError,
@@ -44,9 +47,15 @@ class TextStore implements TxStore {
   }
 }
 
-describe("transaction manager", function () {
-  this.timeout(60_000);
-  let anvil: Anvil;
+for (const hardfork of ["osaka", "amsterdam"] as const) {
+  describe(`transaction manager, by the rules of ${hardfork}`, function () {
+    this.timeout(60_000);
+    managing(hardfork);
+  });
+}
+
+function managing(hardfork: Hardfork): void {
+  let node: ChainNode;
   let provider: JsonRpcProvider;
   const managers: TransactionManager[] = [];
   const events: TxStatusEvent[] = [];
@@ -67,24 +76,30 @@ describe("transaction manager", function () {
   };
   const types = () => events.map(({ type }) => type);
   const balance = () => provider.getBalance(TO);
-  const mine = () => anvil.request("evm_mine");
+  const mine = () => node.request("evm_mine");
+  /** Hardhat's chain, which alone knows `amsterdam`, drops one transaction at a time. */
+  const emptyPool = async (): Promise<void> => {
+    if (hardfork !== "amsterdam") return void (await node.request("anvil_dropAllTransactions"));
+    const waiting = (await node.request("eth_pendingTransactions")) as { hash: string }[];
+    for (const { hash } of waiting) await node.request("hardhat_dropTransaction", hash);
+  };
 
   before(async () => {
-    anvil = await startAnvil("--no-mining");
-    provider = new JsonRpcProvider(anvil.url, 31337, { staticNetwork: true, cacheTimeout: -1, batchMaxCount: 1 });
+    node = await startDevelopmentNode({ hardfork, mining: { atOnce: false } });
+    provider = new JsonRpcProvider(node.url, 31337, { staticNetwork: true, cacheTimeout: -1, batchMaxCount: 1 });
   });
   after(async () => {
     provider.destroy();
-    await anvil.stop();
+    await node.stop();
   });
   beforeEach(async () => {
     events.length = 0;
-    await anvil.request("anvil_setBalance", TO, "0x0");
+    await node.request("hardhat_setBalance", TO, "0x0");
     await mine();
   });
   afterEach(async () => {
     for (const manager of managers.splice(0)) await manager.stop();
-    await anvil.request("anvil_dropAllTransactions");
+    await emptyPool();
   });
 
   it("sends many at once, each with its own nonce, in order", async () => {
@@ -100,6 +115,28 @@ describe("transaction manager", function () {
     expect(nonces).to.deep.equal(nonces.map((_, i) => (nonces[0] ?? 0) + i));
     expect(await balance()).to.equal(10n);
     expect(manager.pending()).to.deep.equal([]);
+  });
+
+  it("asks little: one receipt at a look however many wait, seldom why it is missing, and once for a tip", async () => {
+    const service = await RpcService.open(node.url);
+    const options = { staticNetwork: true, cacheTimeout: -1, batchMaxCount: 1 };
+    const counted = new JsonRpcProvider(service.url, 31337, options);
+    const asked = (method: string) => service.asked.get(method) ?? 0;
+    try {
+      const manager = await make({ provider: counted, replaceAfterMs: 60_000 });
+      const sent = Promise.all(Array.from({ length: 3 }, () => manager.send(CALL)));
+      while (manager.pending().length < 3) await sleep(20);
+      expect(["eth_gasPrice", "eth_maxPriorityFeePerGas", "eth_call"].map(asked)).to.deep.equal([1, 1, 1]);
+      service.asked.clear();
+      while (asked("eth_getTransactionCount") < 5) await sleep(5);
+      // For each count three looks at the first, and one at all three.
+      expect(asked("eth_getTransactionReceipt") / asked("eth_getTransactionCount")).to.be.within(4, 7.5);
+      await mine();
+      await sent;
+    } finally {
+      counted.destroy();
+      await service.stop();
+    }
   });
 
   it("replaces a stuck transaction at the same nonce with a higher fee", async () => {
@@ -161,10 +198,10 @@ describe("transaction manager", function () {
 
   it("finds out that a revert would happen before it sends anything", async () => {
     const manager = await make();
-    await anvil.request("anvil_setCode", TO, REVERTER);
+    await node.request("hardhat_setCode", TO, REVERTER);
     const before = await provider.getTransactionCount(manager.address, "pending");
     const error = await manager.send(CALL).catch((e: unknown) => e);
-    await anvil.request("anvil_setCode", TO, "0x");
+    await node.request("hardhat_setCode", TO, "0x");
     expect(error).to.be.instanceOf(ConunError).with.property("code", "CONTRACT_REVERTED");
     expect(await provider.getTransactionCount(manager.address, "pending")).to.equal(before);
   });
@@ -173,20 +210,20 @@ describe("transaction manager", function () {
     const manager = await make();
     const sent = manager.send(CALL, { ref: "reverts", gasLimit: 100_000n, simulate: false }).catch((e: unknown) => e);
     while (manager.pending().length === 0) await sleep(20);
-    await anvil.request("anvil_setCode", TO, REVERTER);
+    await node.request("hardhat_setCode", TO, REVERTER);
     await mine();
     expect(await sent)
       .to.be.instanceOf(ConunError)
       .with.property("code", "CONTRACT_REVERTED");
     expect((await manager.record("reverts"))?.status).to.equal("reverted");
-    await anvil.request("anvil_setCode", TO, "0x");
+    await node.request("hardhat_setCode", TO, "0x");
   });
 
   it("says by which error one reverted that lost a race in its own block, and which one ran out of gas", async () => {
     const to = "0x00000000000000000000000000000000000000ab" as Address;
     // Takes one call, and reverts each further one.
     const data = compiled("market").codec.encodeErrorResult("BatchEnded", [`0x${"07".repeat(32)}`, 3, 2]);
-    await anvil.request("anvil_setCode", to, `0x5f54600a5760015f55005b606460155f3960645ffd${data.slice(2)}`);
+    await node.request("hardhat_setCode", to, `0x5f54600a5760015f55005b606460155f3960645ffd${data.slice(2)}`);
     const call = { ...CALL, to, value: 0n };
     const racers = [await make({}, KEYS[0]), await make({}, KEYS[1])] as const;
     const starved = racers[0].send(call, { gasLimit: 30_000n, simulate: false }).catch((e: unknown) => e);
@@ -210,7 +247,7 @@ describe("transaction manager", function () {
     const sent = manager.send(CALL);
     while (manager.pending().length === 0) await sleep(20);
     const [ours] = manager.pending();
-    await anvil.request("anvil_dropAllTransactions");
+    await emptyPool();
     const wallet = new Wallet(KEYS[0], provider);
     const foreign = await wallet.sendTransaction({ to: wallet.address, nonce: ours?.nonce ?? 0, gasLimit: 21_000n });
     await mine();
@@ -236,7 +273,7 @@ describe("transaction manager", function () {
 
   it("shares a key with other programs: all is mined, and nothing of theirs is replaced", async () => {
     // As many processes: each with its own connection, and none that knows of the others.
-    const providers = Array.from({ length: 6 }, () => new JsonRpcProvider(anvil.url, 31337, { staticNetwork: true }));
+    const providers = Array.from({ length: 6 }, () => new JsonRpcProvider(node.url, 31337, { staticNetwork: true }));
     const programs = await Promise.all(providers.map((own) => make({ provider: own, replaceAfterMs: 60_000 })));
     const mining = setInterval(() => void mine(), 500);
     const sent = programs.flatMap((program) => Array.from({ length: 5 }, () => program.send(CALL)));
@@ -269,7 +306,7 @@ describe("transaction manager", function () {
     expect((stuck as Error).message).to.include(`waits for number ${theirs.nonce} of ${wallet.address}`);
     expect(manager.pending()[0]?.attempts, "its fee was not raised for nothing").to.have.lengthOf(1);
 
-    await anvil.request("anvil_dropTransaction", theirs.hash);
+    await node.request("hardhat_dropTransaction", theirs.hash);
     const mining = setInterval(() => void mine(), 50);
     await manager.idle().finally(() => clearInterval(mining));
     expect(await balance()).to.equal(1n);
@@ -314,13 +351,13 @@ describe("transaction manager", function () {
     const sent = manager.send(CALL);
     while (manager.pending().length === 0) await sleep(20);
     const raw = manager.pending()[0]?.attempts[0]?.raw;
-    const snapshot = await anvil.request("evm_snapshot");
+    const snapshot = await node.request("evm_snapshot");
     await mine();
     await sleep(100);
     expect(manager.pending()).to.have.length(1);
-    await anvil.request("evm_revert", snapshot);
-    await anvil.request("anvil_dropAllTransactions");
-    await anvil.request("anvil_setNextBlockTimestamp", Math.floor(Date.now() / 1000) + 1_000);
+    await node.request("evm_revert", snapshot);
+    await emptyPool();
+    await node.request("evm_setNextBlockTimestamp", Math.floor(Date.now() / 1000) + 1_000);
     const mining = setInterval(() => void mine(), 60);
     const receipt = await sent.finally(() => clearInterval(mining));
     expect(types()).to.include("reorged");
@@ -334,7 +371,7 @@ describe("transaction manager", function () {
     const manager = await make({ replaceAfterMs: 3_000, onForgotten: () => void forgotten++ });
     const sent = manager.send(CALL);
     while (manager.pending().length === 0) await sleep(20);
-    await anvil.request("anvil_dropAllTransactions");
+    await emptyPool();
     while (forgotten === 0) await sleep(20);
     await sleep(50);
     await mine();
@@ -344,15 +381,15 @@ describe("transaction manager", function () {
 
   it("sends again what a reorganisation undid below a transaction that is on its way", async () => {
     const manager = await make();
-    const snapshot = await anvil.request("evm_snapshot");
+    const snapshot = await node.request("evm_snapshot");
     const first = manager.send(CALL);
     while (manager.pending().length === 0) await sleep(20);
     await mine();
     await first;
     const second = manager.send({ ...CALL, value: 2n });
     while (manager.pending().length === 0) await sleep(20);
-    await anvil.request("evm_revert", snapshot);
-    await anvil.request("anvil_dropAllTransactions");
+    await node.request("evm_revert", snapshot);
+    await emptyPool();
     const mining = setInterval(() => void mine(), 60);
     await second.finally(() => clearInterval(mining));
     expect(await balance()).to.equal(3n);
@@ -361,7 +398,7 @@ describe("transaction manager", function () {
   it("sends again after a restart what was undone below a transaction that is on its way", async () => {
     const store = new MemoryTxStore();
     const first = await make({ store });
-    const snapshot = await anvil.request("evm_snapshot");
+    const snapshot = await node.request("evm_snapshot");
     const paid = first.send(CALL);
     while (first.pending().length === 0) await sleep(20);
     await mine();
@@ -370,8 +407,8 @@ describe("transaction manager", function () {
     while (first.pending().length === 0) await sleep(20);
     await first.stop();
     await waiting;
-    await anvil.request("evm_revert", snapshot);
-    await anvil.request("anvil_dropAllTransactions");
+    await node.request("evm_revert", snapshot);
+    await emptyPool();
     const second = await make({ store });
     const mining = setInterval(() => void mine(), 60);
     await second.idle().finally(() => clearInterval(mining));
@@ -392,7 +429,7 @@ describe("transaction manager", function () {
 
   it("pays twice when two processes pay the same, though the second is told an old nonce", async () => {
     const mineAtOneGwei = async () => {
-      await anvil.request("anvil_setNextBlockBaseFeePerGas", "0x3b9aca00");
+      await node.request("hardhat_setNextBlockBaseFeePerGas", "0x3b9aca00");
       await mine();
     };
     await mineAtOneGwei();
@@ -400,7 +437,7 @@ describe("transaction manager", function () {
     while (events.length === 0) await sleep(20);
     await mineAtOneGwei();
     await first;
-    const lagging = new JsonRpcProvider(anvil.url, 31337, { staticNetwork: true, cacheTimeout: -1, batchMaxCount: 1 });
+    const lagging = new JsonRpcProvider(node.url, 31337, { staticNetwork: true, cacheTimeout: -1, batchMaxCount: 1 });
     const count = lagging.getTransactionCount.bind(lagging);
     lagging.getTransactionCount = async (...asked) => {
       lagging.getTransactionCount = count;
@@ -421,13 +458,14 @@ describe("transaction manager", function () {
     const error = await manager.send({ ...CALL, value: 0n }, { gasLimit: 21_000n }).catch((e: unknown) => e);
     expect(error).to.be.instanceOf(ConunError).with.property("code", "GAS_TOO_LOW");
   });
-});
+}
 
 describe("the margin of gas", () => {
-  it("is a quarter and some, but makes nothing too large for Ethereum that would fit", () => {
+  it("is a quarter and three words of storage, but makes nothing too large for Ethereum that would fit", () => {
     const most = 2n ** 24n;
-    expect(withMargin(400_000n)).to.equal(560_000n);
-    expect(withMargin(15_000_000n) + BigInt(GAS_JITTER)).to.equal(most);
-    expect(withMargin(20_000_000n), "for a chain that allows more").to.equal(25_060_000n);
+    expect(withMargin(400_000n, 22_100n)).to.equal(566_300n);
+    expect(withMargin(400_000n, 110_020n)).to.equal(830_060n);
+    expect(withMargin(15_000_000n, 22_100n) + BigInt(GAS_JITTER)).to.equal(most);
+    expect(withMargin(20_000_000n, 22_100n), "for a chain that allows more").to.equal(25_066_300n);
   });
 });

@@ -59,4 +59,32 @@ describe("rewards of past months", function () {
       await worker.stop();
     }
   });
+
+  it("are claimed for less in their last month, where they are worth the gas that the chain asks for", async () => {
+    const { requester, node, deployment } = stage;
+    const month = monthOf((await requester.provider.getBlock("latest"))?.timestamp ?? 0);
+    const worker = await createWorker({
+      ...{ operator: stage.wallet(2), rpc: node.url, deployment, dataDir: stage.folder(), lockDir: stage.folder() },
+      config: { work: { cores: 1 }, pay: { withdraw_above: "1000" }, watch: { coins_per_con: "1000" } },
+      log: pino({ level: "silent" }),
+    });
+    try {
+      await worker.start();
+      const owner = stage.wallet(1).address as `0x${string}`;
+      const { jobId } = await stage.post({ inputs: primesUpTo(100), ...stage.provable(), taskFee: 10n ** 15n });
+      const status = async () => (await getJobState(requester, { jobId })).batches.get(0n)?.status;
+      await until("the result is shown", async () => (await status()) === "revealed" || undefined);
+      await stage.pass(31);
+      await until("the job is paid", async () => (await status()) === "settled" || undefined);
+      await toMonth(month + 1n);
+      const left = async () => (await getClaimable(requester, { owner, month })).work;
+      expect((await left()) > 0n).to.equal(true);
+      const before = await getBalance(requester, { address: owner });
+      await toMonth(month + 2n);
+      await until("the reward is claimed", async () => (await left()) === 0n || undefined);
+      expect((await getBalance(requester, { address: owner })) > before).to.equal(true);
+    } finally {
+      await worker.stop();
+    }
+  });
 });

@@ -11,7 +11,7 @@ import type { Broken, Success } from "./attempt.ts";
 import { inWords } from "./failure.ts";
 import { ask, HEADING, type ModalProps } from "./modal.tsx";
 import { useSameAccount } from "./same-account.ts";
-import { type Line, Terms } from "./terms.tsx";
+import { type Gas, type Line, Terms } from "./terms.tsx";
 import { prepareNews, tell } from "./told.tsx";
 
 /** What the reader agrees to. */
@@ -24,11 +24,19 @@ export interface Approval {
   /** What the button says. */
   readonly act: string;
   /** Gas that it takes, roughly; that of a transaction of CONUN if left out. */
-  readonly gas?: bigint;
+  readonly gas?: Gas;
 }
 
-/** Gas of one transaction of CONUN, roughly. */
-export const TYPICAL_GAS = 300_000n;
+/** One transaction of CONUN, roughly: new words of storage, and gas beside them. */
+const TYPICAL = { words: 3n, gas: 235_000n } as const;
+
+/** Gas of some transactions of CONUN, roughly. */
+export function typicalGas(transactions: number): Gas {
+  return async ({ client }) => {
+    const { getWordGas } = await import("@conun/sdk");
+    return BigInt(transactions) * (TYPICAL.gas + TYPICAL.words * (await getWordGas(client)));
+  };
+}
 
 /** Says why there is nobody to sign. */
 async function explain(error: unknown): Promise<never> {
@@ -53,7 +61,7 @@ interface DialogProps<T> extends ModalProps<Success<T>> {
 }
 
 function Dialog<T>({ approval, conun, run, answer, close }: DialogProps<T>): JSX.Element {
-  const { title, lines, note, act, gas = TYPICAL_GAS } = approval;
+  const { title, lines, note, act, gas = typicalGas(1) } = approval;
   const step = useSignal<"asking" | "running" | "sent">("asking");
   const failed = useSignal<Broken | undefined>(undefined);
   useSameAccount(close, step.value === "asking" && failed.value === undefined);

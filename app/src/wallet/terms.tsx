@@ -8,13 +8,16 @@ import { walletWords as t } from "../text/wallet.ts";
 
 export type Line = readonly [name: string, value: ComponentChildren];
 
+/** Units of gas, or how the network is asked for them. */
+export type Gas = bigint | ((conun: Conun) => Promise<bigint>);
+
 /** What the network will take for it, roughly, in its own coin. */
-function Fee({ conun, gas }: { readonly conun: Conun; readonly gas: bigint }): JSX.Element {
+function Fee({ conun, gas }: { readonly conun: Conun; readonly gas: Gas }): JSX.Element {
   const fee = useSignal<bigint | undefined>(undefined);
   useEffect(() => {
-    conun.client.provider.getFeeData().then(
-      ({ gasPrice }) => {
-        fee.value = (gasPrice ?? 0n) * gas;
+    Promise.all([conun.client.provider.getFeeData(), typeof gas === "bigint" ? gas : gas(conun)]).then(
+      ([{ gasPrice }, units]) => {
+        fee.value = (gasPrice ?? 0n) * units;
       },
       () => undefined,
     );
@@ -36,7 +39,7 @@ export function Terms({
 }: {
   readonly lines: readonly Line[];
   readonly conun: Conun;
-  readonly gas: bigint;
+  readonly gas: Gas;
 }): JSX.Element {
   const all: readonly Line[] = [
     ...lines,

@@ -3,6 +3,7 @@ import { MILLION } from "../protocol/amounts.ts";
 import type { JobSpec } from "../protocol/market.ts";
 import { NOBODY, ZERO_HASH } from "../protocol/primitives.ts";
 import { batchCount } from "../protocol/spec.ts";
+import { getWordGas } from "../transactions/word-gas.ts";
 import { peekInputs, type TaskInputs } from "./inputs.ts";
 import { auditRateOf } from "./judge.ts";
 import { MEASURED_TASKS, type Measurement } from "./measure.ts";
@@ -36,8 +37,8 @@ export interface Estimate extends CostEstimate {
   readonly spec: JobSpec;
 }
 
-/** Gas of posting with a permit, and of closing with the refund; see the gas figures of the contracts. */
-const REQUESTER_GAS = 220_000n;
+/** What a first job takes, posted with a permit and closed with its refund: new words of storage, and gas beside them. */
+const REQUESTER = { words: 3n, gas: 165_000n } as const;
 
 /**
  * What a job would cost. Nothing is stored, posted or signed; the first tasks are run here, all others are counted.
@@ -64,7 +65,8 @@ export async function estimateJob(
   };
   const spec = planJob(options, work, chain, { requester: client.address ?? NOBODY, salt: ZERO_HASH });
   const cost = estimateCost(spec, measured, chain.terms, await fundsOf(client, options));
-  const fees = await client.provider.getFeeData();
+  const [fees, wordGas] = await Promise.all([client.provider.getFeeData(), getWordGas(client)]);
+  const units = REQUESTER.gas + REQUESTER.words * wordGas;
   return {
     ...cost,
     tasks: taskCount,
@@ -72,7 +74,7 @@ export async function estimateJob(
     auditShare: auditRateOf(spec) / Number(MILLION),
     odds: oddsOfJob(spec),
     measured,
-    gas: { units: REQUESTER_GAS, cost: REQUESTER_GAS * (fees.gasPrice ?? 0n) },
+    gas: { units, cost: units * (fees.gasPrice ?? 0n) },
     spec: options.budget === undefined ? { ...spec, budget: cost.suggestedBudget } : spec,
   };
 }

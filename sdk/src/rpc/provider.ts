@@ -16,17 +16,26 @@ import { failure } from "../errors/failure.ts";
 import { RpcPool, type RpcPoolOptions } from "./pool.ts";
 import type { RpcAnswer } from "./transport.ts";
 
-/** A receipt of a rollup on Ethereum: its bytes cost a fee of their own there. */
-class RollupReceipt extends TransactionReceipt {
-  readonly #l1Fee: bigint;
+/** What receipts of the OP Stack say of fees beside gas. */
+type RollupFees = Partial<
+  Record<"l1Fee" | "operatorFeeScalar" | "operatorFeeConstant" | "daFootprintGasScalar", string | null>
+>;
 
-  constructor(parameters: TransactionReceiptParams, provider: Provider, l1Fee: bigint) {
+/** A receipt of a rollup on Ethereum: its bytes cost a fee of their own there, and its operator may take one. */
+class RollupReceipt extends TransactionReceipt {
+  readonly #fees: RollupFees;
+
+  constructor(parameters: TransactionReceiptParams, provider: Provider, fees: RollupFees) {
     super(parameters, provider);
-    this.#l1Fee = l1Fee;
+    this.#fees = fees;
   }
 
   override get fee(): bigint {
-    return super.fee + this.#l1Fee;
+    const { l1Fee, operatorFeeScalar, operatorFeeConstant, daFootprintGasScalar } = this.#fees;
+    const scaled = this.gasUsed * BigInt(operatorFeeScalar ?? 0);
+    // The scalar counted millionths until the upgrade Jovian, whose receipts name the footprint, and hundreds since.
+    const byGas = daFootprintGasScalar == null ? scaled / 1_000_000n : scaled * 100n;
+    return super.fee + BigInt(l1Fee ?? 0) + byGas + BigInt(operatorFeeConstant ?? 0);
   }
 }
 
@@ -42,9 +51,9 @@ class PoolProvider extends JsonRpcApiProvider {
   }
 
   override _wrapTransactionReceipt(value: TransactionReceiptParams, network: Network): TransactionReceipt {
-    const { l1Fee } = value as { l1Fee?: unknown };
+    const fees = value as RollupFees;
     const receipt = super._wrapTransactionReceipt(value, network);
-    return typeof l1Fee === "string" ? new RollupReceipt(receipt, this, BigInt(l1Fee)) : receipt;
+    return typeof fees.l1Fee === "string" ? new RollupReceipt(receipt, this, fees) : receipt;
   }
 
   override _wrapLog(value: LogParams, network: Network): Log {

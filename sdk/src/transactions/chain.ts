@@ -13,8 +13,10 @@ import { type Address, type Hex, sameAddress } from "../protocol/primitives.ts";
 import { type BroadcastMeaning, meaningOfBroadcast, rpcErrorIn } from "../rpc/answers.ts";
 import { highestBlock, onNewest, sawBlock } from "../rpc/newest.ts";
 import { pollUntilFound } from "../rpc/poll.ts";
+import { steadyNow } from "../steady-time.ts";
 import type { FeeMarket } from "./fees.ts";
 import type { TxLogs, TxReceipt, TxRecord } from "./record.ts";
+import { getWordGas } from "./word-gas.ts";
 
 /**
  * What a transaction is tried out on: the newest block; that with what waits in the node's pool, where a no may be one of the past;
@@ -34,6 +36,9 @@ export type NonceOwner = { readonly hash: Hex; readonly block: number } | "forgo
 /** Milliseconds between looks for what is there, and what the node that was asked may lack. */
 const PAUSE_MS = 20;
 
+/** Milliseconds for which the tip that a node proposes is good: it is made from the last blocks, and changes slowly. */
+const TIP_MS = 12_000;
+
 /** A mined transaction. */
 export interface Mined {
   readonly receipt: TxReceipt;
@@ -42,24 +47,29 @@ export interface Mined {
 }
 
 /**
- * Gas beyond a part of what was estimated. Votes are kept by the second: a transfer that is estimated in the second of the
- * last one writes over it, and adds two words of storage when it is mined later.
+ * New words of storage beyond a part of what was estimated. Votes are kept by the second: a payment that is estimated in
+ * the second of the last one writes over it, and adds a word for each of its parties when it is mined later.
  */
-const SPARE_GAS = 60_000n;
+const SPARE_WORDS = 3n;
 /** Gas limits differ by up to this much from one transaction to the next. */
 export const GAS_JITTER = 4096;
 /** Gas that Ethereum allows one transaction (EIP-7825), less what may be added to a limit. */
 const MOST_GAS = 2n ** 24n - BigInt(GAS_JITTER);
 
-/** A margin for what other transactions may change in between, as far as it does not make the transaction too large. */
-export function withMargin(gas: bigint): bigint {
-  const ample = gas + gas / 4n + SPARE_GAS;
+/**
+ * A margin for what other transactions may change in between, as far as it does not make the transaction too large.
+ *
+ * @param wordGas What a new word of storage costs on the chain.
+ */
+export function withMargin(gas: bigint, wordGas: bigint): bigint {
+  const ample = gas + gas / 4n + SPARE_WORDS * wordGas;
   return gas <= MOST_GAS && ample > MOST_GAS ? MOST_GAS : ample;
 }
 
 /** What the transaction manager asks of the chain. */
 export class TxChain {
   readonly provider: Provider;
+  #tip: { readonly wei: bigint; readonly until: number } | undefined;
 
   constructor(provider: Provider) {
     this.provider = provider;
@@ -81,8 +91,17 @@ export class TxChain {
   async feeMarket(): Promise<FeeMarket> {
     const { maxFeePerGas, maxPriorityFeePerGas, gasPrice } = await this.provider.getFeeData();
     const tip = maxPriorityFeePerGas ?? 0n;
+    this.#tip = maxFeePerGas === null ? undefined : { wei: tip, until: steadyNow() + TIP_MS };
     // What ethers proposes is twice the newest block's base fee and the tip.
     return { baseFee: maxFeePerGas === null ? undefined : (maxFeePerGas - tip) / 2n, tip, gasPrice: gasPrice ?? 0n };
+  }
+
+  /** The same by one request instead of three, for transactions that follow one another: the tip is that of a moment ago. */
+  async recentFeeMarket(): Promise<FeeMarket> {
+    const tip = this.#tip;
+    if (tip === undefined || steadyNow() >= tip.until) return this.feeMarket();
+    const baseFee = (await this.provider.getBlock("latest"))?.baseFeePerGas;
+    return baseFee ? { baseFee, tip: tip.wei, gasPrice: baseFee + tip.wei } : this.feeMarket();
   }
 
   /** Runs a call as if it were mined next. Throws its revert as a ConunError. */
@@ -92,12 +111,13 @@ export class TxChain {
 
   /** Gas for a call, with a margin. */
   async estimateGas(call: TransactionRequest, on: TrialState): Promise<bigint> {
-    const [gas, alone] = await Promise.all([
+    const [gas, alone, wordGas] = await Promise.all([
       this.#tryOut(call, on, "Estimating gas", (request) => this.#gasOf(request)),
       // Mined before what others have sent, it does what it would have left to them.
       on === "contested" ? this.#gasOf({ ...call, blockTag: "latest" }).catch(() => 0n) : 0n,
+      getWordGas(this),
     ]);
-    return withMargin(max(gas, alone));
+    return withMargin(max(gas, alone), wordGas);
   }
 
   /** Hands signed bytes to the chain. Never throws. */

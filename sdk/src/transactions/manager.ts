@@ -68,6 +68,8 @@ export interface TransactionManager {
   idle(signal?: AbortSignal): Promise<void>;
 }
 
+/** One in so many looks asks why a transaction has no receipt yet: mostly its block has just not come. */
+const THOROUGH_EVERY = 4;
 /** Looks without a receipt before anything is concluded from that: receipts lag behind blocks, and nodes behind others. */
 const LOOKS_WITHOUT_RECEIPT = 4;
 /** Such looks before a transaction is given up of which no node tells what became of it. */
@@ -238,7 +240,7 @@ class Manager implements TransactionManager {
   async #signAndSend(unsigned: TxRecord, idle: boolean, signal?: AbortSignal): Promise<Tracked | undefined> {
     const { signer, store, now } = this.#settings;
     const { feeCap } = unsigned;
-    const fees = ownFees(firstFees(await this.#chain.feeMarket(), feeCap), feeCap, Math.random());
+    const fees = ownFees(firstFees(await this.#chain.recentFeeMarket(), feeCap), feeCap, Math.random());
     // Asked for last, so that others have little time to take it.
     const numbered = { ...unsigned, nonce: await this.#nonces.next(idle) };
     const attempt = await signAttempt(signer, numbered, fees, now());
@@ -293,12 +295,22 @@ class Manager implements TransactionManager {
 
   async #look(): Promise<void> {
     const stop = this.#stopping.signal;
-    while (this.#open.size > 0 && !stop.aborted) {
+    for (let look = 1; this.#open.size > 0 && !stop.aborted; look++) {
       this.#wake = new AbortController();
       const woken = AbortSignal.any([stop, this.#wake.signal]);
+      const isThorough = look % THOROUGH_EVERY === 0 || this.#byNonce().some(({ isWaiting }) => !isWaiting);
       // A chain that does not answer is asked again at the next look.
-      await abortable(this.#lookOnce(), stop).catch(() => undefined);
+      await abortable(isThorough ? this.#lookOnce() : this.#glance(), stop).catch(() => undefined);
       await sleep(this.#settings.pollMs, woken).catch(() => undefined);
+    }
+  }
+
+  /** Asks for receipts up to the first that is missing: no transaction is mined before those with lower nonces. */
+  async #glance(): Promise<void> {
+    for (const tracked of this.#byNonce()) {
+      const found = await this.#chain.receipt(tracked.record);
+      if (found === undefined || this.#stopping.signal.aborted) return;
+      await this.#included(tracked, found);
     }
   }
 

@@ -28,6 +28,11 @@ export class Tracked {
     return this.#included;
   }
 
+  /** Whether nothing tells yet that its nonce is used. */
+  get isWaiting(): boolean {
+    return this.#included === undefined && this.#misses === 0;
+  }
+
   seenIn(block: Hex | undefined): void {
     this.#included = block;
     this.#misses = 0;

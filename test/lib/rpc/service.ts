@@ -26,8 +26,8 @@ export interface ServiceFaults extends Partial<NodeFaults> {
   readonly headless?: boolean;
   /** Blocks whose logs it gives at once. */
   readonly logSpan?: number;
-  /** Wei that its receipts name as the fee for a transaction's bytes on another chain. */
-  readonly l1Fee?: number;
+  /** What its receipts say beside the usual, as those of rollups do of their fees. */
+  readonly receiptFields?: Readonly<Record<string, number>>;
   /** Requests in one second; more are refused with `Retry-After`. */
   readonly perSecond?: number;
   /** Every so many-th request gets an error of a real service, in turn. */
@@ -144,7 +144,7 @@ export class RpcService {
   }
 
   async #fromNode(request: RpcRequest, lags: boolean): Promise<RpcReply> {
-    const { lag = 0, client, receiptsAfterMs = 0, keepsLogs, l1Fee } = this.faults;
+    const { lag = 0, client, receiptsAfterMs = 0, keepsLogs, receiptFields } = this.faults;
     const { beyond = client === undefined ? "empty" : "error" } = this.faults;
     const lacking = this.#lacking(request);
     if (lacking !== undefined) return lacking;
@@ -161,9 +161,10 @@ export class RpcService {
       const { result } = (await this.#ask(request.method, request.params)) as { result?: { blockNumber: string }[] };
       return { result: (result ?? []).filter(({ blockNumber }) => Number(blockNumber) > oldest) };
     }
-    if (request.method === "eth_getTransactionReceipt" && l1Fee !== undefined) {
+    if (request.method === "eth_getTransactionReceipt" && receiptFields !== undefined) {
+      const fields = Object.fromEntries(Object.entries(receiptFields).map(([name, value]) => [name, hex(value)]));
       const receipt = resultOf(await this.#ask(request.method, request.params));
-      return { result: receipt === null ? null : { ...(receipt as object), l1Fee: hex(l1Fee) } };
+      return { result: receipt === null ? null : { ...(receipt as object), ...fields } };
     }
     const ask = this.#ask;
     return lags && lag > 0 ? askLagging(ask, request, { lag, beyond, client }) : ask(request.method, request.params);

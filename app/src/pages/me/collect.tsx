@@ -3,7 +3,7 @@ import type { Due } from "../../core/holdings.ts";
 import { Con } from "../../parts/amount.tsx";
 import { meWords as t } from "../../text/me.ts";
 import { signer } from "../../wallet/account.ts";
-import { approve, TYPICAL_GAS } from "../../wallet/approve.tsx";
+import { approve, typicalGas } from "../../wallet/approve.tsx";
 
 /** What of it there is at this moment: somebody may have been faster, or more may have come. */
 async function amountNow(due: Due, { client, address: owner = "0x" }: Conun): Promise<bigint> {
@@ -69,7 +69,7 @@ export async function collectAll(all: readonly Due[]): Promise<void> {
     [t.payments, String(waiting.length)],
   ] as const;
   const note = waiting.some(({ due }) => due.kind === "job") ? t.jobsHomeNote : t.paymentsNote;
-  const gas = TYPICAL_GAS * BigInt(waiting.length);
+  const gas = typicalGas(waiting.length);
   await approve({ title: t.allHome, lines, note, act: t.home, gas }, async (now) => {
     for (const { due } of waiting) {
       const amount = await amountNow(due, now);

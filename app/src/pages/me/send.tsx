@@ -24,16 +24,19 @@ interface Parcel {
   readonly isProgram: boolean;
 }
 
-/** Gas that a plain payment of coins takes. */
-const PAYMENT_GAS = 21_000n;
+/** Gas of a plain payment, and the words of storage that the SDK sends it with to spare: the account has to hold both. */
+const PAYMENT = { gas: 21_000n, words: 3n } as const;
 
 /** What can be sent of the chain's own coin, so that enough for the fee stays. */
 async function spendableCoins({ client, address = "0x" }: Conun): Promise<bigint> {
-  const [balance, { maxFeePerGas, gasPrice }] = await Promise.all([
+  const { getWordGas } = await import("@conun/sdk");
+  const [balance, { maxFeePerGas, gasPrice }, wordGas] = await Promise.all([
     client.provider.getBalance(address),
     client.provider.getFeeData(),
+    getWordGas(client),
   ]);
-  const fee = (maxFeePerGas ?? gasPrice ?? 0n) * PAYMENT_GAS * 2n;
+  // Twice: the price may rise, and an account that is paid for the first time may cost as much as two words.
+  const fee = (maxFeePerGas ?? gasPrice ?? 0n) * (PAYMENT.gas + PAYMENT.words * wordGas) * 2n;
   return balance > fee ? balance - fee : 0n;
 }
 
@@ -109,7 +112,8 @@ async function dispatch({ to, amount, isCoin, isProgram }: Parcel, text: string)
     [t.to, <code>{to}</code>],
   ] as const;
   const approval = { title: t.sendTitle(text), lines, note: isProgram ? t.toProgram : t.noBack, act: t.send };
-  await approve(isCoin ? { ...approval, gas: PAYMENT_GAS } : approval, async ({ client }) => {
+  const gas = ({ client, address }: Conun) => client.provider.estimateGas({ from: address ?? null, to, value: amount });
+  await approve(isCoin ? { ...approval, gas } : approval, async ({ client }) => {
     const { transfer } = await import("@conun/sdk");
     if (!isCoin) return transfer(client, { to, amount });
     return client.tx?.send({ to, data: "0x", value: amount, kind: "payment" });

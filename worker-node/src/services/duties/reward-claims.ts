@@ -1,5 +1,6 @@
 import { setTimeout as sleep } from "node:timers/promises";
-import { claimReward, describeError, formatCon, getClaimable, monthOf, unlessDone } from "@conun/sdk";
+import { type Address, claimReward, describeError, formatCon, getClaimable, monthOf, unlessDone } from "@conun/sdk";
+import { encodeCall } from "@conun/sdk/economy";
 import { Component } from "../../component.ts";
 import { valueIn } from "../../strategy/funds.ts";
 import type { Service, Shared } from "../service.ts";
@@ -8,8 +9,6 @@ import type { Service, Shared } from "../service.ts";
 const AGAIN = 86_400;
 /** Months that can still be claimed. */
 const CLAIMABLE = 2n;
-/** Gas of a claim, and some more. */
-const GAS = 140_000n;
 /** Looks at the chain in which a moment is drawn: a month ends for all workers of an owner at once. */
 const LOT_LOOKS = 50;
 
@@ -34,7 +33,7 @@ export class RewardClaims
     });
   }
 
-  async #claim(owner: `0x${string}`, current: bigint): Promise<void> {
+  async #claim(owner: Address, current: bigint): Promise<void> {
     const { client, log, signal } = this.parts;
     await sleep(Math.random() * LOT_LOOKS * client.pollingMs, undefined, { signal });
     for (let month = current - CLAIMABLE; month < current; month++) {
@@ -43,7 +42,7 @@ export class RewardClaims
         return work + base;
       };
       const amount = await claimable();
-      if (amount === 0n || !(await this.#isWorthIt(amount, month === current - CLAIMABLE))) continue;
+      if (amount === 0n || !(await this.#isWorthIt({ owner, month }, amount, month === current - CLAIMABLE))) continue;
       await unlessDone(client, signal, {
         send: async () => {
           const sent = await claimReward(client, { owner, month, signal });
@@ -59,12 +58,16 @@ export class RewardClaims
   }
 
   /** In its last month a reward is claimed for less, if what a CON is worth in gas is known: then it lapses. */
-  async #isWorthIt(amount: bigint, isLast: boolean): Promise<boolean> {
+  async #isWorthIt(claim: { owner: Address; month: bigint }, amount: bigint, isLast: boolean): Promise<boolean> {
     const { client, config } = this.parts;
     if (amount >= config.pay.withdraw_above) return true;
     const worth = config.watch.coins_per_con;
     if (!isLast || worth === undefined) return false;
-    const { gasPrice, maxFeePerGas } = await client.provider.getFeeData();
-    return valueIn(worth)(amount) > GAS * (gasPrice ?? maxFeePerGas ?? 0n);
+    const call = { to: client.deployment.rewards ?? null, data: encodeCall("rewards", "claim", claim) };
+    const [gas, { gasPrice, maxFeePerGas }] = await Promise.all([
+      client.provider.estimateGas(call),
+      client.provider.getFeeData(),
+    ]);
+    return valueIn(worth)(amount) > gas * (gasPrice ?? maxFeePerGas ?? 0n);
   }
 }
