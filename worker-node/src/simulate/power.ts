@@ -3,8 +3,10 @@ import { join } from "node:path";
 
 /** Where Linux counts the energy of processors. Mostly only root can read it. */
 const COUNTERS = "/sys/class/powercap";
-/** Whole processors; what is below them is part of them. */
-const PROCESSOR = /^intel-rapl:\d+$/;
+/** Zones at the top; what is below them is part of them. */
+const ZONE = /^intel-rapl:\d+$/;
+/** The name of a processor's. Many laptops have `psys` beside it: the whole platform, the processor once more. */
+const PROCESSOR = /^package-/;
 
 interface Counter {
   readonly microjoules: number;
@@ -34,14 +36,12 @@ export async function measurePower(
 
 async function readCounters(folder: string): Promise<readonly Counter[] | undefined> {
   try {
-    const names = (await readdir(folder)).filter((name) => PROCESSOR.test(name)).sort();
-    const read = async (name: string, file: string) => Number(await readFile(join(folder, name, file), "utf8"));
-    const counters = await Promise.all(
-      names.map(async (name) => ({
-        microjoules: await read(name, "energy_uj"),
-        range: await read(name, "max_energy_range_uj"),
-      })),
-    );
+    const counters: Counter[] = [];
+    for (const zone of (await readdir(folder)).filter((name) => ZONE.test(name)).sort()) {
+      const read = (file: string) => readFile(join(folder, zone, file), "utf8");
+      if (!PROCESSOR.test(await read("name"))) continue;
+      counters.push({ microjoules: Number(await read("energy_uj")), range: Number(await read("max_energy_range_uj")) });
+    }
     return counters.length === 0 ? undefined : counters;
   } catch {
     return undefined;

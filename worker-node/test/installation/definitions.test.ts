@@ -40,6 +40,16 @@ describe("definitions of the worker's service", () => {
     expect(unit).to.match(/^WantedBy=multi-user.target$/m);
   });
 
+  it("leave the worker, which has deadlines, above the tasks that it lowers, and on the fast cores", () => {
+    const plist = plistOf(definition, "log");
+    expect(plist).to.match(/<key>ProcessType<\/key>\s*<string>Standard</);
+    expect(plist).to.not.match(/Nice|LowPriority/);
+    expect(unitOf(definition, false))
+      .to.match(/^CPUWeight=1$/m)
+      .and.to.not.match(/^(Nice=|IOSchedulingClass=idle)/m);
+    expect(taskOf(definition.program, "user")).to.contain("<Priority>5</Priority>");
+  });
+
   it("are whole documents for launchd and the Task Scheduler, whatever is in a path", () => {
     const plist = plistOf(definition, "/Users/zoë/Library/Logs/conun-worker.log");
     checkNesting(plist);

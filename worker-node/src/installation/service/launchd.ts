@@ -58,9 +58,8 @@ export function plistOf(definition: Definition, log: string): string {
     KeepAlive: { SuccessfulExit: false },
     ThrottleInterval: 30,
     ExitTimeOut: drainSeconds + GRACE_SECONDS,
-    ProcessType: "Background",
-    Nice: 19,
-    LowPriorityIO: true,
+    // "Background" would never get a fast core, nor would its children. The worker itself lowers those that compute.
+    ProcessType: "Standard",
     StandardErrorPath: log,
   };
   return `<?xml version="1.0" encoding="UTF-8"?>

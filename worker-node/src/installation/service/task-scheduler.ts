@@ -8,6 +8,9 @@ import { lastErrorOf } from "./last-error.ts";
 import type { Service } from "./service.ts";
 import { escaped } from "./xml.ts";
 
+/** That of programs which a user starts: the worker has deadlines, and itself lowers the processes that compute. */
+const NORMAL_PRIORITY = 5;
+
 const TASK = "conun-worker";
 
 /** A task at the logon of the user who asks. A service of Windows could not see whether somebody uses the machine. */
@@ -85,7 +88,7 @@ export function taskOf({ command }: Program, user: string): string {
     <StopIfGoingOnBatteries>false</StopIfGoingOnBatteries>
     <Hidden>true</Hidden>
     <ExecutionTimeLimit>PT0S</ExecutionTimeLimit>
-    <Priority>9</Priority>
+    <Priority>${NORMAL_PRIORITY}</Priority>
     <RestartOnFailure>
       <Interval>PT1M</Interval>
       <Count>255</Count>
