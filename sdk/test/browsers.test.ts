@@ -1,9 +1,13 @@
+import { once } from "node:events";
 import { readFileSync } from "node:fs";
+import { createServer } from "node:http";
+import type { AddressInfo } from "node:net";
 import { expect } from "chai";
 import { build } from "esbuild";
 import { browsers, runInBrowser } from "../../test/lib/browsers.ts";
 import { sleep } from "../src/abort.ts";
 import { type Conun, con, type Hex } from "../src/index.ts";
+import { rawCid } from "../src/storage/cid.ts";
 import { Bench, runAll, type TestWorker } from "./support/bench.ts";
 
 const PROGRAM = readFileSync(new URL("../../examples/primes/primes.wasm", import.meta.url));
@@ -38,6 +42,52 @@ const PAGE = `
     const measured = String(estimate.measured.maxSteps);
     return { id: job.id, outputs, spent: String(spent), refunded: String(refunded), measured };
   }`;
+
+/** A page that reads one block from a gateway. */
+const READER = `
+  import { httpStorage } from "../src/storage/http/http-storage.ts";
+
+  export const main = async () => new TextDecoder().decode(await httpStorage({ url: GATEWAY }).get(BLOCK));`;
+
+/** A page's module with all that it imports. */
+async function bundled(contents: string, constants: object): Promise<string> {
+  const { outputFiles } = await build({
+    stdin: { contents, resolveDir: import.meta.dirname, loader: "ts" },
+    define: Object.fromEntries(Object.entries(constants).map(([key, value]) => [key, JSON.stringify(value)])),
+    bundle: true,
+    write: false,
+    platform: "browser",
+    format: "esm",
+    target: "es2024",
+    conditions: ["conun-source"],
+    logLevel: "silent",
+  });
+  return outputFiles[0]?.text ?? "";
+}
+
+describe("a gateway that gives each content a subdomain", function () {
+  this.timeout(150_000);
+  const block = "a block";
+  const gateway = createServer(({ headers: { host = "" }, url = "" }, response) => {
+    const { pathname, search } = new URL(url, `http://${host}`);
+    const cid = /^\/ipfs\/(\w+)$/.exec(pathname)?.[1];
+    response.setHeader("access-control-allow-origin", "*");
+    if (host.includes(".ipfs.")) response.writeHead(url === "/?format=raw" ? 200 : 404).end(block);
+    else response.writeHead(301, { location: `http://${cid}.ipfs.${host}/${search}` }).end();
+  });
+  before(() => once(gateway.listen(0, "127.0.0.1"), "listening"));
+  after(() => void gateway.close().closeAllConnections());
+
+  for (const { name, browser } of browsers) {
+    const title = `is read by ${name}, which does not tell where an answer points`;
+    it(browser === undefined ? `${title} (no ${name} is installed)` : title, async function () {
+      if (browser === undefined) return this.skip();
+      const GATEWAY = `http://localhost:${(gateway.address() as AddressInfo).port}`;
+      const BLOCK = String(await rawCid(new TextEncoder().encode(block)));
+      expect(await runInBrowser(browser, await bundled(READER, { GATEWAY, BLOCK }))).to.equal(block);
+    });
+  }
+});
 
 describe("the SDK in a real browser", function () {
   this.timeout(150_000);
@@ -77,20 +127,10 @@ describe("the SDK in a real browser", function () {
         PROGRAM: PROGRAM.toString("base64"),
         INPUTS,
       };
-      const { outputFiles } = await build({
-        stdin: { contents: PAGE, resolveDir: import.meta.dirname, loader: "ts" },
-        define: Object.fromEntries(Object.entries(constants).map(([key, value]) => [key, JSON.stringify(value)])),
-        bundle: true,
-        write: false,
-        platform: "browser",
-        format: "esm",
-        target: "es2024",
-        conditions: ["conun-source"],
-        logLevel: "silent",
-      });
+      const bundle = await bundled(PAGE, constants);
       const ended = new AbortController();
       const working = workOnFirst(here, fromBlock, ended.signal);
-      const page = runInBrowser(browser, outputFiles[0]?.text ?? "");
+      const page = runInBrowser(browser, bundle);
       const found = (await page.finally(() => ended.abort())) as Record<string, string>;
       const { measured } = await here.estimate(PROGRAM, INPUTS);
       expect(found.id).to.equal(await working);

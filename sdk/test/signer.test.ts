@@ -57,6 +57,26 @@ describe("external signers", function () {
     });
   }
 
+  it("has permits signed by Web3Signer whatever node is behind it, and says why one is refused", async () => {
+    const alchemy = (method: string) => ({ code: -32600, message: `Unsupported method: ${method}.` });
+    const nothing = () => ({ code: -32000, message: "Failed to connect to downstream node" });
+    const permit = { spender: SOMEBODY, amount: 1n };
+    for (const unknown of [alchemy, nothing]) {
+      const signer = await start({ unknown });
+      await using conun = await connect(signer.url);
+      await signPermit(conun.client, permit);
+      expect(signer.asked).to.include("eth_signTypedData");
+      await using keyless = await connect(signer.url, SOMEBODY);
+      const error = await signPermit(keyless.client, permit).catch((thrown: unknown) => thrown);
+      expect(error).to.include({ code: "SIGNER_REFUSED" });
+      expect(String(error)).to.include("eth_signTypedData with: no key for account");
+    }
+    const sender = await start({ dialect: "sends", unknown: alchemy });
+    await using conun = await connect(sender.url);
+    await transfer(conun.client, { to: SOMEBODY, amount: 1n });
+    expect(sender.asked).to.include("eth_sendTransaction");
+  });
+
   it("believes no signer that changes a transaction, or signs with another key", async () => {
     const changed = await start({ change: (transaction) => ({ ...transaction, value: "0x1" }) });
     await using one = await connect(changed.url);

@@ -22,6 +22,8 @@ export interface SignerHabits {
   /** Signs with the last of its keys, whatever it is asked for. */
   readonly mixesUp?: boolean;
   readonly declines?: boolean;
+  /** What it says to a request that it does not know; what geth says if left out. */
+  readonly unknown?: (method: string) => { readonly code: number; readonly message: string };
   /** Does what it is asked to, and hangs up before it has said so. */
   readonly hangsUpOn?: string;
 }
@@ -43,6 +45,7 @@ class Refusal extends Error {
 /** Starts a signer. @param keys Private keys of its accounts. */
 export async function startSigner(keys: readonly string[], habits: SignerHabits = {}): Promise<TestSigner> {
   const { dialect = "web3signer", change = (same) => same, mixesUp = false, declines = false } = habits;
+  const { unknown = (method) => ({ code: -32601, message: `the method ${method} does not exist` }) } = habits;
   const wallets = keys.map((key) => new Wallet(key));
   const asked: string[] = [];
   const walletOf = (address: unknown): Wallet => {
@@ -87,7 +90,7 @@ export async function startSigner(keys: readonly string[], habits: SignerHabits 
   };
   const answer = async (method: string, params: readonly unknown[]) => {
     const run = methods[dialect][method];
-    if (run === undefined) return { error: { code: -32601, message: `the method ${method} does not exist` } };
+    if (run === undefined) return { error: unknown(method) };
     try {
       const result = await run(params);
       asked.push(method);

@@ -1,5 +1,6 @@
 import { signal } from "@preact/signals";
 import { type Objection, parseObjections, withObjection, withoutObjection } from "../core/objection.ts";
+import { askForPersistence } from "./persistence.ts";
 import { OBJECTIONS, remembered } from "./remembered.ts";
 
 const read = (): readonly Objection[] => parseObjections(remembered.get(OBJECTIONS));
@@ -12,7 +13,11 @@ const write = (next: readonly Objection[]): void => {
   remembered.set(OBJECTIONS, next.length === 0 ? "" : JSON.stringify(next));
 };
 
-export const keepObjection = (one: Objection): void => write(withObjection(read(), one));
+export function keepObjection(one: Objection): void {
+  write(withObjection(read(), one));
+  askForPersistence();
+}
+
 export const dropObjection = (one: Objection): void => write(withoutObjection(read(), one));
 
 addEventListener("storage", () => {

@@ -13,7 +13,7 @@ export const objectionWords = texts({
     money:
       "If you are right, the deposit comes back, less what the other side's answers cost, and the reward is paid out some weeks later, from what that computer has at stake; you share it if others object too. If you are wrong, the deposit is lost. The fee is for all of up to nine answers.",
     confirmEach: "Your wallet asks you before each of them.",
-    stay: "Keep this page open until it is over. If you close it, open it again soon: it goes on by itself.",
+    stay: "Keep this page open until it is over. If you close it, open it again soon: it goes on by itself. In Safari, come back at least every seven days until the reward is paid, or it may forget your objection.",
     tooLate: "Nobody can object to this result any more.",
     tooLateHint: "Its time is over, or somebody else has refuted it already.",
     others: "Somebody else is objecting to this result already.",
@@ -63,7 +63,7 @@ export const objectionWords = texts({
     money:
       "맞으면 상대의 응답에 든 비용을 빼고 보증금을 돌려받고, 그 컴퓨터가 맡긴 돈에서 나오는 보상을 몇 주 뒤에 받습니다. 다른 사람도 이의를 제기했으면 보상을 나눕니다. 틀리면 보증금을 잃습니다. 수수료는 최대 아홉 번의 응답에 드는 합계입니다.",
     confirmEach: "응답할 때마다 지갑이 확인을 받습니다.",
-    stay: "끝날 때까지 이 페이지를 열어 두세요. 닫았다면 곧 다시 여세요. 저절로 이어집니다.",
+    stay: "끝날 때까지 이 페이지를 열어 두세요. 닫았다면 곧 다시 여세요. 저절로 이어집니다. Safari에서는 보상을 받을 때까지 적어도 7일에 한 번은 방문하세요. 그러지 않으면 이의 기록이 지워질 수 있습니다.",
     tooLate: "이 결과에는 더 이상 이의를 제기할 수 없습니다.",
     tooLateHint: "기한이 지났거나, 다른 사람이 이미 틀렸음을 증명했습니다.",
     others: "다른 사람이 이미 이 결과에 이의를 제기했습니다.",

@@ -2,6 +2,7 @@ import type { Address } from "@conun/sdk";
 import { signal } from "@preact/signals";
 import type { HDNodeWallet, Wallet } from "ethers";
 import { createStore, del, get, set, values } from "idb-keyval";
+import { askForPersistence } from "../data/persistence.ts";
 import { Gone } from "./failure.ts";
 
 /** A key that this browser keeps, in the standard format of keystores. */
@@ -92,6 +93,7 @@ export async function seal(key: Key, passphrase: string): Promise<Pocket> {
 /** Keeps a pocket in this browser, opened. */
 export async function keep(pocket: Pocket, key: Key): Promise<void> {
   await set(pocket.address, pocket, store);
+  askForPersistence();
   setOpen(pocket.address, key);
 }
 

@@ -48,6 +48,23 @@ describe("the wallet of the web app, in a real browser", function () {
     expect(errors).to.deep.equal([]);
   });
 
+  it("asks the browser to keep an account for good, and can send all of its coins that it offers", async () => {
+    const watch = "navigator.storage.persist = async () => (window.isAskedToKeep = true)";
+    const { page, errors } = await stage.page("#/me", { before: async (one) => void (await one.addInitScript(watch)) });
+    await press(page, "Get CON to try things");
+    await page.getByText("All of your CON").waitFor();
+    expect(await page.evaluate("window.isAskedToKeep")).to.equal(true);
+    await press(page, "Send");
+    const dialog = page.locator("dialog");
+    await dialog.locator("select").selectOption("coin");
+    await dialog.getByRole("button", { name: /^All/ }).click();
+    await fill(page, { To: stage.market.account(7).address }, "Next");
+    await dialog.locator("dd", { hasText: "about" }).waitFor();
+    await press(dialog, "Send");
+    await page.getByText("Done: Send").waitFor();
+    expect(errors).to.deep.equal([]);
+  });
+
   it("a wallet that says no, is elsewhere, or changes its account is followed in plain words", async () => {
     const { chain } = stage.market;
     const [first, second] = [stage.market.account(1).address, stage.market.account(2).address];

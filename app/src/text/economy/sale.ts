@@ -19,7 +19,7 @@ export const sale = texts({
     secondRound: "Open to all regions",
     closes: "End",
     ifMissed:
-      "If the goal is missed, one click brings back everything that you paid, in what you paid. Nobody can stop that.",
+      "If the goal is missed, one click brings back everything that you paid, in what you paid. Whoever runs the sale can't stop that; only the issuer of a stablecoin can, by freezing its coin.",
     ifReached: (day: string) => `If the goal is reached, you can have your CON from ${day} on, at the latest.`,
 
     prices: "What it costs",
@@ -96,7 +96,8 @@ export const sale = texts({
     sold: (sold, tokens) => `${tokens} 가운데 ${sold} 판매`,
     secondRound: "모든 지역에 열림",
     closes: "마감",
-    ifMissed: "목표를 채우지 못하면 클릭 한 번으로 낸 돈을 낸 그대로 모두 돌려받습니다. 아무도 막을 수 없습니다.",
+    ifMissed:
+      "목표를 채우지 못하면 클릭 한 번으로 낸 돈을 낸 그대로 모두 돌려받습니다. 판매자는 이를 막을 수 없고, 스테이블코인의 발행사만 그 코인을 동결해 막을 수 있습니다.",
     ifReached: (day) => `목표를 채우면 늦어도 ${day}부터 CON을 받을 수 있습니다.`,
 
     prices: "가격",

@@ -9,7 +9,7 @@ interface Answer {
 }
 
 const UNKNOWN_CODES: readonly unknown[] = [-32601, 4200];
-const UNKNOWN = /method.*(not (found|exist|available|supported)|unknown|unsupported)|unknown method/i;
+const UNKNOWN = /method.*(not (found|exist|available|supported)|unknown|unsupported)|(unknown|unsupported) method/i;
 const DECLINED = /denied|declined|rejected|cancell?ed/i;
 
 /** An external signer's address. Whoever confirms its requests may take their time. */
@@ -24,22 +24,26 @@ export class SignerEndpoint {
   }
 
   /**
-   * Asks for the same under the names that signers have for it: the first one that is known counts.
+   * Asks for the same under the names that signers have for it, until it is done or a person says no. Web3Signer passes
+   * names that it does not know on to a node, so what is said to those can be anything.
    *
    * @throws ConunError `SIGNER_REFUSED`, `WALLET_DECLINED`; the signal's reason.
    */
   async ask(...calls: readonly SignerCall[]): Promise<unknown> {
+    const refusals: string[] = [];
     for (const call of calls) {
       const { error, result } = await this.#request(call);
       if (error === undefined || error === null) return result;
       if (isUnknown(error)) continue;
       const { code, message = `error ${code}` } = error;
-      const declined = code === 4001 || DECLINED.test(message);
-      throw failure(
-        declined ? "WALLET_DECLINED" : "SIGNER_REFUSED",
-        `The signer at ${this.#url} answers ${call[0]} with: ${message}`,
-      );
+      const refusal = `${call[0]} with: ${message}`;
+      if (code === 4001 || DECLINED.test(message)) {
+        throw failure("WALLET_DECLINED", `The signer at ${this.#url} answers ${refusal}`);
+      }
+      refusals.push(refusal);
     }
+    if (refusals.length > 0)
+      throw failure("SIGNER_REFUSED", `The signer at ${this.#url} answers ${refusals.join("; ")}`);
     const names = calls.map(([method]) => method).join(", ");
     throw failure("SIGNER_REFUSED", `The signer at ${this.#url} knows none of these requests: ${names}.`);
   }

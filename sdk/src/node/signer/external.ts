@@ -24,7 +24,7 @@ export interface ExternalSignerOptions {
 
 /**
  * A signer that keeps its keys to itself: Clef, Web3Signer, or another program that speaks `eth_signTransaction` (or
- * `eth_sendTransaction`) and `eth_signTypedData_v4` over JSON-RPC, with a hardware wallet behind it if wanted. What it
+ * `eth_sendTransaction`) and `eth_signTypedData_v4` over JSON-RPC, with a Ledger behind Clef if wanted. What it
  * signs is checked before it is used.
  *
  * @returns A signer without provider; `createClient` connects it.

@@ -20,8 +20,8 @@ export interface HttpRequest {
   readonly path: string;
   readonly body?: Uint8Array | string;
   readonly headers?: Readonly<Record<string, string>>;
-  /** Whether an answer that names another address is followed there, once and without the token; none is if left out. */
-  readonly follows?: (to: URL) => boolean;
+  /** The one address to which an answer may point: it is asked then, without the token. None is followed if left out. */
+  readonly movesTo?: string;
   readonly signal: AbortSignal;
 }
 
@@ -53,23 +53,33 @@ export async function send(endpoint: HttpEndpoint, request: HttpRequest): Promis
     fetch(`${url.replace(/\/+$/, "")}/${request.path}`, {
       method: request.method ?? "GET",
       headers,
-      redirect: request.follows === undefined ? "error" : "manual",
+      redirect: request.movesTo === undefined ? "error" : "manual",
       signal: request.signal,
       // An own copy if the view is on shared memory, which fetch does not take.
       ...(request.body === undefined ? {} : { body: request.body as Uint8Array<ArrayBuffer> | string }),
     }),
   );
-  const location = response.headers.get("location");
-  if (response.status >= 300 && response.status < 400 && location !== null) {
-    const to = new URL(location, `${url.replace(/\/+$/, "")}/${request.path}`);
-    if (request.follows?.(to)) {
-      await response.body?.cancel();
-      const { follows: _, ...rest } = request;
-      return send({ url: to.origin, fetch }, { ...rest, path: `${to.pathname}${to.search}`.slice(1) });
-    }
+  const { movesTo, ...rest } = request;
+  const to = movesTo === undefined ? undefined : redirected(response, movesTo);
+  if (to !== undefined) {
+    await response.body?.cancel();
+    return send({ url: to.origin, fetch }, { ...rest, path: `${to.pathname}${to.search}`.slice(1) });
   }
   if (!response.ok) throw await readFailure(url, request, response);
   return response;
+}
+
+/** Where an answer points to, if that is at the expected host. Browsers only tell that it points somewhere. */
+function redirected({ type, status, headers }: Response, expected: string): URL | undefined {
+  const location = status >= 300 && status < 400 ? headers.get("location") : null;
+  if (type !== "opaqueredirect" && location === null) return undefined;
+  try {
+    const own = new URL(expected);
+    const to = location === null ? own : new URL(location.replace(/^\/\//, `${own.protocol}//`));
+    return to.host === own.host ? to : undefined;
+  } catch {
+    return undefined; // an address of numbers has no subdomains, and a mere path stays at its host
+  }
 }
 
 /**
@@ -160,9 +170,9 @@ export function httpBlockSource(endpoint: HttpEndpoint): BlockSource {
     async get(cid, signal) {
       const headers = { accept: "application/vnd.ipld.raw" };
       // Public gateways keep contents apart by giving each a subdomain of theirs.
-      const own = `${cid}.ipfs.${new URL(endpoint.url).host}`;
-      const follows = (to: URL): boolean => to.host === own;
-      const response = await send(endpoint, { path: `ipfs/${cid}?format=raw`, headers, follows, signal });
+      const { protocol, host } = new URL(endpoint.url);
+      const movesTo = `${protocol}//${cid}.ipfs.${host}/?format=raw`;
+      const response = await send(endpoint, { path: `ipfs/${cid}?format=raw`, headers, movesTo, signal });
       return readBytes(response, MAX_BLOCK_BYTES);
     },
   };
