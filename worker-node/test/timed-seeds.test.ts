@@ -24,6 +24,7 @@ describe("a worker where seeds age by the clock", function () {
 
   const start = async (works: boolean): Promise<void> => {
     const dataDir = stage.folder();
+    log = "";
     worker = await createWorker({
       ...{ operator: stage.wallet(OPERATOR), rpc: stage.node.url, deployment: stage.deployment, works },
       ...{ dataDir, lockDir: dataDir, log: pino({ level: "debug" }, { write: (line: string) => (log += line) }) },
