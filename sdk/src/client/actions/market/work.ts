@@ -172,7 +172,7 @@ export function getDrawn(
   parameters: ReadParameters<"spec" | "batch" | "slot" | "owner">,
 ): Promise<{
   readonly may: boolean;
-  /** Age of the seed in blocks from which it may. */
+  /** Age of the seed from which it may: blocks, or ticks where seeds age by the clock. */
   readonly atAge: bigint;
 }> {
   return readContract(client, "market", "drawn", numbered(parameters), parameters);
