@@ -1,5 +1,5 @@
 import { timedSeedAbi } from "@conun/contracts";
-import { claimAndCommit, con, createClient, getJobState, type JobId } from "@conun/sdk";
+import { claim, commit, con, createClient, getJobState, type Hex, type JobId } from "@conun/sdk";
 import { expect } from "chai";
 import { Contract, id, toQuantity, ZeroHash } from "ethers";
 import { pino } from "pino";
@@ -41,7 +41,7 @@ describe("a worker where seeds age by the clock", function () {
       return timeline.find((event) => event.name === "BatchClaimed" && event.slot === slot)?.log.blockNumber;
     });
 
-  /** A batch of somebody else that is drawn for an audit, once the worker runs; and the block of its seed. */
+  /** A batch of somebody else that is drawn for an audit while the worker runs; and the block of its seed. */
   const drawnBatch = async (works: boolean) => {
     const { jobId, spec } = await stage.post({ inputs: primesUpTo(100), ...stage.provable({ auditRate: 1_000_000 }) });
     await stage.pass(LOTTERY);
@@ -50,10 +50,15 @@ describe("a worker where seeds age by the clock", function () {
       signer: stage.wallet(OTHER),
       deployment: stage.deployment,
     });
-    const claims = [{ batch: 0n, slot: 0, turn: 0, commitment: id("anything") as JobId }];
-    const { receipt } = await claimAndCommit(client, { spec, claims }).finally(() => client.close());
-    await start(works);
-    return { jobId, block: receipt.blockNumber };
+    try {
+      const slot = { batch: 0n, slot: 0 };
+      await claim(client, { spec, claims: [slot] });
+      await start(works);
+      const { receipt } = await commit(client, { jobId, commits: [{ ...slot, commitment: id("anything") as Hex }] });
+      return { jobId, block: receipt.blockNumber };
+    } finally {
+      await client.close();
+    }
   };
 
   before(async () => {
