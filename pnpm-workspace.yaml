@@ -2,6 +2,7 @@ packages:
   - contracts
   - vm
   - sdk
+  - storage-node
   - worker-node
   - cli
   - subgraph
@@ -15,6 +16,8 @@ verifyDepsBeforeRun: install
 saveExact: true
 preferWorkspacePackages: true
 linkWorkspacePackages: true
+# The SDK names the storage node as an optional peer; `scripts/build.ts` knows the order, `lint` stops other cycles.
+ignoreWorkspaceCycles: true
 
 # Every package with a build script is named here: true runs it, false leaves it out.
 allowBuilds:
@@ -40,6 +43,7 @@ versioning:
       - "@conun/contracts"
       - "@conun/vm"
       - "@conun/sdk"
+      - "@conun/storage-node"
       - "@conun/worker-node"
       - "@conun/cli"
       - "@conun/subgraph"

@@ -3,7 +3,7 @@
 
 import { setTimeout as sleep } from "node:timers/promises";
 import { parseArgs } from "node:util";
-import { createStorageService } from "@conun/sdk/storage";
+import { createStorageService } from "@conun/storage-node";
 import { prepareSubgraph } from "../scripts/prepare.ts";
 import { ask } from "../subgraph/node/ask.ts";
 import type { GraphNode } from "../subgraph/node/graph-node.ts";

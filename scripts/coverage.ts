@@ -7,7 +7,12 @@ import { at, bin } from "./lib/workspace.ts";
 import { prepareContracts } from "./prepare.ts";
 import { coverageTable, linesIn } from "./suites/lcov.ts";
 
-const SOURCES = ["{contracts,vm,sdk,worker-node,cli}/src/**", "subgraph/node/**", "examples/**", "scripts/**"];
+const SOURCES = [
+  "{contracts,vm,sdk,storage-node,worker-node,cli}/src/**",
+  "subgraph/node/**",
+  "examples/**",
+  "scripts/**",
+];
 const OTHERS = ["**/generated/**", "**/test/**", "**/node_modules/**"];
 /** Where Hardhat writes its report, and where that of TypeScript goes. */
 const SOLIDITY = "coverage";

@@ -8,5 +8,6 @@ export default library({
   "protocol/index": "src/protocol/index.ts",
   "scripts/index": "src/scripts/index.ts",
   "storage/index": "src/storage/index.ts",
+  "storage/parts": "src/storage/service/parts.ts",
   "testing/index": "src/testing/index.ts",
 });

@@ -12,14 +12,8 @@ import {
   ZERO_HASH,
 } from "@conun/sdk";
 import { untouched } from "@conun/sdk/protocol";
-import {
-  buildManifestUri,
-  createStorageService,
-  httpStorage,
-  publishInputs,
-  publishJobManifest,
-  publishProgram,
-} from "@conun/sdk/storage";
+import { buildManifestUri, httpStorage, publishInputs, publishJobManifest, publishProgram } from "@conun/sdk/storage";
+import { createStorageService } from "@conun/storage-node";
 import { type TaskInput, toHex } from "@conun/vm";
 import { createPool } from "@conun/vm/pool";
 import { createLog } from "../../worker-node/src/log.ts";

@@ -1,4 +1,4 @@
-import { createStorageService } from "@conun/sdk/storage";
+import { createStorageService } from "@conun/storage-node";
 import { peakMiB, tell } from "./inputs.ts";
 
 const service = createStorageService({ dataDir: process.argv[2] ?? null });

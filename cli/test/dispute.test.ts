@@ -1,7 +1,7 @@
 import { readFile, writeFile } from "node:fs/promises";
 import { setTimeout as sleep } from "node:timers/promises";
 import { type Address, answerDemand, answerOutput, type Demand, getDisputeEvents, type Hex } from "@conun/sdk";
-import { createStorageService, type StorageService } from "@conun/sdk/storage";
+import { createStorageService, type StorageService } from "@conun/storage-node";
 import { toHex } from "@conun/vm";
 import { expect } from "chai";
 import { liar, Opponent, wanderer } from "../../sdk/test/dispute/lib/opponents.ts";

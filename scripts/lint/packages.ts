@@ -7,10 +7,14 @@ const MAY_USE: ReadonlyMap<string, readonly string[]> = new Map([
   ["contracts", []],
   ["vm", []],
   ["sdk", ["contracts", "vm"]],
-  ["worker-node", ["contracts", "vm", "sdk"]],
-  ["cli", ["contracts", "vm", "sdk", "worker-node", "examples"]],
+  ["storage-node", ["contracts", "vm", "sdk"]],
+  ["worker-node", ["contracts", "vm", "sdk", "storage-node"]],
+  ["cli", ["contracts", "vm", "sdk", "storage-node", "worker-node", "examples"]],
   ["subgraph", ["contracts", "vm", "sdk", "worker-node", "cli"]],
 ]);
+
+/** The one way back, for names that releases had in the SDK: `docs/design/why/storage-apart.md`. */
+const WAY_BACK = { file: at("sdk/src/storage/service/stand-ins.ts"), target: "@conun/storage-node" };
 
 const IMPORT = /\b(?:from|import|require|import\.meta\.resolve)\s*\(?\s*["']([^"']+)["']/g;
 
@@ -19,6 +23,7 @@ export const importsOf = (source: string): string[] => [...source.matchAll(IMPOR
 
 /** Why an import in a file of a package is wrong, or undefined when it is right. */
 export function wrongImport(folder: string, file: string, target: string): string | undefined {
+  if (file === WAY_BACK.file && target === WAY_BACK.target) return undefined;
   const own = at(folder);
   if (target.startsWith(".")) {
     const path = resolve(dirname(file), target);
@@ -27,7 +32,7 @@ export function wrongImport(folder: string, file: string, target: string): strin
   }
   const used = /^@conun\/([^/]+)/.exec(target)?.[1];
   if (used === undefined || used === folder || MAY_USE.get(folder)?.includes(used)) return undefined;
-  return `imports @conun/${used}, but ${folder} comes before it (contracts, vm -> sdk -> worker-node -> cli -> subgraph)`;
+  return `imports @conun/${used}, but ${folder} comes before it (contracts, vm -> sdk -> storage-node -> worker-node -> cli -> subgraph)`;
 }
 
 /** TypeScript of a package, without what is made from other things. */

@@ -71,10 +71,13 @@ export function sourcesIn(
 
 /** Who uses a source, by path from the root. */
 function users(): Map<string, string[]> {
-  const files = globSync("{contracts,vm,sdk,worker-node,cli,subgraph,examples,scripts,test,bench}/**/*.{ts,sol}", {
-    cwd: ROOT,
-    exclude: (path) => /node_modules|generated|artifacts|(^|\/)dist$/.test(path),
-  });
+  const files = globSync(
+    "{contracts,vm,sdk,storage-node,worker-node,cli,subgraph,examples,scripts,test,bench}/**/*.{ts,sol}",
+    {
+      cwd: ROOT,
+      exclude: (path) => /node_modules|generated|artifacts|(^|\/)dist$/.test(path),
+    },
+  );
   const [entries, known] = [entryPoints(), new Set(files)];
   const found = new Map<string, string[]>();
   for (const file of files) {

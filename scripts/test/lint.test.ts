@@ -32,6 +32,7 @@ describe("lint: packages", () => {
 
   it("stops imports back, sideways, and past a package's entry points", () => {
     expect(wrongImport("sdk", file, "@conun/worker-node")).to.include("before it");
+    expect(wrongImport("sdk", file, "@conun/storage-node")).to.include("before it");
     expect(wrongImport("vm", at("vm/src/index.ts"), "@conun/contracts")).to.be.a("string");
     expect(wrongImport("sdk", file, "../../../vm/src/hash.ts")).to.include("by name");
     expect(wrongImport("sdk", file, "../../../sdk-extra/x.ts")).to.include("by name");

@@ -55,7 +55,7 @@ describe("browser entry", function () {
     expect(inputs.filter((path) => builtins.has(path))).to.deep.equal([]);
     expect(inputs.filter((path) => /generated\/(artifacts|typechain)|\/(deploy|pool)\//.test(path))).to.deep.equal([]);
     expect(
-      inputs.filter((path) => /helia|libp2p|blockstore-fs|sdk\/src\/(node|storage\/node)\//.test(path)),
+      inputs.filter((path) => /helia|libp2p|blockstore-fs|sdk\/src\/node\/|storage-node\//.test(path)),
     ).to.deep.equal([]);
     expect(whole.text).to.not.match(/0x60806040|6080604052/); // how contracts' bytecode begins
     expect(alone.bytes, `${Math.round(alone.bytes / KIB)} KiB without ethers`).to.be.below(LIMIT);

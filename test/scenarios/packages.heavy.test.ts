@@ -46,11 +46,24 @@ import { deploymentOf } from "@conun/contracts";
 import { deployWith } from "@conun/contracts/deploy";
 import { type Hex, jobIdOf } from "@conun/sdk";
 import { createStorageService } from "@conun/sdk/storage";
+import { HeliaStorage } from "@conun/storage-node";
 import { createPool } from "@conun/vm/pool";
 import { createWorker } from "@conun/worker-node";
 
-export const parts = [deploymentOf, deployWith, jobIdOf, createStorageService, createPool, createWorker];
+export const parts = [deploymentOf, deployWith, jobIdOf, createStorageService, HeliaStorage, createPool, createWorker];
 export const id: Hex = "0x00";
+`;
+
+/** Runs a storage service by the name that releases had for it, or says why not. */
+const SERVICE = `
+import { createStorageService, httpStorage } from "@conun/sdk/storage";
+
+const service = createStorageService({ dataDir: null });
+await service.start().then(
+  async () => console.log((await httpStorage({ url: service.url }).put(new Uint8Array(3))).size),
+  (error) => console.log(error.hint),
+);
+await service.stop();
 `;
 
 const codeOf = (info: string, text: string): string => {
@@ -70,6 +83,7 @@ describe("packages, installed by npm outside of the checkout", function () {
   let home: string;
   let project: string;
   const running: Program[] = [];
+  const tarballs = new Map<string, string>();
 
   const places = () => ({ CONUN_CONFIG_DIR: join(home, "config"), CONUN_DATA_DIR: join(home, "data") });
   const onUsersNode = () => ({ ...places(), PATH: userPath });
@@ -98,10 +112,12 @@ describe("packages, installed by npm outside of the checkout", function () {
     home = mkdtempSync(join(tmpdir(), "conun-packages-"));
     project = join(home, "project");
     write("package.json", JSON.stringify({ private: true, type: "module" }));
-    const tarballs: string[] = [];
-    for (const folder of PACKAGES) tarballs.push((await pack(folder, home)).tarball);
+    for (const folder of PACKAGES) tarballs.set(folder, (await pack(folder, home)).tarball);
     // One install for all; Hardhat's has to run on a Node that Hardhat takes.
-    await command(["npm install --no-audit --no-fund", ...tarballs, ...TOOLS, TEST_RUNNER].join(" "), onOurNode());
+    await command(
+      ["npm install --no-audit --no-fund", ...tarballs.values(), ...TOOLS, TEST_RUNNER].join(" "),
+      onOurNode(),
+    );
   });
   after(async () => {
     for (const program of running.reverse()) await program.end("SIGINT");
@@ -143,6 +159,20 @@ describe("packages, installed by npm outside of the checkout", function () {
     await command(
       "npx tsc --noEmit --skipLibCheck --strict --target es2024 --module nodenext --types node types.mts types.cts",
     );
+  });
+
+  it("the SDK runs a storage service where its package is, and alone it brings no libp2p", async () => {
+    write("service.mjs", SERVICE);
+    expect(await command("node service.mjs", onOurNode())).to.equal("3\n");
+
+    // Beside the project, whose packages it must not find.
+    write("../dapp/package.json", JSON.stringify({ private: true }));
+    write("../dapp/service.mjs", SERVICE);
+    const own = ["contracts", "vm", "sdk"].map((folder) => tarballs.get(folder));
+    await command(["npm install --no-audit --no-fund --prefix ../dapp", ...own].join(" "));
+    const installed = (name: string): boolean => existsSync(join(home, "dapp/node_modules", name));
+    expect(["@conun/sdk", "libp2p", "@helia/bitswap"].filter(installed)).to.deep.equal(["@conun/sdk"]);
+    expect(await command("node ../dapp/service.mjs")).to.equal("Install @conun/storage-node beside @conun/sdk.\n");
   });
 
   it("a Hardhat project tests its own contract against the market, as docs/contracts.md shows", async () => {

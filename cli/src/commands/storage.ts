@@ -1,7 +1,8 @@
 import { join } from "node:path";
 import { type Client, createClient } from "@conun/sdk";
 import { conunPaths } from "@conun/sdk/node";
-import { chainLookup, createStorageService } from "@conun/sdk/storage";
+import { chainLookup } from "@conun/sdk/storage";
+import { createStorageService } from "@conun/storage-node";
 import { untilAborted } from "@conun/worker-node/cli";
 import { pino } from "pino";
 import { networkOf } from "../connect.ts";

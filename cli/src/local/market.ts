@@ -8,7 +8,7 @@ import {
   withInstantBlocks,
 } from "@conun/contracts/deploy";
 import { type Address, createClient, transfer } from "@conun/sdk";
-import { createStorageService, type StorageService } from "@conun/sdk/storage";
+import { createStorageService, type StorageService } from "@conun/storage-node";
 import { HDNodeWallet, JsonRpcProvider, Mnemonic } from "ethers";
 import { cliError } from "../errors.ts";
 import { type Chain, startChain } from "./anvil.ts";

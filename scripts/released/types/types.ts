@@ -1,3 +1,5 @@
+import { existsSync } from "node:fs";
+import { join } from "node:path";
 import { declare, optionsOf } from "./declarations.ts";
 import { entriesOf } from "./entries.ts";
 import { rollUp } from "./rollup.ts";
@@ -12,9 +14,10 @@ export interface TypesOffer {
   readonly declarations: Readonly<Record<string, string>>;
 }
 
-/** @param folders The packages' folders. */
+/** @param folders The packages' folders; an older checkout may lack some. */
 export function typesOf(root: string, folders: readonly string[]): TypesOffer {
-  const packages = entriesOf(root, folders);
+  const present = folders.filter((folder) => existsSync(join(root, folder)));
+  const packages = entriesOf(root, present);
   const modules = packages.flatMap((one) => [...one.modules.values()]);
   const rolled = [...rollUp(optionsOf(root), declare(root, modules), packages)];
   return {

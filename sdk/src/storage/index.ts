@@ -24,10 +24,6 @@ export { buildHint, type Hint, parseHint } from "./hint.ts";
 export * from "./http/http-storage.ts";
 export { type KuboStorageOptions, kuboStorage } from "./kubo-storage.ts";
 export { buildManifestUri, type ManifestUri, parseManifestUri } from "./manifest-uri.ts";
-export { HeliaStorage } from "./node/helia-storage.ts";
-export type { HeliaStorageOptions, NodeStatus, Retention, StorageLogger } from "./node/node-options.ts";
-export { type AssignmentLookup, type AssignmentRef, chainLookup, type HeldAssignment } from "./node/output-uploads.ts";
-export * from "./node/service.ts";
 export { type ExpectedJob, type OutputsPush, type PushDomain, signPush } from "./outputs/push.ts";
 export { ChunkPlan, MAX_REGION_BYTES } from "./publish/chunk-plan.ts";
 export * from "./publish/inputs.ts";
@@ -36,4 +32,14 @@ export { type PublishedTask, regionBytes } from "./publish/regions.ts";
 export type { InputsCheckpoint, InputsChunk } from "./publish/uploads.ts";
 export { type InputsReader, type OpenInputsOptions, openInputs, type StoredTask } from "./read/inputs.ts";
 export * from "./read/objects.ts";
+export { type AssignmentLookup, type AssignmentRef, chainLookup, type HeldAssignment } from "./service/assignments.ts";
+export { createStorageService, HeliaStorage } from "./service/stand-ins.ts";
+export type {
+  HeliaStorageOptions,
+  NodeStatus,
+  Retention,
+  StorageLogger,
+  StorageService,
+  StorageServiceOptions,
+} from "./service/types.ts";
 export type * from "./storage.ts";

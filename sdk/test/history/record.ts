@@ -1,14 +1,15 @@
 // Writes recorded.json anew, which every change of a query needs. Where graph-node runs:
 // `npx -y pnpm@12 exec node --conditions=conun-source sdk/test/history/record.ts`, then `npx -y pnpm@12 format`.
+
 import { writeFile } from "node:fs/promises";
 import { isDeepStrictEqual } from "node:util";
 import type { Deployment } from "@conun/contracts";
+import { createStorageService } from "@conun/storage-node";
 import { expect } from "chai";
 import { prepareContracts, prepareSubgraph } from "../../../scripts/prepare.ts";
 import { startSubgraph } from "../../../subgraph/node/subgraph.ts";
 import { until } from "../../../test/lib/until.ts";
 import { History } from "../../src/index.ts";
-import { createStorageService } from "../../src/storage/node/service.ts";
 import { Loopback } from "./loopback.ts";
 import { common, type Exchange, namesIn, questionsOf, RECORDED, type Recorded } from "./questions.ts";
 import { makeWorld } from "./world.ts";

@@ -42,7 +42,7 @@ describe("storage: in browsers", () => {
     for (const [path, { source, imports }] of files) {
       const name = relative(ROOT, path);
       expect(existsSync(path)).to.equal(true);
-      expect(name).to.not.match(/^node\//);
+      expect(name).to.not.match(/^service\//);
       expect(
         imports.filter((target) => target.startsWith("node:")),
         name,

@@ -2,13 +2,9 @@ import { type ChildProcess, spawn } from "node:child_process";
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { createStorageService, type StorageService, type StorageServiceOptions } from "@conun/storage-node";
 import { expect } from "chai";
 import { StorageError, type StorageErrorCode } from "../../src/storage/errors.ts";
-import {
-  createStorageService,
-  type StorageService,
-  type StorageServiceOptions,
-} from "../../src/storage/node/service.ts";
 
 /** Waits for a rejection with a storage error of this code; returns the error. */
 export async function failsWith(code: StorageErrorCode, work: Promise<unknown>): Promise<StorageError> {

@@ -7,7 +7,6 @@ import { writeFile } from "../../src/storage/blocks/write-file.ts";
 import { parseCid, rawCid } from "../../src/storage/cid.ts";
 import { StorageError, storageError } from "../../src/storage/errors.ts";
 import { buildManifestUri, parseManifestUri } from "../../src/storage/manifest-uri.ts";
-import { parseRange } from "../../src/storage/node/http-routes.ts";
 import { ByteCache } from "../../src/storage/read/inputs.ts";
 import { failsWith } from "./helpers.ts";
 
@@ -206,24 +205,6 @@ describe("storage: sources of blocks", () => {
 });
 
 describe("storage: small parts", () => {
-  it("read ranges as RFC 9110 says", () => {
-    const cases: [string | undefined, ReturnType<typeof parseRange>][] = [
-      [undefined, undefined],
-      ["bytes=0-9", { first: 0, length: 10 }],
-      ["bytes=5-", { first: 5, length: 95 }],
-      ["bytes=-5", { first: 95, length: 5 }],
-      ["bytes=-500", { first: 0, length: 100 }],
-      ["bytes=90-200", { first: 90, length: 10 }],
-      ["bytes=100-", "unsatisfiable"],
-      ["bytes=-0", "unsatisfiable"],
-      ["bytes=9-5", undefined],
-      ["bytes=0-1,3-4", undefined],
-      ["items=0-1", undefined],
-    ];
-    for (const [header, expected] of cases) expect(parseRange(header, 100), header ?? "none").to.deep.equal(expected);
-    expect(parseRange("bytes=0-", 0)).to.equal("unsatisfiable");
-  });
-
   it("keep what was used last within their bytes", () => {
     const cache = new ByteCache<string, number>(10);
     cache.set("a", 1, 4);

@@ -1,5 +1,5 @@
 // A storage service in a process of its own: prints where it listens, ends on SIGTERM.
-import { createStorageService } from "../../src/storage/node/service.ts";
+import { createStorageService } from "@conun/storage-node";
 
 const service = createStorageService({ dataDir: process.argv[2] ?? null });
 await service.start();

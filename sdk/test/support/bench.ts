@@ -1,4 +1,5 @@
 import { deployLocal } from "@conun/contracts/deploy";
+import { createStorageService, type StorageService } from "@conun/storage-node";
 import { assignmentId, commitment, compileProgram, pin, Runner, toHex } from "@conun/vm";
 import { Wallet } from "ethers";
 import { type Anvil, startAnvil } from "../../../test/lib/anvil.ts";
@@ -29,7 +30,6 @@ import {
   toUnits,
   transfer,
 } from "../../src/index.ts";
-import { createStorageService, type StorageService } from "../../src/storage/node/service.ts";
 import { publishOutputs } from "../../src/storage/publish/objects.ts";
 import { openInputs } from "../../src/storage/read/inputs.ts";
 import { fetchJobManifest, fetchProgram } from "../../src/storage/read/objects.ts";

@@ -3,7 +3,6 @@ import {
   buildHint,
   contentCid,
   type GetOptions,
-  HeliaStorage,
   httpStorage,
   ProviderBook,
   type PushOutputs,
@@ -12,6 +11,7 @@ import {
   type Storage,
   StorageError,
 } from "@conun/sdk/storage";
+import { HeliaStorage } from "@conun/storage-node";
 import { workerError } from "../errors.ts";
 
 /** Addresses that a hint names, at most. */

@@ -28,15 +28,8 @@ import {
   transfer,
   ZERO_HASH,
 } from "@conun/sdk";
-import {
-  buildHint,
-  createStorageService,
-  httpStorage,
-  publishInputs,
-  publishJobManifest,
-  publishProgram,
-  type StorageService,
-} from "@conun/sdk/storage";
+import { buildHint, httpStorage, publishInputs, publishJobManifest, publishProgram } from "@conun/sdk/storage";
+import { createStorageService, type StorageService } from "@conun/storage-node";
 import { pin, programId, type TaskInput } from "@conun/vm";
 import { HDNodeWallet, type Wallet } from "ethers";
 import { type Anvil, asAnvil } from "../../../test/lib/anvil.ts";

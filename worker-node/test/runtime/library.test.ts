@@ -1,6 +1,7 @@
 import { tmpdir } from "node:os";
 import { NOBODY } from "@conun/sdk";
-import { createStorageService, publishJobManifest, type StorageService } from "@conun/sdk/storage";
+import { publishJobManifest } from "@conun/sdk/storage";
+import { createStorageService, type StorageService } from "@conun/storage-node";
 import { expect } from "chai";
 import { JobLibrary, MaterialError } from "../../src/runtime/library.ts";
 import { StorageClients } from "../../src/runtime/storage.ts";

@@ -1,12 +1,16 @@
 import { timingSafeEqual } from "node:crypto";
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from "node:http";
 import type { AddressInfo } from "node:net";
-import { StorageError, type StorageErrorCode, storageError } from "../errors.ts";
-import { SIGNATURE_HEADER } from "../outputs/push.ts";
+import {
+  SIGNATURE_HEADER,
+  StorageError,
+  type StorageErrorCode,
+  type StorageLogger,
+  storageError,
+} from "@conun/sdk/storage/parts";
 import type { HeliaStorage } from "./helia-storage.ts";
 import { type HttpServerOptions, REQUEST_TIMEOUT, sendJson } from "./http-call.ts";
 import { ROUTES, type Route } from "./http-routes.ts";
-import type { StorageLogger } from "./node-options.ts";
 
 const STATUS_OF_CODE: Readonly<Record<StorageErrorCode, number>> = {
   STORAGE_BAD_INPUT: 400,

@@ -1,6 +1,6 @@
 import type { BlockFiles } from "./block-files.ts";
 import type { Ledger } from "./ledger.ts";
-import type { NodeSettings } from "./node-options.ts";
+import type { NodeSettings } from "./settings.ts";
 
 /** Removes what is no longer kept, from time to time, and once what an earlier process left behind. */
 export class Collector {

@@ -1,7 +1,6 @@
 import type { IncomingMessage, ServerResponse } from "node:http";
-import { type StorageError, storageError } from "../errors.ts";
+import { type NodeStatus, type StorageError, type StorageLogger, storageError } from "@conun/sdk/storage/parts";
 import type { HeliaStorage } from "./helia-storage.ts";
-import type { NodeStatus, StorageLogger } from "./node-options.ts";
 import type { OutputUploads } from "./output-uploads.ts";
 
 export interface HttpServerOptions {

@@ -1,18 +1,18 @@
 import { readdirSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
+import type { StorageService, StorageServiceOptions } from "@conun/storage-node";
 import type { Hex } from "@conun/vm";
 import { expect } from "chai";
 import { Wallet } from "ethers";
-import type { JobManifest } from "../../src/storage/codec/manifest.ts";
-import { encodeOutputsBundle, outputsBundleSize, type TaskResult } from "../../src/storage/codec/outputs-bundle.ts";
-import { httpStorage, type ServiceClient } from "../../src/storage/http/http-storage.ts";
-import type { AssignmentRef, HeldAssignment } from "../../src/storage/node/output-uploads.ts";
-import type { StorageService, StorageServiceOptions } from "../../src/storage/node/service.ts";
-import { type ExpectedJob, pushPath, SIGNATURE_HEADER, signPush } from "../../src/storage/outputs/push.ts";
-import { publishInputs } from "../../src/storage/publish/inputs.ts";
-import { publishJobManifest } from "../../src/storage/publish/objects.ts";
-import { Bench, failsWith, noise } from "./helpers.ts";
+import type { JobManifest } from "../../sdk/src/storage/codec/manifest.ts";
+import { encodeOutputsBundle, outputsBundleSize, type TaskResult } from "../../sdk/src/storage/codec/outputs-bundle.ts";
+import { httpStorage, type ServiceClient } from "../../sdk/src/storage/http/http-storage.ts";
+import { type ExpectedJob, pushPath, SIGNATURE_HEADER, signPush } from "../../sdk/src/storage/outputs/push.ts";
+import { publishInputs } from "../../sdk/src/storage/publish/inputs.ts";
+import { publishJobManifest } from "../../sdk/src/storage/publish/objects.ts";
+import type { AssignmentRef, HeldAssignment } from "../../sdk/src/storage/service/assignments.ts";
+import { Bench, failsWith, noise } from "../../sdk/test/storage/helpers.ts";
 
 const JOB = `0x${"1a".repeat(32)}` as Hex;
 const MARKET = `0x${"2b".repeat(20)}` as Hex;

@@ -1,9 +1,6 @@
+import { MAX_JOINED_BUNDLE, outputsHead, parseCid, storageError, storeJoined } from "@conun/sdk/storage/parts";
 import pLimit from "p-limit";
 import * as z from "zod/mini";
-import { parseCid } from "../cid.ts";
-import { storageError } from "../errors.ts";
-import { outputsHead } from "../outputs/head.ts";
-import { MAX_JOINED_BUNDLE, storeJoined } from "../outputs/join.ts";
 import { type Call, readJsonBody, sendJson } from "./http-call.ts";
 
 const whole = z.int().check(z.nonnegative());

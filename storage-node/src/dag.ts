@@ -1,9 +1,7 @@
+import { DAG_PB, type GetBlock, parseCid, storageError } from "@conun/sdk/storage/parts";
 import type { PBNode } from "@ipld/dag-pb";
 import { UnixFS } from "ipfs-unixfs";
 import type { CID } from "multiformats/cid";
-import type { GetBlock } from "../blocks/read-file.ts";
-import { DAG_PB, parseCid } from "../cid.ts";
-import { storageError } from "../errors.ts";
 
 export interface WalkOptions {
   /** Most bytes of all blocks together. */

@@ -1,6 +1,6 @@
 import type { DatabaseSync } from "node:sqlite";
+import type { ExpectedJob, OutputsPush } from "@conun/sdk/storage/parts";
 import type { Hex } from "@conun/vm";
-import type { ExpectedJob, OutputsPush } from "../outputs/push.ts";
 
 /** Tables of the job book. */
 export const JOB_TABLES = `

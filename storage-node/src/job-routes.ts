@@ -1,8 +1,6 @@
+import { parseCid, SIGNATURE_HEADER, storageError } from "@conun/sdk/storage/parts";
 import type { Hex } from "@conun/vm";
 import * as z from "zod/mini";
-import { parseCid } from "../cid.ts";
-import { storageError } from "../errors.ts";
-import { SIGNATURE_HEADER } from "../outputs/push.ts";
 import { type Call, checkLength, limited, readJsonBody, sendJson } from "./http-call.ts";
 
 const HASH = /^0x[0-9a-f]{64}$/;

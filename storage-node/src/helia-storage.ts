@@ -1,29 +1,39 @@
 import { join } from "node:path";
+import {
+  type AbortOptions,
+  type Content,
+  checkBlock,
+  DAG_PB,
+  DEFAULT_MAX_BYTES,
+  DEFAULT_TIMEOUT,
+  type GetOptions,
+  type HeliaStorageOptions,
+  MAX_PROVIDERS,
+  type NodeStatus,
+  type OpenFile,
+  openFile,
+  type Pin,
+  type PinOptions,
+  type PutOptions,
+  parseCid,
+  type ReadOptions,
+  readFile,
+  type StorageNode,
+  type Stored,
+  storageError,
+  type UploadTerms,
+  within,
+  writeFile,
+} from "@conun/sdk/storage/parts";
 import type { CID } from "multiformats/cid";
-import { type OpenFile, openFile, type ReadOptions, readFile } from "../blocks/read-file.ts";
-import { writeFile } from "../blocks/write-file.ts";
-import { checkBlock, DAG_PB, parseCid } from "../cid.ts";
-import { storageError } from "../errors.ts";
-import { MAX_PROVIDERS } from "../manifest-uri.ts";
-import { DEFAULT_MAX_BYTES, DEFAULT_TIMEOUT, within } from "../signals.ts";
-import type {
-  AbortOptions,
-  Content,
-  GetOptions,
-  Pin,
-  PinOptions,
-  PutOptions,
-  StorageNode,
-  Stored,
-} from "../storage.ts";
 import { BlockFiles, hashOf } from "./block-files.ts";
 import { Collector } from "./collector.ts";
 import type { JobBook } from "./job-book.ts";
 import { Ledger } from "./ledger.ts";
 import { ledgerDatastore, type PeerNode, startPeerNode } from "./libp2p.ts";
-import { DEFAULT_QUOTA, type HeliaStorageOptions, type NodeStatus, silent } from "./node-options.ts";
 import { type BlockFetcher, blockFetcher, Peers } from "./peers.ts";
-import { Pins, storeChecked, type UploadTerms } from "./pins.ts";
+import { Pins, storeChecked } from "./pins.ts";
+import { DEFAULT_QUOTA, silent } from "./settings.ts";
 
 /** What a running node consists of. */
 interface NodeParts {

@@ -1,9 +1,6 @@
 import { pipeline } from "node:stream/promises";
+import { DEFAULT_TIMEOUT, MAX_BLOCK_BYTES, MAX_PROVIDERS, parseCid, storageError } from "@conun/sdk/storage/parts";
 import * as z from "zod/mini";
-import { MAX_BLOCK_BYTES, parseCid } from "../cid.ts";
-import { storageError } from "../errors.ts";
-import { MAX_PROVIDERS } from "../manifest-uri.ts";
-import { DEFAULT_TIMEOUT } from "../signals.ts";
 import { type Call, checkLength, limited, REQUEST_TIMEOUT, readBody, readJsonBody, sendJson } from "./http-call.ts";
 import { describeJob, expectJob, takeOutputs } from "./job-routes.ts";
 import { describeOutputs, joinOutputs } from "./join-routes.ts";

@@ -1,13 +1,21 @@
+import {
+  type BlockSource,
+  fetchBlock,
+  type GetBlock,
+  httpBlockSource,
+  isHttpAddress,
+  isPeerAddress,
+  MAX_PROVIDERS,
+  ProviderBook,
+  StorageError,
+  storageError,
+  storageErrorIn,
+  within,
+} from "@conun/sdk/storage/parts";
 import type { Connection } from "@libp2p/interface";
 import { type Multiaddr, multiaddr } from "@multiformats/multiaddr";
 import type { CID } from "multiformats/cid";
 import pLimit, { type LimitFunction } from "p-limit";
-import type { GetBlock } from "../blocks/read-file.ts";
-import { type BlockSource, fetchBlock, ProviderBook } from "../blocks/source.ts";
-import { StorageError, storageError } from "../errors.ts";
-import { httpBlockSource } from "../http/requests.ts";
-import { isHttpAddress, isPeerAddress, MAX_PROVIDERS } from "../manifest-uri.ts";
-import { storageErrorIn, within } from "../signals.ts";
 import type { BlockFiles } from "./block-files.ts";
 import type { PeerNode } from "./libp2p.ts";
 

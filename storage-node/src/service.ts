@@ -1,45 +1,10 @@
 import type { Server } from "node:http";
 import { isIP } from "node:net";
-import type { Storage } from "../storage.ts";
+import type { Storage, StorageLogger, StorageService, StorageServiceOptions } from "@conun/sdk/storage/parts";
 import { HeliaStorage } from "./helia-storage.ts";
 import { portOf, startHttpServer, stopHttpServer } from "./http-server.ts";
-import { DEFAULT_QUOTA, type HeliaStorageOptions, type StorageLogger, silent } from "./node-options.ts";
-import { type AssignmentLookup, OutputUploads } from "./output-uploads.ts";
-
-/** Beside what every node takes, but for the places where it listens and is reached. */
-export interface StorageServiceOptions extends Omit<HeliaStorageOptions, "listen" | "otherAddresses"> {
-  /** Address to listen on. Default 127.0.0.1. */
-  readonly host?: string | undefined;
-  /** 0 (the default) takes any free port. */
-  readonly httpPort?: number | undefined;
-  /** 0 (the default) takes any free port. */
-  readonly libp2pPort?: number | undefined;
-  /** Port for libp2p over WebSockets; none by default. */
-  readonly webSocketPort?: number | undefined;
-  /** Base address under which others reach the HTTP side. Default: host and port; needed on all addresses (0.0.0.0). */
-  readonly publicUrl?: string | undefined;
-  /** Largest object of one streamed upload. Default: the quota. */
-  readonly maxObjectBytes?: number | undefined;
-  /** Bearer token for storing, pinning and unpinning. Set one wherever strangers reach the port. */
-  readonly token?: string | undefined;
-  /** Asks the chain whose outputs it is given: needed to take those of workers, who do not have the token. */
-  readonly assignments?: AssignmentLookup | undefined;
-}
-
-/** A storage that others reach by HTTP and libp2p. */
-export interface StorageService {
-  start(): Promise<void>;
-  stop(): Promise<void>;
-  /** Base address of the HTTP side, for use on this machine unless a public one was given. Throws before start. */
-  readonly url: string;
-  /** Multiaddrs with peer id. Throws before start. */
-  readonly multiaddrs: readonly string[];
-  readonly peerId: string;
-  /** The node itself, for use in the same process. */
-  readonly storage: Storage;
-  /** Drops what is no longer kept, at once. */
-  collect(): Promise<void>;
-}
+import { OutputUploads } from "./output-uploads.ts";
+import { DEFAULT_QUOTA, silent } from "./settings.ts";
 
 /** Addresses that mean "all of this machine", and the one to use on the machine itself. */
 const UNSPECIFIED: ReadonlyMap<string, string> = new Map([

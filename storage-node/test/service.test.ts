@@ -3,13 +3,12 @@ import { readdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
 import { createServer, type Server } from "node:http";
 import { type AddressInfo, connect } from "node:net";
 import { join } from "node:path";
+import { createStorageService, HeliaStorage, type StorageService } from "@conun/storage-node";
 import { expect } from "chai";
-import { rawCid } from "../../src/storage/cid.ts";
-import { httpStorage } from "../../src/storage/http/http-storage.ts";
-import { buildManifestUri } from "../../src/storage/manifest-uri.ts";
-import { HeliaStorage } from "../../src/storage/node/helia-storage.ts";
-import { createStorageService, type StorageService } from "../../src/storage/node/service.ts";
-import { Bench, failsWith, noise } from "./helpers.ts";
+import { rawCid } from "../../sdk/src/storage/cid.ts";
+import { httpStorage } from "../../sdk/src/storage/http/http-storage.ts";
+import { buildManifestUri } from "../../sdk/src/storage/manifest-uri.ts";
+import { Bench, failsWith, noise } from "../../sdk/test/storage/helpers.ts";
 
 const bench = new Bench();
 const servers: Server[] = [];

@@ -1,14 +1,21 @@
+import {
+  type AbortOptions,
+  DEFAULT_TIMEOUT,
+  type Pin,
+  type PinOptions,
+  parseCid,
+  StorageError,
+  storageError,
+  type UploadTerms,
+  within,
+  writeFile,
+} from "@conun/sdk/storage/parts";
 import type { CID } from "multiformats/cid";
-import { writeFile } from "../blocks/write-file.ts";
-import { parseCid } from "../cid.ts";
-import { StorageError, storageError } from "../errors.ts";
-import { DEFAULT_TIMEOUT, within } from "../signals.ts";
-import type { AbortOptions, Pin, PinOptions } from "../storage.ts";
 import { type BlockFiles, hashOf } from "./block-files.ts";
 import { walkFile } from "./dag.ts";
 import type { Ledger } from "./ledger.ts";
-import type { NodeSettings } from "./node-options.ts";
 import type { BlockFetcher } from "./peers.ts";
+import type { NodeSettings } from "./settings.ts";
 
 interface Parts {
   readonly ledger: Ledger;
@@ -67,15 +74,6 @@ export class Pins {
       throw error;
     }
   }
-}
-
-/** What an upload has to be. */
-export interface UploadTerms extends AbortOptions {
-  /** CID that the content has to have. */
-  readonly cid: string;
-  readonly maxBytes: number;
-  /** Unix time in seconds. */
-  readonly until: number;
 }
 
 /**

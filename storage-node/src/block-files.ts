@@ -1,14 +1,13 @@
 import { readdir, rm, stat, statfs } from "node:fs/promises";
 import { join } from "node:path";
+import { checkBlock, StorageError, storageError } from "@conun/sdk/storage/parts";
 import type { Blockstore } from "interface-blockstore";
 import { base32upper } from "multiformats/bases/base32";
 import { CID } from "multiformats/cid";
 import * as raw from "multiformats/codecs/raw";
 import * as Digest from "multiformats/hashes/digest";
-import { checkBlock } from "../cid.ts";
-import { StorageError, storageError } from "../errors.ts";
 import type { Ledger } from "./ledger.ts";
-import type { NodeSettings } from "./node-options.ts";
+import type { NodeSettings } from "./settings.ts";
 
 /** Key of a block in the ledger: blocks of the same bytes are one, whatever their codec. */
 export const hashOf = (cid: CID): string => Buffer.from(cid.multihash.bytes).toString("base64url");

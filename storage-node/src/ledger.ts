@@ -1,8 +1,7 @@
 import { chmodSync, mkdirSync } from "node:fs";
 import { dirname } from "node:path";
 import type { DatabaseSync, StatementSync } from "node:sqlite";
-import { storageError } from "../errors.ts";
-import type { Pin } from "../storage.ts";
+import { type LedgerTotals, type Pin, storageError } from "@conun/sdk/storage/parts";
 import { JOB_TABLES, JobBook } from "./job-book.ts";
 
 /** What each version of the database added; their number is in SQLite's user_version. */
@@ -55,13 +54,6 @@ export function openDatabase(path: string): DatabaseSync {
     }
     throw error;
   }
-}
-
-/** What is stored, as figures. */
-export interface LedgerTotals {
-  readonly blocks: number;
-  readonly bytes: number;
-  readonly pins: number;
 }
 
 /**

@@ -1,9 +1,8 @@
+import { reasonOf, storageError } from "@conun/sdk/storage/parts";
 import type { Bitswap } from "@helia/bitswap";
 import type { Libp2p } from "@libp2p/interface";
 import type { Blockstore } from "interface-blockstore";
 import type { Datastore, Key, Pair } from "interface-datastore";
-import { storageError } from "../errors.ts";
-import { reasonOf } from "../signals.ts";
 import type { Ledger } from "./ledger.ts";
 
 export interface PeerNodeOptions {

@@ -1,0 +1,36 @@
+// What `@conun/storage-node` is built of, beside its own sources. Programs use `@conun/sdk/storage`.
+export { type GetBlock, type OpenFile, openFile, type ReadOptions, readFile } from "../blocks/read-file.ts";
+export { type BlockSource, fetchBlock, ProviderBook } from "../blocks/source.ts";
+export { writeFile } from "../blocks/write-file.ts";
+export { checkBlock, DAG_PB, MAX_BLOCK_BYTES, parseCid } from "../cid.ts";
+export { decodeInputsIndex, decodeJobManifest, MAX_INDEX_BYTES, MAX_MANIFEST_BYTES } from "../codec/manifest.ts";
+export { bundleLimits, checkedBundle } from "../codec/outputs-bundle.ts";
+export { StorageError, type StorageErrorCode, storageError } from "../errors.ts";
+export { httpBlockSource } from "../http/requests.ts";
+export { isHttpAddress, isPeerAddress, MAX_PROVIDERS } from "../manifest-uri.ts";
+export { outputsHead } from "../outputs/head.ts";
+export { MAX_JOINED_BUNDLE, storeJoined } from "../outputs/join.ts";
+export { type ExpectedJob, type OutputsPush, SIGNATURE_HEADER, signerOfPush } from "../outputs/push.ts";
+export { DEFAULT_MAX_BYTES, DEFAULT_TIMEOUT, reasonOf, storageErrorIn, within } from "../signals.ts";
+export type {
+  AbortOptions,
+  Content,
+  GetOptions,
+  Pin,
+  PinOptions,
+  PutOptions,
+  Storage,
+  StorageNode,
+  Stored,
+} from "../storage.ts";
+export type { AssignmentLookup } from "./assignments.ts";
+export type {
+  HeliaStorageOptions,
+  LedgerTotals,
+  NodeStatus,
+  Retention,
+  StorageLogger,
+  StorageService,
+  StorageServiceOptions,
+  UploadTerms,
+} from "./types.ts";

@@ -1,0 +1,10 @@
+export type {
+  HeliaStorageOptions,
+  NodeStatus,
+  Retention,
+  StorageLogger,
+  StorageService,
+  StorageServiceOptions,
+} from "@conun/sdk/storage";
+export { HeliaStorage } from "./helia-storage.ts";
+export { createStorageService } from "./service.ts";

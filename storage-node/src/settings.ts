@@ -1,0 +1,19 @@
+import type { Retention, StorageLogger } from "@conun/sdk/storage/parts";
+
+/** Reports nothing. */
+export const silent: StorageLogger = { debug: () => {}, info: () => {}, warn: () => {} };
+
+export const DEFAULT_QUOTA: number = 10 * 2 ** 30;
+
+/** What the parts of a node go by: its options, with the usual values filled in. */
+export interface NodeSettings {
+  /** Folder of the block files; null keeps them in memory. */
+  readonly folder: string | null;
+  readonly quotaBytes: number;
+  readonly retention: Retention;
+  readonly collectEvery: number;
+  readonly logger: StorageLogger;
+  readonly now: () => number;
+  /** Called when a block does not fit any more: may free space. */
+  readonly makeRoom: () => Promise<void>;
+}
