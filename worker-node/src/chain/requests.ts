@@ -5,7 +5,7 @@ export const REQUESTS_AN_HOUR = {
   /** While a game about a result runs, and something happens on the market in each block. */
   defending: 2_500,
   /** Short batches one after another; twice what was measured, for faster machines send more. */
-  working: 20_000,
+  working: 100_000,
 } as const;
 
 /** Requests in one second at most, at the start and where many results are due together. */
