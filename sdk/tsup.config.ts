@@ -4,6 +4,7 @@ export default library({
   index: "src/index.ts",
   "dispute/index": "src/dispute/index.ts",
   "economy/index": "src/economy/index.ts",
+  "history/index": "src/history/index.ts",
   "node/index": "src/node/index.ts",
   "protocol/index": "src/protocol/index.ts",
   "scripts/index": "src/scripts/index.ts",

@@ -1,13 +1,11 @@
+import type { Happening } from "@conun/sdk/history";
 import { expect } from "chai";
 import { csv } from "../src/core/csv.ts";
-import type { Happening } from "../src/core/events/event.ts";
-import { filterEvents, filterOf } from "../src/core/events/filter.ts";
+import { filterOf } from "../src/core/events/filter.ts";
 import { grouped } from "../src/core/events/group.ts";
 import { withNewest } from "../src/core/events/merge.ts";
-import { parametersOf } from "../src/core/events/parameters.ts";
 import { plainSentence, rowOf } from "../src/core/events/rows.ts";
 import { decimal } from "../src/core/format.ts";
-import { between } from "../src/data/log-times.ts";
 import { events as words } from "../src/text/events.ts";
 
 const OWNER = "0xabababababababababababababababababababab";
@@ -101,16 +99,6 @@ describe("a list that follows the chain", () => {
   });
 });
 
-describe("times of blocks", () => {
-  it("between two known ones lie on a line, and beside them are theirs", () => {
-    const known = new Map([
-      [10, 100],
-      [20, 200],
-    ]);
-    expect([...between([5, 10, 15, 20, 25], known).values()]).to.deep.equal([100, 100, 150, 200, 200]);
-  });
-});
-
 describe("filters", () => {
   it("nonsense in an address asks for nothing", () => {
     const filter = filterOf(new URLSearchParams("kind=evil&about=me&from=soon&until=2026-99-99"));
@@ -120,28 +108,5 @@ describe("filters", () => {
   it("days are whole", () => {
     const { from = 0, until = 0 } = filterOf(new URLSearchParams("from=2026-05-05&until=2026-05-05"));
     expect(until - from).to.equal(86_400);
-  });
-
-  it("a job's disputes are about it, and others' are not", () => {
-    const challenge = (block: number, id: string, jobId: string): Happening => ({
-      ...event("PositionChallenged", block, { id, jobId }),
-      contract: "disputeGame",
-    });
-    const over = (block: number, id: string): Happening => ({
-      ...event("GameOver", block, { id, jobId: undefined }),
-      contract: "disputeGame",
-    });
-    const all = [challenge(1, "0xa", JOB), challenge(2, "0xb", "0x9"), over(3, "0xa"), over(4, "0xb")];
-    expect(filterEvents(all, { about: JOB }).map(({ block }) => block)).to.deep.equal([1, 3]);
-    expect(filterEvents(all, { kind: "jobs" })).to.deep.equal([]);
-    expect(filterEvents(all, { from: 2, until: 4 }).map(({ block }) => block)).to.deep.equal([2, 3]);
-  });
-
-  it("what a subgraph says of structs and choices reads as on the chain", () => {
-    const spec = Array.from({ length: 27 }, (_, at) => String(at));
-    expect(parametersOf("JobPosted", JSON.stringify({ spec }))).to.deep.equal({
-      spec: { taskCount: "5", budget: "8" },
-    });
-    expect(parametersOf("GameOver", '{"ending":"2"}')).to.deep.equal({ ending: "timeout" });
   });
 });

@@ -1,10 +1,10 @@
 import type { CONTRACT_KEYS, ECONOMY_KEYS } from "@conun/contracts";
 import * as contracts from "@conun/contracts";
+import type { Happening } from "@conun/sdk/history";
 import { expect } from "chai";
+import { CHOICES, STRUCTS } from "../../sdk/src/history/subgraph/parameters.ts";
 import { DISPUTE_ENUMS } from "../../sdk/src/protocol/dispute.ts";
-import type { Happening } from "../src/core/events/event.ts";
 import { kindOf } from "../src/core/events/kinds.ts";
-import { CHOICES, STRUCTS } from "../src/core/events/parameters.ts";
 import { fill, nameOf, sentenceOf } from "../src/core/events/sentence.ts";
 import { sentenceKey } from "../src/core/events/variant.ts";
 import { events } from "../src/text/events.ts";

@@ -1,5 +1,6 @@
+import type { JobRow } from "@conun/sdk/history";
 import { expect } from "chai";
-import { fewCells, isListed, type JobRow, withJobs } from "../src/core/jobs.ts";
+import { fewCells, isListed, withJobs } from "../src/core/jobs.ts";
 import { JobsFeed, type JobsSource } from "../src/data/jobs-feed.ts";
 
 const job = (change: Partial<JobRow> = {}): JobRow => ({
@@ -13,6 +14,7 @@ const job = (change: Partial<JobRow> = {}): JobRow => ({
   shown: 0,
   spent: 0n,
   funded: 1n,
+  returned: 0n,
   isClosed: false,
   deadline: 1000,
   postedAt: 0,

@@ -1,5 +1,6 @@
 import { readFile } from "node:fs/promises";
 import { createClient, History, type HistorySource, type PastJobs, type Provenance } from "@conun/sdk";
+import { account, disputes, events, workers } from "@conun/sdk/history";
 import { expect } from "chai";
 import { undo } from "../../test/lib/reorg.ts";
 import { until } from "../../test/lib/until.ts";
@@ -7,7 +8,9 @@ import { ask } from "../node/ask.ts";
 import { whyNoGraphNode } from "../node/programs.ts";
 import { compareAll } from "./lib/compare.ts";
 import { type Indexed, openIndexed } from "./lib/indexed.ts";
+import { BothSources } from "./lib/one-history.ts";
 import { live, type Past, pay, payOtherwise } from "./lib/past.ts";
+import { EVERYTHING } from "./lib/random-market.ts";
 
 /** Who requests and who works in the examples of docs/subgraph.md. */
 const REQUESTER = "0xf39fd6e51aad88f6f4ce6ab8827279cfffb92266";
@@ -36,6 +39,7 @@ describe("The subgraph of a network", function () {
   }
   let indexed: Indexed;
   let past: Past;
+  let both: BothSources;
   /** Block in which payments begin. */
   let due = 0;
 
@@ -87,6 +91,11 @@ describe("The subgraph of a network", function () {
     expect(await ask("subgraph")).to.deep.equal(await ask("chain"));
   });
 
+  it("answers the questions of pages as the chain does", async () => {
+    both = await BothSources.of(indexed);
+    await both.expectEqual(100);
+  });
+
   it("answers the questions of its document", async () => {
     const document = await readFile(new URL("../../docs/subgraph.md", import.meta.url), "utf8");
     const questions = [...document.matchAll(/```graphql\n(.*?)```/gs)].map((match) => match[1] ?? "");
@@ -109,5 +118,37 @@ describe("The subgraph of a network", function () {
     await undo(indexed.market, due);
     await payOtherwise(indexed.market, past);
     await expectSame();
+    await both.expectEqual(100);
+  });
+
+  it("answers as the chain does on random markets, with votes, audits and refutations", async () => {
+    await both.expectEqualOnRandomMarkets(1, EVERYTHING);
+    const ask = both.chronicle.ask.bind(both.chronicle);
+    const { signal } = new AbortController();
+    const accounts = await Promise.all(
+      (await ask(workers(), signal)).map(({ id }) =>
+        ask(
+          account(id, () => ({ starts: [] })),
+          signal,
+        ),
+      ),
+    );
+    const mistakes = accounts.flatMap(({ provider }) => provider?.mistakes ?? []);
+    expect(mistakes.map(({ why }) => why)).to.include.members([
+      "step",
+      "silent",
+      "conceded",
+      "withheld",
+      "notShown",
+      "outvoted",
+    ]);
+    const others = (await ask(disputes(100), signal)).disputes.filter(({ id }) =>
+      mistakes.every(({ dispute }) => dispute !== id),
+    );
+    expect(
+      others.filter(({ end }) => (end?.reward ?? 0n) > 0n),
+      "games that shared a reward",
+    ).to.not.deep.equal([]);
+    expect(await ask(events({ first: 1, names: ["AuditOpened"] }), signal)).to.have.length(1);
   });
 });

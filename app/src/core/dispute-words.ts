@@ -1,5 +1,6 @@
+import type { Dispute, Subject } from "@conun/sdk/history";
+import { ROUND_PARTS } from "@conun/sdk/protocol";
 import { disputeWords as t } from "../text/dispute.ts";
-import { type Dispute, ROUND_PARTS, type Subject } from "./dispute.ts";
 import { numberOf, wholeNumber } from "./format.ts";
 
 /** What is known, or was decided, about the result: one or two sentences. */

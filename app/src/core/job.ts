@@ -1,76 +1,15 @@
+import type { Batch, Budget, JobView } from "@conun/sdk/history";
+import { isHeld } from "@conun/sdk/protocol";
 import { CELL_STATES, type CellState } from "./cells.ts";
 
-/** One attempt of one computer at a batch, from its claim to its end. */
-export interface Attempt {
-  readonly owner: string;
-  readonly status: "claimed" | "committed" | "revealed" | "paid" | "released" | "expired" | "refuted";
-  /** Wei that it was paid. */
-  readonly earned: bigint;
-}
+const ENDED = { revealed: "shown", settled: "done", refunded: "returned" } as const;
 
-/** A batch that somebody has touched. */
-export interface Batch {
-  readonly state: CellState;
-  readonly attempts: readonly Attempt[];
-}
-
-/** Somebody said that a result of the job is wrong. */
-export interface JobDispute {
-  readonly id: string;
-  readonly batch: number;
-  /** Unix seconds. */
-  readonly time: number;
-  readonly challenger: string;
-  /** Whether the one who doubted was right; undefined while it is open, or where it came to nothing. */
-  readonly wasRight: boolean | undefined;
-  readonly isOpen: boolean;
-}
-
-/** Wei of CON of a job's budget, and what became of it. */
-export interface Budget {
-  readonly funded: bigint;
-  readonly spent: bigint;
-  readonly reserved: bigint;
-  readonly refunded: bigint;
-}
-
-/** A job as its page shows it, from whichever source. */
-export interface JobView {
-  readonly id: string;
-  readonly requester: string;
-  /** What its manifest says, as far as that is known. */
-  readonly name: string | undefined;
-  /** Unix seconds. */
-  readonly postedAt: number;
-  readonly postedBlock: number;
-  readonly tasks: number;
-  /** Tasks of a batch; the last one may be shorter. */
-  readonly batchSize: number;
-  /** Equal results that are asked for. */
-  readonly replicas: number;
-  readonly isProvable: boolean;
-  /** Unix seconds after which nobody begins anything any more. */
-  readonly deadline: number;
-  readonly isClosed: boolean;
-  readonly budget: Budget;
-  readonly batches: ReadonlyMap<number, Batch>;
-  /** Batch of the newest result that is shown and not paid yet. */
-  readonly lastShown: number | undefined;
-  readonly disputes: readonly JobDispute[];
-}
-
-const HELD: ReadonlySet<Attempt["status"]> = new Set(["claimed", "committed", "revealed"]);
-
-/** How far a batch is. @param status The market's word for it. */
-export function batchOf(status: "open" | "revealed" | "settled" | "refunded", attempts: readonly Attempt[]): Batch {
-  const ended = { revealed: "shown", settled: "done", refunded: "returned" } as const;
-  if (status !== "open") return { state: ended[status], attempts };
-  const state = attempts.some((one) => HELD.has(one.status))
-    ? "working"
-    : attempts.at(-1)?.status === "refuted"
-      ? "wrong"
-      : "waiting";
-  return { state, attempts };
+/** The cell that shows how far a batch is. */
+export function cellOf({ status, attempts }: Batch): CellState {
+  if (status !== "open") return ENDED[status];
+  if (attempts.some(isHeld)) return "working";
+  const isWrong = attempts.some(({ slot, status }, at) => status === "refuted" && attempts[at + 1]?.slot !== slot);
+  return isWrong ? "wrong" : "waiting";
 }
 
 export const batchCount = ({ tasks, batchSize }: Pick<JobView, "tasks" | "batchSize">): number =>
@@ -84,7 +23,8 @@ export const isOver = ({ isClosed, deadline }: Pick<JobView, "isClosed" | "deadl
 export function statesOf(job: JobView, now: number): readonly CellState[] {
   const untouched = isOver(job, now) ? "returned" : "waiting";
   return Array.from({ length: batchCount(job) }, (_, number) => {
-    const state = job.batches.get(number)?.state ?? "waiting";
+    const batch = job.batches.get(number);
+    const state = batch === undefined ? "waiting" : cellOf(batch);
     return state === "waiting" || state === "wrong" ? (untouched === "returned" ? untouched : state) : state;
   });
 }

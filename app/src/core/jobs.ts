@@ -1,25 +1,5 @@
+import type { JobRow } from "@conun/sdk/history";
 import type { CellState } from "./cells.ts";
-
-/** A job in a list: what it is, and how far. */
-export interface JobRow {
-  readonly id: string;
-  readonly requester: string;
-  readonly name: string | undefined;
-  readonly batches: number;
-  readonly settled: number;
-  readonly refunded: number;
-  /** Batches that somebody works on, and such that wait for objections; a few of very many are enough. */
-  readonly working: number;
-  readonly shown: number;
-  readonly spent: bigint;
-  readonly funded: bigint;
-  readonly isClosed: boolean;
-  /** Unix seconds after which nobody begins anything any more. */
-  readonly deadline: number;
-  readonly postedAt: number;
-  /** Block that it was posted in: with the id its place in the list. */
-  readonly block: number;
-}
 
 /** Which jobs are listed. */
 export interface JobsFilter {

@@ -33,9 +33,3 @@ export function periodsOf(first: number, now: number): Periods {
   } while (starts.length < FEWEST || (starts.length < MOST[unit] && (starts[0] ?? 0) > first));
   return { unit, starts };
 }
-
-/** In which period a time is; undefined before all of them. */
-export function periodOf({ starts }: Periods, time: number): number | undefined {
-  const at = starts.findLastIndex((start) => start <= time);
-  return at === -1 ? undefined : at;
-}

@@ -1,5 +1,5 @@
+import type { JobView } from "@conun/sdk/history";
 import type { CellState } from "./cells.ts";
-import type { JobView } from "./job.ts";
 
 /** Tasks whose results can be looked at, in order, without a list of them all. */
 export interface Ready {

@@ -1,23 +1,22 @@
-import { type Course, courseOf, type Done, lengthFor } from "../core/front/course.ts";
+import { type Course, course as courseAt, work } from "@conun/sdk/history";
+import type { CellState } from "../core/cells.ts";
 import type { Market } from "../core/front/market.ts";
-import { graphDone, graphMarket } from "./front-graph.ts";
-import { either } from "./graph.ts";
+import { ask } from "./history.ts";
 
-const chain = () => import("./front-chain.ts");
+/** Jobs whose manifests are looked for at once where no subgraph names them, the newest ones. */
+const MOST_NAMES = 8;
+const STATES: Readonly<Record<string, CellState>> = { paid: "done", revealed: "shown", refuted: "wrong" };
 
-/** The market as it is now, by the subgraph or by the chain. */
-export const market = (signal: AbortSignal): Promise<Market> =>
-  either(
-    () => graphMarket(signal),
-    async () => (await chain()).chainMarket(signal),
-  );
+/** The market as it is now. */
+export async function market(signal: AbortSignal): Promise<Market> {
+  const { results, atWork, names } = await ask(work(), signal);
+  const newest = [...new Set([...atWork, ...[...results].reverse()].map(({ job }) => job))].slice(0, MOST_NAMES);
+  return {
+    results: results.map(({ status, ...result }) => ({ ...result, state: STATES[status] ?? "returned" })),
+    atWork,
+    names: names ?? (await (await import("./names.ts")).namesOf(newest, signal)),
+  };
+}
 
 /** How price and work went, from the first result to now. */
-export async function course(signal: AbortSignal): Promise<Course> {
-  const done = await either<readonly Done[]>(
-    () => graphDone(signal),
-    async () => (await chain()).chainDone(signal),
-  );
-  const now = Date.now() / 1000;
-  return courseOf(done, lengthFor(now - Math.min(now, ...done.map(({ time }) => time))), now);
-}
+export const course = (signal: AbortSignal): Promise<Course> => ask(courseAt(Date.now() / 1000), signal);

@@ -1,4 +1,4 @@
-import type { JobView } from "../core/job.ts";
+import type { JobView } from "@conun/sdk/history";
 import { columnsOf } from "../core/pieces.ts";
 import { jobHandle } from "./job-handle.ts";
 import { useQuery } from "./query.ts";

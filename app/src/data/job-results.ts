@@ -1,8 +1,9 @@
 import type { StoredTask, TaskResult } from "@conun/sdk";
+import type { JobView } from "@conun/sdk/history";
 import { type ReadonlySignal, signal } from "@preact/signals";
 import { useEffect, useMemo } from "preact/hooks";
 import type { CellState } from "../core/cells.ts";
-import { batchCount, type JobView, tasksOf } from "../core/job.ts";
+import { batchCount, tasksOf } from "../core/job.ts";
 import type { Output } from "../core/outputs.ts";
 import { jobHandle } from "./job-handle.ts";
 

@@ -1,5 +1,5 @@
+import type { JobView } from "@conun/sdk/history";
 import type { CellState } from "../core/cells.ts";
-import type { JobView } from "../core/job.ts";
 import { type StoryStep, storyOf } from "../core/story.ts";
 import { jobHandle } from "./job-handle.ts";
 import { type Query, useQuery } from "./query.ts";

@@ -1,6 +1,6 @@
 import type { TaskResult } from "@conun/sdk";
+import type { JobView } from "@conun/sdk/history";
 import { Zip, ZipDeflate } from "fflate";
-import type { JobView } from "../core/job.ts";
 import { filesOf } from "../core/outputs.ts";
 import { resultsOf } from "./job-results.ts";
 

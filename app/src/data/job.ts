@@ -1,8 +1,7 @@
+import { type JobView, job as jobQuestion } from "@conun/sdk/history";
 import { useMemo, useState } from "preact/hooks";
-import { countTasks, isFinished, type JobView, situationOf, statesOf } from "../core/job.ts";
-import { GraphUnusable } from "./graph.ts";
-import { ChainJob } from "./job-chain.ts";
-import { GraphJob } from "./job-graph.ts";
+import { countTasks, isFinished, situationOf, statesOf } from "../core/job.ts";
+import { ask } from "./history.ts";
 import { network } from "./network.ts";
 import { type Query, useQuery } from "./query.ts";
 
@@ -15,11 +14,11 @@ export const MISSING = "missing";
 /** Follows a job while its page is looked at: by the subgraph, or by the chain where that does not know it. */
 export function useJob(id: string | undefined): Query<JobView | typeof MISSING> {
   const [pace, setPace] = useState<keyof typeof EVERY>("moving");
-  const load = useMemo(() => follow(id ?? ""), [id, network().id]);
+  const question = useMemo(() => jobQuestion(id ?? ""), [id, network().id]);
   return useQuery(
     id === undefined ? undefined : `job ${id}`,
     async (signal) => {
-      const job = await load(signal);
+      const job = (await ask(question, signal)) ?? MISSING;
       setPace(job !== MISSING && isStill(job) ? "over" : "moving");
       return job;
     },
@@ -30,23 +29,4 @@ export function useJob(id: string | undefined): Query<JobView | typeof MISSING> 
 function isStill(job: JobView): boolean {
   const states = statesOf(job, Date.now() / 1000);
   return isFinished(situationOf(countTasks(job, states))) && job.budget.reserved === 0n;
-}
-
-function follow(id: string): (signal: AbortSignal) => Promise<JobView | typeof MISSING> {
-  const byGraph = new GraphJob(id);
-  const byChain = new ChainJob(id);
-  return async (signal) => {
-    try {
-      const job = await byGraph.look(signal);
-      if (job !== undefined) return job;
-    } catch (error) {
-      if (!(error instanceof GraphUnusable)) throw error;
-    }
-    try {
-      return await byChain.look(signal);
-    } catch (error) {
-      if (error instanceof Error && "code" in error && error.code === "JOB_UNKNOWN") return MISSING;
-      throw error;
-    }
-  };
 }

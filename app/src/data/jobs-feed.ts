@@ -1,35 +1,15 @@
+import type { JobNews, JobRow, JobsPage, NewsQuestion } from "@conun/sdk/history";
 import { signal } from "@preact/signals";
-import { isListed, type JobRow, type JobsFilter, withJobs } from "../core/jobs.ts";
-
-/** A part of a list of jobs. */
-export interface JobsPage {
-  readonly rows: readonly JobRow[];
-  /** How many there are in all, where that is known. */
-  readonly total: number | undefined;
-  /** Whether nothing older follows. */
-  readonly isLast: boolean;
-  /** Whether they come without their names, although they have some. */
-  readonly isNameless?: boolean;
-}
+import { isListed, type JobsFilter, withJobs } from "../core/jobs.ts";
 
 /** Where a list comes from. */
 export interface JobsSource {
   /** Some jobs, newest first. @param after The last one of the page before. */
   page(after: JobRow | undefined, first: number, signal: AbortSignal): Promise<JobsPage>;
-  /** Jobs since a block, and some as they are now; undefined where only a new page tells. */
-  news(question: NewsQuestion, signal: AbortSignal): Promise<JobNews | undefined>;
+  /** Jobs since a block, and some as they are now. */
+  news(question: NewsQuestion, signal: AbortSignal): Promise<JobNews>;
+  /** What jobs are called that came without their names. */
   names(ids: readonly string[], signal: AbortSignal): Promise<ReadonlyMap<string, string>>;
-}
-
-export interface NewsQuestion {
-  readonly since: number;
-  readonly ids: readonly string[];
-  readonly first: number;
-}
-
-export interface JobNews {
-  readonly fresh: readonly JobRow[];
-  readonly known: readonly JobRow[];
 }
 
 export interface JobsList {
@@ -55,7 +35,6 @@ export class JobsFeed {
   #loading: Promise<void> | undefined;
   /** Rows that are looked at. */
   #shown: readonly [from: number, to: number] = [0, 0];
-  #isNameless = false;
 
   /** The last job that the source gave, listed or not: the next page follows it. */
   #last: JobRow | undefined;
@@ -72,7 +51,7 @@ export class JobsFeed {
   /** Says which rows are looked at; those that are missing are loaded, page after page. */
   show(from: number, to: number): Promise<void> {
     this.#shown = [from, to];
-    if (this.#isNameless) void this.#learnNames();
+    void this.#learnNames();
     this.#loading ??= this.#load().finally(() => {
       this.#loading = undefined;
     });
@@ -121,7 +100,6 @@ export class JobsFeed {
   #begin(page: JobsPage): void {
     this.#last = page.rows.at(-1);
     const names = new Map(this.#visible().map(({ id, name }) => [id, name]));
-    this.#isNameless = page.isNameless ?? false;
     const rows = this.#listed(page).map((row) => (row.name === undefined ? { ...row, name: names.get(row.id) } : row));
     this.#set(rows, page);
   }
@@ -151,7 +129,7 @@ export class JobsFeed {
       this.#over.signal,
     );
     const list = this.list.value;
-    if (list === undefined || this.#over.signal.aborted) return;
+    if (list === undefined || names.size === 0 || this.#over.signal.aborted) return;
     const rows = list.rows.map((row) => (row.name === undefined ? { ...row, name: names.get(row.id) } : row));
     this.list.value = { ...list, rows };
   }

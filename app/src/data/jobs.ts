@@ -1,10 +1,8 @@
+import { jobNews, jobsPage, type Question, SubgraphUnusable } from "@conun/sdk/history";
 import { useEffect, useMemo } from "preact/hooks";
 import type { JobsFilter } from "../core/jobs.ts";
-import { jobsIn } from "../core/jobs-log.ts";
-import { GraphUnusable } from "./graph.ts";
+import { chronicle } from "./history.ts";
 import { JobsFeed, type JobsSource } from "./jobs-feed.ts";
-import { graphJobNews, graphJobs } from "./jobs-graph.ts";
-import { chainLog } from "./log.ts";
 import { type Query, useQuery } from "./query.ts";
 
 const EVERY_MS = 5_000;
@@ -12,33 +10,25 @@ const EVERY_MS = 5_000;
 const PATIENCE = 3;
 
 /** The subgraph, and where that cannot be used the chain. */
-function sourceOf(filter: JobsFilter): JobsSource {
+function sourceOf({ isOpen, ...filter }: JobsFilter): JobsSource {
   // One that never answered is not waited for.
   let failures = PATIENCE - 1;
-  const ask = async <T>(question: () => Promise<T>, instead: () => Promise<T>): Promise<T> => {
+  const ask = async <T>(question: Question<T>, signal: AbortSignal): Promise<T> => {
     try {
-      const answer = await question();
+      const answer = await chronicle().ask(question, signal, "subgraph");
       failures = 0;
       return answer;
     } catch (error) {
-      if (!(error instanceof GraphUnusable)) throw error;
-      failures++;
-      if (failures < PATIENCE) throw error;
-      return instead();
+      if (!(error instanceof SubgraphUnusable) || ++failures < PATIENCE) throw error;
+      return chronicle().ask(question, signal, "chain");
     }
   };
+  const now = () => ({ ...filter, openAt: isOpen ? Math.floor(Date.now() / 1000) : undefined });
   return {
-    page: (after, first, signal) =>
-      ask(
-        () => graphJobs(filter, after, first, signal),
-        async () => ({ rows: jobsIn(await chainLog(signal)), total: undefined, isLast: true, isNameless: true }),
-      ),
-    news: (question, signal) =>
-      ask(
-        () => graphJobNews(filter, question, signal),
-        async () => undefined,
-      ),
-    names: async (ids, signal) => (await import("./front-chain.ts")).namesOf(ids, signal),
+    page: (after, first, signal) => ask(jobsPage(now(), first, after), signal),
+    news: (question, signal) => ask(jobNews(now(), question), signal),
+    // A subgraph has told all that it knows.
+    names: async (ids, signal) => (failures < PATIENCE ? new Map() : (await import("./names.ts")).namesOf(ids, signal)),
   };
 }
 

@@ -2,7 +2,7 @@ import { useSignal } from "@preact/signals";
 import type { ComponentChildren, JSX } from "preact";
 import { useEffect } from "preact/hooks";
 import { relativeTime } from "../core/format.ts";
-import { OLD, source } from "../data/graph.ts";
+import { OLD, source } from "../data/history.ts";
 import { chooseNetwork, networks } from "../data/network.ts";
 import { routes } from "../pages/routes.ts";
 import { Mark } from "../parts/account.tsx";

@@ -1,6 +1,6 @@
+import type { Happening } from "@conun/sdk/history";
 import { signal } from "@preact/signals";
 import type { JSX } from "preact";
-import type { Happening } from "../core/events/event.ts";
 import { capital, fill, nameOf, type Piece, type Sentences } from "../core/events/sentence.ts";
 import { sentenceKey } from "../core/events/variant.ts";
 import { network } from "../data/network.ts";

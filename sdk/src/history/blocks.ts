@@ -1,7 +1,6 @@
 import type { Client } from "../client/client.ts";
 import { type BlockHead, blockAt } from "../client/head.ts";
 import { mapAtOnce } from "../concurrent.ts";
-import { failure } from "../errors/failure.ts";
 
 /** A block, as far as the history needs it. */
 export type Place = Omit<BlockHead, "parentHash">;
@@ -30,29 +29,4 @@ export async function withTimes<T extends { readonly block: number }, N extends 
 /** Unix seconds of the full hour with which so many hours before a time begin: the subgraph knows sums of hours. */
 export function startOf(hours: number, time: number): number {
   return Math.max(0, Math.floor((time - hours * HOUR) / HOUR) * HOUR);
-}
-
-/**
- * Number of the first block at or after a time; that after `head` if there is none. Blocks come about evenly, so it is
- * looked for where it should be; every other look halves what is left, should they not.
- */
-export async function firstBlockSince(
-  client: Client,
-  time: number,
-  head: Place,
-  signal?: AbortSignal,
-): Promise<number> {
-  if (head.timestamp < time) return head.number + 1;
-  let low = await blockAt(client, client.deployment.block, signal);
-  if (low === undefined || low.timestamp >= time) return client.deployment.block;
-  let high = head;
-  for (let looks = 0; high.number - low.number > 1; looks++) {
-    const share = looks % 2 === 0 ? (time - low.timestamp) / (high.timestamp - low.timestamp) : 0.5;
-    const guess = low.number + Math.round((high.number - low.number) * share);
-    const place = await blockAt(client, Math.min(high.number - 1, Math.max(low.number + 1, guess)), signal);
-    if (place === undefined) throw failure("CHAIN_UNAVAILABLE", `The node has no block ${guess}.`);
-    if (place.timestamp < time) low = place;
-    else high = place;
-  }
-  return high.number;
 }

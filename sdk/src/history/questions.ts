@@ -1,5 +1,7 @@
-import type { Ending, Game, GameState } from "../protocol/dispute.ts";
+import type { Game } from "../protocol/dispute.ts";
+import type { GameStanding } from "../protocol/game.ts";
 import type { Address, Hex, JobId } from "../protocol/primitives.ts";
+import type { JobTotals } from "../protocol/totals.ts";
 import type { HistoryCursor } from "./chain/read.ts";
 import type { Paging } from "./page.ts";
 
@@ -41,24 +43,13 @@ export interface JobsQuestion extends HistoryOptions, Paging {
 }
 
 /** A job and how far it is. Amounts in wei of CON. */
-export interface PastJob {
+export interface PastJob extends JobTotals {
   readonly id: JobId;
   readonly requester: Address;
   /** What its manifest calls it, if that is the job's own and names it. Only the subgraph knows: the chain holds none. */
   readonly name: string | undefined;
   readonly tasks: bigint;
   readonly batches: bigint;
-  /** Batches that have a result. */
-  readonly settledBatches: bigint;
-  /** Batches that ended without one. */
-  readonly refundedBatches: bigint;
-  readonly closed: boolean;
-  /** Put in by all payers. */
-  readonly funded: bigint;
-  /** Left the budget for work, fees included. */
-  readonly spent: bigint;
-  /** Given back to payers. */
-  readonly refunded: bigint;
   /** Block that it was posted in. */
   readonly block: number;
   /** Unix seconds of that block. */
@@ -143,16 +134,8 @@ export interface DisputesQuestion extends HistoryOptions, Paging {
 }
 
 /** A game that was begun about a result, and what came of it. */
-export interface PastDispute extends Game {
+export interface PastDispute extends Game, GameStanding {
   readonly id: Hex;
-  readonly state: GameState;
-  /** Rounds that are done. */
-  readonly round: number;
-  /** Undefined while it is not over. */
-  readonly ending: Ending | undefined;
-  readonly winner: Address | undefined;
-  /** What the winner got, in wei of the chain's own coin. */
-  readonly amount: bigint;
   /** Block of the challenge. */
   readonly block: number;
   /** Unix seconds of that block. */

@@ -1,3 +1,4 @@
+import { isHeld } from "./attempts.ts";
 import type { MarketEvent } from "./events.ts";
 import type { JobSpec } from "./market.ts";
 import { type Address, sameAddress } from "./primitives.ts";
@@ -7,13 +8,19 @@ import type { AssignmentState, BatchState } from "./state.ts";
 
 export type BatchEvent = Extract<MarketEvent, { readonly batch: bigint }>;
 
+/** What the course of a batch depends on. */
+export type BatchRules = Pick<
+  JobSpec,
+  "taskCount" | "batchSize" | "resolver" | "replicas" | "maxReplicas" | "asksInTurn"
+>;
+
 /** Whether an event is about one batch. */
 export function isBatchEvent(event: MarketEvent): event is BatchEvent {
   return "batch" in event;
 }
 
 /** A batch that nobody has touched. */
-export function untouched(spec: JobSpec, batch: bigint): BatchState {
+export function untouched(spec: BatchRules, batch: bigint): BatchState {
   return {
     batch,
     ...batchRange(spec, batch),
@@ -30,7 +37,7 @@ export function untouched(spec: JobSpec, batch: bigint): BatchState {
 }
 
 /** A batch after one more of its events: the market's table of transitions, told by its log. Pure. */
-export function reduceBatch(spec: JobSpec, state: BatchState, event: BatchEvent): BatchState {
+export function reduceBatch(spec: BatchRules, state: BatchState, event: BatchEvent): BatchState {
   switch (event.name) {
     case "BatchClaimed": {
       // An audit has a price of its own.
@@ -91,11 +98,6 @@ export function lastAttempt(
   return assignments.findLast((one) => one.slot === slot);
 }
 
-/** Whether an attempt has its slot: its time may be over, but nobody has ended it. */
-export function isHeld({ status }: Pick<AssignmentState, "status">): boolean {
-  return status === "claimed" || status === "committed" || status === "revealed";
-}
-
 /**
  * Whether an owner may not come to a batch again: it gave a slot back, let a claim run out, or was refuted. Where too few
  * came for a quorum of votes all may.
@@ -109,19 +111,19 @@ export function isBarred({ assignments }: Pick<BatchState, "assignments">, owner
 }
 
 /** Once all that committed have revealed the window runs. Where nothing is left of them others may begin anew. */
-function goOn(spec: JobSpec, state: BatchState): BatchState {
+function goOn(spec: BatchRules, state: BatchState): BatchState {
   const held = current(state).map(({ status }) => status);
   if (held.includes("committed")) return state;
   return held.includes("revealed") ? { ...state, status: "revealed" } : leave(spec, { ...state, status: "open" });
 }
 
 /** A batch in which nobody holds a slot any more is as if it was never claimed: its price is open again. */
-function leave(spec: JobSpec, state: BatchState): BatchState {
+function leave(spec: BatchRules, state: BatchState): BatchState {
   if (state.status !== "open" || current(state).some(isHeld)) return state;
   return vacated(spec, state);
 }
 
-const vacated = (spec: JobSpec, state: BatchState): BatchState => ({
+const vacated = (spec: BatchRules, state: BatchState): BatchState => ({
   ...state,
   slots: firstSlots(spec),
   committed: 0,

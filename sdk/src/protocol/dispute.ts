@@ -27,6 +27,9 @@ export interface Segment {
   readonly payer: Address;
 }
 
+/** Parts into which each round divides the segment in question. */
+export const ROUND_PARTS = [64, 64, 64, 64, 64, 32, 32] as const;
+
 /** Where a game stands, in the order of the contract's numbers. */
 export const GAME_STATES = ["none", "challenged", "dividing", "picking", "proving", "over"] as const;
 export type GameState = (typeof GAME_STATES)[number];

@@ -1,4 +1,5 @@
-import { current, isHeld, lastAttempt } from "./batch.ts";
+import { isHeld } from "./attempts.ts";
+import { current, lastAttempt } from "./batch.ts";
 import type { ChainParameters, JobSpec } from "./market.ts";
 import type { BatchState } from "./state.ts";
 

@@ -1,13 +1,7 @@
+export { isHeld } from "./attempts.ts";
 export { isAudited, isDrawn, mayBeDrawn, mostAuditRate } from "./audits.ts";
-export {
-  type BatchEvent,
-  isBarred,
-  isBatchEvent,
-  isHeld,
-  lastAttempt,
-  reduceBatch,
-  untouched,
-} from "./batch.ts";
+export { type BatchEvent, isBarred, isBatchEvent, lastAttempt, reduceBatch, untouched } from "./batch.ts";
+export { ROUND_PARTS } from "./dispute.ts";
 export { termsFor } from "./fees.ts";
 export * from "./filling.ts";
 export { type Drawn, drawLottery, type Lottery, lotteryEnd, OPEN_LOTTERY, ticketsOf } from "./lottery.ts";

@@ -5,12 +5,12 @@ import { postedJob } from "../client/events/jobs.ts";
 import { EventReader } from "../client/events/reader.ts";
 import { contractEvents } from "../client/events/source.ts";
 import { failure } from "../errors/failure.ts";
-import { sum } from "../protocol/amounts.ts";
 import { isBatchEvent, reduceBatch, untouched } from "../protocol/batch.ts";
 import type { MarketEvent } from "../protocol/events.ts";
 import type { Address, Hex, JobId } from "../protocol/primitives.ts";
 import { batchCount } from "../protocol/spec.ts";
 import type { BatchState, JobState } from "../protocol/state.ts";
+import { firstTotals, type JobTotals, reduceTotals } from "../protocol/totals.ts";
 import { pollUntilFound } from "../rpc/poll.ts";
 
 /** Parameters of {@link getJobState}. */
@@ -91,7 +91,7 @@ class JobBuilder {
   readonly #payers: Map<Address, bigint>;
   readonly #refunded: Map<Address, bigint>;
   readonly #timeline: MarketEvent[];
-  #closed: boolean;
+  #totals: JobTotals = firstTotals({ budget: 0n });
 
   constructor(client: Client, from: JobState | undefined) {
     this.#client = client;
@@ -100,7 +100,8 @@ class JobBuilder {
     this.#payers = new Map(from?.payers);
     this.#refunded = new Map(from?.refunded);
     this.#timeline = [...(from?.timeline ?? [])];
-    this.#closed = from?.closed ?? false;
+    if (from !== undefined)
+      this.#totals = { ...this.#totals, closed: from.closed, funded: from.funded, spent: from.spent };
   }
 
   add(event: MarketEvent): void {
@@ -108,9 +109,9 @@ class JobBuilder {
     const base = this.#base;
     if (base === undefined) return;
     this.#timeline.push(event);
+    this.#totals = reduceTotals(this.#totals, event);
     if (event.name === "JobFunded") count(this.#payers, event.payer, event.amount);
     else if (event.name === "JobRefunded") count(this.#refunded, event.payer, event.amount);
-    else if (event.name === "JobClosed") this.#closed = true;
     else if (isBatchEvent(event) && event.batch < batchCount(base.spec)) {
       const before = this.#batches.get(event.batch) ?? untouched(base.spec, event.batch);
       this.#batches.set(event.batch, reduceBatch(base.spec, before, event));
@@ -120,13 +121,14 @@ class JobBuilder {
   /** undefined if its posting was not among the events. */
   state(block: number, blockHash: Hex): JobState | undefined {
     if (this.#base === undefined) return undefined;
+    const { closed, funded, spent } = this.#totals;
     return {
       ...this.#base,
-      closed: this.#closed,
+      closed,
       payers: this.#payers,
       refunded: this.#refunded,
-      funded: sum(this.#payers.values()),
-      spent: sum([...this.#batches.values()].map(({ paid }) => paid ?? 0n)),
+      funded,
+      spent,
       batches: this.#batches,
       timeline: this.#timeline,
       block,
@@ -140,6 +142,7 @@ class JobBuilder {
       throw failure("SPEC_MISMATCH", `The specification served for ${event.jobId} is not that job's.`);
     }
     const { jobId, spec, hint, log } = job;
+    this.#totals = firstTotals(spec);
     count(this.#payers, spec.requester, spec.budget);
     const empty = { closed: false, funded: 0n, spent: 0n, payers: this.#payers, refunded: this.#refunded };
     const rest = { batches: this.#batches, timeline: this.#timeline, block: 0, blockHash: "0x" as const };

@@ -1,4 +1,5 @@
-import { current, isHeld } from "../protocol/batch.ts";
+import { isHeld } from "../protocol/attempts.ts";
+import { current } from "../protocol/batch.ts";
 import type { BlockPace } from "../protocol/pace.ts";
 import type { BatchState } from "../protocol/state.ts";
 

@@ -1,4 +1,5 @@
-import { current, isHeld } from "../protocol/batch.ts";
+import { isHeld } from "../protocol/attempts.ts";
+import { current } from "../protocol/batch.ts";
 import { batchCount } from "../protocol/spec.ts";
 import type { BatchState, JobState } from "../protocol/state.ts";
 

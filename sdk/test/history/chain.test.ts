@@ -1,6 +1,8 @@
 import { expect } from "chai";
 import { blockAt, newestBlock } from "../../src/client/head.ts";
-import { firstBlockSince, startOf } from "../../src/history/blocks.ts";
+import { startOf } from "../../src/history/blocks.ts";
+import { reachOf } from "../../src/history/chain/log.ts";
+import { firstBlockSince } from "../../src/history/first-block.ts";
 import { percentilesOf, threeDigits } from "../../src/history/percentiles.ts";
 import {
   type Address,
@@ -35,7 +37,7 @@ describe("history from the chain", function () {
   });
   after(() => world?.stage.stop());
 
-  const mine = (blocks: number) => world.stage.anvil.request("anvil_mine", `0x${blocks.toString(16)}`);
+  const mine = (blocks: number) => world.stage.anvil.request("anvil_mine", `0x${blocks.toString(16)}`, "0x2");
 
   it("jobs are as their events tell them one by one, newest first", async () => {
     const { jobs, source, block, lag } = await history.jobs();
@@ -170,7 +172,7 @@ describe("history from the chain", function () {
     const { provider } = client;
     const getLogs = provider.getLogs.bind(provider);
     provider.getLogs = (filter) => {
-      reads.push(Number((filter as { fromBlock: number }).fromBlock));
+      if ("fromBlock" in filter) reads.push(Number(filter.fromBlock));
       return getLogs(filter);
     };
     const second = await ask(first.next);
@@ -189,6 +191,17 @@ describe("history from the chain", function () {
     // A cursor of another question is of no use, and does no harm.
     const { total } = await history.earnings({ owner, cursor: third.next });
     expect(total.batches).to.equal(2);
+  });
+
+  it("reaches back five days however many blocks these are, and further where that takes few requests", async () => {
+    await world.stage.pass(24 * HOUR);
+    const first = (await newestBlock(client, 0)).number + 1;
+    await mine(1);
+    await world.stage.pass(5 * 24 * HOUR - HOUR);
+    await mine(MANY_BLOCKS);
+    const head = await newestBlock(client, 0);
+    expect(await reachOf({ ...client, maxLogRange: 2 }, head)).to.be.within(first - 1, first);
+    expect(await reachOf(client, head)).to.equal(client.deployment.block);
   });
 
   describe("where the subgraph", () => {

@@ -93,10 +93,10 @@ export async function live(market: Market): Promise<Past> {
 }
 
 /** What a worker says of a task that it need not have run. */
-function saying(task: number, what: string): Said {
+export function saying(task: number, what: string, steps = STEPS): Said {
   const output = new TextEncoder().encode(what);
   const told = { outputRoot: outputRoot(output), outputLength: output.length };
-  const leaves: ResultLeaf[] = [{ taskIndex: task, kind: "halted", code: 0, steps: STEPS, ...told }];
+  const leaves: ResultLeaf[] = [{ taskIndex: task, kind: "halted", code: 0, steps, ...told }];
   return { stories: [], leaves, tree: sayTree(leaves, 1) };
 }
 

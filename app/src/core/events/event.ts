@@ -1,25 +1,6 @@
-/**
- * An event of one of CONUN's contracts, from the chain's log or from a subgraph: `contract` and `name` tell what it is.
- * Large numbers may be `bigint` or text; read them by {@link fieldOf} and `BigInt`.
- */
-export interface Happening {
-  /** Which contract of the deployment it came from: `market`, `registry`, `vault`… */
-  readonly contract: string;
-  /** That contract's address. */
-  readonly address: string;
-  readonly name: string;
-  /** Its fields, by the names that the contract gives them. */
-  readonly values: object;
-  readonly block: number;
-  /** Unix seconds. */
-  readonly time: number;
-  readonly transaction: string;
-  readonly logIndex: number;
-  /** What the job is called that it is about, where that is known. */
-  readonly job?: string | undefined;
-}
+import type { Happening } from "@conun/sdk/history";
 
-/** A field of an event, or a part of one: `spec.budget`. `@address` is the contract itself. */
+/** A field of an event, or a part of one: `spec.budget`. `@address` is the contract itself. Large numbers may be text: read them by `BigInt`. */
 export function fieldOf({ values, address }: Pick<Happening, "values" | "address">, path: string): unknown {
   if (path === "@address") return address;
   return path.split(".").reduce<unknown>((value, key) => Object(value)[key], values);

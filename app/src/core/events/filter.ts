@@ -1,10 +1,9 @@
-import type { Happening } from "./event.ts";
-import { KIND_NAMES, KINDS, type Kind } from "./kinds.ts";
+import { KIND_NAMES, type Kind } from "./kinds.ts";
 
 /** Which events somebody wants to see. */
 export interface EventFilter {
   readonly kind?: Kind | undefined;
-  /** Only events of these names, of whatever kind. */
+  /** Only events of these names, in place of a kind. */
   readonly names?: readonly string[] | undefined;
   /** An address or a job that they are about, in small letters. */
   readonly about?: string | undefined;
@@ -40,22 +39,3 @@ export const filterOf = (query: URLSearchParams): EventFilter => ({
   from: startOf(query.get("from")),
   until: startOf(query.get("until"), 1),
 });
-
-const names = (value: unknown, wanted: ReadonlySet<string>): boolean => {
-  if (typeof value === "string") return wanted.has(value.toLowerCase());
-  return typeof value === "object" && value !== null && Object.values(value).some((one) => names(one, wanted));
-};
-
-/** Events that a filter lets through, of a list in order. What a dispute says is about its job as well. */
-export function filterEvents(events: readonly Happening[], filter: EventFilter): readonly Happening[] {
-  const { kind, about, from = 0, until = Number.POSITIVE_INFINITY } = filter;
-  const called = filter.names && new Set(filter.names);
-  const wanted = new Set(about === undefined ? [] : [about]);
-  const kinds: ReadonlySet<string> | undefined = kind && new Set(KINDS[kind]);
-  return events.filter(({ contract, address, name, values, time }) => {
-    const isAbout = about === undefined || address.toLowerCase() === about || names(values, wanted);
-    const { id, jobId } = values as { readonly id?: unknown; readonly jobId?: unknown };
-    if (isAbout && contract === "disputeGame" && jobId === about) wanted.add(String(id));
-    return isAbout && (kinds?.has(name) ?? true) && (called?.has(name) ?? true) && time >= from && time < until;
-  });
-}

@@ -1,4 +1,5 @@
-import { fieldOf, type Happening, keyOf } from "./event.ts";
+import type { Happening } from "@conun/sdk/history";
+import { fieldOf, keyOf } from "./event.ts";
 import { sentenceKey } from "./variant.ts";
 
 /** Events that belong together, told by one sentence. */

@@ -1,4 +1,5 @@
-import { type Happening, keyOf } from "./event.ts";
+import type { Happening } from "@conun/sdk/history";
+import { keyOf } from "./event.ts";
 
 /**
  * A list with what has come since, the newest first. Where the newest page does not reach what was known, so much came in

@@ -1,4 +1,4 @@
-import type { Happening } from "./event.ts";
+import type { Happening } from "@conun/sdk/history";
 import { KIND_NAMES, type Kind, kindOf } from "./kinds.ts";
 
 /** How much happened when, for each kind: one figure for each part of the time between the first event and now. */

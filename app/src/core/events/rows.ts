@@ -1,7 +1,8 @@
+import type { Happening } from "@conun/sdk/history";
+import { partOf } from "@conun/sdk/history";
 import type { Cell } from "../csv.ts";
 import { decimal, shortCon } from "../format.ts";
-import type { Happening } from "./event.ts";
-import { capital, nameOf, type Piece, partOf, type Sentences, sentenceOf } from "./sentence.ts";
+import { capital, nameOf, type Piece, type Sentences, sentenceOf } from "./sentence.ts";
 
 /** What is needed to write events down outside of a page. */
 export interface Wording {

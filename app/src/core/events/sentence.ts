@@ -1,6 +1,7 @@
+import { type Happening, partOf } from "@conun/sdk/history";
 import { fromUnits } from "@conun/sdk/protocol";
 import { day, duration, fullTime, money, numberOf, percent, shortHex, toNumber, wholeNumber } from "../format.ts";
-import { fieldOf, type Happening } from "./event.ts";
+import { fieldOf } from "./event.ts";
 import { sentenceKey } from "./variant.ts";
 
 /** A part of a sentence: text, or something that leads further or is an amount. */
@@ -104,14 +105,6 @@ export function fill(sentence: string, events: readonly Happening[], language: s
 export function sentenceOf(event: Happening, sentences: Sentences, language: string): readonly Piece[] | undefined {
   const sentence = sentences[sentenceKey(event)];
   return sentence === undefined ? undefined : fill(sentence, [event], language);
-}
-
-/** Which contract of a deployment has an address, by the name of its part; undefined for everybody else's accounts. */
-export function partOf(address: string, deployment: object): string | undefined {
-  const wanted = address.toLowerCase();
-  const { vaults = {}, deployer: _, ...contracts } = deployment as { vaults?: object; deployer?: unknown };
-  const isIt = ([, at]: readonly [string, unknown]): boolean => typeof at === "string" && at.toLowerCase() === wanted;
-  return [...Object.entries(contracts), ...Object.entries(vaults)].find(isIt)?.[0];
 }
 
 /** What a part that leads further is called. */

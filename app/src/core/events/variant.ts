@@ -1,4 +1,5 @@
-import { fieldOf, type Happening } from "./event.ts";
+import type { Happening } from "@conun/sdk/history";
+import { fieldOf } from "./event.ts";
 
 const NOBODY = /^0x0*$/;
 /** An allowance above this is meant to be without end. */

@@ -1,23 +1,9 @@
+import type { AtWork, ShownResult } from "@conun/sdk/history";
 import type { CellState } from "../cells.ts";
 
-/** What one computer handed in for one part of a job. */
-export interface Result {
-  readonly id: string;
-  readonly job: string;
-  readonly batch: number;
-  readonly owner: string;
+/** A result with the cell that shows it. */
+export interface Result extends Omit<ShownResult, "status"> {
   readonly state: CellState;
-  readonly steps: bigint;
-  /** Wei that its computer was paid so far. */
-  readonly earned: bigint;
-  /** Unix seconds. */
-  readonly time: number;
-}
-
-/** A computer that is at work on a part of a job. */
-export interface AtWork {
-  readonly job: string;
-  readonly owner: string;
 }
 
 /** The market as the front page shows it. */
@@ -28,9 +14,6 @@ export interface Market {
   /** What jobs are called, as far as that is known. */
   readonly names: ReadonlyMap<string, string>;
 }
-
-/** Results that are shown at most. */
-export const MOST_RESULTS = 1_000;
 
 /** How much fell to each of a few, the most first. */
 export interface Share {

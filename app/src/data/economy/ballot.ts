@@ -36,8 +36,8 @@ export async function readBallots(id: bigint, signal: AbortSignal): Promise<read
     async () => {
       const [events, { CHOICES }] = await Promise.all([chainLog(signal), import("@conun/sdk/economy")]);
       const found = events.flatMap((event): readonly Ballot[] => {
-        if (event.name !== "VoteCast" || event.values.proposalId !== id) return [];
-        const { voter, support, weight, reason } = event.values;
+        if (event.name !== "VoteCast" || event.proposalId !== id) return [];
+        const { voter, support, weight, reason } = event;
         return [{ voter, choice: CHOICES[support] ?? "abstain", weight, reason }];
       });
       return found.sort((a, b) => (b.weight > a.weight ? 1 : -1)).slice(0, MOST);

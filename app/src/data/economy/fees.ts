@@ -49,5 +49,5 @@ async function fromGraph(signal: AbortSignal): Promise<readonly Split[]> {
 
 async function fromChain(signal: AbortSignal): Promise<readonly Split[]> {
   const events = await chainLog(signal);
-  return events.flatMap((event) => (event.name === "FeesSplit" ? [{ ...event.values, time: event.time }] : []));
+  return events.flatMap((event) => (event.name === "FeesSplit" ? [event] : []));
 }

@@ -32,7 +32,7 @@ export async function loggedProjects(signal: AbortSignal): Promise<ReadonlyMap<H
   const of = network();
   const events = await chainLog(signal);
   const logged = events.flatMap((event) =>
-    event.name === "ProjectRegistered" ? [[event.values.id, event.values.about] as const] : [],
+    event.name === "ProjectRegistered" ? [[event.id, event.about] as const] : [],
   );
   if ((await chainLogStart(signal)) === undefined) return new Map(logged);
   const before = seen?.of === of ? seen.projects : await allProjects(signal);

@@ -81,7 +81,7 @@ async function fromChain(signal: AbortSignal): Promise<readonly Told[]> {
   const flows = new Map(projects.map(([id]) => [id, NO_FLOW]));
   for (const event of isWhole ? await chainLog(signal) : []) {
     if (event.name !== "Donated" && event.name !== "GrantPaid" && event.name !== "JobSponsored") continue;
-    const { id, amount } = event.values;
+    const { id, amount } = event;
     const flow = flows.get(id);
     const way = FLOWS[event.name];
     if (flow !== undefined) flows.set(id, { ...flow, [way]: flow[way] + amount });

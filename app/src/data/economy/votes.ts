@@ -100,7 +100,7 @@ async function fromChain(signal: AbortSignal): Promise<readonly Proposed[] | und
   if ((await chainLogStart(signal)) !== undefined) return undefined;
   return (await chainLog(signal)).flatMap((event) => {
     if (event.name !== "ProposalCreated") return [];
-    const { proposalId: id, proposer, description, targets, values, calldatas, voteStart, voteEnd } = event.values;
+    const { proposalId: id, proposer, description, targets, values, calldatas, voteStart, voteEnd } = event;
     const calls = targets.map((to, at) => ({ to, data: calldatas[at] as Hex, value: values[at] ?? 0n }));
     return [{ id, proposer, description, calls, opens: Number(voteStart), closes: Number(voteEnd) }];
   });

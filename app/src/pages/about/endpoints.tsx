@@ -1,7 +1,7 @@
 import type { JSX } from "preact";
 import { duration } from "../../core/format.ts";
-import { OLD, source } from "../../data/graph.ts";
 import { checkHealth, endpointsOf, type Health } from "../../data/health.ts";
+import { OLD, source } from "../../data/history.ts";
 import { network } from "../../data/network.ts";
 import { useQuery } from "../../data/query.ts";
 import { now } from "../../parts/now.ts";

@@ -1,10 +1,11 @@
+import { type AccountView, account as accountQuestion, MOST_JOBS, partOf } from "@conun/sdk/history";
 import type { ComponentChildren, JSX } from "preact";
-import { type AccountView, MOST_JOBS } from "../../core/account.ts";
 import { isAddress } from "../../core/events/filter.ts";
-import { capital, partOf } from "../../core/events/sentence.ts";
+import { capital } from "../../core/events/sentence.ts";
 import { addressPage } from "../../core/explorer.ts";
 import { shortHex, wholeNumber } from "../../core/format.ts";
-import { loadAccount } from "../../data/account.ts";
+import { type Periods, periodsOf } from "../../core/periods.ts";
+import { ask } from "../../data/history.ts";
 import { network } from "../../data/network.ts";
 import { useQuery } from "../../data/query.ts";
 import type { PageParameters } from "../../frame/match.ts";
@@ -41,7 +42,7 @@ function Figures({ balance, jobs, provider }: AccountView): JSX.Element {
   return <Facts of={facts} />;
 }
 
-function Known({ id, view }: { readonly id: string; readonly view: AccountView }): JSX.Element {
+function Known({ id, view }: { readonly id: string; readonly view: AccountView<Periods> }): JSX.Element {
   const { worksFor, jobs, provider } = view;
   return (
     <>
@@ -62,9 +63,17 @@ function Known({ id, view }: { readonly id: string; readonly view: AccountView }
 export default function AccountPage({ of: { address = "" } }: { readonly of: PageParameters }): JSX.Element {
   const id = address.toLowerCase();
   const isValid = isAddress(id);
-  const account = useQuery(isValid ? `account ${id}` : undefined, (signal) => loadAccount(id, signal), {
-    every: EVERY_MS,
-  });
+  const account = useQuery(
+    isValid ? `account ${id}` : undefined,
+    (signal) =>
+      ask(
+        accountQuestion(id, (first) => periodsOf(first, Math.floor(Date.now() / 1000))),
+        signal,
+      ),
+    {
+      every: EVERY_MS,
+    },
+  );
   if (!isValid) {
     return (
       <Page title={t.noAddress}>

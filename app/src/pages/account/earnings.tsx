@@ -1,10 +1,11 @@
+import type { Earned } from "@conun/sdk/history";
 import type { JSX } from "preact";
-import type { Earnings } from "../../core/account.ts";
 import { shortCon, toNumber, wholeNumber } from "../../core/format.ts";
+import type { Periods } from "../../core/periods.ts";
 import { accountWords as t } from "../../text/account.ts";
 import { language } from "../../text/language.ts";
 
-const FORMATS: Readonly<Record<Earnings["unit"], Intl.DateTimeFormatOptions>> = {
+const FORMATS: Readonly<Record<Periods["unit"], Intl.DateTimeFormatOptions>> = {
   minutes: { hour: "numeric", minute: "2-digit" },
   hour: { hour: "numeric", minute: "2-digit" },
   day: { month: "short", day: "numeric" },
@@ -12,7 +13,7 @@ const FORMATS: Readonly<Record<Earnings["unit"], Intl.DateTimeFormatOptions>> = 
 };
 
 /** What came in, period by period, and below it how many results were proved wrong. */
-export function EarningsPicture({ earnings }: { readonly earnings: Earnings }): JSX.Element {
+export function EarningsPicture({ earnings }: { readonly earnings: Periods & Earned }): JSX.Element {
   const { unit, starts, earned, refuted } = earnings;
   const most = Math.max(...earned.map((wei) => toNumber(wei)));
   const highest = earned.findIndex((wei) => toNumber(wei) === most);

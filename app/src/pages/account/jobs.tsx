@@ -1,5 +1,5 @@
+import type { JobRow } from "@conun/sdk/history";
 import type { JSX } from "preact";
-import type { PostedJob } from "../../core/account.ts";
 import { percent, shortHex, wholeNumber } from "../../core/format.ts";
 import { href } from "../../frame/place.ts";
 import { Con } from "../../parts/amount.tsx";
@@ -11,19 +11,20 @@ import { language } from "../../text/language.ts";
 const SHOWN = 10;
 
 /** The newest jobs of an account, each with how far it is. */
-export function Jobs({ jobs }: { readonly jobs: readonly PostedJob[] }): JSX.Element {
+export function Jobs({ jobs }: { readonly jobs: readonly JobRow[] }): JSX.Element {
   const note = jobs.length > SHOWN ? t.jobsMore(wholeNumber(SHOWN, language.value)) : undefined;
   return (
     <Section title={t.jobs} note={note}>
       <ul class="posted">
-        {jobs.slice(0, SHOWN).map(({ id, name, time, batches, ended, spent }) => {
+        {jobs.slice(0, SHOWN).map(({ id, name, postedAt, batches, settled, refunded, spent }) => {
+          const ended = settled + refunded;
           const share = t.done(percent(ended / batches, language.value));
           return (
             <li key={id}>
               <a href={href(`/job/${id}`)}>{name ?? t.jobUnnamed(shortHex(id))}</a>
               <progress value={ended} max={batches} aria-label={share} title={share} />
               <Con wei={spent} bare />
-              <When time={time} />
+              <When time={postedAt} />
             </li>
           );
         })}

@@ -1,7 +1,8 @@
+import type { Machine, Mistake, Provider } from "@conun/sdk/history";
 import { useSignal } from "@preact/signals";
 import type { JSX } from "preact";
-import type { Machine, Mistake, Provider } from "../../core/account.ts";
 import { numberOf, shortHex, wholeNumber } from "../../core/format.ts";
+import type { Periods } from "../../core/periods.ts";
 import { href } from "../../frame/place.ts";
 import { Account } from "../../parts/account.tsx";
 import { Con } from "../../parts/amount.tsx";
@@ -74,7 +75,7 @@ function MachineLine({ of: { id, deposit, isActive, last } }: { readonly of: Mac
 }
 
 /** What an account computed for others: what it earned when, what did not count and why, and by which machines. */
-export function Work({ provider }: { readonly provider: Provider }): JSX.Element {
+export function Work({ provider }: { readonly provider: Provider<Periods> }): JSX.Element {
   const { earnings, mistakes, machines } = provider;
   return (
     <>

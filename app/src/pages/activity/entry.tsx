@@ -1,6 +1,7 @@
+import type { Happening } from "@conun/sdk/history";
 import { useSignal } from "@preact/signals";
 import type { JSX } from "preact";
-import { type Happening, keyOf } from "../../core/events/event.ts";
+import { keyOf } from "../../core/events/event.ts";
 import type { Entry } from "../../core/events/group.ts";
 import { transactionPage } from "../../core/explorer.ts";
 import { wholeNumber } from "../../core/format.ts";

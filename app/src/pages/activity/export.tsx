@@ -1,7 +1,7 @@
+import type { Happening } from "@conun/sdk/history";
 import { useSignal } from "@preact/signals";
 import type { JSX } from "preact";
 import { useEffect, useRef } from "preact/hooks";
-import type { Happening } from "../../core/events/event.ts";
 import type { EventFilter } from "../../core/events/filter.ts";
 import { rowOf } from "../../core/events/rows.ts";
 import { wholeNumber } from "../../core/format.ts";

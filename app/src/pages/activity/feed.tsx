@@ -3,7 +3,7 @@ import type { EventFilter } from "../../core/events/filter.ts";
 import { grouped } from "../../core/events/group.ts";
 import { sentenceKey } from "../../core/events/variant.ts";
 import { fullTime, wholeNumber } from "../../core/format.ts";
-import { source } from "../../data/graph.ts";
+import { source } from "../../data/history.ts";
 import { chainLogStart } from "../../data/log.ts";
 import { useQuery } from "../../data/query.ts";
 import { href } from "../../frame/place.ts";

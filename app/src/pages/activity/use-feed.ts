@@ -1,6 +1,6 @@
+import type { Happening } from "@conun/sdk/history";
 import { useSignal } from "@preact/signals";
 import { useEffect, useRef } from "preact/hooks";
-import type { Happening } from "../../core/events/event.ts";
 import type { EventFilter } from "../../core/events/filter.ts";
 import { withNewest } from "../../core/events/merge.ts";
 import { newestEvents } from "../../data/log-events.ts";

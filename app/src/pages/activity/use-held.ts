@@ -1,7 +1,8 @@
+import type { Happening } from "@conun/sdk/history";
 import { useSignal } from "@preact/signals";
 import type { RefObject } from "preact";
 import { useEffect, useRef } from "preact/hooks";
-import { type Happening, keyOf } from "../../core/events/event.ts";
+import { keyOf } from "../../core/events/event.ts";
 
 export interface Held {
   /** Stands where the list begins. */

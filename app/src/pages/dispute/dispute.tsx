@@ -1,10 +1,11 @@
+import { type DataRequest, type DisputeStory, dispute as disputeQuestion } from "@conun/sdk/history";
 import { useSignal } from "@preact/signals";
 import type { JSX } from "preact";
-import { type DataRequest, type DisputeStory, isLight } from "../../core/dispute.ts";
+import { isLight } from "../../core/dispute.ts";
 import type { Replay } from "../../core/dispute-evidence.ts";
 import { subjectOf, verdictOf } from "../../core/dispute-words.ts";
 import { isJobId } from "../../core/job.ts";
-import { loadDispute } from "../../data/disputes.ts";
+import { ask } from "../../data/history.ts";
 import { type Query, useQuery } from "../../data/query.ts";
 import { replay } from "../../data/replay.ts";
 import type { PageParameters } from "../../frame/match.ts";
@@ -30,7 +31,7 @@ export default function Dispute({ of }: { readonly of: PageParameters }): JSX.El
   const story = useQuery(
     isJobId(id) ? `dispute ${id}` : undefined,
     async (signal) => {
-      const found = await loadDispute(id, signal);
+      const found = await ask(disputeQuestion(id), signal);
       isOver.value = found !== undefined && !isLive(found);
       return found ?? "unknown";
     },

@@ -1,5 +1,6 @@
+import type { Dispute, DisputeMove } from "@conun/sdk/history";
+import { ROUND_PARTS } from "@conun/sdk/protocol";
 import type { JSX } from "preact";
-import { type Dispute, type DisputeMove, ROUND_PARTS } from "../../core/dispute.ts";
 import { transactionPage } from "../../core/explorer.ts";
 import { fullTime } from "../../core/format.ts";
 import { network } from "../../data/network.ts";

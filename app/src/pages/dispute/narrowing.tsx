@@ -1,5 +1,7 @@
+import type { Dispute } from "@conun/sdk/history";
+import { ROUND_PARTS } from "@conun/sdk/protocol";
 import type { ComponentChildren, JSX } from "preact";
-import { ALL_STEPS, type Dispute, ROUND_PARTS, type Round, roundsOf } from "../../core/dispute.ts";
+import { ALL_STEPS, type Round, roundsOf } from "../../core/dispute.ts";
 import { spokenSteps } from "../../core/dispute-words.ts";
 import { Section } from "../../parts/page.tsx";
 import { Bar, Funnel, type Piece } from "../../parts/zoom.tsx";

@@ -1,5 +1,5 @@
+import type { DataRequest } from "@conun/sdk/history";
 import type { JSX } from "preact";
-import type { DataRequest } from "../../core/dispute.ts";
 import { shown } from "../../core/dispute-evidence.ts";
 import { subjectOf } from "../../core/dispute-words.ts";
 import { relativeTime } from "../../core/format.ts";

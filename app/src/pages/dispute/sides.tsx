@@ -1,5 +1,6 @@
+import type { Dispute } from "@conun/sdk/history";
 import type { ComponentChildren, JSX } from "preact";
-import { type Dispute, outcomeOf, whoseTurn } from "../../core/dispute.ts";
+import { outcomeOf, whoseTurn } from "../../core/dispute.ts";
 import { relativeTime } from "../../core/format.ts";
 import { loadTurnEnd } from "../../data/disputes.ts";
 import { useQuery } from "../../data/query.ts";

@@ -1,9 +1,15 @@
+import {
+  type Disputes as Data,
+  type DataRequest,
+  type Dispute,
+  disputes as disputesQuestion,
+} from "@conun/sdk/history";
 import { useSignal } from "@preact/signals";
 import type { JSX } from "preact";
-import { type DataRequest, type Dispute, type Outcome, outcomeOf } from "../../core/dispute.ts";
+import { type Outcome, outcomeOf } from "../../core/dispute.ts";
 import { subjectOf } from "../../core/dispute-words.ts";
 import { wholeNumber } from "../../core/format.ts";
-import { type Disputes as Data, loadDisputes } from "../../data/disputes.ts";
+import { ask } from "../../data/history.ts";
 import { useQuery } from "../../data/query.ts";
 import { href } from "../../frame/place.ts";
 import { Account } from "../../parts/account.tsx";
@@ -23,7 +29,9 @@ const STEP = 20;
 /** `/disputes`: all disagreements about results. */
 export default function Disputes(): JSX.Element {
   const first = useSignal(STEP);
-  const all = useQuery(`disputes ${first.value}`, (signal) => loadDisputes(first.value, signal), { every: EVERY_MS });
+  const all = useQuery(`disputes ${first.value}`, (signal) => ask(disputesQuestion(first.value), signal), {
+    every: EVERY_MS,
+  });
   return (
     <Page title={t.title} lead={t.lead}>
       <Answer of={all} lines={8}>

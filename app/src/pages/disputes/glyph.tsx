@@ -1,5 +1,6 @@
+import type { Dispute } from "@conun/sdk/history";
+import { ROUND_PARTS } from "@conun/sdk/protocol";
 import type { JSX } from "preact";
-import { type Dispute, ROUND_PARTS } from "../../core/dispute.ts";
 
 const [WIDTH, ROW, GAP, LEAST] = [64, 3, 1.2, 3] as const;
 

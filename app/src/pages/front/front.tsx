@@ -1,8 +1,9 @@
+import type { Course } from "@conun/sdk/history";
 import { useSignal } from "@preact/signals";
 import type { JSX } from "preact";
 import { useEffect } from "preact/hooks";
 import { wholeNumber } from "../../core/format.ts";
-import { type Course, lastPrice } from "../../core/front/course.ts";
+import { lastPrice } from "../../core/front/course.ts";
 import type { Market } from "../../core/front/market.ts";
 import { pricePerCoreHour } from "../../core/speed.ts";
 import { course, market } from "../../data/front.ts";

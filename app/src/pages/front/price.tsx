@@ -1,6 +1,7 @@
+import type { Course } from "@conun/sdk/history";
 import type { JSX } from "preact";
 import { duration, fullTime, shortCon } from "../../core/format.ts";
-import { type Course, lastPrice } from "../../core/front/course.ts";
+import { lastPrice } from "../../core/front/course.ts";
 import { coreSeconds, pricePerCoreHour } from "../../core/speed.ts";
 import { Con } from "../../parts/amount.tsx";
 import { When } from "../../parts/time.tsx";

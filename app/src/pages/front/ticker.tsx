@@ -1,5 +1,6 @@
+import type { Happening } from "@conun/sdk/history";
 import type { JSX } from "preact";
-import { fieldOf, type Happening } from "../../core/events/event.ts";
+import { fieldOf } from "../../core/events/event.ts";
 import { grouped } from "../../core/events/group.ts";
 import { sentenceKey } from "../../core/events/variant.ts";
 import { newestEvents } from "../../data/log-events.ts";

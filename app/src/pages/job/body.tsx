@@ -1,7 +1,8 @@
+import type { JobView } from "@conun/sdk/history";
 import type { JSX } from "preact";
 import { useMemo, useRef } from "preact/hooks";
 import { shortHex } from "../../core/format.ts";
-import { countTasks, isFinished, isOver, type JobView, situationOf, statesOf } from "../../core/job.ts";
+import { countTasks, isFinished, isOver, situationOf, statesOf } from "../../core/job.ts";
 import { useJobName } from "../../data/job-name.ts";
 import { go, place } from "../../frame/place.ts";
 import { Account } from "../../parts/account.tsx";

@@ -1,5 +1,5 @@
+import type { JobView } from "@conun/sdk/history";
 import type { JSX } from "preact";
-import type { JobView } from "../../core/job.ts";
 import { jobHandle } from "../../data/job-handle.ts";
 import { useQuery } from "../../data/query.ts";
 import { Copy } from "../../parts/copy.tsx";

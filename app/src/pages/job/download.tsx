@@ -1,8 +1,8 @@
+import type { JobView } from "@conun/sdk/history";
 import { useSignal } from "@preact/signals";
 import type { JSX } from "preact";
 import { useEffect, useRef } from "preact/hooks";
 import { wholeNumber } from "../../core/format.ts";
-import type { JobView } from "../../core/job.ts";
 import type { Ready } from "../../core/ready.ts";
 import { Trouble } from "../../parts/answer.tsx";
 import { save } from "../../parts/save.ts";

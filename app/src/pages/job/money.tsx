@@ -1,6 +1,7 @@
+import type { JobView } from "@conun/sdk/history";
 import type { JSX } from "preact";
 import { toNumber } from "../../core/format.ts";
-import { freeOf, isFinished, type JobView, type Situation } from "../../core/job.ts";
+import { freeOf, isFinished, type Situation } from "../../core/job.ts";
 import { Con } from "../../parts/amount.tsx";
 import { Section } from "../../parts/page.tsx";
 import { jobWords as t } from "../../text/job.ts";

@@ -1,7 +1,8 @@
+import type { JobView } from "@conun/sdk/history";
 import type { JSX } from "preact";
 import type { CellState } from "../../core/cells.ts";
 import { wholeNumber } from "../../core/format.ts";
-import { countTasks, freeOf, isFinished, type JobView, situationOf } from "../../core/job.ts";
+import { countTasks, freeOf, isFinished, situationOf } from "../../core/job.ts";
 import { reader } from "../../data/conun.ts";
 import { Act } from "../../parts/act.tsx";
 import { Con } from "../../parts/amount.tsx";

@@ -1,7 +1,8 @@
+import type { JobView } from "@conun/sdk/history";
 import type { JSX } from "preact";
 import type { CellState } from "../../core/cells.ts";
 import { numberOf, relativeTime, wholeNumber } from "../../core/format.ts";
-import { countTasks, freeOf, isFinished, type JobView, type Situation, tasksOf } from "../../core/job.ts";
+import { countTasks, freeOf, isFinished, type Situation, tasksOf } from "../../core/job.ts";
 import { usePayment } from "../../data/job-payment.ts";
 import { CellLegend, Cells } from "../../parts/cells.tsx";
 import { now } from "../../parts/now.ts";

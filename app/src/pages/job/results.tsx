@@ -1,9 +1,10 @@
+import type { JobView } from "@conun/sdk/history";
 import { useSignal } from "@preact/signals";
 import type { JSX } from "preact";
 import { useMemo } from "preact/hooks";
 import type { CellState } from "../../core/cells.ts";
 import { wholeNumber } from "../../core/format.ts";
-import { isFinished, type JobView, type Situation } from "../../core/job.ts";
+import { isFinished, type Situation } from "../../core/job.ts";
 import { readyOf } from "../../core/ready.ts";
 import { useColumns } from "../../data/job-pieces.ts";
 import { useOutputs } from "../../data/job-results.ts";

@@ -1,7 +1,7 @@
+import type { JobView } from "@conun/sdk/history";
 import type { JSX } from "preact";
 import type { CellState } from "../../core/cells.ts";
 import { duration, shortCon, shortNumber } from "../../core/format.ts";
-import type { JobView } from "../../core/job.ts";
 import type { Output } from "../../core/outputs.ts";
 import type { StoryStep } from "../../core/story.ts";
 import { type TaskStory, useStory } from "../../data/job-story.ts";

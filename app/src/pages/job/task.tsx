@@ -1,8 +1,8 @@
+import type { JobView } from "@conun/sdk/history";
 import type { JSX } from "preact";
 import { useEffect, useRef } from "preact/hooks";
 import type { CellState } from "../../core/cells.ts";
 import { numberOf } from "../../core/format.ts";
-import type { JobView } from "../../core/job.ts";
 import type { Output } from "../../core/outputs.ts";
 import { isReady } from "../../core/ready.ts";
 import { useOutputs } from "../../data/job-results.ts";

@@ -1,6 +1,7 @@
+import type { JobRow } from "@conun/sdk/history";
 import type { JSX } from "preact";
 import { shortHex, wholeNumber } from "../../core/format.ts";
-import { fewCells, type JobRow } from "../../core/jobs.ts";
+import { fewCells } from "../../core/jobs.ts";
 import { href } from "../../frame/place.ts";
 import { Account } from "../../parts/account.tsx";
 import { Con } from "../../parts/amount.tsx";

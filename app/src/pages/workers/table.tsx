@@ -1,7 +1,8 @@
+import type { Worker } from "@conun/sdk/history";
 import { useSignal } from "@preact/signals";
 import type { JSX } from "preact";
 import { wholeNumber } from "../../core/format.ts";
-import { ordered, WORKER_ORDERS, type Worker, type WorkerOrder } from "../../core/workers.ts";
+import { ordered, WORKER_ORDERS, type WorkerOrder } from "../../core/workers.ts";
 import { go, place } from "../../frame/place.ts";
 import { Account } from "../../parts/account.tsx";
 import { Con } from "../../parts/amount.tsx";

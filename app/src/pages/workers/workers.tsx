@@ -1,8 +1,9 @@
+import type { Worker } from "@conun/sdk/history";
+import { MOST_WORKERS, workers as workersQuestion } from "@conun/sdk/history";
 import type { JSX } from "preact";
 import { wholeNumber } from "../../core/format.ts";
-import type { Worker } from "../../core/workers.ts";
+import { ask } from "../../data/history.ts";
 import { useQuery } from "../../data/query.ts";
-import { loadWorkers, MOST_WORKERS } from "../../data/workers.ts";
 import { href } from "../../frame/place.ts";
 import { Con } from "../../parts/amount.tsx";
 import { Answer, Empty } from "../../parts/answer.tsx";
@@ -45,7 +46,7 @@ function Everybody({ workers }: { readonly workers: readonly Worker[] }): JSX.El
 
 /** Who computes on the network: what they put up, did and earned. */
 export default function Workers(): JSX.Element {
-  const workers = useQuery("workers", loadWorkers, { every: EVERY_MS });
+  const workers = useQuery("workers", (signal) => ask(workersQuestion(), signal), { every: EVERY_MS });
   const join = (
     <a class="button" href={href("/compute")}>
       {t.join}

@@ -1,4 +1,4 @@
-import { firstBlockSince } from "../../history/blocks.ts";
+import { firstBlockSince } from "../../history/first-block.ts";
 import type { EventName } from "../../protocol/events.ts";
 import type { Address, AllotmentId, Hex, JobId } from "../../protocol/primitives.ts";
 import type { Client } from "../client.ts";

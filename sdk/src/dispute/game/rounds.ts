@@ -1,7 +1,7 @@
 import { TRACE_STEPS } from "@conun/vm";
+import { ROUND_PARTS } from "../../protocol/dispute.ts";
 
-/** Parts into which each round divides the segment in question. */
-export const ROUND_PARTS = [64, 64, 64, 64, 64, 32, 32] as const;
+export { ROUND_PARTS };
 
 /** Rounds of a game. */
 export const ROUNDS: number = ROUND_PARTS.length;

@@ -1,36 +1,40 @@
 import type { Client } from "../../client/client.ts";
 import { postedJob } from "../../client/events/jobs.ts";
-import { eventsNamed } from "../../client/events/logs.ts";
 import type { MarketEvent } from "../../protocol/events.ts";
 import type { JobId } from "../../protocol/primitives.ts";
 import { batchCount } from "../../protocol/spec.ts";
+import { firstTotals, reduceTotals, TOTALLED } from "../../protocol/totals.ts";
 import { withTimes } from "../blocks.ts";
 import { pageOf } from "../page.ts";
 import type { JobsQuestion, PastJob, PastJobs } from "../questions.ts";
-import { gather, type Read, type Span } from "./read.ts";
+import { gather, type Read } from "./read.ts";
+import { both, named } from "./wanted.ts";
 
 /** A job without what its block alone tells. */
 type GatheredJob = Omit<PastJob, "postedAt">;
 type Jobs = Readonly<Record<JobId, GatheredJob>>;
 
-const PROGRESS = ["BatchSettled", "BatchRefunded", "JobFunded", "JobRefunded", "JobClosed"] as const;
-
 /** Reads a page of jobs from the market's events. */
 export async function readJobs(client: Client, question: JobsQuestion): Promise<Read<PastJobs>> {
   const { requester, signal } = question;
   const { market } = client.deployment;
-  const { value, ...read } = await gather<Jobs>(
+  const { value, ...read } = await gather<Jobs, MarketEvent>(
     client,
     {
       question: `jobs ${client.chainId} ${market} ${requester ?? "all"}`.toLowerCase(),
-      start: {},
-      add: async (before, span) => {
+      start: () => ({}),
+      wanted: (jobs) =>
+        both(
+          named(client, "market", ["JobPosted"], undefined, requester && [requester]),
+          named(client, "market", TOTALLED, requester && (Object.keys(jobs) as JobId[])),
+        ),
+      add: (before, events) => {
         const jobs = { ...before };
-        const fields = [undefined, requester && [requester]];
-        for await (const event of eventsNamed(client, "market", ["JobPosted"], fields, span)) {
-          addPosted(client, jobs, event);
+        for (const event of events) {
+          const job = "jobId" in event ? jobs[event.jobId] : undefined;
+          if (job === undefined) addPosted(client, jobs, event);
+          else jobs[job.id] = reduceTotals(job, event);
         }
-        await addProgress(client, jobs, span);
         return jobs;
       },
     },
@@ -44,33 +48,7 @@ function addPosted(client: Client, jobs: Record<JobId, GatheredJob>, event: Mark
   const posted = postedJob(client, event);
   if (posted === undefined) return;
   const { jobId: id, spec, log } = posted;
-  const none = { settledBatches: 0n, refundedBatches: 0n, spent: 0n, refunded: 0n, closed: false };
-  const { requester, taskCount: tasks, budget: funded } = spec;
+  const { requester, taskCount: tasks } = spec;
   const block = log.blockNumber;
-  jobs[id] = { id, requester, name: undefined, tasks, batches: batchCount(spec), funded, ...none, block };
-}
-
-async function addProgress(client: Client, jobs: Record<JobId, GatheredJob>, span: Span): Promise<void> {
-  const ids = Object.keys(jobs) as JobId[];
-  if (ids.length === 0) return;
-  for await (const event of eventsNamed(client, "market", PROGRESS, [ids], span)) {
-    const job = jobs[event.jobId];
-    if (job !== undefined) jobs[job.id] = { ...job, ...changed(job, event) };
-  }
-}
-
-/** What an event changes of a job. */
-function changed(job: GatheredJob, event: MarketEvent<(typeof PROGRESS)[number]>): Partial<GatheredJob> {
-  switch (event.name) {
-    case "BatchSettled":
-      return { settledBatches: job.settledBatches + 1n, spent: job.spent + event.paid };
-    case "BatchRefunded":
-      return { refundedBatches: job.refundedBatches + 1n, spent: job.spent + event.paid };
-    case "JobFunded":
-      return { funded: job.funded + event.amount };
-    case "JobRefunded":
-      return { refunded: job.refunded + event.amount };
-    case "JobClosed":
-      return { closed: true };
-  }
+  jobs[id] = { id, requester, name: undefined, tasks, batches: batchCount(spec), ...firstTotals(spec), block };
 }

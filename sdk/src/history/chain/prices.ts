@@ -1,9 +1,15 @@
 import type { Client } from "../../client/client.ts";
 import { eventsNamed } from "../../client/events/logs.ts";
 import type { MarketEvent } from "../../protocol/events.ts";
-import { firstBlockSince, startOf } from "../blocks.ts";
+import type { JobSpec } from "../../protocol/market.ts";
+import { isAuditSlot } from "../../protocol/slots.ts";
+import { startOf } from "../blocks.ts";
+import { firstBlockSince } from "../first-block.ts";
 import type { HistoryOptions } from "../questions.ts";
-import { gather, type Read, type Span } from "./read.ts";
+import { gather, type Read } from "./read.ts";
+import { named } from "./wanted.ts";
+
+type Settled = MarketEvent<"BatchSettled">;
 
 interface SettledPrice {
   readonly block: number;
@@ -16,56 +22,59 @@ export async function readPrices(client: Client, hours: number, options: History
   const { market } = client.deployment;
   let since = client.deployment.block;
   const recent = ({ block }: SettledPrice): boolean => block >= since;
-  const { value, ...read } = await gather<readonly SettledPrice[]>(
+  const { value, ...read } = await gather<readonly SettledPrice[], Settled>(
     client,
     {
       question: `prices ${client.chainId} ${market} ${hours}`,
-      start: [],
+      start: () => [],
+      wanted: () => named(client, "market", ["BatchSettled"]),
       first: async (head) => {
         since = await firstBlockSince(client, startOf(hours, head.timestamp), head, signal);
         return since;
       },
-      add: async (before, span) => [...before.filter(recent), ...(await settledPrices(client, span))],
+      add: async (before, events) => [...before.filter(recent), ...(await pricesOf(client, events, signal))],
     },
     options,
   );
   return { ...read, value: value.filter(recent).map(({ stepPrice }) => stepPrice) };
 }
 
-async function settledPrices(client: Client, span: Span): Promise<SettledPrice[]> {
-  const settled: MarketEvent<"BatchSettled">[] = [];
-  for await (const event of eventsNamed(client, "market", ["BatchSettled"], [], span)) settled.push(event);
-  const prices = await claimedPrices(client, settled, span);
-  return settled.flatMap((event) => {
-    const stepPrice = prices.get(keyOf(event));
-    return stepPrice === undefined ? [] : [{ block: event.log.blockNumber, stepPrice }];
-  });
-}
+const keyOf = ({ jobId, batch }: Pick<Settled, "jobId" | "batch">): string => `${jobId} ${batch}`;
 
-type BatchPlace = Pick<MarketEvent<"BatchSettled">, "jobId" | "batch">;
-const keyOf = ({ jobId, batch }: BatchPlace): string => `${jobId} ${batch}`;
-
-/** The price of a batch is that of its last claim, which may be older than the span: they are looked for backwards. */
-async function claimedPrices(
+/** The price of a batch is that of its last claim but for an audit's, and may be much older: they are looked for backwards. */
+async function pricesOf(
   client: Client,
-  batches: readonly BatchPlace[],
-  { toBlock: last, signal }: Span,
-): Promise<ReadonlyMap<string, bigint>> {
-  const found = new Map<string, bigint>();
+  batches: readonly Settled[],
+  signal: AbortSignal | undefined,
+): Promise<SettledPrice[]> {
+  /** The newest first. */
+  const claims = new Map<string, MarketEvent<"BatchClaimed">[]>(batches.map((batch) => [keyOf(batch), []]));
+  const specs = new Map<string, JobSpec>();
+  const priceOf = (batch: Settled): bigint | undefined => {
+    const [all = [], spec] = [claims.get(keyOf(batch)), specs.get(batch.jobId)];
+    if (spec !== undefined) return all.find(({ slot }) => !isAuditSlot(spec, slot))?.stepPrice;
+    // The first slot is no audit's, whatever the job.
+    return all[0]?.slot === 0 ? all[0].stepPrice : undefined;
+  };
+  const { deployment, maxLogRange } = client;
   let missing = batches;
-  for (let toBlock = last; missing.length > 0 && toBlock >= client.deployment.block; toBlock -= client.maxLogRange) {
-    const fromBlock = Math.max(client.deployment.block, toBlock - client.maxLogRange + 1);
-    const claims = new Map<string, bigint>();
-    const fields = [missing.map(({ jobId }) => jobId), missing.map(({ batch }) => batch)];
-    const span = { fromBlock, toBlock, signal };
-    for await (const event of eventsNamed(client, "market", ["BatchClaimed"], fields, span)) {
-      claims.set(keyOf(event), event.stepPrice);
+  for (
+    let toBlock = batches.at(-1)?.log.blockNumber ?? 0;
+    missing.length > 0 && toBlock >= deployment.block;
+    toBlock -= maxLogRange
+  ) {
+    const span = { fromBlock: Math.max(deployment.block, toBlock - maxLogRange + 1), toBlock, signal };
+    const found: MarketEvent<"BatchClaimed">[] = [];
+    const jobs = [missing.map(({ jobId }) => jobId)];
+    for await (const event of eventsNamed(client, "market", ["JobPosted", "BatchClaimed"], jobs, span)) {
+      if (event.name === "JobPosted") specs.set(event.jobId, event.spec);
+      else found.push(event);
     }
-    for (const batch of missing) {
-      const stepPrice = claims.get(keyOf(batch));
-      if (stepPrice !== undefined) found.set(keyOf(batch), stepPrice);
-    }
-    missing = missing.filter((batch) => !found.has(keyOf(batch)));
+    for (const claim of found.reverse()) claims.get(keyOf(claim))?.push(claim);
+    missing = missing.filter((batch) => priceOf(batch) === undefined);
   }
-  return found;
+  return batches.flatMap((batch) => {
+    const stepPrice = priceOf(batch);
+    return stepPrice === undefined ? [] : [{ block: batch.log.blockNumber, stepPrice }];
+  });
 }

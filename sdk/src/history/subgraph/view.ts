@@ -5,7 +5,8 @@ import { sameAddress } from "../../protocol/primitives.ts";
 import { lagOf, type Place } from "../blocks.ts";
 import type { HistoryOptions } from "../questions.ts";
 import { bytes } from "./fields.ts";
-import { type GraphEndpoint, type GraphQuery, request, unusable } from "./request.ts";
+import type { GraphEndpoint, Variables } from "./post.ts";
+import { type GraphQuery, request, unusable } from "./request.ts";
 
 /** A subgraph that was found to be that of our deployment, at one block: whatever is asked of it is of that block. */
 export interface SubgraphView {
@@ -22,8 +23,6 @@ export interface SubgraphView {
 export interface Rows<R> {
   readonly rows: readonly R[];
 }
-
-type Variables = Readonly<Record<string, unknown>>;
 
 const MAX_LAG = 100;
 const TIMEOUT = 5;

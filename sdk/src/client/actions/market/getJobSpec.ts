@@ -1,6 +1,6 @@
 import { failure } from "../../../errors/failure.ts";
 import { silenceOf } from "../../../errors/revert.ts";
-import { firstBlockSince } from "../../../history/blocks.ts";
+import { firstBlockSince } from "../../../history/first-block.ts";
 import type { JobId } from "../../../protocol/primitives.ts";
 import { pollUntilFound } from "../../../rpc/poll.ts";
 import type { Client } from "../../client.ts";

@@ -1,4 +1,4 @@
-import type { Happening } from "./event.ts";
+import type { Happening } from "./happening.ts";
 
 /** Whose stake an event is about, where it names only the number that the owner gave a part of it to. */
 const allotmentOf = ({ values }: Happening): string | undefined => {
@@ -15,7 +15,7 @@ export function ownersIn(events: readonly Happening[]): ReadonlyMap<string, stri
   const owners = new Map<string, string>();
   for (const { values } of events) {
     const { allotmentId, owner } = values as { readonly allotmentId?: unknown; readonly owner?: unknown };
-    if (allotmentId !== undefined && typeof owner === "string") owners.set(String(allotmentId), owner);
+    if (allotmentId !== undefined && typeof owner === "string") owners.set(String(allotmentId), owner.toLowerCase());
   }
   return owners;
 }

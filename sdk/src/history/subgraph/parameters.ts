@@ -1,4 +1,4 @@
-import type { Happening } from "./event.ts";
+import type { Happening } from "../happening.ts";
 
 /** Where fields that sentences name stand in structs, which a subgraph writes as lists. */
 export const STRUCTS: Readonly<Record<string, Readonly<Record<string, Readonly<Record<string, number>>>>>> = {

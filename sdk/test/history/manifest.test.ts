@@ -1,5 +1,5 @@
 import { expect } from "chai";
-import { ownManifest, ownName } from "../src/core/manifest.ts";
+import { ownManifest, ownName } from "../../src/history/subgraph/manifest.ts";
 
 describe("what a job says of itself", () => {
   const manifest = { digest: "0xa", name: "Primes" };

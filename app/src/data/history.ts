@@ -1,0 +1,27 @@
+import { Chronicle, type Question, type Told } from "@conun/sdk/history";
+import { signal as state } from "@preact/signals";
+import { reader } from "./conun.ts";
+import { type Network, network } from "./network.ts";
+
+/** Where the last answer about the market came from, and how many seconds old it was then: for the line that says so. */
+export const source = state<(Told & { readonly age: number }) | undefined>(undefined);
+
+/** Seconds after which the newest block is old enough to speak of. */
+export const OLD = 120;
+
+let kept: { readonly of: Network; readonly chronicle: Chronicle } | undefined;
+
+/** The history of the network that is looked at. */
+export function chronicle(): Chronicle {
+  const of = network();
+  if (kept?.of !== of) {
+    const onTold = (told: Told): void => {
+      source.value = { ...told, age: Date.now() / 1000 - told.time };
+    };
+    kept = { of, chronicle: new Chronicle({ ...of, client: async () => (await reader()).client, onTold }) };
+  }
+  return kept.chronicle;
+}
+
+/** What the subgraph says to a question; where it cannot be used, what the chain says. */
+export const ask = <T>(question: Question<T>, signal: AbortSignal): Promise<T> => chronicle().ask(question, signal);

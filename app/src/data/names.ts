@@ -1,0 +1,22 @@
+import { reader } from "./conun.ts";
+import { type Network, network } from "./network.ts";
+
+let names: { readonly of: Network; readonly known: Map<string, string> } | undefined;
+
+/** What jobs are called, by their manifests. Whoever has none that can be had stays without a name. */
+export async function namesOf(jobs: readonly string[], signal: AbortSignal): Promise<ReadonlyMap<string, string>> {
+  const of = network();
+  if (names?.of !== of) names = { of, known: new Map() };
+  const { known } = names;
+  const missing = jobs.filter((job) => !known.has(job));
+  if (missing.length === 0) return known;
+  const conun = await reader();
+  await Promise.all(
+    missing.map(async (job) => {
+      const manifest = conun.attach(job as `0x${string}`).then((found) => found.manifest({ signal }));
+      const name = (await manifest.catch(() => undefined))?.name ?? "";
+      if (!signal.aborted) known.set(job, name); // whoever left does not know whether it has one
+    }),
+  );
+  return known;
+}

@@ -1,0 +1,15 @@
+export type { LoggedEvent } from "./chain/log.ts";
+export { Chronicle, type Question } from "./chronicle.ts";
+export type { EventsQuestion, Happening } from "./happening.ts";
+export * from "./market/account.ts";
+export * from "./market/course.ts";
+export * from "./market/disputes.ts";
+export type { Earned } from "./market/earned.ts";
+export * from "./market/events.ts";
+export * from "./market/job.ts";
+export * from "./market/jobs.ts";
+export * from "./market/work.ts";
+export * from "./market/workers.ts";
+export type { ChronicleOptions, Told } from "./options.ts";
+export { partOf } from "./parts.ts";
+export { SubgraphUnusable } from "./subgraph/post.ts";
