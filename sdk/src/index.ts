@@ -28,7 +28,7 @@ export {
   type RegistryEventFilter,
 } from "./client/events/get.ts";
 export { type JobPage, type PostedJob, watchJobs } from "./client/events/jobs.ts";
-export type { EventRange } from "./client/events/logs.ts";
+export { canReadLogs, type EventRange } from "./client/events/logs.ts";
 export { distrustLogs, requireLogs } from "./client/events/proof.ts";
 export { EventReader, type Page, type ReaderOptions } from "./client/events/reader.ts";
 export { contractEvents, type EventSource } from "./client/events/source.ts";

@@ -7,7 +7,7 @@ import * as sdk from "../src/index.ts";
 
 const KIB = 1024;
 /** Everything but ethers, which most web apps have anyway. */
-const LIMIT = 220 * KIB;
+const LIMIT = 222 * KIB;
 /** With all of ethers that is used. Whoever plays games needs the machine: that is 40 KiB. */
 const LIMIT_WITH_ETHERS = 315 * KIB;
 
@@ -123,6 +123,7 @@ const EXPORTS: readonly string[] = [
   "bindActions",
   "burnQuarantined",
   "cachedSource",
+  "canReadLogs",
   "cancelDemand",
   "cancelGame",
   "chainError",

@@ -94,6 +94,18 @@ describe("the reader of events, on a chain with a block every 0.2 s", function (
     expect(named(reader)?.[0]).to.match(/^told none of the logs/);
   });
 
+  it("has its proof also from a service that gives no logs without an address", async () => {
+    const reader = await chain.reader({ logAddresses: 10 }, {});
+    await chain.mine(1);
+    await reader.read();
+    expect(named(reader)).to.deep.equal([undefined, undefined]);
+    fault(reader, { logAddresses: 10, omitsLogs: "all" });
+    await chain.mine(1);
+    await reader.read();
+    expect(reader.numbers).to.deep.equal(chain.happened);
+    expect(named(reader)?.[0]).to.match(/^told none of the logs/);
+  });
+
   it("takes back what it told for whoever doubts it, and does not call that a reorganisation", async () => {
     const reader = await chain.reader({ noBlooms: true, omitsLogs: "all" });
     await chain.mine(2);

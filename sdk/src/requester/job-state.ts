@@ -5,6 +5,7 @@ import { postedJob } from "../client/events/jobs.ts";
 import { EventReader } from "../client/events/reader.ts";
 import { contractEvents } from "../client/events/source.ts";
 import { failure } from "../errors/failure.ts";
+import { silenceOf } from "../errors/revert.ts";
 import { isBatchEvent, reduceBatch, untouched } from "../protocol/batch.ts";
 import type { MarketEvent } from "../protocol/events.ts";
 import type { Address, Hex, JobId } from "../protocol/primitives.ts";
@@ -58,7 +59,10 @@ export async function getJobState(client: Client, parameters: GetJobStateParamet
     }
     return known;
   };
-  const state = await pollUntilFound(look, client.pollingMs, signal);
+  const state = await pollUntilFound(look, client.pollingMs, signal).catch((error: unknown) => {
+    if (from === undefined || silenceOf(error) !== "behind") throw error;
+    return undefined;
+  });
   if (state !== undefined) {
     if (state !== from) readers.set(state, { client, reader });
     return state;

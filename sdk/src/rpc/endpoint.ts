@@ -29,7 +29,7 @@ export interface LogWitness {
 interface Distrust {
   readonly reason: string;
   readonly witness: LogWitness | undefined;
-  readonly until: number;
+  until: number;
   askAt: number;
 }
 
@@ -118,6 +118,8 @@ export class Endpoint {
     const answer = await this.ask({ id: 0, jsonrpc: "2.0", method: "eth_getLogs", params }, signal).catch(
       () => undefined,
     );
+    // Where it refuses the question, that block cannot clear it.
+    if (answer?.error != null) distrust.until = Math.min(distrust.until, now + DISTRUST_MS.plain);
     const isWhole = Array.isArray(answer?.result) && answer.result.length >= distrust.witness.logs;
     if (isWhole && this.#distrust === distrust) this.#distrust = undefined;
   }

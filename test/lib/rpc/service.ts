@@ -18,7 +18,7 @@ export interface ServiceFaults extends Partial<NodeFaults> {
   readonly omitsLogs?: "all" | "half";
   /** Whether its headers say nothing of logs. */
   readonly noBlooms?: boolean;
-  /** Addresses whose logs it gives at once. */
+  /** Addresses whose logs it gives at once; it gives none without one then. */
   readonly logAddresses?: number;
   /** Makes the balancer choose otherwise. */
   readonly seed?: number;
@@ -178,6 +178,9 @@ export class RpcService {
     if (headless && method === "eth_getBlockByNumber" && Number(first) === 0) return { result: null };
     if (method !== "eth_getLogs") return undefined;
     const { address, fromBlock, toBlock } = first as Readonly<Record<string, unknown>>;
+    if (address === undefined && logAddresses < Infinity) {
+      return { error: { code: -32701, message: "Please specify an address in your request" } };
+    }
     if (Array.isArray(address) && address.length > logAddresses) {
       return { error: { code: -32602, message: `A maximum of ${logAddresses} addresses is allowed` } };
     }

@@ -2,6 +2,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import {
   type Client,
   type Cursor,
+  canReadLogs,
   describeError,
   eventsOf,
   type Hex,
@@ -48,7 +49,7 @@ const MISSED = "A node lagged, or left logs out. If it happens often, look at th
 /** Times that the newest blocks are read again for the events of a transaction: it may have been undone. */
 const LOOKS = 3;
 
-/** Keeps the market view up with the chain; reads again from its beginning when blocks were undone or events were missed. */
+/** Keeps the market view up with the chain; reads it anew where what has to be taken back is deep. */
 export class Follower extends Component<FollowerOptions> {
   readonly pace = new BlockPace();
   readonly #stopping = new AbortController();
@@ -62,6 +63,8 @@ export class Follower extends Component<FollowerOptions> {
   #rewound: { readonly reorganised: boolean } | undefined;
   /** How many events of each transaction the view has, as long as their block is not deep. */
   readonly #told = new Map<string, { readonly block: number; readonly events: number }>();
+  /** Times that the view has become whole. */
+  #wholeAgain = 0;
   readonly #endpoints: EndpointLog;
 
   constructor(options: FollowerOptions) {
@@ -103,17 +106,32 @@ export class Follower extends Component<FollowerOptions> {
 
   /** Resolves when the view has the block of a transaction. Events of it that the view lacks then are asked for at once. */
   async caughtUpWith(receipt: TxReceipt, signal: AbortSignal): Promise<void> {
-    const { client, polling, view } = this.parts;
+    const { client, view } = this.parts;
     const { hash, blockNumber } = receipt;
     const { length } = eventsOf(client, "market", receipt);
     for (let looks = 0; ; looks++) {
       await this.reached(blockNumber, signal);
       if (looks === LOOKS || view.isDeep(blockNumber) || (this.#told.get(hash)?.events ?? 0) >= length) return;
       await requireLogs(client, blockNumber, { again: true, signal }).catch(() => undefined); // only to name who lacks them
-      readAgain(client);
-      polling.hurry();
-      await this.#nextPage(signal);
+      await this.readAgain(undefined, signal);
     }
+  }
+
+  /**
+   * Has all who follow the chain read it again, and resolves when the view is whole after that.
+   *
+   * @param fromBlock Where reading begins. Undefined, or while the past is out of reach: at the blocks that are not deep.
+   */
+  async readAgain(fromBlock: number | undefined, signal: AbortSignal): Promise<void> {
+    const { client, polling, view } = this.parts;
+    const { block } = this.#state;
+    const oldest = view.resumeFrom({ block: fromBlock ?? block, hash: "0x" })?.block ?? client.deployment.block;
+    const rewinds = fromBlock !== undefined && fromBlock <= block && canReadLogs(client, block - oldest);
+    const before = this.#wholeAgain;
+    readAgain(client, rewinds ? fromBlock : undefined);
+    polling.hurry();
+    do await this.#nextPage(signal);
+    while (!this.#ready || (rewinds && this.#wholeAgain === before));
   }
 
   async #nextPage(signal: AbortSignal): Promise<void> {
@@ -139,13 +157,13 @@ export class Follower extends Component<FollowerOptions> {
         await sleep(RETRY_MS, undefined, { signal: this.#stopping.signal }).catch(() => undefined);
       }
       this.#ready = false;
-      this.#head = Math.max(this.#state.block, this.#rewound?.reorganised === false ? view.block : 0);
+      this.#head = Math.max(this.#head, this.#state.block);
       this.#told.clear();
       view.clear();
     }
   }
 
-  /** Returns when blocks were undone: everything has to be read again. */
+  /** Returns when deep blocks are taken back: everything has to be read again. */
   async #follow(from: Cursor | undefined): Promise<void> {
     const { client, view, log, polling } = this.parts;
     const { signal } = this.#stopping;
@@ -164,20 +182,25 @@ export class Follower extends Component<FollowerOptions> {
         if (reorganised) log.warn({ rewoundTo, hint: REWOUND }, "blocks were reorganised; reading again");
         else log.warn({ rewoundTo, hint: MISSED }, "events were missed; reading again");
         this.#rewound = { reorganised: reorganised || this.#rewound?.reorganised === true };
+        this.#ready = false;
+        this.#head = reorganised ? Math.min(this.#head, rewoundTo) : Math.max(this.#head, view.block);
         this.#state = { ...this.#state, block: rewoundTo };
-        if (from !== undefined && rewoundTo <= from.block) this.#from = await this.#cursorAt(rewoundTo);
-        return;
+        // Jobs that are over stay so, unless blocks were undone.
+        const start = (!reorganised && before && view.resumeFrom(before)) || this.#from;
+        before = await this.#cursorAt(rewoundTo);
+        this.#from = start === undefined || rewoundTo > start.block ? start : before;
+        if (!view.rewind(rewoundTo)) return;
+        for (const [hash, { block }] of this.#told) if (block > rewoundTo) this.#told.delete(hash);
       }
-      view.apply(events, cursor.block, before);
-      this.#count(events, cursor);
+      view.apply(events, cursor.block, before, cursor.told?.from);
+      this.#count(events);
       before = cursor;
       await this.#arrived(cursor, events, time);
     }
   }
 
-  #count(events: readonly MarketEvent[], { told }: Cursor): void {
+  #count(events: readonly MarketEvent[]): void {
     const { view } = this.parts;
-    view.unsureFrom = told?.from ?? 0;
     for (const { transactionHash, blockNumber: block } of events.map(({ log }) => log)) {
       this.#told.set(transactionHash, { block, events: (this.#told.get(transactionHash)?.events ?? 0) + 1 });
     }
@@ -197,6 +220,7 @@ export class Follower extends Component<FollowerOptions> {
       error: undefined,
     };
     if (cursor.block >= this.#head) {
+      if (!this.#ready) this.#wholeAgain++;
       this.#ready = true;
       view.settle();
       if (this.#rewound !== undefined) onRewound(this.#rewound.reorganised);

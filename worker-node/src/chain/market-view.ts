@@ -45,9 +45,10 @@ export class MarketView {
   /** Operators that claimed something or joined, this one too. */
   readonly #atWork = new Map<Address, AtWork>();
   #lost: MarketEvent<"AssignmentRefuted" | "AssignmentExpired">[] = [];
+  /** How to take back the events of blocks that are not deep, oldest first. */
+  #undos: { readonly block: number; readonly undo: () => void }[] = [];
   #block = 0;
-  /** The first block that is not deep: it may be undone, or hold more than was told. */
-  unsureFrom = 0;
+  #unsureFrom = 0;
 
   /** @param asksInTurn Whether the market asks for votes one after the other; see `ClientDeployment`. */
   constructor(operator: Address, asksInTurn = false) {
@@ -66,6 +67,11 @@ export class MarketView {
 
   job(id: Hex): JobView | undefined {
     return this.#jobs.get(id);
+  }
+
+  /** The first block that is not deep: it may be undone, or hold more than was told. Zero before that is known. */
+  get unsureFrom(): number {
+    return this.#unsureFrom;
   }
 
   /** Whether a block is so old that what was told of it stays. */
@@ -101,9 +107,50 @@ export class MarketView {
   }
 
   /** Takes in a page of events. `before` is where the page began. */
-  apply(events: readonly MarketEvent[], block: number, before: Cursor | undefined): void {
-    for (const event of events) this.#event(event, before);
+  apply(events: readonly MarketEvent[], block: number, before: Cursor | undefined, unsureFrom = 0): void {
+    for (const event of events) {
+      if ("jobId" in event && event.log.blockNumber >= unsureFrom) this.#remember(event);
+      this.#event(event, before);
+    }
     this.#block = Math.max(this.#block, block);
+    if (unsureFrom > this.#unsureFrom) this.#undos = this.#undos.filter((one) => one.block >= unsureFrom);
+    this.#unsureFrom = Math.max(this.#unsureFrom, unsureFrom);
+  }
+
+  /** Takes back the events above a block; false, and nothing is changed, where some of them are deep. */
+  rewind(to: number): boolean {
+    if (this.isDeep(to + 1) || this.#unsureFrom === 0) return false;
+    while ((this.#undos.at(-1)?.block ?? 0) > to) this.#undos.pop()?.undo();
+    this.#lost = this.#lost.filter(({ log }) => log.blockNumber <= to);
+    this.#block = Math.min(this.#block, to);
+    return true;
+  }
+
+  /** Notes how an event is taken back. That brings its job into view again, should it have been forgotten since. */
+  #remember(event: Extract<MarketEvent, { readonly jobId: Hex }>): void {
+    const { jobId, log } = event;
+    const job = this.#jobs.get(jobId);
+    if (job === undefined && event.name !== "JobPosted") return;
+    const index = isBatchEvent(event) ? event.batch : undefined;
+    const was = job && { closed: job.closed, changedAt: job.changedAt };
+    const batch = index === undefined ? undefined : job?.batches.get(index);
+    const undo = (): void => {
+      const known = job ?? this.#jobs.get(jobId);
+      if (known === undefined) return;
+      if (was === undefined) {
+        this.#jobs.delete(jobId);
+        this.#former.set(jobId, known);
+        return;
+      }
+      this.#jobs.set(jobId, Object.assign(known, was));
+      if (index === undefined) return;
+      known.batches.delete(index);
+      known.mine.delete(index);
+      if (batch === undefined) return;
+      known.batches.set(index, batch);
+      this.#own(known, batch);
+    };
+    this.#undos.push({ block: log.blockNumber, undo });
   }
 
   /** Forgets everything, to read it again. A job that comes back is the same object. */
@@ -118,7 +165,8 @@ export class MarketView {
     this.#atWork.clear();
     this.#lost = [];
     this.#block = 0;
-    this.unsureFrom = 0;
+    this.#unsureFrom = 0;
+    this.#undos = [];
   }
 
   /** Everything was read again: what did not come back is gone. */

@@ -1,4 +1,5 @@
 import {
+  canReadLogs,
   describeError,
   distrustLogs,
   getAssignment,
@@ -7,7 +8,6 @@ import {
   getJobSpec,
   type Hex,
   type JobId,
-  readAgain,
   requireLogs,
 } from "@conun/sdk";
 import { isHeld, lastAttempt } from "@conun/sdk/protocol";
@@ -22,7 +22,7 @@ const SHARE = 1 / 4;
 const EVERY = { least: 2, open: 300, revealed: 1_800 } as const;
 /** Looks at the chain between two checks that nobody waits for. */
 const GAP = 5;
-/** Milliseconds before a slot is looked at again whose check failed, or was in vain twice. */
+/** Milliseconds before a slot is looked at again whose check failed; and for each mending in vain. */
 const RETRY_MS = 2_000;
 const MISSED = "The chain is read again, elsewhere if need be. If it happens often, replace the endpoint.";
 
@@ -45,15 +45,14 @@ interface Watched extends Stake {
   notBefore: number;
   /** Times that the market said something else. */
   misses: number;
+  /** Whether its job was read again at an endpoint since. */
+  wasRead: boolean;
   /** Checks in a row at which a contest was open that nobody here knew. */
   unmet: number;
 }
 
 interface StateCheckParts
-  extends Pick<
-    Shared,
-    "account" | "client" | "follower" | "journal" | "log" | "market" | "polling" | "signal" | "wake"
-  > {
+  extends Pick<Shared, "account" | "client" | "follower" | "journal" | "log" | "market" | "signal" | "wake"> {
   /** Seconds in which a challenge has to be answered; undefined where there are none. */
   readonly answerSeconds: () => number | undefined;
   /** Whether a game or a data request about a result is known. */
@@ -122,7 +121,16 @@ export class StateCheck extends Component<StateCheckParts> implements Service {
     for (const { job, batch, slot, allotment } of [...journal.all(), ...held, ...this.#wanted.values()]) {
       const stake = { job, batch, slot, allotment };
       const [key, view] = [keyOf(stake), this.#viewOf(stake)];
-      const fresh = { told: view?.block, since: now, asked: false, agreed: false, notBefore: 0, misses: 0, unmet: 0 };
+      const fresh = {
+        told: view?.block,
+        since: now,
+        asked: false,
+        agreed: false,
+        notBefore: 0,
+        misses: 0,
+        wasRead: false,
+        unmet: 0,
+      };
       const one = this.#watched.get(key) ?? { ...stake, ...fresh };
       if (one.told !== view?.block) Object.assign(one, { told: view?.block, since: now, agreed: false, unmet: 0 });
       const hasEnded = view?.status === "settled" || view?.status === "refunded";
@@ -160,7 +168,14 @@ export class StateCheck extends Component<StateCheckParts> implements Service {
       differs = disagreement(view, one.slot, one.allotment, await this.#read(one, market.block));
     }
     if (differs !== undefined) return this.#mend(one, differs);
-    Object.assign(one, { told: view?.block, since: steadyNow(), asked: false, agreed: true, misses: 0 });
+    Object.assign(one, {
+      told: view?.block,
+      since: steadyNow(),
+      asked: false,
+      agreed: true,
+      misses: 0,
+      wasRead: false,
+    });
     const attempt = view && lastAttempt(view, one.slot);
     const isContested = attempt?.status === "revealed" && attempt.allotmentId === one.allotment && attempt.contests > 0;
     one.unmet = isContested && !this.parts.isMet({ ...one, turn: attempt.turn }) ? one.unmet + 1 : 0;
@@ -178,22 +193,24 @@ export class StateCheck extends Component<StateCheckParts> implements Service {
 
   async #mend(one: Watched, differs: string): Promise<void> {
     const { client, log } = this.parts;
-    one.misses++;
     one.asked = true;
-    one.notBefore = steadyNow() + (one.misses > 2 ? RETRY_MS * Math.min(30, one.misses) : 5 * client.pollingMs);
     log.warn({ ...factsOf(one), differs, hint: MISSED }, "the market says more of a slot than its events did");
-    if (one.misses > 1) distrustLogs(client, `left out events of batch ${one.batch} of job ${one.job}`);
-    await this.#readAgain(one);
+    // Whoever told the logs of the last reading has left it out again.
+    if (one.wasRead) distrustLogs(client, `left out events of batch ${one.batch} of job ${one.job}`);
+    one.wasRead = false;
+    one.wasRead = await this.#readAgain(one);
+    one.notBefore = steadyNow() + RETRY_MS * Math.min(30, one.misses++);
   }
 
-  /** Has all be read again that happened since the slot's job was posted. */
-  async #readAgain({ job }: Stake): Promise<void> {
-    const { client, market, polling, signal } = this.parts;
+  /** Has all be read again that happened since the slot's job was posted; says whether an endpoint told all of that. */
+  async #readAgain({ job }: Stake): Promise<boolean> {
+    const { client, follower, market, signal } = this.parts;
     const posted = async () => (await getJobSpec(client, { jobId: job as JobId, signal })).log.blockNumber;
     const from = market.job(job)?.postedBlock ?? (await posted());
     await requireLogs(client, from, { again: true, signal });
-    readAgain(client, from);
-    polling.hurry();
+    const isAsked = canReadLogs(client, Infinity);
+    await follower.readAgain(from, signal);
+    return isAsked;
   }
 
   #viewOf({ job, batch }: Pick<Stake, "job" | "batch">): BatchView | undefined {

@@ -69,6 +69,25 @@ describe("market view", () => {
     expect(after.takeLost()).to.deep.equal([]);
   });
 
+  it("takes back blocks that are not deep, as if they had never been, also of a job that it has forgotten", () => {
+    const life = [
+      ...[posted(), claimed(0n, 0, SELF.operator), claimed(1n, 0), step("ResultCommitted", 0n, 0)],
+      ...[step("ResultRevealed", 0n, 0), event("BatchSettled", { batch: 0n }), event("JobClosed", {})],
+    ].map((one, i) => ({ ...one, log: { ...one.log, blockNumber: 10 + i } }));
+    const upTo = (block: number) => {
+      const fresh = new MarketView(SELF.operator);
+      fresh.apply(life.slice(0, block - 9), block, undefined, 10);
+      return fresh;
+    };
+    for (let block = 9; block <= 15; block++) {
+      const rewound = upTo(16);
+      rewound.keep(() => false);
+      expect(rewound.rewind(block)).to.equal(true);
+      expect([...rewound.jobs], `block ${block}`).to.deep.equal([...upTo(block).jobs]);
+    }
+    expect(upTo(16).rewind(8)).to.equal(false);
+  });
+
   it("bars who left, and hands the slot on", () => {
     const gone = view(claimed(0n, 0, SELF.operator), step("AssignmentReleased", 0n, 0));
     expect(isBarred(batchOf(gone) as BatchView, SELF.owner)).to.equal(true);

@@ -29,7 +29,7 @@ export async function deepBlock(client: Client, head: BlockHead, signal?: AbortS
     const seconds = head.timestamp - ((await blockAt(client, head.number - back, signal)) ?? head).timestamp;
     if (seconds >= DEEP_SECONDS) block = head.number - back;
     // Where it should be at this pace, and a little further.
-    back = Math.max(SHALLOW, Math.ceil(back * Math.min(16, (1.05 * DEEP_SECONDS) / seconds)));
+    back = Math.max(SHALLOW, Math.ceil(back * Math.min(16, (1.05 * DEEP_SECONDS) / Math.max(0, seconds))));
   }
   answers.set(client.provider, { time: head.timestamp, back: block < 0 ? SHALLOW : back, block });
   return Math.max(first, block);

@@ -93,8 +93,9 @@ export async function* blockLogs(
 ): AsyncGenerator<LogRange, void, undefined> {
   const logs = await ask(client, queries, { blockHash: hash }, signal).catch((error) => {
     signal?.throwIfAborted();
-    // Some services know no logs by a block's hash.
-    if ((silenceOf(error) ?? "logless") !== "logless") throw chainError(error, `Reading logs of block ${number}`);
+    // Some services know no logs by a block's hash, and none those of a block that was just undone.
+    if (![undefined, "logless", "behind"].includes(silenceOf(error)))
+      throw chainError(error, `Reading logs of block ${number}`);
   });
   if (logs !== undefined) yield { logs, toBlock: number };
   else yield* logRanges(client, queries, { fromBlock: number, toBlock: number, signal });
@@ -122,6 +123,11 @@ async function ask(
 function topicsFor(topics: Topics = []): (string[] | null)[] {
   const asked = topics.map((values) => (values === undefined || values.length === 0 ? null : [...values]));
   return asked.slice(0, asked.findLastIndex((values) => values !== null) + 1);
+}
+
+/** Whether the logs of so many blocks can be had now: an address is believed, or they are few enough for receipts. */
+export function canReadLogs({ rpc }: Client, blocks: number): boolean {
+  return blocks < BY_RECEIPTS || (rpc?.health().some(({ lacksLogs }) => lacksLogs === undefined) ?? true);
 }
 
 /** Whether the node answers a question that is no work. */

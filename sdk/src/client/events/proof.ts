@@ -55,7 +55,8 @@ export function distrustLogs(client: Client, reason: string, witness?: LogWitnes
   client.rpc.lacksLogs(reason, witness);
 }
 
-function lacking(meaning: "logless" | "pruned", message: string, block?: number): Error {
+/** The error for a node that lacks logs. */
+export function lacking(meaning: "logless" | "pruned", message: string, block?: number): Error {
   return failure("CHAIN_UNAVAILABLE", message, { hint: SILENCE_HINTS[meaning] as string, details: { meaning, block } });
 }
 
@@ -125,27 +126,39 @@ async function prove(client: Client, block: BlockHead, isOld: boolean): Promise<
   const { number, hash, bloom } = block;
   if (!hasLogs(bloom)) return undefined;
   const doubts = doubtsOf(client).length;
+  let receipts: Promise<Logs | undefined> | undefined;
+  const fromReceipts = (): Promise<Logs | undefined> => {
+    receipts ??= import("./receipts.ts").then(({ receiptLogs }) => receiptLogs(client, block).catch(() => undefined));
+    return receipts;
+  };
+  /** Set where a service gives no logs by a block's hash, or none without an address: it is asked for one contract's. */
+  let address: string | undefined;
   let logs: Logs = [];
   // Its logs may come a moment after a block, or from another node that lags.
   for (let looks = 0; looks < MAX_POLLS; looks++) {
     if (looks > 0) await sleep(client.pollingMs / MAX_POLLS);
     try {
-      logs = await client.provider.getLogs({ blockHash: hash });
+      const filter = address === undefined ? { blockHash: hash } : { address, fromBlock: number, toBlock: number };
+      logs = await client.provider.getLogs(filter);
     } catch (error) {
-      const silence = silenceOf(error);
-      // Some services give no logs by a block's hash, or none without an address.
-      if (silence === undefined || silence === "tooMuch" || silence === "logless") return undefined;
-      throw error;
+      const silence = silenceOf(error) ?? "tooMuch";
+      if (silence === "logless" || (silence === "behind" && !isOld)) return undefined;
+      if (silence !== "tooMuch") throw error;
+      address = address === undefined ? (await fromReceipts())?.[0]?.address : undefined;
+      if (address !== undefined) continue;
+      if (isOld) throw error;
+      return undefined;
     }
-    if (explains(logs, bloom)) return logs;
+    if (address === undefined && explains(logs, bloom)) return logs;
+    const all = address === undefined ? undefined : await fromReceipts();
+    if (all !== undefined && logs.length >= all.filter((log) => log.address === address).length) return all;
   }
-  const { receiptLogs } = await import("./receipts.ts");
-  const all = await receiptLogs(client, block).catch(() => undefined);
+  const all = await fromReceipts();
   // Not on every chain a bloom is what Ethereum's is.
   if (all !== undefined && logs.length >= all.length) return logs;
   if (all === undefined && isOld) throw deleted(number);
   if ((await blockAt(client, number))?.hash !== hash) return undefined;
-  const witness = { hash, logs: all?.length ?? logs.length + 1 };
+  const witness = address === undefined ? { hash, logs: all?.length ?? logs.length + 1 } : undefined;
   const reason = `told ${logs.length === 0 ? "none" : "only some"} of the logs of block ${number}`;
   // Where somebody else has found that out meanwhile, the last logs came from the next address.
   if (doubtsOf(client).length === doubts) distrustLogs(client, reason, witness);

@@ -231,7 +231,7 @@ export class EventReader<E extends Placed> {
     if (doubtsOf(client).length !== doubts) return false;
     const all = proved ?? (await (await import("./receipts.ts")).receiptLogs(client, header).catch(() => undefined));
     if (all === undefined || fitting(queries, all).length < told) return true;
-    distrustLogs(client, `left out logs of block ${block}`);
+    distrustLogs(client, `left out logs of block ${block}`, { hash: header.hash, logs: all.length });
     return false;
   }
 

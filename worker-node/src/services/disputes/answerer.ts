@@ -48,6 +48,8 @@ export class Answerer extends Component<
 > {
   readonly #answering = new Set<Hex>();
   readonly #notBefore = new Map<Hex, number>();
+  /** Data requests that wait for us no more, with the block at which that was seen, until that is deep. */
+  readonly #overAt = new Map<Hex, number>();
   readonly #inboxes = new Map<Address, Inbox>();
   #block = -1;
   /** When the first answer is free of whoever may follow it up. Unix seconds. */
@@ -63,7 +65,9 @@ export class Answerer extends Component<
   /** Whether a data request about a result waits for us. */
   isAsked({ jobId, batch, slot }: AssignmentRef): boolean {
     const open = [...this.#inboxes.values()].flatMap((inbox) => [...inbox.open.values()]);
-    return open.some((one) => one.jobId === jobId && one.batch === batch && one.slot === slot);
+    return open.some(
+      (one) => !this.#overAt.has(one.id) && one.jobId === jobId && one.batch === batch && one.slot === slot,
+    );
   }
 
   /** Has the next round look, although no block is new. */
@@ -98,16 +102,25 @@ export class Answerer extends Component<
       const { reader, open } = this.#inboxOf(resolver, fromBlock);
       // The follower's look at the newest block is good enough.
       for await (const { events, rewoundTo = Infinity } of reader.read(signal, { maxAgeMs: 60 * client.pollingMs })) {
-        for (const [id, { log }] of open) if (log.blockNumber > rewoundTo) open.delete(id);
+        for (const [id, { log }] of open) if (log.blockNumber > rewoundTo) this.#drop(open, id);
+        // What ended them may be among what is taken back.
+        for (const [id, block] of this.#overAt) if (block > rewoundTo) this.#overAt.delete(id);
         for (const event of events) if (event.name === "ChunkDemanded") open.set(event.id, event);
       }
       let next = reader.unsureFrom;
       for (const [id, asked] of open) {
-        if (await this.#consider(id, asked, resolver)) next = Math.min(next, asked.log.blockNumber);
-        else open.delete(id);
+        const overAt = this.#overAt.get(id);
+        if (overAt !== undefined && overAt < reader.unsureFrom) this.#drop(open, id);
+        else next = Math.min(next, asked.log.blockNumber);
+        if (overAt === undefined && !(await this.#consider(id, asked, resolver)))
+          this.#overAt.set(id, reader.cursor?.block ?? 0);
       }
       if (next !== fromBlock) notes.set(key, next);
     }
+  }
+
+  #drop(open: Inbox["open"], id: Hex): void {
+    for (const known of [open, this.#overAt, this.#notBefore]) known.delete(id);
   }
 
   #inboxOf(address: Address, fromBlock: number | undefined): Inbox {
@@ -122,11 +135,13 @@ export class Answerer extends Component<
   }
 
   /** Whether a data request still waits for us: for an answer, or for the end of the time in which it may be followed up. */
-  async #consider(id: Hex, asked: Demand, resolver: Address): Promise<boolean> {
+  async #consider(id: Hex, asked: DisputeEvent<"ChunkDemanded">, resolver: Address): Promise<boolean> {
     const { client, clock, follower, log, signal } = this.parts;
     if (this.#answering.has(id)) return true;
     const contract = { contract: "disputeGame", address: resolver } as const;
     const { state, until } = await readContract(client, contract, "demandStatus", [id], { signal });
+    // A node that lags does not know it yet.
+    if (state === "none" && !this.parts.market.isDeep(asked.log.blockNumber)) return true;
     if ((state !== "open" && state !== "held") || !(await this.#isOurs(asked))) return this.#forget(id);
     if (state === "open" && follower.state.blockTime > Number(until)) {
       const ended = new Date(Number(until) * 1000).toISOString();

@@ -6,7 +6,7 @@ import { pollUntilFound } from "../../../rpc/poll.ts";
 import type { Client } from "../../client.ts";
 import { type EventSpan, getMarketEvents } from "../../events/get.ts";
 import { type PostedJob, postedJob } from "../../events/jobs.ts";
-import { requireLogs } from "../../events/proof.ts";
+import { lacking, requireLogs } from "../../events/proof.ts";
 import { newestBlock } from "../../head.ts";
 import { readContract } from "../../read.ts";
 
@@ -36,15 +36,18 @@ export async function getJobSpec(client: Client, parameters: GetJobSpecParameter
   // That no log tells of it says nothing: the market knows whether it was posted, and when.
   const posted = async () => (await readContract(client, "market", "job", [jobId], { signal })).postedAt || undefined;
   const postedAt = await pollUntilFound(posted, client.pollingMs / 4, signal);
+  const unknown = (): Error => failure("JOB_UNKNOWN", `No job ${jobId} was posted on chain ${client.chainId}.`);
+  if (postedAt === undefined) throw unknown();
   const look = async (time: number): Promise<PostedJob | undefined> => {
     const head = await newestBlock(client, 0, signal);
     const [first, after] = await Promise.all([time, time + 1].map((one) => firstBlockSince(client, one, head, signal)));
-    if (first === undefined || after === undefined || first >= after || after <= fromBlock) return undefined;
+    if (first === undefined || after === undefined || first >= after) return undefined;
+    if (after <= fromBlock) throw unknown();
     await requireLogs(client, first, { again: true, signal });
     return postingIn(client, jobId, { fromBlock: first, toBlock: after - 1, signal });
   };
-  const job = postedAt && (await pollUntilFound(() => look(postedAt), client.pollingMs / 4, signal));
-  if (!job) throw failure("JOB_UNKNOWN", `No job ${jobId} was posted on chain ${client.chainId}.`);
+  const job = await pollUntilFound(() => look(postedAt), client.pollingMs / 4, signal);
+  if (job === undefined) throw lacking("logless", `Job ${jobId} was posted, and the node tells no log of that.`);
   return job;
 }
 
