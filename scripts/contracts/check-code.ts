@@ -14,7 +14,7 @@ export const CONTRACT_NAMES: Readonly<Record<Key, string>> = {
   annex: "MarketAnnex",
   market: "JobMarket",
   machine: "Machine",
-  disputeGame: "DisputeGame",
+  disputeGame: "MeasuredDisputeGame",
   treasury: "Treasury",
   splitter: "FeeSplitter",
   research: "ResearchFund",

@@ -26,6 +26,7 @@ export {
   getRegistryEvents,
   type MarketEventFilter,
   type RegistryEventFilter,
+  registryEvents,
 } from "./client/events/get.ts";
 export { type JobPage, type PostedJob, watchJobs } from "./client/events/jobs.ts";
 export { canReadLogs, type EventRange } from "./client/events/logs.ts";

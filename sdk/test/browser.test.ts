@@ -284,6 +284,7 @@ const EXPORTS: readonly string[] = [
   "refund",
   "refundDataRequests",
   "registryActions",
+  "registryEvents",
   "release",
   "requireBalance",
   "requireEvidence",

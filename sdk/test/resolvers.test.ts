@@ -232,7 +232,7 @@ describe("resolvers: a second version of the machine beside the first", function
     const { answerFloor, gameFloor, minFee, maxFee } = await getGameParameters(stranger);
     const gas = await readContract(stranger, "disputeGame", "gasParameters", []);
     const values = [answerFloor, gameFloor, minFee, maxFee];
-    second = await deploy("DisputeGame", treasury.deployment.market, machine, values, gas);
+    second = await deploy("MeasuredDisputeGame", treasury.deployment.market, machine, values, gas);
     expect(await getResolverStatus(stranger, { resolver: second })).to.equal("unknown");
     await refused(postUnder(second, 2), "ResolverUnknown");
     await decide("add", second);

@@ -1,7 +1,6 @@
-import { CANCUN_GAS, deployWith, measureGas, whyUnfit, withRoles } from "@conun/contracts/deploy";
-import { dispute } from "@conun/contracts/factories";
+import { artifactOf, CANCUN_GAS, deployWith, measureGas, whyUnfit, withRoles } from "@conun/contracts/deploy";
 import { expect } from "chai";
-import { BrowserProvider } from "ethers";
+import { BrowserProvider, ContractFactory } from "ethers";
 import { play, prepare } from "../../bench/dispute/play.ts";
 import { setDisputeStage } from "../../bench/dispute/stage.ts";
 import { checkDeployment } from "../../scripts/contracts/check.ts";
@@ -65,15 +64,18 @@ describe("the rules of a chain", function () {
     ]);
   });
 
-  it("are those of cancun for a game that the factory is not told any for", async () => {
-    const runner = new BrowserProvider(providerOf(kept(await startChain())));
-    const factory = new dispute.DisputeGame__factory().connect(await runner.getSigner());
-    const given = [`0x${"11".repeat(20)}`, `0x${"22".repeat(20)}`, LOCAL.gameParameters] as const;
-    const whole = await factory.getDeployTransaction(...given, CANCUN_GAS, { nonce: 7 });
-    expect(await factory.getDeployTransaction(...given, { nonce: 7 })).to.deep.equal(whole);
-    expect((await factory.getDeployTransaction(...given)).data).to.equal(whole.data);
-    expect((await factory.getDeployTransaction(...given, { ...CANCUN_GAS, open: 1 })).data).not.to.equal(whole.data);
+  it("are those of cancun for a game that is deployed with the three arguments that releases took", async () => {
+    const chain = kept(await startChain());
+    const { market, machine } = await deployWith(providerOf(chain));
+    const runner = new BrowserProvider(providerOf(chain));
+    const { abi, bytecode } = artifactOf("DisputeGame");
+    const factory = new ContractFactory(abi, bytecode, await runner.getSigner());
+    const game = await factory.deploy(market, machine, LOCAL.gameParameters);
+    const gas = await (await game.waitForDeployment()).getFunction("gasParameters")();
     runner.destroy();
+    expect(gas.toObject()).to.deep.equal(
+      Object.fromEntries(Object.entries(CANCUN_GAS).map(([key, value]) => [key, BigInt(value)])),
+    );
   });
 
   it("of Arbitrum are refused before anything is sent, by its id or by its precompile", async () => {

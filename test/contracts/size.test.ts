@@ -15,6 +15,7 @@ describe("contract sizes", () => {
     "JobMarket",
     "MarketAnnex",
     "DisputeGame",
+    "MeasuredDisputeGame",
     "Machine",
     "FeeSplitter",
     "RewardDistributor",

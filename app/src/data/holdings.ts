@@ -1,4 +1,4 @@
-import type { Address, AllotmentId, Client, JobSpec, PastJob } from "@conun/sdk";
+import type { Address, AllotmentId, Client, EventReader, JobSpec, PastJob, RegistryEvent } from "@conun/sdk";
 import type { Deposit, Holdings, JobMoney } from "../core/holdings.ts";
 import { reader } from "./conun.ts";
 import { either, graph } from "./graph.ts";
@@ -91,34 +91,35 @@ async function numbersOfGraph(owner: string, signal: AbortSignal): Promise<Numbe
   };
 }
 
-/** What the registry said of its owners, up to a block: it is not read again. */
+/** What the registry said of an owner, and where reading stands. */
 interface Told {
-  readonly leaving: Set<bigint>;
-  readonly machines: Map<AllotmentId, string>;
-  upTo: number;
+  readonly client: Client;
+  readonly reader: EventReader<RegistryEvent>;
+  readonly events: readonly RegistryEvent[];
 }
 
 const told = new Map<string, Told>();
-/** Newest blocks that are read again each time: the chain may still change its mind about them. */
-const UNSURE = 32;
 
 async function numbersOfLog(client: Client, owner: Address, signal: AbortSignal): Promise<Numbers> {
-  const { getRegistryEvents } = await import("@conun/sdk");
-  const { block } = client.deployment;
+  const { EventReader, registryEvents } = await import("@conun/sdk");
   const key = `${network().id} ${owner.toLowerCase()}`;
-  const known = told.get(key) ?? { leaving: new Set(), machines: new Map(), upTo: block };
-  told.set(key, known);
   const names = ["UnbondingStarted", "UnbondingWithdrawn", "OperatorAuthorised"] as const;
-  const fromBlock = Math.max(block, known.upTo - UNSURE);
-  for await (const { events, toBlock } of getRegistryEvents(client, { owner, names, fromBlock, signal })) {
-    for (const event of events) {
-      if (event.name === "UnbondingStarted") known.leaving.add(event.unbondingId);
-      else if (event.name === "UnbondingWithdrawn") known.leaving.delete(event.unbondingId);
-      else if (event.name === "OperatorAuthorised") known.machines.set(event.allotmentId, event.operator);
-    }
-    known.upTo = toBlock;
+  const kept = told.get(key);
+  const known = kept?.client === client ? kept : undefined;
+  const reader = known?.reader.fork() ?? new EventReader(client, registryEvents(client, { owner, names }));
+  let events = known?.events ?? [];
+  for await (const { events: more, rewoundTo = Infinity } of reader.read(signal)) {
+    events = [...events.filter(({ log }) => log.blockNumber <= rewoundTo), ...more];
   }
-  return { leaving: [...known.leaving], machines: [...known.machines].map(([id, operator]) => ({ id, operator })) };
+  told.set(key, { client, reader, events });
+  const leaving = new Set<bigint>();
+  const machines = new Map<AllotmentId, string>();
+  for (const event of events) {
+    if (event.name === "UnbondingStarted") leaving.add(event.unbondingId);
+    else if (event.name === "UnbondingWithdrawn") leaving.delete(event.unbondingId);
+    else if (event.name === "OperatorAuthorised") machines.set(event.allotmentId, event.operator);
+  }
+  return { leaving: [...leaving], machines: [...machines].map(([id, operator]) => ({ id, operator })) };
 }
 
 /** Specifications never change: each is asked for once. */

@@ -12,7 +12,7 @@ export type HistorySource = "subgraph" | "chain";
 export interface HistoryOptions {
   /** `auto`: the subgraph, and the chain where the subgraph cannot be used. That is the default. */
   readonly source?: HistorySource | "auto" | undefined;
-  /** Blocks that the subgraph may be behind the chain; 100. */
+  /** Blocks that the subgraph may be behind the chain; if left out, 100 that took more than a minute. */
   readonly maxLag?: number | undefined;
   /** Seconds that the subgraph has for each request; 5. */
   readonly timeout?: number | undefined;

@@ -234,7 +234,7 @@ describe("history from the chain", function () {
       "failed, and says nothing else": [/failed at an event/, () => ({ errors: [{ message: "indexing_error" }] })],
       "indexes another market": [/another market/, () => ({ data: { ...status, market: { address: "0x12" } } })],
       "has read nothing yet": [/no market yet/, () => ({ data: { ...status, market: null } })],
-      lags: [/\d+ blocks behind/, () => meta({ block: { ...status._meta.block, number: 1 } })],
+      lags: [/\d+ blocks behind/, () => meta({ block: { ...status._meta.block, number: 1, timestamp: 1 } })],
       "is on another chain": [/not on the chain/, () => meta({ block: { ...status._meta.block, hash: "0x12" } })],
       "gives other fields": [/something else.*jobs\.0/, then({ data: { jobs: [job] } })],
       "loses the block": [/refuses: no block/, then({ errors: [{ message: "no block with that hash" }] })],

@@ -132,6 +132,6 @@ contract CoinsTest is DemandTest {
     }
 
     function _deployed(address machine, IDisputeGame.Parameters memory values) private returns (address) {
-        return Deploy.contractNamed("DisputeGame", abi.encode(market, machine, values, Deploy.cancunGas()));
+        return Deploy.contractNamed("MeasuredDisputeGame", abi.encode(market, machine, values, Deploy.cancunGas()));
     }
 }

@@ -26,7 +26,10 @@ contract CostsTest is DisputeTest {
     /// @notice For `expectRevert`, which needs a call.
     function deploy(IDisputeGas.GasParameters memory gas) public returns (IDisputeGame) {
         IDisputeGame.Parameters memory values = IDisputeGame.Parameters(ANSWER, GAME, 1 gwei, 500 gwei);
-        return IDisputeGame(Deploy.contractNamed("DisputeGame", abi.encode(market, disputes.machine(), values, gas)));
+        return
+            IDisputeGame(
+                Deploy.contractNamed("MeasuredDisputeGame", abi.encode(market, disputes.machine(), values, gas))
+            );
     }
 
     function test_gasParameters_makeBondAndPayment() public {

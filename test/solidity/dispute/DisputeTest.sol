@@ -47,7 +47,9 @@ abstract contract DisputeTest is MarketTest {
     function _deployGame(address machine) internal returns (IDisputeGame) {
         IDisputeGame.Parameters memory values = IDisputeGame.Parameters(ANSWER, GAME, 1 gwei, 500 gwei);
         return
-            IDisputeGame(Deploy.contractNamed("DisputeGame", abi.encode(market, machine, values, Deploy.cancunGas())));
+            IDisputeGame(
+                Deploy.contractNamed("MeasuredDisputeGame", abi.encode(market, machine, values, Deploy.cancunGas()))
+            );
     }
 
     function _optIn(address worker, uint256 units) internal {

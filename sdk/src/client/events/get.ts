@@ -1,10 +1,11 @@
 import { firstBlockSince } from "../../history/first-block.ts";
-import type { EventName } from "../../protocol/events.ts";
+import type { EventName, RegistryEvent } from "../../protocol/events.ts";
 import type { Address, AllotmentId, Hex, JobId } from "../../protocol/primitives.ts";
 import type { Client } from "../client.ts";
 import { newestBlock } from "../head.ts";
 import { anyOf, topicsOf } from "./decode.ts";
 import { type EventRange, eventRanges } from "./logs.ts";
+import { contractEvents, type EventSource, type Topics } from "./source.ts";
 
 /** Blocks to read. */
 export interface EventSpan {
@@ -54,10 +55,18 @@ export async function* getRegistryEvents(
   client: Client,
   parameters: RegistryEventFilter & EventSpan = {},
 ): AsyncGenerator<EventRange<"registry">, void, undefined> {
-  const { toBlock, signal, names, owner } = parameters;
-  const topics = [names && topicsOf("registry", names), owner && anyOf([owner])];
+  const { toBlock, signal } = parameters;
   const fromBlock = await firstOf(client, parameters);
-  yield* eventRanges(client, "registry", { topics, fromBlock, toBlock, signal });
+  yield* eventRanges(client, "registry", { topics: registryTopics(parameters), fromBlock, toBlock, signal });
+}
+
+/** Events of the registry, for an `EventReader`. */
+export function registryEvents(client: Client, filter: RegistryEventFilter = {}): EventSource<RegistryEvent> {
+  return contractEvents(client, "registry", registryTopics(filter));
+}
+
+function registryTopics({ names, owner }: RegistryEventFilter): Topics {
+  return [names && topicsOf("registry", names), owner && anyOf([owner])];
 }
 
 async function firstOf(client: Client, { fromBlock, since, signal }: EventSpan): Promise<number> {

@@ -24,7 +24,8 @@ export interface Rows<R> {
   readonly rows: readonly R[];
 }
 
-const MAX_LAG = 100;
+/** How far a subgraph may be behind, where nobody says: both has to be exceeded. */
+const LAG = { blocks: 100, seconds: 60 } as const;
 const TIMEOUT = 5;
 /** Entities that a subgraph gives at once. */
 const AT_ONCE = 1000;
@@ -49,7 +50,7 @@ const STATUS = {
  * @throws ConunError `SUBGRAPH_UNUSABLE` with the reason, `CHAIN_UNAVAILABLE`.
  */
 export async function openSubgraph(client: Client, options: HistoryOptions): Promise<SubgraphView> {
-  const { maxLag = MAX_LAG, timeout = TIMEOUT, signal } = options;
+  const { maxLag, timeout = TIMEOUT, signal } = options;
   if (client.subgraph === undefined) throw unusable("No subgraph is named.");
   const endpoint: GraphEndpoint = { url: client.subgraph, seconds: timeout, signal };
   const { _meta, market } = await request(endpoint, STATUS, {});
@@ -61,7 +62,8 @@ export async function openSubgraph(client: Client, options: HistoryOptions): Pro
   }
   const head = await newestBlock(client, 0, signal);
   const lag = lagOf(place, head);
-  if (lag.blocks > maxLag) throw unusable(`The subgraph is ${lag.blocks} blocks behind the chain.`);
+  const isBehind = maxLag === undefined ? lag.blocks > LAG.blocks && lag.seconds > LAG.seconds : lag.blocks > maxLag;
+  if (isBehind) throw unusable(`The subgraph is ${lag.blocks} blocks behind the chain.`);
   // The same addresses are on every development chain, and blocks may be undone. Our node may be behind, too.
   const same = number > head.number ? place : await blockAt(client, number, signal);
   if (same?.hash !== hash) throw unusable(`The subgraph is at a block ${number} that is not on the chain.`);

@@ -177,7 +177,7 @@ abstract contract Cast is Test, Dice {
                 uint64(MAX_FEE)
             );
             stage.resolvers[i] = IDisputeGame(
-                Deploy.contractNamed("DisputeGame", abi.encode(market_, machine, values, Deploy.cancunGas()))
+                Deploy.contractNamed("MeasuredDisputeGame", abi.encode(market_, machine, values, Deploy.cancunGas()))
             );
             vm.prank(GOVERNOR);
             market_.addResolver(address(stage.resolvers[i]));
