@@ -4,7 +4,7 @@ import { Component } from "../component.ts";
 
 /** What to do about an endpoint that leaves out logs. */
 export const LACKS_LOGS =
-  "Logs come from the next endpoint, or from receipts, which takes far more requests. Name a second one in `rpc`, or replace this one.";
+  "Work goes on: with the next endpoint, or without one by receipts, which takes far more requests. Replace this one, or add another to rpc in worker.toml.";
 
 /** Names in the log an endpoint that leaves out logs, once, and says when that is over. */
 export class EndpointLog extends Component<{ readonly pool: RpcPool | undefined; readonly log: Logger }> {

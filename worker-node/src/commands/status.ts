@@ -64,6 +64,7 @@ function statusText({ running, pid, operator, status, stuck, active }: LocalStat
   if (status === undefined) return pairs([...head, ["state", "it never ran with this state directory"]]);
   const { account, chain, cores, drafts, commitments, refuted, run } = status;
   const count = (name: string) => commitments.filter((one) => one.status === name).length;
+  const lacking = chain.endpoints.filter(({ lacksLogs }) => lacksLogs !== undefined).map(({ origin }) => origin);
   const working = Object.entries(drafts).map(([stage, number]) => `${number} ${stage}`);
   return pairs([
     ...head,
@@ -73,6 +74,7 @@ function statusText({ running, pid, operator, status, stuck, active }: LocalStat
     ],
     ["owner", status.owner ?? "none: not authorised yet"],
     ["chain", `${chain.chainId}, block ${chain.block}${chain.error === undefined ? "" : `, ${chain.error}`}`],
+    ["endpoints", lacking.length === 0 ? undefined : `${lacking.join(", ")}: logs are left out; see conun-worker why`],
     ["tasks", run && runText(run)],
     ["cores", `${cores.running} of ${cores.limit} at work`],
     ["batches", working.length === 0 ? "none in hand" : working.join(", ")],

@@ -140,10 +140,11 @@ function payOf({ status }: LocalState): Pay {
 
 function whyText(obstacles: readonly Obstacle[], refusals: readonly RefusalSummary[], pay: Pay, live: boolean): string {
   const parts: string[] = [];
-  if (obstacles.length > 0) {
-    parts.push(
-      ["In the way of everything:", ...obstacles.map(({ what, todo }) => `  ${what}\n    -> ${todo}`)].join("\n"),
-    );
+  const headed = Map.groupBy(obstacles, ({ code }) =>
+    code === "endpoint-logs" ? "To look at:" : "In the way of everything:",
+  );
+  for (const [heading, some] of headed) {
+    parts.push([heading, ...some.map(({ what, todo }) => `  ${what}\n    -> ${todo}`)].join("\n"));
   }
   const from = live ? "as the worker sees it now" : "judged from the chain alone; a running worker knows more";
   if (refusals.length === 0 && obstacles.length === 0)

@@ -40,6 +40,8 @@ function Filter({ which, list }: { readonly which: Which; readonly list: JobsLis
     if (typed.peek().trim() !== name) typed.value = name;
   }, [name]);
   const set = (next: Readonly<Record<string, string>>): void => {
+    // A wallet takes its time: whoever has gone on to a job meanwhile stays there.
+    if (!location.hash.startsWith(href("/jobs"))) return;
     const query = { show: which === "all" ? "" : which, name, ...next };
     go("/jobs", query, true);
   };

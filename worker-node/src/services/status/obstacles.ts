@@ -39,7 +39,7 @@ export function obstaclesIn(
     found.push({ code: "chain-error", what: `The chain cannot be read: ${chain.error}`, todo: "conun-worker doctor" });
   for (const { origin, lacksLogs } of chain.endpoints) {
     if (lacksLogs !== undefined)
-      found.push({ code: "endpoint-logs", what: `${origin} ${lacksLogs}.`, todo: LACKS_LOGS });
+      found.push({ code: "endpoint-logs", what: `${origin} leaves out logs: it ${lacksLogs}.`, todo: LACKS_LOGS });
   }
   const silent = (Date.now() - chain.seenAt) / 1000;
   if (silent > SILENT)
