@@ -52,7 +52,9 @@ function market(
   const market = m.contract("JobMarket", [annex, feeReceiver, m.getParameter("terms")]);
   const machine = m.contract("Machine", []);
   const gas = m.getParameter("gasParameters", { ...CANCUN_GAS });
-  const disputeGame = m.contract("MeasuredDisputeGame", [market, machine, m.getParameter("gameParameters"), gas], {
+  // Programs know it by the id and the type of a `DisputeGame`, whose functions it has.
+  const game = "MeasuredDisputeGame" as string as "DisputeGame";
+  const disputeGame = m.contract(game, [market, machine, m.getParameter("gameParameters"), gas], {
     id: "DisputeGame",
   });
   return { market, machine, disputeGame };
