@@ -11,11 +11,6 @@ export function cameWithTime(place: LogPlace, time: number): void {
   times.set(place, time);
 }
 
-/** Unix seconds of an event's block, if the node gave them with its log or they were asked for before. */
-export function knownTimeOf({ log }: { readonly log: LogPlace }): number | undefined {
-  return times.get(log);
-}
-
 /**
  * Unix seconds of the blocks of events, by block. Blocks are asked for only where the node gave no time with the log.
  *
