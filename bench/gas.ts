@@ -49,6 +49,7 @@ export async function measureGas(
     const single = withSteps("single", await bench.single(), null);
     const prepaid = withSteps("single_prepaid", await bench.singlePrepaid(), 300_000);
     const long = withSteps("single_long", await bench.singleLong(), 380_000);
+    const delivered = withSteps("single_delivered", await bench.singleDelivered(), null);
     note("a single task whose result can be challenged");
     const optimistic = withSteps("single_optimistic", await bench.singleOptimistic(), 320_000);
     note("a single task where a lottery is held");
@@ -71,6 +72,7 @@ export async function measureGas(
         ...single,
         ...prepaid,
         ...long,
+        ...delivered,
         ...optimistic,
         ...drawn,
         ...together,

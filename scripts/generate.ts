@@ -23,8 +23,8 @@ const HEADER = "// Generated from the contracts: do not edit.\n";
 const camel = (name: string): string => name.replace(/^[A-Z]+(?=[A-Z][a-z])|^[A-Z]/, (head) => head.toLowerCase());
 const literal = (value: unknown): string => JSON.stringify(value, undefined, 2);
 
-/** Contracts whose code goes on in another one, which they hand unknown calls to: callers see one contract. */
-const CONTINUED: Readonly<Record<string, string>> = { JobMarket: "MarketAnnex" };
+/** Contracts whose code goes on in others, which they hand unknown calls to: callers see one contract. */
+const CONTINUED: Readonly<Record<string, readonly string[]>> = { JobMarket: ["MarketAnnex", "MarketDelivery"] };
 
 /** Adds to an ABI what another has beyond it; constructors are each contract's own. */
 function withRest(abi: readonly unknown[], rest: readonly unknown[]): readonly unknown[] {
@@ -52,8 +52,8 @@ function readArtifacts(): { path: string; artifact: Artifact }[] {
     seen.set(artifact.contractName, artifact);
   }
   return found.map(({ path, artifact }) => {
-    const rest = seen.get(CONTINUED[artifact.contractName] ?? "")?.abi ?? [];
-    return { path, artifact: { ...artifact, abi: withRest(artifact.abi, rest) } };
+    const rests = (CONTINUED[artifact.contractName] ?? []).map((name) => seen.get(name)?.abi ?? []);
+    return { path, artifact: { ...artifact, abi: rests.reduce(withRest, artifact.abi) } };
   });
 }
 

@@ -1,15 +1,24 @@
 import { randomBytes } from "node:crypto";
 import { assignmentId, commitment, outputRoot, resultTree, toHex } from "@conun/vm";
-import { toBeHex, ZeroAddress } from "ethers";
+import { type BaseWallet, toBeHex, ZeroAddress } from "ethers";
 import { jobSpec, type Spec, type Stage } from "../../test/contracts/lib/stage.ts";
 
 /** Where the outputs are: a CID and the address of a storage service, as long as real ones. */
 const HINT = "bafkreigh2akiscaildcqabsyg3dfr6chu3fgpregiymsck7e7aqa4s52zy https://storage.conun.example";
 
+const RECEIPT = {
+  Receipt: [
+    { name: "jobId", type: "bytes32" },
+    { name: "batch", type: "uint64" },
+    { name: "resultRoot", type: "bytes32" },
+  ],
+};
+
 /** One worker's result for one batch, as real as a worker makes it: 32 bytes of output for each task. */
 export interface Work {
   readonly batch: number;
   readonly slot: number;
+  readonly root: string;
   readonly commitment: string;
   readonly opening: readonly unknown[];
 }
@@ -73,6 +82,7 @@ export class Job {
     return {
       batch,
       slot,
+      root: toHex(root),
       commitment: commitment({ assignmentId: id, allotmentId, resultRoot: root, totalSteps, salt }),
       opening: [batch, slot, toHex(root), totalSteps, salt, HINT],
     };
@@ -96,6 +106,19 @@ export class Job {
   async reveal(worker: Worker, works: readonly Work[]): Promise<number> {
     const openings = works.map(({ opening }) => opening);
     return (await this.#stage.market.send(worker.account, "reveal", this.id, openings)).gasUsed;
+  }
+
+  /** Reveals with the keeper's receipts. */
+  async revealAndDeliver(worker: Worker, works: readonly Work[], keeper: BaseWallet): Promise<number> {
+    const { chainId, market } = this.#stage.deployment;
+    const domain = { name: "CONUN deliveries", version: "1", chainId, verifyingContract: market };
+    const signatures = await Promise.all(
+      works.map(({ batch, root }) =>
+        keeper.signTypedData(domain, RECEIPT, { jobId: this.id, batch, resultRoot: root }),
+      ),
+    );
+    const openings = works.map(({ opening }) => opening);
+    return (await this.#stage.market.send(worker.account, "revealAndDeliver", this.spec, openings, signatures)).gasUsed;
   }
 
   /** Settles when the window is over. */

@@ -1,5 +1,5 @@
 import { feeSplitterAbi, rewardDistributorAbi } from "@conun/contracts";
-import { Interface, toQuantity } from "ethers";
+import { Interface, toQuantity, Wallet, zeroPadValue } from "ethers";
 import { At, startChain } from "../../test/contracts/lib/chain.ts";
 import { CON, endow, enlist, LOCAL, type Spec, type Stage, setStageOn } from "../../test/contracts/lib/stage.ts";
 import type { Hardfork } from "../../test/lib/hardfork.ts";
@@ -122,6 +122,20 @@ export class GasBench {
       ["post", gas],
       ["claimAndCommit", await job.claimAndCommit(worker, works)],
       ["reveal", await job.reveal(worker, works)],
+      ["settle", await job.settle(worker.account, [0], true)],
+    ];
+  }
+
+  /** As `single`, and the job names a keeper of its outputs, whose receipt the reveal brings. */
+  async singleDelivered(): Promise<Steps> {
+    const [worker] = this.#workers as [Worker];
+    const keeper = Wallet.createRandom();
+    const { job, gas } = await this.#post({ extension: zeroPadValue(keeper.address, 32) });
+    const works = [job.work(worker, 0, 0)];
+    return [
+      ["post", gas],
+      ["claimAndCommit", await job.claimAndCommit(worker, works)],
+      ["revealAndDeliver", await job.revealAndDeliver(worker, works, keeper)],
       ["settle", await job.settle(worker.account, [0], true)],
     ];
   }

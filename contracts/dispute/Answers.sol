@@ -18,7 +18,7 @@ library Answers {
     /// @dev A chunk is a subtree of a region: 4 KiB.
     uint256 private constant CHUNK_LEVELS = 7;
     uint256 private constant LEAF_BYTES = 32;
-    uint256 private constant CHUNK_BYTES = LEAF_BYTES << CHUNK_LEVELS;
+    uint256 internal constant CHUNK_BYTES = LEAF_BYTES << CHUNK_LEVELS;
 
     /// @notice The chunk that was asked for is what result, tasks or program have there.
     /// @param root The result that was revealed, and `steps` its steps.
@@ -31,12 +31,7 @@ library Answers {
         uint256 steps
     ) internal pure {
         if (asked.kind == IDemands.DemandKind.Output) {
-            ResultTree.Leaf calldata leaf = shown.leaf;
-            Openings.checkLeaf(spec, asked.batch, asked.position, leaf, shown.path, root, steps);
-            // Beyond the count nothing is there, and that was shown.
-            if (asked.position >= Openings.tasks(spec, asked.batch)) return;
-            if (shown.length != leaf.outputLength) revert IDisputeGame.LeafInvalid("outputLength");
-            _same(_regionRoot(Tags.OUTPUT, asked.index, shown), leaf.outputRoot);
+            checkOutput(spec, asked.batch, asked.position, asked.index, shown, root, steps);
         } else if (asked.kind == IDemands.DemandKind.Input) {
             uint256 task = uint256(asked.batch) * spec.batchSize + asked.position;
             Openings.checkTask(spec, task, _regionRoot(Tags.INPUT, asked.index, shown), shown.taskPath);
@@ -44,6 +39,24 @@ library Answers {
             bytes32 code = machine.codeRoot(spec.programId, shown.program);
             _same(_regionRoot(Tags.CODE, asked.index, shown), code);
         }
+    }
+
+    /// @notice The same for a chunk of the output at a position of a batch.
+    function checkOutput(
+        IJobMarket.JobSpec calldata spec,
+        uint64 batch,
+        uint64 position,
+        uint32 index,
+        IDemands.Answer calldata shown,
+        ResultRoot root,
+        uint256 steps
+    ) internal pure {
+        ResultTree.Leaf calldata leaf = shown.leaf;
+        Openings.checkLeaf(spec, batch, position, leaf, shown.path, root, steps);
+        // Beyond the count nothing is there, and that was shown.
+        if (position >= Openings.tasks(spec, batch)) return;
+        if (shown.length != leaf.outputLength) revert IDisputeGame.LeafInvalid("outputLength");
+        _same(_regionRoot(Tags.OUTPUT, index, shown), leaf.outputRoot);
     }
 
     /// @dev docs/design/formats.md, section 3. A chunk beyond the region is answered by the top of the region's tree,

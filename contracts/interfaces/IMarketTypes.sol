@@ -111,7 +111,8 @@ interface IMarketTypes {
     /// @param manifestDigest Keccak of the job manifest.
     /// @param callback Contract to notify of settled batches; zero: none.
     /// @param project Registered project that the job belongs to; zero: none.
-    /// @param extension Digest of anything that a later version binds to a job; zero today.
+    /// @param extension Address of who keeps the outputs, see `IMarketDelivery`; zero: results are paid wherever
+    /// their outputs are. The bits above an address are for later versions.
     struct JobSpec {
         uint16 version;
         address requester;
@@ -336,6 +337,8 @@ interface IMarketTypes {
         uint8 slot,
         uint256 earned
     );
+    /// @notice What `AssignmentPaid` names waits until the result is delivered; see `IMarketDelivery`.
+    event PayWithheld(JobId indexed jobId, uint64 indexed batch, address indexed owner, uint8 slot, uint256 amount);
     /// @notice A worker was outvoted, or its result was refuted.
     event AssignmentRefuted(
         JobId indexed jobId,

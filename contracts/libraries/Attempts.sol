@@ -5,8 +5,8 @@ import {IMarketTypes} from "../interfaces/IMarketTypes.sol";
 import {AllotmentId, Timestamp} from "../types/Types.sol";
 
 /// @dev The current attempt at a slot, as `IMarketTypes.Assignment`, in half a word. Bits, low to high: allotmentId
-/// 32, status 7, whether the holder was drawn 1, number 8, deadline 32 (once revealed: contests), steps 48 (until
-/// revealed: audit rate).
+/// 32, status 6, whether the result was delivered 1, whether the holder was drawn 1, number 8, deadline 32 (once
+/// revealed: contests), steps 48 (until revealed: audit rate).
 type Attempt is uint256;
 
 using Attempts for Attempt global;
@@ -23,7 +23,8 @@ library Attempts {
     uint256 internal constant REFUTED = uint256(IMarketTypes.AssignmentStatus.Refuted);
 
     uint256 private constant STATUS = 32;
-    uint256 private constant STATUS_MASK = 0x7f;
+    uint256 private constant STATUS_MASK = 0x3f;
+    uint256 private constant DELIVERED = 1 << 38;
     uint256 private constant DRAWN = 1 << 39;
     uint256 private constant NUMBER = 40;
     uint256 private constant DEADLINE = 48;
@@ -86,6 +87,20 @@ library Attempts {
     /// @notice Challenges and data requests that are open against a revealed attempt.
     function contests(Attempt self) internal pure returns (uint256) {
         return deadline(self);
+    }
+
+    /// @notice The attempt with its outputs delivered.
+    function delivered(Attempt self) internal pure returns (Attempt) {
+        return Attempt.wrap(Attempt.unwrap(self) | DELIVERED);
+    }
+
+    function isDelivered(Attempt self) internal pure returns (bool) {
+        return Attempt.unwrap(self) & DELIVERED != 0;
+    }
+
+    /// @notice Whether its result is public, and waits for its pay or had it.
+    function stands(Attempt self) internal pure returns (bool) {
+        return status(self) == REVEALED || status(self) == PAID;
     }
 
     /// @notice Whether the holder claimed while a lottery decided who may.

@@ -32,6 +32,7 @@ library Deals {
         uint256 postingDeadline;
         uint256 terms;
         address resolver;
+        uint256 keeper;
     }
 
     /// @notice A specification field by field, as `IMarketTypes.JobSpec`, each the full word that was sent.
@@ -88,6 +89,7 @@ library Deals {
         // A job for a project pays no fees, whatever becomes of the project.
         deal.terms = words.project == 0 ? terms : TermsBook.withoutFees(terms);
         deal.resolver = address(uint160(words.resolver));
+        deal.keeper = words.extension;
     }
 
     /// @notice Whether the machine judges results, and not votes.

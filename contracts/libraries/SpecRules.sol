@@ -43,8 +43,8 @@ library SpecRules {
         if (spec.tasksRoot == 0) _invalid("tasksRoot");
         if (spec.manifestDigest == 0) _invalid("manifestDigest");
         if (!waived) _invalid("project");
-        // No extension exists yet.
-        if (spec.extension != 0) _invalid("extension");
+        // The only extension is a keeper's address.
+        if (deal.keeper >> 160 != 0) _invalid("extension");
         if (spec.limits.pages >= LIMIT_BOUND) _invalid("limits.pages");
         if (spec.limits.outputBytes >= LIMIT_BOUND) _invalid("limits.outputBytes");
         if (spec.bond % STAKE_UNIT != 0) _invalid("bond");

@@ -5,9 +5,11 @@ import {Contesting} from "./Contesting.sol";
 import {Governance} from "./Governance.sol";
 import {Leaving} from "./Leaving.sol";
 import {MarketBase} from "./MarketBase.sol";
+import {MarketDelivery} from "./MarketDelivery.sol";
 import {Notifying} from "./Notifying.sol";
 import {Prepaid} from "./Prepaid.sol";
 import {Views} from "./Views.sol";
+import {LowLevel} from "../libraries/LowLevel.sol";
 
 /// @title The market beside the way of a job: who pays, who leaves, who disputes, who governs, and what it tells
 /// @dev One contract cannot hold the whole market. `JobMarket` hands whatever it does not know itself to this one, to
@@ -18,6 +20,8 @@ contract MarketAnnex is Prepaid, Leaving, Contesting, Notifying, Governance, Vie
     uint256 private constant LONGEST_CLOCK = 30 days;
     uint256 private constant LONGEST_POSTING = 365 days;
 
+    address private immutable DELIVERY;
+
     constructor(Setup memory setup_) MarketBase(setup_) {
         ChainParameters memory chain = setup_.chain;
         _checkClock(chain.minCommitTimeout, LONGEST_CLOCK, "minCommitTimeout");
@@ -26,6 +30,12 @@ contract MarketAnnex is Prepaid, Leaving, Contesting, Notifying, Governance, Vie
         _checkClock(chain.fillTimeout, LONGEST_CLOCK, "fillTimeout");
         _checkClock(chain.maxPosting, LONGEST_POSTING, "maxPosting");
         if (chain.lotteryBlocks > MAX_LOTTERY_BLOCKS) revert ParametersOutOfBounds("lotteryBlocks");
+        DELIVERY = address(new MarketDelivery(setup_));
+    }
+
+    /// @notice What is not here is about deliveries.
+    fallback() external {
+        LowLevel.forward(DELIVERY);
     }
 
     /// @notice What a market that works with this annex is made with.

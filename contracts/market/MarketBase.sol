@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 pragma solidity 0.8.37;
 
-import {MarketState} from "./MarketState.sol";
+import {MarketState, Undelivered} from "./MarketState.sol";
 import {IConunToken} from "../interfaces/IConunToken.sol";
 import {IMarketTypes} from "../interfaces/IMarketTypes.sol";
 import {IBlockSeed, ISeed} from "../interfaces/ISeed.sol";
@@ -16,7 +16,7 @@ import {JobId, ResultRoot} from "../types/Types.sol";
 import {SafeCast} from "@openzeppelin/contracts/utils/math/SafeCast.sol";
 
 /// @title What all parts of the market stand on: its state, what is fixed at deployment, and how both are read
-/// @dev Both contracts of the market have just this storage: the annex works on the market's.
+/// @dev All contracts of the market have just this storage: the others work on the market's.
 abstract contract MarketBase is IMarketTypes {
     using Batches for Batches.Batch;
     using Batches for Batches.State;
@@ -190,6 +190,15 @@ abstract contract MarketBase is IMarketTypes {
     }
 
     // ------------------------------------------------------------------ money
+
+    function _undelivered(
+        JobId id,
+        uint64 index,
+        uint256 slot,
+        Attempt attempt
+    ) internal view returns (Undelivered storage) {
+        return _state.undelivered[Ids.assignment(id, index, slot, attempt.number())];
+    }
 
     /// @dev CON moves all of it or reverts.
     function _send(address to, uint256 amount) internal {

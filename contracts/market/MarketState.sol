@@ -5,7 +5,7 @@ import {IMarketTypes} from "../interfaces/IMarketTypes.sol";
 import {Batches} from "../libraries/Batches.sol";
 import {Funding} from "../libraries/Funding.sol";
 import {TermsBook} from "../libraries/TermsBook.sol";
-import {JobId} from "../types/Types.sol";
+import {AssignmentId, JobId} from "../types/Types.sol";
 
 /// @notice A judge of results.
 /// @param disabledAt When it was disabled; zero: it judges.
@@ -24,6 +24,13 @@ struct SharedReward {
     uint48 quarantineId;
 }
 
+/// @notice A result that its keeper has not signed for; as `IMarketDelivery.Delivery`.
+struct Undelivered {
+    uint96 withheld;
+    uint64 position;
+    uint32 index;
+}
+
 /// @notice All that the market stores. Packed words are read and written by the libraries that pack them.
 /// @param jobs A word each: `Deals`.
 /// @param batches Batches with their slots: `Batches`.
@@ -33,6 +40,7 @@ struct SharedReward {
 /// @param terms The current terms with fees and the guardian's stop, and all earlier ones: `TermsBook`.
 /// @param records What owners paid in fees of late: `Records`.
 /// @param sharedRewards By the assignment whose result was refuted.
+/// @param undelivered By assignment.
 struct MarketState {
     mapping(JobId => uint256 word) jobs;
     mapping(JobId => mapping(uint64 batch => Batches.State)) batches;
@@ -44,4 +52,5 @@ struct MarketState {
     mapping(address resolver => Resolver) resolvers;
     mapping(address owner => uint256 word) records;
     mapping(bytes32 assignment => SharedReward) sharedRewards;
+    mapping(AssignmentId => Undelivered) undelivered;
 }

@@ -11,7 +11,7 @@ import {Records} from "../libraries/Records.sol";
 import {TermsBook} from "../libraries/TermsBook.sol";
 import {MILLION, ResultRoot} from "../types/Types.sol";
 
-/// @title How results are paid: always in full
+/// @title How results are paid: always in full, and where a job names a keeper once they are delivered
 /// @dev Prices, fees and their sums are parts of a budget: nothing overflows.
 abstract contract Payment is Reserving {
     using Batches for Batches.Batch;
@@ -50,8 +50,13 @@ abstract contract Payment is Reserving {
         }
         batch_.put(slot, attempt.ended(Attempts.PAID));
         address owner = _freeBond(deal, attempt);
-        all.payouts.add(owner, earned);
         emit AssignmentPaid(deal.id, index, owner, attempt.allotmentId(), uint8(slot), earned);
+        if (deal.keeper == 0 || attempt.isDelivered()) {
+            all.payouts.add(owner, earned);
+        } else {
+            _undelivered(deal.id, index, slot, attempt).withheld = uint96(earned);
+            emit PayWithheld(deal.id, index, owner, uint8(slot), earned);
+        }
     }
 
     /// @dev A slot's result is the batch's: what workers earned and the requester's fee on top leave the budget.

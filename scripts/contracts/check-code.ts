@@ -111,7 +111,8 @@ export async function checkCode(
   const contracts = (Object.keys(names) as Key[]).map((key) => [key, names[key], deployment[key], given[key]] as const);
   const game = deployment.disputeGame;
   const part = ["disputeGame part", "AnswerCheck", game && partOf(game), [deployment.machine]] as const;
-  for (const [key, name, address, values] of [...contracts, part]) {
+  const delivery = ["annex part", "MarketDelivery", partOf(deployment.annex), given.annex] as const;
+  for (const [key, name, address, values] of [...contracts, part, delivery]) {
     if (address === undefined && OF_FEES.has(key)) continue;
     const artifact = artifactOf(name);
     const code = address === undefined ? "0x" : await provider.getCode(address);

@@ -28,8 +28,9 @@ describe("storage layouts", () => {
     expect(found).to.deep.equal(JSON.parse(readFileSync(SNAPSHOT, "utf8")));
   });
 
-  it("are the same for the market and its annex, which works on the market's storage", () => {
+  it("are the same for all contracts that work on the market's storage", async () => {
     expect(found.JobMarket?.variables).to.have.length.above(0);
     expect(found.MarketAnnex).to.deep.equal(found.JobMarket);
+    expect(await layoutOf("MarketDelivery")).to.deep.equal(found.JobMarket);
   });
 });

@@ -14,6 +14,7 @@ describe("contract sizes", () => {
     "WorkerRegistry",
     "JobMarket",
     "MarketAnnex",
+    "MarketDelivery",
     "DisputeGame",
     "MeasuredDisputeGame",
     "Machine",
