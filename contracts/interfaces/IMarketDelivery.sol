@@ -8,9 +8,9 @@ import {IMarketTypes} from "./IMarketTypes.sol";
 import {JobId, ResultRoot} from "../types/Types.sol";
 
 /// @title The market for jobs that name who keeps their outputs
-/// @notice A result of such a job is paid once it is delivered: the keeper has signed that it holds the outputs, or they
-/// were shown here. Its batch is settled all the same, and the requester pays: so refusing a receipt saves nothing.
-/// Until the delivery, however late that comes, the market withholds what the result earned.
+/// @notice A result of such a job is paid once it is delivered: the keeper has signed that it holds the outputs, or
+/// they were shown here. Its batch is settled all the same, and the requester pays: so refusing a receipt saves
+/// nothing. Until the delivery, however late that comes, the market withholds what the result earned.
 ///
 /// A receipt is signed by EIP-712, or ERC-1271:
 ///
@@ -67,8 +67,8 @@ interface IMarketDelivery is IMarketTypes {
     /// keeper and requester need no signature. What is delivered already stays so.
     function deliver(JobSpec calldata spec, Receipt[] calldata receipts) external;
 
-    /// @notice Shows outputs in place of a receipt: chunk after chunk, task after task, in as many calls as it takes. An
-    /// empty output is one chunk without data. The last one delivers the result.
+    /// @notice Shows outputs in place of a receipt: chunk after chunk, task after task, in as many calls as it takes.
+    /// An empty output is one chunk without data. The last one delivers the result.
     /// @param position Where the chunks begin, with `index`: what `delivery` says.
     function showOutputs(
         JobSpec calldata spec,
