@@ -47,6 +47,6 @@ import {IMarketPrepaid} from "./IMarketPrepaid.sol";
 /// A batch that everybody left before anything was committed is as if it was never claimed: its reservation is free. A
 /// batch that somebody has committed to can be filled to its end, whatever becomes of its job.
 ///
-/// Structs, enums, events and errors are in `IMarketTypes`. The market's code is in two contracts, of which the second
-/// runs on the storage of the first: whoever calls need not know.
+/// Structs, enums, events and errors are in `IMarketTypes`. The market's code is in several contracts, which all
+/// run on the storage of the first: whoever calls need not know.
 interface IJobMarket is IMarketCore, IMarketAnnex, IMarketPrepaid {}

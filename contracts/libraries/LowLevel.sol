@@ -184,6 +184,28 @@ library LowLevel {
         }
     }
 
+    /// @notice Runs another contract's function on the storage of this one, and reverts as it does. The function takes
+    /// a specification, handed on as it was sent, an index and a flag.
+    function delegateWithSpec(
+        address code,
+        bytes4 selector,
+        IMarketTypes.JobSpec calldata spec,
+        uint256 index,
+        bool flag
+    ) internal {
+        uint256 size = Ids.SPEC_BYTES;
+        bool success;
+        assembly ("memory-safe") {
+            let free := mload(0x40)
+            mstore(free, selector)
+            calldatacopy(add(free, 0x04), spec, size)
+            mstore(add(add(free, 0x04), size), index)
+            mstore(add(add(free, 0x24), size), flag)
+            success := delegatecall(gas(), code, free, add(size, 0x44), 0, 0)
+        }
+        if (!success) revertAsCalled();
+    }
+
     /// @notice Reverts as the last call did.
     function revertAsCalled() internal pure {
         assembly ("memory-safe") {

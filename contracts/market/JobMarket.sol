@@ -19,8 +19,8 @@ import {TermsBook} from "../libraries/TermsBook.sol";
 import {JobId, ResultRoot} from "../types/Types.sol";
 
 /// @title The market
-/// @dev Immutable. Its own code is the way of every job to payment; all else is in the annex, which works on this
-/// storage.
+/// @dev Immutable. Its own code is the way of every job to payment; all else is in the annex and in
+/// `MarketEndings`, which work on this storage.
 contract JobMarket is IMarketWork, Posting, Claiming, Revealing, Settling, Governing {
     using Batches for Batches.Batch;
     using Batches for Batches.State;

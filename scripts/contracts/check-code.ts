@@ -112,7 +112,8 @@ export async function checkCode(
   const game = deployment.disputeGame;
   const part = ["disputeGame part", "AnswerCheck", game && partOf(game), [deployment.machine]] as const;
   const delivery = ["annex part", "MarketDelivery", partOf(deployment.annex), given.annex] as const;
-  for (const [key, name, address, values] of [...contracts, part, delivery]) {
+  const endings = ["market part", "MarketEndings", partOf(deployment.market), given.annex] as const;
+  for (const [key, name, address, values] of [...contracts, part, delivery, endings]) {
     if (address === undefined && OF_FEES.has(key)) continue;
     const artifact = artifactOf(name);
     const code = address === undefined ? "0x" : await provider.getCode(address);

@@ -33,4 +33,8 @@ describe("storage layouts", () => {
     expect(found.MarketAnnex).to.deep.equal(found.JobMarket);
     expect(await layoutOf("MarketDelivery")).to.deep.equal(found.JobMarket);
   });
+
+  it("are the same for the market and the contract that ends its batches", async () => {
+    expect(await layoutOf("MarketEndings")).to.deep.equal(found.JobMarket);
+  });
 });

@@ -15,6 +15,7 @@ describe("contract sizes", () => {
     "JobMarket",
     "MarketAnnex",
     "MarketDelivery",
+    "MarketEndings",
     "DisputeGame",
     "MeasuredDisputeGame",
     "Machine",

@@ -6,7 +6,12 @@ import {IJobMarket} from "../../../contracts/interfaces/IJobMarket.sol";
 import {IMarketTypes} from "../../../contracts/interfaces/IMarketTypes.sol";
 import {JobId} from "../../../contracts/types/Types.sol";
 
-/// @notice The market's code in two contracts behaves as one, and only at the market's address.
+/// @dev `MarketEndings`, which no test compiles again.
+interface IEndings {
+    function end(IMarketTypes.JobSpec calldata spec, uint64 index, bool payOut) external;
+}
+
+/// @notice The market's code in several contracts behaves as one, and only at the market's address.
 contract AnnexTest is MarketTest {
     function test_annex_hasTheImmutablesOfTheMarket() public view {
         IJobMarket annex = IJobMarket(market.annex());
@@ -37,6 +42,20 @@ contract AnnexTest is MarketTest {
 
         _settle(spec, 0, true);
         _expectStatus(id, 0, IMarketTypes.BatchStatus.Settled);
+    }
+
+    function test_endings_areReachedBySettleAlone() public {
+        IMarketTypes.JobSpec memory spec = _spec(1, 1);
+        _post(spec);
+        bytes memory data = abi.encodeCall(IEndings.end, (spec, 0, false));
+        (bool success, bytes memory answer) = address(market).call(data);
+        assertFalse(success, "at the market");
+        assertEq(answer.length, 0, "which knows no such function");
+        // The first contract that the market made.
+        bytes32 made = keccak256(abi.encodePacked(hex"d694", address(market), hex"01"));
+        (success, answer) = address(uint160(uint256(made))).call(data);
+        assertFalse(success, "at its own address");
+        assertTrue(bytes4(answer) == IMarketTypes.JobUnknown.selector, "where there are no jobs");
     }
 
     function test_settle_mixesBatchesOfBothContracts() public {
