@@ -8,7 +8,7 @@ import {IStateMachine} from "../interfaces/IStateMachine.sol";
 import {LowLevel} from "../libraries/LowLevel.sol";
 import {ResultRoot} from "../types/Types.sol";
 
-/// @title Looks at answers to data requests, for the game that made it
+/// @title Looks at answers to data requests, for the annex that made it
 /// @dev One contract cannot hold the whole game. This one has no state.
 contract AnswerCheck {
     IStateMachine private immutable MACHINE;

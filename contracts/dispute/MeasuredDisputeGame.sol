@@ -5,7 +5,6 @@ import {Bisection} from "./Bisection.sol";
 import {ClockWord, Clocks} from "./Clocks.sol";
 import {Demands} from "./Demands.sol";
 import {Openings} from "./Openings.sol";
-import {Results} from "./Results.sol";
 import {IDemands} from "../interfaces/IDemands.sol";
 import {IDisputeGame} from "../interfaces/IDisputeGame.sol";
 import {IJobMarket} from "../interfaces/IJobMarket.sol";
@@ -43,7 +42,7 @@ contract MeasuredDisputeGame is Demands {
         IStateMachine machine_,
         Parameters memory values,
         GasParameters memory gas
-    ) Results(market_, machine_, values, gas) {}
+    ) Demands(market_, machine_, values, gas) {}
 
     // ------------------------------------------------------------------ first moves
 
@@ -58,7 +57,7 @@ contract MeasuredDisputeGame is Demands {
     ) external payable returns (GameId id) {
         // Refuses what is no revealed result of this job, batch and turn.
         _contest(spec, batch, slot, turn);
-        return _begin(Game(Ids.jobOf(spec, address(market)), batch, slot, turn, position, challenger), spec);
+        return _begin(Game(Ids.jobOf(spec, address(MARKET)), batch, slot, turn, position, challenger), spec);
     }
 
     /// @inheritdoc IDemands
@@ -113,7 +112,7 @@ contract MeasuredDisputeGame is Demands {
             return;
         }
         play.clock = play.clock.withTime(left);
-        bytes32 first = Openings.checkTrace(machine, spec, opening);
+        bytes32 first = Openings.checkTrace(MACHINE, spec, opening);
         emit PositionOpened(play.id, mover, msg.sender, opening.leaf, opening.path, first, opening.end, 0);
         bytes32 midpoints = divided ? Bisection.post(play.id, 0, opening.midpoints, opening.end) : bytes32(0);
         _placeSegment(play);
@@ -175,7 +174,7 @@ contract MeasuredDisputeGame is Demands {
         _pick(play, game, segment, choice, signature);
         if (play.clock.state() != Clocks.PROVING) revert NotLastRound(play.id, play.clock.round());
         // A pick whose step is right would lose at once: nobody means that.
-        if (machine.step(spec.programId, choice.before, tape) == choice.end) revert StepUndecided(play.id);
+        if (MACHINE.step(spec.programId, choice.before, tape) == choice.end) revert StepUndecided(play.id);
         _endForChallenger(play, game, spec, Ending.Step);
     }
 
@@ -190,7 +189,7 @@ contract MeasuredDisputeGame is Demands {
         _load(play, game, Clocks.PROVING);
         _requireSpec(spec, game.jobId);
         _requireSegment(play, segment);
-        bool right = machine.step(spec.programId, segment.before, tape) == segment.end;
+        bool right = MACHINE.step(spec.programId, segment.before, tape) == segment.end;
         if (right) _endForDefender(play, game, spec, segment.payer, Ending.Step);
         else _endForChallenger(play, game, spec, Ending.Step);
     }
@@ -258,8 +257,8 @@ contract MeasuredDisputeGame is Demands {
         if (game.position >= width) revert PositionOutOfTree(game.position, width);
         id = _idOf(game);
         if (_clocks[id] != 0) revert GamePlayed(id);
-        uint72 bond = _takeBond(challengerBond());
-        uint32 left = _answerTime(spec, market.contests(game.jobId, game.batch, game.slot));
+        uint72 bond = _takeBond(_challengerBond());
+        uint32 left = _answerTime(spec, MARKET.contests(game.jobId, game.batch, game.slot));
         _clocks[id] = ClockWord.unwrap(Clocks.challenged(left, bond));
         emit PositionChallenged(
             id,

@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 pragma solidity 0.8.37;
 
+import {Entrance} from "./Entrance.sol";
 import {IDisputeGame} from "../interfaces/IDisputeGame.sol";
-import {IWorkerRegistry} from "../interfaces/IWorkerRegistry.sol";
 import {AllotmentId, GameId} from "../types/Types.sol";
 import {EIP712} from "@openzeppelin/contracts/utils/cryptography/EIP712.sol";
 import {SignatureChecker} from "@openzeppelin/contracts/utils/cryptography/SignatureChecker.sol";
 
 /// @title Who may move, and moves that others send for them
-abstract contract Movers is IDisputeGame, EIP712 {
+abstract contract Movers is IDisputeGame, Entrance, EIP712 {
     bytes32 private constant MOVE_TYPEHASH = keccak256(
         "Move(bytes32 game,bytes32 segment,uint8 round,uint8 move,bytes32 data)"
     );
@@ -19,13 +19,7 @@ abstract contract Movers is IDisputeGame, EIP712 {
     uint8 internal constant PICK = 3;
     uint8 internal constant CONCEDE = 4;
 
-    IWorkerRegistry internal immutable REGISTRY;
-
-    mapping(address owner => address) private _defenders;
-
-    constructor(IWorkerRegistry registry) EIP712("CONUN disputes", "1") {
-        REGISTRY = registry;
-    }
+    constructor() EIP712("CONUN disputes", "1") {}
 
     /// @inheritdoc IDisputeGame
     function setDefender(address defender) external {
@@ -57,11 +51,5 @@ abstract contract Movers is IDisputeGame, EIP712 {
     /// @dev The mover may move for whoever holds the allotment.
     function _requireDefender(GameId id, AllotmentId allotmentId, address mover) internal view {
         if (!_mayMove(allotmentId, mover)) revert MoverNotEntitled(id, mover);
-    }
-
-    function _mayMove(AllotmentId allotmentId, address mover) internal view returns (bool) {
-        if (mover == REGISTRY.allotmentOperator(allotmentId)) return true;
-        address owner = REGISTRY.allotmentOwner(allotmentId);
-        return mover == owner || (mover == _defenders[owner] && mover != address(0));
     }
 }

@@ -1,14 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 pragma solidity 0.8.37;
 
+import {Coins} from "./Coins.sol";
 import {IDisputeGas} from "../interfaces/IDisputeGas.sol";
 
 /// @title Calls without their zeros and repetitions, for chains on which a move pays for its bytes above all
 /// @dev Whatever is unpacked, from whatever bytes, is one call that the sender could have made as it stands.
-abstract contract Packing is IDisputeGas {
-    /// @dev Bytes of the packed call that is being carried out; zero: there is none.
-    uint256 private transient _packedBytes;
-
+abstract contract Packing is IDisputeGas, Coins {
     /// @inheritdoc IDisputeGas
     function packed() external payable {
         _packedBytes = msg.data.length;
@@ -56,11 +54,5 @@ abstract contract Packing is IDisputeGas {
             }
             return(free, returndatasize())
         }
-    }
-
-    /// @dev Bytes of the call as it was sent.
-    function _sentBytes() internal view returns (uint256 size) {
-        size = _packedBytes;
-        if (size == 0) size = msg.data.length;
     }
 }

@@ -109,11 +109,14 @@ export async function checkCode(
   const given = constructorArguments(deployment, parameters);
   const names = parameters.seedTick === undefined ? CONTRACT_NAMES : { ...CONTRACT_NAMES, seed: "TimedSeed" };
   const contracts = (Object.keys(names) as Key[]).map((key) => [key, names[key], deployment[key], given[key]] as const);
-  const game = deployment.disputeGame;
-  const part = ["disputeGame part", "AnswerCheck", game && partOf(game), [deployment.machine]] as const;
-  const delivery = ["annex part", "MarketDelivery", partOf(deployment.annex), given.annex] as const;
-  const endings = ["market part", "MarketEndings", partOf(deployment.market), given.annex] as const;
-  for (const [key, name, address, values] of [...contracts, part, delivery, endings]) {
+  const annex = deployment.disputeGame && partOf(deployment.disputeGame);
+  const parts = [
+    ["disputeGame annex", "DisputeAnnex", annex, given.disputeGame],
+    ["disputeGame part", "AnswerCheck", annex && partOf(annex), [deployment.machine]],
+    ["annex part", "MarketDelivery", partOf(deployment.annex), given.annex],
+    ["market part", "MarketEndings", partOf(deployment.market), given.annex],
+  ] as const;
+  for (const [key, name, address, values] of [...contracts, ...parts]) {
     if (address === undefined && OF_FEES.has(key)) continue;
     const artifact = artifactOf(name);
     const code = address === undefined ? "0x" : await provider.getCode(address);

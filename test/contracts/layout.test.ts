@@ -37,4 +37,10 @@ describe("storage layouts", () => {
   it("are the same for the market and the contract that ends its batches", async () => {
     expect(await layoutOf("MarketEndings")).to.deep.equal(found.JobMarket);
   });
+
+  it("begin in a game with all that its annex has, which works on the game's storage", async () => {
+    const { variables } = await layoutOf("DisputeAnnex");
+    expect(variables).to.have.length.above(0);
+    expect(found.DisputeGame?.variables.slice(0, variables.length)).to.deep.equal(variables);
+  });
 });

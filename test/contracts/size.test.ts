@@ -4,6 +4,9 @@ import { dataLength } from "ethers";
 
 /** EIP-170: what a chain accepts as a contract. */
 const LIMIT = 24_576;
+/** EIP-3860: what it accepts to make one, with the arguments. */
+const INIT_LIMIT = 49_152;
+const GAME_ARGUMENTS = 12 * 32;
 
 describe("contract sizes", () => {
   for (const name of [
@@ -18,6 +21,7 @@ describe("contract sizes", () => {
     "MarketEndings",
     "DisputeGame",
     "MeasuredDisputeGame",
+    "DisputeAnnex",
     "Machine",
     "FeeSplitter",
     "RewardDistributor",
@@ -33,4 +37,10 @@ describe("contract sizes", () => {
       expect(dataLength(artifactOf(name).deployedBytecode)).to.be.within(1, LIMIT - 1);
     });
   }
+
+  it("a game, which brings the code of its annex, can be sent to a chain", () => {
+    for (const name of ["DisputeGame", "MeasuredDisputeGame"]) {
+      expect(dataLength(artifactOf(name).bytecode) + GAME_ARGUMENTS, name).to.be.at.most(INIT_LIMIT);
+    }
+  });
 });
