@@ -29,6 +29,7 @@ import { Defence } from "./services/disputes/defence.ts";
 import { DisputeBudget } from "./services/disputes/dispute-budget.ts";
 import { Disputes } from "./services/disputes/disputes.ts";
 import { GameBooks } from "./services/disputes/game-books.ts";
+import { ReplayLoad } from "./services/disputes/replay-load.ts";
 import { Rewards } from "./services/disputes/rewards.ts";
 import { BatchClocks } from "./services/duties/batch-clocks.ts";
 import { Duties } from "./services/duties/duties.ts";
@@ -148,7 +149,8 @@ export function compose({ client, config, database, keeper, metrics, modules, op
   const committer = new Committer({ ...shared, preparer, retries });
   const jobs = new JobChoice({ ...shared, preparer, shortage: () => disputes.shortage });
   const blocks = new BlockMaker(shared);
-  const batches = new BatchChoice({ ...shared, preparer, blocks, helped: phones?.work.helped });
+  const replays: ReplayLoad = new ReplayLoad({ ...shared, preparer, timeOf: (resolver) => disputes.timeOf(resolver) });
+  const batches = new BatchChoice({ ...shared, preparer, blocks, replays, helped: phones?.work.helped });
   const producer = new Producer({ ...shared, jobs, batches, runner, committer });
   if (!works) producer.drain();
 
@@ -176,7 +178,7 @@ export function compose({ client, config, database, keeper, metrics, modules, op
   const jobKeeper = new JobKeeper({ ...shared, commitments, preparer });
   const reporter = new Reporter({
     ...{ ...shared, crew: phones?.crew, fleet, metrics },
-    ...{ disputes, duties, refutations, watcher },
+    ...{ disputes, duties, refutations, replays, watcher },
   });
   const treasurer = new Treasurer(shared);
   const rewardClaims = new RewardClaims(shared);

@@ -97,14 +97,14 @@ export async function createWorker(options: WorkerOptions, modules: WorkerModule
   };
 
   const stopParts = async (stopped: Parts) => {
-    const { client, disputes, drafts, fleet, follower, loop, ownGate, pool, reporter, storages } = stopped;
+    const { client, disputes, drafts, fleet, follower, loop, ownGate, pool, reporter, storages, traces } = stopped;
     ownGate.stop();
     for (const draft of drafts.all) draft.abort.abort(signal.reason);
     await loop.stop();
     await fleet?.hub.stop();
     await disputes.stop();
     await follower.stop();
-    await pool.stop();
+    await Promise.all([pool.stop(), traces.stop()]);
     await storages.stop();
     await client.close();
     reporter.state = "stopped";

@@ -126,6 +126,8 @@ const REFUSALS: Readonly<Record<RefusalReason, string>> = {
   "host-failure": "이 컴퓨터에서 과제가 실패했습니다.",
   "gas-low": "수수료로 낼 코인이 모자랍니다.",
   "defence-short": "결과를 지키는 데 필요한 코인이 모자랍니다.",
+  "too-much-to-defend": "모든 결과에 이의가 제기되면 제때 다시 계산할 수 없어, 보수를 받을 때까지 더 맡지 않습니다.",
+  replaying: "이의에 답하려고 모든 코어가 과제를 다시 계산하고 있습니다.",
   waiting: "지금은 할 일이 충분히 쌓여 있습니다.",
   preparing: "프로그램과 입력을 준비하고 있습니다.",
   "all-done": "모두 끝났거나 하고 있는 일입니다.",

@@ -34,6 +34,8 @@ export interface DisputeSource {
   run?(material: JobMaterial, task: StoredTask, options?: AbortOptions): Promise<RunResult>;
   /** Goes through the steps of one task, where somebody has better means than this thread. */
   trace?(material: JobMaterial, task: StoredTask, options: TraceOptions): Promise<StepTrace>;
+  /** How many traces `trace` goes through at a time, each on a core of its own; one if left out. */
+  readonly cores?: number | undefined;
 }
 
 /** The steps of a task's run, as `TaskTrace` of `@conun/vm` knows them. */

@@ -1,3 +1,4 @@
+import { VmError } from "../errors.ts";
 import { ProgramRefused } from "../pin.ts";
 import { HostFailure } from "../run/failure.ts";
 import type { TaskLimits } from "../run/runner.ts";
@@ -13,6 +14,9 @@ import {
   type PinnedAnswer,
   splitParts,
 } from "./frames.ts";
+
+/** Longest pinned module. */
+export const MAX_MODULE_BYTES = 2 ** 30;
 
 /** A result from an answer. Throws HostFailure. */
 export function readResult({ kind, payload }: Frame, limits: TaskLimits): ExecutedTask {
@@ -54,4 +58,9 @@ export function failureOf(payload: Uint8Array): HostFailure {
 /** What a process cannot have answered. */
 export function broken(what: string): HostFailure {
   return new HostFailure("host-broken", `An executor ${what}.`);
+}
+
+/** What is answered once a pool has been stopped. */
+export function stopped(): VmError {
+  return new VmError("pool-stopped", "The pool has been stopped.", "Create another one.");
 }

@@ -46,6 +46,7 @@ async function answer({ kind, payload }: Frame): Promise<Uint8Array> {
   if (kind === Kind.pin) return await pinProgram(payload);
   if (kind === Kind.lower) return await lowerProgram(payload.subarray(0, 32), payload.subarray(32));
   if (kind === Kind.replay) return await replay(payload);
+  if (kind === Kind.trace) return await trace(decodeRun(payload));
   throw new HostFailure("host-broken", `No request is of kind ${kind}.`);
 }
 
@@ -97,6 +98,11 @@ async function replay(payload: Uint8Array): Promise<Uint8Array> {
   } finally {
     collectGarbage?.();
   }
+}
+
+async function trace(request: RunRequest): Promise<Uint8Array> {
+  const { answerTrace } = await import("./held-traces.ts");
+  return await answerTrace(request, images.get(toHex(request.programId)));
 }
 
 function notLoaded(): HostFailure {

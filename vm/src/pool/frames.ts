@@ -21,6 +21,11 @@ export const Kind = {
    * them, one at least.
    */
   runMany: 6,
+  /**
+   * Request: as `runMany`, with a `TraceRequest` as JSON and, the first time for a trace, its input region. Answer: `traced`
+   * or `failure`.
+   */
+  trace: 7,
   ready: 128,
   /** `u8 kind, u32 code, u64 steps, outputRoot, u32 logLength, log, output`. */
   result: 129,
@@ -32,6 +37,8 @@ export const Kind = {
   failure: 132,
   /** Payloads of a `result`, each after its `u32 length`. */
   results: 133,
+  /** A `TraceAnswer` as JSON. */
+  traced: 134,
 } as const;
 
 /** Programs that an executor keeps compiled, and lowered ones; a new one takes the place of the oldest. */

@@ -49,8 +49,26 @@ export const ENGINE_FLAGS = ["--no-liftoff", `--stack-size=${PLAIN_STACK_KIB}`, 
  * @param programMiB Further memory that its programs themselves take, with the files that they bring.
  */
 export function executorCommand(memoryMiB: number, programMiB = 0, namespaces = namespacesWork()): Command {
+  return commandOf(ENGINE_FLAGS, memoryMiB, programMiB, namespaces);
+}
+
+/** MiB that a machine can have, and that its process has for the objects of lowered programs and of snapshots. */
+const MACHINE_MIB = 4096;
+
+/**
+ * The command that starts an executor for traces. Stake depends on them, so it has room for whatever a job may allow its
+ * tasks; and it runs the machine's code, which soon leaves the baseline compiler behind.
+ *
+ * @param snapshotMiB What its traces keep.
+ */
+export function tracerCommand(snapshotMiB: number): Command {
+  const flags = [`--stack-size=${PLAIN_STACK_KIB}`, `--max-old-space-size=${MACHINE_MIB}`];
+  return commandOf(flags, MACHINE_MIB, MACHINE_MIB + snapshotMiB, namespacesWork());
+}
+
+function commandOf(engine: readonly string[], memoryMiB: number, programMiB: number, namespaces: boolean): Command {
   const flags = [
-    ...ENGINE_FLAGS,
+    ...engine,
     ...(stackGrows() ? [`--stack-size=${STACK_KIB.engine}`] : []),
     "--expose-gc",
     "--no-concurrent-array-buffer-sweeping",

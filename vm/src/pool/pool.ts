@@ -6,7 +6,7 @@ import { type ProgramId, toBytes, toHex } from "../formats/bytes.ts";
 import { HostFailure } from "../run/failure.ts";
 import type { TaskLimits } from "../run/runner.ts";
 import type { ProgramInfo } from "../validate.ts";
-import { broken, failureOf, readPinned, readResult, readResults } from "./answers.ts";
+import { broken, failureOf, MAX_MODULE_BYTES, readPinned, readResult, readResults, stopped } from "./answers.ts";
 import { type ExecutedTask, encodeRun, type Frame, frameOf, joinParts, KEPT, Kind, keep } from "./frames.ts";
 import { type Command, executorCommand, type Isolation } from "./isolation.ts";
 import { PausableTimer } from "./pausable-timer.ts";
@@ -28,7 +28,7 @@ export interface RunOptions {
   readonly signal?: AbortSignal;
   /** Instead of the pool's `taskTimeoutMs`. Time in which the pool is paused does not count. */
   readonly timeoutMs?: number;
-  /** Runs while the pool is paused too. */
+  /** Goes before what waits and is not, and runs while the pool is paused too. */
   readonly urgent?: boolean | undefined;
 }
 
@@ -64,8 +64,6 @@ interface Job<T> {
 
 /** A task whose process died this often without our doing is given up. */
 const MAX_DEATHS = 2;
-/** Longest pinned module. */
-const MAX_MODULE_BYTES = 2 ** 30;
 /** From this size on a program counts beside the memory that every process has; so many copies of it there are at most. */
 const LARGE_BYTES = 32 * 2 ** 20;
 const COPIES = 6;
@@ -289,7 +287,8 @@ export class Pool {
     const job: Job<T> = { ...asked, resolve, reject, process: undefined, timer: undefined, deaths: 0 };
     const abort = () => this.#abort(job as Job<unknown>);
     signal?.addEventListener("abort", abort);
-    this.#queue.push(job as Job<unknown>);
+    const behind = job.urgent ? this.#queue.findLastIndex(({ urgent }) => urgent) + 1 : this.#queue.length;
+    this.#queue.splice(behind, 0, job as Job<unknown>);
     this.#schedule();
     try {
       return await promise;
@@ -420,8 +419,4 @@ function fitting(regions: readonly Uint8Array[]): readonly Uint8Array[] {
 /** A pool of processes that run programs; see {@link Pool}. */
 export function createPool(options: PoolOptions = {}): Pool {
   return new Pool(options);
-}
-
-function stopped(): VmError {
-  return new VmError("pool-stopped", "The pool has been stopped.", "Create another one.");
 }

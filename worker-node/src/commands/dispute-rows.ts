@@ -1,5 +1,6 @@
 import { formatCon, LOCAL_CHAIN_ID } from "@conun/sdk";
-import { conText } from "../cli/output.ts";
+import { count } from "../cli/amounts.ts";
+import { conText, duration } from "../cli/output.ts";
 import type { SideStatus } from "../services/disputes/dispute-status.ts";
 import { ranOut } from "../services/status/left-open.ts";
 import type { WorkerStatus } from "../services/status/worker-status.ts";
@@ -21,6 +22,14 @@ export function refutedRows(refuted: WorkerStatus["refuted"]): Row[] {
 export function lateRows(status: Pick<WorkerStatus, "late">): Row[] {
   const text = ranOut(status);
   return text === undefined ? [] : [["late", text]];
+}
+
+/** What this machine would have to do if all its results were challenged. */
+export function replayRows({ replays }: Pick<WorkerStatus, "replays">): Row[] {
+  if (replays === undefined || (replays.results === 0 && !replays.full)) return [];
+  const { results, seconds, full } = replays;
+  const load = `${count(results, "result")}; games about all their tasks would take ${duration(seconds)} of replays at worst`;
+  return [["to defend", `${load}${full ? ", so it takes no more for now: see conun-worker why" : ""}`]];
 }
 
 /** Games, what they brought, and what they need. */

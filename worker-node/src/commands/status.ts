@@ -7,7 +7,7 @@ import type { WorkerStatus } from "../services/status/worker-status.ts";
 import { isLocked, lockHolder } from "../store/lock.ts";
 import { readMembership } from "../store/shared/membership.ts";
 import type { CommandContext } from "./context.ts";
-import { disputeRows, lateRows, refutedRows, watchRows } from "./dispute-rows.ts";
+import { disputeRows, lateRows, refutedRows, replayRows, watchRows } from "./dispute-rows.ts";
 import { hasOperator, keyMissing, operatorAddress } from "./operator.ts";
 import { seatText } from "./seat-shown.ts";
 
@@ -88,6 +88,7 @@ function statusText({ running, pid, operator, status, stuck, active }: LocalStat
     ["phones", status.phones && phonesText(status.phones.crew)],
     ...refutedRows(refuted),
     ...lateRows(status),
+    ...replayRows(status),
     ...disputeRows(status),
     ...watchRows(status),
   ]);

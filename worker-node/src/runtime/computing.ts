@@ -1,6 +1,6 @@
 import { join } from "node:path";
 import type { DatabaseSync } from "node:sqlite";
-import { createPool } from "@conun/vm/pool";
+import { createPool, TracePool } from "@conun/vm/pool";
 import type { Logger } from "pino";
 import type { Config } from "../config/schema.ts";
 import { type Fleet, openFleet } from "../fleet/open-fleet.ts";
@@ -30,11 +30,17 @@ interface Given {
   readonly works: boolean;
 }
 
+/** Bytes of snapshots that the replays for games keep together. */
+export function snapshotBytes({ work }: Config): number {
+  return 2 * work.maxMemoryBytes;
+}
+
 /** Makes what runs tasks: this machine's processes, the gate that holds them, and other machines where there is a fleet. */
 export function openComputing({ config, counts, dataDir, modules, wake, works, ...given }: Given) {
   const { keeper, log } = given;
   const { cores, max_memory_mib: memoryMiB, replay_share: share } = config.work;
   const pool = createPool({ size: cores, memoryMiB: memoryMiB + 64 });
+  const traces = new TracePool({ size: cores, memoryBytes: snapshotBytes(config) });
   const replay = poolReplay(pool);
   const ownGate = new RunGate({
     ...{ rules: rulesOf(config.run), stateDir: dataDir, runner: pool, log },
@@ -51,5 +57,16 @@ export function openComputing({ config, counts, dataDir, modules, wake, works, .
   const own = new Computer(answering(execute), cores + 1, ownGate.workingMs, concurrency, cores);
   const computer = new MeteredComputer({ counts, computer: fleet?.computer ?? own });
   const gate = fleet?.standstill ?? ownGate;
-  return { computer, concurrency, execute, fleet, gate, ownGate, pool, programs: fleet?.programs ?? pool, replay };
+  return {
+    computer,
+    concurrency,
+    execute,
+    fleet,
+    gate,
+    ownGate,
+    pool,
+    programs: fleet?.programs ?? pool,
+    replay,
+    traces,
+  };
 }

@@ -1,11 +1,11 @@
 import { type Client, cachedSource, type DisputeSource, getJobSpec, type JobId, type JobMaterial } from "@conun/sdk";
 import { leavesOf } from "@conun/sdk/storage";
 import type { ProgramId } from "@conun/vm";
-import type { Pool } from "@conun/vm/pool";
+import type { Pool, TracePool } from "@conun/vm/pool";
 import type { MarketView } from "../chain/market-view.ts";
 import { remembered } from "../remembered.ts";
 import type { OwnResults } from "../store/own-results.ts";
-import { poolExecute, taskOf } from "./execute.ts";
+import { poolExecute, taskOf, vmLimits } from "./execute.ts";
 import type { JobLibrary } from "./library.ts";
 
 export interface DisputeSourceParts {
@@ -14,16 +14,17 @@ export interface DisputeSourceParts {
   readonly library: Pick<JobLibrary, "parts">;
   readonly results: Pick<OwnResults, "outputs">;
   readonly pool: Pool;
+  readonly traces: TracePool;
   readonly maxTaskSeconds: number;
   readonly signal: AbortSignal;
 }
 
 /**
  * What a player of disputes needs, out of what this worker has: material of jobs as it was kept, or from storage; its own
- * results from the bundles it revealed; tasks run in the pool's processes.
+ * results from the bundles it revealed; tasks run, and are replayed, in processes of their own.
  */
 export function disputeSource(parts: DisputeSourceParts): DisputeSource {
-  const { client, library, market, maxTaskSeconds, pool, results } = parts;
+  const { client, library, market, maxTaskSeconds, pool, results, traces } = parts;
   const programs = new WeakMap<JobMaterial, Promise<ProgramId>>();
   const execute = poolExecute(pool);
   const load = (material: JobMaterial): Promise<ProgramId> =>
@@ -46,6 +47,13 @@ export function disputeSource(parts: DisputeSourceParts): DisputeSource {
       const own = { index: BigInt(index), input, timeoutSeconds: maxTaskSeconds, urgent: true };
       const task = taskOf(job, await load(material), own);
       return execute(task, signal);
+    },
+    cores: traces.size,
+    async trace({ program, spec }, { region }, options) {
+      return traces.trace(
+        { program, programId: spec.programId as ProgramId, region, limits: vmLimits(spec.limits) },
+        options,
+      );
     },
   };
 }

@@ -32,6 +32,11 @@ export function taskOf(
   return { jobId: id, programId, limits: spec.limits, ...own };
 }
 
+/** A job's limits as the machine takes them. */
+export function vmLimits({ steps, pages, outputBytes }: TaskLimits): VmLimits {
+  return { steps, pages: Number(pages), outputBytes: Number(outputBytes) };
+}
+
 export interface Outcome {
   readonly kind: "halted" | "trapped";
   /** Exit code, or trap reason. */
@@ -96,9 +101,8 @@ async function onPool<T>(
   signal: AbortSignal,
   run: (region: Uint8Array, limits: VmLimits, options: RunOptions) => Promise<T>,
 ): Promise<T> {
-  const caps = { steps: limits.steps, pages: Number(limits.pages), outputBytes: Number(limits.outputBytes) };
   try {
-    return await run(input, caps, { signal, timeoutMs: timeoutSeconds * 1000, urgent });
+    return await run(input, vmLimits(limits), { signal, timeoutMs: timeoutSeconds * 1000, urgent });
   } catch (error) {
     signal.throwIfAborted();
     if (!(error instanceof VmError)) throw error;

@@ -1,5 +1,5 @@
 import type { Address, Client, MarketEvent } from "@conun/sdk";
-import type { Pool } from "@conun/vm/pool";
+import type { Pool, TracePool } from "@conun/vm/pool";
 import type { Logger } from "pino";
 import type { Account } from "../chain/account.ts";
 import type { ChainClock } from "../chain/clock.ts";
@@ -61,6 +61,8 @@ export interface Shared extends Stores {
   readonly gate: Standstill;
   readonly pool: Pool;
   readonly replay: Replay;
+  /** Goes through the steps of tasks that games are about. */
+  readonly traces: TracePool;
   readonly computer: Computes;
   /** Tasks of looks at others' results at a time. */
   readonly concurrency: number;

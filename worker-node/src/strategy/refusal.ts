@@ -44,6 +44,10 @@ export const REFUSALS = {
   "host-failure": "This machine could not run a task of it (memory, time, a killed process).",
   "gas-low": "The operator's balance for gas is below `gas.min_balance`. Send it some of the chain's own coin.",
   "defence-short": "The operator's coins do not reach to defend results that can be challenged. Send it some.",
+  "too-much-to-defend":
+    "This machine could not replay more results in time if all were challenged. It goes on as batches are paid; " +
+    "more `work.cores` raise the bound.",
+  replaying: "All cores replay tasks for games, which goes before new work.",
   waiting: "Enough work is queued for now; it is looked at again as the queue empties.",
   preparing: "Program and inputs are being fetched and checked.",
   "all-done": "All its batches are done, or in hand.",

@@ -68,24 +68,21 @@ export class GameKnowledge {
         : need.kind === "states"
           ? await this.#states(id, game, need.steps, options)
           : await this.#tape(id, game, need.step, options);
-    this.#traces.trim();
     return { steps, seconds: (performance.now() - started) / 1000 };
   }
 
   async #states(id: Hex, game: Game, steps: readonly number[], options: AbortOptions): Promise<number> {
-    const { trace } = await this.#task(game, options);
-    const before = trace.replayed;
-    const states = await trace.statesAt(steps, options);
-    const known = this.#of(id);
-    for (const [i, step] of steps.entries()) known.states.set(step, toHex(states[i] as Uint8Array));
-    return trace.replayed - before;
+    return await this.#replay(game, options, async ({ trace }) => {
+      const states = await trace.statesAt(steps, options);
+      const known = this.#of(id);
+      for (const [i, step] of steps.entries()) known.states.set(step, toHex(states[i] as Uint8Array));
+    });
   }
 
   async #tape(id: Hex, game: Game, step: number, options: AbortOptions): Promise<number> {
-    const { trace } = await this.#task(game, options);
-    const before = trace.replayed;
-    this.#of(id).tapes.set(step, toHex(await trace.stepProofAt(step, options)));
-    return trace.replayed - before;
+    return await this.#replay(game, options, async ({ trace }) => {
+      this.#of(id).tapes.set(step, toHex(await trace.stepProofAt(step, options)));
+    });
   }
 
   async #open(id: Hex, game: Game, result: RevealedRoot | undefined, options: AbortOptions): Promise<number> {
@@ -104,13 +101,12 @@ export class GameKnowledge {
       known.opening = openingOf(tree, leaves, position) ?? null;
       return 0;
     }
-    const { trace, inputRoot, taskPath, first } = await this.#task(game, options);
-    const before = trace.replayed;
-    const end = await trace.end(options);
-    const midpoints = await trace.statesAt(midpointSteps(0, 0), options);
-    const task = { inputRoot, taskPath, first: await first(), end, midpoints };
-    known.opening = openingOf(tree, leaves, position, task) ?? null;
-    return trace.replayed - before;
+    return await this.#replay(game, options, async ({ trace, inputRoot, taskPath, first }) => {
+      const end = await trace.end(options);
+      const midpoints = await trace.statesAt(midpointSteps(0, 0), options);
+      const task = { inputRoot, taskPath, first: await first(), end, midpoints };
+      known.opening = openingOf(tree, leaves, position, task) ?? null;
+    });
   }
 
   /** The leaves that were revealed: kept ones, or computed again; `undefined` if neither gives the root. */
@@ -130,10 +126,16 @@ export class GameKnowledge {
     return fits(leaves) ? leaves : undefined;
   }
 
-  async #task({ jobId, batch, position }: Game, options: AbortOptions): Promise<TaskRecord> {
+  /** Asks the trace that a game is about, and gives the steps that this took. */
+  async #replay(game: Game, options: AbortOptions, ask: (task: TaskRecord) => Promise<void>): Promise<number> {
+    const { jobId, batch, position } = game;
     const { spec } = await this.#source.job(jobId, options);
     const { firstTask } = batchRange(spec, batch);
-    return this.#traces.task(jobId, Number(firstTask + position), options);
+    return await this.#traces.using(jobId, Number(firstTask + position), options, async (task) => {
+      const before = task.trace.replayed;
+      await ask(task);
+      return task.trace.replayed - before;
+    });
   }
 
   #of(id: Hex): Known {
@@ -155,6 +157,9 @@ export interface TaskRecord {
 /** Images of programs that are kept. */
 const IMAGES = 8;
 
+/** Replays at the same time: one for each core, and one that is ready for the next core. Each has a machine's memory. */
+export const replaysAtOnce = ({ cores = 1 }: DisputeSource): number => cores + 1;
+
 /**
  * The traces of tasks that games are about. Those used last are kept as long as their snapshots fit; what was dropped
  * is computed again.
@@ -166,6 +171,8 @@ export class Traces {
   /** In the order of their last use. */
   readonly #tasks = new Map<string, Promise<TaskRecord>>();
   readonly #open = new Map<string, StepTrace>();
+  /** Those that are being asked, once for each who does. */
+  readonly #used: string[] = [];
 
   /** @param memoryBytes Bytes of snapshots that all traces take together. */
   constructor(source: DisputeSource, memoryBytes: number) {
@@ -186,6 +193,23 @@ export class Traces {
     return found;
   }
 
+  /** As {@link task}, which is not dropped while it is used. */
+  async using<T>(
+    jobId: JobId,
+    index: number,
+    options: AbortOptions,
+    use: (task: TaskRecord) => Promise<T>,
+  ): Promise<T> {
+    const key = `${jobId}/${index}`;
+    this.#used.push(key);
+    try {
+      return await use(await this.task(jobId, index, options));
+    } finally {
+      this.#used.splice(this.#used.indexOf(key), 1);
+      this.trim();
+    }
+  }
+
   /** The machine's image of a job's program. */
   async #image(program: Uint8Array, { programId }: Pick<JobSpec, "programId">): Promise<Image> {
     const known = this.#images.get(programId);
@@ -198,12 +222,13 @@ export class Traces {
     return image;
   }
 
-  /** Drops what was not used for longest until the rest fits; one stays. */
+  /** Drops what was not used for longest until the rest fits; one stays, and what is in use. */
   trim(): void {
     let bytes = 0;
     for (const trace of this.#open.values()) bytes += trace.snapshotBytes;
     for (const key of [...this.#tasks.keys()]) {
       if (bytes <= this.#memoryBytes || this.#tasks.size <= 1) return;
+      if (this.#used.includes(key)) continue;
       const dropped = this.#open.get(key);
       bytes -= dropped?.snapshotBytes ?? 0;
       dropped?.close?.();
@@ -221,7 +246,7 @@ export class Traces {
     }
     const { initialOpening, traceOf } = await import("../machine.ts");
     const image = (): Promise<Image> => this.#image(program, spec);
-    const kept = { memoryBytes: Math.max(1, Math.floor(this.#memoryBytes / 2)) };
+    const kept = { memoryBytes: Math.max(1, Math.floor(this.#memoryBytes / replaysAtOnce(this.#source))) };
     const elsewhere = this.#source.trace?.(material, task, kept);
     const trace = await (elsewhere ?? image().then((local) => traceOf(local, task.region, spec.limits, kept)));
     this.#open.set(key, trace);

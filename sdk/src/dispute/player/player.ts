@@ -19,7 +19,7 @@ import { MOVE_GAS, type Move, type MoveGas, type Play, type Policy } from "../ga
 import { keyOf } from "../game/words.ts";
 import { DisputeReader, type Finding, type Seat, type Sight } from "./dispute-reader.ts";
 import { type BookNews, GameBook } from "./game-book.ts";
-import { GameKnowledge } from "./knowledge.ts";
+import { GameKnowledge, replaysAtOnce } from "./knowledge.ts";
 import { NextLook } from "./next-look.ts";
 import { PlayedGames } from "./played-games.ts";
 import type { PlayedGame, PlayerContext, PlayerEvent, PlayerOptions } from "./player-types.ts";
@@ -93,7 +93,7 @@ export class DisputePlayer {
     this.#fallbacks = fallbacks;
     this.#games = new PlayedGames(context, knowledge);
     this.#next = new NextLook(client.pollingMs);
-    this.#provider = new TraceProvider(context, { knowledge, reader, fallbacks });
+    this.#provider = new TraceProvider(context, { knowledge, reader, fallbacks }, replaysAtOnce(source));
     this.#sender = new Sender(context);
   }
 

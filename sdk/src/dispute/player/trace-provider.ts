@@ -17,22 +17,30 @@ interface Sources {
   readonly fallbacks: FallbackRpcs;
 }
 
-/** Replays at the same time: they share one thread, and each has a machine's memory. */
-const REPLAYS_AT_ONCE = 2;
+/** Something that is being found out. */
+interface Running {
+  /** When its game's clock is over, in Unix seconds. */
+  readonly due: number;
+  /** Has it give way; what was replayed is kept. */
+  readonly stop: AbortController;
+}
+
 const LONGEST_PAUSE_MS = 30_000;
 
-/** Finds out what games need, beside the moves of others: the most urgent first, a few at a time. */
+/** Finds out what games need, beside the moves of others: what is due first comes first, a few at a time. */
 export class TraceProvider {
   readonly #context: PlayerContext;
   readonly #sources: Sources;
   /** Milliseconds before something that failed is tried again; doubled each time. */
   readonly #pauseMs: number;
-  readonly #running = new Set<Hex>();
+  readonly #atOnce: number;
+  readonly #running = new Map<Hex, Running>();
   readonly #failures = new Map<Hex, number>();
   /** Segments whose events did not fit once, by game. */
   readonly #unfit = new Map<Hex, Hex>();
 
-  constructor(context: PlayerContext, sources: Sources) {
+  constructor(context: PlayerContext, sources: Sources, atOnce: number) {
+    this.#atOnce = atOnce;
     this.#context = context;
     this.#sources = sources;
     this.#pauseMs = Math.max(100, context.client.pollingMs);
@@ -44,10 +52,21 @@ export class TraceProvider {
     for (const need of [...needs].sort((a, b) => end(a) - end(b))) {
       const { game: id } = need;
       if (this.#running.has(id)) continue;
-      if (this.#running.size >= REPLAYS_AT_ONCE) return;
-      this.#running.add(id);
-      void this.#one(need, games.get(id) as Seat, signal);
+      const due = end(need);
+      if (this.#running.size >= this.#atOnce) {
+        this.#makeRoom(due);
+        return;
+      }
+      const stop = new AbortController();
+      this.#running.set(id, { due, stop });
+      void this.#one(need, games.get(id) as Seat, AbortSignal.any([signal, stop.signal]));
     }
+  }
+
+  /** What is due last gives way to something that is due before it. */
+  #makeRoom(due: number): void {
+    const last = [...this.#running.values()].reduce((a, b) => (b.due > a.due ? b : a));
+    if (last.due > due) last.stop.abort();
   }
 
   async #one(need: Need, seat: Seat, signal: AbortSignal): Promise<void> {

@@ -122,6 +122,11 @@ export class TaskTrace {
     return this.#alone(async () => see(await this.#go(step, signal)));
   }
 
+  /** Gives the memory of the running machine back: the next question begins at a snapshot. */
+  rest(): void {
+    this.#machine = undefined;
+  }
+
   #stateAt(step: number): Uint8Array | undefined {
     return this.#end && step >= this.#end.steps ? this.#end.state : this.#states.get(step);
   }

@@ -12,10 +12,12 @@ import {
 } from "@conun/sdk";
 import { lastAttempt } from "@conun/sdk/protocol";
 import { Component } from "../../component.ts";
+import { snapshotBytes } from "../../runtime/computing.ts";
 import { steadyNow } from "../../steady-time.ts";
 import type { Balance } from "../../store/ledger.ts";
 import { type Look, refOf } from "../../store/verdicts.ts";
 import { gasPriceOf, valueIn } from "../../strategy/funds.ts";
+import type { DefenceTime } from "../../strategy/replays.ts";
 import type { JobView } from "../../strategy/view.ts";
 import { batchPay } from "../../strategy/watch.ts";
 import type { Service, Shared } from "../service.ts";
@@ -65,6 +67,8 @@ export class Disputes extends Component<DisputesParts> implements Service {
   readonly #players: ReadonlyMap<string, DisputePlayer>;
   /** Accusations that were handed to the player. */
   readonly #accused = new Set<Hex>();
+  /** By resolver, in lower case. */
+  readonly #times = new Map<string, DefenceTime>();
   #answerSeconds: number | undefined;
   #waiting = 0;
   #shortAt = 0;
@@ -81,6 +85,10 @@ export class Disputes extends Component<DisputesParts> implements Service {
     const { books, client, defence, resolvers, signal } = this.parts;
     const parameters = await Promise.all(resolvers.map((resolver) => getGameParameters(client, { resolver, signal })));
     if (parameters.length > 0) this.#answerSeconds = Math.min(...parameters.map(({ answerFloor }) => answerFloor));
+    for (const [i, { answerFloor, gameFloor }] of parameters.entries()) {
+      const time = { floor: Math.min(answerFloor, gameFloor), longestQueue: undefined };
+      this.#times.set((resolvers[i] as Address).toLowerCase(), time);
+    }
     await defence.check();
     for (const [resolver, player] of this.#players) await books.catchUp(resolver as Address, player.resumeBlock);
     for (const player of this.#players.values()) await player.start();
@@ -144,6 +152,11 @@ export class Disputes extends Component<DisputesParts> implements Service {
     return this.#answerSeconds;
   }
 
+  /** The time that a resolver gives for a defence; undefined where its games are not played. */
+  timeOf(resolver: Address): DefenceTime | undefined {
+    return this.#times.get(resolver.toLowerCase());
+  }
+
   /** Takes in what happened on the market: the players look at once where it concerns a result that they have to do with. */
   see(events: readonly MarketEvent[]): void {
     const { market, verdicts } = this.parts;
@@ -184,7 +197,7 @@ export class Disputes extends Component<DisputesParts> implements Service {
 
   #player(resolver: Address): DisputePlayer {
     const { books, client, config, defence, notes, polling, source, wake } = this.parts;
-    const { gas, watch, work } = config;
+    const { gas, watch } = config;
     const from = notes.get<number>(`${GAMES_FROM}/${resolver.toLowerCase()}`)?.value;
     return new DisputePlayer({
       ...{ client, source, resolver },
@@ -193,7 +206,7 @@ export class Disputes extends Component<DisputesParts> implements Service {
       worthOf: this.#worthOf,
       // What a stake is worth in coins justifies no fee if nobody said what it is worth.
       ...(watch.coins_per_con === undefined ? { maxFeePerGas: gasPriceOf(gas.max_fee_gwei) } : {}),
-      memoryBytes: work.maxMemoryBytes * 2,
+      memoryBytes: snapshotBytes(config),
       pause: async () => {
         const least = sleep(polling.strangersMs, undefined, { ref: false });
         await Promise.all([polling.pause(), least]);

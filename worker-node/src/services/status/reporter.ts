@@ -5,6 +5,7 @@ import type { Metrics } from "../../monitor/metrics.ts";
 import type { Crew } from "../../phones/crew.ts";
 import { steadyNow } from "../../steady-time.ts";
 import type { Disputes } from "../disputes/disputes.ts";
+import type { ReplayLoad } from "../disputes/replay-load.ts";
 import type { Duties } from "../duties/duties.ts";
 import type { Service, Shared } from "../service.ts";
 import type { Watcher } from "../watch/watcher.ts";
@@ -37,6 +38,7 @@ export class Reporter
       readonly duties: Duties;
       readonly metrics: Pick<Metrics, "text">;
       readonly refutations: Refutations;
+      readonly replays: Pick<ReplayLoad, "status">;
       readonly watcher: Watcher;
     }
   >
@@ -60,7 +62,7 @@ export class Reporter
 
   status(): WorkerStatus {
     const { account, client, computer, config, follower, gate, market, startedAt, works } = this.parts;
-    const { crew, disputes, drafts, duties, fleet, refusals, refutations, watcher } = this.parts;
+    const { crew, disputes, drafts, duties, fleet, refusals, refutations, replays, watcher } = this.parts;
     const { owner, gas, allocations, credit } = account.state;
     const { units, reservedUnits } = account.total;
     const stages: Record<string, number> = {};
@@ -112,6 +114,7 @@ export class Reporter
       late: refutations.late,
       slashed: String(refutations.slashed),
       disputes: disputes.status(),
+      replays: replays.status(),
       watch: watcher.status(),
       fleet: fleet?.status(),
       phones: crew && { address: crew.address, crew: crew.status() },

@@ -3,6 +3,7 @@ import type { FleetStatus } from "../../fleet/status.ts";
 import type { Hold, HoldReason } from "../../idle/rules.ts";
 import type { PhoneStatus } from "../../phones/messages.ts";
 import type { DisputeStatus } from "../disputes/dispute-status.ts";
+import type { ReplayStatus } from "../disputes/replay-load.ts";
 import type { Waiting } from "../duties/duties.ts";
 import type { WatchStatus } from "../watch/watcher.ts";
 import type { RefusalSummary } from "../work/refusal-book.ts";
@@ -72,6 +73,8 @@ export interface WorkerStatus {
   readonly slashed?: string;
   /** Games, what they brought, and the coins that they need. */
   readonly disputes: DisputeStatus;
+  /** What it would have to replay if all its results were challenged. */
+  readonly replays?: ReplayStatus;
   /** Results of others that were looked at. */
   readonly watch: WatchStatus;
   /** Other machines that compute for it; undefined if it takes none. */

@@ -10,6 +10,7 @@ import { batchSeconds, chooseMode, judgeTime, lookaheadFor, type Mode, margin } 
 import { lotteryTurnsOf, turnsOf } from "../../strategy/turns.ts";
 import { isReserved, type JobView, type Self } from "../../strategy/view.ts";
 import type { BlockMaker } from "../block-maker.ts";
+import type { ReplayLoad } from "../disputes/replay-load.ts";
 import type { Shared } from "../service.ts";
 import type { Draft } from "./draft.ts";
 import type { PreparedJob, Preparer } from "./preparer.ts";
@@ -33,7 +34,7 @@ interface Plan {
   readonly batches: number;
 }
 
-/** Chooses batches of a job: as many as time, stake and the job's budget allow. */
+/** Chooses batches of a job: as many as time, stake, their defence and the job's budget allow. */
 export class BatchChoice extends Component<
   Pick<
     Shared,
@@ -51,6 +52,7 @@ export class BatchChoice extends Component<
   > & {
     readonly preparer: Preparer;
     readonly blocks: BlockMaker;
+    readonly replays: Pick<ReplayLoad, "room">;
     /** Seconds of a core that others take over. */
     readonly helped?: ((taskSeconds: number) => number) | undefined;
   }
@@ -170,16 +172,17 @@ export class BatchChoice extends Component<
     return { waiting, all };
   }
 
-  /** How many of the batches the stake is enough for. */
-  #room({ spec }: JobView, { self, units, reservedUnits }: Allocation, want: number): ReturnType<typeof room> {
-    const { account, config } = this.parts;
+  /** How many of the batches the stake is enough for, and this machine could defend. */
+  #room(job: JobView, { self, units, reservedUnits }: Allocation, want: number): ReturnType<typeof room> {
+    const { account, config, replays } = this.parts;
     const planned = this.#planned;
-    const rivals = planned.filter(({ job }) => account.for(job.spec)?.self.allotmentId === self.allotmentId);
-    return room({
-      ...{ want, maxAtRisk: config.stake.max_at_risk, bondUnits: toUnits(spec.bond) },
+    const rivals = planned.filter((one) => account.for(one.job.spec)?.self.allotmentId === self.allotmentId);
+    const staked = room({
+      ...{ want, maxAtRisk: config.stake.max_at_risk, bondUnits: toUnits(job.spec.bond) },
       freeUnits: units - reservedUnits - bondsOf(rivals) / UNIT,
       atRisk: account.total.reservedUnits * UNIT + bondsOf(planned),
     });
+    return "reason" in staked ? staked : replays.room(job, staked.count);
   }
 
   /** Slots that the job's free budget covers: what was claimed before has its reservation. */

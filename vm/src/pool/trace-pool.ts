@@ -1,0 +1,118 @@
+import { mkdtemp, rm } from "node:fs/promises";
+import { availableParallelism, tmpdir } from "node:os";
+import { join } from "node:path";
+import type { TaskTrace, TraceOptions } from "../machine/trace/task-trace.ts";
+import { stopped } from "./answers.ts";
+import { tracerCommand } from "./isolation.ts";
+import { ExecutorProcess } from "./process.ts";
+import { decodeBytes, decodeEnd, type TraceQuestion } from "./trace-frames.ts";
+import { type TracedTask, Tracer } from "./tracer.ts";
+
+export interface TracePoolOptions {
+  /** Processes at most; one for each core if left out. */
+  readonly size?: number;
+  /** Bytes of snapshots that whoever asks lets all traces keep together; 1 GiB if left out. */
+  readonly memoryBytes?: number;
+}
+
+/** A `TaskTrace` that another process holds. Its questions throw HostFailure where this machine cannot answer them. */
+export interface PooledTrace extends Pick<TaskTrace, "end" | "statesAt" | "stepProofAt" | "replayed"> {
+  /** Bytes that it takes while nothing is asked: snapshots, program and input. */
+  readonly snapshotBytes: number;
+  /** Nobody asks it any more. */
+  close(): void;
+}
+
+/**
+ * Goes through the steps of tasks on several cores, in processes that are kept apart like those of a `Pool`, and start when
+ * they are needed. They have the usual priority, so the system prefers them to those. A trace stays in the process that had
+ * least to do at its first question, and has a machine's memory only while it is asked something.
+ */
+export class TracePool {
+  readonly #tracers: readonly Tracer[];
+  readonly #memoryBytes: number;
+  readonly #processes = new Set<ExecutorProcess>();
+  #directory: Promise<string> | undefined;
+  #traces = 0;
+  #stopped = false;
+
+  constructor({ size = availableParallelism(), memoryBytes = 2 ** 30 }: TracePoolOptions = {}) {
+    this.#tracers = Array.from({ length: Math.max(1, size) }, () => new Tracer(() => this.#spawn()));
+    this.#memoryBytes = memoryBytes;
+  }
+
+  /** Processes at most. */
+  get size(): number {
+    return this.#tracers.length;
+  }
+
+  /** Processes that have something to find out now. */
+  get busy(): number {
+    return this.#tracers.filter(({ asked }) => asked > 0).length;
+  }
+
+  /** Ids of the processes that run now. */
+  get pids(): number[] {
+    return [...this.#processes].map(({ pid }) => pid);
+  }
+
+  /** The trace of a task; nothing is done before it is asked something. */
+  trace(task: TracedTask, { memoryBytes = this.#memoryBytes }: Pick<TraceOptions, "memoryBytes"> = {}): PooledTrace {
+    const own = { trace: ++this.#traces, memoryBytes };
+    const fixedBytes = task.program.length + task.region.length;
+    const seen = { replayed: 0, snapshotBytes: fixedBytes };
+    let home: Tracer | undefined;
+    const tell = (ask: "rest" | "close"): void => void home?.turn(task, { ...own, ask }).catch(() => undefined);
+    const find = async (question: TraceQuestion, signal: AbortSignal | undefined): Promise<readonly string[]> => {
+      home ??= this.#tracers.reduce((best, one) => (one.asked < best.asked ? one : best));
+      home.asked++;
+      try {
+        for (;;) {
+          signal?.throwIfAborted();
+          const { given, replayed, snapshotBytes } = await home.turn(task, { ...own, ...question });
+          seen.replayed += replayed;
+          seen.snapshotBytes = fixedBytes + snapshotBytes;
+          if (given !== undefined) return given;
+        }
+      } catch (error) {
+        tell("rest");
+        throw error;
+      } finally {
+        home.asked--;
+      }
+    };
+    return Object.assign(seen, {
+      end: async ({ signal } = {}) => decodeEnd(await find({ ask: "end" }, signal)),
+      statesAt: async (steps, { signal } = {}) => decodeBytes(await find({ ask: "states", steps }, signal)),
+      stepProofAt: async (step, { signal } = {}) =>
+        decodeBytes(await find({ ask: "proof", step }, signal))[0] as Uint8Array,
+      close: () => tell("close"),
+    } satisfies Omit<PooledTrace, keyof typeof seen>);
+  }
+
+  /** Ends all processes; what is still asked is rejected with VmError `pool-stopped`. */
+  async stop(): Promise<void> {
+    this.#stopped = true;
+    const processes = [...this.#processes];
+    for (const process of processes) process.kill(stopped());
+    await Promise.all(processes.map(({ ended }) => ended));
+    const directory = await this.#directory;
+    if (directory !== undefined) await rm(directory, { recursive: true, force: true });
+  }
+
+  async [Symbol.asyncDispose](): Promise<void> {
+    await this.stop();
+  }
+
+  async #spawn(): Promise<ExecutorProcess> {
+    if (this.#stopped) throw stopped();
+    this.#directory ??= mkdtemp(join(tmpdir(), "conun-executor-"));
+    const directory = await this.#directory;
+    if (this.#stopped) throw stopped();
+    const process = new ExecutorProcess(tracerCommand(Math.ceil(this.#memoryBytes / 2 ** 20)), directory, false);
+    this.#processes.add(process);
+    void process.ended.then(() => this.#processes.delete(process));
+    await process.start();
+    return process;
+  }
+}

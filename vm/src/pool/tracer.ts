@@ -1,0 +1,89 @@
+import { type ProgramId, toBytes, toHex } from "../formats/bytes.ts";
+import { HostFailure } from "../run/failure.ts";
+import type { TaskLimits } from "../run/runner.ts";
+import { broken, failureOf, MAX_MODULE_BYTES, readPinned } from "./answers.ts";
+import { decodeJson, encodeJson, encodeRun, frameOf, joinParts, KEPT, Kind, keep } from "./frames.ts";
+import { type ExecutorProcess, ProcessGone } from "./process.ts";
+import type { TraceAnswer, TraceRequest } from "./trace-frames.ts";
+
+/** A task whose steps are gone through. */
+export interface TracedTask {
+  /** WebAssembly as its author built it. */
+  readonly program: Uint8Array;
+  readonly programId: ProgramId;
+  /** Input region (`inputRegion`). */
+  readonly region: Uint8Array;
+  readonly limits: TaskLimits;
+}
+
+/** A turn that takes longer hangs: not even the largest program is lowered and compiled that slowly. */
+const TURN_TIMEOUT_MS = 600_000;
+
+/** One process that holds traces, and works on their questions in turn. Where it is lost, another begins them anew. */
+export class Tracer {
+  /** Questions that have no answer yet. */
+  asked = 0;
+  readonly #spawn: () => Promise<ExecutorProcess>;
+  #process: ExecutorProcess | undefined;
+  /** Numbers of the traces that the process holds. */
+  readonly #held = new Set<number>();
+  #last: Promise<unknown> = Promise.resolve();
+
+  /** @param spawn Gives a process that is ready. */
+  constructor(spawn: () => Promise<ExecutorProcess>) {
+    this.#spawn = spawn;
+  }
+
+  /** Has a question worked on for one turn, after those that wait. @throws HostFailure, ProgramRefused. */
+  turn(task: TracedTask, request: TraceRequest): Promise<TraceAnswer> {
+    const answer = this.#last.then(() => this.#work(task, request));
+    this.#last = answer.catch(() => undefined);
+    return answer;
+  }
+
+  async #work(task: TracedTask, request: TraceRequest): Promise<TraceAnswer> {
+    if (this.#process?.gone) {
+      this.#process = undefined;
+      this.#held.clear();
+    }
+    const needsNothing = request.ask === "rest" || request.ask === "close";
+    if (needsNothing && !this.#held.has(request.trace)) return { given: [], replayed: 0, snapshotBytes: 0 };
+    const process = this.#process ?? (await this.#spawn());
+    this.#process = process;
+    const late = () => process.kill(new HostFailure("host-timeout", "The process that replayed the task hung."));
+    const timer = setTimeout(late, TURN_TIMEOUT_MS);
+    try {
+      return await this.#ask(process, task, request);
+    } catch (error) {
+      if (!(error instanceof ProcessGone)) throw error;
+      throw new HostFailure("host-killed", `The process that replayed the task ${error.message}`, { cause: error });
+    } finally {
+      clearTimeout(timer);
+    }
+  }
+
+  async #ask(process: ExecutorProcess, task: TracedTask, request: TraceRequest): Promise<TraceAnswer> {
+    const isNew = !this.#held.has(request.trace);
+    if (isNew) await provide(process, task);
+    const region = joinParts([encodeJson(request), ...(isNew ? [task.region] : [])]);
+    const frame = encodeRun(Kind.trace, { programId: toBytes(task.programId), limits: task.limits, region });
+    const { kind, payload } = await process.ask(frame, 0);
+    if (kind === Kind.failure) throw failureOf(payload);
+    const answer = kind === Kind.traced ? decodeJson<TraceAnswer>(payload) : undefined;
+    if (answer === undefined) throw broken("said nothing about a trace");
+    if (request.ask === "close") this.#held.delete(request.trace);
+    else this.#held.add(request.trace);
+    return answer;
+  }
+}
+
+/** Has the process pin and lower a program, unless it holds it. */
+async function provide(process: ExecutorProcess, { program, programId }: TracedTask): Promise<void> {
+  const held = process.programs[Kind.lower];
+  if (held.has(programId)) return;
+  const { programId: id, module } = readPinned(await process.ask(frameOf(Kind.pin, program), MAX_MODULE_BYTES));
+  if (toHex(id) !== programId) throw new TypeError(`The program is ${toHex(id)}, not ${programId}.`);
+  const { kind, payload } = await process.ask(frameOf(Kind.lower, id, module), 0);
+  if (kind === Kind.failure) throw failureOf(payload);
+  keep(held, programId, true, KEPT[Kind.lower]);
+}

@@ -1,0 +1,67 @@
+import { getPriority } from "node:os";
+import { setTimeout as sleep } from "node:timers/promises";
+import { HostFailure, inputRegion, lower, pin, TaskTrace, VmError } from "@conun/vm";
+import { type TracedTask, TracePool } from "@conun/vm/pool";
+import { expect } from "chai";
+import { echo, endless } from "../lib/programs.ts";
+
+const region = inputRegion({ stdin: new TextEncoder().encode("hello") });
+
+function taskOf(program: Uint8Array, steps = 2n ** 39n): TracedTask {
+  return { program, programId: pin(program).id, region, limits: { steps, pages: 16, outputBytes: 1024 } };
+}
+
+const thrownBy = (promise: Promise<unknown>): Promise<unknown> =>
+  promise.then(
+    () => expect.fail("must be rejected"),
+    (error: unknown) => error,
+  );
+
+describe("traces in processes of their own", function () {
+  this.timeout(120_000);
+  const short = taskOf(echo);
+  const here = new TaskTrace(lower(pin(echo).module), { ...short.limits, input: region, outputLimit: 1024 });
+  let pool: TracePool;
+  afterEach(() => pool.stop());
+
+  it("tell what a trace in this thread tells, also after their process was killed, and refuse another program", async () => {
+    pool = new TracePool({ size: 1 });
+    const trace = pool.trace(short);
+    const end = await trace.end();
+    expect(end).to.deep.equal(await here.end());
+    expect(trace.replayed).to.equal(end.steps);
+    const steps = [7, 0, 2 ** 34, 3];
+    expect(await trace.statesAt(steps)).to.deep.equal(await here.statesAt(steps));
+    const wrong = await thrownBy(pool.trace({ ...short, programId: pin(endless).id }).end());
+    expect(String(wrong)).to.contain(`not ${pin(endless).id}`);
+    const asked = thrownBy(pool.trace(taskOf(endless)).end());
+    process.kill(pool.pids[0] as number, "SIGKILL");
+    expect(await asked).to.be.instanceOf(HostFailure);
+    expect(await trace.stepProofAt(5)).to.deep.equal(await here.stepProofAt(5));
+  });
+
+  it("run on all cores at the usual priority; a long one keeps no other waiting, and goes on where it gave way", async () => {
+    pool = new TracePool({ size: 2 });
+    const stop = new AbortController();
+    const long = [pool.trace(taskOf(endless)), pool.trace(taskOf(endless))] as const;
+    const asked = long.map((trace) => thrownBy(trace.end({ signal: stop.signal })));
+    while (long.some(({ replayed }) => replayed < 2 ** 24)) await sleep(20);
+    expect(pool.busy).to.equal(2);
+    expect(pool.pids.map((pid) => getPriority(pid))).to.deep.equal([getPriority(), getPriority()]);
+    expect(await pool.trace(short).end()).to.deep.equal(await here.end());
+    stop.abort(new Error("later"));
+    expect(await Promise.all(asked)).to.deep.equal([stop.signal.reason, stop.signal.reason]);
+    expect(pool.busy).to.equal(0);
+
+    const [trace] = long;
+    const reached = trace.replayed;
+    await trace.statesAt([reached + 1]);
+    expect(trace.replayed - reached).to.be.below(reached / 2);
+    const last = thrownBy(trace.end());
+    await pool.stop();
+    expect(await last)
+      .to.be.instanceOf(VmError)
+      .and.include({ code: "pool-stopped" });
+    expect(pool.pids).to.deep.equal([]);
+  });
+});

@@ -1,0 +1,68 @@
+import { ROUND_PARTS, SLOWEST_STEPS } from "@conun/sdk/protocol";
+
+/** The time that a resolver gives a defender, in seconds. */
+export interface DefenceTime {
+  /** What each clock of a game has at least. */
+  readonly floor: number;
+  /** What all games against one owner add to it at most; undefined where only those about the same result add to it. */
+  readonly longestQueue: number | undefined;
+}
+
+/** Results of one job that a worker has to defend, or will have to. */
+export interface Exposure {
+  readonly results: number;
+  /** Of each result: a game can be begun about every one. */
+  readonly tasks: number;
+  readonly taskSteps: number;
+  readonly stepLimit: number;
+  /** Seconds of a core that a task takes; undefined where none was timed. */
+  readonly taskSeconds: number | undefined;
+  readonly time: DefenceTime;
+}
+
+/** Seconds of replays that can become due at once, and the seconds that there are for them. */
+export interface Shortfall {
+  readonly needed: number;
+  readonly given: number;
+}
+
+/** Going through a task's steps takes 4 to 7.5 times as long as running it. */
+const SLOWDOWN = 7.5;
+/** Where more games run than snapshots can be kept for, each move of a defender begins with the task's first step. */
+const REPLAYS_A_GAME = ROUND_PARTS.length + 1;
+/** Games about one result that add to a clock, where those about others do not. */
+const COUNTED_GAMES = 1_000;
+/** Of a clock's floor; the rest is for transactions. */
+const FLOOR_SHARE = 0.5;
+/** A clock of fewer seconds is for trying things out: no chain that carries value includes a move in it for certain. */
+const PLAY_FLOOR = 60;
+
+const SLOWEST = Number(SLOWEST_STEPS);
+
+/**
+ * Seconds of a core that the replays of games about all these tasks take at worst. A timing says little of tasks that are
+ * short, or ran beside much else: so it is never more than on the slowest machine that clocks are made for.
+ */
+export function replaysOf({ results, tasks, taskSteps, taskSeconds = Number.POSITIVE_INFINITY }: Exposure): number {
+  return results * tasks * Math.min(REPLAYS_A_GAME * SLOWDOWN * taskSeconds, taskSteps / SLOWEST);
+}
+
+/** Seconds that the last of all games about these tasks has beyond the floor. */
+function addedBy({ tasks, stepLimit, time }: Exposure): number {
+  return time.longestQueue ?? (Math.min(tasks, COUNTED_GAMES) * stepLimit) / SLOWEST;
+}
+
+/**
+ * Whether so many cores could answer games about all tasks of these results, begun at once; undefined if so. The games of a
+ * job become due evenly, from the floor on: so it is enough to look at the moments at which those of one are all due.
+ */
+export function shortfallOf(exposures: readonly Exposure[], cores: number): Shortfall | undefined {
+  const loads = exposures
+    .filter(({ time }) => time.floor >= PLAY_FLOOR)
+    .map((one) => ({ from: FLOOR_SHARE * one.time.floor, span: addedBy(one), seconds: replaysOf(one) / cores }));
+  const dueBy = (moment: number): number =>
+    loads.reduce((sum, { from, span, seconds }) => sum + seconds * Math.min(1, Math.max(0, (moment - from) / span)), 0);
+  return [...new Set(loads.map(({ from, span }) => from + span))]
+    .map((given) => ({ needed: dueBy(given), given }))
+    .find(({ needed, given }) => needed > given);
+}

@@ -1,0 +1,46 @@
+import { expect } from "chai";
+import { type Exposure, replaysOf, shortfallOf } from "../../src/strategy/replays.ts";
+
+const HOUR = 3_600;
+const DAY = 24 * HOUR;
+const BY_RESULT = { floor: 13 * HOUR, longestQueue: undefined };
+const BY_OWNER = { floor: 13 * HOUR, longestQueue: 30 * DAY };
+
+/** Results of one task of ten seconds, at 3 * 10^9 steps a second: a game about it takes ten minutes at worst. */
+function open(results: number, changes: Partial<Exposure> = {}): Exposure {
+  return { results, tasks: 1, taskSteps: 3e10, stepLimit: 3e10, taskSeconds: 10, time: BY_RESULT, ...changes };
+}
+
+/** The most results that are taken. */
+function most(cores: number, changes: Partial<Exposure> = {}, beside: readonly Exposure[] = []): number {
+  let results = 0;
+  while (shortfallOf([...beside, open(results + 1, changes)], cores) === undefined) results++;
+  return results;
+}
+
+describe("what a worker can defend", () => {
+  it("is reckoned by the time that tasks take here, and by the slowest machine's where that says nothing", () => {
+    expect(replaysOf(open(3, { tasks: 2 }))).to.equal(6 * 600);
+    for (const taskSeconds of [undefined, 100]) expect(replaysOf(open(1, { taskSeconds }))).to.equal(1_500);
+  });
+
+  it("where clocks grow with the games about one result, is what all cores replay in the time for one", () => {
+    expect([most(1), most(16)]).to.deep.equal([41, 664]);
+    expect(shortfallOf([open(42)], 1)).to.deep.equal({ needed: 42 * 600, given: 6.5 * HOUR + 1_500 });
+  });
+
+  it("counts a game about every task of a result, and the results of all jobs", () => {
+    expect(most(1, { tasks: 100 })).to.equal(2);
+    expect(most(1, {}, [open(30)])).to.equal(11);
+    // Games that have long clocks are not all due when the short ones are.
+    expect(most(1, {}, [open(1, { tasks: 100 })])).to.equal(40);
+  });
+
+  it("where clocks grow with all games against an owner, is bounded by their longest", () => {
+    expect(most(1, { time: BY_OWNER })).to.equal((30 * DAY + 6.5 * HOUR) / 600);
+  });
+
+  it("has no bound with the clocks of the local chain", () => {
+    expect(shortfallOf([open(1e6, { time: { floor: 10, longestQueue: undefined } })], 1)).to.equal(undefined);
+  });
+});
