@@ -138,6 +138,8 @@ dataSources:
           handler: handleAssignmentRefuted
         - event: AssignmentReleased(indexed bytes32,indexed uint64,indexed uint32,uint8,uint8,uint256)
           handler: handleAssignmentReleased
+        - event: AuditLotteryBegun(indexed bytes32,indexed uint64)
+          handler: handleAuditLotteryBegun
         - event: AuditOpened(indexed bytes32,indexed uint64,uint8)
           handler: handleAuditOpened
         - event: BatchClaimed(indexed bytes32,indexed uint64,indexed address,address,uint32,uint8,uint8,uint256,uint256,uint256)
@@ -174,6 +176,8 @@ dataSources:
           handler: handleReplicaAdded
         - event: ResolverAdded(indexed address)
           handler: handleResolverAdded
+        - event: ResolverClosed(indexed address)
+          handler: handleResolverClosed
         - event: ResolverVoided(indexed address)
           handler: handleResolverVoided
         - event: ResultCommitted(indexed bytes32,indexed uint64,indexed uint32,uint8,uint8,bytes32)
@@ -182,6 +186,8 @@ dataSources:
           handler: handleResultContested
         - event: ResultRevealed(indexed bytes32,indexed uint64,indexed uint32,uint8,uint8,bytes32,uint256,string)
           handler: handleResultRevealed
+        - event: SlashOverturned(indexed uint256)
+          handler: handleSlashOverturned
         - event: TermsSet(indexed uint32,(uint32,uint32,uint56,uint32,uint32))
           handler: handleTermsSet
         - event: Withdrawn(indexed address,uint256)

@@ -37,10 +37,10 @@ import {IMarketPrepaid} from "./IMarketPrepaid.sol";
 /// | Committed | Revealed | `reveal` |
 /// | Committed | Refuted | `settle`, not revealed in time |
 /// | Committed | Released | `settle`, too few committed for a quorum of votes |
-/// | Revealed | Paid | `settle`, in full |
+/// | Revealed | Paid | `settle`, in full; under a void resolver each one that can be a result |
 /// | Revealed | Refuted | `refute`; `settle` of a result that cannot be, or that was outvoted |
 /// | Revealed | Released | `settle`, results differ and nobody is known to be right |
-/// | Claimed, Committed, Revealed | Released | `settle` under a void resolver |
+/// | Claimed, Committed, Revealed | Released | `settle` under a void resolver, of all others |
 ///
 /// A result is a root with its total steps. A root of zero, or more steps than the batch's limits allow, is none.
 ///

@@ -29,7 +29,7 @@ interface IMarketAnnex is IMarketTypes {
     /// @notice Sends collected fees to the fee receiver; anyone may call.
     function collectFees() external;
 
-    /// @notice Gives a slash that rests in quarantine back to its owner; only where its resolver is void.
+    /// @notice Gives a slash that rests in quarantine back to its owner; only one that was overturned.
     function restore(uint256 quarantineId) external;
 
     // ------------------------------------------------------------------ resolvers
@@ -63,8 +63,18 @@ interface IMarketAnnex is IMarketTypes {
     /// @notice Adds a resolver that jobs can name; only the timelock. It has entrusted its allotments to this market.
     function addResolver(address resolver) external;
 
-    /// @notice Ends a resolver, for good; only the timelock. Its jobs' open batches are refunded by `settle`.
+    /// @notice Closes a resolver, for good; only the timelock. No job can name it, and no batch of its jobs is begun.
+    /// It judges what was begun as before, and its status stays `Added` for as long as it may.
     function voidResolver(address resolver) external;
+
+    /// @notice Makes a resolver void that was closed `RESOLVER_NOTICE` ago or longer; only the timelock. For one that
+    /// holds batches for ever: `settle` ends them, pays all results that were shown, and accepts none that was not due.
+    function dismissResolver(address resolver) external;
+
+    /// @notice Declares slashes of closed resolvers wrong; only the timelock. Anybody can then `restore` them, and the
+    /// rewards that are parts of them. Slashes of one allotment in one second count as one. What is no longer in
+    /// quarantine is left out.
+    function overturn(uint256[] calldata quarantineIds) external;
 
     /// @notice Sets the terms for jobs posted from now on; only the timelock.
     function setTerms(Terms calldata values) external;
@@ -72,7 +82,7 @@ interface IMarketAnnex is IMarketTypes {
     /// @notice Sets who receives protocol fees; only the timelock.
     function setFeeReceiver(address receiver) external;
 
-    /// @notice Stops new claims for at most 30 days; only the guardian, only once.
+    /// @notice Stops new claims for at most 30 days; only the guardian, only once. Prices do not rise meanwhile.
     function stopClaims(uint32 duration) external;
 
     // ------------------------------------------------------------------ views
@@ -88,6 +98,7 @@ interface IMarketAnnex is IMarketTypes {
     function worstCase(JobSpec calldata spec, uint64 batchIndex) external view returns (uint256);
 
     /// @notice Wei for 10^9 steps that a batch pays if it is first claimed at `time`, the job posted at `postedAt`.
+    /// Seconds in which claims were stopped, or others held the batch, are to be taken off `time`.
     function stepPriceAt(JobSpec calldata spec, uint256 postedAt, uint256 time) external pure returns (uint256);
 
     /// @notice Audits in a million with which a batch is drawn if this owner claims a slot of it now.
@@ -121,6 +132,12 @@ interface IMarketAnnex is IMarketTypes {
     /// @notice Where a resolver stands.
     function resolverStatus(address resolver) external view returns (ResolverStatus);
 
+    /// @notice Since when a resolver gets no new work; zero: it does, or was never added.
+    function resolverClosedAt(address resolver) external view returns (uint256);
+
+    /// @notice Seconds for which a closed resolver may go on judging at least.
+    function RESOLVER_NOTICE() external view returns (uint256);
+
     /// @notice Whether an owner gave a slot of the batch back or let it expire, and may not come again.
     function barred(JobId jobId, uint64 batchIndex, address owner) external view returns (bool);
 
@@ -151,6 +168,9 @@ interface IMarketAnnex is IMarketTypes {
 
     /// @notice Who receives protocol fees.
     function feeReceiver() external view returns (address);
+
+    /// @notice Beginning of the guardian's stop; zero if there was none.
+    function claimsStoppedAt() external view returns (uint256);
 
     /// @notice End of the guardian's stop; zero if there was none.
     function claimsStoppedUntil() external view returns (uint256);

@@ -21,9 +21,9 @@ interface IMarketTypes {
     enum ResolverStatus {
         /// Never added: no job can name it.
         Unknown,
-        /// Jobs can name it.
+        /// It judges; jobs can name it unless it was closed (`resolverClosedAt`).
         Added,
-        /// It judges nothing any more; open batches of its jobs are refunded.
+        /// It judges nothing any more; open batches of its jobs end without a result.
         Void
     }
 
@@ -156,7 +156,8 @@ interface IMarketTypes {
     }
 
     /// @notice The header of a batch: half a word.
-    /// @param firstClaimedAt Fixes the batch's price; zero: nothing is reserved for it.
+    /// @param firstClaimedAt Fixes the batch's price: the time of its first claim, less the seconds in which the ramp
+    /// rested; zero: nothing is reserved for it.
     /// @param fillDeadline From then on those who committed may reveal although a slot stands empty, and nobody can
     /// claim; the moment of the last commitment where all slots have committed; zero: no commit.
     /// @param revealedAt When the last result was revealed, all that committed having done so; zero: not all have.
@@ -350,6 +351,8 @@ interface IMarketTypes {
     );
     /// @notice Never emitted: all slots that votes can have are open from the beginning.
     event ReplicaAdded(JobId indexed jobId, uint64 indexed batch, uint8 slots);
+    /// @notice A slot of a batch stayed empty, and the seed of this block draws who may audit it.
+    event AuditLotteryBegun(JobId indexed jobId, uint64 indexed batch);
     /// @notice A batch was drawn for an audit, and the claim that follows takes its slot; `slots` is their number now.
     event AuditOpened(JobId indexed jobId, uint64 indexed batch, uint8 slots);
     /// @notice No quorum was found: the batch is tried again.
@@ -363,7 +366,8 @@ interface IMarketTypes {
         uint256 totalSteps,
         uint256 paid
     );
-    /// @notice A batch ended without a result. `paid` wei left the budget for shares.
+    /// @notice A batch ended without a result. `paid` wei left the budget all the same, fees included: for votes
+    /// that found no quorum, or for results that nobody judges any more.
     event BatchRefunded(JobId indexed jobId, uint64 indexed batch, uint256 paid);
     /// @notice The job's callback was called.
     event CallbackNotified(JobId indexed jobId, uint64 indexed batch, address indexed callback, bool success);
@@ -393,6 +397,10 @@ interface IMarketTypes {
     );
     /// @notice Jobs can name this resolver from now on.
     event ResolverAdded(address indexed resolver);
+    /// @notice A resolver gets no new work; it judges what was begun.
+    event ResolverClosed(address indexed resolver);
+    /// @notice A slash was found wrong: anybody can have it restored.
+    event SlashOverturned(uint256 indexed quarantineId);
     /// @notice A resolver judges nothing any more.
     event ResolverVoided(address indexed resolver);
     /// @notice New terms hold for jobs posted from now on.
@@ -409,6 +417,7 @@ interface IMarketTypes {
     error ResolverUnknown(address resolver);
     error ResolverKnown(address resolver, ResolverStatus status);
     error ResolverVoid(address resolver);
+    error NoticeNotOver(address resolver, uint256 closedAt);
     error ResolverNotEntrusted(address resolver);
     error NotResolver(address caller, address resolver);
     error AssignmentNotRevealed(JobId jobId, uint64 batch, uint8 slot, AssignmentStatus status);
@@ -452,6 +461,7 @@ interface IMarketTypes {
     error ClaimExpired(JobId jobId, uint64 batch, uint8 slot, uint256 deadline);
     error ClaimNotExpired(JobId jobId, uint64 batch, uint8 slot, uint256 deadline);
     error AuditNotDrawn(JobId jobId, uint64 batch, uint256 seed);
+    error AuditLotteryNotDue(JobId jobId, uint64 batch);
     error CommitmentZero();
     error CommitmentMismatch(JobId jobId, uint64 batch, uint8 slot);
     error StepsOutOfRange(uint256 totalSteps, uint256 limit);

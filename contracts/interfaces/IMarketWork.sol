@@ -46,6 +46,10 @@ interface IMarketWork is IMarketTypes {
     /// @notice Commits to results of slots that the sender claimed.
     function commit(JobId jobId, Commit[] calldata commits) external;
 
+    /// @notice Begins the lottery for the audit of a batch in which a slot stayed empty, with a seed that nobody knows
+    /// yet. Anyone may, once, when the time to fill is over; where the chain holds lotteries nobody is drawn before.
+    function beginAuditLottery(JobId jobId, uint64 batch) external;
+
     /// @notice Opens commitments; anyone who holds the openings. Open once all slots have committed, or when the time
     /// to fill them is over. A slot that was claimed and left can be filled for as long after its deadline.
     ///

@@ -263,6 +263,9 @@ interface IWorkerRegistry {
 
     function unbonding(address owner, uint256 unbondingId) external view returns (Unbonding memory);
 
+    /// @notice Whose stake rests under a number, and until when; the same for all parts of a slash. Zero where none does.
+    function quarantined(uint256 quarantineId) external view returns (AllotmentId id, uint256 releaseAt);
+
     /// @notice Sum of all accounts' stake, in units.
     function totalStake() external view returns (uint256);
 

@@ -22,6 +22,10 @@ library Batches {
     uint256 internal constant SETTLED = uint256(IMarketTypes.BatchStatus.Settled);
     uint256 internal constant REFUNDED = uint256(IMarketTypes.BatchStatus.Refunded);
 
+    /// @dev How far an audit is: somebody claimed its slot; before that, beside an empty slot, its lottery was begun.
+    uint256 internal constant AUDIT_OPENED = 1;
+    uint256 internal constant AUDIT_OFFERED = 2;
+
     /// @dev Half words: the header, then one for each slot. Then one word a slot for its commitment, later its root.
     struct State {
         uint256[25] words;
@@ -31,8 +35,8 @@ library Batches {
     /// @notice A batch in memory, as `IMarketTypes.Batch`, with the current attempts at its slots. There may be more
     /// attempts than slots, because whole words are read. Full words: nothing is masked or checked again.
     /// @param heldFor Seconds that others held the batch and gave it back; only while nobody holds it.
-    /// @param seed Number of the seed that draws its audit; zero: none is drawn.
-    /// @param audited One if the slot of an audit was opened, else zero.
+    /// @param seed Number of the seed that draws its audit, and who may take it; zero: none is drawn.
+    /// @param audited `AUDIT_OPENED`, `AUDIT_OFFERED` or zero.
     /// @param quorum Commitments without which nothing may be revealed.
     struct Batch {
         uint256 firstClaimedAt;
@@ -62,9 +66,9 @@ library Batches {
         batch.firstClaimedAt = uint32(word);
         batch.fillDeadline = uint32(word >> 32);
         batch.status = (word >> 96) & 3;
-        batch.audited = (word >> 98) & 1;
-        batch.quorum = (word >> 99) & 31;
-        batch.slots = uint8(word >> 104);
+        batch.audited = (word >> 98) & 3;
+        batch.quorum = (word >> 100) & 31;
+        batch.slots = (word >> 105) & 127;
         batch.committed = uint8(word >> 112);
         batch.round = uint8(word >> 120);
         // One number with three meanings, which exclude each other.
@@ -84,7 +88,7 @@ library Batches {
     }
 
     /// @notice Writes a batch back, all words that were read. Bits of the header, low to high: firstClaimedAt 32,
-    /// fillDeadline 32, revealedAt or heldFor or seed 32, status 2, audited 1, quorum 5, slots 8, committed 8, round 8.
+    /// fillDeadline 32, revealedAt or heldFor or seed 32, status 2, audited 2, quorum 5, slots 7, committed 8, round 8.
     function save(State storage self, Batch memory batch) internal {
         uint256 number = batch.revealedAt;
         if (batch.status == OPEN) number = batch.firstClaimedAt == 0 ? batch.heldFor : batch.seed;
@@ -94,8 +98,8 @@ library Batches {
                 (number << 64) |
                 (batch.status << 96) |
                 (batch.audited << 98) |
-                (batch.quorum << 99) |
-                (batch.slots << 104) |
+                (batch.quorum << 100) |
+                (batch.slots << 105) |
                 (batch.committed << 112) |
                 (batch.round << 120);
         Attempt[] memory attempts = batch.attempts;
@@ -159,7 +163,7 @@ library Batches {
     /// @notice Opens one more slot, for an audit, until the time to fill it is over.
     function openAudit(Batch memory self, State storage state, uint256 fillTimeout) internal view {
         self.fillDeadline = auditEnd(self, fillTimeout);
-        self.audited = 1;
+        self.audited = AUDIT_OPENED;
         uint256 slot = self.slots++;
         Attempt[] memory before = self.attempts;
         if (slot < before.length) return;
@@ -210,7 +214,8 @@ library Batches {
     /// @notice Parts of a million with which the batch is drawn for an audit: the most of all who have committed. Zero
     /// where none is drawn: slots can still be filled, the audit's is open already, or something is public.
     function auditRate(Batch memory self, uint256 fillTimeout) internal view returns (uint256 rate) {
-        if (self.status != OPEN || self.seed == 0 || self.audited != 0 || !isFilled(self, fillTimeout)) return 0;
+        if (self.status != OPEN || self.seed == 0 || self.audited == AUDIT_OPENED) return 0;
+        if (!isFilled(self, fillTimeout)) return 0;
         for (uint256 i = 0; i < self.slots; i++) {
             Attempt attempt = get(self, i);
             if (attempt.status() == Attempts.REVEALED) return 0;

@@ -54,17 +54,10 @@ library Pricing {
         return elapsed >= rampSeconds ? greatest : least + ((greatest - least) * elapsed) / rampSeconds;
     }
 
-    /// @notice Where a batch stands on the ramp: it rests while somebody holds the batch, also if it is given back.
-    function rampTime(Batches.Batch memory batch) internal view returns (uint256) {
+    /// @notice Wei for 10^9 steps of a batch that somebody holds: the price of its first claim.
+    function stepPrice(Deals.Deal memory deal, Batches.Batch memory batch) internal pure returns (uint256) {
         unchecked {
-            return batch.firstClaimedAt == 0 ? block.timestamp - batch.heldFor : batch.firstClaimedAt;
-        }
-    }
-
-    /// @notice Wei for 10^9 steps of a batch: the price of its first claim, or of a claim now.
-    function stepPrice(Deals.Deal memory deal, Batches.Batch memory batch) internal view returns (uint256) {
-        unchecked {
-            return ramp(deal.minStepPrice, deal.maxStepPrice, deal.rampSeconds, rampTime(batch) - deal.postedAt);
+            return ramp(deal.minStepPrice, deal.maxStepPrice, deal.rampSeconds, batch.firstClaimedAt - deal.postedAt);
         }
     }
 
@@ -74,7 +67,7 @@ library Pricing {
         Deals.Deal memory deal,
         Batches.Batch memory batch,
         uint256 slot
-    ) internal view returns (uint256) {
+    ) internal pure returns (uint256) {
         return isAudit(deal, slot) ? deal.maxStepPrice : stepPrice(deal, batch);
     }
 

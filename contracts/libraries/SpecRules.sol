@@ -24,7 +24,7 @@ library SpecRules {
     /// @notice Reverts with the first field that is wrong.
     /// @param deal The specification with the terms it names, which are the current ones.
     /// @param minCommitTimeout Of the chain, as `minWindow` and `maxPosting`.
-    /// @param judged Whether the resolver that it names is one of the market's, and not void.
+    /// @param judged Whether the resolver that it names is one of the market's, and not closed.
     /// @param waived Whether it names no project, or one whose fees are waived.
     function check(
         IMarketTypes.JobSpec calldata spec,

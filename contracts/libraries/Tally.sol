@@ -31,6 +31,16 @@ library Tally {
         return batch.get(slot).steps() <= stepLimit && state.vote(slot) != 0;
     }
 
+    /// @notice Whether a slot has revealed something that can be a result, and has not ended.
+    function hasResult(
+        Batches.State storage state,
+        Batches.Batch memory batch,
+        uint256 slot,
+        uint256 stepLimit
+    ) internal view returns (bool) {
+        return batch.get(slot).status() == Attempts.REVEALED && isValid(state, batch, slot, stepLimit);
+    }
+
     /// @notice Whether all that stands revealed is one result, and the first slot that has it.
     function agreed(
         Batches.State storage state,
@@ -57,7 +67,7 @@ library Tally {
         uint256 stepLimit
     ) internal view returns (Majority memory most) {
         for (uint256 i = 0; i < batch.slots; i++) {
-            if (batch.get(i).status() != Attempts.REVEALED || !isValid(state, batch, i, stepLimit)) continue;
+            if (!hasResult(state, batch, i, stepLimit)) continue;
             uint256 votes = 0;
             for (uint256 j = 0; j < batch.slots; j++) {
                 if (agree(state, batch, i, j)) votes++;

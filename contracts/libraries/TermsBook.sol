@@ -22,7 +22,7 @@ library TermsBook {
     uint256 private constant FEES = 161;
 
     /// @dev Current, low to high: terms 104 bits, their number 24 (one for each decision of governance), end of the
-    /// guardian's stop 32, whether a resolver was ever disabled 1, fees in wei 95.
+    /// guardian's stop 32, whether a resolver was ever closed 1, fees in wei 95.
     struct State {
         uint256 current;
         mapping(uint256 number => uint256) past;
@@ -50,7 +50,7 @@ library TermsBook {
         self.current |= time << STOP;
     }
 
-    /// @notice Writes that a resolver was disabled: only from then on anybody has to ask which ones were.
+    /// @notice Writes that a resolver was closed: only from then on anybody has to ask which ones were.
     function setDisabled(State storage self) internal {
         self.current |= 1 << VOID;
     }
@@ -106,7 +106,7 @@ library TermsBook {
         return uint32(word >> STOP);
     }
 
-    /// @notice Whether a resolver was ever disabled.
+    /// @notice Whether a resolver was ever closed, as each is before it is disabled.
     function hasDisabled(uint256 word) internal pure returns (bool) {
         return (word >> VOID) & 1 == 1;
     }

@@ -13,8 +13,9 @@ import {TermsBook} from "../libraries/TermsBook.sol";
 import {AllotmentId, JobId} from "../types/Types.sol";
 
 /// @title The market for workers until they commit: claim, claimAndCommit, commit, and claims of what is still free
-/// @notice Beginning a batch takes an open job, in time, that no guardian holds up. A batch that somebody has committed
-/// to can be filled to its end whatever has happened since: otherwise one could get a result and leave its maker alone.
+/// @notice Beginning a batch takes an open job with an open resolver, in time, that no guardian holds up. A batch that
+/// somebody has committed to can be filled to its end whatever has happened since: otherwise one could get a result and
+/// leave its maker alone, or lie without an audit.
 abstract contract Claiming is IMarketWork, Drawing, Reserving {
     using Batches for Batches.Batch;
     using Batches for Batches.State;
@@ -63,6 +64,18 @@ abstract contract Claiming is IMarketWork, Drawing, Reserving {
             _requireOwnClaim(jobId, index, slot, batch_);
             _commit(jobId, index, slot, one.commitment, state, batch_);
         }
+    }
+
+    /// @inheritdoc IMarketWork
+    function beginAuditLottery(JobId jobId, uint64 index) external {
+        Batches.Batch memory batch_;
+        Batches.State storage state = _loadBatch(batch_, jobId, index);
+        (AuditStatus status, ) = _auditStatus(jobId, index, batch_);
+        bool isDue = status == AuditStatus.Drawn && batch_.committed != batch_.slots && batch_.audited == 0;
+        if (!isDue || LOTTERY_BLOCKS == 0) revert AuditLotteryNotDue(jobId, index);
+        (batch_.audited, batch_.seed) = (Batches.AUDIT_OFFERED, _nextSeed());
+        state.save(batch_);
+        emit AuditLotteryBegun(jobId, index);
     }
 
     // ------------------------------------------------------------------ internal
@@ -251,6 +264,7 @@ abstract contract Claiming is IMarketWork, Drawing, Reserving {
             return;
         }
         if (deal.seed == 0) revert JobIsClosed(deal.id);
+        if (_closedAt(deal) != 0) revert ResolverVoid(deal.resolver);
         if (block.timestamp >= deal.postingDeadline) revert PostingIsOver(deal.id, deal.postingDeadline);
         uint256 stopped = TermsBook.stopOf(deal.terms);
         if (block.timestamp < stopped) revert ClaimsAreStopped(stopped);

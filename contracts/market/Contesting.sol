@@ -69,12 +69,6 @@ abstract contract Contesting is IMarketAnnex, Refuting {
     }
 
     /// @inheritdoc IMarketAnnex
-    function restore(uint256 quarantineId) external {
-        address scope = REGISTRY.restore(quarantineId);
-        if (_state.resolvers[scope].status != ResolverStatus.Void) revert SlashNotRestorable(quarantineId, scope);
-    }
-
-    /// @inheritdoc IMarketAnnex
     function contests(JobId jobId, uint64 index, uint8 slot) external view returns (uint256) {
         if (slot >= Batches.MAX_SLOTS) return 0;
         Attempt attempt = _state.batches[jobId][index].attemptAt(slot);

@@ -13,8 +13,8 @@ import {Math} from "@openzeppelin/contracts/utils/math/Math.sol";
 
 /// @title What seeds decide: who may claim first, and which batches are audited
 /// @notice A provable batch is drawn for an audit by the seed that comes after its last commitment, so nobody knows it
-/// who decides whether to compute. While nothing is public whoever wants to audit it claims one slot more; nobody has
-/// to open it, so nobody can leave it closed, and no call that does shows what is to be audited.
+/// who decides whether to compute. While nothing is public whoever wants to audit it claims one slot more; whoever is
+/// audited has nothing to do for that, and no call shows what is to be audited.
 abstract contract Drawing is MarketBase {
     using Batches for Batches.Batch;
 
@@ -22,7 +22,7 @@ abstract contract Drawing is MarketBase {
 
     /// @dev The lottery of a job, with the weight of an owner.
     function _readLottery(Lottery.State memory lottery, Deals.Deal memory deal, address owner) internal view {
-        _readLottery(lottery, deal.seed, deal.postedAt, owner);
+        _readLottery(lottery, deal.seed, deal.postedAt, deal.postedAt, owner);
     }
 
     /// @dev The lottery for the slot of an audit that is not open yet.
@@ -30,14 +30,31 @@ abstract contract Drawing is MarketBase {
         Batches.Batch memory batch_,
         address owner
     ) internal view returns (Lottery.State memory lottery) {
-        // Not later than the last commitment, and so than the seed: stake that comes after it has no say.
-        uint256 since = batch_.fillDeadline - (batch_.committed == batch_.slots ? 0 : FILL_TIMEOUT);
-        _readLottery(lottery, batch_.seed, since, owner);
+        uint256 since = batch_.fillEnd(FILL_TIMEOUT);
+        if (batch_.committed == batch_.slots) {
+            // From the last commitment on, which is before the seed: stake that comes after it has no say.
+            _readLottery(lottery, batch_.seed, since, since, owner);
+        } else if (batch_.audited == Batches.AUDIT_OFFERED) {
+            // Stake counts as the batch was left waiting. The registry knows no more than an hour back: asked for
+            // more, it would give no weight to an owner for whom a stranger has staked dust since.
+            uint256 weighedAt = Math.max(since - FILL_TIMEOUT, block.timestamp - Lottery.LONGEST);
+            _readLottery(lottery, batch_.seed, since, weighedAt, owner);
+        } else {
+            // Beside an empty slot the last commitment's seed was known for all the time to fill: it draws nobody.
+            lottery.open = LOTTERY_BLOCKS == 0 || block.timestamp >= since + Lottery.LONGEST;
+        }
     }
 
     /// @param number Number of its seed; zero: none is held.
     /// @param since When it began.
-    function _readLottery(Lottery.State memory lottery, uint256 number, uint256 since, address owner) private view {
+    /// @param weighedAt The time whose stake counts.
+    function _readLottery(
+        Lottery.State memory lottery,
+        uint256 number,
+        uint256 since,
+        uint256 weighedAt,
+        address owner
+    ) private view {
         if (LOTTERY_BLOCKS == 0 || number == 0 || block.timestamp >= since + Lottery.LONGEST) {
             lottery.open = true;
             return;
@@ -47,7 +64,7 @@ abstract contract Drawing is MarketBase {
         // A seed that is not known yet has no age; one that is gone has.
         lottery.open = lottery.known ? lottery.age >= LOTTERY_BLOCKS : lottery.age != 0;
         if (lottery.open) return;
-        lottery.stake = REGISTRY.lotteryStake(owner, Timestamp.wrap(uint32(since)));
+        lottery.stake = REGISTRY.lotteryStake(owner, Timestamp.wrap(uint32(weighedAt)));
         lottery.total = REGISTRY.totalStake();
     }
 

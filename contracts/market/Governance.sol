@@ -2,7 +2,6 @@
 pragma solidity 0.8.37;
 
 import {Governing} from "./Governing.sol";
-import {Resolver} from "./MarketState.sol";
 import {IMarketAnnex} from "../interfaces/IMarketAnnex.sol";
 import {TermsBook} from "../libraries/TermsBook.sol";
 
@@ -45,21 +44,13 @@ abstract contract Governance is IMarketAnnex, Governing {
     }
 
     /// @inheritdoc IMarketAnnex
-    function voidResolver(address resolver) external {
-        if (msg.sender != GOVERNOR) revert NotGovernor(msg.sender);
-        if (_state.resolvers[resolver].status != ResolverStatus.Added) revert ResolverUnknown(resolver);
-        _state.resolvers[resolver] = Resolver(ResolverStatus.Void, uint40(block.timestamp));
-        _state.terms.setDisabled();
-        emit ResolverVoided(resolver);
-    }
-
-    /// @inheritdoc IMarketAnnex
     function stopClaims(uint32 duration) external {
         if (msg.sender != GUARDIAN) revert NotGuardian(msg.sender);
         uint256 stopped = TermsBook.stopOf(_state.terms.current);
         if (stopped != 0) revert GuardianUsed(stopped);
         if (duration == 0 || duration > LONGEST_STOP) revert ParametersOutOfBounds("duration");
         uint256 until = block.timestamp + duration;
+        _state.stoppedAt = block.timestamp;
         _state.terms.stopUntil(until);
         emit ClaimsStopped(msg.sender, until);
     }

@@ -24,7 +24,7 @@ abstract contract Leaving is IMarketAnnex, Reserving {
         Attempt attempt = _requireOwnClaim(deal.id, index, slot, batch_);
 
         uint256 held = block.timestamp + deal.commitTimeout - attempt.deadline();
-        uint256 penalty = _isDisabled(deal) ? 0 : Penalty.releaseUp(deal, Pricing.worstCase(deal, index), held);
+        uint256 penalty = _isExcused(deal, attempt) ? 0 : Penalty.releaseUp(deal, Pricing.worstCase(deal, index), held);
         batch_.put(slot, attempt.ended(Attempts.RELEASED));
         // Coming and leaving holds the others back no longer than the slot was held.
         batch_.vacate(block.timestamp, Math.min(held, FILL_TIMEOUT));

@@ -2,6 +2,7 @@
 pragma solidity 0.8.37;
 
 import {Contesting} from "./Contesting.sol";
+import {Dismissing} from "./Dismissing.sol";
 import {Governance} from "./Governance.sol";
 import {Leaving} from "./Leaving.sol";
 import {MarketBase} from "./MarketBase.sol";
@@ -15,7 +16,7 @@ import {LowLevel} from "../libraries/LowLevel.sol";
 /// @dev One contract cannot hold the whole market. `JobMarket` hands whatever it does not know itself to this one, to
 /// be carried out on its own storage. Called at its own address it has no jobs and no money. Both have the same
 /// immutables, because the market reads them from here when it is deployed.
-contract MarketAnnex is Prepaid, Leaving, Contesting, Notifying, Governance, Views {
+contract MarketAnnex is Prepaid, Leaving, Contesting, Notifying, Governance, Dismissing, Views {
     uint256 private constant MAX_LOTTERY_BLOCKS = 128;
     uint256 private constant LONGEST_CLOCK = 30 days;
     uint256 private constant LONGEST_POSTING = 365 days;

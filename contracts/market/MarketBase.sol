@@ -13,6 +13,7 @@ import {Ids} from "../libraries/Ids.sol";
 import {Pricing} from "../libraries/Pricing.sol";
 import {TermsBook} from "../libraries/TermsBook.sol";
 import {JobId, ResultRoot} from "../types/Types.sol";
+import {Math} from "@openzeppelin/contracts/utils/math/Math.sol";
 import {SafeCast} from "@openzeppelin/contracts/utils/math/SafeCast.sol";
 
 /// @title What all parts of the market stand on: its state, what is fixed at deployment, and how both are read
@@ -126,6 +127,18 @@ abstract contract MarketBase is IMarketTypes {
             TermsBook.hasDisabled(deal.terms) &&
             deal.isProvable() &&
             _state.resolvers[deal.resolver].status == ResolverStatus.Void;
+    }
+
+    /// @dev Since when the job's resolver gets no new work; zero: it does, or the job has none.
+    function _closedAt(Deals.Deal memory deal) internal view returns (uint256) {
+        return TermsBook.hasDisabled(deal.terms) ? _state.resolvers[deal.resolver].closedAt : 0;
+    }
+
+    /// @dev The time as a job's ramp counts it: it rests while the guardian lets nobody begin a batch.
+    function _rampClock(Deals.Deal memory deal) internal view returns (uint256) {
+        uint256 until = TermsBook.stopOf(deal.terms);
+        if (until <= deal.postedAt) return block.timestamp;
+        return block.timestamp + Math.max(_state.stoppedAt, deal.postedAt) - Math.min(until, block.timestamp);
     }
 
     // ------------------------------------------------------------------ batches and slots

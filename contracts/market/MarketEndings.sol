@@ -39,11 +39,11 @@ contract MarketEndings is Differing, Refuting {
         if (batch_.status >= Batches.SETTLED) revert BatchEnded(deal.id, index, BatchStatus(batch_.status));
         uint256 stepLimit = Pricing.stepLimit(deal, index);
         if (_isDisabled(deal)) {
-            _endDisabled(deal, index, state, batch_);
+            _endDisabled(all, index, stepLimit, state, batch_);
         } else {
             _expireAll(deal, index, state, batch_);
             bool reopens = spec.onNoQuorum == NoQuorum.Reopen;
-            if (batch_.status == Batches.OPEN) _endFilling(deal, index, stepLimit, reopens, state, batch_);
+            if (batch_.status == Batches.OPEN) _endFilling(all, index, stepLimit, reopens, state, batch_);
             else _endDiffering(all, index, stepLimit, state, batch_);
         }
         state.save(batch_);
@@ -88,23 +88,24 @@ contract MarketEndings is Differing, Refuting {
 
     /// @dev Slots were empty, or results withheld, for as long as the rules allow: what is there goes on without them.
     function _endFilling(
-        Deals.Deal memory deal,
+        Settlement memory all,
         uint64 index,
         uint256 stepLimit,
         bool reopens,
         Batches.State storage state,
         Batches.Batch memory batch_
     ) private {
+        Deals.Deal memory deal = all.deal;
         if (!batch_.isFilled(FILL_TIMEOUT)) {
             revert RevealNotOpen(deal.id, index, uint8(batch_.committed), uint8(batch_.slots));
         }
         if (batch_.committed < batch_.quorum) {
-            _endLonely(deal, index, reopens, state, batch_);
+            _endLonely(all, index, reopens, state, batch_);
             return;
         }
         uint256 deadline = batch_.fillDeadline + REVEAL_FLOOR + stepLimit / Windows.SLOWEST_STEPS;
         // Whoever waits for an audit that nobody takes can reveal at the end of the time for it.
-        if (batch_.seed != 0 && batch_.audited == 0) deadline += FILL_TIMEOUT;
+        if (batch_.seed != 0 && batch_.audited != Batches.AUDIT_OPENED) deadline += FILL_TIMEOUT;
         if (block.timestamp <= deadline) revert RevealStillOpen(deal.id, index, deadline);
         for (uint256 i = 0; i < batch_.slots; i++) {
             if (batch_.get(i).status() != Attempts.COMMITTED) continue;
@@ -116,15 +117,16 @@ contract MarketEndings is Differing, Refuting {
     /// @dev Too few came for a quorum of votes. Nothing was shown, so nothing is paid, nobody loses anything, and the
     /// same workers may come again.
     function _endLonely(
-        Deals.Deal memory deal,
+        Settlement memory all,
         uint64 index,
         bool reopens,
         Batches.State storage state,
         Batches.Batch memory batch_
     ) private {
+        Deals.Deal memory deal = all.deal;
         _releaseAll(deal, index, 0, state, batch_);
         if (!reopens || batch_.round == MAX_ROUNDS || deal.seed == 0 || block.timestamp >= deal.postingDeadline) {
-            _endWithoutResult(deal, index, batch_);
+            _endWithoutResult(all, index, 0, batch_);
             return;
         }
         _vacate(deal, index, batch_);
@@ -132,15 +134,22 @@ contract MarketEndings is Differing, Refuting {
         emit BatchReopened(deal.id, index, uint8(batch_.round));
     }
 
-    /// @dev Nothing judges these results any more: everybody gets back what is tied up.
+    /// @dev Nothing judges these results any more, so none is accepted. Any that was shown may be right, and is paid:
+    /// holding a batch up until its resolver is dismissed saves nothing. All bonds go back.
     function _endDisabled(
-        Deals.Deal memory deal,
+        Settlement memory all,
         uint64 index,
+        uint256 stepLimit,
         Batches.State storage state,
         Batches.Batch memory batch_
     ) private {
-        if (batch_.firstClaimedAt == 0) revert ResolverVoid(deal.resolver);
-        _releaseAll(deal, index, 0, state, batch_);
-        _endWithoutResult(deal, index, batch_);
+        if (batch_.firstClaimedAt == 0) revert ResolverVoid(all.deal.resolver);
+        uint256 gross = 0;
+        for (uint256 i = 0; i < batch_.slots; i++) {
+            if (Tally.hasResult(state, batch_, i, stepLimit))
+                gross += _pay(all, index, i, batch_.get(i).steps(), batch_);
+        }
+        _releaseAll(all.deal, index, 0, state, batch_);
+        _endWithoutResult(all, index, gross, batch_);
     }
 }

@@ -5,13 +5,15 @@ import {IMarketTypes} from "../interfaces/IMarketTypes.sol";
 import {Batches} from "../libraries/Batches.sol";
 import {Funding} from "../libraries/Funding.sol";
 import {TermsBook} from "../libraries/TermsBook.sol";
-import {AssignmentId, JobId} from "../types/Types.sol";
+import {AllotmentId, AssignmentId, JobId} from "../types/Types.sol";
 
 /// @notice A judge of results.
 /// @param disabledAt When it was disabled; zero: it judges.
+/// @param closedAt Since when it gets no new work; zero: it does.
 struct Resolver {
     IMarketTypes.ResolverStatus status;
     uint40 disabledAt;
+    uint40 closedAt;
 }
 
 /// @notice What is left of a slash for those who challenged the same result beside the winner.
@@ -41,6 +43,8 @@ struct Undelivered {
 /// @param records What owners paid in fees of late: `Records`.
 /// @param sharedRewards By the assignment whose result was refuted.
 /// @param undelivered By assignment.
+/// @param overturned Slashes that governance has found wrong, by what all parts of one have in common.
+/// @param stoppedAt When the guardian's stop began.
 struct MarketState {
     mapping(JobId => uint256 word) jobs;
     mapping(JobId => mapping(uint64 batch => Batches.State)) batches;
@@ -53,4 +57,6 @@ struct MarketState {
     mapping(address owner => uint256 word) records;
     mapping(bytes32 assignment => SharedReward) sharedRewards;
     mapping(AssignmentId => Undelivered) undelivered;
+    mapping(AllotmentId => mapping(uint256 releaseAt => bool)) overturned;
+    uint256 stoppedAt;
 }

@@ -59,7 +59,8 @@ abstract contract Payment is Reserving {
         }
     }
 
-    /// @dev A slot's result is the batch's: what workers earned and the requester's fee on top leave the budget.
+    /// @dev A slot's result is the batch's.
+    /// @param gross What it costs.
     function _accept(
         Settlement memory all,
         uint64 index,
@@ -68,23 +69,32 @@ abstract contract Payment is Reserving {
         Batches.State storage state,
         Batches.Batch memory batch_
     ) internal {
+        uint256 paid = _spend(all, index, gross);
+        batch_.status = Batches.SETTLED;
+        emit BatchSettled(all.deal.id, index, ResultRoot.wrap(state.vote(slot)), batch_.get(slot).steps(), paid);
+    }
+
+    /// @dev A batch ends without a result.
+    /// @param gross What it costs all the same.
+    function _endWithoutResult(
+        Settlement memory all,
+        uint64 index,
+        uint256 gross,
+        Batches.Batch memory batch_
+    ) internal {
+        batch_.status = Batches.REFUNDED;
+        emit BatchRefunded(all.deal.id, index, _spend(all, index, gross));
+    }
+
+    /// @dev What a batch costs and the requester's fee on top leave the budget; the rest of its reservation is free.
+    function _spend(Settlement memory all, uint64 index, uint256 gross) private pure returns (uint256 paid) {
         Deals.Deal memory deal = all.deal;
         uint256 fee = Pricing.share(gross, TermsBook.requesterFeeOf(deal.terms));
-        uint256 paid;
         unchecked {
             all.fees += fee;
             paid = gross + fee;
         }
         _unreserveBudget(deal, index, paid);
-        batch_.status = Batches.SETTLED;
-        emit BatchSettled(deal.id, index, ResultRoot.wrap(state.vote(slot)), batch_.get(slot).steps(), paid);
-    }
-
-    /// @dev A batch ends without a result, and everything that it reserved is free again.
-    function _endWithoutResult(Deals.Deal memory deal, uint64 index, Batches.Batch memory batch_) internal {
-        _unreserveBudget(deal, index, 0);
-        batch_.status = Batches.REFUNDED;
-        emit BatchRefunded(deal.id, index, 0);
     }
 
     /// @dev What was earned goes out and what changed is written, once for all batches of a call.

@@ -2,6 +2,7 @@
 pragma solidity 0.8.37;
 
 import {MarketBase} from "./MarketBase.sol";
+import {Resolver} from "./MarketState.sol";
 import {IFeeWaiver} from "../interfaces/IFeeWaiver.sol";
 import {IMarketWork} from "../interfaces/IMarketWork.sol";
 import {Deals} from "../libraries/Deals.sol";
@@ -45,7 +46,9 @@ abstract contract Posting is IMarketWork, MarketBase {
     // ------------------------------------------------------------------ internal
 
     function _isAdded(address resolver) private view returns (bool) {
-        return resolver != address(0) && _state.resolvers[resolver].status == ResolverStatus.Added;
+        if (resolver == address(0)) return false;
+        Resolver storage judge = _state.resolvers[resolver];
+        return judge.status == ResolverStatus.Added && judge.closedAt == 0;
     }
 
     /// @dev Only whoever is owed the fees can waive them.

@@ -15,14 +15,15 @@ abstract contract Reserving is MarketBase {
 
     // ------------------------------------------------------------------ budget
 
-    /// @dev The first claim of a batch fixes its price and reserves the most that it can cost.
+    /// @dev The first claim of a batch fixes its price and reserves the most that it can cost. The ramp has
+    /// rested while others held it.
     function _reserveBudget(Deals.Deal memory deal, uint256 worst, Batches.Batch memory batch_) internal view {
         if (deal.free < worst) revert BudgetTooSmall(deal.id, deal.free, worst);
         unchecked {
             deal.free -= worst;
             deal.reserved += worst;
+            batch_.firstClaimedAt = _rampClock(deal) - batch_.heldFor;
         }
-        batch_.firstClaimedAt = Pricing.rampTime(batch_);
     }
 
     /// @dev Ends a batch's reservation, less what was paid of it: all are parts of the budget.
@@ -36,7 +37,7 @@ abstract contract Reserving is MarketBase {
 
     /// @dev Nobody holds a slot of a batch any more, and no result of it stands: it is as if it was never claimed.
     function _vacate(Deals.Deal memory deal, uint64 index, Batches.Batch memory batch_) internal view {
-        batch_.heldFor = block.timestamp - batch_.firstClaimedAt;
+        batch_.heldFor = _rampClock(deal) - batch_.firstClaimedAt;
         batch_.firstClaimedAt = 0;
         batch_.fillDeadline = 0;
         batch_.status = Batches.OPEN;
@@ -54,8 +55,13 @@ abstract contract Reserving is MarketBase {
         return REGISTRY.release(attempt.allotmentId(), deal.bond);
     }
 
-    /// @dev Gives the bond of an attempt back, less a penalty. Nobody is penalised for a job that nobody judges any
-    /// more.
+    /// @dev Whether a claim was made before the job's resolver was closed, or nobody judges any more: then its holder
+    /// may leave for nothing. Whoever came later knew, and could otherwise hold a batch up at no cost.
+    function _isExcused(Deals.Deal memory deal, Attempt attempt) internal view returns (bool) {
+        return attempt.deadline() <= _closedAt(deal) + deal.commitTimeout || _isDisabled(deal);
+    }
+
+    /// @dev Gives the bond of an attempt back, less a penalty.
     function _penalise(Deals.Deal memory deal, Attempt attempt, uint256 penalty) internal returns (address owner) {
         if (penalty == 0) return _freeBond(deal, attempt);
         return REGISTRY.penalise(attempt.allotmentId(), deal.bond, penalty);
@@ -73,7 +79,7 @@ abstract contract Reserving is MarketBase {
         batch_.put(slot, attempt.ended(Attempts.EXPIRED));
         batch_.vacate(attempt.deadline(), FILL_TIMEOUT);
         uint256 penalty =
-            _isDisabled(deal) ? 0 : Penalty.expiryUp(deal, Pricing.worstCase(deal, index), deal.commitTimeout);
+            _isExcused(deal, attempt) ? 0 : Penalty.expiryUp(deal, Pricing.worstCase(deal, index), deal.commitTimeout);
         emit AssignmentExpired(deal.id, index, attempt.allotmentId(), uint8(slot), attempt.number(), penalty);
         state.barred[_penalise(deal, attempt, penalty)] = true;
     }

@@ -60,7 +60,9 @@ abstract contract Views is IMarketAnnex, Drawing {
         if (deal.resolver == address(0)) return 0;
         // Before it is posted: as if it was claimed right after.
         if (deal.postedAt == 0) deal.postedAt = block.timestamp;
-        uint256 stepPrice = Pricing.stepPrice(deal, _state.batches[deal.id][batchIndex].load());
+        Batches.Batch memory batch_ = _state.batches[deal.id][batchIndex].load();
+        if (batch_.firstClaimedAt == 0) batch_.firstClaimedAt = _rampClock(deal) - batch_.heldFor;
+        uint256 stepPrice = Pricing.stepPrice(deal, batch_);
         return _auditRate(deal, batchIndex, owner, spec.auditRate, stepPrice);
     }
 
@@ -143,6 +145,11 @@ abstract contract Views is IMarketAnnex, Drawing {
     /// @inheritdoc IMarketAnnex
     function resolverStatus(address resolver) external view returns (ResolverStatus) {
         return _state.resolvers[resolver].status;
+    }
+
+    /// @inheritdoc IMarketAnnex
+    function claimsStoppedAt() external view returns (uint256) {
+        return _state.stoppedAt;
     }
 
     /// @inheritdoc IMarketAnnex

@@ -453,6 +453,12 @@ contract WorkerRegistry is IWorkerRegistry, EIP712 {
     }
 
     /// @inheritdoc IWorkerRegistry
+    function quarantined(uint256 quarantineId) external view returns (AllotmentId id, uint256 releaseAt) {
+        Quarantine.Entry storage entry = _quarantine.entries[quarantineId];
+        return (entry.allotmentId, entry.releaseAt);
+    }
+
+    /// @inheritdoc IWorkerRegistry
     function totalStake() external view returns (uint256) {
         return _totals.stake;
     }

@@ -227,6 +227,7 @@ const EXPORTS: readonly string[] = [
   "getRegistryConstants",
   "getRegistryEvents",
   "getRegistryLiabilities",
+  "getResolverClosed",
   "getResolverStatus",
   "getResultRoot",
   "getSegmentHash",

@@ -12,6 +12,7 @@ import {
   claim,
   con,
   expire,
+  fromUnits,
   getAccount,
   getAllotment,
   getAuditRate,
@@ -389,7 +390,11 @@ describe("SDK on a real chain", function () {
     await liar.reveal(job.id, 0n, 1);
     await bench.pass(2);
     const { spent, refunded } = await job.settle();
-    expect({ spent, refunded }).to.deep.equal({ spent: 0n, refunded: con("5") });
+    const { timeline } = await getJobState(conun.client, { jobId: job.id });
+    const left = timeline.filter((event) => event.name === "AssignmentReleased");
+    const lost = left.reduce((sum, { penaltyUnits }) => sum + fromUnits(penaltyUnits), 0n);
+    expect(lost > 0n && spent > lost, "both voters lose the price, and the requester pays for two").to.equal(true);
+    expect(spent + refunded).to.equal(con("5"));
     const early: number[] = [];
     for await (const { index } of job.results({ final: false })) early.push(index);
     expect(early).to.deep.equal([]);

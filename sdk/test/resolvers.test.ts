@@ -1,4 +1,4 @@
-import { artifactOf, resolverDecision } from "@conun/contracts/deploy";
+import { artifactOf, type Decision, overturnDecision, resolverDecision } from "@conun/contracts/deploy";
 import { assignmentId, commitment, toHex } from "@conun/vm";
 import { expect } from "chai";
 import { AbiCoder, Interface, type InterfaceAbi } from "ethers";
@@ -34,6 +34,7 @@ import {
   getGameParameters,
   getJobState,
   getRegistryEvents,
+  getResolverClosed,
   getResolverStatus,
   getTerms,
   getWindowEnd,
@@ -112,12 +113,12 @@ describe("resolvers: a second version of the machine beside the first", function
     return { units, reserved };
   };
   const rpc = <T>(method: string, ...params: unknown[]) => bench.anvil.request(method, ...params) as Promise<T>;
-  const decide = async (what: "add" | "void", resolver: Address): Promise<void> => {
-    const { market } = treasury.deployment;
-    const { schedule, execute } = resolverDecision(what, market, resolver);
+  const carryOut = async ({ schedule, execute }: Decision): Promise<void> => {
     const { timelock } = bench.deployment as unknown as { timelock: Address };
-    for (const data of [schedule(0), execute]) await treasury.tx?.send({ to: timelock, data, kind: what });
+    for (const data of [schedule(0), execute]) await treasury.tx?.send({ to: timelock, data, kind: "decision" });
   };
+  const decide = (what: "add" | "void" | "dismiss", resolver: Address): Promise<void> =>
+    carryOut(resolverDecision(what, treasury.deployment.market, resolver));
   const deploy = async (name: string, ...given: unknown[]): Promise<Address> => {
     const { bytecode, abi } = artifactOf(name);
     const data =
@@ -273,10 +274,21 @@ describe("resolvers: a second version of the machine beside the first", function
     const slashes = await slashesOf(open);
     expect(slashes).to.have.length(2);
 
-    // The first is void: nothing of it goes on, and nobody loses by it.
+    // The first is closed: it gets no new work, and what it judged stands unless governance says otherwise.
+    expect(await getResolverClosed(stranger, { resolver: first })).to.equal(false);
     await decide("void", first);
-    expect(await getResolverStatus(stranger, { resolver: first })).to.equal("void");
+    expect(await getResolverClosed(stranger, { resolver: first })).to.equal(true);
+    expect(await getResolverStatus(stranger, { resolver: first })).to.equal("added");
     await refused(work(open, old, 2n), "ResolverVoid");
+    await refused(restore(stranger, { quarantineId: slashes[1] as bigint }), "SlashNotRestorable");
+    await carryOut(overturnDecision(treasury.deployment.market, slashes.slice(1)));
+    const planned = viewChain(stranger, { resolver: first });
+    expect(await planned.then(String, (reason: unknown) => reason)).to.have.property("code", "RESOLVER_MISSING");
+
+    // Once it is dismissed nothing of it goes on, and what was shown is paid.
+    await bench.pass(90 * 86_400);
+    await decide("dismiss", first);
+    expect(await getResolverStatus(stranger, { resolver: first })).to.equal("void");
     await refused(timeoutGame(stranger, { game: gameOf(old, 0n), spec: old.spec }), "ResolverVoid");
     const ended = await cancelGame(requester, { game: gameOf(old, 0n) });
     const over = ended.events.find(({ name }) => name === "GameOver");
@@ -291,7 +303,7 @@ describe("resolvers: a second version of the machine beside the first", function
     await refused(settle(stranger, { spec: old.spec, batches: [2n] }), "ResolverVoid");
     const state = await getJobState(stranger, { jobId: old.jobId });
     expect([0n, 1n].map((batch) => state.batches.get(batch)?.status)).to.deep.equal(["refunded", "open"]);
-    expect(state.batches.get(0n)?.assignments.map(({ status }) => status)).to.deep.equal(["released"]);
+    expect(state.batches.get(0n)?.assignments.map(({ status }) => status)).to.deep.equal(["paid"]);
     await restore(stranger, { quarantineId: slashes[1] as bigint });
     expect((await getAccount(open, { owner: addressOf(open) })).stake).to.equal(stakeAtFirst);
     await refused(restore(stranger, { quarantineId: slashes[0] as bigint }), "SlashNotRestorable");

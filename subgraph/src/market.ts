@@ -4,6 +4,7 @@ import {
   AssignmentPaid,
   AssignmentRefuted,
   AssignmentReleased,
+  AuditLotteryBegun,
   AuditOpened,
   BatchClaimed,
   BatchRefunded,
@@ -22,10 +23,12 @@ import {
   PrepaidChanged,
   ReplicaAdded,
   ResolverAdded,
+  ResolverClosed,
   ResolverVoided,
   ResultCommitted,
   ResultContested,
   ResultRevealed,
+  SlashOverturned,
   TermsSet,
   Withdrawn,
 } from "../generated/JobMarket/JobMarket";
@@ -162,6 +165,10 @@ export function handleOutputsAnnounced(event: OutputsAnnounced): void {
 
 export function handleReplicaAdded(event: ReplicaAdded): void {
   log(event, "ReplicaAdded", event.params.jobId);
+}
+
+export function handleAuditLotteryBegun(event: AuditLotteryBegun): void {
+  log(event, "AuditLotteryBegun", event.params.jobId);
 }
 
 export function handleAuditOpened(event: AuditOpened): void {
@@ -374,6 +381,17 @@ export function handleResolverAdded(event: ResolverAdded): void {
   resolver.save();
   DisputeGame.create(event.params.resolver);
   log(event, "ResolverAdded");
+}
+
+export function handleResolverClosed(event: ResolverClosed): void {
+  const resolver = Resolver.load(event.params.resolver)!;
+  resolver.closedAt = event.block.timestamp;
+  resolver.save();
+  log(event, "ResolverClosed");
+}
+
+export function handleSlashOverturned(event: SlashOverturned): void {
+  log(event, "SlashOverturned");
 }
 
 export function handleResolverVoided(event: ResolverVoided): void {

@@ -6,7 +6,7 @@ import { artifactOf } from "@conun/contracts/deploy";
 import { expect } from "chai";
 import { AbiCoder, Contract, ContractFactory, id, JsonRpcProvider, toBeHex, Wallet, ZeroAddress } from "ethers";
 import json5 from "json5";
-import { nextStep, resolverStanding } from "../../scripts/contracts/resolver.ts";
+import { type NextStep, nextOverturnStep, nextStep, resolverStanding } from "../../scripts/contracts/resolver.ts";
 import { type RunResult, run } from "../../scripts/lib/run.ts";
 import { at, bin } from "../../scripts/lib/workspace.ts";
 import { type Anvil, startAnvil } from "../lib/anvil.ts";
@@ -135,6 +135,9 @@ describe("deployment to a public network, rehearsed under its chain id", functio
       );
       expect(await refused).to.match(what === "add" ? /is no resolver that was deployed/ : /was never added/);
     }
+    const said = (step: Promise<NextStep>) => step.then(JSON.stringify, (error: Error) => error.message);
+    expect(await said(nextStep(provider, deployment, "dismiss", resolver))).to.include("has to be disabled first");
+    expect(await said(nextOverturnStep(provider, deployment, resolver, [7n]))).to.include("under the number 7");
     provider.destroy();
     await rpc("evm_revert", snapshot);
   });

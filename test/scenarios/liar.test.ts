@@ -60,7 +60,8 @@ describeScenarios(
         const here = paid.filter((event) => event.batch === batch);
         expect(here.map(({ earned }) => earned)).to.deep.equal([earnedOf(price, terms), earnedOf(price, terms)]);
         expect(here.map(({ owner }) => owner)).to.have.members(honest.map(({ owner }) => owner));
-        owed += spentOn(price, 2, terms);
+        // The result that was outvoted costs its price too, as a fee.
+        owed += spentOn(price, 3, terms);
       }
       expect(spent).to.equal(owed);
       for (const worker of honest) expect(await stakeLost(requester, worker)).to.equal(0n);

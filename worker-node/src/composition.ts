@@ -56,6 +56,7 @@ import { ClaimCheck } from "./services/work/claim-check.ts";
 import { Committer } from "./services/work/committer.ts";
 import { Drafts } from "./services/work/drafts.ts";
 import { JobChoice } from "./services/work/job-choice.ts";
+import { LotteryOpener } from "./services/work/lottery-opener.ts";
 import { Outlooks } from "./services/work/outlook.ts";
 import { Preparer } from "./services/work/preparer.ts";
 import { Producer } from "./services/work/producer.ts";
@@ -150,7 +151,8 @@ export function compose({ client, config, database, keeper, metrics, modules, op
   const jobs = new JobChoice({ ...shared, preparer, shortage: () => disputes.shortage });
   const blocks = new BlockMaker(shared);
   const replays: ReplayLoad = new ReplayLoad({ ...shared, preparer, timeOf: (resolver) => disputes.timeOf(resolver) });
-  const batches = new BatchChoice({ ...shared, preparer, blocks, replays, helped: phones?.work.helped });
+  const lotteries = new LotteryOpener(shared);
+  const batches = new BatchChoice({ ...shared, preparer, blocks, lotteries, replays, helped: phones?.work.helped });
   const producer = new Producer({ ...shared, jobs, batches, runner, committer });
   if (!works) producer.drain();
 

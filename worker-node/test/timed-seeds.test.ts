@@ -1,4 +1,5 @@
 import { timedSeedAbi } from "@conun/contracts";
+import { resolverDecision } from "@conun/contracts/deploy";
 import { claim, commit, con, createClient, getJobState, type Hex, type JobId } from "@conun/sdk";
 import { expect } from "chai";
 import { Contract, id, toQuantity, ZeroHash } from "ethers";
@@ -6,7 +7,7 @@ import { pino } from "pino";
 import { itWithAnvil } from "../../test/lib/chosen-node.ts";
 import { createWorker } from "../src/node.ts";
 import type { Worker } from "../src/worker.ts";
-import { primesUpTo, Stage } from "./lib/stage.ts";
+import { type JobOptions, primesUpTo, Stage } from "./lib/stage.ts";
 import { until } from "./lib/wait.ts";
 
 const [OWNER, OPERATOR, OTHER_OWNER, OTHER] = [1, 2, 3, 4];
@@ -41,9 +42,10 @@ describe("a worker where seeds age by the clock", function () {
       return timeline.find((event) => event.name === "BatchClaimed" && event.slot === slot)?.log.blockNumber;
     });
 
-  /** A batch of somebody else that is drawn for an audit while the worker runs; and the block of its seed. */
-  const drawnBatch = async (works: boolean) => {
-    const { jobId, spec } = await stage.post({ inputs: primesUpTo(100), ...stage.provable({ auditRate: 1_000_000 }) });
+  /** A batch of somebody else that is drawn for an audit while the worker runs, if it is to; and the block of its seed. */
+  const drawnBatch = async (works: boolean | undefined, changes: Partial<JobOptions> = {}) => {
+    const provable = stage.provable({ auditRate: 1_000_000 });
+    const { jobId, spec } = await stage.post({ inputs: primesUpTo(100), ...provable, ...changes });
     await stage.pass(LOTTERY);
     const client = await createClient({
       rpc: stage.node.url,
@@ -53,7 +55,7 @@ describe("a worker where seeds age by the clock", function () {
     try {
       const slot = { batch: 0n, slot: 0 };
       await claim(client, { spec, claims: [slot] });
-      await start(works);
+      if (works !== undefined) await start(works);
       const { receipt } = await commit(client, { jobId, commits: [{ ...slot, commitment: id("anything") as Hex }] });
       return { jobId, block: receipt.blockNumber };
     } finally {
@@ -99,4 +101,27 @@ describe("a worker where seeds age by the clock", function () {
     });
     expect(value).to.equal((await provider.getBlock(block))?.hash);
   });
+
+  itWithAnvil(
+    "begins the lottery of an audit beside an empty slot, and nothing new under a closed resolver",
+    async () => {
+      const { jobId } = await drawnBatch(undefined, {
+        ...{ inputs: primesUpTo(100, 101), replicas: 2, maxReplicas: 2 },
+        postingDeadline: (await timeOf(await stage.requester.provider.getBlockNumber())) + FILL + 86_400,
+      });
+      const { market, timelock, disputeGame } = stage.deployment;
+      const { schedule, execute } = resolverDecision("disable", market, disputeGame as Hex);
+      for (const data of [schedule(0), execute])
+        await stage.requester.tx?.send({ to: timelock, data, kind: "disable" });
+      await stage.pass(FILL);
+      await start(true);
+      const block = await claimed(jobId, 2);
+      const { timeline, batches } = await getJobState(stage.requester, { jobId });
+      const begun = timeline.find(({ name }) => name === "AuditLotteryBegun")?.log.blockNumber ?? block;
+      expect((await timeOf(block)) - (await timeOf(begun))).to.be.at.least(1);
+      expect([...batches.keys()]).to.deep.equal([0n]);
+      expect(log).to.include("began the lottery of an audit");
+      expect(log).to.not.match(/NOT_DRAWN_YET|RESOLVER_VOID/);
+    },
+  );
 });

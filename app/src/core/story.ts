@@ -57,6 +57,7 @@ export function storyOf({ timeline, batch }: Pick<Explanation, "timeline" | "bat
       case "AssignmentRefuted":
         return { who: told.owner, amount: fromUnits(told.slashedUnits) };
       case "BatchSettled":
+      case "BatchRefunded":
         return { who: undefined, amount: told.paid };
       case "BatchClaimed":
         return { who: told.owner, amount: undefined };

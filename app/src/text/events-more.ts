@@ -88,6 +88,8 @@ export const moreEvents = texts({
 
     ClaimsStopped: "{who guardian} stopped new work until {when until}. What was begun goes on.",
     ResolverAdded: "New jobs can have their results judged by {who resolver} from now on.",
+    ResolverClosed: "{who resolver} gets no new work. It still judges what was begun.",
+    SlashOverturned: "A deposit was taken wrongly. Anybody can have it given back.",
     ResolverVoided: "{who resolver} does not judge results any more.",
     TermsSet:
       "Fees of new jobs from now on: {share values.requesterFee} on top for who posts, {share values.providerFee} off for who computes.",
@@ -197,6 +199,8 @@ export const moreEvents = texts({
 
     ClaimsStopped: "{who guardian} 쪽에서 {when until}까지 새 일을 맡지 못하게 했습니다. 시작한 일은 계속됩니다.",
     ResolverAdded: "이제부터 {who resolver} 쪽에서 새 작업의 결과를 판정합니다.",
+    ResolverClosed: "{who resolver} 쪽에서는 새 일을 받지 않습니다. 이미 시작한 일은 계속 판정합니다.",
+    SlashOverturned: "보증금을 잘못 거둔 것으로 결정되었습니다. 누구나 돌려주도록 할 수 있습니다.",
     ResolverVoided: "{who resolver} 쪽에서는 이제 결과를 판정하지 않습니다.",
     TermsSet:
       "이제부터 새 작업의 수수료는 올리는 쪽 {share values.requesterFee}, 계산하는 쪽 {share values.providerFee}입니다.",

@@ -26,6 +26,9 @@ export const events = texts({
     "BatchSettled+": "The results for {n #} pieces of {job jobId} were accepted. They cost {con paid}, fees included.",
     BatchRefunded: "Piece {nth batch} of {job jobId} ended without a result. Its money is free again.",
     "BatchRefunded+": "{n #} pieces of {job jobId} ended without a result. Their money is free again.",
+    "BatchRefunded.paid": "Piece {nth batch} of {job jobId} ended without a result. What was shown cost {con paid}.",
+    "BatchRefunded.paid+": "{n #} pieces of {job jobId} ended without a result. What was shown cost {con paid}.",
+    AuditLotteryBegun: "Too few computers came for piece {nth batch} of {job jobId}. Lots are drawn for who checks it.",
     BatchReopened:
       "Nobody could tell which result for piece {nth batch} of {job jobId} is right. It is computed again.",
     "BatchReopened+":
@@ -154,6 +157,11 @@ export const events = texts({
       "{job jobId} 작업의 일감 {n #}개의 결과가 확정되었습니다. 수수료를 포함해 {con paid}이 들었습니다.",
     BatchRefunded: "{job jobId} 작업의 {nth batch}번 일감은 결과 없이 끝났습니다. 잡아 둔 돈은 풀렸습니다.",
     "BatchRefunded+": "{job jobId} 작업의 일감 {n #}개는 결과 없이 끝났습니다. 잡아 둔 돈은 풀렸습니다.",
+    "BatchRefunded.paid":
+      "{job jobId} 작업의 {nth batch}번 일감은 결과 없이 끝났습니다. 공개된 답에 {con paid}이 들었습니다.",
+    "BatchRefunded.paid+":
+      "{job jobId} 작업의 일감 {n #}개는 결과 없이 끝났습니다. 공개된 답에 {con paid}이 들었습니다.",
+    AuditLotteryBegun: "{job jobId} 작업의 {nth batch}번 일감에 컴퓨터가 모자라, 점검할 컴퓨터를 추첨합니다.",
     BatchReopened: "{job jobId} 작업의 {nth batch}번 일감은 어느 결과가 맞는지 가릴 수 없어 다시 계산합니다.",
     "BatchReopened+": "{job jobId} 작업의 일감 {n #}개는 어느 결과가 맞는지 가릴 수 없어 다시 계산합니다.",
     AssignmentReleased:

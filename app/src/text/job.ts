@@ -86,7 +86,7 @@ export const jobWords = texts({
     AuditOpened: "Drawn by lot to be checked: a second computer does it as well.",
     BatchReopened: "Too few answers agreed. It is tried again.",
     BatchSettled: "The answer is accepted.",
-    BatchRefunded: "It ended without an answer, and cost nothing.",
+    BatchRefunded: (amount: string) => `It ended without an answer, and cost ${amount} CON.`,
 
     helpers: "Computers that worked on it",
     noHelpers: "None yet.",
@@ -214,7 +214,7 @@ export const jobWords = texts({
     AuditOpened: "추첨으로 검사 대상이 되었습니다. 다른 컴퓨터도 함께 계산합니다.",
     BatchReopened: "일치하는 답이 모자라 다시 시도합니다.",
     BatchSettled: "답이 확정되었습니다.",
-    BatchRefunded: "답 없이 끝났고, 비용은 들지 않았습니다.",
+    BatchRefunded: (amount: string) => `답 없이 끝났고, 비용은 ${amount} CON입니다.`,
 
     helpers: "함께한 컴퓨터",
     noHelpers: "아직 없습니다.",

@@ -59,11 +59,26 @@ export function handoverDecision(
   };
 }
 
+const RESOLVER_CALLS = {
+  add: "addResolver",
+  disable: "voidResolver",
+  void: "voidResolver",
+  dismiss: "dismissResolver",
+};
+
 /**
- * The timelock's decision to add a resolver to the market, or to disable it. A resolver is added once and disabled once,
- * so no salt tells two decisions apart. `void` is an older word for `disable`.
+ * The timelock's decision to add a resolver to the market, to disable it for new work, or to dismiss it from what it has begun.
+ * Each is done once, so no salt tells two decisions apart. `void` is an older word for `disable`.
  */
-export function resolverDecision(what: "add" | "disable" | "void", market: Address, resolver: Address): Decision {
-  const name = what === "add" ? "addResolver" : "voidResolver";
-  return decisionTo(market, new Interface(jobMarketAbi).encodeFunctionData(name, [resolver]));
+export function resolverDecision(
+  what: "add" | "disable" | "void" | "dismiss",
+  market: Address,
+  resolver: Address,
+): Decision {
+  return decisionTo(market, new Interface(jobMarketAbi).encodeFunctionData(RESOLVER_CALLS[what], [resolver]));
+}
+
+/** The timelock's decision that slashes of disabled resolvers were wrong, by their numbers in quarantine. */
+export function overturnDecision(market: Address, quarantineIds: readonly bigint[]): Decision {
+  return decisionTo(market, new Interface(jobMarketAbi).encodeFunctionData("overturn", [quarantineIds]));
 }

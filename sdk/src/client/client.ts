@@ -28,6 +28,11 @@ export interface ClientDeployment extends Readonly<Partial<Record<ContractName, 
   readonly asksInTurn?: boolean | undefined;
   /** Whether claims of several slots fail together where one of them is taken, as on markets without `claimFree`; a client finds it out. */
   readonly claimsWhole?: boolean | undefined;
+  /**
+   * Whether the market is one without `beginAuditLottery`: it disables a resolver at once, needs no new seed for an audit beside
+   * an empty slot, and lets prices rise while claims are stopped; a client finds it out.
+   */
+  readonly voidsAtOnce?: boolean | undefined;
 }
 
 /** How to connect. */
@@ -151,11 +156,12 @@ async function checkedDeployment(
   // What a contract offers stands in its code.
   const offers = (name: string) => code.includes(compiled("market").codec.getFunction(name)?.selector.slice(2) ?? "");
   const [asksInTurn, claimsWhole] = [!offers("postPrepaid"), !offers("claimFree")];
+  const voidsAtOnce = !offers("beginAuditLottery");
   const contracts = (Object.keys(abis) as (keyof typeof abis)[]).flatMap((name) => {
     const at = deployment[name];
     return at === undefined && !NEEDED.includes(name) ? [] : [[name, address(String(at), `deployment.${name}`)]];
   });
-  return { ...deployment, ...Object.fromEntries(contracts), asksInTurn, claimsWhole };
+  return { ...deployment, ...Object.fromEntries(contracts), asksInTurn, claimsWhole, voidsAtOnce };
 }
 
 async function connectSigner(signer: Signer | Eip1193Provider, provider: Provider, chainId: number): Promise<Signer> {

@@ -83,7 +83,9 @@ export const contractErrors = {
   ...errorTable(exitCode.chain, {
     TermsNotCurrent: ["The market's terms changed before the job was posted.", "Estimate and post it again."],
     ResolverKnown: ["The resolver was added before.", "A new version is a new resolver."],
-    ResolverVoid: ["The resolver is disabled and judges nothing.", "Settle the batch: what is tied up comes back."],
+    ResolverVoid: ["The resolver is disabled for new work, or for all.", "Settle what was begun; use another one."],
+    NoticeNotOver: ["A resolver is dismissed 90 days after it was closed.", "Close it with voidResolver, and wait."],
+    AuditLotteryNotDue: ["The audit's lottery has begun, or needs no new seed now.", CHANGED],
     NothingToDeliver: ["No result with this root waits for its delivery.", CHANGED],
     OutputsOutOfOrder: ["Outputs are shown in their order.", "Go on with the task and chunk that the error names."],
     JobAlreadyPosted: ["This very specification is already posted.", "Attach to the job, or use another salt."],
@@ -107,7 +109,10 @@ export const contractErrors = {
     TurnsExhausted: ["The slot was claimed as often as it can be.", "Claim another slot or batch."],
     OwnerAlreadyInBatch: ["The owner already holds a slot of this batch.", "Claim another batch."],
     OwnerBarred: ["The owner gave back or let expire a slot of this batch.", "Claim another batch."],
-    NotDrawnYet: ["The lottery lets others claim this slot first.", "Try again some blocks later."],
+    NotDrawnYet: [
+      "The lottery lets others claim this slot first.",
+      "Try later; an audit beside an empty slot needs beginAuditLottery first.",
+    ],
     ClaimsAreStopped: ["The guardian stopped new claims for a time.", WAIT],
     AssignmentNotClaimed: ["The slot is not in the state Claimed.", CHANGED],
     AssignmentNotCommitted: ["The slot is not in the state Committed.", CHANGED],
@@ -115,7 +120,7 @@ export const contractErrors = {
     NotContested: ["Nothing is open against this result.", CHANGED],
     AuditNotDrawn: ["Whether the batch is audited is not known yet.", "Reveal again some blocks later."],
     BatchContested: ["A challenge or data request against a result of the batch is open.", "Wait until it ends."],
-    SlashNotRestorable: ["The slash's resolver is not disabled.", "Only those of disabled resolvers are undone."],
+    SlashNotRestorable: ["The slash stands.", "Governance has to close its resolver, and overturn it."],
     ClaimNotExpired: ["The claim's deadline is not over yet.", WAIT],
     RevealNotOpen: [
       "The batch's slots can still be filled, one for an audit included, or too few came to vote.",

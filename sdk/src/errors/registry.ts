@@ -61,7 +61,7 @@ export const sdkErrors = {
     ],
     TASKS_UNSOLVED: [
       "Batches ended without an accepted result: their votes had no quorum, or results differed and nobody challenged.",
-      "They are not tried again, and cost nothing: post the missing tasks anew. `explain` says why of each.",
+      "They are not tried again: post the missing tasks anew. `explain` says why of each, and what it cost.",
     ],
   }),
   ...errorTable(exitCode.budget, {

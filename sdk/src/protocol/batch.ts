@@ -78,6 +78,7 @@ export function reduceBatch(spec: BatchRules, state: BatchState, event: BatchEve
     case "ResultContested":
     case "ContestEnded":
       return attempt(state, event, { contests: Number(event.contests) });
+    case "AuditLotteryBegun":
     case "CallbackNotified":
       return state;
   }

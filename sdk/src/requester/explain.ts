@@ -118,11 +118,13 @@ const SENTENCES: Sentences = {
     `A challenge or data request against the result of slot ${event.slot} came to nothing; ${event.contests} open now.`,
   OutputsAnnounced: (event) => `The holder of slot ${event.slot} said where its outputs are: ${event.hint}.`,
   ReplicaAdded: (event) => `Results differed: one more worker is asked, ${event.slots} in all.`,
+  AuditLotteryBegun: () => "A slot stayed empty: lots are drawn for who may audit it.",
   AuditOpened: (event) =>
     `Drawn for an audit: one more worker computes it before anything is revealed, ${event.slots} in all.`,
   BatchReopened: (event) => `Too few workers came to vote: the batch is tried again, round ${event.round}.`,
   BatchSettled: (event) => `Settled with ${event.totalSteps} steps for ${formatCon(event.paid)} CON.`,
-  BatchRefunded: () => "Ended without a result; nothing was paid for it.",
+  BatchRefunded: ({ paid }) =>
+    `Ended without a result; ${paid === 0n ? "nothing was paid for it" : `what was shown cost ${formatCon(paid)} CON`}.`,
   CallbackNotified: (event) => `${event.callback} was notified${event.success ? "" : ", and failed"}.`,
 };
 

@@ -1,6 +1,6 @@
 import { abortable } from "../abort.ts";
 import { getPrepaid } from "../client/actions/market/accounts.ts";
-import { getChainParameters, getResolverStatus, getTerms } from "../client/actions/market/rules.ts";
+import { getChainParameters, getResolverClosed, getResolverStatus, getTerms } from "../client/actions/market/rules.ts";
 import { getBalance } from "../client/actions/token.ts";
 import type { Client } from "../client/client.ts";
 import { signing } from "../client/write.ts";
@@ -63,10 +63,11 @@ async function resolverFor(
     if (wanted === undefined) return undefined;
     throw failure("RESOLVER_MISSING", "The network has no game that judges results.");
   }
-  const status = await getResolverStatus(client, { resolver, signal });
-  if (status === "added") return resolver;
+  const asked = { resolver, signal };
+  const [status, closed] = await Promise.all([getResolverStatus(client, asked), getResolverClosed(client, asked)]);
+  if (status === "added" && !closed) return resolver;
   if (wanted === undefined) return undefined;
-  const why = status === "void" ? "is disabled: it judges nothing any more" : "is not one of the market's";
+  const why = closed ? "is disabled: it takes no new jobs" : "is not one of the market's";
   throw failure("RESOLVER_MISSING", `The resolver ${resolver} ${why}.`, {
     hint: "Name one that the market has added, or let results be judged by votes.",
     details: { resolver, status },

@@ -181,8 +181,10 @@ export class History {
   }
 
   /** From now on the resolver judges nothing. */
-  void(): Promise<void> {
-    return decide(this.stage, "void", this.#resolver);
+  async void(): Promise<void> {
+    await decide(this.stage, "void", this.#resolver);
+    await this.stage.travel(90 * 86_400);
+    await decide(this.stage, "dismiss", this.#resolver);
   }
 
   /** Slots in a state that the deed is about, the nearest to the one that it names first. */
@@ -280,7 +282,7 @@ export class History {
   }
 }
 
-async function decide({ chain, deployment }: Stage, what: "add" | "void", resolver: string): Promise<void> {
+async function decide({ chain, deployment }: Stage, what: "add" | "void" | "dismiss", resolver: string): Promise<void> {
   const timelock = new At(chain, deployment.timelock, conunTimelockAbi);
   const { schedule, execute } = resolverDecision(what, deployment.market, resolver as Hex);
   for (const data of [schedule(0), execute]) {

@@ -87,15 +87,25 @@ export const governance: readonly Case[] = [
         timestamp: TIME + 50,
         events: [
           emit("JobMarket", "ClaimsStopped", { guardian: HOLDER, until: TIME + 100 }),
+          emit("JobMarket", "ResolverClosed", { resolver: RESOLVER }),
+          emit("JobMarket", "SlashOverturned", { quarantineId: 1 }),
           emit("JobMarket", "ResolverVoided", { resolver: RESOLVER }),
         ],
       },
     ],
     assertions: [
       {
-        query: '{ resolvers { id status addedAt voidedAt } market(id: "market") { claimsStoppedUntil } }',
+        query: '{ resolvers { id status addedAt closedAt voidedAt } market(id: "market") { claimsStoppedUntil } }',
         expected: {
-          resolvers: [{ id: RESOLVER, status: "VOID", addedAt: String(TIME), voidedAt: String(TIME + 50) }],
+          resolvers: [
+            {
+              id: RESOLVER,
+              status: "VOID",
+              addedAt: String(TIME),
+              closedAt: String(TIME + 50),
+              voidedAt: String(TIME + 50),
+            },
+          ],
           market: { claimsStoppedUntil: String(TIME + 100) },
         },
       },

@@ -216,6 +216,7 @@ export const work: readonly Case[] = [
       {
         timestamp: TIME + 10,
         events: [
+          emit("JobMarket", "AuditLotteryBegun", { jobId: JOB, batch: 0 }),
           emit("JobMarket", "AuditOpened", { jobId: JOB, batch: 0, slots: 2 }),
           claimed(0, 1, { stepPrice: CON }),
           emit("JobMarket", "CallbackNotified", { jobId: JOB, batch: 0, callback: REQUESTER, success: true }),

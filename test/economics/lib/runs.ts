@@ -142,6 +142,8 @@ export async function delayed(job: Reference, result: Result): Promise<Run<"work
     await job.stage.travel(job.spec.commitTimeout);
     await job.passFilling();
     await job.passSeeds();
+    if (job.stage.parameters.chainParameters.lotteryBlocks > 0)
+      await job.stage.send("second", job.stage.market, "beginAuditLottery", [job.id, 0]);
     await audit(job, result, 2);
   });
 }

@@ -228,7 +228,7 @@ contract DemandsTest is DemandTest {
         _answer(workers[0], _output(2, 0));
         vm.expectPartialRevert(IDisputeGame.NotVoid.selector);
         disputes.cancelDemand(_output(1, 0));
-        market.voidResolver(address(disputes));
+        _dismiss(address(disputes));
         uint256 payment = disputes.demandPayment();
         vm.deal(OTHER, 2 * payment);
         vm.expectPartialRevert(IMarketTypes.ResolverVoid.selector);
@@ -241,7 +241,7 @@ contract DemandsTest is DemandTest {
         vm.expectPartialRevert(IMarketTypes.ResolverVoid.selector);
         disputes.timeoutDemand(_output(1, 0), spec);
         _settle(spec, 0, true);
-        // Released is not refuted.
+        // What ended unjudged is not refuted.
         vm.expectPartialRevert(IDemands.DemandNotRefuted.selector);
         disputes.collectDemand(_output(1, 0));
         vm.expectPartialRevert(IMarketTypes.ResolverVoid.selector);
@@ -374,7 +374,7 @@ contract DemandsTest is DemandTest {
             if ((seed >> (8 + i)) % 2 == 0) continue;
             _answer(STRANGER, all[i]);
         }
-        if (voided) market.voidResolver(address(disputes));
+        if (voided) _dismiss(address(disputes));
         _pass(2 * (ANSWER + 2));
         vm.startPrank(STRANGER);
         for (uint256 i = 0; i < 4; i++) {

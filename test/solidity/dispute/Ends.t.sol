@@ -192,10 +192,10 @@ contract EndsTest is DisputeTest {
     /// @dev Where the resolver is void nobody wins by the clock, also after the batch was refunded.
     function test_void_nobodyWinsARefundedGame() public {
         IDisputeGame.Segment memory segment = _open(game, workers[0]);
-        market.voidResolver(address(disputes));
+        _dismiss(address(disputes));
         uint64[] memory batches = new uint64[](1);
         market.settle(spec, batches, true);
-        _expectSlot(id, 0, 0, IMarketTypes.AssignmentStatus.Released);
+        _expectStatus(id, 0, IMarketTypes.BatchStatus.Refunded);
         _pass(GAME + 2);
         vm.expectPartialRevert(IDisputeGame.GameStateWrong.selector);
         disputes.timeout(game, spec, segment);
@@ -210,7 +210,7 @@ contract EndsTest is DisputeTest {
         assertEq(address(disputes).balance, disputes.credit(WATCHER), "solvent");
     }
 
-    /// @dev A void resolver judges nothing: bonds go back, batches are refunded, slashes that rest are undone.
+    /// @dev A void resolver judges nothing: bonds go back, batches end, slashes that are overturned are undone.
     function test_void_everybodyGetsBackWhatIsTiedUp() public {
         // Batch 0 has an answered game; a second job has a refuted result.
         _open(game, workers[0]);
@@ -236,7 +236,7 @@ contract EndsTest is DisputeTest {
         vm.expectPartialRevert(IDisputeGame.NotVoid.selector);
         disputes.cancel(game, segment);
 
-        market.voidResolver(address(disputes));
+        _dismiss(address(disputes));
         _expect(abi.encodeWithSelector(IMarketTypes.ResolverVoid.selector, address(disputes)));
         _claim(spec, workers[2], 0, 0);
         _pass(GAME);
@@ -245,6 +245,7 @@ contract EndsTest is DisputeTest {
         disputes.cancel(game, segment);
         uint256 credit = disputes.credit(WATCHER);
         assertEq(credit, 2 * disputes.challengerBond(), "his own, and what he had won before");
+        _overturn(1);
         market.restore(1);
         assertEq(_stake(workers[1]), stake, "stake is back");
         uint64[] memory batches = new uint64[](1);

@@ -164,7 +164,9 @@ contract FairAuditsTest is JudgedTest {
 
 /// @notice The same on a chain with lotteries.
 contract FairAuditLotteryTest is JudgedTest {
-    function _chain() internal pure override returns (IMarketTypes.ChainParameters memory chain) {
+    address private constant FRIEND = address(0xF21E);
+
+    function _chain() internal pure virtual override returns (IMarketTypes.ChainParameters memory chain) {
         chain = super._chain();
         chain.lotteryBlocks = 128;
     }
@@ -185,5 +187,126 @@ contract FairAuditLotteryTest is JudgedTest {
         registry.stake(friend, 1_000_000e18);
         (, age) = market.drawn(spec, 0, 1, friend);
         assertEq(age, 128, "and so it stays");
+    }
+
+    // ------------------------------------------------------------------ beside an empty slot
+
+    /// @dev A batch for two, of which one has committed; its seed is old, and the time to fill is over in a second.
+    function _leftAlone() private {
+        _start(2, IMarketTypes.NoQuorum.Refund);
+        vm.roll(vm.getBlockNumber() + 129);
+        _result(0, 0, A);
+        vm.roll(vm.getBlockNumber() + 200);
+        _pass(market.chainParameters().fillTimeout - 1);
+    }
+
+    function _stakeFor(address owner, uint256 amount) private {
+        token.approve(address(registry), amount);
+        registry.stake(owner, amount);
+    }
+
+    function _ageOf(address owner) private view returns (uint256 age) {
+        (, age) = market.drawn(spec, 0, 2, owner);
+    }
+
+    function _expectNoLotteryToBegin() private {
+        vm.expectRevert(abi.encodeWithSelector(IMarketTypes.AuditLotteryNotDue.selector, id, 0));
+        market.beginAuditLottery(id, 0);
+    }
+
+    /// @dev A friend who has waited for this second, with stake that came meanwhile, is behind all who had stake.
+    function test_audit_besideAnEmptySlotHasALotteryOfItsOwn() public {
+        _pass(1 days);
+        _leftAlone();
+        _stakeFor(FRIEND, 1_000_000e18);
+        vm.startPrank(FRIEND);
+        registry.setMarketCap(JUDGE, 500e6);
+        registry.authorise(FRIEND, JUDGE, 500e6, 0, "");
+        vm.stopPrank();
+        _expectNoLotteryToBegin();
+        _pass(1);
+        bytes memory notYet = abi.encodeWithSelector(IMarketTypes.NotDrawnYet.selector, id, 0, 2, FRIEND);
+        _expect(notYet);
+        _claim(spec, FRIEND, 0, 2);
+        assertEq(_ageOf(workers[1]), 128, "no seed so far draws anybody");
+
+        vm.expectEmit(address(market));
+        emit IMarketTypes.AuditLotteryBegun(id, 0);
+        market.beginAuditLottery(id, 0);
+        _expect(notYet);
+        _claim(spec, FRIEND, 0, 2);
+        uint256 begun = vm.getBlockNumber();
+        vm.roll(begun + 1);
+        // Whoever does not like the seed gets no other.
+        _expectNoLotteryToBegin();
+        _expect(abi.encodeWithSelector(IMarketTypes.RevealNotOpen.selector, id, 0, 1, 2));
+        _show(0, A);
+        assertEq(_ageOf(FRIEND), 128, "when all may");
+        vm.roll(begun + 127);
+        _expect(notYet);
+        _claim(spec, FRIEND, 0, 2);
+        _claim(spec, workers[1], 0, 2);
+        _expectNoLotteryToBegin();
+    }
+
+    /// @dev Who comes first follows from the hash of the block in which the lottery was begun.
+    function test_audit_besideAnEmptySlotIsDrawnByANewSeed() public {
+        _pass(1 days);
+        _leftAlone();
+        _pass(1);
+        market.beginAuditLottery(id, 0);
+        uint256 begun = vm.getBlockNumber();
+        vm.roll(begun + 1);
+        uint256 first = 0;
+        for (uint256 i = 1; i <= 200; i++) {
+            vm.setBlockhash(begun, keccak256(abi.encode(i)));
+            if (_ageOf(workers[1]) == 0) first++;
+        }
+        assertGt(first, 10, "an eighth of all stake");
+        assertLt(first, 45, "is first an eighth of the time");
+    }
+
+    /// @dev Nobody has to begin it, and beginning it late holds nobody up.
+    function test_audit_besideAnEmptySlotEndsInItsTime() public {
+        _leftAlone();
+        _pass(market.chainParameters().fillTimeout);
+        uint256 snapshot = vm.snapshotState();
+        for (uint256 i = 0; i < 2; i++) {
+            vm.revertToState(snapshot);
+            if (i == 1) market.beginAuditLottery(id, 0);
+            _pass(1);
+            _expectNoLotteryToBegin();
+            vm.expectPartialRevert(IMarketTypes.RevealStillOpen.selector);
+            market.settle(spec, new uint64[](1), true);
+            _show(0, A);
+        }
+    }
+
+    function test_audit_ofAFullBatchGetsNoSecondSeed() public {
+        _start(1, IMarketTypes.NoQuorum.Refund);
+        vm.roll(vm.getBlockNumber() + 129);
+        _result(0, 0, A);
+        _draw(id, 0, true);
+        _expectNoLotteryToBegin();
+    }
+
+    /// @dev The liar commits at the end of an hour, so that the lottery runs two hours of the registry later.
+    function test_audit_besideAnEmptySlotNobodyLosesWeightToDust() public {
+        vm.warp((vm.getBlockTimestamp() / 1 hours + 24) * 1 hours - 1);
+        _leftAlone();
+        _pass(1);
+        market.beginAuditLottery(id, 0);
+        vm.roll(vm.getBlockNumber() + 1);
+        _pass(2);
+        _stakeFor(workers[1], UNIT);
+        assertLt(_ageOf(workers[1]), 33, "an eighth of all stake is drawn within three doublings");
+    }
+}
+
+/// @notice With the time to fill of the public networks, which is as long as the longest lottery.
+contract FairAuditPublicLotteryTest is FairAuditLotteryTest {
+    function _chain() internal pure override returns (IMarketTypes.ChainParameters memory chain) {
+        chain = super._chain();
+        chain.fillTimeout = 1 hours;
     }
 }

@@ -5,7 +5,7 @@ import {JudgedTest} from "../helpers/JudgedTest.sol";
 import {IMarketTypes} from "../../../contracts/interfaces/IMarketTypes.sol";
 import {ResultRoot, Timestamp} from "../../../contracts/types/Types.sol";
 
-/// @notice Provable jobs: who waits, leaves, copies or governs takes nothing from whoever computes.
+/// @notice Provable jobs: who waits, leaves or copies takes nothing from whoever computes.
 contract FairProvableTest is JudgedTest {
     function _stake(uint256 worker) private view returns (uint256) {
         return registry.account(workers[worker]).stake;
@@ -72,6 +72,50 @@ contract FairProvableTest is JudgedTest {
         );
     }
 
+    function _expectPriceAfter(uint256 rising, uint256 worker, uint64 batch) private {
+        vm.recordLogs();
+        _claim(spec, workers[worker], batch, 0);
+        assertEq(_claimedPrice(), market.stepPriceAt(spec, 0, rising), "the time in which anybody could have taken it");
+    }
+
+    /// @dev Nobody can take a batch during the guardian's stop, whether the job came before it or in it.
+    function test_provable_aStopDoesNotRaiseThePrice() public {
+        _start(1, IMarketTypes.NoQuorum.Refund);
+        IMarketTypes.JobSpec memory before = spec;
+        _pass(100);
+        market.stopClaims(2_000);
+        assertEq(market.claimsStoppedAt(), vm.getBlockTimestamp(), "its beginning");
+        _pass(500);
+        spec.salt = "in the stop";
+        _post(spec);
+        _pass(1_500 + 30);
+        _expectPriceAfter(30, 0, 0);
+        spec = before;
+        _expectPriceAfter(130, 1, 0);
+        spec.salt = "after it";
+        _post(spec);
+        _pass(7);
+        _expectPriceAfter(7, 2, 0);
+    }
+
+    /// @dev Seconds in which the batch was held and claims were stopped rest once, not twice; and what is paid is what
+    /// was claimed for.
+    function test_provable_aStopAndAClaimThatOverlapRestOnce() public {
+        _start(1, IMarketTypes.NoQuorum.Refund);
+        _pass(100);
+        _claim(spec, workers[0], 0, 0);
+        _pass(200);
+        market.stopClaims(2_000);
+        _pass(300);
+        _release(spec, workers[0], 0, 0);
+        _pass(1_700 + 150);
+        _expectPriceAfter(250, 1, 0);
+        _commit(spec, workers[1], 0, 0, A, 200e6);
+        _reveal(spec, 0, 0, A, 200e6);
+        _pass(1_000);
+        assertEq(_settledFor(1), ((0.1e18 + 0.3e18) * 97) / 100, "ten tasks, and their steps at 1.5 CON");
+    }
+
     function _claimedPrice() private returns (uint256 stepPrice) {
         (, , , , , stepPrice, ) = abi.decode(
             vm.getRecordedLogs()[0].data,
@@ -115,37 +159,6 @@ contract FairProvableTest is JudgedTest {
         _claim(spec, workers[1], 0, 1);
         _release(spec, workers[1], 0, 1);
         assertEq(Timestamp.unwrap(market.batch(id, 0).fillDeadline), vm.getBlockTimestamp() + 1, "as it was");
-    }
-
-    // ------------------------------------------------------------------ disabled resolvers
-
-    function test_provable_aDisabledResolverPenalisesNobody() public {
-        _start(1, IMarketTypes.NoQuorum.Refund);
-        _claim(spec, workers[0], 0, 0);
-        _claim(spec, workers[1], 1, 0);
-        market.voidResolver(JUDGE);
-        _release(spec, workers[1], 1, 0);
-        _pass(601);
-        _expire(spec, 0, 0);
-        assertEq(_stake(0) + _stake(1), (2 * STAKE) / UNIT, "nothing");
-    }
-
-    /// @dev What could have been paid before the resolver was disabled still is; what could not goes back.
-    function test_provable_aDisabledResolverTakesNothingThatWasDue() public {
-        _start(1, IMarketTypes.NoQuorum.Refund);
-        _result(0, 0, A);
-        _show(0, A);
-        uint256 snapshot = vm.snapshotState();
-        _pass(1_000);
-        market.voidResolver(JUDGE);
-        assertGt(_settledFor(0), 0, "due");
-        vm.revertToState(snapshot);
-        _pass(999);
-        market.voidResolver(JUDGE);
-        _pass(10);
-        assertEq(_settledFor(0), 0, "not due");
-        _expectStatus(id, 0, IMarketTypes.BatchStatus.Refunded);
-        assertEq(_stake(0), STAKE / UNIT, "the bond is back");
     }
 }
 

@@ -40,7 +40,7 @@ contract FairVotesTest is VotesTest {
         _requireRoot(ROOT);
         assertEq(_earned(0, before[0]), (PRICE * 97) / 100, "in full");
         assertEq(_earned(2, before[1]), (PRICE * 97) / 100, "the spare one too");
-        assertEq(STAKE / UNIT - _stakeOf(1), PRICE / UNIT, "whoever lied pays the price of the batch");
+        assertEq(STAKE / UNIT - _stakeOf(1), 10.1e6, "whoever lied pays the price that it asked for");
     }
 
     /// @dev The third slot stood empty: once something can be seen it cannot be taken.
@@ -64,7 +64,66 @@ contract FairVotesTest is VotesTest {
         _expectStatus(id, 0, IMarketTypes.BatchStatus.Refunded);
         _expect(abi.encodeWithSelector(IMarketTypes.BatchNotOpen.selector, id, 0, IMarketTypes.BatchStatus.Refunded));
         _claim(spec, workers[3], 0, 0);
-        for (uint256 i = 0; i < 3; i++) assertEq(_stakeOf(i), STAKE / UNIT, "nobody is right or wrong");
+    }
+
+    // ------------------------------------------------------------------ reading what is shown
+
+    /// @dev Worker 0 computes; the other two are the requester's, and say that no steps were taken.
+    /// @return cost What requester and these two have less afterwards.
+    function _spoilWith(bytes32 first, bytes32 second) private returns (uint256 cost) {
+        _claimAndCommit(spec, workers[0], 0, 0, ROOT, STEPS);
+        _claimAndCommit(spec, workers[1], 0, 1, first, 0);
+        _claimAndCommit(spec, workers[2], 0, 2, second, 0);
+        _reveal(spec, 0, 0, ROOT, STEPS);
+        _reveal(spec, 0, 1, first, 0);
+        _reveal(spec, 0, 2, second, 0);
+        _pass(60);
+        _settle(spec, 0, false);
+        cost = spec.budget - market.job(id).free;
+        assertEq(cost, market.fees() + market.credit(workers[1]) + market.credit(workers[2]), "nothing is lost");
+        for (uint256 i = 1; i < 3; i++) cost = cost + STAKE - _stakeOf(i) * UNIT - market.credit(workers[i]);
+    }
+
+    /// @dev The requester chooses the bond, so what its workers lose does not count.
+    function test_votes_spoilingTheQuorumSavesTheRequesterNothing() public {
+        spec = _spec(2, 3);
+        spec.bond = 0.01e18;
+        id = _post(spec);
+        assertEq(_spoilWith(LIE, 0), (2 * PRICE * 102) / 100 + 2 * spec.bond, "a quorum's price, and the bonds");
+        _expectStatus(id, 0, IMarketTypes.BatchStatus.Refunded);
+    }
+
+    /// @dev A quorum of its own pays the requester back, but not for the one result that was computed.
+    function test_votes_outvotingAResultDoesNotMakeItFree() public {
+        _start(2, 3, IMarketTypes.NoQuorum.Refund);
+        assertGt(_spoilWith(LIE, LIE), (PRICE * 102) / 100, "more than a job for one worker");
+    }
+
+    /// @dev Few steps do not make spoiling cheap, and many make it dear.
+    function testFuzz_votes_whoSpoilsLosesThePriceOfTheDearestResult(uint64 steps, bool isEmpty) public {
+        steps = uint64(bound(steps, 0, 2 * MOST));
+        bytes32 root = isEmpty ? bytes32(0) : LIE;
+        _start(2, 2, IMarketTypes.NoQuorum.Refund);
+        _claimAndCommit(spec, workers[0], 0, 0, ROOT, STEPS);
+        _claimAndCommit(spec, workers[1], 0, 1, root, steps);
+        _reveal(spec, 0, 0, ROOT, STEPS);
+        _reveal(spec, 0, 1, root, steps);
+        _pass(60);
+        _settle(spec, 0, false);
+        uint256 price = isEmpty || steps < STEPS || steps > MOST ? PRICE : 0.1e18 + uint256(steps) * 1e9;
+        assertEq(STAKE / UNIT - _stakeOf(1), price / UNIT, "the spoiler");
+        assertEq(spec.budget - market.job(id).free, (2 * price * 102) / 100, "the requester");
+    }
+
+    /// @dev Where there is nothing to read the requester pays nothing.
+    function test_votes_whatCannotBeAResultCostsItsMakersAlone() public {
+        _start(2, 2, IMarketTypes.NoQuorum.Refund);
+        for (uint8 i = 0; i < 2; i++) _claimAndCommit(spec, workers[i], 0, i, 0, 0);
+        for (uint8 i = 0; i < 2; i++) _reveal(spec, 0, i, 0, 0);
+        _pass(60);
+        _settle(spec, 0, false);
+        assertEq(market.job(id).free, spec.budget, "all is free");
+        assertEq(STAKE / UNIT - _stakeOf(0), 10.1e6, "the price at the limit");
     }
 
     // ------------------------------------------------------------------ being silent
@@ -114,7 +173,7 @@ contract FairVotesTest is VotesTest {
         _pass(60);
         _settle(spec, 0, true);
         _expectStatus(id, 0, IMarketTypes.BatchStatus.Refunded);
-        assertEq(_stakeOf(0), STAKE / UNIT, "nothing");
+        assertEq(STAKE / UNIT - _stakeOf(0), PRICE / UNIT, "as anybody without a quorum");
     }
 
     // ------------------------------------------------------------------ being alone

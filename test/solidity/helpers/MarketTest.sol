@@ -274,6 +274,21 @@ abstract contract MarketTest is OperatorTest {
         market.settle(spec, batches, payOut);
     }
 
+    /// @dev A resolver is void from now on: it was closed as long ago as that takes.
+    function _dismiss(address resolver) internal {
+        uint256 now_ = vm.getBlockTimestamp();
+        vm.warp(now_ - market.RESOLVER_NOTICE());
+        market.voidResolver(resolver);
+        vm.warp(now_);
+        market.dismissResolver(resolver);
+    }
+
+    function _overturn(uint256 quarantineId) internal {
+        uint256[] memory ids = new uint256[](1);
+        ids[0] = quarantineId;
+        market.overturn(ids);
+    }
+
     function _nextTurn(JobId id, uint64 batch, uint8 slot) internal view returns (uint8) {
         (IMarketTypes.Assignment memory current, ) = market.assignment(id, batch, slot);
         return current.status == IMarketTypes.AssignmentStatus.None ? 0 : current.turn + 1;

@@ -26,7 +26,7 @@ contract BatchesTest is Test {
         batch.heldFor = times[3];
         batch.seed = times[4];
         batch.status = small[0] % 4;
-        batch.audited = small[0] >> 7;
+        batch.audited = small[0] >> 6;
         batch.committed = small[1];
         batch.round = small[2];
         batch.open(1 + (small[3] % 16), 1 + (small[2] % 16));

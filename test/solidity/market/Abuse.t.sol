@@ -163,7 +163,7 @@ contract AbuseTest is JudgedTest {
 
     // ------------------------------------------------------------------ quarantine
 
-    /// @dev Under a void resolver a slash comes back as long as it was not burned; who is first decides, once.
+    /// @dev A slash that was overturned comes back as long as it was not burned; who is first decides, once.
     function test_quarantine_restoreAndBurnAreOnceAndExclusive() public {
         _start(2, IMarketTypes.NoQuorum.Refund);
         _result(0, 0, A);
@@ -177,6 +177,8 @@ contract AbuseTest is JudgedTest {
         vm.expectRevert(abi.encodeWithSelector(IMarketTypes.SlashNotRestorable.selector, 1, JUDGE));
         market.restore(1);
         market.voidResolver(JUDGE);
+        _overturn(1);
+        _overturn(2);
         _pass(14 days);
         // Both can be had now.
         vm.prank(STRANGER);
@@ -207,5 +209,7 @@ contract AbuseTest is JudgedTest {
         market.voidResolver(JUDGE);
         vm.expectRevert(abi.encodeWithSelector(IMarketTypes.SlashNotRestorable.selector, 1, address(market)));
         market.restore(1);
+        vm.expectRevert(abi.encodeWithSelector(IMarketTypes.SlashNotRestorable.selector, 1, address(market)));
+        _overturn(1);
     }
 }

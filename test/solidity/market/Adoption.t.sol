@@ -140,7 +140,7 @@ contract AdoptionTest is DisputeTest {
         _optInToo(workers[1]);
         _revealed(workers[1], 0, POSITION, TURN);
         _challenge(POSITION, WATCHER);
-        market.voidResolver(address(first));
+        _dismiss(address(first));
 
         _under(first);
         uint256 coins = WATCHER.balance + first.credit(WATCHER);

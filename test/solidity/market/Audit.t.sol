@@ -369,7 +369,7 @@ contract AuditTest is JudgedTest {
             if (stage > 0) _draw(id, 0, true);
             if (stage > 1) _claim(spec, workers[2 * stage + 1], 0, 1);
         }
-        market.voidResolver(JUDGE);
+        _dismiss(JUDGE);
         for (uint256 stage = 0; stage < 3; stage++) {
             spec.salt = bytes32(stage);
             id = market.jobIdOf(spec);

@@ -263,7 +263,8 @@ contract ProvableTest is JudgedTest {
 
     // ------------------------------------------------------------------ disabled resolvers
 
-    /// @dev Results that differ, or are contested, were not due: whoever is right cannot be told any more.
+    /// @dev Results that differ, or are contested, were not due: whoever is right cannot be told any more,
+    /// so all are paid and none is accepted.
     function test_settle_whatADisabledResolverLeavesUndecided() public {
         for (uint256 i = 0; i < 2; i++) {
             spec = _provable(2);
@@ -276,13 +277,14 @@ contract ProvableTest is JudgedTest {
             if (i == 0) _contest(0, 0);
         }
         _pass(1_000);
-        market.voidResolver(JUDGE);
+        _dismiss(JUDGE);
         for (uint256 i = 0; i < 2; i++) {
             spec.salt = bytes32(i);
             id = market.jobIdOf(spec);
             _settle(spec, 0, true);
             _expectStatus(id, 0, IMarketTypes.BatchStatus.Refunded);
-            assertEq(market.job(id).free, spec.budget, "all is free");
+            assertEq(market.job(id).reserved, 0, "nothing is reserved");
+            for (uint8 slot = 0; slot < 2; slot++) _expectSlot(id, 0, slot, IMarketTypes.AssignmentStatus.Paid);
         }
         for (uint256 i = 0; i < 4; i++) {
             assertEq(registry.account(workers[i]).stake, STAKE / UNIT, "nothing lost");

@@ -58,7 +58,7 @@ contract QuorumTest is VotesTest {
         assertEq(_reserved(workers[0]), 0, "the bond is back");
     }
 
-    function test_settle_noQuorumRefunds() public {
+    function test_settle_noQuorumCostsEverybody() public {
         _start(2, 3, IMarketTypes.NoQuorum.Refund);
         _commitAll(0, _roots("ABC"));
         _revealAll(0, _roots("ABC"));
@@ -66,15 +66,15 @@ contract QuorumTest is VotesTest {
         _settle(spec, 0, false);
         _pass(60);
         vm.expectEmit(true, true, true, true, address(market));
-        emit IMarketTypes.BatchRefunded(id, 0, 0);
+        emit IMarketTypes.BatchRefunded(id, 0, (2 * PRICE * 102) / 100);
         _settle(spec, 0, false);
         for (uint8 i = 0; i < 3; i++) {
             _expectSlot(id, 0, i, IMarketTypes.AssignmentStatus.Released);
-            assertEq(_stakeOf(i), STAKE / UNIT, "nothing lost");
+            assertEq(STAKE / UNIT - _stakeOf(i), PRICE / UNIT, "the price");
             assertEq(_reserved(workers[i]), 0, "the bond is back");
             assertEq(market.credit(workers[i]), 0, "nothing earned");
         }
-        assertEq(market.job(id).free, spec.budget, "all free");
+        assertEq(market.job(id).free + market.fees(), spec.budget, "free, or a fee");
         assertEq(ResultRoot.unwrap(market.resultRoot(id, 0)), 0, "no result");
     }
 
@@ -85,7 +85,7 @@ contract QuorumTest is VotesTest {
         _pass(1_000);
         _decide(_roots("AAB"));
         _expectStatus(id, 0, IMarketTypes.BatchStatus.Refunded);
-        assertEq(_stakeOf(2), STAKE / UNIT, "nobody is wrong");
+        assertEq(_stakeOf(0), _stakeOf(2), "nobody is more wrong than another");
     }
 
     // ------------------------------------------------------------------ silence
@@ -122,8 +122,8 @@ contract QuorumTest is VotesTest {
         assertEq(ResultRoot.unwrap(market.resultRoot(id, 0)), _roots("A")[0], "result");
         for (uint256 i = 0; i < 2; i++) assertEq(market.credit(workers[i]), (PRICE * 97) / 100, "pay");
         assertEq(STAKE / UNIT - _stakeOf(2), PRICE / UNIT, "outvoted");
-        uint256 paid = 2 * PRICE + (2 * PRICE * 2) / 100;
-        assertEq(market.job(id).free, spec.budget - paid, "two are paid for");
+        uint256 paid = 3 * PRICE + (3 * PRICE * 2) / 100;
+        assertEq(market.job(id).free, spec.budget - paid, "three were shown");
     }
 
     /// @dev Nobody shows anything: nothing is public, so the batch is there for others.

@@ -74,7 +74,7 @@ contract SettleTest is VotesTest {
         _expectSlot(id, 0, 0, IMarketTypes.AssignmentStatus.Released);
         assertEq(market.credit(workers[0]), 0, "no pay");
         assertEq(market.job(id).free, spec.budget, "all free");
-        assertEq(_stakeOf(0), STAKE / UNIT, "no loss");
+        assertEq(STAKE / UNIT - _stakeOf(0), 10.1e6, "the price at the limit");
     }
 
     function test_settle_stepsAtTheLimit() public {

@@ -8,12 +8,15 @@ import {
   getChainParameters,
   getCredit,
   getOwnerOf,
+  getResolverClosed,
   getTerms,
   type JobSpec,
+  readContract,
   type Terms,
 } from "@conun/sdk";
 import { termsFor } from "@conun/sdk/protocol";
 import { remembered } from "../remembered.ts";
+import type { Stop } from "../strategy/price.ts";
 import type { Self } from "../strategy/view.ts";
 import { isDisabled, scopeOf } from "./resolvers.ts";
 
@@ -30,7 +33,9 @@ export interface AccountState {
   readonly owner: Address | undefined;
   /** By market or resolver, in lower case; what nothing is allocated for is absent. */
   readonly allocations: ReadonlyMap<string, Allocation>;
-  /** Resolvers that are disabled, in lower case. */
+  /** Resolvers that get no new work, in lower case. */
+  readonly closed: ReadonlySet<string>;
+  /** Those of them that judge nothing any more. */
   readonly disabled: ReadonlySet<string>;
   /** Balance for gas. */
   readonly gas: bigint;
@@ -38,7 +43,14 @@ export interface AccountState {
   readonly credit: bigint;
 }
 
-const NOTHING: AccountState = { owner: undefined, allocations: new Map(), disabled: new Set(), gas: 0n, credit: 0n };
+const NOTHING: AccountState = {
+  owner: undefined,
+  allocations: new Map(),
+  closed: new Set(),
+  disabled: new Set(),
+  gas: 0n,
+  credit: 0n,
+};
 
 /** Reads the operator's account, and keeps what never changes. */
 export class Account {
@@ -47,6 +59,7 @@ export class Account {
   readonly #resolvers: readonly Address[];
   readonly #terms = new Map<number, Promise<Terms>>();
   readonly #parameters = new Map<"", Promise<ChainParameters>>();
+  readonly #stops = new Map<"", Promise<Stop | undefined>>();
   #state: AccountState = NOTHING;
 
   /** @param resolvers Those whose jobs the worker takes. */
@@ -66,6 +79,10 @@ export class Account {
     return this.#state.allocations.get(scopeOf(spec, this.#client.deployment.market).toLowerCase());
   }
 
+  isClosed({ resolver }: Pick<JobSpec, "resolver">): boolean {
+    return this.#state.closed.has(resolver.toLowerCase());
+  }
+
   isDisabled({ resolver }: Pick<JobSpec, "resolver">): boolean {
     return this.#state.disabled.has(resolver.toLowerCase());
   }
@@ -83,13 +100,14 @@ export class Account {
   async refresh(signal: AbortSignal): Promise<AccountState> {
     const client = this.#client;
     const operator = this.operator;
-    const [gas, owner, disabled] = await Promise.all([
+    this.#stops.clear();
+    const [gas, owner, resolvers] = await Promise.all([
       client.provider.getBalance(operator),
       getOwnerOf(client, { operator, signal }),
-      this.#readDisabled(signal),
+      this.#readResolvers(signal),
     ]);
     if (owner === undefined) {
-      this.#state = { ...NOTHING, disabled, gas };
+      this.#state = { ...NOTHING, ...resolvers, gas };
       return this.#state;
     }
     const scopes = [client.deployment.market, ...this.#resolvers];
@@ -99,7 +117,7 @@ export class Account {
     ]);
     const allocations = new Map<string, Allocation>();
     for (const [i, one] of allotted.entries()) if (one) allocations.set((scopes[i] as Address).toLowerCase(), one);
-    this.#state = { owner, allocations, disabled, gas, credit };
+    this.#state = { owner, allocations, ...resolvers, gas, credit };
     return this.#state;
   }
 
@@ -121,6 +139,17 @@ export class Account {
     return remembered(this.#parameters, "", () => getChainParameters(this.#client, {}));
   }
 
+  /** The guardian's stop, in which prices rest; undefined where there was none, or they do not. */
+  stop(): Promise<Stop | undefined> {
+    return remembered(this.#stops, "", async () => {
+      const client = this.#client;
+      if (client.deployment.voidsAtOnce) return undefined;
+      const until = Number(await readContract(client, "market", "claimsStoppedUntil", []));
+      if (until === 0) return undefined;
+      return { from: Number(await readContract(client, "market", "claimsStoppedAt", [])), until };
+    });
+  }
+
   async terms(spec: Pick<JobSpec, "terms" | "project">): Promise<Terms> {
     const { terms: number } = spec;
     return termsFor(spec, await remembered(this.#terms, number, () => getTerms(this.#client, { number })));
@@ -140,8 +169,15 @@ export class Account {
     return { self, units, reservedUnits: reserved };
   }
 
-  async #readDisabled(signal: AbortSignal): Promise<ReadonlySet<string>> {
-    const found = await Promise.all(this.#resolvers.map((resolver) => isDisabled(this.#client, resolver, signal)));
-    return new Set(this.#resolvers.filter((_, i) => found[i]).map((resolver) => resolver.toLowerCase()));
+  async #readResolvers(signal: AbortSignal): Promise<Pick<AccountState, "closed" | "disabled">> {
+    const client = this.#client;
+    const [closed, disabled] = [new Set<string>(), new Set<string>()];
+    const read = async (resolver: Address): Promise<void> => {
+      if (!(await getResolverClosed(client, { resolver, signal }))) return;
+      closed.add(resolver.toLowerCase());
+      if (await isDisabled(client, resolver, signal)) disabled.add(resolver.toLowerCase());
+    };
+    await Promise.all(this.#resolvers.map(read));
+    return { closed, disabled };
   }
 }

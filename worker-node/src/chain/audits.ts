@@ -8,7 +8,7 @@ import {
   type JobId,
   sameAddress,
 } from "@conun/sdk";
-import { fillEnd, isAudited, isBarred, isFilled, isHeld, lotteryEnd, mayBeDrawn } from "@conun/sdk/protocol";
+import { auditEnd, fillEnd, isAudited, isBarred, isFilled, isHeld, lotteryEnd, mayBeDrawn } from "@conun/sdk/protocol";
 import type { BatchView, JobView, Self } from "../strategy/view.ts";
 import type { Account } from "./account.ts";
 import type { ChainClock } from "./clock.ts";
@@ -25,6 +25,8 @@ interface Answer {
   readonly until: number;
   /** Block from which on the owner may claim; infinite where nothing is to be audited, or not yet. */
   readonly from: number;
+  /** Whether a slot stayed empty, and somebody has to begin the lottery for its audit. */
+  readonly isUnbegun?: boolean;
 }
 
 /** A batch that somebody has committed to. */
@@ -60,6 +62,12 @@ export class Audits {
       if ((await this.#opensAt(job, batch, self, signal)) <= block) open.add(batch.batch);
     }
     return open;
+  }
+
+  /** Batches that {@link open} has found to wait for the beginning of their lottery. */
+  unbegun({ id, batches }: JobView): readonly bigint[] {
+    const waits = ([batch, answer]: [bigint, Answer]) => answer.isUnbegun && answer.block === batches.get(batch)?.block;
+    return [...(this.#answers.get(id) ?? [])].filter(waits).map(([batch]) => batch);
   }
 
   /** Whether a slot may open to the owner with one of the blocks after this one. */
@@ -106,7 +114,7 @@ export class Audits {
     batch: Seeded,
     { owner }: Self,
     signal: AbortSignal,
-  ): Promise<Pick<Answer, "from" | "until">> {
+  ): Promise<Omit<Answer, "block">> {
     const client = this.#client;
     const jobId = id as JobId;
     const at = { jobId, batch: batch.batch, signal };
@@ -119,6 +127,12 @@ export class Audits {
     if (!isAudited(audit, jobId, batch.batch, batch.seed.hash)) return { from: NEVER, until };
     const { may, atAge } = await getDrawn(client, { spec, batch: batch.batch, slot: batch.slots, owner, signal });
     if (may) return { from: 0, until };
+    if (batch.committed !== batch.slots && !client.deployment.voidsAtOnce) {
+      // The log does not say when its lottery was begun. That lasts minutes, and few batches have one: each block is asked.
+      if (batch.seed.isNew) return { from: NEVER, until: now + 1 };
+      const end = Math.min(auditEnd(batch, times, parameters), lotteryEnd(fillEnd(batch, times, parameters)));
+      return { from: NEVER, until: end, isUnbegun: true };
+    }
     const tick = await this.#seeds.tick();
     if (tick === undefined) return { from: batch.seed.block + Number(atAge), until };
     // The seed ages by the clock, from the last commitment on: that is not before this time.

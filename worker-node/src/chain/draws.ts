@@ -34,10 +34,16 @@ export class Draws extends Component<DrawsParts> {
 
   /** What is open to the operator in a job as of the newest block. */
   async chances(job: JobView, self: Self): Promise<Chances> {
-    const { clock, follower, signal } = this.parts;
+    const { account, clock, follower, signal } = this.parts;
     const { block } = follower.state;
     const drawn = await this.#lotteries.drawn(job, self, block, signal);
-    return { drawn, audits: await this.#audits.open(job, self, block, signal), now: clock.now() };
+    const audits = await this.#audits.open(job, self, block, signal);
+    return { drawn, audits, isResolverClosed: account.isClosed(job.spec), now: clock.now() };
+  }
+
+  /** Batches whose audit nobody is drawn for until somebody begins its lottery, as far as {@link chances} has found. */
+  unbegun(job: JobView): readonly bigint[] {
+    return this.#audits.unbegun(job);
   }
 
   /** The seed of a job's lottery, as far as {@link chances} has read it. */
@@ -47,7 +53,9 @@ export class Draws extends Component<DrawsParts> {
 
   /** What may be open to it at best. No request is made. */
   prospects(job: JobView, self: Self): Chances {
-    return { audits: this.#audits.candidates(job, self), now: this.parts.clock.now() };
+    const { account, clock } = this.parts;
+    const audits = this.#audits.candidates(job, self);
+    return { audits, isResolverClosed: account.isClosed(job.spec), now: clock.now() };
   }
 
   /** Whether the slot of an audit may open to the operator with one of the next blocks. */

@@ -218,7 +218,8 @@ export class MarketView {
     const state = reduceBatch(job.spec, before, event);
     // Whoever audits is not audited.
     const draws = event.name === "ResultCommitted" && !isAuditSlot(job.spec, event.slot);
-    const seed = draws ? { block: log.blockNumber, hash: log.blockHash } : before.seed;
+    const here = { block: log.blockNumber, hash: log.blockHash };
+    const seed = event.name === "AuditLotteryBegun" ? { ...here, isNew: true as const } : draws ? here : before.seed;
     const batch = { ...state, seed, block: log.blockNumber };
     job.batches.set(index, batch);
     this.#own(job, batch);

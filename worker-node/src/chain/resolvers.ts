@@ -22,7 +22,7 @@ export function resolversOf(accepted: readonly string[] | undefined, deployment:
   return own === undefined ? [] : [own];
 }
 
-/** Whether a resolver judges nothing any more: its open batches are given back by `settle`. */
+/** Whether a resolver judges nothing any more: its open batches are ended by `settle`. */
 export async function isDisabled(client: Client, resolver: Address, signal?: AbortSignal): Promise<boolean> {
   return (await getResolverStatus(client, { resolver, signal })) === "void";
 }

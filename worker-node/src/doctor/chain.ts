@@ -8,6 +8,7 @@ import {
   getAllotmentOf,
   getChainParameters,
   getOwnerOf,
+  getResolverClosed,
   getTerms,
   getTotalStake,
   type Hex,
@@ -17,7 +18,7 @@ import {
 import type { NetworkDefinition } from "@conun/sdk/node";
 import { isDevelopmentKey } from "@conun/sdk/node";
 import { LACKS_LOGS } from "../chain/endpoint-log.ts";
-import { isDisabled, resolversOf } from "../chain/resolvers.ts";
+import { resolversOf } from "../chain/resolvers.ts";
 import { withClient } from "../cli/network.ts";
 import { hasOperator, operatorAddress } from "../commands/operator.ts";
 import { type Scope, scopesOf } from "../commands/stake-allocation.ts";
@@ -153,7 +154,7 @@ async function disputes(
   const resolvers = resolversOf(config.accept.resolvers, client.deployment);
   const [resolver] = resolvers;
   if (resolver === undefined) return [];
-  const disabled = await Promise.all(resolvers.map((one) => isDisabled(client, one, signal)));
+  const disabled = await Promise.all(resolvers.map((one) => getResolverClosed(client, { resolver: one, signal })));
   const found = resolvers.filter((_, i) => disabled[i]);
   const gone = found.map((one) =>
     warn("disputes", `the contract ${one} is disabled`, "Its jobs are not taken; take it off `accept.resolvers`."),

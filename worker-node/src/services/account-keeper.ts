@@ -10,6 +10,7 @@ import type { Service, Shared } from "./service.ts";
 const ACCOUNT_MS = 10_000;
 /** Milliseconds between two looks at the coins of who has too few, or plays. */
 const SHORT_MS = 300_000;
+const DECISIONS = new Set<MarketEvent["name"]>(["ResolverClosed", "ResolverVoided", "ClaimsStopped"]);
 
 /** Reads the operator's account again when something happened to it, and from time to time. */
 export class AccountKeeper
@@ -24,7 +25,7 @@ export class AccountKeeper
   see(events: readonly MarketEvent[]): void {
     const { state } = this.parts.account;
     this.#changed ||= state.owner === undefined || events.some((event) => concerns(event, state));
-    if (events.some(({ name }) => name === "ResolverVoided")) this.takeUp();
+    if (events.some(({ name }) => DECISIONS.has(name))) this.takeUp();
   }
 
   /** Has all of it read with the next round: others changed it, or blocks were undone. */

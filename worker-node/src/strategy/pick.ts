@@ -42,6 +42,8 @@ export interface Chances {
   readonly worth?: (stepPrice: bigint) => boolean;
   /** Batches that the worker may audit now: the slot behind their last one is open to it. None if left out. */
   readonly audits?: ReadonlySet<bigint>;
+  /** Whether the job's resolver gets no new work. */
+  readonly isResolverClosed?: boolean;
 }
 
 /** What a worker looks for, and what it leaves out. */
@@ -109,10 +111,11 @@ export function freeSlot(
   view: BatchView | undefined,
   batch: bigint,
   self: Self,
-  { now, drawn = OPEN_LOTTERY, worth = () => true, audits = NO_AUDITS }: Chances,
+  { now, drawn = OPEN_LOTTERY, worth = () => true, audits = NO_AUDITS, isResolverClosed = false }: Chances,
 ): Pick | RefusalReason {
   const reason = unfit(job, view, self, now);
   if (reason !== undefined) return reason;
+  if (isResolverClosed && (view?.committed ?? 0) === 0) return "resolver-void";
   if (view !== undefined && audits.has(batch) && worth(job.spec.maxStepPrice)) {
     const turn = nextAttempt(view, view.slots, now);
     if (turn !== undefined) return { batch, slot: view.slots, turn };

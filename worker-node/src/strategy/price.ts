@@ -1,9 +1,16 @@
 import type { JobSpec } from "@conun/sdk";
 
-/** Wei for 10^9 steps that a batch pays if it is first claimed at `now`: what `stepPriceAt` of the market says. */
-export function stepPriceAt(spec: JobSpec, postedAt: number, now: number): bigint {
+/** The time in which the guardian lets nobody begin a batch. Unix seconds. */
+export interface Stop {
+  readonly from: number;
+  readonly until: number;
+}
+
+/** Wei for 10^9 steps that a batch pays if it is first claimed at `now`. The ramp rests during a stop. */
+export function stepPriceAt(spec: JobSpec, postedAt: number, now: number, stop?: Stop): bigint {
   const { minStepPrice, maxStepPrice, rampSeconds } = spec;
-  const elapsed = Math.max(0, now - postedAt);
+  const rested = stop === undefined ? 0 : Math.max(0, Math.min(now, stop.until) - Math.max(postedAt, stop.from));
+  const elapsed = Math.max(0, now - postedAt - rested);
   if (elapsed >= rampSeconds) return maxStepPrice;
   return minStepPrice + ((maxStepPrice - minStepPrice) * BigInt(elapsed)) / BigInt(rampSeconds);
 }

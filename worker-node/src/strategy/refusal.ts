@@ -11,7 +11,7 @@ export const REFUSALS = {
     "Its batches have no slot to spare: a single false result voids one, and nobody is paid. " +
     "You take such jobs with `accept.without_spare`.",
   "resolver-not-accepted": "Its results are judged by a contract that you do not accept (`accept.resolvers`).",
-  "resolver-void": "The contract that judges its results is disabled: nothing of it can be claimed any more.",
+  "resolver-void": "The contract that judges its results is disabled: no batch of it is begun any more.",
   "window-too-long": "The bond would be bound for longer than `accept.max_window_hours`.",
   "no-resolver-stake":
     "The operator has no allocation of stake for the contract that judges the job. The owner gives it one with " +

@@ -4,8 +4,11 @@ import type { Address, BatchState, Hex, JobSpec } from "@conun/sdk";
 export interface BatchView extends BatchState {
   /** Block of the last event. */
   readonly block: number;
-  /** The block of its last commitment, whose hash draws its audit; undefined while nobody has committed. */
-  readonly seed: { readonly block: number; readonly hash: Hex } | undefined;
+  /**
+   * The block whose hash draws its audit: that of its last commitment, or, where `isNew`, that in which the lottery beside an empty
+   * slot was begun. Undefined while nobody has committed.
+   */
+  readonly seed: { readonly block: number; readonly hash: Hex; readonly isNew?: true } | undefined;
 }
 
 /** A job, as the chain's events tell it. */

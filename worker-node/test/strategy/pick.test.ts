@@ -59,6 +59,12 @@ describe("picking batches", () => {
     }
   });
 
+  it("begins nothing under a closed resolver, and fills what somebody has committed to", () => {
+    const [job, chances] = [jobOf(), { now: NOW, isResolverClosed: true }];
+    expect(freeSlot(job, undefined, 0n, SELF, chances)).to.equal("resolver-void");
+    expect(freeSlot(job, batchOf([assignmentOf()], { committed: 1 }), 0n, SELF, chances)).to.have.property("slot");
+  });
+
   it("audits first, behind the last slot, at the highest price", () => {
     const spec = { resolver: account(5), replicas: 1, minStepPrice: 1n, maxStepPrice: 9n };
     const drawn = batchOf([assignmentOf()], { batch: 7n, slots: 1, stepPrice: 1n });

@@ -102,6 +102,9 @@ describe("policy", () => {
       200n,
       200n,
     ]);
+    const stop = { from: 1_010, until: 2_000 };
+    expect([1_005, 1_500, 2_015].map((time) => stepPriceAt(spec, 1_000, time, stop))).to.deep.equal([110n, 120n, 150n]);
+    expect([1_500, 3_000].map((postedAt) => stepPriceAt(spec, postedAt, 2_005, stop))).to.deep.equal([110n, 100n]);
     expect(stepPriceAt(specOf({ rampSeconds: 0 }), 1_000, 1_000)).to.equal(con("1"));
   });
 });

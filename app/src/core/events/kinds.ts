@@ -4,6 +4,7 @@ export const KINDS = {
   results: [
     ...["BatchClaimed", "ResultCommitted", "ResultRevealed", "OutputsAnnounced", "AssignmentPaid", "BatchSettled"],
     ...["BatchRefunded", "BatchReopened", "AssignmentReleased", "AssignmentExpired", "AuditOpened", "ReplicaAdded"],
+    "AuditLotteryBegun",
   ],
   disputes: [
     ...["AssignmentRefuted", "ResultContested", "ContestEnded", "PositionChallenged", "PositionOpened"],
@@ -33,6 +34,7 @@ export const KINDS = {
     ...["ProposalCanceled", "Vetoed", "DelegateChanged", "DelegateVotesChanged", "CallScheduled", "CallExecuted"],
     ...["CallSalt", "Cancelled", "ProjectRegistered", "ProjectApproved", "ProjectSuspended", "ProjectEnded"],
     ...["MemberSet", "WeightsSet", "TermsSet", "FeeReceiverSet", "ResolverAdded", "ResolverVoided", "ClaimsStopped"],
+    ...["ResolverClosed", "SlashOverturned"],
     ...["ResearchShareSet", "Connected", "HighestStepPriceSet", "ListingSet", "SignerSet", "VotingDelaySet"],
     ...["VotingPeriodSet", "ProposalThresholdSet", "QuorumNumeratorUpdated", "LateQuorumVoteExtensionSet"],
     ...["TimelockChange", "MinDelayChange", "RoleGranted", "RoleRevoked", "RoleAdminChanged", "EIP712DomainChanged"],

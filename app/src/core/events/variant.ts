@@ -33,6 +33,7 @@ const field =
 /** What an event of one name can mean; the plain one is the empty text. */
 const VARIANTS: Readonly<Record<string, (event: Happening) => string>> = {
   CallbackNotified: (event) => (fieldOf(event, "success") === false ? "failed" : ""),
+  BatchRefunded: (event) => (BigInt(String(fieldOf(event, "paid"))) === 0n ? "" : "paid"),
   GameOver: field("ending"),
   DemandEnded: field("ending"),
   ChunkDemanded: field("kind"),

@@ -22,7 +22,9 @@ export const decisions = texts({
       "Whoever holds work up loses less of its pay for each day: {share next} in place of {share now}.",
     "market.setFeeReceiver": "Sends all fees to {who receiver}.",
     "market.addResolver": "Lets {who resolver} judge results of new jobs.",
-    "market.voidResolver": "Does not let {who resolver} judge results any more.",
+    "market.voidResolver": "Gives {who resolver} no new work. It still judges what was begun.",
+    "market.overturn": "Gives back deposits that a judge took wrongly.",
+    "market.dismissResolver": "Does not let {who resolver} judge results any more.",
 
     researchShare: "Gives research {share next} of all fees.",
     "researchShare.more":
@@ -98,7 +100,9 @@ export const decisions = texts({
     "expiryRate.less": "일을 붙들고 있을 때 하루마다 잃는 보수를 {share now}에서 {share next}로 줄입니다.",
     "market.setFeeReceiver": "모든 수수료를 {who receiver} 쪽으로 보냅니다.",
     "market.addResolver": "새 작업의 결과를 {who resolver} 쪽에서 판정할 수 있게 합니다.",
-    "market.voidResolver": "더는 {who resolver} 쪽에서 결과를 판정하지 못하게 합니다.",
+    "market.voidResolver": "{who resolver} 쪽에 새 일을 맡기지 않습니다. 이미 시작한 일은 계속 판정합니다.",
+    "market.overturn": "심판이 잘못 거둔 보증금을 돌려줍니다.",
+    "market.dismissResolver": "더는 {who resolver} 쪽에서 결과를 판정하지 못하게 합니다.",
 
     researchShare: "수수료의 {share next}를 연구에 씁니다.",
     "researchShare.more":

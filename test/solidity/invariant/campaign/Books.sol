@@ -49,7 +49,8 @@ abstract contract Books is Cast {
     struct BatchBook {
         IMarketTypes.Batch head;
         uint256 worst;
-        /// Since when somebody holds the batch, and how long others held it before and left no result.
+        /// Since when somebody holds the batch, and how long others held it before and left no result; both without
+        /// the seconds of the guardian's stop.
         uint32 heldSince;
         uint32 rested;
         uint32 firstCommitAt;
@@ -61,6 +62,8 @@ abstract contract Books is Cast {
         /// Number of the block whose hash decides on an audit, and when that was asked for; zero: none does.
         uint32 seed;
         uint32 seedAt;
+        /// Whether a slot stayed empty, and that seed was asked for afterwards.
+        bool offered;
     }
 
     struct AllotmentBook {
@@ -192,8 +195,11 @@ abstract contract Books is Cast {
     IMarketTypes.Terms internal terms;
     uint32 internal termsNumber;
     address internal feeReceiver;
+    /// @dev Since when a resolver gets no new work; zero: it does.
+    uint256[3] internal closedSince;
     bool[3] internal isVoid;
     uint256[3] internal voidSince;
+    uint256 internal stoppedSince;
     uint256 internal stoppedUntil;
 
     /// @dev Nobody does its best any more.

@@ -12,6 +12,13 @@ abstract contract Clocks is Tallies {
         return (_tasks(job, batch) * job.spec.limits.steps) / 20e6;
     }
 
+    /// @dev Now, less the seconds since a job's posting in which the guardian let nobody begin a batch.
+    function _rampTime(JobBook storage job) internal view returns (uint32) {
+        uint256 from = _max(stoppedSince, job.postedAt);
+        uint256 until = time < stoppedUntil ? time : stoppedUntil;
+        return uint32(until > from ? time - (until - from) : time);
+    }
+
     // ------------------------------------------------------------------ filling
 
     /// @dev The end of the time to fill, pending claims apart: all of it after the first commitment, and after a claim

@@ -71,7 +71,7 @@ abstract contract Draws is Clocks {
     // ------------------------------------------------------------------ lotteries
 
     /// @dev The lottery that decides who may take a slot: the number of its seed (zero: none is held), when that was
-    /// asked for, and since when stake counts.
+    /// asked for, and since when it runs.
     function _lotteryOf(
         uint256 job,
         uint256 batch,
@@ -82,22 +82,32 @@ abstract contract Draws is Clocks {
         if (!holdsLotteries) return (0, 0, 0);
         if (slot != place.head.slots || !_isAuditable(job, batch))
             return (book.closed ? 0 : book.postedIn, book.postedAt, book.postedAt);
-        bool full = place.head.committed == place.head.slots;
-        since = _fillDeadline(place, place.head.slots, place.head.committed) - (full ? 0 : FILL);
-        return (place.seed, place.seedAt, since);
+        return (place.seed, place.seedAt, _fillEnd(job, batch));
+    }
+
+    /// @dev Whether a slot is that of an audit beside an empty one: nobody is drawn before somebody asks for a new seed.
+    function _isBesideEmpty(uint256 job, uint256 batch, uint256 slot) internal view returns (bool) {
+        IMarketTypes.Batch storage head = batches[job][batch].head;
+        return holdsLotteries && slot == head.slots && head.committed != head.slots && _isAuditable(job, batch);
+    }
+
+    function _awaitsSeed(uint256 job, uint256 batch, uint256 slot) internal view returns (bool) {
+        return _isBesideEmpty(job, batch, slot) && !batches[job][batch].offered;
     }
 
     /// @dev Whether a lottery still decides who may take a slot.
     function _isLotteryOn(uint256 job, uint256 batch, uint256 slot) internal view returns (bool) {
         (uint256 number, , uint256 since) = _lotteryOf(job, batch, slot);
-        return number != 0 && time < since + 1 hours && height < number + LOTTERY_BLOCKS;
+        if (number == 0 || time >= since + 1 hours) return false;
+        return height < number + LOTTERY_BLOCKS || _awaitsSeed(job, batch, slot);
     }
 
     /// @dev Whether no lottery keeps an owner from taking a slot now.
     function _isDrawnNow(uint256 job, uint256 batch, uint256 slot, uint256 owner) internal view returns (bool may) {
         (uint256 number, uint256 seedAt, uint256 since) = _lotteryOf(job, batch, slot);
         may = !_isLotteryOn(job, batch, slot);
-        if (!may && height > number) {
+        if (_isBesideEmpty(job, batch, slot)) since = _max(since - FILL, time - 1 hours);
+        if (!may && height > number && !_awaitsSeed(job, batch, slot)) {
             bytes32 ticket = keccak256(abi.encode(blockhash(number), jobs[job].id, batch, slot, owners[owner]));
             may = uint256(ticket) >> 128 < _chanceOf(owner, seedAt, since, height - number);
         }

@@ -112,7 +112,8 @@ abstract contract Driving is Scheming {
 
     function _isEnded(uint256 job) private view returns (bool) {
         if (jobs[job].reserved != 0) return false;
-        if (time >= jobs[job].spec.postingDeadline || jobs[job].closed || isVoid[jobs[job].scope]) return true;
+        if (time >= jobs[job].spec.postingDeadline || jobs[job].closed || closedSince[jobs[job].scope] != 0)
+            return true;
         for (uint256 i = 0; i < jobs[job].batches; i++) {
             if (batches[job][i].head.status < IMarketTypes.BatchStatus.Settled) return false;
         }
@@ -222,7 +223,7 @@ abstract contract Driving is Scheming {
         } else if (dice < 55) {
             _setFeeReceiver();
         } else if (dice < 63) {
-            done = _voidResolver(1 + _below(2));
+            done = _chance(50) ? _voidResolver(1 + _below(2)) : _closeResolver(1 + _below(2), time);
         } else if (dice < 72) {
             done = _stopClaims();
         } else if (dice < 85) {

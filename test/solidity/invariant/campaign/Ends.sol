@@ -26,7 +26,8 @@ abstract contract Ends is Draws {
     /// @dev A batch while what became of it is booked.
     /// @param voided Whether its judge is void, and it was not due before.
     /// @param accepted The slot whose result is to be accepted, one more.
-    /// @param gross Wei that its workers were paid, fees included.
+    /// @param spoiled Wei for the dearest of votes that have no quorum; zero where none can be a result.
+    /// @param gross Wei that its results cost, the requester's fee apart.
     /// @param refuted Results that were refuted.
     /// @param committed Results that were committed to.
     struct Entry {
@@ -35,6 +36,7 @@ abstract contract Ends is Draws {
         Kind kind;
         bool voided;
         uint256 accepted;
+        uint256 spoiled;
         uint256 gross;
         uint256 refuted;
         uint256 committed;
@@ -57,7 +59,7 @@ abstract contract Ends is Draws {
         if (to == EXPIRED) _bookExpired(entry, job, book, id);
         else if (to == RELEASED) _bookReleased(entry, job, book, id, from);
         else if (to == PAID) _bookPaid(entry, job, s, id);
-        else if (job.scope == 0 && from == REVEALED) _bookOutvoted(entry, job, id);
+        else if (job.scope == 0 && from == REVEALED) _bookOutvoted(entry, job, s, id);
         else _bookRefuted(entry, job, s, from, id);
         book.contests = 0;
     }
@@ -69,11 +71,21 @@ abstract contract Ends is Draws {
         uint256 deadline = Timestamp.unwrap(book.current.deadline);
         _require(time > deadline, "nobody expires who has time");
         _leave(entry, deadline + FILL);
-        uint256 penalty = isVoid[job.scope] ? 0 : _expiry(job, entry.batch, job.spec.commitTimeout);
+        uint256 penalty = _isExcused(job, book) ? 0 : _expiry(job, entry.batch, job.spec.commitTimeout);
         _free(id, job.spec.bond / UNIT, penalty);
         _burn(penalty);
         barred[entry.job][entry.batch][allotments[id].owner] = true;
         _count(Count.Expired);
+    }
+
+    /// @dev Whoever claimed before its judge was closed leaves for nothing; so does anybody once it is void.
+    function _isExcused(JobBook storage job, SlotBook storage book) private view returns (bool) {
+        return isVoid[job.scope] || book.claimedAt <= closedSince[job.scope];
+    }
+
+    /// @dev What steps cost at the price of a batch.
+    function _priceIn(Entry memory entry, JobBook storage job, uint256 steps) internal view returns (uint256) {
+        return _price(job, entry.batch, steps, _stepPrice(job, Timestamp.unwrap(entry.before.firstClaimedAt)));
     }
 
     function _leave(Entry memory entry, uint256 until) private {
@@ -92,12 +104,17 @@ abstract contract Ends is Draws {
         if (entry.kind == Kind.Release) {
             uint256 held = time - book.claimedAt;
             _leave(entry, time + (held < FILL ? held : FILL));
-            if (!isVoid[job.scope]) penalty = _up(_expiry(job, entry.batch, held), 4);
+            if (!_isExcused(job, book)) penalty = _up(_expiry(job, entry.batch, held), 4);
         } else if (job.scope != 0 && !entry.voided) {
             // Results differ, and nobody has said which is wrong.
             penalty = _expiry(job, entry.batch, job.spec.commitTimeout);
             bool honest = _natureOf(allotments[id].owner) == Nature.Honest;
             _require(finale || from != REVEALED || !honest, "2: an honest result was public and is not paid");
+        } else if (job.scope == 0 && from == REVEALED) {
+            // Votes without a quorum.
+            uint256 limit = _tasks(job, entry.batch) * job.spec.limits.steps;
+            penalty = (entry.spoiled != 0 ? entry.spoiled : _priceIn(entry, job, limit)) / UNIT;
+            if (penalty > job.spec.bond / UNIT) penalty = job.spec.bond / UNIT;
         }
         _free(id, job.spec.bond / UNIT, penalty);
         _burn(penalty);
@@ -123,17 +140,20 @@ abstract contract Ends is Draws {
         _count(Count.Paid);
         if (job.scope == 0) return;
         records[owner][eras[owner]][time / 30 days] += fee;
-        _require(!entry.voided, "8: a void resolver's results are not paid");
-        _paidProvable(entry.job, entry.batch, s);
+        if (!entry.voided) _paidProvable(entry.job, entry.batch, s);
     }
 
     // ------------------------------------------------------------------ refuted
 
-    /// @dev Votes: whoever says something else than a quorum pays the price of the batch.
-    function _bookOutvoted(Entry memory entry, JobBook storage job, uint256 id) private {
+    /// @dev Votes: the requester pays the protocol for a result that is outvoted, and its maker loses as much, or the
+    /// price of the batch if that is more.
+    function _bookOutvoted(Entry memory entry, JobBook storage job, uint256 s, uint256 id) private {
+        uint256 own = _priceIn(entry, job, slots[entry.job][entry.batch][s].current.steps);
+        if (!_isPossible(entry.job, entry.batch, s)) own = 0;
+        entry.gross += own;
+        fees += own;
         uint256 steps = slots[entry.job][entry.batch][entry.accepted - 1].current.steps;
-        uint256 stepPrice = _stepPrice(job, Timestamp.unwrap(entry.before.firstClaimedAt));
-        uint256 lost = _price(job, entry.batch, steps, stepPrice) / UNIT;
+        uint256 lost = _max(own, _priceIn(entry, job, steps)) / UNIT;
         uint256 bond = job.spec.bond / UNIT;
         if (lost > bond) lost = bond;
         _free(id, bond, lost);

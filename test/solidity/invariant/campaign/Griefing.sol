@@ -67,7 +67,8 @@ abstract contract Griefing is Duties {
         } else if (which == 8) {
             if (quarantine.length == 0) return;
             uint256 number = _below(quarantine.length);
-            if (isVoid[quarantine[number].scope]) return;
+            // Slashes of a closed judge may be parts of one that was overturned.
+            if (closedSince[quarantine[number].scope] != 0) return;
             _refused(troll, address(market), 0, abi.encodeCall(market.restore, (number + 1)));
         } else {
             address payer = _chance(50) ? troll : FEES;

@@ -83,7 +83,7 @@ abstract contract Headers is Ends {
         uint256 from
     ) private view returns (uint256) {
         if (!_isHeld(from)) return from;
-        if (entry.voided) return RELEASED;
+        if (entry.voided) return from == REVEALED && _isPossible(entry.job, entry.batch, s) ? PAID : RELEASED;
         if (from == CLAIMED) return EXPIRED;
         if (from == COMMITTED) return _isLonely(entry, job) ? RELEASED : REFUTED;
         if (entry.before.status == OPEN_) return REVEALED;
@@ -117,7 +117,7 @@ abstract contract Headers is Ends {
         }
         if (!_holds(entry)) {
             (book.firstCommitAt, book.lastCommitAt) = (0, 0);
-            (book.auditUntil, book.seed) = (0, 0);
+            (book.auditUntil, book.seed, book.offered) = (0, 0, false);
         }
         book.head = z;
     }
@@ -181,14 +181,17 @@ abstract contract Headers is Ends {
         uint256 told = Timestamp.unwrap(entry.afterwards.firstClaimedAt);
         bool held = Timestamp.unwrap(entry.before.firstClaimedAt) != 0;
         if (!held && holds) {
-            (book.heldSince, book.worst) = (uint32(time), _worst(job, entry.batch));
+            (book.heldSince, book.worst) = (_rampTime(job), _worst(job, entry.batch));
             job.reserved += book.worst;
         }
         _require(told == (holds || ended ? book.heldSince - book.rested : 0), "4: holding a batch raises its price");
         if (held && !holds) {
             job.reserved -= book.worst;
-            if (!ended) book.rested += uint32(time) - book.heldSince;
+            if (!ended) book.rested += _rampTime(job) - book.heldSince;
         }
+        // Votes that were shown and found no quorum cost what one would have.
+        entry.gross += job.spec.replicas * entry.spoiled;
+        fees += job.spec.replicas * entry.spoiled;
         uint256 fee = _share(entry.gross, job.terms.requesterFee);
         _require(entry.gross + fee <= book.worst, "a batch cost more than it reserved");
         job.paid += entry.gross + fee;

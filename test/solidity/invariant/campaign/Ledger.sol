@@ -17,6 +17,8 @@ abstract contract Ledger is Headers {
             entry.voided = isVoid[job.scope] && !_wasDue(jobIndex, batchIndex);
             if (entry.before.status == IMarketTypes.BatchStatus.Revealed && !_hasImpossible(jobIndex, batchIndex))
                 entry.accepted = _accepted(jobIndex, batchIndex);
+            if (job.scope == 0 && entry.before.status == IMarketTypes.BatchStatus.Revealed && entry.accepted == 0)
+                entry.spoiled = _dearest(entry, job);
         }
         _bookSlots(entry, job);
         _bookBatch(entry, job);
@@ -61,6 +63,13 @@ abstract contract Ledger is Headers {
             a.turn == b.turn &&
             Timestamp.unwrap(a.deadline) == Timestamp.unwrap(b.deadline) &&
             a.steps == b.steps;
+    }
+
+    function _dearest(Entry memory entry, JobBook storage job) private view returns (uint256 price) {
+        for (uint256 s = 0; s < entry.before.slots; s++) {
+            if (_statusOf(entry.job, entry.batch, s) != REVEALED || !_isPossible(entry.job, entry.batch, s)) continue;
+            price = _max(price, _priceIn(entry, job, slots[entry.job][entry.batch][s].current.steps));
+        }
     }
 
     function _read(Entry memory entry, JobBook storage job) private view {

@@ -125,12 +125,15 @@ abstract contract Owning is Asking {
         return true;
     }
 
-    /// @dev What a void resolver slashed goes back.
+    /// @dev What a closed resolver slashed goes back, where governance says so.
     function _restore(uint256 number) internal returns (bool) {
         QuarantineBook storage book = quarantine[number];
-        if (book.ended || !isVoid[book.scope]) return false;
+        if (book.ended || closedSince[book.scope] == 0) return false;
+        uint256[] memory ids = new uint256[](1);
+        ids[0] = number + 1;
+        _require(_call(GOVERNOR, address(market), 0, abi.encodeCall(market.overturn, (ids))), "a slash is overturned");
         bytes memory data = abi.encodeCall(market.restore, (number + 1));
-        _require(_call(STRANGER, address(market), 0, data), "a void resolver's slash goes back");
+        _require(_call(STRANGER, address(market), 0, data), "a slash that was overturned goes back");
         quarantined -= book.units;
         _bookStake(book.owner, stakes[book.owner] + book.units);
         book.ended = true;
@@ -161,9 +164,21 @@ abstract contract Owning is Asking {
         feeReceiver = receiver;
     }
 
-    function _voidResolver(uint256 scope) internal returns (bool) {
-        if (isVoid[scope]) return false;
+    /// @param since Now, or a time before the episode.
+    function _closeResolver(uint256 scope, uint256 since) internal returns (bool) {
+        if (closedSince[scope] != 0) return false;
+        vm.warp(since);
         bytes memory data = abi.encodeCall(market.voidResolver, (_scope(scope)));
+        _require(_call(GOVERNOR, address(market), 0, data), "a resolver is closed");
+        vm.warp(time);
+        closedSince[scope] = since;
+        return true;
+    }
+
+    /// @dev No episode lasts for the time of notice: the resolver counts as closed before it began.
+    function _voidResolver(uint256 scope) internal returns (bool) {
+        if (!_closeResolver(scope, time - 90 days)) return false;
+        bytes memory data = abi.encodeCall(market.dismissResolver, (_scope(scope)));
         _require(_call(GOVERNOR, address(market), 0, data), "a resolver is voided");
         (isVoid[scope], voidSince[scope]) = (true, time);
         _count(Count.Voided);
@@ -175,7 +190,7 @@ abstract contract Owning is Asking {
         uint32 duration = uint32(_between(1, 3_000));
         bytes memory data = abi.encodeCall(market.stopClaims, (duration));
         _require(_call(GUARDIAN, address(market), 0, data), "the guardian stops claims");
-        stoppedUntil = time + duration;
+        (stoppedSince, stoppedUntil) = (time, time + duration);
         _count(Count.Stopped);
         return true;
     }

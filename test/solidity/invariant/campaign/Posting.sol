@@ -68,7 +68,7 @@ abstract contract Posting is Payers {
         // Where a bond is small the records of owners decide how often they are audited.
         spec.bond = uint96(2 * _between(1, _chance(30) ? 1e5 : 30e6) * UNIT);
         uint256 scope = _chance(20) ? 0 : 1 + _below(2);
-        if (isVoid[scope]) scope = isVoid[3 - scope] ? 0 : 3 - scope;
+        if (closedSince[scope] != 0) scope = closedSince[3 - scope] != 0 ? 0 : 3 - scope;
         if (scope != 0) {
             spec.resolver = address(resolvers[scope - 1]);
             if (_chance(50)) spec.maxStepPrice += uint96(_below(3e18));

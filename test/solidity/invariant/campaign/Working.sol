@@ -40,8 +40,8 @@ abstract contract Working is Posting {
         return false;
     }
 
-    /// @dev Whether a slot of a batch may be filled now. Beginning one takes an open job, in time, that no guardian
-    /// holds up; a batch that somebody has committed to can be filled to its end.
+    /// @dev Whether a slot of a batch may be filled now. Beginning one takes an open job and judge, in time, that no
+    /// guardian holds up; a batch that somebody has committed to can be filled to its end.
     function _isFillable(uint256 job, uint256 batch, uint256 slot) internal view returns (bool) {
         JobBook storage book = jobs[job];
         IMarketTypes.Batch memory head = batches[job][batch].head;
@@ -53,12 +53,14 @@ abstract contract Working is Posting {
         if (_isHeld(uint256(turn.status)) && !lapsed) return false;
         if (head.committed != 0) return !_isFilled(job, batch);
         if (book.closed || time >= book.spec.postingDeadline || time < stoppedUntil) return false;
+        if (closedSince[book.scope] != 0) return false;
         if (Timestamp.unwrap(head.firstClaimedAt) != 0) return true;
         return book.paidIn - book.paid - book.refunded - book.reserved >= _worst(book, batch);
     }
 
     /// @dev Somebody takes a slot that is free; half of them commit at once.
     function _claim(uint256 job, uint256 batch, uint256 slot) internal returns (bool) {
+        if (slot == batches[job][batch].head.slots && slot != 0 && _beginLottery(job, batch)) return true;
         uint256 first = _below(OPERATORS);
         for (uint256 i = 0; i < OPERATORS; i++) {
             uint256 operator = (first + i) % OPERATORS;
@@ -67,6 +69,17 @@ abstract contract Working is Posting {
             return true;
         }
         return false;
+    }
+
+    /// @dev Asks for the seed that draws who may take an audit: there is one beside an empty slot, and no second one.
+    function _beginLottery(uint256 job, uint256 batch) private returns (bool due) {
+        BatchBook storage book = batches[job][batch];
+        due = _awaitsSeed(job, batch, book.head.slots);
+        if (!due && _chance(70)) return false;
+        bytes memory data = abi.encodeCall(market.beginAuditLottery, (jobs[job].id, uint64(batch)));
+        _require(_call(STRANGER, address(market), 0, data) == due, "5: one new seed beside an empty slot");
+        if (due) (book.seed, book.seedAt, book.offered) = (uint32(height), uint32(time), true);
+        _book(job, batch, Kind.Other);
     }
 
     function _claimAs(uint256 job, uint256 batch, uint256 slot, uint256 operator, bool commits) internal {

@@ -13,6 +13,7 @@ import type { BlockMaker } from "../block-maker.ts";
 import type { ReplayLoad } from "../disputes/replay-load.ts";
 import type { Shared } from "../service.ts";
 import type { Draft } from "./draft.ts";
+import type { LotteryOpener } from "./lottery-opener.ts";
 import type { PreparedJob, Preparer } from "./preparer.ts";
 
 /** Batches taken on of one job in one go, at most. */
@@ -53,12 +54,13 @@ export class BatchChoice extends Component<
     readonly preparer: Preparer;
     readonly blocks: BlockMaker;
     readonly replays: Pick<ReplayLoad, "room">;
+    readonly lotteries: LotteryOpener;
     /** Seconds of a core that others take over. */
     readonly helped?: ((taskSeconds: number) => number) | undefined;
   }
 > {
   async choose(prepared: PreparedJob, held: Allocation): Promise<readonly Choice[]> {
-    const { blocks, drafts, draws, preparer, refusals } = this.parts;
+    const { blocks, drafts, draws, lotteries, preparer, refusals } = this.parts;
     const { job } = prepared;
     const plan = this.#plan(prepared);
     const limit = "reason" in plan ? plan : this.#room(job, held, plan.batches);
@@ -72,6 +74,7 @@ export class BatchChoice extends Component<
       worth: (stepPrice: bigint) => preparer.isWorth(job, stepPrice),
       ...{ want: limit.count, cursor: prepared.cursor, busy: drafts.batches(job.id), aside: drafts.aside(job) },
     };
+    lotteries.open(job);
     const { picks, skipped, cursor } = this.#pick(prepared, held.self, search);
     if (picks.length === 0) {
       if (skipped["not-drawn"] !== undefined) blocks.make();

@@ -1,4 +1,4 @@
-import { isProvable } from "@conun/sdk/protocol";
+import { canBeJoined, isProvable } from "@conun/sdk/protocol";
 import { Component } from "../../component.ts";
 import { pickBatches } from "../../strategy/pick.ts";
 import { judgeJob, judgeSample, taskPay } from "../../strategy/policy.ts";
@@ -33,7 +33,8 @@ export class JobChoice extends Component<JobChoiceParts> {
         refusals.refused(job.id, prepared);
         continue;
       }
-      const stepPrice = stepPriceAt(spec, prepared.postedAt, now);
+      const stop = spec.minStepPrice === spec.maxStepPrice ? undefined : await account.stop();
+      const stepPrice = stepPriceAt(spec, prepared.postedAt, now, stop);
       const sample = { ...prepared.sample, seconds: prepared.taskSeconds };
       const refusal = judgeSample(spec, policy, { sample, stepPrice, providerFee });
       if (refusal !== undefined) {
@@ -49,9 +50,11 @@ export class JobChoice extends Component<JobChoiceParts> {
   }
 
   /** Why no stake is there for a job; undefined if some is. */
-  #unstaked({ spec }: JobView): Refusal | undefined {
+  #unstaked({ spec, batches }: JobView): Refusal | undefined {
     const { account, shortage } = this.parts;
-    if (account.isDisabled(spec)) return refuse("resolver-void", spec.resolver);
+    // What was begun under a closed resolver is filled and audited as ever: else the last lies would pass.
+    const isOver = account.isClosed(spec) && (account.isDisabled(spec) || ![...batches.values()].some(canBeJoined));
+    if (isOver) return refuse("resolver-void", spec.resolver);
     const provable = isProvable(spec);
     if (account.for(spec) === undefined) {
       return provable ? refuse("no-resolver-stake", spec.resolver) : refuse("no-stake", "none for jobs by votes");

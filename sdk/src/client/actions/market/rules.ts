@@ -33,12 +33,23 @@ export function getChainParameters(client: Client, parameters: ReadOptions = {})
 }
 
 /**
- * Where a resolver stands in the market: `added`, so jobs can name it, `void`, which is disabled for good, or `unknown`.
+ * Where a resolver stands in the market: `added`, so it judges, `void`, which is disabled for good, or `unknown`.
  * @throws ConunError `CHAIN_UNAVAILABLE`.
  * @example const status = await getResolverStatus(client, { resolver: spec.resolver });
  */
 export function getResolverStatus(client: Client, parameters: ReadParameters<"resolver">): Promise<ResolverStatus> {
   return readContract(client, "market", "resolverStatus", parameters, parameters);
+}
+
+/**
+ * Whether a resolver gets no new work: no job can name it, and no batch of its jobs is begun. It judges what was begun for as
+ * long as its status is `added`.
+ * @throws ConunError `CHAIN_UNAVAILABLE`.
+ * @example const closed = await getResolverClosed(client, { resolver: spec.resolver });
+ */
+export async function getResolverClosed(client: Client, parameters: ReadParameters<"resolver">): Promise<boolean> {
+  if (client.deployment.voidsAtOnce) return (await getResolverStatus(client, parameters)) === "void";
+  return (await readContract(client, "market", "resolverClosedAt", parameters, parameters)) !== 0n;
 }
 
 /**

@@ -1,0 +1,39 @@
+import { type Client, ContractError, describeError, type JobId, type WriteOptions, writeContract } from "@conun/sdk";
+import { Component } from "../../component.ts";
+import { steadyNow } from "../../steady-time.ts";
+import { batchKey, type JobView } from "../../strategy/view.ts";
+import type { Shared } from "../service.ts";
+
+const RETRY_MS = 30_000;
+
+/** Begins the lotteries of audits beside empty slots, for jobs that the worker would work on now: until then nobody is drawn. */
+export class LotteryOpener extends Component<Pick<Shared, "draws" | "log" | "outbox" | "signal">> {
+  /** Steady milliseconds before which a batch is not tried again. */
+  readonly #tried = new Map<string, number>();
+
+  /** Sends what is due for a job, and does not wait for it. */
+  open(job: JobView): void {
+    const now = steadyNow();
+    for (const [key, until] of this.#tried) if (until <= now) this.#tried.delete(key);
+    for (const batch of this.parts.draws.unbegun(job)) {
+      const key = batchKey(job.id, batch);
+      if (this.#tried.has(key)) continue;
+      this.#tried.set(key, now + RETRY_MS);
+      void this.#begin(job.id as JobId, batch);
+    }
+  }
+
+  async #begin(jobId: JobId, batch: bigint): Promise<void> {
+    const { log, outbox, signal } = this.parts;
+    const begin = (client: Client, options: WriteOptions) =>
+      writeContract(client, "market", "beginAuditLottery", [jobId, batch], options);
+    const facts = { job: jobId, batch: `${batch}` };
+    try {
+      await outbox.send(begin, {}, "began the lottery of an audit", facts);
+    } catch (error) {
+      // The market refuses where another worker was first.
+      if (error instanceof ContractError || signal.aborted) return;
+      log.warn({ ...facts, error: describeError(error) }, "the lottery of an audit was not begun");
+    }
+  }
+}
