@@ -286,6 +286,8 @@ dataSources:
         - name: ResearchFund
           file: ../contracts/src/generated/abi/ResearchFund.json
       eventHandlers:
+        - event: CouncilSet(address,uint256)
+          handler: handleCouncilSet
         - event: Donated(indexed bytes32,indexed address,uint256)
           handler: handleDonated
         - event: GrantPaid(indexed bytes32,uint256)
@@ -304,6 +306,10 @@ dataSources:
           handler: handleProjectRegistered
         - event: ProjectSuspended(indexed bytes32,indexed address)
           handler: handleProjectSuspended
+        - event: SponsorshipAnnounced(indexed bytes32,indexed bytes32,indexed address,uint256,uint256)
+          handler: handleSponsorshipAnnounced
+        - event: SponsorshipCancelled(indexed bytes32,indexed bytes32,indexed address,uint256)
+          handler: handleSponsorshipCancelled
         - event: WeightsSet(bytes32[],uint32[])
           handler: handleWeightsSet
   - kind: ethereum/contract

@@ -60,6 +60,8 @@ export class GasBench {
     // Stake counts in lotteries from the next hour on.
     await stage.travel(7200);
     const bench = new GasBench(stage, requester, stranger, workers, lotteryBlocks > 0);
+    // The first fees of a month take more gas: none begins while figures are measured.
+    await bench.#toNextMonth();
     await bench.#warmUp();
     return bench;
   }

@@ -141,10 +141,23 @@ describe("sale, vesting, fees, research, treasury and votes", function () {
 
     const { jobId } = await ask(...map, "--project", id, "--budget", "0", "--step-price", "0.001");
     expect(await fail("research", "sponsor", jobId, "6")).to.equal("POT_TOO_SMALL");
-    await ask("research", "sponsor", jobId, "2");
-    expect(await ask("research", "show", id)).to.include({ funds: String(con("3")), active: true });
+    const { readyAt } = await ask("research", "sponsor", jobId, "2");
+    expect((await ask("research", "show", id)).announced).to.deep.equal([
+      { jobId, waiting: String(con("2")), readyAt, isDue: false },
+    ]);
+    expect(await fail("research", "pay", jobId)).to.equal("SPONSORSHIP_NOT_DUE");
+    await market.pass(3 * DAY);
+    expect(await ask("research", "pay", jobId)).to.include({
+      amount: String(con("1.25")),
+      waiting: String(con("0.75")),
+    });
+    expect(await fail("research", "pay", jobId)).to.equal("POT_PACE_EXCEEDED");
+    expect(await ask("research", "show", id)).to.include({ funds: String(con("3.75")), active: true });
+    await ask("research", "cancel", jobId);
     await ask("job", "cancel", jobId);
-    expect(await ask("research", "show", id)).to.include({ funds: String(con("5")) });
+    expect(await ask("research", "show", id)).to.deep.include({ funds: String(con("5")), announced: [] });
+    await ask("research", "suspend", id);
+    expect(await ask("research", "show", id)).to.include({ active: false });
     expect(await fail("research", "show", "me")).to.equal("ARGUMENT_INVALID");
   });
 

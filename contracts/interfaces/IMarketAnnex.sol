@@ -150,6 +150,9 @@ interface IMarketAnnex is IMarketTypes {
     /// @notice Fees collected and not sent yet, in wei.
     function fees() external view returns (uint256);
 
+    /// @notice Wei of fees that were paid in one month of 30 days, counted from 1970, whenever they were sent on.
+    function feesIn(uint256 month) external view returns (uint256);
+
     function terms(uint32 number) external view returns (Terms memory);
 
     function chainParameters() external view returns (ChainParameters memory);

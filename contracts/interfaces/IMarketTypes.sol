@@ -110,7 +110,7 @@ interface IMarketTypes {
     /// @param terms Number of the market's terms that the requester agrees to; must be the current one at posting.
     /// @param manifestDigest Keccak of the job manifest.
     /// @param callback Contract to notify of settled batches; zero: none.
-    /// @param project Registered project that the job belongs to; zero: none.
+    /// @param project Registered project that the job belongs to; zero: none. With a budget of zero it pays no fees.
     /// @param extension Address of who keeps the outputs, see `IMarketDelivery`; zero: results are paid wherever
     /// their outputs are. The bits above an address are for later versions.
     struct JobSpec {
@@ -431,6 +431,8 @@ interface IMarketTypes {
     error JobIsClosed(JobId jobId);
     error JobNotClosed(JobId jobId);
     error JobNotProvable(JobId jobId);
+    error JobPaidByPot(JobId jobId);
+    error NotPot(JobId jobId, address caller);
     error PostingStillOpen(JobId jobId, uint256 deadline);
     error PostingIsOver(JobId jobId, uint256 deadline);
     error BudgetTooSmall(JobId jobId, uint256 free, uint256 needed);

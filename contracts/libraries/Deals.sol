@@ -86,10 +86,14 @@ library Deals {
         deal.commitTimeout = words.commitTimeout;
         deal.challengeWindow = words.challengeWindow;
         deal.postingDeadline = words.postingDeadline;
-        // A job for a project pays no fees, whatever becomes of the project.
-        deal.terms = words.project == 0 ? terms : TermsBook.withoutFees(terms);
+        deal.terms = isWaived(words) ? TermsBook.withoutFees(terms) : terms;
         deal.resolver = address(uint160(words.resolver));
         deal.keeper = words.extension;
+    }
+
+    /// @notice Whether a job pays no fees, whatever becomes of its project: all its money is that project's.
+    function isWaived(Words calldata words) internal pure returns (bool) {
+        return words.project != 0 && words.budget == 0;
     }
 
     /// @notice Whether the machine judges results, and not votes.

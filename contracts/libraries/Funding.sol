@@ -29,9 +29,11 @@ library Funding {
         mapping(address payer => Payer) payers;
     }
 
+    /// @param isPot Whether it paid as the pot of the job's project, and so may close the job.
     struct Payer {
         uint256 paidBack;
         Stretch[] stretches;
+        bool isPot;
     }
 
     /// @param budget The budget of the specification.

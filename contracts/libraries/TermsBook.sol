@@ -2,6 +2,7 @@
 pragma solidity 0.8.37;
 
 import {IMarketTypes} from "../interfaces/IMarketTypes.sol";
+import {MONTH} from "../types/Types.sol";
 
 /// @title All terms that ever held, by number; the current ones in one word with the guardian's stop and the fees that
 /// were collected: every settlement reads them anyway
@@ -17,15 +18,23 @@ library TermsBook {
     uint256 private constant EXPIRY_RATE = 64;
     uint256 private constant LONELY_SHARE = 84;
     uint256 private constant NUMBER = 104;
+    uint256 private constant PAID_IN = 117;
     uint256 private constant STOP = 128;
     uint256 private constant VOID = 160;
     uint256 private constant FEES = 161;
 
-    /// @dev Current, low to high: terms 104 bits, their number 24 (one for each decision of governance), end of the
-    /// guardian's stop 32, whether a resolver was ever closed 1, fees in wei 95.
+    uint256 private constant LAST_NUMBER = 0x1fff;
+    uint256 private constant LAST_MONTH = 0x7ff;
+
+    /// @param current Low to high: terms 104 bits, their number 13 (one for each decision of governance), the month in
+    /// which fees were last paid 11, end of the guardian's stop 32, whether a resolver was ever closed 1, fees in wei
+    /// that were not taken out 95.
+    /// @param months Wei of fees that were paid in each. For the month in `current` the fees that stand there are still
+    /// to be added, modulo 2^256: so a payment writes nothing here but in a new month.
     struct State {
         uint256 current;
         mapping(uint256 number => uint256) past;
+        mapping(uint256 month => uint256) months;
     }
 
     /// @notice Makes terms the current ones, with the next number.
@@ -34,9 +43,12 @@ library TermsBook {
         uint256 word = self.current;
         number = numberOf(word);
         self.past[number] = word & ((1 << NUMBER) - 1);
+        if (number == LAST_NUMBER) revert IMarketTypes.TermsOutOfBounds("number");
+        // The first fees cost no more gas than later ones.
+        if (number == 0) word |= (block.timestamp / MONTH) << PAID_IN;
         number++;
         self.current =
-            ((word >> STOP) << STOP) |
+            ((word >> PAID_IN) << PAID_IN) |
             (number << NUMBER) |
             uint256(values.requesterFee) |
             (uint256(values.providerFee) << PROVIDER_FEE) |
@@ -57,7 +69,18 @@ library TermsBook {
 
     /// @notice Adds to the fees. They are part of the supply of CON, which is below 2^93.
     function addFees(State storage self, uint256 amount) internal {
-        self.current += amount << FEES;
+        uint256 word = self.current;
+        uint256 last = _monthOf(word);
+        unchecked {
+            uint256 month = block.timestamp / MONTH;
+            if (month != last) {
+                uint256 fees = feesOf(word);
+                self.months[last] += fees;
+                self.months[month] = 0 - fees;
+                word += (month - last) << PAID_IN;
+            }
+            self.current = word + (amount << FEES);
+        }
     }
 
     /// @notice Takes all fees out.
@@ -65,6 +88,17 @@ library TermsBook {
         uint256 word = self.current;
         amount = feesOf(word);
         self.current = word & ((1 << FEES) - 1);
+        unchecked {
+            self.months[_monthOf(word)] += amount;
+        }
+    }
+
+    /// @notice Wei of fees that were paid in a month, taken out or not.
+    function feesIn(State storage self, uint256 month) internal view returns (uint256) {
+        uint256 word = self.current;
+        unchecked {
+            return self.months[month] + (month == _monthOf(word) ? feesOf(word) : 0);
+        }
     }
 
     /// @notice The terms with a number, all zero if there are none, in a word with all else that holds now.
@@ -99,7 +133,7 @@ library TermsBook {
     }
 
     function numberOf(uint256 word) internal pure returns (uint256) {
-        return uint24(word >> NUMBER);
+        return (word >> NUMBER) & LAST_NUMBER;
     }
 
     function stopOf(uint256 word) internal pure returns (uint256) {
@@ -125,6 +159,10 @@ library TermsBook {
                 expiryRate: uint32(expiryRateOf(word)),
                 lonelyShare: uint32(lonelyShareOf(word))
             });
+    }
+
+    function _monthOf(uint256 word) private pure returns (uint256) {
+        return (word >> PAID_IN) & LAST_MONTH;
     }
 
     function _check(IMarketTypes.Terms memory values) private pure {

@@ -128,6 +128,11 @@ abstract contract Views is IMarketAnnex, Drawing {
     }
 
     /// @inheritdoc IMarketAnnex
+    function feesIn(uint256 month) external view returns (uint256) {
+        return _state.terms.feesIn(month);
+    }
+
+    /// @inheritdoc IMarketAnnex
     function terms(uint32 number) external view returns (Terms memory) {
         return TermsBook.toTerms(_state.terms.wordOf(number));
     }

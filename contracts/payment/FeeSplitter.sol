@@ -3,12 +3,13 @@ pragma solidity 0.8.37;
 
 import {IConunToken} from "../interfaces/IConunToken.sol";
 import {IFeeWaiver} from "../interfaces/IFeeWaiver.sol";
+import {IPots} from "../interfaces/IPots.sol";
 import {MILLION} from "../types/Types.sol";
 
 /// @title Where protocol fees go
 /// @notice Receives the market's fees and shares them: 40 % for those who work and stake, 20 % for research, the rest
-/// for the treasury. As the one who is owed the fees, it says which projects' jobs pay none.
-contract FeeSplitter is IFeeWaiver {
+/// for the treasury. As the one who is owed the fees, it says which projects' money pays none.
+contract FeeSplitter is IFeeWaiver, IPots {
     /// @notice Millionths for those who work and stake. No vote can change it: rewards could not be paid with less.
     uint256 public constant REWARDS_SHARE = 400_000;
     uint256 private constant LEAST_RESEARCH = 100_000;
@@ -83,5 +84,10 @@ contract FeeSplitter is IFeeWaiver {
     /// @inheritdoc IFeeWaiver
     function waives(bytes32 project, address requester) external view returns (bool) {
         return address(research) != address(0) && research.waives(project, requester);
+    }
+
+    /// @inheritdoc IPots
+    function potOf(bytes32 project) external view returns (address) {
+        return address(research) == address(0) ? address(0) : IPots(address(research)).potOf(project);
     }
 }

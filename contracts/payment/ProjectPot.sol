@@ -3,7 +3,7 @@ pragma solidity 0.8.37;
 
 import {IConunToken} from "../interfaces/IConunToken.sol";
 import {IJobMarket} from "../interfaces/IJobMarket.sol";
-import {NO_VOTER} from "../types/Types.sol";
+import {JobId, NO_VOTER} from "../types/Types.sol";
 import {IVotes} from "@openzeppelin/contracts/governance/utils/IVotes.sol";
 
 /// @title The money of one research project
@@ -25,7 +25,13 @@ contract ProjectPot {
     /// @notice Adds to the budget of a job; only the fund.
     function pay(IJobMarket.JobSpec calldata spec, uint96 amount) external {
         if (msg.sender != _FUND) revert NotFund(msg.sender);
-        _MARKET.fund(spec, amount);
+        _MARKET.fundByPot(spec, amount);
+    }
+
+    /// @notice Closes a job that it has paid for; only the fund.
+    function close(JobId jobId) external {
+        if (msg.sender != _FUND) revert NotFund(msg.sender);
+        _MARKET.closeByPot(jobId);
     }
 
     /// @notice Gives all back to the fund; only the fund.

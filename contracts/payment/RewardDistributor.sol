@@ -11,7 +11,8 @@ import {BitMaps} from "@openzeppelin/contracts/utils/structs/BitMaps.sol";
 
 /// @title What owners get back of protocol fees: for proven work, and for stake
 /// @notice Work is rewarded at a rate on the fees that the owner itself paid, never with a share of a pot: washing work
-/// takes nothing from others, and to be many gains nothing. A quarter of what comes in is shared by stake.
+/// takes nothing from others, and to be many gains nothing. A quarter of what a month's fees bring is shared by the
+/// stake of that month, whenever they are sent here.
 /// @dev It can always pay: work earns back 30 % of providers' fees, and 40 % of all fees arrive here, three quarters of
 /// them for work. Fees that the market or the splitter still holds are fetched when they are needed.
 contract RewardDistributor {
@@ -26,10 +27,10 @@ contract RewardDistributor {
     /// @dev Months in which a month can be claimed, after its end.
     uint256 private constant CLAIMABLE = 2;
 
-    /// @param arrived Wei that came in during the month.
+    /// @param brought Wei that the month's fees bring; zero until somebody claims the month.
     /// @param paid Wei that were paid for the month, later.
     struct Month {
-        uint128 arrived;
+        uint128 brought;
         uint128 paid;
     }
 
@@ -39,11 +40,11 @@ contract RewardDistributor {
     FeeSplitter public immutable splitter;
     /// @notice Receives what nobody can claim any more.
     address public immutable research;
+    /// @dev Millionths of all fees that come here.
+    uint256 private immutable _SHARE;
     /// @notice The first month that can be claimed: the first whole one.
     uint256 public firstMonth;
 
-    /// @dev Wei that are here and counted in a month.
-    uint256 private _booked;
     mapping(uint256 month => Month) private _months;
     /// @dev All stake at a month's looks, 64 bits each; zero until somebody claims the month.
     mapping(uint256 month => uint256) private _totals;
@@ -62,6 +63,7 @@ contract RewardDistributor {
         registry = market_.registry();
         splitter = splitter_;
         research = research_;
+        _SHARE = splitter_.REWARDS_SHARE();
         firstMonth = block.timestamp / MONTH + 1;
     }
 
@@ -69,21 +71,23 @@ contract RewardDistributor {
     function claim(address owner, uint256 month) external returns (uint256 work, uint256 base) {
         _requireClaimable(month);
         if (_claimed[owner].get(month)) revert AlreadyClaimed(owner, month);
-        _book();
         uint256 totals = _totals[month];
-        if (totals == 0) _totals[month] = totals = _totalsOf(month);
-        (work, base) = _earned(owner, month, totals);
+        if (totals == 0) {
+            _totals[month] = totals = _totalsOf(month);
+            _months[month].brought = uint128(arrivedIn(month));
+        }
+        (work, base) = _earned(owner, month, totals, _months[month].brought);
         uint256 amount = work + base;
         if (amount == 0) revert NothingToClaim(owner, month);
-        if (amount > _booked) _fetch();
+        uint256 held = token.balanceOf(address(this));
+        if (amount > held) held = _fetch();
         // Only where governance sends fees elsewhere there can be too little.
-        if (amount > _booked) {
-            amount = _booked;
+        if (amount > held) {
+            amount = held;
             work = Math.min(work, amount);
             base = amount - work;
         }
         _claimed[owner].set(month);
-        _booked -= amount;
         _months[month].paid += uint128(amount);
         emit RewardClaimed(owner, month, work, base);
         token.transfer(owner, amount);
@@ -91,17 +95,16 @@ contract RewardDistributor {
 
     /// @notice Sends what nobody can claim any more to research; anyone may call.
     function releaseRest() external returns (uint256 amount) {
-        _book();
         uint256 current = block.timestamp / MONTH;
         (uint256 arrived, uint256 paid) = (0, 0);
         for (uint256 month = current - CLAIMABLE; month <= current; month++) {
-            arrived += _months[month].arrived;
+            arrived += arrivedIn(month);
             paid += _months[month].paid;
         }
         uint256 owed = arrived > paid ? arrived - paid : 0;
-        if (owed >= _booked) return 0;
-        amount = _booked - owed;
-        _booked = owed;
+        uint256 held = token.balanceOf(address(this));
+        if (owed >= held) return 0;
+        amount = held - owed;
         emit RestReleased(amount);
         token.transfer(research, amount);
     }
@@ -110,29 +113,21 @@ contract RewardDistributor {
     function claimable(address owner, uint256 month) external view returns (uint256 work, uint256 base) {
         if (!_isClaimable(month) || _claimed[owner].get(month)) return (0, 0);
         uint256 totals = _totals[month];
-        return _earned(owner, month, totals == 0 ? _totalsOf(month) : totals);
+        return _earned(owner, month, totals == 0 ? _totalsOf(month) : totals, arrivedIn(month));
     }
 
-    /// @notice Wei that came in during a month, as far as they were counted.
-    function arrivedIn(uint256 month) external view returns (uint256) {
-        return _months[month].arrived;
+    /// @notice Wei that the fees of a month bring for rewards, whether they are here or on their way.
+    function arrivedIn(uint256 month) public view returns (uint256) {
+        return (market.feesIn(month) * _SHARE) / MILLION;
     }
 
     // ------------------------------------------------------------------ internal
 
-    /// @dev Counts what arrived since the last time in the month that is running.
-    function _book() private {
-        uint256 balance = token.balanceOf(address(this));
-        uint256 arrived = balance - _booked;
-        if (arrived == 0) return;
-        _booked = balance;
-        _months[block.timestamp / MONTH].arrived += uint128(arrived);
-    }
-
-    function _fetch() private {
+    /// @return Wei that are here afterwards.
+    function _fetch() private returns (uint256) {
         market.collectFees();
         splitter.split();
-        _book();
+        return token.balanceOf(address(this));
     }
 
     function _isClaimable(uint256 month) private view returns (bool) {
@@ -144,9 +139,14 @@ contract RewardDistributor {
         if (!_isClaimable(month)) revert MonthNotClaimable(month, block.timestamp / MONTH);
     }
 
-    function _earned(address owner, uint256 month, uint256 totals) private view returns (uint256 work, uint256 base) {
+    function _earned(
+        address owner,
+        uint256 month,
+        uint256 totals,
+        uint256 brought
+    ) private view returns (uint256 work, uint256 base) {
         work = (market.feesOf(owner, month) * WORK_RATE) / MILLION;
-        uint256 part = _months[month].arrived / BASE_PART / LOOKS;
+        uint256 part = brought / BASE_PART / LOOKS;
         if (part == 0) return (work, 0);
         for (uint256 look = 0; look < LOOKS; look++) {
             uint256 total = uint64(totals >> (look * 64));

@@ -7,11 +7,13 @@ type LocatedError = CompilerOutputError & { readonly sourceLocation?: { readonly
 /** Source names of the project itself, as the compiler sees them ("npm/..." are dependencies). */
 const isOwnSource = (error: LocatedError): boolean => error.sourceLocation?.file.startsWith("project/") ?? false;
 
-/** "Contract code size" and "Contract initcode size": a test is never deployed on a chain. */
+/** "Contract code size" and "Contract initcode size": neither a test is deployed on a chain, nor what it imports. */
 const SIZE_CODES = new Set(["5574", "3860"]);
 
-const isLargeTest = (error: LocatedError): boolean =>
-  SIZE_CODES.has(error.errorCode ?? "") && (error.sourceLocation?.file.startsWith("project/test/") ?? false);
+/** @param isOptimised Tests are not, and so neither are the contracts that are compiled with them. */
+const isLargeTest = (error: LocatedError, isOptimised: boolean): boolean =>
+  SIZE_CODES.has(error.errorCode ?? "") &&
+  (!isOptimised || (error.sourceLocation?.file.startsWith("project/test/") ?? false));
 
 const asError = (warning: LocatedError): LocatedError => ({
   ...warning,
@@ -27,8 +29,9 @@ export default async (): Promise<Partial<SolidityHooks>> => ({
     const output = await next(context, compiler, input, config);
     // With coverage, the compiler sees sources with counters in them, which are larger than ours.
     if (output.errors === undefined || context.globalOptions.coverage) return output;
+    const isOptimised = input.settings.optimizer.enabled === true;
     const errors = output.errors.map((error) =>
-      error.severity === "warning" && isOwnSource(error) && !isLargeTest(error) ? asError(error) : error,
+      error.severity === "warning" && isOwnSource(error) && !isLargeTest(error, isOptimised) ? asError(error) : error,
     );
     return { ...output, errors };
   },

@@ -1,4 +1,5 @@
 import { readFileSync } from "node:fs";
+import { setTimeout as sleep } from "node:timers/promises";
 import { ALLOCATIONS, deployLocalEconomy, SALE_CON } from "@conun/contracts/deploy";
 import {
   type Address,
@@ -7,6 +8,7 @@ import {
   claimReward,
   con,
   getBalance,
+  getJob,
   monthOf,
   readContract,
   writeContract,
@@ -18,9 +20,11 @@ import {
   claimPurchase,
   collectProceeds,
   delegate,
+  donate,
   encodeCall,
   formatSalePermit,
   getHolding,
+  getProject,
   getProposal,
   getProposals,
   getRewards,
@@ -31,10 +35,13 @@ import {
   payGrants,
   propose,
   queueProposal,
+  registerProject,
   releaseUnsold,
   releaseVault,
   signSalePermit,
   splitFees,
+  sponsorJob,
+  suspendProject,
   vestedAt,
   vetoProposal,
 } from "@conun/sdk/economy";
@@ -142,7 +149,6 @@ describe("four years of the token's economy", function () {
         research: split.research + shared.research,
         treasury: split.treasury + shared.treasury,
       };
-      await writeContract(founder, "rewards", "releaseRest", []); // which counts what came in, in this month
       await payGrants(founder);
       await passTo(Number(month + 1n) * MONTH + 1);
       await claimReward(founder, { owner, month });
@@ -191,5 +197,41 @@ describe("four years of the token's economy", function () {
       "all CON that there is",
     ).to.equal(SUPPLY);
     expect(await readContract(founder, "token", "totalSupply", [])).to.equal(SUPPLY);
+  });
+
+  it("has a project pay for a job that its requester waits for, with notice and week by week", async () => {
+    const requester = await bench.conun(4, { deployment });
+    const { id } = await registerProject(requester.client, { about: "How proteins fold" });
+    // In the place of a vote.
+    const { timelock: from, research: to } = deployment;
+    await bench.anvil.request("anvil_impersonateAccount", from);
+    await bench.anvil.request("anvil_setBalance", from, "0xde0b6b3a7640000");
+    const until = (await now()) + MONTH;
+    for (const data of [
+      encodeCall("research", "approve", { id, until }),
+      encodeCall("research", "setCouncil", [founder.address as Address, until]),
+    ]) {
+      await founder.provider.waitForTransaction(await bench.anvil.request("eth_sendTransaction", { from, to, data }));
+    }
+    await donate(founder, { id, amount: con("16") });
+
+    const own = await requester.estimate(PROGRAM, ["1000"], { project: id });
+    expect(own.fees > 0n, "a budget of its own pays fees").to.equal(true);
+    const job = await requester.map(PROGRAM, ["1000"], { project: id, budget: 0n, timeouts: { match: 14 * DAY } });
+    expect(job.spec.postingDeadline).to.be.closeTo((await now()) + 17 * DAY, 60);
+    await sponsorJob(requester.client, { spec: job.spec, amount: con("8") });
+    const waited = job.wait();
+    for (const [days, left] of [
+      [3, con("12")],
+      [7, con("9")],
+    ] as const) {
+      const before = (await getProject(founder, { id })).funds;
+      await bench.pass(days * DAY);
+      while ((await getProject(founder, { id })).funds === before) await sleep(50);
+      expect((await getProject(founder, { id })).funds).to.equal(left);
+    }
+    await suspendProject(founder, { id });
+    await waited;
+    expect(await getJob(founder, { jobId: job.id })).to.include({ free: con("7"), seed: 0 });
   });
 });

@@ -30,7 +30,7 @@ export const moreEvents = texts({
     RestReleased: "{con amount} of fees that nobody had asked for are shared out once more.",
 
     ProjectRegistered: "{who lead} proposed a research project: {text about}.",
-    ProjectApproved: "A research project was approved until {when until}. Its jobs pay no fees.",
+    ProjectApproved: "A research project was approved until {when until}. Its money pays no fees.",
     ProjectSuspended: "{who by} stopped a research project for now.",
     ProjectEnded: "A research project is over. {con amount} that it had left went back to research.",
     MemberSet: "{who requester} may post jobs for a research project.",
@@ -39,6 +39,9 @@ export const moreEvents = texts({
     HighestStepPriceSet: "Research pays at most {con price} for a billion steps from now on.",
     Donated: "{who donor} gave {con amount} to research.",
     GrantPaid: "A research project got its monthly grant of {con amount}.",
+    SponsorshipAnnounced:
+      "{who member} announced that research pays {con amount} for {job jobId}, from {when readyAt}.",
+    SponsorshipCancelled: "{who by} stopped what research pays for {job jobId}.",
     JobSponsored: "Research pays {con amount} for {job jobId}, posted by {who requester}.",
 
     BudgetOpened:
@@ -150,6 +153,9 @@ export const moreEvents = texts({
     HighestStepPriceSet: "이제부터 연구 기금은 10억 단계에 {con price}까지 냅니다.",
     Donated: "{who donor} 님이 연구에 {con amount}을 기부했습니다.",
     GrantPaid: "연구 프로젝트가 이달 지원금 {con amount}을 받았습니다.",
+    SponsorshipAnnounced:
+      "{who member} 님이 {job jobId} 작업에 연구 기금이 {when readyAt}부터 {con amount}을 낸다고 예고했습니다.",
+    SponsorshipCancelled: "{who by} 님이 {job jobId} 작업에 대한 연구 기금 지급을 멈췄습니다.",
     JobSponsored: "{who requester} 님이 올린 {job jobId} 작업에 연구 기금이 {con amount}을 냅니다.",
 
     BudgetOpened:

@@ -156,7 +156,8 @@ export const newWords = texts({
     getMore: "Get CON",
 
     payer: (name: string) => `“${name}” pays for this work.`,
-    payerNote: "Research pays no fees to the network. What is not used goes back to the project. It has",
+    payerNote:
+      "It pays three days after you post, and a quarter of its money a week at most. Research pays no fees to the network. What is not used goes back to the project. It has",
     payerStopped: "This project is not approved right now, and cannot pay.",
     payerStranger: "Your account may not post work for this project. Its lead can let you.",
     payMyself: "Pay for it myself",
@@ -323,7 +324,8 @@ export const newWords = texts({
     getMore: "CON 구하기",
 
     payer: (name: string) => `“${name}” 프로젝트가 이 작업의 비용을 냅니다.`,
-    payerNote: "연구 작업에는 네트워크 수수료가 없습니다. 쓰지 않은 금액은 프로젝트로 돌아갑니다. 프로젝트에 남은 돈:",
+    payerNote:
+      "올린 지 사흘 뒤에, 일주일에 가진 돈의 4분의 1까지 냅니다. 연구 작업에는 네트워크 수수료가 없습니다. 쓰지 않은 금액은 프로젝트로 돌아갑니다. 프로젝트에 남은 돈:",
     payerStopped: "지금은 승인된 프로젝트가 아니어서 비용을 낼 수 없습니다.",
     payerStranger: "이 계정은 이 프로젝트의 작업을 올릴 수 없습니다. 프로젝트를 이끄는 사람이 허락할 수 있습니다.",
     payMyself: "내가 비용 내기",

@@ -110,6 +110,16 @@ describe("the token's economy, by somebody with a wallet", function () {
     const [, job = ""] = page.url().match(/job\/(0x\w+)/) ?? [];
     const { spec, funded } = await (await conun.attach(jobId(job))).state();
     expect(spec).to.include({ project: id, budget: 0n });
-    expect(funded > 0n).to.equal(true);
+    expect(funded).to.equal(0n);
+    await page.goto(`${stage.url}#/economy/research`);
+    await page.getByRole("button", { name: "Jobs and people" }).click();
+    await page.getByText(/CON announced, to be paid from/).waitFor();
+    await stage.market.pass(3 * 86_400);
+    await page.reload();
+    await page.getByRole("button", { name: "Jobs and people" }).click();
+    await page.getByRole("button", { name: /^Pay the announced/ }).click();
+    await agree(page, "Let the project pay");
+    await page.getByRole("button", { name: /^Pay the announced/ }).waitFor({ state: "detached" });
+    expect((await (await conun.attach(jobId(job))).state()).funded > 0n).to.equal(true);
   });
 });

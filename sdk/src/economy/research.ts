@@ -1,18 +1,20 @@
 import { hexlify, randomBytes } from "ethers";
 import { requireEvent } from "../client/actions/event.ts";
-import { refund } from "../client/actions/market/jobs.ts";
+import { getJob, refund } from "../client/actions/market/jobs.ts";
 import { getBalance } from "../client/actions/token.ts";
 import { contractAddress } from "../client/address.ts";
 import type { Client } from "../client/client.ts";
 import { eventsNamed } from "../client/events/logs.ts";
 import { type ReadOptions, readContract } from "../client/read.ts";
+import { chainTime } from "../client/time.ts";
 import { type WriteOptions, type Written, writeContract } from "../client/write.ts";
 import { failure } from "../errors/failure.ts";
 import type { JobSpec } from "../protocol/market.ts";
-import { type Address, type Hex, NOBODY, ZERO_HASH } from "../protocol/primitives.ts";
+import { type Address, type Hex, type JobId, NOBODY, ZERO_HASH } from "../protocol/primitives.ts";
+import { noticeOf } from "../requester/sponsoring.ts";
 import { allow } from "./assets.ts";
 
-/** A research project. Its jobs pay no fees while it is active. */
+/** A research project. What it pays for pays no fees. */
 export interface Project {
   readonly id: Hex;
   /** Says who belongs to it. */
@@ -124,9 +126,10 @@ export async function donate(
 }
 
 /**
- * Adds to the budget of a project's job out of the project's own money; members only. The job is judged by proofs, and pays
- * by steps alone.
- * @throws ConunError ContractError `ProjectNotActive`, `NotMember`, `JobNotSponsorable`, `PotTooSmall`.
+ * Announces that a project pays for a job of its; members only. Three days later {@link paySponsorship} adds it to the
+ * budget; a `Job` that its requester waits for does that by itself. The job is judged by proofs, and pays by steps alone.
+ * @throws ConunError ContractError `ProjectNotActive`, `NotMember`, `JobNotSponsorable`, `PotTooSmall`,
+ * `TooManySponsorships`.
  */
 export async function sponsorJob(
   client: Client,
@@ -134,6 +137,101 @@ export async function sponsorJob(
 ): Promise<Written<"research">> {
   if (parameters.spec.project === ZERO_HASH) throw failure("ARGUMENT_INVALID", "The job belongs to no project.");
   return writeContract(client, "research", "sponsor", parameters, parameters);
+}
+
+/** What a project has announced for a job, and not paid yet. */
+export interface Sponsorship {
+  readonly jobId: JobId;
+  /** Wei of CON. */
+  readonly waiting: bigint;
+  /** From when it can be paid, in unix seconds. */
+  readonly readyAt: number;
+  /** Whether that time has come on the chain. */
+  readonly isDue: boolean;
+}
+
+/**
+ * What a project is going to pay for jobs that are open.
+ * @param parameters `known`: the jobs to ask about; past events are not looked through then.
+ * @example for (const { jobId, waiting, readyAt } of await getSponsorships(client, { id })) review(jobId);
+ */
+export async function getSponsorships(
+  client: Client,
+  {
+    id,
+    known,
+    signal,
+  }: Pick<ReadOptions, "signal"> & { readonly id: Hex; readonly known?: readonly JobId[] | undefined },
+): Promise<readonly Sponsorship[]> {
+  if ((await noticeOf(client, signal)) === 0) return [];
+  const jobs = new Set(known);
+  if (known === undefined) {
+    const span = { fromBlock: client.deployment.block, signal };
+    for await (const { jobId } of eventsNamed(client, "research", ["SponsorshipAnnounced"], [[id]], span))
+      jobs.add(jobId);
+  }
+  const now = await chainTime(client, signal);
+  const found = await Promise.all(
+    [...jobs].map(async (jobId) => {
+      const { waiting, readyAt, deadline } = await readContract(
+        client,
+        "research",
+        "sponsorship",
+        { jobId },
+        { signal },
+      );
+      const waits = waiting > 0n && now < deadline && (await getJob(client, { jobId, signal })).seed !== 0;
+      return waits ? [{ jobId, waiting, readyAt, isDue: now >= readyAt }] : [];
+    }),
+  );
+  return found.flat();
+}
+
+/**
+ * Has a project pay what it announced for a job, once the notice is over; anyone may call. A project pays a quarter of its
+ * money in seven days at most: the rest waits for a later call.
+ * @returns `amount`: wei that were paid now.
+ * @throws ConunError ContractError `SponsorshipNotAnnounced`, `SponsorshipNotDue`, `PotPaceExceeded`, `ProjectNotActive`.
+ */
+export async function paySponsorship(
+  client: Client,
+  parameters: WriteOptions & { readonly spec: JobSpec },
+): Promise<Written<"research"> & { readonly amount: bigint }> {
+  await requireNotice(client, parameters.signal);
+  const written = await writeContract(client, "research", "pay", parameters, parameters);
+  return { ...written, amount: requireEvent(written.events, "JobSponsored").amount };
+}
+
+/**
+ * Takes back what was announced for a job, and closes the job if the project has paid for it; lead, council or timelock.
+ * @throws ConunError ContractError `SponsorshipNotAnnounced`, `NotLead`.
+ */
+export async function cancelSponsorship(
+  client: Client,
+  parameters: WriteOptions & { readonly jobId: JobId },
+): Promise<Written<"research">> {
+  await requireNotice(client, parameters.signal);
+  return writeContract(client, "research", "cancel", parameters, parameters);
+}
+
+/**
+ * Stops a project until votes approve it again: nothing that it announced is paid, and the jobs that it paid for are
+ * closed. Council or timelock.
+ * @throws ConunError ContractError `NotCouncil`.
+ */
+export function suspendProject(
+  client: Client,
+  parameters: WriteOptions & { readonly id: Hex },
+): Promise<Written<"research">> {
+  return writeContract(client, "research", "suspend", parameters, { gasLimit: SUSPENSION_GAS, ...parameters });
+}
+
+/** Enough for as many jobs as a project can have. An estimate is too low once its lead is faster with some more. */
+const SUSPENSION_GAS = 4_000_000n;
+
+async function requireNotice(client: Client, signal: AbortSignal | undefined): Promise<void> {
+  if ((await noticeOf(client, signal)) > 0) return;
+  throw failure("ARGUMENT_INVALID", "Nothing is announced on this network: a project pays when it sponsors a job.");
 }
 
 /**

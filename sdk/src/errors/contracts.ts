@@ -15,6 +15,11 @@ export const contractErrors = {
     ResolverUnknown: ["The market does not know this resolver.", "Leave the resolver empty, or name an adopted one."],
     ResolverNotEntrusted: ["The address did not entrust its allocations to this market.", "Name a resolver that did."],
     JobUnknown: ["No job of this specification is posted on this market.", "Check network, market and specification."],
+    JobPaidByPot: [
+      "A job that pays no fees takes money from its research project alone.",
+      "Let the project pay: `conun research sponsor`.",
+    ],
+    NotPot: ["Only the pot of the job's project may do this.", "Ask the research fund."],
     JobNotProvable: [
       "A job that is judged by votes takes money from its requester alone: its own workers could earn it with any result.",
       "Let the requester fund it, or fund jobs that are judged by proofs.",

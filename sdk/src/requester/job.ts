@@ -10,7 +10,7 @@ import { type DisputeSource, storageSource } from "../dispute/source.ts";
 import type { ConunError } from "../errors/error.ts";
 import { failure } from "../errors/failure.ts";
 import type { JobSpec } from "../protocol/market.ts";
-import type { JobId } from "../protocol/primitives.ts";
+import { type JobId, ZERO_HASH } from "../protocol/primitives.ts";
 import { batchOf } from "../protocol/spec.ts";
 import type { JobState } from "../protocol/state.ts";
 import { nextLook, pollUntilFound, TOGETHER_MS } from "../rpc/poll.ts";
@@ -32,6 +32,7 @@ import { type JobReceipt, receiptOf } from "./receipt.ts";
 import type { Recheck, RecheckOptions } from "./recheck.ts";
 import type { Replay } from "./replay.ts";
 import { closeOnce, refundAll, Settling } from "./settling.ts";
+import { Sponsoring } from "./sponsoring.ts";
 import { unsolvedError } from "./unsolved.ts";
 import type { Verification, VerifyOptions } from "./verify.ts";
 import { Silence, StallTimeouts, type WaitTimeouts } from "./waiting.ts";
@@ -95,6 +96,7 @@ export class Job {
   readonly #storages: Storages | undefined;
   /** Block from which on there is something about it, as far as that is known. */
   readonly #fromBlock: number | undefined;
+  readonly #sponsoring: Sponsoring | undefined;
   #state: JobState | undefined;
   /** The last look, and when it began, in milliseconds from any start. */
   #look: { readonly at: number; readonly found: Promise<Look> } | undefined;
@@ -112,6 +114,7 @@ export class Job {
     this.id = jobId;
     this.spec = spec;
     this.hint = hint;
+    this.#sponsoring = spec.project === ZERO_HASH ? undefined : new Sponsoring(client, spec);
     // Where blocks are undone it may be posted again in an earlier one.
     this.#fromBlock = log && Math.max(client.deployment.block, log.blockNumber - SHALLOW);
   }
@@ -315,7 +318,8 @@ export class Job {
    * Adds to the budget; anyone may, if results are judged by proofs. A job's money is spent in the order in which it came:
    * this pays for what is claimed once all that came before is spent or reserved, and what is not reached comes back.
    *
-   * @throws ConunError `BALANCE_TOO_LOW`, `JOB_NOT_PROVABLE`, ContractError `JobIsClosed`, `PostingIsOver`.
+   * @throws ConunError `BALANCE_TOO_LOW`, `JOB_NOT_PROVABLE`, ContractError `JobIsClosed`, `PostingIsOver`,
+   * `JobPaidByPot`.
    */
   fund(amount: bigint, options: WriteOptions = {}): Promise<Written<"market">> {
     return payAndFund(this.#client, this.spec, amount, options);
@@ -455,6 +459,7 @@ export class Job {
       yield look;
       const { state, progress } = look;
       if (progress.done && !awaited.any) return;
+      await this.#sponsoring?.moveOn(look.now, signal);
       const late = stalls.check(progress, state, clock());
       if (late !== undefined) throw late;
     }

@@ -78,8 +78,8 @@ export interface JobOptions {
   /** Whether the budget comes out of the account's prepaid balance in the market, and what is left goes back there. */
   readonly prepaid?: boolean | undefined;
   /**
-   * An approved research project that the account belongs to: the job pays no protocol fees. With a budget of zero it lives
-   * on what the project pays with `sponsorJob` of `@conun/sdk/economy`.
+   * An approved research project that the account belongs to: with a budget of zero the job pays no protocol fees, lives
+   * on what the project pays after `sponsorJob` of `@conun/sdk/economy`, and stays open longer by the days of notice.
    */
   readonly project?: Hex | undefined;
   /** Contract to notify of settled batches. */

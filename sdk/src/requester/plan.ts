@@ -58,6 +58,8 @@ export interface ChainView {
   /** The resolver that the options lead to; none: votes. */
   readonly resolver?: Address | undefined;
   readonly asksInTurn?: boolean | undefined;
+  /** Seconds until the project that pays for it may do so. */
+  readonly notice?: number | undefined;
 }
 
 /** What is known of the work. */
@@ -133,7 +135,7 @@ export function planJob(
     challengeWindow: provable
       ? planWindow(shape, chain.parameters, timeouts.verify)
       : Math.max(chain.parameters.minWindow, timeouts.verify ?? 0),
-    postingDeadline: planDeadline(timeouts.match ?? DAY, options.key !== undefined, chain),
+    postingDeadline: planDeadline((chain.notice ?? 0) + (timeouts.match ?? DAY), options.key !== undefined, chain),
     terms: chain.terms.number,
     manifestDigest: work.manifestDigest,
     callback: options.callback ?? NOBODY,

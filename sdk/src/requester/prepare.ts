@@ -23,6 +23,7 @@ import { OUTPUTS_KEPT_SECONDS } from "./outputs.ts";
 import { requireBalance, requirePrepaid } from "./pay.ts";
 import { type ChainView, type CostEstimate, estimateCost, isSponsored, planJob, planSpace } from "./plan.ts";
 import type { LoadedProgram } from "./program.ts";
+import { noticeOf } from "./sponsoring.ts";
 
 /** Seconds for filling, revealing and settling. */
 const SPARE_SECONDS = 86_400;
@@ -39,15 +40,17 @@ export interface PreparedJob {
 /** What of the chain a plan depends on. Throws `RESOLVER_MISSING` if jobs cannot name the resolver that was chosen. */
 export async function viewChain(client: Client, options: EstimateOptions): Promise<ChainView> {
   const { resolver: wanted, project = ZERO_HASH, signal } = options;
-  const [terms, parameters, block, resolver] = await Promise.all([
+  const sponsored = isSponsored({ project, budget: options.budget });
+  const [terms, parameters, block, resolver, notice] = await Promise.all([
     getTerms(client, { signal }),
     getChainParameters(client, { signal }),
     abortable(client.provider.getBlock("latest"), signal),
     resolverFor(client, wanted, signal),
+    sponsored ? noticeOf(client, signal) : 0,
   ]);
   const { asksInTurn } = client.deployment;
-  const asked = termsFor({ project }, terms);
-  return { terms: asked, parameters, now: block?.timestamp ?? Math.floor(Date.now() / 1000), resolver, asksInTurn };
+  const now = block?.timestamp ?? Math.floor(Date.now() / 1000);
+  return { terms: sponsored ? termsFor({ project }, terms) : terms, parameters, now, resolver, asksInTurn, notice };
 }
 
 /** The resolver that a choice leads to; without one the network's own game, if it has one. */

@@ -1,5 +1,6 @@
 import { BigInt, Bytes } from "@graphprotocol/graph-ts";
 import {
+  CouncilSet,
   Donated,
   GrantPaid,
   HighestStepPriceSet,
@@ -9,9 +10,11 @@ import {
   ProjectEnded,
   ProjectRegistered,
   ProjectSuspended,
+  SponsorshipAnnounced,
+  SponsorshipCancelled,
   WeightsSet,
 } from "../../generated/ResearchFund/ResearchFund";
-import { Donation, Grant, Project, Weights } from "../../generated/schema";
+import { Donation, Grant, Project, Sponsorship, Weights } from "../../generated/schema";
 import { eventId } from "../ids";
 import { log } from "../log";
 
@@ -99,7 +102,35 @@ export function handleGrantPaid(event: GrantPaid): void {
   log(event, "GrantPaid");
 }
 
+export function handleSponsorshipAnnounced(event: SponsorshipAnnounced): void {
+  let sponsorship = Sponsorship.load(event.params.jobId);
+  if (sponsorship === null) {
+    sponsorship = new Sponsorship(event.params.jobId);
+    sponsorship.project = event.params.id;
+    sponsorship.waiting = BigInt.zero();
+    sponsorship.paid = BigInt.zero();
+  }
+  sponsorship.waiting = sponsorship.waiting.plus(event.params.amount);
+  sponsorship.readyAt = event.params.readyAt;
+  sponsorship.save();
+  log(event, "SponsorshipAnnounced", event.params.jobId);
+}
+
+export function handleSponsorshipCancelled(event: SponsorshipCancelled): void {
+  const sponsorship = Sponsorship.load(event.params.jobId)!;
+  sponsorship.waiting = BigInt.zero();
+  sponsorship.save();
+  log(event, "SponsorshipCancelled", event.params.jobId);
+}
+
+/** Funds that pay at once announce nothing. */
 export function handleJobSponsored(event: JobSponsored): void {
+  const sponsorship = Sponsorship.load(event.params.jobId);
+  if (sponsorship !== null) {
+    sponsorship.waiting = sponsorship.waiting.minus(event.params.amount);
+    sponsorship.paid = sponsorship.paid.plus(event.params.amount);
+    sponsorship.save();
+  }
   const project = Project.load(event.params.id)!;
   project.sponsored = project.sponsored.plus(event.params.amount);
   project.save();
@@ -112,6 +143,10 @@ export function handleMemberSet(event: MemberSet): void {
 
 export function handleProjectEnded(event: ProjectEnded): void {
   log(event, "ProjectEnded");
+}
+
+export function handleCouncilSet(event: CouncilSet): void {
+  log(event, "CouncilSet");
 }
 
 export function handleHighestStepPriceSet(event: HighestStepPriceSet): void {

@@ -37,6 +37,7 @@ export function jobFrom(event: JobPosted): Job {
   job.block = event.block.number;
   job.postedAt = event.block.timestamp;
   job.transaction = event.transaction.hash;
+  job.budget = spec.budget;
   job.funded = BigInt.zero();
   job.reserved = BigInt.zero();
   job.spent = BigInt.zero();

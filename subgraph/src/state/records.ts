@@ -25,9 +25,9 @@ export function addFee(owner: Owner, earned: BigInt, job: Job, event: ethereum.E
   owner.record = record.id;
 }
 
-/** What a job takes off earnings, in millionths: one for a research project pays no fees. */
+/** What a job takes off earnings, in millionths: one that a research project pays for alone pays no fees. */
 function feeRate(job: Job): BigInt {
-  return job.project === null ? Terms.load(job.terms)!.providerFee : BigInt.zero();
+  return job.project !== null && job.budget.isZero() ? BigInt.zero() : Terms.load(job.terms)!.providerFee;
 }
 
 function feeOf(earned: BigInt, rate: BigInt): BigInt {

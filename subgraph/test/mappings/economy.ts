@@ -66,6 +66,16 @@ export const economy: readonly Case[] = [
           emit(fund, "Donated", { id: PROJECT, donor: TWO, amount: 10 }),
           emit(fund, "Donated", { donor: TWO, amount: 11 }),
           emit(fund, "GrantPaid", { id: PROJECT, amount: 12 }),
+          ...["c", "e"].map((job) =>
+            emit(fund, "SponsorshipAnnounced", {
+              id: PROJECT,
+              jobId: word(job),
+              member: ONE,
+              amount: 20,
+              readyAt: TIME,
+            }),
+          ),
+          emit(fund, "SponsorshipCancelled", { id: PROJECT, jobId: word("e"), by: ONE, amount: 20 }),
           emit(fund, "JobSponsored", { id: PROJECT, jobId: word("c"), requester: ONE, amount: 13 }),
           emit(fund, "ProjectSuspended", { id: word("b"), by: ONE }),
           emit(fund, "ProjectSuspended", { id: word("d"), by: ONE }),
@@ -75,11 +85,16 @@ export const economy: readonly Case[] = [
     assertions: [
       {
         query: `{ feeSplits { research treasury rewards } rewardClaims { owner month work base }
+          sponsorships(orderBy: id) { id waiting paid readyAt }
           donations(orderBy: amount) { amount donor project { id } }
           projects(orderBy: id) { id lead about approvedUntil suspended weight donated granted sponsored grants { amount } } }`,
         expected: {
           feeSplits: [{ research: "2", treasury: "4", rewards: "4" }],
           rewardClaims: [{ owner: ONE, month: 700, work: "3", base: "1" }],
+          sponsorships: [
+            { id: word("c"), waiting: "7", paid: "13", readyAt: String(TIME) },
+            { id: word("e"), waiting: "0", paid: "0", readyAt: String(TIME) },
+          ],
           donations: [
             { amount: "10", donor: TWO, project: { id: PROJECT } },
             { amount: "11", donor: TWO, project: null },

@@ -132,16 +132,18 @@ contract EconomyCampaignTest is EconomyTest, SaleTest, Dice {
     function _sponsor(bytes32 id) private {
         uint256 left = token.balanceOf(address(research.project(id).pot));
         if (!research.isActive(id) || left < 1e18) return;
-        IMarketTypes.JobSpec memory job = _job(0);
-        (job.project, job.budget) = (id, 0);
-        (job.minStepPrice, job.maxStepPrice) = (CEILING, CEILING);
+        IMarketTypes.JobSpec memory job = _researchJob(id);
         _post(job);
         uint256 amount = 1e18 + _below(left < 1_000e18 ? left - 1e18 + 1 : 1_000e18);
         vm.prank(REQUESTER);
         research.sponsor(job, uint96(amount));
-        assertEq(token.balanceOf(address(research.project(id).pot)), left - amount, "no more than its pot");
-        if (_chance(60)) _complete(job, market.jobIdOf(job), _below(3));
         _sponsored.push(job);
+        _pass(research.NOTICE());
+        if (!research.isActive(id) || research.allowanceOf(id) == 0) return;
+        uint256 paid = research.pay(job);
+        assertEq(token.balanceOf(research.potOf(id)), left - paid, "out of its pot");
+        assertLe(paid, left / 4, "a quarter at most");
+        if (paid >= market.worstCase(job, 0) && _chance(60)) _complete(job, market.jobIdOf(job), _below(3));
     }
 
     function _spend() private {

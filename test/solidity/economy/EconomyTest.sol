@@ -55,6 +55,14 @@ abstract contract EconomyTest is JudgedTest {
         one.budget = 2 * price + price / 10;
     }
 
+    /// @dev A job that a project's pot may pay for: its one batch pays 0.06 CON at most.
+    function _researchJob(bytes32 project) internal returns (IMarketTypes.JobSpec memory one) {
+        one = _job(0);
+        (one.project, one.bond) = (project, 6e18);
+        (one.minStepPrice, one.maxStepPrice) = (CEILING, CEILING);
+        one.postingDeadline = uint32(vm.getBlockTimestamp() + 30 days);
+    }
+
     function _complete(IMarketTypes.JobSpec memory done, JobId job, uint256 worker) internal {
         _claimAndCommit(done, workers[worker], 0, 0, A, 100);
         _reveal(done, 0, 0, A, 100);

@@ -81,8 +81,6 @@ contract FeesTest is EconomyTest {
         splitter.split();
         vm.expectRevert(abi.encodeWithSelector(RewardDistributor.MonthNotClaimable.selector, month, month));
         rewards.claim(workers[0], month);
-        // Something arrives in the month and is counted then.
-        rewards.releaseRest();
         assertEq(rewards.arrivedIn(month), 0.2e18);
         _toMonth(month + 1);
         (uint256 work, uint256 base) = rewards.claimable(workers[0], month);
@@ -106,8 +104,47 @@ contract FeesTest is EconomyTest {
         _toMonth(month + 2);
         (uint256 work, uint256 base) = rewards.claim(workers[0], month);
         assertEq(work, 0.09e18);
-        assertEq(base, 0, "nothing had arrived in the month");
-        assertEq(token.balanceOf(address(rewards)), 0.2e18 - 0.09e18);
+        assertEq(base, 0.05e18 / WORKERS);
+        assertEq(token.balanceOf(address(rewards)), 0.2e18 - work - base);
+    }
+
+    function test_claim_stakeHasNothingOfFeesFromBeforeItCame() public {
+        _toMonth(rewards.firstMonth());
+        uint256 month = _month();
+        _work(0, 100e18);
+        _toMonth(month + 1);
+        token.approve(address(registry), 72_000e18);
+        registry.stake(STRANGER, 72_000e18);
+        // Only now they are fetched.
+        (, uint256 base) = rewards.claim(workers[0], month);
+        assertEq(base, 0.5e18 / WORKERS);
+        _toMonth(month + 2);
+        for (uint256 i = month; i < month + 2; i++) {
+            vm.expectRevert(abi.encodeWithSelector(RewardDistributor.NothingToClaim.selector, STRANGER, i));
+            rewards.claim(STRANGER, i);
+        }
+        (, base) = rewards.claim(workers[1], month);
+        assertEq(base, 0.5e18 / WORKERS);
+    }
+
+    /// @dev Whenever they are collected, whichever months pass without any, and whatever terms are set.
+    /// hardhat-config: default.fuzz.runs = 32
+    function testFuzz_feesIn_theMonthInWhichTheyWerePaid(uint256 seed) public {
+        uint256 first = rewards.firstMonth();
+        _toMonth(first);
+        uint256[24] memory paid;
+        for (uint256 step = 0; step < 8; step++) {
+            seed = uint256(keccak256(abi.encode(seed)));
+            if (seed % 3 != 0) {
+                _work(0, uint96(step + 1) * 1e18);
+                paid[_month() - first] += (step + 1) * 0.05e18;
+            }
+            if ((seed >> 8) % 2 == 0) _toMonth(_month() + 1 + ((seed >> 16) % 2));
+            if ((seed >> 24) % 3 == 0) market.collectFees();
+        }
+        market.setTerms(_terms());
+        assertEq(market.currentTerms(), 2);
+        for (uint256 i = 0; i < paid.length; i++) assertEq(market.feesIn(first + i), paid[i]);
     }
 
     /// @dev Where governance sends fees elsewhere, what is there is paid, and nothing stands still.
@@ -139,9 +176,6 @@ contract FeesTest is EconomyTest {
         splitter.split();
         uint256 before = token.balanceOf(address(research));
         rewards.releaseRest();
-        assertEq(token.balanceOf(address(research)), before, "it has only just arrived");
-        _toMonth(month + 6);
-        rewards.releaseRest();
         assertEq(token.balanceOf(address(research)) - before, 0.2e18, "the rest goes to research");
         assertEq(token.balanceOf(address(rewards)), 0);
     }
@@ -157,8 +191,8 @@ contract FeesTest is EconomyTest {
         _refuteSlot(0, 0);
         assertEq(market.feesOf(workers[0], month), 0);
         _toMonth(month + 1);
-        vm.expectRevert(abi.encodeWithSelector(RewardDistributor.NothingToClaim.selector, workers[0], month));
-        rewards.claim(workers[0], month);
+        (uint256 work, ) = rewards.claim(workers[0], month);
+        assertEq(work, 0);
     }
 
     function test_claim_workBeforeTheFirstWholeMonthCountsNothing() public {
@@ -222,12 +256,23 @@ contract FeesTest is EconomyTest {
         rewards.releaseRest();
     }
 
+    /// @dev Fees of which 160 CON are for rewards. So large a batch is audited, unless nobody comes for it.
+    function _bring160() private {
+        IMarketTypes.JobSpec memory job = _job(8_000e18);
+        _post(job);
+        _claimAndCommit(job, workers[0], 0, 0, A, 100);
+        _pass(2_001);
+        _reveal(job, 0, 0, A, 100);
+        _pass(1_001);
+        _settle(job, 0, true);
+        _collect();
+    }
+
     /// @dev Stake that comes for an instant counts at that instant only, and is tied up for the week of unbonding.
     function test_claim_stakeCountsAtFourInstants() public {
         uint256 month = rewards.firstMonth();
         _toMonth(month);
-        token.transfer(address(rewards), 160e18);
-        rewards.releaseRest();
+        _bring160();
         vm.warp(month * 30 days + 7 days);
         token.approve(address(registry), 8_000e18);
         registry.stake(STRANGER, 8_000e18);
@@ -245,8 +290,7 @@ contract FeesTest is EconomyTest {
     function test_claim_nobodyHasThePartOfAnInstantWithoutStake() public {
         uint256 month = rewards.firstMonth();
         _toMonth(month);
-        token.transfer(address(rewards), 160e18);
-        rewards.releaseRest();
+        _bring160();
         vm.warp(month * 30 days + 8 days);
         for (uint256 i = 0; i < WORKERS; i++) {
             vm.startPrank(workers[i]);
@@ -262,28 +306,54 @@ contract FeesTest is EconomyTest {
             assertEq(base, expected, "as it was said before");
         }
         _toMonth(month + 3);
-        rewards.releaseRest();
-        assertEq(token.balanceOf(address(research)), 150e18);
+        assertEq(rewards.releaseRest(), 160e18 - 10e18 - 72e18, "all but one instant's part, and that for work");
     }
 
     // ------------------------------------------------------------------ jobs without fees
 
-    function test_waiver_aProjectsJobPaysNoFeesForAsLongAsItRuns() public {
+    function test_waiver_aPotsMoneyPaysNoFees() public {
         bytes32 project = _project(REQUESTER);
-        IMarketTypes.JobSpec memory job = _job(10e18);
-        job.project = project;
-        job.budget = 20e18;
+        token.approve(address(research), 4e18);
+        research.donate(project, 4e18);
+        IMarketTypes.JobSpec memory job = _researchJob(project);
         JobId posted = _post(job);
-        vm.prank(COUNCIL);
-        research.suspend(project);
-        uint256 before = token.balanceOf(workers[0]);
+        vm.prank(REQUESTER);
+        research.sponsor(job, 1e18);
+        _pass(research.NOTICE());
+        research.pay(job);
         _complete(job, posted, 0);
-        assertEq(token.balanceOf(workers[0]) - before, 10e18, "all that was paid");
+        assertEq(token.balanceOf(workers[0]), 300e9, "all that was paid");
         assertEq(market.fees(), 0);
         assertEq(market.record(workers[0]), 0, "and no record");
+        vm.prank(COUNCIL);
+        research.suspend(project);
         job.salt = "later";
         _expect(abi.encodeWithSelector(IMarketTypes.SpecInvalid.selector, "project"));
         _post(job);
+    }
+
+    function test_waiver_aMembersOwnBudgetPaysFees() public {
+        IMarketTypes.JobSpec memory job = _job(100e18);
+        job.project = _project(REQUESTER);
+        _complete(job, _post(job), 0);
+        assertEq(market.fees(), 5e18, "as any job for 100 CON of work");
+    }
+
+    /// @dev Not the requester's, not a friend's, not that of a contract that is a member, not another project's.
+    function test_waiver_noOtherMoneyGetsIntoAJobWithoutFees() public {
+        bytes32 project = _project(REQUESTER);
+        vm.prank(LEAD);
+        research.setMember(project, address(this), true);
+        IMarketTypes.JobSpec memory job = _researchJob(project);
+        JobId posted = _post(job);
+        address[4] memory payers = [REQUESTER, SPONSOR, address(this), research.potOf(_project(REQUESTER))];
+        for (uint256 i = 0; i < payers.length; i++) {
+            _expect(abi.encodeWithSelector(IMarketTypes.JobPaidByPot.selector, posted));
+            _fund(job, payers[i], 1e18);
+            vm.expectRevert(abi.encodeWithSelector(IMarketTypes.NotPot.selector, posted, payers[i]));
+            vm.prank(payers[i]);
+            market.fundByPot(job, 1e18);
+        }
     }
 
     function test_waiver_onlyMembersAndOnlyWhereTheReceiverWaives() public {

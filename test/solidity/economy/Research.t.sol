@@ -2,10 +2,10 @@
 pragma solidity 0.8.37;
 
 import {EconomyTest} from "./EconomyTest.sol";
+import {Overseen} from "../../../contracts/governance/Overseen.sol";
 import {IMarketTypes} from "../../../contracts/interfaces/IMarketTypes.sol";
 import {ProjectPot} from "../../../contracts/payment/ProjectPot.sol";
 import {ResearchFund} from "../../../contracts/payment/ResearchFund.sol";
-import {JobId} from "../../../contracts/types/Types.sol";
 
 /// @notice Grants and donations: a project spends what it has, on computing alone, and the rest comes back.
 contract ResearchTest is EconomyTest {
@@ -19,65 +19,12 @@ contract ResearchTest is EconomyTest {
         token.approve(address(research), type(uint256).max);
     }
 
-    /// @dev A job that has no budget of its own and pays by steps.
-    function _research() private returns (IMarketTypes.JobSpec memory job) {
-        job = _job(0);
-        job.project = _id;
-        job.budget = 0;
-        (job.minStepPrice, job.maxStepPrice) = (3e18, 3e18);
-    }
-
-    function test_sponsor_aJobLivesOnGrantsAlone() public {
-        research.donate(_id, 10e18);
-        IMarketTypes.JobSpec memory job = _research();
-        JobId posted = _post(job);
-        vm.prank(REQUESTER);
-        research.sponsor(job, 4e18);
-        assertEq(token.balanceOf(_pot), 6e18);
-        uint256 before = token.balanceOf(workers[0]);
-        _complete(job, posted, 0);
-        uint256 earned = token.balanceOf(workers[0]) - before;
-        assertEq(earned, 300e9, "100 steps at 3 CON for 10^9");
-        _close(job, REQUESTER);
-        // Whoever asks for it: it goes back to where it came from.
-        _refund(job, _pot);
-        assertEq(token.balanceOf(_pot), 10e18 - earned, "what it did not spend");
-    }
-
-    function test_sponsor_onlyWhatTheMarketMeasures() public {
-        research.donate(_id, 10e18);
-        IMarketTypes.JobSpec memory job = _research();
-        job.taskFee = 1;
-        _refuse(job, 1e18, abi.encodeWithSelector(ResearchFund.JobNotSponsorable.selector, "taskFee"));
-        job = _research();
-        job.maxStepPrice = CEILING + 1;
-        _refuse(job, 1e18, abi.encodeWithSelector(ResearchFund.JobNotSponsorable.selector, "maxStepPrice"));
-        job = _research();
-        job.resolver = address(0);
-        _refuse(job, 1e18, abi.encodeWithSelector(ResearchFund.JobNotSponsorable.selector, "resolver"));
-        job = _research();
-        _post(job);
-        _refuse(job, 10e18 + 1, abi.encodeWithSelector(ResearchFund.PotTooSmall.selector, _id, 10e18));
-        vm.expectRevert(abi.encodeWithSelector(ResearchFund.NotMember.selector, _id, STRANGER));
-        vm.prank(STRANGER);
-        research.sponsor(job, 1e18);
-        vm.prank(COUNCIL);
-        research.suspend(_id);
-        _refuse(job, 1e18, abi.encodeWithSelector(ResearchFund.ProjectNotActive.selector, _id));
-    }
-
-    function _refuse(IMarketTypes.JobSpec memory job, uint96 amount, bytes memory reason) private {
-        vm.expectRevert(reason);
-        vm.prank(REQUESTER);
-        research.sponsor(job, amount);
-    }
-
     function test_pot_onlyTheFundReachesIt() public {
         research.donate(_id, 10e18);
         vm.expectRevert(abi.encodeWithSelector(ProjectPot.NotFund.selector, LEAD));
         vm.prank(LEAD);
         ProjectPot(_pot).empty();
-        IMarketTypes.JobSpec memory job = _research();
+        IMarketTypes.JobSpec memory job = _researchJob(_id);
         vm.expectRevert(abi.encodeWithSelector(ProjectPot.NotFund.selector, LEAD));
         vm.prank(LEAD);
         ProjectPot(_pot).pay(job, 1);
@@ -132,7 +79,7 @@ contract ResearchTest is EconomyTest {
         assertEq(research.weighted().length, 2);
         research.setWeights(new bytes32[](0), new uint32[](0));
         assertEq(research.project(_id).weight, 0);
-        vm.expectRevert(abi.encodeWithSelector(ResearchFund.NotGovernor.selector, STRANGER));
+        vm.expectRevert(abi.encodeWithSelector(Overseen.NotGovernor.selector, STRANGER));
         vm.prank(STRANGER);
         research.setWeights(new bytes32[](0), new uint32[](0));
     }
@@ -188,7 +135,7 @@ contract ResearchTest is EconomyTest {
             vm.prank(allowed[i]);
             research.suspend(_id);
             assertFalse(research.isActive(_id));
-            vm.expectRevert(abi.encodeWithSelector(ResearchFund.NotGovernor.selector, COUNCIL));
+            vm.expectRevert(abi.encodeWithSelector(Overseen.NotGovernor.selector, COUNCIL));
             vm.prank(COUNCIL);
             research.approve(_id, until);
             research.approve(_id, until);
@@ -196,10 +143,24 @@ contract ResearchTest is EconomyTest {
         }
     }
 
+    function test_suspend_aCouncilOnlyWithinItsTerm() public {
+        vm.warp(research.councilUntil() + 1);
+        vm.expectRevert(abi.encodeWithSelector(ResearchFund.NotCouncil.selector, COUNCIL));
+        vm.prank(COUNCIL);
+        research.suspend(_id);
+        research.setCouncil(STRANGER, uint40(vm.getBlockTimestamp() + 1 days));
+        vm.expectRevert(abi.encodeWithSelector(ResearchFund.NotCouncil.selector, COUNCIL));
+        vm.prank(COUNCIL);
+        research.suspend(_id);
+        vm.prank(STRANGER);
+        research.suspend(_id);
+        assertTrue(research.project(_id).suspended);
+    }
+
     function test_setHighestStepPrice_onlyGovernor() public {
         research.setHighestStepPrice(5);
         assertEq(research.highestStepPrice(), 5);
-        vm.expectRevert(abi.encodeWithSelector(ResearchFund.NotGovernor.selector, STRANGER));
+        vm.expectRevert(abi.encodeWithSelector(Overseen.NotGovernor.selector, STRANGER));
         vm.prank(STRANGER);
         research.setHighestStepPrice(6);
     }

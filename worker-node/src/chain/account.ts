@@ -150,7 +150,7 @@ export class Account {
     });
   }
 
-  async terms(spec: Pick<JobSpec, "terms" | "project">): Promise<Terms> {
+  async terms(spec: Pick<JobSpec, "terms" | "project" | "budget">): Promise<Terms> {
     const { terms: number } = spec;
     return termsFor(spec, await remembered(this.#terms, number, () => getTerms(this.#client, { number })));
   }

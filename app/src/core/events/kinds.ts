@@ -1,6 +1,9 @@
 /** Plain groups of events, and which belong to each. */
 export const KINDS = {
-  jobs: ["JobPosted", "JobFunded", "JobClosed", "JobRefunded", "JobSponsored", "CallbackNotified"],
+  jobs: [
+    ...["JobPosted", "JobFunded", "JobClosed", "JobRefunded", "CallbackNotified"],
+    ...["SponsorshipAnnounced", "SponsorshipCancelled", "JobSponsored"],
+  ],
   results: [
     ...["BatchClaimed", "ResultCommitted", "ResultRevealed", "OutputsAnnounced", "AssignmentPaid", "BatchSettled"],
     ...["BatchRefunded", "BatchReopened", "AssignmentReleased", "AssignmentExpired", "AuditOpened", "ReplicaAdded"],

@@ -1,4 +1,5 @@
-import type { Address, Hex } from "@conun/sdk";
+import type { Address, Hex, JobId } from "@conun/sdk";
+import type { Sponsorship } from "@conun/sdk/economy";
 import type { JobRow } from "@conun/sdk/history";
 import { jobsPage } from "@conun/sdk/history";
 import { reader } from "../conun.ts";
@@ -8,14 +9,26 @@ import { ask } from "../history.ts";
 export interface ProjectJob extends Pick<JobRow, "id" | "name" | "batches" | "settled" | "spent"> {
   /** Wei that it did not spend, and that can go back to whoever paid; zero while the job is open. */
   readonly rest: bigint;
+  /** What the project is going to pay for it. */
+  readonly announced: Sponsorship | undefined;
 }
 
 const MOST = 20;
 
 /** The newest jobs of a project. */
 export async function readProjectJobs(project: Hex, signal: AbortSignal): Promise<readonly ProjectJob[]> {
-  const { rows } = await ask(jobsPage({ project }, MOST), signal);
-  return rows.map((job) => ({ ...job, rest: job.isClosed ? job.funded - job.spent - job.returned : 0n }));
+  const [{ rows }, { client }, { getSponsorships }] = await Promise.all([
+    ask(jobsPage({ project }, MOST), signal),
+    reader(),
+    import("@conun/sdk/economy"),
+  ]);
+  const known = rows.filter(({ isClosed }) => !isClosed).map(({ id }) => id as JobId);
+  const announced = await getSponsorships(client, { id: project, known, signal });
+  return rows.map((job) => ({
+    ...job,
+    rest: job.isClosed ? job.funded - job.spent - job.returned : 0n,
+    announced: announced.find(({ jobId }) => jobId === job.id),
+  }));
 }
 
 /** Whether an account may post jobs for a project. */

@@ -87,11 +87,14 @@ async function fulfil(wish: Wish): Promise<Done> {
     const program = await programFor(conun, draft, version);
     if (wish.wish === "store") return await store(conun, program, wish, seen.bytes);
     tell({ news: "running" });
-    return await conun.estimate(program, tasksOf(draft.inputs), {
+    const estimate = await conun.estimate(program, tasksOf(draft.inputs), {
       ...options,
+      // What a project pays is no budget of the job's own, and pays no fees.
+      budget: draft.project === undefined ? options.budget : 0n,
       taskCount: seen.count,
       onTried: (task, result) => tell({ news: "tried", tried: triedOf(task, result, draft.program.name) }),
     });
+    return { ...estimate, spec: { ...estimate.spec, budget: options.budget ?? estimate.suggestedBudget } };
   } finally {
     await conun.close();
   }

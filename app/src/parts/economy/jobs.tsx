@@ -1,7 +1,7 @@
 import type { Address } from "@conun/sdk";
-import type { Project } from "@conun/sdk/economy";
+import type { Project, Sponsorship } from "@conun/sdk/economy";
 import type { JSX } from "preact";
-import { shortCon, shortHex, wholeNumber } from "../../core/format.ts";
+import { day, shortCon, shortHex, wholeNumber } from "../../core/format.ts";
 import { reader } from "../../data/conun.ts";
 import { type ProjectJob, readProjectJobs } from "../../data/economy/project.ts";
 import { useQuery } from "../../data/query.ts";
@@ -39,6 +39,9 @@ export function Jobs({ of: { id, pot }, done }: JobsProps): JSX.Element {
                   <span>
                     {t.accepted(number(job.settled), number(job.batches))} · <Con wei={job.spent} bare />{" "}
                     {job.rest > 0n ? <Reclaim of={job} pot={pot} done={() => again(jobs.reload, done)} /> : null}
+                    {job.announced === undefined ? null : (
+                      <Announced of={job.announced} done={() => again(jobs.reload, done)} />
+                    )}
                   </span>
                 </li>
               ))}
@@ -48,6 +51,23 @@ export function Jobs({ of: { id, pot }, done }: JobsProps): JSX.Element {
       </Answer>
     </>
   );
+}
+
+/** What a project is going to pay for a job; anybody has it paid once the notice is over. */
+function Announced({ of, done }: { readonly of: Sponsorship; readonly done: () => void }): JSX.Element {
+  const { jobId, waiting, readyAt, isDue } = of;
+  const sum = `${shortCon(waiting, language.value)} CON`;
+  if (!isDue) return <>· {t.announced(sum, day(readyAt, language.value))}</>;
+  const lines = [[t.fromProject, <Con key="waiting" wei={waiting} bare />]] as const;
+  const pay = () =>
+    approve({ title: t.sponsorTitle, lines, note: t.payAnnouncedNote, act: t.sponsor }, async ({ client }) => {
+      const [{ getJobSpec }, { paySponsorship }] = await Promise.all([
+        import("@conun/sdk"),
+        import("@conun/sdk/economy"),
+      ]);
+      return paySponsorship(client, await getJobSpec(client, { jobId }));
+    });
+  return <Act kind="plain" label={t.payAnnounced(sum)} run={pay} done={done} />;
 }
 
 interface ReclaimProps {

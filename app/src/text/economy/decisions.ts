@@ -32,7 +32,7 @@ export const decisions = texts({
     "researchShare.less":
       "Gives research less of all fees: {share next} in place of {share now}. The treasury gets more.",
     "researchShare.same": "Leaves the part of research as it is, {share next} of all fees.",
-    "research.approve": "Approves the research project {text project} until {day until}: its jobs pay no fees.",
+    "research.approve": "Approves the research project {text project} until {day until}: its money pays no fees.",
     "research.suspend": "Stops the research project {text project}.",
     "research.weight": "Gives {text project} {share part} of each month's research grant.",
     highestStepPrice: "Lets research pay up to {con next} for a billion steps.",

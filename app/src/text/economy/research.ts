@@ -36,6 +36,9 @@ export const research = texts({
     reclaimTitle: "Bring back what a job did not spend",
     reclaimNote: "It goes back to the project. Anybody can do this.",
     comesBack: "Comes back",
+    announced: (sum: string, from: string) => `${sum} announced, to be paid from ${from}`,
+    payAnnounced: (sum: string) => `Pay the announced ${sum}`,
+    payAnnouncedNote: "Anybody can do this. A project pays a quarter of its money a week at most; the rest waits.",
     accepted: (settled: string, all: string) => `${settled} of ${all} parts accepted`,
 
     // Those who belong to it
@@ -45,7 +48,8 @@ export const research = texts({
     jobId: "Number of the job",
     sponsor: "Let the project pay",
     sponsorTitle: "Let the project pay for a job",
-    sponsorNote: "What the job does not spend goes back to the project.",
+    sponsorNote:
+      "It is announced now, and can be paid in three days. What the job does not spend goes back to the project.",
     fromProject: "The project pays up to",
     people: "You lead this project, and say who may post jobs for it.",
     address: "Address of an account",
@@ -59,7 +63,7 @@ export const research = texts({
 
     // A new one
     register: "Register a project",
-    registerNote: "Anybody can. Its jobs pay no fees once votes have approved it.",
+    registerNote: "Anybody can. It can have money for jobs once votes have approved it.",
     about: "What it is, and for whom it is good. The first line is its name.",
     registerAct: "Register it",
     registerTitle: "Register a research project",
@@ -100,6 +104,9 @@ export const research = texts({
     reclaimTitle: "작업에 쓰지 않은 돈 돌려놓기",
     reclaimNote: "프로젝트로 돌아갑니다. 누구나 할 수 있습니다.",
     comesBack: "돌아오는 돈",
+    announced: (sum, from) => `${sum} 예고됨, ${from}부터 지급 가능`,
+    payAnnounced: (sum) => `예고한 ${sum} 내기`,
+    payAnnouncedNote: "누구나 할 수 있습니다. 프로젝트는 일주일에 가진 돈의 4분의 1까지만 내고, 나머지는 기다립니다.",
     accepted: (settled, all) => `${all}개 가운데 ${settled}개 확정`,
 
     member: "이 프로젝트의 작업을 올릴 수 있습니다. 수수료가 없고 비용은 프로젝트가 냅니다.",
@@ -108,7 +115,7 @@ export const research = texts({
     jobId: "작업 번호",
     sponsor: "프로젝트가 내기",
     sponsorTitle: "작업 비용을 프로젝트가 내기",
-    sponsorNote: "작업에 쓰지 않은 돈은 프로젝트로 돌아갑니다.",
+    sponsorNote: "지금 예고하고 사흘 뒤에 낼 수 있습니다. 작업에 쓰지 않은 돈은 프로젝트로 돌아갑니다.",
     fromProject: "프로젝트가 내는 한도",
     people: "이 프로젝트를 이끌고 있으며 누가 작업을 올릴지 정할 수 있습니다.",
     address: "계정 주소",
@@ -121,7 +128,7 @@ export const research = texts({
     wrongAddress: "주소가 아닙니다. 0x와 40자리여야 합니다.",
 
     register: "프로젝트 등록하기",
-    registerNote: "누구나 등록할 수 있습니다. 투표로 승인되면 수수료 없이 작업을 올립니다.",
+    registerNote: "누구나 등록할 수 있습니다. 투표로 승인되면 작업에 쓸 돈을 받을 수 있습니다.",
     about: "무엇을, 누구를 위해 하는지 적어 주세요. 첫 줄이 이름이 됩니다.",
     registerAct: "등록하기",
     registerTitle: "연구 프로젝트 등록하기",

@@ -29,7 +29,7 @@ export function addEconomyCommands(program: Command, act: Actions<Context>): voi
     .description("share the fees that wait; anyone may")
     .action(act(async () => (await import("./fees.ts")).feesSplit));
 
-  addResearch(program.command("research").description("research projects, whose jobs pay no fees"), act);
+  addResearch(program.command("research").description("research projects, whose money pays no fees"), act);
   addTreasury(program.command("treasury").description("the foundation's money, and its announced payments"), act);
   addVotes(program.command("vote").description("decide with held and staked CON"), act);
 }
@@ -101,10 +101,25 @@ function addResearch(research: Command, act: Actions<Context>): void {
     .action(act(async () => (await import("./research.ts")).researchDonate));
   research
     .command("sponsor")
-    .description("pay for a project's job out of the project's money")
+    .description("announce that a project pays for a job of its; it can be paid three days later")
     .argument("<job>", "id of the job")
     .argument("<con>", "how much, in CON", amount)
     .action(act(async () => (await import("./research.ts")).researchSponsor));
+  research
+    .command("pay")
+    .description("have a project pay what it announced for a job, a quarter of its money a week at most; anyone may")
+    .argument("<job>", "id of the job")
+    .action(act(async () => (await import("./research.ts")).researchPay));
+  research
+    .command("cancel")
+    .description("take back what a project announced for a job, and close the job if it has paid; lead or council")
+    .argument("<job>", "id of the job")
+    .action(act(async () => (await import("./research.ts")).researchCancel));
+  research
+    .command("suspend")
+    .description("stop a project and all that its jobs have not begun; the council")
+    .argument("<project>", PROJECT)
+    .action(act(async () => (await import("./research.ts")).researchSuspend));
   research
     .command("reclaim")
     .description("bring back to a project what a closed job of its did not spend; anyone may")

@@ -168,7 +168,11 @@ async function work(cast: Cast, options: Partial<Parameters<Conun["map"]>[2]>, s
     price: { taskFee: 0n, stepPrice: con("0.01") },
     ...options,
   });
-  if (sponsor !== undefined) await sponsorJob(requester.client, { spec: job.spec, amount: sponsor, signal });
+  if (sponsor !== undefined) {
+    await sponsorJob(requester.client, { spec: job.spec, amount: sponsor, signal });
+    // Whoever waits for the job has the project pay, once the notice is over.
+    await market.pass(Number(await readContract(requester.client, "research", "NOTICE", {})));
+  }
   let shown = 0;
   for await (const _ of job.results({ final: false, signal })) if (++shown === INPUTS.length) break;
   await market.pass(job.spec.challengeWindow + 1);
@@ -200,12 +204,12 @@ export async function feesAndRewards(cast: Cast): Promise<readonly Check[]> {
   ];
 }
 
-/** A job for research: no fees, and the project pays. */
+/** A job for research: no fees, and the project pays after its notice. */
 export async function researchJob(cast: Cast, project: `0x${string}`): Promise<readonly Check[]> {
   const { founder, requester, say } = cast;
   const gift = con("30");
   await donate(founder, { id: project, amount: gift });
-  const spent = await work(cast, { project, budget: 0n }, con("20"));
+  const spent = await work(cast, { project, budget: 0n, bond: undefined }, con("5"));
   const { funds } = await getProject(requester.client, { id: project });
   const { rewards, research, treasury } = await splitFees(founder);
   say(`a job for research cost ${conText(spent)}, out of a donation, and no fees; ${conText(funds)} are left`);

@@ -1,13 +1,17 @@
 import { type Address, getBalance, getJobSpec, type Hex, type JobId } from "@conun/sdk";
 import {
+  cancelSponsorship,
   donate,
   getProject,
   getProjects,
+  getSponsorships,
   type Project,
+  paySponsorship,
   reclaimGrant,
   registerProject,
   setMember,
   sponsorJob,
+  suspendProject,
 } from "@conun/sdk/economy";
 import { connect } from "../../connect.ts";
 import type { Context } from "../../globals.ts";
@@ -18,7 +22,7 @@ import { act, idOf, lineOf } from "./act.ts";
 /** Characters of a project's description in the list. */
 const ABOUT = 60;
 
-/** `conun research list`: projects whose jobs pay no fees, and those that wait for approval. */
+/** `conun research list`: projects whose money pays no fees, and those that wait for approval. */
 export async function researchList(context: Context): Promise<void> {
   await using conun = await connect(context, { signer: "optional" });
   const projects = await getProjects(conun.client, { signal: context.signal });
@@ -40,6 +44,7 @@ const COLUMNS: Columns<Project> = {
 export async function researchShow(context: Context, text: string): Promise<void> {
   await using conun = await connect(context, { signer: "optional" });
   const project = await getProject(conun.client, { id: idOf(text, "project"), signal: context.signal });
+  const announced = await getSponsorships(conun.client, { id: project.id, signal: context.signal });
   const rows = pairs([
     ["project", project.id],
     ["about", lineOf(project.about)],
@@ -51,8 +56,11 @@ export async function researchShow(context: Context, text: string): Promise<void
     ],
     ["has", conText(project.funds)],
     ["grants", `${project.weight / 10_000} % of each month's`],
+    ...announced.map(({ jobId, waiting, readyAt }, i) => {
+      return [i === 0 ? "announced" : "", `${conText(waiting)} for ${jobId}, from ${timeText(readyAt)}`] as const;
+    }),
   ]);
-  context.out.result({ ok: true, ...project }, rows);
+  context.out.result({ ok: true, ...project, announced }, rows);
 }
 
 /** `conun research register ABOUT`: registers a project that the account leads. */
@@ -60,7 +68,7 @@ export function researchRegister(context: Context, about: string): Promise<void>
   return act(context, { would: `a project would be registered: ${lineOf(about)}` }, async ({ client }) => {
     const { id } = await registerProject(client, { about, signal: context.signal });
     const approve = `vote propose research approve ${id} ${nextYear()} --description "${APPROVE}"`;
-    const text = `registered as ${id}\nIts jobs pay no fees once votes have approved it. Who has enough votes proposes that:`;
+    const text = `registered as ${id}\nIt can have money for jobs once votes have approved it. Who has enough votes proposes that:`;
     return { value: { id }, text: `${text}\n  ${COMMAND} ${approve}` };
   });
 }
@@ -98,18 +106,53 @@ export function researchDonate(
   });
 }
 
-const specOf = async (client: Parameters<typeof getJobSpec>[0], text: string, signal: AbortSignal) => {
-  const jobId = idOf(text, "job") as Hex as JobId;
-  return (await getJobSpec(client, { jobId, signal })).spec;
-};
+const jobOf = (text: string): JobId => idOf(text, "job") as Hex as JobId;
 
-/** `conun research sponsor JOB CON`: pays for a project's job out of the project's money. */
+const specOf = async (client: Parameters<typeof getJobSpec>[0], text: string, signal: AbortSignal) =>
+  (await getJobSpec(client, { jobId: jobOf(text), signal })).spec;
+
+/** `conun research sponsor JOB CON`: announces that a project pays for a job of its. */
 export function researchSponsor(context: Context, job: string, amount: bigint): Promise<void> {
   const { signal } = context;
   const would = `${conText(amount)} of the project would pay for the job`;
   return act(context, { would }, async ({ client }) => {
-    await sponsorJob(client, { spec: await specOf(client, job, signal), amount, signal });
-    return { value: { job, amount }, text: `${conText(amount)} of the project pay for the job` };
+    const { events } = await sponsorJob(client, { spec: await specOf(client, job, signal), amount, signal });
+    const readyAt = events.find((event) => event.name === "SponsorshipAnnounced")?.readyAt;
+    const pays = `${conText(amount)} of the project pay for the job`;
+    if (readyAt === undefined) return { value: { job, amount }, text: pays };
+    const next = `From ${timeText(readyAt)} on anybody has them paid:\n  ${COMMAND} research pay ${job}`;
+    return { value: { job, amount, readyAt }, text: `announced: ${pays}\n${next}` };
+  });
+}
+
+/** `conun research pay JOB`: has a project pay what it announced. */
+export function researchPay(context: Context, job: string): Promise<void> {
+  const { signal } = context;
+  return act(context, { would: "the project would pay what it announced for the job" }, async ({ client }) => {
+    const spec = await specOf(client, job, signal);
+    const { amount } = await paySponsorship(client, { spec, signal });
+    const [rest] = await getSponsorships(client, { id: spec.project, known: [jobOf(job)], signal });
+    const waiting = rest?.waiting ?? 0n;
+    const later = waiting === 0n ? "" : `; ${conText(waiting)} wait, as it pays a quarter of its money a week at most`;
+    return { value: { job, amount, waiting }, text: `the project paid ${conText(amount)} for the job${later}` };
+  });
+}
+
+/** `conun research cancel JOB`: takes back what a project announced. */
+export function researchCancel(context: Context, job: string): Promise<void> {
+  return act(context, { would: "the project would pay for no further batch of the job" }, async ({ client }) => {
+    await cancelSponsorship(client, { jobId: jobOf(job), signal: context.signal });
+    return { value: { job }, text: "the project pays for no further batch of the job" };
+  });
+}
+
+/** `conun research suspend PROJECT`: stops a project until votes approve it again. */
+export function researchSuspend(context: Context, text: string): Promise<void> {
+  const id = idOf(text, "project");
+  const asked = { question: `Stop ${id} until votes approve it again?`, would: "the project would be stopped" };
+  return act(context, asked, async ({ client }) => {
+    await suspendProject(client, { id, signal: context.signal });
+    return { value: { id }, text: "the project is stopped: it pays for no batch that has not begun" };
   });
 }
 

@@ -1,5 +1,6 @@
 import { DEFAULT_PRICES, formatCon, getJob, getWorstCase, type Job } from "@conun/sdk";
 import type { Conun } from "@conun/sdk/node";
+import { COMMAND } from "../../name.ts";
 import { conText } from "../../output/output.ts";
 import { usedUpAdvice } from "./short.ts";
 import { describeHurry, describeRefusal } from "./warnings.ts";
@@ -20,7 +21,9 @@ export async function obstaclesOf(
   const waits =
     reserved > 0n
       ? `it waits until others are paid: ${short}; with a larger --budget all run at once`
-      : `the budget is used up: ${short}. ${usedUpAdvice(id)}`;
+      : spec.budget === 0n && BigInt(spec.project) !== 0n
+        ? `it waits for its project's money: ${short}. \`${COMMAND} research show ${spec.project}\` says what is announced`
+        : `the budget is used up: ${short}. ${usedUpAdvice(id)}`;
   const found = [
     describeRefusal(spec, client),
     describeHurry(spec.postingDeadline - postedAt),

@@ -40,7 +40,7 @@ export function addJobOptions(command: Command): Command {
         "refund",
       ]),
     )
-    .option("--project <id>", "research project that the job is for: it pays no fees", project)
+    .option("--project <id>", "research project that the job is for; with --budget 0 it pays no fees", project)
     .option("--prepaid", "pay out of the prepaid balance; what is left goes back there");
 }
 

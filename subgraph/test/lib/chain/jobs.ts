@@ -60,7 +60,7 @@ export async function jobTables(ledger: Ledger): Promise<Table[]> {
 type Tables = Record<"jobs" | "payers" | "batches" | "slots" | "assignments" | "settlements", [string, Row][]>;
 
 function specRow({ spec, hint }: JobState): Row {
-  const { limits, version: _, salt: __, budget: ___, extension: ____, ...rest } = spec;
+  const { limits, version: _, salt: __, extension: ___, ...rest } = spec;
   const { requester, onNoQuorum, resolver, terms, callback, project, ...same } = rest;
   return {
     ...same,
