@@ -285,7 +285,18 @@ describe("resolvers: a second version of the machine beside the first", function
     const planned = viewChain(stranger, { resolver: first });
     expect(await planned.then(String, (reason: unknown) => reason)).to.have.property("code", "RESOLVER_MISSING");
 
-    // Once it is dismissed nothing of it goes on, and what was shown is paid.
+    // The second goes on, also with who comes to it later.
+    await optIn(loyal, second);
+    await work(loyal, next, 0n);
+    const endsAt = await getWindowEnd(stranger, { spec: next.spec, batch: 0n });
+    await refused(settle(stranger, { spec: next.spec, batches: [0n] }), "WindowNotOver");
+    await bench.pass(endsAt - Number((await stranger.provider.getBlock("latest"))?.timestamp) + 1);
+    await settle(stranger, { spec: next.spec, batches: [0n] });
+    const paid = (await getJobState(stranger, { jobId: next.jobId })).batches.get(0n);
+    expect(paid?.status).to.equal("settled");
+    expect(paid?.assignments.map(({ status }) => status)).to.deep.equal(["refuted", "paid"]);
+
+    // Once the first is dismissed nothing of it goes on, and what was shown is paid.
     await bench.pass(90 * 86_400);
     await decide("dismiss", first);
     expect(await getResolverStatus(stranger, { resolver: first })).to.equal("void");
@@ -319,16 +330,6 @@ describe("resolvers: a second version of the machine beside the first", function
     await withdrawBonds(requester, { account: addressOf(stranger) });
     expect(await getBondCredit(stranger, { account: addressOf(stranger) })).to.equal(0n);
 
-    // The second goes on, also with who comes to it later.
-    await optIn(loyal, second);
-    await work(loyal, next, 0n);
-    const endsAt = await getWindowEnd(stranger, { spec: next.spec, batch: 0n });
-    await refused(settle(stranger, { spec: next.spec, batches: [0n] }), "WindowNotOver");
-    await bench.pass(endsAt - Number((await stranger.provider.getBlock("latest"))?.timestamp) + 1);
-    await settle(stranger, { spec: next.spec, batches: [0n] });
-    const paid = (await getJobState(stranger, { jobId: next.jobId })).batches.get(0n);
-    expect(paid?.status).to.equal("settled");
-    expect(paid?.assignments.map(({ status }) => status)).to.deep.equal(["refuted", "paid"]);
     const { solvent, delta, game } = await solvency(stranger);
     expect({ solvent, delta, coins: game?.delta }).to.deep.equal({ solvent: true, delta: 0n, coins: 0n });
     expect(await gameSolvency(stranger, { resolver: second })).to.include({ balance: 0n, delta: 0n });

@@ -2,6 +2,7 @@ import { con, formatCon, getAccount, type Hex, type Job } from "@conun/sdk";
 import { httpStorage } from "@conun/sdk/storage";
 import { toHex } from "@conun/vm";
 import { expect } from "chai";
+import { inUnits, priceOf, spentOn, termsOf } from "../lib/bill.ts";
 import { Hand, type Said, type Seat, say } from "../lib/dispute/hand.ts";
 import { claiming, honestly } from "../lib/dispute/story.ts";
 import { travel } from "../lib/dispute/time.ts";
@@ -64,7 +65,7 @@ describeScenarios(
       return httpStorage({ url: market.storage.url }).has(cid);
     }
 
-    it("gets a root for nothing, and no outputs", async () => {
+    it("pays a quorum's price for a root, and gets no outputs", async () => {
       const { market, requester } = stage();
       const { job, friends } = await plot(stage());
       for (const { hand, seat, said, salt } of friends) await hand.reveal(seat, said, salt, "");
@@ -72,11 +73,13 @@ describeScenarios(
       const truth = say([await honestly(await Truth.of(stage(), job), 0)]);
       expect(shown.map(({ resultRoot }) => resultRoot)).to.include(toHex(truth.tree.root));
       const { spent } = await settleExactly(requester, job);
-      expect(spent, `${formatCon(spent)} CON were paid`).to.equal(0n);
+      const steps = Math.max(...shown.map(({ totalSteps }) => Number(totalSteps)));
+      const price = priceOf(job.spec, 1, BigInt(steps));
+      expect(spent, `${formatCon(spent)} CON were paid`).to.equal(spentOn(price, 2, await termsOf(stage())));
       expect((await job.state()).batches.get(0n)?.status).to.equal("refunded");
       expect(await isStored(stage(), job), "outputs of a result without a quorum").to.equal(false);
-      expect((await getAccount(requester.client, { owner: honest.owner })).stake, "the honest loses nothing").to.equal(
-        STAKE / 10n ** 12n,
+      expect((await getAccount(requester.client, { owner: honest.owner })).stake, "as each voter").to.equal(
+        (STAKE - inUnits(price)) / 10n ** 12n,
       );
     });
 

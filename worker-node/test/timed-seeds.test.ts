@@ -102,26 +102,18 @@ describe("a worker where seeds age by the clock", function () {
     expect(value).to.equal((await provider.getBlock(block))?.hash);
   });
 
-  itWithAnvil(
-    "begins the lottery of an audit beside an empty slot, and nothing new under a closed resolver",
-    async () => {
-      const { jobId } = await drawnBatch(undefined, {
-        ...{ inputs: primesUpTo(100, 101), replicas: 2, maxReplicas: 2 },
-        postingDeadline: (await timeOf(await stage.requester.provider.getBlockNumber())) + FILL + 86_400,
-      });
-      const { market, timelock, disputeGame } = stage.deployment;
-      const { schedule, execute } = resolverDecision("disable", market, disputeGame as Hex);
-      for (const data of [schedule(0), execute])
-        await stage.requester.tx?.send({ to: timelock, data, kind: "disable" });
-      await stage.pass(FILL);
-      await start(true);
-      const block = await claimed(jobId, 2);
-      const { timeline, batches } = await getJobState(stage.requester, { jobId });
-      const begun = timeline.find(({ name }) => name === "AuditLotteryBegun")?.log.blockNumber ?? block;
-      expect((await timeOf(block)) - (await timeOf(begun))).to.be.at.least(1);
-      expect([...batches.keys()]).to.deep.equal([0n]);
-      expect(log).to.include("began the lottery of an audit");
-      expect(log).to.not.match(/NOT_DRAWN_YET|RESOLVER_VOID/);
-    },
-  );
+  itWithAnvil("begins the lottery of an audit beside an empty slot, also under a closed resolver", async () => {
+    const { jobId } = await drawnBatch(undefined, { replicas: 2, maxReplicas: 2 });
+    const { market, timelock, disputeGame } = stage.deployment;
+    const { schedule, execute } = resolverDecision("disable", market, disputeGame as Hex);
+    for (const data of [schedule(0), execute]) await stage.requester.tx?.send({ to: timelock, data, kind: "disable" });
+    await stage.pass(FILL);
+    await start(true);
+    const block = await claimed(jobId, 2);
+    const { timeline } = await getJobState(stage.requester, { jobId });
+    const begun = timeline.find(({ name }) => name === "AuditLotteryBegun")?.log.blockNumber ?? block;
+    expect((await timeOf(block)) - (await timeOf(begun))).to.be.at.least(1);
+    expect(log).to.include("began the lottery of an audit");
+    expect(log).to.not.match(/NOT_DRAWN_YET|RESOLVER_VOID/);
+  });
 });
