@@ -8,13 +8,14 @@ import {Math} from "@openzeppelin/contracts/utils/math/Math.sol";
 /// @title How often a batch is audited, and whether it is
 /// @notice A cheat gains at most what the batch can pay, and loses at least the burned half of its bond and its record
 /// when it is found. It pays as long as `gain * (1 - rate) > rate * (burned + record)`: the least rate is one and a
-/// half times that at which both are equal.
+/// half times that at which both are equal. But a record is lost once for any number of lies, and was paid for by work
+/// that paid: so it never brings the rate down to where the bond alone makes a lie break even.
 library Audits {
     /// @dev The least rate is this many halves of what makes a cheat break even.
     uint256 private constant MARGIN_HALVES = 3;
 
-    /// @dev A record lowers the least rate to this part of itself at most.
-    uint256 private constant LOWEST_PART = 10;
+    /// @dev With any record it is this many quarters of what makes a cheat without one break even.
+    uint256 private constant LOWEST_QUARTERS = 5;
 
     /// @notice Parts of a million with which a batch is drawn at least, whatever its requester asks for.
     /// @param gain The most that the batch can pay one worker, in wei; below 2^128.
@@ -23,9 +24,9 @@ library Audits {
     function leastRate(uint256 gain, uint256 burned, uint256 record) internal pure returns (uint256) {
         if (gain == 0) return 0;
         unchecked {
-            uint256 wanted = gain * MILLION * MARGIN_HALVES;
-            uint256 least = Math.ceilDiv(wanted, 2 * LOWEST_PART * (gain + burned));
-            uint256 rate = Math.ceilDiv(wanted, 2 * (gain + burned + record));
+            uint256 wanted = gain * MILLION;
+            uint256 least = Math.ceilDiv(wanted * LOWEST_QUARTERS, 4 * (gain + burned));
+            uint256 rate = Math.ceilDiv(wanted * MARGIN_HALVES, 2 * (gain + burned + record));
             return Math.min(MILLION, Math.max(rate, least));
         }
     }

@@ -11,7 +11,7 @@ import { batchRange } from "../protocol/spec.ts";
 const BOND_MULTIPLE = 100n;
 /** Audits asked for, in hundredths of the rate at which a lie breaks even. A record never lowers it. */
 const AUDIT_HUNDREDTHS = 125n;
-/** What the market takes at least where the owner has the longest record, likewise. */
+/** What any market takes at least where the owner has the longest record, likewise: newer ones take 125. */
 const LONGEST_RECORD_HUNDREDTHS = 15n;
 /** Seconds in which a watcher finds a result and fetches what it needs, on a chain where nothing takes long. */
 const NOTICE_SECONDS = 2;

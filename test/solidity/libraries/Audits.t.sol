@@ -67,7 +67,8 @@ contract AuditsTest is Test {
         }
         uint256 lowered = Audits.leastRate(gain, burned, record);
         assertLe(lowered, alone, "a record lowers it");
-        assertGe(lowered * 10, alone, "to a tenth at most");
+        assertGe(lowered * 6, alone * 5 - 5, "by a sixth at most");
+        if (lowered < 1e6) assertGt(lowered * burned, (1e6 - lowered) * uint256(gain), "a loss by the bond alone");
         assertGt(lowered, 0, "never to nothing");
         if (lowered < 1e6) assertGe(lowered * (sum + record) * 2, 3 * uint256(gain) * 1e6, "by what is lost with it");
     }
@@ -75,8 +76,8 @@ contract AuditsTest is Test {
     function test_leastRate_examples() public pure {
         assertEq(Audits.leastRate(0, 10e18, 0), 0, "nothing to gain");
         assertEq(Audits.leastRate(1e18, 10e18, 0), 136_364, "1.5 / 11");
-        assertEq(Audits.leastRate(1e18, 10e18, 11e18), 68_182, "1.5 / 22");
-        assertEq(Audits.leastRate(1e18, 10e18, 1_000e18), 13_637, "a tenth");
+        assertEq(Audits.leastRate(1e18, 10e18, 1e18), 125_000, "1.5 / 12");
+        assertEq(Audits.leastRate(1e18, 10e18, 1_000e18), 113_637, "1.25 / 11");
         assertEq(Audits.leastRate(1e18, 0, 0), 1e6, "nothing to lose: always");
         assertEq(Audits.leastRate(1, 10e18, 0), 1, "hardly anything to gain");
     }

@@ -58,7 +58,7 @@ contract RecordTest is JudgedTest {
         assertEq(market.record(workers[2]), 0, "votes");
     }
 
-    function test_record_lowersTheRateToATenth() public {
+    function test_record_lowersTheRateByASixth() public {
         _start(1, IMarketTypes.NoQuorum.Refund);
         uint256 rate = market.auditRateOf(spec, 0, workers[0]);
         for (uint256 i = 0; i < 4; i++) _work(0, 90e18);
@@ -68,7 +68,8 @@ contract RecordTest is JudgedTest {
         assertEq(market.auditRateOf(spec, 0, workers[1]), market.auditRateOf(spec, 0, workers[2]), "of nobody else");
         for (uint256 i = 0; i < 40; i++) _work(0, 90e18);
         spec = _provable(1);
-        assertApproxEqAbs(market.auditRateOf(spec, 0, workers[0]), market.auditRateOf(spec, 0, workers[1]) / 10, 1);
+        uint256 fresh = market.auditRateOf(spec, 0, workers[1]);
+        assertApproxEqAbs(market.auditRateOf(spec, 0, workers[0]), (fresh * 5) / 6, 1);
     }
 
     function test_record_isOfTheLastThreeMonths() public {

@@ -63,7 +63,7 @@ abstract contract Draws is Clocks {
         uint256 gain = _price(book, batch, steps, _stepPrice(book, claimedAt));
         uint256 burned = book.spec.bond / 2;
         uint256 rate = _up(3e6 * gain, 2 * (gain + burned + market.record(owners[owner])));
-        rate = _max(rate, _up(3e6 * gain, 20 * (gain + burned)));
+        rate = _max(rate, _up(5e6 * gain, 4 * (gain + burned)));
         if (rate > 1e6) rate = 1e6;
         return uint32(_max(rate, book.spec.auditRate));
     }
