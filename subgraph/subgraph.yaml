@@ -170,6 +170,14 @@ dataSources:
           handler: handleJobRefunded
         - event: OutputsAnnounced(indexed bytes32,indexed uint64,indexed uint32,uint8,uint8,string)
           handler: handleOutputsAnnounced
+        - event: OutputsDelivered(indexed bytes32,indexed uint64,bytes32,address)
+          handler: handleOutputsDelivered
+        - event: OutputShown(indexed bytes32,indexed uint64,uint8,uint64,uint32,((uint64,uint8,uint32,bytes32,uint64,uint64),(bytes32,uint64)[],bytes32[],bytes,uint64,bytes,bytes32[]))
+          handler: handleOutputShown
+        - event: PayWithheld(indexed bytes32,indexed uint64,indexed address,uint8,uint256)
+          handler: handlePayWithheld
+        - event: PayReleased(indexed bytes32,indexed uint64,indexed address,uint8,uint256)
+          handler: handlePayReleased
         - event: PrepaidChanged(indexed address,uint256)
           handler: handlePrepaidChanged
         - event: ReplicaAdded(indexed bytes32,indexed uint64,uint8)

@@ -67,6 +67,7 @@ export function createProgram(signal: AbortSignal, serve?: ServeSubgraph): Comma
     .option("--quota <mib>", "disk space to use at most, in MiB", whole(1, 2 ** 40), 5120)
     .option("--retention <hours>", "how long outputs are kept after settlement", whole(0, 24 * 3650), 168)
     .option("--token-file <file>", "file with a token that uploads must carry")
+    .option("--no-keeper", "sign no receipts for outputs: jobs that are stored here name no keeper")
     .action(act(async () => (await import("./commands/storage.ts")).storageCommand));
 
   addSourceOptions(program.command("validate"))

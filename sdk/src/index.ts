@@ -2,6 +2,7 @@ export type * from "./client/actions/aliases.ts";
 export * from "./client/actions/machine.ts";
 export * from "./client/actions/market/accounts.ts";
 export * from "./client/actions/market/batches.ts";
+export * from "./client/actions/market/delivery.ts";
 export * from "./client/actions/market/getJobSpec.ts";
 export * from "./client/actions/market/jobs.ts";
 export * from "./client/actions/market/released.ts";

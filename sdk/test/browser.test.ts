@@ -7,9 +7,9 @@ import * as sdk from "../src/index.ts";
 
 const KIB = 1024;
 /** Everything but ethers, which most web apps have anyway. */
-const LIMIT = 222 * KIB;
+const LIMIT = 224 * KIB;
 /** With all of ethers that is used. Whoever plays games needs the machine: that is 40 KiB. */
-const LIMIT_WITH_ETHERS = 317 * KIB;
+const LIMIT_WITH_ETHERS = 319 * KIB;
 
 /** What a page loads with the entry: its file and those that it imports at once, not what it imports when it is needed. */
 async function bundle(external: string[]): Promise<{ text: string; bytes: number; metafile: Metafile }> {
@@ -156,6 +156,7 @@ const EXPORTS: readonly string[] = [
   "decodeEvent",
   "decodeJobSpec",
   "decodeRevert",
+  "deliver",
   "demandAfter",
   "demandChunk",
   "demandId",
@@ -202,6 +203,7 @@ const EXPORTS: readonly string[] = [
   "getContests",
   "getCredit",
   "getDefender",
+  "getDelivery",
   "getDemandPayment",
   "getDemandPlaces",
   "getDemandStatus",
@@ -294,6 +296,7 @@ const EXPORTS: readonly string[] = [
   "restore",
   "resultRoot",
   "reveal",
+  "revealAndDeliver",
   "revealedResult",
   "revoke",
   "sameAddress",
@@ -305,6 +308,7 @@ const EXPORTS: readonly string[] = [
   "setDefender",
   "setMarketCap",
   "settle",
+  "showOutputs",
   "shownPath",
   "signOperator",
   "signPermit",

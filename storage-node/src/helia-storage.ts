@@ -33,6 +33,7 @@ import { Ledger } from "./ledger.ts";
 import { ledgerDatastore, type PeerNode, startPeerNode } from "./libp2p.ts";
 import { type BlockFetcher, blockFetcher, Peers } from "./peers.ts";
 import { Pins, storeChecked } from "./pins.ts";
+import type { ReceiptBook } from "./receipt-book.ts";
 import { DEFAULT_QUOTA, silent } from "./settings.ts";
 
 /** What a running node consists of. */
@@ -152,6 +153,11 @@ export class HeliaStorage implements StorageNode {
   /** Jobs whose outputs are taken from their workers. */
   get jobs(): JobBook {
     return this.#started().ledger.jobs;
+  }
+
+  /** Bundles that were signed for. */
+  get receipts(): ReceiptBook {
+    return this.#started().ledger.receipts;
   }
 
   async has(cid: string, { signal }: AbortOptions = {}): Promise<boolean> {

@@ -1,6 +1,7 @@
 import type { IncomingMessage, ServerResponse } from "node:http";
 import { type NodeStatus, type StorageError, type StorageLogger, storageError } from "@conun/sdk/storage/parts";
 import type { HeliaStorage } from "./helia-storage.ts";
+import type { Keeper } from "./keeper.ts";
 import type { OutputUploads } from "./output-uploads.ts";
 
 export interface HttpServerOptions {
@@ -13,6 +14,8 @@ export interface HttpServerOptions {
   readonly logger: StorageLogger;
   /** Takes workers' outputs. */
   readonly uploads: OutputUploads;
+  /** Signs receipts; undefined where nobody does. */
+  readonly keeper: Keeper | undefined;
   /** Called for the status, with what the node says. */
   readonly status: () => NodeStatus & Readonly<Record<string, unknown>>;
 }

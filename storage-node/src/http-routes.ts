@@ -4,6 +4,7 @@ import * as z from "zod/mini";
 import { type Call, checkLength, limited, REQUEST_TIMEOUT, readBody, readJsonBody, sendJson } from "./http-call.ts";
 import { describeJob, expectJob, takeOutputs } from "./job-routes.ts";
 import { describeOutputs, joinOutputs } from "./join-routes.ts";
+import { findOutputs, signOutputs } from "./receipt-routes.ts";
 
 const pinRequest = z.strictObject({
   until: z.optional(z.int().check(z.nonnegative())),
@@ -40,6 +41,8 @@ export const ROUTES: readonly Route[] = [
   { methods: ["GET"], prefix: "/v0/jobs/", handle: describeJob },
   { methods: ["PUT"], prefix: "/v0/jobs/", part: "/outputs/", handle: takeOutputs },
   { methods: ["PUT"], prefix: "/v0/jobs/", writes: true, handle: expectJob },
+  { methods: ["PUT"], prefix: "/v0/receipts/", handle: signOutputs },
+  { methods: ["GET"], prefix: "/v0/results/", handle: findOutputs },
 ];
 
 async function sendContent({ node, request, response, url, rest, signal }: Call): Promise<void> {
@@ -98,7 +101,12 @@ async function pinObject({ node, request, response, rest, signal }: Call): Promi
   sendJson(response, 200, await node.pin(rest, { until, providers, timeout, signal }));
 }
 
-async function unpinObject({ node, response, rest }: Call): Promise<void> {
+async function unpinObject({ node, options, response, rest }: Call): Promise<void> {
+  // Without a token the caller may be the worker, who has its receipt.
+  if (options.token === undefined && options.keeper?.vouchesFor(parseCid(rest).toString())) {
+    const hint = "It goes when its time is over. Only a service with a token drops it before.";
+    throw storageError("STORAGE_DENIED", `A receipt was signed for ${rest}.`, undefined, hint);
+  }
   await node.unpin(rest);
   response.writeHead(204).end();
 }

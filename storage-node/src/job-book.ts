@@ -59,6 +59,12 @@ export class JobBook {
     return row === undefined ? undefined : String(row.cid);
   }
 
+  /** Whether a bundle was taken for any assignment of a batch. */
+  took(jobId: Hex, batch: bigint, cid: string): boolean {
+    const taken = this.#db.prepare("SELECT 1 FROM outputs WHERE job = ? AND batch = ? AND cid = ?");
+    return taken.get(jobId, batch, cid) !== undefined;
+  }
+
   /** Notes the bundle of an assignment. */
   note({ jobId, batch, slot, turn, cid }: OutputsPush): void {
     this.#db.prepare("INSERT OR REPLACE INTO outputs VALUES (?, ?, ?, ?, ?)").run(jobId, batch, slot, turn, cid);

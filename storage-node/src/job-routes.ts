@@ -6,9 +6,14 @@ import { type Call, checkLength, limited, readJsonBody, sendJson } from "./http-
 const HASH = /^0x[0-9a-f]{64}$/;
 const ADDRESS = /^0x[0-9a-fA-F]{40}$/;
 
-const expectRequest = z.strictObject({
+/** Where a job stands. */
+export const jobDomain: { readonly chainId: z.ZodMiniType<number>; readonly market: z.ZodMiniType<string> } = {
   chainId: z.int().check(z.gte(1)),
   market: z.string().check(z.regex(ADDRESS)),
+};
+
+const expectRequest = z.strictObject({
+  ...jobDomain,
   manifest: z.string(),
   taskCount: z.int().check(z.gte(1)),
   batchSize: z.int().check(z.gte(1)),
@@ -47,12 +52,14 @@ export async function takeOutputs({ options, request, response, rest, signal }: 
   sendJson(response, 201, await options.uploads.take(push, signature, body, signal));
 }
 
-function jobOf(text: string): Hex {
+/** A job id in a path. Throws StorageError `STORAGE_BAD_INPUT`. */
+export function jobOf(text: string): Hex {
   if (HASH.test(text)) return text as Hex;
   throw storageError("STORAGE_BAD_INPUT", `"${text.slice(0, 80)}" is no job id.`);
 }
 
-function whole(text: string | undefined, what: string): number {
+/** A number in a path. Throws StorageError `STORAGE_BAD_INPUT`. */
+export function whole(text: string | undefined, what: string): number {
   const value = Number(text);
   if (text !== undefined && /^\d{1,16}$/.test(text) && Number.isSafeInteger(value)) return value;
   throw storageError("STORAGE_BAD_INPUT", `"${text?.slice(0, 80)}" is no number of a ${what}.`);

@@ -3,6 +3,7 @@ import { dirname } from "node:path";
 import type { DatabaseSync, StatementSync } from "node:sqlite";
 import { type LedgerTotals, type Pin, storageError } from "@conun/sdk/storage/parts";
 import { JOB_TABLES, JobBook } from "./job-book.ts";
+import { RECEIPT_TABLES, ReceiptBook } from "./receipt-book.ts";
 
 /** What each version of the database added; their number is in SQLite's user_version. */
 const SCHEMA: readonly string[] = [
@@ -14,6 +15,7 @@ const SCHEMA: readonly string[] = [
   CREATE INDEX pinned_hash ON pinned (hash);
 `,
   JOB_TABLES,
+  RECEIPT_TABLES,
 ];
 
 /**
@@ -64,6 +66,8 @@ export function openDatabase(path: string): DatabaseSync {
 export class Ledger {
   /** Jobs whose outputs are taken. */
   readonly jobs: JobBook;
+  /** Bundles that were signed for. */
+  readonly receipts: ReceiptBook;
   readonly #db: DatabaseSync;
   readonly #statements = new Map<string, StatementSync>();
   #bytes: number;
@@ -75,6 +79,7 @@ export class Ledger {
   constructor(path: string) {
     this.#db = openDatabase(path);
     this.jobs = new JobBook(this.#db);
+    this.receipts = new ReceiptBook(this.#db);
     this.#bytes = Number(this.#statement("SELECT coalesce(sum(size), 0) AS bytes FROM blocks").get()?.bytes);
   }
 

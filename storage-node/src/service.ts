@@ -1,8 +1,11 @@
 import type { Server } from "node:http";
 import { isIP } from "node:net";
 import type { Storage, StorageLogger, StorageService, StorageServiceOptions } from "@conun/sdk/storage/parts";
+import type { Hex } from "@conun/vm";
 import { HeliaStorage } from "./helia-storage.ts";
 import { portOf, startHttpServer, stopHttpServer } from "./http-server.ts";
+import { Keeper } from "./keeper.ts";
+import { type KeeperKey, openKeeperKey } from "./keeper-key.ts";
 import { OutputUploads } from "./output-uploads.ts";
 import { DEFAULT_QUOTA, silent } from "./settings.ts";
 
@@ -23,6 +26,7 @@ class Service implements StorageService {
   readonly #node: HeliaStorage;
   readonly #host: string;
   #server: Server | undefined;
+  #key: KeeperKey | undefined;
 
   constructor(options: StorageServiceOptions) {
     this.#options = options;
@@ -49,6 +53,10 @@ class Service implements StorageService {
     return this.#node.status().peerId;
   }
 
+  get keeper(): Hex | undefined {
+    return this.#key?.address as Hex | undefined;
+  }
+
   get storage(): Storage {
     return this.#node;
   }
@@ -60,24 +68,30 @@ class Service implements StorageService {
   async start(): Promise<void> {
     if (this.#server !== undefined) return;
     const { httpPort = 0, token, quotaBytes = DEFAULT_QUOTA, maxObjectBytes = quotaBytes } = this.#options;
-    const { assignments: lookup, retention, now = Date.now } = this.#options;
+    const { assignments: lookup, dataDir, retention, now = Date.now } = this.#options;
     const writes = token === undefined ? "all" : "token";
     await this.#node.start();
     try {
+      const keeping = { maxSeconds: retention?.maxSeconds, now };
+      const uploads = new OutputUploads(this.#node, { lookup, ...keeping });
+      if (this.#options.keeper === true) this.#key ??= openKeeperKey(dataDir);
+      const signing = { book: this.#node.receipts, uploads: token === undefined ? undefined : uploads, ...keeping };
+      const offered = { service: "conun-storage", version: 1, writes, keeper: this.keeper };
       this.#server = await startHttpServer(this.#node, {
         host: this.#host,
         port: httpPort,
         token,
         maxObjectBytes,
-        uploads: new OutputUploads(this.#node, { lookup, maxSeconds: retention?.maxSeconds, now }),
+        uploads,
+        keeper: this.#key && new Keeper(this.#node, { key: this.#key, ...signing }),
         logger: this.#logger,
-        status: () => ({ ...this.#node.status(), service: "conun-storage", version: 1, url: this.url, writes }),
+        status: () => ({ ...this.#node.status(), ...offered, url: this.url }),
       });
     } catch (error) {
       await this.#node.stop();
       throw error;
     }
-    this.#logger.info("storage service runs", { url: this.url, peer: this.multiaddrs });
+    this.#logger.info("storage service runs", { url: this.url, peer: this.multiaddrs, keeper: this.keeper });
     const local = this.#host === "::1" || this.#host.startsWith("127.");
     if (token === undefined && !local) {
       this.#logger.warn("anybody who reaches this service can fill it: set a token", { host: this.#host });

@@ -20,6 +20,10 @@ import {
   JobPosted,
   JobRefunded,
   OutputsAnnounced,
+  OutputsDelivered,
+  OutputShown,
+  PayReleased,
+  PayWithheld,
   PrepaidChanged,
   ReplicaAdded,
   ResolverAdded,
@@ -260,6 +264,34 @@ export function handleAssignmentPaid(event: AssignmentPaid): void {
   owner.save();
   addCredit(owner.id, earned);
   log(event, "AssignmentPaid", jobId);
+}
+
+export function handlePayWithheld(event: PayWithheld): void {
+  withhold(holderOf(event.params.jobId, event.params.batch, event.params.slot), event.params.amount);
+  log(event, "PayWithheld", event.params.jobId);
+}
+
+export function handlePayReleased(event: PayReleased): void {
+  withhold(holderOf(event.params.jobId, event.params.batch, event.params.slot), event.params.amount.neg());
+  log(event, "PayReleased", event.params.jobId);
+}
+
+/** What is withheld is no credit: it counts as one again just before the market sends it. */
+function withhold(assignment: Assignment, amount: BigInt): void {
+  assignment.withheld = assignment.withheld.plus(amount);
+  assignment.save();
+  const owner = Owner.load(assignment.owner)!;
+  owner.withheld = owner.withheld.plus(amount);
+  owner.save();
+  addCredit(owner.id, amount.neg());
+}
+
+export function handleOutputsDelivered(event: OutputsDelivered): void {
+  log(event, "OutputsDelivered", event.params.jobId);
+}
+
+export function handleOutputShown(event: OutputShown): void {
+  log(event, "OutputShown", event.params.jobId);
 }
 
 export function handleAssignmentRefuted(event: AssignmentRefuted): void {

@@ -55,6 +55,8 @@ async function unbalanced(job: Job, { timeline }: JobState): Promise<readonly st
   if (revealed !== paid) wrong.push(`job ${job.id}: ${revealed} results revealed, ${paid} paid`);
   // No fork comes any more.
   const { funded, refunded, spent } = (await job.settle({ confirmations: 1 })).receipt;
+  const assignments = [...(await job.state()).batches.values()].flatMap((batch) => batch.assignments);
+  if (assignments.some(({ withheld }) => withheld)) wrong.push(`job ${job.id}: pay is still withheld`);
   if (spent + refunded !== funded) wrong.push(`job ${job.id}: ${funded - spent - refunded} wei are missing`);
   return wrong;
 }

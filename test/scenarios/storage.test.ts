@@ -65,9 +65,9 @@ describeScenarios("storage that fails", con("1000"), (stage) => {
     await settleExactly(requester, job);
   });
 
-  it("a storage that is gone during a job: the worker waits, and the job ends when it is back", async () => {
+  it("a storage that is gone during a job without a keeper: the worker waits, and the job ends when it is back", async () => {
     const { market, requester } = stage();
-    const job = await post(requester, [mixerInput(TURNS_A_SECOND, 9)], { batchSize: 1 });
+    const job = await post(requester, [mixerInput(TURNS_A_SECOND, 9)], { batchSize: 1, keeper: false });
     await whenEvents(job, "BatchClaimed", 1, market);
     await market.storage.stop("SIGKILL");
     await whenEvents(job, "ResultCommitted", 1, market);
@@ -108,6 +108,7 @@ describeScenarios("storage that fails", con("1000"), (stage) => {
     const hints = (await eventsOf(job, "ResultRevealed")).map(({ hint }) => hint);
     expect(hints, "outputs are at the guarded storage").to.have.length(2);
     for (const hint of hints) expect(hint).to.include(guarded.url);
+    await whenEvents(job, "OutputsDelivered", 2, market);
     const stranger = httpStorage({ url: guarded.url });
     expect(await stranger.put(new Uint8Array(8)).catch(({ code }: { code: string }) => code)).to.equal(
       "STORAGE_DENIED",

@@ -32,9 +32,11 @@ import { GameBooks } from "./services/disputes/game-books.ts";
 import { ReplayLoad } from "./services/disputes/replay-load.ts";
 import { Rewards } from "./services/disputes/rewards.ts";
 import { BatchClocks } from "./services/duties/batch-clocks.ts";
+import { Deliveries } from "./services/duties/deliveries.ts";
 import { Duties } from "./services/duties/duties.ts";
 import { LapsedClaims } from "./services/duties/lapsed-claims.ts";
 import { OpenCommitments } from "./services/duties/open-commitments.ts";
+import { OutputsOnChain } from "./services/duties/outputs-on-chain.ts";
 import { Publisher } from "./services/duties/publisher.ts";
 import { RewardClaims } from "./services/duties/reward-claims.ts";
 import { Treasurer } from "./services/duties/treasurer.ts";
@@ -148,7 +150,12 @@ export function compose({ client, config, database, keeper, metrics, modules, op
   const runner = new BatchRunner({ ...shared, ...phones?.work, preparer });
   const retries = new Retries({ ...shared, preparer });
   const committer = new Committer({ ...shared, preparer, retries });
-  const jobs = new JobChoice({ ...shared, preparer, shortage: () => disputes.shortage });
+  const jobs = new JobChoice({
+    ...shared,
+    preparer,
+    undelivered: () => duties.undelivered,
+    shortage: () => disputes.shortage,
+  });
   const blocks = new BlockMaker(shared);
   const replays: ReplayLoad = new ReplayLoad({ ...shared, preparer, timeOf: (resolver) => disputes.timeOf(resolver) });
   const lotteries = new LotteryOpener(shared);
@@ -159,7 +166,8 @@ export function compose({ client, config, database, keeper, metrics, modules, op
   const commitments = new OpenCommitments({ ...shared, stateCheck });
   const publisher = new Publisher({ ...shared, runner });
   const clocks = new BatchClocks(shared);
-  const duties: Duties = new Duties({ ...shared, commitments, publisher, clocks, blocks });
+  const deliveries = new Deliveries({ ...shared, publisher, onChain: new OutputsOnChain({ ...shared, publisher }) });
+  const duties: Duties = new Duties({ ...shared, commitments, publisher, deliveries, clocks, blocks });
 
   const recomputer = new Recomputer(shared);
   const inspector = new Inspector({ ...shared, recomputer });

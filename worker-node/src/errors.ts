@@ -173,6 +173,11 @@ export const workerErrors = {
     what: "A new version of the worker did not work, and the one before was put back.",
     hint: "Report it, with what the service's log says.",
   },
+  KEEPER_NOT_FOUND: {
+    exit: exitCode.storage,
+    what: "No storage of a job answers as the keeper that the job names.",
+    hint: "It is asked again. Set watch.coins_per_con, and outputs are shown on the chain instead where that pays.",
+  },
   OUTPUT_NOT_STORED: {
     exit: exitCode.storage,
     what: "No storage took the outputs of a batch.",

@@ -26,6 +26,8 @@ const SIGNS = {
   AssignmentReleased: "waiting",
   AssignmentExpired: "waiting",
   AssignmentPaid: "done",
+  PayWithheld: "waiting",
+  PayReleased: "done",
   AssignmentRefuted: "wrong",
   ResultContested: "shown",
   ContestEnded: "shown",
@@ -54,6 +56,9 @@ export function storyOf({ timeline, batch }: Pick<Explanation, "timeline" | "bat
         return { who: told.by, amount: undefined };
       case "AssignmentPaid":
         return { who: told.owner, amount: told.earned };
+      case "PayWithheld":
+      case "PayReleased":
+        return { who: told.owner, amount: told.amount };
       case "AssignmentRefuted":
         return { who: told.owner, amount: fromUnits(told.slashedUnits) };
       case "BatchSettled":

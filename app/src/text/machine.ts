@@ -121,6 +121,8 @@ const REFUSALS: Readonly<Record<RefusalReason, string>> = {
   "program-unavailable": "프로그램을 가져올 수 없습니다.",
   "inputs-unavailable": "입력을 가져올 수 없습니다.",
   "outputs-refused": "결과를 저장할 곳이 없습니다.",
+  "keeper-not-found": "결과 보관자가 응답하지 않거나 결과를 받지 않습니다.",
+  "keeper-owes": "이 일의 보관자가 앞선 결과의 수령증을 아직 주지 않았습니다.",
   "content-wrong": "저장소의 내용이 일과 맞지 않습니다.",
   "program-invalid": "실행할 수 없는 프로그램입니다.",
   "host-failure": "이 컴퓨터에서 과제가 실패했습니다.",

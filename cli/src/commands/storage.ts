@@ -23,6 +23,8 @@ export interface StorageOptions {
   /** Hours. */
   readonly retention: number;
   readonly tokenFile?: string;
+  /** False: it signs no receipts. */
+  readonly keeper?: boolean;
 }
 
 const MIB = 2 ** 20;
@@ -58,6 +60,7 @@ export async function storageCommand(context: Context, options: StorageOptions):
     retention: { maxSeconds: options.retention * HOUR_SECONDS },
     token: options.tokenFile === undefined ? undefined : await readToken(options.tokenFile),
     assignments: chainLookup(connect),
+    keeper: options.keeper !== false,
     logger: {
       debug: (message, fields) => log.debug(fields ?? {}, message),
       info: (message, fields) => log.info(fields ?? {}, message),
@@ -67,8 +70,12 @@ export async function storageCommand(context: Context, options: StorageOptions):
   await service.start();
   try {
     context.out.result(
-      { ok: true, url: service.url, multiaddrs: service.multiaddrs, peerId: service.peerId },
-      pairs([["http", service.url], ...service.multiaddrs.map((address) => ["libp2p", address] as const)]),
+      { ok: true, url: service.url, multiaddrs: service.multiaddrs, peerId: service.peerId, keeper: service.keeper },
+      pairs([
+        ["http", service.url],
+        ...service.multiaddrs.map((address) => ["libp2p", address] as const),
+        ["keeper", service.keeper],
+      ]),
     );
     await untilAborted(context.signal);
   } finally {

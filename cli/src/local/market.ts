@@ -61,7 +61,7 @@ export async function startMarketOn(chain: Chain, options: Omit<LocalMarketOptio
   const { signal } = options;
   await using started = new AsyncDisposableStack();
   started.defer(() => chain.stop());
-  const storage = createStorageService({ dataDir: null, httpPort: options.storagePort ?? 0 });
+  const storage = createStorageService({ dataDir: null, httpPort: options.storagePort ?? 0, keeper: true });
   const starting = startStorage(storage);
   started.defer(() => starting.catch(() => undefined).then(() => storage.stop()));
   const gameParameters = { ...parametersOf.local.gameParameters, ...CLOCKS };

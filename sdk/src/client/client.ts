@@ -33,6 +33,8 @@ export interface ClientDeployment extends Readonly<Partial<Record<ContractName, 
    * an empty slot, and lets prices rise while claims are stopped; a client finds it out.
    */
   readonly voidsAtOnce?: boolean | undefined;
+  /** Whether jobs may name a keeper, and are paid on delivery then; a client finds it out. */
+  readonly knowsKeepers?: boolean | undefined;
 }
 
 /** How to connect. */
@@ -157,11 +159,12 @@ async function checkedDeployment(
   const offers = (name: string) => code.includes(compiled("market").codec.getFunction(name)?.selector.slice(2) ?? "");
   const [asksInTurn, claimsWhole] = [!offers("postPrepaid"), !offers("claimFree")];
   const voidsAtOnce = !offers("beginAuditLottery");
+  const knowsKeepers = code.includes(compiled("market").codec.getEvent("PayWithheld")?.topicHash.slice(2) ?? "");
   const contracts = (Object.keys(abis) as (keyof typeof abis)[]).flatMap((name) => {
     const at = deployment[name];
     return at === undefined && !NEEDED.includes(name) ? [] : [[name, address(String(at), `deployment.${name}`)]];
   });
-  return { ...deployment, ...Object.fromEntries(contracts), asksInTurn, claimsWhole, voidsAtOnce };
+  return { ...deployment, ...Object.fromEntries(contracts), asksInTurn, claimsWhole, voidsAtOnce, knowsKeepers };
 }
 
 async function connectSigner(signer: Signer | Eip1193Provider, provider: Provider, chainId: number): Promise<Signer> {

@@ -56,7 +56,7 @@ export async function earnings(client: Client, question: EarningsQuestion): Prom
   }
   const earner: Earner = { owner, operator, from };
   return answer(client, question, {
-    subgraph: (view) => askEarnings(view, earner),
+    subgraph: (view) => askEarnings(view, earner, client.deployment.knowsKeepers),
     chain: () => readEarnings(client, earner, question),
   });
 }

@@ -94,7 +94,9 @@ export interface PastEarnings {
   readonly credit: bigint;
   /** Withdrawn by the owner. */
   readonly withdrawn: bigint;
-  /** Paid to the owner with settlements, for all operators; undefined with `from`: a part of the time does not tell. */
+  /** Earned by all operators, and waiting for the delivery of outputs; left out where that is nothing, and with `from`. */
+  readonly withheld?: bigint;
+  /** Paid to the owner with settlements and deliveries, for all operators; undefined with `from`: a part of the time does not tell. */
   readonly direct: bigint | undefined;
 }
 

@@ -14,17 +14,20 @@ export interface Accounts {
   readonly withdrawn: bigint;
   /** By all operators since the beginning. */
   readonly earnedByOwner: bigint;
+  /** Of that, until outputs are delivered; undefined: nothing. */
+  readonly withheld?: bigint | undefined;
 }
 
 /** Adds it all up. */
 export function earningsOf(
   { owner, operator, from }: Earner,
   jobs: Readonly<Record<JobId, WorkSum>>,
-  { credit, withdrawn, earnedByOwner }: Accounts,
+  { credit, withdrawn, earnedByOwner, withheld = 0n }: Accounts,
 ): PastEarnings {
   const total = Object.values<WorkSum>(jobs).reduce(plus, NOTHING);
-  const direct = from === undefined ? earnedByOwner - withdrawn - credit : undefined;
-  return { owner, operator, total, jobs, credit, withdrawn, direct };
+  const direct = from === undefined ? earnedByOwner - withdrawn - credit - withheld : undefined;
+  const waits = from === undefined && withheld > 0n;
+  return { owner, operator, total, jobs, credit, withdrawn, ...(waits && { withheld }), direct };
 }
 
 /** No work. */

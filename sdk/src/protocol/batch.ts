@@ -60,6 +60,16 @@ export function reduceBatch(spec: BatchRules, state: BatchState, event: BatchEve
       return leave(spec, attempt(state, event, { status: "expired", penaltyUnits: event.penaltyUnits }));
     case "AssignmentPaid":
       return holder(state, event, { status: "paid", earned: event.earned });
+    case "PayWithheld":
+    case "PayReleased": {
+      const withheld = event.name === "PayWithheld" ? event.amount : 0n;
+      return edit(state, ({ slot, status }) => slot === event.slot && status === "paid", { withheld });
+    }
+    case "OutputsDelivered": {
+      const stands = ({ status, resultRoot }: AssignmentState): boolean =>
+        resultRoot === event.resultRoot && (status === "revealed" || status === "paid");
+      return edit(state, stands, { delivered: true });
+    }
     case "AssignmentRefuted":
       return goOn(spec, holder(state, event, { status: "refuted", slashedUnits: event.slashedUnits, contests: 0 }));
     case "AuditOpened":
@@ -79,6 +89,7 @@ export function reduceBatch(spec: BatchRules, state: BatchState, event: BatchEve
     case "ContestEnded":
       return attempt(state, event, { contests: Number(event.contests) });
     case "AuditLotteryBegun":
+    case "OutputShown":
     case "CallbackNotified":
       return state;
   }

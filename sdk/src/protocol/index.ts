@@ -4,6 +4,7 @@ export { type BatchEvent, isBarred, isBatchEvent, lastAttempt, reduceBatch, unto
 export { ROUND_PARTS } from "./dispute.ts";
 export { termsFor } from "./fees.ts";
 export * from "./filling.ts";
+export { keeperExtension, keeperOf } from "./keeper.ts";
 export { type Drawn, drawLottery, type Lottery, lotteryEnd, OPEN_LOTTERY, ticketsOf } from "./lottery.ts";
 export { BlockPace, type Moment } from "./pace.ts";
 export { MOST_TO_REPLAY } from "./queue.ts";

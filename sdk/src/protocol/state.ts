@@ -24,6 +24,10 @@ export interface AssignmentState {
   readonly hint: string | undefined;
   /** Wei paid to its owner, fees taken off. */
   readonly earned: bigint | undefined;
+  /** Where the job names a keeper: set once its outputs are delivered. */
+  readonly delivered?: true;
+  /** Wei of what it earned that wait for that. */
+  readonly withheld?: bigint;
   /** Units of its bond burned for a broken deadline or for giving back. */
   readonly penaltyUnits: bigint | undefined;
   /** Units of its bond slashed because it was outvoted or refuted. */

@@ -117,6 +117,10 @@ const SENTENCES: Sentences = {
   ContestEnded: (event) =>
     `A challenge or data request against the result of slot ${event.slot} came to nothing; ${event.contests} open now.`,
   OutputsAnnounced: (event) => `The holder of slot ${event.slot} said where its outputs are: ${event.hint}.`,
+  OutputsDelivered: ({ by }) => (by === NOBODY ? "All outputs were shown." : `${by} said that the outputs are kept.`),
+  OutputShown: (event) => `Slot ${event.slot} showed chunk ${event.index} of output ${event.position}.`,
+  PayWithheld: (event) => `The pay of slot ${event.slot} is withheld until its outputs are delivered.`,
+  PayReleased: (event) => `${event.owner} got the ${formatCon(event.amount)} CON that were withheld.`,
   ReplicaAdded: (event) => `Results differed: one more worker is asked, ${event.slots} in all.`,
   AuditLotteryBegun: () => "A slot stayed empty: lots are drawn for who may audit it.",
   AuditOpened: (event) =>

@@ -23,9 +23,10 @@ import type { Accused } from "./challenge.ts";
 import type { Contestable } from "./contest.ts";
 import type { ChunkOptions, RequestedData } from "./data-request.ts";
 import { type Explanation, explainTask } from "./explain.ts";
+import { fetchResults } from "./fetch-results.ts";
 import { getJobState } from "./job-state.ts";
 import { LateOutputs } from "./late-outputs.ts";
-import { candidatesOf, fetchResults, Places, type TaskResult } from "./outputs.ts";
+import { candidatesOf, Places, type TaskResult } from "./outputs.ts";
 import { payAndFund } from "./pay.ts";
 import { type Progress, progressOf } from "./progress.ts";
 import { type JobReceipt, receiptOf } from "./receipt.ts";
@@ -263,7 +264,8 @@ export class Job {
 
   /**
    * Waits until no further result can come, moving on what can move, then closes the job and has all payers refunded. What
-   * is left of a job that was posted out of the requester's prepaid balance goes back there.
+   * is left of a job that was posted out of the requester's prepaid balance goes back there. Workers whose outputs are with the
+   * job's keeper, and who brought no receipt, are paid with it.
    *
    * @throws ConunError as {@link results}, and what sending transactions throws.
    */
@@ -291,7 +293,11 @@ export class Job {
       state = await this.#stateSince(movedAt, options);
     }
     const refundedAt = await refundAll(this.#client, state, options);
-    return this.#stateSince(refundedAt, options);
+    const stateSince = (block: number) => this.#stateSince(block, options);
+    state = await stateSince(refundedAt);
+    if (this.spec.extension === ZERO_HASH) return state;
+    const { bringReceipts } = await import("./on-demand.ts");
+    return bringReceipts({ client: this.#client, storages: this.#storages, stateSince }, state, options);
   }
 
   /** The state at a block or later: a node that lags tells an older one. */

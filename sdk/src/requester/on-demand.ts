@@ -5,10 +5,12 @@
 export { challengeResults, challengerOf } from "./challenge.ts";
 export { contestable } from "./contest.ts";
 export { requestData } from "./data-request.ts";
+export { deliveredOutputs } from "./delivered-outputs.ts";
 export { estimateJob } from "./estimate.ts";
 export { findBySalt, hasInputs, isPosted, requireSameWork, saltOf } from "./key.ts";
 export { prepareJob } from "./prepare.ts";
 export { requireReachable } from "./reach.ts";
+export { bringReceipts } from "./receipts.ts";
 export { recheckTask } from "./recheck.ts";
 export { replayOf } from "./replay.ts";
 export { verifyJob } from "./verify.ts";

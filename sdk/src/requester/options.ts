@@ -82,6 +82,11 @@ export interface JobOptions {
    * on what the project pays after `sponsorJob` of `@conun/sdk/economy`, and stays open longer by the days of notice.
    */
   readonly project?: Hex | undefined;
+  /**
+   * Whether results are paid only once the storage has signed that it keeps their outputs, or these were shown on the chain.
+   * True, where the storage signs receipts and the market knows keepers.
+   */
+  readonly keeper?: boolean | undefined;
   /** Contract to notify of settled batches. */
   readonly callback?: Address | undefined;
   /** Cap in wei for one unit of gas. */

@@ -1,13 +1,10 @@
-import { trapName } from "@conun/vm";
 import { current } from "../protocol/batch.ts";
 import type { MarketEvent } from "../protocol/events.ts";
 import type { JobSpec } from "../protocol/market.ts";
-import type { ResultRoot } from "../protocol/primitives.ts";
+import { type ResultRoot, ZERO_HASH } from "../protocol/primitives.ts";
 import { isProvable } from "../protocol/slots.ts";
 import type { BatchState, JobState } from "../protocol/state.ts";
 import { hasQuorum } from "../protocol/votes.ts";
-import { fetchOutputs } from "../storage/read/objects.ts";
-import type { Storages } from "../storage/storages.ts";
 
 /** Seconds that outputs are kept after a job's last batch was settled, at the latest. */
 export const OUTPUTS_KEPT_SECONDS: number = 30 * 86_400;
@@ -39,18 +36,22 @@ export interface Candidate {
   readonly batch: BatchState;
   readonly root: ResultRoot;
   readonly final: boolean;
+  /** Its job, if that names a keeper: outputs may be delivered elsewhere than its workers say. */
+  readonly kept?: JobState | undefined;
 }
 
 /**
  * The roots whose outputs to fetch: the accepted ones; before, if that is wanted, what most have revealed of a batch.
  * Workers hand out outputs of votes only once these have a quorum.
  */
-export function candidatesOf({ spec, batches }: JobState, final: boolean): Candidate[] {
+export function candidatesOf(state: JobState, final: boolean): Candidate[] {
+  const { spec, batches } = state;
+  const kept = spec.extension === ZERO_HASH ? {} : { kept: state };
   return [...batches.values()].flatMap((batch) => {
     const settled = batch.status === "settled";
     const standing = final || batch.status === "refunded" ? undefined : leadingRoot(spec, batch);
     const root = settled ? batch.resultRoot : standing;
-    return root === undefined ? [] : [{ batch, root, final: settled }];
+    return root === undefined ? [] : [{ batch, root, final: settled, ...kept }];
   });
 }
 
@@ -92,34 +93,4 @@ export function settledOutputs(
   return candidatesOf(state, true)
     .sort((a, b) => Number(a.batch.batch - b.batch.batch))
     .map((candidate) => ({ candidate, hints: places.of(candidate.batch.batch, candidate.root) }));
-}
-
-/**
- * The results of a batch, in the order of its tasks.
- *
- * @param hints Where its outputs are said to be.
- * @throws StorageError if no place serves bytes that hash to the root.
- */
-export async function fetchResults(
-  spec: JobSpec,
-  { batch, root, final }: Candidate,
-  hints: readonly string[],
-  { storage, providers }: Storages,
-  signal?: AbortSignal,
-): Promise<TaskResult[]> {
-  const firstTask = Number(batch.firstTask);
-  const expected = { resultRoot: root, firstTask, count: batch.count, outputLimit: Number(spec.limits.outputBytes) };
-  const { results } = await fetchOutputs(hints, expected, storage, { providers, signal });
-  return results.map(({ kind, code, steps, output }, i) => ({
-    index: firstTask + i,
-    output,
-    kind,
-    code,
-    trap: kind === "trapped" ? trapName(code) : undefined,
-    steps,
-    batch: batch.batch,
-    root,
-    final,
-    text: () => new TextDecoder().decode(output),
-  }));
 }

@@ -1,5 +1,6 @@
 import { failure } from "../errors/failure.ts";
 import { ceilDiv, MILLION, max, min, PRICED_STEPS, UNIT } from "../protocol/amounts.ts";
+import { keeperExtension } from "../protocol/keeper.ts";
 import type { ChainParameters, JobSpec, TaskLimits, Terms } from "../protocol/market.ts";
 import { type Address, type Hex, NOBODY, ZERO_HASH } from "../protocol/primitives.ts";
 import { firstSlots } from "../protocol/slots.ts";
@@ -69,6 +70,8 @@ export interface WorkView {
   readonly taskCount: number;
   readonly manifestDigest: Hex;
   readonly measured: Measurement | undefined;
+  /** Who keeps its outputs, if anybody is named. */
+  readonly keeper?: Address | undefined;
 }
 
 /** Whether a job has no money of its own: a research project pays for it. */
@@ -140,7 +143,7 @@ export function planJob(
     manifestDigest: work.manifestDigest,
     callback: options.callback ?? NOBODY,
     project,
-    extension: ZERO_HASH,
+    extension: keeperExtension(work.keeper),
     ...(chain.asksInTurn && { asksInTurn: true }),
   };
   return spec;

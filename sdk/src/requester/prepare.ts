@@ -119,7 +119,9 @@ export async function prepareJob(
     { signal },
   );
   const { tasksRoot, taskCount } = published;
-  const work = { programId: program.id, tasksRoot, taskCount, manifestDigest: manifest.digest, measured };
+  const isKept = options.keeper !== false && client.deployment.knowsKeepers === true;
+  const keeper = isKept ? await storage.keeper?.({ signal }) : undefined;
+  const work = { programId: program.id, tasksRoot, taskCount, manifestDigest: manifest.digest, measured, keeper };
   const plan = planJob(options, work, chain, { requester, salt });
   const cost = estimateCost(plan, measured, chain.terms, await fundsOf(client, options));
   const spec = options.budget === undefined ? { ...plan, budget: cost.suggestedBudget } : plan;

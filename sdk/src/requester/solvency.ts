@@ -22,6 +22,8 @@ export interface MarketSolvency {
   readonly refundable: bigint;
   /** What owners can withdraw. */
   readonly credits: bigint;
+  /** What was earned, and waits for the delivery of outputs; left out where that is nothing. */
+  readonly withheld?: bigint;
   /** What requesters have prepaid. */
   readonly prepaid: bigint;
   /** Protocol fees not sent yet. */
@@ -63,7 +65,7 @@ export async function solvency(
   const { signal } = parameters;
   const block = await abortable(client.provider.getBlockNumber(), signal);
   const at = { block, signal };
-  const { jobs, owners, deposits } = await creditorsOf(client, block, signal);
+  const { jobs, owners, deposits, withheld } = await creditorsOf(client, block, signal);
   const words = await mapAtOnce(READS_AT_ONCE, jobs, (jobId) => getJob(client, { jobId, ...at }));
   const credited = await mapAtOnce(READS_AT_ONCE, owners, (owner) => getCredit(client, { owner, ...at }));
   const { market: marketAddress, registry: registryAddress } = client.deployment;
@@ -78,8 +80,8 @@ export async function solvency(
   const free = sum(words.map((word) => word.free)) - refundable;
   const credits = sum(credited);
   const prepaid = sum(deposits.values());
-  const liabilities = free + reserved + refundable + credits + prepaid + fees;
-  const owed = { free, reserved, refundable, credits, prepaid, fees, liabilities };
+  const liabilities = free + reserved + refundable + credits + withheld + prepaid + fees;
+  const owed = { free, reserved, refundable, credits, ...(withheld > 0n && { withheld }), prepaid, fees, liabilities };
   const market = { balance, ...owed, delta: balance - liabilities };
   const registry = { balance: registryBalance, liabilities: registryOwes, delta: registryBalance - registryOwes };
   const game = client.deployment.disputeGame === undefined ? undefined : await gameSolvency(client, at);
@@ -87,22 +89,25 @@ export async function solvency(
   return { block, market, registry, game, delta: market.delta + registry.delta, solvent };
 }
 
-/** Whom the market may owe something: jobs, owners that earned, requesters with what each has prepaid. */
+/** Whom the market may owe something: jobs, owners that earned, requesters with what each has prepaid; and what it withholds. */
 async function creditorsOf(
   client: Client,
   toBlock: number,
   signal: AbortSignal | undefined,
-): Promise<{ jobs: JobId[]; owners: Address[]; deposits: Map<Address, bigint> }> {
+): Promise<{ jobs: JobId[]; owners: Address[]; deposits: Map<Address, bigint>; withheld: bigint }> {
   const jobs = new Set<JobId>();
   const owners = new Set<Address>();
   const deposits = new Map<Address, bigint>();
-  const names = ["JobPosted", "AssignmentPaid", "PrepaidChanged"] as const;
+  let withheld = 0n;
+  const names = ["JobPosted", "AssignmentPaid", "PayWithheld", "PayReleased", "PrepaidChanged"] as const;
   for await (const { events } of getMarketEvents(client, { names, toBlock, signal })) {
     for (const event of events) {
       if (event.name === "JobPosted") jobs.add(event.jobId);
       else if (event.name === "AssignmentPaid") owners.add(event.owner);
+      else if (event.name === "PayWithheld") withheld += event.amount;
+      else if (event.name === "PayReleased") withheld -= event.amount;
       else if (event.name === "PrepaidChanged") deposits.set(event.requester, event.balance);
     }
   }
-  return { jobs: [...jobs], owners: [...owners], deposits };
+  return { jobs: [...jobs], owners: [...owners], deposits, withheld };
 }

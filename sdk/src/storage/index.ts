@@ -22,9 +22,11 @@ export {
 export { isStorageErrorCode, StorageError, type StorageErrorCode, storageErrors } from "./errors.ts";
 export { buildHint, type Hint, parseHint } from "./hint.ts";
 export * from "./http/http-storage.ts";
+export { fetchReceipt, findKept, type WantedReceipt } from "./http/keeper.ts";
 export { type KuboStorageOptions, kuboStorage } from "./kubo-storage.ts";
 export { buildManifestUri, type ManifestUri, parseManifestUri } from "./manifest-uri.ts";
 export { type ExpectedJob, type OutputsPush, type PushDomain, signPush } from "./outputs/push.ts";
+export { type Receipt, type ReceiptPlace, signReceipt } from "./outputs/receipt.ts";
 export { ChunkPlan, MAX_REGION_BYTES } from "./publish/chunk-plan.ts";
 export * from "./publish/inputs.ts";
 export { type Published, publishJobManifest, publishOutputs, publishProgram } from "./publish/objects.ts";

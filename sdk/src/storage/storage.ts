@@ -1,3 +1,4 @@
+import type { Hex } from "@conun/vm";
 import type { InputsIndex } from "./codec/manifest.ts";
 import type { ExpectedJob } from "./outputs/push.ts";
 
@@ -74,6 +75,8 @@ export interface Storage {
   addresses(options?: AbortOptions): Promise<readonly string[]>;
   /** Where storing asks for permission: lets the workers of a job store its outputs. Asked again, for a longer time. */
   expectOutputs?(job: ExpectedJob, options?: AbortOptions): Promise<void>;
+  /** Where storage signs receipts for outputs: the address by which a job names it as its keeper. */
+  keeper?(options?: AbortOptions): Promise<Hex | undefined>;
   /** Where storage is elsewhere: what a bundle says of its outputs, and their roots; what is missing is fetched there. */
   describeOutputs?(cid: string, options?: Pick<PinOptions, "providers" | "signal">): Promise<Uint8Array>;
   /** Where storage is elsewhere: makes inputs of outputs there, which need not come here for it. */

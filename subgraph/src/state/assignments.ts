@@ -49,6 +49,7 @@ export function startAssignment(event: BatchClaimed, job: Job, batch: Batch): vo
   assignment.deadline = claim.deadline;
   assignment.contests = 0;
   assignment.earned = BigInt.zero();
+  assignment.withheld = BigInt.zero();
   assignment.penalty = BigInt.zero();
   assignment.save();
 }

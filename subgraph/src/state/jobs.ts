@@ -33,6 +33,7 @@ export function jobFrom(event: JobPosted): Job {
   job.manifestDigest = spec.manifestDigest;
   job.callback = orNull(spec.callback);
   job.project = spec.project == Bytes.fromHexString("0x" + "00".repeat(32)) ? null : spec.project;
+  job.keeper = orNull(Address.fromBytes(Bytes.fromUint8Array(spec.extension.slice(12))));
   job.hint = event.params.hint;
   job.block = event.block.number;
   job.postedAt = event.block.timestamp;

@@ -20,6 +20,7 @@ export function ownerOf(address: Bytes): Owner {
   owner.allotted = BigInt.zero();
   owner.unbonding = BigInt.zero();
   owner.earned = BigInt.zero();
+  owner.withheld = BigInt.zero();
   owner.penalties = BigInt.zero();
   owner.slashed = BigInt.zero();
   owner.claims = 0;

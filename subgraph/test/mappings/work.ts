@@ -10,6 +10,7 @@ import {
   hired,
   JOB,
   MANIFEST,
+  OPERATOR,
   OWNER,
   posted,
   REQUESTER,
@@ -331,6 +332,37 @@ export const work: readonly Case[] = [
       {
         query: `{ assignment(id: "${assignmentOf(0)}") { hint announcedHint } }`,
         expected: { assignment: { hint: "bafy", announcedHint: "bafy https://elsewhere.example" } },
+      },
+    ],
+  },
+  {
+    name: "pay that waits for a delivery is no credit, before or after it is released",
+    blocks: [
+      {
+        timestamp: TIME,
+        events: [
+          ...[...deployed(), ...hired(), posted({ extension: `0x${OPERATOR.slice(2).padStart(64, "0")}` })],
+          ...[0, 1].flatMap((batch) => [
+            ...[claimed(batch), committed(batch), revealed(batch), ...settled(batch)],
+            emit("JobMarket", "PayWithheld", { jobId: JOB, batch, owner: OWNER, slot: 0, amount: EARNED }),
+          ]),
+          emit("JobMarket", "OutputShown", { jobId: JOB, batch: 1, slot: 0 }),
+          emit("JobMarket", "PayReleased", { jobId: JOB, batch: 1, owner: OWNER, slot: 0, amount: EARNED }),
+          emit("ConunToken", "Transfer", { from: ADDRESSES.JobMarket, to: OWNER, value: EARNED }),
+          emit("JobMarket", "OutputsDelivered", { jobId: JOB, batch: 1, resultRoot: word("e") }),
+        ],
+      },
+    ],
+    assertions: [
+      {
+        query: `{ job(id: "${JOB}") { keeper } owner(id: "${OWNER}") { withheld account { credit } }
+          first: assignment(id: "${assignmentOf(0)}") { withheld } second: assignment(id: "${assignmentOf(1)}") { withheld } }`,
+        expected: {
+          job: { keeper: OPERATOR },
+          owner: { withheld: String(EARNED), account: { credit: "0" } },
+          first: { withheld: String(EARNED) },
+          second: { withheld: "0" },
+        },
       },
     ],
   },

@@ -6,6 +6,7 @@ import type { Fault } from "./fault.ts";
 /** A moment comes within this time, or the hub is killed at any other. */
 const PATIENCE_SECONDS = 25;
 const COMMIT = ["commit", "claimFreeAndCommit"];
+const REVEAL = ["reveal", "revealAndDeliver"];
 
 /** What the hub did last, by what it was about to say or had said to the chain. */
 const STAGES: readonly (readonly [name: string, moment: Moment, calls: readonly string[]])[] = [
@@ -13,8 +14,8 @@ const STAGES: readonly (readonly [name: string, moment: Moment, calls: readonly 
   ["when its journal has a commitment", "planned", COMMIT],
   ["when it has signed a commitment", "signed", COMMIT],
   ["when it has sent a commitment", "sent", COMMIT],
-  ["before it reveals", "signed", ["reveal"]],
-  ["when it has revealed", "sent", ["reveal"]],
+  ["before it reveals", "signed", REVEAL],
+  ["when it has revealed", "sent", REVEAL],
   ["before it settles", "signed", ["settle"]],
   ["when it has settled", "sent", ["settle"]],
 ];

@@ -5,10 +5,12 @@ import { conText, pairs, type Row } from "../cli/output.ts";
 import { recentText } from "../earnings/describe.ts";
 import { readOwnWork, type Whose } from "../earnings/own-work.ts";
 import { type RecentEarnings, recentOf, startOfDays } from "../earnings/recent.ts";
+import { readStatus } from "../services/status/status-file.ts";
 import { type Prices, pricesOf } from "../simulate/costs.ts";
 import { knownSpeed } from "../simulate/speed.ts";
 import { type CommandContext, reading } from "./context.ts";
 import { hasOperator, keyMissing, operatorAddress, requireOwner } from "./operator.ts";
+import { withheldRows } from "./withheld-rows.ts";
 
 /** What the operator earned and lost, or all operators of an owner, and what the market pays. */
 export async function earningsCommand(
@@ -27,9 +29,10 @@ export async function earningsCommand(
     const prices = await history.prices({ signal });
     const rewards = client.deployment.rewards === undefined ? undefined : await getRewards(client, { owner, signal });
     const lately = await recentEarnings(context, client, { owner, operator });
+    const keepers = withheldRows(operator && readStatus(loaded.stateDir));
     out.result(
       { ...withoutCursor(told), rewards, prices: withoutCursor(prices), recent: lately.recent },
-      `${lately.text}\n\n${text(told, describePrices(prices), rewards)}\n\nFrom ${describeSource(told)}`,
+      `${lately.text}\n\n${text(told, describePrices(prices), rewards, keepers)}\n\nFrom ${describeSource(told)}`,
     );
   });
 }
@@ -63,9 +66,10 @@ async function timeOf(client: Client, block: number | undefined): Promise<number
 }
 
 function text(
-  { owner, operator, total, credit, withdrawn, direct, jobs }: PastEarnings,
+  { owner, operator, total, credit, withdrawn, direct, withheld, jobs }: PastEarnings,
   prices: string,
   rewards: Rewards | undefined,
+  keepers: readonly Row[],
 ): string {
   const head = pairs([
     ["owner", owner],
@@ -76,6 +80,8 @@ function text(
     ["paid directly", direct === undefined ? undefined : `${conText(direct)} with settlements, all operators`],
     ["withdrawn", `${conText(withdrawn)} by the owner, all operators`],
     ["credited", `${conText(credit)}, not withdrawn yet`],
+    ["withheld", withheld ? `${conText(withheld)} until outputs are delivered, all operators` : undefined],
+    ...keepers,
     ["rewards", rewards && describeRewards(rewards)],
     ["market pays", prices],
   ]);

@@ -10,6 +10,7 @@ import type { CommandContext } from "./context.ts";
 import { disputeRows, lateRows, refutedRows, replayRows, watchRows } from "./dispute-rows.ts";
 import { hasOperator, keyMissing, operatorAddress } from "./operator.ts";
 import { seatText } from "./seat-shown.ts";
+import { withheldRows } from "./withheld-rows.ts";
 
 /** Seconds after which a running worker should have written its state again. */
 const STALE = 15;
@@ -84,6 +85,7 @@ function statusText({ running, pid, operator, status, stuck, active }: LocalStat
       `${stakeAmount(BigInt(account.reservedUnits))} of ${stakeAmount(BigInt(account.allottedUnits))} reserved`,
     ],
     ["credited", `${conText(BigInt(account.credit))}, not withdrawn`],
+    ...withheldRows(status),
     ["transactions", `${status.pendingTransactions} on their way`],
     ["phones", status.phones && phonesText(status.phones.crew)],
     ...refutedRows(refuted),

@@ -1,15 +1,18 @@
-import { describeError, type Hex } from "@conun/sdk";
+import { type Address, describeError, type Hex, sameAddress } from "@conun/sdk";
 import {
   buildHint,
   contentCid,
+  fetchReceipt,
   type GetOptions,
   httpStorage,
   ProviderBook,
   type PushOutputs,
   type PutOptions,
+  type Receipt,
   type ServiceClient,
   type Storage,
   StorageError,
+  type WantedReceipt,
 } from "@conun/sdk/storage";
 import { HeliaStorage } from "@conun/storage-node";
 import { workerError } from "../errors.ts";
@@ -125,6 +128,32 @@ export class StorageClients {
     return (await Promise.all(found)).some((access) => access !== "none");
   }
 
+  /**
+   * The HTTP places at which a keeper answers.
+   *
+   * @throws WorkerError KEEPER_NOT_FOUND if there is none.
+   */
+  async placesOfKeeper(keeper: Address, places: readonly string[]): Promise<readonly string[]> {
+    const urls = [...new Set(places.filter(isHttp))];
+    const asked = await Promise.allSettled(
+      urls.map(async (url) => {
+        const { storage, answers } = this.#service(url);
+        return remembered(answers, "keeper", async () => storage.keeper?.());
+      }),
+    );
+    const found = urls.filter((_, i) => asked[i]?.status === "fulfilled" && sameAddress(asked[i].value, keeper));
+    if (found.length > 0) return found;
+    const why = asked.flatMap((one) => (one.status === "rejected" ? [describeError(one.reason).message] : []));
+    throw workerError("KEEPER_NOT_FOUND", [`No storage of the job answers as its keeper ${keeper}.`, ...why].join(" "));
+  }
+
+  /** A keeper's receipt, from any of the places. Throws as {@link placesOfKeeper}, and what the first of them failed with. */
+  async receipt(wanted: WantedReceipt, places: readonly string[], options: GetOptions): Promise<Receipt> {
+    const urls = await this.placesOfKeeper(wanted.keeper, places);
+    const asked = urls.map((url) => fetchReceipt(url, wanted, options));
+    return Promise.any(asked).catch(({ errors }: AggregateError) => Promise.reject(errors[0]));
+  }
+
   /** Whether a storage service answers; throws what it failed with. */
   async check(url: string, signal: AbortSignal): Promise<void> {
     await this.#service(url).storage.addresses({ signal });
@@ -172,6 +201,11 @@ export class StorageClients {
     })();
     return this.#node;
   }
+}
+
+/** A hint for content that names the HTTP places, whatever they would say. */
+export async function unaskedHint(content: Uint8Array, places: readonly string[]): Promise<string> {
+  return buildHint({ cid: await contentCid(content), providers: places.filter(isHttp).slice(0, MAX_NAMED) });
 }
 
 /** Asks once a minute; a question that failed is asked again at once. */

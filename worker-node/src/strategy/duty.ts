@@ -29,6 +29,12 @@ export type Duty =
   | { readonly kind: "reveal" }
   /** Say on chain where the outputs are: it says something else. */
   | { readonly kind: "announce" }
+  /** Ask the job's keeper to sign for the outputs. */
+  | { readonly kind: "receipt" }
+  /** Bring its receipt for a result that was revealed without. */
+  | { readonly kind: "deliver" }
+  /** Put the outputs on the chain, in place of a receipt. */
+  | { readonly kind: "show" }
   | { readonly kind: "settle" }
   /** The assignment has ended. */
   | { readonly kind: "over" };
@@ -38,6 +44,17 @@ export interface Outputs {
   /** Undefined: that was not worked out yet. */
   readonly hint: string | undefined;
   readonly stored: boolean;
+}
+
+/** How it stands between an assignment of ours and the keeper that its job names. */
+export interface Keeping {
+  readonly hasReceipt: boolean;
+  /** Whether storing the outputs, or getting or bringing their receipt, has failed. */
+  readonly hasFailed: boolean;
+  /** Whether the keeper was waited for long enough: nothing else waits for it any more. */
+  readonly isOverdue: boolean;
+  /** Whether it is time to see what showing the outputs would cost. */
+  readonly mayShow: boolean;
 }
 
 /** What a duty depends on. */
@@ -50,6 +67,8 @@ export interface DutyFacts {
   readonly parameters: ChainParameters;
   /** Undefined: nothing of the assignment is known here but what the chain says. */
   readonly outputs: Outputs | undefined;
+  /** Undefined: the job names no keeper. */
+  readonly keeping?: Keeping | undefined;
   /** Whether the batch's seed may draw it for an audit: only then the chain has to be asked. */
   readonly mayBeAudited: boolean;
   /** Seconds of a worker's turn to settle a batch; not all have to pay for it. */
@@ -72,6 +91,8 @@ export interface DutyFacts {
  * workers vote: there they are handed out once the result has a quorum, or a requester with workers of its own would get
  * them for nothing. Settle when the window is over; also before, where others withheld results, or too few came for a
  * quorum. Those who may settle take turns in the order of their slots.
+ *
+ * A keeper's receipt comes with the reveal, by votes after the quorum. Neither reveal nor settlement waits long for it.
  */
 export function dutyOf(facts: DutyFacts): Duty {
   const { mine, batch } = facts;
@@ -79,17 +100,19 @@ export function dutyOf(facts: DutyFacts): Duty {
   const freed = () => waitOrSettle(facts, 0, "others settle it");
   if (mine.status === "committed" && !isOver) return facts.isDisabled ? freed() : revealDuty(facts);
   const owed = outputsDuty(facts);
-  if (owed !== undefined) return owed;
-  if (mine.status !== "revealed" || isOver) return { kind: "over" };
-  return facts.isDisabled ? freed() : settleDuty(facts);
+  if (mine.status !== "revealed" || isOver) return owed ?? { kind: "over" };
+  const next = facts.isDisabled ? freed() : settleDuty(facts);
+  return owed === undefined || (facts.keeping?.isOverdue && next.kind !== "wait") ? next : owed;
 }
 
 function revealDuty(facts: DutyFacts): Duty {
-  const { spec, outputs } = facts;
+  const { spec, outputs, keeping } = facts;
   const blocked = fillDuty(facts);
   if (blocked !== undefined) return blocked;
-  if (outputs?.hint !== undefined) return { kind: "reveal" };
-  return { kind: quorum(spec) > 1 ? "place" : "publish" };
+  if (outputs?.hint === undefined) return { kind: quorum(spec) > 1 || keeping?.isOverdue ? "place" : "publish" };
+  const asks =
+    outputs.stored && keeping !== undefined && !(keeping.hasReceipt || keeping.hasFailed || keeping.isOverdue);
+  return { kind: asks ? "receipt" : "reveal" };
 }
 
 /** What has to happen before the reveal is open; undefined if it is. */
@@ -108,9 +131,12 @@ function fillDuty(facts: DutyFacts): Duty | undefined {
 }
 
 /** What is left to do for the outputs of a result that is public; undefined if nothing. */
-function outputsDuty({ spec, mine, batch, outputs }: DutyFacts): Duty | undefined {
+function outputsDuty({ spec, mine, batch, outputs, keeping }: DutyFacts): Duty | undefined {
   if (outputs === undefined || (mine.status !== "revealed" && mine.status !== "paid")) return undefined;
+  const isOwed = keeping !== undefined && !mine.delivered;
+  if (isOwed && mine.withheld && keeping.mayShow) return { kind: "show" };
   if (!outputs.stored) return quorum(spec) === 1 || hasQuorum(spec, batch, mine) ? { kind: "publish" } : undefined;
+  if (isOwed) return { kind: keeping.hasReceipt ? "deliver" : "receipt" };
   return mine.hint === outputs.hint ? undefined : { kind: "announce" };
 }
 

@@ -39,6 +39,8 @@ export const REFUSALS = {
   "program-unavailable": "The program could not be fetched from the places the job names.",
   "inputs-unavailable": "The inputs could not be fetched from the places the job names.",
   "outputs-refused": "No storage that the job names, and none of `storage.publish`, takes its outputs from workers.",
+  "keeper-not-found": "It pays on the receipt of a keeper that does not answer, or takes none of its outputs.",
+  "keeper-owes": "Its keeper owes a receipt for outputs of yours: `conun-worker status` says which, and why.",
   "content-wrong": "What storage served is not what the job names on chain.",
   "program-invalid": "The machine refuses the program, or it is not the one the job names.",
   "host-failure": "This machine could not run a task of it (memory, time, a killed process).",

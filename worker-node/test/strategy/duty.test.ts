@@ -1,7 +1,7 @@
 import type { AssignmentState, AssignmentStatus, ChainParameters, JobSpec } from "@conun/sdk";
 import { expect } from "chai";
 import fc from "fast-check";
-import { type Duty, type DutyFacts, dutyOf } from "../../src/strategy/duty.ts";
+import { type Duty, type DutyFacts, dutyOf, type Keeping } from "../../src/strategy/duty.ts";
 import { account, assignmentOf, batchOf, SELF, specOf, word } from "../lib/samples.ts";
 
 const PARAMETERS = { fillTimeout: 30, revealFloor: 7 } as ChainParameters;
@@ -34,6 +34,37 @@ function duty(
     ...changes,
   });
 }
+
+describe("duties where a job names a keeper", () => {
+  const keeping = (more: Partial<Keeping> = {}) => ({
+    keeping: { hasReceipt: false, hasFailed: false, isOverdue: false, mayShow: false, ...more },
+  });
+  const NOWHERE = { hint: undefined, stored: false };
+  const OVER = { clock: { fillDeadline: 0, windowEnd: 10, audited: false } };
+
+  it("asks for the receipt before it reveals, and reveals whatever becomes of that", () => {
+    const kindAt = (facts: Parameters<typeof duty>[2]) => duty(JUDGED, [mine("committed")], facts).kind;
+    expect(kindAt({ outputs: STORED, ...keeping() })).to.equal("receipt");
+    for (const how of ["hasReceipt", "hasFailed", "isOverdue"]) {
+      expect(kindAt({ outputs: STORED, ...keeping({ [how]: true }) }), how).to.equal("reveal");
+    }
+    expect(kindAt({ outputs: NOWHERE, ...keeping({ hasFailed: true }) })).to.equal("publish");
+    expect(kindAt({ outputs: NOWHERE, ...keeping({ isOverdue: true }) })).to.equal("place");
+    expect(kindAt({ outputs: PLACED, ...keeping() })).to.equal("reveal");
+  });
+
+  it("delivers before it settles, unless the keeper is overdue; shows outputs only for pay that is withheld", () => {
+    const kindAt = (own: AssignmentState, more: Partial<Keeping>) =>
+      duty(JUDGED, [own], { outputs: STORED, ...OVER, ...keeping(more), batch: { status: "revealed" } }).kind;
+    expect(kindAt(mine("revealed"), { mayShow: true })).to.equal("receipt");
+    expect(kindAt(mine("revealed"), { hasReceipt: true })).to.equal("deliver");
+    expect(kindAt(mine("revealed"), { isOverdue: true })).to.equal("settle");
+    expect(kindAt(mine("revealed", { delivered: true }), {})).to.equal("settle");
+    expect(kindAt(mine("paid", { withheld: 1n }), {})).to.equal("receipt");
+    expect(kindAt(mine("paid", { withheld: 1n }), { mayShow: true })).to.equal("show");
+    expect(kindAt(mine("paid", { withheld: 0n, delivered: true }), { mayShow: true })).to.equal("over");
+  });
+});
 
 describe("duties after a commitment", () => {
   it("stores the outputs, then reveals, where one result is enough", () => {

@@ -14,8 +14,8 @@ export interface Entry {
 
 /** What tells most about a transaction; of the last ones only if there is nothing else in it. */
 const FIRST = [
-  ...["JobPosted", "AssignmentRefuted", "AssignmentPaid", "BatchSettled", "ResultCommitted", "PositionChallenged"],
-  ...["ProjectRegistered", "Bought", "JobClosed", "TermsSet"],
+  ...["JobPosted", "AssignmentRefuted", "PayWithheld", "AssignmentPaid", "BatchSettled", "ResultCommitted"],
+  ...["ResultRevealed", "PayReleased", "PositionChallenged", "ProjectRegistered", "Bought", "JobClosed", "TermsSet"],
 ];
 const LAST = [
   ...["MarketCapSet", "Penalised", "OwnershipTransferred", "CallExecuted", "FeeReceiverSet", "PrepaidChanged"],

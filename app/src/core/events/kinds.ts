@@ -8,6 +8,7 @@ export const KINDS = {
     ...["BatchClaimed", "ResultCommitted", "ResultRevealed", "OutputsAnnounced", "AssignmentPaid", "BatchSettled"],
     ...["BatchRefunded", "BatchReopened", "AssignmentReleased", "AssignmentExpired", "AuditOpened", "ReplicaAdded"],
     "AuditLotteryBegun",
+    ...["OutputsDelivered", "OutputShown", "PayWithheld", "PayReleased"],
   ],
   disputes: [
     ...["AssignmentRefuted", "ResultContested", "ContestEnded", "PositionChallenged", "PositionOpened"],

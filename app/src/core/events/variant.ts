@@ -34,6 +34,7 @@ const field =
 const VARIANTS: Readonly<Record<string, (event: Happening) => string>> = {
   CallbackNotified: (event) => (fieldOf(event, "success") === false ? "failed" : ""),
   BatchRefunded: (event) => (BigInt(String(fieldOf(event, "paid"))) === 0n ? "" : "paid"),
+  OutputsDelivered: (event) => (isNobody(event, "by") ? "shown" : ""),
   GameOver: field("ending"),
   DemandEnded: field("ending"),
   ChunkDemanded: field("kind"),

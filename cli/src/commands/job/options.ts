@@ -41,12 +41,13 @@ export function addJobOptions(command: Command): Command {
       ]),
     )
     .option("--project <id>", "research project that the job is for; with --budget 0 it pays no fees", project)
+    .option("--no-keeper", "pay for results whether or not the storage has signed for their outputs")
     .option("--prepaid", "pay out of the prepaid balance; what is left goes back there");
 }
 
 export interface JobOptions
   extends Pick<EstimateOptions, "budget" | "resolver" | "replicas" | "retries" | "batchSize" | "bond" | "auditRate">,
-    Pick<EstimateOptions, "key" | "name" | "onNoQuorum" | "prepaid" | "project"> {
+    Pick<EstimateOptions, "key" | "name" | "onNoQuorum" | "prepaid" | "project" | "keeper"> {
   readonly votes?: true;
   readonly taskFee?: bigint;
   readonly stepPrice?: bigint;
@@ -86,6 +87,7 @@ export function estimateOptions(options: JobOptions): EstimateOptions {
     limits: { steps, seconds, memoryBytes: inBytes(memory), outputBytes: inBytes(maxOutput) },
     price: { taskFee, stepPrice },
     timeouts: { match, execute, verify },
+    ...(options.keeper === false && { keeper: false }),
   };
 }
 

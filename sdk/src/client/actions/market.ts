@@ -1,6 +1,7 @@
 import type { Client } from "../client.ts";
 import * as accounts from "./market/accounts.ts";
 import * as batches from "./market/batches.ts";
+import * as delivery from "./market/delivery.ts";
 import { getJobSpec } from "./market/getJobSpec.ts";
 import * as jobs from "./market/jobs.ts";
 import * as released from "./market/released.ts";
@@ -10,6 +11,7 @@ import { type Bound, bindActions } from "./roles.ts";
 
 type Actions = typeof accounts &
   typeof batches &
+  typeof delivery &
   typeof jobs &
   typeof released &
   typeof rules &
@@ -19,5 +21,14 @@ type Actions = typeof accounts &
 
 /** All actions of the market with the client filled in. Importing single actions keeps a bundle smaller. */
 export function marketActions(client: Client): Bound<Actions> {
-  return bindActions(client, { ...accounts, ...batches, ...jobs, ...released, ...rules, ...work, getJobSpec });
+  return bindActions(client, {
+    ...accounts,
+    ...batches,
+    ...delivery,
+    ...jobs,
+    ...released,
+    ...rules,
+    ...work,
+    getJobSpec,
+  });
 }

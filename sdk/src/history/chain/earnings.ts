@@ -16,10 +16,13 @@ interface Gathered {
   readonly jobs: Readonly<Record<JobId, WorkSum>>;
   readonly withdrawn: bigint;
   readonly earnedByOwner: bigint;
+  /** Absent in cursors of releases. */
+  readonly withheld?: bigint;
 }
 
 const ENDS = ["AssignmentPaid", "AssignmentRefuted", "AssignmentExpired", "AssignmentReleased"] as const;
-type Told = MarketEvent<(typeof ENDS)[number] | "Withdrawn"> | RegistryEvent<"OperatorAuthorised">;
+const OF_WORK = [...ENDS, "PayWithheld", "PayReleased"] as const;
+type Told = MarketEvent<(typeof OF_WORK)[number] | "Withdrawn"> | RegistryEvent<"OperatorAuthorised">;
 
 /** Reads from events what somebody earned and lost. */
 export async function readEarnings(
@@ -51,7 +54,7 @@ export async function readEarnings(
             named(client, "market", ["Withdrawn"], [owner]),
           ),
           // The third field by which these events are found is the owner or the allotment.
-          named(client, "market", ENDS, undefined, undefined, [owner, ...allotments]),
+          named(client, "market", OF_WORK, undefined, undefined, [owner, ...allotments]),
         ),
       add: (before, events) => addAll(earner, before, events),
     },
@@ -63,18 +66,20 @@ export async function readEarnings(
 
 function addAll({ owner }: Earner, before: Gathered, events: readonly Told[]): Gathered {
   const jobs: Record<JobId, WorkSum> = { ...before.jobs };
-  let { earnedByOwner, withdrawn } = before;
+  let { earnedByOwner, withdrawn, withheld = 0n } = before;
   const ours = new Set(before.allotments);
   for (const event of events) {
     if (event.name === "OperatorAuthorised") ours.add(event.allotmentId);
     else if (event.name === "Withdrawn") withdrawn += event.amount;
+    else if (event.name === "PayWithheld") withheld += event.amount;
+    else if (event.name === "PayReleased") withheld -= event.amount;
     else {
       if (event.name === "AssignmentPaid" && sameAddress(event.owner, owner)) earnedByOwner += event.earned;
       const sum = ours.has(event.allotmentId) ? sumOf(event) : undefined;
       if (sum !== undefined) jobs[event.jobId] = plus(jobs[event.jobId] ?? NOTHING, sum);
     }
   }
-  return { allotments: [...ours], jobs, withdrawn, earnedByOwner };
+  return { allotments: [...ours], jobs, withdrawn, earnedByOwner, withheld };
 }
 
 /** What came of an assignment that ended; undefined if nothing did. */

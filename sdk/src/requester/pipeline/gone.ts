@@ -7,6 +7,7 @@ import { StorageError, type StorageErrorCode } from "../../storage/errors.ts";
 import { publishOutputs } from "../../storage/publish/objects.ts";
 import { byFirstUri } from "../../storage/read/objects.ts";
 import type { Storages } from "../../storage/storages.ts";
+import { deliveredOutputs } from "../delivered-outputs.ts";
 import type { Job } from "../job.ts";
 import { type Candidate, OUTPUTS_KEPT_SECONDS, settledOutputs } from "../outputs.ts";
 import { ASKED_AT_ONCE } from "./stored-batches.ts";
@@ -50,6 +51,7 @@ export async function goneBatches(job: Job, { client, storages, signal }: Reach)
     signal?.throwIfAborted();
     if (error === undefined) return [];
     if (!(error instanceof StorageError)) throw error;
+    if ((await deliveredOutputs(candidate, storages, signal)) !== undefined) return [];
     return [{ candidate, after: GONE_AFTER[error.code] ?? Number.POSITIVE_INFINITY }];
   });
   const [first] = missing.flat();

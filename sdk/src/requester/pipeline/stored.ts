@@ -7,9 +7,9 @@ import { regionBytes } from "../../storage/publish/regions.ts";
 import type { InputsCheckpoint, InputsChunk } from "../../storage/publish/uploads.ts";
 import type { OutputsJoin } from "../../storage/storage.ts";
 import type { Storages } from "../../storage/storages.ts";
+import { fetchResults } from "../fetch-results.ts";
 import type { LazyBytes } from "../inputs.ts";
 import type { Job } from "../job.ts";
-import { fetchResults } from "../outputs.ts";
 import { type Group, groupOutputs, type TaskSpan } from "./groups.ts";
 import { findBatches, type Joiner, type StoredBatch } from "./stored-batches.ts";
 

@@ -68,7 +68,11 @@ const untilRead = (): number => Math.ceil(Date.now() / 1000) + FETCHED_FOR_READE
 const storedSchema = z.object({ cid: z.string(), size: z.int().check(z.nonnegative()) });
 const pinSchema = z.extend(storedSchema, { until: z.nullable(z.int()) });
 const objectSchema = z.object({ complete: z.boolean() });
-const statusSchema = z.object({ addresses: z.array(z.string()), writes: z.optional(z.string()) });
+const statusSchema = z.object({
+  addresses: z.array(z.string()),
+  writes: z.optional(z.string()),
+  keeper: z.optional(z.string().check(z.regex(/^0x[0-9a-fA-F]{40}$/))),
+});
 const jobSchema = z.object({ jobId: z.string() });
 const chunksSchema = z.object({ chunks: z.array(z.extend(storedSchema, { root: z.string() })) });
 /** Milliseconds for what is done with whole bundles: what a service allows for one request. */
@@ -163,6 +167,10 @@ class HttpStorage implements ServiceClient {
 
   async addresses({ signal }: PutOptions = {}): Promise<readonly string[]> {
     return (await this.#json({ path: "v0/status" }, statusSchema, signal)).addresses;
+  }
+
+  async keeper({ signal }: AbortOptions = {}): Promise<Hex | undefined> {
+    return (await this.#json({ path: "v0/status" }, statusSchema, signal)).keeper as Hex | undefined;
   }
 
   async mayStore({ signal }: AbortOptions = {}): Promise<boolean> {

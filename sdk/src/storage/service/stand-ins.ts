@@ -4,6 +4,7 @@ import type { CID } from "multiformats/cid";
 import type { OpenFile, ReadOptions } from "../blocks/read-file.ts";
 import { storageError } from "../errors.ts";
 import type { ExpectedJob, OutputsPush } from "../outputs/push.ts";
+import type { SignedBundle } from "../outputs/receipt.ts";
 import type {
   AbortOptions,
   Content,
@@ -24,6 +25,13 @@ interface JobBook {
   output(push: OutputsPush): string | undefined;
   note(push: OutputsPush): void;
   dropExpired(now: number): void;
+}
+
+/** The bundles that a node has signed for. */
+interface ReceiptBook {
+  enter(signed: SignedBundle): void;
+  find(by: "root" | "cid", value: string): SignedBundle | undefined;
+  dropUnpinned(): void;
 }
 
 type RealNode = Pick<HeliaStorage, keyof HeliaStorage>;
@@ -98,6 +106,9 @@ export class HeliaStorage implements StorageNode {
   get jobs(): JobBook {
     return this.#node.jobs;
   }
+  get receipts(): ReceiptBook {
+    return this.#node.receipts;
+  }
   get multiaddrs(): readonly string[] {
     return this.#node.multiaddrs;
   }
@@ -136,6 +147,9 @@ export function createStorageService(options: StorageServiceOptions): StorageSer
     },
     get peerId() {
       return storage.status().peerId;
+    },
+    get keeper() {
+      return service?.keeper;
     },
   };
 }

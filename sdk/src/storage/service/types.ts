@@ -1,3 +1,4 @@
+import type { Hex } from "@conun/vm";
 import type { AbortOptions, Storage } from "../storage.ts";
 import type { AssignmentLookup } from "./assignments.ts";
 
@@ -80,6 +81,8 @@ export interface StorageServiceOptions extends Omit<HeliaStorageOptions, "listen
   readonly token?: string | undefined;
   /** Asks the chain whose outputs it is given: needed to take those of workers, who do not have the token. */
   readonly assignments?: AssignmentLookup | undefined;
+  /** Whether it signs receipts for outputs, with a key that it makes and keeps in its folder. Default false. */
+  readonly keeper?: boolean | undefined;
 }
 
 /** A storage that others reach by HTTP and libp2p. */
@@ -91,6 +94,8 @@ export interface StorageService {
   /** Multiaddrs with peer id. Throws before start. */
   readonly multiaddrs: readonly string[];
   readonly peerId: string;
+  /** Address by which jobs name it as their keeper; undefined before start, and if it signs no receipts. */
+  readonly keeper?: Hex | undefined;
   /** The node itself, for use in the same process. */
   readonly storage: Storage;
   /** Drops what is no longer kept, at once. */

@@ -11,6 +11,7 @@ import {
   type JobState,
   NOBODY,
 } from "@conun/sdk";
+import { keeperOf } from "@conun/sdk/protocol";
 import { batchId, numberId, pairId, slotId, turnId } from "../ids.ts";
 import type { Row, Table } from "../tables.ts";
 import { constant, type Ledger, named, sum } from "./ledger.ts";
@@ -60,7 +61,7 @@ export async function jobTables(ledger: Ledger): Promise<Table[]> {
 type Tables = Record<"jobs" | "payers" | "batches" | "slots" | "assignments" | "settlements", [string, Row][]>;
 
 function specRow({ spec, hint }: JobState): Row {
-  const { limits, version: _, salt: __, extension: ___, ...rest } = spec;
+  const { limits, version: _, salt: __, extension, ...rest } = spec;
   const { requester, onNoQuorum, resolver, terms, callback, project, ...same } = rest;
   return {
     ...same,
@@ -74,6 +75,7 @@ function specRow({ spec, hint }: JobState): Row {
     "terms.number": terms,
     callback: callback === NOBODY ? undefined : callback,
     project: BigInt(project) === 0n ? undefined : project,
+    keeper: keeperOf({ extension }),
     // PostgreSQL has no zeros in texts.
     hint: hint.replaceAll("\u0000", ""),
   };
@@ -157,6 +159,7 @@ function assignmentRow({ timeOf }: Ledger, state: JobState, { batch }: BatchStat
     revealedAt: time("ResultRevealed"),
     endedAt: endOf(state, batch, one, timeOf),
     earned: one.earned ?? 0n,
+    withheld: one.withheld ?? 0n,
     penalty: fromUnits(one.penaltyUnits ?? 0n),
     "slash.amount": one.slashedUnits ? fromUnits(one.slashedUnits) : undefined,
     "reservation.allotment.id": numberId(one.allotmentId),

@@ -81,6 +81,7 @@ async function ownerRow({ client, registry, market, timeOf }: Ledger, owner: Add
   const expired = named(market, "AssignmentExpired").filter(({ jobId, batch, slot, turn }) =>
     claims.some((one) => one.jobId === jobId && one.batch === batch && one.slot === slot && one.turn === turn),
   );
+  const amounts = (name: "PayWithheld" | "PayReleased") => sum(own(named(market, name)).map(({ amount }) => amount));
   const restored = own(named(registry, "QuarantineRestored"));
   return [
     owner.toLowerCase(),
@@ -89,6 +90,7 @@ async function ownerRow({ client, registry, market, timeOf }: Ledger, owner: Add
       allotted: fromUnits(allotted),
       unbonding: fromUnits(await leaving(client, owner, own(named(registry, "UnbondingStarted")))),
       earned: sum(paid.map(({ earned }) => earned)),
+      withheld: amounts("PayWithheld") - amounts("PayReleased"),
       penalties: units(own(named(registry, "Penalised"))),
       slashed: units(own(named(registry, "Slashed"))) - units(restored),
       claims: claims.length,

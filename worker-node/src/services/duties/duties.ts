@@ -7,6 +7,7 @@ import {
   type JobId,
   type ResultRoot,
   reveal,
+  revealAndDeliver,
   settle,
 } from "@conun/sdk";
 import { isProvable, mayBeDrawn } from "@conun/sdk/protocol";
@@ -20,6 +21,7 @@ import type { BlockMaker } from "../block-maker.ts";
 import { KeyedThrottle } from "../keyed-throttle.ts";
 import type { Service, Shared } from "../service.ts";
 import type { BatchClocks } from "./batch-clocks.ts";
+import type { Deliveries, Undelivered } from "./deliveries.ts";
 import type { OpenCommitment, OpenCommitments } from "./open-commitments.ts";
 import type { Publisher } from "./publisher.ts";
 
@@ -32,7 +34,9 @@ const LONGEST_WAIT_SECONDS = 60;
 const SETTLE_PAUSE_MS = 5_000;
 const NEVER = Number.POSITIVE_INFINITY;
 
-const DUTIES: readonly Duty["kind"][] = ["look", "place", "publish", "reveal", "announce", "settle"];
+/** Duties that need a job's keeper, if it names one. */
+const AT_KEEPER: readonly Duty["kind"][] = ["publish", "receipt", "deliver"];
+const DUTIES: readonly Duty["kind"][] = [...AT_KEEPER, "look", "place", "reveal", "announce", "show", "settle"];
 
 /** What waits for its time, for `status`. */
 export interface Waiting {
@@ -63,6 +67,7 @@ interface DutiesParts
   > {
   readonly commitments: OpenCommitments;
   readonly publisher: Publisher;
+  readonly deliveries: Deliveries;
   readonly clocks: BatchClocks;
   readonly blocks: BlockMaker;
 }
@@ -74,15 +79,25 @@ interface DutiesParts
 export class Duties extends Component<DutiesParts> implements Service {
   /** What is being done, by assignment and kind: a duty that the chain shows as done is over, whenever its receipt comes. */
   readonly #busy = new Set<string>();
-  readonly #throttles = { reveal: new KeyedThrottle(), settle: new KeyedThrottle(SETTLE_PAUSE_MS) } as const;
+  readonly #throttles = {
+    reveal: new KeyedThrottle(),
+    deliver: new KeyedThrottle(),
+    settle: new KeyedThrottle(SETTLE_PAUSE_MS),
+  } as const;
   readonly #setbacks = new Map<string, Setback>();
   readonly #awaited = new Set<string>();
   #waiting: readonly Waiting[] = [];
+  #undelivered: readonly Undelivered[] = [];
   #dueAt = NEVER;
 
   /** Assignments that wait for their time, as of the last round. */
   get waiting(): readonly Waiting[] {
     return this.#waiting;
+  }
+
+  /** Results whose keepers owe a receipt, as of the last round. */
+  get undelivered(): readonly Undelivered[] {
+    return this.#undelivered;
   }
 
   /** How many results this operator committed to that cannot be revealed from here. */
@@ -119,10 +134,11 @@ export class Duties extends Component<DutiesParts> implements Service {
   }
 
   async round(): Promise<void> {
-    const { account, clock, clocks, client, commitments, follower } = this.parts;
+    const { account, clock, clocks, client, commitments, deliveries, follower } = this.parts;
     const parameters = await account.parameters();
     const stagger = Math.ceil(follower.pace.turnMs(client.pollingMs) / 1000);
     const waiting: Waiting[] = [];
+    const undelivered: Undelivered[] = [];
     let dueAt = NEVER;
     for (const [job, items] of commitments.byJob()) {
       const due = new Map<Duty["kind"], OpenCommitment[]>();
@@ -131,6 +147,7 @@ export class Duties extends Component<DutiesParts> implements Service {
         const key = keyOf(item);
         const duty = dutyOf({
           ...{ spec: job.spec, mine, batch, parameters, outputs: entry },
+          keeping: deliveries.keeping(item, parameters),
           clock: clocks.get(key, batch),
           mayBeAudited: batch.seed !== undefined && mayBeDrawn(job.spec, job.id as JobId, batch, batch.seed.hash),
           isAwaited: this.#awaited.has(key),
@@ -138,6 +155,9 @@ export class Duties extends Component<DutiesParts> implements Service {
           ...{ stagger, now: clock.mined() },
         });
         if (duty.kind === "over") continue;
+        if (AT_KEEPER.includes(duty.kind)) deliveries.awaits(item);
+        const owed = deliveries.undelivered(item);
+        if (owed !== undefined) undelivered.push(owed);
         if (mine.status !== "paid") {
           const bond = isProvable(job.spec) ? String(job.spec.bond) : undefined;
           waiting.push({ job: job.id, batch: `${batch.batch}`, status: mine.status, bond, ...describe(duty) });
@@ -151,12 +171,16 @@ export class Duties extends Component<DutiesParts> implements Service {
       this.#begin(job, due);
     }
     this.#waiting = waiting;
+    this.#undelivered = undelivered;
     this.#dueAt = dueAt;
-    for (const { job, batch } of await commitments.forgetEnded()) this.#forget(batchKey(job, batch));
+    for (const { assignment, job, batch } of await commitments.forgetEnded()) {
+      this.#forget(batchKey(job, batch));
+      deliveries.forget(assignment);
+    }
   }
 
   #begin(job: JobView, due: ReadonlyMap<Duty["kind"], readonly OpenCommitment[]>): void {
-    const { clocks, publisher } = this.parts;
+    const { clocks, deliveries, publisher } = this.parts;
     const alone = (kind: Duty["kind"], work: (item: OpenCommitment) => Promise<void>) => {
       for (const item of due.get(kind) ?? []) this.#run([item], kind, () => work(item));
     };
@@ -164,6 +188,9 @@ export class Duties extends Component<DutiesParts> implements Service {
     alone("place", async ({ entry }) => entry && publisher.place(job, entry));
     alone("publish", async ({ entry }) => entry && publisher.publish(job, entry));
     alone("announce", async ({ entry }) => entry && this.#announce(entry));
+    alone("receipt", (item) => deliveries.ask(item));
+    alone("show", (item) => deliveries.show(item));
+    this.#together(job, "deliver", due.get("deliver") ?? [], (items) => deliveries.bring(job, items));
     this.#together(job, "reveal", due.get("reveal") ?? [], (items) => this.#reveal(job, items));
     this.#together(job, "settle", due.get("settle") ?? [], (items) => this.#settle(job, items));
   }
@@ -180,13 +207,23 @@ export class Duties extends Component<DutiesParts> implements Service {
   }
 
   async #reveal(job: JobView, items: readonly OpenCommitment[]): Promise<void> {
-    const openings = items.flatMap(({ entry }) => {
-      if (entry === undefined) return [];
-      const { batch, slot, resultRoot, totalSteps, salt, hint = "" } = entry;
-      return [{ batch, slot, resultRoot: resultRoot as ResultRoot, totalSteps, salt, hint }];
+    const { deliveries, outbox } = this.parts;
+    const known = items.flatMap((item) => (item.entry === undefined ? [] : [{ ...item, entry: item.entry }]));
+    const openings = known.map(({ entry: { batch, slot, resultRoot, totalSteps, salt, hint = "" } }) => {
+      return { batch, slot, resultRoot: resultRoot as ResultRoot, totalSteps, salt, hint };
     });
+    const signatures = known.map((item) => deliveries.receiptOf(item)?.signature ?? "0x");
     const facts = { job: job.id, batches: openings.length };
-    await this.parts.outbox.send(reveal, { jobId: job.id as JobId, openings }, "revealed", facts);
+    if (signatures.every((signature) => signature === "0x")) {
+      await outbox.send(reveal, { jobId: job.id as JobId, openings }, "revealed", facts);
+      return;
+    }
+    await outbox.send(revealAndDeliver, { spec: job.spec, openings, signatures }, "revealed", facts).catch((error) => {
+      // Whatever a receipt had to do with it: the next try is without.
+      const isEarly = isContractError(error, "RevealNotOpen") || isContractError(error, "AuditNotDrawn");
+      if (!isEarly) for (const item of known) if (deliveries.receiptOf(item)) deliveries.failed(item, error);
+      throw error;
+    });
   }
 
   async #settle({ id, spec }: JobView, items: readonly OpenCommitment[]): Promise<void> {
@@ -201,7 +238,7 @@ export class Duties extends Component<DutiesParts> implements Service {
   /** One transaction of a kind and job at a time: what becomes due meanwhile goes with the next. */
   #together(
     job: JobView,
-    kind: "reveal" | "settle",
+    kind: "reveal" | "deliver" | "settle",
     items: readonly OpenCommitment[],
     send: (items: readonly OpenCommitment[]) => Promise<void>,
   ): void {
@@ -239,13 +276,14 @@ export class Duties extends Component<DutiesParts> implements Service {
 
   /** Tries again when the contract says that it is time, or after a pause. */
   #failed(item: OpenCommitment, kind: Duty["kind"], error: unknown): void {
-    const { blocks, log, clock, clocks, follower } = this.parts;
+    const { blocks, log, clock, clocks, deliveries, follower } = this.parts;
     const key = keyOf(item);
     const doing = `${key}/${kind}`;
     if (item.mine.status === "committed" && isContractError(error, "RevealStillOpen")) this.#awaited.add(key);
     const refused = error instanceof ContractError;
     const at = refused ? Number(error.values.endsAt ?? error.values.deadline ?? 0) : 0;
-    const wait = Math.max(RETRY_MS, Math.min(at - clock.now(), LONGEST_WAIT_SECONDS) * 1000);
+    const pause = AT_KEEPER.includes(kind) ? deliveries.failed(item, error) : 0;
+    const wait = Math.max(RETRY_MS, pause, Math.min(at - clock.now(), LONGEST_WAIT_SECONDS) * 1000);
     const told = describeError(error);
     const before = this.#setbacks.get(doing);
     this.#setbacks.set(doing, {

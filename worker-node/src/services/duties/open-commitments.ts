@@ -11,6 +11,8 @@ import type { StateCheck } from "../state-check.ts";
 const KEEP_UNKNOWN = 3600;
 /** Seconds after its commitment for which the outputs of a result that was accepted are still handed out. */
 const OWED = 86_400;
+/** The same for one whose pay is withheld. Until then each start reads the chain from its job on. */
+const WITHHELD = 90 * 86_400;
 
 /** An assignment of ours with all that is known of it. */
 export interface OpenCommitment {
@@ -109,11 +111,12 @@ function isAttemptOf(entry: Commitment, { turn, allotmentId, commitment }: Assig
   return commitment === undefined ? allotmentId === entry.allotment : commitment === entry.commitment;
 }
 
-/** An assignment that was paid while its outputs were not where the chain says. */
+/** An assignment that was paid while its outputs were not where the chain says, or whose pay waits for their delivery. */
 function paidOf(job: JobView, entry: Commitment): OpenCommitment | undefined {
   const batch = job.batches.get(entry.batch);
   const mine = batch && lastAttempt(batch, entry.slot);
   if (batch === undefined || mine?.status !== "paid" || !isAttemptOf(entry, mine)) return undefined;
   const owed = !entry.stored || mine.hint !== entry.hint;
-  return owed && Date.now() / 1000 < entry.createdAt + OWED ? { job, batch, mine, entry } : undefined;
+  const seconds = mine.withheld ? WITHHELD : owed && OWED;
+  return seconds && Date.now() / 1000 < entry.createdAt + seconds ? { job, batch, mine, entry } : undefined;
 }

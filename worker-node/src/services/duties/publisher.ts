@@ -1,5 +1,8 @@
+import { setTimeout as sleep } from "node:timers/promises";
+import { keeperOf } from "@conun/sdk/protocol";
 import PQueue from "p-queue";
 import { Component } from "../../component.ts";
+import { unaskedHint } from "../../runtime/storage.ts";
 import type { Commitment } from "../../store/journal.ts";
 import type { JobView } from "../../strategy/view.ts";
 import type { Shared } from "../service.ts";
@@ -8,6 +11,8 @@ import type { BatchRunner } from "../work/batch-runner.ts";
 const UPLOADS_AT_ONCE = 4;
 /** Seconds that outputs are kept after the window is over. */
 const RETENTION = 30 * 86_400;
+/** Milliseconds that the places of a job with a keeper have to say where outputs will be. */
+const PLACING_MS = 1_000;
 
 /** Hands out the outputs of results that were committed to. */
 export class Publisher extends Component<
@@ -17,17 +22,26 @@ export class Publisher extends Component<
 > {
   readonly #uploads = new PQueue({ concurrency: UPLOADS_AT_ONCE });
 
-  /** Outputs of a result that is not known to have a quorum are stored nowhere: the hint says where they will be. */
+  /**
+   * Outputs of a result that is not known to have a quorum are stored nowhere: the hint says where they will be. A keeper
+   * that is silent, or takes none, keeps nobody from revealing.
+   */
   async place(job: JobView, entry: Commitment): Promise<void> {
-    const { journal, storages } = this.parts;
-    const bytes = await this.#outputs(job, entry);
-    journal.placed(entry.assignment, await storages.hintFor(bytes, job.id, storages.placesOf(job)));
+    const { journal, signal, storages } = this.parts;
+    const bytes = await this.outputs(job, entry);
+    const places = storages.placesOf(job);
+    const hints = [storages.hintFor(bytes, job.id, places)];
+    if (keeperOf(job.spec) !== undefined) {
+      hints.push(sleep(PLACING_MS, undefined, { signal }).then(() => unaskedHint(bytes, places)));
+    }
+    const hint = await Promise.any(hints).catch(({ errors }: AggregateError) => Promise.reject(errors[0]));
+    if (!journal.find(entry.assignment)?.stored) journal.placed(entry.assignment, hint);
   }
 
   async publish(job: JobView, entry: Commitment): Promise<void> {
     const { client, clock, journal, signal, storages } = this.parts;
     await this.#uploads.add(async () => {
-      const bytes = await this.#outputs(job, entry);
+      const bytes = await this.outputs(job, entry);
       const { postingDeadline, challengeWindow } = job.spec;
       const until = Math.max(clock.now(), postingDeadline) + challengeWindow + RETENTION;
       const { chainId, deployment, signer } = client;
@@ -41,7 +55,8 @@ export class Publisher extends Component<
     });
   }
 
-  async #outputs(job: JobView, entry: Commitment): Promise<Uint8Array> {
+  /** The bundle of a result, from the disk or computed again. */
+  async outputs(job: JobView, entry: Commitment): Promise<Uint8Array> {
     const { bundles, log, runner } = this.parts;
     const kept = await bundles.get(entry.bundle);
     if (kept !== undefined) return kept;

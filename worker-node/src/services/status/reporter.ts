@@ -107,6 +107,7 @@ export class Reporter
       waitingTasks,
       commitments: duties.waiting,
       unopened: duties.unopened,
+      undelivered: duties.undelivered,
       pendingTransactions: pending.length,
       pendingSince: pending.length === 0 ? undefined : Math.min(...pending.map(({ createdAt }) => createdAt)),
       refusals: refusals.summary(),

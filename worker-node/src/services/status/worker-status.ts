@@ -4,6 +4,7 @@ import type { Hold, HoldReason } from "../../idle/rules.ts";
 import type { PhoneStatus } from "../../phones/messages.ts";
 import type { DisputeStatus } from "../disputes/dispute-status.ts";
 import type { ReplayStatus } from "../disputes/replay-load.ts";
+import type { Undelivered } from "../duties/deliveries.ts";
 import type { Waiting } from "../duties/duties.ts";
 import type { WatchStatus } from "../watch/watcher.ts";
 import type { RefusalSummary } from "../work/refusal-book.ts";
@@ -61,6 +62,8 @@ export interface WorkerStatus {
   readonly commitments: readonly Waiting[];
   /** Results that this operator committed to and that cannot be revealed from here. */
   readonly unopened?: number;
+  /** Results whose keepers owe a receipt, with the pay that is withheld for it. */
+  readonly undelivered?: readonly Undelivered[];
   readonly pendingTransactions: number;
   /** When the oldest of them was made, in Unix milliseconds. */
   readonly pendingSince?: number | undefined;

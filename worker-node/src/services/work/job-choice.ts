@@ -1,10 +1,11 @@
-import { canBeJoined, isProvable } from "@conun/sdk/protocol";
+import { canBeJoined, isProvable, keeperOf } from "@conun/sdk/protocol";
 import { Component } from "../../component.ts";
 import { pickBatches } from "../../strategy/pick.ts";
 import { judgeJob, judgeSample, taskPay } from "../../strategy/policy.ts";
 import { stepPriceAt } from "../../strategy/price.ts";
 import { type Refusal, type RefusalReason, refuse } from "../../strategy/refusal.ts";
 import type { JobView, Self } from "../../strategy/view.ts";
+import { owedBy, type Undelivered } from "../duties/deliveries.ts";
 import type { Shared } from "../service.ts";
 import type { PreparedJob, Preparer } from "./preparer.ts";
 
@@ -13,6 +14,8 @@ interface JobChoiceParts
   readonly preparer: Preparer;
   /** Why no result that can be challenged is to be taken on now; undefined if nothing is in the way. */
   readonly shortage: () => string | undefined;
+  /** Results whose keepers owe a receipt. */
+  readonly undelivered: () => readonly Undelivered[];
 }
 
 /** Knows which jobs are worth working on, and says of the others why they are not. */
@@ -28,7 +31,7 @@ export class JobChoice extends Component<JobChoiceParts> {
       const { gas } = account.state;
       const first = judgeJob(job, policy, { now, stepPrice: spec.maxStepPrice, providerFee });
       const broke = gas < config.gas.min_balance ? refuse("gas-low", `${gas} wei left`) : undefined;
-      const prepared = first ?? broke ?? this.#unstaked(job) ?? this.#prepared(job);
+      const prepared = first ?? broke ?? this.#owing(job) ?? this.#unstaked(job) ?? this.#prepared(job);
       if ("reason" in prepared) {
         refusals.refused(job.id, prepared);
         continue;
@@ -47,6 +50,12 @@ export class JobChoice extends Component<JobChoiceParts> {
       ranked.push({ prepared, rate: Number(pay) / Math.max(1e-6, sample.seconds) });
     }
     return ranked.sort((a, b) => b.rate - a.rate).map(({ prepared }) => prepared);
+  }
+
+  /** Nothing more is done for a keeper while it owes a receipt. */
+  #owing({ spec }: JobView): Refusal | undefined {
+    const owed = owedBy(keeperOf(spec), this.parts.undelivered());
+    return owed && refuse("keeper-owes", `${owed.keeper}, for batch ${owed.batch} of ${owed.job}`);
   }
 
   /** Why no stake is there for a job; undefined if some is. */

@@ -1,4 +1,5 @@
 import { batchCount, batchRange, describeError, getJob, getWorstCase, type Hex, type JobId } from "@conun/sdk";
+import { keeperOf } from "@conun/sdk/protocol";
 import PQueue from "p-queue";
 import { meetNewcomers } from "../../chain/newcomers.ts";
 import { Component } from "../../component.ts";
@@ -162,6 +163,18 @@ export class Preparer extends Component<
     });
   }
 
+  /** Work for a keeper that nobody can reach would not be paid. */
+  async #requireKeeper({ id, spec }: JobView, places: readonly string[]): Promise<void> {
+    const { storages } = this.parts;
+    const keeper = keeperOf(spec);
+    if (keeper === undefined) return;
+    const own = await storages.placesOfKeeper(keeper, places).catch((error: unknown) => {
+      throw new MaterialError(refuse("keeper-not-found", describeError(error).message), error);
+    });
+    if (await storages.takesOutputs(id, own)) return;
+    throw new MaterialError(refuse("keeper-not-found", `${own.join(" ")} takes no outputs of it`), undefined);
+  }
+
   async #prepare(job: JobView): Promise<PreparedJob> {
     const { account, client, computer, library, market, signal, storages } = this.parts;
     const { spec } = job;
@@ -179,6 +192,7 @@ export class Preparer extends Component<
       account.terms(spec),
       meetNewcomers(client, market, signal),
     ]);
+    await this.#requireKeeper(job, places);
     const cursor = (BigInt(account.operator) % spec.taskCount) / BigInt(spec.batchSize);
     const run = async (idle: boolean) => {
       const [task] = await this.tasks({ job, material }, cursor, signal);

@@ -1,0 +1,99 @@
+import {
+  contentCid,
+  type Receipt,
+  type ReceiptPlace,
+  readFile,
+  signReceipt,
+  storageError,
+  storedRoot,
+} from "@conun/sdk/storage/parts";
+import type { Hex } from "@conun/vm";
+import pLimit from "p-limit";
+import type { HeliaStorage } from "./helia-storage.ts";
+import type { KeeperKey } from "./keeper-key.ts";
+import type { OutputUploads } from "./output-uploads.ts";
+import type { ReceiptBook } from "./receipt-book.ts";
+
+export interface KeeperOptions {
+  readonly key: KeeperKey;
+  readonly book: ReceiptBook;
+  /** Where storing asks for a token: the jobs that are kept. Only their outputs are signed for then. */
+  readonly uploads: Pick<OutputUploads, "find"> | undefined;
+  /** Longest time that a pin may ask for; null for any. */
+  readonly maxSeconds: number | null | undefined;
+  /** Milliseconds since 1970. */
+  readonly now: () => number;
+}
+
+/** Seconds for which outputs are kept after their receipt where nobody has said for how long their job is. */
+const KEPT_SECONDS = 30 * 86_400;
+
+/**
+ * Signs receipts: only for a bundle that is here whole, with the root that its bytes have, and it keeps the bundle from
+ * then on, whatever time its worker asked for. `docs/design/formats.md`, section 9.
+ */
+export class Keeper {
+  readonly #node: HeliaStorage;
+  readonly #options: KeeperOptions;
+  /** Bundles are hashed one at a time: strangers ask for it. */
+  readonly #inTurn = pLimit(1);
+
+  constructor(node: HeliaStorage, options: KeeperOptions) {
+    this.#node = node;
+    this.#options = options;
+  }
+
+  /**
+   * The receipt for the outputs of a batch.
+   *
+   * @throws StorageError `STORAGE_NOT_FOUND` if they are not here, `STORAGE_CORRUPT` if they are no bundle,
+   *   `STORAGE_DENIED` for a job that is not kept.
+   */
+  async sign(place: ReceiptPlace, cid: string): Promise<Receipt> {
+    const { book, key } = this.#options;
+    const until = await this.#until(place, cid);
+    if (!(await this.#node.has(cid))) throw notHere(cid);
+    const known = () => book.find("cid", cid)?.root;
+    const root = known() ?? (await this.#inTurn(() => known() ?? this.#rootOf(cid)));
+    await this.#node.keep(cid, until);
+    book.enter({ root, cid, until });
+    return signReceipt({ ...place, resultRoot: root }, key);
+  }
+
+  /** CID of the bundle with a root that was signed for: what its worker says on the chain need not be true. */
+  find(root: Hex): string | undefined {
+    return this.#options.book.find("root", root)?.cid;
+  }
+
+  /** Whether a receipt still vouches for some content. */
+  vouchesFor(cid: string): boolean {
+    return (this.#options.book.find("cid", cid)?.until ?? 0) >= this.#options.now() / 1000;
+  }
+
+  /** Unix time in seconds until which the outputs are kept. */
+  async #until({ chainId, market, jobId, batch }: ReceiptPlace, cid: string): Promise<number> {
+    const { uploads, maxSeconds, now } = this.#options;
+    if (uploads === undefined) return Math.floor(now() / 1000) + Math.min(KEPT_SECONDS, maxSeconds ?? KEPT_SECONDS);
+    const job = await uploads.find(jobId);
+    if (job?.chainId !== chainId || job.market.toLowerCase() !== market.toLowerCase()) {
+      const hint = "Its requester has to ask this service to keep the job.";
+      throw storageError("STORAGE_DENIED", `The outputs of job ${jobId} are not kept here.`, undefined, hint);
+    }
+    if (!this.#node.jobs.took(jobId, batch, cid)) throw notHere(cid);
+    return job.until;
+  }
+
+  async #rootOf(cid: string): Promise<Hex> {
+    const node = this.#node;
+    const { size, content } = await node.open(cid);
+    const root = await storedRoot(size, (offset, length) =>
+      readFile(cid, (block) => node.readBlock(block), { offset, length, maxBytes: size }),
+    );
+    // The same bytes can be cut into blocks that readers refuse.
+    if ((await contentCid(content())) === cid) return root;
+    throw storageError("STORAGE_CORRUPT", `${cid} is not the CID that its bytes have when they are stored here.`);
+  }
+}
+
+const notHere = (cid: string): Error =>
+  storageError("STORAGE_NOT_FOUND", `The outputs ${cid} are not here.`, undefined, "Store them first.");
