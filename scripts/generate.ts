@@ -24,7 +24,9 @@ const camel = (name: string): string => name.replace(/^[A-Z]+(?=[A-Z][a-z])|^[A-
 const literal = (value: unknown): string => JSON.stringify(value, undefined, 2);
 
 /** Contracts whose code goes on in others, which they hand unknown calls to: callers see one contract. */
-const CONTINUED: Readonly<Record<string, readonly string[]>> = { JobMarket: ["MarketAnnex", "MarketDelivery"] };
+const CONTINUED: Readonly<Record<string, readonly string[]>> = {
+  JobMarket: ["MarketAnnex", "MarketDelivery", "MarketRewards"],
+};
 
 /** Adds to an ABI what another has beyond it; constructors are each contract's own. */
 function withRest(abi: readonly unknown[], rest: readonly unknown[]): readonly unknown[] {

@@ -35,4 +35,10 @@ describe("objections to wrong results", () => {
     expect([99, 100].map((now) => isTold(read, now))).to.deep.equal([false, true]);
     expect(afterReading({ ...one, end: { ...won, reward: undefined } })).to.equal(undefined);
   });
+
+  it("are remembered for their pledge, and told again when it can be opened", () => {
+    const read = afterReading({ ...one, pledged: "sealed", end: { ...won, reward: undefined } }) ?? one;
+    expect([read.isRead, isTold(read, 0)]).to.deep.equal([true, false]);
+    expect(isTold({ ...read, pledged: "openable" }, 0)).to.equal(true);
+  });
 });

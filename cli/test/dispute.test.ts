@@ -171,6 +171,12 @@ describe("conun audit-job and conun dispute", function () {
     expect(refuted.json.ok).to.equal(true);
     expect((refuted.json.games as { gameId: Hex; won: boolean }[])[0]).to.include({ gameId: opponent.id, won: true });
 
+    expect(refuted.stderr).to.include(`conun dispute reward ${jobId}`);
+    const { json: claimed, stderr } = await run("dispute", "reward", jobId, "--dry-run");
+    expect(claimed.results, stderr).to.have.length(1);
+    const resting = (claimed.rewards as { amount: string; paid: boolean }[]).map(({ amount, paid }) => [amount, paid]);
+    expect(resting).to.deep.equal([[`${wrong.spec.bond / 2n}`, false]]);
+
     const { json: list } = await run("dispute", "list", "--job", jobId);
     expect((list.games as { gameId: Hex; state: string }[])[0]).to.include({ gameId: opponent.id, state: "over" });
     const { json: shown } = await run("dispute", "show", opponent.id);

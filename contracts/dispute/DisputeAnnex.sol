@@ -67,7 +67,8 @@ contract DisputeAnnex is Requests {
             position,
             index
         );
-        return _ask(next, spec, previous, freed);
+        id = _ask(next, spec, previous, freed);
+        _succeed(DemandId.unwrap(id), DemandId.unwrap(previous));
     }
 
     function _ask(
@@ -84,6 +85,7 @@ contract DisputeAnnex is Requests {
         _requests[id] = Stored(msg.sender, until, payment);
         bytes32 key = _keyOf(asked.jobId, asked.batch, asked.slot, asked.turn);
         _places[key] = _places[key].take(msg.sender == spec.requester, freed, until);
+        _enlist(key, DemandId.unwrap(id), false);
         emit IDemands.ChunkDemanded(
             id,
             asked.jobId,
@@ -134,7 +136,8 @@ contract DisputeAnnex is Requests {
         _requireSpec(spec, asked.jobId);
         if (block.timestamp <= stored.until) revert IDemands.DemandRuns(id, stored.until);
         // Refuses what was refuted otherwise: that is for `collectDemand`.
-        _refute(spec, asked.batch, asked.slot, asked.turn, stored.demander);
+        _refuteWithheld(spec, asked.batch, asked.slot, asked.turn, stored.demander);
+        _lead(_keyOf(asked.jobId, asked.batch, asked.slot, asked.turn), DemandId.unwrap(id));
         _end(id, stored, IDemands.DemandEnding.Unanswered);
     }
 
@@ -144,7 +147,7 @@ contract DisputeAnnex is Requests {
         if (_isDisabled() || _stands(asked.jobId, asked.batch, asked.slot, asked.turn))
             revert IDemands.DemandNotRefuted(id);
         _end(id, stored, IDemands.DemandEnding.RefutedElsewhere);
-        _shareReward(asked.jobId, asked.batch, asked.slot, asked.turn, stored.demander);
+        _shareReward(asked.jobId, asked.batch, asked.slot, asked.turn, DemandId.unwrap(id), stored.demander);
     }
 
     /// @notice See `IDemands.cancelDemand`.

@@ -63,6 +63,18 @@ abstract contract Entrance is Coins {
         if (!_tryRefute(spec, batch, slot, turn, by)) LowLevel.revertAsCalled();
     }
 
+    /// @dev Markets from before `refuteWithheld` make no difference.
+    function _refuteWithheld(
+        IJobMarket.JobSpec calldata spec,
+        uint64 batch,
+        uint8 slot,
+        uint8 turn,
+        address by
+    ) internal {
+        if (_call(IMarketAnnex.refuteWithheld.selector, spec, abi.encode(batch, slot, turn, by))) return;
+        _refute(spec, batch, slot, turn, by);
+    }
+
     // The same for ends of games, which look into a refusal: it is rare, and asking before would cost gas every time.
 
     function _tryUncontest(
@@ -86,11 +98,6 @@ abstract contract Entrance is Coins {
 
     function _call(bytes4 selector, IJobMarket.JobSpec calldata spec, bytes memory rest) private returns (bool) {
         return LowLevel.callWithSpec(address(MARKET), selector, spec, rest);
-    }
-
-    /// @dev A challenger whose game or data request another one was quicker than has its part of the reward.
-    function _shareReward(JobId jobId, uint64 batch, uint8 slot, uint8 turn, address challenger) internal {
-        MARKET.shareReward(jobId, batch, slot, turn, challenger);
     }
 
     function _assignment(

@@ -1,19 +1,19 @@
 // SPDX-License-Identifier: Apache-2.0
 pragma solidity 0.8.37;
 
-import {Entrance} from "./Entrance.sol";
 import {Openings} from "./Openings.sol";
 import {Places} from "./Places.sol";
+import {Seniority} from "./Seniority.sol";
 import {IDemands} from "../interfaces/IDemands.sol";
 import {IJobMarket} from "../interfaces/IJobMarket.sol";
 import {IMarketTypes} from "../interfaces/IMarketTypes.sol";
 import {ResultTree} from "../libraries/ResultTree.sol";
 import {Tags} from "../libraries/Tags.sol";
-import {DemandId, JobId} from "../types/Types.sol";
+import {DemandId} from "../types/Types.sol";
 
 /// @title Data requests in storage, which a game and its annex share
 /// @dev One word a demand, and one for the places of an assignment.
-abstract contract Requests is Entrance {
+abstract contract Requests is Seniority {
     /// @dev A demand in storage. Of one that is over only the time is left.
     struct Stored {
         address demander;
@@ -64,10 +64,6 @@ abstract contract Requests is Entrance {
         if (stored.demander == address(0)) return IDemands.DemandState.Over;
         if (stored.payment > HELD) return IDemands.DemandState.Open;
         return stored.payment == HELD ? IDemands.DemandState.Held : IDemands.DemandState.Shown;
-    }
-
-    function _keyOf(JobId jobId, uint64 batch, uint8 slot, uint8 turn) internal pure returns (bytes32) {
-        return keccak256(abi.encode(jobId, batch, slot, turn));
     }
 
     function _idOf(IDemands.Demand memory asked) internal view returns (DemandId) {

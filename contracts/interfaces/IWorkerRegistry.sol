@@ -57,6 +57,20 @@ interface IWorkerRegistry {
         Timestamp readyAt;
     }
 
+    /// @notice What rests in quarantine under one number.
+    /// @param allotmentId Whose it was.
+    /// @param units All of it.
+    /// @param reward Units of it that are the beneficiary's, as things stand.
+    /// @param beneficiary Who is rewarded; zero: nobody, and all is burned.
+    /// @param releaseAt When it may be burned; zero: nothing rests there.
+    struct Quarantined {
+        AllotmentId allotmentId;
+        uint256 units;
+        uint256 reward;
+        address beneficiary;
+        uint256 releaseAt;
+    }
+
     /// @notice An owner staked.
     event Staked(address indexed owner, address indexed payer, uint256 units);
     /// @notice An owner began to unbond.
@@ -95,7 +109,8 @@ interface IWorkerRegistry {
     );
     /// @notice What was slashed left quarantine and was burned, but for the reward.
     event QuarantineBurned(uint256 indexed quarantineId, uint256 units);
-    /// @notice Part of a slash is to be somebody's reward when it leaves quarantine.
+    /// @notice Part of a slash is to be somebody's reward when it leaves quarantine, as things stand: a later event
+    /// about the same number replaces this one, and `RewardPaid` has the last word.
     event RewardAssigned(uint256 indexed quarantineId, address indexed beneficiary, uint256 units);
     /// @notice The reward of a slash was paid out.
     event RewardPaid(uint256 indexed quarantineId, address indexed beneficiary, uint256 units);
@@ -119,6 +134,7 @@ interface IWorkerRegistry {
     error UnbondingNotReady(uint256 unbondingId, uint256 readyAt);
     error UnbondingUnknown(address owner, uint256 unbondingId);
     error QuarantineNotOver(uint256 quarantineId, uint256 releaseAt);
+    error QuarantineOver(uint256 quarantineId, uint256 releaseAt);
     error QuarantineUnknown(uint256 quarantineId);
     error TimeNotOver(uint256 time);
 
@@ -214,6 +230,17 @@ interface IWorkerRegistry {
     /// long, under a number of its own. Does nothing where less than that is left to be burned.
     function shareReward(uint256 quarantineId, address beneficiary, uint256 rewardUnits) external;
 
+    /// @notice Makes the reward of a slash of the market that calls somebody else's. Does nothing where none rests.
+    function passReward(uint256 quarantineId, address beneficiary) external;
+
+    /// @notice Lets a further beneficiary share the reward of a slash of the market that calls, under a number of its
+    /// own, until the quarantine is over. Half of the reward stays with the slash's beneficiary; the other half is for
+    /// that one and all who joined, in equal parts. Does nothing where no such slash rests.
+    function joinReward(uint256 quarantineId, address beneficiary) external;
+
+    /// @notice Lowers the reward of a slash of the market that calls by `units`. Does nothing where none rests.
+    function cutReward(uint256 quarantineId, uint256 units) external;
+
     /// @notice Gives what a slash of the market that calls put in quarantine back to its owner, as free stake.
     /// @return scope The resolver, or the market itself, that the stake was allotted to.
     function restore(uint256 quarantineId) external returns (address scope);
@@ -236,6 +263,9 @@ interface IWorkerRegistry {
 
     /// @notice An allotment. Once revoked its `units` are zero, while `reserved` may not be yet.
     function allotment(AllotmentId id) external view returns (Allotment memory);
+
+    /// @notice What rests under a number of the quarantine.
+    function quarantined(uint256 quarantineId) external view returns (Quarantined memory);
 
     /// @notice The owner of an allotment, also of a revoked one; zero if there is none.
     function allotmentOwner(AllotmentId id) external view returns (address);
@@ -262,9 +292,6 @@ interface IWorkerRegistry {
     function marketCap(address owner, address market) external view returns (uint256 capUnits, uint256 allottedUnits);
 
     function unbonding(address owner, uint256 unbondingId) external view returns (Unbonding memory);
-
-    /// @notice Whose stake rests under a number, and until when; the same for all parts of a slash. Zero where none does.
-    function quarantined(uint256 quarantineId) external view returns (AllotmentId id, uint256 releaseAt);
 
     /// @notice Sum of all accounts' stake, in units.
     function totalStake() external view returns (uint256);

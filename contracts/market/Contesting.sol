@@ -2,13 +2,14 @@
 pragma solidity 0.8.37;
 
 import {Refuting} from "./Refuting.sol";
-import {SharedReward} from "./MarketState.sol";
 import {IMarketAnnex} from "../interfaces/IMarketAnnex.sol";
+import {IWorkerRegistry} from "../interfaces/IWorkerRegistry.sol";
 import {Attempt, Attempts} from "../libraries/Attempts.sol";
 import {Batches} from "../libraries/Batches.sol";
 import {Deals} from "../libraries/Deals.sol";
 import {Ids} from "../libraries/Ids.sol";
 import {Pricing} from "../libraries/Pricing.sol";
+import {Rewards} from "../libraries/Rewards.sol";
 import {Tally} from "../libraries/Tally.sol";
 import {Windows} from "../libraries/Windows.sol";
 import {AllotmentId, AssignmentId, JobId, ResultRoot} from "../types/Types.sol";
@@ -18,6 +19,7 @@ abstract contract Contesting is IMarketAnnex, Refuting {
     using Batches for Batches.Batch;
     using Batches for Batches.State;
     using Deals for Deals.Deal;
+    using Rewards for Rewards.State;
 
     /// @inheritdoc IMarketAnnex
     function contest(
@@ -52,20 +54,22 @@ abstract contract Contesting is IMarketAnnex, Refuting {
 
     /// @inheritdoc IMarketAnnex
     function refute(JobSpec calldata spec, uint64 index, uint8 slot, uint8 number, address by) external {
-        Deals.Deal memory deal;
-        (Batches.State storage state, Batches.Batch memory batch_) = _enter(deal, spec, index, slot, number);
-        if (batch_.get(slot).contests() == 0) revert NotContested(deal.id, index, slot);
-        _refute(deal, index, slot, state, batch_, by);
-        _goOn(deal, index, state, batch_);
-        _saveJob(deal);
-        state.save(batch_);
+        _judge(spec, index, slot, number, by, false);
+    }
+
+    /// @inheritdoc IMarketAnnex
+    function refuteWithheld(JobSpec calldata spec, uint64 index, uint8 slot, uint8 number, address by) external {
+        _judge(spec, index, slot, number, by, true);
     }
 
     /// @inheritdoc IMarketAnnex
     function shareReward(JobId jobId, uint64 index, uint8 slot, uint8 number, address challenger) external {
-        AssignmentId id = Ids.assignment(jobId, index, slot, number);
-        SharedReward memory reward = _state.sharedRewards[AssignmentId.unwrap(id)];
-        if (msg.sender == reward.resolver) REGISTRY.shareReward(reward.quarantineId, challenger, reward.share);
+        _pass(Ids.assignment(jobId, index, slot, number), challenger, false);
+    }
+
+    /// @inheritdoc IMarketAnnex
+    function passReward(JobId jobId, uint64 index, uint8 slot, uint8 number, address challenger) external {
+        _pass(Ids.assignment(jobId, index, slot, number), challenger, true);
     }
 
     /// @inheritdoc IMarketAnnex
@@ -83,6 +87,28 @@ abstract contract Contesting is IMarketAnnex, Refuting {
         Batches.Batch memory batch_;
         Batches.State storage state = _loadBatch(batch_, deal.id, index);
         return _windowEnd(deal, index, state, batch_);
+    }
+
+    /// @param withheld Whether it is refuted for data that it did not show.
+    function _judge(JobSpec calldata spec, uint64 index, uint8 slot, uint8 number, address by, bool withheld) private {
+        Deals.Deal memory deal;
+        (Batches.State storage state, Batches.Batch memory batch_) = _enter(deal, spec, index, slot, number);
+        if (batch_.get(slot).contests() == 0) revert NotContested(deal.id, index, slot);
+        _refute(deal, index, slot, state, batch_, by);
+        _state.rewards.note(deal.id, index, slot, state, batch_, withheld);
+        _goOn(deal, index, state, batch_);
+        _saveJob(deal);
+        state.save(batch_);
+    }
+
+    /// @dev Makes a challenger's the reward for a refuted result, unless the settled batch has told whose it is.
+    /// @param isOlder Whether it takes the place of somebody else.
+    function _pass(AssignmentId id, address challenger, bool isOlder) private {
+        Rewards.Refutation memory refutation = _state.rewards.refutations[id];
+        if (refutation.firstPledge != 0 || refutation.isVindicated) return;
+        IWorkerRegistry.Quarantined memory resting = REGISTRY.quarantined(refutation.quarantineId);
+        if (msg.sender != REGISTRY.allotmentScope(resting.allotmentId)) return;
+        if (isOlder || resting.beneficiary == address(0)) REGISTRY.passReward(refutation.quarantineId, challenger);
     }
 
     /// @dev Zero while results are still to come, and after the batch's end.

@@ -4,8 +4,8 @@ pragma solidity 0.8.37;
 import {MarketBase} from "./MarketBase.sol";
 import {Resolver} from "./MarketState.sol";
 import {IMarketAnnex} from "../interfaces/IMarketAnnex.sol";
+import {IWorkerRegistry} from "../interfaces/IWorkerRegistry.sol";
 import {TermsBook} from "../libraries/TermsBook.sol";
-import {AllotmentId} from "../types/Types.sol";
 
 /// @title How governance gets rid of a resolver, and undoes what it judged wrongly
 /// @notice A resolver is closed first: it gets no new work, and judges what was begun by the same rules as ever. So
@@ -41,21 +41,21 @@ abstract contract Dismissing is IMarketAnnex, MarketBase {
         if (msg.sender != GOVERNOR) revert NotGovernor(msg.sender);
         for (uint256 i = 0; i < quarantineIds.length; i++) {
             uint256 quarantineId = quarantineIds[i];
-            (AllotmentId allotmentId, uint256 releaseAt) = REGISTRY.quarantined(quarantineId);
+            IWorkerRegistry.Quarantined memory resting = REGISTRY.quarantined(quarantineId);
             // Whoever burns one of them holds up none of the others.
-            if (releaseAt == 0) continue;
-            address scope = REGISTRY.allotmentScope(allotmentId);
+            if (resting.releaseAt == 0) continue;
+            address scope = REGISTRY.allotmentScope(resting.allotmentId);
             if (_state.resolvers[scope].closedAt == 0) revert SlashNotRestorable(quarantineId, scope);
-            _state.overturned[allotmentId][releaseAt] = true;
+            _state.overturned[resting.allotmentId][resting.releaseAt] = true;
             emit SlashOverturned(quarantineId);
         }
     }
 
     /// @inheritdoc IMarketAnnex
     function restore(uint256 quarantineId) external {
-        (AllotmentId allotmentId, uint256 releaseAt) = REGISTRY.quarantined(quarantineId);
+        IWorkerRegistry.Quarantined memory resting = REGISTRY.quarantined(quarantineId);
         address scope = REGISTRY.restore(quarantineId);
-        if (!_state.overturned[allotmentId][releaseAt]) revert SlashNotRestorable(quarantineId, scope);
+        if (!_state.overturned[resting.allotmentId][resting.releaseAt]) revert SlashNotRestorable(quarantineId, scope);
     }
 
     /// @inheritdoc IMarketAnnex

@@ -2,6 +2,7 @@
 pragma solidity 0.8.37;
 
 import {MarketBase} from "./MarketBase.sol";
+import {MarketRewards} from "./MarketRewards.sol";
 import {Undelivered} from "./MarketState.sol";
 import {Answers} from "../dispute/Answers.sol";
 import {Openings} from "../dispute/Openings.sol";
@@ -11,6 +12,7 @@ import {IMarketWork} from "../interfaces/IMarketWork.sol";
 import {Attempt, Attempts} from "../libraries/Attempts.sol";
 import {Batches} from "../libraries/Batches.sol";
 import {Ids} from "../libraries/Ids.sol";
+import {LowLevel} from "../libraries/LowLevel.sol";
 import {Receipts} from "../libraries/Receipts.sol";
 import {JobId, ResultRoot} from "../types/Types.sol";
 
@@ -20,7 +22,16 @@ contract MarketDelivery is IMarketDelivery, MarketBase {
     using Batches for Batches.Batch;
     using Batches for Batches.State;
 
-    constructor(Setup memory setup_) MarketBase(setup_) {}
+    address private immutable REWARDS;
+
+    constructor(Setup memory setup_) MarketBase(setup_) {
+        REWARDS = address(new MarketRewards(setup_));
+    }
+
+    /// @notice What is not here is about rewards.
+    fallback() external {
+        LowLevel.forward(REWARDS);
+    }
 
     /// @inheritdoc IMarketDelivery
     function revealAndDeliver(

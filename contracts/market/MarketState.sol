@@ -4,6 +4,7 @@ pragma solidity 0.8.37;
 import {IMarketTypes} from "../interfaces/IMarketTypes.sol";
 import {Batches} from "../libraries/Batches.sol";
 import {Funding} from "../libraries/Funding.sol";
+import {Rewards} from "../libraries/Rewards.sol";
 import {TermsBook} from "../libraries/TermsBook.sol";
 import {AllotmentId, AssignmentId, JobId} from "../types/Types.sol";
 
@@ -14,16 +15,6 @@ struct Resolver {
     IMarketTypes.ResolverStatus status;
     uint40 disabledAt;
     uint40 closedAt;
-}
-
-/// @notice What is left of a slash for those who challenged the same result beside the winner.
-/// @param resolver Who may share it out.
-/// @param share Units of stake for each of them.
-/// @param quarantineId Where it rests; below 2^48.
-struct SharedReward {
-    address resolver;
-    uint48 share;
-    uint48 quarantineId;
 }
 
 /// @notice A result that its keeper has not signed for; as `IMarketDelivery.Delivery`.
@@ -41,10 +32,10 @@ struct Undelivered {
 /// @param deposits Wei that requesters keep here, to post jobs from.
 /// @param terms The current terms with fees and the guardian's stop, and all earlier ones: `TermsBook`.
 /// @param records What owners paid in fees of late: `Records`.
-/// @param sharedRewards By the assignment whose result was refuted.
 /// @param undelivered By assignment.
 /// @param overturned Slashes that governance has found wrong, by what all parts of one have in common.
 /// @param stoppedAt When the guardian's stop began.
+/// @param rewards Who has the rewards for refuted results: `Rewards`.
 struct MarketState {
     mapping(JobId => uint256 word) jobs;
     mapping(JobId => mapping(uint64 batch => Batches.State)) batches;
@@ -55,8 +46,8 @@ struct MarketState {
     address feeReceiver;
     mapping(address resolver => Resolver) resolvers;
     mapping(address owner => uint256 word) records;
-    mapping(bytes32 assignment => SharedReward) sharedRewards;
     mapping(AssignmentId => Undelivered) undelivered;
     mapping(AllotmentId => mapping(uint256 releaseAt => bool)) overturned;
     uint256 stoppedAt;
+    Rewards.State rewards;
 }

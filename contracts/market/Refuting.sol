@@ -2,7 +2,6 @@
 pragma solidity 0.8.37;
 
 import {Reserving} from "./Reserving.sol";
-import {SharedReward} from "./MarketState.sol";
 import {Attempt, Attempts} from "../libraries/Attempts.sol";
 import {Batches} from "../libraries/Batches.sol";
 import {Deals} from "../libraries/Deals.sol";
@@ -10,8 +9,8 @@ import {Ids} from "../libraries/Ids.sol";
 import {AllotmentId, AssignmentId} from "../types/Types.sol";
 
 /// @title What happens when a result is refuted, or was never shown
-/// @notice The whole bond is slashed. Half of it is for those who challenged the result, in equal parts: whoever lets a
-/// friend refute him first saves no more than a part of it. The other half is burned.
+/// @notice The whole bond is slashed. Where the result was contested half of it is a reward (`IMarketRewards`). The rest is
+/// burned.
 abstract contract Refuting is Reserving {
     using Batches for Batches.Batch;
 
@@ -26,22 +25,14 @@ abstract contract Refuting is Reserving {
     ) internal {
         Attempt attempt = batch_.get(slot);
         AllotmentId allotmentId = attempt.allotmentId();
-        uint256 challengers = attempt.status() == Attempts.REVEALED ? attempt.contests() : 0;
         address owner;
-        if (challengers == 0) {
-            owner = REGISTRY.slash(allotmentId, deal.bond, deal.bond);
-        } else {
-            uint256 share = deal.bond / 2 / challengers;
+        if (attempt.status() == Attempts.REVEALED && attempt.contests() != 0) {
             uint256 quarantineId;
-            (owner, quarantineId) = REGISTRY.slashSharing(allotmentId, deal.bond, by, by == address(0) ? 0 : share);
-            if (challengers > 1 || by == address(0)) {
-                AssignmentId id = Ids.assignment(deal.id, index, slot, attempt.number());
-                _state.sharedRewards[AssignmentId.unwrap(id)] = SharedReward(
-                    deal.resolver,
-                    uint48(share),
-                    uint48(quarantineId)
-                );
-            }
+            (owner, quarantineId) = REGISTRY.slashSharing(allotmentId, deal.bond, by, deal.bond / 2);
+            AssignmentId id = Ids.assignment(deal.id, index, slot, attempt.number());
+            _state.rewards.refutations[id].quarantineId = uint48(quarantineId);
+        } else {
+            owner = REGISTRY.slash(allotmentId, deal.bond, deal.bond);
         }
         batch_.put(slot, attempt.ended(Attempts.REFUTED));
         state.barred[owner] = true;

@@ -271,11 +271,35 @@ contract WorkerRegistry is IWorkerRegistry, EIP712 {
 
     /// @inheritdoc IWorkerRegistry
     function shareReward(uint256 quarantineId, address beneficiary, uint256 rewardUnits) external {
-        if (_parties[_quarantine.entries[quarantineId].allotmentId].market != msg.sender) return;
+        if (!_hasSlashed(quarantineId)) return;
         uint256 part = _totals.lastQuarantine + 1;
         if (!_quarantine.split(quarantineId, part, beneficiary, rewardUnits)) return;
         _totals.lastQuarantine = uint48(part);
         emit RewardAssigned(part, beneficiary, rewardUnits);
+    }
+
+    /// @inheritdoc IWorkerRegistry
+    function passReward(uint256 quarantineId, address beneficiary) external {
+        if (!_hasSlashed(quarantineId)) return;
+        _quarantine.assign(quarantineId, beneficiary);
+        _tellReward(quarantineId);
+    }
+
+    /// @inheritdoc IWorkerRegistry
+    function joinReward(uint256 quarantineId, address beneficiary) external {
+        if (!_hasSlashed(quarantineId)) return;
+        uint256 part = ++_totals.lastQuarantine;
+        _quarantine.join(quarantineId, part, beneficiary);
+        _tellReward(quarantineId);
+        _tellReward(part);
+    }
+
+    /// @inheritdoc IWorkerRegistry
+    function cutReward(uint256 quarantineId, uint256 units) external {
+        if (!_hasSlashed(quarantineId)) return;
+        Quarantine.Entry storage entry = _quarantine.entries[quarantineId];
+        entry.reward -= units.toUint56();
+        _tellReward(quarantineId);
     }
 
     /// @inheritdoc IWorkerRegistry
@@ -316,6 +340,16 @@ contract WorkerRegistry is IWorkerRegistry, EIP712 {
         if (beneficiary == address(0)) return (owner, quarantineId);
         _quarantine.assign(quarantineId, beneficiary);
         emit RewardAssigned(quarantineId, beneficiary, rewardUnits);
+    }
+
+    /// @dev Whether the caller is the market whose slash rests under a number.
+    function _hasSlashed(uint256 quarantineId) private view returns (bool) {
+        return _parties[_quarantine.entries[quarantineId].allotmentId].market == msg.sender;
+    }
+
+    function _tellReward(uint256 quarantineId) private {
+        Quarantined memory resting = _quarantine.read(quarantineId);
+        emit RewardAssigned(quarantineId, resting.beneficiary, resting.reward);
     }
 
     function _addStake(address owner, uint256 units) private {
@@ -453,9 +487,8 @@ contract WorkerRegistry is IWorkerRegistry, EIP712 {
     }
 
     /// @inheritdoc IWorkerRegistry
-    function quarantined(uint256 quarantineId) external view returns (AllotmentId id, uint256 releaseAt) {
-        Quarantine.Entry storage entry = _quarantine.entries[quarantineId];
-        return (entry.allotmentId, entry.releaseAt);
+    function quarantined(uint256 quarantineId) external view returns (Quarantined memory) {
+        return _quarantine.read(quarantineId);
     }
 
     /// @inheritdoc IWorkerRegistry

@@ -114,6 +114,7 @@ export async function checkCode(
     ["disputeGame annex", "DisputeAnnex", annex, given.disputeGame],
     ["disputeGame part", "AnswerCheck", annex && partOf(annex), [deployment.machine]],
     ["annex part", "MarketDelivery", partOf(deployment.annex), given.annex],
+    ["delivery part", "MarketRewards", partOf(partOf(deployment.annex)), given.annex],
     ["market part", "MarketEndings", partOf(deployment.market), given.annex],
   ] as const;
   for (const [key, name, address, values] of [...contracts, ...parts]) {

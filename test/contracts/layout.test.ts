@@ -32,6 +32,7 @@ describe("storage layouts", () => {
     expect(found.JobMarket?.variables).to.have.length.above(0);
     expect(found.MarketAnnex).to.deep.equal(found.JobMarket);
     expect(await layoutOf("MarketDelivery")).to.deep.equal(found.JobMarket);
+    expect(await layoutOf("MarketRewards")).to.deep.equal(found.JobMarket);
   });
 
   it("are the same for the market and the contract that ends its batches", async () => {

@@ -19,6 +19,7 @@ describe("contract sizes", () => {
     "MarketAnnex",
     "MarketDelivery",
     "MarketEndings",
+    "MarketRewards",
     "DisputeGame",
     "MeasuredDisputeGame",
     "DisputeAnnex",

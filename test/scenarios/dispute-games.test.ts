@@ -102,7 +102,7 @@ describeDisputes("players who do not play fair", (stage) => {
     await expectRefuted(stage(), seat, { owner: worker.address, by: watcher.address, stake: STAKE });
   });
 
-  it("two games on one lie, the honest one won: both challengers share the reward, the worker pays once", async () => {
+  it("two games on one lie, and no pledge: the older one has the reward, the worker pays once", async () => {
     const { market, requester } = stage();
     const { worker, seat, said } = await affair(stage(), STAKE, { tell: (truth, i) => forging(truth, i, { code: 1 }) });
     const first = await Watcher.hire(market, { marginSeconds: 300 });
@@ -118,7 +118,7 @@ describeDisputes("players who do not play fair", (stage) => {
     await collectGame(idle, { game: slow.game });
     const { ending, winner } = await endOf(requester.client, slow.id);
     expect([ending, winner]).to.deep.equal(["refutedElsewhere", idle.address]);
-    await expectRefuted(stage(), seat, { owner: worker.address, by: first.address, stake: STAKE, sharers: 2n });
+    await expectRefuted(stage(), seat, { owner: worker.address, by: idle.address, stake: STAKE });
   });
 
   it("a game that one replica throws costs the other nothing, though both revealed the same", async () => {

@@ -29,6 +29,7 @@ import { Defence } from "./services/disputes/defence.ts";
 import { DisputeBudget } from "./services/disputes/dispute-budget.ts";
 import { Disputes } from "./services/disputes/disputes.ts";
 import { GameBooks } from "./services/disputes/game-books.ts";
+import { Pledges } from "./services/disputes/pledges.ts";
 import { ReplayLoad } from "./services/disputes/replay-load.ts";
 import { Rewards } from "./services/disputes/rewards.ts";
 import { BatchClocks } from "./services/duties/batch-clocks.ts";
@@ -171,11 +172,12 @@ export function compose({ client, config, database, keeper, metrics, modules, op
 
   const recomputer = new Recomputer(shared);
   const inspector = new Inspector({ ...shared, recomputer });
-  const watcher = new Watcher({ ...shared, inspector, choice: new LookChoice(shared) });
+  const rewards = new Rewards(shared);
+  const pledges = new Pledges({ ...shared, rewards });
+  const watcher = new Watcher({ ...shared, inspector, pledges, choice: new LookChoice(shared) });
   const budget = new DisputeBudget(client, config, resolvers[0]);
   const defence = new Defence(shared);
   const source = disputeSource(shared);
-  const rewards = new Rewards(shared);
   const disputes: Disputes = new Disputes({
     ...{ ...shared, ...(modules.disputes === false ? { resolvers: [] } : {}), budget, defence, source },
     books: new GameBooks({ ...shared, rewards }),
@@ -184,7 +186,7 @@ export function compose({ client, config, database, keeper, metrics, modules, op
   });
 
   const accountKeeper: AccountKeeper = new AccountKeeper({ ...shared, budget, disputes });
-  const refutations = new Refutations(shared);
+  const refutations = new Refutations({ ...shared, pledges });
   const jobKeeper = new JobKeeper({ ...shared, commitments, preparer });
   const reporter = new Reporter({
     ...{ ...shared, crew: phones?.crew, fleet, metrics },
@@ -199,6 +201,7 @@ export function compose({ client, config, database, keeper, metrics, modules, op
       ...[accountKeeper, refutations, jobKeeper, producer, new ClaimCheck({ ...shared, preparer, stateCheck })],
       ...[...(phones?.services({ preparer, runner }) ?? []), committer],
       ...[new LapsedClaims(shared), duties, watcher, disputes, rewards, bookmark, reporter, treasurer, rewardClaims],
+      pledges,
       new SeedKeeper(shared),
       stateCheck,
       new FreeHours(shared),

@@ -1,4 +1,4 @@
-import type { Address, Hex, JobId } from "@conun/sdk";
+import type { Address, AssignmentRef, Hex, JobId } from "@conun/sdk";
 import type { Ending } from "@conun/sdk/dispute";
 
 /** CON that somebody gets for a refuted result, once a quarantine is over. */
@@ -42,6 +42,8 @@ export interface Objection {
   readonly game?: Hex | undefined;
   /** Unix seconds: if nobody plays on by then, the deposit may be lost. */
   readonly backBy?: number | undefined;
+  /** The right result was pledged, and that is not opened yet: it can be once the batch is settled. */
+  readonly pledged?: "sealed" | "openable" | undefined;
   readonly end?: ObjectionEnd | undefined;
   /** Its reader has read how it ended. */
   readonly isRead?: boolean;
@@ -51,7 +53,14 @@ export interface Objection {
 export const keyOf = ({ job, batch, slot, turn }: Pick<Objection, "job" | "batch" | "slot" | "turn">): string =>
   `${job}/${batch}/${slot}/${turn}`;
 
-const isSame = (one: Objection, other: Objection): boolean =>
+export const refOf = ({ job, batch, slot, turn }: Objection): AssignmentRef => ({
+  jobId: job,
+  batch: BigInt(batch),
+  slot,
+  turn,
+});
+
+export const isSame = (one: Objection, other: Objection): boolean =>
   one.network === other.network && one.account === other.account && keyOf(one) === keyOf(other);
 
 /** The list with one that is new, or known better. */
@@ -71,10 +80,10 @@ export function parseObjections(text: string | undefined): readonly Objection[] 
   }
 }
 
-/** Whether there is something to tell its reader now: while it runs, when it is over, and when its reward can be had. */
-export const isTold = ({ end, isRead = false }: Objection, now: number): boolean =>
-  end === undefined || !isRead || (end.reward !== undefined && end.reward.paidAt <= now);
+/** Whether there is something to tell its reader now: while it runs, when it is over, and when there is something to claim. */
+export const isTold = ({ end, pledged, isRead = false }: Objection, now: number): boolean =>
+  end === undefined || !isRead || pledged === "openable" || (end.reward !== undefined && end.reward.paidAt <= now);
 
-/** What is left to remember of one whose end was read: its reward, if it waits for one. */
+/** What is left to remember of one whose end was read: its reward or its pledge, if it waits for one. */
 export const afterReading = (one: Objection): Objection | undefined =>
-  one.end?.reward === undefined ? undefined : { ...one, isRead: true };
+  one.end?.reward === undefined && one.pledged === undefined ? undefined : { ...one, isRead: true };

@@ -11,13 +11,13 @@ export const objectionWords = texts({
     reward: "Your reward",
     until: "Possible until",
     money:
-      "If you are right, the deposit comes back, less what the other side's answers cost, and the reward is paid out some weeks later, from what that computer has at stake; you share it if others object too. If you are wrong, the deposit is lost. The fee is for all of up to nine answers.",
+      "If you are right, the deposit comes back, less what the other side's answers cost, and the reward is paid out some weeks later, from what that computer has at stake; you share it if others knew the right result too. To show that you do, this page first computes the whole batch. If you are wrong, the deposit is lost. The fee is for all of up to nine answers.",
     confirmEach: "Your wallet asks you before each of them.",
     stay: "Keep this page open until it is over. If you close it, open it again soon: it goes on by itself. In Safari, come back at least every seven days until the reward is paid, or it may forget your objection.",
     tooLate: "Nobody can object to this result any more.",
     tooLateHint: "Its time is over, or somebody else has refuted it already.",
     others: "Somebody else is objecting to this result already.",
-    othersHint: "Nothing was sent. If they give up, you can still object.",
+    othersHint: "No deposit was sent. If they give up, you can still object.",
     short: "Your account has too little for deposit and fees.",
     shortHint: (needed: string, held: string) =>
       `It takes up to ${needed}, and the account holds ${held}. Send it some.`,
@@ -48,6 +48,11 @@ export const objectionWords = texts({
     missed: "Your objection did not reach the chain. Nothing but fees was spent.",
     back: "Came back to you",
     rewardAt: (day: string) => `from ${day} on, on this page`,
+    comeBack:
+      "Come back in a few days: when the batch has been done again, you can show here that you knew the right result.",
+    openable:
+      "The batch was settled on the result that you knew. Show that before the waiting time is over, and the reward is yours, with others who knew it.",
+    open: "Show that I knew it",
     collect: "Get the reward",
     collectTitle: "Your reward for a refuted result",
     read: "Fine",
@@ -61,13 +66,13 @@ export const objectionWords = texts({
     reward: "내 보상",
     until: "이의 제기 기한",
     money:
-      "맞으면 상대의 응답에 든 비용을 빼고 보증금을 돌려받고, 그 컴퓨터가 맡긴 돈에서 나오는 보상을 몇 주 뒤에 받습니다. 다른 사람도 이의를 제기했으면 보상을 나눕니다. 틀리면 보증금을 잃습니다. 수수료는 최대 아홉 번의 응답에 드는 합계입니다.",
+      "맞으면 상대의 응답에 든 비용을 빼고 보증금을 돌려받고, 그 컴퓨터가 맡긴 돈에서 나오는 보상을 몇 주 뒤에 받습니다. 다른 사람도 올바른 결과를 알고 있었으면 보상을 나눕니다. 이를 보이기 위해 이 페이지가 먼저 묶음 전체를 계산합니다. 틀리면 보증금을 잃습니다. 수수료는 최대 아홉 번의 응답에 드는 합계입니다.",
     confirmEach: "응답할 때마다 지갑이 확인을 받습니다.",
     stay: "끝날 때까지 이 페이지를 열어 두세요. 닫았다면 곧 다시 여세요. 저절로 이어집니다. Safari에서는 보상을 받을 때까지 적어도 7일에 한 번은 방문하세요. 그러지 않으면 이의 기록이 지워질 수 있습니다.",
     tooLate: "이 결과에는 더 이상 이의를 제기할 수 없습니다.",
     tooLateHint: "기한이 지났거나, 다른 사람이 이미 틀렸음을 증명했습니다.",
     others: "다른 사람이 이미 이 결과에 이의를 제기했습니다.",
-    othersHint: "아무것도 보내지 않았습니다. 그 사람이 그만두면 그때 이의를 제기할 수 있습니다.",
+    othersHint: "보증금은 보내지 않았습니다. 그 사람이 그만두면 그때 이의를 제기할 수 있습니다.",
     short: "보증금과 수수료를 내기에 계정의 돈이 부족합니다.",
     shortHint: (needed: string, held: string) =>
       `최대 ${needed}이(가) 필요한데 계정에는 ${held}이(가) 있습니다. 계정에 더 보내 주세요.`,
@@ -98,6 +103,10 @@ export const objectionWords = texts({
     missed: "이의가 체인에 닿지 못했습니다. 수수료 말고는 쓰인 돈이 없습니다.",
     back: "돌려받은 돈",
     rewardAt: (day: string) => `${day}부터 이 페이지에서 받을 수 있습니다`,
+    comeBack: "며칠 뒤에 다시 방문하세요. 묶음이 다시 계산되면 올바른 결과를 알고 있었음을 여기서 보일 수 있습니다.",
+    openable:
+      "묶음이 알고 있던 결과대로 확정되었습니다. 대기 기간이 끝나기 전에 이를 보이면, 함께 알고 있던 사람들과 보상을 받습니다.",
+    open: "알고 있었음을 보이기",
     collect: "보상 받기",
     collectTitle: "틀린 결과를 밝힌 보상",
     read: "확인",

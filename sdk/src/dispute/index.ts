@@ -53,6 +53,7 @@ export type { Finding } from "./player/dispute-reader.ts";
 export { endedGame, type GameSpan } from "./player/played-games.ts";
 export { DisputePlayer } from "./player/player.ts";
 export type { GameEnd, Holder, PlayedGame, PlayerEvent, PlayerOptions, SentEvent } from "./player/player-types.ts";
+export * from "./pledges.ts";
 export { leafOf, type RecomputeProgress, recompute } from "./recompute.ts";
 export { type GameSolvency, type GameSolvencyParameters, gameSolvency } from "./solvency.ts";
 export {

@@ -14,6 +14,7 @@ import type { AssignmentRef } from "../protocol/dispute.ts";
 import type { JobSpec } from "../protocol/market.ts";
 import { type Address, type Hex, NOBODY } from "../protocol/primitives.ts";
 import { batchRange } from "../protocol/spec.ts";
+import { pledgeAgainst } from "./pledge.ts";
 
 /** A result whose leaves are withheld, and the true ones. */
 export interface Withheld {
@@ -28,12 +29,16 @@ export interface Withheld {
 export interface Accused extends AssignmentRef {
   readonly wrong: readonly bigint[];
   readonly withheld?: Withheld | undefined;
+  /** True leaves that are known, by position: they are not computed again for the pledge. */
+  readonly truth?: ReadonlyMap<number, ResultLeaf> | undefined;
 }
 
 /** How results are challenged. */
 export interface ChallengeOptions {
   /** How the games are played. */
   readonly play?: Partial<Omit<PlayerOptions, "client" | "source" | "resolver">> | undefined;
+  /** Whether the batch is computed and its right root pledged first, for the reward; it is if left out. */
+  readonly pledge?: boolean | undefined;
   readonly onProgress?: ((progress: ChallengeProgress) => void) | undefined;
   readonly signal?: AbortSignal | undefined;
 }
@@ -84,7 +89,7 @@ export function challengerOf(
 
 /**
  * Challenges results, and plays until each of them is refuted, or cannot be any more. Those whose leaves are withheld are
- * asked for them first.
+ * asked for them first. Before all that the right roots are pledged.
  *
  * @returns The games about them, with their ends. Who did not show its leaves was refuted without a game.
  * @throws ConunError `ARGUMENT_INVALID` for a position that a batch's tree does not have; the signal's reason.
@@ -111,11 +116,15 @@ export async function challengeResults(
   });
   await player.start();
   try {
-    await sleep(Math.random() * LOT_LOOKS * client.pollingMs, signal);
-    for (const { jobId, batch, slot, turn, wrong } of open) {
-      if (wrong.length > 0) player.accuse({ jobId, batch, slot, turn, wrong });
-    }
-    await Promise.all(open.map((result) => search(client, spec, result, player, options)));
+    const drawn = sleep(Math.random() * LOT_LOOKS * client.pollingMs, signal);
+    await Promise.all(
+      open.map(async (result) => {
+        await Promise.all([drawn, pledge(client, source, result, options)]);
+        const { jobId, batch, slot, turn, wrong } = result;
+        if (wrong.length > 0) player.accuse({ jobId, batch, slot, turn, wrong });
+        await search(client, spec, result, player, options);
+      }),
+    );
     while (open.some((result) => player.isOpen(result))) await sleep(Math.max(50, client.pollingMs), signal);
     const accused = new Set(open.map(keyOf));
     return player.games().filter(({ game }) => accused.has(keyOf(game)));
@@ -131,6 +140,25 @@ function requirePositions(spec: JobSpec, { batch, wrong }: Accused): void {
   if (beyond === undefined) return;
   const tasks = `${count} ${count === 1 ? "task" : "tasks"}`;
   throw failure("ARGUMENT_INVALID", `Batch ${batch} has ${tasks}: there is no position ${beyond} in it.`);
+}
+
+/** What fails here costs the reward at most: the result is challenged all the same. */
+async function pledge(
+  client: Client,
+  source: DisputeSource,
+  result: Accused,
+  options: ChallengeOptions,
+): Promise<void> {
+  const { play, onProgress, signal } = options;
+  if (options.pledge === false) return;
+  const known = result.truth ?? result.withheld?.truth;
+  try {
+    await pledgeAgainst(client, source, result, { known, signal, maxFeePerGas: play?.maxFeePerGas });
+  } catch (thrown) {
+    signal?.throwIfAborted();
+    const error = chainError(thrown, "Pledging the right result");
+    onProgress?.({ stage: "playing", event: { type: "trouble", doing: "pledging the right result", error } });
+  }
 }
 
 /** Has a result show where it is wrong, until that is found or it does not stand any more. */

@@ -12,7 +12,7 @@ export interface Contestable extends Accused {
   readonly owner: Address;
   /** Unix seconds until which it can be; 0 while the window has not begun, because other results of the batch are missing. */
   readonly challengeUntil: number;
-  /** Wei of CON for refuting it, shared by all who have challenged it. */
+  /** Wei of CON for refuting it, shared by all who have pledged the right result. */
   readonly reward: bigint;
   /** Block in which its job was posted: no game about it began before. */
   readonly postedBlock: number;

@@ -335,7 +335,10 @@ export class Conun {
    * @example
    * const player = await conun.challenger({ resolver: job.spec.resolver });
    * await player.start();
-   * for (const wrong of await job.contestable(found)) player.accuse(wrong);
+   * for (const wrong of await job.contestable(found)) {
+   *   await job.pledge(wrong);
+   *   player.accuse(wrong);
+   * }
    */
   async challenger(options: ChallengerOptions): Promise<DisputePlayer> {
     const source = storageSource(this.client, this.#requireStorages());

@@ -9,6 +9,7 @@ import type { PlayedGame } from "../dispute/player/player-types.ts";
 import { type DisputeSource, storageSource } from "../dispute/source.ts";
 import type { ConunError } from "../errors/error.ts";
 import { failure } from "../errors/failure.ts";
+import type { AssignmentRef } from "../protocol/dispute.ts";
 import type { JobSpec } from "../protocol/market.ts";
 import { type JobId, ZERO_HASH } from "../protocol/primitives.ts";
 import { batchOf } from "../protocol/spec.ts";
@@ -28,6 +29,7 @@ import { getJobState } from "./job-state.ts";
 import { LateOutputs } from "./late-outputs.ts";
 import { candidatesOf, Places, type TaskResult } from "./outputs.ts";
 import { payAndFund } from "./pay.ts";
+import type { PledgeOptions } from "./pledge.ts";
 import { type Progress, progressOf } from "./progress.ts";
 import { type JobReceipt, receiptOf } from "./receipt.ts";
 import type { Recheck, RecheckOptions } from "./recheck.ts";
@@ -404,7 +406,7 @@ export class Job {
 
   /**
    * Challenges results where they are wrong, as {@link verify} found them or as somebody else knows, and plays the games
-   * to their end. What cannot be challenged any more is left out.
+   * to their end. What cannot be challenged any more is left out. Each is pledged against first, as {@link pledge} does.
    *
    * @throws ConunError `SIGNER_MISSING`; the signal's reason.
    *
@@ -413,11 +415,27 @@ export class Job {
    */
   async challenge(
     results: readonly Accused[],
-    options: Pick<VerifyOptions, "play" | "onProgress" | "signal"> = {},
+    options: Pick<VerifyOptions, "play" | "pledge" | "onProgress" | "signal"> = {},
   ): Promise<readonly PlayedGame[]> {
     signing(this.#client);
     const { challengeResults } = await import("./on-demand.ts");
     return challengeResults(this.#client, this.#source(), this.spec, results, options);
+  }
+
+  /**
+   * Computes the batch of a wrong result and pledges its right root, as the reward takes it. Once the batch is settled,
+   * `claimRefutation` opens the pledge. Computing is given up when half of the time for a challenge is over.
+   *
+   * @returns Whether a pledge was sent.
+   * @throws ConunError `SIGNER_MISSING`, `STORAGE_*`; the signal's reason.
+   *
+   * @example
+   * for (const wrong of await job.contestable(found)) await job.pledge(wrong);
+   */
+  async pledge(result: Omit<AssignmentRef, "jobId">, options: PledgeOptions = {}): Promise<boolean> {
+    signing(this.#client);
+    const { pledgeAgainst } = await import("./on-demand.ts");
+    return (await pledgeAgainst(this.#client, this.#source(), { ...result, jobId: this.id }, options)) !== undefined;
   }
 
   /**

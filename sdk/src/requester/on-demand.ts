@@ -8,6 +8,7 @@ export { requestData } from "./data-request.ts";
 export { deliveredOutputs } from "./delivered-outputs.ts";
 export { estimateJob } from "./estimate.ts";
 export { findBySalt, hasInputs, isPosted, requireSameWork, saltOf } from "./key.ts";
+export { pledgeAgainst } from "./pledge.ts";
 export { prepareJob } from "./prepare.ts";
 export { requireReachable } from "./reach.ts";
 export { bringReceipts } from "./receipts.ts";

@@ -42,6 +42,8 @@ export interface VerifiedResult extends AssignmentRef, Omit<Examination, "ask" |
   readonly tasks: readonly bigint[];
   /** What finding a wrong position takes, where it is wrong (`ask`) and its leaves are withheld. */
   readonly withheld: Withheld | undefined;
+  /** Where it is wrong: the true leaves that were computed, by position. */
+  readonly truth?: Examination["truth"] | undefined;
   /**
    * Unix seconds until which it can be challenged; 0 while the window has not begun, because other results of the batch
    * are not there yet; undefined if it cannot be: votes decide, or it is over.
@@ -138,6 +140,7 @@ async function verifyOne(
     tasks: wrong.filter((position) => position < BigInt(count)).map((position) => firstTask + position),
     wrong,
     withheld: verdict === "ask" ? { root: root as Hex, totalSteps: totalSteps ?? 0n, truth } : undefined,
+    ...(verdict === "wrong" && { truth }),
     recomputed,
     steps,
     seconds,

@@ -1,4 +1,4 @@
-import { Bytes, ethereum } from "@graphprotocol/graph-ts";
+import { BigInt, Bytes, ethereum } from "@graphprotocol/graph-ts";
 import { RewardAssigned, RewardPaid } from "../../generated/WorkerRegistry/WorkerRegistry";
 import { Assignment, Challenge, Demand, Reward, Slash } from "../../generated/schema";
 import { numberId } from "../ids";
@@ -9,7 +9,7 @@ import { fromUnits } from "./owners";
 const ID_START = 7;
 const ID_LENGTH = 66;
 
-/** Somebody is to have a part of a slash: whoever refuted the result, or who had a game or data request open. */
+/** Somebody is to have a part of a slash, in the place of whoever had it under that number before. */
 export function startReward(event: RewardAssigned): void {
   const reward = new Reward(numberId(event.params.quarantineId));
   reward.beneficiary = event.params.beneficiary;
@@ -29,14 +29,20 @@ export function startReward(event: RewardAssigned): void {
 
 export function payReward(event: RewardPaid): void {
   const reward = Reward.load(numberId(event.params.quarantineId))!;
+  reward.amount = fromUnits(event.params.units);
   reward.paidAt = event.block.timestamp;
   reward.save();
 }
 
-/** The slash that a part is of, where that rests under a number of its own: what just ended tells. */
+/** The slash that a part is of, where that rests under a number of its own: what was just told of, or ended, tells. */
 function collectedSlash(event: ethereum.Event): Bytes | null {
   const before = eventBefore(event);
-  if (before === null || (before.name != "GameOver" && before.name != "DemandEnded")) return null;
+  if (before === null) return null;
+  if (before.name == "RewardAssigned") {
+    const slash = Slash.load(numberId(BigInt.fromString(before.parameters.split('"')[3])));
+    return slash === null ? null : slash.id;
+  }
+  if (before.name != "GameOver" && before.name != "DemandEnded") return null;
   const id = Bytes.fromHexString(before.parameters.substr(ID_START, ID_LENGTH));
   const challenge = Challenge.load(id);
   if (challenge !== null) return slashOf(challenge.assignment);

@@ -108,18 +108,11 @@ async function registryEvents(client: Client): Promise<RegistryEvent[]> {
  * quarantine is over, the rest is burned.
  *
  * @param stake Wei that the owner had staked before.
- * @param sharers All who had something open against the result: the half is theirs in equal parts.
  */
 export async function expectRefuted(
   { market, requester }: Stage,
   { job, batch, slot, turn }: Seat,
-  {
-    owner,
-    by,
-    stake,
-    bond = BOND,
-    sharers = 1n,
-  }: { owner: Address; by: Address; stake: bigint; bond?: bigint; sharers?: bigint },
+  { owner, by, stake, bond = BOND }: { owner: Address; by: Address; stake: bigint; bond?: bigint },
 ): Promise<void> {
   const { client } = requester;
   const all = await eventsOf(job, "AssignmentRefuted");
@@ -135,11 +128,11 @@ export async function expectRefuted(
   expect(fromUnits((await getAccount(client, { owner })).stake), "stake that is left").to.equal(stake - bond);
 
   const events = await registryEvents(client);
-  const reward = bond / 2n / sharers;
+  const reward = bond / 2n;
   const slashed = named(events, "Slashed").filter((event) => event.owner === owner);
   const quarantineId = slashed.at(-1)?.quarantineId as bigint;
   const rewards = named(events, "RewardAssigned").filter((event) => event.quarantineId === quarantineId);
-  expect(rewards.map(({ beneficiary, units }) => [beneficiary, fromUnits(units)])).to.deep.equal([[by, reward]]);
+  expect(rewards.map(({ beneficiary, units }) => [beneficiary, fromUnits(units)]).at(-1)).to.deep.equal([by, reward]);
   const supply = () => readContract(client, "token", "totalSupply", []);
   const [burned, rewarded] = [await supply(), await getBalance(client, { address: by })];
   await travel(market, QUARANTINE);

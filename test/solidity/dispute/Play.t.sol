@@ -115,8 +115,8 @@ contract PlayTest is DisputeTest {
         _expectSlot(id, 0, 0, IMarketTypes.AssignmentStatus.Revealed);
         assertEq(market.contests(id, 0, 0), 1, "still contested");
         _pass(14 days);
-        registry.burnQuarantined(2);
-        assertEq(token.balanceOf(late), 5e18, "half of the reward");
+        registry.burnQuarantined(1);
+        assertEq(token.balanceOf(late), 10e18, "the reward: its game was the older one");
     }
 
     /// @dev Nothing belongs beyond the count: a challenge of it is lost with the opening.
@@ -158,8 +158,7 @@ contract PlayTest is DisputeTest {
         vm.expectPartialRevert(IDisputeGame.GameStateWrong.selector);
         disputes.collect(_game(0, watchers[0]));
         _pass(14 days);
-        for (uint256 i = 1; i <= 3; i++) registry.burnQuarantined(i);
-        for (uint256 i = 0; i < 3; i++)
-            assertEq(token.balanceOf(watchers[i]), 3_333_333 * UNIT, "a third of the reward");
+        registry.burnQuarantined(1);
+        assertEq(token.balanceOf(watchers[0]), 10e18, "the reward is the oldest one's");
     }
 }

@@ -80,9 +80,9 @@ contract FairGamesTest is DisputeTest {
         }
     }
 
-    /// @dev A liar lets a friend refute it at once, so that the watcher that found the lie comes too late: it has its
-    /// part of the reward all the same.
-    function test_games_whoFoundALieSharesTheReward() public {
+    /// @dev A liar lets a friend refute it at once, so that the watcher that found the lie comes too late: it has the
+    /// reward all the same.
+    function test_games_whoFoundALieHasTheReward() public {
         _revealed(workers[0], 0, 0, 0);
         _challenge(0, WATCHER);
         address friend = address(0xF1E);
@@ -95,10 +95,8 @@ contract FairGamesTest is DisputeTest {
         assertEq(WATCHER.balance + disputes.credit(WATCHER) - coins, disputes.challengerBond(), "its bond");
         _pass(14 days);
         registry.burnQuarantined(1);
-        registry.burnQuarantined(2);
-        assertEq(token.balanceOf(WATCHER), 5e18, "a quarter of the bond, or half of the reward");
-        assertEq(token.balanceOf(friend), 5e18, "the other half");
-        assertEq(_stake(workers[0]), STAKE / UNIT - 20e6, "which is all that the liar saves of its bond");
+        assertEq(token.balanceOf(WATCHER), 10e18, "half of the bond");
+        assertEq(_stake(workers[0]), STAKE / UNIT - 20e6, "of which the liar saves nothing");
     }
 
     /// @dev Whoever was refuted by its friend gives up the other games too: that takes nothing from those who play
@@ -113,8 +111,8 @@ contract FairGamesTest is DisputeTest {
         disputes.concede(_game(0, WATCHER), spec, none, workers[0], "");
         vm.stopPrank();
         _pass(14 days);
-        registry.burnQuarantined(2);
-        assertEq(token.balanceOf(WATCHER), 5e18, "half of the reward");
+        registry.burnQuarantined(1);
+        assertEq(token.balanceOf(WATCHER), 10e18, "the reward");
     }
 
     function _dispute(address challenger) private {

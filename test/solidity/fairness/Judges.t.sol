@@ -148,8 +148,9 @@ contract FairJudgesTest is JudgedTest {
         vm.expectEmit(address(market));
         emit IMarketTypes.SlashOverturned(1);
         market.overturn(ids);
-        vm.prank(JUDGE);
-        market.shareReward(id, 0, 0, 0, STRANGER);
+        // As a second pledge that is opened does it.
+        vm.prank(address(market));
+        registry.joinReward(1, STRANGER);
         market.restore(1);
         market.restore(3);
         assertEq(_lost(0), 0, "all of it is back");

@@ -190,7 +190,7 @@ contract ProvableTest is JudgedTest {
         assertEq(market.job(id).reserved, 0, "never claimed");
     }
 
-    /// @dev Whoever had challenged such a result has its part of the reward all the same.
+    /// @dev Whoever had challenged such a result and is the first to collect has the reward all the same.
     function test_settle_impossibleResultsPayTheirChallengers() public {
         _start(1, IMarketTypes.NoQuorum.Refund);
         _result(0, 0, 0);
@@ -208,9 +208,9 @@ contract ProvableTest is JudgedTest {
         uint256 sponsor = token.balanceOf(SPONSOR);
         _pass(14 days);
         uint256 supply = token.totalSupply();
-        for (uint256 i = 1; i <= 3; i++) registry.burnQuarantined(i);
-        assertEq(token.balanceOf(FINDER), 5e18, "half of the reward");
-        assertEq(token.balanceOf(SPONSOR) - sponsor, 5e18, "the other half");
+        registry.burnQuarantined(1);
+        assertEq(token.balanceOf(FINDER), 10e18, "the reward");
+        assertEq(token.balanceOf(SPONSOR), sponsor, "nothing");
         assertEq(supply - token.totalSupply(), 10e18, "burned");
     }
 

@@ -5,7 +5,7 @@ import {RegistryTest} from "../helpers/RegistryTest.sol";
 import {IWorkerRegistry} from "../../../contracts/interfaces/IWorkerRegistry.sol";
 import {AllotmentId} from "../../../contracts/types/Types.sol";
 
-/// @dev slashSharing and shareReward: a slash with more than one beneficiary.
+/// @dev slashSharing, shareReward, passReward, joinReward and cutReward: a slash with more than one beneficiary.
 contract ShareTest is RegistryTest {
     address private constant FINDER = address(0xF1);
     address private constant SECOND = address(0xF2);
@@ -134,5 +134,40 @@ contract ShareTest is RegistryTest {
         _share(MARKET, slash, SECOND, 5e6);
         _expectNone(slash + 1);
         _solvent();
+    }
+
+    /// @dev Anybody can be a market. Whatever it does with its slash, in any order, no more comes out than went in.
+    function testFuzz_joinReward_neverMoreThanWasSlashed(uint256 seed, uint24 reward) public {
+        uint256 slash = _slash(20e6, FINDER, reward);
+        for (uint256 i = 0; i < 12; i++) {
+            seed = uint256(keccak256(abi.encode(seed)));
+            uint256 number = slash + ((seed >> 8) % 2 == 0 ? 0 : (seed >> 16) % 4);
+            uint256 units = (seed >> 32) % 6e6;
+            bytes memory data = abi.encodeCall(registry.joinReward, (number, SECOND));
+            if (seed % 6 == 0) data = abi.encodeCall(registry.restore, (number));
+            if (seed % 6 == 1) data = abi.encodeCall(registry.cutReward, (number, units));
+            if (seed % 6 == 2) data = abi.encodeCall(registry.shareReward, (number, SECOND, units));
+            vm.prank(MARKET);
+            (bool done, ) = address(registry).call(data);
+            if (done) assertEq(token.balanceOf(address(registry)), registry.liabilities(), "what is owed is there");
+        }
+        vm.warp(vm.getBlockTimestamp() + registry.QUARANTINE());
+        for (uint256 i = slash; i <= slash + 12; i++) {
+            if (registry.quarantined(i).releaseAt != 0) _burn(i);
+        }
+        assertEq(token.balanceOf(address(registry)), registry.totalStake() * UNIT, "stake alone is left");
+    }
+
+    function test_joinReward_onlyByTheMarketThatSlashedAndInQuarantine() public {
+        uint256 slash = _slash(20e6, FINDER, 10e6);
+        bytes memory before = abi.encode(registry.quarantined(slash));
+        registry.passReward(slash, SECOND);
+        registry.joinReward(slash, SECOND);
+        registry.cutReward(slash, 1);
+        assertEq(abi.encode(registry.quarantined(slash)), before, "strangers change nothing");
+        vm.warp(registry.quarantined(slash).releaseAt);
+        vm.expectPartialRevert(IWorkerRegistry.QuarantineOver.selector);
+        vm.prank(MARKET);
+        registry.joinReward(slash, SECOND);
     }
 }

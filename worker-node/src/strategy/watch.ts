@@ -61,12 +61,14 @@ export function suspectsOf(
     groups.set(key, [...(groups.get(key) ?? []), one]);
   }
   const disputed = groups.size > 1;
+  // What was refuted can be copied, and the root that follows it decides who has the reward.
+  const isRedone = batch.assignments.some(({ status, resultRoot }) => status === "refuted" && resultRoot !== undefined);
   return [...groups.values()].flatMap((group) => {
     const results = owner === undefined ? group : group.filter((one) => !sameAddress(one.owner, owner));
     const [first] = results;
     if (first === undefined) return [];
     const value = spec.bond / 2n + batchPay(spec, batch, first.totalSteps ?? 0n);
-    const urgent = disputed || policy.requesters.includes(spec.requester.toLowerCase());
+    const urgent = disputed || isRedone || policy.requesters.includes(spec.requester.toLowerCase());
     return [{ job, batch, results, disputed, urgent, value }];
   });
 }

@@ -73,7 +73,10 @@ export class Stage {
   static async open(
     games: Partial<GameParameters> = {},
     chain: Partial<ChainParameters> = {},
-    { hardfork, ...seeds }: Pick<NodeOptions, "hardfork"> & Pick<ConunParameters, "seedTick"> = {},
+    {
+      hardfork,
+      ...more
+    }: Pick<NodeOptions, "hardfork"> & Partial<Pick<ConunParameters, "seedTick" | "quarantine">> = {},
   ): Promise<Stage> {
     const node = await startChosenNode({ hardfork, mining: { everySeconds: 1 } });
     const storage = createStorageService({ dataDir: null });
@@ -81,7 +84,7 @@ export class Stage {
       const { gameParameters, chainParameters, ...local } = parametersOf.local;
       const parameters = {
         ...local,
-        ...seeds,
+        ...more,
         chainParameters: { ...chainParameters, ...chain },
         gameParameters: { ...gameParameters, ...games },
       };

@@ -1,7 +1,7 @@
 import type { JSX } from "preact";
 import { whoseTurn } from "../../core/dispute.ts";
 import { day, fullTime, numberOf, shortHex } from "../../core/format.ts";
-import { afterReading, keyOf, type Objection, type ObjectionEnd } from "../../core/objection.ts";
+import { afterReading, keyOf, type Objection, type ObjectionEnd, refOf } from "../../core/objection.ts";
 import { network, networks } from "../../data/network.ts";
 import { dropObjection, keepObjection } from "../../data/objections.ts";
 import { href } from "../../frame/place.ts";
@@ -15,6 +15,7 @@ import { now } from "../now.ts";
 import { hand, playHere } from "./hand.ts";
 import "./objection.css";
 import { seen } from "./play.ts";
+import { lookAtReward } from "./reward.ts";
 
 const time = (seconds: number): string => fullTime(seconds, language.value);
 
@@ -79,6 +80,28 @@ function Over({ of, end }: { readonly of: Objection; readonly end: ObjectionEnd 
       burnQuarantined(client, { quarantineId: BigInt(reward?.id ?? 0) }),
     );
   };
+  const open = async (): Promise<void> => {
+    const [{ approve }, { claimRefutation }] = await Promise.all([
+      import("../../wallet/approve.tsx"),
+      import("@conun/sdk"),
+    ]);
+    await approve({ title: t.collectTitle, lines: [], act: t.open }, ({ client }) =>
+      claimRefutation(client, refOf(of)),
+    );
+    await lookAtReward(of);
+  };
+  if (of.pledged === "openable") {
+    return (
+      <>
+        <p role="status">{t.openable}</p>
+        {of.network === network().id && of.account === account.value?.address ? (
+          <Act kind="button small" label={t.open} run={open} />
+        ) : (
+          <p class="note">{hindrance(of)}</p>
+        )}
+      </>
+    );
+  }
   return (
     <>
       <p role="status">
@@ -97,6 +120,7 @@ function Over({ of, end }: { readonly of: Objection; readonly end: ObjectionEnd 
           </>
         )}
       </p>
+      {of.pledged === "sealed" ? <p class="note">{t.comeBack}</p> : null}
       {isDue ? (
         <Act kind="button small" label={t.collect} run={collect} done={() => dropObjection(of)} />
       ) : (

@@ -2,7 +2,7 @@ import type { Address, Contestable, Job, JobId, Recheck } from "@conun/sdk";
 import { effect } from "@preact/signals";
 import type { JSX } from "preact";
 import { fullTime, shortCon } from "../../core/format.ts";
-import { keyOf, type Objection } from "../../core/objection.ts";
+import { isSame, keyOf, type Objection } from "../../core/objection.ts";
 import { network } from "../../data/network.ts";
 import { dropObjection, keepObjection, objections } from "../../data/objections.ts";
 import { language } from "../../text/language.ts";
@@ -64,7 +64,7 @@ async function challenge(job: Job, found: Recheck, address: Address): Promise<vo
   );
   for (const one of all) {
     see(keyOf(one), { failed: undefined, rest: undefined });
-    keepObjection(one);
+    keepObjection({ ...one, pledged: objections.value.find((known) => isSame(known, one))?.pledged });
   }
   playHere();
   showObjections();
@@ -72,7 +72,11 @@ async function challenge(job: Job, found: Recheck, address: Address): Promise<vo
     try {
       await begun(one);
     } catch (error) {
-      dropObjection(one);
+      // A pledge counts without a game too.
+      const pledged = objections.value.find((known) => isSame(known, one))?.pledged;
+      const end = { how: "missed", won: false, back: "0", reward: undefined } as const;
+      if (pledged === undefined) dropObjection(one);
+      else keepObjection({ ...one, pledged, end, isRead: true });
       throw error;
     }
   }
@@ -120,7 +124,9 @@ async function object(id: JobId, found: Recheck): Promise<void> {
 
 /** Lets the reader object to a result that was computed again here and is wrong. */
 export function ObjectTo({ job, found }: { readonly job: string; readonly found: Recheck }): JSX.Element {
-  const begun = objections.value.filter((one) => one.job === job && one.batch === Number(found.batch));
+  const ofBatch = objections.value.filter((one) => one.job === job && one.batch === Number(found.batch));
+  // One that never became a game is kept for its pledge alone.
+  const begun = ofBatch.filter(({ end, isRead }) => end?.how !== "missed" || isRead !== true);
   // A dialog hides what stands below the page.
   if (begun.length > 0) return <Lines of={begun} />;
   return (

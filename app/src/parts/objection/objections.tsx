@@ -9,6 +9,7 @@ import { now } from "../now.ts";
 import { hand, wanted } from "./hand.ts";
 import { Lines } from "./line.tsx";
 import { openOnes, playOn } from "./play.ts";
+import { lookAtRewards } from "./reward.ts";
 import { inOneWindow } from "./turn.ts";
 
 /** Whether nobody has to be asked for the account's key. */
@@ -49,6 +50,9 @@ export function Objections(): JSX.Element | null {
   useEffect(() => {
     if (isBusy && hand.peek() === "none") void begin(wanted.peek() > 0, turn.current.signal);
   }, [network, address, wanted.value, isBusy]);
+  useEffect(() => {
+    if (network !== undefined) lookAtRewards();
+  }, [network]);
   const told = objections.value.filter((one) => isTold(one, now.value));
   if (known.state !== "ready" || told.length === 0) return null;
   return (

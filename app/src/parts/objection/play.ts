@@ -2,11 +2,12 @@ import type { Address, Conun, DisputePlayer, GameEnd, PlayedGame, PlayerEvent } 
 import type { GameClock, Rest } from "@conun/sdk/dispute";
 import { signal } from "@preact/signals";
 import { Tracer } from "../../compute/tracer.ts";
-import { keyOf, type Objection, type ObjectionEnd } from "../../core/objection.ts";
+import { keyOf, type Objection, type ObjectionEnd, refOf } from "../../core/objection.ts";
 import { network } from "../../data/network.ts";
 import { keepObjection, objections } from "../../data/objections.ts";
 import { rewardIn } from "../../data/reward.ts";
 import { account } from "../../wallet/account.ts";
+import { pledge } from "./reward.ts";
 
 /** What is seen of an objection while it is played here. */
 export interface Seen {
@@ -31,7 +32,6 @@ const LOOK_MS = 1_000;
 /** Looks without anything to do before it ends: what a game left to its winner is fetched after its end. */
 const IDLE_LOOKS = 8;
 
-const refOf = ({ job, batch, slot, turn }: Objection) => ({ jobId: job, batch: BigInt(batch), slot, turn });
 const keyOfResult = ({ jobId, batch, slot, turn }: ReturnType<typeof refOf>): string =>
   keyOf({ job: jobId, batch: Number(batch), slot, turn });
 
@@ -81,11 +81,12 @@ class Play {
 
   async #accuse(one: Objection): Promise<void> {
     const { resolver, fromBlock, game: id } = one;
-    try {
-      await this.#conun.attach(one.job, { fromBlock, signal: this.#over });
-    } catch (error) {
+    const job = await this.#conun.attach(one.job, { fromBlock, signal: this.#over }).catch((error: unknown) => {
       see(keyOf(one), { isUnknown: (error as { readonly code?: unknown }).code === "JOB_UNKNOWN" });
       throw error;
+    });
+    if (id === undefined && one.pledged === undefined && (await pledge(job, one, this.#over))) {
+      keepObjection({ ...one, pledged: "sealed" });
     }
     if (id !== undefined) {
       const { endedGame } = await import("@conun/sdk/dispute");

@@ -75,7 +75,7 @@ const SAID: Readonly<Record<VerifiedResult["verdict"], string>> = {
 };
 
 function plain(result: VerifiedResult): Record<string, unknown> {
-  const { tasks, wrong, batch, challengeUntil, jobId: _, withheld: _leaves, ...rest } = result;
+  const { tasks, wrong, batch, challengeUntil, jobId: _, withheld: _leaves, truth: _truth, ...rest } = result;
   return {
     ...rest,
     batch,

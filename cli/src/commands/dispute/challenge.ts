@@ -48,6 +48,7 @@ export async function challengeNow(
   conun: Conun,
   job: Job,
   results: readonly Accused[],
+  pledge = true,
 ): Promise<readonly PlayedGame[]> {
   const { signal } = context;
   await tellCapital(context, conun, job, results.length);
@@ -63,7 +64,9 @@ export async function challengeNow(
     if (event?.type === "over") running.delete(event.game.id);
   };
   try {
-    return await job.challenge(results, { signal, play, onProgress });
+    const games = await job.challenge(results, { signal, play, pledge, onProgress });
+    context.out.note(`a reward is claimed once the batch is settled: conun dispute reward ${job.id}`);
+    return games;
   } finally {
     if (signal.aborted) for (const game of running.values()) context.out.note(leftAlone(game));
   }

@@ -39,6 +39,11 @@ export function addDisputeCommands(program: Command, act: Actions<Context>): voi
     .option("--out <file>", "where the bytes are written; default: standard output")
     .action(act(async () => (await import("./data-request.ts")).dataRequestCommand));
   dispute
+    .command("reward")
+    .description("show that you knew the truth about refuted results of a job, and fetch rewards that are due")
+    .argument("<job>", "id of the job")
+    .action(act(async () => (await import("./reward.ts")).rewardCommand));
+  dispute
     .command("show")
     .description("say where a game stands")
     .argument("<game>", "id of the game")

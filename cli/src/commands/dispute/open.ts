@@ -33,14 +33,14 @@ export async function openDisputeCommand(context: Context, id: string, options: 
       hint: "`conun audit-job JOB` lists results, and until when each can be challenged.",
     });
   }
-  if (options.force !== true) await requireWrong(context, job, options);
+  const truth = options.force === true ? undefined : await requireWrong(context, job, options);
   const ref = { jobId: job.id, batch, slot, turn: found.turn };
   if (dryRun) {
     const { bonds, gas } = await tellCapital(context, conun, job, 1);
     out.result({ ok: true, dryRun, ...ref, position, bonds, gas }, "nothing was sent");
     return;
   }
-  const [game] = await challengeNow(context, conun, job, [{ ...ref, wrong }]);
+  const [game] = await challengeNow(context, conun, job, [{ ...ref, wrong, truth }], options.force !== true);
   const now = (await turns()).find((one) => one.slot === slot && one.turn === found.turn);
   const refuted = now?.status === "refuted";
   const by = game?.end?.ending ?? null;
@@ -59,14 +59,20 @@ export async function openDisputeCommand(context: Context, id: string, options: 
   });
 }
 
-/** Computes the batch again: a challenge of what is right loses its bond. */
-async function requireWrong({ signal, out }: Context, job: Job, { batch, slot, position }: OpenOptions): Promise<void> {
+/** Computes the batch again: a challenge of what is right loses its bond. Gives the true leaves. */
+async function requireWrong(
+  { signal, out }: Context,
+  job: Job,
+  { batch, slot, position }: OpenOptions,
+): Promise<VerifiedResult["truth"]> {
   const { count } = batchRange(job.spec, BigInt(batch));
   out.note(`computing batch ${batch} again, ${count === 1 ? "its one task" : `all ${count} tasks`}`);
   const { results } = await job.verify({ batches: [BigInt(batch)], signal });
   const result = results.find((one): one is VerifiedResult => one.slot === slot);
   // Where its leaves are withheld nobody knows yet which of its positions are wrong.
-  if (result === undefined || result.withheld !== undefined || result.wrong.includes(BigInt(position))) return;
+  if (result === undefined || result.withheld !== undefined || result.wrong.includes(BigInt(position))) {
+    return result?.truth ?? result?.withheld?.truth;
+  }
   const others = result.wrong.length === 0 ? "" : `; wrong are positions ${result.wrong.join(", ")}`;
   throw cliError("USAGE", `Position ${position} is right: this machine computes the same${others}.`, {
     hint: "Challenging it would lose the bond. --force does it all the same, and computes nothing before.",

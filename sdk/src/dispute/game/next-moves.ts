@@ -25,7 +25,7 @@ import { clockEnd, keyOf } from "./words.ts";
  * - **G2** A move is made as soon as it can be: the clock is one for all of them. Nothing is conceded: a lost game costs
  *   what it costs already.
  * - **G3** Under a disabled resolver: whoever has a bond in the game cancels, and has back what is left of it.
- * - **G4** The assignment was refuted elsewhere: the challenger collects its bond and its part of the reward.
+ * - **G4** The assignment was refuted elsewhere: the challenger collects its bond, and the reward if it came first.
  * - **G5** The other's clock is over: `timeout`. One's own is over: only the last step can still be proved, until somebody
  *   calls `timeout`.
  * - **G6** No move while all that are left cost more gas than what is saved: the stake, or the reward, and the bond.

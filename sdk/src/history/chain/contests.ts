@@ -44,7 +44,7 @@ export function contestsOf(events: readonly LoggedEvent[], market: Address): Con
   const holders = new Map<string, string>();
   const resting = new Map<bigint, string | undefined>();
   const slashes = new Map<number, bigint>();
-  const assigned: RegistryEvent<"RewardAssigned">[] = [];
+  const assigned = new Map<bigint, RegistryEvent<"RewardAssigned">>();
   let slashedUnits = 0n;
   const change = (id: string, more: Partial<LoggedDemand>): void => {
     const demand = demands.get(id);
@@ -96,12 +96,19 @@ export function contestsOf(events: readonly LoggedEvent[], market: Address): Con
         break;
       }
       case "RewardAssigned": {
-        assigned.push(event);
-        // A part that rests under a number of its own is of the result whose game or request has just ended.
+        assigned.set(event.quarantineId, event);
+        // A part that rests under a number of its own is of the slash that was just told of, or of the result whose game
+        // or request has just ended.
         const before = events[at - 1];
         if (resting.has(event.quarantineId) || before?.log.transactionHash !== event.log.transactionHash) break;
+        if (before.name === "RewardAssigned") resting.set(event.quarantineId, resting.get(before.quarantineId));
         if (before.name !== "GameOver" && before.name !== "DemandEnded") break;
         resting.set(event.quarantineId, (games.get(before.id) ?? demands.get(before.id))?.attempt);
+        break;
+      }
+      case "RewardPaid": {
+        const reward = assigned.get(event.quarantineId);
+        if (reward !== undefined) assigned.set(event.quarantineId, { ...reward, units: event.units });
         break;
       }
       case "QuarantineRestored":
@@ -109,6 +116,6 @@ export function contestsOf(events: readonly LoggedEvent[], market: Address): Con
         break;
     }
   }
-  const rewards = assigned.map((reward) => ({ ...reward, attempt: resting.get(reward.quarantineId) }));
+  const rewards = [...assigned.values()].map((reward) => ({ ...reward, attempt: resting.get(reward.quarantineId) }));
   return { games, demands, rewards, slashedUnits };
 }

@@ -62,9 +62,15 @@ export async function stakeTables(ledger: Ledger): Promise<Table[]> {
     return [pairId(owner, resolver), { "owner.id": owner, resolver, key: key === NOBODY ? undefined : key }];
   });
   const slashes = await rows(named(registry, "Slashed"), (event) => slashRow(ledger, event));
-  const rewards = await rows(named(registry, "RewardAssigned"), async ({ quarantineId, beneficiary, units, log }) => {
+  const assigned = new Map(named(registry, "RewardAssigned").map((event) => [event.quarantineId, event]));
+  const rewards = await rows([...assigned.values()], async ({ quarantineId, beneficiary, units, log }) => {
     const paid = named(registry, "RewardPaid").find((event) => event.quarantineId === quarantineId);
-    const row = { beneficiary, amount: fromUnits(units), time: timeOf(log), paidAt: paid && timeOf(paid.log) };
+    const row = {
+      beneficiary,
+      amount: fromUnits(paid?.units ?? units),
+      time: timeOf(log),
+      paidAt: paid && timeOf(paid.log),
+    };
     return [numberId(quarantineId), row];
   });
   const tables = { owners, allotments, operators, defenders, stakeCaps: caps, stakes, unbondings, slashes, rewards };
@@ -119,7 +125,7 @@ function slashRow(
 ): [string, Row] {
   const has = (name: "QuarantineBurned" | "QuarantineRestored") =>
     named(registry, name).some((event) => event.quarantineId === quarantineId);
-  const reward = named(registry, "RewardAssigned").find((event) => event.quarantineId === quarantineId);
+  const reward = named(registry, "RewardAssigned").findLast((event) => event.quarantineId === quarantineId);
   const refuted = named(market, "AssignmentRefuted").find(
     (event) => event.owner === owner && event.log.transactionHash === log.transactionHash,
   );

@@ -20,6 +20,7 @@ abstract contract Asking is Moves {
         uint64 payment;
         /// Whether the holder answers in time if it can.
         bool willing;
+        uint64 since;
     }
 
     uint8 internal constant OPEN = uint8(IDemands.DemandState.Open);
@@ -88,6 +89,7 @@ abstract contract Asking is Moves {
         _require(success, "a chunk of a result in its window can be demanded");
         place.contests++;
         _bookAsk(job, asked, demander, payment);
+        asks[asks.length - 1].since = ++contestsBegun;
         return true;
     }
 
@@ -210,6 +212,7 @@ abstract contract Asking is Moves {
         if (!held) _slotOfAsk(ask).contests++;
         _dropAsk(number);
         _bookAsk(ask.job, next, ask.demander, payment);
+        asks[asks.length - 1].since = ask.since;
         return true;
     }
 
@@ -225,7 +228,7 @@ abstract contract Asking is Moves {
         SlotBook storage place = _slotOfAsk(ask);
         uint256 owner = _ownerOf(place);
         uint256 stake = stakes[owner];
-        accuser = ask.demander;
+        (accuser, accuserSince) = (ask.demander, ask.since);
         _book(ask.job, ask.asked.batch, Kind.Judge);
         _require(stake - stakes[owner] == jobs[ask.job].spec.bond / UNIT, "a refuted result costs its bond, once");
         _payBack(number);
@@ -236,7 +239,7 @@ abstract contract Asking is Moves {
         bytes memory data = abi.encodeCall(IDemands.collectDemand, (ask.asked));
         _require(_call(STRANGER, address(_judgeOf(ask)), 0, data), "a demand about nothing is paid back");
         _count(Count.DemandElsewhere);
-        _bookShare(ask.job, ask.asked.batch, ask.asked.slot, ask.asked.turn, ask.demander);
+        _bookShare(ask.job, ask.asked.batch, ask.asked.slot, ask.asked.turn, ask.demander, ask.since);
         _payBack(number);
     }
 

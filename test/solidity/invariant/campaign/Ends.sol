@@ -47,8 +47,9 @@ abstract contract Ends is Draws {
         bytes32[MAX_SLOTS] votes;
     }
 
-    /// @dev Whose move it was that may have refuted a result.
+    /// @dev Whose move it was that may have refuted a result, and since when it contests that.
     address internal accuser;
+    uint64 internal accuserSince;
 
     /// @dev A result that its judge stood for was paid.
     function _paidProvable(uint256 job, uint256 batch, uint256 slot) internal virtual;
@@ -161,9 +162,8 @@ abstract contract Ends is Draws {
         _count(Count.Outvoted);
     }
 
-    /// @dev Whoever brings a wrong result, or does not show it, loses its bond. Half of it is for all who have
-    /// something open against the result, in equal parts: at once for whoever is first, for the others when they
-    /// collect.
+    /// @dev Whoever brings a wrong result, or does not show it, loses its bond. Half of it is for the oldest
+    /// contest that is open: at once where that refutes, or else when it collects.
     function _bookRefuted(Entry memory entry, JobBook storage job, uint256 s, uint256 from, uint256 id) private {
         SlotBook storage book = slots[entry.job][entry.batch][s];
         uint256 bond = job.spec.bond / UNIT;
@@ -174,26 +174,23 @@ abstract contract Ends is Draws {
         eras[owner]++;
         _free(id, bond, bond);
         bool judged = entry.kind == Kind.Judge;
-        uint256 share = book.contests == 0 ? 0 : bond / 2 / book.contests;
-        _slashed(id, bond, judged ? share : 0, judged ? accuser : address(0));
+        _slashed(id, bond, judged ? bond / 2 : 0, judged ? accuser : address(0));
         bytes32 result = _resultOf(entry.job, entry.batch, s, book.current.turn);
-        rewards[result] = RewardBook(uint64(quarantine.length), uint64(share), uint64(judged ? share : 0));
+        uint64 since = judged ? accuserSince : type(uint64).max;
+        rewards[result] = RewardBook(uint64(quarantine.length), uint64(bond / 2), since);
         barred[entry.job][entry.batch][owner] = true;
         _count(from == COMMITTED ? Count.Withheld : Count.Refuted);
     }
 
     /// @dev Property 6: somebody had something open against a result that another refuted.
-    function _bookShare(uint256 job, uint256 batch, uint256 slot, uint256 turn, address challenger) internal {
+    function _bookShare(uint256 job, uint256 batch, uint256 slot, uint256 turn, address by, uint64 since) internal {
         RewardBook storage reward = rewards[_resultOf(job, batch, slot, turn)];
         QuarantineBook storage slash = quarantine[reward.number - 1];
-        if (slash.ended || reward.share == 0) return;
-        reward.given += reward.share;
-        _require(reward.given * 2 <= jobs[job].spec.bond / UNIT, "6: half of a slash is burned at least");
-        slash.units -= reward.share;
-        QuarantineBook memory part = slash;
-        (part.units, part.reward, part.beneficiary) = (reward.share, reward.share, challenger);
-        quarantine.push(part);
+        if (slash.ended) return;
         _count(Count.RewardShared);
+        if (since > reward.since) return;
+        reward.since = since;
+        (slash.reward, slash.beneficiary) = (reward.units, by);
     }
 
     function _resultOf(uint256 job, uint256 batch, uint256 slot, uint256 turn) internal pure returns (bytes32) {

@@ -39,6 +39,7 @@ abstract contract Games is Working {
         uint32 challengerLeft;
         /// What was open against the result when the challenge came, itself included.
         uint16 contests;
+        uint64 since;
         uint96 challengerBond;
         /// The price of gas that the bond was reckoned with; wei that the defender's moves cost by it, and were paid.
         uint64 gasPrice;
@@ -164,12 +165,13 @@ abstract contract Games is Working {
         bool stood = _stands(play);
         SlotBook storage place = _slotOf(play);
         uint256 stake = stakes[_ownerOf(place)];
-        accuser = play.game.challenger;
+        (accuser, accuserSince) = (play.game.challenger, play.since);
         _book(play.job, play.game.batch, Kind.Judge);
         uint256 lost = stake - stakes[_ownerOf(place)];
         _require(lost == (stood ? jobs[play.job].spec.bond / UNIT : 0), "a refuted result costs its bond, once");
         _require(!_stands(play), "a lost game refutes");
-        if (!stood) _bookShare(play.job, play.game.batch, play.game.slot, play.game.turn, play.game.challenger);
+        if (!stood)
+            _bookShare(play.job, play.game.batch, play.game.slot, play.game.turn, play.game.challenger, play.since);
         // Where something else refuted it before, nobody defends it any more.
         _bookOver(number, play.game.challenger, true, stood);
     }

@@ -7,6 +7,7 @@ import {
   fromUnits,
   type Hex,
   isContractError,
+  type RestingReward,
   sameAddress,
 } from "@conun/sdk";
 import { Component } from "../../component.ts";
@@ -36,23 +37,32 @@ export class Rewards
   #asking = false;
 
   /**
-   * Takes in what a transaction assigned to an account: its part of the reward for a refuted result, which all share who had
-   * challenged it.
+   * Takes in what a transaction assigned to an account: the reward for a refuted result, as things stand.
    *
    * @returns Wei of CON.
    */
   async book(transaction: Hex, beneficiary: string): Promise<bigint> {
-    const { client, notes } = this.parts;
+    const { client } = this.parts;
     // A node that lags has none yet.
     const receipt = await client.provider.waitForTransaction(transaction, 1, RECEIPT_MS);
     const events = receipt === null ? [] : eventsOf(client, "registry", receipt);
-    const found = events.flatMap((event): Reward[] => {
+    const found = events.flatMap((event) => {
       if (event.name !== "RewardAssigned" || !sameAddress(event.beneficiary, beneficiary)) return [];
-      return [{ id: `${event.quarantineId}`, amount: `${fromUnits(event.units)}`, notBefore: 0 }];
+      return [{ quarantineId: event.quarantineId, amount: fromUnits(event.units) }];
     });
+    this.add(found);
+    return found.reduce((sum, { amount }) => sum + amount, 0n);
+  }
+
+  /** Has rewards paid out when they are due. */
+  add(rewards: readonly Pick<RestingReward, "quarantineId" | "amount">[]): void {
     const known = this.#open;
-    notes.set(KEY, [...known, ...found.filter(({ id }) => known.every((one) => one.id !== id))]);
-    return found.reduce((sum, { amount }) => sum + BigInt(amount), 0n);
+    const found = rewards.map(({ quarantineId, amount }) => ({
+      id: `${quarantineId}`,
+      amount: `${amount}`,
+      notBefore: 0,
+    }));
+    this.parts.notes.set(KEY, [...known, ...found.filter(({ id }) => known.every((one) => one.id !== id))]);
   }
 
   round(): void {
@@ -69,9 +79,14 @@ export class Rewards
     const { client, clock, log, notes, signal } = this.parts;
     const others = () => this.#open.filter(({ id }) => id !== reward.id);
     try {
-      const { receipt } = await burnQuarantined(client, { quarantineId: BigInt(reward.id), signal });
+      const { receipt, events } = await burnQuarantined(client, { quarantineId: BigInt(reward.id), signal });
       notes.set(KEY, others());
-      log.info({ amount: `${formatCon(BigInt(reward.amount))} CON`, tx: receipt.hash }, "a reward was paid out");
+      // Somebody else may have shown a better claim meanwhile.
+      for (const event of events) {
+        if (event.name !== "RewardPaid") continue;
+        const amount = `${formatCon(fromUnits(event.units))} CON`;
+        log.info({ amount, to: event.beneficiary, tx: receipt.hash }, "a reward was paid out");
+      }
     } catch (error) {
       if (signal.aborted) return;
       // Somebody else had it paid out, or the slash was undone.

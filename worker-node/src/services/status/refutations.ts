@@ -1,6 +1,7 @@
-import { formatCon, fromUnits, type Hex, type MarketEvent, NOBODY } from "@conun/sdk";
+import { type AssignmentState, formatCon, fromUnits, type Hex, type MarketEvent, NOBODY } from "@conun/sdk";
 import { isProvable } from "@conun/sdk/protocol";
 import { Component } from "../../component.ts";
+import type { Pledges } from "../disputes/pledges.ts";
 import type { Service, Shared } from "../service.ts";
 
 /** A result of this worker that did not stand, or that came too late. Amounts as decimal text in wei. */
@@ -24,7 +25,10 @@ const SHOWN = 50;
 const KEPT = 1000;
 
 /** What this worker lost: results that were refuted or outvoted, and batches whose time ran out; the last ones, over restarts. */
-export class Refutations extends Component<Pick<Shared, "log" | "market" | "notes">> implements Service {
+export class Refutations
+  extends Component<Pick<Shared, "log" | "market" | "notes"> & { readonly pledges: Pledges }>
+  implements Service
+{
   get last(): readonly Refutation[] {
     return this.#known.filter(({ lateAt }) => lateAt === undefined).slice(-SHOWN);
   }
@@ -49,7 +53,7 @@ export class Refutations extends Component<Pick<Shared, "log" | "market" | "note
 
   /** Keeps a loss, and says at once that a result did not stand. Undefined if it was told before. */
   #take(event: Lost): Refutation | undefined {
-    const { log, market, notes } = this.parts;
+    const { log, market, notes, pledges } = this.parts;
     const { jobId: job, batch, slot, log: place } = event;
     const slashed = fromUnits(event.name === "AssignmentExpired" ? event.penaltyUnits : event.slashedUnits);
     const known = this.#known;
@@ -59,6 +63,9 @@ export class Refutations extends Component<Pick<Shared, "log" | "market" | "note
     const one = { job, batch: `${batch}`, slot, slashed: `${slashed}`, tx, lateAt };
     notes.set(KEY, [...known, one].slice(-KEPT));
     if (lateAt === undefined) {
+      // It is paid if its batch is settled on the same result.
+      const turn = this.#refuted(event)?.turn;
+      if (turn !== undefined) pledges.expect({ jobId: job, batch, slot, turn });
       log.error(
         { ...one, slashed: `${formatCon(slashed)} CON` },
         isProvable(market.job(job)?.spec ?? { resolver: NOBODY })
@@ -70,10 +77,15 @@ export class Refutations extends Component<Pick<Shared, "log" | "market" | "note
   }
 
   /** Whether there was no result in time, or it was never shown. */
-  #isLate({ name, jobId, batch, slot }: Lost): boolean {
+  #isLate(event: Lost): boolean {
+    const refuted = this.#refuted(event);
+    return event.name === "AssignmentExpired" || (refuted !== undefined && refuted.resultRoot === undefined);
+  }
+
+  /** The last turn of the slot that was refuted. */
+  #refuted({ jobId, batch, slot }: Lost): AssignmentState | undefined {
     const turns = this.parts.market.job(jobId)?.batches.get(batch)?.assignments ?? [];
-    const refuted = turns.findLast((one) => one.slot === slot && one.status === "refuted");
-    return name === "AssignmentExpired" || (refuted !== undefined && refuted.resultRoot === undefined);
+    return turns.findLast((one) => one.slot === slot && one.status === "refuted");
   }
 
   get #known(): readonly Refutation[] {

@@ -1,7 +1,7 @@
 import { batchRange, firstWrong, type Hex, leafFields } from "@conun/sdk";
 import { lastAttempt } from "@conun/sdk/protocol";
 import { fetchOutputs, leavesOf } from "@conun/sdk/storage";
-import { type ResultLeaf, resultTree, toHex } from "@conun/vm";
+import { type ResultLeaf, type ResultTree, resultTree, toHex } from "@conun/vm";
 import { Component } from "../../component.ts";
 import type { OwnResults } from "../../store/own-results.ts";
 import type { Verdict } from "../../store/verdicts.ts";
@@ -16,6 +16,8 @@ export interface Finding {
   /** Steps of the meter that were run. */
   readonly steps: bigint;
   readonly detail: string;
+  /** The right root, where all tasks were run. */
+  readonly root?: Hex | undefined;
 }
 
 interface InspectorParts extends Pick<Shared, "storages" | "timeoutMs"> {
@@ -44,8 +46,16 @@ export class Inspector extends Component<InspectorParts> {
     const truth = own ?? (await this.parts.recomputer.whole(suspect, signal));
     if (this.#agrees(suspect, truth)) return finding("right", truth);
     const published = await this.#published(suspect, signal);
-    if (published === undefined) return finding("withheld", truth, [], "its outputs are not where it says");
-    return this.#confirmed(suspect, truth, wrongOf(suspect, published, truth), signal);
+    const found =
+      published === undefined
+        ? finding("withheld", truth, [], "its outputs are not where it says")
+        : await this.#confirmed(suspect, truth, wrongOf(suspect, published, truth), signal);
+    return { ...found, root: toHex(treeOf(truth).root) };
+  }
+
+  /** The right root of a batch, of which all tasks are run for that. */
+  async rootOf(suspect: Suspect, signal: AbortSignal): Promise<Hex> {
+    return toHex(treeOf(await this.parts.recomputer.whole(suspect, signal)).root);
   }
 
   /** Looks at some tasks; for that the leaves have to be there. */
@@ -75,9 +85,8 @@ export class Inspector extends Component<InspectorParts> {
     return finding("wrong", { ...truth, coreSeconds: truth.coreSeconds + replayed }, wrong);
   }
 
-  #agrees({ job, batch, results }: Suspect, { leaves }: Recomputed): boolean {
-    const { count } = batchRange(job.spec, batch.batch);
-    const tree = resultTree(range(count).map((position) => leaves.get(position) as ResultLeaf));
+  #agrees({ results }: Suspect, truth: Recomputed): boolean {
+    const tree = treeOf(truth);
     const [said] = results;
     return said?.resultRoot?.toLowerCase() === toHex(tree.root) && said.totalSteps === tree.totalSteps;
   }
@@ -138,6 +147,7 @@ function wrongOf({ results }: Suspect, published: readonly ResultLeaf[], { leave
   return wrong;
 }
 
-function range(count: number): number[] {
-  return Array.from({ length: count }, (_, i) => i);
+/** The tree of a whole batch. */
+function treeOf({ leaves }: Recomputed): ResultTree {
+  return resultTree(Array.from({ length: leaves.size }, (_, position) => leaves.get(position) as ResultLeaf));
 }

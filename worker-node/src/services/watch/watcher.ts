@@ -1,4 +1,13 @@
-import { batchRange, currentAssignments, describeError, getWindowEnd, type Hex, type MarketEvent } from "@conun/sdk";
+import { setTimeout as sleep } from "node:timers/promises";
+import {
+  batchRange,
+  currentAssignments,
+  describeError,
+  getWindowEnd,
+  type Hex,
+  type JobId,
+  type MarketEvent,
+} from "@conun/sdk";
 import { Component } from "../../component.ts";
 import { isOwnFailure } from "../../errors.ts";
 import { MaterialError } from "../../runtime/library.ts";
@@ -6,6 +15,7 @@ import { steadyNow } from "../../steady-time.ts";
 import type { LookCount, Verdict } from "../../store/verdicts.ts";
 import { batchKey } from "../../strategy/view.ts";
 import { compareSuspects, type Suspect, unfitToWatch } from "../../strategy/watch.ts";
+import type { Pledges } from "../disputes/pledges.ts";
 import type { Service, Shared } from "../service.ts";
 import type { Finding, Inspector } from "./inspector.ts";
 import { isOurs, type LookChoice } from "./look-choice.ts";
@@ -15,6 +25,8 @@ const AT_ONCE = 2;
 /** A look that failed is tried again so often, and so long after. */
 const ATTEMPTS = 3;
 const RETRY_MS = 5_000;
+/** Timers take no more. */
+const LONGEST_MS = 2 ** 31 - 1;
 /** Steps of a core for a second, before anything was measured. */
 const FIRST_SPEED = 100_000_000;
 /** Seconds that are kept for a challenge before a window ends: a part of it, and a few at least. */
@@ -55,7 +67,7 @@ export class Watcher
     Pick<
       Shared,
       "client" | "clock" | "concurrency" | "config" | "log" | "market" | "results" | "signal" | "verdicts" | "wake"
-    > & { readonly inspector: Inspector; readonly choice: LookChoice }
+    > & { readonly inspector: Inspector; readonly choice: LookChoice; readonly pledges: Pledges }
   >
   implements Service
 {
@@ -150,7 +162,8 @@ export class Watcher
     const { choice, client, clock, config, inspector, signal } = this.parts;
     const { job, batch, results, urgent } = suspect;
     const end = await getWindowEnd(client, { spec: job.spec, batch: batch.batch, signal });
-    const left = end === 0 ? Number.POSITIVE_INFINITY : end - margin(job.spec.challengeWindow) - clock.now();
+    const until = end === 0 ? Number.POSITIVE_INFINITY : end - margin(job.spec.challengeWindow);
+    const left = until - clock.now();
     const steps = Number(results[0]?.totalSteps ?? 0n);
     const { count } = batchRange(job.spec, batch.batch);
     const concurrency = Math.min(count, this.parts.concurrency);
@@ -165,12 +178,35 @@ export class Watcher
         const measured = Number(finding.steps) / finding.coreSeconds;
         this.#speed = 0.5 * this.#speed + 0.5 * Math.max(1, measured);
       }
+      if (finding.verdict === "wrong" || finding.verdict === "withheld") {
+        // Before the challenge tells everybody where to look; but a challenge in time matters more than its reward.
+        const pledged = this.#pledge(suspect, finding.root);
+        const seconds = Math.min(job.spec.challengeWindow, until - clock.now()) / 2;
+        await Promise.race([
+          pledged,
+          sleep(Math.min(LONGEST_MS, Math.max(0, seconds * 1000)), undefined, { ref: false }),
+        ]);
+      }
       this.#conclude(suspect, finding);
     } catch (error) {
       // That this machine fails, or that storage serves something else than the job names, does not change by itself.
       const final = isOwnFailure(error) || (error instanceof MaterialError && error.refusal.reason === "content-wrong");
       if (!final) throw error;
       this.#conclude(suspect, { verdict: "skipped", detail: error.message });
+    }
+  }
+
+  /** Never fails. @param known The right root, where the look has run all tasks. */
+  async #pledge(suspect: Suspect, known: Hex | undefined): Promise<void> {
+    const { inspector, log, pledges, signal } = this.parts;
+    const { job, batch, results } = suspect;
+    try {
+      const root = known ?? (await inspector.rootOf(suspect, signal));
+      for (const { slot, turn } of results)
+        await pledges.pledge({ jobId: job.id as JobId, batch: batch.batch, slot, turn }, root);
+    } catch (error) {
+      const facts = { job: job.id, batch: `${batch.batch}`, error: describeError(error) };
+      if (!signal.aborted) log.warn(facts, "the right result was not pledged");
     }
   }
 

@@ -1,0 +1,72 @@
+import {
+  type AssignmentRef,
+  burnQuarantined,
+  claimRefutation,
+  formatCon,
+  getRestingRewards,
+  getRewardClaim,
+  isContractError,
+  jobId,
+  type RestingReward,
+  type RewardClaim,
+} from "@conun/sdk";
+import { connect, feeCap } from "../../connect.ts";
+import { cliError } from "../../errors.ts";
+import type { Context } from "../../globals.ts";
+import { table, timeText } from "../../output/output.ts";
+
+const SAID: Readonly<Record<RewardClaim["kind"], string>> = {
+  none: "nothing to show",
+  waiting: "the batch is not settled yet: come again",
+  pledged: "you knew the right result",
+  right: "your result was right",
+};
+
+/**
+ * `conun dispute reward JOB`: opens the account's pledges against refuted results of a job, has its own results paid that
+ * were right after all, and fetches the rewards whose quarantine is over.
+ */
+export async function rewardCommand(context: Context, id: string): Promise<void> {
+  const { signal, out, dryRun } = context;
+  await using conun = await connect(context, { signer: "required" });
+  const { client, address: account } = conun;
+  if (account === undefined) throw cliError("USAGE", "Rewards are those of an account: name one.");
+  const job = await conun.attach(jobId(id), { signal });
+  const { batches, postedBlock } = await job.state({ signal });
+  const write = { signal, ...feeCap(context) };
+  const results: (AssignmentRef & { readonly found: RewardClaim["kind"] })[] = [];
+  for (const { batch, assignments } of batches.values()) {
+    for (const { slot, turn } of assignments.filter(({ status }) => status === "refuted")) {
+      const ref = { jobId: job.id, batch, slot, turn };
+      const { kind } = await (dryRun
+        ? getRewardClaim(client, { ...ref, account, signal })
+        : claimRefutation(client, { ...ref, ...write }));
+      results.push({ ...ref, found: kind });
+    }
+  }
+  const pay = ({ quarantineId }: RestingReward): Promise<boolean> =>
+    burnQuarantined(client, { quarantineId, ...write }).then(
+      () => true,
+      (error: unknown) => (isContractError(error, "QuarantineNotOver") ? false : Promise.reject(error)),
+    );
+  const rewards: (RestingReward & { readonly paid: boolean })[] = [];
+  for (const one of await getRestingRewards(client, { accounts: [account], fromBlock: postedBlock, signal })) {
+    rewards.push({ ...one, paid: !dryRun && (await pay(one)) });
+  }
+  const refuted = table(results, {
+    batch: ({ batch }) => batch,
+    slot: ({ slot }) => slot,
+    found: ({ found }) => SAID[found],
+  });
+  const resting = table(rewards, {
+    reward: ({ amount }) => `${formatCon(amount)} CON`,
+    paid: ({ paid, releaseAt }) => (paid ? "now" : releaseAt === 0 ? "later" : `from ${timeText(releaseAt)}`),
+  });
+  out.result(
+    { ok: true, dryRun, jobId: job.id, results, rewards },
+    [
+      results.length === 0 ? "No result of this job was refuted." : refuted,
+      rewards.length === 0 ? "No reward rests for this account." : resting,
+    ].join("\n\n"),
+  );
+}

@@ -1,0 +1,45 @@
+// SPDX-License-Identifier: Apache-2.0
+// Contracts of others import it: no compiler is pinned.
+// solhint-disable-next-line compiler-version
+pragma solidity ^0.8.28;
+
+import {IMarketTypes} from "./IMarketTypes.sol";
+import {JobId} from "../types/Types.sol";
+
+/// @title Who has the reward for a refuted result: whoever knew the right one
+/// @notice Whoever has computed a batch and found a result wrong pledges the right root before it challenges. Once the
+/// batch is settled on that root, and while the slash rests in quarantine, the pledge is opened. Half of the reward is
+/// for the earliest pledge that was opened, the other half for all of them in equal parts. Where none is opened the
+/// reward is that of the oldest challenge or demand that was open at the refutation.
+///
+/// What comes of these calls is told by the registry's `RewardAssigned`, and paid by its `burnQuarantined`.
+interface IMarketRewards is IMarketTypes {
+    error PledgeUnknown(bytes32 commitment);
+    error PledgeLate(bytes32 commitment);
+    error RootWasPublic(JobId jobId, uint64 batch, address account);
+    error NoRewardOpen(JobId jobId, uint64 batch, uint8 slot, uint8 turn);
+    error TruthNotSettled(JobId jobId, uint64 batch);
+    error ResultWasRight(JobId jobId, uint64 batch, uint8 slot, uint8 turn);
+    error ResultWasWrong(JobId jobId, uint64 batch, uint8 slot, uint8 turn);
+
+    /// @notice Commits an account to the right root of a batch, against one of its results. It tells nobody which
+    /// result that is. Whoever sends it again changes nothing.
+    /// @param commitment Hash of assignment, account, root and a salt.
+    function pledge(bytes32 commitment) external;
+
+    /// @notice Opens a pledge that is older than the refutation of a result and has the root on which the batch was
+    /// settled; anyone who has the salt may. A root that stood revealed in the batch by then counts only for operators
+    /// and owners of results that were paid.
+    function openPledge(JobId jobId, uint64 batch, uint8 slot, uint8 turn, address account, bytes32 salt) external;
+
+    /// @notice Pays the maker of a refuted result on which the batch was then settled: the price of the batch, out of
+    /// the reward, when the quarantine is over. What is left of the reward is burned, unless it is that of a demand
+    /// which was not answered. Anyone may call, once, while the slash rests.
+    function vindicate(JobSpec calldata spec, uint64 batch, uint8 slot, uint8 turn) external;
+
+    /// @notice The place of a pledge among all pledges, from one; zero if it was not made, or is opened.
+    function pledgeNumber(bytes32 commitment) external view returns (uint256);
+
+    /// @notice Where the slash of a result rests that was refuted while it was contested; zero for any other.
+    function slashOf(JobId jobId, uint64 batch, uint8 slot, uint8 turn) external view returns (uint256 quarantineId);
+}
