@@ -3,9 +3,10 @@
 // COUNCIL: who has proposed to the timelock and cancelled so far. Prints what to send next; --send sends it.
 // Run again when the delay is over. Exit code 0: said, sent, or nothing left to do; 2: it could not be found out.
 import { parseArgs } from "node:util";
-import type { Address } from "@conun/contracts";
+import { type Address, conunGovernorAbi } from "@conun/contracts";
 import { handoverDecision } from "@conun/contracts/deploy";
-import { getAddress, isAddress } from "ethers";
+import { getAddress, isAddress, isError } from "ethers";
+import { reader } from "./contracts/differences.ts";
 import { nextStepOf } from "./contracts/resolver.ts";
 import { STEP_OPTIONS, tellNext, withDeployment } from "./contracts/steps.ts";
 import { main } from "./lib/main.ts";
@@ -24,6 +25,17 @@ await main(async () => {
       throw new Error("the deployment has no governor: deploy it with contracts:economy");
     }
     const next = await nextStepOf(provider, deployment.timelock, handoverDecision(deployment, council));
+    // Governors of releases do not say, and their timelocks do not ask.
+    const mayGovern = await reader(
+      provider,
+      deployment.governor,
+      conunGovernorAbi,
+    )("mayGovern").catch((error) => {
+      if (!isError(error, "CALL_EXCEPTION")) throw error;
+    });
+    if (next.step !== "none" && mayGovern === false) {
+      throw new Error("buyers cannot vote yet, or too little CON may: run this again once a sale has succeeded");
+    }
     await tellNext(provider, deployment.timelock, next, values.send);
   });
 }, 2);

@@ -227,10 +227,14 @@ dataSources:
           handler: handleSaleDomainChanged
         - event: ListingSet(uint256)
           handler: handleListingSet
+        - event: PermitsRevoked(indexed address,uint256)
+          handler: handlePermitsRevoked
         - event: Refunded(indexed address,indexed address,address,uint256)
           handler: handleRefunded
         - event: SignerSet(address)
           handler: handleSignerSet
+        - event: SuccessorSet(address)
+          handler: handleSuccessorSet
         - event: UnsoldReleased(address,uint256)
           handler: handleUnsoldReleased
   - kind: ethereum/contract
@@ -341,6 +345,8 @@ dataSources:
           handler: handleBudgetClosed
         - event: BudgetOpened(indexed uint256,(address,address,uint8,uint40,uint40,uint128,uint128))
           handler: handleBudgetOpened
+        - event: CouncilSet(address,uint256)
+          handler: handleCouncilSet
         - event: PaymentAnnounced(indexed uint256,indexed uint256,address,uint256,bytes32,string)
           handler: handlePaymentAnnounced
         - event: PaymentCancelled(indexed uint256,indexed address)

@@ -100,12 +100,19 @@ describe("sale, vesting, fees, research, treasury and votes", function () {
     expect(await fail("sale", "buy", "0.1", "--permit", permit, ...wallet)).to.equal("LIMIT_REACHED");
     expect(await say("sale", "show", "--permit", permit)).to.match(/you may spend +\$0 of \$100/);
 
+    const wider = folder.path("wider.json");
+    await ask("sale", "permit", buyer.address, "--limit", "200", "--out", wider);
+    expect(await fail("sale", "revoke", buyer.address, ...wallet)).to.equal("NOT_SIGNER");
+    expect(await ask("sale", "revoke", buyer.address)).to.include({ leastNonce: "2" });
+    expect(await fail("sale", "buy", "0.01", "--permit", wider, ...wallet)).to.equal("PERMIT_INVALID");
+
     expect(await fail("sale", "refund")).to.equal("SALE_NOT_OVER");
     await market.pass(2 * DAY);
     const { status, purchase } = await ask("sale", "show");
     expect(status).to.equal("succeeded");
     expect(purchase.paid).to.have.length(2);
     expect(await fail("sale", "claim")).to.equal("NOT_AVAILABLE_BEFORE");
+    expect((await ask("vote", "list")).votes).to.include({ bought: purchase.con, staked: "0", total: purchase.con });
     await ask("vote", "delegate");
     await decide("sale", "setListing", String((await timeNow()) + DAY));
     await market.pass(3 * DAY);
@@ -201,6 +208,7 @@ describe("sale, vesting, fees, research, treasury and votes", function () {
   it("votes are listed, and each is cast once", async () => {
     const { proposals, votes } = await ask("vote", "list");
     expect(proposals).to.have.length(3);
+    expect(proposals[0].description).to.equal(`setListing it\n\n#proposer=${proposals[0].proposer.toLowerCase()}`);
     expect(BigInt(votes.total) > con("1000000000")).to.equal(true);
     expect(await fail("vote", "cast", proposals[0].id, "for")).to.equal("GOVERNOR_UNEXPECTED_PROPOSAL_STATE");
     expect(await fail("vote", "propose", "bank", "rob", "--description", "no")).to.equal("USAGE");

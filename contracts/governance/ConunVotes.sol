@@ -19,16 +19,16 @@ contract ConunVotes is IERC5805 {
         token = IERC5805(address(registry_.token()));
     }
 
-    function getVotes(address account) external view returns (uint256) {
+    function getVotes(address account) public view virtual returns (uint256) {
         return token.getVotes(account) + uint256(registry.account(account).stake) * STAKE_UNIT;
     }
 
-    function getPastVotes(address account, uint256 timepoint) external view returns (uint256) {
+    function getPastVotes(address account, uint256 timepoint) public view virtual returns (uint256) {
         return token.getPastVotes(account, timepoint) + registry.stakeAt(account, timepoint) * STAKE_UNIT;
     }
 
     /// @notice All CON that may vote: without what treasury, vaults, sale and funds hold.
-    function getPastTotalSupply(uint256 timepoint) external view returns (uint256) {
+    function getPastTotalSupply(uint256 timepoint) public view virtual returns (uint256) {
         return token.getPastTotalSupply(timepoint) - token.getPastVotes(NO_VOTER, timepoint);
     }
 

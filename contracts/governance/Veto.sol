@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 pragma solidity 0.8.37;
 
+import {LONGEST_TERM} from "./Limits.sol";
 import {IAccessControl} from "@openzeppelin/contracts/access/IAccessControl.sol";
 import {TimelockController} from "@openzeppelin/contracts/governance/TimelockController.sol";
 
@@ -18,8 +19,11 @@ contract Veto {
     error NotCouncil(address caller);
     error VetoOver(uint256 until);
     error CannotVeto(bytes32 operation);
+    error TermTooLong(uint256 most);
 
+    /// @param until Four years from now at most.
     constructor(TimelockController timelock_, address council_, uint256 until) {
+        if (until > block.timestamp + LONGEST_TERM) revert TermTooLong(block.timestamp + LONGEST_TERM);
         timelock = timelock_;
         council = council_;
         UNTIL = until;

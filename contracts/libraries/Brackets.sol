@@ -4,8 +4,8 @@ pragma solidity 0.8.37;
 import {Math} from "@openzeppelin/contracts/utils/math/Math.sol";
 
 /// @title Prices that fall with a buyer's sum, like a tax
-/// @notice Each part of the sum has the price of its bracket, so that nobody gains by buying in parts, in one piece, or
-/// together with others up to a threshold. Dollars and CON have 18 decimals.
+/// @notice Each part of the sum has the price of its bracket, so that a buyer gains nothing by buying in parts or in
+/// one piece. Those who buy under one name get the prices of their sum. Dollars and CON have 18 decimals.
 library Brackets {
     uint256 private constant ONE = 1e18;
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 pragma solidity 0.8.37;
 
+import {Overseen} from "../governance/Overseen.sol";
 import {MILLION, NO_VOTER} from "../types/Types.sol";
 import {IVotes} from "@openzeppelin/contracts/governance/utils/IVotes.sol";
 import {IERC20} from "@openzeppelin/contracts/token/ERC20/IERC20.sol";
@@ -11,8 +12,9 @@ import {Checkpoints} from "@openzeppelin/contracts/utils/structs/Checkpoints.sol
 
 /// @title The foundation's CON and the money that was raised, spent in public
 /// @notice Governance opens budgets; whoever may spend one announces each payment with the digest of its document, and
-/// a week later anybody can have it paid. Of the asset zero, the chain's own coin, amounts are in wei.
-contract Treasury {
+/// a week later anybody can have it paid. Of the asset zero, the chain's own coin, amounts are in wei. Within its term
+/// the council may close budgets and cancel payments.
+contract Treasury is Overseen {
     using Checkpoints for Checkpoints.Trace208;
     using SafeCast for uint256;
     using SafeERC20 for IERC20;
@@ -65,10 +67,6 @@ contract Treasury {
     uint256 private constant PACE_SHARE = 100_000;
 
     IERC20 public immutable token;
-    /// @notice The timelock.
-    address public immutable governor;
-    /// @notice May close budgets and cancel payments.
-    address public immutable council;
 
     Budget[] private _budgets;
     Payment[] private _payments;
@@ -99,12 +97,11 @@ contract Treasury {
     error PaceExceeded(address asset, uint256 left);
     error PaymentNotAnnounced(uint256 payment);
     error PaymentLapsed(uint256 payment);
+    error PaymentToItself();
     error PurposeExceeded(address asset, Purpose purpose, uint256 left);
 
-    constructor(IERC20 token_, address governor_, address council_) {
+    constructor(IERC20 token_, address governor_, address council_) Overseen(governor_, council_) {
         token = token_;
-        governor = governor_;
-        council = council_;
         IVotes(address(token_)).delegate(NO_VOTER);
     }
 
@@ -134,7 +131,7 @@ contract Treasury {
     function close(uint256 id) external {
         Budget storage budget_ = _budgets[id];
         bool isOver = block.timestamp > budget_.until + NOTICE + LAPSE;
-        if (!isOver && msg.sender != governor && msg.sender != council) revert NotAllowed(msg.sender);
+        if (!isOver && !_oversees(msg.sender)) revert NotAllowed(msg.sender);
         if (budget_.limit == 0) revert BudgetNotOpen(id);
         _committed[budget_.asset][budget_.purpose] -= budget_.limit - budget_.spent;
         budget_.limit = 0;
@@ -157,6 +154,8 @@ contract Treasury {
         if (budget_.limit == 0 || block.timestamp < budget_.from || block.timestamp >= budget_.until) {
             revert BudgetNotOpen(id);
         }
+        // It would count as money that was raised once more.
+        if (to == address(this)) revert PaymentToItself();
         uint256 left = budget_.limit - budget_.spent;
         if (amount > left) revert BudgetExceeded(id, left);
         budget_.spent += uint128(amount);
@@ -186,7 +185,7 @@ contract Treasury {
     function cancel(uint256 payment_) external {
         Payment storage due = _requireAnnounced(payment_);
         Budget storage budget_ = _budgets[due.budget];
-        bool isKnown = msg.sender == budget_.spender || msg.sender == council || msg.sender == governor;
+        bool isKnown = msg.sender == budget_.spender || _oversees(msg.sender);
         if (!isKnown && block.timestamp < due.readyAt + LAPSE) revert NotAllowed(msg.sender);
         due.status = PaymentStatus.Cancelled;
         // What a closed budget had promised is free as well.

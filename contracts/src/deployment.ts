@@ -37,6 +37,9 @@ export interface ConunAddresses {
 export const VAULT_NAMES = ["operation", "team", "development", "reserve", "advisors"] as const;
 export type VaultName = (typeof VAULT_NAMES)[number];
 
+/** What a sale that has failed names as the second of the listing, until another follows it. */
+export const NOT_LISTED = 2 ** 40 - 1;
+
 /** Where CONUN is on one chain. */
 export interface Deployment extends ConunAddresses {
   readonly chainId: number;

@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 pragma solidity 0.8.37;
 
+import {IBallots} from "../governance/IBallots.sol";
 import {IListing} from "../interfaces/IListing.sol";
 import {IPriceFeed} from "../interfaces/IPriceFeed.sol";
+import {ISaleVotes} from "../interfaces/ISaleVotes.sol";
 import {Brackets} from "../libraries/Brackets.sol";
 import {Prices} from "../libraries/Prices.sol";
 import {NO_VOTER} from "../types/Types.sol";
@@ -18,10 +20,10 @@ import {Math} from "@openzeppelin/contracts/utils/math/Math.sol";
 /// @title The sale of CON
 /// @notice Two rounds under one soft cap: in the first each region has a part of its own, in the second all that is
 /// left is open to every region. If the soft cap is missed everybody gets back what it paid, in what it paid; if it is
-/// reached, CON after listing and lock. Until then nothing leaves. Nobody has to finalise anything: where the sale
-/// stands follows from time and sums. Of the asset zero, the chain's own coin, amounts are in wei; dollars have 18
-/// decimals.
-contract TokenSale is IListing, EIP712, ReentrancyGuardTransient {
+/// reached, votes at once, and CON after listing and lock. Until then nothing leaves. Nobody has to finalise anything:
+/// where the sale stands follows from time and sums. Of the asset zero, the chain's own coin, amounts are in wei;
+/// dollars have 18 decimals.
+contract TokenSale is IListing, ISaleVotes, EIP712, ReentrancyGuardTransient {
     using Brackets for Brackets.Scale;
     using Prices for Prices.Source;
     using SafeERC20 for IERC20;
@@ -37,7 +39,7 @@ contract TokenSale is IListing, EIP712, ReentrancyGuardTransient {
     /// @param region Number of the buyer's region.
     /// @param limitUsd Dollars that the buyer may spend in all.
     /// @param until When the permit ends.
-    /// @param nonce A permit with a higher one ends those before.
+    /// @param nonce A purchase with a higher one ends those before, as `revokePermits` does.
     /// @param terms Digest of the terms of sale that the buyer agreed to.
     struct Permit {
         address buyer;
@@ -48,9 +50,9 @@ contract TokenSale is IListing, EIP712, ReentrancyGuardTransient {
         bytes32 terms;
     }
 
-    /// @param con Wei of CON that were bought.
+    /// @param con Wei of CON that were bought and not yet claimed.
     /// @param usd Dollars that they cost.
-    /// @param nonce Of the last permit.
+    /// @param nonce The least that a permit has to have; zero once the CON is claimed.
     /// @param region Of the last permit.
     struct Purchase {
         uint96 con;
@@ -66,7 +68,7 @@ contract TokenSale is IListing, EIP712, ReentrancyGuardTransient {
     }
 
     /// @param secondRound When what is left is open to all regions.
-    /// @param lock Seconds from the listing until what was bought can be had.
+    /// @param lock Seconds from the listing until what was bought can be had; two years at most.
     /// @param longestWait Seconds from the end in which CON is listed.
     /// @param softCap Dollars without which the sale failed.
     /// @param hardCap Dollars that are taken at most.
@@ -98,6 +100,12 @@ contract TokenSale is IListing, EIP712, ReentrancyGuardTransient {
         "Permit(address buyer,uint8 region,uint128 limitUsd,uint40 until,uint56 nonce,bytes32 terms)"
     );
     uint256 private constant LONGEST_WAIT = 365 days;
+    uint256 private constant LONGEST_SALE = 365 days;
+    uint256 private constant LONGEST_LOCK = 730 days;
+    uint256 private constant NOT_LISTED = type(uint40).max;
+    /// @dev Marks `con` of a purchase that is claimed; its `nonce` then is the second of the claim. So past votes are
+    /// known without a word more for each buyer.
+    uint96 private constant CLAIMED = 1 << 95;
 
     IERC20 public immutable token;
     address public immutable treasury;
@@ -108,6 +116,11 @@ contract TokenSale is IListing, EIP712, ReentrancyGuardTransient {
 
     /// @notice Whose signature permits a purchase.
     address public signer;
+    /// @notice The sale that follows this one, if it failed: vaults and votes count from that.
+    TokenSale public successor;
+    uint40 private _followedAt;
+    /// @dev When what was not sold left.
+    uint40 private _releasedAt;
     Plan private _plan;
     Sums private _sums;
     address[] private _assets;
@@ -125,6 +138,8 @@ contract TokenSale is IListing, EIP712, ReentrancyGuardTransient {
     event UnsoldReleased(address to, uint256 con);
     event ListingSet(uint256 time);
     event SignerSet(address signer);
+    event PermitsRevoked(address indexed buyer, uint256 leastNonce);
+    event SuccessorSet(address successor);
 
     error SaleNotOpen(Status status);
     error SaleNotOver(Status status);
@@ -138,6 +153,10 @@ contract TokenSale is IListing, EIP712, ReentrancyGuardTransient {
     error NotGovernor(address caller);
     error ListingInvalid(uint256 least, uint256 most);
     error PlanInvalid(string field);
+    error SaleNotFunded(uint256 held, uint256 needed);
+    error NotSigner(address caller);
+    error SuccessorInvalid(address successor);
+    error VoteAhead(address buyer);
 
     constructor(
         IERC20 token_,
@@ -179,6 +198,8 @@ contract TokenSale is IListing, EIP712, ReentrancyGuardTransient {
         uint256 minCon
     ) external payable nonReentrant returns (uint256 con) {
         _checkPermit(permit, signature);
+        // Nothing leaves while the sale is open: what the first buyer finds is there for all.
+        if (_sums.con == 0) _checkFunds();
         if (asset == address(0)) amount = msg.value;
         else if (msg.value != 0) revert AssetUnknown(address(0));
         uint256 usd;
@@ -207,8 +228,12 @@ contract TokenSale is IListing, EIP712, ReentrancyGuardTransient {
         _send(asset, to, amount);
     }
 
-    /// @notice Sends a buyer its CON, once listing and lock are over; anyone may call.
+    /// @notice Sends a buyer its CON, once listing and lock are over; anyone may call. CON that is held votes only
+    /// if it is delegated: while a vote is about to open, nobody takes the votes of a buyer who has not done that.
     function claim(address buyer) external {
+        if (msg.sender != buyer && IVotes(address(token)).delegates(buyer) == address(0) && _isVoteAhead()) {
+            revert VoteAhead(buyer);
+        }
         _claim(buyer, buyer);
     }
 
@@ -235,23 +260,53 @@ contract TokenSale is IListing, EIP712, ReentrancyGuardTransient {
         if (now_ != Status.Succeeded && now_ != Status.Failed) revert SaleNotOver(now_);
         if (_sums.unsoldReleased) revert NothingLeft(address(this));
         _sums.unsoldReleased = true;
+        _releasedAt = uint40(block.timestamp);
         bool failed = now_ == Status.Failed;
-        (address to, uint256 con) = failed ? (treasury, _plan.tokens) : (research, _plan.tokens - _sums.con);
+        address to = failed ? treasury : research;
+        uint256 con = failed ? token.balanceOf(address(this)) : _plan.tokens - _sums.con;
         emit UnsoldReleased(to, con);
         token.safeTransfer(to, con);
+        // What is left is the buyers', and is among the CON that may vote.
+        if (!failed) IVotes(address(token)).delegate(address(0));
+    }
+
+    // ------------------------------------------------------------------ the signer
+
+    /// @notice Ends all permits of a buyer with a nonce below this one; only the signer, until the sale is over. What
+    /// was bought stays the buyer's.
+    function revokePermits(address buyer, uint56 leastNonce) external {
+        if (msg.sender != signer) revert NotSigner(msg.sender);
+        if (block.timestamp >= _plan.closes) revert SaleNotOpen(status());
+        Purchase storage purchase = _purchases[buyer];
+        if (leastNonce > purchase.nonce) purchase.nonce = leastNonce;
+        emit PermitsRevoked(buyer, purchase.nonce);
     }
 
     // ------------------------------------------------------------------ governance
 
     /// @notice Says when CON is listed, once, before it is; only the timelock. If it never does, that is the end of the
-    /// time for it.
+    /// time for it. It does not hold for a sale that fails.
     function setListing(uint40 time) external {
         if (msg.sender != governor) revert NotGovernor(msg.sender);
+        if (status() == Status.Failed) revert SaleNotOver(Status.Failed);
         uint256 least = Math.max(_plan.closes, block.timestamp);
         uint256 most = _lastListing();
         if (_sums.listing != 0 || time < least || time > most) revert ListingInvalid(least, most);
         _sums.listing = time;
         emit ListingSet(time);
+    }
+
+    /// @notice Names the sale that follows this one, which failed; only the timelock. It can name another until that
+    /// one opens. Should it fail too, it gets a successor of its own.
+    function setSuccessor(TokenSale next) external {
+        if (msg.sender != governor) revert NotGovernor(msg.sender);
+        if (status() != Status.Failed) revert SaleNotOver(status());
+        bool isFree = address(successor) == address(0) || successor.status() == Status.Upcoming;
+        bool fits =
+            address(next.token()) == address(token) && next.governor() == governor && next.status() != Status.Failed;
+        if (!isFree || !fits) revert SuccessorInvalid(address(next));
+        (successor, _followedAt) = (next, uint40(block.timestamp));
+        emit SuccessorSet(address(next));
     }
 
     /// @notice Changes whose signature permits purchases; only the timelock.
@@ -271,8 +326,28 @@ contract TokenSale is IListing, EIP712, ReentrancyGuardTransient {
 
     /// @inheritdoc IListing
     function listing() public view returns (uint256) {
-        uint256 set = _sums.listing;
-        return set == 0 ? _lastListing() : set;
+        if (status() != Status.Failed) return _ownListing();
+        return address(successor) == address(0) ? NOT_LISTED : Math.max(successor.listing(), _followedAt);
+    }
+
+    /// @inheritdoc ISaleVotes
+    function hasVotersAt(uint256 time) external view returns (bool) {
+        return _isFollowedAt(time) ? successor.hasVotersAt(time) : _hadSucceededAt(time);
+    }
+
+    /// @inheritdoc ISaleVotes
+    function votesAt(address buyer, uint256 time) external view returns (uint256) {
+        if (_isFollowedAt(time)) return successor.votesAt(buyer, time);
+        Purchase memory purchase = _purchases[buyer];
+        bool isClaimed = purchase.con >= CLAIMED && time >= purchase.nonce;
+        return _hadSucceededAt(time) && !isClaimed ? purchase.con % CLAIMED : 0;
+    }
+
+    /// @inheritdoc ISaleVotes
+    function hiddenVotesAt(uint256 time) external view returns (uint256) {
+        if (_isFollowedAt(time)) return successor.hiddenVotesAt(time);
+        bool isReleased = _sums.unsoldReleased && time >= _releasedAt;
+        return _hadSucceededAt(time) && !isReleased ? _sums.con : 0;
     }
 
     /// @notice What a buyer of a region would get for an amount now, and how much of it would be taken.
@@ -295,7 +370,9 @@ contract TokenSale is IListing, EIP712, ReentrancyGuardTransient {
     }
 
     function purchaseOf(address buyer) external view returns (Purchase memory) {
-        return _purchases[buyer];
+        Purchase memory purchase = _purchases[buyer];
+        if (purchase.con >= CLAIMED) (purchase.con, purchase.nonce) = (0, 0);
+        return purchase;
     }
 
     function paidBy(address buyer, address asset) external view returns (uint256) {
@@ -328,6 +405,9 @@ contract TokenSale is IListing, EIP712, ReentrancyGuardTransient {
         if (plan_.opens < block.timestamp) revert PlanInvalid("opens");
         if (plan_.secondRound < plan_.opens) revert PlanInvalid("secondRound");
         if (plan_.closes <= plan_.secondRound) revert PlanInvalid("closes");
+        if (plan_.closes - plan_.opens > LONGEST_SALE) revert PlanInvalid("closes");
+        if (plan_.lock > LONGEST_LOCK) revert PlanInvalid("lock");
+        if (plan_.tokens >= CLAIMED) revert PlanInvalid("tokens");
         if (plan_.longestWait > LONGEST_WAIT) revert PlanInvalid("longestWait");
         if (plan_.softCap == 0 || plan_.softCap > plan_.hardCap) revert PlanInvalid("softCap");
         if (plan_.hardCap > type(uint96).max) revert PlanInvalid("hardCap");
@@ -349,6 +429,11 @@ contract TokenSale is IListing, EIP712, ReentrancyGuardTransient {
                 permit.terms == _plan.terms &&
                 SignatureChecker.isValidSignatureNow(signer, digest, signature);
         if (!holds) revert PermitInvalid(permit.buyer);
+    }
+
+    function _checkFunds() private view {
+        uint256 held = token.balanceOf(address(this));
+        if (held < _plan.tokens) revert SaleNotFunded(held, _plan.tokens);
     }
 
     /// @dev As much of the amount as limit and caps allow.
@@ -398,11 +483,12 @@ contract TokenSale is IListing, EIP712, ReentrancyGuardTransient {
 
     function _claim(address buyer, address to) private {
         if (status() != Status.Succeeded) revert SaleNotOver(status());
-        uint256 time = listing() + _plan.lock;
+        uint256 time = _ownListing() + _plan.lock;
         if (block.timestamp < time) revert NotAvailableBefore(time);
-        uint256 con = _purchases[buyer].con;
-        if (con == 0) revert NothingLeft(buyer);
-        _purchases[buyer].con = 0;
+        Purchase storage purchase = _purchases[buyer];
+        uint96 con = purchase.con;
+        if (con == 0 || con >= CLAIMED) revert NothingLeft(buyer);
+        (purchase.con, purchase.nonce) = (con + CLAIMED, uint56(block.timestamp));
         emit Claimed(buyer, to, con);
         token.safeTransfer(to, con);
     }
@@ -415,6 +501,26 @@ contract TokenSale is IListing, EIP712, ReentrancyGuardTransient {
     function _setSigner(address signer_) private {
         signer = signer_;
         emit SignerSet(signer_);
+    }
+
+    /// @dev Whoever governs a sale need not be a timelock that knows of votes.
+    function _isVoteAhead() private view returns (bool) {
+        // solhint-disable-next-line avoid-low-level-calls
+        (bool answered, bytes memory answer) = governor.staticcall(abi.encodeCall(IBallots.isVoteAhead, ()));
+        return answered && answer.length != 0 && abi.decode(answer, (bool));
+    }
+
+    function _isFollowedAt(uint256 time) private view returns (bool) {
+        return address(successor) != address(0) && time >= _followedAt;
+    }
+
+    function _hadSucceededAt(uint256 time) private view returns (bool) {
+        return time >= _plan.closes && status() == Status.Succeeded;
+    }
+
+    function _ownListing() private view returns (uint256) {
+        uint256 set = _sums.listing;
+        return set == 0 ? _lastListing() : set;
     }
 
     function _lastListing() private view returns (uint256) {

@@ -23,7 +23,7 @@ export const CONTRACT_NAMES: Readonly<Record<Key, string>> = {
 
 const ECONOMY_NAMES: Readonly<Record<(typeof ECONOMY_KEYS)[number], string>> = {
   sale: "TokenSale",
-  votes: "ConunVotes",
+  votes: "SaleVotes",
   governor: "ConunGovernor",
   veto: "Veto",
 };

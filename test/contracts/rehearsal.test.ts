@@ -1,10 +1,30 @@
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { type Address, conunTimelockAbi, type Deployment, jobMarketAbi, parseDeployment } from "@conun/contracts";
+import {
+  type Address,
+  conunTimelockAbi,
+  conunTokenAbi,
+  type Deployment,
+  jobMarketAbi,
+  parseDeployment,
+  tokenSaleAbi,
+} from "@conun/contracts";
 import { artifactOf } from "@conun/contracts/deploy";
 import { expect } from "chai";
-import { AbiCoder, Contract, ContractFactory, id, JsonRpcProvider, toBeHex, Wallet, ZeroAddress } from "ethers";
+import {
+  AbiCoder,
+  Contract,
+  ContractFactory,
+  type FunctionFragment,
+  Interface,
+  id,
+  JsonRpcProvider,
+  parseEther,
+  toBeHex,
+  Wallet,
+  ZeroAddress,
+} from "ethers";
 import json5 from "json5";
 import { type NextStep, nextOverturnStep, nextStep, resolverStanding } from "../../scripts/contracts/resolver.ts";
 import { type RunResult, run } from "../../scripts/lib/run.ts";
@@ -55,6 +75,37 @@ describe("deployment to a public network, rehearsed under its chain id", functio
     const result = await check();
     await rpc("evm_revert", snapshot);
     return result;
+  };
+
+  /** Gives the sale its CON, reaches the soft cap with one purchase, and lets it end. */
+  const buyOut = async (
+    wallet: Wallet,
+    { token, sale }: Deployment,
+    { opens, closes, terms }: { readonly opens: number; readonly closes: number; readonly terms: string },
+  ): Promise<void> => {
+    const passTo = (time: number) => rpc("evm_mine", time);
+    const send = async (contract: Contract, name: string, ...args: unknown[]) =>
+      (await contract.getFunction(name)(...args)).wait();
+    await send(new Contract(token, conunTokenAbi, wallet), "transfer", sale, parseEther("1750000000"));
+    await passTo(opens);
+    await rpc("anvil_setBalance", wallet.address, toBeHex(parseEther("13000")));
+    const permit = {
+      buyer: wallet.address,
+      region: 0,
+      limitUsd: parseEther("25000000"),
+      until: closes,
+      nonce: 1,
+      terms,
+    };
+    const { inputs } = new Interface(tokenSaleAbi).getFunction("buy") as FunctionFragment;
+    const Permit = (inputs[0]?.components ?? []).map(({ name, type }) => ({ name, type }));
+    const domain = { name: "CONUN sale", version: "1", chainId: SEPOLIA, verifyingContract: sale as Address };
+    const signature = await wallet.signTypedData(domain, { Permit }, permit);
+    const value = parseEther("12500");
+    await send(new Contract(sale as Address, tokenSaleAbi, wallet), "buy", permit, signature, ZeroAddress, 0, 0, {
+      value,
+    });
+    await passTo(closes + 1);
   };
 
   before(async () => {
@@ -213,6 +264,8 @@ describe("deployment to a public network, rehearsed under its chain id", functio
         const { stdout, stderr } = await script("contracts-handover.ts", me, ...where);
         return stdout + stderr;
       };
+      expect(await handOver()).to.include("buyers cannot vote yet");
+      await buyOut(deployer, whole, parameters.ConunSale.plan);
       expect(await handOver()).to.match(/^proposed by/);
       expect(await handOver()).to.match(/^proposed; run this again after/);
       await rpc("evm_increaseTime", 864_000);

@@ -31,6 +31,7 @@ describe("contract sizes", () => {
     "TokenSale",
     "VestingVault",
     "ConunVotes",
+    "SaleVotes",
     "ConunGovernor",
     "Veto",
   ]) {

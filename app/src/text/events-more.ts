@@ -19,6 +19,9 @@ export const moreEvents = texts({
     UnsoldReleased: "{con con} that nobody had bought went to {who to}.",
     ListingSet: "CON can be traded elsewhere from {when time} on.",
     SignerSet: "{who signer} checks who may buy from now on.",
+    PermitsRevoked: "Earlier permits of {who buyer} to buy have ended.",
+    SuccessorSet: "The sale {who successor} follows one that did not reach its goal.",
+    CouncilSet: "{who council} can stop spending until {day until}.",
 
     FeeReceiverSet: "Fees go to {who receiver} from now on.",
     FeesCollected: "{con amount} of fees went to {who receiver}.",
@@ -133,6 +136,9 @@ export const moreEvents = texts({
     UnsoldReleased: "팔리지 않은 {con con}이 {who to} 쪽으로 갔습니다.",
     ListingSet: "CON을 다른 곳에서도 거래할 수 있는 때가 정해졌습니다: {when time}.",
     SignerSet: "이제부터 {who signer} 계정이 살 수 있는 사람인지 확인합니다.",
+    PermitsRevoked: "{who buyer} 님이 전에 받은 구매 허가가 끝났습니다.",
+    SuccessorSet: "목표에 이르지 못한 판매를 {who successor} 판매가 잇습니다.",
+    CouncilSet: "{who council} 계정이 {day until}까지 지출을 멈출 수 있습니다.",
 
     FeeReceiverSet: "이제부터 수수료는 {who receiver} 쪽으로 갑니다.",
     FeesCollected: "수수료 {con amount}이 {who receiver} 쪽으로 갔습니다.",

@@ -2,6 +2,7 @@ import { AbiCoder, Interface, id, keccak256, ZeroHash } from "ethers";
 import type { Address, Deployment } from "../deployment.ts";
 import { conunTimelockAbi } from "../generated/abi/ConunTimelock.ts";
 import { jobMarketAbi } from "../generated/abi/JobMarket.ts";
+import { tokenSaleAbi } from "../generated/abi/TokenSale.ts";
 
 type Hex = `0x${string}`;
 
@@ -33,7 +34,7 @@ export function decisionTo(target: Address, data: string, salt: string = ZeroHas
 
 /**
  * The timelock's decision to obey votes: the governor proposes and cancels from then on, the council keeps a veto that
- * ends, and can do nothing else any more.
+ * ends, and can do nothing else any more. It holds for good, and can be carried out once buyers can vote.
  *
  * @param council Who has proposed and cancelled so far.
  */
@@ -65,6 +66,10 @@ const RESOLVER_CALLS = {
   void: "voidResolver",
   dismiss: "dismissResolver",
 };
+
+/** The timelock's decision that a sale follows one that failed: vaults and votes count from it then. */
+export const successorDecision = (failed: Address, next: Address): Decision =>
+  decisionTo(failed, new Interface(tokenSaleAbi).encodeFunctionData("setSuccessor", [next]));
 
 /**
  * The timelock's decision to add a resolver to the market, to disable it for new work, or to dismiss it from what it has begun.

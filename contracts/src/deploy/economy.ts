@@ -60,7 +60,9 @@ export const economyModule = buildModule("ConunEconomy", (m) => {
   const timelock = joined(m, "ConunTimelock", "timelock");
   const vault = (name: VaultName) =>
     m.contract("VestingVault", [token, sale, m.getParameter(name), ...scheduleOf(ALLOCATIONS[name])], { id: name });
-  const votes = m.contract("ConunVotes", [joined(m, "WorkerRegistry", "registry")]);
+  // Programs know it by the id and the type of `ConunVotes`, whose functions it has.
+  const withBuyers = "SaleVotes" as string as "ConunVotes";
+  const votes = m.contract(withBuyers, [joined(m, "WorkerRegistry", "registry"), sale], { id: "ConunVotes" });
   const rules = [m.getParameter("rules"), m.getParameter("leastRules")];
   const governor = m.contract("ConunGovernor", [votes, timelock, ...rules]);
   const veto = m.contract("Veto", [timelock, m.getParameter("council"), m.getParameter("vetoUntil")]);

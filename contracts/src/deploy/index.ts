@@ -1,7 +1,14 @@
 /** Sets up CONUN on a chain. It carries bytecode and runs in Node only. */
 export { parametersOf } from "../generated/parameters.ts";
 export { whyUnfit } from "./chains.ts";
-export { type Decision, decisionTo, handoverDecision, overturnDecision, resolverDecision } from "./decision.ts";
+export {
+  type Decision,
+  decisionTo,
+  handoverDecision,
+  overturnDecision,
+  resolverDecision,
+  successorDecision,
+} from "./decision.ts";
 export { type DeployOptions, deployLocal, deployWith } from "./deploy.ts";
 export { ALLOCATIONS, type Allocation, economyModule, FOUNDATION_CON, SALE_CON, saleModule } from "./economy.ts";
 export { CANCUN_GAS, measureGas } from "./gas.ts";

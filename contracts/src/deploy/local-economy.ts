@@ -1,10 +1,11 @@
 import { buildModule } from "@nomicfoundation/ignition-core";
 import { Interface, id, parseUnits, ZeroAddress } from "ethers";
-import { type Address, type Deployment, ECONOMY_KEYS, VAULT_NAMES, type VaultName } from "../deployment.ts";
+import { type Address, type Deployment, ECONOMY_KEYS, NOT_LISTED, VAULT_NAMES, type VaultName } from "../deployment.ts";
 import { conunTimelockAbi } from "../generated/abi/ConunTimelock.ts";
 import { conunTokenAbi } from "../generated/abi/ConunToken.ts";
 import { localDollarAbi } from "../generated/abi/LocalDollar.ts";
-import { decisionTo } from "./decision.ts";
+import { tokenSaleAbi } from "../generated/abi/TokenSale.ts";
+import { decisionTo, successorDecision } from "./decision.ts";
 import { ALLOCATIONS, economyModule, SALE_CON, saleModule } from "./economy.ts";
 import { type DevelopmentNode, decide, deployModule, nodeOf, send, withInstantBlocks } from "./node.ts";
 import { httpProvider } from "./provider.ts";
@@ -92,7 +93,10 @@ async function economyOn(
   };
 }
 
-/** Deploys another sale in the place of the one that a deployment names. Throws as {@link deployLocalEconomy}. */
+/**
+ * Deploys another sale in the place of the one that a deployment names; if that has failed, vaults and votes count from
+ * the new one. Throws as {@link deployLocalEconomy}.
+ */
 export async function deployLocalSale(
   rpcUrl: string,
   deployment: Deployment,
@@ -103,8 +107,17 @@ export async function deployLocalSale(
     const parameters = await saleParameters(node, deployment, options);
     const { sale } = await deployModule(node, saleModule, parameters);
     await give(node, deployment, sale, parameters.ConunSale.plan.tokens);
+    if (deployment.sale !== undefined && (await awaitsSuccessor(node, deployment.sale))) {
+      await decide(node, deployment.timelock, successorDecision(deployment.sale, sale as Address));
+    }
     return { ...deployment, sale: sale as Address };
   });
+}
+
+/** Whether a sale has failed, and none follows it yet: then it knows of no listing. */
+async function awaitsSuccessor({ provider }: DevelopmentNode, sale: Address): Promise<boolean> {
+  const data = new Interface(tokenSaleAbi).encodeFunctionData("listing");
+  return Number(await provider.request({ method: "eth_call", params: [{ to: sale, data }, "latest"] })) === NOT_LISTED;
 }
 
 /** What a sale on this chain is deployed with; its coins and feeds are deployed here. */

@@ -22,6 +22,18 @@ export const economyErrors = {
     WeightsInvalid: ["Weights do not add up, or one is above a quarter.", "Name each project once, a million in all."],
     BudgetInvalid: ["A field of the budget is out of range.", CORRECT],
     RuleOutOfBounds: ["Votes cannot set the rule to this value.", "Name one between those two."],
+    DelayOutOfBounds: ["The timelock cannot wait that long, or that briefly.", "Name seconds between those two."],
+    RoleFixed: [
+      "This would end deciding, or take it from the votes.",
+      "Leave the role as it is; before the handover, name the next proposer first.",
+    ],
+    TimelockFixed: ["The governor keeps its timelock: the contracts obey no other.", "Propose something else."],
+    TermTooLong: ["A council is named for four years at most.", "Name that time or an earlier one."],
+    PaymentToItself: ["The treasury does not pay itself.", "Name who is paid; to spend less, announce less."],
+    SuccessorInvalid: [
+      "This sale cannot follow: it has failed, has another token or timelock, or one follows already.",
+      "Name a new sale of this deployment, at the last one that failed.",
+    ],
     DelegateAtToken: ["Votes are delegated at the token.", "Use delegate() of `@conun/sdk/economy`."],
     GovernorInvalidProposalLength: ["A proposal needs at least one call.", "Say what it is to do."],
     GovernorInvalidQuorumFraction: ["The quorum is more than everything.", CORRECT],
@@ -60,6 +72,15 @@ export const economyErrors = {
       "Pay with another asset, or try again later.",
     ],
     SaleNotOpen: ["The sale is not open.", "`conun sale show`, getSale(), says when it opens and closes."],
+    SaleNotFunded: ["The sale does not hold all CON that is for sale.", "Let whoever runs it send the rest first."],
+    HandoverTooEarly: [
+      "Votes do not govern yet: buyers cannot vote, or too little CON may.",
+      "Wait until a sale has succeeded.",
+    ],
+    VoteAhead: [
+      "A vote is about to open, and the buyer would lose its votes: it has not said who votes with CON that it holds.",
+      "Claim once the vote is open, or let the buyer claim or run `conun vote delegate`.",
+    ],
     SaleNotOver: [
       "The sale is not at the point where this can be done.",
       "`conun sale show`, getSale(), says how it stands.",
@@ -76,15 +97,22 @@ export const economyErrors = {
   }),
   ...errorTable(exitCode.wallet, {
     PermitInvalid: [
-      "The permit is not this account's, not this sale's, over, or replaced by a newer one.",
+      "The permit is not this account's, not this sale's, over, revoked, or replaced by a newer one.",
       "Ask whoever runs the sale for a new one.",
     ],
     NotDeployer: ["Only the deployer may do this.", "Sign with the account that deployed."],
     NotCouncil: ["Only the council may do this.", "Sign with the council's account."],
+    NotSigner: [
+      "Only whoever permits purchases may do this.",
+      "Sign with the account that the sale names as its signer.",
+    ],
     NotLead: ["Only the project's lead may do this.", "Sign with the account that registered it."],
     NotMember: ["The account does not belong to the project.", "Let the project's lead add it."],
     NotFund: ["Only the research fund may do this.", "This call is the fund's own."],
-    NotAllowed: ["This account may not do this.", "Sign with the budget's spender, or the council's account."],
+    NotAllowed: [
+      "This account may not do this.",
+      "Sign with the budget's spender, or with the council's account within its term.",
+    ],
     CannotRenounce: ["The rest would be locked for ever.", "Hand it over to somebody instead."],
     OwnableUnauthorizedAccount: ["Only its owner may do this.", "Sign with the owner's account."],
     GovernorInvalidSignature: ["The vote's signature is not the voter's.", "Sign it again."],

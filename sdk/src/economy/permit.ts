@@ -2,7 +2,7 @@ import { getAddress, isHexString } from "ethers";
 import { contractAddress } from "../client/address.ts";
 import type { Client } from "../client/client.ts";
 import { type ReadOptions, readContract } from "../client/read.ts";
-import { signing } from "../client/write.ts";
+import { signing, type WriteOptions, type Written, writeContract } from "../client/write.ts";
 import { failure } from "../errors/failure.ts";
 import { chainError } from "../errors/revert.ts";
 import type { Address, Hex } from "../protocol/primitives.ts";
@@ -16,7 +16,7 @@ export interface SalePermit {
   readonly limitUsd: bigint;
   /** Unix seconds. */
   readonly until: number;
-  /** A permit with a higher one ends those before. */
+  /** A purchase with a higher one ends those before, as {@link revokeSalePermits} does. */
   readonly nonce: bigint;
   /** Digest of the terms of sale that the buyer agreed to. */
   readonly terms: Hex;
@@ -53,6 +53,20 @@ export async function signSalePermit(client: Client, permit: SalePermit, options
   } catch (error) {
     throw chainError(error, "Signing the permit");
   }
+}
+
+/**
+ * Ends all permits of a buyer whose nonce is below `leastNonce`; only the sale's signer, until the sale is over. What was
+ * bought stays the buyer's. Sales of releases cannot: there permits end at their time.
+ * @throws ConunError ContractError `NotSigner`, `SaleNotOpen`.
+ * @example await revokeSalePermits(client, { buyer, leastNonce: permit.nonce + 1n });
+ */
+export function revokeSalePermits(
+  client: Client,
+  parameters: WriteOptions & { readonly buyer: Address; readonly leastNonce: bigint },
+): Promise<Written<"sale">> {
+  const { buyer, leastNonce } = parameters;
+  return writeContract(client, "sale", "revokePermits", { buyer, leastNonce }, parameters);
 }
 
 /** A permit as text, in which its buyer gets it. @example await writeFile("permit.json", formatSalePermit(signed)); */

@@ -31,7 +31,7 @@ export interface Sale {
   readonly regions: readonly { readonly allocation: bigint; readonly left: bigint }[];
   /** What is taken in payment. */
   readonly assets: readonly Asset[];
-  /** When CON is listed, at the latest. */
+  /** When CON is listed, at the latest. After a failed sale it is the next one's; without that, beyond all dates. */
   readonly listing: number;
   /** When buyers can have their CON, at the latest. */
   readonly claimableFrom: number;
@@ -173,7 +173,7 @@ export interface BuyParameters extends WriteOptions, SignedPermit {
  * Buys CON for the client's account; the sale is allowed to take the amount first, where it has to be.
  * @returns What was bought: near a cap less is taken, and the rest stays with the buyer.
  * @throws ConunError `BALANCE_TOO_LOW`; ContractError `SaleNotOpen`, `PermitInvalid`, `LimitReached`, `RegionSoldOut`,
- * `PriceMoved`, `PriceUnavailable`.
+ * `PriceMoved`, `PriceUnavailable`, `SaleNotFunded`.
  * @example const { con } = await buy(client, { permit, signature, asset: COIN, amount: parseEther("1") });
  */
 export async function buy(client: Client, parameters: BuyParameters): Promise<Written<"sale"> & Quote> {
@@ -191,8 +191,9 @@ export async function buy(client: Client, parameters: BuyParameters): Promise<Wr
 }
 
 /**
- * Sends a buyer its CON, after listing and lock; anyone may call for any buyer.
- * @throws ConunError ContractError `SaleNotOver`, `NotAvailableBefore`, `NothingLeft`.
+ * Sends a buyer its CON, after listing and lock; anyone may call for any buyer. From then on it votes only if the buyer
+ * has delegated.
+ * @throws ConunError ContractError `SaleNotOver`, `NotAvailableBefore`, `NothingLeft`, `VoteAhead`.
  */
 export function claimPurchase(
   client: Client,

@@ -99,7 +99,7 @@ export async function getPayments(
 /**
  * Announces a payment out of a budget; only its spender. It can be made a week later.
  * `digest` is that of the document that it rests on, `hint` says where to read it.
- * @throws ConunError ContractError `NotAllowed`, `BudgetNotOpen`, `BudgetExceeded`.
+ * @throws ConunError ContractError `NotAllowed`, `BudgetNotOpen`, `BudgetExceeded`, `PaymentToItself`.
  * @example const { id } = await announcePayment(client, { budget: 0n, to, amount, digest, hint: "ipfs://bafy..." });
  */
 export async function announcePayment(
@@ -123,7 +123,7 @@ export function makePayment(
 }
 
 /**
- * Takes back a payment that was not made: its spender or the council, anyone once it lapsed.
+ * Takes back a payment that was not made: its spender, the council within its term, anyone once it lapsed.
  * @throws ConunError ContractError `NotAllowed`, `PaymentNotAnnounced`.
  */
 export function cancelPayment(

@@ -1,4 +1,4 @@
-import { VAULT_NAMES, type VaultName } from "@conun/contracts";
+import { NOT_LISTED, VAULT_NAMES, type VaultName } from "@conun/contracts";
 import type { Client } from "../client/client.ts";
 import { type ReadOptions, readContract } from "../client/read.ts";
 import { type WriteOptions, type Written, writeContract } from "../client/write.ts";
@@ -16,7 +16,7 @@ export interface Vault {
   readonly released: bigint;
   /** What can be released now. */
   readonly releasable: bigint;
-  /** When its calendar begins and ends, at the latest: it counts from the listing. */
+  /** When its calendar begins and ends, at the latest: it counts from the listing. See {@link awaitsSale}. */
   readonly start: number;
   readonly end: number;
   /** When something is released first. */
@@ -55,6 +55,9 @@ export async function getVault(
   const times = { start: Number(start), end: Number(end), first: Number(first), steps: Number(steps) };
   return { name, address, beneficiary, total: held + released, released, releasable, ...times };
 }
+
+/** Whether an allocation's calendar has no dates yet: the sale has failed, and no other follows it so far. */
+export const awaitsSale = ({ start }: Pick<Vault, "start">): boolean => start >= NOT_LISTED;
 
 /**
  * What of an allocation has vested by a time in unix seconds, released or not, as its contract counts.

@@ -8,12 +8,15 @@ import { failure } from "../errors/failure.ts";
 import { chainError } from "../errors/revert.ts";
 import type { ProposalState } from "../protocol/economy.ts";
 import { type Address, type Hex, NOBODY } from "../protocol/primitives.ts";
+import { fromUnits } from "../protocol/units.ts";
 
 /** What somebody can vote with, in wei of CON. */
 export interface Votes {
-  /** All of it: what is delegated to the account, and its own stake. */
+  /** All of it: what is delegated to the account, its own stake, and what it bought. */
   readonly total: bigint;
   readonly staked: bigint;
+  /** What it bought in a sale that succeeded, and has not claimed yet. */
+  readonly bought: bigint;
   /** Whom the account lets vote with the CON that it holds; undefined: nobody, and that CON does not vote. */
   readonly delegate: Address | undefined;
 }
@@ -27,12 +30,14 @@ export async function getVotes(
   client: Client,
   { address: account, ...options }: ReadOptions & { readonly address: Address },
 ): Promise<Votes> {
-  const [total, held, delegated] = await Promise.all([
+  const [total, held, { stake }, delegated] = await Promise.all([
     readContract(client, "votes", "getVotes", { account }, options),
     readContract(client, "token", "getVotes", { account }, options),
+    readContract(client, "registry", "account", [account], options),
     readContract(client, "token", "delegates", { account }, options),
   ]);
-  return { total, staked: total - held, delegate: delegated === NOBODY ? undefined : delegated };
+  const staked = fromUnits(stake);
+  return { total, staked, bought: total - held - staked, delegate: delegated === NOBODY ? undefined : delegated };
 }
 
 /**
@@ -132,11 +137,18 @@ async function withState(client: Client, proposal: Proposed, options: ReadOption
 }
 
 /**
+ * A description that the governor takes from one proposer alone: nobody can send the proposal first and withdraw it.
+ * @example await propose(client, { description: reservedFor(address, "More for research"), calls });
+ */
+export const reservedFor = (proposer: Address, description: string): string =>
+  `${description}\n\n#proposer=${proposer.toLowerCase()}`;
+
+/**
  * Proposes that the timelock makes some calls. Each is tried first, as the timelock, so that nobody votes on what can never
  * be carried out; with `simulate: false` it is not.
  *
- * @throws ConunError `ARGUMENT_INVALID` if the very same was proposed before; ContractError
- * `GovernorInsufficientProposerVotes`, and what a call would revert with.
+ * @throws ConunError `ARGUMENT_INVALID` if the very same was proposed before, and not withdrawn; ContractError
+ * `GovernorInsufficientProposerVotes`, `HandoverTooEarly`, and what a call would revert with.
  * @example
  * const data = encodeCall("splitter", "setResearchShare", { parts: 300_000 });
  * const { id } = await propose(client, { description: "More for research", calls: [{ to: splitter, data, value: 0n }] });
@@ -146,7 +158,7 @@ export async function propose(
   parameters: WriteOptions & { readonly description: string; readonly calls: readonly ProposedCall[] },
 ): Promise<Written<"governor"> & { readonly id: bigint }> {
   const { description, calls, simulate } = parameters;
-  const known = await readContract(client, "governor", "hashProposal", named({ calls, description }));
+  const known = await readContract(client, "governor", "getProposalId", named({ calls, description }));
   const before = await readContract(client, "governor", "proposalSnapshot", [known]);
   if (before !== 0n) throw failure("ARGUMENT_INVALID", `This very proposal was made before: it is ${known}.`);
   if (simulate !== false) await tryCalls(client, calls);
@@ -201,7 +213,7 @@ export function castVote(
 }
 
 /**
- * Hands a proposal that won to the timelock, where it waits; anyone may call.
+ * Hands a proposal that won to the timelock, where it waits; anyone may call, for 30 days.
  * @throws ConunError ContractError `GovernorUnexpectedProposalState`.
  */
 export function queueProposal(
@@ -212,7 +224,7 @@ export function queueProposal(
 }
 
 /**
- * Carries out what has waited long enough; anyone may call.
+ * Carries out what has waited long enough; anyone may call, for 30 days.
  * @throws ConunError ContractError `TimelockUnexpectedOperationState`, and what the calls revert with.
  */
 export function executeProposal(

@@ -6,8 +6,10 @@ import {
   Collected,
   EIP712DomainChanged,
   ListingSet,
+  PermitsRevoked,
   Refunded,
   SignerSet,
+  SuccessorSet,
   UnsoldReleased,
 } from "../../generated/TokenSale/TokenSale";
 import { eventId } from "../ids";
@@ -72,6 +74,17 @@ export function handleUnsoldReleased(event: UnsoldReleased): void {
   sale.unsold = event.params.con;
   sale.save();
   log(event, "UnsoldReleased");
+}
+
+export function handleSuccessorSet(event: SuccessorSet): void {
+  const sale = saleOf(event.address);
+  sale.successor = event.params.successor;
+  sale.save();
+  log(event, "SuccessorSet");
+}
+
+export function handlePermitsRevoked(event: PermitsRevoked): void {
+  log(event, "PermitsRevoked");
 }
 
 export function handleClaimed(event: Claimed): void {

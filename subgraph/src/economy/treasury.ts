@@ -3,6 +3,7 @@ import { Budget, Payment } from "../../generated/schema";
 import {
   BudgetClosed,
   BudgetOpened,
+  CouncilSet,
   PaymentAnnounced,
   PaymentCancelled,
   PaymentMade,
@@ -32,6 +33,10 @@ export function handleBudgetClosed(event: BudgetClosed): void {
   budget.closedAt = event.block.timestamp;
   budget.save();
   log(event, "BudgetClosed");
+}
+
+export function handleCouncilSet(event: CouncilSet): void {
+  log(event, "CouncilSet");
 }
 
 export function handlePaymentAnnounced(event: PaymentAnnounced): void {

@@ -21,6 +21,8 @@ export const economy: readonly Case[] = [
           emit(sale, "Bought", { buyer: ONE, region: 1, asset: TWO, paid: 30, usd: 31, con: 1000 }),
           emit(sale, "Bought", { buyer: TWO, paid: 5, usd: 9, con: 300 }),
           emit(sale, "ListingSet", { time: TIME + 9 }),
+          emit(sale, "PermitsRevoked", { buyer: ONE, leastNonce: 2 }),
+          emit(sale, "SuccessorSet", { successor: TWO }),
           emit(sale, "UnsoldReleased", { con: 77 }),
           emit(sale, "Refunded", { buyer: TWO, to: ONE, amount: 5 }),
           emit(vault, "OwnershipTransferred", { newOwner: ONE }),
@@ -32,12 +34,12 @@ export const economy: readonly Case[] = [
     ],
     assertions: [
       {
-        query: `{ sales { raised sold listing unsold purchases(orderBy: paid) { buyer region asset paid usd con time }
+        query: `{ sales { raised sold listing successor unsold purchases(orderBy: paid) { buyer region asset paid usd con time }
           refunds { buyer amount } } vaults { beneficiary released releases(orderBy: amount) { amount } } }`,
         expected: {
           sales: [
             {
-              ...{ raised: "40", sold: "1300", listing: String(TIME + 9), unsold: "77" },
+              ...{ raised: "40", sold: "1300", listing: String(TIME + 9), successor: TWO, unsold: "77" },
               purchases: [
                 { buyer: TWO, region: 0, asset: address("0"), paid: "5", usd: "9", con: "300", time: at },
                 { buyer: ONE, region: 1, asset: TWO, paid: "30", usd: "31", con: "1000", time: at },
@@ -130,6 +132,7 @@ export const economy: readonly Case[] = [
           ),
           emit(treasury, "PaymentMade", { payment: 0 }),
           emit(treasury, "PaymentCancelled", { payment: 1, by: ONE }),
+          emit(treasury, "CouncilSet", { council: TWO, until: TIME + 9 }),
           emit(treasury, "BudgetClosed", { id: 0, by: ONE }),
         ],
       },

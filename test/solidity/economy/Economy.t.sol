@@ -215,7 +215,7 @@ contract EconomyCampaignTest is EconomyTest, SaleTest, Dice {
 
     // ------------------------------------------------------------------ how all of it ends
 
-    /// @dev Time and strangers' calls: nobody's CON stays behind.
+    /// @dev Time and strangers' calls: nobody's CON stays behind, but in vaults that wait for another sale.
     function depart() external {
         if (vm.getBlockTimestamp() < opens + 60 days) vm.warp(opens + 60 days);
         bool failed = sale.status() == TokenSale.Status.Failed;
@@ -233,7 +233,7 @@ contract EconomyCampaignTest is EconomyTest, SaleTest, Dice {
         assertEq(token.balanceOf(address(sale)), 0, "CON in the sale");
         for (uint256 i = 0; i < 2; i++) {
             _vaults[i].release(address(token));
-            assertEq(token.balanceOf(address(_vaults[i])), 0, "CON in a vault");
+            assertEq(token.balanceOf(address(_vaults[i])), failed ? LOCKED : 0, "CON in a vault");
             research.end(_projects[i]);
         }
         for (uint256 i = 0; i < _sponsored.length; i++) _bringBack(_sponsored[i]);

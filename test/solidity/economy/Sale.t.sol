@@ -27,6 +27,12 @@ contract TokenSaleTest is SaleTest {
         assertLe(once, parts + 6);
     }
 
+    /// @dev Under one name a hundred buyers of 10,000 dollars have 10.5 % more, as the manual says.
+    function test_buy_underOneNameIsCheaper() public {
+        uint256 alone = _buy(makeAddr("alone"), 0, 10_000);
+        assertEq((_buy(buyer, 0, 1_000_000) * 100) / alone, 11_047);
+    }
+
     function test_buy_withEther() public {
         assertEq(_buyWithEther(buyer, 3 ether), (uint256(6_000e18) * 1e18) / 0.03e18);
         assertEq(sale.paidBy(buyer, ETHER), 3 ether);
@@ -118,6 +124,20 @@ contract TokenSaleTest is SaleTest {
         vm.stopPrank();
     }
 
+    function test_buy_notBeforeAllThatIsForSaleIsThere() public {
+        vm.prank(address(sale));
+        con.transfer(address(this), 1);
+        TokenSale.Permit memory permit = _permit(buyer, 0, HARD_CAP);
+        bytes memory signature = _sign(permit);
+        vm.deal(buyer, 1 ether);
+        vm.expectRevert(abi.encodeWithSelector(TokenSale.SaleNotFunded.selector, TOKENS - 1, TOKENS));
+        vm.prank(buyer);
+        sale.buy{value: 1 ether}(permit, signature, ETHER, 1 ether, 0);
+        _close();
+        sale.releaseUnsold();
+        assertEq(con.balanceOf(PROCEEDS), TOKENS - 1, "what it had is not lost");
+    }
+
     function test_quote_isWhatAPurchaseBrings() public {
         (uint256 expected, uint256 usd, uint256 taken) = sale.quote(buyer, 0, HARD_CAP, address(dollar), 20_000e6);
         assertEq(taken, 20_000e6);
@@ -154,6 +174,28 @@ contract TokenSaleTest is SaleTest {
         sale.setSigner(buyer);
         sale.setSigner(makeAddr("another"));
         _refuse(buyer, next, signature);
+    }
+
+    function test_revokePermits_endsThemWithoutTheBuyer() public {
+        TokenSale.Permit memory permit = _permit(buyer, 0, HARD_CAP);
+        uint256 bought = _buy(buyer, 0, 100);
+        dollar.mint(buyer, 10e6);
+        vm.expectRevert(abi.encodeWithSelector(TokenSale.NotSigner.selector, address(this)));
+        sale.revokePermits(buyer, 2);
+        vm.startPrank(vm.addr(signerKey));
+        sale.revokePermits(buyer, 2);
+        sale.revokePermits(buyer, 0);
+        vm.stopPrank();
+        _refuse(buyer, permit, _sign(permit));
+        assertEq(sale.purchaseOf(buyer).con, bought, "what was bought stays");
+        permit.nonce = 2;
+        bytes memory signature = _sign(permit);
+        vm.prank(buyer);
+        assertGt(sale.buy(permit, signature, address(dollar), 10e6, 0), 0);
+        _close();
+        vm.expectRevert(abi.encodeWithSelector(TokenSale.SaleNotOpen.selector, TokenSale.Status.Failed));
+        vm.prank(vm.addr(signerKey));
+        sale.revokePermits(buyer, 3);
     }
 
     function _refuse(address sender, TokenSale.Permit memory permit, bytes memory signature) private {

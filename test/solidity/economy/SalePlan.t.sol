@@ -49,6 +49,13 @@ contract SalePlanTest is SaleTest {
         _refuse("longestWait");
     }
 
+    function test_plan_refusesTimesThatKeepBuyersFromTheirMoney() public {
+        _wanted.closes = _wanted.opens + 365 days + 1;
+        _refuse("closes");
+        _wanted.lock = 730 days + 1;
+        _refuse("lock");
+    }
+
     function test_plan_refusesCapsThatCannotHold() public {
         _wanted.softCap = 0;
         _refuse("softCap");
@@ -59,6 +66,8 @@ contract SalePlanTest is SaleTest {
         // At 0.027 dollars all of them bring 23,999,976.
         _wanted.tokens = 888_888_000e18;
         _parts = [uint96(1)];
+        _refuse("tokens");
+        _wanted.tokens = 1 << 95;
         _refuse("tokens");
     }
 

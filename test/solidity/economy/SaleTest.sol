@@ -49,12 +49,16 @@ abstract contract SaleTest is Test {
         sale = TokenSale(
             Deploy.contractNamed(
                 "TokenSale",
-                abi.encode(con, proceeds, unsold, address(this), signer, _plan(), parts, _assets())
+                abi.encode(con, proceeds, unsold, _saleGovernor(), signer, _plan(), parts, _assets())
             )
         );
         con.transfer(address(sale), TOKENS);
         vm.warp(opens);
         _feedAll();
+    }
+
+    function _saleGovernor() internal view virtual returns (address) {
+        return address(this);
     }
 
     function _plan() internal view virtual returns (TokenSale.Plan memory plan) {

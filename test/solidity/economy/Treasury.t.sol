@@ -4,6 +4,7 @@ pragma solidity 0.8.37;
 import {Dollar} from "./Coins.sol";
 import {Deploy} from "../helpers/Deploy.sol";
 import {Test} from "../lib/Test.sol";
+import {Overseen} from "../../../contracts/governance/Overseen.sol";
 import {Treasury} from "../../../contracts/payment/Treasury.sol";
 import {IERC20} from "@openzeppelin/contracts/token/ERC20/IERC20.sol";
 
@@ -43,6 +44,45 @@ contract TreasuryTest is Test {
     function _announce(uint256 id, uint256 amount) private returns (uint256) {
         vm.prank(SPENDER);
         return _treasury.announce(id, SUPPLIER, amount, keccak256("invoice"), "ipfs://invoice");
+    }
+
+    function test_announce_refusesAPaymentToItself() public {
+        uint256 id = _open(address(0), 100 ether);
+        vm.expectRevert(Treasury.PaymentToItself.selector);
+        vm.prank(SPENDER);
+        _treasury.announce(id, address(_treasury), 100 ether, "invoice", "");
+    }
+
+    function test_council_stopsNothingAfterItsTerm() public {
+        uint256 last = vm.getBlockTimestamp() + 4 * 365 days;
+        vm.warp(last);
+        uint256 id = _open(address(0), 100 ether);
+        (uint256 first, uint256 second) = (_announce(id, 1 ether), _announce(id, 1 ether));
+        vm.startPrank(COUNCIL);
+        _treasury.cancel(first);
+        vm.warp(last + 1);
+        vm.expectRevert(abi.encodeWithSelector(Treasury.NotAllowed.selector, COUNCIL));
+        _treasury.cancel(second);
+        vm.expectRevert(abi.encodeWithSelector(Treasury.NotAllowed.selector, COUNCIL));
+        _treasury.close(id);
+        vm.stopPrank();
+    }
+
+    function test_setCouncil_namesAnotherForATerm() public {
+        uint256 id = _open(address(0), 100 ether);
+        uint40 most = uint40(vm.getBlockTimestamp() + 4 * 365 days);
+        vm.expectRevert(abi.encodeWithSelector(Overseen.NotGovernor.selector, COUNCIL));
+        vm.prank(COUNCIL);
+        _treasury.setCouncil(COUNCIL, most);
+        vm.expectRevert(abi.encodeWithSelector(Overseen.TermTooLong.selector, most));
+        _treasury.setCouncil(SUPPLIER, most + 1);
+        _treasury.setCouncil(SUPPLIER, most);
+        vm.expectRevert(abi.encodeWithSelector(Treasury.NotAllowed.selector, COUNCIL));
+        vm.prank(COUNCIL);
+        _treasury.close(id);
+        vm.prank(SUPPLIER);
+        _treasury.close(id);
+        assertEq(_treasury.budget(id).limit, 0);
     }
 
     function test_pay_aWeekAfterItWasAnnounced() public {

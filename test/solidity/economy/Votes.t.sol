@@ -2,6 +2,7 @@
 pragma solidity 0.8.37;
 
 import {EconomyTest} from "./EconomyTest.sol";
+import {IRuledGovernor} from "./IRuledGovernor.sol";
 import {Deploy} from "../helpers/Deploy.sol";
 import {ConunTimelock} from "../../../contracts/governance/ConunTimelock.sol";
 import {ConunVotes} from "../../../contracts/governance/ConunVotes.sol";
@@ -11,25 +12,6 @@ import {FeeSplitter} from "../../../contracts/payment/FeeSplitter.sol";
 import {NO_VOTER} from "../../../contracts/types/Types.sol";
 import {IGovernor} from "@openzeppelin/contracts/governance/IGovernor.sol";
 import {IVotes} from "@openzeppelin/contracts/governance/utils/IVotes.sol";
-
-/// @dev What votes can change of the governor, which is too large to be compiled for a test.
-interface IRuledGovernor is IGovernor {
-    struct Rules {
-        uint48 votingDelay;
-        uint32 votingPeriod;
-        uint48 lateQuorum;
-        uint256 threshold;
-        uint256 quorum;
-    }
-
-    error RuleOutOfBounds(string name, uint256 value, uint256 least, uint256 most);
-
-    function setVotingDelay(uint48 value) external;
-    function setVotingPeriod(uint32 value) external;
-    function setProposalThreshold(uint256 value) external;
-    function setLateQuorumVoteExtension(uint48 value) external;
-    function updateQuorumNumerator(uint256 value) external;
-}
 
 /// @notice Held and staked CON votes, once; what is decided waits, and the council can stop it for a time.
 contract VotesTest is EconomyTest {
@@ -107,7 +89,7 @@ contract VotesTest is EconomyTest {
 
     function test_vote_heldAndStakedConDecideTogether() public {
         _voter(SPONSOR, 2_000_000e18, 0);
-        _voter(STRANGER, 0, 20_000_000e18);
+        _voter(STRANGER, 0, 49_000_000e18);
         uint256 id = _propose();
         _vote(id, SPONSOR);
         assertEq(uint256(_governor.state(id)), uint256(IGovernor.ProposalState.Active));
@@ -118,12 +100,23 @@ contract VotesTest is EconomyTest {
         assertEq(_ruled.researchShare(), 300_000);
     }
 
-    function test_vote_aQuorumIsATenthOfWhatMayVote() public {
+    function test_quorum_isAPartOfAllConAndOfWhatMayVote() public {
+        vm.prank(address(treasury));
+        token.transfer(address(this), 400_000_000e18);
+        _pass(1);
+        assertEq(_governor.quorum(vm.getBlockTimestamp() - 1), 200_000_000e18, "4 % of all");
+        vm.prank(address(treasury));
+        token.transfer(address(this), 2_500_000_000e18);
+        _pass(1);
+        assertEq(_governor.quorum(vm.getBlockTimestamp() - 1), 300_000_000e18, "a tenth of what may vote");
+    }
+
+    function test_quorum_isHalfOfWhatMayVoteAtMost() public {
         _voter(SPONSOR, 2_000_000e18, 0);
         uint256 time = vm.getBlockTimestamp() - 1;
         uint256 votable = token.totalSupply() - token.balanceOf(address(treasury));
         assertEq(_votes.getPastTotalSupply(time), votable);
-        assertEq(_governor.quorum(time), votable / 10);
+        assertEq(_governor.quorum(time), votable / 2);
         uint256 id = _propose();
         _vote(id, SPONSOR);
         vm.warp(_governor.proposalDeadline(id) + 1);
@@ -213,7 +206,7 @@ contract VotesTest is EconomyTest {
     // ------------------------------------------------------------------ veto
 
     function test_veto_stopsWhatWasDecided() public {
-        _voter(SPONSOR, 20_000_000e18, 0);
+        _voter(SPONSOR, 51_000_000e18, 0);
         uint256 id = _propose();
         _vote(id, SPONSOR);
         _queue(id);
@@ -244,6 +237,12 @@ contract VotesTest is EconomyTest {
         vm.prank(COUNCIL);
         _veto.veto(_targets, _values, _calls, 0, 0, true, "the right of somebody else");
         assertFalse(_timelock.isOperation(_timelock.hashOperation(_targets[0], 0, _calls[0], 0, 0)));
+    }
+
+    function test_veto_lastsFourYearsAtMost() public {
+        uint256 most = vm.getBlockTimestamp() + 4 * 365 days;
+        vm.expectRevert(abi.encodeWithSelector(Veto.TermTooLong.selector, most));
+        new Veto(_timelock, COUNCIL, most + 1);
     }
 
     function test_veto_cannotDefendItself() public {

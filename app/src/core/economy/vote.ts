@@ -61,8 +61,11 @@ export function tallyOf({ votes, quorum }: Pick<Proposal, "votes" | "quorum">): 
   };
 }
 
-/** The first line of a stranger's text, as its title, and the rest. */
+/** The first line of a stranger's text, as its title, and the rest; without the mark of who alone may propose it. */
 export function titleOf(description: string): { readonly title: string; readonly rest: string } {
-  const [title = "", ...rest] = description.trim().split("\n");
+  const [title = "", ...rest] = description
+    .replace(/#proposer=0x[0-9a-f]{40}$/i, "")
+    .trim()
+    .split("\n");
   return { title: title.replace(/^#+\s*/, ""), rest: rest.join("\n").trim() };
 }

@@ -41,6 +41,7 @@ export const KINDS = {
     ...["ResolverClosed", "SlashOverturned"],
     ...["ResearchShareSet", "Connected", "HighestStepPriceSet", "ListingSet", "SignerSet", "VotingDelaySet"],
     ...["VotingPeriodSet", "ProposalThresholdSet", "QuorumNumeratorUpdated", "LateQuorumVoteExtensionSet"],
+    ...["CouncilSet", "PermitsRevoked", "SuccessorSet"],
     ...["TimelockChange", "MinDelayChange", "RoleGranted", "RoleRevoked", "RoleAdminChanged", "EIP712DomainChanged"],
   ],
 } as const satisfies Readonly<Record<string, readonly string[]>>;

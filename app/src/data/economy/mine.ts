@@ -27,6 +27,8 @@ export interface Unlocking {
   readonly sale: Sale | undefined;
   readonly purchase: Purchase | undefined;
   readonly vestedAt: (vault: Vault, time: number) => bigint;
+  /** Whether their calendars have no dates yet, because the sale has failed. */
+  readonly awaitsSale: boolean;
   /** The chain's time, in Unix seconds. */
   readonly now: number;
 }
@@ -47,5 +49,6 @@ export async function readUnlocking(buyer: Address, signal: AbortSignal): Promis
     client.provider.getBlock("latest"),
   ]);
   const own = vaults.filter(({ beneficiary }) => sameAddress(beneficiary, buyer));
-  return { vaults: own, sale, purchase, vestedAt: economy.vestedAt, now: head?.timestamp ?? 0 };
+  const awaitsSale = own.some(economy.awaitsSale);
+  return { vaults: own, sale, purchase, vestedAt: economy.vestedAt, awaitsSale, now: head?.timestamp ?? 0 };
 }

@@ -41,7 +41,9 @@ export async function readSupply(signal: AbortSignal): Promise<Supply> {
     freeAt: () => 0n,
     calendar: undefined,
   });
-  const locked = new Map(vaults.map((vault) => [vault.name, ofVault(vault, economy.vestedAt)]));
+  const holdingOf = (vault: Vault): Holding =>
+    economy.awaitsSale(vault) ? still(vault.name, vault.total) : ofVault(vault, economy.vestedAt);
+  const locked = new Map(vaults.map((vault) => [vault.name, holdingOf(vault)]));
   const kept: readonly Holding[] = [
     still(
       "work",

@@ -1,3 +1,4 @@
+import type { Address } from "@conun/sdk";
 import type { ProposedCall } from "@conun/sdk/economy";
 import { useSignal } from "@preact/signals";
 import type { JSX } from "preact";
@@ -71,10 +72,13 @@ function Form({ background, done }: ProposeProps): JSX.Element {
       [t.opens, t.after(span(background.rules.votingDelay))],
       [t.lasts, span(background.rules.votingPeriod)],
     ] as const;
-    const description = [title.trim(), why.trim()].filter((part) => part !== "").join("\n\n");
+    const text = [title.trim(), why.trim()].filter((part) => part !== "").join("\n\n");
     const { id } = await approve(
       { title: t.titleOf(title.trim()), lines, note: t.trial, act: t.act },
-      async ({ client }) => (await import("@conun/sdk/economy")).propose(client, { description, calls: [call] }),
+      async ({ client }) => {
+        const { propose, reservedFor } = await import("@conun/sdk/economy");
+        return propose(client, { description: reservedFor(client.address as Address, text), calls: [call] });
+      },
     );
     done();
     go(`/economy/vote/${id}`);

@@ -82,7 +82,7 @@ export function Supply({ of: { all, holdings, now, sale } }: { readonly of: Know
         </>
       ) : null}
       <Table holdings={holdings} time={time} on={on} />
-      {sale !== undefined && now < sale.listing ? <p class="note">{t.atTheLatest}</p> : null}
+      {hasCalendar && sale !== undefined && now < sale.listing ? <p class="note">{t.atTheLatest}</p> : null}
     </>
   );
 }
@@ -183,7 +183,8 @@ function calendarOf({ place, calendar }: Holding): string {
     case "sale":
       return calendar === undefined ? t.saleHow : t.onDay(on(calendar.first));
     default: {
-      const { first, end, steps } = calendar ?? { first: 0, end: 0, steps: 0 };
+      if (calendar === undefined) return t.awaitsSale;
+      const { first, end, steps } = calendar;
       return steps === 0 ? t.evenly(on(first), on(end)) : t.inSteps(steps, on(first), on(end));
     }
   }

@@ -33,8 +33,8 @@ export function Unlocking({ address }: { readonly address: Address }): JSX.Eleme
   return <Answer of={unlocking}>{(known) => <Shown of={known} reload={unlocking.reload} />}</Answer>;
 }
 
-function lockedOf({ vaults, sale, purchase, vestedAt }: Known): readonly Locked[] {
-  const own = vaults.map((vault) => ({
+function lockedOf({ vaults, sale, purchase, vestedAt, awaitsSale }: Known): readonly Locked[] {
+  const own = (awaitsSale ? [] : vaults).map((vault) => ({
     total: vault.total,
     at: (time: number) => vestedAt(vault, time),
     end: vault.end,
@@ -75,7 +75,7 @@ function Shown({ of, reload }: { readonly of: Known; readonly reload: () => void
       )}
       <ul class="allocations">
         {vaults.map((vault) => (
-          <Allocation key={vault.name} of={vault} reload={reload} />
+          <Allocation key={vault.name} of={vault} awaitsSale={of.awaitsSale} reload={reload} />
         ))}
       </ul>
       {sale !== undefined && purchase !== undefined && hasBought ? (
@@ -88,7 +88,13 @@ function Shown({ of, reload }: { readonly of: Known; readonly reload: () => void
   );
 }
 
-function Allocation({ of, reload }: { readonly of: Vault; readonly reload: () => void }): JSX.Element {
+interface AllocationProps {
+  readonly of: Vault;
+  readonly awaitsSale: boolean;
+  readonly reload: () => void;
+}
+
+function Allocation({ of, awaitsSale, reload }: AllocationProps): JSX.Element {
   const { name, total, released, releasable, first, end, steps } = of;
   const on = (time: number): string => day(time, language.value);
   const amount = `${shortCon(releasable, language.value)} CON`;
@@ -105,10 +111,14 @@ function Allocation({ of, reload }: { readonly of: Vault; readonly reload: () =>
   return (
     <li>
       <b>{economy[name]}</b> <Con wei={total - released} bare />
-      <small>
-        {steps === 0 ? economy.evenly(on(first), on(end)) : economy.inSteps(steps, on(first), on(end))}
-        {first > clock.value ? ` · ${relativeTime(first, clock.value, language.value)}` : null}
-      </small>
+      {awaitsSale ? (
+        <small>{economy.awaitsSale}</small>
+      ) : (
+        <small>
+          {steps === 0 ? economy.evenly(on(first), on(end)) : economy.inSteps(steps, on(first), on(end))}
+          {first > clock.value ? ` · ${relativeTime(first, clock.value, language.value)}` : null}
+        </small>
+      )}
       {releasable === 0n ? null : (
         <p>
           <Con wei={releasable} bare /> {t.unlocked}{" "}

@@ -13,7 +13,7 @@ import "./votes.css";
 
 const EVERY_MS = 30_000;
 
-/** What an account can vote with: held, staked, delegated; and a click that lets its own CON vote. */
+/** What an account can vote with: held, staked, bought, delegated; and a click that lets its own CON vote. */
 export function Voting({ address }: { readonly address: Address }): JSX.Element | null {
   const has = network().deployment.votes !== undefined;
   const voting = useQuery(has ? `voting ${address}` : undefined, (signal) => readVoting(address, signal), {
@@ -29,11 +29,16 @@ interface ShownProps {
   readonly reload: () => void;
 }
 
-function Shown({ of: { total, held, staked, delegate }, address, reload }: ShownProps): JSX.Element {
+function Shown({ of: { total, held, staked, bought, delegate }, address, reload }: ShownProps): JSX.Element {
   const self = delegate?.toLowerCase() === address.toLowerCase();
   const enable = () =>
     approve(
-      { title: t.enableTitle, lines: [[t.votingCon, <Con wei={held} bare />]], note: t.enableNote, act: t.enable },
+      {
+        title: t.enableTitle,
+        lines: [[t.votingCon, <Con wei={held + bought} bare />]],
+        note: t.enableNote,
+        act: t.enable,
+      },
       async ({ client }) => (await import("@conun/sdk/economy")).delegate(client),
     );
   return (
@@ -69,8 +74,17 @@ function Shown({ of: { total, held, staked, delegate }, address, reload }: Shown
           </dd>
           <dd class="aside">{t.stakedNote}</dd>
         </div>
+        {bought === 0n ? null : (
+          <div>
+            <dt>{t.bought}</dt>
+            <dd>
+              <Con wei={bought} bare />
+            </dd>
+            <dd class="aside">{t.boughtNote}</dd>
+          </div>
+        )}
       </dl>
-      {self || held === 0n ? null : (
+      {self || held + bought === 0n ? null : (
         <p class="actions">
           <Act label={delegate === undefined ? t.enable : t.takeBack} run={enable} done={reload} />
         </p>

@@ -37,6 +37,7 @@ export const economy = texts({
     treasuryHow: "payment by payment, each announced a week before",
     evenly: (from: string, until: string) => `evenly, ${from} to ${until}`,
     inSteps: (steps: number, from: string, until: string) => `in ${steps} equal parts, ${from} to ${until}`,
+    awaitsSale: "not before a sale has reached its goal",
     onDay: (date: string) => `to its buyers ${date}; the rest goes to research`,
     saleHow: "to whoever buys; the rest goes to research",
     atTheLatest:
@@ -102,6 +103,7 @@ export const economy = texts({
     treasuryHow: "지급할 때마다 일주일 전에 공개합니다",
     evenly: (from, until) => `${from}부터 ${until}까지 고르게`,
     inSteps: (steps, from, until) => `${from}부터 ${until}까지 ${steps}번에 나누어 똑같이`,
+    awaitsSale: "판매가 목표에 이른 뒤에야 풀립니다",
     onDay: (date) => `${date} 산 사람에게 가고, 남으면 연구에 쓰입니다`,
     saleHow: "사는 사람에게 가고, 남으면 연구에 쓰입니다",
     atTheLatest:

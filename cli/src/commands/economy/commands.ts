@@ -31,7 +31,7 @@ export function addEconomyCommands(program: Command, act: Actions<Context>): voi
 
   addResearch(program.command("research").description("research projects, whose money pays no fees"), act);
   addTreasury(program.command("treasury").description("the foundation's money, and its announced payments"), act);
-  addVotes(program.command("vote").description("decide with held and staked CON"), act);
+  addVotes(program.command("vote").description("decide with held, staked and bought CON"), act);
 }
 
 function addSale(sale: Command, act: Actions<Context>): void {
@@ -65,9 +65,20 @@ function addSale(sale: Command, act: Actions<Context>): void {
     .requiredOption("--limit <usd>", "dollars that the buyer may spend in all", amount)
     .option("--region <n>", "number of the buyer's region", whole(0, 255), 0)
     .option("--days <n>", "how long the permit holds", whole(1, 365), 7)
-    .option("--nonce <n>", "a permit with a higher number ends those before", whole(0, 2 ** 48), 1)
+    .option(
+      "--nonce <n>",
+      "a purchase with a higher number ends those before, as `sale revoke` does",
+      whole(0, 2 ** 48),
+      1,
+    )
     .option("--out <file>", "where it is written; default: standard output")
     .action(act(async () => (await import("./sale.ts")).salePermit));
+  sale
+    .command("revoke")
+    .description("for whoever runs the sale: end a buyer's permits; what it bought stays its own")
+    .argument("<buyer>", "address of the buyer", addresses)
+    .option("--nonce <n>", "the highest number among the permits that end", whole(0, 2 ** 48), 1)
+    .action(act(async () => (await import("./sale.ts")).saleRevoke));
 }
 
 function addResearch(research: Command, act: Actions<Context>): void {

@@ -11,6 +11,7 @@ import {
   quote,
   refundPurchase,
   requireHolding,
+  revokeSalePermits,
   type Sale,
   type SalePermit,
   type SignedPermit,
@@ -68,7 +69,7 @@ function describe(sale: Sale, { buyer, purchase, permit }: Buyer): string {
     ...sale.regions.map(({ left }, region) => [`region ${region}`, `${conText(left)} left now`] as const),
     ["second round", `from ${timeText(sale.secondRound)} on regions have no parts of their own`],
     ["paid with", sale.assets.map(({ symbol }) => symbol).join(", ")],
-    ["CON to have", `from ${timeText(sale.claimableFrom)} on, at the latest`],
+    ["CON to have", sale.status === "failed" ? undefined : `from ${timeText(sale.claimableFrom)} on, at the latest`],
     ["terms", sale.terms],
     ...(purchase === undefined || purchase.usd === 0n
       ? []
@@ -200,6 +201,27 @@ export async function salePermit(context: Context, buyer: readonly Address[], op
   context.out.result({ ok: true, ...JSON.parse(text) }, options.out === undefined ? text : `written to ${options.out}`);
 }
 
+/** `conun sale revoke BUYER`: ends a buyer's permits up to a number. */
+export function saleRevoke(
+  context: Context,
+  [buyer]: readonly [Address],
+  { nonce }: { readonly nonce: number },
+): Promise<void> {
+  const would = `permits of ${buyer} with numbers up to ${nonce} would end`;
+  return act(context, { would }, async ({ client }) => {
+    const { events } = await revokeSalePermits(client, {
+      buyer,
+      leastNonce: BigInt(nonce + 1),
+      signal: context.signal,
+    });
+    const leastNonce = events.find((event) => event.name === "PermitsRevoked")?.leastNonce;
+    return {
+      value: { buyer, leastNonce },
+      text: `${buyer} can buy only with a permit of --nonce ${leastNonce} or more`,
+    };
+  });
+}
+
 /** `conun sale claim`: sends a buyer its CON, once listing and lock are over. */
 export function saleClaim(context: Context, options: { readonly buyer?: readonly Address[] }): Promise<void> {
   const { signal } = context;
@@ -207,7 +229,8 @@ export function saleClaim(context: Context, options: { readonly buyer?: readonly
     const buyer = options.buyer?.[0] ?? (client.address as Address);
     const { events } = await claimPurchase(client, { buyer, signal });
     const con = events.find((event) => event.name === "Claimed")?.con ?? 0n;
-    return { value: { buyer, con }, text: `${buyer} has received ${conText(con)}` };
+    const text = `${buyer} has received ${conText(con)}; CON that it holds votes once \`conun vote delegate\` was run`;
+    return { value: { buyer, con }, text };
   });
 }
 

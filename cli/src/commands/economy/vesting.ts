@@ -1,10 +1,12 @@
 import type { VaultName } from "@conun/contracts";
 import { type Address, type Client, getBalance } from "@conun/sdk";
-import { getVault, getVaults, releaseVault, type Vault } from "@conun/sdk/economy";
+import { awaitsSale, getVault, getVaults, releaseVault, type Vault } from "@conun/sdk/economy";
 import { connect } from "../../connect.ts";
 import type { Context } from "../../globals.ts";
 import { type Columns, conText, pairs, table, timeText } from "../../output/output.ts";
 import { act } from "./act.ts";
+
+const AWAITING = "nothing vests before another sale has succeeded";
 
 /** `conun vesting show`: who holds locked CON, and what unlocks when. */
 export async function vestingShow(context: Context): Promise<void> {
@@ -22,7 +24,9 @@ export async function vestingShow(context: Context): Promise<void> {
     ["sale", `${conText(inSale)}, for buyers`],
     ["treasury", `${conText(inTreasury)}, spent by announced payments`],
   ]);
-  const note = "Times count from the listing of CON. Until that is set they are the latest possible.";
+  const note = vaults.some(awaitsSale)
+    ? `The sale has failed: ${AWAITING}.`
+    : "Times count from the listing of CON. Until that is set they are the latest possible.";
   context.out.result({ ok: true, vaults, inSale, inTreasury }, `${table(vaults, COLUMNS)}\n\n${beside}\n\n${note}`);
 }
 
@@ -31,8 +35,8 @@ const COLUMNS: Columns<Vault> = {
   holds: ({ total, released }) => conText(total - released),
   released: ({ released }) => conText(released),
   "can be released": ({ releasable }) => conText(releasable),
-  from: ({ first }) => timeText(first),
-  until: ({ end }) => timeText(end),
+  from: (vault) => (awaitsSale(vault) ? "-" : timeText(vault.first)),
+  until: (vault) => (awaitsSale(vault) ? "-" : timeText(vault.end)),
   how: ({ steps }) => (steps === 0 ? "evenly" : `${steps} equal parts`),
   to: ({ beneficiary }) => beneficiary,
 };
@@ -43,9 +47,12 @@ export function vestingRelease(context: Context, name: VaultName): Promise<void>
   const would = async (client: Client) =>
     `${conText((await getVault(client, { name, signal })).releasable)} would be sent`;
   return act(context, { would }, async ({ client }) => {
-    const { releasable, first } = await getVault(client, { name, signal });
+    const vault = await getVault(client, { name, signal });
+    const { releasable, first } = vault;
     if (releasable === 0n) {
-      const text = `nothing has vested since the last time; the first comes at ${timeText(first)} at the latest`;
+      const text = awaitsSale(vault)
+        ? AWAITING
+        : `nothing has vested since the last time; the first comes at ${timeText(first)} at the latest`;
       return { value: { name, amount: 0n, first }, text };
     }
     const { events } = await releaseVault(client, { name, signal });

@@ -16,6 +16,7 @@ import {
   proposable,
   propose,
   queueProposal,
+  reservedFor,
 } from "@conun/sdk/economy";
 import type { Conun } from "@conun/sdk/node";
 import { connect } from "../../connect.ts";
@@ -59,7 +60,7 @@ export async function voteList(context: Context): Promise<void> {
           closes: ({ closes }) => timeText(closes),
           for: ({ votes }) => conText(votes.for),
           against: ({ votes }) => conText(votes.against),
-          what: ({ description }) => lineOf(description, DESCRIPTION),
+          what: ({ description }) => lineOf(description.trim().split("\n")[0] ?? "", DESCRIPTION),
         });
   const own = votes === undefined ? "" : `\n\n${address} votes with ${conText(votes.total)}${hintOf(votes.delegate)}`;
   context.out.result({ ok: true, proposals, address, votes }, `${list}${own}`);
@@ -115,7 +116,7 @@ export function voteCast(
     const address = client.address as Address;
     if ((await weightOf(client, address)) === 0n) {
       throw cliError("USAGE", `${address} has no votes on this proposal.`, {
-        hint: "CON counts if it was delegated (`conun vote delegate`) or staked before the vote began.",
+        hint: "CON counts if it was delegated (`conun vote delegate`) or staked, or its sale had ended, before the vote began.",
       });
     }
     const { events } = await castVote(client, { id, choice, reason, signal });
@@ -158,7 +159,7 @@ export function votePropose(
   contract: string,
   name: string,
   args: readonly string[],
-  { description, force }: ProposeOptions,
+  { description: text, force }: ProposeOptions,
 ): Promise<void> {
   const { signal } = context;
   return act(context, { would: `${contract}: ${name}(${args.join(", ")}) would be proposed` }, async ({ client }) => {
@@ -170,6 +171,7 @@ export function votePropose(
     const data = dataOf(asked, name, args);
     const to = client.deployment[asked];
     const calls = [{ to: to as Address, data, value: 0n }];
+    const description = reservedFor(client.address as Address, text);
     const { id } = await propose(client, { description, calls, signal, ...(force ? { simulate: false } : {}) });
     return { value: { proposal: id }, text: `proposed as ${id}\nThe vote opens soon: see \`vote show\`.` };
   });
@@ -209,7 +211,10 @@ export function voteExecute(context: Context, id: bigint): Promise<void> {
     }
     if (proposal.state !== "queued" && proposal.state !== "executed") {
       throw cliError("USAGE", `The proposal is ${proposal.state}: there is nothing to carry out now.`, {
-        hint: "`conun vote show` says how the vote stands, and when it closes.",
+        hint:
+          proposal.state === "expired"
+            ? "What nobody moves on for 30 days lapses. Propose it again, with another description."
+            : "`conun vote show` says how the vote stands, and when it closes.",
       });
     }
     if (proposal.state === "queued") await moveOn(executeProposal, "executed");
