@@ -44,9 +44,9 @@ abstract contract HandoverSetup is SaleTest {
         governor = _governorOver(address(votes), address(timelock));
         bytes memory calendar = abi.encode(con, sale, TEAM, 0, 1_440 days, 0);
         vault = VestingVault(payable(Deploy.contractNamed("VestingVault", calendar)));
+        bought = _buy(buyer, 0, 25_000_000);
         con.transfer(address(vault), 1_750_000_000e18);
         con.transfer(treasury, con.balanceOf(address(this)));
-        bought = _buy(buyer, 0, 25_000_000);
         _decide(address(sale), abi.encodeCall(sale.setListing, (uint40(opens + 60 days))));
         vm.prank(TEAM);
         IVotes(address(con)).delegate(TEAM);
