@@ -26,13 +26,9 @@ contract RewardDistributor {
     uint256 private constant LOOKS = 4;
     /// @dev Months in which a month can be claimed, after its end.
     uint256 private constant CLAIMABLE = 2;
-
-    /// @param brought Wei that the month's fees bring; zero until somebody claims the month.
-    /// @param paid Wei that were paid for the month, later.
-    struct Month {
-        uint128 brought;
-        uint128 paid;
-    }
+    /// @dev All stake is remembered in so many units, a hundredth of a CON, rounded up: then it has 40 bits.
+    uint256 private constant GRAIN = 10_000;
+    uint256 private constant TOTAL_BITS = 40;
 
     IConunToken public immutable token;
     IJobMarket public immutable market;
@@ -45,9 +41,9 @@ contract RewardDistributor {
     /// @notice The first month that can be claimed: the first whole one.
     uint256 public firstMonth;
 
-    mapping(uint256 month => Month) private _months;
-    /// @dev All stake at a month's looks, 64 bits each; zero until somebody claims the month.
-    mapping(uint256 month => uint256) private _totals;
+    /// @dev Low to high: all stake at each of a month's looks, and wei that are shared at each. Zero until somebody
+    /// claims the month.
+    mapping(uint256 month => uint256 word) private _months;
     mapping(address owner => BitMaps.BitMap) private _claimed;
 
     event RewardClaimed(address indexed owner, uint256 indexed month, uint256 work, uint256 base);
@@ -69,51 +65,43 @@ contract RewardDistributor {
 
     /// @notice Pays an owner what one month earned it, in the two months after; anyone may call.
     function claim(address owner, uint256 month) external returns (uint256 work, uint256 base) {
-        _requireClaimable(month);
+        uint256 word = _months[month];
+        if (!_isClaimable(month, word)) revert MonthNotClaimable(month, block.timestamp / MONTH);
         if (_claimed[owner].get(month)) revert AlreadyClaimed(owner, month);
-        uint256 totals = _totals[month];
-        if (totals == 0) {
-            _totals[month] = totals = _totalsOf(month);
-            _months[month].brought = uint128(arrivedIn(month));
-        }
-        (work, base) = _earned(owner, month, totals, _months[month].brought);
-        uint256 amount = work + base;
-        if (amount == 0) revert NothingToClaim(owner, month);
-        uint256 held = token.balanceOf(address(this));
-        if (amount > held) held = _fetch();
-        // Only where governance sends fees elsewhere there can be too little.
-        if (amount > held) {
-            amount = held;
-            work = Math.min(work, amount);
-            base = amount - work;
-        }
+        if (word == 0) _months[month] = word = _wordOf(month);
+        (work, base) = _earned(owner, month, word);
+        if (work + base == 0) revert NothingToClaim(owner, month);
         _claimed[owner].set(month);
-        _months[month].paid += uint128(amount);
+        try token.transfer(owner, work + base) {} catch {
+            market.collectFees();
+            splitter.split();
+            // Only where governance sends fees elsewhere there can be too little.
+            uint256 held = token.balanceOf(address(this));
+            work = Math.min(work, held);
+            base = Math.min(base, held - work);
+            token.transfer(owner, work + base);
+        }
         emit RewardClaimed(owner, month, work, base);
-        token.transfer(owner, amount);
     }
 
-    /// @notice Sends what nobody can claim any more to research; anyone may call.
+    /// @notice Sends to research what is here beyond all that this month and those that can be claimed bring; anyone
+    /// may call.
     function releaseRest() external returns (uint256 amount) {
         uint256 current = block.timestamp / MONTH;
-        (uint256 arrived, uint256 paid) = (0, 0);
-        for (uint256 month = current - CLAIMABLE; month <= current; month++) {
-            arrived += arrivedIn(month);
-            paid += _months[month].paid;
-        }
-        uint256 owed = arrived > paid ? arrived - paid : 0;
+        uint256 kept = 0;
+        for (uint256 month = current - CLAIMABLE; month <= current; month++) kept += arrivedIn(month);
         uint256 held = token.balanceOf(address(this));
-        if (owed >= held) return 0;
-        amount = held - owed;
+        if (kept >= held) return 0;
+        amount = held - kept;
         emit RestReleased(amount);
         token.transfer(research, amount);
     }
 
     /// @notice What `claim` would pay now, in wei; nothing where it was claimed, or cannot be.
     function claimable(address owner, uint256 month) external view returns (uint256 work, uint256 base) {
-        if (!_isClaimable(month) || _claimed[owner].get(month)) return (0, 0);
-        uint256 totals = _totals[month];
-        return _earned(owner, month, totals == 0 ? _totalsOf(month) : totals, arrivedIn(month));
+        uint256 word = _months[month];
+        if (!_isClaimable(month, word) || _claimed[owner].get(month)) return (0, 0);
+        return _earned(owner, month, word == 0 ? _wordOf(month) : word);
     }
 
     /// @notice Wei that the fees of a month bring for rewards, whether they are here or on their way.
@@ -123,46 +111,38 @@ contract RewardDistributor {
 
     // ------------------------------------------------------------------ internal
 
-    /// @return Wei that are here afterwards.
-    function _fetch() private returns (uint256) {
-        market.collectFees();
-        splitter.split();
-        return token.balanceOf(address(this));
-    }
-
-    function _isClaimable(uint256 month) private view returns (bool) {
+    /// @param word The month's: one that has any was claimed before, and so is not too early.
+    function _isClaimable(uint256 month, uint256 word) private view returns (bool) {
         uint256 current = block.timestamp / MONTH;
-        return month >= firstMonth && month < current && month + CLAIMABLE >= current;
+        return month < current && month + CLAIMABLE >= current && (word != 0 || month >= firstMonth);
     }
 
-    function _requireClaimable(uint256 month) private view {
-        if (!_isClaimable(month)) revert MonthNotClaimable(month, block.timestamp / MONTH);
-    }
-
-    function _earned(
-        address owner,
-        uint256 month,
-        uint256 totals,
-        uint256 brought
-    ) private view returns (uint256 work, uint256 base) {
+    function _earned(address owner, uint256 month, uint256 word) private view returns (uint256 work, uint256 base) {
         work = (market.feesOf(owner, month) * WORK_RATE) / MILLION;
-        uint256 part = brought / BASE_PART / LOOKS;
+        uint256 part = word >> (LOOKS * TOTAL_BITS);
         if (part == 0) return (work, 0);
-        for (uint256 look = 0; look < LOOKS; look++) {
-            uint256 total = uint64(totals >> (look * 64));
-            if (total != 0) base += (part * registry.stakeAt(owner, _timeOf(month, look))) / total;
+        // Parts of the supply, in wei and in units.
+        unchecked {
+            for (uint256 look = 0; look < LOOKS; look++) {
+                uint256 total = uint40(word >> (look * TOTAL_BITS)) * GRAIN;
+                if (total != 0) base += (part * registry.stakeAt(owner, _timeOf(month, look))) / total;
+            }
         }
     }
 
-    function _totalsOf(uint256 month) private view returns (uint256 totals) {
+    function _wordOf(uint256 month) private view returns (uint256 word) {
+        word = (arrivedIn(month) / BASE_PART / LOOKS) << (LOOKS * TOTAL_BITS);
         for (uint256 look = 0; look < LOOKS; look++) {
-            totals |= registry.totalStakeAt(_timeOf(month, look)) << (look * 64);
+            word |= Math.ceilDiv(registry.totalStakeAt(_timeOf(month, look)), GRAIN) << (look * TOTAL_BITS);
         }
     }
 
     /// @dev The last second of each quarter of a month. Unbonding takes nearly as long as a quarter, so stake cannot
     /// count for many.
     function _timeOf(uint256 month, uint256 look) private pure returns (uint256) {
-        return month * MONTH + ((look + 1) * MONTH) / LOOKS - 1;
+        // The month has begun.
+        unchecked {
+            return month * MONTH + ((look + 1) * MONTH) / LOOKS - 1;
+        }
     }
 }

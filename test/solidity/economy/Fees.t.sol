@@ -163,6 +163,17 @@ contract FeesTest is EconomyTest {
         assertEq(token.balanceOf(address(rewards)), 0);
     }
 
+    function test_releaseRest_keepsWhatCanStillBeClaimed() public {
+        _toMonth(rewards.firstMonth());
+        uint256 month = _month();
+        _work(0, 10e18);
+        _collect();
+        token.transfer(address(rewards), 1e18);
+        _toMonth(month + 2);
+        assertEq(rewards.releaseRest(), 1e18, "what is no fee");
+        assertEq(token.balanceOf(address(rewards)), 0.2e18);
+    }
+
     function test_claim_aMonthLastsTwoMore() public {
         _toMonth(rewards.firstMonth());
         uint256 month = _month();
