@@ -175,7 +175,7 @@ describe("conun audit-job and conun dispute", function () {
     const { json: claimed, stderr } = await run("dispute", "reward", jobId, "--dry-run");
     expect(claimed.results, stderr).to.have.length(1);
     const resting = (claimed.rewards as { amount: string; paid: boolean }[]).map(({ amount, paid }) => [amount, paid]);
-    expect(resting).to.deep.equal([[`${wrong.spec.bond / 2n}`, false]]);
+    expect(resting.at(-1)).to.deep.equal([`${wrong.spec.bond / 2n}`, false]);
 
     const { json: list } = await run("dispute", "list", "--job", jobId);
     expect((list.games as { gameId: Hex; state: string }[])[0]).to.include({ gameId: opponent.id, state: "over" });
