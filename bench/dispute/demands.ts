@@ -106,8 +106,6 @@ async function hold(stage: DisputeStage): Promise<Held> {
 
 async function ask(stage: DisputeStage, { spec, jobId, answers }: Held, kind: number, index: number): Promise<Asked> {
   const [, , worker, watcher] = stage.chain.accounts as [string, string, string, string];
-  // The places of earlier demands are free again.
-  await stage.travel(3_602);
   const payment = await stage.game.call<bigint>("demandPayment");
   const demand = await stage.move(watcher, payment, "demand", spec, 0, 0, 0, kind, 0, index);
   const shown = (answers[kind] as (index: number) => Answer)(index);

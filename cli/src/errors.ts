@@ -70,6 +70,11 @@ export const cliErrors = {
     what: "A result that was challenged stands: it was right there, or the game was lost by the clock.",
     hint: "`conun dispute explain GAME` tells what decided; `conun audit-job JOB` finds what is wrong.",
   },
+  OUTPUTS_UNSHOWN: {
+    exit: exitCode.verification,
+    what: "Outputs that no storage serves were not shown on the chain either; all other results were written.",
+    hint: "Raise --max-coins if it did not reach. What was refuted is computed again: `conun job get JOB` waits for it.",
+  },
   RESULT_REFUTED: {
     exit: exitCode.verification,
     what: "What was asked for of a result was not shown, so there is nothing to write; the result is refuted for it.",

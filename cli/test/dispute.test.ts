@@ -85,6 +85,26 @@ describe("conun audit-job and conun dispute", function () {
     expect(refuted.json).to.deep.include({ ok: true, games: [] });
   });
 
+  it("outputs that no storage serves are asked for within what they may cost", async () => {
+    const ask = (job: string, coins: string) =>
+      run("dispute", "outputs", job, "--max-coins", coins, "--out", folder.path(job), "--yes");
+    const stored = await ask(right.ref.jobId, "0");
+    expect(stored.json, stored.stderr).to.include({ ok: true, written: 2, spent: "0" });
+    const lacking = await stage.reveal({ tasks: [TASK], storage: storage.storage, withheld: true });
+    const poor = await ask(lacking.ref.jobId, "0");
+    expect(poor.code).to.equal(6);
+    expect(poor.json).to.deep.include({ written: 0, unshown: [{ batch: "0", reason: "coins" }] });
+    const asking = ask(lacking.ref.jobId, "1");
+    const asked = await demanded(lacking);
+    const { truth } = lacking.tasks[0] as StagedTask;
+    const { output } = await truth.at((await truth.end()).steps, (machine) => machine.result());
+    const answer = answerOutput(lacking.tree, lacking.leaves, 0, output, 0);
+    await answerDemand((await stage.worker()).client, { asked, spec: lacking.spec, answer });
+    const shown = await asking;
+    expect(shown.json, shown.stderr).to.include({ ok: true, written: 1 });
+    expect((await run("dispute", "withdraw")).json, "it took the rest out").to.include({ ok: true, amount: "0" });
+  });
+
   it("a chunk that is demanded is written once it is shown", async () => {
     const { ref, tree, leaves, tasks, spec } = right;
     const args = ["dispute", "demand", ref.jobId, "--batch", "0", "--position", "1"];

@@ -2,12 +2,13 @@
 pragma solidity 0.8.37;
 
 import {Packing} from "./Packing.sol";
+import {IDefences} from "../interfaces/IDefences.sol";
 import {IDemands} from "../interfaces/IDemands.sol";
 import {IDisputeGame} from "../interfaces/IDisputeGame.sol";
 import {IDisputeGas} from "../interfaces/IDisputeGas.sol";
 
 /// @title What a game tells of its coins, and how they are paid out
-abstract contract Bonds is IDisputeGame, Packing {
+abstract contract Bonds is IDisputeGame, IDefences, Packing {
     /// @inheritdoc IDisputeGas
     function gasParameters() external view returns (GasParameters memory gas) {
         gas.defence = uint32(DEFENCE_GAS);
@@ -40,11 +41,21 @@ abstract contract Bonds is IDisputeGame, Packing {
 
     /// @inheritdoc IDisputeGame
     function withdraw(address account) external {
+        _payOut(account, account);
+    }
+
+    /// @inheritdoc IDefences
+    function withdrawTo(address receiver) external {
+        if (receiver == address(0)) revert TransferRefused(receiver, _credits[msg.sender]);
+        _payOut(msg.sender, receiver);
+    }
+
+    function _payOut(address account, address receiver) private {
         uint256 amount = _credits[account];
         if (amount == 0) revert NothingToWithdraw(account);
         _credits[account] = 0;
         emit Withdrawn(account, amount);
-        (bool success, ) = account.call{value: amount}("");
-        if (!success) revert TransferRefused(account, amount);
+        (bool success, ) = receiver.call{value: amount}("");
+        if (!success) revert TransferRefused(receiver, amount);
     }
 }

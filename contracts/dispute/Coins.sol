@@ -11,7 +11,7 @@ import {Math} from "@openzeppelin/contracts/utils/math/Math.sol";
 /// number of challengers, and nobody is paid for more than it spent. A defender puts in nothing: its stake is at risk
 /// already.
 abstract contract Coins {
-    uint256 private constant TRANSACTION_GAS = 21_000;
+    uint256 internal constant TRANSACTION_GAS = 21_000;
     /// @dev What a move takes before and after it is measured, and for each of its bytes, a fourth of which are zeros.
     uint256 private constant MOVE_GAS = 33_000;
     uint256 private constant BYTE_GAS = 13;
@@ -20,7 +20,7 @@ abstract contract Coins {
     uint256 internal constant PAID_DIVISIONS = 3;
 
     uint256 private constant MULTIPLE = 3;
-    /// @dev What an answer is paid, in halves of its gas.
+    /// @dev What is put down for an answer, in halves of its gas: prices may rise until it comes.
     uint256 private constant PAID_HALVES = 3;
 
     uint256 internal immutable MIN_FEE;
@@ -38,6 +38,8 @@ abstract contract Coins {
 
     /// @dev Bytes of the packed call that is being carried out; zero: there is none.
     uint256 internal transient _packedBytes;
+    /// @dev Gas that unpacking it took.
+    uint256 internal transient _unpackingGas;
 
     constructor(uint256 minFee, uint256 maxFee, IDisputeGas.GasParameters memory gas) {
         if (gas.open < TRANSACTION_GAS) revert IDisputeGame.ParametersOutOfBounds("open");
@@ -99,14 +101,6 @@ abstract contract Coins {
         }
     }
 
-    /// @dev What came with the call, as the payment of an answer.
-    function _takePayment() internal view returns (uint64) {
-        uint256 needed = _demandPayment();
-        if (msg.value < needed) revert IDisputeGame.BondTooSmall(msg.value, needed);
-        if (msg.value > type(uint64).max) revert IDisputeGame.BondTooLarge(msg.value);
-        return uint64(msg.value);
-    }
-
     /// @dev Pays whoever calls, credits everybody else: nobody's refusal holds a game up. The caller has written all.
     function _award(address winner, uint256 amount) internal {
         if (amount == 0) return;
@@ -118,7 +112,7 @@ abstract contract Coins {
     }
 
     /// @dev Bytes of the call as it was sent.
-    function _sentBytes() private view returns (uint256 size) {
+    function _sentBytes() internal view returns (uint256 size) {
         size = _packedBytes;
         if (size == 0) size = msg.data.length;
     }

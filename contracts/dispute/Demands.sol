@@ -3,9 +3,9 @@ pragma solidity 0.8.37;
 
 import {DisputeAnnex} from "./DisputeAnnex.sol";
 import {Entrance} from "./Entrance.sol";
-import {Places} from "./Places.sol";
 import {Requests} from "./Requests.sol";
 import {Results} from "./Results.sol";
+import {IDefences} from "../interfaces/IDefences.sol";
 import {IDemands} from "../interfaces/IDemands.sol";
 import {IJobMarket} from "../interfaces/IJobMarket.sol";
 import {IStateMachine} from "../interfaces/IStateMachine.sol";
@@ -51,6 +51,15 @@ abstract contract Demands is Requests, Results {
         uint32 index
     ) external payable inAnnex returns (DemandId id) {}
 
+    /// @inheritdoc IDefences
+    function demandChunks(
+        Demand calldata shown,
+        IJobMarket.JobSpec calldata spec,
+        uint64 position,
+        uint32 first,
+        uint32 count
+    ) external payable inAnnex {}
+
     /// @inheritdoc IDemands
     function answer(Demand calldata asked, IJobMarket.JobSpec calldata spec, Answer calldata shown) external inAnnex {}
 
@@ -76,8 +85,8 @@ abstract contract Demands is Requests, Results {
     /// @inheritdoc IDemands
     function demandStatus(DemandId id) external view returns (DemandStatus memory) {
         Stored memory stored = _requests[id];
-        uint64 payment = stored.payment > HELD ? stored.payment : 0;
-        return DemandStatus(_stateOf(stored), stored.demander, stored.until, payment);
+        uint64 payment = stored.payment == HELD ? _holds[id].kept : stored.payment;
+        return DemandStatus(_stateOf(stored), _demanderOf(stored), stored.until, payment);
     }
 
     /// @inheritdoc IDemands
@@ -86,8 +95,10 @@ abstract contract Demands is Requests, Results {
         uint64 batch,
         uint8 slot,
         uint8 turn
-    ) external view returns (uint32[4] memory until) {
-        Places places = _places[_keyOf(jobId, batch, slot, turn)];
-        for (uint256 i = 0; i < until.length; i++) until[i] = places.timeOf(i);
+    ) external view returns (uint32[4] memory until) {}
+
+    /// @inheritdoc IDefences
+    function busyUntil(address owner) external view returns (uint256) {
+        return _busyUntil(owner);
     }
 }

@@ -2,9 +2,11 @@
 pragma solidity 0.8.37;
 
 import {AnswerCheck} from "./AnswerCheck.sol";
+import {AnswerCosts} from "./AnswerCosts.sol";
 import {Entrance} from "./Entrance.sol";
 import {Openings} from "./Openings.sol";
 import {Requests} from "./Requests.sol";
+import {IDefences} from "../interfaces/IDefences.sol";
 import {IDemands} from "../interfaces/IDemands.sol";
 import {IDisputeGame} from "../interfaces/IDisputeGame.sol";
 import {IDisputeGas} from "../interfaces/IDisputeGas.sol";
@@ -19,7 +21,7 @@ import {DemandId, JobId} from "../types/Types.sol";
 /// @title Chunks of outputs, inputs and code, shown to whoever pays for it
 /// @dev One contract cannot hold the whole game. The game makes this one with its own numbers, and has data requests
 /// carried out by its code, on the game's storage. Called at its own address it judges no job.
-contract DisputeAnnex is Requests {
+contract DisputeAnnex is Requests, AnswerCosts {
     address private immutable CHECK;
 
     constructor(
@@ -46,7 +48,7 @@ contract DisputeAnnex is Requests {
         // Refuses what is no revealed result of this job, batch and turn.
         _contest(spec, batch, slot, turn);
         JobId jobId = Ids.jobOf(spec, address(MARKET));
-        return _ask(IDemands.Demand(jobId, batch, slot, turn, kind, position, index), spec, DemandId.wrap(0), 0);
+        return _ask(IDemands.Demand(jobId, batch, slot, turn, kind, position, index), spec, DemandId.wrap(0));
     }
 
     /// @notice See `IDemands.demandAfter`.
@@ -57,7 +59,7 @@ contract DisputeAnnex is Requests {
         uint64 position,
         uint32 index
     ) external payable returns (DemandId id) {
-        (DemandId previous, uint256 freed) = _follow(shown, spec);
+        (DemandId previous, uint32 late) = _follow(shown, spec);
         IDemands.Demand memory next = IDemands.Demand(
             shown.jobId,
             shown.batch,
@@ -67,25 +69,57 @@ contract DisputeAnnex is Requests {
             position,
             index
         );
-        id = _ask(next, spec, previous, freed);
+        id = _ask(next, spec, previous);
         _succeed(DemandId.unwrap(id), DemandId.unwrap(previous));
+        if (late != 0) _holds[id].late = late;
+    }
+
+    /// @notice See `IDefences.demandChunks`.
+    function demandChunks(
+        IDemands.Demand calldata shown,
+        IJobMarket.JobSpec calldata spec,
+        uint64 position,
+        uint32 first,
+        uint32 count
+    ) external payable {
+        if (count == 0 || uint256(first) + count > type(uint32).max) revert IDefences.ChunksOutOfRange(first, count);
+        (DemandId from, bool held) = _goOnFrom(shown, spec);
+        IDemands.Demand memory asked = shown;
+        (asked.kind, asked.position) = (IDemands.DemandKind.Output, position);
+        _requireInRange(asked, spec);
+        // One replay brings all chunks of an output.
+        uint32 left = _answerTime(shown.jobId, shown.batch, shown.slot, uint256(_replay(spec)) + count);
+        Stored memory each = Stored(_bundleOf(shown, msg.sender), uint32(block.timestamp) + left, _takePayment(count));
+        uint64 made = 0;
+        for (asked.index = first; asked.index < first + count; asked.index++) {
+            DemandId id = _idOf(asked);
+            if (_requests[id].until != 0) continue;
+            _store(id, asked, each, DemandId.wrap(0));
+            made++;
+        }
+        Bundle memory bundle = _bundles[each.demander];
+        if (bundle.open == 0) _succeed(bytes20(each.demander), DemandId.unwrap(from));
+        bool takesContest = !held && !bundle.isContest && made != 0;
+        _bundles[each.demander] = Bundle(msg.sender, bundle.open + made, bundle.isContest || takesContest);
+        if (!held && !takesContest) _uncontest(spec, shown.batch, shown.slot, shown.turn);
+        _award(msg.sender, msg.value - uint256(made) * each.payment);
     }
 
     function _ask(
         IDemands.Demand memory asked,
         IJobMarket.JobSpec calldata spec,
-        DemandId previous,
-        uint256 freed
+        DemandId previous
     ) private returns (DemandId id) {
         _requireInRange(asked, spec);
         id = _idOf(asked);
         if (_requests[id].until != 0) revert IDemands.DemandMade(id);
-        uint64 payment = _takePayment();
-        uint32 until = uint32(block.timestamp) + _answerTime(spec, 1);
-        _requests[id] = Stored(msg.sender, until, payment);
-        bytes32 key = _keyOf(asked.jobId, asked.batch, asked.slot, asked.turn);
-        _places[key] = _places[key].take(msg.sender == spec.requester, freed, until);
-        _enlist(key, DemandId.unwrap(id), false);
+        _enlist(_keyOf(asked.jobId, asked.batch, asked.slot, asked.turn), DemandId.unwrap(id), false);
+        uint32 left = _answerTime(asked.jobId, asked.batch, asked.slot, _replay(spec));
+        _store(id, asked, Stored(msg.sender, uint32(block.timestamp) + left, _takePayment(1)), previous);
+    }
+
+    function _store(DemandId id, IDemands.Demand memory asked, Stored memory stored, DemandId previous) private {
+        _requests[id] = stored;
         emit IDemands.ChunkDemanded(
             id,
             asked.jobId,
@@ -96,8 +130,8 @@ contract DisputeAnnex is Requests {
             asked.kind,
             asked.position,
             asked.index,
-            payment,
-            until,
+            stored.payment,
+            stored.until,
             previous
         );
     }
@@ -110,6 +144,7 @@ contract DisputeAnnex is Requests {
         IJobMarket.JobSpec calldata spec,
         IDemands.Answer calldata shown
     ) external {
+        uint256 begun = gasleft();
         (DemandId id, Stored memory stored) = _load(asked, IDemands.DemandState.Open);
         _requireSpec(spec, asked.jobId);
         if (block.timestamp > stored.until) revert IDemands.DemandExpired(id, stored.until);
@@ -119,15 +154,30 @@ contract DisputeAnnex is Requests {
         // A stranger that copied the answer of somebody else gains nothing.
         address payee =
             _mayMove(current.allotmentId, msg.sender) ? msg.sender : REGISTRY.allotmentOwner(current.allotmentId);
-        uint32 until = uint32(block.timestamp) + _answerTime(spec, 1);
-        uint256 windowEnd = MARKET.windowEnd(spec, asked.batch);
-        bool held = windowEnd != 0 && until >= windowEnd;
-        _requests[id] = Stored(stored.demander, until, held ? HELD : SHOWN);
-        bytes32 key = _keyOf(asked.jobId, asked.batch, asked.slot, asked.turn);
-        _places[key] = _places[key].move(stored.demander == spec.requester, stored.until, until);
-        emit IDemands.ChunkShown(id, payee, stored.payment, shown, until, held);
-        if (!held) _uncontest(spec, asked.batch, asked.slot, asked.turn);
-        _award(payee, stored.payment);
+        bool isLast;
+        Stored memory answered = Stored(stored.demander, uint32(block.timestamp), SHOWN);
+        Bundle storage bundle = _bundles[stored.demander];
+        if (bundle.demander != address(0)) {
+            answered.demander = bundle.demander;
+            isLast = --bundle.open == 0 && bundle.isContest;
+            if (isLast) bundle.isContest = false;
+        } else {
+            answered.until += _followTime(spec);
+            uint256 windowEnd = MARKET.windowEnd(spec, asked.batch);
+            isLast = windowEnd == 0 || answered.until < windowEnd;
+            if (!isLast) answered.payment = HELD;
+        }
+        _requests[id] = answered;
+        if (isLast) _uncontest(spec, asked.batch, asked.slot, asked.turn);
+        // All is put by for the demander before the gas is measured, which that takes too.
+        bool held = answered.payment == HELD;
+        if (held) _holds[id].kept = stored.payment;
+        else _credits[answered.demander] += stored.payment;
+        uint64 cost = _costOfAnswer(begun, shown, stored.payment);
+        if (held) _holds[id].kept -= cost;
+        else _credits[answered.demander] -= cost;
+        emit IDemands.ChunkShown(id, payee, cost, shown, answered.until, held);
+        _award(payee, cost);
     }
 
     /// @notice See `IDemands.timeoutDemand`.
@@ -136,8 +186,8 @@ contract DisputeAnnex is Requests {
         _requireSpec(spec, asked.jobId);
         if (block.timestamp <= stored.until) revert IDemands.DemandRuns(id, stored.until);
         // Refuses what was refuted otherwise: that is for `collectDemand`.
-        _refuteWithheld(spec, asked.batch, asked.slot, asked.turn, stored.demander);
-        _lead(_keyOf(asked.jobId, asked.batch, asked.slot, asked.turn), DemandId.unwrap(id));
+        _refuteWithheld(spec, asked.batch, asked.slot, asked.turn, _demanderOf(stored));
+        _lead(_keyOf(asked.jobId, asked.batch, asked.slot, asked.turn), _endContest(id, stored));
         _end(id, stored, IDemands.DemandEnding.Unanswered);
     }
 
@@ -146,8 +196,9 @@ contract DisputeAnnex is Requests {
         (DemandId id, Stored memory stored) = _load(asked, IDemands.DemandState.Open);
         if (_isDisabled() || _stands(asked.jobId, asked.batch, asked.slot, asked.turn))
             revert IDemands.DemandNotRefuted(id);
+        bytes32 contest = _endContest(id, stored);
         _end(id, stored, IDemands.DemandEnding.RefutedElsewhere);
-        _shareReward(asked.jobId, asked.batch, asked.slot, asked.turn, DemandId.unwrap(id), stored.demander);
+        if (contest != 0) _shareReward(asked.jobId, asked.batch, asked.slot, asked.turn, contest, _demanderOf(stored));
     }
 
     /// @notice See `IDemands.cancelDemand`.
@@ -159,21 +210,46 @@ contract DisputeAnnex is Requests {
 
     /// @notice See `IDemands.closeDemand`.
     function closeDemand(IDemands.Demand calldata asked, IJobMarket.JobSpec calldata spec) external {
+        uint256 begun = gasleft();
         (DemandId id, Stored memory stored) = _load(asked, IDemands.DemandState.Held);
         _requireSpec(spec, asked.jobId);
         if (msg.sender != stored.demander && block.timestamp <= stored.until)
             revert IDemands.DemandRuns(id, stored.until);
-        stored.payment = 0;
-        _end(id, stored, IDemands.DemandEnding.Closed);
-        if (_stands(asked.jobId, asked.batch, asked.slot, asked.turn)) {
-            _uncontest(spec, asked.batch, asked.slot, asked.turn);
+        uint64 kept = _holds[id].kept;
+        delete _holds[id];
+        _requests[id] = Stored(address(0), stored.until, 0);
+        (IMarketTypes.Assignment memory current, ) = _assignment(asked.jobId, asked.batch, asked.slot);
+        bool stands = _stands(current, asked.turn);
+        if (stands) {
+            Bundle storage bundle = _bundles[_bundleOf(asked, stored.demander)];
+            // Finality goes on waiting for the chunks that were asked for beside it.
+            if (bundle.open != 0 && !bundle.isContest) bundle.isContest = true;
+            else _uncontest(spec, asked.batch, asked.slot, asked.turn);
         }
+        uint64 cost = 0;
+        if (msg.sender != stored.demander) {
+            _credits[stored.demander] += kept;
+            if (stands && _mayMove(current.allotmentId, msg.sender)) cost = _costOfClosing(begun, kept);
+            _credits[stored.demander] -= cost;
+        }
+        emit IDemands.DemandEnded(id, stored.demander, IDemands.DemandEnding.Closed, kept - cost);
+        _award(msg.sender, msg.sender == stored.demander ? kept : cost);
+    }
+
+    /// @dev The contest of an open demand whose result is refuted. The chunks of a bundle are one: zero for all but the
+    /// first of them that ends.
+    function _endContest(DemandId id, Stored memory stored) private returns (bytes32 contest) {
+        Bundle storage bundle = _bundles[stored.demander];
+        if (bundle.demander == address(0)) return DemandId.unwrap(id);
+        if (bundle.open != 0) contest = bytes20(stored.demander);
+        bundle.open = 0;
     }
 
     function _end(DemandId id, Stored memory stored, IDemands.DemandEnding ending) private {
+        address demander = _demanderOf(stored);
         _requests[id] = Stored(address(0), stored.until, 0);
-        emit IDemands.DemandEnded(id, stored.demander, ending, stored.payment);
-        _award(stored.demander, stored.payment);
+        emit IDemands.DemandEnded(id, demander, ending, stored.payment);
+        _award(demander, stored.payment);
     }
 
     // ------------------------------------------------------------------ internal

@@ -11,17 +11,11 @@ import {IStateMachine} from "../interfaces/IStateMachine.sol";
 import {IWorkerRegistry} from "../interfaces/IWorkerRegistry.sol";
 import {Ids} from "../libraries/Ids.sol";
 import {LowLevel} from "../libraries/LowLevel.sol";
-import {Windows} from "../libraries/Windows.sol";
 import {AllotmentId, JobId} from "../types/Types.sol";
-import {Math} from "@openzeppelin/contracts/utils/math/Math.sol";
 
 /// @title The results that a resolver judges: whose they are, and whether they still stand
 abstract contract Entrance is Coins {
     uint256 private constant LONGEST_FLOOR = 30 days;
-
-    /// @dev Replays that a clock has room for. Machines are so much faster than the one that times are made for that
-    /// they get through ten times as many.
-    uint256 private constant MOST_IN_TURN = 1_000;
 
     IJobMarket internal immutable MARKET;
     IStateMachine internal immutable MACHINE;
@@ -131,11 +125,5 @@ abstract contract Entrance is Coins {
     function _requireSpec(IJobMarket.JobSpec calldata spec, JobId jobId) internal view {
         JobId given = Ids.jobOf(spec, address(MARKET));
         if (!(given == jobId)) revert IDisputeGame.SpecUnknown(given, jobId);
-    }
-
-    /// @dev Seconds for a first answer: inclusion, and running a task once more for each challenge or data request that
-    /// is open against the same result. The step limit is below 2^40: it fits.
-    function _answerTime(IJobMarket.JobSpec calldata spec, uint256 open) internal view returns (uint32) {
-        return ANSWER_FLOOR + uint32((spec.limits.steps / Windows.SLOWEST_STEPS) * Math.min(open, MOST_IN_TURN));
     }
 }

@@ -102,8 +102,6 @@ contract MeasuredDisputeGame is Demands {
             ResultRoot.wrap(root),
             current.steps
         );
-        // As many replays as there were games about this result when the challenge came: they can be played in turn.
-        uint32 left = GAME_FLOOR + play.clock.defenderLeft() - ANSWER_FLOOR;
         bool divided = opening.midpoints.length != 0;
         play.clock = play.clock.moved(play.id, divided ? Clocks.PICKING : Clocks.DIVIDING);
         if (game.position >= Openings.tasks(spec, game.batch)) {
@@ -112,7 +110,7 @@ contract MeasuredDisputeGame is Demands {
             _endForDefender(play, game, spec, msg.sender, Ending.Empty);
             return;
         }
-        play.clock = play.clock.withTime(left);
+        play.clock = play.clock.withTime(GAME_FLOOR + _enqueue(current.allotmentId, LATER_REPLAYS * _replay(spec)));
         bytes32 first = Openings.checkTrace(MACHINE, spec, opening);
         emit PositionOpened(play.id, mover, msg.sender, opening.leaf, opening.path, first, opening.end, 0);
         bytes32 midpoints = divided ? Bisection.post(play.id, 0, opening.midpoints, opening.end) : bytes32(0);
@@ -261,7 +259,7 @@ contract MeasuredDisputeGame is Demands {
         uint72 bond = _takeBond(_challengerBond());
         uint256 contests = MARKET.contests(game.jobId, game.batch, game.slot);
         _enlist(_keyOf(game.jobId, game.batch, game.slot, game.turn), GameId.unwrap(id), contests == 1);
-        uint32 left = _answerTime(spec, contests);
+        uint32 left = _answerTime(game.jobId, game.batch, game.slot, _replay(spec));
         _clocks[id] = ClockWord.unwrap(Clocks.challenged(left, bond));
         emit PositionChallenged(
             id,

@@ -10,7 +10,9 @@ abstract contract Packing is IDisputeGas, Coins {
     /// @inheritdoc IDisputeGas
     function packed() external payable {
         _packedBytes = msg.data.length;
-        bool success;
+        uint256 begun = gasleft();
+        uint256 start;
+        uint256 size;
         assembly ("memory-safe") {
             let free := mload(0x40)
             mstore(free, shr(224, calldataload(4)))
@@ -37,13 +39,19 @@ abstract contract Packing is IDisputeGas, Coins {
                     }
                     continue
                 }
-                let size := shl(5, sub(n, 127))
+                size := shl(5, sub(n, 127))
                 calldatacopy(to, from, size)
                 from := add(from, size)
                 to := add(to, size)
             }
-            let start := add(free, 28)
-            success := delegatecall(gas(), address(), start, sub(to, start), 0, 0)
+            start := add(free, 28)
+            size := sub(to, start)
+            mstore(0x40, to)
+        }
+        _unpackingGas = begun - gasleft();
+        bool success;
+        assembly ("memory-safe") {
+            success := delegatecall(gas(), address(), start, size, 0, 0)
         }
         _packedBytes = 0;
         assembly ("memory-safe") {

@@ -9,15 +9,16 @@ import {DemandId, GameId, JobId} from "../types/Types.sol";
 
 /// @title What the holder of a result has to show to whoever asks and pays
 /// @notice Until a result is final anyone may demand one chunk of what it speaks of: of a task's output, of its input,
-/// or of the program's code. The answer is paid for in advance; no answer refutes the result.
+/// or of the program's code. Any number can be open. An answer is paid its gas out of what was put down for it, and
+/// the rest goes back; no answer refutes the result.
 /// See docs/design/disputes.md, section 8.
 ///
 /// Legal transitions of a demand (every other pair reverts):
 ///
 /// | from | to | by |
 /// |---|---|---|
-/// | None | Open | `demand`, `demandAfter` |
-/// | Open | Shown | `answer`, while the window leaves time to follow it up |
+/// | None | Open | `demand`, `demandAfter`, `IDefences.demandChunks` |
+/// | Open | Shown | `answer`, while the window leaves time to follow it up, or to one of `demandChunks` |
 /// | Open | Held | `answer`, later |
 /// | Open | Over | `timeoutDemand`, `collectDemand`, `cancelDemand` |
 /// | Shown | Over | `demandAfter`, `challengeAfter` |
@@ -41,7 +42,7 @@ interface IDemands {
         None,
         /// Not answered; finality waits for it.
         Open,
-        /// Answered. Its place is its demander's until its time is over.
+        /// Answered. Its demander may follow it up until its time is over.
         Shown,
         /// Answered, and the window is too far gone to follow it up as usual: finality waits for its demander until its
         /// time is over.
@@ -84,7 +85,8 @@ interface IDemands {
     /// @param state Where it stands.
     /// @param demander Who made it, as long as it is not over.
     /// @param until Open: last second for the answer. Shown, Held: last second for following it up.
-    /// @param payment Wei for the answer, as long as it is open.
+    /// @param payment Wei for the answer, as long as it is open; what the answer left of them, as long as it is
+    /// held.
     struct DemandStatus {
         DemandState state;
         address demander;
@@ -113,7 +115,7 @@ interface IDemands {
 
     // ------------------------------------------------------------------ events
 
-    /// @notice A chunk was demanded. The answer is due by `answerBy`; `payment` wei are paid for it.
+    /// @notice A chunk was demanded. The answer is due by `answerBy`; `payment` wei are paid for it at most.
     /// @param previous The demand that this one follows up; zero: none.
     event ChunkDemanded(
         DemandId indexed id,
@@ -149,6 +151,7 @@ interface IDemands {
 
     error DemandMade(DemandId id);
     error DemandStateWrong(DemandId id, DemandState state);
+    /// @dev Of older resolvers alone.
     error DemandsFull(uint256 places);
     error DemandOutOfRange(uint64 position, uint256 count);
     error DemandExpired(DemandId id, uint256 endedAt);
@@ -161,8 +164,8 @@ interface IDemands {
 
     // ------------------------------------------------------------------ functions
 
-    /// @notice Demands a chunk. The sender pays for the answer: what is sent, at least `demandPayment()`. At most four
-    /// demands are open or wait for their follow-up at a time, one of them the requester's.
+    /// @notice Demands a chunk. The sender puts down what is sent, at least `demandPayment()`, and is
+    /// credited what the answer leaves of it.
     function demand(
         IJobMarket.JobSpec calldata spec,
         uint64 batch,
@@ -192,8 +195,8 @@ interface IDemands {
         address challenger
     ) external payable returns (GameId id);
 
-    /// @notice Shows a chunk; anyone may. The payment is the sender's if it may move for the defender, otherwise the
-    /// owner's: whoever copies an answer gains nothing.
+    /// @notice Shows a chunk; anyone may. Its gas is paid to the sender if it may move for the defender, otherwise to
+    /// the owner: whoever copies an answer gains nothing.
     function answer(Demand calldata asked, IJobMarket.JobSpec calldata spec, Answer calldata shown) external;
 
     /// @notice Refutes a result whose holder left a demand unanswered; anyone may. The demander has the reward, and
@@ -206,7 +209,8 @@ interface IDemands {
     /// @notice Ends a demand of a void resolver: the demander has back what it paid; anyone may call.
     function cancelDemand(Demand calldata asked) external;
 
-    /// @notice Ends the wait for a follow-up: its demander may at any time, anyone when its time is over.
+    /// @notice Ends the wait for a follow-up: its demander may at any time, anyone when its time is over. Who may
+    /// move for the defender is paid its gas; the demander has the rest of what it put down.
     function closeDemand(Demand calldata asked, IJobMarket.JobSpec calldata spec) external;
 
     // ------------------------------------------------------------------ views
@@ -215,7 +219,8 @@ interface IDemands {
 
     function demandStatus(DemandId id) external view returns (DemandStatus memory);
 
-    /// @notice Until when the four places of an assignment are taken, unix seconds; the first is the requester's alone.
+    /// @notice Zeros: nothing keeps anybody from asking. Older resolvers have four places for an assignment, the
+    /// first one the requester's alone, and tell until when they are taken, in unix seconds.
     function demandPlaces(
         JobId jobId,
         uint64 batch,
@@ -223,6 +228,6 @@ interface IDemands {
         uint8 turn
     ) external view returns (uint32[4] memory until);
 
-    /// @notice What an answer costs at this block's base fee, in wei.
+    /// @notice What is put down for an answer at this block's base fee, in wei.
     function demandPayment() external view returns (uint256);
 }

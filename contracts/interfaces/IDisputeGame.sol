@@ -12,7 +12,7 @@ import {GameId, JobId} from "../types/Types.sol";
 /// @title The judge of provable results: a resolver of the market
 /// @notice A challenger says that one position of a result is wrong. The defender opens that position down to the
 /// machine's first and last state; the two then narrow down where their traces of 2^40 steps part, and one step
-/// decides. Games are played in parallel; about one result each further one gives its defender more time. See
+/// decides. Games are played in parallel; each further one against the same owner gives it more time. See
 /// docs/design/disputes.md.
 ///
 /// Legal transitions of a game (every other pair reverts):

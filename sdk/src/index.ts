@@ -130,6 +130,7 @@ export { isDone, type Progress, progressOf, type Stage, stageOf } from "./reques
 export { type JobReceipt, type ReceiptBatch, receiptOf } from "./requester/receipt.ts";
 export type { Recheck, RecheckOptions, RecheckProgress } from "./requester/recheck.ts";
 export type { Replay } from "./requester/replay.ts";
+export type { RequestedOutputs, RequestOutputsOptions, Unshown } from "./requester/request-outputs.ts";
 export { type MarketSolvency, type Solvency, solvency } from "./requester/solvency.ts";
 export { taskCost } from "./requester/task-cost.ts";
 export type { Verification, VerifiedResult, VerifyOptions, VerifyProgress } from "./requester/verify.ts";

@@ -7,9 +7,9 @@ import * as sdk from "../src/index.ts";
 
 const KIB = 1024;
 /** Everything but ethers, which most web apps have anyway. */
-const LIMIT = 226 * KIB;
+const LIMIT = 228 * KIB;
 /** With all of ethers that is used. Whoever plays games needs the machine: that is 40 KiB. */
-const LIMIT_WITH_ETHERS = 321 * KIB;
+const LIMIT_WITH_ETHERS = 323 * KIB;
 
 /** What a page loads with the entry: its file and those that it imports at once, not what it imports when it is needed. */
 async function bundle(external: string[]): Promise<{ text: string; bytes: number; metafile: Metafile }> {
@@ -160,6 +160,7 @@ const EXPORTS: readonly string[] = [
   "deliver",
   "demandAfter",
   "demandChunk",
+  "demandChunks",
   "demandId",
   "deposit",
   "describeError",
@@ -217,6 +218,7 @@ const EXPORTS: readonly string[] = [
   "getJob",
   "getJobSpec",
   "getJobState",
+  "getLongestQueue",
   "getLotteryStake",
   "getMarketCap",
   "getMarketEvents",

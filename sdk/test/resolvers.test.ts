@@ -256,7 +256,7 @@ describe("resolvers: a second version of the machine beside the first", function
     const asked = await demandChunk(stranger, { ...at(old, 0n), kind: "output" });
     expect(await getContests(stranger, { jobId: old.jobId, batch: 0n, slot: 0 })).to.equal(2n);
     const places = await getDemandPlaces(stranger, { jobId: old.jobId, batch: 0n, slot: 0, turn: 0 });
-    expect(places.filter((until) => until > 0)).to.have.length(1);
+    expect(places, "nothing keeps others from asking").to.deep.equal([0, 0, 0, 0]);
     expect(await getGameClock(stranger, { id: underSecond.id, resolver: second })).to.include({ state: "challenged" });
     expect(await getGameClock(stranger, { id: underSecond.id })).to.include({ state: "none" });
     const { challengerBond, defenderBond } = await getGameClock(stranger, { id: lost.id });
@@ -264,7 +264,7 @@ describe("resolvers: a second version of the machine beside the first", function
     const held = await gameSolvency(stranger);
     expect(held).to.deep.include({ resolver: first, bonds: 2n * challengerBond, credits: 0n, delta: 0n });
     expect(held.payments > 0n && held.balance === held.bonds + held.payments).to.equal(true);
-    await bench.pass(answerFloor + 2);
+    await bench.pass(answerFloor + 60);
     await timeoutGame(stranger, { game: gameOf(next, 0n), spec: next.spec, resolver: second });
     expect(await allotted(open, second)).to.deep.equal({ units: toUnits(STAKE / 4n - BOND), reserved: 0n });
     expect(await allotted(open, first)).to.deep.equal({ units: toUnits(STAKE / 4n), reserved: toUnits(BOND) });

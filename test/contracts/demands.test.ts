@@ -90,8 +90,6 @@ describe("demands", function () {
     const [, , worker, watcher] = stage.chain.accounts as [string, string, string, string];
     const number = KINDS.indexOf(kind);
     const { spec, jobId } = revealed;
-    // The places of earlier demands are free again.
-    await stage.travel(3_602);
     const payment = await stage.game.call<bigint>("demandPayment");
     await stage.move(watcher, payment, "demand", spec, 0, 0, 0, number, position, index);
     const asked = [jobId, 0, 0, 0, number, position, index];

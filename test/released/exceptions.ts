@@ -23,6 +23,10 @@ export const EXCEPTIONS: readonly Exception[] = [
   { what: /^@conun\/contracts: turnsAbi /, reason: WORDS },
   { what: /^@conun\/contracts\/artifacts: turnsArtifact /, reason: WORDS },
   {
+    what: /^@conun\/contracts(\/dispute\/Places\.sol:|\/abi\/PlaceRules\.json:|(\/artifacts)?: (placeRules(Abi|Artifact)|PlaceRules(__factory)?) )/,
+    reason: "It packed a word of the game's own storage, which no other contract has; nothing in it could be called.",
+  },
+  {
     what: /^MarketAnnex: has no function settle\(/,
     reason: "The annex runs on the market's storage alone; callers find `settle` at the market, as before.",
   },

@@ -12,15 +12,20 @@ import {
   demandChunk,
   demandId,
   type Game,
+  getAssignment,
   getDemandStatus,
   getDisputeEvents,
   type Hex,
+  type SearchStep,
   type ShownPath,
+  searchWithheld,
   shownPath,
   timeoutDemand,
 } from "@conun/sdk";
 import { resultTree } from "@conun/vm";
 import { expect } from "chai";
+import { randomBytes } from "ethers";
+import { echo } from "../../vm/test/lib/programs.ts";
 import { accuseByHand, affair, begun, stranger } from "../lib/dispute/affair.ts";
 import type { Said, Seat } from "../lib/dispute/hand.ts";
 import { disputeEvents, endOf, expectRefuted, expectWhole } from "../lib/dispute/money.ts";
@@ -41,13 +46,13 @@ const asking = ({ job, batch, slot, turn }: Seat, position: bigint): Demand => {
   return { jobId: job.id, batch, slot, turn, kind: "output", position, index: 0 };
 };
 /** What shows a position of what was said. */
-const shown = ({ leaves, stories }: Said, { position }: Demand): Answer =>
+const shown = ({ leaves, stories }: Said, { position, index }: Demand): Answer =>
   answerOutput(
     resultTree(leaves),
     leaves,
     Number(position),
     stories[Number(position)]?.result.output ?? new Uint8Array(),
-    0,
+    index,
   );
 
 describeDisputes("withheld results", (stage) => {
@@ -172,6 +177,88 @@ describeDisputes("withheld results", (stage) => {
     await expectRefuted(stage(), seat, { owner: worker.address, by, stake: STAKE });
   });
 
+  /** A right result of outputs with several chunks, none and one, which are stored nowhere. */
+  const unstored = async () => {
+    const inputs = [randomBytes(13_000), new Uint8Array(), randomBytes(100)];
+    const options = { limits: { steps: 10_000_000n, memoryBytes: 2 ** 18, outputBytes: 2 ** 20 } };
+    return { inputs, ...(await affair(stage(), STAKE, { work: { program: echo, inputs }, options, publish: false })) };
+  };
+
+  /** The last `count` data requests about a result, once there are `all` of them. */
+  const lastOf = (seat: Seat, all: number, count: number) =>
+    until(`${all} chunks are asked for`, async () => {
+      const found = (await first(seat)).filter((event) => event.name === "ChunkDemanded");
+      return found.length === all && found.slice(-count);
+    });
+
+  it("a requester has all outputs that it lacks, also where their lengths are told after the window", async () => {
+    const { market, requester } = stage();
+    const { worker, seat, said, inputs } = await unstored();
+    const { job } = seat;
+    const answer = (asked: Demand) =>
+      answerDemand(worker.client, { asked, spec: job.spec, answer: shown(said, asked) });
+    const nothing = { results: [], unshown: [{ batch: 0n, reason: "coins" }], spent: 0n };
+    expect(await job.requestOutputs({ maxCoins: 1n })).to.deep.equal(nothing);
+    await travel(market, WINDOW - CLOCKS.answerFloor / 3);
+    const coins = () => requester.client.provider.getBalance(requester.address as Address);
+    const before = await coins();
+    const asking = job.requestOutputs({ maxCoins: con("1") });
+    const firsts = await lastOf(seat, 3, 3);
+    await travel(market, CLOCKS.answerFloor / 2);
+    for (const asked of firsts) await answer(asked);
+    const rest = await lastOf(seat, 6, 3);
+    expect(new Set(rest.map(({ log }) => log.transactionHash)), "at once").to.have.length(1);
+    for (const asked of rest) await answer(asked);
+    const { results, unshown, spent } = await asking;
+    expect(unshown).to.deep.equal([]);
+    expect(results.map(({ output }) => output)).to.deep.equal(inputs);
+    expect(Number(before - (await coins())) / Number(spent), "what it says it took").to.be.within(1, 1.1);
+    expect(await job.requestOutputs({ maxCoins: 0n }), "what was shown is free").to.include({ spent: 0n });
+    await settleExactly(requester, job);
+    await expectWhole(requester.client, worker.address, STAKE);
+  });
+
+  it("a worker that shows a requester only the beginnings of its outputs is refuted", async () => {
+    const { market, requester } = stage();
+    const { worker, seat, said } = await unstored();
+    const { job } = seat;
+    const asking = job.requestOutputs({ maxCoins: con("1") });
+    for (const asked of await lastOf(seat, 3, 3)) {
+      await answerDemand(worker.client, { asked, spec: job.spec, answer: shown(said, asked) });
+    }
+    await lastOf(seat, 6, 3);
+    await travel(market, CLOCKS.answerFloor + 60);
+    expect(await asking).to.deep.include({ results: [], unshown: [{ batch: 0n, reason: "refuted" }] });
+    await expectRefuted(stage(), seat, { owner: worker.address, by: requester.address as Address, stake: STAKE });
+  });
+
+  it("a watcher whose question a friend of the holder asked first goes on after the window all the same", async () => {
+    const { market, requester } = stage();
+    const { worker, seat, said, truth: known } = await withheld(true);
+    const { job, batch, slot, turn } = seat;
+    const { spec } = job;
+    const [friend, watcher] = [await stranger(market), await stranger(market)];
+    const { commitmentOrRoot: root, steps } = await getAssignment(requester.client, { jobId: job.id, batch, slot });
+    const result = { jobId: job.id, batch, slot, turn, spec, root, totalSteps: steps };
+    const leaves = await Promise.all(said.leaves.map(async (_, i) => (await honestly(known, i)).leaf));
+    const truth = async () => new Map(leaves.entries());
+    await travel(market, WINDOW - CLOCKS.answerFloor / 3);
+    const early = asking(seat, 0n);
+    await demandChunk(friend, { ...early, spec });
+    expect(await searchWithheld(watcher, result, { truth })).to.deep.equal({ kind: "asked", position: 0n });
+    await travel(market, CLOCKS.answerFloor / 2);
+    await answerDemand(worker.client, { asked: early, spec, answer: shown(said, early) });
+    await closeDemand(friend, { asked: early, spec });
+    let step: SearchStep;
+    do {
+      const asked = (await first(seat)).at(-1) as Demand;
+      await answerDemand(worker.client, { asked, spec, answer: shown(said, asked) });
+      step = await searchWithheld(watcher, result, { truth });
+    } while (step.kind === "asked");
+    expect(step).to.deep.equal({ kind: "wrong", position: BigInt(LIES_AT) });
+    expect((await first(seat)).at(-1)).to.include({ name: "PositionChallenged", challenger: watcher.address });
+  });
+
   it("a requester that settles ends what nobody ended: a demand and a game that were left alone", async () => {
     const { market } = stage();
     for (const begin of ["demand", "game"] as const) {
@@ -203,7 +290,7 @@ describeDisputes("withheld results", (stage) => {
       await answerDemand(worker.client, { asked, spec, answer: shown(said, asked) });
       demands.push(asked);
     }
-    expect((await worker.client.provider.getBalance(worker.address)) > before, "answers are paid").to.equal(true);
+    expect((await worker.client.provider.getBalance(worker.address)) >= before, "answers are paid").to.equal(true);
     await travel(market, WINDOW);
     for (const asked of demands) {
       await closeDemand(curious, { asked, spec }).catch((error: unknown) =>

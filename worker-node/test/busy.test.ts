@@ -69,7 +69,8 @@ describe("a busy worker", function () {
       return clocks.every(({ state }) => state === "picking") || undefined;
     });
     await pursue(attacker, played);
-    await stage.pass(GAMES.gameFloor + 2 * spec.challengeWindow);
+    const clocks = await Promise.all(left.map(({ id }) => getGameClock(attacker, { id })));
+    await stage.pass(Math.max(...clocks.map(({ challengerLeft }) => challengerLeft)) + 2 * spec.challengeWindow);
     const timeline = await counted(jobId, "BatchSettled", RESULTS);
     expect(timeline.map(({ name }) => name)).to.not.include("AssignmentRefuted");
     const { stake } = await getAccount(stage.requester, { owner: stage.wallet(OWNER).address as Hex });

@@ -8,6 +8,7 @@ import {
   getAccount,
   getAllotmentOf,
   getDisputeEvents,
+  getGameClock,
   getJobState,
   type Hex,
   type JobId,
@@ -134,7 +135,7 @@ describe("withheld results", function () {
     });
     expect(challenged.position).to.equal(BigInt(WRONG));
     expect(answered.size).to.be.within(1, 3);
-    await stage.pass(GAMES.answerFloor + 100);
+    await stage.pass((await getGameClock(liar, { id: challenged.id })).defenderLeft + 1);
     await refuted(jobId);
     await until("it is booked", () => (watcher.status().disputes.challenged.won === "1" ? true : undefined));
   });

@@ -85,10 +85,10 @@ export const events = texts({
       "{who winner} got {coin amount} back: the result in {game id} was already proved wrong elsewhere.",
     "GameOver.cancelled": "{who winner} got {coin amount} back: {game id} was called off.",
     "ChunkDemanded.output":
-      "{who demander} pays {coin payment} to see some of what was computed for piece {nth batch} of {job jobId}.",
+      "{who demander} pays up to {coin payment} to see some of what was computed for piece {nth batch} of {job jobId}.",
     "ChunkDemanded.input":
-      "{who demander} pays {coin payment} to see some of the inputs for piece {nth batch} of {job jobId}.",
-    "ChunkDemanded.code": "{who demander} pays {coin payment} to see some of the program of {job jobId}.",
+      "{who demander} pays up to {coin payment} to see some of the inputs for piece {nth batch} of {job jobId}.",
+    "ChunkDemanded.code": "{who demander} pays up to {coin payment} to see some of the program of {job jobId}.",
     ChunkShown: "{who payee} showed the data that was asked for, and gets {coin payment} for it.",
     "DemandEnded.unanswered":
       "Nobody showed the data that {who demander} had asked for, so the result does not count. {coin amount} went back.",
@@ -226,11 +226,11 @@ export const events = texts({
       "{who winner} 님이 낸 돈({coin amount})을 돌려받았습니다. {game id}의 결과는 이미 다른 곳에서 틀린 것으로 밝혀졌습니다.",
     "GameOver.cancelled": "{who winner} 님이 낸 돈({coin amount})을 돌려받았습니다. {game id}이 취소되었습니다.",
     "ChunkDemanded.output":
-      "{who demander} 님이 사례금({coin payment})을 내고 {job jobId} 작업의 {nth batch}번 일감 결과를 보여 달라고 합니다.",
+      "{who demander} 님이 사례금(최대 {coin payment})을 내고 {job jobId} 작업의 {nth batch}번 일감 결과를 보여 달라고 합니다.",
     "ChunkDemanded.input":
-      "{who demander} 님이 사례금({coin payment})을 내고 {job jobId} 작업의 {nth batch}번 일감 입력을 보여 달라고 합니다.",
+      "{who demander} 님이 사례금(최대 {coin payment})을 내고 {job jobId} 작업의 {nth batch}번 일감 입력을 보여 달라고 합니다.",
     "ChunkDemanded.code":
-      "{who demander} 님이 사례금({coin payment})을 내고 {job jobId} 작업의 프로그램을 보여 달라고 합니다.",
+      "{who demander} 님이 사례금(최대 {coin payment})을 내고 {job jobId} 작업의 프로그램을 보여 달라고 합니다.",
     ChunkShown: "{who payee} 님이 요청받은 데이터를 보여 주고 사례금({coin payment})을 받습니다.",
     "DemandEnded.unanswered":
       "{who demander} 님이 요청한 데이터를 아무도 보여 주지 않아 결과가 무효가 되었습니다. 낸 돈({coin amount})은 돌려받았습니다.",

@@ -25,7 +25,7 @@ export {
 export type { Called, ResolverCall, ResolverRead, ResolverValues } from "./actions/call.ts";
 export * from "./actions/demands.ts";
 export * from "./actions/games.ts";
-export { getMoveGas } from "./actions/gas.ts";
+export { getLongestQueue, getMoveGas } from "./actions/gas.ts";
 export { disputeActions } from "./actions/index.ts";
 export * from "./actions/resolver.ts";
 export { type Answer, answerCode, answerInput, answerOutput, type Demand, demandId } from "./demand/demand.ts";

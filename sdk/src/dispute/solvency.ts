@@ -16,7 +16,7 @@ export interface GameSolvency {
   readonly balance: bigint;
   /** What is left of the bonds of games that are not over. */
   readonly bonds: bigint;
-  /** Payments of data requests that are not answered. */
+  /** Payments of data requests that are not answered, and what is left of those that are held. */
   readonly payments: bigint;
   /** What accounts can withdraw. */
   readonly credits: bigint;
@@ -47,7 +47,7 @@ export async function gameSolvency(client: Client, parameters: ResolverRead = {}
   const credited = await mapAtOnce(READS_AT_ONCE, accounts, (account) => getBondCredit(client, { account, ...at }));
   const running = clocks.filter(({ state }) => state !== "over" && state !== "none");
   const bonds = sum(running.map(({ challengerBond, defenderBond }) => challengerBond + defenderBond));
-  const payments = sum(asked.map(({ state, payment }) => (state === "open" ? payment : 0n)));
+  const payments = sum(asked.map(({ payment }) => payment));
   const credits = sum(credited);
   const address = contractAddress(client, resolverAt(resolver));
   const balance = await answered(client.provider.getBalance(address, block), "Reading the resolver's balance", signal);

@@ -7,7 +7,6 @@ export * from "./filling.ts";
 export { keeperExtension, keeperOf } from "./keeper.ts";
 export { type Drawn, drawLottery, type Lottery, lotteryEnd, OPEN_LOTTERY, ticketsOf } from "./lottery.ts";
 export { BlockPace, type Moment } from "./pace.ts";
-export { MOST_TO_REPLAY } from "./queue.ts";
 export { revealDeadline, SLOWEST_STEPS } from "./revealing.ts";
 export { firstSlots, isAuditSlot, isProvable, PROVABLE_STEPS, quorum } from "./slots.ts";
 export { fromUnits, PRICED_STEPS } from "./units.ts";

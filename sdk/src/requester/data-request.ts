@@ -7,6 +7,7 @@ import { paymentWithRoom } from "../dispute/actions/bonds.ts";
 import { collectDemand, demandChunk, getDemandStatus, timeoutDemand } from "../dispute/actions/demands.ts";
 import { type Demand, demandId } from "../dispute/demand/demand.ts";
 import { checkAnswer, type RevealedRoot, type ShownChunk } from "../dispute/demand/demand-check.ts";
+import { takeBackRest } from "../dispute/demand/rest.ts";
 import { getDisputeEvents } from "../dispute/events.ts";
 import { isContractError } from "../errors/contracts.ts";
 import { failure } from "../errors/failure.ts";
@@ -25,7 +26,7 @@ export interface ChunkOptions extends Pick<WriteOptions, "signal" | "maxFeePerGa
   readonly position?: bigint | undefined;
   /** Number of the chunk of 4096 bytes; zero if left out. */
   readonly index?: number | undefined;
-  /** Has the last word before anything is paid: wei of the chain's own coin for the answer. What it throws ends the call. */
+  /** Has the last word before anything is paid: wei of the chain's own coin for the answer, at most. What it throws ends the call. */
   readonly confirm?: ((payment: bigint) => Promise<void>) | undefined;
   /** Told while an answer is waited for: unix seconds until which it has to come. */
   readonly onWait?: ((until: number) => void) | undefined;
@@ -60,7 +61,8 @@ export async function requestData(
   const asked: Demand = { jobId, batch, slot, turn: held.turn, kind, position, index };
   const write = { resolver, signal, maxFeePerGas };
   const id = demandId(client.chainId, resolver, asked);
-  if ((await getDemandStatus(client, { id, resolver, signal })).state === "none") {
+  const isPaid = (await getDemandStatus(client, { id, resolver, signal })).state === "none";
+  if (isPaid) {
     if (held.status !== "revealed") throw invalid(`Slot ${slot} of batch ${batch} holds no revealed result.`);
     const payment = await paymentWithRoom(client, write);
     await confirm?.(payment);
@@ -74,7 +76,10 @@ export async function requestData(
     const { state, until } = await getDemandStatus(client, { id, resolver, signal });
     if (state !== "open") {
       const found = await endOf(client, asked, { id, spec, ...revealed }, signal);
-      if (found !== undefined) return found;
+      if (found !== undefined) {
+        if (isPaid) await takeBackRest(client, write);
+        return found;
+      }
     }
     if (!told) onWait?.(until);
     if (state === "open" && (await chainTime(client, signal)) > until) {

@@ -1,5 +1,6 @@
 import { trapName } from "@conun/vm";
 import type { JobSpec } from "../protocol/market.ts";
+import type { OutputsBundle } from "../storage/codec/outputs-bundle.ts";
 import { fetchOutputs } from "../storage/read/objects.ts";
 import type { Storages } from "../storage/storages.ts";
 import type { Candidate, TaskResult } from "./outputs.ts";
@@ -17,7 +18,7 @@ export async function fetchResults(
   storages: Storages,
   signal?: AbortSignal,
 ): Promise<TaskResult[]> {
-  const { batch, root, final } = candidate;
+  const { batch, root } = candidate;
   const { storage, providers } = storages;
   const firstTask = Number(batch.firstTask);
   const expected = { resultRoot: root, firstTask, count: batch.count, outputLimit: Number(spec.limits.outputBytes) };
@@ -26,8 +27,13 @@ export async function fetchResults(
     const { deliveredOutputs } = await import("./on-demand.ts");
     return (await deliveredOutputs(candidate, storages, signal)) ?? Promise.reject(error);
   });
+  return taskResults(candidate, results);
+}
+
+/** The results of a batch's tasks, in their order, as callers get them. */
+export function taskResults({ batch, root, final }: Candidate, results: OutputsBundle["results"]): TaskResult[] {
   return results.map(({ kind, code, steps, output }, i) => ({
-    index: firstTask + i,
+    index: Number(batch.firstTask) + i,
     output,
     kind,
     code,

@@ -34,6 +34,7 @@ import { type Progress, progressOf } from "./progress.ts";
 import { type JobReceipt, receiptOf } from "./receipt.ts";
 import type { Recheck, RecheckOptions } from "./recheck.ts";
 import type { Replay } from "./replay.ts";
+import type { RequestedOutputs, RequestOutputsOptions } from "./request-outputs.ts";
 import { closeOnce, refundAll, Settling } from "./settling.ts";
 import { Sponsoring } from "./sponsoring.ts";
 import { unsolvedError } from "./unsolved.ts";
@@ -453,6 +454,22 @@ export class Job {
     signing(this.#client);
     const { requestData } = await import("./on-demand.ts");
     return requestData(this.#client, { jobId: this.id, spec: this.spec }, options);
+  }
+
+  /**
+   * Has all outputs shown on the chain that no storage serves, at the price of their gas, and waits for them. Nothing is paid
+   * for a result until then, and one that is not shown in time is refuted. Ask before its window is over.
+   *
+   * @throws ConunError `SIGNER_MISSING`, `STORAGE_MISSING`, `ARGUMENT_INVALID` where results are judged by votes; the
+   * signal's reason.
+   *
+   * @example
+   * const { results, unshown } = await job.requestOutputs({ maxCoins: 10n ** 16n });
+   */
+  async requestOutputs(options: RequestOutputsOptions): Promise<RequestedOutputs> {
+    signing(this.#client);
+    const { requestOutputs } = await import("./request-outputs.ts");
+    return requestOutputs(this.#client, await this.state(options), this.#requireStorages(), options);
   }
 
   /** @deprecated Use {@link requestData}. */

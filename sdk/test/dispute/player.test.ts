@@ -128,7 +128,7 @@ describe("disputes: a player against the contract", function () {
     await wins(player, walks, "step");
     await wins(player, [beyond], "empty");
     while ((await (silent[1] as Opponent).standing()).clock.state !== "picking") await pause();
-    await stage.pass(CLOCKS.game + 1);
+    await stage.pass(CLOCKS.game + 60);
     await wins(player, silent, "timeout");
     expect(player.open).to.equal(0);
   });
@@ -165,7 +165,7 @@ describe("disputes: a player against the contract", function () {
     }
     while ((await unopened.standing()).clock.state !== "challenged") await pause();
     expect(await unopened.move()).to.equal(false);
-    await stage.pass(CLOCKS.game + 1);
+    await stage.pass(CLOCKS.game + 60);
     await wins(player, [...liars, unopened], "timeout");
   });
 

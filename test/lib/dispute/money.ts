@@ -42,7 +42,7 @@ const named = <E extends { readonly name: string }, N extends E["name"]>(all: re
   all.filter((event): event is Named<E, N> => event.name === name);
 
 /**
- * Wei that the resolver holds at one block, and wei that it owes: bonds of games that run, payments of open demands,
+ * Wei that the resolver holds at one block, and wei that it owes: bonds of games that run, payments of open and held demands,
  * and credits.
  */
 export async function resolverDebts(client: Client): Promise<{ held: bigint; owed: bigint }> {
@@ -61,8 +61,7 @@ export async function resolverDebts(client: Client): Promise<{ held: bigint; owe
     if (state !== "over" && state !== "none") owed += challengerBond + defenderBond;
   }
   for (const { id } of named(events, "ChunkDemanded")) {
-    const { state, payment } = await getDemandStatus(client, { id, block });
-    if (state === "open") owed += payment;
+    owed += (await getDemandStatus(client, { id, block })).payment;
   }
   return { held: await client.provider.getBalance(client.deployment.disputeGame as Address, block), owed };
 }

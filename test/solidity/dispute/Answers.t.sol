@@ -35,25 +35,28 @@ contract AnswersTest is DemandTest {
         _demand(WATCHER, asked);
         assertEq(market.contests(id, 0, 0), 1, "finality waits");
         uint256 before = workers[0].balance;
+        vm.txGasPrice(1 gwei);
         vm.recordLogs();
         _answer(workers[0], asked);
-        _expectShown(asked, vm.getRecordedLogs());
-        assertEq(workers[0].balance - before, disputes.demandPayment(), "paid");
-        assertEq(address(disputes).balance, 0, "nothing stays");
+        uint256 paid = workers[0].balance - before;
+        assertGt(paid, 0, "paid");
+        _expectShown(asked, paid, vm.getRecordedLogs());
         _pass(spec.challengeWindow + 2 * ANSWER);
         if (market.contests(id, 0, 0) != 0) disputes.closeDemand(asked, spec);
+        disputes.withdraw(WATCHER);
+        assertEq(address(disputes).balance, 0, "nothing stays");
         _settle(spec, 0, true);
     }
 
     /// @dev The event has all that was shown.
-    function _expectShown(IDemands.Demand memory asked, Vm.Log[] memory logs) private view {
+    function _expectShown(IDemands.Demand memory asked, uint256 paid, Vm.Log[] memory logs) private view {
         for (uint256 i = 0; i < logs.length; i++) {
             if (logs[i].topics[0] != IDemands.ChunkShown.selector) continue;
             (uint256 payment, IDemands.Answer memory shown, , ) = abi.decode(
                 logs[i].data,
                 (uint256, IDemands.Answer, uint256, bool)
             );
-            assertEq(payment, disputes.demandPayment(), "payment");
+            assertEq(payment, paid, "payment");
             assertEq(keccak256(abi.encode(shown)), keccak256(abi.encode(_answerTo(asked))), "answer");
             return;
         }

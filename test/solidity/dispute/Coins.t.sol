@@ -3,6 +3,7 @@ pragma solidity 0.8.37;
 
 import {DemandTest} from "./DemandTest.sol";
 import {Deploy} from "../helpers/Deploy.sol";
+import {IDefences} from "../../../contracts/interfaces/IDefences.sol";
 import {IDemands} from "../../../contracts/interfaces/IDemands.sol";
 import {IDisputeGame} from "../../../contracts/interfaces/IDisputeGame.sol";
 import {IMarketTypes} from "../../../contracts/interfaces/IMarketTypes.sol";
@@ -71,7 +72,7 @@ contract CoinsTest is DemandTest {
         payee.tries(over);
         payee.tries(abi.encodeCall(disputes.collect, (game)));
         payee.tries(abi.encodeCall(disputes.withdraw, (address(payee))));
-        _pass(ANSWER + 2);
+        _pass(ANSWER + 3);
         payee.send(over, 0);
         assertEq(payee.received(), bond, "once");
         payee.tries(end);
@@ -99,6 +100,24 @@ contract CoinsTest is DemandTest {
         assertEq(payee.received(), bond, "once");
         vm.expectRevert(abi.encodeWithSelector(IDisputeGame.NothingToWithdraw.selector, address(payee)));
         disputes.withdraw(address(payee));
+    }
+
+    /// @dev An account that never takes coins names who does; nobody else can do that for it.
+    function test_withdrawTo_isTheExitOfWhoTakesNoCoins() public {
+        uint256 bond = disputes.challengerBond();
+        payee.send(abi.encodeCall(disputes.challenge, (spec, 0, 0, 0, 1, address(payee))), bond);
+        payee.refuse(true);
+        _pass(ANSWER + 2);
+        disputes.timeout(_game(1, address(payee)), spec, none);
+        address receiver = address(0xCA5E);
+        vm.expectRevert(abi.encodeWithSelector(IDisputeGame.NothingToWithdraw.selector, STRANGER));
+        vm.prank(STRANGER);
+        IDefences(address(disputes)).withdrawTo(receiver);
+        vm.expectRevert(abi.encodeWithSelector(IDisputeGame.TransferRefused.selector, address(0), bond));
+        payee.send(abi.encodeCall(IDefences.withdrawTo, (address(0))), 0);
+        payee.send(abi.encodeCall(IDefences.withdrawTo, (receiver)), 0);
+        assertEq(receiver.balance, bond, "the receiver's");
+        assertEq(disputes.credit(address(payee)), 0, "once");
     }
 
     /// @dev The greatest fee that a resolver may have is one whose bonds and payments fit; nothing overflows there.

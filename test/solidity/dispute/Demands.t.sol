@@ -68,56 +68,6 @@ contract DemandsTest is DemandTest {
         assertEq(disputes.demandPayment(), (twice * clamped) / 2 gwei, "payment");
     }
 
-    /// @dev Four at a time; one of them is the requester's, whatever strangers do.
-    function test_demand_places() public {
-        for (uint32 i = 0; i < 3; i++) _demand(address(uint160(0xB000 + i)), _output(0, i));
-        uint256 payment = disputes.demandPayment();
-        vm.deal(OTHER, payment);
-        vm.expectRevert(abi.encodeWithSelector(IDemands.DemandsFull.selector, 3));
-        vm.prank(OTHER);
-        disputes.demand{value: payment}(spec, 0, 0, 0, IDemands.DemandKind.Output, 0, 9);
-        _demand(REQUESTER, _output(0, 3));
-        vm.deal(REQUESTER, payment);
-        vm.expectRevert(abi.encodeWithSelector(IDemands.DemandsFull.selector, 4));
-        vm.prank(REQUESTER);
-        disputes.demand{value: payment}(spec, 0, 0, 0, IDemands.DemandKind.Output, 0, 9);
-        assertEq(market.contests(id, 0, 0), 4, "contests");
-        uint32[4] memory until = disputes.demandPlaces(id, 0, 0, 0);
-        for (uint256 i = 0; i < 4; i++) assertEq(until[i], block.timestamp + ANSWER + 1, "taken");
-        // An answer's place is its demander's until its time is over.
-        _pass(10);
-        _answer(workers[0], _output(0, 1));
-        vm.expectPartialRevert(IDemands.DemandsFull.selector);
-        vm.prank(OTHER);
-        disputes.demand{value: payment}(spec, 0, 0, 0, IDemands.DemandKind.Output, 0, 9);
-        address demander = address(0xB001);
-        vm.deal(demander, payment);
-        vm.prank(demander);
-        disputes.demandAfter{value: payment}(_output(0, 1), spec, IDemands.DemandKind.Output, 0, 9);
-        _expectDemand(_output(0, 1), IDemands.DemandState.Over);
-        _expectDemand(_output(0, 9), IDemands.DemandState.Open);
-        assertEq(market.contests(id, 0, 0), 4, "contests");
-    }
-
-    function test_demand_placesAreFreeAgain() public {
-        spec.salt = keccak256("long");
-        spec.challengeWindow = 1 days;
-        id = _post(spec);
-        _revealed(workers[1], 0, HONEST, HONEST);
-        for (uint32 i = 0; i < 3; i++) {
-            _demand(OTHER, _output(0, i));
-            _answer(workers[1], _output(0, i));
-            _expectDemand(_output(0, i), IDemands.DemandState.Shown);
-        }
-        assertEq(market.contests(id, 0, 0), 0, "nothing open");
-        uint256 payment = disputes.demandPayment();
-        vm.expectPartialRevert(IDemands.DemandsFull.selector);
-        vm.prank(WATCHER);
-        disputes.demand{value: payment}(spec, 0, 0, 0, IDemands.DemandKind.Output, 0, 9);
-        _pass(ANSWER + 2);
-        _demand(WATCHER, _output(0, 9));
-    }
-
     // ------------------------------------------------------------------ who is paid
 
     /// @dev Whoever may move for the holder is paid itself; for a stranger's answer the owner is.
@@ -125,13 +75,13 @@ contract DemandsTest is DemandTest {
         address hub = address(0x48B);
         vm.prank(workers[0]);
         disputes.setDefender(hub);
-        uint256 payment = disputes.demandPayment();
+        vm.txGasPrice(1 gwei);
         _demand(WATCHER, _output(0, 0));
         _answer(hub, _output(0, 0));
-        assertEq(hub.balance, payment, "the named key's");
+        assertGt(hub.balance, 0, "the named key's");
         _demand(WATCHER, _output(1, 0));
         _answer(STRANGER, _output(1, 0));
-        assertEq(disputes.credit(workers[0]), payment, "the owner's");
+        assertGt(disputes.credit(workers[0]), 0, "the owner's");
         assertEq(disputes.credit(STRANGER), 0, "not the stranger's");
         vm.expectRevert(
             abi.encodeWithSelector(
@@ -198,6 +148,7 @@ contract DemandsTest is DemandTest {
         assertEq(stake - _stake(workers[0]), 20e6, "one bond for all");
         disputes.withdraw(WATCHER);
         disputes.withdraw(REQUESTER);
+        disputes.withdraw(OTHER);
         disputes.withdraw(OTHER2);
         assertEq(address(disputes).balance, 0, "nothing stays");
     }
@@ -237,7 +188,7 @@ contract DemandsTest is DemandTest {
         vm.expectPartialRevert(IMarketTypes.ResolverVoid.selector);
         vm.prank(OTHER);
         disputes.demand{value: payment}(spec, 0, 0, 0, IDemands.DemandKind.Output, 0, 0);
-        _pass(ANSWER + 2);
+        _pass(ANSWER + 3);
         vm.expectPartialRevert(IMarketTypes.ResolverVoid.selector);
         disputes.timeoutDemand(_output(1, 0), spec);
         _settle(spec, 0, true);
@@ -388,11 +339,16 @@ contract DemandsTest is DemandTest {
             }
         }
         vm.stopPrank();
+        if (_slotStatus(id, 0, 0) != IMarketTypes.AssignmentStatus.Refuted) _settle(spec, 0, true);
+        for (uint256 i = 0; i < 4; i++) {
+            if (disputes.demandStatus(disputes.demandIdOf(all[i])).state != IDemands.DemandState.Held) continue;
+            vm.prank(STRANGER);
+            disputes.closeDemand(all[i], spec);
+        }
         uint256 credits = disputes.credit(workers[0]);
         for (uint256 i = 0; i < 4; i++) credits += disputes.credit(demanders[i]);
         assertEq(credits, total, "all of it");
         assertEq(address(disputes).balance, total, "solvent");
-        if (_slotStatus(id, 0, 0) != IMarketTypes.AssignmentStatus.Refuted) _settle(spec, 0, true);
         assertEq(_reserved(workers[0]), 0, "bond is free, or gone");
     }
 }

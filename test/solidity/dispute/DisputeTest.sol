@@ -20,6 +20,8 @@ abstract contract DisputeTest is MarketTest {
     uint256 internal constant HONEST = type(uint256).max;
     uint32 internal constant ANSWER = 1_000;
     uint32 internal constant GAME = 2_000;
+    /// @dev Those of a whole game, a second each.
+    uint32 internal constant REPLAYS = 8;
     address internal constant WATCHER = address(0x3A7C);
 
     IDisputeGame internal disputes;

@@ -26,7 +26,7 @@ contract EndsTest is DisputeTest {
         IDisputeGame.Segment memory segment;
         if (stage != 0) segment = _playTo(stage - 1);
         // Each move takes no time here: the first answer has its own clock, then each side has one for the game.
-        uint256 left = stage == 0 ? ANSWER + 1 : GAME + 1;
+        uint256 left = stage == 0 ? ANSWER + 1 : GAME + REPLAYS;
         bool challengers = stage % 2 == 1;
         _pass(left);
         vm.expectPartialRevert(IDisputeGame.ClockRuns.selector);
@@ -77,7 +77,7 @@ contract EndsTest is DisputeTest {
         disputes.divide(game, segment, midpoints, workers[0], "");
         segment.midpoints = _treeRoot(midpoints, segment.end);
         choice = _choice(segment, midpoints, 0);
-        _pass(12);
+        _pass(18);
         vm.expectPartialRevert(IDisputeGame.ClockRanOut.selector);
         vm.prank(WATCHER);
         disputes.pick(game, segment, choice, "");
@@ -133,7 +133,7 @@ contract EndsTest is DisputeTest {
         vm.prank(workers[0]);
         disputes.divide(game, segment, midpoints, workers[0], "");
         segment.midpoints = _treeRoot(midpoints, segment.end);
-        _pass(GAME + 2);
+        _pass(GAME + REPLAYS + 1);
         disputes.timeout(game, spec, segment);
         assertEq(STRANGER.balance + disputes.credit(STRANGER), disputes.challengerBond(), "payer's");
     }
@@ -196,7 +196,7 @@ contract EndsTest is DisputeTest {
         uint64[] memory batches = new uint64[](1);
         market.settle(spec, batches, true);
         _expectStatus(id, 0, IMarketTypes.BatchStatus.Refunded);
-        _pass(GAME + 2);
+        _pass(GAME + REPLAYS + 1);
         vm.expectPartialRevert(IDisputeGame.GameStateWrong.selector);
         disputes.timeout(game, spec, segment);
         vm.expectRevert(abi.encodeWithSelector(IMarketTypes.ResolverVoid.selector, address(disputes)));

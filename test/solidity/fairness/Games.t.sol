@@ -31,7 +31,7 @@ contract FairGamesTest is DisputeTest {
             uint256 paid = workers[0].balance - before;
             assertTrue(paid >= 120_000 gwei && paid <= 230_000 gwei, "the gas of an opening, and no more");
         }
-        _pass(GAME + uint256(games) + 2);
+        _pass(GAME + REPLAYS * uint256(games) + 1);
         for (uint256 i = 0; i < games; i++) disputes.timeout(played[i], spec, segments[i]);
         assertEq(_stake(workers[0]), STAKE / UNIT, "no stake is lost");
         assertEq(workers[0].balance + disputes.credit(workers[0]), games * bond, "and all bonds are won");
@@ -62,22 +62,6 @@ contract FairGamesTest is DisputeTest {
         vm.prank(workers[0]);
         disputes.concede(_game(0, WATCHER), spec, segment, workers[0], "");
         _expectSlot(id, 0, 0, IMarketTypes.AssignmentStatus.Refuted);
-    }
-
-    /// @dev Each further game about a result gives its defender the time of one more replay, in each of its clocks.
-    function test_games_giveTimeToPlayThemInTurn() public {
-        _revealed(workers[0], 0, 0, HONEST);
-        uint256 now_ = vm.getBlockTimestamp();
-        for (uint256 i = 1; i <= 3; i++) {
-            address name = address(uint160(0xC0FFEE + i));
-            _dispute(name);
-            IDisputeGame.Game memory game = _game(1, name);
-            assertEq(disputes.clock(disputes.gameIdOf(game)).defenderLeft, ANSWER + i, "a second for each replay");
-            _open(game, workers[0]);
-            IDisputeGame.Clock memory clock = disputes.clock(disputes.gameIdOf(game));
-            assertEq(clock.defenderLeft, GAME + i, "likewise");
-            assertEq(vm.getBlockTimestamp(), now_, "at once");
-        }
     }
 
     /// @dev A liar lets a friend refute it at once, so that the watcher that found the lie comes too late: it has the

@@ -1,7 +1,7 @@
 import type { Actions } from "@conun/worker-node/cli";
 import { type Command, InvalidArgumentError, Option } from "commander";
 import type { Context } from "../../globals.ts";
-import { whole } from "../job/options.ts";
+import { amount, whole } from "../job/options.ts";
 
 export function addDisputeCommands(program: Command, act: Actions<Context>): void {
   program
@@ -43,6 +43,17 @@ export function addDisputeCommands(program: Command, act: Actions<Context>): voi
     .description("show that you knew the truth about refuted results of a job, and fetch rewards that are due")
     .argument("<job>", "id of the job")
     .action(act(async () => (await import("./reward.ts")).rewardCommand));
+  dispute
+    .command("outputs")
+    .description("pay for all outputs of a job that no storage serves; who does not show them is refuted")
+    .argument("<job>", "id of the job")
+    .requiredOption("--max-coins <amount>", "the most that it may cost, in the chain's own coin", amount)
+    .option("--out <folder>", "where results are written")
+    .action(act(async () => (await import("./outputs.ts")).outputsCommand));
+  dispute
+    .command("withdraw")
+    .description("take out the coins that games and data requests have left to you")
+    .action(act(async () => (await import("./withdraw.ts")).withdrawCommand));
   dispute
     .command("show")
     .description("say where a game stands")

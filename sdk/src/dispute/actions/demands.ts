@@ -19,8 +19,8 @@ const demanded = (written: Called): DemandChunkReturn => ({
 });
 
 /**
- * Asks for a chunk of what a result speaks of: of a task's output, its input, or the code. The answer is paid for in advance
- * and stands in the event `ChunkShown`; no answer refutes the result.
+ * Asks for a chunk of what a result speaks of: of a task's output, its input, or the code. The answer stands in the event
+ * `ChunkShown`, and what it leaves of the payment is credited; no answer refutes the result.
  *
  * @throws ConunError ContractError `WindowOver`, `AssignmentNotRevealed`, `TurnMismatch`, `DemandMade`, `DemandsFull`,
  * `DemandOutOfRange`, `BondTooSmall`; `SIGNER_MISSING`, `RESOLVER_MISSING`.
@@ -55,8 +55,27 @@ export async function demandAfter(
 }
 
 /**
- * Shows a chunk that was asked for; anyone may. The payment is the client's account's if it may move for the result's owner,
- * else the owner's.
+ * Asks for several chunks of one output at once, going on from an answered data request about the same result; also after the
+ * window, where that one is held. Chunks that were asked for before are left out, and not paid for. Older resolvers do not
+ * offer it: see `getLongestQueue`.
+ *
+ * @throws ConunError ContractError `DemandStateWrong`, `DemandNotYours`, `DemandExpired`, `WindowOver`, `DemandOutOfRange`,
+ * `ChunksOutOfRange`, `BondTooSmall`.
+ *
+ * @example
+ * await demandChunks(client, { shown, spec, position: 2n, first: 1, count: 24 });
+ */
+export async function demandChunks(
+  client: Client,
+  parameters: ResolverCall<"shown" | "spec" | "position" | "first" | "count", "payment">,
+): Promise<Called> {
+  const { count, payment = await paymentWithRoom(client, parameters) } = parameters;
+  return callResolver(client, "demandChunks", parameters, parameters, BigInt(count) * payment);
+}
+
+/**
+ * Shows a chunk that was asked for; anyone may. Its gas is paid to the client's account if that may move for the result's
+ * owner, else to the owner.
  *
  * @throws ConunError ContractError `DemandStateWrong`, `DemandExpired`, `ResultMismatch`, `StepsMismatch`, `TaskUnknown`,
  * `RegionUnknown`, `ChunkSizeWrong`.
@@ -123,7 +142,7 @@ export type GetDemandStatusReturn = {
   readonly demander: Address;
   /** Unix seconds. Open: last one for the answer; answered: last one for following it up. */
   readonly until: number;
-  /** Wei for the answer, as long as it is open. */
+  /** Wei for the answer, as long as it is open; what the answer left of them, as long as it is held. */
   readonly payment: bigint;
 };
 

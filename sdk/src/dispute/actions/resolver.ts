@@ -31,8 +31,15 @@ export function getBondCredit(
  */
 export function withdrawBonds(
   client: Client,
-  parameters: WriteOptions & Pick<ResolverRead, "resolver"> & { readonly account?: Address | undefined },
+  parameters: WriteOptions &
+    Pick<ResolverRead, "resolver"> & {
+      readonly account?: Address | undefined;
+      /** Who gets what the client's own account was credited, if that takes no coins; older resolvers do not offer it. */
+      readonly receiver?: Address | undefined;
+    },
 ): Promise<Called> {
+  const { receiver } = parameters;
+  if (receiver !== undefined) return callResolver(client, "withdrawTo", { receiver }, parameters);
   return callResolver(client, "withdraw", { account: parameters.account ?? signing(client).address }, parameters);
 }
 

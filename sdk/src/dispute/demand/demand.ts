@@ -7,7 +7,7 @@ import {
   regionChunk,
   toHex,
 } from "@conun/vm";
-import { AbiCoder, id, keccak256 } from "ethers";
+import { AbiCoder, id, keccak256, randomBytes, toNumber } from "ethers";
 import {
   type AssignmentRef,
   DEMAND_KINDS,
@@ -49,6 +49,9 @@ export function demandId(chainId: number | bigint, resolver: Address, demand: De
   const values = [DEMAND_TAG, chainId, resolver, jobId, batch, slot, turn, DEMAND_KINDS.indexOf(kind), position, index];
   return keccak256(AbiCoder.defaultAbiCoder().encode(types, values)) as Hex;
 }
+
+/** A chunk beyond any output that nobody can have foreseen: its answer shows leaf, path and length all the same. */
+export const spareIndex = (): number => 2 ** 30 + (toNumber(randomBytes(4)) % 2 ** 30);
 
 /**
  * Answers a data request for a chunk of an output.

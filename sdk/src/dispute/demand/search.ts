@@ -1,5 +1,6 @@
 import { type ResultLeaf, resultTree } from "@conun/vm";
 import type { Client } from "../../client/client.ts";
+import { readContract } from "../../client/read.ts";
 import { chainTime } from "../../client/time.ts";
 import type { WriteOptions } from "../../client/write.ts";
 import type { AssignmentRef, DemandState } from "../../protocol/dispute.ts";
@@ -7,6 +8,7 @@ import type { JobSpec } from "../../protocol/market.ts";
 import { type Address, sameAddress } from "../../protocol/primitives.ts";
 import {
   cancelDemand,
+  closeDemand,
   collectDemand,
   demandAfter,
   demandChunk,
@@ -14,12 +16,13 @@ import {
   timeoutDemand,
 } from "../actions/demands.ts";
 import { challengeAfter } from "../actions/games.ts";
-import { eventsNamed } from "../events.ts";
+import { eventsNamed, resolverAt } from "../events.ts";
 import { EMPTY_NODE, leafNode, locate, type ShownPath } from "../game/locate.ts";
 import { resultLeafOf } from "../game/opening.ts";
 import { inOrder } from "../recompute.ts";
-import type { Demand } from "./demand.ts";
+import { type Demand, spareIndex } from "./demand.ts";
 import { type RevealedRoot, shownPath } from "./demand-check.ts";
+import { takeBackRest } from "./rest.ts";
 
 /** A revealed result whose leaves are not served. */
 export interface WithheldResult extends AssignmentRef, RevealedRoot {
@@ -42,7 +45,7 @@ export type SearchStep =
   | { readonly kind: "right" }
   /** Paid to have this position shown. */
   | { readonly kind: "asked"; readonly position: bigint }
-  /** The holder has until then to show it, in unix seconds. */
+  /** Nothing is to be done until then, in unix seconds, unless the holder shows it. */
   | { readonly kind: "waiting"; readonly until: number }
   /** It was not shown, and the result is refuted for that. */
   | { readonly kind: "refuted" }
@@ -92,12 +95,18 @@ export async function searchWithheld(
   const position = BigInt(found.position);
   // Whoever comes late to an answer has lost its place, and begins like everybody.
   const answered = asked.filter(({ state, own }) => own && (state === "shown" || state === "held"));
-  const place = answered.find(({ until }) => now < until)?.demand;
+  const placed = answered.find(({ until }) => now < until);
+  const place = placed?.demand;
   if (found.kind === "ask") {
-    // What somebody else has asked for cannot be asked for again.
+    // What somebody else has asked for cannot be asked for again. But that one may be the holder's friend, whose answer
+    // comes when nobody else can go on from it: then another chunk of the position shows the same path.
     const same = open.find(({ demand }) => demand.position === position && demand.index === 0);
-    if (same !== undefined) return wait(same);
-    const chunk = { ...call, kind: "output", position } as const;
+    if (same !== undefined) {
+      const until = await lastToAsk(client, result, placed, write.signal);
+      if (now > same.until || same.until < until) return wait(same);
+      if (now < until) return { kind: "waiting", until };
+    }
+    const chunk = { ...call, kind: "output", position, index: same === undefined ? 0 : spareIndex() } as const;
     if (place === undefined) await demandChunk(client, { ...chunk, batch, slot, turn });
     else await demandAfter(client, { ...chunk, shown: place });
     return { kind: "asked", position };
@@ -107,9 +116,22 @@ export async function searchWithheld(
   return { kind: "wrong", position };
 }
 
+/** Until when asking can be left to others: half the time for an answer before the right to ask ends. Unix seconds. */
+async function lastToAsk(
+  client: Client,
+  { spec, batch }: WithheldResult,
+  placed: Asked | undefined,
+  signal: AbortSignal | undefined,
+): Promise<number> {
+  const { answerFloor } = await readContract(client, resolverAt(spec.resolver), "parameters", [], { signal });
+  const windowEnd = Number(await readContract(client, "market", "windowEnd", [spec, batch], { signal }));
+  // Zero: results are still to come.
+  return Math.max(windowEnd || Number.POSITIVE_INFINITY, placed?.until ?? 0) - Math.floor(Number(answerFloor) / 2);
+}
+
 /**
  * Takes back what the client's account paid for answers that never came: the result was refuted otherwise, or its
- * resolver is disabled.
+ * resolver is disabled. What other answers left of their payments is taken out too.
  *
  * @returns How many data requests that were.
  * @throws ConunError as `collectDemand`.
@@ -123,6 +145,9 @@ export async function refundDataRequests(
   const open = asked.filter(({ state, own }) => own && state === "open");
   const end = isVoid ? cancelDemand : collectDemand;
   for (const { demand } of open) await end(client, { asked: demand, resolver: spec.resolver, ...write });
+  const held = asked.filter(({ state, own }) => own && state === "held" && !isVoid);
+  for (const { demand } of held) await closeDemand(client, { asked: demand, spec, resolver: spec.resolver, ...write });
+  if (asked.some(({ own }) => own)) await takeBackRest(client, { resolver: spec.resolver, ...write });
   return open.length;
 }
 

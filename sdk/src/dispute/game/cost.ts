@@ -26,6 +26,17 @@ export function moveGasOf({ open, divide, newWord, dataByte }: ResolverGas): Mov
   };
 }
 
+/** Gas of taking out what one was credited. */
+export const WITHDRAW_GAS = 50_000n;
+
+/** A data request and its closing, and each of its chunks, but for their new words. */
+const DEMAND_GAS = { call: 190_000n, chunk: 8_000n } as const;
+
+/** An upper estimate of the gas of asking for so many chunks in one transaction. */
+export function demandGasOf(chunks: number, { newWord }: Pick<ResolverGas, "newWord"> = USUAL): bigint {
+  return DEMAND_GAS.call + newWord + BigInt(chunks) * (DEMAND_GAS.chunk + newWord);
+}
+
 /** Room for a base fee that rises until the block that includes the move. */
 export const withRoom = (bond: bigint): bigint => (bond * 5n) / 4n;
 

@@ -12,6 +12,7 @@ import { MAX_POLLS } from "../../rpc/poll.ts";
 import { gasPriceOf, workingCapital } from "../actions/bonds.ts";
 import { getMoveGas, resolverGas } from "../actions/gas.ts";
 import { getBondCredit } from "../actions/resolver.ts";
+import { WITHDRAW_GAS } from "../game/cost.ts";
 import { feeWorth } from "../game/game-moves.ts";
 import { nextMoves } from "../game/next-moves.ts";
 import { cheapestForm } from "../game/packing.ts";
@@ -35,8 +36,6 @@ interface SeenBlock {
 }
 
 const LONGEST_PAUSE_MS = 30_000;
-/** Gas of taking out what a game left. */
-const WITHDRAW_GAS = 50_000n;
 
 /**
  * Plays all games that an account is a side of, on either side, by the rules of {@link nextMoves}; unattended, as long as

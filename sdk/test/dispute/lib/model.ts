@@ -39,7 +39,7 @@ const require = (holds: boolean, error: string): void => {
 
 /** A challenger's bond at a gwei for a unit of gas. */
 export const BOND = 2_778_000n * 10n ** 9n;
-/** Seconds; `replay` is what each game that is open about the result adds. */
+/** Seconds; `replay` is what each move that may take one adds to its owner's queue. */
 export const CLOCKS = { answer: 1000, game: 3000, replay: 10 };
 export const CHAIN = { chainId: 31337, resolver: `0x${"d1".repeat(20)}` as Address };
 
@@ -61,6 +61,7 @@ export class DisputeModel {
   /** Open contests of the assignment. */
   contests = 0;
   transactions = 0;
+  #busyUntil = 0;
   readonly credits = new Map<Address, bigint>();
   readonly #games = new Map<Hex, Played>();
   readonly #machine: JudgeMachine;
@@ -103,7 +104,7 @@ export class DisputeModel {
         state: "challenged",
         round: 0,
         movedAt: this.now,
-        defenderLeft: CLOCKS.answer + CLOCKS.replay * (this.contests + 1),
+        defenderLeft: CLOCKS.answer + this.#enqueue(1),
         challengerLeft: 0,
         challengerBond: value,
         defenderBond: 0n,
@@ -118,13 +119,18 @@ export class DisputeModel {
     return id;
   }
 
+  /** Seconds until the defender is through with so many more replays. */
+  #enqueue(replays: number): number {
+    this.#busyUntil = Math.max(this.#busyUntil, this.now) + replays * CLOCKS.replay;
+    return this.#busyUntil - this.now;
+  }
+
   open(id: Hex, opening: Opening, mover: Address, value: bigint): void {
     const played = this.#in(id, "challenged");
     require(!this.refuted, "GameStateWrong");
     require(this.result.defenders.includes(mover), "MoverNotEntitled");
     this.#checkLeaf(played.game, opening);
     require(value === 0n, "BondTooLarge");
-    const left = CLOCKS.game + played.clock.defenderLeft - CLOCKS.answer;
     const divided = opening.midpoints.length > 0;
     const clock = this.#moved(played, divided ? "picking" : "dividing");
     if (played.game.position >= BigInt(this.result.taskCount)) {
@@ -139,6 +145,7 @@ export class DisputeModel {
     if (divided) require(opening.midpoints.length === partsOf(0) - 1, "MidpointsWrong");
     const midpoints = divided ? midpointRoot(opening.midpoints, opening.end) : ZERO_HASH;
     played.segment = { before: first, end: opening.end, midpoints, defender: mover, payer: mover };
+    const left = CLOCKS.game + this.#enqueue(ROUNDS);
     const advance = clock.challengerBond / 3n;
     const challengerBond = clock.challengerBond - advance;
     played.clock = { ...clock, defenderLeft: left, challengerLeft: left, challengerBond };

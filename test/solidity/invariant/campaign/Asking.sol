@@ -17,7 +17,10 @@ abstract contract Asking is Moves {
         uint8 state;
         address demander;
         uint32 until;
+        /// What was put down; once it is held, what its answer left of that.
         uint64 payment;
+        /// Follow-ups after the window that led to it.
+        uint32 late;
         /// Whether the holder answers in time if it can.
         bool willing;
         uint64 since;
@@ -59,7 +62,7 @@ abstract contract Asking is Moves {
         _require(uint8(status.state) == ask.state, "state of a demand");
         if (ask.state == DONE) return;
         _require(status.demander == ask.demander && status.until == ask.until, "demander and time of a demand");
-        _require(status.payment == (ask.state == OPEN ? ask.payment : 0), "payment of a demand");
+        _require(status.payment == ask.payment, "payment of a demand");
     }
 
     // ------------------------------------------------------------------ asking
@@ -79,7 +82,7 @@ abstract contract Asking is Moves {
         IDemands.Demand memory asked;
         (asked.jobId, asked.batch, asked.slot, asked.turn) = (book.id, uint64(batch), uint8(slot), place.current.turn);
         (asked.kind, asked.position, asked.index) = _pickChunk(place.plan);
-        if (!_isFree(resolvers[book.scope - 1], asked, demander == REQUESTER, 0)) return false;
+        if (!_isFree(resolvers[book.scope - 1], asked)) return false;
         uint256 payment = _payment(resolvers[book.scope - 1]);
         bytes memory data = abi.encodeCall(
             IDemands.demand,
@@ -107,26 +110,17 @@ abstract contract Asking is Moves {
         return judge.demandPayment() + (_chance(20) ? _below(1e12) : 0);
     }
 
-    /// @dev Whether a chunk was not demanded yet, and one of the four places is free: the first one is the requester's.
-    function _isFree(
-        IDisputeGame judge,
-        IDemands.Demand memory asked,
-        bool forRequester,
-        uint256 freed
-    ) private view returns (bool) {
-        if (judge.demandStatus(judge.demandIdOf(asked)).state != IDemands.DemandState.None) return false;
-        uint32[4] memory until = judge.demandPlaces(asked.jobId, asked.batch, asked.slot, asked.turn);
-        for (uint256 i = forRequester ? 0 : 1; i < 4; i++) {
-            if (until[i] < time || until[i] == freed) return true;
-        }
-        return false;
+    /// @dev Whether a chunk was not demanded yet: nothing else keeps anybody from asking.
+    function _isFree(IDisputeGame judge, IDemands.Demand memory asked) private view returns (bool) {
+        return judge.demandStatus(judge.demandIdOf(asked)).state == IDemands.DemandState.None;
     }
 
     function _bookAsk(uint256 job, IDemands.Demand memory asked, address demander, uint256 payment) private {
         Ask storage ask = asks.push();
         ask.asked = asked;
         (ask.job, ask.scope, ask.state) = (uint8(job), jobs[job].scope, OPEN);
-        (ask.demander, ask.until, ask.payment) = (demander, uint32(time + ANSWER + 1), uint64(payment));
+        (ask.demander, ask.payment) = (demander, uint64(payment));
+        ask.until = uint32(time + ANSWER + _enqueue(_slotOfAsk(ask), ask.scope, 1));
         Nature nature = _natureOf(_ownerOf(_slotOfAsk(ask)));
         ask.willing = nature == Nature.Honest || _chance(60);
         coins[demander] -= payment;
@@ -149,17 +143,39 @@ abstract contract Asking is Moves {
                     : STRANGER;
         bool entitled = sender != STRANGER;
         bytes memory data = abi.encodeCall(IDemands.answer, (ask.asked, jobs[ask.job].spec, _shownBy(ask)));
+        address payee = entitled ? sender : owners[owner];
+        uint256 before = _coinsAt(ask, payee);
         _require(_call(sender, address(_judgeOf(ask)), 0, data), "what a result speaks of can be shown");
         _count(Count.DemandShown);
-        inGames[ask.scope - 1] -= ask.payment;
-        coins[entitled ? sender : owners[owner]] += ask.payment;
+        _bookCost(ask, payee, _coinsAt(ask, payee) - before);
         ask.until = uint32(time + ANSWER + 1);
         uint256 end = _windowEnd(ask.job, ask.asked.batch);
         bool held = end != 0 && ask.until >= end;
         ask.state = held ? HELD : SHOWN;
-        if (!held) _slotOfAsk(ask).contests--;
+        if (!held) {
+            _slotOfAsk(ask).contests--;
+            _giveBack(ask);
+        }
         _book(ask.job, ask.asked.batch, Kind.Other);
         _checkAsk(ask);
+    }
+
+    function _coinsAt(Ask storage ask, address account) private view returns (uint256) {
+        return account.balance + _judgeOf(ask).credit(account);
+    }
+
+    /// @dev The holder's side is paid out of what was put down, and never more than its transaction cost.
+    function _bookCost(Ask storage ask, address payee, uint256 paid) private {
+        _require(paid <= ask.payment && paid <= gasUsed * gasPrice, "being asked earns nothing");
+        ask.payment -= uint64(paid);
+        inGames[ask.scope - 1] -= paid;
+        coins[payee] += paid;
+    }
+
+    function _giveBack(Ask storage ask) private {
+        inGames[ask.scope - 1] -= ask.payment;
+        coins[ask.demander] += ask.payment;
+        ask.payment = 0;
     }
 
     function _shownBy(Ask storage ask) internal view returns (IDemands.Answer memory shown) {
@@ -197,11 +213,11 @@ abstract contract Asking is Moves {
         bool held = ask.state == HELD;
         uint256 end = _windowEnd(ask.job, ask.asked.batch);
         uint256 rounds = ResultTree.depth(_slotOfAsk(ask).plan.count) + 1;
-        if (held) end += end == 0 ? 0 : rounds * 2 * (ANSWER + 1);
-        if (end != 0 && time >= end) return false;
+        uint32 late = end != 0 && time >= end ? ask.late + 1 : 0;
+        if (late != 0 && (!held || (late > rounds && time >= end + rounds * 2 * (ANSWER + 1)))) return false;
         IDemands.Demand memory next = ask.asked;
         (next.kind, next.position, next.index) = _pickChunk(_slotOfAsk(ask).plan);
-        if (!_isFree(_judgeOf(ask), next, ask.demander == REQUESTER, ask.until)) return false;
+        if (!_isFree(_judgeOf(ask), next)) return false;
         uint256 payment = _payment(_judgeOf(ask));
         bytes memory data = abi.encodeCall(
             IDemands.demandAfter,
@@ -210,9 +226,10 @@ abstract contract Asking is Moves {
         _require(_call(ask.demander, address(_judgeOf(ask)), payment, data), "a demander may go on");
         _count(Count.DemandFollowed);
         if (!held) _slotOfAsk(ask).contests++;
-        _dropAsk(number);
+        _payBack(number);
         _bookAsk(ask.job, next, ask.demander, payment);
         asks[asks.length - 1].since = ask.since;
+        asks[asks.length - 1].late = late;
         return true;
     }
 
@@ -254,9 +271,7 @@ abstract contract Asking is Moves {
     }
 
     function _payBack(uint256 number) private {
-        Ask storage ask = asks[number];
-        inGames[ask.scope - 1] -= ask.payment;
-        coins[ask.demander] += ask.payment;
+        _giveBack(asks[number]);
         _dropAsk(number);
     }
 
@@ -271,7 +286,7 @@ abstract contract Asking is Moves {
             _slotOfAsk(ask).contests--;
             _book(ask.job, ask.asked.batch, Kind.Other);
         }
-        _dropAsk(number);
+        _payBack(number);
     }
 
     function _dropAsk(uint256 number) internal {

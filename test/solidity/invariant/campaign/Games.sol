@@ -37,8 +37,6 @@ abstract contract Games is Working {
         uint32 movedAt;
         uint32 defenderLeft;
         uint32 challengerLeft;
-        /// What was open against the result when the challenge came, itself included.
-        uint16 contests;
         uint64 since;
         uint96 challengerBond;
         /// The price of gas that the bond was reckoned with; wei that the defender's moves cost by it, and were paid.
@@ -53,6 +51,13 @@ abstract contract Games is Working {
     uint8 internal constant PROVING = uint8(IDisputeGame.GameState.Proving);
     uint8 internal constant OVER = uint8(IDisputeGame.GameState.Over);
     uint256 internal constant ROUNDS = 7;
+
+    /// @dev Those of a defender after its opening. A replay takes a second here.
+    uint256 private constant LATER_REPLAYS = 7;
+
+    mapping(uint256 scope => mapping(uint256 owner => uint256)) private busyUntil;
+    /// @dev The most that a queue has added to a clock.
+    uint256 internal longestWait;
 
     Play[] internal plays;
     /// @dev Games that are not over, by number.
@@ -94,12 +99,20 @@ abstract contract Games is Working {
 
     // ------------------------------------------------------------------ clocks and ends
 
+    /// @dev Seconds until whoever holds a result is through with so much more work: one thing after the other.
+    function _enqueue(SlotBook storage place, uint256 scope, uint256 work) internal returns (uint256) {
+        uint256 owner = _ownerOf(place);
+        busyUntil[scope][owner] = _max(busyUntil[scope][owner], time) + work;
+        longestWait = _max(longestWait, busyUntil[scope][owner] - time);
+        return busyUntil[scope][owner] - time;
+    }
+
     /// @dev Whoever had to move has moved.
     function _bookMove(Play storage play, uint8 next) internal {
         uint32 left = uint32(_clockEnd(play) - time);
         if (play.state == CHALLENGED) {
-            // They can be played one after the other.
-            (play.defenderLeft, play.challengerLeft) = (uint32(GAME + play.contests), uint32(GAME + play.contests));
+            uint32 all = uint32(GAME + _enqueue(_slotOf(play), play.scope, LATER_REPLAYS));
+            (play.defenderLeft, play.challengerLeft) = (all, all);
         } else if (_isChallengersTurn(play)) {
             play.challengerLeft = left;
         } else {

@@ -12,7 +12,6 @@ abstract contract Leaving is Driving {
     uint256 private constant LONGEST_WINDOW = 3_000;
     uint256 private constant LONGEST_TIMEOUT = 800;
     /// @dev More than were ever open against one result.
-    uint256 private constant MOST_GAMES = 40;
 
     function _leave() internal {
         if (_chance(35)) _voidJudge();
@@ -27,7 +26,7 @@ abstract contract Leaving is Driving {
         _skip(FILL + REVEAL + 8 + 1);
         _visit();
         // Whatever clock of a game runs, it is one only.
-        _skip(GAME + MOST_GAMES + 1);
+        _skip(GAME + longestWait + 1);
         _visit();
         _skip(LONGEST_WINDOW);
         _visit();

@@ -53,11 +53,10 @@ abstract contract Moves is Games {
         play.wrong = Results.isWrong(place.plan, position);
         play.defender = _defenderStyle(_natureOf(_ownerOf(place)));
         (play.from, play.length) = (0, uint48(Results.TRACE));
-        play.contests = place.contests + 1;
         (play.startedAt, play.movedAt, play.defenderLeft) = (
             uint32(time),
             uint32(time),
-            uint32(ANSWER + play.contests)
+            uint32(ANSWER + _enqueue(place, book.scope, 1))
         );
         uint256 bond = resolver.challengerBond();
         if (_chance(20)) bond += _below(1e15);

@@ -32,6 +32,8 @@ import type { Defence } from "./defence.ts";
 
 const FROM = "demands-from";
 const RETRY_MS = 5_000;
+/** Any number can be open. They are answered as they came, which is how they are due, and each pays for the next. */
+const AT_ONCE = 16;
 
 /** A resolver's data requests that may still wait for us, and where reading stands. */
 interface Inbox {
@@ -39,7 +41,7 @@ interface Inbox {
   readonly open: Map<Hex, DisputeEvent<"ChunkDemanded">>;
 }
 
-/** Answers data requests for chunks of results that this worker answers for. They are paid in advance, and silence costs S. */
+/** Answers data requests for chunks of results that this worker answers for. Their gas is paid, and silence costs S. */
 export class Answerer extends Component<
   Pick<Shared, "client" | "clock" | "follower" | "log" | "market" | "notes" | "resolvers" | "results" | "signal"> & {
     readonly source: DisputeSource;
@@ -56,6 +58,10 @@ export class Answerer extends Component<
   #heldUntil = Number.POSITIVE_INFINITY;
   #looking: Promise<void> | undefined;
   #answered = 0;
+  /** Whether the last look left some for later. */
+  #isFull = false;
+  /** What was revealed, while answers are made of it; by result. */
+  readonly #revealed = new Map<string, Promise<readonly Outcome[]>>();
 
   /** Data requests that were answered since the start. */
   get answered(): number {
@@ -79,7 +85,7 @@ export class Answerer extends Component<
   round(): void {
     const { clock, follower, log, signal } = this.parts;
     const { block } = follower.state;
-    const isDue = this.#notBefore.size > 0 || clock.mined() > this.#heldUntil;
+    const isDue = this.#isFull || this.#notBefore.size > 0 || clock.mined() > this.#heldUntil;
     if (this.#looking !== undefined || (block === this.#block && !isDue)) return;
     this.#looking = this.#look()
       .then(() => {
@@ -96,6 +102,8 @@ export class Answerer extends Component<
   async #look(): Promise<void> {
     const { client, notes, resolvers, signal } = this.parts;
     this.#heldUntil = Number.POSITIVE_INFINITY;
+    if (this.#answering.size === 0 && !this.#isFull) this.#revealed.clear();
+    this.#isFull = false;
     for (const resolver of resolvers) {
       const key = `${FROM}/${resolver.toLowerCase()}`;
       const fromBlock = notes.get<number>(key)?.value;
@@ -138,6 +146,8 @@ export class Answerer extends Component<
   async #consider(id: Hex, asked: DisputeEvent<"ChunkDemanded">, resolver: Address): Promise<boolean> {
     const { client, clock, follower, log, signal } = this.parts;
     if (this.#answering.has(id)) return true;
+    this.#isFull ||= this.#answering.size >= AT_ONCE;
+    if (this.#isFull) return true;
     const contract = { contract: "disputeGame", address: resolver } as const;
     const { state, until } = await readContract(client, contract, "demandStatus", [id], { signal });
     // A node that lags does not know it yet.
@@ -216,7 +226,7 @@ export class Answerer extends Component<
     const { firstTask } = batchRange(material.spec, asked.batch);
     const task = Number(firstTask + asked.position);
     if (kind === "output") {
-      const results = await this.#results(asked, material, signal);
+      const results = await this.#resultsOnce(asked, material, signal);
       const leaves = leavesOf({ firstTask: Number(firstTask), results });
       const position = Number(asked.position);
       return answerOutput(resultTree(leaves), leaves, position, results[position]?.output ?? new Uint8Array(), index);
@@ -226,6 +236,17 @@ export class Answerer extends Component<
       material.inputs.proof(task, { signal }),
     ]);
     return answerInput(stored?.region ?? new Uint8Array(), path, index);
+  }
+
+  /** Chunks of one result are made of one reading, or one replay. */
+  #resultsOnce(asked: Demand, material: JobMaterial, signal: AbortSignal): Promise<readonly Outcome[]> {
+    const key = `${asked.jobId}/${asked.batch}/${asked.slot}/${asked.turn}`;
+    const results = this.#revealed.get(key) ?? this.#results(asked, material, signal);
+    this.#revealed.set(key, results);
+    results.catch(() => this.#revealed.delete(key));
+    const [oldest] = this.#revealed.keys();
+    if (this.#revealed.size > AT_ONCE && oldest !== undefined) this.#revealed.delete(oldest);
+    return results;
   }
 
   /** What was revealed: as it is kept here, or computed again. */

@@ -6,6 +6,7 @@ import {
   DisputePlayer,
   type DisputeSource,
   getGameParameters,
+  getLongestQueue,
   type Hex,
   type MarketEvent,
   type PlayedGame,
@@ -86,8 +87,9 @@ export class Disputes extends Component<DisputesParts> implements Service {
     const parameters = await Promise.all(resolvers.map((resolver) => getGameParameters(client, { resolver, signal })));
     if (parameters.length > 0) this.#answerSeconds = Math.min(...parameters.map(({ answerFloor }) => answerFloor));
     for (const [i, { answerFloor, gameFloor }] of parameters.entries()) {
-      const time = { floor: Math.min(answerFloor, gameFloor), longestQueue: undefined };
-      this.#times.set((resolvers[i] as Address).toLowerCase(), time);
+      const resolver = resolvers[i] as Address;
+      const longestQueue = await getLongestQueue(client, { resolver, signal });
+      this.#times.set(resolver.toLowerCase(), { floor: Math.min(answerFloor, gameFloor), longestQueue });
     }
     await defence.check();
     for (const [resolver, player] of this.#players) await books.catchUp(resolver as Address, player.resumeBlock);

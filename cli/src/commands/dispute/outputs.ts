@@ -1,0 +1,56 @@
+import { formatCon, jobId, NOBODY, type Unshown } from "@conun/sdk";
+import { connect } from "../../connect.ts";
+import { cliError } from "../../errors.ts";
+import type { Context } from "../../globals.ts";
+import { pairs, timeText } from "../../output/output.ts";
+import { confirmSpending } from "../job/confirm.ts";
+import { folderOf } from "../job/map.ts";
+import { recallNames } from "../job/names.ts";
+import { ResultFolder } from "../job/results.ts";
+
+export interface OutputsOptions {
+  /** Wei of the chain's own coin. */
+  readonly maxCoins: bigint;
+  readonly out?: string;
+}
+
+const WHY: Readonly<Record<Unshown, string>> = {
+  refuted: "its result is refuted; others compute it again",
+  late: "it is too late to ask",
+  coins: "--max-coins does not reach; what was shown is not paid for again",
+};
+
+/**
+ * `conun dispute outputs JOB`: has all outputs shown on the chain that no storage serves, and writes the job's results. Where
+ * some are not shown it fails with OUTPUTS_UNSHOWN.
+ */
+export async function outputsCommand(context: Context, id: string, options: OutputsOptions): Promise<void> {
+  const { signal, out } = context;
+  const { maxCoins } = options;
+  await using conun = await connect(context, { signer: context.dryRun ? "optional" : "required" });
+  const job = await conun.attach(jobId(id), { signal });
+  if (job.spec.resolver === NOBODY) throw cliError("USAGE", "Results of this job are judged by votes.");
+  const most = `${formatCon(maxCoins)} of the chain's coin at most`;
+  if (context.dryRun) {
+    out.result({ ok: true, dryRun: true, jobId: job.id, maxCoins }, `the answers cost ${most}`);
+    return;
+  }
+  const to = options.out ?? folderOf(job.id);
+  const folder = await ResultFolder.open(to, Number(job.spec.taskCount), await recallNames(job.id));
+  await confirmSpending(context, `Pay ${most} for outputs that no storage serves?`);
+  const { results, unshown, spent } = await job.requestOutputs({
+    maxCoins,
+    signal,
+    onWait: (open, until) => out.note(`waiting for ${open} chunks, until ${timeText(until)} at the latest`),
+  });
+  for (const result of results) await folder.write(result);
+  out.result(
+    { ok: unshown.length === 0, jobId: job.id, out: to, written: results.length, unshown, spent },
+    pairs([
+      ["results", `${results.length} of ${job.spec.taskCount} in ${to}`],
+      ["spent", `${formatCon(spent)} of the chain's coin`],
+      ...unshown.map(({ batch, reason }) => [`batch ${batch}`, WHY[reason]] as const),
+    ]),
+  );
+  if (unshown.length > 0) throw cliError("OUTPUTS_UNSHOWN", `The outputs of ${unshown.length} batches were not shown.`);
+}
