@@ -2,6 +2,7 @@
 pragma solidity 0.8.37;
 
 import {JobId, ResultRoot} from "../types/Types.sol";
+import {ECDSA} from "@openzeppelin/contracts/utils/cryptography/ECDSA.sol";
 import {MessageHashUtils} from "@openzeppelin/contracts/utils/cryptography/MessageHashUtils.sol";
 import {SignatureChecker} from "@openzeppelin/contracts/utils/cryptography/SignatureChecker.sol";
 
@@ -24,7 +25,9 @@ library Receipts {
             abi.encode(DOMAIN_TYPEHASH, keccak256("CONUN deliveries"), keccak256("1"), block.chainid, address(this))
         );
         bytes32 receipt = keccak256(abi.encode(RECEIPT_TYPEHASH, jobId, batch, root));
-        return
-            SignatureChecker.isValidSignatureNow(keeper, MessageHashUtils.toTypedDataHash(domain, receipt), signature);
+        bytes32 digest = MessageHashUtils.toTypedDataHash(domain, receipt);
+        // The key first: a keeper that gives its address code later (EIP-7702) cannot take a receipt back.
+        (address signer, , ) = ECDSA.tryRecoverCalldata(digest, signature);
+        return signer == keeper || SignatureChecker.isValidERC1271SignatureNow(keeper, digest, signature);
     }
 }

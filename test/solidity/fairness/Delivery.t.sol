@@ -135,6 +135,14 @@ contract DeliveryTest is DemandTest {
         assertFalse(deliveries.delivery(id, 0, 0).delivered, "delivered");
     }
 
+    function test_keeper_cannotTakeAReceiptBackByGettingCode() public {
+        _begin(100, 1);
+        vm.etch(vm.addr(KEY), hex"fe");
+        _revealWith(_sign(KEY, id, 0, root));
+        _end();
+        assertEq(_earned(), pay, "pay");
+    }
+
     function test_requester_needsNoSignature_andOneWordPaysAllWhoAgree() public {
         _begin(100, 2);
         for (uint8 i = 0; i < 2; i++) _reveal(spec, 0, i, root, 3 * LENGTH);
