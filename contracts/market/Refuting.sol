@@ -9,8 +9,8 @@ import {Ids} from "../libraries/Ids.sol";
 import {AllotmentId, AssignmentId} from "../types/Types.sol";
 
 /// @title What happens when a result is refuted, or was never shown
-/// @notice The whole bond is slashed. Where the result was contested half of it is a reward (`IMarketRewards`). The rest is
-/// burned.
+/// @notice The whole bond is slashed. Where the result was contested half of it is a reward (`IMarketRewards`). The
+/// rest is burned.
 abstract contract Refuting is Reserving {
     using Batches for Batches.Batch;
 

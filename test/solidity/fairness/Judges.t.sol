@@ -5,8 +5,8 @@ import {JudgedTest} from "../helpers/JudgedTest.sol";
 import {IMarketTypes} from "../../../contracts/interfaces/IMarketTypes.sol";
 import {ResultRoot} from "../../../contracts/types/Types.sol";
 
-/// @notice Right work that was shown is paid, whatever is decided about its judge afterwards; and nobody gains by seeing
-/// the decision come.
+/// @notice Right work that was shown is paid, whatever is decided about its judge afterwards; and nobody gains by
+/// seeing the decision come.
 contract FairJudgesTest is JudgedTest {
     /// @dev Ten tasks and 100 steps at the least price, less the provider's fee.
     uint256 private constant PAY = ((0.1e18 + 100e9) * 97) / 100;
@@ -124,7 +124,7 @@ contract FairJudgesTest is JudgedTest {
 
     // ------------------------------------------------------------------ wrong judgements
 
-    /// @dev The judge refutes a right result and a wrong one. Rewards that are split off after the decision come back too.
+    /// @dev The judge refutes a right result and a wrong one. Rewards that are split off later come back too.
     function test_overturn_givesBackAllOfTheSlashesThatItNames() public {
         _start(2, IMarketTypes.NoQuorum.Refund);
         _result(0, 0, A);

@@ -85,7 +85,7 @@ abstract contract Draws is Clocks {
         return (place.seed, place.seedAt, _fillEnd(job, batch));
     }
 
-    /// @dev Whether a slot is that of an audit beside an empty one: nobody is drawn before somebody asks for a new seed.
+    /// @dev Whether a slot is that of an audit beside an empty one: nobody is drawn before a new seed is asked for.
     function _isBesideEmpty(uint256 job, uint256 batch, uint256 slot) internal view returns (bool) {
         IMarketTypes.Batch storage head = batches[job][batch].head;
         return holdsLotteries && slot == head.slots && head.committed != head.slots && _isAuditable(job, batch);
