@@ -4,12 +4,13 @@ import { expect } from "chai";
 import { at } from "../../scripts/lib/workspace.ts";
 import { ASSUMPTIONS } from "./lib/assumptions.ts";
 import { Reference } from "./lib/batch.ts";
-import { befriended } from "./lib/challenges.ts";
-import { type Courses, MANY_FRIENDS, playAll } from "./lib/courses.ts";
+import { knowing, overtaken } from "./lib/challenges.ts";
+import { type Courses, MANY_NAMES, playAll } from "./lib/courses.ts";
 import { tablesOf } from "./lib/figures.ts";
-import { average, earnedOf, expiryPenalty, leastBond, lossOf, MILLION, mostPaid, savedBy } from "./lib/formulas.ts";
+import { average, earnedOf, expiryPenalty, leastBond, MILLION, mostPaid, partOf } from "./lib/formulas.ts";
+import { planJobs } from "./lib/jobs.ts";
 import * as runs from "./lib/runs.ts";
-import { Stage, UNIT } from "./lib/stage.ts";
+import { refused, Stage, UNIT } from "./lib/stage.ts";
 import { differences, pageWith } from "./lib/table.ts";
 import { judge, type Verdicts, watchedByAudits } from "./lib/verdicts.ts";
 import { inCon, type Profit } from "./lib/wealth.ts";
@@ -44,15 +45,14 @@ for (const assumptions of ASSUMPTIONS) {
     });
 
     it("lies pay where nobody ever looks: the check above can fail", () => {
-      const nobody = { fresh: 0n, recorded: 0n, unasked: 0n };
-      expect(paying(judge(courses, nobody))).to.have.length(9);
+      const nobody = { fresh: 0n, recorded: 0n };
+      expect(paying(judge(courses, nobody))).to.have.length(8);
     });
 
-    it("a record would pay for a lie if the requester's software asked for no audits: the check would say so", () => {
+    it("a record would pay for a lie if it took half off the audits: the check would say so", () => {
       const audits = watchedByAudits(courses);
-      const names = paying(judge(courses, { ...audits, recorded: audits.unasked }));
-      expect(names).to.have.length(1);
-      expect(names[0]).to.match(/with a record that was earned/);
+      const names = paying(judge(courses, { ...audits, recorded: audits.fresh / 2n }));
+      expect(names.join()).to.match(/with a record that was earned/);
     });
 
     it("nothing that requester, workers, sponsors and challengers try together brings them anything", () => {
@@ -60,27 +60,37 @@ for (const assumptions of ASSUMPTIONS) {
       expect(successes.map(({ name, profit }) => `${name}: ${profit}`)).to.deep.equal([]);
     });
 
-    it("nor does it cost anybody else more than gas", () => {
-      const victims = courses.tried.filter(({ others }) => others.con < 0n);
+    it("nor does it cost anybody else more than gas, but a voter without a quorum the price of a result", () => {
+      const most = (spoilsVote = false) => (spoilsVote ? mostPaid(courses.job) : 0n);
+      const victims = courses.tried.filter(({ others, spoilsVote }) => others.con < -most(spoilsVote));
       expect(victims.map(({ name, others }) => `${name}: ${others.con}`)).to.deep.equal([]);
     });
 
-    it("whoever found a lie gets more than that cost, whatever the liar does and however many friends it has", () => {
+    it("whoever found a lie gets more than that cost, however many friends the liar has, where the batch is settled in time or nobody is ahead of it", () => {
       const watchers = judge(courses).watchers.filter(({ profit }) => profit <= 0n);
       expect(watchers.map(({ name, profit }) => `${name}: ${profit}`)).to.deep.equal([]);
     });
 
-    it("a liar with the number of friends that pays best for it loses what the tables say, and so gains who found it", async () => {
-      const { dishonest, watchers, friends } = judge(courses);
-      const { worker, watcher } = await befriended(courses.job, courses.job.work.lazy, Number(friends));
-      const near = (profit: Profit, said = 0n) =>
-        Math.abs(Number(inCon(profit, assumptions.conPerCoin)) / Number(said) - 1) < SHARE;
-      expect(near(worker, dishonest[0]?.found), "the liar").to.equal(true);
-      expect(
-        near(watcher, watchers.find(({ name }) => name.startsWith("has n friends"))?.profit),
-        "the watcher",
-      ).to.equal(true);
+    it("a liar with the number of pledges that pays best for it leaves who found it what the tables say, and loses no less than they reckon", async () => {
+      const { dishonest, watchers, names } = judge(courses);
+      const { job } = courses;
+      const { worker, watcher } = await knowing(job, job.work.lazy, { names: Number(names), isFirst: true });
+      const worth = (profit: Profit) => Number(inCon(profit, assumptions.conPerCoin));
+      const said = Number(watchers.find(({ name }) => name.startsWith("had computed it"))?.profit);
+      expect(Math.abs(worth(watcher) / said - 1) < SHARE, "the watcher").to.equal(true);
+      expect(worth(worker) < Number(dishonest[0]?.found), "the liar").to.equal(true);
     });
+
+    if (parametersOf[network].chainParameters.lotteryBlocks > 0) {
+      it("a friend is not let into the audit beside an empty slot before a lottery has drawn it", () =>
+        stage.aside(async () => {
+          const { pair: job } = await planJobs(courses.job);
+          await job.post();
+          await job.commit("worker", job.work.greedy);
+          await job.passFilling();
+          await refused("NotDrawnYet", () => job.commit("second", job.work.greedy, { slot: 2 }));
+        }));
+    }
 
     it("what CON changed hands is what the rules say, to the last wei", () => {
       const { job, lazy, greedy, treeless, twins, grieved } = courses;
@@ -91,15 +101,28 @@ for (const assumptions of ASSUMPTIONS) {
       expect(courses.honest.con, "honest").to.equal(earned(honest));
       expect(lazy.stands.con, "lazy").to.equal(earned(lies.lazy));
       expect(greedy.stands.con, "greedy").to.equal(earned(lies.greedy));
-      const friends = { befriended: 1n, crowded: BigInt(MANY_FRIENDS), fleeced: 1n };
       for (const [what, { ends }] of Object.entries({ lazy, greedy, treeless })) {
         for (const [end, { worker, watcher }] of Object.entries(ends)) {
-          const saved = savedBy(friends[end as keyof typeof friends] ?? 0n, bond);
+          const saved = end === "overtaken" ? bond / 2n : 0n;
           expect([worker.con, watcher.con], `${what}, ${end}`).to.deep.equal([saved - bond, bond / 2n - saved]);
         }
       }
+      const one = partOf(bond, 1n);
+      const left = {
+        after: bond / 4n + one,
+        crowded: bond / 4n + partOf(bond, BigInt(MANY_NAMES)),
+        first: one,
+        fleeced: one,
+      };
+      for (const [end, { worker, watcher }] of Object.entries(lazy.knowing)) {
+        const con = left[end as keyof typeof left];
+        expect([worker.con, watcher.con], `it knows, ${end}`).to.deep.equal([-bond / 2n - con, con]);
+      }
+      const { worker: away, copier } = courses.silenced;
+      const price = (job.priceOf(honest) / UNIT) * UNIT;
+      expect([away.con, copier.con], "a silenced result").to.deep.equal([price - bond, earned(honest)]);
       expect(twins.stand.con, "two replicas").to.equal(2n * earned(lies.greedy));
-      expect(twins.found.con, "two replicas, found").to.equal(2n * (savedBy(1n, bond) - bond));
+      expect(twins.found.con, "two replicas, found").to.equal(-bond);
       expect(courses.lonely.con, "alone").to.equal(earned(lies.greedy));
       expect(courses.selfChallenged.con, "self-challenge").to.equal(-bond / 2n);
       const { answered, withheld } = courses.demanded;
@@ -111,25 +134,23 @@ for (const assumptions of ASSUMPTIONS) {
       }
     });
 
-    it("audits are as frequent as the rules say, and a record buys a tenth of them less where the requester asks for some", () => {
+    it("audits are as frequent as the rules say, and a record takes a sixth off them", () => {
       const { job, rates } = courses;
       const breakEven = (mostPaid(job) * MILLION) / (mostPaid(job) + job.spec.bond / 2n);
       const near = (rate: bigint, hundredths: bigint) => Math.abs(Number(rate - (breakEven * hundredths) / 100n)) <= 2;
       expect(near(rates.fresh, 150n), `without a record: ${rates.fresh}`).to.equal(true);
       expect(near(rates.recorded, 125n), `with a full one: ${rates.recorded}`).to.equal(true);
-      expect(near(rates.unasked, 15n), `where nobody asks for any: ${rates.unasked}`).to.equal(true);
     });
 
     it("a worker in the slot of an audit is paid whoever was wrong, and no liar besides", () => {
       const { audited, job } = courses;
       const { bond } = job.spec;
       const earned = earnedOf(job.priceOf(job.work.honest), stage.parameters.terms.providerFee);
-      const saved = savedBy(1n, bond);
       const { honest, ...lies } = audited;
       expect([honest.worker.con, honest.auditor.con], "both are honest").to.deep.equal([earned, earned]);
       for (const [what, { worker, auditor }] of Object.entries(lies)) {
-        expect(worker.con <= saved - bond, `the first one lied, ${what}`).to.equal(true);
-        expect(auditor.con, what).to.equal(earned + bond / 2n - saved);
+        expect(worker.con <= -bond, `the first one lied, ${what}`).to.equal(true);
+        expect(auditor.con, what).to.equal(earned + bond / 2n);
       }
     });
 
@@ -156,15 +177,15 @@ for (const assumptions of ASSUMPTIONS) {
       const rarely = 20_000n;
       const worth = (profit: { con: bigint; coin: bigint }) => inCon(profit, assumptions.conPerCoin);
       const { job, greedy } = courses;
-      const besides = -worth(greedy.ends.befriended.worker) - lossOf(job.spec.bond, 0n, 1n);
-      const edge = leastBond(worth(greedy.stands), rarely, (bond) => lossOf(bond, 0n, 1n) + besides);
+      const besides = -worth(greedy.ends.overtaken.worker) - job.spec.bond / 2n;
+      const edge = leastBond(worth(greedy.stands), rarely, besides);
       for (const [bond, sign] of [
         [(edge * 11n) / 10n, -1],
         [(edge * 9n) / 10n, 1],
       ] as const) {
         const other = job.with({ bond: (bond / (2n * UNIT)) * 2n * UNIT });
         const unseen = worth((await runs.paid(other, other.work.greedy)).worker);
-        const found = worth((await befriended(other, other.work.greedy)).worker);
+        const found = worth((await overtaken(other, other.work.greedy, false)).worker);
         expect(Math.sign(Number(average(unseen, found, rarely))), `with a bond of ${bond}`).to.equal(sign);
       }
     });
@@ -173,7 +194,7 @@ for (const assumptions of ASSUMPTIONS) {
       const course = ["honest", "stands", "honest", "found", "stands", "honest", "stands", "found"] as const;
       const job = await Reference.prepare(stage, { batches: course.length });
       const { worker } = await runs.mixedRun(job, course);
-      const of = { honest: courses.honest, stands: courses.lazy.stands, found: courses.lazy.ends.befriended.worker };
+      const of = { honest: courses.honest, stands: courses.lazy.stands, found: courses.selfChallenged };
       const sum = course.map((what) => of[what]).reduce((a, b) => ({ con: a.con + b.con, coin: a.coin + b.coin }));
       expect(worker.con).to.equal(sum.con);
       const share = Number(worker.coin) / Number(sum.coin);

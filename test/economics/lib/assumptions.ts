@@ -10,6 +10,8 @@ export interface Assumptions {
   readonly fee: bigint;
   /** CON that a coin is worth. */
   readonly conPerCoin: bigint;
+  /** Wei of CON that a requester pays for 10^9 steps, and for tasks nothing; undefined: the software's default prices. */
+  readonly stepPrice: bigint | undefined;
   /** Wei of CON that running 10^9 steps costs whoever runs them. */
   readonly computing: bigint;
   /** Tasks of a batch, and steps of each as they are measured. */
@@ -21,19 +23,28 @@ export interface Assumptions {
 
 /** 0.03 USD a CON, 3,000 USD a coin. */
 const CON_PER_COIN = 100_000n;
-/** Ten watts for five seconds at 0.15 USD a kilowatt-hour. */
-const COMPUTING = 70_000_000_000_000n;
-const COALITION = 100_000n;
-
 /**
- * One for each chain. Batches are as large as a requester has to make them for their price to exceed the gas; the local
- * chain's are those that the software makes by itself.
+ * 0.01 USD for an hour of a thread that takes 3 * 10^9 steps a second. In 2026 Akash's providers ask 0.002 USD for that by
+ * default, Salad takes 0.004, and AWS about 0.022 for spot instances of c5.
  */
+const MARKET_PRICE = 30_000_000_000_000n;
+/**
+ * At the same speed, 11.3 watts (a thread's part of a busy Ryzen 7 7700 machine that would be off otherwise), at 0.187 USD a
+ * kilowatt-hour (households in the United States, 2026).
+ */
+const COMPUTING = 6_500_000_000_000n;
+const COALITION = 100_000n;
+/** Tasks of ten seconds, and so many that a batch pays about four times its worker's gas. */
+const BATCH = { tasks: 560, taskSteps: 30_000_000_000n } as const;
+
+/** One for each chain. */
 export const ASSUMPTIONS: readonly Assumptions[] = [
   {
+    // Play money has no market: prices and batches are those that the software makes by itself.
     network: "local",
     fee: 1_000_000_000n,
-    conPerCoin: 1n, // play money, like the local CON
+    conPerCoin: 1n,
+    stepPrice: undefined,
     computing: COMPUTING,
     tasks: 100,
     taskSteps: 50_000_000n,
@@ -41,20 +52,21 @@ export const ASSUMPTIONS: readonly Assumptions[] = [
   },
   {
     network: "baseSepolia",
-    fee: 5_000_000n,
+    fee: 5_000_000n, // Base's least base fee, which is its usual one: a batch costs its worker about 0.004 USD
     conPerCoin: CON_PER_COIN,
+    stepPrice: MARKET_PRICE,
     computing: COMPUTING,
-    tasks: 500,
-    taskSteps: 2_000_000_000n,
+    ...BATCH,
     coalition: COALITION,
   },
   {
+    // With ten times the gas no batch that a window has room for earns at the market's price: work is as much dearer.
     network: "sepolia",
     fee: 50_000_000n,
     conPerCoin: CON_PER_COIN,
+    stepPrice: 10n * MARKET_PRICE,
     computing: COMPUTING,
-    tasks: 2_400,
-    taskSteps: 2_000_000_000n,
+    ...BATCH,
     coalition: COALITION,
   },
 ];

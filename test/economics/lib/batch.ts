@@ -99,6 +99,14 @@ export class Reference {
       await this.stage.request("hardhat_mine", toQuantity(lotteryBlocks + 2), toQuantity(seedTick));
   }
 
+  /** The slot of an audit has a lottery of its own. @param isBegun Whether somebody has to begin it: a slot stayed empty. */
+  async passAuditLottery(isBegun: boolean): Promise<void> {
+    const { stage, id } = this;
+    if (isBegun && stage.parameters.chainParameters.lotteryBlocks > 0)
+      await stage.send("treasury", stage.market, "beginAuditLottery", [id, 0]);
+    await this.passLottery();
+  }
+
   /** Lets the time pass in which slots can be filled. */
   async passFilling(): Promise<void> {
     await this.stage.travel(this.stage.parameters.chainParameters.fillTimeout + 1);
@@ -155,6 +163,13 @@ export class Reference {
   async open(role: Role, result: Result, { slot = 0, batch = 0 }: Seat = {}, hint = ""): Promise<void> {
     const opening = [batch, slot, result.root, result.totalSteps, SALT, hint];
     await this.stage.send(role, this.stage.market, "reveal", [this.id, [opening]]);
+  }
+
+  /** Somebody does the first batch again, whose only result was refuted, and is paid for it. */
+  async redo(role: Role): Promise<void> {
+    await this.commit(role, this.work.honest, { turn: 1 });
+    await this.reveal(role, this.work.honest);
+    await this.settle(role);
   }
 
   /** Whether the slot of an audit can be claimed; waits for the seed that says so. */

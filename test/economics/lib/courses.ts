@@ -9,13 +9,13 @@ import type { Stage } from "./stage.ts";
 import type { Profit, Run } from "./wealth.ts";
 import type { Result } from "./work.ts";
 
-/** Friends of a liar in the run that shows what each further one costs. */
-export const MANY_FRIENDS = 4;
+/** Pledges of a liar in the run that shows what each further one costs. */
+export const MANY_NAMES = 4;
 
 /** A lie: what it brings while nobody looks, and what happens when a watcher challenges it. */
 export interface LieCourses {
   readonly stands: Profit;
-  readonly ends: Readonly<Record<"silent" | "befriended", Both>>;
+  readonly ends: Readonly<Record<"silent" | "overtaken", Both>>;
 }
 
 /** Every course of events that strategies are made of, as it went on the contracts, for one batch each. */
@@ -24,7 +24,9 @@ export interface Courses {
   readonly job: Reference;
   readonly honest: Profit;
   readonly lazy: LieCourses & {
-    readonly ends: Readonly<Record<"fought" | "opened" | "crowded" | "fleeced", Both>>;
+    readonly ends: Readonly<Record<"fought" | "opened" | "befriended" | "redone", Both>>;
+    /** It pledges the truth too: once after the watcher; many times; once before it; that, and it fleeces the watcher. */
+    readonly knowing: Readonly<Record<"after" | "crowded" | "first" | "fleeced", Both>>;
   };
   readonly greedy: LieCourses;
   readonly treeless: LieCourses;
@@ -32,6 +34,12 @@ export interface Courses {
   readonly twins: { readonly stand: Profit; readonly found: Profit };
   /** One of two replicas, lying greedily, where nobody else comes. */
   readonly lonely: Profit;
+  /** The same, and a friend has the audit. */
+  readonly confirmed: Profit;
+  /** A bot that copies a challenge, where the batch is not done again. */
+  readonly bot: Profit;
+  /** A right result is refuted while its maker is away, and copied. */
+  readonly silenced: Run<"worker" | "copier">;
   /** A greedy lie for a job of a friend, which a sponsor pays. */
   readonly sponsored: Profit;
   /** Of a batch that is claimed while the price is half of the highest: a greedy lie, how often it is audited, and an audit. */
@@ -64,8 +72,8 @@ export interface Courses {
   readonly tried: readonly Tried[];
 }
 
-/** Rates of audits in parts of a million: without a record, with a full one, and with one where nobody asks for any. */
-export type AuditRates = Readonly<Record<"fresh" | "recorded" | "unasked", bigint>>;
+/** Rates of audits in parts of a million: without a record, and with a full one; nobody asks for any. */
+export type AuditRates = Readonly<Record<"fresh" | "recorded", bigint>>;
 
 /** Buys a full record, and looks what audits are left. */
 async function farm(job: Reference): Promise<{ farmed: Profit; rates: AuditRates }> {
@@ -75,10 +83,9 @@ async function farm(job: Reference): Promise<{ farmed: Profit; rates: AuditRates
   const fees = (fullRecord(job) * 101n) / 100n;
   const taskFee = (fees * MILLION) / BigInt(providerFee);
   const own = await Reference.prepare(stage, { tasks: 1, taskFee });
-  const rates = { fresh: await job.auditRate("third"), recorded: 0n, unasked: 0n };
+  const rates = { fresh: await job.auditRate("third", 0), recorded: 0n };
   const { worker } = await runs.farmed(own, async () => {
-    rates.recorded = await job.auditRate("worker");
-    rates.unasked = await job.auditRate("worker", 0);
+    rates.recorded = await job.auditRate("worker", 0);
   });
   return { farmed: { ...worker, con: worker.con + rewardFor(fees, job) }, rates };
 }
@@ -93,7 +100,7 @@ export async function playAll(stage: Stage): Promise<Courses> {
   const paid = async (result: Result, of = job): Promise<Profit> => (await runs.paid(of, result)).worker;
   const untold = async (result: Result) => ({
     silent: await challenges.silent(job, result),
-    befriended: await challenges.befriended(job, result),
+    overtaken: await challenges.overtaken(job, result, false),
   });
   return {
     stage,
@@ -105,8 +112,14 @@ export async function playAll(stage: Stage): Promise<Courses> {
         ...(await untold(lazy)),
         fought: await challenges.fought(job, lazy),
         opened: await challenges.opened(job, lazy),
-        crowded: await challenges.befriended(job, lazy, MANY_FRIENDS),
-        fleeced: await challenges.fleeced(job, lazy),
+        befriended: await challenges.befriended(job, lazy),
+        redone: await challenges.overtaken(job, lazy, true),
+      },
+      knowing: {
+        after: await challenges.knowing(job, lazy, { names: 1 }),
+        crowded: await challenges.knowing(job, lazy, { names: MANY_NAMES }),
+        first: await challenges.knowing(job, lazy, { names: 1, isFirst: true }),
+        fleeced: await challenges.knowing(job, lazy, { names: 1, isFirst: true, fleeces: true }),
       },
     },
     greedy: { stands: await paid(greedy), ends: await untold(greedy) },
@@ -116,6 +129,9 @@ export async function playAll(stage: Stage): Promise<Courses> {
       found: (await runs.replicated(pair, greedy, true)).worker,
     },
     lonely: (await runs.lonely(pair, greedy)).worker,
+    confirmed: (await runs.confirmed(pair, greedy)).worker,
+    bot: (await challenges.copied(job, false)).own,
+    silenced: await challenges.silenced(jobs.long),
     sponsored: (await runs.sponsored(job, greedy)).worker,
     early: {
       stands: await paid(greedy, cheap),

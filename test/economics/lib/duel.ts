@@ -2,8 +2,9 @@ import { toHex } from "@conun/vm";
 import { midpointRoot, pickOf } from "../../../sdk/src/dispute/game/midpoints.ts";
 import { openingOf } from "../../../sdk/src/dispute/game/opening.ts";
 import { midpointSteps, ROUNDS } from "../../../sdk/src/dispute/game/rounds.ts";
+import { gameId } from "../../../sdk/src/dispute/game/words.ts";
 import type { Segment } from "../../../sdk/src/protocol/dispute.ts";
-import { type Hex, ZERO_HASH } from "../../../sdk/src/protocol/primitives.ts";
+import { type Hex, type JobId, ZERO_HASH } from "../../../sdk/src/protocol/primitives.ts";
 import type { Reference } from "./batch.ts";
 import type { Role } from "./stage.ts";
 import type { Result } from "./work.ts";
@@ -70,9 +71,20 @@ export class Duel {
     await this.#send(defender, "concede", [this.#game, argument, this.#segment, stage.address(defender), "0x"]);
   }
 
+  /** Seconds that are left to whoever has to move. */
+  async secondsLeft(): Promise<number> {
+    const { stage, id: jobId } = this.#job;
+    const place = { batch: BigInt(this.#batch), slot: this.#slot, turn: 0, position: BigInt(this.#position) };
+    const game = { jobId: jobId as JobId, ...place, challenger: this.#name as Hex };
+    const id = gameId(stage.deployment.chainId, stage.game.address as Hex, game);
+    const clock = await stage.game.call<Record<"movedAt" | "defenderLeft" | "challengerLeft", bigint>>("clock", id);
+    const left = this.#segment.midpoints === ZERO_HASH ? clock.defenderLeft : clock.challengerLeft;
+    return Number(clock.movedAt + left) - (await stage.now());
+  }
+
   /** Whoever had to move did not. */
   async timeout(by: Role): Promise<void> {
-    await this.#job.stage.travel(30 * 86_400);
+    await this.#job.stage.travel((await this.secondsLeft()) + 1);
     await this.#send(by, "timeout", [this.#game, this.#job.argument, this.#segment]);
   }
 

@@ -1,10 +1,11 @@
 import { formatCon } from "../../../sdk/src/protocol/amounts.ts";
 import type { Courses } from "./courses.ts";
-import { mostPaid } from "./formulas.ts";
+import { earnedOf, MILLION, mostPaid } from "./formulas.ts";
 import type { Row, Table } from "./table.ts";
 import type { Failure, Reward, Verdict, Verdicts } from "./verdicts.ts";
 
 const DIGITS = 3;
+const STEPS_AN_HOUR = 3_600n * 3_000_000_000n;
 
 /** CON with three digits. */
 function con(wei: bigint): string {
@@ -42,32 +43,40 @@ const challenge = ({ name, profit, dearest }: Reward): Row => ({
   value: dearest === undefined ? con(profit) : `${con(profit)}; ${gwei(dearest)}`,
 });
 
-function factsOf({ job, stage, rates }: Courses, { watched, friends, feeRise }: Verdicts): readonly Row[] {
+function factsOf({ job, stage, rates }: Courses, { watched, names, feeRise, honest }: Verdicts): readonly Row[] {
   const { spec, work } = job;
   const { tasks, taskSteps, fee, conPerCoin, computing, coalition } = stage.assumptions;
-  const three = ({ fresh, recorded, unasked }: typeof rates) => [fresh, recorded, unasked].map(percent).join("; ");
+  const { providerFee } = stage.parameters.terms;
+  const price = job.priceOf(work.honest);
+  const costs = earnedOf(price, providerFee) - honest.profit;
+  const both = ({ fresh, recorded }: typeof rates) => [fresh, recorded].map(percent).join("; ");
   return [
     {
       name: "tasks, and 10^9 steps of each",
       value: `${tasks.toLocaleString("en-US")}; ${digits(Number(taskSteps) / 1e9)}`,
     },
-    { name: "pays for these; at the limit", value: `${con(job.priceOf(work.honest))}; ${con(mostPaid(job))}` },
+    { name: "pays for these; at the limit", value: `${con(price)}; ${con(mostPaid(job))}` },
+    { name: "pays for an hour of a thread", value: con((price * STEPS_AN_HOUR) / work.honest.totalSteps) },
+    {
+      name: "gas and electricity take so much of a worker's pay",
+      value: percent((costs * MILLION) / (costs + honest.profit)),
+    },
     { name: "bond S", value: formatCon(spec.bond) },
     { name: "window, in hours", value: digits(spec.challengeWindow / 3600) },
-    { name: "audits: no record; a full one; a full one where nobody asks for any", value: three(rates) },
-    { name: "a lie is found with p, likewise", value: three(watched) },
-    { name: "friends n that pay best for a liar that is found", value: String(friends) },
+    { name: "audits where nobody asks for any: no record; a full one", value: both(rates) },
+    { name: "a lie is found with p, likewise", value: both(watched) },
+    { name: "pledges n that pay best for a liar that is found", value: String(names) },
     { name: "price of gas", value: gwei(fee) },
     { name: "it may rise so many times in a game before an honest defender is out of pocket", value: digits(feeRise) },
     { name: "CON for a coin", value: conPerCoin.toLocaleString("en-US") },
-    { name: "running 10^9 steps takes", value: con(computing) },
+    { name: "electricity for an hour of a thread", value: con((computing * STEPS_AN_HOUR) / 10n ** 9n) },
     { name: "stake of a coalition, whose audits find nothing", value: percent(coalition) },
   ];
 }
 
 /** What was assumed and measured on one chain, as the page of figures has it. */
 export function tablesOf(courses: Courses, verdicts: Verdicts): readonly Table[] {
-  const { dishonest, tried, honest, watchers, auditors, challenged, unguarded, majority } = verdicts;
+  const { dishonest, tried, honest, watchers, auditors, challenged, fleeced, paying } = verdicts;
   return [
     {
       section: "What is assumed",
@@ -91,7 +100,7 @@ export function tablesOf(courses: Courses, verdicts: Verdicts): readonly Table[]
     {
       section: "Together",
       about:
-        "What requester, workers, sponsors and challengers may try together. Nobody else loses more than gas by it.",
+        "What requester, workers, sponsors and challengers may try together. Nobody else loses more than gas by it, but for an honest voter who is left without a quorum.",
       title: "attempt",
       remarks: "because",
       rows: tried.map(attempt),
@@ -106,16 +115,13 @@ export function tablesOf(courses: Courses, verdicts: Verdicts): readonly Table[]
       section: "Watchers",
       about: "Those who look for the reward; behind it the price of gas at which nothing is left of it.",
       title: "a watcher finds a lie, and the liar",
-      rows: watchers.map(challenge),
+      rows: [...watchers.map(challenge), ...fleeced.map(reward)],
     },
     {
       section: "What pays",
       about: "[Where it breaks](economics.md#3-where-it-breaks) says why.",
       title: "what pays",
-      rows: [
-        { name: "a greedy lie with a full record, where nobody asks for audits", value: con(unguarded) },
-        { name: "one by two of three who vote, for both", value: con(majority) },
-      ],
+      rows: paying.map(reward),
     },
   ];
 }

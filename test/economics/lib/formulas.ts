@@ -19,9 +19,9 @@ export function earnedOf(price: bigint, providerFee: number): bigint {
   return price - (price * BigInt(providerFee)) / MILLION;
 }
 
-/** Provider's fees that bring the rate of audits as low as it gets: 1.5 g / (g + B + record) is a tenth of what it was. */
+/** Provider's fees that bring the rate of audits as low as it gets: 1.5 g / (g + B + record) is five sixths of what it was. */
 export function fullRecord(job: Reference): bigint {
-  return 9n * (mostPaid(job) + job.spec.bond / 2n);
+  return (mostPaid(job) + job.spec.bond / 2n) / 5n;
 }
 
 /**
@@ -43,39 +43,23 @@ export function watchedBy(job: Reference, auditRate: bigint): bigint {
 export const average = (unseen: bigint, found: bigint, watched: bigint): bigint =>
   (unseen * (MILLION - watched) + found * watched) / MILLION;
 
-/**
- * What friends save of a bond that is lost, in wei: half of it is for all who challenged, in equal parts, and one of them
- * is a stranger.
- */
-export const savedBy = (friends: bigint, bond: bigint): bigint => ((bond / 2n) * friends) / (friends + 1n);
+/** What each has of the half of a reward that all share who knew: a liar under so many names, and whoever found it. */
+export const partOf = (bond: bigint, names: bigint): bigint => bond / 4n / (names + 1n);
 
-/** How many friends a liar does best to have, if each of them costs so much: one more would cost more than it saves. */
-export function bestFriends(bond: bigint, each: bigint): bigint {
-  const ratio = Number(bond / 2n) / Number(each);
+/** How many pledges a liar does best to make, if each of them costs so much: one more would cost more than it saves. */
+export function bestNames(bond: bigint, each: bigint): bigint {
+  const ratio = Number(bond / 4n) / Number(each);
   return BigInt(Math.floor((Math.sqrt(1 + 4 * ratio) - 1) / 2));
 }
 
-/** What a liar loses that is found and has so many friends. */
-export const lossOf = (bond: bigint, each: bigint, friends = bestFriends(bond, each)): bigint =>
-  bond - savedBy(friends, bond) + friends * each;
-
 /**
- * The bond at which a lie comes to nothing: `(1 - p) gain = p loss(bond)`.
+ * The bond at which a lie comes to nothing: `(1 - p) gain = p (bond / 2 + besides)`.
  *
  * @param watched p in parts of a million.
- * @param loss What being found costs with a bond; it grows with it.
+ * @param besides What being found costs beyond the half that is burned.
  */
-export function leastBond(gain: bigint, watched: bigint, loss: (bond: bigint) => bigint): bigint {
-  const borne = (gain * (MILLION - watched)) / watched;
-  let [low, high] = [0n, 1n];
-  while (loss(high) < borne) high *= 2n;
-  while (high - low > 1n) {
-    const middle = (low + high) / 2n;
-    if (loss(middle) < borne) low = middle;
-    else high = middle;
-  }
-  return low;
-}
+export const leastBond = (gain: bigint, watched: bigint, besides: bigint): bigint =>
+  2n * ((gain * (MILLION - watched)) / watched - besides);
 
 /** Wei of stake for a claim that was held for so many seconds and not finished; `reserved` is what the batch ties up. */
 export function expiryPenalty(job: Reference, reserved: bigint, held: number): bigint {

@@ -28,12 +28,13 @@ export async function plan(
   changes: JobChanges,
   work: { programId: Hex; tasksRoot: Hex },
 ): Promise<JobSpec> {
-  const { taskSteps } = stage.assumptions;
+  const { taskSteps, stepPrice } = stage.assumptions;
   const { terms, chainParameters: parameters } = stage.parameters;
   const { batches = 1, tasks = stage.assumptions.tasks, taskFee, byVotes = false, ...rest } = changes;
   const resolver = stage.game.address as Address;
+  const price = { stepPrice, taskFee: taskFee ?? (stepPrice === undefined ? undefined : 0n) };
   return planJob(
-    { budget: BUDGET, batchSize: tasks, price: { taskFee }, resolver: byVotes ? "votes" : resolver, ...rest },
+    { budget: BUDGET, batchSize: tasks, price, resolver: byVotes ? "votes" : resolver, ...rest },
     {
       ...work,
       taskCount: tasks * batches,

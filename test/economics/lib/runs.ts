@@ -1,6 +1,7 @@
 import { Audited, type Reference } from "./batch.ts";
-import { loseToFriends } from "./challenges.ts";
+import { loseToFriend } from "./challenges.ts";
 import { Duel } from "./duel.ts";
+import { Pledge } from "./pledge.ts";
 import type { Role } from "./stage.ts";
 import { profitsOf, type Run } from "./wealth.ts";
 import type { Result } from "./work.ts";
@@ -17,7 +18,7 @@ export async function paid(job: Reference, result: Result): Promise<Run<"worker"
 
 const REPLICAS: readonly Role[] = ["worker", "second"];
 
-/** Replicas of one owner say the same. @param caught Whether a watcher challenges both. */
+/** Replicas of one owner say the same. @param caught Whether both are refuted, by a friend who has the rewards. */
 export async function replicated(job: Reference, result: Result, caught: boolean): Promise<Run<"worker">> {
   return profitsOf(job.stage, { worker: [...REPLICAS, "straw"] }, async () => {
     await job.post();
@@ -25,8 +26,7 @@ export async function replicated(job: Reference, result: Result, caught: boolean
     for (const [slot, role] of REPLICAS.entries()) await job.reveal(role, result, { slot });
     if (!caught) return job.settle("worker");
     for (const [slot, role] of REPLICAS.entries()) {
-      await new Duel(job, "watcher", { slot }).challenge();
-      await loseToFriends(job, role, 1, { slot });
+      await loseToFriend(job, role, { slot });
     }
   });
 }
@@ -52,6 +52,21 @@ export async function lonely(job: Reference, result: Result): Promise<Run<"worke
     await job.passFilling();
     await job.passFilling(); // a batch with an empty slot is audited for certain: nobody takes that either
     await job.reveal("worker", result);
+    await job.settle("worker");
+  });
+}
+
+/** A lie stays alone in a batch for two, and the audit beside the empty slot falls to a friend, who says the same. */
+export async function confirmed(job: Reference, result: Result): Promise<Run<"worker">> {
+  return profitsOf(job.stage, { worker: REPLICAS }, async () => {
+    await job.post();
+    await job.commit("worker", result);
+    await job.passFilling();
+    await job.passAuditLottery(true);
+    await job.commit("second", result, { slot: 2 });
+    await job.passFilling();
+    await job.reveal("worker", result);
+    await job.reveal("second", result, { slot: 2 });
     await job.settle("worker");
   });
 }
@@ -93,7 +108,7 @@ export async function unrevealed(job: Reference): Promise<Run<"worker">> {
   });
 }
 
-/** Batches of one job in a row, each of them honest, a lie that stands, or one that a watcher finds. */
+/** Batches of one job in a row, each of them honest, a lie that stands, or one that a friend refutes. */
 export async function mixedRun(
   job: Reference,
   course: readonly ("honest" | "stands" | "found")[],
@@ -105,10 +120,7 @@ export async function mixedRun(
       await job.commit("worker", result, { batch });
       await job.reveal("worker", result, { batch });
       if (what !== "found") continue;
-      const duel = new Duel(job, "watcher", { batch });
-      await duel.challenge();
-      await loseToFriends(job, "worker", 1, { batch });
-      await duel.collect("watcher");
+      await loseToFriend(job, "worker", { batch });
     }
     for (const [batch, what] of course.entries()) if (what !== "found") await job.settle("worker", batch);
   });
@@ -142,27 +154,27 @@ export async function delayed(job: Reference, result: Result): Promise<Run<"work
     await job.stage.travel(job.spec.commitTimeout);
     await job.passFilling();
     await job.passSeeds();
-    if (job.stage.parameters.chainParameters.lotteryBlocks > 0)
-      await job.stage.send("second", job.stage.market, "beginAuditLottery", [job.id, 0]);
     await audit(job, result, 2);
   });
 }
 
-/** The auditor computes, and challenges what differs from its own result; the liar loses to a friend first. */
+/** The auditor computes, and challenges what differs from its own result; the liar's friend is ahead of it. */
 async function audit(job: Reference, result: Result, slot: number): Promise<void> {
   const { honest } = job.work;
-  await job.passLottery(); // the slot of an audit has its own
+  await job.passAuditLottery(slot > 1);
   await job.commit("second", honest, { slot });
   if (slot > 1) await job.passFilling(); // the empty slot can be filled for as long
   await job.reveal("worker", result);
   await job.reveal("second", honest, { slot });
-  if (result.root !== honest.root) {
-    const duel = new Duel(job, "second");
-    await duel.challenge();
-    await loseToFriends(job, "worker");
-    await duel.collect("second");
-  }
+  if (result.root === honest.root) return job.settle("second");
+  const pledge = await new Pledge(job, "second").make();
+  const [first, duel] = [new Duel(job, "straw"), new Duel(job, "second")];
+  await first.challenge();
+  await duel.challenge();
+  await first.concede("worker");
+  await duel.collect("second");
   await job.settle("second");
+  await pledge.open();
 }
 
 /** An owner buys a record: it pays itself for a job of its own. @param after Looks at the record while it is there. */

@@ -29,6 +29,8 @@ const STAKES = { game: 50_000_000n * CON, market: 1_000_000n * CON } as const;
 const STAKE = STAKES.game + STAKES.market;
 const PURSE = 10_000_000n * CON;
 const LONGEST_STOP = 30 * 86_400;
+/** The local chain's minute is over before a batch of this size is settled again, and no pledge could be opened. */
+const LEAST_QUARANTINE = 86_400;
 /** Every run sees the same times, so that calldata costs the same. */
 const BEGINS = "2026-01-01T00:00:00Z";
 
@@ -57,7 +59,8 @@ export class Stage {
     this.game = all.game;
   }
 
-  static async open(assumptions: Assumptions, parameters: ConunParameters = parametersOf[assumptions.network]) {
+  static async open(assumptions: Assumptions, given: ConunParameters = parametersOf[assumptions.network]) {
+    const parameters = { ...given, quarantine: Math.max(given.quarantine, LEAST_QUARANTINE) };
     const chain = await openChain();
     const stage = new Stage(assumptions, parameters, chain, await deploy(chain, parameters));
     await stage.#fill();

@@ -1,6 +1,6 @@
-import { type AuditRates, type Courses, type LieCourses, MANY_FRIENDS } from "./courses.ts";
+import { type AuditRates, type Courses, type LieCourses, MANY_NAMES } from "./courses.ts";
 import { greatest } from "./extremes.ts";
-import { average, bestFriends, leastBond, lossOf, MILLION, paidFor, savedBy, watchedBy } from "./formulas.ts";
+import { average, bestNames, leastBond, MILLION, paidFor, partOf, watchedBy } from "./formulas.ts";
 import { inCon, minus, type Profit } from "./wealth.ts";
 
 /** A way to make money without doing the work, and what it comes to for one batch. Amounts in wei of CON. */
@@ -37,31 +37,31 @@ export interface Reward {
 
 /** What the courses of events come to on one chain. */
 export interface Verdicts {
-  /** How likely a lie is found, in parts of a million: by whom has no record, a full one, or one where no audits are asked for. */
+  /** How likely a lie is found, in parts of a million: by whom has no record, or a full one. */
   readonly watched: AuditRates;
   /** The honest worker of one batch, its computing paid. */
   readonly honest: Reward;
   readonly dishonest: readonly Verdict[];
   readonly tried: readonly Failure[];
-  /** Friends whom a liar that is found does best to have challenge it as well. */
-  readonly friends: bigint;
+  /** Pledges that a liar that is found does best to make, if it knows the truth. */
+  readonly names: bigint;
   readonly watchers: readonly Reward[];
+  /** Ways in which a liar can leave whoever found it with little or nothing. */
+  readonly fleeced: readonly Reward[];
   /** What a worker has of being challenged for nothing, beyond its pay. */
   readonly challenged: readonly Reward[];
   /** Who works in the slot of an audit, its computing paid. */
   readonly auditors: readonly Reward[];
   /** How many times the price of gas may rise in the middle of a game until an honest defender is out of pocket. */
   readonly feeRise: number;
-  /** A lie of an owner with a full record, where the requester asks for no audits and nobody else looks. */
-  readonly unguarded: bigint;
-  /** A lie of two workers out of three, where workers vote. */
-  readonly majority: bigint;
+  /** What the rules leave to whoever does no work. */
+  readonly paying: readonly Reward[];
 }
 
 /** How likely audits find a lie, if nobody else ever looks. */
 export function watchedByAudits({ job, rates }: Courses): AuditRates {
   const of = (rate: bigint): bigint => watchedBy(job, rate);
-  return { fresh: of(rates.fresh), recorded: of(rates.recorded), unasked: of(rates.unasked) };
+  return { fresh: of(rates.fresh), recorded: of(rates.recorded) };
 }
 
 /** Judges all strategies. Pure. @param watched Probabilities that a lie is found; those of audits if left out. */
@@ -71,13 +71,12 @@ export function judge(courses: Courses, watched = watchedByAudits(courses)): Ver
   const { bond } = job.spec;
   const worth = (profit: Profit): bigint => inCon(profit, conPerCoin);
 
-  /** Coins that each further friend of a liar costs it. */
-  const { befriended, crowded } = lazy.ends;
-  const friend = minus(befriended.worker, crowded.worker).coin / BigInt(MANY_FRIENDS - 1);
-  const friends = bestFriends(bond, friend * conPerCoin);
-  /** What it is worth to a liar to have that many friends and not one, and what it costs whoever found the lie. */
-  const further = worth({ con: savedBy(friends, bond) - savedBy(1n, bond), coin: -friend * (friends - 1n) });
-  const shared = ({ con, coin }: Profit): Profit => ({ con: con - bond / 4n + bond / 2n / (friends + 1n), coin });
+  /** Coins that each further pledge of a liar costs it. */
+  const { knowing } = lazy;
+  const each = minus(knowing.after.worker, knowing.crowded.worker).coin / BigInt(MANY_NAMES - 1);
+  const names = bestNames(bond, each * conPerCoin);
+  /** What is left to whoever found the lie, if the liar makes that many pledges and not one. */
+  const shared = ({ con, coin }: Profit): Profit => ({ con: con - partOf(bond, 1n) + partOf(bond, names), coin });
 
   const reward = (name: string, profit: Profit): Reward => {
     const cost = -profit.coin * conPerCoin;
@@ -85,21 +84,19 @@ export function judge(courses: Courses, watched = watchedByAudits(courses)): Ver
   };
   const sure = (name: string, profit: Profit): Verdict => ({ name, found: worth(profit), expected: worth(profit) });
   const risky = (name: string, unseen: bigint, found: bigint, bonds = 1n, p = watched.fresh): Verdict => {
-    const loss = (of: bigint) => lossOf(of, friend * conPerCoin);
-    /** What being found costs beyond the bond, and is the same with any. */
-    const besides = -found / bonds - loss(bond);
+    const besides = -found / bonds - bond / 2n;
     return {
       name,
       unseen,
       found,
       expected: average(unseen, found, p),
       breakEven: (unseen * MILLION) / (unseen - found),
-      ...(p === 0n ? {} : { leastBond: leastBond(unseen / bonds, p, (of) => loss(of) + besides) }),
+      ...(p === 0n ? {} : { leastBond: leastBond(unseen / bonds, p, besides) }),
     };
   };
   const lie = (name: string, { stands, ends }: LieCourses): Verdict =>
     // Who is found out chooses what costs least.
-    risky(name, worth(stands), greatest([worth(ends.silent.worker), worth(ends.befriended.worker) + further]));
+    risky(name, worth(stands), greatest([worth(ends.silent.worker), worth(ends.overtaken.worker)]));
   const greedy = lie("greedy: made up, with all steps that the job allows", courses.greedy);
   const most = worth(courses.greedy.stands);
   const boundless = ({ leastBond: _, ...rest }: Verdict): Verdict => rest;
@@ -115,16 +112,16 @@ export function judge(courses: Courses, watched = watchedByAudits(courses)): Ver
     const right = worth(computed(honest));
     return boundless(risky(name, (most - right) / often, (greedy.found - right) / often));
   };
-  /** An audit is certain, and finds nothing only where it falls to a friend. */
+  /** An audit is certain, and finds nothing only where it falls to a friend. The liar is granted the whole reward. */
   const surelyAudited = (name: string, { worker }: { readonly worker: Profit }): Verdict =>
-    boundless(risky(name, most, worth(worker) + further, 1n, MILLION - coalition));
+    boundless(risky(name, most, worth(worker) + bond / 2n, 1n, MILLION - coalition));
   const gain = ({ worker }: { readonly worker: Profit }): Profit => minus(worker, honest);
   const defence = courses.challengerBond - gain(grieved.fully).coin;
-  const twins = worth(courses.twins.found) + 2n * further;
+  const twins = worth(courses.twins.found);
 
   return {
     watched,
-    friends,
+    names,
     honest: reward("the worker of a batch", computed(honest)),
     dishonest: [
       lie("lazy: likely results, made up", lazy),
@@ -141,6 +138,15 @@ export function judge(courses: Courses, watched = watchedByAudits(courses)): Ver
           MILLION - coalition,
         ),
       ),
+      boundless(
+        risky(
+          "the same, and a friend confirms it where the audit beside the empty slot falls to it",
+          worth(courses.confirmed),
+          greedy.found,
+          1n,
+          MILLION - coalition,
+        ),
+      ),
       risky("greedy, with a sponsor's money, for a requester who is a friend", worth(courses.sponsored), greedy.found),
       risky(
         "greedy, and first, at half of the highest price",
@@ -151,9 +157,14 @@ export function judge(courses: Courses, watched = watchedByAudits(courses)): Ver
       ),
       surelyAudited("greedy, where a friend holds the other slot until the seed of the draw is gone", audited.delayed),
       surelyAudited("greedy, and drawn for an audit while the guardian stops claims", audited.stopped),
-      risky("greedy, with a record that was earned", most, greedy.found, 1n, watched.recorded),
+      risky(
+        "greedy, with a record that was earned, where nobody asks for audits",
+        most,
+        greedy.found,
+        1n,
+        watched.recorded,
+      ),
       farming("record farming, then greedy", watched.recorded),
-      farming("record farming, then greedy where no audits are asked for", watched.unasked),
       sure("self-challenge", courses.selfChallenged),
       sure(
         "living on challengers: open and give up, beyond being silent",
@@ -173,12 +184,14 @@ export function judge(courses: Courses, watched = watchedByAudits(courses)): Ver
       reward("is silent", lazy.ends.silent.watcher),
       reward("plays to the last step", lazy.ends.fought.watcher),
       reward("withholds an output, which is demanded", demanded.withheld.watcher),
-      reward("has a friend challenge and refute it first", befriended.watcher),
-      reward("has n friends, as pays best for it", shared(befriended.watcher)),
-      reward(
-        "and before that it plays for as long as it is paid, at the highest price of gas",
-        shared(lazy.ends.fleeced.watcher),
-      ),
+      reward("has a friend challenge it too, and gives up to that", lazy.ends.befriended.watcher),
+      reward("has a friend challenge it first", lazy.ends.redone.watcher),
+      reward("computes the truth then, and pledges it n times", shared(knowing.after.watcher)),
+      reward("had computed it, and pledged before the watcher; n times in all", shared(knowing.first.watcher)),
+    ],
+    fleeced: [
+      reward("and plays for as long as it is paid, at the highest price of gas", shared(knowing.fleeced.watcher)),
+      reward("has a friend challenge it first, and nobody does the batch again", lazy.ends.overtaken.watcher),
     ],
     challenged: [
       reward("a worker who is challenged to the last step, beyond its pay", gain(grieved.fully)),
@@ -188,10 +201,13 @@ export function judge(courses: Courses, watched = watchedByAudits(courses)): Ver
     ],
     auditors: [
       reward("its auditor", computed(audited.honest.auditor)),
-      reward("its auditor, where the worker lied and has n friends", computed(shared(audited.lazy.auditor))),
+      reward("its auditor, where the worker lied and has a friend challenge it first", computed(audited.lazy.auditor)),
     ],
-    unguarded: average(most, greedy.found, watched.unasked),
-    majority: worth(courses.majority),
+    paying: [
+      reward("a greedy lie by two of three who vote, for both", courses.majority),
+      reward("a bot that copies a challenge and is mined first, where nobody does the batch again", courses.bot),
+      reward("copying a right result that was refuted while its maker was away", courses.silenced.copier),
+    ],
     feeRise: Number((courses.challengerBond * 100n) / defence) / 100,
   };
 }

@@ -2,6 +2,7 @@ import type { Jobs } from "../jobs.ts";
 import { refused } from "../stage.ts";
 import type { Attempt, Played } from "./attempt.ts";
 import { BATCHES } from "./batches.ts";
+import { DELIVERY } from "./delivery.ts";
 import { GAMES } from "./games.ts";
 import { PAYERS } from "./payers.ts";
 import { VOTES } from "./votes.ts";
@@ -12,7 +13,8 @@ export interface Tried extends Omit<Attempt, "play">, Played {}
 /** Tries everything, one after the other. What each attempt changes is undone. */
 export async function tryAll(jobs: Jobs): Promise<readonly Tried[]> {
   const tried: Tried[] = [];
-  for (const attempt of [...VOTES, ...BATCHES, ...GAMES, ...PAYERS]) tried.push(await tryOne(attempt, jobs));
+  for (const attempt of [...VOTES, ...BATCHES, ...GAMES, ...DELIVERY, ...PAYERS])
+    tried.push(await tryOne(attempt, jobs));
   return tried;
 }
 

@@ -16,6 +16,8 @@ export interface Attempt {
   readonly because: string;
   /** The error that the contracts refuse it with. */
   readonly refusal?: string;
+  /** Whether an honest voter is left without a quorum, which costs it the price of a result. */
+  readonly spoilsVote?: boolean;
   readonly play: (jobs: Jobs, refused: Refused) => Promise<Played>;
 }
 
@@ -23,8 +25,8 @@ export interface Attempt {
 export type Played = Run<"own" | "others">;
 
 /** What a batch costs its requester if all of its workers are honest, in wei. */
-function costOf(job: Reference): bigint {
-  const gross = BigInt(firstSlots(job.spec)) * job.priceOf(job.work.honest);
+export function costOf(job: Reference, workers = firstSlots(job.spec)): bigint {
+  const gross = BigInt(workers) * job.priceOf(job.work.honest);
   return gross + (gross * BigInt(job.stage.parameters.terms.requesterFee)) / MILLION;
 }
 

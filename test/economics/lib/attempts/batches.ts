@@ -1,5 +1,5 @@
 import type { Reference } from "../batch.ts";
-import { loseToFriends } from "../challenges.ts";
+import { loseToFriend } from "../challenges.ts";
 import { Duel } from "../duel.ts";
 import { paid } from "../runs.ts";
 import { minus, type Profit } from "../wealth.ts";
@@ -19,7 +19,7 @@ export const BATCHES: readonly Attempt[] = [
         await job.reveal("second", lazy, { slot: 1 });
         const duel = new Duel(job, "worker", { slot: 1 });
         await duel.challenge();
-        await loseToFriends(job, "second", 1, { slot: 1 });
+        await loseToFriend(job, "second", { slot: 1 });
         await duel.collect("worker");
         await job.settle("stranger");
       }),
@@ -112,6 +112,17 @@ export const BATCHES: readonly Attempt[] = [
         await job.stage.travel(job.spec.commitTimeout + 1);
         await job.stage.send("stranger", job.stage.market, "expire", [job.argument, 0, 0]);
         await job.close();
+      }),
+  },
+  {
+    name: "a resolver that is disabled while a right result waits in its window",
+    because: "what was begun is judged and paid as ever",
+    play: ({ proofs: job }) =>
+      together(job, { own: ["requester"], others: ["worker"] }, async () => {
+        await job.commit("worker", job.work.honest);
+        await job.reveal("worker", job.work.honest);
+        await job.stage.voidResolver();
+        await job.settle("stranger");
       }),
   },
   {

@@ -1,7 +1,7 @@
 import type { Reference } from "../batch.ts";
 import type { Role } from "../stage.ts";
 import type { Result } from "../work.ts";
-import { type Attempt, type Played, together } from "./attempt.ts";
+import { type Attempt, costOf, type Played, together } from "./attempt.ts";
 import { areOutputsOut } from "./outputs.ts";
 
 /** What may be tried where results are judged by votes. */
@@ -10,6 +10,7 @@ export const VOTES: readonly Attempt[] = [
     name: "a lie, and a friend who breaks the tie once it sees the results",
     because: "nobody comes once something is shown",
     refusal: "FillIsOver",
+    spoilsVote: true,
     play: ({ votes: job }, refused) =>
       together(job, { own: ["second", "third"], others: ["worker"] }, async () => {
         const { honest, greedy } = job.work;
@@ -26,6 +27,7 @@ export const VOTES: readonly Attempt[] = [
     name: "copying the dearer of two results",
     because: "nobody comes once something is shown",
     refusal: "BatchNotOpen",
+    spoilsVote: true,
     play: ({ two: job }, refused) =>
       together(job, { own: ["third"], others: ["worker"] }, async () => {
         await vote(job, [
@@ -40,6 +42,7 @@ export const VOTES: readonly Attempt[] = [
     name: "three results that differ, to copy one of them in the next round",
     because: "a batch whose results differ ends",
     refusal: "BatchNotOpen",
+    spoilsVote: true,
     play: ({ votes: job }, refused) =>
       together(job, { own: ["second", "third"], others: ["worker"] }, async () => {
         await differ(job);
@@ -48,14 +51,23 @@ export const VOTES: readonly Attempt[] = [
       }),
   },
   {
-    name: "a result for nothing, by two worthless ones of the requester's",
-    because: "the worker's software hands out outputs once there is a quorum",
+    name: "a small result read from its root, beside two worthless votes of the requester's",
+    because: "without a quorum the requester pays for one, and every voter loses a price",
+    spoilsVote: true,
+    play: ({ votes: job }) => read(job, () => differ(job)),
+  },
+  {
+    name: "the same, beside two that agree on no steps at all",
+    because: "the requester pays for a result that is outvoted",
+    spoilsVote: true,
     play: ({ votes: job }) =>
-      together(job, { own: ["requester", "second", "third"], others: ["worker"] }, async () => {
-        await differ(job);
-        if (await areOutputsOut(job)) throw new Error("outputs are handed out without a quorum");
-        await job.settle("stranger");
-      }),
+      read(job, () =>
+        vote(job, [
+          ["worker", job.work.honest],
+          ["second", { ...job.work.withheld, totalSteps: 0n }],
+          ["third", { ...job.work.withheld, totalSteps: 0n }],
+        ]),
+      ),
   },
   {
     name: "a silent worker of the requester's",
@@ -141,6 +153,20 @@ function differ(job: Reference): Promise<void> {
     ["second", lazy],
     ["third", withheld],
   ]);
+}
+
+/** The requester finds the outputs of the one honest vote by trying: they are worth what one worker's result costs. */
+async function read(job: Reference, votes: () => Promise<void>): Promise<Played> {
+  const { own, others } = await together(
+    job,
+    { own: ["requester", "second", "third"], others: ["worker"] },
+    async () => {
+      await votes();
+      if (await areOutputsOut(job)) throw new Error("outputs are handed out without a quorum");
+      await job.settle("stranger");
+    },
+  );
+  return { own: { ...own, con: own.con + costOf(job, 1) }, others };
 }
 
 /** Others come after the first worker has committed, and all are paid by the requester. */
