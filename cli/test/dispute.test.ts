@@ -93,7 +93,7 @@ describe("conun audit-job and conun dispute", function () {
     const lacking = await stage.reveal({ tasks: [TASK], storage: storage.storage, withheld: true });
     const poor = await ask(lacking.ref.jobId, "0");
     expect(poor.code).to.equal(6);
-    expect(poor.json).to.deep.include({ written: 0, unshown: [{ batch: "0", reason: "coins" }] });
+    expect(poor.json).to.deep.include({ written: 0, unshown: [{ batch: 0, reason: "coins" }] });
     const asking = ask(lacking.ref.jobId, "1");
     const asked = await demanded(lacking);
     const { truth } = lacking.tasks[0] as StagedTask;

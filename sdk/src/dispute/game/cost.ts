@@ -10,8 +10,8 @@ export type ResolverGas = Readonly<Record<"defence" | "open" | "divide" | "answe
 const USUAL = { open: 235_000n, divide: 104_000n, newWord: 22_100n } as const;
 const TRANSACTION_GAS = 21_000n;
 const PICK_BYTES = 900n;
-/** New words of a refutation: what rests in quarantine and for whom, the stake's history, and who is barred. */
-const REFUTATION_WORDS = 4n;
+/** New words of a refutation: what rests in quarantine and for whom, the stake's history, who is barred, the reward. */
+const REFUTATION_WORDS = 6n;
 
 /** Upper estimates of the gas of moves on a chain with these rules. */
 export function moveGasOf({ open, divide, newWord, dataByte }: ResolverGas): MoveGas {

@@ -80,7 +80,7 @@ export const MOVE_GAS: MoveGas = {
   open: 320_000n,
   divide: 110_000n,
   pick: 55_000n,
-  prove: 300_000n,
+  prove: 340_000n,
   close: 120_000n,
 };
 
