@@ -118,7 +118,7 @@ describeDisputes("players who do not play fair", (stage) => {
     await collectGame(idle, { game: slow.game });
     const { ending, winner } = await endOf(requester.client, slow.id);
     expect([ending, winner]).to.deep.equal(["refutedElsewhere", idle.address]);
-    await expectRefuted(stage(), seat, { owner: worker.address, by: idle.address, stake: STAKE });
+    await expectRefuted(stage(), seat, { owner: worker.address, by: idle.address as Address, stake: STAKE });
   });
 
   it("a game that one replica throws costs the other nothing, though both revealed the same", async () => {

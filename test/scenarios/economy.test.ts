@@ -211,7 +211,9 @@ describe("four years of the token's economy", function () {
       encodeCall("research", "approve", { id, until }),
       encodeCall("research", "setCouncil", [founder.address as Address, until]),
     ]) {
-      await founder.provider.waitForTransaction(await bench.anvil.request("eth_sendTransaction", { from, to, data }));
+      await founder.provider.waitForTransaction(
+        String(await bench.anvil.request("eth_sendTransaction", { from, to, data })),
+      );
     }
     await donate(founder, { id, amount: con("16") });
 
