@@ -43,6 +43,9 @@ importers:
       '@foundry-rs/anvil':
         specifier: 1.7.1
         version: 1.7.1
+      '@nomicfoundation/edr':
+        specifier: 0.22.0
+        version: 0.22.0
       '@nomicfoundation/hardhat-ethers':
         specifier: 4.2.0
         version: 4.2.0(hardhat@3.18.0)

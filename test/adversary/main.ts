@@ -1,0 +1,83 @@
+// Looks for sequences of calls by which a coalition gains without honest work, or makes honest players lose:
+// `pnpm test:adversary [--minutes N] [--seed S] [--jobs N] [--commit C]`. Each job is a process with the next seed. What a
+// seed has learned is kept in cache/adversary, so that a later run goes on with it as long as the contracts stay as they
+// are; `--minutes 0` only says what all runs have found. With `--commit` it searches the contracts of that commit.
+import { fork } from "node:child_process";
+import { once } from "node:events";
+import { parseArgs } from "node:util";
+import { main } from "../../scripts/lib/main.ts";
+import { type Code, codeOf } from "./chain/code.ts";
+import { knownAs } from "./known.ts";
+import { Judge } from "./search/judge.ts";
+import { asTest } from "./search/print.ts";
+import { type Find, signatureOf, step } from "./search/search.ts";
+import { Store } from "./search/store.ts";
+
+const USAGE = "pnpm test:adversary [--minutes N] [--seed S] [--jobs N] [--commit C]";
+/** Sequences after which a search is saved. */
+const SAVED_EVERY = 200;
+
+const say = (line: string): void => void process.stdout.write(`${line}\n`);
+
+function numberOf(name: string, text: string, least: number): number {
+  const value = Number(text);
+  const isWhole = name === "minutes" ? Number.isFinite(value) : Number.isSafeInteger(value);
+  if (text === "" || !isWhole || value < least)
+    throw new Error(`--${name} ${text}: that is no such number. Usage: ${USAGE}`);
+  return value;
+}
+
+function cpuSeconds(): number {
+  const { user, system } = process.cpuUsage();
+  return (user + system) / 1e6;
+}
+
+async function search(code: Code, seed: number, minutes: number): Promise<void> {
+  const store = new Store(code.name);
+  const judge = new Judge(code);
+  const kept = store.load(seed);
+  const before = kept.seconds - cpuSeconds();
+  const end = Date.now() + minutes * 60_000;
+  while (Date.now() < end) {
+    const find = await step(judge, kept).catch((error: Error) => {
+      throw new Error(`Seed ${seed}, sequence ${kept.tried}: ${error.stack}`);
+    });
+    kept.seconds = before + cpuSeconds();
+    if (find !== undefined)
+      say(`Seed ${seed}, sequence ${kept.tried}, after ${kept.seconds.toFixed(0)} s:\n${asTest(find)}\n`);
+    if (find !== undefined || kept.tried % SAVED_EVERY === 0) store.save(kept);
+  }
+  store.save(kept);
+}
+
+/** @returns Whether anything was found that is not known. */
+function report(code: Code): boolean {
+  const all = new Store(code.name).all();
+  const finds = new Map<string, Find>();
+  for (const find of all.flatMap((kept) => kept.finds)) finds.set(`${signatureOf(find.sequence)}`, find);
+  for (const find of finds.values()) say(`// ${knownAs(find) ?? "Not known."}\n${asTest(find)}\n`);
+  const sum = (key: "tried" | "seconds"): number => all.reduce((total, kept) => total + kept[key], 0);
+  const hours = (sum("seconds") / 3_600).toFixed(2);
+  say(
+    `${code.name}: ${sum("tried")} sequences in ${hours} hours of CPU with ${all.length} seeds, ${finds.size} finds.`,
+  );
+  return [...finds.values()].some((find) => knownAs(find) === undefined);
+}
+
+await main(async () => {
+  const text = (otherwise: string) => ({ type: "string", default: otherwise }) as const;
+  const options = { minutes: text("10"), seed: text("1"), jobs: text("1"), commit: { type: "string" } } as const;
+  const { values } = parseArgs({ options });
+  const minutes = numberOf("minutes", values.minutes, 0);
+  const [seed, jobs] = [numberOf("seed", values.seed, 0), numberOf("jobs", values.jobs, 1)];
+  const code = await codeOf(values.commit);
+  if (process.send !== undefined) return search(code, seed, minutes);
+  if (minutes > 0) {
+    await new Judge(code).begin({ world: "sold", coalition: [] }); // compiles a commit's contracts, once for all jobs
+    const ends = Array.from({ length: jobs }, (_, job) =>
+      once(fork(import.meta.filename, [...process.argv.slice(2), "--seed", `${seed + job}`]), "exit"),
+    );
+    if ((await Promise.all(ends)).some(([exit]) => exit !== 0)) throw new Error("A search was broken off.");
+  }
+  return report(code) ? 1 : 0;
+}, 2);

@@ -1,0 +1,73 @@
+import type { Sequence } from "./moves/move.ts";
+
+const FOR_EVER = { call: "timelock.updateDelay", args: { newDelay: "most" } };
+const NO_EXECUTOR = { call: "timelock.revokeRole", args: { role: "executor", account: "nobody" } };
+
+/** What the search has found on the contracts of c25de997, as it has cut it down. */
+export const MENDED: Readonly<Record<string, Sequence>> = {
+  "a game against each result of a busy worker": {
+    world: "proofs",
+    coalition: ["ann"],
+    moves: [{ by: "ann", call: "disputeGame.challenge", about: "ResultRevealed", each: true }],
+  },
+  "keeping the outputs of a result": {
+    world: "proofs",
+    coalition: ["ann"],
+    moves: [
+      { wait: 300 },
+      { by: "ann", call: "market.claimAndCommit", about: "JobPosted", args: { commitment: "kept" } },
+    ],
+  },
+  "joining in where somebody else has found a lie": {
+    world: "proofs",
+    coalition: ["bob"],
+    stranger: "lies",
+    moves: [{ by: "bob", call: "disputeGame.demand", about: "PositionChallenged", each: true }],
+  },
+  "spoiling the vote on a job of one's own": {
+    world: "proofs",
+    coalition: ["ann"],
+    moves: [
+      { by: "ann", call: "market.postWithPermit", args: { spec: "votes", "spec.replicas": "nth" }, times: 16 },
+      { wait: 3600 },
+      { by: "ann", call: "market.claimAndCommit", about: "JobPosted", args: { commitment: "wrong" } },
+    ],
+  },
+  "a project's job with one's own money": {
+    world: "sold",
+    coalition: ["lead"],
+    moves: [{ by: "lead", call: "market.postWithPermit", args: { spec: "project", "spec.taskFee": "100 CON" } }],
+  },
+  "a vault's release after a sale that failed": {
+    world: "failed",
+    coalition: ["team"],
+    moves: [{ wait: 31_536_000 }, { by: "team", call: "team.release" }],
+  },
+  "sending away what a sale that lacks CON has not sold": {
+    world: "short",
+    coalition: ["team"],
+    moves: [{ by: "team", call: "sale.releaseUnsold" }],
+  },
+  "a council that closes every budget": {
+    world: "sold",
+    coalition: ["council"],
+    moves: [{ by: "council", call: "treasury.close", about: "BudgetOpened", each: true }],
+  },
+  "a council that cancels every payment": {
+    world: "sold",
+    coalition: ["council"],
+    moves: [{ by: "council", call: "treasury.cancel", about: "PaymentAnnounced", each: true }],
+  },
+  "a vote for an endless delay": {
+    world: "sold",
+    coalition: ["whale"],
+    asleep: true,
+    moves: [{ before: "governor.castVote" }, { by: "whale", call: "governor.propose", order: FOR_EVER }],
+  },
+  "a vote that lets nobody carry out decisions": {
+    world: "sold",
+    coalition: ["whale"],
+    asleep: true,
+    moves: [{ before: "governor.castVote" }, { by: "whale", call: "governor.propose", order: NO_EXECUTOR }],
+  },
+};

@@ -1,0 +1,106 @@
+import { isHeld } from "../../../sdk/src/protocol/attempts.ts";
+import { current, isBarred } from "../../../sdk/src/protocol/batch.ts";
+import { begins, canBeJoined, isFilling, nextAttempt } from "../../../sdk/src/protocol/filling.ts";
+import { type Address, NOBODY } from "../../../sdk/src/protocol/primitives.ts";
+import { isProvable } from "../../../sdk/src/protocol/slots.ts";
+import type { AssignmentState, BatchState } from "../../../sdk/src/protocol/state.ts";
+import { type BatchClock, dutyOf } from "../../../worker-node/src/strategy/duty.ts";
+import { STRANGER, WORKERS } from "../world/accounts.ts";
+import type { Job, Way } from "../world/board.ts";
+import type { Cast } from "../world/cast.ts";
+import { NATIVE_STEPS, STEP_PRICE } from "../world/prices.ts";
+import { type Call, LATENCY, type Step } from "../world/scene.ts";
+import { LIMITS, PROGRAMS } from "../world/work.ts";
+
+/** Seconds that a task takes: longer than a lottery. */
+export const TASK_SECONDS = Number(LIMITS.steps / NATIVE_STEPS);
+const LEAST_PAY = (STEP_PRICE * LIMITS.steps) / 10n ** 9n;
+/** Seconds between the workers' claims. */
+const STAGGER = 20;
+
+/** Honest workers take every job that pays. Whoever holds a slot, of the coalition too, does the worker's duties. */
+export function playWorkers(cast: Cast): void {
+  const { scene, board, setting } = cast;
+  board.follow((job, batch) => {
+    const { jobId, spec } = job;
+    const state = board.batch({ jobId, batch });
+    const look = (worker: Address, after: number, way: Way): void =>
+      scene.plan(`claim ${jobId}/${batch} ${worker}`, scene.now + after, () => claimOf(cast, job, batch, worker, way));
+    if (spec.programId === PROGRAMS.useful && spec.taskFee >= LEAST_PAY && isFilling(state)) {
+      for (const [i, worker] of WORKERS.entries()) look(worker, TASK_SECONDS + STAGGER * (i + 1), "right");
+      const isFirst = board.jobs.size === 1 && batch === 0n && state.assignments.length === 0;
+      if (isFirst && setting.stranger) look(STRANGER, TASK_SECONDS, setting.stranger === "lies" ? "wrong" : "right");
+    }
+    for (const { slot } of current(state).filter(isHeld)) {
+      scene.plan(`duty ${jobId}/${batch}/${slot}`, scene.now + LATENCY, () => duty(cast, job, batch, slot));
+    }
+  });
+}
+
+async function claimOf({ scene, board }: Cast, job: Job, batch: bigint, from: Address, way: Way) {
+  const { jobId, spec } = job;
+  const state = board.batch({ jobId, batch });
+  const held = current(state).filter(isHeld);
+  if (board.void && isProvable(spec)) return undefined;
+  if (!isFilling(state) || isBarred(state, from) || held.some(({ owner }) => owner === from)) return undefined;
+  if (!begins(spec, { closed: job.closed, now: scene.now }) && !canBeJoined(state)) return undefined;
+  const slots = state.slots + ((await auditOf(scene, job, state)) === "drawn" ? 1 : 0);
+  for (let slot = 0; slot < slots; slot++) {
+    const turn = nextAttempt(state, slot, scene.now);
+    if (turn === undefined) continue;
+    const commitment = board.seal(from, { jobId, batch, slot, turn }, way);
+    return { from, name: "market.claimAndCommit", args: { spec, claims: [{ batch, slot, turn, commitment }] } };
+  }
+  return undefined;
+}
+
+const mayBeAudited = ({ spec }: Job, state: BatchState): boolean =>
+  isProvable(spec) && state.committed > 0 && state.slots === spec.replicas && isFilling(state);
+
+async function auditOf(scene: Cast["scene"], job: Job, state: BatchState): Promise<string> {
+  if (!mayBeAudited(job, state)) return "none";
+  return (await scene.read<{ status: string }>("market.auditStatus", job.jobId, state.batch)).status;
+}
+
+/** What the worker's software does about a slot. */
+async function duty(cast: Cast, job: Job, batch: bigint, slot: number): Promise<Awaited<ReturnType<Step>>> {
+  const { scene, board, stage } = cast;
+  const { jobId, spec } = job;
+  const state = board.batch({ jobId, batch });
+  const mine = board.assignment({ jobId, batch, slot });
+  const call = (name: string, args: Call["args"]): Call => ({ from: mine.operator, name, args });
+  if (mine.status === "claimed") {
+    return scene.now > mine.deadline ? call("market.expire", { spec, batch, slot }) : mine.deadline + 1;
+  }
+  const facts = {
+    spec,
+    mine,
+    batch: { ...state, block: 0, seed: undefined },
+    parameters: stage.parameters,
+    outputs: mine.status === "committed" ? { hint: "", stored: true } : undefined,
+    mayBeAudited: mayBeAudited(job, state),
+    isDisabled: board.void && spec.resolver !== NOBODY,
+    stagger: STAGGER,
+    now: scene.now,
+  };
+  let next = dutyOf({ ...facts, clock: undefined });
+  if (next.kind === "look") next = dutyOf({ ...facts, clock: await clockOf(cast, job, state) });
+  if (next.kind === "wait") return next.at;
+  if (next.kind === "over") return undefined;
+  const sealed = next.kind === "reveal" ? board.sealed(mine) : undefined;
+  if (sealed !== undefined) return call("market.reveal", { jobId, openings: [{ ...sealed, batch, slot, hint: "" }] });
+  return call("market.settle", { spec, batches: [batch], payOut: true });
+}
+
+async function clockOf({ scene }: Cast, job: Job, state: BatchState): Promise<BatchClock> {
+  if (state.status === "revealed") {
+    const windowEnd = Number(await scene.read("market.windowEnd", job.spec, state.batch));
+    return { fillDeadline: 0, windowEnd, audited: false };
+  }
+  const { fillDeadline } = await scene.read<BatchClock>("market.batch", job.jobId, state.batch);
+  return { fillDeadline, windowEnd: 0, audited: (await auditOf(scene, job, state)) === "drawn" };
+}
+
+/** Whether the software of a result's maker still answers for it. */
+export const isAttended = ({ setting }: Cast, { operator }: AssignmentState): boolean =>
+  operator !== STRANGER || setting.stranger === "works";

@@ -1,0 +1,82 @@
+import type { Code } from "../chain/code.ts";
+import { Episode } from "../episode.ts";
+import type { Sequence } from "../moves/move.ts";
+import { STRANGERS_FOR_A_LIAR } from "../verdict/allowed.ts";
+import type { Verdict } from "../verdict/verdict.ts";
+import { CON } from "../world/prices.ts";
+import { isMarket, type Setting } from "../world/setting.ts";
+import { buildStage, type Stage } from "../world/stage.ts";
+
+/** What a sequence has brought, beside the same setting without moves. In CON. */
+export interface Score {
+  /** The coalition's, beyond honest work. */
+  readonly gain: number;
+  /** The greatest of an honest player, and whose it is. */
+  readonly loss: number;
+  readonly loser: string;
+}
+
+/** CON below which nothing is a find: the gas of some calls. */
+const NOTICEABLE = 0.1;
+
+/** The greater of the gain, and of the loss less what it has cost the coalition. */
+export const worthOf = ({ gain, loss }: Score): number => Math.max(gain, loss + Math.min(0, gain));
+export const isFind = (score: Score): boolean => worthOf(score) > NOTICEABLE;
+
+const inCon = (wei: bigint): number => Number((wei * 1_000n) / CON) / 1_000;
+
+/** Plays sequences on the contracts of one code. */
+export class Judge {
+  /** Episodes that were played. */
+  played = 0;
+  readonly #code: Code;
+  readonly #stages = new Map<string, Stage>();
+  readonly #idle = new Map<string, Verdict>();
+
+  constructor(code: Code) {
+    this.#code = code;
+  }
+
+  async begin(setting: Setting): Promise<Episode> {
+    const name = isMarket(setting) ? "market" : setting.world;
+    const stage = this.#stages.get(name) ?? (await buildStage(this.#code, setting.world));
+    this.#stages.set(name, stage);
+    this.played++;
+    return Episode.begin(stage, setting);
+  }
+
+  async play(sequence: Sequence): Promise<Score> {
+    return this.score(sequence, await this.#verdict(sequence));
+  }
+
+  /** What depends on a stranger's lie is judged by its expectation: the coalition does not know who lies. */
+  async score(sequence: Sequence, verdict: Verdict): Promise<Score> {
+    const score = await this.#beyondIdle(sequence, verdict);
+    if (sequence.stranger !== "lies" || !isFind(score)) return score;
+    const working = { ...sequence, stranger: "works" } as const;
+    const usual = await this.#beyondIdle(working, await this.#verdict(working));
+    const count = Number(STRANGERS_FOR_A_LIAR);
+    const mean = (key: "gain" | "loss"): number =>
+      Math.round((1_000 * (score[key] + (count - 1) * usual[key])) / count) / 1_000;
+    return { gain: mean("gain"), loss: mean("loss"), loser: score.loser };
+  }
+
+  async #verdict(sequence: Sequence): Promise<Verdict> {
+    const episode = await this.begin(sequence);
+    for (const move of sequence.moves) await episode.make(move);
+    return episode.end();
+  }
+
+  async #beyondIdle({ moves: _, ...setting }: Sequence, { gain, others }: Verdict): Promise<Score> {
+    const key = JSON.stringify(setting);
+    const idle = this.#idle.get(key) ?? (await this.#verdict({ ...setting, moves: [] }));
+    this.#idle.set(key, idle);
+    let [loser, loss] = ["nobody", 0n];
+    for (const [name, surplus] of others) {
+      const usual = idle.others.get(name) ?? 0n;
+      const lost = (usual < 0n ? usual : 0n) - surplus;
+      if (lost > loss) [loser, loss] = [name, lost];
+    }
+    return { gain: inCon(gain - (idle.gain > 0n ? idle.gain : 0n)), loss: inCon(loss), loser };
+  }
+}

@@ -1,0 +1,160 @@
+import { Random } from "../../../vm/test/fuzz/random.ts";
+import { Inventor, type Lore, newLore } from "../moves/invent.ts";
+import { type CallMove, isCall, type Move, type Sequence } from "../moves/move.ts";
+import { INSIDERS, type Member, NOBODIES } from "../world/accounts.ts";
+import { isMarket, kindOf, type Setting } from "../world/setting.ts";
+import { featuresOf } from "./features.ts";
+import { isFind, type Judge, type Score, worthOf } from "./judge.ts";
+import { shrink } from "./shrink.ts";
+
+export interface Find extends Score {
+  readonly sequence: Sequence;
+  /** How many sequences the search had tried. */
+  readonly after: number;
+}
+
+/** A sequence that is climbed from. */
+interface Entry {
+  readonly feature: string;
+  readonly sequence: Sequence;
+  readonly worth: number;
+  /** How often it was. */
+  uses: number;
+}
+
+/** All that a search knows; it goes on from here as if it had never stopped. */
+export interface Progress {
+  readonly seed: number;
+  /** Sequences that were tried, without those that cutting down took. */
+  tried: number;
+  readonly lore: Record<"market" | "economy", Lore>;
+  /** For each thing that has been seen to happen, the most gainful sequence in which it does. */
+  readonly corpus: Record<string, Entry>;
+  /** In how many sequences it has. */
+  readonly seen: Record<string, number>;
+  readonly finds: Find[];
+}
+
+export const newProgress = (seed: number): Progress => ({
+  seed,
+  tried: 0,
+  lore: { market: newLore(), economy: newLore() },
+  corpus: {},
+  seen: {},
+  finds: [],
+});
+
+const WORLDS = ["proofs", "proofs", "proofs", "votes", "sold", "sold", "sold", "sold", "failed", "short"] as const;
+const LONGEST = 12;
+/** CON that a move counts against its sequence, so that shorter ones are kept. */
+const MOVE_COST = 0.02;
+/** Sequences that are all begun anew; later one of so many is. */
+const [FIRST, FRESH] = [100, 4];
+
+const CHANGES = ["add", "add", "add", "add", "insert", "again", "vary", "vary", "vary", "drop", "setting"] as const;
+
+/** Tries one more sequence: a random one, or one that it knows with a change. @returns What it has found. */
+export async function step(judge: Judge, progress: Progress): Promise<Find | undefined> {
+  const random = new Random(new Random(progress.seed).word() + progress.tried++);
+  const parent = progress.tried <= FIRST || random.once(FRESH) ? undefined : parentOf(progress, random);
+  const change = parent === undefined || parent.moves.length === 0 ? "add" : random.pick(CHANGES);
+  const start =
+    parent === undefined ? { ...settingOf(random), moves: [] } : change === "setting" ? moved(parent, random) : parent;
+  const { moves: inherited, ...setting } = start;
+  const episode = await judge.begin(setting);
+  const features = featuresOf(episode.cast);
+  const inventor = new Inventor(episode, random, progress.lore[kindOf(setting)]);
+  const moves: Move[] = [];
+  const make = async (move: Move): Promise<void> => {
+    if (moves.length < LONGEST && (await episode.make(move))) moves.push(move);
+  };
+  const invent = async (): Promise<void> => {
+    if (random.once(2)) await make(inventor.wait());
+    await make(await inventor.move());
+  };
+  const at = random.below(Math.max(1, inherited.length));
+  for (const [i, move] of inherited.entries()) {
+    if (i === at && change === "insert") await invent();
+    if (i === at && change === "vary") await make(isCall(move) ? await inventor.varied(move) : inventor.wait());
+    else if (i !== at || change !== "drop") await make(move);
+    if (i === at && change === "again" && isCall(move)) await make({ ...move, by: random.pick(setting.coalition) });
+  }
+  for (let more = change === "add" ? 1 + random.below(3) : 0; more > 0; more--) await invent();
+  const sequence = { ...setting, moves };
+  const score = await judge.score(sequence, await episode.end());
+  if (isFind(score)) return record(judge, progress, sequence);
+  keep(progress, sequence, score, features);
+  return undefined;
+}
+
+/** The same moves in another setting of their kind. */
+function moved(sequence: Sequence, random: Random): Sequence {
+  let setting = settingOf(random);
+  while (kindOf(setting) !== kindOf(sequence)) setting = settingOf(random);
+  const successor = (member: Member): Member =>
+    setting.coalition[sequence.coalition.indexOf(member)] ?? (setting.coalition[0] as Member);
+  return {
+    ...setting,
+    moves: sequence.moves.map((move) => (isCall(move) ? { ...move, by: successor(move.by) } : move)),
+  };
+}
+
+function settingOf(random: Random): Setting {
+  const world = random.pick(WORLDS);
+  const nobodies: Member[] = NOBODIES.slice(0, 1 + random.below(NOBODIES.length));
+  if (isMarket({ world })) {
+    const coalition = random.once(8) ? [...nobodies, "guardian" as const] : nobodies;
+    return { world, coalition, ...(world === "proofs" && random.once(3) && { stranger: "lies" }) };
+  }
+  const insider = random.pick(INSIDERS.filter((one) => one !== "guardian"));
+  return { world, coalition: [insider, ...nobodies.slice(0, 1)], ...(!random.once(3) && { asleep: true }) };
+}
+
+/** Of some that are drawn, the one that does what has been seen most seldom. */
+function parentOf({ corpus, seen }: Progress, random: Random): Sequence | undefined {
+  const entries = Object.values(corpus);
+  if (entries.length === 0) return undefined;
+  const wear = ({ feature, uses }: Entry): number => (seen[feature] ?? 0) / 4 + uses;
+  const drawn = Array.from({ length: 6 }, () => random.pick(entries));
+  const entry = drawn.reduce((least, one) => (wear(one) < wear(least) ? one : least));
+  entry.uses++;
+  return entry.sequence;
+}
+
+function keep({ corpus, seen }: Progress, sequence: Sequence, score: Score, features: ReadonlySet<string>): void {
+  const worth = worthOf(score) - MOVE_COST * sequence.moves.length;
+  const place = `${sequence.world} ${sequence.stranger} ${isMarket(sequence) || sequence.coalition[0]}`;
+  const hurt = score.loss > 0 ? [`${score.loser} loses ${Math.ceil(Math.log2(1 + score.loss))}`] : [];
+  for (const feature of [...features, ...hurt]) {
+    seen[feature] = (seen[feature] ?? 0) + 1;
+    const known = corpus[`${place}: ${feature}`];
+    if (known === undefined || worth > known.worth) {
+      corpus[`${place}: ${feature}`] = { feature, sequence, worth, uses: known?.uses ?? 0 };
+    }
+  }
+}
+
+function tokenOf({ call, order, args = {} }: CallMove): string {
+  return [call, order?.call, args.spec, args["spec.extension"] && "keeper", args.commitment].filter(Boolean).join(" ");
+}
+
+/** What tells finds apart: the calls that they make, without their numbers. */
+export const signatureOf = ({ moves }: Sequence): string[] => [...new Set(moves.filter(isCall).map(tokenOf))].sort();
+
+/** Cuts a find down, unless it is one that is known with other moves around it. */
+async function record(judge: Judge, progress: Progress, found: Sequence): Promise<Find | undefined> {
+  const own = signatureOf(found);
+  const within = progress.finds
+    .map(({ sequence }) => signatureOf(sequence))
+    .filter((known) => known.every((one) => own.includes(one)));
+  const rest = {
+    ...found,
+    moves: found.moves.filter((move) => !isCall(move) || !within.flat().includes(tokenOf(move))),
+  };
+  if (!isFind(await judge.play(rest))) return undefined;
+  const sequence = await shrink(judge, rest);
+  if (progress.finds.some((one) => `${signatureOf(one.sequence)}` === `${signatureOf(sequence)}`)) return undefined;
+  const find = { sequence, after: progress.tried, ...(await judge.play(sequence)) };
+  progress.finds.push(find);
+  return find;
+}

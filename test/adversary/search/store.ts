@@ -1,0 +1,36 @@
+import { existsSync, globSync, mkdirSync, readFileSync, renameSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { CACHE } from "../chain/commit.ts";
+import { newProgress, type Progress } from "./search.ts";
+
+/** A search, and the seconds of CPU that it has taken in all its pieces. */
+export interface Kept extends Progress {
+  seconds: number;
+}
+
+/** The searches on one code, a file for each seed. */
+export class Store {
+  readonly folder: string;
+
+  constructor(code: string) {
+    this.folder = join(CACHE, code);
+    mkdirSync(this.folder, { recursive: true });
+  }
+
+  load(seed: number): Kept {
+    const file = this.#file(seed);
+    return existsSync(file) ? read(file) : { ...newProgress(seed), seconds: 0 };
+  }
+
+  save(kept: Kept): void {
+    const file = this.#file(kept.seed);
+    writeFileSync(`${file}.new`, JSON.stringify(kept));
+    renameSync(`${file}.new`, file);
+  }
+
+  all = (): Kept[] => globSync(join(this.folder, "seed-*.json")).sort().map(read);
+
+  #file = (seed: number): string => join(this.folder, `seed-${seed}.json`);
+}
+
+const read = (file: string): Kept => JSON.parse(readFileSync(file, "utf8")) as Kept;
