@@ -96,11 +96,10 @@ contract ConunTimelock is TimelockController {
     }
 
     /// @notice An operation that has been ready for 30 days has lapsed: it is unset, and can be scheduled anew.
-    function getOperationState(bytes32 id) public view override returns (OperationState state) {
-        state = super.getOperationState(id);
-        if (state == OperationState.Ready && block.timestamp >= getTimestamp(id) + DECISION_LAPSE) {
-            return OperationState.Unset;
-        }
+    function getOperationState(bytes32 id) public view override returns (OperationState) {
+        OperationState state = super.getOperationState(id);
+        bool lapsed = state == OperationState.Ready && block.timestamp >= getTimestamp(id) + DECISION_LAPSE;
+        return lapsed ? OperationState.Unset : state;
     }
 
     /// @notice Whether a vote is proposed whose weights are still to be fixed.

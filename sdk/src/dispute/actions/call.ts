@@ -58,9 +58,6 @@ export interface ResolverValues {
   readonly kind: DemandKind;
   /** Number of the chunk of 4096 bytes; zero if left out. */
   readonly index: number;
-  /** Number of the first of several chunks, and how many there are. */
-  readonly first: number;
-  readonly count: number;
   /** Wei of the chain's own coin for each answer at most; what is asked at the newest base fee and a quarter more if left out. */
   readonly payment: bigint;
 }

@@ -67,7 +67,11 @@ export async function demandAfter(
  */
 export async function demandChunks(
   client: Client,
-  parameters: ResolverCall<"shown" | "spec" | "position" | "first" | "count", "payment">,
+  parameters: ResolverCall<"shown" | "spec" | "position", "payment"> & {
+    /** Number of the first chunk. */
+    readonly first: number;
+    readonly count: number;
+  },
 ): Promise<Called> {
   const { count, payment = await paymentWithRoom(client, parameters) } = parameters;
   return callResolver(client, "demandChunks", parameters, parameters, BigInt(count) * payment);
