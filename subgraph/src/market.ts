@@ -267,7 +267,12 @@ export function handleAssignmentPaid(event: AssignmentPaid): void {
 }
 
 export function handlePayWithheld(event: PayWithheld): void {
-  withhold(holderOf(event.params.jobId, event.params.batch, event.params.slot), event.params.amount);
+  const assignment = holderOf(event.params.jobId, event.params.batch, event.params.slot);
+  withhold(assignment, event.params.amount);
+  // The market adds no pay that it withholds to a record, neither later.
+  if (Allotment.load(assignment.allotment)!.scope != event.address) {
+    addFee(Owner.load(assignment.owner)!, event.params.amount.neg(), Job.load(event.params.jobId)!, event);
+  }
   log(event, "PayWithheld", event.params.jobId);
 }
 

@@ -14,11 +14,13 @@ import {
   collectFees,
   con,
   type Demand,
+  deliver,
   demandAfter,
   demandChunk,
   expire,
   fund,
   getAllotmentOf,
+  getAssignment,
   type Job,
   refund,
   release,
@@ -89,7 +91,14 @@ export async function live(market: Market): Promise<Past> {
   await travel(market, EXECUTE + 1);
   await settle(ann.client, { spec: split.spec, batches: [0n] });
   await late();
+  for (const job of [voted, proved]) await confirm(requester, job, 0n);
   return { requester, honest, forger, leaving, voted, proved };
+}
+
+/** The requester says that it has the outputs of a batch's first result: these workers bring no receipts. */
+async function confirm({ client }: Conun, { id: jobId, spec }: Job, batch: bigint): Promise<void> {
+  const { commitmentOrRoot: resultRoot } = await getAssignment(client, { jobId, batch, slot: 0 });
+  await deliver(client, { spec, receipts: [{ batch, resultRoot, signature: "0x" }] });
 }
 
 /** What a worker says of a task that it need not have run. */
@@ -169,12 +178,13 @@ async function dispute(stage: Stage, job: Job, honest: Hand, forger: Hand): Prom
   await collectDemand(client, { asked: code });
 }
 
-/** Payments are made: some directly, some are withdrawn; fees go out, and so does stake that rested. */
-export async function pay(market: Market, { voted, proved, honest, leaving }: Past): Promise<void> {
+/** Payments are made: some directly, one after it was withheld, some are withdrawn; fees go out, and so does stake that rested. */
+export async function pay(market: Market, { requester, voted, proved, honest, leaving }: Past): Promise<void> {
   await travel(market, WINDOW);
   const client = await stranger(market);
   await settle(client, { spec: voted.spec, batches: [0n], payOut: true });
   await settle(client, { spec: proved.spec, batches: [0n, 2n], payOut: false });
+  await confirm(requester, proved, 2n);
   await withdraw(client, { owner: honest.address });
   await collectFees(client);
   await burnQuarantined(client, { quarantineId: 1n });

@@ -65,12 +65,13 @@ contract HappyPathTest is MarketTest {
         market.withdraw(workers[1]);
         assertEq(token.balanceOf(workers[1]) - before, (price * 97) / 100, "withdrawn");
         market.collectFees();
-        assertEq(token.balanceOf(FEES), (2 * price * 5) / 100, "fees");
+        // The result that was outvoted is paid for too, as a fee.
+        assertEq(token.balanceOf(FEES), (2 * price * 5) / 100 + (price * 102) / 100, "fees");
 
         before = token.balanceOf(REQUESTER);
         vm.prank(REQUESTER);
         market.close(spec);
-        assertEq(token.balanceOf(REQUESTER) - before, 1_000e18 - (2 * price * 102) / 100, "refund");
+        assertEq(token.balanceOf(REQUESTER) - before, 1_000e18 - (3 * price * 102) / 100, "refund");
         assertEq(market.job(id).free, 0, "nothing left");
         assertEq(token.balanceOf(address(market)), market.credit(workers[2]), "solvent to the wei");
         assertEq(token.balanceOf(address(registry)), registry.liabilities(), "solvent to the wei");
