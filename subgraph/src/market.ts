@@ -36,7 +36,7 @@ import {
   TermsSet,
   Withdrawn,
 } from "../generated/JobMarket/JobMarket";
-import { Allotment, Assignment, Job, Owner, Penalty, Resolver, Slash, Terms } from "../generated/schema";
+import { Allotment, Assignment, Job, Owner, Penalty, Reservation, Resolver, Slash, Terms } from "../generated/schema";
 import { DisputeGame, JobManifest } from "../generated/templates";
 import { LONGEST_CID, numberId } from "./ids";
 import { eventBefore, log } from "./log";
@@ -270,7 +270,8 @@ export function handlePayWithheld(event: PayWithheld): void {
   const assignment = holderOf(event.params.jobId, event.params.batch, event.params.slot);
   withhold(assignment, event.params.amount);
   // The market adds no pay that it withholds to a record, neither later.
-  if (Allotment.load(assignment.allotment)!.scope != event.address) {
+  const reservation = Reservation.load(assignment.reservation)!;
+  if (Allotment.load(reservation.allotment)!.scope != event.address) {
     addFee(Owner.load(assignment.owner)!, event.params.amount.neg(), Job.load(event.params.jobId)!, event);
   }
   log(event, "PayWithheld", event.params.jobId);
