@@ -1,3 +1,4 @@
+import { ZeroHash } from "ethers";
 import type { Job } from "../../src/requester/job.ts";
 import type { TaskResult } from "../../src/storage/codec/outputs-bundle.ts";
 import { publishOutputs } from "../../src/storage/publish/objects.ts";
@@ -8,7 +9,12 @@ export type Outcome = string | "failed" | undefined;
 
 /** A finished job with one outcome for each task; those of whole batches may be missing. */
 export async function finishedJob(outcomes: readonly Outcome[], batchSize: number, storage: Storage): Promise<Job> {
-  const spec = { taskCount: BigInt(outcomes.length), batchSize, limits: { outputBytes: 1_000_000n } };
+  const spec = {
+    taskCount: BigInt(outcomes.length),
+    batchSize,
+    limits: { outputBytes: 1_000_000n },
+    extension: ZeroHash,
+  };
   const batches = new Map();
   const timeline: object[] = [];
   const told: object[] = [];
