@@ -48,8 +48,8 @@ describe("rewards of past months", function () {
         const balance = await getBalance(requester, { address: owner });
         return balance > before ? balance : undefined;
       });
-      // Three tenths of the 3 % that were taken off its earnings.
-      expect(Number(after - before)).to.be.closeTo(9e12, 9e9);
+      // Three tenths of the 3 % that were taken off its earnings, and for the only stake a tenth of all 5 % of fees.
+      expect(Number(after - before)).to.be.closeTo(9e12 + 5e12, 9e9);
       const now = (await requester.provider.getBlock("latest"))?.timestamp ?? 0;
       expect(monthOf(now)).to.equal(month + 1n);
       expect(await getClaimable(requester, { owner, month })).to.deep.equal({ work: 0n, base: 0n });
