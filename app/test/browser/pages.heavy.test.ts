@@ -46,6 +46,8 @@ describe("every page of the web app, in a real browser", function () {
     await page.getByRole("heading", { name: "Where fees go" }).waitFor();
     await page.getByRole("link", { name: "About" }).click();
     await page.getByRole("heading", { name: "Contracts" }).waitFor();
+    // Where a page grows above what is read the browser scrolls along, to another number.
+    await page.waitForFunction(() => document.querySelector("main .loading") === null);
     await page.mouse.wheel(0, 800);
     await page.waitForFunction(() => scrollY > 200 && history.state.scrolled === scrollY);
     const left = await scrolled();
