@@ -10,6 +10,8 @@ const TOUCHES = ["wheel", "pointerdown", "keydown"] as const;
 const PATIENCE_MS = 5_000;
 let isFirst = true;
 
+const path = (): string | undefined => location.hash.split("?")[0];
+
 /**
  * A page begins at its top. Whoever comes back to it by the browser's way back finds it where it was left, once it is long
  * enough again: browsers do that themselves only where a page has its whole length at once.
@@ -19,7 +21,11 @@ export function useScrollMemory(): void {
     const { scrolled = 0 } = (history.state ?? {}) as Remembered;
     const over = new AbortController();
     const { signal } = over;
-    const keep = (): void => history.replaceState({ ...history.state, scrolled: scrollY }, "");
+    const own = path();
+    const keep = (): void => {
+      // Scrolling may end when the browser is at another page already, before that is shown.
+      if (path() === own) history.replaceState({ ...history.state, scrolled: scrollY }, "");
+    };
     const arrive = (): void => {
       growing.disconnect();
       addEventListener("scrollend", keep, { signal });

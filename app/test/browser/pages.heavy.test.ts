@@ -49,7 +49,7 @@ describe("every page of the web app, in a real browser", function () {
     // Where a page grows above what is read the browser scrolls along, to another number.
     await page.waitForFunction(() => document.querySelector("main .loading") === null);
     await page.mouse.wheel(0, 800);
-    await page.waitForFunction(() => scrollY > 200 && history.state.scrolled === scrollY);
+    await page.waitForFunction(() => scrollY > 200 && history.state?.scrolled === scrollY);
     const left = await scrolled();
     await page.locator("nav a[href='#/economy']").dispatchEvent("click");
     await page.getByRole("heading", { name: "Where fees go" }).waitFor();
