@@ -1,4 +1,5 @@
 import { randomBytes } from "node:crypto";
+import { signReceipt } from "@conun/sdk/storage";
 import { assignmentId, commitment, outputRoot, resultTree, toHex } from "@conun/vm";
 import { type BaseWallet, toBeHex, ZeroAddress } from "ethers";
 import { jobSpec, type Spec, type Stage } from "../../test/contracts/lib/stage.ts";
@@ -6,19 +7,11 @@ import { jobSpec, type Spec, type Stage } from "../../test/contracts/lib/stage.t
 /** Where the outputs are: a CID and the address of a storage service, as long as real ones. */
 const HINT = "bafkreigh2akiscaildcqabsyg3dfr6chu3fgpregiymsck7e7aqa4s52zy https://storage.conun.example";
 
-const RECEIPT = {
-  Receipt: [
-    { name: "jobId", type: "bytes32" },
-    { name: "batch", type: "uint64" },
-    { name: "resultRoot", type: "bytes32" },
-  ],
-};
-
 /** One worker's result for one batch, as real as a worker makes it: 32 bytes of output for each task. */
 export interface Work {
   readonly batch: number;
   readonly slot: number;
-  readonly root: string;
+  readonly root: `0x${string}`;
   readonly commitment: string;
   readonly opening: readonly unknown[];
 }
@@ -111,12 +104,11 @@ export class Job {
   /** Reveals with the keeper's receipts. */
   async revealAndDeliver(worker: Worker, works: readonly Work[], keeper: BaseWallet): Promise<number> {
     const { chainId, market } = this.#stage.deployment;
-    const domain = { name: "CONUN deliveries", version: "1", chainId, verifyingContract: market };
-    const signatures = await Promise.all(
-      works.map(({ batch, root }) =>
-        keeper.signTypedData(domain, RECEIPT, { jobId: this.id, batch, resultRoot: root }),
-      ),
+    const place = { chainId, market, jobId: this.id };
+    const receipts = works.map(({ batch, root }) =>
+      signReceipt({ ...place, batch: BigInt(batch), resultRoot: root }, keeper),
     );
+    const signatures = (await Promise.all(receipts)).map(({ signature }) => signature);
     const openings = works.map(({ opening }) => opening);
     return (await this.#stage.market.send(worker.account, "revealAndDeliver", this.spec, openings, signatures)).gasUsed;
   }
