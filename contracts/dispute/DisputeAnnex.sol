@@ -70,7 +70,6 @@ contract DisputeAnnex is Requests, AnswerCosts {
             index
         );
         id = _ask(next, spec, previous);
-        _succeed(DemandId.unwrap(id), DemandId.unwrap(previous));
         if (late != 0) _holds[id].late = late;
     }
 
@@ -83,7 +82,7 @@ contract DisputeAnnex is Requests, AnswerCosts {
         uint32 count
     ) external payable {
         if (count == 0 || uint256(first) + count > type(uint32).max) revert IDefences.ChunksOutOfRange(first, count);
-        (DemandId from, bool held) = _goOnFrom(shown, spec);
+        (, bool held) = _goOnFrom(shown, spec);
         IDemands.Demand memory asked = shown;
         (asked.kind, asked.position) = (IDemands.DemandKind.Output, position);
         _requireInRange(asked, spec);
@@ -98,7 +97,6 @@ contract DisputeAnnex is Requests, AnswerCosts {
             made++;
         }
         Bundle memory bundle = _bundles[each.demander];
-        if (bundle.open == 0) _succeed(bytes20(each.demander), DemandId.unwrap(from));
         bool takesContest = !held && !bundle.isContest && made != 0;
         _bundles[each.demander] = Bundle(msg.sender, bundle.open + made, bundle.isContest || takesContest);
         if (!held && !takesContest) _uncontest(spec, shown.batch, shown.slot, shown.turn);
@@ -113,7 +111,6 @@ contract DisputeAnnex is Requests, AnswerCosts {
         _requireInRange(asked, spec);
         id = _idOf(asked);
         if (_requests[id].until != 0) revert IDemands.DemandMade(id);
-        _enlist(_keyOf(asked.jobId, asked.batch, asked.slot, asked.turn), DemandId.unwrap(id), false);
         uint32 left = _answerTime(asked.jobId, asked.batch, asked.slot, _replay(spec));
         _store(id, asked, Stored(msg.sender, uint32(block.timestamp) + left, _takePayment(1)), previous);
     }
@@ -187,7 +184,7 @@ contract DisputeAnnex is Requests, AnswerCosts {
         if (block.timestamp <= stored.until) revert IDemands.DemandRuns(id, stored.until);
         // Refuses what was refuted otherwise: that is for `collectDemand`.
         _refuteWithheld(spec, asked.batch, asked.slot, asked.turn, _demanderOf(stored));
-        _lead(_keyOf(asked.jobId, asked.batch, asked.slot, asked.turn), _endContest(id, stored));
+        _endContest(stored);
         _end(id, stored, IDemands.DemandEnding.Unanswered);
     }
 
@@ -196,9 +193,9 @@ contract DisputeAnnex is Requests, AnswerCosts {
         (DemandId id, Stored memory stored) = _load(asked, IDemands.DemandState.Open);
         if (_isDisabled() || _stands(asked.jobId, asked.batch, asked.slot, asked.turn))
             revert IDemands.DemandNotRefuted(id);
-        bytes32 contest = _endContest(id, stored);
+        bool counts = _endContest(stored);
         _end(id, stored, IDemands.DemandEnding.RefutedElsewhere);
-        if (contest != 0) _shareReward(asked.jobId, asked.batch, asked.slot, asked.turn, contest, _demanderOf(stored));
+        if (counts) MARKET.shareReward(asked.jobId, asked.batch, asked.slot, asked.turn, _demanderOf(stored));
     }
 
     /// @notice See `IDemands.cancelDemand`.
@@ -236,12 +233,12 @@ contract DisputeAnnex is Requests, AnswerCosts {
         _award(msg.sender, msg.sender == stored.demander ? kept : cost);
     }
 
-    /// @dev The contest of an open demand whose result is refuted. The chunks of a bundle are one: zero for all but the
-    /// first of them that ends.
-    function _endContest(DemandId id, Stored memory stored) private returns (bytes32 contest) {
+    /// @dev The contest of an open demand whose result is refuted. The chunks of a bundle are one: only the first of
+    /// them that ends counts.
+    function _endContest(Stored memory stored) private returns (bool counts) {
         Bundle storage bundle = _bundles[stored.demander];
-        if (bundle.demander == address(0)) return DemandId.unwrap(id);
-        if (bundle.open != 0) contest = bytes20(stored.demander);
+        if (bundle.demander == address(0)) return true;
+        counts = bundle.open != 0;
         bundle.open = 0;
     }
 

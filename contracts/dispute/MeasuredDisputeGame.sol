@@ -69,7 +69,6 @@ contract MeasuredDisputeGame is Demands {
     ) external payable returns (GameId id) {
         (DemandId previous, ) = _follow(shown, spec);
         id = _begin(Game(shown.jobId, shown.batch, shown.slot, shown.turn, position, challenger), spec);
-        _succeed(GameId.unwrap(id), DemandId.unwrap(previous));
         emit DemandFollowed(previous, id);
     }
 
@@ -237,7 +236,7 @@ contract MeasuredDisputeGame is Demands {
         // Nothing but a refutation ends a result while it is contested.
         if (_stillStands(game)) revert NotRefuted(play.id);
         _end(play, game.challenger, Ending.RefutedElsewhere);
-        _shareReward(game.jobId, game.batch, game.slot, game.turn, GameId.unwrap(play.id), game.challenger);
+        MARKET.shareReward(game.jobId, game.batch, game.slot, game.turn, game.challenger);
     }
 
     /// @inheritdoc IDisputeGame
@@ -257,8 +256,6 @@ contract MeasuredDisputeGame is Demands {
         id = _idOf(game);
         if (_clocks[id] != 0) revert GamePlayed(id);
         uint72 bond = _takeBond(_challengerBond());
-        uint256 contests = MARKET.contests(game.jobId, game.batch, game.slot);
-        _enlist(_keyOf(game.jobId, game.batch, game.slot, game.turn), GameId.unwrap(id), contests == 1);
         uint32 left = _answerTime(game.jobId, game.batch, game.slot, _replay(spec));
         _clocks[id] = ClockWord.unwrap(Clocks.challenged(left, bond));
         emit PositionChallenged(
@@ -297,15 +294,12 @@ contract MeasuredDisputeGame is Demands {
         IJobMarket.JobSpec calldata spec,
         Ending ending
     ) private {
-        if (_tryRefute(spec, game.batch, game.slot, game.turn, game.challenger)) {
-            _lead(_keyOf(game.jobId, game.batch, game.slot, game.turn), GameId.unwrap(play.id));
-        } else if (_stillStands(game)) {
+        if (!_tryRefute(spec, game.batch, game.slot, game.turn, game.challenger)) {
             // It is refused again, and this call with it.
-            _refute(spec, game.batch, game.slot, game.turn, game.challenger);
-        } else {
+            if (_stillStands(game)) _refute(spec, game.batch, game.slot, game.turn, game.challenger);
             // Another game was quicker: there is nothing to refute any more, and this one is won all the same.
             if (_isDisabled()) revert IMarketTypes.ResolverVoid(address(this));
-            _shareReward(game.jobId, game.batch, game.slot, game.turn, GameId.unwrap(play.id), game.challenger);
+            MARKET.shareReward(game.jobId, game.batch, game.slot, game.turn, game.challenger);
         }
         _end(play, game.challenger, ending);
     }

@@ -3,7 +3,6 @@ pragma solidity 0.8.37;
 
 import {Openings} from "./Openings.sol";
 import {Queues} from "./Queues.sol";
-import {Seniority} from "./Seniority.sol";
 import {IDefences} from "../interfaces/IDefences.sol";
 import {IDemands} from "../interfaces/IDemands.sol";
 import {IJobMarket} from "../interfaces/IJobMarket.sol";
@@ -14,7 +13,7 @@ import {DemandId} from "../types/Types.sol";
 
 /// @title Data requests in storage, which a game and its annex share
 /// @dev One word a demand, and one more where finality waits for a follow-up.
-abstract contract Requests is Queues, Seniority {
+abstract contract Requests is Queues {
     /// @dev A demand in storage. Of one that is over only the time is left.
     /// @param demander Or, for an open one of a bundle, that bundle's name.
     struct Stored {

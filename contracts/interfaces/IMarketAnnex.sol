@@ -49,21 +49,17 @@ interface IMarketAnnex is IMarketTypes {
     /// @notice Ends a challenge or demand without consequences; only the job's resolver.
     function uncontest(JobSpec calldata spec, uint64 batch, uint8 slot, uint8 turn) external;
 
-    /// @notice Refutes a contested result: the whole bond is slashed. Half of it is `by`'s reward, unless somebody has
-    /// a better claim: see `passReward` and `IMarketRewards`. Other assignments stay as they are. Only the job's
+    /// @notice Refutes a contested result: the whole bond is slashed. Half of it is `by`'s reward, unless others have
+    /// a claim too: see `shareReward` and `IMarketRewards`. Other assignments stay as they are. Only the job's
     /// resolver.
     function refute(JobSpec calldata spec, uint64 batch, uint8 slot, uint8 turn, address by) external;
 
     /// @notice As `refute`, for a demand that was not answered: that is rewarded also where the result was right.
     function refuteWithheld(JobSpec calldata spec, uint64 batch, uint8 slot, uint8 turn, address by) external;
 
-    /// @notice Passes the reward for a refuted result to a challenger whose contest was open, and older than that of
-    /// whoever has it. Only the job's resolver, which knows their order; does nothing where a pledge was opened, the
-    /// result was vindicated, or the slash is gone.
-    function passReward(JobId jobId, uint64 batch, uint8 slot, uint8 turn, address challenger) external;
-
-    /// @notice The same for a contest that is not known to be older: its challenger has the reward only where it is
-    /// nobody's yet, because `settle` refuted the result.
+    /// @notice Tells of a challenger whose contest was open when a result was refuted otherwise. A reward that is
+    /// another's becomes nobody's, until a pledge is opened; where `settle` refuted the result it is the first one's.
+    /// Only the job's resolver; does nothing after a pledge was opened or the result vindicated, or without a slash.
     function shareReward(JobId jobId, uint64 batch, uint8 slot, uint8 turn, address challenger) external;
 
     // ------------------------------------------------------------------ governance

@@ -10,7 +10,8 @@ import {JobId} from "../types/Types.sol";
 /// @notice Whoever has computed a batch and found a result wrong pledges the right root before it challenges. Once the
 /// batch is settled on that root, and while the slash rests in quarantine, the pledge is opened. Half of the reward is
 /// for the earliest pledge that was opened, the other half for all of them in equal parts. Where none is opened the
-/// reward is that of the oldest challenge or demand that was open at the refutation.
+/// reward is the challenger's or demander's who was the only one at the refutation; among several it is burned. With
+/// several contests open the slash rests for two of the job's windows at least.
 ///
 /// What comes of these calls is told by the registry's `RewardAssigned`, and paid by its `burnQuarantined`.
 interface IMarketRewards is IMarketTypes {

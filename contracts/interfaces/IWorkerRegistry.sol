@@ -226,12 +226,25 @@ interface IWorkerRegistry {
         uint256 rewardUnits
     ) external returns (address owner, uint256 quarantineId);
 
+    /// @notice As `slashSharing`; it rests for `leastSeconds` where the quarantine is shorter.
+    function slashResting(
+        AllotmentId id,
+        uint256 units,
+        address beneficiary,
+        uint256 rewardUnits,
+        uint32 leastSeconds
+    ) external returns (address owner, uint256 quarantineId);
+
     /// @notice Gives a further beneficiary a part of a slash that the market that calls put in quarantine. It rests as
     /// long, under a number of its own. Does nothing where less than that is left to be burned.
     function shareReward(uint256 quarantineId, address beneficiary, uint256 rewardUnits) external;
 
     /// @notice Makes the reward of a slash of the market that calls somebody else's. Does nothing where none rests.
     function passReward(uint256 quarantineId, address beneficiary) external;
+
+    /// @notice Makes the reward of a slash of the market that calls nobody's: it is burned, unless it is passed to
+    /// somebody. Whoever had it is assigned no units. Does nothing where none rests.
+    function vacateReward(uint256 quarantineId) external;
 
     /// @notice Lets a further beneficiary share the reward of a slash of the market that calls, under a number of its
     /// own, until the quarantine is over. Half of the reward stays with the slash's beneficiary; the other half is for

@@ -122,8 +122,9 @@ library Batches {
         attempts[slot + 1] = Attempt.wrap(word >> 128);
     }
 
-    /// @notice Reads the current attempt at one slot, whether it was opened or not.
+    /// @notice Reads the current attempt at one slot, whether it was opened or not; none beyond the last there can be.
     function attemptAt(State storage self, uint256 slot) internal view returns (Attempt) {
+        if (slot >= MAX_SLOTS) return Attempt.wrap(0);
         uint256 half = slot + 1;
         return Attempt.wrap(uint128(LowLevel.read(self, half / 2) >> (128 * (half % 2))));
     }

@@ -68,6 +68,15 @@ library Quarantine {
         self.entries[id].beneficiaryKey = key;
     }
 
+    /// @notice Makes an entry's reward nobody's.
+    /// @return beneficiary Whose it was.
+    function vacate(State storage self, uint256 id) internal returns (address beneficiary) {
+        Entry storage entry = self.entries[id];
+        beneficiary = self.beneficiaries[entry.beneficiaryKey];
+        if (entry.beneficiaryKey == id) delete self.beneficiaries[id];
+        entry.beneficiaryKey = 0;
+    }
+
     /// @notice Makes a part of an entry the reward of one more beneficiary, as an entry of its own.
     /// @param part A number that no entry had.
     /// @return done Whether as much was left to be burned.

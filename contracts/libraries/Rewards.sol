@@ -11,19 +11,31 @@ library Rewards {
     using Batches for Batches.Batch;
     using Batches for Batches.State;
 
+    /// @notice What decides whose a reward is.
+    enum Claim {
+        /// Nobody else is known to have contested the result: it is its challenger's.
+        Sole,
+        /// Several did, and any of them may have copied another: it is nobody's.
+        Contended,
+        /// Pledges were opened.
+        Pledged,
+        /// The result was right, and its maker was paid for it after all.
+        Vindicated
+    }
+
     /// @notice A result that was refuted while it was contested.
     /// @param quarantineId Where its slash rests.
     /// @param lastPledge The last pledge that came before.
     /// @param firstPledge The earliest pledge that was opened; zero: none was.
     /// @param isWithheld Whether it was refuted for data that it did not show.
-    /// @param isVindicated Whether its maker was paid for it after all.
+    /// @param claim Whose its reward is.
     /// @param result As `fingerprint`; zero for what no tree can have.
     struct Refutation {
         uint48 quarantineId;
         uint40 lastPledge;
         uint40 firstPledge;
         bool isWithheld;
-        bool isVindicated;
+        Claim claim;
         bytes14 result;
     }
 

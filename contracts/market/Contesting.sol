@@ -12,7 +12,7 @@ import {Pricing} from "../libraries/Pricing.sol";
 import {Rewards} from "../libraries/Rewards.sol";
 import {Tally} from "../libraries/Tally.sol";
 import {Windows} from "../libraries/Windows.sol";
-import {AllotmentId, AssignmentId, JobId, ResultRoot} from "../types/Types.sol";
+import {AllotmentId, JobId, ResultRoot} from "../types/Types.sol";
 
 /// @title The disputes' entrance: what a job's resolver may do to its assignments, and nothing else
 abstract contract Contesting is IMarketAnnex, Refuting {
@@ -64,17 +64,19 @@ abstract contract Contesting is IMarketAnnex, Refuting {
 
     /// @inheritdoc IMarketAnnex
     function shareReward(JobId jobId, uint64 index, uint8 slot, uint8 number, address challenger) external {
-        _pass(Ids.assignment(jobId, index, slot, number), challenger, false);
-    }
-
-    /// @inheritdoc IMarketAnnex
-    function passReward(JobId jobId, uint64 index, uint8 slot, uint8 number, address challenger) external {
-        _pass(Ids.assignment(jobId, index, slot, number), challenger, true);
+        Rewards.Refutation storage refutation = _state.rewards.refutations[Ids.assignment(jobId, index, slot, number)];
+        if (refutation.claim != Rewards.Claim.Sole) return;
+        uint256 slash = refutation.quarantineId;
+        IWorkerRegistry.Quarantined memory resting = REGISTRY.quarantined(slash);
+        if (msg.sender != REGISTRY.allotmentScope(resting.allotmentId) || challenger == resting.beneficiary) return;
+        // `settle` has refuted it, and this is the first who comes.
+        if (resting.beneficiary == address(0)) return REGISTRY.passReward(slash, challenger);
+        refutation.claim = Rewards.Claim.Contended;
+        REGISTRY.vacateReward(slash);
     }
 
     /// @inheritdoc IMarketAnnex
     function contests(JobId jobId, uint64 index, uint8 slot) external view returns (uint256) {
-        if (slot >= Batches.MAX_SLOTS) return 0;
         Attempt attempt = _state.batches[jobId][index].attemptAt(slot);
         return attempt.status() == Attempts.REVEALED ? attempt.contests() : 0;
     }
@@ -99,16 +101,6 @@ abstract contract Contesting is IMarketAnnex, Refuting {
         _goOn(deal, index, state, batch_);
         _saveJob(deal);
         state.save(batch_);
-    }
-
-    /// @dev Makes a challenger's the reward for a refuted result, unless the settled batch has told whose it is.
-    /// @param isOlder Whether it takes the place of somebody else.
-    function _pass(AssignmentId id, address challenger, bool isOlder) private {
-        Rewards.Refutation memory refutation = _state.rewards.refutations[id];
-        if (refutation.firstPledge != 0 || refutation.isVindicated) return;
-        IWorkerRegistry.Quarantined memory resting = REGISTRY.quarantined(refutation.quarantineId);
-        if (msg.sender != REGISTRY.allotmentScope(resting.allotmentId)) return;
-        if (isOlder || resting.beneficiary == address(0)) REGISTRY.passReward(refutation.quarantineId, challenger);
     }
 
     /// @dev Zero while results are still to come, and after the batch's end.

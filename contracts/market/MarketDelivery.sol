@@ -66,7 +66,7 @@ contract MarketDelivery is IMarketDelivery, MarketBase {
         IDemands.Answer[] calldata chunks
     ) external {
         JobId id = _keptJob(spec);
-        Attempt attempt = _attemptAt(id, batch, slot);
+        Attempt attempt = _state.batches[id][batch].attemptAt(slot);
         if (!attempt.stands() || attempt.isDelivered()) revert NothingToDeliver(id, batch);
         Undelivered storage shown = _undelivered(id, batch, slot, attempt);
         if (position != shown.position || index != shown.index) {
@@ -86,7 +86,7 @@ contract MarketDelivery is IMarketDelivery, MarketBase {
 
     /// @inheritdoc IMarketDelivery
     function delivery(JobId jobId, uint64 batch, uint8 slot) external view returns (Delivery memory) {
-        Attempt attempt = _attemptAt(jobId, batch, slot);
+        Attempt attempt = _state.batches[jobId][batch].attemptAt(slot);
         Undelivered storage rest = _undelivered(jobId, batch, slot, attempt);
         return Delivery(attempt.isDelivered(), rest.position, rest.index, rest.withheld);
     }
@@ -95,7 +95,7 @@ contract MarketDelivery is IMarketDelivery, MarketBase {
 
     /// @dev Whoever sees a reveal wait could send it first, and so keep its receipt out.
     function _revealOnce(JobId id, Opening calldata opening) private {
-        if (_attemptAt(id, opening.batch, opening.slot).stands()) return;
+        if (_state.batches[id][opening.batch].attemptAt(opening.slot).stands()) return;
         Opening[] memory one = new Opening[](1);
         one[0] = opening;
         IMarketWork(address(this)).reveal(id, one);
@@ -151,9 +151,5 @@ contract MarketDelivery is IMarketDelivery, MarketBase {
     function _keptJob(JobSpec calldata spec) private view returns (JobId id) {
         id = Ids.job(spec);
         if (spec.extension == 0) revert KeeperNone(id);
-    }
-
-    function _attemptAt(JobId id, uint64 index, uint8 slot) private view returns (Attempt) {
-        return slot < Batches.MAX_SLOTS ? _state.batches[id][index].attemptAt(slot) : Attempt.wrap(0);
     }
 }

@@ -58,7 +58,7 @@ contract MarketRewards is IMarketRewards, MarketBase {
 
         uint256 first = refutation.firstPledge;
         if (first != 0 && first < number) return REGISTRY.joinReward(slash, account);
-        refutation.firstPledge = number;
+        (refutation.firstPledge, refutation.claim) = (number, Rewards.Claim.Pledged);
         REGISTRY.passReward(slash, account);
         // Whoever was the earliest so far knew it too; whoever had the reward for a contest alone did not show that.
         if (first != 0) REGISTRY.joinReward(slash, known.resting.beneficiary);
@@ -70,7 +70,7 @@ contract MarketRewards is IMarketRewards, MarketBase {
         _load(deal, spec);
         (Rewards.Refutation storage refutation, Hindsight memory known) = _lookBack(deal.id, index, slot, turn);
         if (!known.wasRight) revert ResultWasWrong(deal.id, index, slot, turn);
-        refutation.isVindicated = true;
+        refutation.claim = Rewards.Claim.Vindicated;
         uint256 price = Pricing.ofResult(deal, index, known.steps, Pricing.stepPrice(deal, known.batch));
         uint256 paid = Math.min(price / STAKE_UNIT, known.resting.reward);
         REGISTRY.cutReward(refutation.quarantineId, refutation.isWithheld ? paid : known.resting.reward);
@@ -96,7 +96,9 @@ contract MarketRewards is IMarketRewards, MarketBase {
     ) private view returns (Rewards.Refutation storage refutation, Hindsight memory known) {
         refutation = _state.rewards.refutations[Ids.assignment(jobId, index, slot, turn)];
         known.resting = REGISTRY.quarantined(refutation.quarantineId);
-        if (known.resting.releaseAt == 0 || refutation.isVindicated) revert NoRewardOpen(jobId, index, slot, turn);
+        if (known.resting.releaseAt == 0 || refutation.claim == Rewards.Claim.Vindicated) {
+            revert NoRewardOpen(jobId, index, slot, turn);
+        }
         Batches.State storage state = _loadBatch(known.batch, jobId, index);
         if (known.batch.status != Batches.SETTLED) revert TruthNotSettled(jobId, index);
         known.root = ResultRoot.unwrap(_accepted(state, known.batch));

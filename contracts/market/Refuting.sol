@@ -14,6 +14,8 @@ import {AllotmentId, AssignmentId} from "../types/Types.sol";
 abstract contract Refuting is Reserving {
     using Batches for Batches.Batch;
 
+    uint256 private constant RESTING_WINDOWS = 2;
+
     /// @param by Who brought it about, by a challenge that is open; zero: nobody had to.
     function _refute(
         Deals.Deal memory deal,
@@ -27,8 +29,10 @@ abstract contract Refuting is Reserving {
         AllotmentId allotmentId = attempt.allotmentId();
         address owner;
         if (attempt.status() == Attempts.REVEALED && attempt.contests() != 0) {
+            // Among several only pledges tell whose it is, and these wait for the batch to be done and settled again.
+            uint32 rest = attempt.contests() == 1 ? 0 : uint32(RESTING_WINDOWS * deal.challengeWindow);
             uint256 quarantineId;
-            (owner, quarantineId) = REGISTRY.slashSharing(allotmentId, deal.bond, by, deal.bond / 2);
+            (owner, quarantineId) = REGISTRY.slashResting(allotmentId, deal.bond, by, deal.bond / 2, rest);
             AssignmentId id = Ids.assignment(deal.id, index, slot, attempt.number());
             _state.rewards.refutations[id].quarantineId = uint48(quarantineId);
         } else {

@@ -9,6 +9,7 @@ import {StakeHistory} from "../libraries/StakeHistory.sol";
 import {AllotmentId, STAKE_UNIT, Timestamp} from "../types/Types.sol";
 import {EIP712} from "@openzeppelin/contracts/utils/cryptography/EIP712.sol";
 import {SignatureChecker} from "@openzeppelin/contracts/utils/cryptography/SignatureChecker.sol";
+import {Math} from "@openzeppelin/contracts/utils/math/Math.sol";
 import {SafeCast} from "@openzeppelin/contracts/utils/math/SafeCast.sol";
 
 /// @title Owners, their stake, and the operators that work with it
@@ -243,7 +244,7 @@ contract WorkerRegistry is IWorkerRegistry, EIP712 {
 
     /// @inheritdoc IWorkerRegistry
     function slash(AllotmentId id, uint256 units, uint256 slashUnits) external returns (address owner) {
-        (owner, ) = _slash(id, units, slashUnits, address(0), 0);
+        (owner, ) = _slash(id, units, slashUnits, address(0), 0, QUARANTINE);
     }
 
     /// @inheritdoc IWorkerRegistry
@@ -255,7 +256,7 @@ contract WorkerRegistry is IWorkerRegistry, EIP712 {
         uint256 rewardUnits
     ) external returns (address owner) {
         if (rewardUnits > slashUnits) revert NotReservingMarket(id, msg.sender);
-        (owner, ) = _slash(id, units, slashUnits, beneficiary, rewardUnits);
+        (owner, ) = _slash(id, units, slashUnits, beneficiary, rewardUnits, QUARANTINE);
     }
 
     /// @inheritdoc IWorkerRegistry
@@ -265,8 +266,19 @@ contract WorkerRegistry is IWorkerRegistry, EIP712 {
         address beneficiary,
         uint256 rewardUnits
     ) external returns (address owner, uint256 quarantineId) {
+        return slashResting(id, units, beneficiary, rewardUnits, 0);
+    }
+
+    /// @inheritdoc IWorkerRegistry
+    function slashResting(
+        AllotmentId id,
+        uint256 units,
+        address beneficiary,
+        uint256 rewardUnits,
+        uint32 leastSeconds
+    ) public returns (address owner, uint256 quarantineId) {
         if (rewardUnits > units) revert NotReservingMarket(id, msg.sender);
-        return _slash(id, units, units, beneficiary, rewardUnits);
+        return _slash(id, units, units, beneficiary, rewardUnits, Math.max(QUARANTINE, leastSeconds));
     }
 
     /// @inheritdoc IWorkerRegistry
@@ -283,6 +295,12 @@ contract WorkerRegistry is IWorkerRegistry, EIP712 {
         if (!_hasSlashed(quarantineId)) return;
         _quarantine.assign(quarantineId, beneficiary);
         _tellReward(quarantineId);
+    }
+
+    /// @inheritdoc IWorkerRegistry
+    function vacateReward(uint256 quarantineId) external {
+        if (!_hasSlashed(quarantineId)) return;
+        emit RewardAssigned(quarantineId, _quarantine.vacate(quarantineId), 0);
     }
 
     /// @inheritdoc IWorkerRegistry
@@ -329,10 +347,11 @@ contract WorkerRegistry is IWorkerRegistry, EIP712 {
         uint256 units,
         uint256 slashUnits,
         address beneficiary,
-        uint256 rewardUnits
+        uint256 rewardUnits,
+        uint256 restSeconds
     ) private returns (address owner, uint256 quarantineId) {
         owner = _giveBack(id, units, slashUnits);
-        uint256 releaseAt = block.timestamp + QUARANTINE;
+        uint256 releaseAt = block.timestamp + restSeconds;
         _totals.leaving += uint56(slashUnits);
         quarantineId = ++_totals.lastQuarantine;
         _quarantine.put(quarantineId, id, slashUnits, rewardUnits, releaseAt);
@@ -349,7 +368,7 @@ contract WorkerRegistry is IWorkerRegistry, EIP712 {
 
     function _tellReward(uint256 quarantineId) private {
         Quarantined memory resting = _quarantine.read(quarantineId);
-        emit RewardAssigned(quarantineId, resting.beneficiary, resting.reward);
+        if (resting.beneficiary != address(0)) emit RewardAssigned(quarantineId, resting.beneficiary, resting.reward);
     }
 
     function _addStake(address owner, uint256 units) private {

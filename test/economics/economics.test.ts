@@ -66,7 +66,7 @@ for (const assumptions of ASSUMPTIONS) {
       expect(victims.map(({ name, others }) => `${name}: ${others.con}`)).to.deep.equal([]);
     });
 
-    it("whoever found a lie gets more than that cost, however many friends the liar has, where the batch is settled in time or nobody is ahead of it", () => {
+    it("whoever found a lie gets more than that cost, however many friends the liar has, where the batch is settled again or nobody else contests", () => {
       const watchers = judge(courses).watchers.filter(({ profit }) => profit <= 0n);
       expect(watchers.map(({ name, profit }) => `${name}: ${profit}`)).to.deep.equal([]);
     });

@@ -42,13 +42,13 @@ function shown(job: Reference, result: Result, course: () => Promise<void>): Pro
   });
 }
 
-/** A watcher pledges the truth and challenges the lie. Nobody does the batch again. */
-function found(job: Reference, result: Result, course: (duel: Duel) => Promise<void>): Promise<Both> {
+/** A watcher pledges the truth and challenges the lie. */
+function found(job: Reference, result: Result, course: (duel: Duel, pledge: Pledge) => Promise<void>): Promise<Both> {
   return shown(job, result, async () => {
-    await new Pledge(job, "watcher").make();
+    const pledge = await new Pledge(job, "watcher").make();
     const duel = new Duel(job, "watcher");
     await duel.challenge();
-    await course(duel);
+    await course(duel, pledge);
   });
 }
 
@@ -67,28 +67,36 @@ export const opened = (job: Reference, result: Result): Promise<Both> =>
     await duel.concede("worker");
   });
 
-/** The liar, challenged, loses to a friend at once. */
+/** The liar, challenged, loses to a friend at once, and the batch is done again. */
 export const befriended = (job: Reference, result: Result): Promise<Both> =>
-  found(job, result, async (duel) => {
+  found(job, result, async (duel, pledge) => {
     await loseToFriend(job, "worker");
     await duel.collect("watcher");
+    await openAfterRedo(job, pledge);
   });
 
+async function openAfterRedo(job: Reference, pledge: Pledge): Promise<void> {
+  await job.redo("third");
+  await pledge.open();
+}
+
 /**
- * Somebody sees a watcher's challenge wait, has one of its own mined before it, and ends that game first.
+ * Somebody sees a watcher's challenge wait, has one of its own mined before it, and ends that game first. The liar's
+ * friend has its game given up at once, so that the watcher's never begins.
  *
  * @param isDoneAgain Whether another worker does the batch again, so that the watcher can open its pledge.
  */
-export async function overtake(job: Reference, by: Role, isDoneAgain: boolean): Promise<void> {
+async function overtake(job: Reference, by: Role, isDoneAgain: boolean): Promise<void> {
   const pledge = await new Pledge(job, "watcher").make();
   const [first, duel] = [new Duel(job, by), new Duel(job, "watcher")];
   await first.challenge();
-  await duel.challenge();
-  await (by === "straw" ? first.concede("worker") : first.timeout(by));
-  await duel.collect("watcher");
-  if (!isDoneAgain) return;
-  await job.redo("third");
-  await pledge.open();
+  if (by === "straw") await first.concede("worker");
+  else {
+    await duel.challenge();
+    await first.timeout(by);
+    await duel.collect("watcher");
+  }
+  if (isDoneAgain) await openAfterRedo(job, pledge);
 }
 
 /** The liar's friend is ahead of the watcher. */

@@ -36,8 +36,6 @@ export interface Courses {
   readonly lonely: Profit;
   /** The same, and a friend has the audit. */
   readonly confirmed: Profit;
-  /** A bot that copies a challenge, where the batch is not done again. */
-  readonly bot: Profit;
   /** A right result is refuted while its maker is away, and copied. */
   readonly silenced: Run<"worker" | "copier">;
   /** A greedy lie for a job of a friend, which a sponsor pays. */
@@ -130,7 +128,6 @@ export async function playAll(stage: Stage): Promise<Courses> {
     },
     lonely: (await runs.lonely(pair, greedy)).worker,
     confirmed: (await runs.confirmed(pair, greedy)).worker,
-    bot: (await challenges.copied(job, false)).own,
     silenced: await challenges.silenced(jobs.long),
     sponsored: (await runs.sponsored(job, greedy)).worker,
     early: {

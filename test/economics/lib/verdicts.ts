@@ -205,7 +205,6 @@ export function judge(courses: Courses, watched = watchedByAudits(courses)): Ver
     ],
     paying: [
       reward("a greedy lie by two of three who vote, for both", courses.majority),
-      reward("a bot that copies a challenge and is mined first, where nobody does the batch again", courses.bot),
       reward("copying a right result that was refuted while its maker was away", courses.silenced.copier),
     ],
     feeRise: Number((courses.challengerBond * 100n) / defence) / 100,

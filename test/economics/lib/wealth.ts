@@ -38,9 +38,12 @@ async function wealthOfAll(stage: Stage, roles: readonly Role[]): Promise<Profit
   return each.reduce(plus, { con: 0n, coin: 0n });
 }
 
+/** Two of the longest windows. */
+const LONGEST_REST = 60 * 86_400;
+
 /** Slashed stake leaves quarantine: rewards are paid and the rest is burned, at somebody else's cost. */
 async function endQuarantine(stage: Stage): Promise<void> {
-  await stage.travel(stage.parameters.quarantine + 1);
+  await stage.travel(Math.max(stage.parameters.quarantine, LONGEST_REST) + 1);
   for (let id = 1; await isThere(stage, id); id++)
     await stage.send("treasury", stage.registry, "burnQuarantined", [id]);
 }

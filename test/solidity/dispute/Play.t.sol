@@ -159,6 +159,6 @@ contract PlayTest is DisputeTest {
         disputes.collect(_game(0, watchers[0]));
         _pass(14 days);
         registry.burnQuarantined(1);
-        assertEq(token.balanceOf(watchers[0]), 10e18, "the reward is the oldest one's");
+        for (uint256 i = 0; i < 3; i++) assertEq(token.balanceOf(watchers[i]), 0, "none has shown that it knew");
     }
 }

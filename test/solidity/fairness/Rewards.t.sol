@@ -5,6 +5,7 @@ import {DisputeTest} from "../dispute/DisputeTest.sol";
 import {IDemands} from "../../../contracts/interfaces/IDemands.sol";
 import {IDisputeGame} from "../../../contracts/interfaces/IDisputeGame.sol";
 import {IMarketRewards} from "../../../contracts/interfaces/IMarketRewards.sol";
+import {IWorkerRegistry} from "../../../contracts/interfaces/IWorkerRegistry.sol";
 
 /// @notice Who has the reward for a refuted result: half of a bond of 20 CON.
 contract RewardsTest is DisputeTest {
@@ -30,66 +31,78 @@ contract RewardsTest is DisputeTest {
 
     // ------------------------------------------------------------------ without pledges
 
-    /// @dev When the liar's clock is over a bot challenges under many names, ends the finder's game, and collects.
-    function test_collect_lateContestsHaveNothing() public {
+    /// @dev A demand and a game of one account are one claim. Whoever was there and has left counts for nothing.
+    function test_collect_whoeverContestedAloneHasIt() public {
         _revealed(workers[0], 0, 0, 0);
-        _doubt(WATCHER);
-        _pass(ANSWER + 100);
-        for (uint160 i = 0; i < NAMES; i++) _doubt(_name(i));
-        disputes.timeout(_game(0, WATCHER), spec, none);
-        for (uint160 i = 0; i < NAMES; i++) disputes.collect(_game(0, _name(i)));
-        _payOut();
-        assertEq(token.balanceOf(WATCHER), REWARD, "all of it");
-    }
-
-    /// @dev The liar gives up to the last of its friends; the others collect before and after the finder.
-    function testFuzz_collect_theOldestContestHasItAll(uint8 before) public {
-        before = uint8(bound(before, 0, 3));
-        _revealed(workers[0], 0, 0, 0);
-        // Whoever was there first and has left counts for nothing.
         _doubt(FRIEND);
+        IDemands.Demand memory asked = _ask(WATCHER);
         _doubt(WATCHER);
         vm.prank(FRIEND);
         disputes.concede(_game(0, FRIEND), spec, none, FRIEND, "");
-        for (uint160 i = 0; i < 4; i++) _doubt(_name(i));
-        _giveUpTo(_name(3));
-        for (uint160 i = 0; i < before; i++) disputes.collect(_game(0, _name(i)));
-        disputes.collect(_game(0, WATCHER));
-        for (uint160 i = before; i < 3; i++) disputes.collect(_game(0, _name(i)));
-        _payOut();
-        assertEq(token.balanceOf(WATCHER), REWARD, "all of it");
-    }
-
-    function test_collectDemand_anOlderDemandHasIt() public {
-        _revealed(workers[0], 0, 0, 0);
-        IDemands.Demand memory asked = _ask(WATCHER);
-        _doubt(FRIEND);
-        _giveUpTo(FRIEND);
+        _giveUpTo(WATCHER);
         disputes.collectDemand(asked);
         _payOut();
         assertEq(token.balanceOf(WATCHER), REWARD, "all of it");
     }
 
-    /// @dev While the finder reads an answer nothing is open: a friend's game that comes then is younger all the same.
-    function test_challengeAfter_isAsOldAsItsDemand() public {
+    /// @dev A bot copies a challenge and is mined before or after it. Either game refutes, and nobody does the batch
+    /// again. Collecting under further names does not bring the reward back.
+    function testFuzz_collect_aCopiedChallengeEarnsNothing(bool isAhead, bool refutes) public {
+        _revealed(workers[0], 0, 0, 0);
+        _doubt(isAhead ? _name(0) : WATCHER);
+        _doubt(isAhead ? WATCHER : _name(0));
+        _doubt(_name(1));
+        _pass(ANSWER + 100);
+        disputes.timeout(_game(0, refutes ? _name(0) : WATCHER), spec, none);
+        disputes.collect(_game(0, refutes ? WATCHER : _name(0)));
+        disputes.collect(_game(0, _name(1)));
+        assertEq(_payOut(), 2 * REWARD, "all is burned");
+    }
+
+    function test_collectDemand_takesItFromTheFriendOfALiar() public {
         _revealed(workers[0], 0, 0, 0);
         IDemands.Demand memory asked = _ask(WATCHER);
-        IDemands.Answer memory shown;
-        (shown.leaf, shown.path) = (_leaf(0), _path(0));
-        (shown.length, shown.data) = (32, abi.encode(_state(0, TRACE, 0)));
-        vm.prank(workers[0]);
-        disputes.answer(asked, spec, shown);
         _doubt(FRIEND);
-        uint256 bond = disputes.challengerBond();
-        vm.prank(WATCHER);
-        disputes.challengeAfter{value: bond}(asked, spec, 0, WATCHER);
         _giveUpTo(FRIEND);
-        disputes.collect(_game(0, WATCHER));
+        disputes.collectDemand(asked);
+        assertEq(_payOut(), 2 * REWARD, "all is burned");
+    }
+
+    // ------------------------------------------------------------------ pledges
+
+    /// @dev When the liar's clock is over a bot challenges under many names, ends the finder's game, and collects
+    /// before and after the pledge is opened.
+    function test_openPledge_lateContestsHaveNothing() public {
+        _revealed(workers[0], 0, 0, 0);
+        _pledge(WATCHER, truth, 0);
+        _doubt(WATCHER);
+        _pass(ANSWER + 100);
+        for (uint160 i = 0; i < NAMES; i++) _doubt(_name(i));
+        disputes.timeout(_game(0, WATCHER), spec, none);
+        for (uint160 i = 1; i < NAMES; i++) disputes.collect(_game(0, _name(i)));
+        _redo(1);
+        _openFor(WATCHER, 0);
+        disputes.collect(_game(0, _name(0)));
         _payOut();
         assertEq(token.balanceOf(WATCHER), REWARD, "all of it");
     }
 
-    // ------------------------------------------------------------------ pledges
+    function test_openPledge_hasTheTimeForAWindowLongerThanTheQuarantine() public {
+        spec.challengeWindow = uint32(registry.QUARANTINE()) + 1 days;
+        id = _post(spec);
+        _revealed(workers[0], 0, 0, 0);
+        _pledge(WATCHER, truth, 0);
+        _doubt(FRIEND);
+        _doubt(WATCHER);
+        _giveUpTo(FRIEND);
+        _redo(1);
+        vm.expectPartialRevert(IWorkerRegistry.QuarantineNotOver.selector);
+        registry.burnQuarantined(1);
+        _openFor(WATCHER, 0);
+        _pass(1 days);
+        _payOut();
+        assertEq(token.balanceOf(WATCHER), REWARD, "all of it");
+    }
 
     /// @dev A bot sees the challenge wait and comes first, with the same position and pledges of what it has seen.
     function test_openPledge_takesItFromWhoeverDidNotKnow() public {

@@ -190,7 +190,7 @@ contract ProvableTest is JudgedTest {
         assertEq(market.job(id).reserved, 0, "never claimed");
     }
 
-    /// @dev Whoever had challenged such a result and is the first to collect has the reward all the same.
+    /// @dev Whoever had challenged such a result alone has the reward all the same.
     function test_settle_impossibleResultsPayTheirChallengers() public {
         _start(1, IMarketTypes.NoQuorum.Refund);
         _result(0, 0, 0);
@@ -203,14 +203,12 @@ contract ProvableTest is JudgedTest {
         market.shareReward(id, 0, 0, 0, STRANGER);
         vm.startPrank(JUDGE);
         market.shareReward(id, 0, 0, 0, FINDER);
-        market.shareReward(id, 0, 0, 0, SPONSOR);
+        market.shareReward(id, 0, 0, 0, FINDER);
         vm.stopPrank();
-        uint256 sponsor = token.balanceOf(SPONSOR);
         _pass(14 days);
         uint256 supply = token.totalSupply();
         registry.burnQuarantined(1);
         assertEq(token.balanceOf(FINDER), 10e18, "the reward");
-        assertEq(token.balanceOf(SPONSOR), sponsor, "nothing");
         assertEq(supply - token.totalSupply(), 10e18, "burned");
     }
 

@@ -163,6 +163,7 @@ contract ShareTest is RegistryTest {
         bytes memory before = abi.encode(registry.quarantined(slash));
         registry.passReward(slash, SECOND);
         registry.joinReward(slash, SECOND);
+        registry.vacateReward(slash);
         registry.cutReward(slash, 1);
         assertEq(abi.encode(registry.quarantined(slash)), before, "strangers change nothing");
         vm.warp(registry.quarantined(slash).releaseAt);

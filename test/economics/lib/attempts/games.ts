@@ -62,6 +62,11 @@ export const GAMES: readonly Attempt[] = [
     because: "the reward is for whoever pledged the root on which the batch is then settled",
     play: ({ long: job }) => copied(job, true),
   },
+  {
+    name: "the same, where nobody does the batch again",
+    because: "where several have contested and no pledge is opened, the reward is burned",
+    play: ({ long: job }) => copied(job, false),
+  },
 ];
 
 /** An address that nobody holds the key of. */

@@ -23,7 +23,6 @@ abstract contract Asking is Moves {
         uint32 late;
         /// Whether the holder answers in time if it can.
         bool willing;
-        uint64 since;
     }
 
     uint8 internal constant OPEN = uint8(IDemands.DemandState.Open);
@@ -92,7 +91,6 @@ abstract contract Asking is Moves {
         _require(success, "a chunk of a result in its window can be demanded");
         place.contests++;
         _bookAsk(job, asked, demander, payment);
-        asks[asks.length - 1].since = ++contestsBegun;
         return true;
     }
 
@@ -228,7 +226,6 @@ abstract contract Asking is Moves {
         if (!held) _slotOfAsk(ask).contests++;
         _payBack(number);
         _bookAsk(ask.job, next, ask.demander, payment);
-        asks[asks.length - 1].since = ask.since;
         asks[asks.length - 1].late = late;
         return true;
     }
@@ -245,7 +242,7 @@ abstract contract Asking is Moves {
         SlotBook storage place = _slotOfAsk(ask);
         uint256 owner = _ownerOf(place);
         uint256 stake = stakes[owner];
-        (accuser, accuserSince) = (ask.demander, ask.since);
+        accuser = ask.demander;
         _book(ask.job, ask.asked.batch, Kind.Judge);
         _require(stake - stakes[owner] == jobs[ask.job].spec.bond / UNIT, "a refuted result costs its bond, once");
         _payBack(number);
@@ -256,7 +253,7 @@ abstract contract Asking is Moves {
         bytes memory data = abi.encodeCall(IDemands.collectDemand, (ask.asked));
         _require(_call(STRANGER, address(_judgeOf(ask)), 0, data), "a demand about nothing is paid back");
         _count(Count.DemandElsewhere);
-        _bookShare(ask.job, ask.asked.batch, ask.asked.slot, ask.asked.turn, ask.demander, ask.since);
+        _bookShare(ask.job, ask.asked.batch, ask.asked.slot, ask.asked.turn, ask.demander);
         _payBack(number);
     }
 

@@ -88,11 +88,11 @@ abstract contract Books is Cast {
     /// @dev The reward for a result that was refuted while something was open against it.
     /// @param number Number of the slash in quarantine.
     /// @param units Half of the bond.
-    /// @param since When the contest that has it began, counted in contests; the most there is: none has it.
+    /// @param isContended Whether several have laid claim to it.
     struct RewardBook {
         uint64 number;
         uint64 units;
-        uint64 since;
+        bool isContended;
     }
 
     /// @dev What somebody had staked from a time on.
@@ -178,8 +178,6 @@ abstract contract Books is Cast {
     mapping(uint256 operator => mapping(uint256 scope => uint256)) internal allotmentOf;
     QuarantineBook[] internal quarantine;
     mapping(bytes32 result => RewardBook) internal rewards;
-    /// @dev Games and demands so far, those that follow a demand up apart.
-    uint64 internal contestsBegun;
 
     uint256 internal jobCount;
     mapping(uint256 job => JobBook) internal jobs;

@@ -47,9 +47,8 @@ abstract contract Ends is Draws {
         bytes32[MAX_SLOTS] votes;
     }
 
-    /// @dev Whose move it was that may have refuted a result, and since when it contests that.
+    /// @dev Whose move it was that may have refuted a result.
     address internal accuser;
-    uint64 internal accuserSince;
 
     /// @dev A result that its judge stood for was paid.
     function _paidProvable(uint256 job, uint256 batch, uint256 slot) internal virtual;
@@ -162,8 +161,8 @@ abstract contract Ends is Draws {
         _count(Count.Outvoted);
     }
 
-    /// @dev Whoever brings a wrong result, or does not show it, loses its bond. Half of it is for the oldest
-    /// contest that is open: at once where that refutes, or else when it collects.
+    /// @dev Whoever brings a wrong result, or does not show it, loses its bond. Half of it is for whoever
+    /// contests it alone: at once where that refutes, or else when it collects.
     function _bookRefuted(Entry memory entry, JobBook storage job, uint256 s, uint256 from, uint256 id) private {
         SlotBook storage book = slots[entry.job][entry.batch][s];
         uint256 bond = job.spec.bond / UNIT;
@@ -176,21 +175,19 @@ abstract contract Ends is Draws {
         bool judged = entry.kind == Kind.Judge;
         _slashed(id, bond, judged ? bond / 2 : 0, judged ? accuser : address(0));
         bytes32 result = _resultOf(entry.job, entry.batch, s, book.current.turn);
-        uint64 since = judged ? accuserSince : type(uint64).max;
-        rewards[result] = RewardBook(uint64(quarantine.length), uint64(bond / 2), since);
+        rewards[result] = RewardBook(uint64(quarantine.length), uint64(bond / 2), false);
         barred[entry.job][entry.batch][owner] = true;
         _count(from == COMMITTED ? Count.Withheld : Count.Refuted);
     }
 
     /// @dev Property 6: somebody had something open against a result that another refuted.
-    function _bookShare(uint256 job, uint256 batch, uint256 slot, uint256 turn, address by, uint64 since) internal {
+    function _bookShare(uint256 job, uint256 batch, uint256 slot, uint256 turn, address by) internal {
         RewardBook storage reward = rewards[_resultOf(job, batch, slot, turn)];
         QuarantineBook storage slash = quarantine[reward.number - 1];
         if (slash.ended) return;
         _count(Count.RewardShared);
-        if (since > reward.since) return;
-        reward.since = since;
-        (slash.reward, slash.beneficiary) = (reward.units, by);
+        if (slash.beneficiary != address(0) && slash.beneficiary != by) reward.isContended = true;
+        (slash.reward, slash.beneficiary) = reward.isContended ? (0, address(0)) : (reward.units, by);
     }
 
     function _resultOf(uint256 job, uint256 batch, uint256 slot, uint256 turn) internal pure returns (bytes32) {

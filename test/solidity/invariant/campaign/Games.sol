@@ -37,7 +37,6 @@ abstract contract Games is Working {
         uint32 movedAt;
         uint32 defenderLeft;
         uint32 challengerLeft;
-        uint64 since;
         uint96 challengerBond;
         /// The price of gas that the bond was reckoned with; wei that the defender's moves cost by it, and were paid.
         uint64 gasPrice;
@@ -178,13 +177,12 @@ abstract contract Games is Working {
         bool stood = _stands(play);
         SlotBook storage place = _slotOf(play);
         uint256 stake = stakes[_ownerOf(place)];
-        (accuser, accuserSince) = (play.game.challenger, play.since);
+        accuser = play.game.challenger;
         _book(play.job, play.game.batch, Kind.Judge);
         uint256 lost = stake - stakes[_ownerOf(place)];
         _require(lost == (stood ? jobs[play.job].spec.bond / UNIT : 0), "a refuted result costs its bond, once");
         _require(!_stands(play), "a lost game refutes");
-        if (!stood)
-            _bookShare(play.job, play.game.batch, play.game.slot, play.game.turn, play.game.challenger, play.since);
+        if (!stood) _bookShare(play.job, play.game.batch, play.game.slot, play.game.turn, play.game.challenger);
         // Where something else refuted it before, nobody defends it any more.
         _bookOver(number, play.game.challenger, true, stood);
     }

@@ -71,7 +71,6 @@ abstract contract Moves is Games {
         coins[sender] -= bond;
         inGames[play.scope - 1] += bond;
         place.contests++;
-        play.since = ++contestsBegun;
         running.push(plays.length - 1);
         _book(job, batch, Kind.Other);
         _checkGame(play);
@@ -245,7 +244,7 @@ abstract contract Moves is Games {
         bytes memory data = abi.encodeCall(IDisputeGame.collect, (play.game));
         _require(_call(sender, address(_resolver(play)), 0, data), "a game about nothing is the challenger's");
         _count(Count.GameElsewhere);
-        _bookShare(play.job, play.game.batch, play.game.slot, play.game.turn, play.game.challenger, play.since);
+        _bookShare(play.job, play.game.batch, play.game.slot, play.game.turn, play.game.challenger);
         _bookOver(number, play.game.challenger, true, false);
     }
 

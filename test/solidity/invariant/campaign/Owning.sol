@@ -116,7 +116,7 @@ abstract contract Owning is Asking {
         uint256 held = token.balanceOf(book.beneficiary);
         bool success = _call(STRANGER, address(registry), 0, data);
         uint256 got = token.balanceOf(book.beneficiary) - held;
-        _require(success && got == book.reward * UNIT, "6: the oldest contest that was open has the reward");
+        _require(success && got == book.reward * UNIT, "6: whoever contested alone has the reward");
         quarantined -= book.units;
         _burn(book.units - book.reward);
         if (book.reward != 0) tokens[book.beneficiary] += book.reward * UNIT;
