@@ -27,7 +27,12 @@ export interface Measurement {
   readonly cut: boolean;
   /** Tasks that ended with a trap or with another exit code than 0, but for those that were cut short. */
   readonly failures?: readonly FailedTask[];
+  /** What the tasks gave, but for those that were cut short. */
+  readonly results?: readonly TriedTask[];
 }
+
+/** What a task gave when it was run here. */
+export type TriedTask = Pick<Replay, "task" | "kind" | "code" | "steps" | "output">;
 
 /** A task that failed when it was run here. */
 export type FailedTask = Omit<Replay, "steps" | "output">;
@@ -59,6 +64,7 @@ export async function measure(
   const compiled = await compileProgramAsync(program.pinned.module, program.id);
   const runner = new Runner();
   const failures: FailedTask[] = [];
+  const results: TriedTask[] = [];
   let [total, maxSteps, count, cut, millis] = [0n, 0n, 0, false, 0];
   for (const [index, task] of tasks.entries()) {
     const { stdin, args = [], seed = taskSeed(index) } = typeof task === "function" ? await task() : task;
@@ -72,7 +78,9 @@ export async function measure(
     total += steps;
     count++;
     if (steps > maxSteps) maxSteps = steps;
-    if (kind === "trapped" && code === TrapReason.outOfSteps) cut = true;
+    const isCut = kind === "trapped" && code === TrapReason.outOfSteps;
+    if (!isCut) results.push({ task: index, kind, code, steps, output: ended.output });
+    if (isCut) cut = true;
     else if (kind === "trapped" || code !== 0) {
       failures.push({ task: index, kind, code, trap: kind === "trapped" ? trapName(code) : undefined, log });
     }
@@ -80,5 +88,5 @@ export async function measure(
   }
   if (count === 0) return undefined;
   const seconds = millis / 1000 / count;
-  return { tasks: count, maxSteps, meanSteps: total / BigInt(count), seconds, cut, failures };
+  return { tasks: count, maxSteps, meanSteps: total / BigInt(count), seconds, cut, failures, results };
 }

@@ -17,7 +17,7 @@ import { publishInputs } from "../storage/publish/inputs.ts";
 import { publishJobManifest, publishProgram } from "../storage/publish/objects.ts";
 import type { Storage } from "../storage/storage.ts";
 import { peekInputs, type TaskInputs } from "./inputs.ts";
-import { MEASURED_TASKS, type Measurement, measure } from "./measure.ts";
+import { MEASURED_TASKS, type Measurement, measure, type TriedTask } from "./measure.ts";
 import type { EstimateOptions, MapOptions } from "./options.ts";
 import { OUTPUTS_KEPT_SECONDS } from "./outputs.ts";
 import { requireBalance, requirePrepaid } from "./pay.ts";
@@ -35,6 +35,8 @@ export interface PreparedJob {
   readonly hint: string;
   readonly measured: Measurement | undefined;
   readonly cost: CostEstimate;
+  /** Tasks that were run here and ended within the job's limits: an honest worker has the very same results. */
+  readonly tried?: readonly TriedTask[];
 }
 
 /** What of the chain a plan depends on. Throws `RESOLVER_MISSING` if jobs cannot name the resolver that was chosen. */
@@ -131,7 +133,8 @@ export async function prepareJob(
     const playing = await gameSeconds(client, spec, signal);
     await storage.expectOutputs(expectedOf(client, spec, manifest.cid, playing), { signal });
   }
-  return { spec, hint: manifest.hint, measured, cost };
+  const tried = measured?.results?.filter(({ steps }) => steps <= spec.limits.steps) ?? [];
+  return { spec, hint: manifest.hint, measured, cost, tried };
 }
 
 /** Seconds that a game about a result may go on after its window. */

@@ -1,4 +1,5 @@
 import {
+  type Estimate,
   estimateCost,
   getTerms,
   type JobSpec,
@@ -18,6 +19,8 @@ import { describeFailures, describeHurry, describeRefusal, requireAble } from ".
 
 export interface Agreed {
   readonly budget: bigint;
+  /** What the estimate found: no task is run here twice. */
+  readonly measured?: Measurement | undefined;
   /** Where nobody has seen an estimate, these warn of tasks that fail here, and of what workers leave alone. */
   readonly onMeasured?: (measured: Measurement) => void;
   readonly onPlanned?: (spec: JobSpec) => void;
@@ -64,7 +67,8 @@ export async function agreeOnBudget(
   if (options.key === undefined) await require(client, budget, signal);
   const text = describeEstimate(estimate, client);
   if (context.dryRun) {
-    context.out.result({ ok: true, dryRun: true, budget, estimate }, `${text}\nnothing was sent (--dry-run)`);
+    const value = { ok: true, dryRun: true, budget, estimate: withoutOutputs(estimate) };
+    context.out.result(value, `${text}\nnothing was sent (--dry-run)`);
     return undefined;
   }
   context.out.note(text);
@@ -74,5 +78,12 @@ export async function agreeOnBudget(
   if (!isSound && context.yes) context.out.note("warning: it is posted all the same (--yes)");
   const all = isSound ? "" : " all the same";
   await confirmSpending(context, `Post this job${all} with a budget of ${conText(budget)}?`, isSound);
-  return { budget };
+  return { budget, measured: estimate.measured };
+}
+
+/** An estimate as programs get it: outputs may have megabytes. */
+export function withoutOutputs(estimate: Estimate): Estimate {
+  if (estimate.measured === undefined) return estimate;
+  const { results: _, ...measured } = estimate.measured;
+  return { ...estimate, measured };
 }

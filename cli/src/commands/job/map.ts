@@ -7,7 +7,7 @@ import type { Context } from "../../globals.ts";
 import { COMMAND } from "../../name.ts";
 import { conText, count } from "../../output/output.ts";
 import { programAt, type SourceOptions } from "../program/source.ts";
-import { agreeOnBudget } from "./budget.ts";
+import { agreeOnBudget, withoutOutputs } from "./budget.ts";
 import { forgetCheckpoint } from "./checkpoint.ts";
 import { collect, postingFailed, settleOne } from "./collect.ts";
 import { describeEstimate } from "./confirm.ts";
@@ -130,7 +130,8 @@ export async function estimateCommand(
       signal.throwIfAborted();
       return { unknown: describeError(error).message };
     });
-    const value = { ok: true, ...estimate, prices: "unknown" in prices ? prices : withoutCursor(prices) };
+    const paid = "unknown" in prices ? prices : withoutCursor(prices);
+    const value = { ok: true, ...withoutOutputs(estimate), prices: paid };
     context.out.result(value, describeEstimate(estimate, conun.client, prices));
   });
 }
