@@ -1,9 +1,9 @@
 import { expect } from "chai";
 import type { Finding } from "../../src/dispute/player/dispute-reader.ts";
 import type { DisputePlayer } from "../../src/dispute/player/player.ts";
-import { type Address, type Client, endedGame } from "../../src/index.ts";
+import { type Address, type Client, clockEnd, endedGame } from "../../src/index.ts";
 import { type Habit, liar, Opponent, silentFrom, wanderer } from "./lib/opponents.ts";
-import { CLOCKS, GameStage, type Staged, sourceOf } from "./lib/stage.ts";
+import { GameStage, type Staged, sourceOf } from "./lib/stage.ts";
 import type { Telling } from "./lib/teller.ts";
 
 const TRUE: Telling = { turns: 30, value: 5 };
@@ -47,6 +47,12 @@ describe("disputes: a player against the contract", function () {
       const told = await endedGame(watcher, { id, side }, { resolver, signal });
       expect(told, "what the chain tells of it later").to.deep.include({ side, game, block, end });
     }
+  };
+
+  /** Lets the clocks of these games run out: how long they are depends on what their worker had to defend before. */
+  const outwait = async (silent: readonly Opponent[]): Promise<void> => {
+    const ends = await Promise.all(silent.map(async (one) => clockEnd((await one.standing()).clock)));
+    await stage.pass(Math.max(...ends) - (await stage.now()) + 60);
   };
 
   it("refutes whoever lies about output, steps, exit code, trap or state, all at once", async () => {
@@ -127,8 +133,8 @@ describe("disputes: a player against the contract", function () {
     }
     await wins(player, walks, "step");
     await wins(player, [beyond], "empty");
-    while ((await (silent[1] as Opponent).standing()).clock.state !== "picking") await pause();
-    await stage.pass(CLOCKS.game + 60);
+    for (const one of silent) while ((await one.standing()).clock.state !== "picking") await pause();
+    await outwait(silent);
     await wins(player, silent, "timeout");
     expect(player.open).to.equal(0);
   });
@@ -165,7 +171,7 @@ describe("disputes: a player against the contract", function () {
     }
     while ((await unopened.standing()).clock.state !== "challenged") await pause();
     expect(await unopened.move()).to.equal(false);
-    await stage.pass(CLOCKS.game + 60);
+    await outwait([...liars, unopened]);
     await wins(player, [...liars, unopened], "timeout");
   });
 
