@@ -40,6 +40,7 @@ describeDisputes("players who do not play fair", (stage) => {
     const decided = playing.filter((_, i) => games[i]?.[2] === "step");
     await Promise.all(decided);
     // Those that are left are silent: nobody else's clock runs.
+    await defender.until(({ id, clock }) => id === games[3]?.[0].id && clock.state === "picking" && clock.round === 3);
     await defender.until(({ clock }) => clock.state === "picking" || clock.state === "over", games.length);
     await travel(market, PAST);
     await Promise.all(playing);

@@ -33,8 +33,10 @@ describeDisputes("silence", (stage) => {
     });
     const stuck = ({ clock }: { clock: { state: string; round: number } }): boolean =>
       clock.state === "challenged" || clock.state === "dividing";
-    for (const round of ROUNDS) {
-      await watcher.until((game) => stuck(game) && game.clock.round === round);
+    // Each in its own round: one that only passes through another's has the watcher on move next.
+    for (const [round, { seat }] of liars.entries()) {
+      const { id } = await watcher.game(seat);
+      await watcher.until((game) => game.id === id && stuck(game) && game.clock.round === round);
     }
     await travel(market, PAST);
     await Promise.all(playing);
@@ -63,7 +65,8 @@ describeDisputes("silence", (stage) => {
     const playing = games.map(([game], i) => game.attack(manners[i] as Manner));
     await Promise.all(playing.slice(ROUNDS.length));
     for (const round of ROUNDS) {
-      await defender.until(({ clock }) => clock.state === "picking" && clock.round === round);
+      const silentOne = games[round]?.[0].id;
+      await defender.until(({ id, clock }) => id === silentOne && clock.state === "picking" && clock.round === round);
     }
     await travel(market, PAST);
     await Promise.all(playing);

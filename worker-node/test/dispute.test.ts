@@ -118,7 +118,7 @@ describe("disputes of a worker", function () {
       launch(WATCHER, folder, { works: false, config });
       await stateWhen(jobId, "the result is contested", "ResultContested");
       // What a liar cannot open it does not answer.
-      await stage.pass(GAMES.answerFloor + 1);
+      await stage.pass(GAMES.answerFloor + 60);
       const state = await stateWhen(jobId, "the result is refuted", "AssignmentRefuted");
       expect(names(state).filter((name) => name === "ResultContested")).to.have.length(1);
       expect(await stakeOf(3)).to.equal(990_000_000n);

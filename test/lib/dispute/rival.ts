@@ -27,6 +27,7 @@ import {
   ZERO_HASH,
 } from "@conun/sdk";
 import { toHex } from "@conun/vm";
+import { ROUNDS } from "../../../sdk/src/dispute/game/rounds.ts";
 import type { Market } from "../market.ts";
 import { until } from "../until.ts";
 import type { Said } from "./hand.ts";
@@ -42,7 +43,7 @@ export interface Manner {
   readonly prove?: (start: number) => Maybe<Uint8Array>;
   /** Says nothing where this holds, whatever it could say. */
   readonly silent?: (clock: GameClock) => boolean;
-  /** Lets most of its time go by before each move. */
+  /** Lets all time go by before each move that it can spare. */
   readonly late?: boolean;
 }
 
@@ -56,8 +57,8 @@ export interface PartChoice {
 const LOOK_MS = 150;
 /** Seconds for one whole game, on busy machines. */
 const LONGEST_SECONDS = 900;
-/** Seconds that a late player leaves itself at most. */
-const LATE_LEAVES = 120;
+/** Seconds that a late player leaves itself for each round that is left, and for the last step. */
+const LATE_LEAVES = 30;
 
 /** Where a game stands, with what its events say. */
 export async function standing(client: Client, id: Hex): Promise<{ clock: GameClock; trail: Trail }> {
@@ -88,10 +89,7 @@ export async function play(
       if (clock.state === "over") return true;
       const challengers = clock.state === "picking";
       if (challengers !== (at.side === "challenger") || manner.silent?.(clock) === true) return false;
-      if (manner.late === true) {
-        const left = clockEnd(clock) - clock.movedAt;
-        await travelTo(market, clockEnd(clock) - Math.min(LATE_LEAVES, Math.floor(left / 2)));
-      }
+      if (manner.late === true) await travelTo(market, clockEnd(clock) - LATE_LEAVES * (ROUNDS + 1 - clock.round));
       await move(client, at, manner);
       return false;
     },
