@@ -43,6 +43,14 @@ export class JobBook {
     return row && ({ ...row } as unknown as ExpectedJob);
   }
 
+  /** The jobs that were to be settled before a time. */
+  endingBefore(time: number): Hex[] {
+    return this.#db
+      .prepare("SELECT job FROM jobs WHERE ends < ?")
+      .all(time)
+      .map(({ job }) => job as Hex);
+  }
+
   /** CIDs of all bundles that were taken for a job. */
   outputs(jobId: Hex): string[] {
     return this.#db

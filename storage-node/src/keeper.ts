@@ -13,6 +13,7 @@ import type { HeliaStorage } from "./helia-storage.ts";
 import type { KeeperKey } from "./keeper-key.ts";
 import type { OutputUploads } from "./output-uploads.ts";
 import type { ReceiptBook } from "./receipt-book.ts";
+import { keptSeconds } from "./settings.ts";
 
 export interface KeeperOptions {
   readonly key: KeeperKey;
@@ -24,9 +25,6 @@ export interface KeeperOptions {
   /** Milliseconds since 1970. */
   readonly now: () => number;
 }
-
-/** Seconds for which outputs are kept after their receipt where nobody has said for how long their job is. */
-const KEPT_SECONDS = 30 * 86_400;
 
 /**
  * Signs receipts: only for a bundle that is here whole, with the root that its bytes have, and it keeps the bundle from
@@ -73,7 +71,7 @@ export class Keeper {
   /** Unix time in seconds until which the outputs are kept. */
   async #until({ chainId, market, jobId, batch }: ReceiptPlace, cid: string): Promise<number> {
     const { uploads, maxSeconds, now } = this.#options;
-    if (uploads === undefined) return Math.floor(now() / 1000) + Math.min(KEPT_SECONDS, maxSeconds ?? KEPT_SECONDS);
+    if (uploads === undefined) return Math.floor(now() / 1000) + keptSeconds(maxSeconds);
     const job = await uploads.find(jobId);
     if (job?.chainId !== chainId || job.market.toLowerCase() !== market.toLowerCase()) {
       const hint = "Its requester has to ask this service to keep the job.";

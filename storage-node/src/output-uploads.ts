@@ -61,12 +61,13 @@ export class OutputUploads {
       const hint = "Store and pin the job's manifest first.";
       throw storageError("STORAGE_NOT_FOUND", `The manifest ${job.manifest} is not kept here.`, undefined, hint);
     }
-    const material = await this.#materialOf(job.manifest);
-    const entered = this.#node.jobs.enter(job);
-    for (const cid of [...material, ...this.#node.jobs.outputs(job.jobId)]) {
-      if (await this.#node.has(cid)) await this.#node.keep(cid, entered.until);
-    }
-    return entered;
+    return this.#keep(job);
+  }
+
+  /** Keeps a job that is kept, with all that is here of it, until a later time, whatever the retention is. */
+  async prolong(jobId: Hex, until: number): Promise<void> {
+    const job = await this.find(jobId);
+    if (job !== undefined) await this.#keep({ ...job, until });
   }
 
   /** The job, if its outputs are taken; undefined if not. */
@@ -111,6 +112,15 @@ export class OutputUploads {
     } finally {
       this.#busy.delete(key);
     }
+  }
+
+  async #keep(job: ExpectedJob): Promise<ExpectedJob> {
+    const material = await this.#materialOf(job.manifest);
+    const entered = this.#node.jobs.enter(job);
+    for (const cid of [...material, ...this.#node.jobs.outputs(job.jobId)]) {
+      if (await this.#node.has(cid)) await this.#node.keep(cid, entered.until);
+    }
+    return entered;
   }
 
   /** CIDs of all that a job consists of, as far as it is here. */

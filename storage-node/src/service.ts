@@ -6,6 +6,7 @@ import { HeliaStorage } from "./helia-storage.ts";
 import { portOf, startHttpServer, stopHttpServer } from "./http-server.ts";
 import { Keeper } from "./keeper.ts";
 import { type KeeperKey, openKeeperKey } from "./keeper-key.ts";
+import { LateJobs } from "./late-jobs.ts";
 import { OutputUploads } from "./output-uploads.ts";
 import { DEFAULT_QUOTA, silent } from "./settings.ts";
 
@@ -27,6 +28,7 @@ class Service implements StorageService {
   readonly #host: string;
   #server: Server | undefined;
   #key: KeeperKey | undefined;
+  #late: LateJobs | undefined;
 
   constructor(options: StorageServiceOptions) {
     this.#options = options;
@@ -61,8 +63,9 @@ class Service implements StorageService {
     return this.#node;
   }
 
-  collect(): Promise<void> {
-    return this.#node.collect();
+  async collect(): Promise<void> {
+    await this.#late?.look();
+    await this.#node.collect();
   }
 
   async start(): Promise<void> {
@@ -87,6 +90,9 @@ class Service implements StorageService {
         logger: this.#logger,
         status: () => ({ ...this.#node.status(), ...offered, url: this.url }),
       });
+      const isSettled = lookup?.isSettled;
+      const { jobs } = this.#node;
+      this.#late = isSettled && new LateJobs({ jobs, uploads, isSettled, logger: this.#logger, ...keeping });
     } catch (error) {
       await this.#node.stop();
       throw error;
@@ -102,6 +108,7 @@ class Service implements StorageService {
     const server = this.#server;
     if (server === undefined) return;
     this.#server = undefined;
+    await this.#late?.stop();
     await stopHttpServer(server);
     await this.#node.stop();
     this.#logger.info("storage service stopped");

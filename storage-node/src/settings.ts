@@ -17,3 +17,10 @@ export interface NodeSettings {
   /** Called when a block does not fit any more: may free space. */
   readonly makeRoom: () => Promise<void>;
 }
+
+const KEPT_SECONDS = 30 * 86_400;
+
+/** Seconds for which outputs are kept where nobody has said until when, by the longest time that a pin may ask for. */
+export function keptSeconds(maxSeconds: number | null | undefined): number {
+  return Math.min(KEPT_SECONDS, maxSeconds ?? KEPT_SECONDS);
+}

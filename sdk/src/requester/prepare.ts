@@ -5,6 +5,7 @@ import { getBalance } from "../client/actions/token.ts";
 import type { Client } from "../client/client.ts";
 import { signing } from "../client/write.ts";
 import { getGameParameters } from "../dispute/actions/resolver.ts";
+import { ROUNDS } from "../dispute/game/rounds.ts";
 import { failure } from "../errors/failure.ts";
 import { formatCon } from "../protocol/amounts.ts";
 import { termsFor } from "../protocol/fees.ts";
@@ -134,11 +135,15 @@ export async function prepareJob(
   return { spec, hint: manifest.hint, measured, cost };
 }
 
-/** Seconds that a game about a result may go on after its window. */
+/**
+ * Seconds that a game about a result may go on after its window, if its worker has nothing else to defend. Where it has, the
+ * storage service sees on the chain that the job is late, and keeps it on.
+ */
 async function gameSeconds(client: Client, spec: JobSpec, signal: AbortSignal | undefined): Promise<number> {
   if (spec.resolver === NOBODY) return 0;
   const { answerFloor, gameFloor } = await getGameParameters(client, { resolver: spec.resolver, signal });
-  return answerFloor + 2 * gameFloor + 3 * replaySeconds(spec.limits.steps);
+  const replay = replaySeconds(spec.limits.steps);
+  return answerFloor + replay + 2 * (gameFloor + (1 + ROUNDS) * replay);
 }
 
 /** What a storage has to know to take the outputs of a job from its workers. */

@@ -17,7 +17,7 @@ export interface ExpectedJob {
   readonly batchSize: number;
   /** Most bytes that a task may write: `limits.outputBytes` of the specification. */
   readonly outputBytes: number;
-  /** Unix time in seconds by which the last batch is settled, at the latest. */
+  /** Unix time in seconds by which the last batch is settled, unless a game waits in its worker's queue. */
   readonly ends: number;
   /** Unix time in seconds until which the job's material and outputs are kept; the service may cut what is after `ends`. */
   readonly until: number;

@@ -1,4 +1,5 @@
 // What `@conun/storage-node` is built of, beside its own sources. Programs use `@conun/sdk/storage`.
+export { LONGEST_QUEUE } from "../../protocol/queue.ts";
 export { type GetBlock, type OpenFile, openFile, type ReadOptions, readFile } from "../blocks/read-file.ts";
 export { type BlockSource, fetchBlock, ProviderBook } from "../blocks/source.ts";
 export { contentCid, writeFile } from "../blocks/write-file.ts";

@@ -79,7 +79,10 @@ export interface StorageServiceOptions extends Omit<HeliaStorageOptions, "listen
   readonly maxObjectBytes?: number | undefined;
   /** Bearer token for storing, pinning and unpinning. Set one wherever strangers reach the port. */
   readonly token?: string | undefined;
-  /** Asks the chain whose outputs it is given: needed to take those of workers, who do not have the token. */
+  /**
+   * Asks the chain whose outputs it is given: needed to take those of workers, who do not have the token, and to keep jobs
+   * on that are settled late.
+   */
   readonly assignments?: AssignmentLookup | undefined;
   /** Whether it signs receipts for outputs, with a key that it makes and keeps in its folder. Default false. */
   readonly keeper?: boolean | undefined;
