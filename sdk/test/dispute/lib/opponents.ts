@@ -7,10 +7,11 @@ import { openingOf } from "../../../src/dispute/game/opening.ts";
 import type { Deed } from "../../../src/dispute/game/play.ts";
 import { midpointSteps, partsOf, ROUNDS } from "../../../src/dispute/game/rounds.ts";
 import { gameId } from "../../../src/dispute/game/words.ts";
+import { timeoutGame } from "../../../src/dispute/index.ts";
 import { challengeCall, type GameCall, moveCall } from "../../../src/dispute/player/sender.ts";
 import { type Address, type Client, getGameClock, type Hex } from "../../../src/index.ts";
 import type { Game, GameClock, Segment } from "../../../src/protocol/dispute.ts";
-import { firstOf, type Staged, type StagedTask } from "./stage.ts";
+import { CLOCKS, firstOf, type GameStage, type Staged, type StagedTask } from "./stage.ts";
 
 /** A game as its opponent sees it. */
 export interface Standing {
@@ -142,3 +143,17 @@ export function silentFrom(habit: Habit, state: GameClock["state"], round = 0): 
 }
 
 const bytes = (hex: Hex): Uint8Array => Uint8Array.from(Buffer.from(hex.slice(2), "hex"));
+
+/** A stranger who knows nothing challenges a result, and wins because its worker does not answer. */
+export async function refuteBySilence(stage: GameStage, staged: Staged): Promise<void> {
+  const bot = await stage.stranger();
+  const game = { ...staged.ref, position: 0n, challenger: bot.address as Address };
+  await new Opponent(
+    bot,
+    staged,
+    game,
+    wanderer(() => 0),
+  ).challenge();
+  await stage.pass(CLOCKS.answer + 600);
+  await timeoutGame(bot, { game, spec: staged.spec });
+}

@@ -59,6 +59,8 @@ import { KEYS } from "../../support/keys.ts";
 import { type Telling, teller, tellingRegion } from "./teller.ts";
 
 export const CLOCKS = { answer: 1000, game: 3000, window: 5000 } as const;
+/** Long enough for a refuted batch to be done again and settled. */
+const QUARANTINE = 4 * CLOCKS.window;
 const LIMITS = { steps: 1_000_000n, pages: 16n, outputBytes: 64n };
 const STAKE = con("10000");
 export const BOND = con("10");
@@ -94,6 +96,7 @@ export interface Saying {
   readonly root?: { readonly root: Hex; readonly totalSteps: bigint } | undefined;
   readonly storage?: Storage | undefined;
   readonly withheld?: boolean | undefined;
+  readonly batches?: number | undefined;
 }
 
 /** A job of one batch, and what its worker says. */
@@ -107,6 +110,14 @@ export interface Put {
   readonly storage?: Storage | undefined;
   /** Outputs are not stored. */
   readonly withheld?: boolean | undefined;
+  /** The job has the same batch so many times, and only the first is worked on; once if left out. */
+  readonly batches?: number | undefined;
+}
+
+/** An account that is its own operator, with stake for the judge's jobs. */
+interface Hired {
+  readonly client: Client;
+  readonly allotmentId: AllotmentId;
 }
 
 /** A chain with a judge whose clocks nobody outruns by being slow, a requester, a worker, and others with coins. */
@@ -115,7 +126,7 @@ export class GameStage {
   readonly deployment: ClientDeployment;
   readonly image: Image;
   readonly #open: { close(): Promise<void> }[] = [];
-  #worker: { client: Client; allotmentId: AllotmentId } | undefined;
+  #worker: Hired | undefined;
   readonly #players: DisputePlayer[] = [];
   #requesting: Promise<Client> | undefined;
   #salt = 0;
@@ -130,7 +141,9 @@ export class GameStage {
     const anvil = await startAnvil("--hardfork", ANVIL_HARDFORK, ...args);
     const { local } = parametersOf;
     const gameParameters = { ...local.gameParameters, answerFloor: CLOCKS.answer, gameFloor: CLOCKS.game };
-    const deployment = await deployLocal(anvil.url, { parameters: { ...local, gameParameters } });
+    const deployment = await deployLocal(anvil.url, {
+      parameters: { ...local, gameParameters, quarantine: QUARANTINE },
+    });
     return new GameStage(anvil, deployment);
   }
 
@@ -174,14 +187,19 @@ export class GameStage {
     return Number(block.timestamp);
   }
 
-  /** The worker's account: its own operator, with stake for the judge's jobs. */
-  async worker(): Promise<{ client: Client; allotmentId: AllotmentId }> {
+  /** The worker's account. */
+  async worker(): Promise<Hired> {
     if (this.#worker !== undefined) return this.#worker;
-    const [treasury, client] = [await this.client(0), await this.client(2)];
+    const treasury = await this.client(0);
+    await transfer(treasury, { to: new Wallet(KEYS[1]).address as Address, amount: STAKE });
+    this.#worker = await this.#hire(treasury, await this.client(2));
+    return this.#worker;
+  }
+
+  async #hire(treasury: Client, client: Client): Promise<Hired> {
     const { registry, disputeGame } = this.deployment;
     const market = disputeGame as Address;
     await transfer(treasury, { to: client.address as Address, amount: STAKE });
-    await transfer(treasury, { to: new Wallet(KEYS[1]).address as Address, amount: STAKE });
     await approve(client, { spender: registry, amount: STAKE });
     await stake(client, { amount: STAKE });
     await setMarketCap(client, { capUnits: toUnits(STAKE), market });
@@ -190,8 +208,7 @@ export class GameStage {
       units: toUnits(STAKE),
       market,
     });
-    this.#worker = { client, allotmentId };
-    return this.#worker;
+    return { client, allotmentId };
   }
 
   /** Posts a job of one batch of {@link teller} and reveals what the worker says of it. */
@@ -201,30 +218,22 @@ export class GameStage {
   }
 
   /** Posts a job of one batch of any program and reveals what the worker says of it. */
-  async put({ program, image, limits, tasks: staged, root, storage, withheld }: Put): Promise<Staged> {
-    const { client: worker, allotmentId } = await this.worker();
+  async put({ program, image, limits, tasks: staged, root, storage, withheld, batches = 1 }: Put): Promise<Staged> {
+    const worker = await this.worker();
     const requester = await this.#requester();
-    const regions = staged.map(({ region }) => region);
+    const regions = Array.from({ length: batches }, () => staged.map(({ region }) => region)).flat();
     const stored = storage && (await publishJob(storage, program, regions));
-    const spec = await this.#post(requester, program, limits, regions, stored);
-    const { chainId, deployment } = worker;
+    const spec = await this.#post(requester, program, limits, regions, staged.length, stored);
+    const { chainId, deployment } = worker.client;
     const jobId = jobIdOf({ chainId, market: deployment.market, spec });
     const leaves = staged.map(({ end }, taskIndex) => ({ taskIndex, ...end.outcome }));
     const truth = await Promise.all(
       staged.map(async ({ truth: trace }, taskIndex) => ({ taskIndex, ...(await trace.end()).outcome })),
     );
     const tree = resultTree(leaves);
-    const { root: resultRoot, totalSteps } = root ?? { root: toHex(tree.root), totalSteps: tree.totalSteps };
-    const salt = toHex(crypto.getRandomValues(new Uint8Array(32)));
-    const id = assignmentId({ chainId, market: deployment.market, jobId, batch: 0n, slot: 0, turn: 0 });
-    const allotment = `0x${allotmentId.toString(16).padStart(64, "0")}` as Hex;
-    const hash = commitment({ assignmentId: id, allotmentId: allotment, resultRoot, totalSteps, salt });
-    await claimAndCommit(worker, { spec, claims: [{ batch: 0n, slot: 0, turn: 0, commitment: hash }] });
-    // The seed that says whether the batch is audited is of a later block.
-    await this.anvil.request("anvil_mine", "0x4");
     const hint = storage && withheld !== true ? (await publishOutputs(await outputsOf(staged), storage)).hint : "";
-    const opening = { batch: 0n, slot: 0, resultRoot, totalSteps, salt, hint };
-    await reveal(worker, { jobId, openings: [opening] });
+    const said = root ?? { root: toHex(tree.root), totalSteps: tree.totalSteps };
+    await this.#show(worker, spec, { jobId, batch: 0n, slot: 0, turn: 0 }, { ...said, hint });
     const material = materialOf(spec, program, regions);
     return {
       ref: { jobId, batch: 0n, slot: 0, turn: 0 },
@@ -236,6 +245,34 @@ export class GameStage {
       tree,
       image,
     };
+  }
+
+  /** Another worker reveals the truth in place of a refuted result, and its window passes; nobody settles. */
+  async redo({ ref, spec, tasks, truth }: Staged, storage?: Storage): Promise<Client> {
+    const worker = await this.#hire(await this.client(0), await this.stranger());
+    const outputs = await outputsOf(tasks.map((task) => ({ ...task, said: task.truth })));
+    const hint = storage === undefined ? "" : (await publishOutputs(outputs, storage)).hint;
+    const { root, totalSteps } = resultTree(truth);
+    await this.#show(worker, spec, { ...ref, turn: ref.turn + 1 }, { root: toHex(root), totalSteps, hint });
+    await this.pass(CLOCKS.window + 1);
+    return worker.client;
+  }
+
+  async #show(
+    { client, allotmentId }: Hired,
+    spec: JobSpec,
+    ref: AssignmentRef,
+    { root: resultRoot, totalSteps, hint }: NonNullable<Saying["root"]> & { readonly hint: string },
+  ): Promise<void> {
+    const { jobId, batch, slot, turn } = ref;
+    const salt = toHex(crypto.getRandomValues(new Uint8Array(32)));
+    const id = assignmentId({ chainId: client.chainId, market: client.deployment.market, ...ref });
+    const allotment = `0x${allotmentId.toString(16).padStart(64, "0")}` as Hex;
+    const hash = commitment({ assignmentId: id, allotmentId: allotment, resultRoot, totalSteps, salt });
+    await claimAndCommit(client, { spec, claims: [{ batch, slot, turn, commitment: hash }] });
+    // The seed that says whether the batch is audited is of a later block.
+    await this.anvil.request("anvil_mine", "0x4");
+    await reveal(client, { jobId, openings: [{ batch, slot, resultRoot, totalSteps, salt, hint }] });
   }
 
   /** A player; its events are kept. */
@@ -264,6 +301,7 @@ export class GameStage {
     program: Uint8Array,
     limits: TaskLimits,
     regions: readonly Uint8Array[],
+    batchSize: number,
     stored: { readonly hint: string; readonly digest: Hex } = { hint: "", digest: `0x${"33".repeat(32)}` },
   ): Promise<JobSpec> {
     const roots = concat(regions.map(inputRoot));
@@ -275,7 +313,7 @@ export class GameStage {
       programId: pin(program).id,
       tasksRoot: toHex(tasksRoot(roots)),
       taskCount: BigInt(regions.length),
-      batchSize: regions.length,
+      batchSize,
       limits,
       budget: con("100"),
       // So little beside the bond that no batch is audited.
