@@ -1,11 +1,21 @@
 import { readFile, writeFile } from "node:fs/promises";
 import { setTimeout as sleep } from "node:timers/promises";
-import { type Address, answerDemand, answerOutput, type Demand, getDisputeEvents, type Hex } from "@conun/sdk";
+import {
+  type Address,
+  answerDemand,
+  answerOutput,
+  type Demand,
+  getDisputeEvents,
+  getRestingRewards,
+  type Hex,
+  settle,
+} from "@conun/sdk";
 import { createStorageService, type StorageService } from "@conun/storage-node";
 import { toHex } from "@conun/vm";
 import { expect } from "chai";
 import { liar, Opponent, wanderer } from "../../sdk/test/dispute/lib/opponents.ts";
 import { CLOCKS, GameStage, type Staged, type StagedTask } from "../../sdk/test/dispute/lib/stage.ts";
+import { timeText } from "../src/output/output.ts";
 import { conun, temporaryFolder } from "./lib/cli.ts";
 
 const TASK = { turns: 30, value: 5 };
@@ -224,6 +234,22 @@ describe("conun audit-job and conun dispute", function () {
     expect(tampered.stdout).to.include("shows nothing").and.not.to.include("is wrong");
     await writeFile(file, "{}");
     expect((await conun(["dispute", "verify-evidence", file], folder.env())).code).to.equal(6);
+
+    const [{ releaseAt = 0 } = {}] = (await getRestingRewards(await stage.client(0), { accounts: [challenger] })).slice(
+      -1,
+    );
+    expect(refuted.stderr)
+      .to.include(`before ${timeText(releaseAt)}`)
+      .and.to.include(`job get ${jobId}`);
+    // The job is somebody else's.
+    const worker = await stage.redo(wrong, storage.storage);
+    const getting = run("job", "get", jobId, "--out", folder.path("redone"));
+    await settle(worker, { spec: wrong.spec, batches: [0n] });
+    const got = await getting;
+    expect(got.json, got.stderr).to.include({ ok: true, written: 3 });
+    expect(got.stderr).to.include("batch 0, slot 0: opened your pledge").and.to.include(timeText(releaseAt));
+    const { json: again } = await run("dispute", "reward", jobId);
+    expect(again.results).to.deep.equal([{ jobId, batch: 0, slot: 0, turn: 0, found: "none" }]);
 
     await storage.stop();
     const { json: bare } = await run("dispute", "explain", opponent.id);

@@ -98,6 +98,7 @@ export type {
   ChallengerOptions,
   Withheld,
 } from "./requester/challenge.ts";
+export type { ClaimedReward, ClaimOptions } from "./requester/claims.ts";
 export type { Contestable } from "./requester/contest.ts";
 export { type ConnectOptions, Conun, type JobsFilter, type SubmitOptions } from "./requester/conun.ts";
 export type { ChunkOptions, Demanded, RequestedData } from "./requester/data-request.ts";

@@ -10,7 +10,7 @@ import {
   getBalance,
   getGameClock,
   getJobState,
-  getRegistryConstants,
+  getRestingRewards,
   type Hex,
   type JobId,
   type JobState,
@@ -131,10 +131,12 @@ describe("disputes of a worker", function () {
       expect(status.watch.looks).to.deep.include.members([{ ...status.watch.looks[0], verdict: "wrong", looks: 1 }]);
       await until("the liar says so", () => (liar.status().refuted.length === 1 ? true : undefined));
       expect(liar.status().refuted[0]).to.include({ job: jobId, slashed: String(10n ** 19n) });
-      const { quarantine } = await getRegistryConstants(stage.requester);
-      const held = () => getBalance(stage.requester, { address: stage.wallet(WATCHER).address as Hex });
+      const address = stage.wallet(WATCHER).address as Hex;
+      const [{ releaseAt = 0 } = {}] = await getRestingRewards(stage.requester, { accounts: [address] });
+      const held = () => getBalance(stage.requester, { address });
       const before = await held();
-      await stage.pass(Number(quarantine) + 1);
+      const now = (await stage.requester.provider.getBlock("latest"))?.timestamp ?? 0;
+      await stage.pass(releaseAt - now + 1);
       await until("the reward is paid out", async () => (await held()) === before + 5n * 10n ** 18n || undefined);
     } finally {
       await liar.stop();

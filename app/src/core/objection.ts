@@ -44,6 +44,8 @@ export interface Objection {
   readonly backBy?: number | undefined;
   /** The right result was pledged, and that is not opened yet: it can be once the batch is settled. */
   readonly pledged?: "sealed" | "openable" | undefined;
+  /** Unix seconds before which the pledge has to be opened; known once the result is refuted. */
+  readonly openBy?: number | undefined;
   readonly end?: ObjectionEnd | undefined;
   /** Its reader has read how it ended. */
   readonly isRead?: boolean;

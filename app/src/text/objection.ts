@@ -11,7 +11,7 @@ export const objectionWords = texts({
     reward: "Your reward",
     until: "Possible until",
     money:
-      "If you are right, the deposit comes back, less what the other side's answers cost, and the reward is paid out some weeks later, from what that computer has at stake; you share it if others knew the right result too. To show that you do, this page first computes the whole batch. If you are wrong, the deposit is lost. The fee is for all of up to nine answers.",
+      "If you are right, the deposit comes back, less what the other side's answers cost, and the reward is paid out some weeks later, from what that computer has at stake; you share it if others knew the right result too. To show that you do, this page first computes the whole batch, and sends one more transaction when that has been done again. If you are wrong, the deposit is lost. The fee is for all of up to nine answers.",
     confirmEach: "Your wallet asks you before each of them.",
     stay: "Keep this page open until it is over. If you close it, open it again soon: it goes on by itself. In Safari, come back at least every seven days until the reward is paid, or it may forget your objection.",
     tooLate: "Nobody can object to this result any more.",
@@ -49,10 +49,12 @@ export const objectionWords = texts({
     back: "Came back to you",
     rewardAt: (day: string) => `from ${day} on, on this page`,
     comeBack:
-      "Come back in a few days: when the batch has been done again, you can show here that you knew the right result.",
+      "For the reward you have to show that you knew the right result, once the batch has been done again. Leave this page open, or come back in a few days: it does that by itself, or asks you where your account needs it. Ending a job of your own does it too.",
+    openBy: (until: string) => `Show it before ${until}, or the reward may be lost.`,
     openable:
-      "The batch was settled on the result that you knew. Show that before the waiting time is over, and the reward is yours, with others who knew it.",
+      "The batch was settled on the result that you knew. Show that, and the reward is yours, with others who knew it.",
     open: "Show that I knew it",
+    opened: "This page has shown that you knew the right result. It reminds you when the reward is due.",
     collect: "Get the reward",
     collectTitle: "Your reward for a refuted result",
     read: "Fine",
@@ -66,7 +68,7 @@ export const objectionWords = texts({
     reward: "내 보상",
     until: "이의 제기 기한",
     money:
-      "맞으면 상대의 응답에 든 비용을 빼고 보증금을 돌려받고, 그 컴퓨터가 맡긴 돈에서 나오는 보상을 몇 주 뒤에 받습니다. 다른 사람도 올바른 결과를 알고 있었으면 보상을 나눕니다. 이를 보이기 위해 이 페이지가 먼저 묶음 전체를 계산합니다. 틀리면 보증금을 잃습니다. 수수료는 최대 아홉 번의 응답에 드는 합계입니다.",
+      "맞으면 상대의 응답에 든 비용을 빼고 보증금을 돌려받고, 그 컴퓨터가 맡긴 돈에서 나오는 보상을 몇 주 뒤에 받습니다. 다른 사람도 올바른 결과를 알고 있었으면 보상을 나눕니다. 이를 보이기 위해 이 페이지가 먼저 묶음 전체를 계산하고, 묶음이 다시 계산된 뒤에 거래를 한 번 더 보냅니다. 틀리면 보증금을 잃습니다. 수수료는 최대 아홉 번의 응답에 드는 합계입니다.",
     confirmEach: "응답할 때마다 지갑이 확인을 받습니다.",
     stay: "끝날 때까지 이 페이지를 열어 두세요. 닫았다면 곧 다시 여세요. 저절로 이어집니다. Safari에서는 보상을 받을 때까지 적어도 7일에 한 번은 방문하세요. 그러지 않으면 이의 기록이 지워질 수 있습니다.",
     tooLate: "이 결과에는 더 이상 이의를 제기할 수 없습니다.",
@@ -103,10 +105,12 @@ export const objectionWords = texts({
     missed: "이의가 체인에 닿지 못했습니다. 수수료 말고는 쓰인 돈이 없습니다.",
     back: "돌려받은 돈",
     rewardAt: (day: string) => `${day}부터 이 페이지에서 받을 수 있습니다`,
-    comeBack: "며칠 뒤에 다시 방문하세요. 묶음이 다시 계산되면 올바른 결과를 알고 있었음을 여기서 보일 수 있습니다.",
-    openable:
-      "묶음이 알고 있던 결과대로 확정되었습니다. 대기 기간이 끝나기 전에 이를 보이면, 함께 알고 있던 사람들과 보상을 받습니다.",
+    comeBack:
+      "보상을 받으려면 묶음이 다시 계산된 뒤에 올바른 결과를 알고 있었음을 보여야 합니다. 이 페이지를 열어 두거나 며칠 뒤에 다시 방문하세요. 페이지가 알아서 처리하고, 계정의 확인이 필요하면 물어봅니다. 내 작업을 끝낼 때도 함께 처리됩니다.",
+    openBy: (until: string) => `${until} 전에 보이지 않으면 보상을 잃을 수 있습니다.`,
+    openable: "묶음이 알고 있던 결과대로 확정되었습니다. 이를 보이면, 함께 알고 있던 사람들과 보상을 받습니다.",
     open: "알고 있었음을 보이기",
+    opened: "올바른 결과를 알고 있었음을 이 페이지가 보였습니다. 보상을 받을 때가 되면 알려 드립니다.",
     collect: "보상 받기",
     collectTitle: "틀린 결과를 밝힌 보상",
     read: "확인",

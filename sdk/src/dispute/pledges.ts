@@ -152,10 +152,18 @@ export async function claimRefutation(
   const { address: account } = signing(client);
   const claim = await getRewardClaim(client, { ...parameters, account });
   if (claim.kind === "none" || claim.kind === "waiting") return claim;
-  const { receipt } = await (claim.kind === "pledged"
-    ? writeContract(client, "market", "openPledge", { ...numbered(parameters), account, salt: claim.salt }, parameters)
-    : writeContract(client, "market", "vindicate", { ...numbered(parameters), spec: claim.spec }, parameters));
-  return { ...claim, receipt };
+  const ref = numbered(parameters);
+  try {
+    const { receipt } = await (claim.kind === "pledged"
+      ? writeContract(client, "market", "openPledge", { ...ref, account, salt: claim.salt }, parameters)
+      : writeContract(client, "market", "vindicate", { ...ref, spec: claim.spec }, parameters));
+    return { ...claim, receipt };
+  } catch (error) {
+    // Another program of the account may have been faster.
+    const now = await getRewardClaim(client, { ...parameters, account });
+    if (now.kind === "none") return now;
+    throw error;
+  }
 }
 
 /**

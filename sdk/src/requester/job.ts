@@ -21,6 +21,7 @@ import { type InputsReader, openInputs } from "../storage/read/inputs.ts";
 import { fetchJobManifest } from "../storage/read/objects.ts";
 import type { Storages } from "../storage/storages.ts";
 import type { Accused } from "./challenge.ts";
+import { type ClaimOptions, Claims } from "./claims.ts";
 import type { Contestable } from "./contest.ts";
 import type { ChunkOptions, RequestedData } from "./data-request.ts";
 import { type Explanation, explainTask } from "./explain.ts";
@@ -268,19 +269,23 @@ export class Job {
   /**
    * Waits until no further result can come, moving on what can move, then closes the job and has all payers refunded. What
    * is left of a job that was posted out of the requester's prepaid balance goes back there. Workers whose outputs are with the
-   * job's keeper, and who brought no receipt, are paid with it.
+   * job's keeper, and who brought no receipt, are paid with it. The account's pledges are opened as by {@link claimRewards}.
    *
    * @throws ConunError as {@link results}, and what sending transactions throws.
    */
-  async settle(options: WaitOptions & WriteOptions = {}): Promise<Settled> {
-    const { timeouts, ...write } = options;
+  async settle(options: WaitOptions & ClaimOptions = {}): Promise<Settled> {
+    const { timeouts, onClaim: _, ...write } = options;
     signing(this.#client);
     const settling = new Settling(this.#client, write);
+    const claims = new Claims(this.#client, options);
     const silence = new Silence(timeouts?.chain, true);
-    for await (const { state, now } of this.#follow({ timeouts, signal: write.signal })) {
-      await silence.bear(settling.moveOn(state, now), clock);
+    for await (const { state, now, progress } of this.#follow({ timeouts, signal: write.signal })) {
+      // At the end the payers' money goes first.
+      const claim = () => (progress.done ? undefined : claims.moveOn(state));
+      await silence.bear(settling.moveOn(state, now).then(claim), clock);
     }
     const state = await this.#end(write);
+    await claims.moveOn(state);
     const receipt = receiptOf(this.#client, state);
     return { spent: receipt.spent, refunded: receipt.refunded, receipt };
   }
@@ -314,11 +319,13 @@ export class Job {
 
   /**
    * Closes the job at once: nothing more is claimed, and what is not reserved goes back. Batches that are claimed run on.
+   * The account's pledges are opened as by {@link claimRewards}.
    *
    * @throws ConunError ContractError `PostingStillOpen` unless the client's account is the requester.
    */
-  async cancel(options: WriteOptions = {}): Promise<Cancelled> {
+  async cancel(options: ClaimOptions = {}): Promise<Cancelled> {
     const state = await this.#end(options);
+    await new Claims(this.#client, options).moveOn(state);
     const { claimed, committed, revealed } = progressOf(state, await chainTime(this.#client));
     return { refunded: receiptOf(this.#client, state).refunded, running: claimed + committed + revealed };
   }
@@ -425,7 +432,7 @@ export class Job {
 
   /**
    * Computes the batch of a wrong result and pledges its right root, as the reward takes it. Once the batch is settled,
-   * `claimRefutation` opens the pledge. Computing is given up when half of the time for a challenge is over.
+   * {@link claimRewards} opens the pledge. Computing is given up when half of the time for a challenge is over.
    *
    * @returns Whether a pledge was sent.
    * @throws ConunError `SIGNER_MISSING`, `STORAGE_*`; the signal's reason.
@@ -437,6 +444,23 @@ export class Job {
     signing(this.#client);
     const { pledgeAgainst } = await import("./on-demand.ts");
     return (await pledgeAgainst(this.#client, this.#source(), { ...result, jobId: this.id }, options)) !== undefined;
+  }
+
+  /**
+   * Opens the account's pledges against refuted results whose batches are settled, as the reward takes it before their
+   * slashes leave quarantine. With `wait` it goes on until the job is done. {@link settle} and {@link cancel} do it too.
+   *
+   * @throws ConunError `SIGNER_MISSING`, as {@link results}, and what sending transactions throws.
+   *
+   * @example
+   * await job.claimRewards({ wait: true, onClaim: ({ releaseAt }) => remind(releaseAt) });
+   */
+  async claimRewards(options: WaitOptions & ClaimOptions & { readonly wait?: boolean } = {}): Promise<void> {
+    signing(this.#client);
+    const claims = new Claims(this.#client, options);
+    if (options.wait !== true) return claims.moveOn(await this.state(options));
+    const silence = new Silence(options.timeouts?.chain, true);
+    for await (const { state } of this.#follow(options)) await silence.bear(claims.moveOn(state), clock);
   }
 
   /**

@@ -90,10 +90,12 @@ function Over({ of, end }: { readonly of: Objection; readonly end: ObjectionEnd 
     );
     await lookAtReward(of);
   };
+  const deadline = of.openBy === undefined ? null : <p class="note">{t.openBy(time(of.openBy))}</p>;
   if (of.pledged === "openable") {
     return (
       <>
         <p role="status">{t.openable}</p>
+        {deadline}
         {of.network === network().id && of.account === account.value?.address ? (
           <Act kind="button small" label={t.open} run={open} />
         ) : (
@@ -121,6 +123,7 @@ function Over({ of, end }: { readonly of: Objection; readonly end: ObjectionEnd 
         )}
       </p>
       {of.pledged === "sealed" ? <p class="note">{t.comeBack}</p> : null}
+      {deadline}
       {isDue ? (
         <Act kind="button small" label={t.collect} run={collect} done={() => dropObjection(of)} />
       ) : (

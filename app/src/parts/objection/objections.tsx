@@ -9,15 +9,9 @@ import { now } from "../now.ts";
 import { hand, wanted } from "./hand.ts";
 import { Lines } from "./line.tsx";
 import { openOnes, playOn } from "./play.ts";
-import { lookAtRewards } from "./reward.ts";
+import { tendRewards } from "./reward.ts";
 import { inOneWindow } from "./turn.ts";
-
-/** Whether nobody has to be asked for the account's key. */
-async function isUnlocked(): Promise<boolean> {
-  if (account.value?.kind !== "pocket") return true;
-  const { openKey } = await import("../../wallet/pocket.ts");
-  return (await openKey(account.value.address)) !== undefined;
-}
+import { isUnlocked } from "./unlocked.ts";
 
 /** Plays what there is, where the account lets it and no other window does. */
 async function begin(isWanted: boolean, over: AbortSignal): Promise<void> {
@@ -50,9 +44,12 @@ export function Objections(): JSX.Element | null {
   useEffect(() => {
     if (isBusy && hand.peek() === "none") void begin(wanted.peek() > 0, turn.current.signal);
   }, [network, address, wanted.value, isBusy]);
+  const ended = objections.value.filter(({ end }) => end !== undefined).length;
   useEffect(() => {
-    if (network !== undefined) lookAtRewards();
-  }, [network]);
+    const over = new AbortController();
+    if (network !== undefined) void tendRewards(over.signal);
+    return () => over.abort();
+  }, [network, address, ended]);
   const told = objections.value.filter((one) => isTold(one, now.value));
   if (known.state !== "ready" || told.length === 0) return null;
   return (

@@ -4,6 +4,7 @@ import { cliError } from "../../errors.ts";
 import type { Context } from "../../globals.ts";
 import { count, pairs, type Row, table, timeText } from "../../output/output.ts";
 import { challengeNow } from "./challenge.ts";
+import { tellClaims } from "./claims.ts";
 
 /**
  * `conun audit-job JOB`: computes revealed results again. Fails with RESULTS_WRONG while a wrong one stands, with
@@ -15,14 +16,16 @@ export async function auditCommand(
   { share, challenge = false }: { readonly share: number; readonly challenge?: boolean },
 ): Promise<void> {
   const { signal, out } = context;
-  await using conun = await connect(context, { signer: challenge && !context.dryRun ? "required" : "optional" });
+  const signs = challenge && !context.dryRun;
+  await using conun = await connect(context, { signer: signs ? "required" : "optional" });
   const job = await conun.attach(jobId(id), { signal });
   const found = await job.verify({ share, signal, onProgress: (progress) => tell(context, progress) });
   const open = found.wrong.filter(({ challengeUntil, wrong, withheld }) => {
     return challengeUntil !== undefined && (wrong.length > 0 || withheld !== undefined);
   });
-  const playing = challenge && open.length > 0 && !context.dryRun;
+  const playing = signs && open.length > 0;
   const games = playing ? await challengeNow(context, conun, job, open) : [];
+  if (signs) await job.claimRewards({ signal, ...tellClaims(context) });
   // Somebody else's game may have ended it, or that its leaves were not shown.
   const { batches } = await job.state({ signal });
   const refuted = ({ batch, slot, turn }: VerifiedResult): boolean =>

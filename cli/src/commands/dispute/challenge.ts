@@ -14,6 +14,7 @@ import { feeCap } from "../../connect.ts";
 import type { Context } from "../../globals.ts";
 import { count, timeText } from "../../output/output.ts";
 import { confirmSpending } from "../job/confirm.ts";
+import { tellRewardNeeds } from "./claims.ts";
 
 /** Why nothing happens that a person can change or has to know. */
 const RESTS: Partial<Record<Rest, string>> = {
@@ -65,7 +66,7 @@ export async function challengeNow(
   };
   try {
     const games = await job.challenge(results, { signal, play, pledge, onProgress });
-    context.out.note(`a reward is claimed once the batch is settled: conun dispute reward ${job.id}`);
+    for (const result of results) await tellRewardNeeds(context, conun, result, pledge);
     return games;
   } finally {
     if (signal.aborted) for (const game of running.values()) context.out.note(leftAlone(game));

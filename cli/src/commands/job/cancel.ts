@@ -3,6 +3,7 @@ import { connect } from "../../connect.ts";
 import type { Context } from "../../globals.ts";
 import { COMMAND } from "../../name.ts";
 import { conText } from "../../output/output.ts";
+import { tellClaims } from "../dispute/claims.ts";
 import { confirmSpending } from "./confirm.ts";
 import { forgetJob } from "./unfinished.ts";
 
@@ -23,7 +24,7 @@ export async function cancelCommand(context: Context, id: string): Promise<void>
     return;
   }
   if (!before.closed) await confirmSpending(context, `Close job ${id}? Batches that run are still paid.`);
-  const after = await job.cancel({ signal: context.signal });
+  const after = await job.cancel({ signal: context.signal, ...tellClaims(context) });
   await forgetJob(job.id);
   const { running } = after;
   const refunded = after.refunded - [...before.refunded.values()].reduce((sum, amount) => sum + amount, 0n);

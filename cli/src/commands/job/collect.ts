@@ -15,6 +15,7 @@ import type { Context } from "../../globals.ts";
 import { COMMAND } from "../../name.ts";
 import { conText, pairs } from "../../output/output.ts";
 import { argumentText } from "../../output/words.ts";
+import { tellClaims } from "../dispute/claims.ts";
 import { followProgress } from "./follow.ts";
 import { requireOwnIndex, writeIndex } from "./index-file.ts";
 import { recallNames } from "./names.ts";
@@ -46,7 +47,7 @@ export async function collect(
 }
 
 /**
- * Writes results as they come, settles the job if it is ours, and sums up. Results that are taken as soon as they are
+ * Writes results as they come, settles the job if it is ours, opens our pledges, and sums up. Results that are taken as soon as they are
  * revealed are not settled: it says until when they can be challenged.
  *
  * @returns With `failure`: CliError TASKS_FAILED, ConunError TASKS_UNSOLVED, NO_MATCH.
@@ -61,7 +62,8 @@ export async function writeResults(
 ): Promise<Collected> {
   const tasks = Number(job.spec.taskCount);
   const { revealed = false } = options;
-  const ours = options.settle !== false && !revealed && sameAddress(conun.address, job.spec.requester);
+  const signs = options.settle !== false && !revealed;
+  const ours = signs && sameAddress(conun.address, job.spec.requester);
   const names = await recallNames(job.id);
   const { settled, folder, windowEnd } = await waitFor(context, conun, job, { ours, revealed, out }, async (signal) => {
     if (names !== undefined) await requireOwnIndex(out);
@@ -74,9 +76,12 @@ export async function writeResults(
     const write = async (either: AbortSignal) => {
       for await (const result of job.results({ ...waiting, signal: either })) await folder.write(result);
     };
-    const [, settled] = await together(signal, write, (either) =>
-      ours ? job.settle({ ...waiting, signal: either }) : Promise.resolve(undefined),
-    );
+    const [, settled] = await together(signal, write, async (either) => {
+      const sending = { ...waiting, ...tellClaims(context), signal: either };
+      if (ours) return job.settle(sending);
+      if (signs) await job.claimRewards({ ...sending, wait: true });
+      return undefined;
+    });
     return { settled, folder };
   });
   if (names !== undefined) await writeIndex(out, names, folder, await job.state({ signal: context.signal }));
@@ -125,7 +130,7 @@ export async function settleOne(
       return last;
     };
     const [result, { spent, refunded }] = await together(signal, read, (either) =>
-      job.settle({ timeouts, signal: either }),
+      job.settle({ timeouts, signal: either, ...tellClaims(context) }),
     );
     return { result, spent, refunded };
   });
