@@ -84,18 +84,17 @@ describeDisputes("players who do not play fair", (stage) => {
     await expectWhole(requester.client, honest.address, STAKE);
   });
 
-  it("a challenger that loses on purpose protects nobody: whoever is honest challenges after it, and wins", async () => {
+  it("a challenger that loses on purpose protects nobody: whoever is honest challenges beside it, and wins", async () => {
     const { market, requester } = stage();
     const { worker, seat, said } = await affair(stage(), STAKE, { tell: (truth, i) => forging(truth, i, { code: 1 }) });
     const friend = await stranger(market);
     const thrown = await accuseByHand(market, friend, seat, 0);
     const watcher = await Watcher.hire(market);
     watcher.accuse(seat, 0);
-    await watcher.rests("others");
+    const { id, game } = await watcher.game(seat);
     // It says that the first step is wrong, which is right: the liar shows it.
     await Promise.all([thrown.attack(aiming(1)), thrown.defend(worker, defending(said, 0))]);
     expect((await endOf(requester.client, thrown.id)).winner).to.equal(worker.address);
-    const { id, game } = await watcher.game(seat);
     await Promise.all([
       begun(market, friend, seat, { id, game }).defend(worker, defending(said, 0)),
       watcher.over(seat),
@@ -103,23 +102,20 @@ describeDisputes("players who do not play fair", (stage) => {
     await expectRefuted(stage(), seat, { owner: worker.address, by: watcher.address, stake: STAKE });
   });
 
-  it("two games on one lie, and no pledge: the older one has the reward, the worker pays once", async () => {
+  it("two games on one lie, and no pledge: neither has the reward, the worker pays once", async () => {
     const { market, requester } = stage();
     const { worker, seat, said } = await affair(stage(), STAKE, { tell: (truth, i) => forging(truth, i, { code: 1 }) });
-    const first = await Watcher.hire(market, { marginSeconds: 300 });
+    const first = await Watcher.hire(market);
     const idle = await stranger(market);
     const slow = await accuseByHand(market, idle, seat, 0);
     first.accuse(seat, 0);
-    // Others play for the same end already: it waits until shortly before the window ends, then plays all the same.
-    await first.rests("others");
-    await travel(market, WINDOW - 500);
     const { id, game } = await first.game(seat);
     await Promise.all([begun(market, idle, seat, { id, game }).defend(worker, defending(said, 0)), first.over(seat)]);
     expect((await endOf(requester.client, id)).winner).to.equal(first.address);
     await collectGame(idle, { game: slow.game });
     const { ending, winner } = await endOf(requester.client, slow.id);
     expect([ending, winner]).to.deep.equal(["refutedElsewhere", idle.address]);
-    await expectRefuted(stage(), seat, { owner: worker.address, by: idle.address as Address, stake: STAKE });
+    await expectRefuted(stage(), seat, { owner: worker.address, by: undefined, stake: STAKE });
   });
 
   it("a game that one replica throws costs the other nothing, though both revealed the same", async () => {

@@ -16,8 +16,6 @@ export const objectionWords = texts({
     stay: "Keep this page open until it is over. If you close it, open it again soon: it goes on by itself. In Safari, come back at least every seven days until the reward is paid, or it may forget your objection.",
     tooLate: "Nobody can object to this result any more.",
     tooLateHint: "Its time is over, or somebody else has refuted it already.",
-    others: "Somebody else is objecting to this result already.",
-    othersHint: "No deposit was sent. If they give up, you can still object.",
     short: "Your account has too little for deposit and fees.",
     shortHint: (needed: string, held: string) =>
       `It takes up to ${needed}, and the account holds ${held}. Send it some.`,
@@ -73,8 +71,6 @@ export const objectionWords = texts({
     stay: "끝날 때까지 이 페이지를 열어 두세요. 닫았다면 곧 다시 여세요. 저절로 이어집니다. Safari에서는 보상을 받을 때까지 적어도 7일에 한 번은 방문하세요. 그러지 않으면 이의 기록이 지워질 수 있습니다.",
     tooLate: "이 결과에는 더 이상 이의를 제기할 수 없습니다.",
     tooLateHint: "기한이 지났거나, 다른 사람이 이미 틀렸음을 증명했습니다.",
-    others: "다른 사람이 이미 이 결과에 이의를 제기했습니다.",
-    othersHint: "보증금은 보내지 않았습니다. 그 사람이 그만두면 그때 이의를 제기할 수 있습니다.",
     short: "보증금과 수수료를 내기에 계정의 돈이 부족합니다.",
     shortHint: (needed: string, held: string) =>
       `최대 ${needed}이(가) 필요한데 계정에는 ${held}이(가) 있습니다. 계정에 더 보내 주세요.`,

@@ -317,17 +317,9 @@ describe("disputes: rules of a player", () => {
     ).to.deep.equal([]);
   });
 
-  it("C5: waits while another's game may end it, but not until it is too late", () => {
+  it("C5: challenges beside another's game, which would have the reward if it stayed alone", () => {
     const other = gameIn("challenged", { challenger: OTHER });
-    expect(ask({ findings: [finding()], games: [other] })).to.deep.include({
-      deeds: [],
-      resting: ["others"],
-      wakeAt: NOW + 280,
-    });
-    expect(ask({ findings: [finding()], games: [other], now: NOW + 280 }).deeds).to.deep.equal(["C4 challenge"]);
-    for (const no of [{ ...other, game: { ...other.game, position: 1n } }, gameIn("over", { challenger: OTHER })]) {
-      expect(ask({ findings: [finding()], games: [no] }).deeds).to.deep.equal(["C4 challenge"]);
-    }
+    expect(ask({ findings: [finding()], games: [other] }).deeds).to.deep.equal(["C4 challenge"]);
   });
 
   it("several games at once: each has its move, the most urgent first; the same moment has the same key", () => {

@@ -117,7 +117,7 @@ export class Games {
     return machine.busy.until;
   }
 
-  async #watch(ref: AssignmentRef): Promise<Call | number | undefined> {
+  async #watch(ref: AssignmentRef): Promise<Call | undefined> {
     const { scene, board } = this.#cast;
     const { spec } = board.job(ref.jobId);
     if (board.assignment(ref).status !== "revealed") return undefined;
@@ -125,9 +125,9 @@ export class Games {
       Number(await scene.read("market.windowEnd", spec, ref.batch)) || scene.now + spec.challengeWindow;
     const finding = { ...ref, wrong: [0n], stands: true, windowEndsAt, worth: refuterReward(spec) / CON_PER_COIN };
     const games = [...this.#games.values()].filter(({ game }) => keyOf(game) === keyOf(ref));
-    const { moves, rests, wakeAt } = await this.#think(WATCHER, games, [finding], [], TRUTH);
+    const { moves } = await this.#think(WATCHER, games, [finding], [], TRUTH);
     const move = moves.find((one) => "finding" in one);
-    if (move === undefined) return rests.get(keyOf(ref)) === "others" ? wakeAt : undefined;
+    if (move === undefined) return undefined;
     const game = { ...ref, position: move.deed.position, challenger: WATCHER };
     return this.#call(WATCHER, challengeCall(spec, game), move.deed.value, game);
   }

@@ -16,8 +16,10 @@ import {
   type Hex,
   type RegistryEvent,
   readContract,
+  toUnits,
 } from "@conun/sdk";
 import { expect } from "chai";
+import { chainTime } from "../../../sdk/src/client/time.ts";
 import { eventsOf } from "../market.ts";
 import type { Stage } from "../scenario.ts";
 import { until } from "../until.ts";
@@ -28,8 +30,6 @@ type Named<E extends { readonly name: string }, N extends E["name"]> = Extract<E
 
 /** Wei of CON that a refuted worker loses. */
 export const BOND = con("20");
-/** Seconds that slashed stake rests on the local chain, and some more. */
-const QUARANTINE = 61;
 
 /** Events of the resolver, of one game or of all. */
 export async function disputeEvents(client: Client, id?: Hex): Promise<DisputeEvent[]> {
@@ -106,12 +106,13 @@ async function registryEvents(client: Client): Promise<RegistryEvent[]> {
  * One assignment was refuted, once: its owner lost the bond and nothing else, half of which is the challenger's when the
  * quarantine is over, the rest is burned.
  *
+ * @param by Undefined: several have contested it, and all is burned.
  * @param stake Wei that the owner had staked before.
  */
 export async function expectRefuted(
   { market, requester }: Stage,
   { job, batch, slot, turn }: Seat,
-  { owner, by, stake, bond = BOND }: { owner: Address; by: Address; stake: bigint; bond?: bigint },
+  { owner, by, stake, bond = BOND }: { owner: Address; by: Address | undefined; stake: bigint; bond?: bigint },
 ): Promise<void> {
   const { client } = requester;
   const all = await eventsOf(job, "AssignmentRefuted");
@@ -127,17 +128,18 @@ export async function expectRefuted(
   expect(fromUnits((await getAccount(client, { owner })).stake), "stake that is left").to.equal(stake - bond);
 
   const events = await registryEvents(client);
-  const reward = bond / 2n;
-  const slashed = named(events, "Slashed").filter((event) => event.owner === owner);
-  const quarantineId = slashed.at(-1)?.quarantineId as bigint;
-  const rewards = named(events, "RewardAssigned").filter((event) => event.quarantineId === quarantineId);
-  expect(rewards.map(({ beneficiary, units }) => [beneficiary, fromUnits(units)]).at(-1)).to.deep.equal([by, reward]);
+  const reward = by === undefined ? 0n : bond / 2n;
+  const slash = named(events, "Slashed").findLast((event) => event.owner === owner);
+  const quarantineId = slash?.quarantineId as bigint;
+  const assigned = named(events, "RewardAssigned").findLast((event) => event.quarantineId === quarantineId);
+  const address = by ?? (assigned?.beneficiary as Address);
+  expect([assigned?.beneficiary, assigned?.units]).to.deep.equal([address, toUnits(reward)]);
   const supply = () => readContract(client, "token", "totalSupply", []);
-  const [burned, rewarded] = [await supply(), await getBalance(client, { address: by })];
-  await travel(market, QUARANTINE);
+  const [burned, rewarded] = [await supply(), await getBalance(client, { address })];
+  await travel(market, Math.max(1, Number(slash?.releaseAt) - (await chainTime(client)) + 1));
   await burnQuarantined(client, { quarantineId });
-  expect(await getBalance(client, { address: by }), "the reward").to.equal(rewarded + reward);
-  expect(await supply(), "what is burned").to.equal(burned - bond / 2n);
+  expect(await getBalance(client, { address }), "the reward").to.equal(rewarded + reward);
+  expect(await supply(), "what is burned").to.equal(burned - bond + reward);
 }
 
 /** An owner's stake is whole. */

@@ -10,7 +10,6 @@ import {
   type PlayedGame,
   type PlayerEvent,
   type PlayerOptions,
-  type Rest,
   type ShownPath,
   storageSource,
 } from "@conun/sdk";
@@ -105,12 +104,6 @@ export class Watcher {
   async until(holds: (game: PlayedGame) => boolean, count = 1): Promise<void> {
     const enough = () => this.player.games().filter(holds).length >= count;
     await until(`${count} games stand as they should`, enough, { seconds: 150, context: () => this.log });
-  }
-
-  /** Waits until it has said that it rests for a reason. */
-  async rests(why: Rest): Promise<void> {
-    const said = () => this.told.some((event) => event.type === "rest" && event.rest === why);
-    await until(`it rests because of ${why}`, said, { seconds: 150, context: () => this.log });
   }
 
   /** What the engine told, for people. */

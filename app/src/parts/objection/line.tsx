@@ -32,9 +32,9 @@ function hindrance(one: Objection): string | undefined {
 
 /** Whose turn it is, as far as that is known. */
 function standing(one: Objection): string {
-  const { clock, failed, rest } = seen.value.get(keyOf(one)) ?? {};
+  const { clock, failed } = seen.value.get(keyOf(one)) ?? {};
   if (failed !== undefined) return t.trouble;
-  if (clock === undefined) return rest === "others" ? t.others : one.game === undefined ? t.starting : "";
+  if (clock === undefined) return one.game === undefined ? t.starting : "";
   const turn = whoseTurn(clock.state);
   if (turn === undefined) return t.proving;
   return turn === "worker" ? t.theirTurn(time(clock.movedAt + clock.defenderLeft)) : t.ourTurn;

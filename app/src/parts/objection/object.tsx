@@ -34,12 +34,7 @@ function begun(one: Objection): Promise<void> {
     const stop = effect(() => {
       const now = objections.value.find((known) => keyOf(known) === key);
       const { failed, rest } = seen.value.get(key) ?? {};
-      const why =
-        now?.end?.how === "missed" || rest === "late"
-          ? said(t.tooLate, t.tooLateHint)
-          : rest === "others"
-            ? said(t.others, t.othersHint)
-            : failed;
+      const why = now?.end?.how === "missed" || rest === "late" ? said(t.tooLate, t.tooLateHint) : failed;
       if (now?.game === undefined && why === undefined) return;
       queueMicrotask(() => stop());
       if (now?.game !== undefined) resolve();

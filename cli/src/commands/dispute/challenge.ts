@@ -19,7 +19,6 @@ import { tellRewardNeeds } from "./claims.ts";
 /** Why nothing happens that a person can change or has to know. */
 const RESTS: Partial<Record<Rest, string>> = {
   poor: "waits: the account's coins do not reach for bond and gas; send it some",
-  others: "waits: somebody else plays a game about it; if that is lost, it is challenged again",
   late: "too late: its time is over",
   dear: "waits: it costs more than it brings at today's price of gas",
   lost: "nothing that was computed here fits what was challenged",

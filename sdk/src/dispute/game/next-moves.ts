@@ -3,7 +3,6 @@ import { type Answer, gasToGo, type Moment, moveIn, moverOf, openingCost, sideOf
 import type {
   ChallengeMove,
   DisputeView,
-  FindingView,
   GameMove,
   GameView,
   Move,
@@ -44,8 +43,8 @@ import { clockEnd, keyOf } from "./words.ts";
  * - **C4** Challenge the first wrong position of a finding, once, while the window leaves time for it, if what it is worth
  *   exceeds the gas of a whole game, and what of the bond pays the defence, by `minProfit`. The most valuable findings
  *   come first; games that run have their gas set aside.
- * - **C5** While somebody else's game about a position that is wrong runs on the same assignment, wait: two games cost
- *   twice and pay once. But challenge two margins before the window ends: the other may be there to lose.
+ * - **C5** Somebody else's game is no reason to wait: it may be there to lose, or be a bot's that would have the reward
+ *   as the only challenger.
  */
 export function nextMoves(view: DisputeView, secrets: Secrets, clock: PlayClock): Play {
   const moment = { view, secrets, clock };
@@ -64,7 +63,6 @@ export function nextMoves(view: DisputeView, secrets: Secrets, clock: PlayClock)
   }
   const begun = begin(moment);
   for (const [key, rest] of begun.rests) rests.set(key, rest);
-  wakes.push(...begun.wakes);
   moves.push(...begun.moves);
   const late = (deadline: number | undefined): number => deadline ?? Number.POSITIVE_INFINITY;
   moves.sort((a, b) => late(a.deadline) - late(b.deadline) || 0);
@@ -96,7 +94,6 @@ function gameMove(game: GameView, answer: Extract<Answer, { readonly rule: strin
 interface Begun {
   readonly moves: ChallengeMove[];
   readonly rests: Map<string, Rest>;
-  readonly wakes: number[];
 }
 
 /** What of a challenger's bond pays the defence: one part of so many. */
@@ -105,7 +102,7 @@ const DEFENCE_SHARE = 3n;
 /** New challenges: C4 and C5. */
 function begin(moment: Moment): Begun {
   const { view, secrets, clock } = moment;
-  const begun: Begun = { moves: [], rests: new Map(), wakes: [] };
+  const begun: Begun = { moves: [], rests: new Map() };
   if (view.void) return begun;
   const { gas, minProfit } = secrets.policy;
   const perGame = gasOfGame("challenger", gas) * clock.gasPrice;
@@ -116,18 +113,14 @@ function begin(moment: Moment): Begun {
   for (const finding of best) {
     const key = keyOf(finding);
     const last = finding.windowEndsAt - clock.margin;
-    const games = view.games.filter((game) => keyOf(game.game) === key);
-    const own = games.filter((game) => sideOf(game, secrets) !== undefined);
+    const own = view.games.filter((game) => keyOf(game.game) === key && sideOf(game, secrets) !== undefined);
     // What was played once cannot be played again.
     const position = finding.wrong.find((wrong) => own.every(({ game }) => game.position !== wrong));
     if (position === undefined || !finding.stands || own.some(isRunning)) continue;
     const wait = (rest: Rest): void => void begun.rests.set(key, rest);
     if (clock.now > last) wait("late");
     else if (finding.worth - cost < minProfit) wait("dear");
-    else if (clock.now < last - clock.margin && games.some((game) => plays(game, finding))) {
-      wait("others");
-      begun.wakes.push(last - clock.margin);
-    } else if (value + perGame > funds) wait("poor");
+    else if (value + perGame > funds) wait("poor");
     else {
       funds -= value + perGame;
       const deed = { kind: "challenge", position, value } as const;
@@ -135,11 +128,6 @@ function begin(moment: Moment): Begun {
     }
   }
   return begun;
-}
-
-/** Whether a game of somebody else may refute the finding: it runs, and its position is wrong. */
-function plays(game: GameView, { wrong }: FindingView): boolean {
-  return isRunning(game) && wrong.includes(game.game.position);
 }
 
 /**

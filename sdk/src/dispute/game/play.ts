@@ -146,7 +146,7 @@ export type Rest =
   | "dear"
   /** The funds do not reach. */
   | "poor"
-  /** Somebody else plays for the same end. */
+  /** No player says this: it stays for callers that name it. */
   | "others";
 
 /** What to do now. */
