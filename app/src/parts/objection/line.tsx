@@ -32,9 +32,9 @@ function hindrance(one: Objection): string | undefined {
 
 /** Whose turn it is, as far as that is known. */
 function standing(one: Objection): string {
-  const { clock, failed, rest } = seen.value.get(keyOf(one)) ?? {};
+  const { clock, failed } = seen.value.get(keyOf(one)) ?? {};
   if (failed !== undefined) return t.trouble;
-  if (clock === undefined) return rest === "others" ? t.others : one.game === undefined ? t.starting : "";
+  if (clock === undefined) return one.game === undefined ? t.starting : "";
   const turn = whoseTurn(clock.state);
   if (turn === undefined) return t.proving;
   return turn === "worker" ? t.theirTurn(time(clock.movedAt + clock.defenderLeft)) : t.ourTurn;
@@ -90,10 +90,12 @@ function Over({ of, end }: { readonly of: Objection; readonly end: ObjectionEnd 
     );
     await lookAtReward(of);
   };
+  const deadline = of.openBy === undefined ? null : <p class="note">{t.openBy(time(of.openBy))}</p>;
   if (of.pledged === "openable") {
     return (
       <>
         <p role="status">{t.openable}</p>
+        {deadline}
         {of.network === network().id && of.account === account.value?.address ? (
           <Act kind="button small" label={t.open} run={open} />
         ) : (
@@ -121,6 +123,7 @@ function Over({ of, end }: { readonly of: Objection; readonly end: ObjectionEnd 
         )}
       </p>
       {of.pledged === "sealed" ? <p class="note">{t.comeBack}</p> : null}
+      {deadline}
       {isDue ? (
         <Act kind="button small" label={t.collect} run={collect} done={() => dropObjection(of)} />
       ) : (

@@ -14,11 +14,11 @@ import { feeCap } from "../../connect.ts";
 import type { Context } from "../../globals.ts";
 import { count, timeText } from "../../output/output.ts";
 import { confirmSpending } from "../job/confirm.ts";
+import { tellRewardNeeds } from "./claims.ts";
 
 /** Why nothing happens that a person can change or has to know. */
 const RESTS: Partial<Record<Rest, string>> = {
   poor: "waits: the account's coins do not reach for bond and gas; send it some",
-  others: "waits: somebody else plays a game about it; if that is lost, it is challenged again",
   late: "too late: its time is over",
   dear: "waits: it costs more than it brings at today's price of gas",
   lost: "nothing that was computed here fits what was challenged",
@@ -65,7 +65,7 @@ export async function challengeNow(
   };
   try {
     const games = await job.challenge(results, { signal, play, pledge, onProgress });
-    context.out.note(`a reward is claimed once the batch is settled: conun dispute reward ${job.id}`);
+    for (const result of results) await tellRewardNeeds(context, conun, result, pledge);
     return games;
   } finally {
     if (signal.aborted) for (const game of running.values()) context.out.note(leftAlone(game));
