@@ -7,7 +7,7 @@ import { createInterface } from "node:readline";
 import { con, formatCon } from "@conun/sdk";
 import { Conun } from "@conun/sdk/node";
 import { expect } from "chai";
-import { picky } from "../../test/lib/programs.ts";
+import { mixer, picky } from "../../test/lib/programs.ts";
 import { until } from "../../test/lib/until.ts";
 import { conun, type Ended } from "./lib/cli.ts";
 
@@ -124,12 +124,13 @@ describe("job commands on a local network", function () {
   it("interrupted before it is posted: exit 130, nothing is posted and no folder is made", async () => {
     const jobs = async () => ((await json("job", "list", "--all")).value.jobs as unknown[]).length;
     const before = await jobs();
-    await writeFile(path("many"), "10000000\n".repeat(8)); // what is measured once more before it is posted
-    const child = start("job", "map", PRIMES, "--lines", path("many"), "--yes", "--out", path("early"));
+    await writeFile(path("mixer.wasm"), mixer);
+    const endless = [path("mixer.wasm"), "--lines", await lines("~".repeat(16)), "--seconds", "86400"];
+    const child = start("job", "map", ...endless, "--yes", "--out", path("early"));
     let said = "";
     child.stderr?.on("data", (chunk: Buffer) => {
       said += chunk.toString();
-      if (/suggested budget/.test(said) && !child.killed) child.kill("SIGINT");
+      if (/task 0 is long: .* at most 17,280,000,000,000 steps/.test(said) && !child.killed) child.kill("SIGINT");
     });
     const [code] = (await once(child, "exit")) as [number];
     expect(code).to.equal(130);

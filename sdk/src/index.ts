@@ -108,6 +108,7 @@ export type { LazyBytes, Stdin, TaskInput, TaskInputs } from "./requester/inputs
 export { type Cancelled, Job, type ResultsOptions, type Settled, type WaitOptions } from "./requester/job.ts";
 export { type GetJobStateParameters, getJobState } from "./requester/job-state.ts";
 export { unlessDone } from "./requester/late.ts";
+export type { MeasuringProgress } from "./requester/long-run.ts";
 export type { FailedTask, Measurement, TriedTask } from "./requester/measure.ts";
 export { type Odds, type OddsOfJobSettings, type OddsSettings, oddsOf, oddsOfJob } from "./requester/odds.ts";
 export type {

@@ -127,7 +127,8 @@ describe("planning a job", () => {
           const tasks = spec.taskCount < BigInt(spec.batchSize) ? spec.taskCount : BigInt(spec.batchSize);
           const replay = Number((tasks * spec.limits.steps) / 20_000_000n);
           expect(spec.challengeWindow).to.be.within(2 * minWindow + replay, 30 * 86_400);
-          if (spec.batchSize > 1) expect(replay).to.be.at.most(4 * minWindow);
+          // A batch makes the window longer only where that saves the workers more time than it counts for.
+          if (spec.batchSize > 1) expect(replay).to.be.at.most(Math.max(4 * minWindow, taskCount));
           // Audits.sol: a lie gains `most` at best and loses half of the bond.
           const most = spec.taskFee * tasks + (spec.limits.steps * tasks * spec.maxStepPrice) / 10n ** 9n;
           expect(spec.bond >= 100n * most).to.equal(true);
@@ -183,10 +184,39 @@ describe("planning a job", () => {
     // All were measured: a task takes what it took, and that once more on a slow machine is 7 s.
     expect(planned(3, 147_659_408n)).to.deep.equal({ steps: 147_659_408n, batchSize: 1, challengeWindow: 11 });
     // Others may need ten times as much, if that does not make windows long; twice in any case.
-    expect(planned(1000, 17_132n)).to.deep.equal({ steps: 10_000_000n, batchSize: 8, challengeWindow: 8 });
-    expect(planned(1000, 14_213_113n)).to.deep.equal({ steps: 80_000_000n, batchSize: 1, challengeWindow: 8 });
-    expect(planned(1000, 147_659_408n)).to.deep.equal({ steps: 295_318_816n, batchSize: 1, challengeWindow: 18 });
+    expect(planned(1000, 17_132n)).to.deep.equal({ steps: 10_000_000n, batchSize: 32, challengeWindow: 20 });
+    expect(planned(1000, 14_213_113n)).to.deep.equal({ steps: 80_000_000n, batchSize: 11, challengeWindow: 48 });
+    expect(planned(1000, 147_659_408n)).to.deep.equal({ steps: 295_318_816n, batchSize: 5, challengeWindow: 77 });
     expect(planned(1000, 147_659_408n, 600).steps).to.equal(1_476_594_080n);
+  });
+
+  describe("by what was measured", () => {
+    const resolver = `0x${"ab".repeat(20)}` as const;
+    const planned = (taskCount: number, steps: bigint, workers?: number, options: EstimateOptions = {}) => {
+      const measured = { tasks: Math.min(9, taskCount), maxSteps: steps, meanSteps: steps, seconds: 1, cut: false };
+      const work = { programId: ZERO_HASH, tasksRoot: ZERO_HASH, taskCount, manifestDigest: ZERO_HASH, measured };
+      return { spec: planJob(options, work, { ...CHAIN, resolver, workers }, IDENTITY), measured };
+    };
+
+    it("puts many small tasks into few batches, and has enough of them for all workers", () => {
+      const size = (tasks: number, workers?: number) => planned(tasks, 26_500_000n, workers).spec.batchSize;
+      expect([size(5_000), size(5_000, 32), size(24), size(8)]).to.deep.equal([23, 6, 2, 1]);
+      const byVotes = (workers?: number) => planned(640, 1_000n, workers, { resolver: "votes" }).spec.batchSize;
+      expect([byVotes(), byVotes(32)]).to.deep.equal([80, 10]);
+    });
+
+    it("gives one long task its own steps, and three seconds more than the window that the market asks for", () => {
+      const { limits, challengeWindow } = planned(1, 10n ** 10n).spec;
+      expect([limits.steps, challengeWindow]).to.deep.equal([10n ** 10n, 501 + 3]);
+    });
+
+    it("suggests a budget for all batches at once, unless that is more than half of what the account has", () => {
+      const { spec, measured } = planned(2_000, 10n ** 9n, 2, { price: { stepPrice: con("0.01") } });
+      const { tiedUp, expected } = estimateCost(spec, measured, TERMS);
+      const suggested = (funds?: bigint) => estimateCost(spec, measured, TERMS, funds).suggestedBudget;
+      expect([suggested(), suggested(2n * tiedUp), suggested(tiedUp)]).to.deep.equal([tiedUp, tiedUp, tiedUp / 2n]);
+      expect(suggested(0n) > expected).to.equal(true);
+    });
   });
 
   it("reckons with all votes that a batch begins with, and with audits at the highest price", () => {

@@ -13,10 +13,12 @@ import { placesIn, scriptProgram, taskFiles } from "@conun/vm/pack";
 import { createPool } from "@conun/vm/pool";
 import { expect } from "chai";
 import { createTarGzip } from "nanotar";
+import { runInProcess } from "../src/node/run-apart.ts";
 import { openEngine } from "../src/node/scripts/engines.ts";
-import { measure } from "../src/requester/measure.ts";
+import { Measuring } from "../src/requester/measuring.ts";
 import { replayOf } from "../src/requester/replay.ts";
 
+const EMPTY_TASK = { index: 0, size: 0, task: { stdin: new Uint8Array(0) } };
 const LIMITS = { steps: 10n ** 10n, pages: 16_384, outputBytes: 1 << 20 };
 
 describe("programs of scripts and files", function () {
@@ -95,12 +97,8 @@ describe("programs of scripts and files", function () {
       expect(await replayed(bytes)).to.match(LOG);
       const loaded = { bytes, name: "x", pinned: pin(bytes), id: pin(bytes).id };
       const told: string[] = [];
-      const measured = await measure(
-        loaded,
-        [{ stdin: new Uint8Array(0) }],
-        { pages: 1024, outputBytes: 100 },
-        (_, { log }) => told.push(Buffer.from(log).toString()),
-      );
+      const measuring = new Measuring(loaded, { onTried: (_, { log }) => told.push(Buffer.from(log).toString()) });
+      const measured = await measuring.first([EMPTY_TASK]);
       for (const log of [...told, Buffer.from(measured?.failures?.[0]?.log ?? []).toString()])
         expect(log).to.match(LOG);
       expect(told.length).to.equal(1);
@@ -155,19 +153,13 @@ describe("programs of scripts and files", function () {
     expect(await failureOf(build({ files: join(folder, "none") }))).to.match(/^FILES_UNREADABLE: .*cannot be read/);
   });
 
-  it("a script that calls deeper than this thread can is left to workers, and not measured", async () => {
+  it("a script that calls deeper than this thread can is measured apart, or left to workers", async () => {
     const text =
       "let depth = 0; const down = () => { depth++; down(); }; try { down(); } catch { console.log(depth > 2000); }";
     const { bytes, name } = await buildProgram(text, { language: "javascript" });
-    const measured = await measure(
-      { bytes, name, pinned: pin(bytes), id: pin(bytes).id },
-      [{ stdin: new Uint8Array(0) }],
-      {
-        pages: 1024,
-        outputBytes: 100,
-      },
-    );
-    expect(measured).to.equal(undefined);
+    const loaded = { bytes, name, pinned: pin(bytes), id: pin(bytes).id };
+    expect(await new Measuring(loaded, {}).first([EMPTY_TASK])).to.equal(undefined);
+    expect(await new Measuring(loaded, {}, runInProcess).first([EMPTY_TASK])).to.deep.include({ failures: [] });
     expect((await run(text, { language: "javascript" })).stdout).to.equal("true\n");
   });
 

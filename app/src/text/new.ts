@@ -51,10 +51,12 @@ export const newWords = texts({
     triedNote: (some: string, all: string) =>
       some === all
         ? "Computed in this browser just now, free of charge."
-        : `The first ${some} of ${all}, computed in this browser just now, free of charge.`,
+        : `${some} of ${all}, the first and the largest, computed in this browser just now, free of charge.`,
     making: "Getting the program ready …",
     engine: (language: string) => `Fetching ${language}, which takes a moment the first time …`,
     running: "Computing the first tasks …",
+    long: (steps: string) => `A task takes long. It is computed to its end to know its price, ${steps} steps at most …`,
+    largest: "the largest input",
     task: (number: string) => `Task ${number}`,
     printedNothing: "It gave nothing.",
     data_bytes: (size: string) => `Data, ${size}`,
@@ -219,10 +221,12 @@ export const newWords = texts({
     triedNote: (some: string, all: string) =>
       some === all
         ? "방금 이 브라우저에서 무료로 계산했습니다."
-        : `${all}개 중 처음 ${some}개를 방금 이 브라우저에서 무료로 계산했습니다.`,
+        : `${all}개 중 처음 것들과 가장 큰 것, 모두 ${some}개를 방금 이 브라우저에서 무료로 계산했습니다.`,
     making: "프로그램을 준비하고 있습니다 …",
     engine: (language: string) => `${language} 실행 환경을 가져오고 있습니다. 처음에만 잠시 걸립니다 …`,
     running: "처음 몇 작업을 계산하고 있습니다 …",
+    long: (steps: string) => `오래 걸리는 작업입니다. 가격을 알기 위해 최대 ${steps} 단계까지 끝까지 계산합니다 …`,
+    largest: "가장 큰 입력",
     task: (number: string) => `작업 ${number}`,
     printedNothing: "출력이 없습니다.",
     data_bytes: (size: string) => `데이터, ${size}`,

@@ -1,5 +1,6 @@
 import type { Eip1193Provider, Signer } from "ethers";
 import { createClient, LOCAL_CHAIN_ID } from "../client/client.ts";
+import { apartOf } from "../requester/apart.ts";
 import { Conun as BrowserConun, type ConnectOptions as RpcOptions } from "../requester/conun.ts";
 import type { ProgramLoader } from "../requester/program.ts";
 import { takeTurnsBy } from "../requester/turns.ts";
@@ -7,6 +8,7 @@ import { openStorages, type StorageSource } from "../storage/storages.ts";
 import { assertKeyAllowed, developmentSigner } from "./devkeys.ts";
 import { loadNetwork, type NetworkDefinition } from "./networks.ts";
 import { paymentTurn } from "./payment-turn.ts";
+import { runInProcess } from "./run-apart.ts";
 import { buildProgram } from "./scripts/program.ts";
 
 /** A network by its name or definition, in place of addresses. */
@@ -44,6 +46,7 @@ export class Conun extends BrowserConun {
     try {
       if (signer !== undefined && client.address !== undefined) assertKeyAllowed(client.address, client.chainId);
       if (client.address !== undefined) takeTurnsBy(client, paymentTurn(client));
+      apartOf.set(client, runInProcess);
       return new Conun(client, openStorages(resolved.storage, resolved.storageToken), resolved.loader ?? fileLoader);
     } catch (error) {
       await client.close();

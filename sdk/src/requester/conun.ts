@@ -104,7 +104,7 @@ export class Conun {
     return loadProgram(program, this.#loader, signal);
   }
 
-  /** What a job would cost; nothing is stored, signed or posted. The first tasks are run here. */
+  /** What a job would cost; nothing is stored, signed or posted. The first tasks are run here, and the largest. */
   async estimate(program: Program, inputs: TaskInputs, options: EstimateOptions = {}): Promise<Estimate> {
     const { estimateJob } = await onDemand();
     return estimateJob(this.client, await this.load(program, options.signal), inputs, options);

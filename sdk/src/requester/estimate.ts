@@ -6,11 +6,12 @@ import { batchCount } from "../protocol/spec.ts";
 import { getWordGas } from "../transactions/word-gas.ts";
 import { peekInputs, type TaskInputs } from "./inputs.ts";
 import { auditRateOf } from "./judge.ts";
-import { MEASURED_TASKS, type Measurement } from "./measure.ts";
+import type { Measurement } from "./measure.ts";
+import { MEASURED_TASKS } from "./measuring.ts";
 import { type Odds, oddsOfJob } from "./odds.ts";
 import type { EstimateOptions } from "./options.ts";
-import { type CostEstimate, estimateCost, planJob } from "./plan.ts";
-import { fundsOf, measureFor, viewChain } from "./prepare.ts";
+import type { CostEstimate } from "./plan.ts";
+import { measuringFor, planWork, viewChain } from "./prepare.ts";
 import type { LoadedProgram } from "./program.ts";
 
 /** What a job is expected to cost and how it will be cut. */
@@ -24,7 +25,7 @@ export interface Estimate extends CostEstimate {
    * `foundBy.audit` is the share of audits where the owner has the longest record.
    */
   readonly odds: Odds;
-  /** What was found by running the first tasks here. */
+  /** What was found by running the first tasks here, and the largest. */
   readonly measured: Measurement | undefined;
   /** What the requester's own transactions cost: posting, closing. */
   readonly gas: {
@@ -39,9 +40,12 @@ export interface Estimate extends CostEstimate {
 
 /** What a first job takes, posted with a permit and closed with its refund: new words of storage, and gas beside them. */
 const REQUESTER = { words: 3n, gas: 165_000n } as const;
+/** Inputs whose sizes are looked at, at most, where they need not be counted. */
+const LOOKED_AT = 1_000_000;
 
 /**
- * What a job would cost. Nothing is stored, posted or signed; the first tasks are run here, all others are counted.
+ * What a job would cost. Nothing is stored, posted or signed; all inputs are looked at, and the first tasks and the
+ * largest are run here.
  *
  * @throws ConunError `CHAIN_UNAVAILABLE`, or what the program throws when it is pinned.
  */
@@ -53,9 +57,16 @@ export async function estimateJob(
 ): Promise<Estimate> {
   const { signal } = options;
   const chain = await viewChain(client, options);
-  const { first, all } = await peekInputs(inputs, MEASURED_TASKS, program.name);
-  const measured = await measureFor(program, first, options);
-  const taskCount = await count(all, options.taskCount, signal);
+  const { first, all, sizes } = await peekInputs(inputs, MEASURED_TASKS, program.name);
+  const measuring = measuringFor(client, program, options);
+  await measuring.first(first);
+  await lookAt(
+    all,
+    options.taskCount === undefined ? Number.POSITIVE_INFINITY : Math.min(options.taskCount, LOOKED_AT),
+    signal,
+  );
+  const measured = await measuring.largest(sizes());
+  const taskCount = options.taskCount ?? sizes().count;
   const work = {
     programId: program.id,
     tasksRoot: ZERO_HASH,
@@ -63,8 +74,8 @@ export async function estimateJob(
     manifestDigest: ZERO_HASH,
     measured,
   };
-  const spec = planJob(options, work, chain, { requester: client.address ?? NOBODY, salt: ZERO_HASH });
-  const cost = estimateCost(spec, measured, chain.terms, await fundsOf(client, options));
+  const identity = { requester: client.address ?? NOBODY, salt: ZERO_HASH };
+  const { spec, cost } = await planWork(client, options, work, chain, identity);
   const [fees, wordGas] = await Promise.all([client.provider.getFeeData(), getWordGas(client)]);
   const units = REQUESTER.gas + REQUESTER.words * wordGas;
   return {
@@ -75,27 +86,23 @@ export async function estimateJob(
     odds: oddsOfJob(spec),
     measured,
     gas: { units, cost: units * (fees.gasPrice ?? 0n) },
-    spec: options.budget === undefined ? { ...spec, budget: cost.suggestedBudget } : spec,
+    spec,
   };
 }
 
-async function count(
+/** Takes tasks until there are no more, or it has so many. */
+async function lookAt(
   tasks: Iterable<unknown> | AsyncIterable<unknown>,
-  known: number | undefined,
+  most: number,
   signal: AbortSignal | undefined,
-): Promise<number> {
-  if (known !== undefined) {
-    for await (const _ of tasks) break; // lets the source clean up
-    return known;
-  }
+): Promise<void> {
   let number = 0;
   if (Symbol.asyncIterator in tasks) {
     for await (const _ of tasks) {
       signal?.throwIfAborted();
-      number++;
+      if (++number >= most) break;
     }
   } else {
-    for (const _ of tasks) number++;
+    for (const _ of tasks) if (++number >= most) break;
   }
-  return number;
 }

@@ -41,10 +41,27 @@ function isStdin(input: TaskInput): input is Stdin {
   return typeof input === "string" || input instanceof Uint8Array || "arrayBuffer" in input;
 }
 
+/** A task with its place in the job, and the bytes of its input and arguments. */
+export interface SizedTask {
+  readonly index: number;
+  readonly size: number;
+  readonly task: PublishedTask;
+}
+
+/** What is known of the inputs that were read so far. */
+export interface InputSizes {
+  readonly count: number;
+  readonly meanSize: number;
+  /** Of several the last: where parameters are tried in turn, they mostly grow. */
+  readonly largest: SizedTask | undefined;
+}
+
 /** The first inputs of a job, and all of them, read once: the first are kept and handed out again. */
 export interface PeekedInputs {
-  readonly first: readonly PublishedTask[];
+  readonly first: readonly SizedTask[];
   readonly all: Iterable<PublishedTask> | AsyncIterable<PublishedTask>;
+  /** Of the first, and of all others that were taken since. No file is read for it. */
+  sizes(): InputSizes;
 }
 
 /**
@@ -53,16 +70,35 @@ export interface PeekedInputs {
  * @param program Name of the program, for tasks without arguments.
  */
 export async function peekInputs(inputs: TaskInputs, count: number, program: string): Promise<PeekedInputs> {
-  const task = (input: TaskInput): PublishedTask => toTask(input, program);
+  let [seen, bytes] = [0, 0];
+  let largest: SizedTask | undefined;
+  const see = (input: TaskInput): SizedTask => {
+    const sized = { index: seen++, size: sizeOf(input), task: toTask(input, program) };
+    bytes += sized.size;
+    if (sized.size >= (largest?.size ?? 0)) largest = sized;
+    return sized;
+  };
   const iterator = Symbol.asyncIterator in inputs ? inputs[Symbol.asyncIterator]() : inputs[Symbol.iterator]();
-  const first: PublishedTask[] = [];
+  const first: SizedTask[] = [];
   while (first.length < count) {
     const { done, value } = await iterator.next();
     if (done) break;
-    first.push(task(value));
+    first.push(see(value));
   }
   const rest = Symbol.asyncIterator in inputs ? restAsync : restSync;
-  return { first, all: rest(first, iterator as never, task) };
+  const kept = first.map(({ task }) => task);
+  return {
+    first,
+    all: rest(kept, iterator as never, (input) => see(input).task),
+    sizes: () => ({ count: seen, meanSize: bytes / seen, largest }),
+  };
+}
+
+/** Bytes of an input and its arguments; of text, its characters. */
+function sizeOf(input: TaskInput): number {
+  const { stdin = NOTHING, args = [] } = isStdin(input) ? { stdin: input } : input;
+  const size = typeof stdin === "string" || stdin instanceof Uint8Array ? stdin.length : stdin.size;
+  return args.reduce((sum, { length }) => sum + length, size);
 }
 
 function* restSync(

@@ -3,20 +3,22 @@ import type { NoQuorum } from "../protocol/market.ts";
 import type { Address, Hex } from "../protocol/primitives.ts";
 import type { InputsProgress } from "../storage/publish/inputs.ts";
 import type { InputsCheckpoint } from "../storage/publish/uploads.ts";
+import type { MeasuringProgress } from "./long-run.ts";
 import type { Measurement } from "./measure.ts";
 
 /** What one task may use. */
 export interface LimitOptions {
   /**
    * Steps of the meter, and what `seconds` allow at most. If left out, the most that a task took, where all of them were
-   * measured; else ten times that, or less where a window would have to be much longer for it, but never less than twice.
+   * measured; else ten times what the first ones and the largest took, or less where a window would have to be much longer
+   * for it, but never less than twice.
    */
   readonly steps?: bigint | undefined;
   /** Bytes of linear memory; 512 MiB. */
   readonly memoryBytes?: number | undefined;
   /** Bytes of output; 10 MiB. */
   readonly outputBytes?: number | undefined;
-  /** Time on a machine of 200 million steps a second; 300. */
+  /** Time on a machine of 200 million steps a second; 300. No task is measured for longer. */
   readonly seconds?: number | undefined;
 }
 
@@ -94,8 +96,10 @@ export interface JobOptions {
   readonly signal?: AbortSignal | undefined;
   /** What an estimate of the same work has measured: its tasks are not run again. */
   readonly measured?: Measurement | undefined;
-  /** Called with the result of each of the first tasks that is run here, by its index in the job. */
+  /** Called with the result of each task that is run here, by its index in the job. */
   readonly onTried?: ((task: number, result: TaskResult) => void) | undefined;
+  /** Called while a task is run here that takes more than a second or two. */
+  readonly onMeasuring?: ((progress: MeasuringProgress) => void) | undefined;
   /** Called once the first tasks were run here, before anything is stored. */
   readonly onMeasured?: ((measured: Measurement) => void) | undefined;
   /** Called with the bytes of the program that are stored, now and then. */
@@ -110,6 +114,6 @@ export interface JobOptions {
 export type MapOptions = Omit<JobOptions, "budget"> & { readonly budget?: bigint | undefined };
 
 export type EstimateOptions = MapOptions & {
-  /** How many inputs there are, where that is known: they need not be counted then. */
+  /** How many inputs there are, where that is known: no more than a million are looked at then. */
   readonly taskCount?: number | undefined;
 };

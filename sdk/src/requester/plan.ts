@@ -4,6 +4,7 @@ import { keeperExtension } from "../protocol/keeper.ts";
 import type { ChainParameters, JobSpec, TaskLimits, Terms } from "../protocol/market.ts";
 import { type Address, type Hex, NOBODY, ZERO_HASH } from "../protocol/primitives.ts";
 import { firstSlots } from "../protocol/slots.ts";
+import { bestBatchSize, LEAST_WORKERS, STEPS_PER_SECOND } from "./batching.ts";
 import {
   auditRateOf,
   mostPaid,
@@ -11,7 +12,6 @@ import {
   planProvableBond,
   planResolver,
   planWindow,
-  provableBatchSize,
   stepsInWindow,
 } from "./judge.ts";
 import type { Measurement } from "./measure.ts";
@@ -19,17 +19,10 @@ import type { EstimateOptions } from "./options.ts";
 
 /** Bytes of a page of linear memory. */
 export const PAGE = 65_536;
-/** Steps a second of the machine that time limits are meant for. */
-const STEPS_PER_SECOND = 200_000_000n;
 /** What a task may use beyond what others were measured to need, and the least of that where windows are short. */
 const STEP_MARGIN = 10n;
 const LEAST_STEP_MARGIN = 2n;
 const LEAST_STEP_LIMIT = 10_000_000n;
-/** Steps of a batch that is neither too short to be worth its gas nor too long to be lost. */
-const BATCH_STEPS = 5_000_000_000n;
-const MAX_BATCH = 1_000n;
-/** Batches of a job at least, so that several workers share it. */
-const LEAST_BATCHES = 8n;
 /**
  * Batches that a budget should hold at once: what one reserves, the others cannot. Results that can be challenged hold it
  * until their window is over.
@@ -37,9 +30,10 @@ const LEAST_BATCHES = 8n;
 const BATCHES_AT_ONCE = { votes: 4n, proofs: 16n } as const;
 /** Wei of CON that are little enough to be tied up so that all batches can run at once: what is not used comes back. */
 const LITTLE = 5n * 10n ** 18n;
-/** Of an account that has less than so many times that, such a part is little. */
-const LITTLE_PARTS = 10n;
-const BATCH_STEPS_BOUND = 1n << 48n;
+/** So many times what a job is expected to cost are not much either: a batch reserves two slots at ten times its steps. */
+const TIMES_EXPECTED = 25n;
+/** More than such a part of what an account has is much in any case. */
+const FUNDS_PARTS = 2n;
 const MAX_SLOTS = 16;
 const LEAST_EXECUTE = 300;
 const DAY = 86_400;
@@ -59,6 +53,8 @@ export interface ChainView {
   /** The resolver that the options lead to; none: votes. */
   readonly resolver?: Address | undefined;
   readonly asksInTurn?: boolean | undefined;
+  /** Workers that were at work of late. */
+  readonly workers?: number | undefined;
   /** Seconds until the project that pays for it may do so. */
   readonly notice?: number | undefined;
 }
@@ -97,13 +93,21 @@ export function planJob(
   const maxReplicas = provable ? replicas : Math.min(MAX_SLOTS, replicas + retries, 2 * replicas - 1);
   const taskCount = BigInt(work.taskCount);
   const cost: CostView = { ...prices, replicas, maxReplicas, fee: chain.terms.requesterFee };
-  const largest = provable ? provableBatchSize(limits, chain.parameters) : MAX_BATCH;
+  const workers = Math.max(LEAST_WORKERS, chain.workers ?? 0);
+  const best = bestBatchSize({
+    taskCount,
+    limits,
+    measured: work.measured,
+    provable,
+    parameters: chain.parameters,
+    workers,
+  });
   const atOnce = provable ? BATCHES_AT_ONCE.proofs : BATCHES_AT_ONCE.votes;
   const budget = isSponsored({ project, budget: options.budget }) ? undefined : options.budget;
   const holds = (size: bigint) => {
     return budget === undefined || reservedBy(min(taskCount, atOnce * size), size, limits, cost) <= budget;
   };
-  const batchSize = options.batchSize ?? planBatchSize(limits, taskCount, work.measured, largest, holds);
+  const batchSize = options.batchSize ?? heldBatchSize(best, holds);
   if (!Number.isInteger(batchSize) || batchSize < 1)
     throw failure("ARGUMENT_INVALID", `batchSize: ${batchSize} is not a number from 1.`);
   const shape = { taskCount, batchSize, limits, taskFee: prices.taskFee, maxStepPrice: prices.stepPrice };
@@ -163,17 +167,17 @@ export function planSpace({ limits = {} }: EstimateOptions): Omit<TaskLimits, "s
   return { pages: BigInt(Math.ceil(memoryBytes / PAGE)), outputBytes: BigInt(outputBytes) };
 }
 
+/** Most steps that a task gets where the requester names none. */
+export const stepCeiling = ({ limits = {} }: EstimateOptions): bigint =>
+  BigInt(Math.ceil(limits.seconds ?? DEFAULT_LIMITS.seconds)) * STEPS_PER_SECOND;
+
 /**
  * Steps that one task may take. A program takes the same steps everywhere: where every task was measured that is the limit.
  * Others may need ten times as many, unless a window would have to be much longer for it, and twice as many always.
  */
-function planSteps(
-  { limits = {} }: EstimateOptions,
-  { measured, taskCount }: WorkView,
-  parameters: ChainParameters,
-): bigint {
-  if (limits.steps !== undefined) return limits.steps;
-  const ceiling = BigInt(Math.ceil(limits.seconds ?? DEFAULT_LIMITS.seconds)) * STEPS_PER_SECOND;
+function planSteps(options: EstimateOptions, { measured, taskCount }: WorkView, parameters: ChainParameters): bigint {
+  if (options.limits?.steps !== undefined) return options.limits.steps;
+  const ceiling = stepCeiling(options);
   if (measured === undefined || measured.cut) return ceiling;
   const { tasks, maxSteps } = measured;
   if (tasks >= taskCount) return min(max(1n, maxSteps), ceiling);
@@ -206,17 +210,8 @@ function reservedBy(tasks: bigint, batchSize: bigint, { steps }: TaskLimits, cos
 }
 
 /** @param holds Whether the budget holds batches of a size. */
-function planBatchSize(
-  limits: TaskLimits,
-  taskCount: bigint,
-  measured: Measurement | undefined,
-  largest: bigint,
-  holds: (size: bigint) => boolean,
-): number {
-  const steps = max(1n, measured?.meanSteps ?? limits.steps);
-  let size = min(min(MAX_BATCH, largest), max(1n, BATCH_STEPS / steps));
-  size = min(size, max(1n, ceilDiv(taskCount, LEAST_BATCHES)));
-  size = min(size, max(1n, (BATCH_STEPS_BOUND - 1n) / limits.steps));
+function heldBatchSize(best: bigint, holds: (size: bigint) => boolean): number {
+  let size = best;
   while (size > 1n && !holds(size)) size /= 2n;
   return Number(size);
 }
@@ -256,7 +251,7 @@ export interface CostEstimate {
   readonly expected: bigint;
   /** The requester's protocol fee in `expected`. */
   readonly fees: bigint;
-  /** A budget that lets the job run well: room for all batches at once if that is little, else for some beside what is expected with a fifth more. */
+  /** A budget that lets the job run well: room for all batches at once unless that is much, else for some beside what is expected with a fifth more. */
   readonly suggestedBudget: bigint;
 }
 
@@ -286,7 +281,8 @@ export function estimateCost(
   const expected = gross + fees;
   const atOnce = spec.resolver === NOBODY ? BATCHES_AT_ONCE.votes : BATCHES_AT_ONCE.proofs;
   const wished = max(expected + expected / 5n + worstCase, atOnce * worstCase);
-  const little = funds === undefined ? LITTLE : min(LITTLE, funds / LITTLE_PARTS);
+  const notMuch = max(LITTLE, TIMES_EXPECTED * expected);
+  const little = funds === undefined ? notMuch : min(notMuch, funds / FUNDS_PARTS);
   const suggestedBudget = min(tiedUp, max(wished, little));
   return { worstCase, tiedUp, expected, fees, suggestedBudget };
 }

@@ -17,14 +17,18 @@ import type { ExpectedJob } from "../storage/outputs/push.ts";
 import { publishInputs } from "../storage/publish/inputs.ts";
 import { publishJobManifest, publishProgram } from "../storage/publish/objects.ts";
 import type { Storage } from "../storage/storage.ts";
+import { apartOf } from "./apart.ts";
+import { LEAST_BATCHES } from "./batching.ts";
 import { peekInputs, type TaskInputs } from "./inputs.ts";
-import { MEASURED_TASKS, type Measurement, measure, type TriedTask } from "./measure.ts";
+import type { Measurement, TriedTask } from "./measure.ts";
+import { MEASURED_TASKS, Measuring } from "./measuring.ts";
 import type { EstimateOptions, MapOptions } from "./options.ts";
 import { OUTPUTS_KEPT_SECONDS } from "./outputs.ts";
 import { requireBalance, requirePrepaid } from "./pay.ts";
-import { type ChainView, type CostEstimate, estimateCost, isSponsored, planJob, planSpace } from "./plan.ts";
+import { type ChainView, type CostEstimate, estimateCost, isSponsored, planJob, type WorkView } from "./plan.ts";
 import type { LoadedProgram } from "./program.ts";
 import { noticeOf } from "./sponsoring.ts";
+import { workersAtWork } from "./workers-at-work.ts";
 
 /** Seconds for filling, revealing and settling. */
 const SPARE_SECONDS = 86_400;
@@ -98,16 +102,18 @@ export async function prepareJob(
   const requireFunds = options.prepaid ? requirePrepaid : requireBalance;
   if (options.budget !== undefined) await requireFunds(client, options.budget, signal); // before anything is uploaded
   const chain = await viewChain(client, options);
-  const { first, all } = await peekInputs(inputs, MEASURED_TASKS, program.name);
+  const { first, all, sizes } = await peekInputs(inputs, MEASURED_TASKS, program.name);
   if (first.length === 0) throw failure("ARGUMENT_INVALID", "inputs: there is no task.");
   const planned = options.limits?.steps !== undefined && options.batchSize !== undefined && options.bond !== undefined;
-  const measured = planned ? undefined : await measureFor(program, first, options);
-  if (measured !== undefined) options.onMeasured?.(measured);
+  const measuring = planned ? undefined : measuringFor(client, program, options);
+  const soFar = await measuring?.first(first);
+  if (soFar !== undefined) options.onMeasured?.(soFar);
   signal?.throwIfAborted();
   const stored = await publishProgram(program.bytes, storage, { signal }, options.onProgramStored);
   const { checkpoint, onStored: onProgress } = options;
   const before = typeof checkpoint === "function" ? await checkpoint(program.name) : checkpoint;
   const published = await publishInputs(all, storage, { signal, onProgress, checkpoint: before });
+  const measured = await measuring?.largest(sizes()); // inputs that come as a stream are known only now
   const manifest = await publishJobManifest(
     {
       kind: "conun/job",
@@ -125,16 +131,14 @@ export async function prepareJob(
   const isKept = options.keeper !== false && client.deployment.knowsKeepers === true;
   const keeper = isKept ? await storage.keeper?.({ signal }) : undefined;
   const work = { programId: program.id, tasksRoot, taskCount, manifestDigest: manifest.digest, measured, keeper };
-  const plan = planJob(options, work, chain, { requester, salt });
-  const cost = estimateCost(plan, measured, chain.terms, await fundsOf(client, options));
-  const spec = options.budget === undefined ? { ...plan, budget: cost.suggestedBudget } : plan;
+  const { spec, cost } = await planWork(client, options, work, chain, { requester, salt });
   if (options.budget === undefined) await requireFunds(client, spec.budget, signal);
   else if (!isSponsored(spec)) requireEnough(spec.budget, cost, measured);
   if (storage.expectOutputs !== undefined) {
     const playing = await gameSeconds(client, spec, signal);
     await storage.expectOutputs(expectedOf(client, spec, manifest.cid, playing), { signal });
   }
-  const tried = measured?.results?.filter(({ steps }) => steps <= spec.limits.steps) ?? [];
+  const tried = (measured ?? options.measured)?.results?.filter(({ steps }) => steps <= spec.limits.steps) ?? [];
   return { spec, hint: manifest.hint, measured, cost, tried };
 }
 
@@ -166,15 +170,33 @@ function expectedOf({ chainId, deployment }: Client, spec: JobSpec, manifest: st
   };
 }
 
-/** Runs a job's first tasks here, unless that was done before. */
-export async function measureFor(
+/** What runs tasks of a job here, unless that was done before. */
+export function measuringFor(
+  client: Client,
   program: LoadedProgram,
-  first: Parameters<typeof measure>[1],
   options: EstimateOptions,
-): Promise<Measurement | undefined> {
-  if (options.measured !== undefined) return options.measured;
-  const { pages, outputBytes } = planSpace(options);
-  return measure(program, first, { pages: Number(pages), outputBytes: Number(outputBytes) }, options.onTried);
+): Pick<Measuring, "first" | "largest"> {
+  const { measured } = options;
+  if (measured !== undefined) return { first: async () => measured, largest: async () => measured };
+  return new Measuring(program, options, apartOf.get(client));
+}
+
+/** A job and its cost, for the workers that there are and the money that the account has; estimated and posted alike. */
+export async function planWork(
+  client: Client,
+  options: EstimateOptions,
+  work: WorkView,
+  chain: ChainView,
+  identity: Parameters<typeof planJob>[3],
+): Promise<Pick<PreparedJob, "spec" | "cost">> {
+  const hasChoice = options.batchSize === undefined && work.taskCount > LEAST_BATCHES;
+  const [workers, funds] = await Promise.all([
+    hasChoice ? workersAtWork(client, options.signal) : undefined,
+    fundsOf(client, options),
+  ]);
+  const plan = planJob(options, work, { ...chain, workers }, identity);
+  const cost = estimateCost(plan, work.measured, chain.terms, funds);
+  return { spec: { ...plan, budget: options.budget ?? cost.suggestedBudget }, cost };
 }
 
 /** Throws `BUDGET_TOO_SMALL` for a budget that would end before the job does. */
@@ -197,7 +219,7 @@ function tooSmall(budget: bigint, cost: CostEstimate, what: string, needed: bigi
 }
 
 /** Wei of CON that the client's account has to pay a job with; undefined without an account. */
-export async function fundsOf(
+async function fundsOf(
   client: Client,
   { prepaid, signal }: Pick<MapOptions, "prepaid" | "signal">,
 ): Promise<bigint | undefined> {

@@ -3,6 +3,7 @@ import { availableParallelism, tmpdir } from "node:os";
 import { join } from "node:path";
 import { VmError } from "../errors.ts";
 import { type ProgramId, toBytes, toHex } from "../formats/bytes.ts";
+import type { PinnedProgram } from "../pin.ts";
 import { HostFailure } from "../run/failure.ts";
 import type { TaskLimits } from "../run/runner.ts";
 import type { ProgramInfo } from "../validate.ts";
@@ -180,6 +181,12 @@ export class Pool {
     const programId = toHex(id) as ProgramId;
     this.#pinned.set(programId, module);
     return { programId, module, info: report.info };
+  }
+
+  /** Keeps a program ready to run that the caller has pinned itself. */
+  add({ id, module }: Pick<PinnedProgram, "id" | "module">): void {
+    this.#makeRoom(module.length);
+    this.#pinned.set(id, module);
   }
 
   /** Processes that were started with too little memory for a program end when they are idle; others take their place. */

@@ -10,7 +10,9 @@ import { WishFailed, Workshop } from "./workshop.ts";
 
 /** How far the first tasks are that are tried here. */
 export interface Trial {
-  readonly state: "making" | "engine" | "running" | "done" | "failed";
+  readonly state: "making" | "engine" | "running" | "long" | "done" | "failed";
+  /** Steps after which a task that takes long is given up. */
+  readonly mostSteps?: bigint;
   readonly language?: "javascript" | "python" | "ruby";
   readonly seen?: Seen;
   readonly tried: readonly Tried[];
@@ -133,6 +135,7 @@ export class Desk {
       if (news.news === "seen") show({ seen: news.seen });
       if (news.news === "engine") show({ state: "engine", language: news.language });
       if (news.news === "running") show({ state: "running" });
+      if (news.news === "long") show({ state: "long", mostSteps: news.mostSteps });
       if (news.news !== "tried") return;
       tried = [...tried, news.tried];
       show({ tried });

@@ -62,6 +62,7 @@ export type News =
   | { readonly news: "seen"; readonly seen: Seen }
   | { readonly news: "engine"; readonly language: ScriptLanguage }
   | { readonly news: "running" }
+  | { readonly news: "long"; readonly mostSteps: bigint }
   | { readonly news: "tried"; readonly tried: Tried }
   | { readonly news: "storing"; readonly bytes: number; readonly of: number }
   | { readonly news: "done"; readonly done: Estimate | StoredJob | PostedBefore }

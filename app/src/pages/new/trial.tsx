@@ -1,5 +1,5 @@
 import type { ComponentChildren, JSX } from "preact";
-import { bytes, numberOf, wholeNumber } from "../../core/format.ts";
+import { bytes, numberOf, shortNumber, wholeNumber } from "../../core/format.ts";
 import { language } from "../../text/language.ts";
 import { newWords as t } from "../../text/new.ts";
 import { faceOf, Picture } from "../job/picture.tsx";
@@ -42,7 +42,7 @@ function Results({ trial, columns }: { readonly trial: Trial; readonly columns: 
     <ul class={isPictures ? "tried pictures" : "tried"}>
       {well.map((one) => (
         <li key={one.task}>
-          {seen?.first[one.task] === undefined ? null : <code>{seen.first[one.task]}</code>}
+          {seen === undefined || seen.first.length === 0 ? null : <code>{seen.first[one.task] ?? t.largest}</code>}
           <Face of={one} />
         </li>
       ))}
@@ -81,10 +81,11 @@ function Failure({ of: { failure, missing, log, code, trap } }: { readonly of: T
   );
 }
 
-function note({ state, language: engine, tried, seen }: Trial): ComponentChildren {
+function note({ state, language: engine, mostSteps = 0n, tried, seen }: Trial): ComponentChildren {
   if (state === "engine") return t.engine(LANGUAGES[engine ?? "javascript"]);
   if (state === "making") return t.making;
   if (state === "running") return t.running;
+  if (state === "long") return t.long(shortNumber(mostSteps, language.value));
   return state === "done" && tried.length > 0 ? t.triedNote(number(tried.length), number(seen?.count ?? 0)) : "";
 }
 

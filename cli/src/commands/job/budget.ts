@@ -4,6 +4,7 @@ import {
   getTerms,
   type JobSpec,
   type Measurement,
+  type MeasuringProgress,
   type Program,
   requireBalance,
   requirePrepaid,
@@ -13,6 +14,7 @@ import type { Conun } from "@conun/sdk/node";
 import type { Context } from "../../globals.ts";
 import { conText } from "../../output/output.ts";
 import { confirmSpending, describeEstimate, warningsOf } from "./confirm.ts";
+import { showMeasuring } from "./measuring.ts";
 import { estimateOptions, type JobOptions } from "./options.ts";
 import { describeShortfall } from "./short.ts";
 import { describeFailures, describeHurry, describeRefusal, requireAble } from "./warnings.ts";
@@ -23,6 +25,7 @@ export interface Agreed {
   readonly measured?: Measurement | undefined;
   /** Where nobody has seen an estimate, these warn of tasks that fail here, and of what workers leave alone. */
   readonly onMeasured?: (measured: Measurement) => void;
+  readonly onMeasuring?: (progress: MeasuringProgress) => void;
   readonly onPlanned?: (spec: JobSpec) => void;
 }
 
@@ -43,11 +46,13 @@ export async function agreeOnBudget(
   const { client } = conun;
   const warn = (text: string | undefined) => text !== undefined && context.out.note(`warning: ${text}`);
   warn(describeHurry(options.matchTimeout));
+  const onMeasuring = showMeasuring(context);
   if (options.budget !== undefined && !context.dryRun && context.yes) {
     const terms = await getTerms(client, { signal: context.signal });
     let found: Measurement | undefined;
     return {
       budget: options.budget,
+      onMeasuring,
       onMeasured: (measured) => {
         found = measured;
         requireAble(measured);
@@ -60,7 +65,8 @@ export async function agreeOnBudget(
     };
   }
   const { signal } = context;
-  const estimate = await conun.estimate(program, inputs(), { ...estimateOptions(options), taskCount, signal });
+  const chosen = { ...estimateOptions(options), taskCount, onMeasuring, signal };
+  const estimate = await conun.estimate(program, inputs(), chosen);
   const budget = options.budget ?? estimate.suggestedBudget;
   // With a key the job may be posted, and paid, already.
   const require = options.prepaid ? requirePrepaid : requireBalance;

@@ -13,6 +13,7 @@ import { collect, postingFailed, settleOne } from "./collect.ts";
 import { describeEstimate } from "./confirm.ts";
 import { type InputSource, type MapInputs, openInputs } from "./inputs.ts";
 import { inputsBar } from "./inputs-bar.ts";
+import { showMeasuring } from "./measuring.ts";
 import { rememberNames } from "./names.ts";
 import { estimateOptions, type JobOptions, type WaitingOptions } from "./options.ts";
 import { postMap } from "./post-map.ts";
@@ -124,7 +125,12 @@ export async function estimateCommand(
     const loaded = await programAt(context, program, options);
     await using conun = await connect(context, { signer: "optional" });
     const { signal } = context;
-    const chosen = { ...estimateOptions(options), taskCount: inputs.count, signal };
+    const chosen = {
+      ...estimateOptions(options),
+      taskCount: inputs.count,
+      onMeasuring: showMeasuring(context),
+      signal,
+    };
     const estimate = await conun.estimate(loaded, inputs.read(), chosen);
     const prices = await conun.history.prices({ signal }).catch((error: unknown) => {
       signal.throwIfAborted();

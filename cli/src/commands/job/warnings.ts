@@ -6,6 +6,8 @@ import { quoted } from "../../output/words.ts";
 import { adviceOn } from "../program/advice.ts";
 import { outcome } from "./results.ts";
 
+const ENDLESS = "look for a loop without end; if it only takes long, allow more with --seconds or --steps";
+
 /**
  * What went wrong with tasks that were run here, with the words of the first one; undefined if all ended well.
  *
@@ -15,12 +17,11 @@ export function describeFailures(measured: Measurement | undefined): string | un
   const [first, ...others] = measured?.failures ?? [];
   if (first === undefined) return undefined;
   const name = first.task === 0 ? "the first task" : `task ${first.task}`;
-  const more = others.length === 0 ? "" : `, and ${others.length} more of the first ${measured?.tasks} failed`;
+  const more = others.length === 0 ? "" : `, and ${others.length} more of ${measured?.tasks} failed`;
   const how = first.kind === "trapped" ? `a ${outcome(first)}` : outcome(first);
   const words = quoted(first.log);
-  return [`${name} ended with ${how} here${more}`, adviceOn(words) ?? "", words]
-    .filter((part) => part !== "")
-    .join("; ");
+  const advice = first.trap === "outOfSteps" ? ENDLESS : adviceOn(words);
+  return [`${name} ended with ${how} here${more}`, advice ?? "", words].filter((part) => part !== "").join("; ");
 }
 
 /** What engines say of a script that is none. */

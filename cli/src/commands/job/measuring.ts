@@ -1,0 +1,17 @@
+import type { MeasuringProgress } from "@conun/sdk";
+import type { Context } from "../../globals.ts";
+import { progressBar } from "../../output/progress.ts";
+
+/** Milliseconds between lines where nobody watches. */
+const LINE_EVERY = 10_000;
+
+/** Says why nothing is posted yet while a long task is run here, when that ends at the latest, and how long it has taken. */
+export function showMeasuring({ out }: Pick<Context, "out">): (progress: MeasuringProgress) => void {
+  const bar = progressBar(out, LINE_EVERY);
+  return ({ task, seconds, mostSteps, isOver }) => {
+    if (isOver) return bar.end();
+    if (seconds > 0) return bar.tell(0, `measuring task ${task}: ${Math.round(seconds)} s`);
+    const bound = `at most ${mostSteps.toLocaleString("en")} steps (--seconds)`;
+    out.note(`task ${task} is long: it is run here to its end to know its price, ${bound}; --steps spares that`);
+  };
+}
