@@ -24,7 +24,7 @@ export function times(market: Market, person: Person, signal: AbortSignal): Prom
       const job = await looker.attach((JSON.parse(printed) as { jobId: Hex }).jobId);
       const posted = await looker.client.provider.getBlock((await job.state()).postedBlock);
       const seconds = () => round(Date.now() / 1000 - (posted?.timestamp ?? 0));
-      for await (const _ of job.results({ final: false, signal })) break;
+      for await (const _ of job.results({ final: false, check: false, signal })) break;
       results.push(seconds());
       await until("it is paid", async () => (await job.state()).batches.get(0n)?.status === "settled");
       payments.push(seconds());

@@ -98,6 +98,7 @@ export type {
   ChallengerOptions,
   Withheld,
 } from "./requester/challenge.ts";
+export type { CheckOptions, CheckProgress, WrongResult } from "./requester/check/options.ts";
 export type { ClaimedReward, ClaimOptions } from "./requester/claims.ts";
 export type { Contestable } from "./requester/contest.ts";
 export { type ConnectOptions, Conun, type JobsFilter, type SubmitOptions } from "./requester/conun.ts";
@@ -105,7 +106,14 @@ export type { ChunkOptions, Demanded, RequestedData } from "./requester/data-req
 export type { Estimate } from "./requester/estimate.ts";
 export { type Explanation, sentence as describeEvent, type TimelineEntry, whyUnsolved } from "./requester/explain.ts";
 export type { LazyBytes, Stdin, TaskInput, TaskInputs } from "./requester/inputs.ts";
-export { type Cancelled, Job, type ResultsOptions, type Settled, type WaitOptions } from "./requester/job.ts";
+export {
+  type Cancelled,
+  type GatherOptions,
+  Job,
+  type ResultsOptions,
+  type Settled,
+  type WaitOptions,
+} from "./requester/job.ts";
 export { type GetJobStateParameters, getJobState } from "./requester/job-state.ts";
 export { unlessDone } from "./requester/late.ts";
 export type { MeasuringProgress } from "./requester/long-run.ts";
@@ -133,6 +141,7 @@ export { type JobReceipt, type ReceiptBatch, receiptOf } from "./requester/recei
 export type { Recheck, RecheckOptions, RecheckProgress } from "./requester/recheck.ts";
 export type { Replay } from "./requester/replay.ts";
 export type { RequestedOutputs, RequestOutputsOptions, Unshown } from "./requester/request-outputs.ts";
+export { wasPrepaid } from "./requester/settling.ts";
 export { type MarketSolvency, type Solvency, solvency } from "./requester/solvency.ts";
 export { taskCost } from "./requester/task-cost.ts";
 export type { Verification, VerifiedResult, VerifyOptions, VerifyProgress } from "./requester/verify.ts";

@@ -339,6 +339,7 @@ const EXPORTS: readonly string[] = [
   "unlessDone",
   "verifyEvidence",
   "verifyStep",
+  "wasPrepaid",
   "watchDisputeEvents",
   "watchJobs",
   "watchMarketEvents",

@@ -218,6 +218,6 @@ describe("pay on delivery", function () {
     const { amount } = await seen(job, "PayReleased");
     expect((await seen(job, "OutputsDelivered")).by).to.equal(NOBODY);
     expect(await balanceOf(ADA)).to.equal(before + amount);
-    expect((await job.gather()).map(({ output }) => output)).to.deep.equal(outputs);
+    expect((await job.gather({ check: false })).map(({ output }) => output)).to.deep.equal(outputs);
   });
 });

@@ -39,6 +39,8 @@ export interface ChallengeOptions {
   readonly play?: Partial<Omit<PlayerOptions, "client" | "source" | "resolver">> | undefined;
   /** Whether the batch is computed and its right root pledged first, for the reward; it is if left out. */
   readonly pledge?: boolean | undefined;
+  /** Whether challenges go out without the short wait in which those of others are seen, who found the same. */
+  readonly atOnce?: boolean | undefined;
   readonly onProgress?: ((progress: ChallengeProgress) => void) | undefined;
   readonly signal?: AbortSignal | undefined;
 }
@@ -116,7 +118,7 @@ export async function challengeResults(
   });
   await player.start();
   try {
-    const drawn = sleep(Math.random() * LOT_LOOKS * client.pollingMs, signal);
+    const drawn = sleep(options.atOnce === true ? 0 : Math.random() * LOT_LOOKS * client.pollingMs, signal);
     await Promise.all(
       open.map(async (result) => {
         await Promise.all([drawn, pledge(client, source, result, options)]);

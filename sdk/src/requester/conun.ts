@@ -130,7 +130,7 @@ export class Conun {
    *
    * @throws ConunError `HINT_UNREACHABLE` before anything is sent, and as {@link map}; `DETACHED` if the signal aborts after the posting was sent.
    */
-  async submit(job: Pick<PreparedJob, "spec" | "hint">, options: SubmitOptions = {}): Promise<Job> {
+  async submit(job: Pick<PreparedJob, "spec" | "hint" | "tried">, options: SubmitOptions = {}): Promise<Job> {
     const { spec, hint } = job;
     const { chainId, deployment } = this.client;
     const jobId = jobIdOf({ chainId, market: deployment.market, spec });
@@ -147,7 +147,7 @@ export class Conun {
       if (isContractError(error, "JobAlreadyPosted")) return; // the very same job: that is what was wanted
       throw (await this.#wasSent(ref)) ? afterPosting(error, jobId, options.signal) : error;
     });
-    return new Job(this.client, this.#storages, { jobId, spec, hint });
+    return new Job(this.client, this.#storages, { jobId, spec, hint }, job.tried);
   }
 
   /** Whether a payment is on its way or mined, as far as is known. */

@@ -1,9 +1,7 @@
-import { trapName } from "@conun/vm";
 import type { JobSpec } from "../protocol/market.ts";
-import type { OutputsBundle } from "../storage/codec/outputs-bundle.ts";
 import { fetchOutputs } from "../storage/read/objects.ts";
 import type { Storages } from "../storage/storages.ts";
-import type { Candidate, TaskResult } from "./outputs.ts";
+import { type Candidate, type TaskResult, taskResults } from "./outputs.ts";
 
 /**
  * The results of a batch, in the order of its tasks.
@@ -28,20 +26,4 @@ export async function fetchResults(
     return (await deliveredOutputs(candidate, storages, signal)) ?? Promise.reject(error);
   });
   return taskResults(candidate, results);
-}
-
-/** The results of a batch's tasks, in their order, as callers get them. */
-export function taskResults({ batch, root, final }: Candidate, results: OutputsBundle["results"]): TaskResult[] {
-  return results.map(({ kind, code, steps, output }, i) => ({
-    index: Number(batch.firstTask) + i,
-    output,
-    kind,
-    code,
-    trap: kind === "trapped" ? trapName(code) : undefined,
-    steps,
-    batch: batch.batch,
-    root,
-    final,
-    text: () => new TextDecoder().decode(output),
-  }));
 }

@@ -21,6 +21,7 @@ import { type InputsReader, openInputs } from "../storage/read/inputs.ts";
 import { fetchJobManifest } from "../storage/read/objects.ts";
 import type { Storages } from "../storage/storages.ts";
 import type { Accused } from "./challenge.ts";
+import type { CheckOptions } from "./check/options.ts";
 import { type ClaimOptions, Claims } from "./claims.ts";
 import type { Contestable } from "./contest.ts";
 import type { ChunkOptions, RequestedData } from "./data-request.ts";
@@ -28,7 +29,8 @@ import { type Explanation, explainTask } from "./explain.ts";
 import { fetchResults } from "./fetch-results.ts";
 import { getJobState } from "./job-state.ts";
 import { LateOutputs } from "./late-outputs.ts";
-import { candidatesOf, Places, type TaskResult } from "./outputs.ts";
+import type { TriedTask } from "./measure.ts";
+import { type Candidate, candidatesOf, Places, type TaskResult } from "./outputs.ts";
 import { payAndFund } from "./pay.ts";
 import type { PledgeOptions } from "./pledge.ts";
 import { type Progress, progressOf } from "./progress.ts";
@@ -47,13 +49,21 @@ export interface WaitOptions {
   readonly timeouts?: WaitTimeouts | undefined;
   /** Stops waiting; the job goes on. */
   readonly signal?: AbortSignal | undefined;
+  /** Called at each look that the chain has answered: whoever hears nothing knows that it is silent. */
+  readonly onAnswer?: (() => void) | undefined;
+}
+
+/** How to wait for results. */
+export interface GatherOptions extends WaitOptions {
+  /** How results are checked on this machine; with false they are only compared with the chain. */
+  readonly check?: CheckOptions | false | undefined;
 }
 
 /** Which results. */
-export interface ResultsOptions extends WaitOptions {
+export interface ResultsOptions extends GatherOptions {
   /**
-   * Only results of settled batches (true, if left out). With false, results come as soon as they are revealed; where
-   * another one is accepted in the end, the task comes again with it.
+   * Only results of settled batches (true, if left out). With false, results come as soon as they are revealed and checked;
+   * where another one is accepted in the end, the task comes again with it.
    */
   readonly final?: boolean | undefined;
 }
@@ -102,6 +112,9 @@ export class Job {
   /** Block from which on there is something about it, as far as that is known. */
   readonly #fromBlock: number | undefined;
   readonly #sponsoring: Sponsoring | undefined;
+  readonly #tried: readonly TriedTask[] | undefined;
+  /** The last ending that was begun: two at once would send the same transactions. */
+  #ending: Promise<unknown> = Promise.resolve();
   #state: JobState | undefined;
   /** The last look, and when it began, in milliseconds from any start. */
   #look: { readonly at: number; readonly found: Promise<Look> } | undefined;
@@ -113,7 +126,9 @@ export class Job {
     client: Client,
     storages: Storages | undefined,
     { jobId, spec, hint, log }: Omit<PostedJob, "log"> & Partial<Pick<PostedJob, "log">>,
+    tried?: readonly TriedTask[],
   ) {
+    this.#tried = tried;
     this.#client = client;
     this.#storages = storages;
     this.id = jobId;
@@ -158,26 +173,30 @@ export class Job {
   }
 
   /**
-   * The results as batches complete, each one recomputed and compared with what the chain accepted. Ends when no further
-   * result can come; tasks of batches that ended without one are left out. Outputs that are not served yet are waited for:
-   * workers hand out those of votes once a quorum has revealed the same.
+   * The results as batches complete, each one compared with what the chain holds. Ends when no further result can come; tasks
+   * of batches that ended without one are left out. Outputs that are not served yet are waited for: workers hand out those
+   * of votes once a quorum has revealed the same.
+   *
+   * Some of each worker's tasks are computed again here, and all of one who has lied. In the place of a wrong result comes the
+   * right one, with `check: "corrected"`; if the wrong one was handed out before, its task comes a second time.
    *
    * @throws ConunError `STORAGE_*` if outputs cannot be had, `NO_MATCH`, `EXECUTE_TIMED_OUT`, `VERIFY_TIMED_OUT`,
    * `TIMED_OUT` by the timeouts given here, `CHAIN_UNAVAILABLE`; the signal's reason.
    */
   async *results(options: ResultsOptions = {}): AsyncGenerator<TaskResult, void, undefined> {
-    const { final = true, signal, timeouts = {} } = options;
+    const { final = true, check = {}, signal, timeouts = {} } = options;
     const storages = this.#requireStorages();
+    const checker = check === false ? undefined : await this.#checker(check, storages, signal);
     const told = new Map<bigint, string>();
     const late = new LateOutputs(timeouts.outputs);
     let seen: JobState | undefined;
-    for await (const { state } of this.#follow(options, late)) {
+    for await (const { state, progress } of this.#follow(options, late)) {
       if (state === seen && !late.any) continue;
       seen = state;
+      checker?.see(state);
       const fresh = candidatesOf(state, final).filter(({ batch, root }) => told.get(batch.batch) !== root);
       late.keep(fresh);
-      if (fresh.length === 0) continue;
-      const places = new Places(state.timeline);
+      const places = new Places(fresh.length === 0 ? [] : state.timeline);
       const fetches: Promise<TaskResult[]>[] = [];
       const fetch = (index: number) => {
         const candidate = fresh[index];
@@ -193,9 +212,19 @@ export class Job {
         if (results === undefined) continue;
         late.came(candidate);
         told.set(candidate.batch.batch, candidate.root);
-        yield* results;
+        yield* checker?.check(state, candidate, results) ?? results;
       }
+      if (checker !== undefined) yield* checker.goBack(state, !final && progress.done && !late.any);
     }
+  }
+
+  async #checker(options: CheckOptions, storages: Storages, signal: AbortSignal | undefined) {
+    const { Checker } = await import("./on-demand.ts");
+    const { id, spec } = this;
+    const fetch = ({ timeline }: JobState, candidate: Candidate): Promise<TaskResult[]> =>
+      fetchResults(spec, candidate, new Places(timeline).of(candidate.batch.batch, candidate.root), storages, signal);
+    const tried = options.tried ?? this.#tried;
+    return new Checker({ id, spec, source: this.#source(), fetch, signal }, { ...options, tried });
   }
 
   /**
@@ -225,12 +254,12 @@ export class Job {
   }
 
   /**
-   * All results in the order of the tasks.
+   * All results in the order of the tasks, final, and checked as those of {@link results}.
    *
    * @throws ConunError `NO_MATCH` where tasks waited for a worker to the end, given up by others or not, else
    * `TASKS_UNSOLVED`; with `details.missing` (the first hundred) and `details.results`; and what {@link results} throws.
    */
-  async gather(options: WaitOptions = {}): Promise<TaskResult[]> {
+  async gather(options: GatherOptions = {}): Promise<TaskResult[]> {
     const results: TaskResult[] = [];
     for await (const result of this.results(options)) results[result.index] = result;
     const tasks = Number(this.spec.taskCount);
@@ -274,12 +303,12 @@ export class Job {
    * @throws ConunError as {@link results}, and what sending transactions throws.
    */
   async settle(options: WaitOptions & ClaimOptions = {}): Promise<Settled> {
-    const { timeouts, onClaim: _, ...write } = options;
+    const { timeouts, onAnswer, onClaim: _, ...write } = options;
     signing(this.#client);
     const settling = new Settling(this.#client, write);
     const claims = new Claims(this.#client, options);
     const silence = new Silence(timeouts?.chain, true);
-    for await (const { state, now, progress } of this.#follow({ timeouts, signal: write.signal })) {
+    for await (const { state, now, progress } of this.#follow({ timeouts, onAnswer, signal: write.signal })) {
       // At the end the payers' money goes first.
       const claim = () => (progress.done ? undefined : claims.moveOn(state));
       await silence.bear(settling.moveOn(state, now).then(claim), clock);
@@ -290,8 +319,31 @@ export class Job {
     return { spent: receipt.spent, refunded: receipt.refunded, receipt };
   }
 
+  /**
+   * For whoever has the results and does not wait for their windows: nothing more is claimed, and what is not reserved goes
+   * back. Workers settle their batches and send back the rest, unless it is for a prepaid balance: {@link settle} does that.
+   * A result that is refuted from then on is not computed by another worker.
+   *
+   * @throws ConunError ContractError `PostingStillOpen` unless the client's account is the requester.
+   */
+  async leave(options: WriteOptions = {}): Promise<void> {
+    await this.#inTurn(options, async () => {
+      return this.#stateSince(await closeOnce(this.#client, await this.state(options), options), options);
+    });
+  }
+
   /** Closes the job, ends what is over, and has the money paid back that can be. Returns the state that tells of it all. */
-  async #end(options: WriteOptions): Promise<JobState> {
+  #end(options: WriteOptions): Promise<JobState> {
+    return this.#inTurn(options, () => this.#endNow(options));
+  }
+
+  #inTurn({ signal }: WriteOptions, end: () => Promise<JobState>): Promise<JobState> {
+    const ended = abortable(this.#ending, signal).then(end);
+    this.#ending = Promise.allSettled([this.#ending, ended]);
+    return ended;
+  }
+
+  async #endNow(options: WriteOptions): Promise<JobState> {
     const settling = new Settling(this.#client, options);
     let state = await this.state(options);
     for (let movedAt = 1; movedAt > 0; ) {
@@ -423,7 +475,7 @@ export class Job {
    */
   async challenge(
     results: readonly Accused[],
-    options: Pick<VerifyOptions, "play" | "pledge" | "onProgress" | "signal"> = {},
+    options: Pick<VerifyOptions, "play" | "pledge" | "atOnce" | "onProgress" | "signal"> = {},
   ): Promise<readonly PlayedGame[]> {
     signing(this.#client);
     const { challengeResults } = await import("./on-demand.ts");
@@ -521,6 +573,7 @@ export class Job {
     for (; ; await nextLook(this.#client.pollingMs, signal)) {
       const look = await silence.bear(this.#lookTogether(signal), clock);
       if (look === undefined) continue;
+      options.onAnswer?.();
       yield look;
       const { state, progress } = look;
       if (progress.done && !awaited.any) return;

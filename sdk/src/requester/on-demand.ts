@@ -3,6 +3,7 @@
  * without it, and many small files would take more room than one.
  */
 export { challengeResults, challengerOf } from "./challenge.ts";
+export { Checker } from "./check/checker.ts";
 export { contestable } from "./contest.ts";
 export { requestData } from "./data-request.ts";
 export { deliveredOutputs } from "./delivered-outputs.ts";

@@ -1,3 +1,4 @@
+import { trapName } from "@conun/vm";
 import { current } from "../protocol/batch.ts";
 import type { MarketEvent } from "../protocol/events.ts";
 import type { JobSpec } from "../protocol/market.ts";
@@ -5,6 +6,7 @@ import { type ResultRoot, ZERO_HASH } from "../protocol/primitives.ts";
 import { isProvable } from "../protocol/slots.ts";
 import type { BatchState, JobState } from "../protocol/state.ts";
 import { hasQuorum } from "../protocol/votes.ts";
+import type { OutputsBundle } from "../storage/codec/outputs-bundle.ts";
 
 /** Seconds that outputs are kept after a job's last batch was settled, at the latest. */
 export const OUTPUTS_KEPT_SECONDS: number = 30 * 86_400;
@@ -27,6 +29,12 @@ export interface TaskResult {
   readonly root: ResultRoot;
   /** Whether the batch is settled: before, a result may still be outvoted. */
   readonly final: boolean;
+  /**
+   * What this machine knows of it. `recomputed`: it has computed the same. `corrected`: a worker's result was wrong, and this
+   * is what it has computed. `sampled`: no lie of its worker was found. `unchecked`: nothing could be computed here, or was to be.
+   * Missing where no check was asked for.
+   */
+  readonly check?: "recomputed" | "corrected" | "sampled" | "unchecked";
   /** The output as UTF-8 text. */
   text(): string;
 }
@@ -93,4 +101,20 @@ export function settledOutputs(
   return candidatesOf(state, true)
     .sort((a, b) => Number(a.batch.batch - b.batch.batch))
     .map((candidate) => ({ candidate, hints: places.of(candidate.batch.batch, candidate.root) }));
+}
+
+/** The results of a batch's tasks, in their order, as callers get them. */
+export function taskResults({ batch, root, final }: Candidate, results: OutputsBundle["results"]): TaskResult[] {
+  return results.map(({ kind, code, steps, output }, i) => ({
+    index: Number(batch.firstTask) + i,
+    output,
+    kind,
+    code,
+    trap: kind === "trapped" ? trapName(code) : undefined,
+    steps,
+    batch: batch.batch,
+    root,
+    final,
+    text: () => new TextDecoder().decode(output),
+  }));
 }

@@ -177,7 +177,7 @@ export async function closeOnce(client: Client, state: JobState, options: WriteO
 }
 
 /** Whether a job's budget came out of its requester's prepaid balance: that it changed is told right behind the posting. */
-async function wasPrepaid(client: Client, state: JobState, signal: AbortSignal | undefined): Promise<boolean> {
+export async function wasPrepaid(client: Client, state: JobState, signal?: AbortSignal): Promise<boolean> {
   const posted = state.timeline.find(({ name }) => name === "JobPosted")?.log;
   if (posted === undefined) return false;
   const span = { fromBlock: posted.blockNumber, toBlock: posted.blockNumber, signal };

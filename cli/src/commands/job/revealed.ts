@@ -21,7 +21,7 @@ export async function writeRevealed(job: Job, folder: ResultFolder, options: Wai
     const { batches } = await job.state(options);
     return [...batches.values()].some((batch) => !isWritten(job.spec, batch, written.get(batch.batch)));
   };
-  const results = job.results({ ...options, final: false });
+  const results = job.results({ ...options, final: false, check: false });
   for await (const { waiting, claimed, committed, closed } of job.progress(options)) {
     while (await behind()) {
       for (let last = false; !last; ) {

@@ -50,7 +50,7 @@ export async function explainCommand(context: Context, path: string): Promise<vo
 
 async function failuresOf(job: Job, signal: AbortSignal): Promise<Step["failed"]> {
   const failed: { task: number; why: string }[] = [];
-  for await (const result of job.results({ signal })) {
+  for await (const result of job.results({ check: false, signal })) {
     const why = outcome(result);
     if (why !== "ok") failed.push({ task: result.index, why });
   }

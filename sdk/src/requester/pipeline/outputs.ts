@@ -81,7 +81,8 @@ async function* resultsOf(
 ): AsyncGenerator<Pick<TaskResult, "index" | "output" | "kind" | "code">, void, undefined> {
   let first = 0;
   for (const job of jobs) {
-    for await (const { index, output, kind, code } of job.results({ signal })) {
+    // What the chain has accepted, as a storage service joins it: a step has the same inputs each time.
+    for await (const { index, output, kind, code } of job.results({ check: false, signal })) {
       yield { index: first + index, output, kind, code };
     }
     first += Number(job.spec.taskCount);
