@@ -253,6 +253,9 @@ importers:
       ethers:
         specifier: 6.17.0
         version: 6.17.0
+      iconv-lite:
+        specifier: 0.7.3
+        version: 0.7.3
       junk:
         specifier: 4.0.1
         version: 4.0.1

@@ -1,5 +1,5 @@
 import { actions, commandLine } from "@conun/worker-node/cli";
-import type { Command } from "commander";
+import { type Command, Option } from "commander";
 import { addDisputeCommands } from "./commands/dispute/commands.ts";
 import { addEconomyCommands } from "./commands/economy/commands.ts";
 import { addJobOptions, addresses, addWaitingOptions, amount, whole } from "./commands/job/options.ts";
@@ -15,7 +15,8 @@ const jobs = () => import("./commands/job/map.ts");
 const wallets = () => import("./commands/wallet.ts");
 const prepaying = () => import("./commands/prepaid.ts");
 
-const FOLDER = "inputs: each file is the standard input of one task, those of subfolders too; results mirror it";
+const FOLDER =
+  "inputs: each file is the standard input of one task, those of subfolders too; results mirror it. Or a .csv, .jsonl or .json file";
 
 /**
  * Builds the command line. Every action ends when the signal aborts.
@@ -93,6 +94,7 @@ export function createProgram(signal: AbortSignal, serve?: ServeSubgraph): Comma
     .argument("<program>", `${PROGRAM}; or an http(s) address`)
     .argument("[folder]", FOLDER)
     .option("--out <folder>", "where results are written")
+    .option("--join <file>", "write one table, too: each input with its result beside it, as CSV")
     .option("--no-wait", "post and return at once")
     .action(act(async () => (await jobs()).mapCommand));
   addInputs(addJobOptions(addSourceOptions(job.command("estimate"))))
@@ -175,5 +177,24 @@ function addInputs(command: Command): Command {
     .option("--inputs <folder>", "each file in it is the standard input of one task; results have the tasks' numbers")
     .option("--lines <file>", "each line is the standard input of one task; - is our own standard input")
     .option("--csv <file>", "each row below the names of the columns is the standard input of one task")
-    .option("--jsonl <file>", "each line is a JSON object with stdin or stdinBase64, args, seed");
+    .option(
+      "--jsonl <file>",
+      "JSON, a task a line or in one array: objects with stdin, args and seed, or what the program reads",
+    )
+    .addOption(
+      new Option(
+        "--rows <form>",
+        "a task reads its row as cells alone, below a header with their names, or as a JSON object; cells",
+      ).choices(["cells", "header", "objects"]),
+    )
+    .option(
+      "--header-line <n>",
+      "line of the table that names its columns; the first one below titles",
+      whole(1, 1_000_000),
+    )
+    .option("--all-rows", "rows of units and totals are tasks, too")
+    .option(
+      "--encoding <name>",
+      "of a file of inputs, such as cp949, cp1252 or utf-16; UTF-8, or what its byte order mark says",
+    );
 }

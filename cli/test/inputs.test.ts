@@ -158,7 +158,8 @@ describe("inputs of a map", () => {
   it("a table that can be read in two ways is refused, with line and cause", async () => {
     for (const [content, message] of [
       ["1000\n2000\n", /line 1: it holds numbers, and not the names of the columns/],
-      ["Report 2024\n\na,b\n1,2\n", /line 3: it has 2 cells, and the first row names 1 column/],
+      ["Report 2024\na,b\nx,y\n", /line 2: it has 2 cells, and line 1 names 1 column/],
+      ["n\n1,5\n2,5\n", /line 2: it has 2 cells, and line 1 names 1 column/],
       ['a,b\n1,"2\n', /line 2: .*quote/],
     ] as const) {
       await writeFile(folder.path("table.csv"), content);
@@ -172,7 +173,7 @@ describe("inputs of a map", () => {
   it("JSON lines give standard input as text or as bytes, arguments and seed", async () => {
     const task = fc.record({
       stdinBase64: fc.base64String(),
-      args: fc.array(fc.string()),
+      argv: fc.array(fc.string()),
       seed: fc.uint8Array({ minLength: 32, maxLength: 32 }),
     });
     await fc.assert(
@@ -183,7 +184,7 @@ describe("inputs of a map", () => {
         await writeFile(folder.path("tasks"), `${lines.join("\n\n")}\n`);
         const found = await read({ jsonl: folder.path("tasks") });
         expect(found).to.have.length(tasks.length);
-        for (const [index, { stdinBase64, args }] of tasks.entries()) {
+        for (const [index, { stdinBase64, argv: args }] of tasks.entries()) {
           expect(found[index]).to.deep.include({ args });
           expect(bytes(found[index]).equals(Buffer.from(stdinBase64, "base64"))).to.equal(true);
         }

@@ -40,6 +40,20 @@ describe("a pipeline's file", () => {
     });
   }
 
+  it("a folder that cannot take the results is refused before anything is posted", async () => {
+    await writeFile(folder.path("numbers"), "10\n");
+    await writeFile(folder.path("p.toml"), `lines = "numbers"\nbudget = 1\n[[step]]\nprogram = "${PRIMES}"\n`);
+    await mkdir(folder.path("mine"));
+    await writeFile(folder.path("mine", "index.csv"), "my own\n");
+    for (const [out, message] of [
+      ["numbers", /Results cannot be written/],
+      ["mine", /is not an index of results/],
+    ] as const) {
+      const argv = ["pipeline", "run", folder.path("p.toml"), "--out", folder.path(out), "--yes"];
+      expect((await conun(argv, folder.env())).stderr).to.match(message);
+    }
+  });
+
   it("what is wrong in a step is told by the step's number, and what would be right", async () => {
     const file = folder.path("typo.toml");
     const steps = '[[step]]\nprogram = "a.py"\n\n[[step]]\nprogram = "b.py"\ngroup = "al"\nlnag = "python"\n';

@@ -2,6 +2,7 @@ import { spawnSync } from "node:child_process";
 import { mkdir, readFile, writeFile } from "node:fs/promises";
 import { exitCode } from "@conun/sdk";
 import { expect } from "chai";
+import { adviceOn } from "../src/commands/program/advice.ts";
 import { conun, temporaryFolder } from "./lib/cli.ts";
 
 interface Compiler {
@@ -68,6 +69,15 @@ describe("conun program", function () {
     const { code, stderr } = await run("check", folder.path("main.go"));
     expect(code).to.equal(exitCode.usage);
     expect(stderr).to.contain("compile it to WebAssembly first");
+  });
+
+  it("a package with compiled parts is said not to run, and another one how it is brought", () => {
+    for (const name of ["numpy", "numpy.core._multiarray_umath"]) {
+      expect(adviceOn(`ModuleNotFoundError: No module named '${name}'`)).to.match(
+        /^numpy does not run here, and --files/,
+      );
+    }
+    expect(adviceOn("ModuleNotFoundError: No module named 'sympy'")).to.match(/Put packages .* into --files/);
   });
 
   it("new: leaves a folder alone that holds files", async () => {

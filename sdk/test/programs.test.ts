@@ -15,6 +15,7 @@ import { expect } from "chai";
 import { createTarGzip } from "nanotar";
 import { runInProcess } from "../src/node/run-apart.ts";
 import { openEngine } from "../src/node/scripts/engines.ts";
+import { modulesBeside } from "../src/node/scripts/modules.ts";
 import { Measuring } from "../src/requester/measuring.ts";
 import { replayOf } from "../src/requester/replay.ts";
 
@@ -220,6 +221,56 @@ puts RUBY_VERSION[0, 3]`;
         ["합.txt", "35"],
       ]);
     }
+  });
+
+  it("a Python script takes along the modules that it imports from its folder, and nothing else", async () => {
+    await write({
+      "main.py": `"""
+import secrets_of_mine
+"""
+import json, tools as t  # import secrets_of_mine
+from shapes import (
+    square,
+)
+if True: from 도구 import name
+print(t.twice(square.area(json.load(open("data/side.json")))), name)`,
+      "tools.py": "def twice(n): return 2 * n",
+      "도구.py": 'name = "ok"',
+      "shapes/__init__.py": "",
+      "shapes/square.py": "from .deep.power import power\ndef area(side): return power(side)",
+      "shapes/deep/power.py": "from .. import two\ndef power(n): return n ** two.TWO",
+      "shapes/two.py": "TWO = 2",
+      "shapes/unused.py": "",
+      "secrets_of_mine.py": "KEY = 1",
+      "data/side.json": "3",
+    });
+    let taken: readonly string[] = [];
+    const onModules = (paths: readonly string[]) => {
+      taken = paths;
+    };
+    const { stdout, stderr } = await run(join(folder, "main.py"), { files: join(folder, "data"), onModules });
+    expect(stdout, stderr).to.equal("18 ok\n");
+    const shapes = ["__init__", "square", "deep/power", "two"].map((name) => `shapes/${name}.py`);
+    expect(taken).to.have.members(["tools.py", "도구.py", ...shapes]);
+  });
+
+  it("a script that finds its modules among its files by its own path stays the program that it was", async () => {
+    const script = { path: join(folder, "main.py"), language: "python" } as const;
+    await write({ "tools.py": "" });
+    const data = new Map([["tools.py", new Uint8Array(0)]]);
+    const bytes = Buffer.from('import sys\nsys.path.append("/data")\nimport tools');
+    expect((await modulesBeside({ ...script, bytes }, data)).size).to.equal(0);
+    expect((await modulesBeside({ ...script, bytes: Buffer.from("import tools") }, data)).size).to.equal(1);
+  });
+
+  it("a Ruby script takes along what it requires from its folder", async () => {
+    await write({
+      "main.rb": 'require_relative "lib/twice"\nputs twice(21)',
+      "lib/twice.rb": "require_relative '../two.rb'\ndef twice(n) = TWO * n",
+      "two.rb": "TWO = 2",
+    });
+    const { stdout, stderr } = await run(join(folder, "main.rb"));
+    expect(stdout, stderr).to.equal("42\n");
   });
 
   it("the examples give what their table says", async () => {

@@ -12,6 +12,7 @@ export type TaskInput =
   | Stdin
   | {
       readonly stdin?: Stdin | undefined;
+      /** As `argv` in C: the first one stands for the program's name, as in `["fit.py", "--depth", "3"]`. */
       readonly args?: readonly string[] | undefined;
       /** 32 bytes; the task's index if left out. */
       readonly seed?: Hex | Uint8Array | undefined;

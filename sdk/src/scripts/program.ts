@@ -42,6 +42,8 @@ export interface ScriptOptions {
   readonly language?: ScriptLanguage | undefined;
   /** Files that the program finds below `/data`, by their paths there. */
   readonly files?: ReadonlyMap<string, Uint8Array> | undefined;
+  /** What a script in Python or Ruby imports of its own: files that it finds beside itself, by their paths there. */
+  readonly modules?: ReadonlyMap<string, Uint8Array> | undefined;
   /**
    * Puts a script in JavaScript or TypeScript and what it imports into one text. Without it, a script has nothing but
    * what its engine brings.
@@ -68,7 +70,8 @@ export async function programOf({ name, bytes }: NamedProgram, options: ScriptOp
   const { source, map } = await sourceOf(language, name, bytes, options.bundle);
   const engine = await options.engine(language);
   const places = map === undefined ? undefined : await packPlaces(map, name);
-  return { bytes: scriptProgram({ language, engine, name, source, places, packed: { files } }), name };
+  const packed = { files: new Map([...(options.modules ?? []), ...files]) };
+  return { bytes: scriptProgram({ language, engine, name, source, places, packed }), name };
 }
 
 /** A script as its engine reads it: UTF-8, in one piece. Python knows other encodings itself. */

@@ -18,6 +18,7 @@ import { argumentText } from "../../output/words.ts";
 import { tellClaims } from "../dispute/claims.ts";
 import { followProgress } from "./follow.ts";
 import { requireOwnIndex, writeIndex } from "./index-file.ts";
+import { writeTable } from "./joined.ts";
 import { recallNames } from "./names.ts";
 import type { WaitingOptions } from "./options.ts";
 import { outcome, ResultFolder, taskName, tasksFailed } from "./results.ts";
@@ -85,6 +86,8 @@ export async function writeResults(
     return { settled, folder };
   });
   if (names !== undefined) await writeIndex(out, names, folder, await job.state({ signal: context.signal }));
+  const table = await writeTable(job.id, folder);
+  if (table !== undefined) context.out.note(table);
   if (!revealed) await forgetJob(job.id);
   if (folder.unreadable !== undefined) context.out.note(`warning: ${folder.unreadable}`);
   const { count: written, failed: failures } = folder.outcomes;

@@ -1,27 +1,36 @@
+import { stat } from "node:fs/promises";
 import { basename } from "node:path";
 import type { TaskInput, TaskInputs } from "@conun/sdk";
 import { ChunkPlan, MAX_REGION_BYTES, regionBytes } from "@conun/sdk/storage";
 import { cliError } from "../../errors.ts";
 import { COMMAND } from "../../name.ts";
-import { csvRows } from "./inputs/csv.ts";
+import { readTable, type TableOptions } from "./inputs/csv.ts";
+import { requireEncoding } from "./inputs/encoding.ts";
 import { FolderFiles, listFiles, listOwnFiles } from "./inputs/folder.ts";
-import { jsonTasks } from "./inputs/jsonl.ts";
+import { readJson } from "./inputs/jsonl.ts";
 import { placeOf } from "./inputs/place.ts";
-import { textLines } from "./inputs/text.ts";
+import { type InputRows, type Reading, readLines, type Text } from "./inputs/reading.ts";
+import { textLines, textName } from "./inputs/text.ts";
 import { openText } from "./inputs/text-file.ts";
 
 /** Where a map's inputs come from; exactly one is given. */
-export interface InputSource {
-  /** A folder: each file, those of subfolders too, is the standard input of one task. Results mirror it. */
+interface InputPlace {
+  /** A folder: each file, those of subfolders too, is the standard input of one task. Results mirror it. Or a table or JSON, by its ending. */
   readonly folder?: string | undefined;
   /** A folder: each of its own files is the standard input of one task. Results have the tasks' numbers. */
   readonly inputs?: string | undefined;
   /** A file whose lines are the standard inputs, without their line breaks; `-` is our own standard input. */
   readonly lines?: string | undefined;
-  /** A file of JSON objects, one a line; `-` is our own standard input. */
+  /** A file of JSON values, one a line or in one array; `-` is our own standard input. */
   readonly jsonl?: string | undefined;
   /** A table with the names of its columns in the first row; `-` is our own standard input. */
   readonly csv?: string | undefined;
+}
+
+/** Where a map's inputs come from, and how a file of them is read. */
+export interface InputSource extends InputPlace, TableOptions {
+  /** That of a text without a byte order mark; UTF-8. */
+  readonly encoding?: string | undefined;
 }
 
 /** The inputs of a map. They are read anew each time, one at a time, and never held. */
@@ -32,6 +41,10 @@ export interface MapInputs {
   readonly chunkTasks: number;
   /** Names of the files, where results are to be called like them. */
   readonly files?: readonly string[] | undefined;
+  /** As a table of results shows them. */
+  readonly rows: InputRows;
+  /** What a person has to know of how they were read. */
+  readonly notes: readonly string[];
   /** Where they come from: the same whenever the same source is named. */
   readonly place: string;
   /** Changes when some of the inputs do. */
@@ -49,10 +62,11 @@ export interface OpenInputsOptions {
   readonly onRead?: ((count: number) => void) | undefined;
 }
 
-type Opened = Omit<MapInputs, "count" | "chunkTasks"> & {
-  /** What messages call an input. */
-  readonly nameOf: (task: number) => string;
-};
+type Opened = Omit<MapInputs, "count" | "chunkTasks" | "notes"> &
+  Pick<Reading, "notes"> & {
+    /** What messages call an input. */
+    readonly nameOf: (task: number) => string;
+  };
 
 /** Inputs after which somebody hears how far the reading is. */
 const TOLD_EVERY = 10_000;
@@ -66,7 +80,7 @@ const TOLD_EVERY = 10_000;
 export async function openInputs(source: InputSource, options: OpenInputsOptions): Promise<MapInputs> {
   requireOneSource(source);
   const { signal, onRead } = options;
-  const opened = await open(source, options);
+  const opened = await open(await byEnding(source), options);
   try {
     const name = Buffer.byteLength(basename(options.program)) + 1;
     const plan = new ChunkPlan();
@@ -80,14 +94,24 @@ export async function openInputs(source: InputSource, options: OpenInputsOptions
       onRead?.(count);
     }
     const { nameOf: _, ...inputs } = opened;
-    return { ...inputs, count, chunkTasks: plan.chunkTasks };
+    return { ...inputs, notes: opened.notes(), count, chunkTasks: plan.chunkTasks };
   } catch (error) {
     await opened.close();
     throw error;
   }
 }
 
-async function open(source: InputSource, { out, signal }: OpenInputsOptions): Promise<Opened> {
+/** A file that stands in the place of a folder is what its ending says. */
+async function byEnding(source: InputSource): Promise<InputSource> {
+  const { folder: path = "", ...rest } = source;
+  const kind = /\.[ct]sv$/i.test(path) ? "csv" : /\.(jsonl?|ndjson)$/i.test(path) ? "jsonl" : undefined;
+  if (kind === undefined) return source;
+  const found = await stat(await placeOf(path)).catch(() => undefined);
+  return found?.isDirectory() === true ? source : { ...rest, [kind]: path };
+}
+
+async function open(source: InputSource, { program, out, signal }: OpenInputsOptions): Promise<Opened> {
+  await requireFitting(source);
   const folder = source.folder ?? source.inputs;
   if (folder !== undefined) {
     const mirrored = source.folder !== undefined;
@@ -97,29 +121,64 @@ async function open(source: InputSource, { out, signal }: OpenInputsOptions): Pr
     return {
       read: () => files.read(),
       ...(mirrored ? { files: names } : {}),
+      rows: { columns: ["input"], read: () => names.map((name) => [name]) },
+      notes: () => [],
       place,
       nameOf: (task) => names[task] ?? "",
       stamp: (first, count) => files.stamp(first, count),
       close: async () => undefined,
     };
   }
-  const [kind, name, read] = textOf(source);
-  const text = await openText(name, signal);
-  return {
-    read: () => read(text.path, signal, name),
-    place: `${kind} ${text.place}`,
-    nameOf: (task) => `Input ${task} of ${name === "-" ? "standard input" : name}`,
-    stamp: () => text.stamp,
-    close: () => text.close(),
-  };
+  const [kind, name, readerOf] = textOf(source, program);
+  const { encoding } = source;
+  const file = await openText(name, signal);
+  try {
+    const lines = () => textLines(file.path, { name, encoding, signal });
+    const { variant, ...reading } = await readerOf({ name: textName(name), lines });
+    return {
+      ...reading,
+      place: `${kind} ${file.place}`,
+      nameOf: (task) => `Input ${task} of ${name === "-" ? "standard input" : name}`,
+      stamp: () => [file.stamp, ...(encoding === undefined ? [] : [encoding]), ...variant()].join(" "),
+      close: () => file.close(),
+    };
+  } catch (error) {
+    await file.close();
+    throw error;
+  }
 }
 
-type ReadText = (path: string, signal: AbortSignal | undefined, name: string) => AsyncIterable<TaskInput>;
+type ReaderOf = (text: Text) => Reading | Promise<Reading>;
 
-function textOf({ lines, csv, jsonl }: InputSource): readonly [string, string, ReadText] {
-  if (lines !== undefined) return ["lines", lines, textLines];
-  if (csv !== undefined) return ["csv", csv, csvRows];
-  return ["jsonl", jsonl as string, jsonTasks];
+function textOf(source: InputSource, program: string): readonly [string, string, ReaderOf] {
+  const { lines, csv, jsonl } = source;
+  if (lines !== undefined) return ["lines", lines, readLines];
+  if (csv !== undefined) return ["csv", csv, (text) => readTable(text, source)];
+  return ["jsonl", jsonl as string, (text) => readJson(text, program)];
+}
+
+/** Throws CliError USAGE for an option that would do nothing to such inputs. */
+async function requireFitting({
+  folder,
+  inputs,
+  csv,
+  encoding,
+  rows,
+  headerLine,
+  allRows,
+}: InputSource): Promise<void> {
+  if (csv === undefined && (rows ?? headerLine ?? allRows) !== undefined) {
+    throw cliError("USAGE", "--rows, --header-line and --all-rows are about tables.", { hint: "Name one with --csv." });
+  }
+  if (encoding === undefined) return;
+  if ((folder ?? inputs) === undefined) return requireEncoding(encoding);
+  throw cliError(
+    "USAGE",
+    "--encoding is about --lines, --csv and --jsonl: files of a folder are given byte for byte.",
+    {
+      hint: "Let the program decode what it reads.",
+    },
+  );
 }
 
 /** Throws CliError USAGE if none or several sources are given. */

@@ -13,6 +13,7 @@ import { collect, postingFailed, settleOne } from "./collect.ts";
 import { describeEstimate } from "./confirm.ts";
 import { type InputSource, type MapInputs, openInputs } from "./inputs.ts";
 import { inputsBar } from "./inputs-bar.ts";
+import { rememberTable } from "./joined.ts";
 import { showMeasuring } from "./measuring.ts";
 import { rememberNames } from "./names.ts";
 import { estimateOptions, type JobOptions, type WaitingOptions } from "./options.ts";
@@ -23,6 +24,8 @@ import { forgetJob } from "./unfinished.ts";
 
 export interface MapCommandOptions extends JobOptions, InputSource, WaitingOptions, SourceOptions {
   readonly out?: string;
+  /** File that takes inputs and results as one table. */
+  readonly join?: string;
   /** False: post and return at once. */
   readonly wait: boolean;
 }
@@ -41,7 +44,7 @@ export async function mapCommand(
     const post = async (): Promise<Job | undefined> => {
       const loaded = await conun.load(place, context.signal);
       const out = options.wait ? options.out : undefined;
-      return postMap(context, conun, { program: loaded, inputs, options, out }, bar);
+      return postMap(context, conun, { program: loaded, inputs, options, out, table: options.join }, bar);
     };
     const job = await post().catch((error: unknown) => {
       throw postingFailed(context, conun, error);
@@ -49,6 +52,7 @@ export async function mapCommand(
     if (job === undefined) return;
     context.out.note(`job ${job.id}`);
     if (inputs.files !== undefined) await rememberNames(job.id, inputs.files);
+    if (options.join !== undefined) await rememberTable(job.id, options.join, inputs.rows);
     await forgetCheckpoint(inputs, program);
     if (options.wait) {
       await collect(context, conun, job, options.out ?? folderOf(job.id), options);
@@ -153,6 +157,7 @@ async function withInputs(
   const opening = openInputs(options, { program, out: options.out, signal: context.signal, onRead: bar.reading });
   const inputs = await opening.finally(bar.end);
   try {
+    for (const note of inputs.notes) context.out.note(note);
     await use(inputs, bar);
   } finally {
     await inputs.close();

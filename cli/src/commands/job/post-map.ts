@@ -1,14 +1,15 @@
 import { resolve } from "node:path";
-import { isContractError, type Job, type LoadedProgram } from "@conun/sdk";
+import { ConunError, isContractError, type Job, type LoadedProgram } from "@conun/sdk";
 import type { Conun } from "@conun/sdk/node";
 import type { Context } from "../../globals.ts";
 import { agreeOnBudget } from "./budget.ts";
 import { openCheckpoint } from "./checkpoint.ts";
 import type { MapInputs } from "./inputs.ts";
 import type { InputsBar } from "./inputs-bar.ts";
+import { checkTable } from "./joined.ts";
 import { estimateOptions, type JobOptions } from "./options.ts";
 import { checkFolder } from "./results.ts";
-import { type UnfinishedJob, UnfinishedMap } from "./unfinished.ts";
+import { forgetJob, type UnfinishedJob, UnfinishedMap } from "./unfinished.ts";
 
 export interface MapOrder {
   readonly program: LoadedProgram;
@@ -16,6 +17,8 @@ export interface MapOrder {
   readonly options: JobOptions;
   /** Folder that takes the results; undefined if it is named after the job, or nobody waits for them. */
   readonly out: string | undefined;
+  /** File that takes inputs and results as one table. */
+  readonly table?: string | undefined;
 }
 
 /**
@@ -37,8 +40,10 @@ export async function postMap(
   const unfinished = new UnfinishedMap(conun.client, [program.id, program.name, inputs.place, place, chosen]);
   const before = context.dryRun || options.key !== undefined ? undefined : await unfinished.read();
   const job = before && (await takeUp(context, conun, order, unfinished, before));
-  if (job !== undefined) return job;
-  if (out !== undefined && !context.dryRun) await checkFolder(out, options.key !== undefined, inputs.files);
+  if (typeof job === "object") return job;
+  const repeated = options.key !== undefined || job === "anew";
+  if (out !== undefined && !context.dryRun) await checkFolder(out, repeated, inputs.files);
+  if (order.table !== undefined) await checkTable(order.table, repeated);
   const agreed = await agreeOnBudget(context, conun, program, inputs.read, options, inputs.count);
   if (agreed === undefined) return undefined;
   const checkpoint = await openCheckpoint(inputs, program.name);
@@ -49,6 +54,7 @@ export async function postMap(
     const prepared = await conun.prepare(program, inputs.read(), posting);
     agreed.onPlanned?.(prepared.spec);
     bar.posting();
+    if (before !== undefined) await forgetJob(before.jobId);
     return await submit(conun, unfinished, await unfinished.keep(prepared, stampOf(inputs)), posting);
   } finally {
     bar.end();
@@ -71,14 +77,18 @@ async function submit(
   }
 }
 
-/** The job of an interrupted run of the same command, if it is the one that is wanted. */
+/**
+ * The job of an interrupted run of the same command, if it is the one that is wanted.
+ *
+ * @returns `anew` if it is, but has to be stored and posted again: some of its results may be there already.
+ */
 async function takeUp(
   context: Context,
   conun: Conun,
   { program, inputs, options }: MapOrder,
   unfinished: UnfinishedMap,
   before: UnfinishedJob,
-): Promise<Job | undefined> {
+): Promise<Job | "anew" | undefined> {
   const { signal, out } = context;
   const same = before.stamp === stampOf(inputs) || (await conun.isSameWork(before, program, inputs.read(), { signal }));
   const job = await conun.resume(before, { signal });
@@ -87,9 +97,19 @@ async function takeUp(
     return job;
   }
   if (same && before.spec.postingDeadline > Date.now() / 1000) {
-    out.note("this command was interrupted before: posting the job that it had stored");
-    return submit(conun, unfinished, before, { prepaid: options.prepaid, signal });
+    try {
+      const posted = await submit(conun, unfinished, before, { prepaid: options.prepaid, signal });
+      out.note("this command was interrupted before: the job that it had stored is posted now");
+      return posted;
+    } catch (error) {
+      // Local networks cannot be told apart by chain and market, and each begins with an empty storage.
+      if (!(error instanceof ConunError) || error.code !== "HINT_UNREACHABLE") throw error;
+      out.note(
+        "this command was interrupted before, but this network has neither its job nor its data: beginning anew",
+      );
+    }
   }
+  if (same) return "anew";
   if (job !== undefined) {
     out.note(`the inputs have changed since this command posted job ${job.id}, which goes on; this is another job`);
   }

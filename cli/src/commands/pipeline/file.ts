@@ -55,6 +55,11 @@ const fileSchema = z.strictObject({
   lines: z.string().optional(),
   csv: z.string().optional(),
   jsonl: z.string().optional(),
+  /** As the options of `conun job map`. */
+  rows: z.enum(["cells", "header", "objects"]).optional(),
+  header_line: whole.optional(),
+  all_rows: z.boolean().optional(),
+  encoding: z.string().optional(),
   step: z.array(stepSchema).min(1, "must be there: a pipeline has at least one [[step]]"),
 });
 
@@ -85,14 +90,17 @@ export async function readPipeline(context: Context, path: string): Promise<Pipe
     cliError("CONFIG_INVALID", message, { cause, hint: "Correct it; docs/jobs.md has an example." });
   const parsed = fileSchema.safeParse(readToml(path, { mustExist: true, fail }));
   if (!parsed.success) throw fail(`In ${path}: ${problemsOf(parsed.error, keyName).join("; ")}.`);
-  const { budget, out, key = "", step: steps, ...places } = parsed.data;
+  const { budget, out, key = "", step: steps, rows, header_line, all_rows, encoding, ...places } = parsed.data;
   const sources = sourcesOf(steps, (message) => fail(`In ${path}: ${message}`));
   const at = (place: string | undefined): string | undefined =>
     place === undefined || /^https?:/.test(place) ? place : resolve(dirname(path), place);
   const { signal } = context;
   const [first] = steps;
   const inputs = await openInputs(
-    Object.fromEntries(Object.entries(places).map(([kind, place]) => [kind, at(place)])),
+    {
+      ...Object.fromEntries(Object.entries(places).map(([kind, place]) => [kind, at(place)])),
+      ...{ rows, headerLine: header_line, allRows: all_rows, encoding },
+    },
     { program: first?.program ?? "", out: at(out), signal },
   );
   try {

@@ -13,6 +13,7 @@ import { confirmSpending } from "../job/confirm.ts";
 import { folderOf } from "../job/map.ts";
 import { rememberNames } from "../job/names.ts";
 import { AgainQuestions } from "./again.ts";
+import { moveEarlier, requireRoom } from "./earlier.ts";
 import { type Pipeline, readPipeline } from "./file.ts";
 import { StepsProgress } from "./progress.ts";
 import { savedResults } from "./saved.ts";
@@ -32,6 +33,9 @@ export async function runCommand(
       const hint = "Write budget = 5 into the file, or give --budget 5.";
       throw cliError("USAGE", `${path} does not say what the pipeline may cost.`, { hint });
     }
+    for (const note of inputs.notes) out.note(note);
+    const target = given.out ?? pipeline.out;
+    for (const { folder } of endsOf(steps, target)) if (folder !== undefined) await requireRoom(folder);
     await using conun = await connect(context, { signer: "required" });
     const what = `${count(steps.length, "step")} on ${count(inputs.count, "input")} for at most ${conText(budget)}`;
     if (context.dryRun) {
@@ -42,7 +46,6 @@ export async function runCommand(
       return;
     }
     await confirmSpending(context, `Run ${what}?`);
-    const target = given.out ?? pipeline.out;
     const { stages, stopped } = await runSteps(context, conun, pipeline, { budget, out: target }).catch(
       (error: unknown) => {
         throw context.signal.aborted ? detached(path) : postingFailed(context, conun, error);
@@ -122,7 +125,16 @@ async function runSteps(
 /** The folder of a step's results, where several steps have one. */
 const folderNameOf = (steps: Pipeline["steps"], step: number): string => steps[step]?.name ?? `step-${step + 1}`;
 
-/** Writes what the steps gave whose outputs no other step reads: where there are several, each has a folder of its own. */
+/** The steps whose outputs no other one reads, and where they are written: of several, each has a folder of its own. */
+function endsOf(steps: Pipeline["steps"], out: string | undefined): { step: number; folder: string | undefined }[] {
+  const ends = [...steps.keys()].filter((step) => !steps.some(({ from }) => from.includes(step)));
+  return ends.map((step) => ({
+    step,
+    folder: out === undefined || ends.length === 1 ? out : join(out, folderNameOf(steps, step)),
+  }));
+}
+
+/** Writes what the steps gave whose outputs no other step reads. */
 async function writeEnds(
   context: Context,
   conun: Conun,
@@ -130,12 +142,10 @@ async function writeEnds(
   stages: Ended["stages"],
   { out, isWhole }: { readonly out: string | undefined; readonly isWhole: boolean },
 ): Promise<void> {
-  const ends = steps.flatMap((_, step) => {
-    const isRead = steps.some(({ from }) => from.includes(step));
-    return isRead ? [] : [{ step, name: folderNameOf(steps, step), job: stages.get(step)?.job }];
-  });
+  const ends = endsOf(steps, out);
   const collected: (Collected & { readonly step: number })[] = [];
-  for (const { step, name, job } of ends) {
+  for (const { step, folder: named } of ends) {
+    const job = stages.get(step)?.job;
     if (job === undefined) continue;
     // With names, a task that failed leaves no file behind that would be in the way of the next run.
     const tasks = Number(job.spec.taskCount);
@@ -143,7 +153,9 @@ async function writeEnds(
       job.id,
       Array.from({ length: tasks }, (_, task) => `${task}.out`),
     );
-    const folder = out === undefined ? folderOf(job.id) : ends.length === 1 ? out : join(out, name);
+    const aside = named === undefined ? undefined : await moveEarlier(named, job.id);
+    if (aside !== undefined) context.out.note(`the results of an earlier run are now in ${aside}`);
+    const folder = named ?? folderOf(job.id);
     collected.push({ step: step + 1, ...(await writeResults(context, conun, job, folder, {})) });
   }
   if (collected.length === 0) return;

@@ -7,11 +7,23 @@ const ADVICE: Readonly<Record<Missing, string>> = {
   writable: "Write files to /out: they come back with the result.",
   file: "Put files that it reads into a folder, and give that with --files: the program finds them below /data.",
   module:
-    "Not all modules are there (docs/program.md). Put packages without compiled parts into --files, and add /data to the path in Python or Ruby.",
+    "Not all modules are there (docs/program.md). Your own go with a script if they lie beside it. Put packages without compiled parts into --files, and add /data to the path in Python or Ruby.",
 };
+
+/** Packages for Python that have compiled parts or need numpy's, by the names that they are imported by. */
+const COMPILED = new Set([
+  ...["numpy", "scipy", "pandas", "polars", "pyarrow", "matplotlib", "seaborn", "sklearn", "skimage", "statsmodels"],
+  ...["torch", "tensorflow", "keras", "jax", "xgboost", "lightgbm", "numba", "cv2", "PIL", "h5py", "lxml", "Bio"],
+]);
+
+function adviceOnModule(words: string): string {
+  const [, name = ""] = /No module named '(\w+)/.exec(words) ?? [];
+  if (!COMPILED.has(name)) return ADVICE.module;
+  return `${name} does not run here, and --files cannot bring it: it needs code that is compiled for a processor, and this Python loads none. Use the standard library (math, statistics, random, array, csv), or write the computation in C, Rust or Go (docs/program.md).`;
+}
 
 /** What to do about a program that failed, by what it wrote to standard error; undefined if that is not known. */
 export function adviceOn(words: string): string | undefined {
   const missing = missingIn(words);
-  return missing && ADVICE[missing];
+  return missing === "module" ? adviceOnModule(words) : missing && ADVICE[missing];
 }

@@ -11,6 +11,8 @@ export const PROGRAM = "a .wasm file, or a script: .js, .ts, .py, .rb";
 /** Names of sources that only a compiler makes programs of. */
 const SOURCES = /\.(c|cc|cpp|cxx|rs|go|zig)$/i;
 
+const NAMED_MODULES = 10;
+
 export const LANGUAGES = ["javascript", "python", "ruby"] as const;
 
 export interface SourceOptions {
@@ -50,6 +52,10 @@ export async function readProgram(
     language: lang,
     signal,
     onFetch: ({ name, version }) => out.note(`fetching ${name} (${version}), once for this machine`),
+    onModules: (paths) => {
+      const more = paths.length > NAMED_MODULES ? ` and ${paths.length - NAMED_MODULES} more` : "";
+      out.note(`${place} takes along what it imports: ${paths.slice(0, NAMED_MODULES).join(", ")}${more}`);
+    },
   };
   try {
     return await buildProgram(place, options);

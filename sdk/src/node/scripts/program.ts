@@ -4,16 +4,19 @@ import { fileURLToPath } from "node:url";
 import type { ScriptLanguage } from "@conun/vm/pack";
 import { failure } from "../../errors/failure.ts";
 import type { NamedProgram } from "../../requester/program.ts";
-import { programOf } from "../../scripts/program.ts";
+import { languageOf, programOf } from "../../scripts/program.ts";
 import { type EngineOptions, engineOf } from "./engines.ts";
 import { readFolder } from "./folder.ts";
 import { bundled } from "./javascript.ts";
+import { modulesBeside } from "./modules.ts";
 
 export interface BuildOptions extends EngineOptions {
   /** Folder whose files the program finds below `/data`. */
   readonly files?: string | undefined;
   /** Language of a script whose name does not tell; with it the place may be the script's text itself. */
   readonly language?: ScriptLanguage | undefined;
+  /** Called with the files beside a script in Python or Ruby that it imports, if there are any: they go with it. */
+  readonly onModules?: ((paths: readonly string[]) => void) | undefined;
 }
 
 /** What a script is called that came as text. */
@@ -25,7 +28,7 @@ const NAMES: Readonly<Record<ScriptLanguage, string>> = {
 
 /**
  * Makes a program of what people have: a WebAssembly file, or a script in JavaScript, TypeScript, Python or Ruby, with a
- * folder of files if it needs one.
+ * folder of files if it needs one. What a script imports from its own folder goes with it.
  *
  * @param place A path, or a script's text if its language is given.
  * @throws ConunError `PROGRAM_UNREADABLE`, `ENGINE_MISSING`, `FILES_UNREADABLE`, `SCRIPT_INVALID`, `PROGRAM_REFUSED`.
@@ -50,9 +53,13 @@ export async function buildProgram(place: string, options: BuildOptions = {}): P
     found === undefined
       ? { name: NAMES[language ?? "javascript"], bytes: new TextEncoder().encode(place) }
       : { name: basename(path), bytes: found };
+  const written = language ?? languageOf(path);
+  const modules = found && written && (await modulesBeside({ path, bytes: found, language: written }, files));
+  if (modules !== undefined && modules.size > 0) options.onModules?.([...modules.keys()]);
   return programOf(source, {
     language,
     files,
+    modules,
     engine: (needed) => engineOf(needed, options),
     bundle: (name, text) => bundled(found === undefined ? name : path, text),
   });

@@ -1,118 +1,133 @@
 import Papa from "papaparse";
 import { cliError } from "../../../errors.ts";
-import { textLines } from "./text.ts";
+import { count } from "../../../output/output.ts";
+import { headOf, type TableHead } from "./csv-head.ts";
+import { csvRecords } from "./csv-records.ts";
+import { isUnits, Totals } from "./csv-summaries.ts";
+import { excerpt, type Reading, type Text } from "./reading.ts";
 
-const NUMBER = /^[-+]?[\d.,\s]+%?$/;
-/** Characters that are parsed at once. */
-const BLOCK = 2 ** 20;
-/** Longest row: one that is longer has a quote that nobody closed. */
-const MAX_ROW = 2 ** 26;
-const QUOTES = "Quotes come in pairs, and double inside of cells.";
+export interface TableOptions {
+  /** What a task reads of its row: the `cells` alone, those below a `header` with their names, or JSON `objects`. */
+  readonly rows?: "cells" | "header" | "objects" | undefined;
+  /** The line that names the columns; the first one below the titles. */
+  readonly headerLine?: number | undefined;
+  /** Whether rows of units and totals are tasks, too. */
+  readonly allRows?: boolean | undefined;
+}
+
+/** Lines that a note names. */
+const NAMED = 5;
+
+/** Lines of rows that are no work, or may be none. */
+interface Summaries {
+  readonly units: number[];
+  readonly totals: number[];
+  readonly doubtful: number[];
+}
 
 /**
- * The rows of a table below the one that names the columns, each as one line of CSV with commas, whatever the file has
- * between its cells.
+ * Each row of a table below the one that names the columns is the standard input of a task: with commas, whatever the file has
+ * between its cells, or as JSON.
  *
- * @throws CliError USAGE naming line and cause, and as {@link textLines}.
+ * @throws CliError USAGE naming line and cause, INPUTS_EMPTY.
  */
-export async function* csvRows(path: string, signal?: AbortSignal, name = path): AsyncGenerator<string> {
-  const table = new Table(name === "-" ? "Standard input" : name);
-  let block: string[] = [];
-  let size = 0;
-  let enough = BLOCK;
-  for await (const line of textLines(path, signal, name)) {
-    block.push(line);
-    size += line.length + 1;
-    if (size < enough) continue;
-    const { rows, rest } = table.parse(`${block.join("\n")}\n`, false);
-    yield* rows;
-    [block, size] = rest === "" ? [[], 0] : [[rest.slice(0, -1)], rest.length];
-    enough = Math.max(BLOCK, 2 * size); // a long row is not parsed anew for each of its lines
-  }
-  yield* table.parse(block.join("\n"), true).rows;
-  if (table.isEmpty) throw cliError("INPUTS_EMPTY", `${table.name} has no row below the names of its columns.`);
+export async function readTable(text: Text, options: TableOptions): Promise<Reading> {
+  const { rows: form = "cells", headerLine, allRows = false } = options;
+  const head = await headOf(text, headerLine);
+  const columns = head.names.cells;
+  const write = writerOf(form, columns, `${text.name}, line ${head.names.line}`);
+  let found: Summaries = { units: [], totals: [], doubtful: [] };
+  const rows = async function* (): AsyncGenerator<readonly string[]> {
+    found = yield* rowsOf(text, head, allRows);
+  };
+  const read = async function* (): AsyncGenerator<string> {
+    for await (const cells of rows()) yield write(cells);
+  };
+  const order = `each task reads the cells of a row without their names, in this order: ${excerpt(columns.join(", "))}`;
+  return {
+    read,
+    rows: { columns, separator: head.separator, read: rows },
+    notes: () => [
+      ...(head.isGuessed ? [guessNote(text, head)] : []),
+      ...(options.rows === undefined && columns.length > 1 ? [`${order} (--rows objects gives the names, too)`] : []),
+      ...summaryNotes(found),
+    ],
+    variant: () => [
+      ...(form === "cells" ? [] : [form]),
+      ...(headerLine !== undefined || head.isGuessed ? [`names ${head.names.line}`] : []),
+      ...[...found.units, ...found.totals].map((line) => `without ${line}`),
+    ],
+  };
 }
 
-/** A table that is parsed block by block. */
-class Table {
-  readonly name: string;
-  /** What stands between cells, once that is known. */
-  #separator: string | undefined;
-  #columns: number | undefined;
-  #rows = 0;
-  /** Lines of the blocks before. */
-  #lines = 0;
-
-  constructor(name: string) {
-    this.name = name;
-  }
-
-  get isEmpty(): boolean {
-    return this.#rows === 0;
-  }
-
-  /** The rows of a block, and what of it belongs to a row that goes on. @param last Whether nothing follows. */
-  parse(text: string, last: boolean): { readonly rows: readonly string[]; readonly rest: string } {
-    const rows: string[] = [];
-    const begin = this.#lines === 0 ? this.#readSeparator(text) : 0;
-    let taken = begin;
-    Papa.parse<string[]>(text.slice(begin), {
-      newline: "\n",
-      ...(this.#separator === undefined ? {} : { delimiter: this.#separator }),
-      step: ({ data, errors, meta }, parser) => {
-        const raw = text.slice(taken, begin + meta.cursor);
-        this.#separator ??= meta.delimiter;
-        if (!last && raw.length < MAX_ROW && errors.some(({ code }) => code === "MissingQuotes")) {
-          parser.abort(); // the row goes on in the next block
-          return;
-        }
-        const line = this.#lines + 1;
-        const [error] = errors.filter(({ type }) => type !== "Delimiter");
-        if (error !== undefined) throw this.#fail(line, error.message.toLowerCase(), QUOTES);
-        const row = this.#rowOf(cellsOf(data), line);
-        if (row !== undefined) rows.push(row);
-        taken += raw.length;
-        this.#lines += raw.split("\n").length - 1;
-      },
-    });
-    return { rows, rest: text.slice(taken) };
-  }
-
-  /** Reads Excel's own way to say what stands between cells, a first line like `sep=;`. Returns its length. */
-  #readSeparator(text: string): number {
-    const [line = "", separator] = /^"?sep=(.)"?(?:\n|$)/i.exec(text) ?? [];
-    this.#separator = separator;
-    if (separator !== undefined) this.#lines = 1;
-    return line.length;
-  }
-
-  /** A row as CSV with commas; undefined for an empty one and for the first one, which names the columns. */
-  #rowOf(cells: readonly string[], line: number): string | undefined {
-    if (cells.length === 0) return undefined;
-    if (this.#columns === undefined) {
-      if (cells.every((cell) => cell === "" || NUMBER.test(cell))) {
-        const hint = "Put a row with names above the first one.";
-        throw this.#fail(line, "it holds numbers, and not the names of the columns", hint);
-      }
-      this.#columns = cells.length;
-      return undefined;
+/** The rows that are work, each with a cell for every column. */
+async function* rowsOf(text: Text, head: TableHead, all: boolean): AsyncGenerator<readonly string[], Summaries> {
+  const { names, separator, doubt } = head;
+  const [first, ...others] = head.below;
+  const below = others.map(({ cells }) => cells);
+  const units = !all && first !== undefined && isUnits(first.cells, below) ? [first.line] : [];
+  const found: Summaries = { units, totals: [], doubtful: [] };
+  const totals = new Totals();
+  let isEmpty = true;
+  for await (const { line, cells } of csvRecords(from(text, names.line), separator)) {
+    if (line === names.line || line === units[0]) continue;
+    if (cells.length > names.cells.length) {
+      const named = `line ${names.line} names ${count(names.cells.length, "column")}`;
+      const hint =
+        doubt === undefined
+          ? "One row names all columns; --header-line says which. A cell with a separator in it needs quotes."
+          : `The names seem to be in line ${doubt}: give --header-line ${doubt}.`;
+      throw cliError("USAGE", `${text.name}, line ${line}: it has ${cells.length} cells, and ${named}.`, { hint });
     }
-    if (cells.length > this.#columns) {
-      const columns = `${this.#columns} ${this.#columns === 1 ? "column" : "columns"}`;
-      const hint = "The first row names all columns; titles do not belong above it.";
-      throw this.#fail(line, `it has ${cells.length} cells, and the first row names ${columns}`, hint);
-    }
-    this.#rows++;
-    return Papa.unparse([Array.from({ length: this.#columns }, (_, column) => cells[column] ?? "")]);
+    const verdict = all ? "data" : totals.judge(cells);
+    if (verdict !== "data") found[verdict].push(line);
+    if (verdict === "totals") continue;
+    isEmpty = false;
+    yield names.cells.map((_, column) => cells[column] ?? "");
   }
-
-  #fail(line: number, why: string, hint: string): Error {
-    return cliError("USAGE", `${this.name}, line ${line}: ${why}.`, { hint });
-  }
+  if (isEmpty) throw cliError("INPUTS_EMPTY", `${text.name} has no row below the names of its columns.`);
+  return found;
 }
 
-/** Cells without spaces around them and without empty ones at the end: people add the former, spreadsheets the latter. */
-function cellsOf(data: readonly string[]): readonly string[] {
-  const cells = data.map((cell) => cell.trim());
-  return cells.slice(0, cells.findLastIndex((cell) => cell !== "") + 1);
+/** A text whose lines above one are empty: titles need not be CSV. */
+function from({ name, lines }: Text, first: number): Text {
+  const emptied = async function* (): AsyncGenerator<string> {
+    let number = 0;
+    for await (const line of lines()) yield ++number < first ? "" : line;
+  };
+  return { name, lines: first === 1 ? lines : emptied };
+}
+
+function writerOf(
+  form: NonNullable<TableOptions["rows"]>,
+  columns: readonly string[],
+  where: string,
+): (cells: readonly string[]) => string {
+  if (form === "cells") return (cells) => Papa.unparse([cells]);
+  const twice = columns.find((name, at) => columns.indexOf(name) !== at);
+  if (twice !== undefined) {
+    const which = twice === "" ? "have no name" : `are called "${excerpt(twice)}"`;
+    throw cliError("USAGE", `${where}: two columns ${which}.`, { hint: "Give each column a name of its own." });
+  }
+  if (form === "header") return (cells) => `${Papa.unparse([columns, cells], { newline: "\n" })}\n`;
+  return (cells) => JSON.stringify(Object.fromEntries(columns.map((name, column) => [name, cells[column]])));
+}
+
+function guessNote({ name }: Text, { names }: TableHead): string {
+  return `${name}: the names of the columns seem to be in line ${names.line}, below a title (--header-line says otherwise)`;
+}
+
+function summaryNotes({ units, totals, doubtful }: Summaries): readonly string[] {
+  const linesText = (lines: readonly number[]): string => {
+    const more = lines.length > NAMED ? ` and ${lines.length - NAMED} more` : "";
+    return `${lines.length === 1 ? "line" : "lines"} ${lines.slice(0, NAMED).join(", ")}${more}`;
+  };
+  const left = Object.entries({ units, totals }).filter(([, lines]) => lines.length > 0);
+  const which = left.map(([what, lines]) => `${what} in ${linesText(lines)}`).join(", ");
+  return [
+    ...(left.length === 0 ? [] : [`left out: ${which} (--all-rows makes tasks of them)`]),
+    ...(doubtful.length === 0
+      ? []
+      : [`warning: ${linesText(doubtful)}: called a total, but no sum of the rows above, so it is a task`]),
+  ];
 }

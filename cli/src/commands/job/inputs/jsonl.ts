@@ -1,54 +1,112 @@
+import { basename } from "node:path";
 import type { TaskInput } from "@conun/sdk";
 import { z } from "zod";
 import { cliError } from "../../../errors.ts";
-import { textLines } from "./text.ts";
+import { isNameOf, sharedName } from "./arguments.ts";
+import { type JsonValue, jsonValues } from "./json-values.ts";
+import { excerpt, type Reading, type Text } from "./reading.ts";
+
+const SEED = 'must be a whole number from 0 on, or "0x" and up to 64 hexadecimal digits';
+const ARGUMENT = "must be text or a number; write numbers of more than 15 digits in quotes";
+
+const exact = z.number().refine((value) => !Number.isInteger(value) || Number.isSafeInteger(value), ARGUMENT);
+const argumentList = z.array(z.union([z.string(), exact, z.boolean()], ARGUMENT).transform(String));
 
 const jsonTask = z.strictObject({
   stdin: z.string().optional(),
   /** Standard input as bytes, in base64. */
   stdinBase64: z.base64().optional(),
-  /** Arguments, the program's name first. */
-  args: z.array(z.string()).optional(),
-  /** Seed of the random stream, 32 bytes in hexadecimal. */
+  /** What follows the program's name. */
+  args: argumentList.optional(),
+  /** The name that the program is called by, and what follows it. */
+  argv: argumentList.optional(),
+  /** Seed of the random stream. */
   seed: z
-    .string()
-    .regex(/^0x[0-9a-fA-F]{64}$/)
+    .union([z.int(SEED).min(0, SEED), z.string().regex(/^(0x[0-9a-fA-F]{1,64}|\d{1,77})$/, SEED)], SEED)
+    .transform((seed) => `0x${BigInt(seed).toString(16).padStart(64, "0")}` as const)
     .optional(),
 });
 
-/** Tasks that JSON objects describe, one a line. Throws CliError USAGE naming the line, and as {@link textLines}. */
-export async function* jsonTasks(path: string, signal?: AbortSignal, name = path): AsyncGenerator<TaskInput> {
-  let number = 0;
-  for await (const line of textLines(path, signal, name)) {
-    number++;
-    if (line.trim() === "") continue;
-    yield parseTask(line, `${name === "-" ? "Standard input" : name}, line ${number}`);
+/**
+ * Inputs that JSON describes: tasks with standard input, arguments and seed, or values of the program's own, which it reads
+ * as they are. The first value tells which.
+ *
+ * @param program Its file.
+ * @throws CliError USAGE naming the line, INPUTS_EMPTY.
+ */
+export async function readJson(text: Text, program: string): Promise<Reading> {
+  const rows = async function* (): AsyncGenerator<readonly string[]> {
+    for await (const value of jsonValues(text)) yield [value.text];
+  };
+  for await (const { value } of jsonValues(text)) {
+    const reading = isTask(value) ? await readTasks(text, program) : readValues(text);
+    return { ...reading, rows: { columns: ["input"], read: rows } };
   }
+  throw cliError("INPUTS_EMPTY", `${text.name} holds no task.`);
 }
 
-function parseTask(line: string, where: string): TaskInput {
-  let value: unknown;
-  try {
-    value = JSON.parse(line);
-  } catch (cause) {
-    throw cliError("USAGE", `${where} is not JSON.`, { cause });
-  }
+/** Parameters have a seed, too: by itself it makes a task only where there is nothing else. */
+function isTask(value: unknown): boolean {
+  if (typeof value !== "object" || value === null || Array.isArray(value)) return false;
+  const keys = Object.keys(value).filter((key) => key !== "seed");
+  return keys.length === 0 || keys.some((key) => Object.hasOwn(jsonTask.shape, key));
+}
+
+function readValues(source: Text): Omit<Reading, "rows"> {
+  const read = async function* (): AsyncGenerator<TaskInput> {
+    for await (const { value, text } of jsonValues(source)) yield typeof value === "string" ? value : text;
+  };
+  const note = `${source.name} has no "stdin" or "args": each task reads one of its values from standard input`;
+  return { read, notes: () => [note], variant: () => [] };
+}
+
+async function readTasks(text: Text, program: string): Promise<Omit<Reading, "rows">> {
+  const firsts = async function* (): AsyncGenerator<string> {
+    for await (const value of jsonValues(text)) yield* parseTask(value).args?.slice(0, 1) ?? [];
+  };
+  const shared = await sharedName(firsts());
+  const name = basename(program);
+  /** The first arguments that had no name before them. */
+  let completed: readonly string[] | undefined;
+  const withName = (args: readonly string[] | undefined): readonly string[] | undefined => {
+    const [first] = args ?? [];
+    if (args === undefined || first === undefined || first === shared || isNameOf(program, first)) return args;
+    completed ??= args;
+    return [name, ...args];
+  };
+  const read = async function* (): AsyncGenerator<TaskInput> {
+    for await (const value of jsonValues(text)) {
+      const { stdin = "", stdinBase64, args: given, argv, seed } = parseTask(value);
+      const args = argv ?? withName(given);
+      yield {
+        stdin: stdinBase64 === undefined ? stdin : Buffer.from(stdinBase64, "base64"),
+        ...(args === undefined ? {} : { args }),
+        ...(seed === undefined ? {} : { seed }),
+      };
+    }
+  };
+  const notes = (): readonly string[] => {
+    if (completed !== undefined) return [`tasks run like this one: ${excerpt([name, ...completed].join(" "))}`];
+    if (shared === undefined || isNameOf(program, shared)) return [];
+    const taken = `all "args" begin with "${excerpt(shared)}", which is taken for the program's name and is no argument`;
+    return [`warning: ${taken}; if it is one, write "${excerpt(name)}" before it`];
+  };
+  return { read, notes, variant: () => (completed === undefined ? [] : [name]) };
+}
+
+function parseTask({ value, where }: JsonValue): z.infer<typeof jsonTask> {
   const result = jsonTask.safeParse(value);
   if (!result.success) {
-    throw cliError(
-      "USAGE",
-      `${where}: ${result.error.issues.map((issue) => `${issue.path.join(".")} ${issue.message}`.trim()).join("; ")}.`,
-      {
-        hint: 'A line is an object like {"stdin": "text", "args": ["name", "value"]}; stdinBase64 and seed are optional.',
-      },
-    );
+    const problems = result.error.issues.map(({ path, message }) => `${path.join(".")} ${message}`.trim());
+    throw cliError("USAGE", `${where}: ${excerpt(problems.join("; "))}.`, {
+      hint: 'A task is an object like {"stdin": "text", "args": ["--depth", "3"], "seed": 1}, with any of these. With --lines in place of --jsonl, the program reads each line as it stands.',
+    });
   }
-  const { stdin, stdinBase64, args, seed } = result.data;
-  if (stdin !== undefined && stdinBase64 !== undefined)
-    throw cliError("USAGE", `${where} has both stdin and stdinBase64.`);
-  return {
-    stdin: stdinBase64 === undefined ? (stdin ?? "") : Buffer.from(stdinBase64, "base64"),
-    ...(args === undefined ? {} : { args }),
-    ...(seed === undefined ? {} : { seed: seed as `0x${string}` }),
-  };
+  for (const [one, other] of [
+    ["stdin", "stdinBase64"],
+    ["args", "argv"],
+  ] as const) {
+    if (one in result.data && other in result.data) throw cliError("USAGE", `${where} has both ${one} and ${other}.`);
+  }
+  return result.data;
 }

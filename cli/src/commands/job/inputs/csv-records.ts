@@ -1,0 +1,73 @@
+import Papa from "papaparse";
+import { cliError } from "../../../errors.ts";
+import type { Text } from "./reading.ts";
+
+/** Characters that are parsed at once. */
+const BLOCK = 2 ** 20;
+/** Longest row: one that is longer has a quote that nobody closed. */
+const MAX_ROW = 2 ** 26;
+const QUOTES = "Quotes come in pairs, and double inside of cells.";
+
+/** A row of a table that is not empty. */
+export interface CsvRecord {
+  /** Where it begins, from 1. */
+  readonly line: number;
+  /** Without spaces around them and without empty ones at the end: people add the former, spreadsheets the latter. */
+  readonly cells: readonly string[];
+}
+
+interface Block {
+  readonly records: readonly CsvRecord[];
+  /** What belongs to a row that goes on or is broken, and its line. */
+  readonly rest: string;
+  readonly line: number;
+  /** What is wrong with that row. */
+  readonly problem: string | undefined;
+}
+
+/** The rows of a table, block by block. Throws CliError USAGE naming line and cause, and what reading its lines throws. */
+export async function* csvRecords({ name, lines }: Text, separator: string): AsyncGenerator<CsvRecord> {
+  let block: string[] = [];
+  let size = 0;
+  let enough = BLOCK;
+  let next = 1;
+  const take = function* (last: boolean): Generator<CsvRecord> {
+    const { records, rest, line, problem } = parseBlock(`${block.join("\n")}\n`, separator, next, last);
+    yield* records;
+    if (problem !== undefined) throw cliError("USAGE", `${name}, line ${line}: ${problem}.`, { hint: QUOTES });
+    [block, size, next] = [rest === "" ? [] : [rest.slice(0, -1)], rest.length, line];
+    enough = Math.max(BLOCK, 2 * size); // a long row is not parsed anew for each of its lines
+  };
+  for await (const line of lines()) {
+    block.push(line);
+    size += line.length + 1;
+    if (size >= enough) yield* take(false);
+  }
+  yield* take(true);
+}
+
+/** The rows of whole lines, up to one that goes on or is broken. @param last Whether nothing follows. */
+export function parseBlock(text: string, separator: string, firstLine = 1, last = false): Block {
+  const records: CsvRecord[] = [];
+  let [taken, line] = [0, firstLine];
+  let problem: string | undefined;
+  Papa.parse<string[]>(text, {
+    newline: "\n",
+    delimiter: separator,
+    step: ({ data, errors, meta }, parser) => {
+      const raw = text.slice(taken, meta.cursor);
+      if (errors.length > 0) {
+        const goesOn = !last && raw.length < MAX_ROW && errors.some(({ code }) => code === "MissingQuotes");
+        if (!goesOn) problem = errors[0]?.message.toLowerCase();
+        parser.abort();
+        return;
+      }
+      const cells = data.map((cell) => cell.trim());
+      const end = cells.findLastIndex((cell) => cell !== "") + 1;
+      if (end > 0) records.push({ line, cells: cells.slice(0, end) });
+      taken += raw.length;
+      line += raw.split("\n").length - 1;
+    },
+  });
+  return { records, rest: text.slice(taken), line, problem };
+}

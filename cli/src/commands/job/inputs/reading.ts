@@ -1,0 +1,45 @@
+import type { TaskInput } from "@conun/sdk";
+import { wordsOf } from "../../../output/words.ts";
+
+/** A text that inputs are made of. */
+export interface Text {
+  /** What messages call it. */
+  readonly name: string;
+  /** Its lines, anew each time. */
+  readonly lines: () => AsyncIterable<string>;
+}
+
+/** Inputs as a table shows them, a row for each task. */
+export interface InputRows {
+  readonly columns: readonly string[];
+  /** What stood between the cells, if they come from a table. */
+  readonly separator?: string;
+  readonly read: () => AsyncIterable<readonly string[]> | Iterable<readonly string[]>;
+}
+
+/** How a text is made into inputs. What it says of itself holds once all of it was read. */
+export interface Reading {
+  readonly read: () => AsyncIterable<TaskInput>;
+  readonly rows: InputRows;
+  /** What a person has to know of it. */
+  readonly notes: () => readonly string[];
+  /** Tells it from other ways to read the same text; nothing for the plain one, by which stored work is found. */
+  readonly variant: () => readonly string[];
+}
+
+/** Characters of a file that a message quotes. */
+const QUOTED = 200;
+
+/** Words of a file in a message: one line, and nothing that commands a terminal. */
+export function excerpt(text: string): string {
+  const line = wordsOf(Buffer.from(text.slice(0, QUOTED))).replace(/\s+/g, " ");
+  return text.length > QUOTED ? `${line} ...` : line;
+}
+
+/** Each line is the standard input of a task. */
+export function readLines({ lines }: Text): Reading {
+  const rows = async function* (): AsyncGenerator<readonly string[]> {
+    for await (const line of lines()) yield [line];
+  };
+  return { read: lines, rows: { columns: ["input"], read: rows }, notes: () => [], variant: () => [] };
+}

@@ -1,0 +1,134 @@
+import { isUtf8 } from "node:buffer";
+import { createHash } from "node:crypto";
+import { createReadStream } from "node:fs";
+import { mkdir, readFile, rename, stat, writeFile } from "node:fs/promises";
+import { dirname, join, resolve } from "node:path";
+import { createInterface } from "node:readline";
+import { spreadsheetText } from "@conun/sdk";
+import { conunPaths, writePrivate } from "@conun/sdk/node";
+import Papa from "papaparse";
+import { cliError } from "../../errors.ts";
+import type { InputRows } from "./inputs/reading.ts";
+import { ResultColumns } from "./result-columns.ts";
+import { checkFolder, outcome, type ResultFolder } from "./results.ts";
+
+/** Bytes of an output that stand in a cell; spreadsheets take 32,767 characters. */
+const CELL_BYTES = 32_000;
+const ROWS_AT_ONCE = 1_000;
+/** A sign in front of a number begins no formula. */
+const SIGNED = /^[-+]\d[\d.,]*([eE][-+]?\d+)?%?$/;
+
+/** A table that is to be written of a job. */
+interface Wanted {
+  readonly path: string;
+  readonly columns: readonly string[];
+  readonly separator: string;
+}
+
+const placeOf = (jobId: string, what: "table.json" | "rows.jsonl" | "table.sha256"): string =>
+  join(conunPaths().data, "jobs", `${jobId.toLowerCase()}.${what}`);
+
+/**
+ * Looks, before money is spent, whether a table of results can be written.
+ *
+ * @param repeated Whether the job may have been posted before, so that the table may be its own.
+ * @throws CliError USAGE, OUTPUT_EXISTS.
+ */
+export async function checkTable(path: string, repeated: boolean): Promise<void> {
+  await checkFolder(dirname(path), true).catch((cause: unknown) => {
+    throw cliError("USAGE", `${path} cannot be written.`, { cause, hint: "Choose another file with --join." });
+  });
+  const found = await stat(path).catch(() => undefined);
+  if (found === undefined || (repeated && found.isFile())) return;
+  throw cliError("OUTPUT_EXISTS", `${path} exists.`, { hint: "Choose another file with --join, or move it away." });
+}
+
+/** Keeps a job's rows on this machine: whichever command fetches its results then writes the table. */
+export async function rememberTable(jobId: string, path: string, rows: InputRows): Promise<void> {
+  // The spreadsheet that saved the inputs opens what has the same separator.
+  const separator = /\.tsv$/i.test(path) ? "\t" : rows.separator === ";" ? ";" : ",";
+  const lines = async function* (): AsyncGenerator<string> {
+    for await (const cells of rows.read()) yield `${JSON.stringify(cells)}\n`;
+  };
+  await mkdir(dirname(placeOf(jobId, "rows.jsonl")), { recursive: true, mode: 0o700 });
+  await writeFile(placeOf(jobId, "rows.jsonl"), inBlocks(lines()), { mode: 0o600 });
+  const wanted: Wanted = { path: resolve(path), columns: rows.columns, separator };
+  await writePrivate(placeOf(jobId, "table.json"), JSON.stringify(wanted), true);
+}
+
+/**
+ * Writes each input of a job with its result beside it, if that was asked for.
+ *
+ * @returns What to tell of it. A table that somebody has changed since it was written is left alone.
+ */
+export async function writeTable(jobId: string, results: Pick<ResultFolder, "written">): Promise<string | undefined> {
+  const record = await readFile(placeOf(jobId, "table.json"), "utf8").catch(() => undefined);
+  if (record === undefined) return undefined;
+  const wanted = JSON.parse(record) as Wanted;
+  const { path } = wanted;
+  const there = await digestOf(path).catch(() => undefined);
+  const ours = await readFile(placeOf(jobId, "table.sha256"), "utf8").catch(() => undefined);
+  if (there !== undefined && there !== ours) {
+    return `warning: ${path} was changed or written by somebody else, and is left as it is; move it away to get a new one`;
+  }
+  const draft = `${path}.${process.pid}.tmp`;
+  await mkdir(dirname(path), { recursive: true });
+  await writeFile(draft, inBlocks(linesOf(jobId, wanted, results)));
+  await writePrivate(placeOf(jobId, "table.sha256"), await digestOf(draft), true);
+  await rename(draft, path);
+  return `inputs and results in one table: ${path}`;
+}
+
+async function* linesOf(
+  jobId: string,
+  { columns, separator }: Wanted,
+  results: Pick<ResultFolder, "written">,
+): AsyncGenerator<string> {
+  const rows = async function* (): AsyncGenerator<{ cells: string[]; output?: string; status: string }> {
+    let task = 0;
+    for await (const line of createInterface({ input: createReadStream(placeOf(jobId, "rows.jsonl")) })) {
+      const result = results.written(task++);
+      const status = result === undefined ? "no result" : outcome(result);
+      const path = status === "ok" ? result?.path : undefined;
+      yield { cells: JSON.parse(line) as string[], status, ...(path !== undefined && (await outputAt(path))) };
+    }
+  };
+  const spread = new ResultColumns();
+  for await (const { output } of rows()) if (output !== undefined) spread.see(output);
+  const names = [...columns];
+  for (let name of [...spread.names, "status"]) {
+    while (names.includes(name)) name = `result ${name}`;
+    names.push(name);
+  }
+  const quotes = (cell: string): boolean => /[,;\t]/.test(cell);
+  const lineOf = (cells: readonly string[]): string => {
+    const texts = cells.map((cell) => (SIGNED.test(cell) ? cell : spreadsheetText(cell)));
+    return `${Papa.unparse([texts], { delimiter: separator, quotes })}\n`;
+  };
+  yield `\uFEFF${lineOf(names)}`; // spreadsheets know the encoding by this mark
+  for await (const { cells, output, status } of rows()) yield lineOf([...cells, ...spread.cellsOf(output), status]);
+}
+
+/** An output as text; where it is long, no text, or a folder of files, the status says where it is. */
+async function outputAt(path: string): Promise<{ readonly output: string } | { readonly status: string }> {
+  const found = await stat(path);
+  const bytes = found.isFile() && found.size <= CELL_BYTES ? await readFile(path) : undefined;
+  const isText = bytes !== undefined && isUtf8(bytes) && !bytes.includes(0);
+  return isText ? { output: bytes.toString().replaceAll("\r\n", "\n").trimEnd() } : { status: `ok, in ${path}` };
+}
+
+async function digestOf(path: string): Promise<string> {
+  const hash = createHash("sha256");
+  for await (const chunk of createReadStream(path)) hash.update(chunk as Buffer);
+  return hash.digest("hex");
+}
+
+async function* inBlocks(lines: AsyncIterable<string>): AsyncGenerator<string> {
+  let block: string[] = [];
+  for await (const line of lines) {
+    if (block.push(line) < ROWS_AT_ONCE) continue;
+    yield block.join("");
+    block = [];
+  }
+  yield block.join("");
+}

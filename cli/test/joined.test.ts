@@ -1,0 +1,71 @@
+import { readFile, writeFile } from "node:fs/promises";
+import type { ConunError, TaskResult } from "@conun/sdk";
+import { expect } from "chai";
+import { checkTable, rememberTable, writeTable } from "../src/commands/job/joined.ts";
+import { ResultFolder } from "../src/commands/job/results.ts";
+import { temporaryFolder } from "./lib/cli.ts";
+
+describe("one table of inputs and results", () => {
+  const folder = temporaryFolder();
+  const before = process.env.CONUN_DATA_DIR;
+  beforeEach(() => {
+    process.env.CONUN_DATA_DIR = folder.path("data");
+  });
+  afterEach(() => {
+    if (before === undefined) delete process.env.CONUN_DATA_DIR;
+    else process.env.CONUN_DATA_DIR = before;
+  });
+
+  let jobs = 0;
+  /** @param outputs A number is the exit code of a task that failed. */
+  const joined = async (outputs: readonly (string | number | undefined)[], separator = ",") => {
+    const jobId = `0x${++jobs}`;
+    const path = folder.path(`${jobId}.csv`);
+    await rememberTable(jobId, path, { columns: ["n"], separator, read: () => outputs.map((_, n) => [`${n}`]) });
+    const results = await ResultFolder.open(folder.path(jobId), outputs.length);
+    for (const [index, one] of outputs.entries()) {
+      const [code, text] = typeof one === "number" ? [one, ""] : [0, one];
+      const result = { index, kind: "halted", code, steps: 1n, final: true, output: Buffer.from(text ?? "") };
+      if (text !== undefined) await results.write(result as unknown as TaskResult);
+    }
+    const write = () => writeTable(jobId, results);
+    await write();
+    return {
+      path,
+      write,
+      lines: (await readFile(path, "utf8"))
+        .replace(/^\uFEFF/, "")
+        .trimEnd()
+        .split("\n"),
+    };
+  };
+
+  it("has a row for each input, with its result and how the task ended", async () => {
+    const { lines } = await joined(["1,234\n", 3, undefined, "a\0b"]);
+    expect(lines.slice(0, 4)).to.deep.equal(["n,result,status", '0,"1,234",ok', "1,,exit code 3", "2,,no result"]);
+    expect(lines[4]).to.match(/^3,,"ok, in .*3\.out"$/);
+  });
+
+  it("gives each value of objects and of rows a column", async () => {
+    const objects = await joined(['{"n": 5, "id": 12345678901234567890}', '{"x": [1], "n": null}']);
+    expect(objects.lines).to.deep.equal(["n,result n,id,x,status", "0,5,12345678901234567890,,ok", "1,,,[1],ok"]);
+    const rows = await joined(["a,1.5\n", "b,-2\n"], ";");
+    expect(rows.lines).to.deep.equal(["n;result 1;result 2;status", "0;a;1.5;ok", "1;b;-2;ok"]);
+    expect((await joined(["low,high\r\n1,2\r\n"])).lines).to.deep.equal(["n,low,high,status", "0,1,2,ok"]);
+    expect((await joined(["a,1", "Well, no."])).lines[1]).to.equal('0,"a,1",ok');
+  });
+
+  it("keeps formulas text, in names too, and numbers numbers", async () => {
+    const { lines } = await joined(['{"=A1": "=1+1", "b": -1.5e-7, "c": "-1+A1", "d": "x;@A1"}']);
+    expect(lines).to.deep.equal(["n,'=A1,b,c,d,status", `0,'=1+1,-1.5e-7,'-1+A1,"x;@A1",ok`]);
+  });
+
+  it("is written anew, but never over what a person wrote", async () => {
+    const { path, write } = await joined(["1"]);
+    expect(await write()).to.match(/^inputs and results/);
+    await writeFile(path, "mine");
+    expect(await write()).to.match(/^warning: .* is left as it is/);
+    expect(await readFile(path, "utf8")).to.equal("mine");
+    expect(await checkTable(path, false).catch(({ code }: ConunError) => code)).to.equal("OUTPUT_EXISTS");
+  });
+});

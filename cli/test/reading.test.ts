@@ -1,0 +1,153 @@
+import { writeFile } from "node:fs/promises";
+import type { ConunError, TaskInput } from "@conun/sdk";
+import { expect } from "chai";
+import { type InputSource, openInputs } from "../src/commands/job/inputs.ts";
+import { temporaryFolder } from "./lib/cli.ts";
+
+describe("files of inputs as people and programs write them", () => {
+  const folder = temporaryFolder();
+  /** Reads a file that stands behind the program. */
+  const read = async (name: string, content: string | Uint8Array, options: InputSource = {}) => {
+    await writeFile(folder.path(name), content);
+    const inputs = await openInputs({ folder: folder.path(name), ...options }, { program: "work/fit.py" });
+    const tasks: TaskInput[] = [];
+    for await (const task of inputs.read()) tasks.push(task);
+    await inputs.close();
+    // What follows the file's size and time.
+    const variant = inputs.stamp(0, inputs.count).split(" ").slice(2).join(" ");
+    return { tasks, notes: inputs.notes.join("\n"), variant };
+  };
+  const refusal = (reading: Promise<unknown>) =>
+    reading.then(
+      () => "not refused",
+      ({ code, message, hint }: ConunError) => `${code}: ${message} ${hint}`,
+    );
+
+  describe("JSON", () => {
+    const lines = (...values: unknown[]) => read("a.jsonl", values.map((value) => JSON.stringify(value)).join("\n"));
+    const argsOf = async (...lists: unknown[][]) => {
+      const { tasks, ...rest } = await lines(...lists.map((args) => ({ args })));
+      return { args: tasks.map((task) => (task as { args: string[] }).args.join(" ")), ...rest };
+    };
+
+    it("args follow the program's name", async () => {
+      const one = await argsOf(["a", "b"]);
+      expect(one.args).to.deep.equal(["fit.py a b"]);
+      expect(one.notes).to.equal("tasks run like this one: fit.py a b");
+      const sweep = await argsOf(["--rate", 0.1], ["--rate", 2]);
+      expect(sweep.args).to.deep.equal(["fit.py --rate 0.1", "fit.py --rate 2"]);
+      expect((await argsOf(["adam", "1"], ["sgd", "1"])).args).to.deep.equal(["fit.py adam 1", "fit.py sgd 1"]);
+      expect((await argsOf(["a.csv", "1"], ["a.csv", "2"])).args).to.deep.equal(["fit.py a.csv 1", "fit.py a.csv 2"]);
+      expect(await refusal(read("a.jsonl", '{"args":[12345678901234567890]}'))).to.match(/args\.0 .* in quotes/);
+    });
+
+    it("args that begin with a name stay as they are, and so does the work that was stored of them", async () => {
+      for (const name of ["fit.py", "./work/fit.py", "fit", "name", "program", "x.wasm"]) {
+        expect(await argsOf([name, "1"])).to.deep.include({ args: [`${name} 1`], variant: "" });
+      }
+      const shared = await argsOf(["solver", "1"], ["solver", "2"]);
+      expect(shared.args).to.deep.equal(["solver 1", "solver 2"]);
+      expect(shared.notes).to.match(/^warning: all "args" begin with "solver", .* write "fit.py" before it$/);
+      expect(await argsOf(["fit.py", "train"], ["fit.py", "train"])).to.include({ notes: "" });
+      expect((await argsOf(["a", "b"])).variant).to.not.equal("");
+    });
+
+    it("a seed is a number, or hexadecimal digits", async () => {
+      const { tasks } = await lines({ seed: 255 }, { seed: "255" }, { seed: "0xFF" });
+      expect(tasks).to.deep.equal(Array(3).fill({ stdin: "", seed: `0x${"ff".padStart(64, "0")}` }));
+      for (const seed of [-1, 1.5, "one"]) {
+        expect(await refusal(lines({ seed }))).to.match(/line 1: seed must be a whole number from 0 on, or "0x"/);
+      }
+    });
+
+    it("parameters are read by the program as they are written", async () => {
+      const written = ['{"rate": 1.0, "seed": 1}', '{"id": 12345678901234567890}'];
+      const { tasks, notes } = await read("a.jsonl", written.join("\n"));
+      expect(tasks).to.deep.equal(written);
+      expect(notes).to.contain("from standard input");
+      expect((await lines([1, 2], [3, 4])).tasks).to.deep.equal(["[1,2]", "[3,4]"]);
+      expect(await refusal(lines({ args: ["1"], rate: 1 }))).to.match(/line 1: .*rate.* --lines/);
+    });
+
+    it("an array has the same tasks, on one line or on many", async () => {
+      const tasks = [{ stdin: 'a, "]} \\', args: ["-n", "1"] }, { stdin: "[" }];
+      const expected = (await lines(...tasks)).tasks;
+      for (const indent of [0, 2]) {
+        expect((await read("a.json", JSON.stringify(tasks, null, indent))).tasks).to.deep.equal(expected);
+      }
+      expect((await read("a.json", '[1.0, "two",\n{"n":\n3}]')).tasks).to.deep.equal(["1.0", "two", '{"n": 3}']);
+      expect(await refusal(read("a.json", '[\n{},\n{"stdin": 1}\n]'))).to.match(/line 3: stdin/);
+      expect(await refusal(read("a.json", "[\n1,\n2"))).to.match(/ends before its array does/);
+      expect(await refusal(read("a.json", "[\n1] 2"))).to.match(/line 2: more follows/);
+      expect(await refusal(read("a.json", "[]"))).to.match(/^INPUTS_EMPTY/);
+    });
+  });
+
+  describe("tables", () => {
+    const table = (content: string | Uint8Array, options?: InputSource) => read("a.csv", content, options);
+    const BODY = "city;mass;price\nSeoul;1,5;10\nBusan;2,25;20\nDaegu;3;30\n";
+    const ROWS = ['Seoul,"1,5",10', 'Busan,"2,25",20', "Daegu,3,30"];
+
+    it("a row comes with the names of its columns if asked, and else their order is told", async () => {
+      const plain = await table(BODY);
+      expect(plain).to.deep.include({ tasks: ROWS, variant: "" });
+      expect(plain.notes).to.match(/in this order: city, mass, price \(--rows objects/);
+      const objects = await table(BODY, { rows: "objects" });
+      expect(objects.tasks[0]).to.equal('{"city":"Seoul","mass":"1,5","price":"10"}');
+      expect(objects).to.include({ notes: "", variant: "objects" });
+      expect((await table(BODY, { rows: "header" })).tasks[2]).to.equal("city,mass,price\nDaegu,3,30\n");
+      expect(await refusal(table("a,a\n1,2", { rows: "objects" }))).to.match(/line 1: two columns are called "a"/);
+      expect(await refusal(read("a.jsonl", "{}", { rows: "objects" }))).to.match(/are about tables/);
+    });
+
+    it("titles above the names are guessed, and told", async () => {
+      for (const title of ["Prices;;\n;;\n", "Prices, 2026\n\n", "Prices\nMade on;2026-01-02\n"]) {
+        const { tasks, notes } = await table(title + BODY);
+        expect(tasks, title).to.deep.equal(ROWS);
+        expect(notes).to.contain("the names of the columns seem to be in line 3");
+      }
+      expect((await table("Prices\n\na;b\n1;2\n")).tasks).to.deep.equal(["1,2"]);
+      expect((await table(",,value\na,b,c\nx,y,1\n")).tasks).to.have.length(2);
+      const words = "Names\nfirst,last\nMin,Kim\n";
+      expect(await refusal(table(words))).to.contain("The names seem to be in line 2: give --header-line 2.");
+      expect((await table(words, { headerLine: 2 })).tasks).to.deep.equal(["Min,Kim"]);
+      expect(await refusal(table(words, { headerLine: 9 }))).to.match(/no names of columns in line 9/);
+    });
+
+    it("units and totals are no tasks, which is told", async () => {
+      const whole = `${BODY.replace("\n", "\n;kg;원\n")}Total;6,75;60\nMean;2,25;20\n`;
+      const { tasks, notes } = await table(whole);
+      expect(tasks).to.deep.equal(ROWS);
+      expect(notes).to.contain("left out: units in line 2, totals in lines 6, 7 (--all-rows");
+      expect((await table(whole, { allRows: true })).tasks).to.have.length(6);
+      for (const last of ["합계;;61", ";6,75;60", "Sum;;60"]) {
+        expect((await table(BODY + last)).tasks, last).to.deep.equal(ROWS);
+      }
+    });
+
+    it("data that only looks like units or totals stays", async () => {
+      for (const rows of [
+        ["Adelie,NA,NA", "Gentoo,1,2", "Gentoo,3,4"],
+        ["tree,None,auto", "tree,1,2", "tree,3,4"],
+        ["min,5,1", "max,5,1", "sum,5,1", "mean,5,1"],
+        ["Shell,UK,3", "BP,UK,4", "Total,France,7"],
+      ]) {
+        expect((await table(`a,b,c\n${rows.join("\n")}`)).tasks).to.deep.equal(rows);
+      }
+      expect((await table("word\nsum\n합계")).tasks).to.deep.equal(["sum", "합계"]);
+      expect((await table(`${BODY}Total;1;2`)).notes).to.match(/warning: line 5: called a total, but no sum/);
+    });
+
+    it("an encoding is named, and cp949 has all its syllables", async () => {
+      const korean = Buffer.from("b5b5bdc30abcadbfef0a8c630a", "hex");
+      expect(await refusal(table(korean))).to.match(/line 1 is not text in UTF-8.* give --encoding cp949/);
+      expect((await table(korean, { encoding: "cp949" })).tasks).to.deep.equal(["서울", "똠"]);
+      const bare = Buffer.from("도시\r\nSeoul\r\n", "utf16le");
+      expect((await table(bare, { encoding: "utf-16" })).tasks).to.deep.equal(["Seoul"]);
+      expect((await table("\uFEFF도시\n서울", { encoding: "cp949" })).tasks).to.deep.equal(["서울"]);
+      const cut = Buffer.from("610abc", "hex");
+      expect(await refusal(table(cut, { encoding: "cp949" }))).to.match(/line 2 is not text in cp949/);
+      expect(await refusal(table("a\n1", { encoding: "korean!!1" }))).to.match(/is no encoding/);
+    });
+  });
+});

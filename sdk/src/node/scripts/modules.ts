@@ -1,0 +1,64 @@
+import { readFile, stat } from "node:fs/promises";
+import { dirname, join, posix } from "node:path";
+import type { ScriptLanguage } from "@conun/vm/pack";
+import { decodeText } from "../../scripts/text.ts";
+
+/** Paths below the script's folder that a file may import, with `/` between names. @param path That of the file itself. */
+type Imports = (text: string, path: string) => readonly string[];
+
+const COMMENTS_AND_STRINGS = /#.*|"""[\s\S]*?"""|'''[\s\S]*?'''|"(?:[^"\\\n]|\\.)*"|'(?:[^'\\\n]|\\.)*'/g;
+const IMPORT = /(?:^|[;:])[ \t]*(?:from[ \t]+([\p{L}\p{N}_.]+)[ \t]+)?import\b[ \t]*(\([^)]*\)|[^;\n]+)/gmu;
+const IMPORT_BY_NAME = /\b(?:import_module|__import__)\(\s*["']([\p{L}_][\p{L}\p{N}_.]*)["']/gu;
+const REQUIRE_RELATIVE = /^[^#\n]*\brequire_relative[ \t(]+["']([^"'\n]+)["']/gm;
+
+const pythonImports: Imports = (text, path) => {
+  const code = text.replace(/\\\r?\n/g, " ").replace(COMMENTS_AND_STRINGS, "");
+  const modules = [...code.matchAll(IMPORT)].flatMap(([, from, list = ""]) => {
+    const names = list.split(",").flatMap((one) => /[\p{L}\p{N}_.]+/u.exec(one) ?? []);
+    // What is taken from a package may be a module of it.
+    return from === undefined
+      ? names
+      : [from, ...names.map((name) => `${from}${from.endsWith(".") ? "" : "."}${name}`)];
+  });
+  const named = [...text.matchAll(IMPORT_BY_NAME)].map(([, name = ""]) => name);
+  return [...modules, ...named].flatMap((module) => {
+    const dots = module.search(/[^.]|$/);
+    const base = dots === 0 ? "." : posix.join(path, "../".repeat(dots));
+    const parts = module.slice(dots).split(".");
+    const places = parts.map((_, last) => posix.join(base, ...parts.slice(0, last + 1)));
+    return places.flatMap((place) => [`${place}.py`, posix.join(place, "__init__.py")]);
+  });
+};
+
+const rubyImports: Imports = (text, path) =>
+  [...text.matchAll(REQUIRE_RELATIVE)].map(([, name = ""]) => posix.join(path, "..", name.replace(/(\.rb)?$/, ".rb")));
+
+const IMPORTS: Partial<Record<ScriptLanguage, Imports>> = { python: pythonImports, ruby: rubyImports };
+
+/**
+ * The files in and below a script's folder that it imports, and those that they import, by their paths there. Nothing else of
+ * the folder is taken: a program is public.
+ *
+ * @param data What the program has below `/data`. A script that sets its own path finds its modules there.
+ */
+export async function modulesBeside(
+  script: { readonly path: string; readonly bytes: Uint8Array; readonly language: ScriptLanguage },
+  data: ReadonlyMap<string, Uint8Array> | undefined,
+): Promise<Map<string, Uint8Array>> {
+  const modules = new Map<string, Uint8Array>();
+  const importsOf = IMPORTS[script.language];
+  if (importsOf === undefined) return modules;
+  const text = decodeText(script.bytes);
+  const setsPath = /\bsys\.path\b/.test(text);
+  const wanted = new Set(importsOf(text, "script"));
+  for (const name of wanted) {
+    const path = join(dirname(script.path), name);
+    if (name.startsWith("../") || path === join(script.path) || (setsPath && data?.has(name))) continue;
+    const found = await stat(path).catch(() => undefined);
+    if (found?.isFile() !== true) continue;
+    const bytes = await readFile(path);
+    modules.set(name, bytes);
+    for (const next of importsOf(decodeText(bytes), name)) wanted.add(next);
+  }
+  return modules;
+}
