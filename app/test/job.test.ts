@@ -13,6 +13,7 @@ const job = (change: Partial<JobView> = {}): JobView => ({
   batchSize: 3,
   replicas: 1,
   isProvable: true,
+  stepPrice: 1n,
   deadline: 1000,
   isClosed: false,
   budget: { funded: 10n, spent: 3n, reserved: 2n, refunded: 1n },

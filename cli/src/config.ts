@@ -30,6 +30,11 @@ const configSchema = z.strictObject({
     .optional(),
   /** Most to pay for a unit of gas, in gwei. Default: 500. */
   max_fee: z.coerce.number().positive().optional(),
+  /** What a CON is worth to you, such as `45 KRW`: prices are told in that. Default: the network's rate, or an assumed one. */
+  con_price: z
+    .string()
+    .regex(/^(?=[\d.]*[1-9])\d+(\.\d+)? ?[A-Za-z]{3}$/, "must be an amount above 0 with a currency, such as 45 KRW")
+    .optional(),
   /** `text` or `json`: results on standard output. */
   output: z.enum(["text", "json"]).default("text"),
   /** `text` or `json`: progress and errors on standard error. */

@@ -6,6 +6,7 @@ import {
   type NetworkDefinition,
   unlockKeystore,
 } from "@conun/sdk/node";
+import type { NetworkMoney } from "@conun/sdk/protocol";
 import { configuredNetwork } from "@conun/worker-node/cli";
 import type { Signer } from "ethers";
 import { cliError } from "./errors.ts";
@@ -16,6 +17,11 @@ import { passwordSources } from "./password.ts";
 /** The configured cap for a unit of gas, as the SDK takes it. */
 export function feeCap({ config: { max_fee: gwei } }: Context): { readonly maxFeePerGas?: bigint } {
   return gwei === undefined ? {} : { maxFeePerGas: BigInt(Math.round(gwei * 1e9)) };
+}
+
+/** What a CON is worth to the user, if the configuration says it. */
+function ownRate({ config: { con_price: text } }: Context): NetworkMoney {
+  return text === undefined ? {} : { price: { [text.slice(-3).toUpperCase()]: Number(text.slice(0, -3)) } };
 }
 
 /** Whether a command signs; where it does not have to, a wallet that needs a password is left closed. */
@@ -38,6 +44,7 @@ export async function connect(context: Context, { signer }: ConnectOptions): Pro
     network,
     signer: await signerOf(context, network, signer),
     storageToken: config.storage_token_file === undefined ? undefined : await readToken(config.storage_token_file),
+    money: ownRate(context),
     tx: feeCap(context),
     signal,
   });

@@ -24,6 +24,7 @@ export function addGlobalOptions(command: Command): Command {
     .option("--signer <url>", "external signer that has the requester's key, in place of a wallet")
     .option("--signer-account <address>", "the requester's account there, if it has several")
     .option("--max-fee <gwei>", "never pay more for a unit of gas")
+    .option("--con-price <money>", 'what a CON is worth to you, such as "45 KRW"')
     .option("--output <format>", "text or json (results, on standard output)")
     .option("--log-format <format>", "text or json (progress and errors, on standard error)")
     .option("--dry-run", "show what would be done, send nothing")

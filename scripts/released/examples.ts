@@ -13,6 +13,7 @@ export const EXAMPLES: Readonly<Record<string, string>> = {
   signer: "http://127.0.0.1:8550",
   signer_account: ADDRESS,
   max_fee: "12.5",
+  con_price: "45 KRW",
   output: "json",
   log_format: "json",
   state_dir: "/var/lib/conun",

@@ -6,6 +6,7 @@ import {
   batchRange,
   ConunError,
   con,
+  DEFAULT_PRICES,
   formatCon,
   fromUnits,
   parseTxRecord,
@@ -205,6 +206,24 @@ describe("planning a job", () => {
       expect([byVotes(), byVotes(32)]).to.deep.equal([80, 10]);
     });
 
+    it("makes batches larger where the job pays for their gas, within the window that workers take", () => {
+      const measured = { tasks: 9, maxSteps: 10n ** 9n, meanSteps: 10n ** 9n, seconds: 1, cut: false };
+      const work = {
+        programId: ZERO_HASH,
+        tasksRoot: ZERO_HASH,
+        taskCount: 2_000,
+        manifestDigest: ZERO_HASH,
+        measured,
+      };
+      const chain = { ...CHAIN, resolver, parameters: { ...PARAMETERS, minWindow: 43_200 } };
+      const at = (batchGas: bigint) => {
+        const quote = { stepPrice: DEFAULT_PRICES.stepPrice, source: "reference", batchGas } as const;
+        return planJob({}, work, { ...chain, quote }, IDENTITY);
+      };
+      expect([at(0n).batchSize, at(con("0.12")).batchSize]).to.deep.equal([5, 345]);
+      expect(at(con("0.12")).challengeWindow).to.be.below(336 * 3_600);
+    });
+
     it("gives one long task its own steps, and three seconds more than the window that the market asks for", () => {
       const { limits, challengeWindow } = planned(1, 10n ** 10n).spec;
       expect([limits.steps, challengeWindow]).to.deep.equal([10n ** 10n, 501 + 3]);
@@ -224,7 +243,7 @@ describe("planning a job", () => {
     const measured = { tasks: 8, maxSteps: 10n ** 9n, meanSteps: 10n ** 9n, seconds: 1, cut: false };
     const spec = (options: EstimateOptions, resolver?: typeof NOBODY) =>
       planJob(options, { ...work, measured }, { ...CHAIN, resolver }, IDENTITY);
-    const each = 10n ** 13n + 5n * 10n ** 14n;
+    const each = DEFAULT_PRICES.taskFee + DEFAULT_PRICES.stepPrice;
     const free = { ...TERMS, requesterFee: 0 };
     const votes = spec({ resolver: "votes", replicas: 3, retries: 9 });
     expect(estimateCost(votes, measured, free).expected).to.equal(10n * 5n * each);

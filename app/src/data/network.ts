@@ -24,8 +24,14 @@ export interface Network {
   readonly coin?: string;
   /** On test networks: a page that gives away CON, or `local` for this machine's own chain. */
   readonly faucet?: string;
-  /** What a CON is worth by currency, as `{"USD": 0.03}`; shown beside amounts. */
+  /** What a CON is worth by currency, as `{"USD": 0.03}`; shown beside amounts. Without it prices of jobs are told at an assumed rate. */
   readonly price?: Readonly<Record<string, number>>;
+  /** CON for 10^9 steps that jobs pay while its market has no median; 0.00003. */
+  readonly referencePrice?: number;
+  /** What a CON is worth in the chain's own coin: jobs pay their workers' gas by it. */
+  readonly coinsPerCon?: number;
+  /** Whether its CON is worth nothing; if left out, so it is on test chains and where there is a `faucet`. */
+  readonly playMoney?: boolean;
 }
 
 export type NetworksState =

@@ -6,7 +6,8 @@ import { createPool } from "@conun/vm/pool";
 import { cliError } from "../errors.ts";
 import { readInput, readNamed } from "../files.ts";
 import type { Context } from "../globals.ts";
-import { conText, pairs } from "../output/output.ts";
+import { aboutCon } from "../output/money.ts";
+import { pairs } from "../output/output.ts";
 import { preview, quoted } from "../output/words.ts";
 import { outcome } from "./job/results.ts";
 import { whyUnreadable, writeFiles } from "./job/task-files.ts";
@@ -78,7 +79,7 @@ export async function validateCommand(
         ["program id", programId],
         ["size", `${bytes.length} bytes, ${module.length} with its meter`],
         ["tried", tried && `${how}, ${tried.steps} steps, ${tried.outputLength} bytes`],
-        ["costs", tried && `about ${conText(usualPrice(tried.steps))} a task, at the usual prices`],
+        ["costs", tried && `about ${aboutCon(usualPrice(tried.steps))} a task, at the usual prices`],
         ["files", left.files.size === 0 ? undefined : [...left.files.keys()].join(", ")],
         ["not tried", tried === undefined ? "--input FILE runs it here, too" : undefined],
       ]),

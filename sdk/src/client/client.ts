@@ -5,6 +5,7 @@ import { failure } from "../errors/failure.ts";
 import { chainError } from "../errors/revert.ts";
 import { abis, type ContractName, compiled } from "../protocol/abi/contracts.ts";
 import { type Address, address } from "../protocol/primitives.ts";
+import type { NetworkMoney } from "../protocol/rates.ts";
 import type { RpcPool, RpcPoolOptions } from "../rpc/pool.ts";
 import { connectRpc, isEip1193, type RpcSource } from "../rpc/provider.ts";
 import { createTransactionManager, type TransactionManager, type TxManagerOptions } from "../transactions/manager.ts";
@@ -47,6 +48,8 @@ export interface ClientOptions {
   readonly deployment?: ClientDeployment | undefined;
   /** GraphQL address of a subgraph that indexes the deployment: the history is read there. */
   readonly subgraph?: string | undefined;
+  /** The network's reference price, and what its CON is worth. */
+  readonly money?: NetworkMoney | undefined;
   /** How transactions are sent. */
   readonly tx?: Partial<Omit<TxManagerOptions, "provider" | "signer" | "chainId">> | undefined;
   /** How RPC addresses are used. */
@@ -64,6 +67,7 @@ export interface Client {
   readonly deployment: ClientDeployment;
   /** GraphQL address of a subgraph. */
   readonly subgraph: string | undefined;
+  readonly money?: NetworkMoney | undefined;
   readonly provider: Provider;
   /** The RPC addresses and their health, if it goes over RPC addresses. */
   readonly rpc: RpcPool | undefined;
@@ -112,6 +116,7 @@ export async function createClient(options: ClientOptions): Promise<Client> {
       chainId,
       deployment,
       subgraph: options.subgraph,
+      money: options.money,
       provider,
       rpc,
       signer,

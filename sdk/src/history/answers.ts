@@ -23,6 +23,7 @@ import type {
   PricesQuestion,
   Provenance,
 } from "./questions.ts";
+import { askDeals, type Deal } from "./subgraph/deals.ts";
 import { askDisputes } from "./subgraph/disputes.ts";
 import { askEarnings } from "./subgraph/earnings.ts";
 import { askJobs } from "./subgraph/jobs.ts";
@@ -72,6 +73,11 @@ export async function prices(client: Client, question: PricesQuestion): Promise<
       return { ...read, value: { hours, ...summaryOf(value.map((price) => [threeDigits(price), 1])) } };
     },
   });
+}
+
+/** What jobs since a time have paid, for a median. Throws `SUBGRAPH_UNUSABLE`, `CHAIN_UNAVAILABLE`. */
+export async function deals(client: Client, since: number, signal: AbortSignal | undefined): Promise<Deal[]> {
+  return askDeals(await openSubgraph(client, { signal }), since);
 }
 
 /** See `History.disputes`. */

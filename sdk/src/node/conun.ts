@@ -63,5 +63,6 @@ async function resolve({ network, ...options }: NetworkConnectOptions): Promise<
   const subgraph = options.subgraph ?? definition.subgraph;
   const local = deployment.chainId === LOCAL_CHAIN_ID ? developmentSigner(0) : undefined;
   const rpc = options.rpc ?? definition.rpc;
-  return { ...options, rpc, deployment, storage, subgraph, signer: options.signer ?? local };
+  const money = { ...definition.money, ...options.money };
+  return { ...options, rpc, deployment, storage, subgraph, money, signer: options.signer ?? local };
 }

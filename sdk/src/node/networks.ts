@@ -2,6 +2,7 @@ import { readFile } from "node:fs/promises";
 import { type Deployment, deploymentOf, parseDeployment } from "@conun/contracts";
 import { z } from "zod/mini";
 import { failure } from "../errors/failure.ts";
+import type { NetworkMoney } from "../protocol/rates.ts";
 import { decodeText } from "../scripts/text.ts";
 import { writePrivate } from "./atomic.ts";
 import { conunPaths, type Paths } from "./paths.ts";
@@ -15,16 +16,24 @@ export interface NetworkDefinition {
   readonly deployment: Deployment;
   /** Where its subgraph answers GraphQL, if it has one. */
   readonly subgraph?: string;
+  /** Its reference price, and what its CON is worth. */
+  readonly money?: NetworkMoney;
 }
 
 const http = z.string().check(z.regex(/^https?:\/\/\S+$/, "not an http(s) address"));
 const rpc = z.string().check(z.regex(/^(https?|wss?):\/\/\S+$/, "not an http(s) or ws(s) address"));
+const amount = z.number().check(z.positive());
+const currency = z.string().check(z.regex(/^[A-Z]{3}$/, "not a currency such as USD"));
 const entry = z.strictObject({
   rpc: z.array(rpc).check(z.minLength(1)),
   storage: z.optional(z.array(http)),
   /** A deployment in full, or the chain id of a known one. */
   deployment: z.union([z.int(), z.looseObject({})]),
   subgraph: z.optional(http),
+  referencePrice: z.optional(amount),
+  price: z.optional(z.record(currency, amount)),
+  coinsPerCon: z.optional(amount),
+  playMoney: z.optional(z.boolean()),
 });
 const file = z.record(z.string(), entry);
 
@@ -53,9 +62,12 @@ export async function loadNetwork(name: string, options: NetworkOptions = {}): P
     const hint = name === "local" ? await localHint(paths) : `Name local, or one that ${listed(path, known)}.`;
     throw failure("NETWORK_UNKNOWN", `There is no network "${name}".`, { hint, details: { name, known, path } });
   }
-  const { rpc, storage = [], subgraph } = found;
-  const deployment = deploymentIn(found.deployment, path);
-  return { name, rpc, storage, deployment, ...(subgraph === undefined ? {} : { subgraph }) };
+  const { rpc, storage = [], deployment, subgraph, ...money } = found;
+  return {
+    ...{ name, rpc, storage, deployment: deploymentIn(deployment, path) },
+    ...(subgraph === undefined ? {} : { subgraph }),
+    ...(Object.keys(money).length === 0 ? {} : { money }),
+  };
 }
 
 /** What helps without a local chain. Services have a data folder of their own, to which nobody's `conun dev` writes. */
@@ -72,9 +84,9 @@ const listed = (path: string, names: readonly string[]): string =>
 /** Writes a definition, beside those that the file holds already. */
 export async function saveNetwork(network: NetworkDefinition, options: NetworkOptions = {}): Promise<void> {
   const paths = options.paths ?? conunPaths();
-  const { name, rpc, storage, deployment, subgraph } = network;
+  const { name, rpc, storage, deployment, subgraph, money } = network;
   const path = options.path ?? (name === "local" ? paths.localNetwork : paths.networks);
-  const networks = { ...(await readNetworks(path)), [name]: { rpc, storage, deployment, subgraph } };
+  const networks = { ...(await readNetworks(path)), [name]: { rpc, storage, deployment, subgraph, ...money } };
   await writePrivate(path, `${JSON.stringify(networks, undefined, 2)}\n`, true);
 }
 

@@ -2,10 +2,8 @@ import { hasSeed } from "./audits.ts";
 import { type BatchClock, fillEnd } from "./filling.ts";
 import type { ChainParameters, JobSpec } from "./market.ts";
 import { batchRange } from "./spec.ts";
+import { SLOWEST_STEPS } from "./speeds.ts";
 import type { BatchState } from "./state.ts";
-
-/** Steps a second of the slowest machine that times are made for; `Windows.SLOWEST_STEPS` of the contracts. */
-export const SLOWEST_STEPS = 20_000_000n;
 
 /** Seconds in which a slow machine takes so many steps once more. */
 export const replaySeconds = (steps: bigint): number => Number(steps / SLOWEST_STEPS);

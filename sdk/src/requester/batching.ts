@@ -1,18 +1,18 @@
 /** How many tasks a batch has: docs/design/why/batch-size.md. */
 import { ceilDiv, max, min } from "../protocol/amounts.ts";
 import type { ChainParameters, TaskLimits } from "../protocol/market.ts";
-import { SLOWEST_STEPS } from "../protocol/revealing.ts";
+import { MODEST_STEPS, ORDINARY_STEPS, SLOWEST_STEPS } from "../protocol/speeds.ts";
 import { provableBatchSize } from "./judge.ts";
 import type { Measurement } from "./measure.ts";
 
-/** Steps a second of the machine that time limits are meant for. */
-export const STEPS_PER_SECOND = 200_000_000n;
 /** Batches of a job at least, so that several workers share it. */
 export const LEAST_BATCHES = 8;
 /** Workers that a job is planned for at least. */
 export const LEAST_WORKERS = 2;
 /** Steps of a batch that is neither too short to be worth its gas nor too long to be lost. */
 const BATCH_STEPS = 5_000_000_000n;
+/** Steps that a batch grows to at most in order to save gas that the job pays: ten minutes of a thread. */
+const SAVING_STEPS = 600n * ORDINARY_STEPS;
 const BATCH_STEPS_BOUND = 1n << 48n;
 const MAX_BATCH = 1_000n;
 /** Bytes of output of a batch, which is fetched and checked as a whole. */
@@ -31,6 +31,8 @@ export interface Batching {
   readonly provable: boolean;
   readonly parameters: ChainParameters;
   readonly workers: number;
+  /** Steps of a batch whose pay bears its gas; none where the job pays for no gas. */
+  readonly worthGas: bigint;
 }
 
 /** Tasks of a batch with which a job is there and final soonest, and no fewer than are worth a batch's gas. */
@@ -38,11 +40,12 @@ export function bestBatchSize(job: Batching): bigint {
   const { taskCount, limits, measured, provable, parameters, workers } = job;
   const steps = max(1n, measured?.meanSteps ?? limits.steps);
   const output = BigInt(Math.max(1, ...(measured?.results ?? []).map(({ output }) => output.length)));
+  const saving = min(taskCount, min(job.worthGas, SAVING_STEPS) / steps);
   const bounds = [
     provable ? max(provableBatchSize(limits, parameters), soonest(job, steps)) : MAX_BATCH,
-    BATCH_STEPS / steps,
+    max(BATCH_STEPS / steps, saving),
     BATCH_OUTPUT_BYTES / output,
-    ceilDiv(taskCount, BigInt(Math.max(LEAST_BATCHES, 2 * workers))),
+    max(ceilDiv(taskCount, BigInt(Math.max(LEAST_BATCHES, 2 * workers))), saving),
     (BATCH_STEPS_BOUND - 1n) / limits.steps,
   ];
   return max(1n, bounds.reduce(min, MAX_BATCH));
@@ -55,6 +58,6 @@ export function bestBatchSize(job: Batching): bigint {
 function soonest({ taskCount, limits, workers }: Batching, steps: bigint): bigint {
   const overhead = (Number(taskCount) * BATCH_SECONDS) / workers;
   const window = Number(limits.steps) / Number(SLOWEST_STEPS);
-  const computing = Number(steps) / Number(STEPS_PER_SECOND);
+  const computing = Number(steps) / Number(MODEST_STEPS);
   return BigInt(Math.round(Math.sqrt(overhead / (WINDOW_WEIGHT * window + computing / 2))));
 }

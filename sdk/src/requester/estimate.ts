@@ -12,12 +12,15 @@ import { type Odds, oddsOfJob } from "./odds.ts";
 import type { EstimateOptions } from "./options.ts";
 import type { CostEstimate } from "./plan.ts";
 import { measuringFor, planWork, viewChain } from "./prepare.ts";
+import { estimatePrice, type PriceEstimate } from "./price-estimate.ts";
 import type { LoadedProgram } from "./program.ts";
 
 /** What a job is expected to cost and how it will be cut. */
 export interface Estimate extends CostEstimate {
   readonly tasks: number;
   readonly batches: bigint;
+  /** By the hour and by the job, in CON and in money that people know. */
+  readonly price: PriceEstimate;
   /** Share of batches that one more worker repeats where the first one's owner has no record, 0 to 1. */
   readonly auditShare: number;
   /**
@@ -82,6 +85,7 @@ export async function estimateJob(
     ...cost,
     tasks: taskCount,
     batches: batchCount(spec),
+    price: estimatePrice(client, options, { spec, expected: cost.expected, quote: chain.quote }),
     auditShare: auditRateOf(spec) / Number(MILLION),
     odds: oddsOfJob(spec),
     measured,

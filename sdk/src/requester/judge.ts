@@ -3,9 +3,10 @@ import { ceilDiv, max, PRICED_STEPS, UNIT } from "../protocol/amounts.ts";
 import { auditRateFor, mostAuditRate } from "../protocol/audits.ts";
 import type { ChainParameters, JobSpec, TaskLimits, Terms } from "../protocol/market.ts";
 import { type Address, NOBODY } from "../protocol/primitives.ts";
-import { replaySeconds, SLOWEST_STEPS } from "../protocol/revealing.ts";
+import { replaySeconds } from "../protocol/revealing.ts";
 import { PROVABLE_STEPS } from "../protocol/slots.ts";
 import { batchRange } from "../protocol/spec.ts";
+import { SLOWEST_STEPS } from "../protocol/speeds.ts";
 
 /** Bonds in most that a batch can pay: the burned half is fifty times that, so that few batches need an audit. */
 const BOND_MULTIPLE = 100n;

@@ -24,9 +24,9 @@ export interface LimitOptions {
 
 /** What is paid. */
 export interface PriceOptions {
-  /** Wei for each task and replica, whatever its steps; 0.00001 CON, for a research project 0. */
+  /** Wei for each task and replica, whatever its steps; the network's price of 2 ms and what gas takes, for a research project 0. */
   readonly taskFee?: bigint | undefined;
-  /** Wei for 10^9 steps; 0.0005 CON. */
+  /** Wei for 10^9 steps; the network's median, else its reference price. */
   readonly stepPrice?: bigint | undefined;
 }
 

@@ -4,7 +4,8 @@ import { keeperExtension } from "../protocol/keeper.ts";
 import type { ChainParameters, JobSpec, TaskLimits, Terms } from "../protocol/market.ts";
 import { type Address, type Hex, NOBODY, ZERO_HASH } from "../protocol/primitives.ts";
 import { firstSlots } from "../protocol/slots.ts";
-import { bestBatchSize, LEAST_WORKERS, STEPS_PER_SECOND } from "./batching.ts";
+import { MODEST_STEPS } from "../protocol/speeds.ts";
+import { bestBatchSize, LEAST_WORKERS } from "./batching.ts";
 import {
   auditRateOf,
   mostPaid,
@@ -16,6 +17,7 @@ import {
 } from "./judge.ts";
 import type { Measurement } from "./measure.ts";
 import type { EstimateOptions } from "./options.ts";
+import { planBatchPrices, planPrices, type Quote, stepsWorthGas } from "./prices.ts";
 
 /** Bytes of a page of linear memory. */
 export const PAGE = 65_536;
@@ -39,8 +41,6 @@ const LEAST_EXECUTE = 300;
 const DAY = 86_400;
 const HOUR = 3_600;
 
-/** Prices where the requester names none. */
-export const DEFAULT_PRICES = { taskFee: 10n ** 13n, stepPrice: 5n * 10n ** 14n } as const;
 /** Limits where the requester names none. */
 export const DEFAULT_LIMITS = { memoryBytes: 512 * 2 ** 20, outputBytes: 10 * 2 ** 20, seconds: 300 } as const;
 
@@ -57,6 +57,8 @@ export interface ChainView {
   readonly workers?: number | undefined;
   /** Seconds until the project that pays for it may do so. */
   readonly notice?: number | undefined;
+  /** What work costs there; the default prices if left out. */
+  readonly quote?: Quote | undefined;
 }
 
 /** What is known of the work. */
@@ -81,18 +83,14 @@ export function planJob(
   chain: ChainView,
   identity: { readonly requester: Address; readonly salt: Hex },
 ): JobSpec {
-  const { replicas = 1, retries = 1, price = {}, timeouts = {}, project = ZERO_HASH } = options;
-  const prices = {
-    taskFee: price.taskFee ?? (project === ZERO_HASH ? DEFAULT_PRICES.taskFee : 0n),
-    stepPrice: price.stepPrice ?? DEFAULT_PRICES.stepPrice,
-  };
+  const { replicas = 1, retries = 1, timeouts = {}, project = ZERO_HASH } = options;
   const limits = { steps: planSteps(options, work, chain.parameters), ...planSpace(options) };
   const resolver = planResolver(options.resolver, chain.resolver, limits);
   const provable = resolver !== NOBODY;
   // Where results can be proved wrong, further replicas decide nothing; of votes never more are asked than settle it.
   const maxReplicas = provable ? replicas : Math.min(MAX_SLOTS, replicas + retries, 2 * replicas - 1);
   const taskCount = BigInt(work.taskCount);
-  const cost: CostView = { ...prices, replicas, maxReplicas, fee: chain.terms.requesterFee };
+  const cost: CostView = { ...planPrices(options, chain.quote), replicas, maxReplicas, fee: chain.terms.requesterFee };
   const workers = Math.max(LEAST_WORKERS, chain.workers ?? 0);
   const best = bestBatchSize({
     taskCount,
@@ -101,6 +99,7 @@ export function planJob(
     provable,
     parameters: chain.parameters,
     workers,
+    worthGas: stepsWorthGas(chain.quote),
   });
   const atOnce = provable ? BATCHES_AT_ONCE.proofs : BATCHES_AT_ONCE.votes;
   const budget = isSponsored({ project, budget: options.budget }) ? undefined : options.budget;
@@ -110,6 +109,8 @@ export function planJob(
   const batchSize = options.batchSize ?? heldBatchSize(best, holds);
   if (!Number.isInteger(batchSize) || batchSize < 1)
     throw failure("ARGUMENT_INVALID", `batchSize: ${batchSize} is not a number from 1.`);
+  const batch = { tasks: min(taskCount, BigInt(batchSize)), steps: work.measured?.meanSteps };
+  const prices = planBatchPrices(options, batch, chain.terms.providerFee, chain.quote);
   const shape = { taskCount, batchSize, limits, taskFee: prices.taskFee, maxStepPrice: prices.stepPrice };
   const bond =
     options.bond ??
@@ -169,7 +170,7 @@ export function planSpace({ limits = {} }: EstimateOptions): Omit<TaskLimits, "s
 
 /** Most steps that a task gets where the requester names none. */
 export const stepCeiling = ({ limits = {} }: EstimateOptions): bigint =>
-  BigInt(Math.ceil(limits.seconds ?? DEFAULT_LIMITS.seconds)) * STEPS_PER_SECOND;
+  BigInt(Math.ceil(limits.seconds ?? DEFAULT_LIMITS.seconds)) * MODEST_STEPS;
 
 /**
  * Steps that one task may take. A program takes the same steps everywhere: where every task was measured that is the limit.
@@ -231,7 +232,7 @@ function planBond(
 
 function planExecute(batchSize: number, measured: Measurement | undefined): number {
   const steps = (measured?.maxSteps ?? 0n) * BigInt(batchSize);
-  return Math.max(LEAST_EXECUTE, Number((4n * steps) / STEPS_PER_SECOND));
+  return Math.max(LEAST_EXECUTE, Number((4n * steps) / MODEST_STEPS));
 }
 
 /** With a key, a full hour: then two programs that post the same at once post the very same job, and one is refused. */

@@ -26,7 +26,9 @@ import type { EstimateOptions, MapOptions } from "./options.ts";
 import { OUTPUTS_KEPT_SECONDS } from "./outputs.ts";
 import { requireBalance, requirePrepaid } from "./pay.ts";
 import { type ChainView, type CostEstimate, estimateCost, isSponsored, planJob, type WorkView } from "./plan.ts";
+import type { Quote } from "./prices.ts";
 import type { LoadedProgram } from "./program.ts";
+import { getQuote } from "./quote.ts";
 import { noticeOf } from "./sponsoring.ts";
 import { workersAtWork } from "./workers-at-work.ts";
 
@@ -45,7 +47,10 @@ export interface PreparedJob {
 }
 
 /** What of the chain a plan depends on. Throws `RESOLVER_MISSING` if jobs cannot name the resolver that was chosen. */
-export async function viewChain(client: Client, options: EstimateOptions): Promise<ChainView> {
+export async function viewChain(
+  client: Client,
+  options: EstimateOptions,
+): Promise<ChainView & { readonly quote: Quote }> {
   const { resolver: wanted, project = ZERO_HASH, signal } = options;
   const sponsored = isSponsored({ project, budget: options.budget });
   const [terms, parameters, block, resolver, notice] = await Promise.all([
@@ -57,7 +62,9 @@ export async function viewChain(client: Client, options: EstimateOptions): Promi
   ]);
   const { asksInTurn } = client.deployment;
   const now = block?.timestamp ?? Math.floor(Date.now() / 1000);
-  return { terms: sponsored ? termsFor({ project }, terms) : terms, parameters, now, resolver, asksInTurn, notice };
+  const quote = await getQuote(client, options, now);
+  const its = sponsored ? termsFor({ project }, terms) : terms;
+  return { terms: its, parameters, now, resolver, asksInTurn, notice, quote };
 }
 
 /** The resolver that a choice leads to; without one the network's own game, if it has one. */

@@ -44,6 +44,7 @@ describe("a chronicle that follows a subgraph", () => {
         ...{
           requester: { id: "0xaa" },
           taskCount: BATCHES,
+          maxStepPrice: "1",
           batchSize: 1,
           batchCount: BATCHES,
           settledBatches: settled,

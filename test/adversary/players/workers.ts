@@ -3,17 +3,18 @@ import { current, isBarred } from "../../../sdk/src/protocol/batch.ts";
 import { begins, canBeJoined, isFilling, nextAttempt } from "../../../sdk/src/protocol/filling.ts";
 import { type Address, NOBODY } from "../../../sdk/src/protocol/primitives.ts";
 import { isProvable } from "../../../sdk/src/protocol/slots.ts";
+import { ORDINARY_STEPS } from "../../../sdk/src/protocol/speeds.ts";
 import type { AssignmentState, BatchState } from "../../../sdk/src/protocol/state.ts";
 import { type BatchClock, dutyOf } from "../../../worker-node/src/strategy/duty.ts";
 import { STRANGER, WORKERS } from "../world/accounts.ts";
 import type { Job, Way } from "../world/board.ts";
 import type { Cast } from "../world/cast.ts";
-import { NATIVE_STEPS, STEP_PRICE } from "../world/prices.ts";
+import { STEP_PRICE } from "../world/prices.ts";
 import { type Call, LATENCY, type Step } from "../world/scene.ts";
 import { LIMITS, PROGRAMS } from "../world/work.ts";
 
 /** Seconds that a task takes: longer than a lottery. */
-export const TASK_SECONDS = Number(LIMITS.steps / NATIVE_STEPS);
+export const TASK_SECONDS = Number(LIMITS.steps / ORDINARY_STEPS);
 const LEAST_PAY = (STEP_PRICE * LIMITS.steps) / 10n ** 9n;
 /** Seconds between the workers' claims. */
 const STAGGER = 20;

@@ -10,8 +10,6 @@ export const conFor = (usd: bigint): bigint => (usd * 100n) / 3n;
 export const GAS_PRICE = 5_000_000n;
 /** Wei of CON for 10^9 steps, 0.16 USD for an hour of a thread: at a cloud's prices a task is worth less than its gas. */
 export const STEP_PRICE = 5n * 10n ** 14n;
-/** Steps a second at which a worker computes. */
-export const NATIVE_STEPS = 3_000_000_000n;
 
 export const HOUR = 3_600;
 export const DAY = 86_400;

@@ -1,4 +1,5 @@
 import type { parametersOf } from "@conun/contracts/deploy";
+import { DEFAULT_PRICES } from "../../../sdk/src/requester/prices.ts";
 
 /** A chain whose parameters are in `ignition/parameters`. */
 export type Network = keyof typeof parametersOf;
@@ -10,8 +11,9 @@ export interface Assumptions {
   readonly fee: bigint;
   /** CON that a coin is worth. */
   readonly conPerCoin: bigint;
-  /** Wei of CON that a requester pays for 10^9 steps, and for tasks nothing; undefined: the software's default prices. */
-  readonly stepPrice: bigint | undefined;
+  /** Wei of CON that a requester pays for 10^9 steps, and for a task. */
+  readonly stepPrice: bigint;
+  readonly taskFee: bigint;
   /** Wei of CON that running 10^9 steps costs whoever runs them. */
   readonly computing: bigint;
   /** Tasks of a batch, and steps of each as they are measured. */
@@ -27,7 +29,7 @@ const CON_PER_COIN = 100_000n;
  * 0.01 USD for an hour of a thread that takes 3 * 10^9 steps a second. In 2026 Akash's providers ask 0.002 USD for that by
  * default, Salad takes 0.004, and AWS about 0.022 for spot instances of c5.
  */
-const MARKET_PRICE = 30_000_000_000_000n;
+const MARKET_PRICE = DEFAULT_PRICES.stepPrice;
 /**
  * At the same speed, 11.3 watts (a thread's part of a busy Ryzen 7 7700 machine that would be off otherwise), at 0.187 USD a
  * kilowatt-hour (households in the United States, 2026).
@@ -40,11 +42,12 @@ const BATCH = { tasks: 560, taskSteps: 30_000_000_000n } as const;
 /** One for each chain. */
 export const ASSUMPTIONS: readonly Assumptions[] = [
   {
-    // Play money has no market: prices and batches are those that the software makes by itself.
+    // Play money has no market. A CON counts as a coin, so gas is dear, and work is priced so that a small batch earns.
     network: "local",
     fee: 1_000_000_000n,
     conPerCoin: 1n,
-    stepPrice: undefined,
+    stepPrice: 500_000_000_000_000n,
+    taskFee: 10_000_000_000_000n,
     computing: COMPUTING,
     tasks: 100,
     taskSteps: 50_000_000n,
@@ -55,6 +58,7 @@ export const ASSUMPTIONS: readonly Assumptions[] = [
     fee: 5_000_000n, // Base's least base fee, which is its usual one: a batch costs its worker about 0.004 USD
     conPerCoin: CON_PER_COIN,
     stepPrice: MARKET_PRICE,
+    taskFee: 0n,
     computing: COMPUTING,
     ...BATCH,
     coalition: COALITION,
@@ -65,6 +69,7 @@ export const ASSUMPTIONS: readonly Assumptions[] = [
     fee: 50_000_000n,
     conPerCoin: CON_PER_COIN,
     stepPrice: 10n * MARKET_PRICE,
+    taskFee: 0n,
     computing: COMPUTING,
     ...BATCH,
     coalition: COALITION,

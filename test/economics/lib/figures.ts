@@ -1,11 +1,12 @@
 import { formatCon } from "../../../sdk/src/protocol/amounts.ts";
+import { ORDINARY_STEPS } from "../../../sdk/src/protocol/speeds.ts";
 import type { Courses } from "./courses.ts";
 import { earnedOf, MILLION, mostPaid } from "./formulas.ts";
 import type { Row, Table } from "./table.ts";
 import type { Failure, Reward, Verdict, Verdicts } from "./verdicts.ts";
 
 const DIGITS = 3;
-const STEPS_AN_HOUR = 3_600n * 3_000_000_000n;
+const STEPS_AN_HOUR = 3_600n * ORDINARY_STEPS;
 
 /** CON with three digits. */
 function con(wei: bigint): string {

@@ -32,7 +32,7 @@ export async function plan(
   const { terms, chainParameters: parameters } = stage.parameters;
   const { batches = 1, tasks = stage.assumptions.tasks, taskFee, byVotes = false, ...rest } = changes;
   const resolver = stage.game.address as Address;
-  const price = { stepPrice, taskFee: taskFee ?? (stepPrice === undefined ? undefined : 0n) };
+  const price = { stepPrice, taskFee: taskFee ?? stage.assumptions.taskFee };
   return planJob(
     { budget: BUDGET, batchSize: tasks, price, resolver: byVotes ? "votes" : resolver, ...rest },
     {

@@ -9,7 +9,7 @@ export { listOf, overlay, readConfigFile, readVariables } from "./config.ts";
 export { commandErrors, configInvalid, errorsOf, withHint } from "./errors.ts";
 export { describePrices, describeSource, describeStanding, withoutCursor } from "./history.ts";
 export { configuredNetwork, withClient } from "./network.ts";
-export { conText, type Output, pairs, processOutput, type Row, timeText, toJson } from "./output.ts";
+export { conText, duration, type Output, pairs, processOutput, type Row, timeText, toJson } from "./output.ts";
 export { storedPasswords } from "./passwords.ts";
 export { askHidden, confirm } from "./questions.ts";
 export {

@@ -4,6 +4,7 @@ import { toNumber } from "../../core/format.ts";
 import { freeOf, isFinished, type Situation } from "../../core/job.ts";
 import { Con } from "../../parts/amount.tsx";
 import { Section } from "../../parts/page.tsx";
+import { PriceWorth } from "../../parts/worth.tsx";
 import { jobWords as t } from "../../text/job.ts";
 
 /** A job's money as one bar: what was paid, what is held, what is free, what went back. */
@@ -31,6 +32,7 @@ export function Money({ job, situation }: { readonly job: JobView; readonly situ
           </li>
         ))}
       </ul>
+      <PriceWorth stepPrice={job.stepPrice} spent={budget.spent} />
     </Section>
   );
 }

@@ -3,6 +3,7 @@ import type { ComponentChildren, JSX } from "preact";
 import { duration, shortNumber, wholeNumber } from "../../core/format.ts";
 import { isJudgedByVotes } from "../../core/new-terms.ts";
 import { Con } from "../../parts/amount.tsx";
+import { PriceWorth } from "../../parts/worth.tsx";
 import { language } from "../../text/language.ts";
 import { newWords as t } from "../../text/new.ts";
 import type { Desk } from "./desk.ts";
@@ -62,6 +63,11 @@ export function CostPart({ desk }: { readonly desk: Desk }): JSX.Element | null 
           </div>
         ))}
       </dl>
+      <PriceWorth
+        stepPrice={estimate.spec.maxStepPrice}
+        expected={estimate.measured?.cut ? undefined : estimate.expected}
+        workersGas={estimate.price.workersGas}
+      />
     </section>
   );
 }

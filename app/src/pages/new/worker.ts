@@ -5,6 +5,7 @@ import { isEngine, MOST_PACKED_BYTES, missingIn, programOf } from "@conun/sdk/sc
 import { type TaskResult, trapName } from "@conun/vm";
 import type { ScriptLanguage } from "@conun/vm/pack";
 import { VoidSigner } from "ethers";
+import { moneyOf } from "../../core/money.ts";
 import type { Draft } from "../../core/new-draft.ts";
 import { failureOf } from "../../core/new-failure.ts";
 import { InputTooLarge, seeInputs, tasksOf } from "../../core/new-inputs.ts";
@@ -81,8 +82,8 @@ async function fulfil(wish: Wish): Promise<Done> {
   if (seen.count === 0) throw new Stopped({ problem: "noTasks" });
   const options = optionsOf(draft);
   const signer = wish.wish === "store" ? new VoidSigner(wish.requester) : undefined;
-  const { rpc, storage, deployment } = network;
-  const conun = await Conun.connect({ rpc, storage, deployment, signer });
+  const { rpc, storage, deployment, subgraph } = network;
+  const conun = await Conun.connect({ rpc, storage, deployment, subgraph, money: moneyOf(network), signer });
   try {
     const program = await programFor(conun, draft, version);
     if (wish.wish === "store") return await store(conun, program, wish, seen.bytes);
@@ -120,6 +121,7 @@ async function store(
       name: draft.title || draft.program.name,
       mediaType,
       budget: draft.project === undefined ? estimate.spec.budget : 0n,
+      price: { taskFee: estimate.spec.taskFee, stepPrice: estimate.spec.maxStepPrice }, // what was shown
       measured: estimate.measured,
       key,
     },

@@ -12,10 +12,12 @@ import {
 } from "@conun/sdk";
 import type { Conun } from "@conun/sdk/node";
 import type { Context } from "../../globals.ts";
+import { aboutCon } from "../../output/money.ts";
 import { conText } from "../../output/output.ts";
-import { confirmSpending, describeEstimate, warningsOf } from "./confirm.ts";
+import { confirmSpending, describeEstimate, describePlan, warningsOf } from "./confirm.ts";
 import { showMeasuring } from "./measuring.ts";
 import { estimateOptions, type JobOptions } from "./options.ts";
+import { readerOf } from "./plan-lines.ts";
 import { describeShortfall } from "./short.ts";
 import { describeFailures, describeHurry, describeRefusal, requireAble } from "./warnings.ts";
 
@@ -71,19 +73,20 @@ export async function agreeOnBudget(
   // With a key the job may be posted, and paid, already.
   const require = options.prepaid ? requirePrepaid : requireBalance;
   if (options.key === undefined) await require(client, budget, signal);
-  const text = describeEstimate(estimate, client);
   if (context.dryRun) {
+    const text = describeEstimate(estimate, client, readerOf(context));
     const value = { ok: true, dryRun: true, budget, estimate: withoutOutputs(estimate) };
     context.out.result(value, `${text}\nnothing was sent (--dry-run)`);
     return undefined;
   }
-  context.out.note(text);
+  context.out.note(describePlan(estimate, client, readerOf(context)));
   requireAble(estimate.measured);
   warn(describeShortfall(estimate.spec, estimate, estimate.measured));
   const isSound = warningsOf(estimate, client).length === 0;
   if (!isSound && context.yes) context.out.note("warning: it is posted all the same (--yes)");
   const all = isSound ? "" : " all the same";
-  await confirmSpending(context, `Post this job${all} with a budget of ${conText(budget)}?`, isSound);
+  const amount = options.budget === undefined ? aboutCon(budget) : conText(budget);
+  await confirmSpending(context, `Post this job${all} with a budget of ${amount}? (--dry-run tells more)`, isSound);
   return { budget, measured: estimate.measured };
 }
 

@@ -13,7 +13,9 @@ import { firstSlots } from "@conun/sdk/protocol";
 import { confirm, describePrices, describeSource, describeStanding } from "@conun/worker-node/cli";
 import { cliError } from "../../errors.ts";
 import type { Context } from "../../globals.ts";
+import { aboutCon, type Reader, roundedUp } from "../../output/money.ts";
 import { conText, count, pairs, type Row } from "../../output/output.ts";
+import { planLines } from "./plan-lines.ts";
 import { describeFailures, describeRefusal } from "./warnings.ts";
 
 /** What the market paid of late, or why that is not known. */
@@ -24,27 +26,35 @@ export function warningsOf({ measured, spec }: Pick<Estimate, "measured" | "spec
   return [describeFailures(measured), describeRefusal(spec, client)].filter((text) => text !== undefined);
 }
 
-/** An estimate for people. @param prices What the market paid of late, if that is to be told, too. */
-export function describeEstimate(estimate: Estimate, client: Client, prices?: Prices): string {
+/** The plan before a job: three lines, and what speaks against it. */
+export function describePlan(estimate: Estimate, client: Client, reader: Reader): string {
+  return [planLines(estimate, reader), ...warningsOf(estimate, client)].join("\n\n");
+}
+
+const SOURCES = { named: "--step-price", median: "the network's median", reference: "the network's reference price" };
+
+/** The plan with all that is behind it. @param prices What the market paid of late, if that is to be told, too. */
+export function describeEstimate(estimate: Estimate, client: Client, reader: Reader, prices?: Prices): string {
   const measured = estimate.measured;
   const rows = pairs([
     ["tasks", `${estimate.tasks} in ${count(estimate.batches, "batch", "batches")}`],
     ["one task", measured === undefined ? "not measured" : describeMeasurement(measured)],
-    ["expected cost", `${conText(estimate.expected)}, of it ${formatCon(estimate.fees)} fees`],
-    ["tied up at most", `${conText(estimate.tiedUp)} while all batches run; ${conText(estimate.worstCase)} for one`],
-    ["suggested budget", conText(estimate.suggestedBudget)],
+    ["expected cost", `${aboutCon(estimate.expected)}, of it ${aboutCon(estimate.fees)} fees`],
+    ["priced by", `${SOURCES[estimate.price.source]}; ${aboutCon(estimate.spec.taskFee)} for each task besides`],
+    ["tied up at most", `${aboutCon(estimate.tiedUp)} while all batches run; ${aboutCon(estimate.worstCase)} for one`],
+    ["suggested budget", aboutCon(estimate.suggestedBudget)],
     ["judged by", describeJudge(estimate)],
     ["a wrong result", describeOdds(estimate)],
     ["checking helps", estimate.spec.resolver === NOBODY ? undefined : describeChecking(estimate.spec)],
-    ["stake of a worker", `${conText(estimate.spec.bond)} for each batch`],
+    ["stake of a worker", `${aboutCon(estimate.spec.bond)} for each batch`],
     [
       "paid",
       `${estimate.spec.challengeWindow} s after a batch's last result; use results before (job get --revealed) if you check them`,
     ],
-    ["gas to post", `${estimate.gas.units} (${formatCon(estimate.gas.cost)} of the chain's coin)`],
+    ["gas to post", `${estimate.gas.units} (${formatCon(roundedUp(estimate.gas.cost))} of the chain's coin)`],
     ...(prices === undefined ? [] : priceRows(estimate.spec.maxStepPrice, prices)),
   ]);
-  return [rows, ...warningsOf(estimate, client)].join("\n\n");
+  return [planLines(estimate, reader), rows, ...warningsOf(estimate, client)].join("\n\n");
 }
 
 function priceRows(own: bigint, prices: Prices): Row[] {

@@ -17,6 +17,7 @@ import { rememberTable } from "./joined.ts";
 import { showMeasuring } from "./measuring.ts";
 import { rememberNames } from "./names.ts";
 import { estimateOptions, type JobOptions, type WaitingOptions } from "./options.ts";
+import { readerOf } from "./plan-lines.ts";
 import { postMap } from "./post-map.ts";
 import { outcome, requireAllOk } from "./results.ts";
 import { writeFiles } from "./task-files.ts";
@@ -142,7 +143,7 @@ export async function estimateCommand(
     });
     const paid = "unknown" in prices ? prices : withoutCursor(prices);
     const value = { ok: true, ...withoutOutputs(estimate), prices: paid };
-    context.out.result(value, describeEstimate(estimate, conun.client, prices));
+    context.out.result(value, describeEstimate(estimate, conun.client, readerOf(context), prices));
   });
 }
 

@@ -1,5 +1,6 @@
-import { DEFAULT_PRICES, formatCon, getJob, getWorstCase, type Job } from "@conun/sdk";
+import { formatCon, getJob, getWorstCase, type Job } from "@conun/sdk";
 import type { Conun } from "@conun/sdk/node";
+import { referencePriceOf } from "@conun/sdk/protocol";
 import { COMMAND } from "../../name.ts";
 import { conText } from "../../output/output.ts";
 import { usedUpAdvice } from "./short.ts";
@@ -28,20 +29,20 @@ export async function obstaclesOf(
     describeRefusal(spec, client),
     describeHurry(spec.postingDeadline - postedAt),
     isShort ? waits : undefined,
-    await lowPrice(history, spec, signal),
+    await lowPrice({ client, history }, spec, signal),
   ];
   return found.filter((text) => text !== undefined);
 }
 
 /** Whether a job pays less than others did of late, or than is usual where none was paid: workers may ask for more. */
 async function lowPrice(
-  history: Conun["history"],
+  { client, history }: Pick<Conun, "client" | "history">,
   { maxStepPrice, project }: Job["spec"],
   signal: AbortSignal,
 ): Promise<string | undefined> {
   const paid = await history.prices({ signal }).catch(() => undefined); // a hint that is missing is no failure
   signal.throwIfAborted();
-  const usual = paid?.percentiles?.p10 ?? DEFAULT_PRICES.stepPrice;
+  const usual = paid?.percentiles?.p10 ?? referencePriceOf(client.money);
   if (maxStepPrice >= usual || BigInt(project) !== 0n) return undefined; // who works for a project asks for nothing
   const own = `${formatCon(maxStepPrice)} CON for 10^9 steps`;
   return `workers may ask for more: it pays ${own}, where ${formatCon(usual)} are usual; raise --step-price`;

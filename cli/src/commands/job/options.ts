@@ -17,8 +17,12 @@ export function addJobOptions(command: Command): Command {
     .option("--replicas <n>", "workers that have to agree on a batch; 1", whole(1, 15))
     .option("--retries <n>", "further workers that votes ask, in case results differ; 1", whole(0, 14))
     .option("--batch-size <n>", "tasks that one worker takes at a time; by what was measured", whole(1, 2 ** 32 - 1))
-    .option("--task-fee <con>", "pay for each task, in CON; 0.00001", amount)
-    .option("--step-price <con>", "pay for 10^9 steps, in CON; 0.0005", amount)
+    .option(
+      "--task-fee <con>",
+      "pay for each task, in CON; the price of 2 ms, and workers' gas where that is dear",
+      amount,
+    )
+    .option("--step-price <con>", "pay for 10^9 steps, in CON; the network's median, else its reference price", amount)
     .option("--bond <con>", "stake that a worker puts up for a batch, in CON; by its price", amount)
     .option("--audit-rate <share>", "share of batches that one more worker repeats, 0 to 1; by price and bond", share)
     .option(

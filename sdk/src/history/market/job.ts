@@ -60,6 +60,8 @@ export interface JobView {
   /** Equal results that are asked for. */
   readonly replicas: number;
   readonly isProvable: boolean;
+  /** Wei for 10^9 steps, at most. */
+  readonly stepPrice: bigint;
   /** Unix seconds after which nobody begins anything any more. */
   readonly deadline: number;
   readonly isClosed: boolean;
@@ -106,7 +108,7 @@ export function job(jobId: string): Question<JobView | undefined> {
 }
 
 type Text = "taskCount" | "batchSize" | "batchCount" | "postingDeadline" | "block" | "postedAt" | "settledBatches";
-interface JobFields extends Described, Record<Text | keyof Budget, string> {
+interface JobFields extends Described, Record<Text | "maxStepPrice" | keyof Budget, string> {
   readonly requester: { readonly id: string };
   readonly replicas: number;
   readonly resolver: object | null;
@@ -139,7 +141,7 @@ const REQUESTS = 6;
 const JOB = `($id: ID!, $job: String!, $where: Batch_filter!) {
   job(id: $id) {
     requester { id } taskCount batchSize batchCount replicas resolver { id } postingDeadline closedAt block postedAt
-    funded reserved spent refunded settledBatches manifestDigest manifest { digest name }
+    maxStepPrice funded reserved spent refunded settledBatches manifestDigest manifest { digest name }
     challenges(first: ${MOST_DISPUTES}, orderBy: block, orderDirection: desc) {
       id challenger time assignment { batch { number } } game { state winner ending }
     }
@@ -208,6 +210,7 @@ async function ask(subgraph: SubgraphSource, id: string, seen: Seen | undefined,
     batchSize: Number(job.batchSize),
     replicas: job.replicas,
     isProvable: job.resolver !== null,
+    stepPrice: BigInt(job.maxStepPrice),
     deadline: Number(job.postingDeadline),
     isClosed: job.closedAt !== null,
     budget: {
@@ -267,6 +270,7 @@ async function viewOfState(chain: ChainSource, state: JobState, signal: AbortSig
     batchSize: spec.batchSize,
     replicas: spec.replicas,
     isProvable,
+    stepPrice: spec.maxStepPrice,
     deadline: spec.postingDeadline,
     isClosed: state.closed,
     budget: { funded, spent, reserved, refunded: [...state.refunded.values()].reduce((all, one) => all + one, 0n) },

@@ -1,0 +1,23 @@
+import { texts } from "./language.ts";
+
+/** Words about what CON is worth. */
+export const worthWords = texts({
+  en: {
+    job: (worth: string) => `This job: about ${worth}.`,
+    spent: (worth: string) => `Paid so far: about ${worth}.`,
+    hour: (con: string, worth: string) => `An hour of a core: ${con} CON, about ${worth}.`,
+    gas: (con: string) => `${con} CON of the price cover the computers' network fees, which the work alone would not.`,
+    assumed: (worth: string) => `Reckoned with ${worth} for a CON: an assumption, not a market's rate.`,
+    named: (worth: string) => `Reckoned with ${worth} for a CON, the rate that this network names.`,
+    playMoney: "CON on this network is play money.",
+  },
+  ko: {
+    job: (worth: string) => `이 작업: 약 ${worth}.`,
+    spent: (worth: string) => `지금까지 지불: 약 ${worth}.`,
+    hour: (con: string, worth: string) => `코어 한 시간: ${con} CON, 약 ${worth}.`,
+    gas: (con: string) => `계산 대금만으로는 컴퓨터들의 네트워크 수수료가 모자라, 가격에 ${con} CON을 더했습니다.`,
+    assumed: (worth: string) => `1 CON = ${worth} 기준이며, 시세가 아닌 가정한 값입니다.`,
+    named: (worth: string) => `1 CON = ${worth} 기준이며, 이 네트워크가 정한 값입니다.`,
+    playMoney: "이 네트워크의 CON은 연습용 돈입니다.",
+  },
+});

@@ -1,0 +1,56 @@
+import { con, type Estimate, NOBODY } from "@conun/sdk";
+import { ratesOf } from "@conun/sdk/protocol";
+import { expect } from "chai";
+import { planLines } from "../src/commands/job/plan-lines.ts";
+import { aboutCon } from "../src/output/money.ts";
+
+const ENGLISH = { language: "en-US", hasOwnRate: false };
+const MEASURED = { tasks: 8, seconds: 0.5, cut: false };
+const SPEC = {
+  ...{ maxStepPrice: con("0.00003"), budget: con("0.001234567890123456") },
+  ...{ challengeWindow: 43_200, resolver: `0x${"ab".repeat(20)}`, replicas: 1 },
+};
+const PRICE = { perHour: con("0.324"), workersGas: 0n, rates: ratesOf(31_337) };
+
+function lines(changes: object = {}, reader = ENGLISH): string[] {
+  const estimate = {
+    tasks: 12,
+    batches: 4n,
+    expected: con("0.000561234567"),
+    measured: MEASURED,
+    spec: SPEC,
+    price: PRICE,
+  };
+  return planLines({ ...estimate, ...changes } as unknown as Estimate, reader).split("\n");
+}
+
+describe("the plan before a job", () => {
+  it("has three lines with few digits: price, when, what may go wrong", () => {
+    const [price, when, risk, ...more] = lines();
+    expect(price).to.equal(
+      "price  about 0.000562 CON (0.000017 USD); a thread's hour 0.324 CON (0.0097 USD); play money, at an assumed rate",
+    );
+    expect(when).to.match(/^when +12 tasks, 6 s on one thread, shared by up to 4 workers; .* final 12 h after/);
+    expect(risk).to.match(/^risk +.*wrong result.* the budget, 0\.00124 CON$/);
+    expect(more).to.deep.equal([]);
+  });
+
+  it("tells won to a Korean, and whose rate it is", () => {
+    expect(lines({}, { ...ENGLISH, language: "ko-KR" })[0]).to.include("0.324 CON (14 KRW)");
+    const price = { ...PRICE, rates: ratesOf(4_242, { price: { EUR: 1 } }) };
+    expect(lines({ price })[0]).to.match(/\(0\.32 EUR\); at the network's rate$/);
+    expect(lines({ price }, { ...ENGLISH, hasOwnRate: true })[0]).to.match(/; at your rate$/);
+  });
+
+  it("says what of the price is gas, that a task did not end, and that nobody checks", () => {
+    expect(lines({ price: { ...PRICE, workersGas: con("0.0005") } })[0]).to.include("0.0005 CON for workers' gas");
+    const cut = lines({ measured: { ...MEASURED, cut: true } }).join("\n");
+    expect(cut).to.match(/at least 0\.000562 CON[\s\S]*more than 6 s[\s\S]*did not end here/);
+    expect(lines({ spec: { ...SPEC, resolver: NOBODY } })[2]).to.include("nobody checks");
+  });
+
+  it("rounds amounts up, so that a budget can be copied", () => {
+    const amounts = ["0", "0.000000180001", "0.9991", "5", "12345"].map((amount) => aboutCon(con(amount)));
+    expect(amounts).to.deep.equal(["0 CON", "0.000000181 CON", "1 CON", "5 CON", "12400 CON"]);
+  });
+});

@@ -1,0 +1,149 @@
+import { readFileSync } from "node:fs";
+import { expect } from "chai";
+import fc from "fast-check";
+import { type ConnectOptions, ConunError, con, DEFAULT_PRICES, type Estimate } from "../src/index.ts";
+import { PRICED_STEPS } from "../src/protocol/amounts.ts";
+import { referencePriceOf } from "../src/protocol/network-prices.ts";
+import { ratesOf, worthOf } from "../src/protocol/rates.ts";
+import { ORDINARY_STEPS, pricePerHour } from "../src/protocol/speeds.ts";
+import { medianPrice } from "../src/requester/median.ts";
+import { planBatchPrices, planPrices } from "../src/requester/prices.ts";
+import { Loopback } from "./history/loopback.ts";
+import { Bench } from "./support/bench.ts";
+
+const PROGRAM = readFileSync(new URL("../../examples/primes/primes.wasm", import.meta.url));
+const REFERENCE = DEFAULT_PRICES.stepPrice;
+const PROJECT = `0x${"11".repeat(32)}` as const;
+
+describe("the price of a job", () => {
+  it("is a cent for an hour of a thread, whether its tasks take milliseconds or minutes", () => {
+    for (const seconds of [0.01, 1, 600]) {
+      const steps = BigInt(seconds * Number(ORDINARY_STEPS));
+      const task = DEFAULT_PRICES.taskFee + (steps * REFERENCE) / PRICED_STEPS;
+      const tasksAnHour = 3_600 / (seconds + 0.002);
+      expect(worthOf(task, ratesOf(1), "en").amount * tasksAnHour, `${seconds} s`).to.be.closeTo(0.01, 0.0005);
+    }
+  });
+
+  describe("median", () => {
+    const deal = (stepPrice: string, spent: string) => ({ stepPrice: con(stepPrice), spent: con(spent) });
+    const market = [deal("0.00002", "4000"), deal("0.00004", "9000"), deal("0.00005", "5000")];
+
+    it("is where half of the money was spent, once a market outweighs the reference", () => {
+      expect(medianPrice([], REFERENCE)).to.equal(REFERENCE);
+      expect(medianPrice([deal("0.00005", "3000")], REFERENCE)).to.equal(REFERENCE);
+      expect(medianPrice(market, REFERENCE)).to.equal(con("0.00004"));
+    });
+
+    it("does not move for many small jobs, however dear or cheap", () => {
+      for (const price of ["1000", "0.000000000000000001"]) {
+        const flood = Array.from({ length: 997 }, () => deal(price, "1"));
+        expect(medianPrice(flood, REFERENCE)).to.equal(REFERENCE);
+        expect(medianPrice([...market, ...flood], REFERENCE)).to.equal(con("0.00004"));
+      }
+    });
+
+    it("stays between half and twice the reference, whatever is spent", () => {
+      expect(medianPrice([...market, deal("1000", "1000000")], REFERENCE)).to.equal(2n * REFERENCE);
+      expect(medianPrice([...market, deal("0.000000001", "1000000")], REFERENCE)).to.equal(REFERENCE / 2n);
+    });
+  });
+
+  describe("gas", () => {
+    const quote = (batchGas: bigint) => ({ stepPrice: REFERENCE, source: "reference", batchGas }) as const;
+
+    it("leaves a worker nine tenths of the fair pay, at any size of a batch and price of gas", () => {
+      const any = [fc.bigInt(1n, 1_000n), fc.bigInt(0n, 10n ** 12n), fc.bigInt(0n, con("50"))] as const;
+      fc.assert(
+        fc.property(...any, (tasks, steps, gas) => {
+          const paid = planBatchPrices({}, { tasks, steps }, 30_000, quote(gas));
+          const net = (taskFee: bigint) => (tasks * (taskFee + (steps * REFERENCE) / PRICED_STEPS) * 97n) / 100n;
+          const fair = net(DEFAULT_PRICES.taskFee);
+          expect(net(paid.taskFee) - gas >= (fair * 89n) / 100n).to.equal(true);
+          if (10n * gas <= fair) expect(paid).to.deep.equal(DEFAULT_PRICES);
+        }),
+      );
+    });
+
+    it("is not added to a fee that was named, nor for a research project", () => {
+      const batch = { tasks: 1n, steps: 1n };
+      expect(planBatchPrices({ price: { taskFee: 7n } }, batch, 0, quote(con("1"))).taskFee).to.equal(7n);
+      expect(planBatchPrices({ project: PROJECT }, batch, 0, quote(con("1"))).taskFee).to.equal(0n);
+      expect(planPrices({ price: { stepPrice: 9n } }, quote(0n)).stepPrice).to.equal(9n);
+    });
+  });
+
+  it("is told in the reader's currency, and an assumed rate is called so", () => {
+    const hour = pricePerHour(REFERENCE);
+    expect(ratesOf(31_337)).to.include({ assumed: true, playMoney: true });
+    expect(worthOf(con("2"), ratesOf(31_337), "ko-KR")).to.deep.equal({ amount: 88, currency: "KRW" });
+    expect(worthOf(hour, ratesOf(31_337), "kok").currency).to.equal("USD");
+    const named = ratesOf(4_242, { price: { EUR: 0.5 } });
+    expect(named).to.include({ assumed: false, playMoney: false });
+    expect(worthOf(con("3"), named, "ko")).to.deep.equal({ amount: 1.5, currency: "EUR" });
+  });
+
+  it("refuses a reference price that is none", () => {
+    expect(referencePriceOf({ referencePrice: 0.00007 })).to.equal(con("0.00007"));
+    for (const referencePrice of [0, -1, Number.NaN, 1e-30]) {
+      expect(() => referencePriceOf({ referencePrice })).to.throw(ConunError, "referencePrice");
+    }
+  });
+});
+
+describe("the price of a job on a chain", function () {
+  this.timeout(90_000);
+  let bench: Bench;
+
+  before(async () => {
+    bench = await Bench.start();
+  });
+  after(() => bench.stop());
+
+  const estimate = async (options: Partial<ConnectOptions>): Promise<Estimate> =>
+    (await bench.conun(0, { deployment: bench.deployment, ...options })).estimate(PROGRAM, ["1000", "2000"]);
+
+  it("is the network's reference price, by the hour and by the job in its currencies", async () => {
+    const { price, spec, expected } = await estimate({ money: { referencePrice: 0.0001, price: { USD: 2 } } });
+    expect(spec).to.include({ maxStepPrice: con("0.0001"), taskFee: con("0.0000006") });
+    expect(price).to.include({ source: "reference", perHour: con("1.08"), workersGas: 0n });
+    expect(price.worth).to.deep.equal({ USD: { job: (Number(expected) / 1e18) * 2, hour: 2.16 } });
+  });
+
+  it("pays for gas where a coin is worth something, says how much, and the bond grows with it", async () => {
+    const { price, spec, expected, batches } = await estimate({ money: { coinsPerCon: 0.001 } });
+    const { gasPrice } = await (await bench.client(0)).provider.getFeeData();
+    const gas = 241_000n * (gasPrice ?? 0n) * 1_000n;
+    expect(price.workersGas > batches * gas && price.workersGas < expected).to.equal(true);
+    expect(spec.maxStepPrice).to.equal(REFERENCE);
+    expect(spec.bond / 2n > 50n * gas).to.equal(true);
+  });
+
+  it("is the median that a subgraph tells, and the reference where it fails", async () => {
+    const block = await (await bench.client(0)).provider.getBlock("latest");
+    const status = {
+      _meta: {
+        block: { number: block?.number, hash: block?.hash, timestamp: block?.timestamp },
+        hasIndexingErrors: false,
+      },
+      market: { address: bench.deployment.market.toLowerCase() },
+    };
+    const job = {
+      minStepPrice: String(con("0.00004")),
+      maxStepPrice: String(con("0.00006")),
+      spent: String(con("5000")),
+    };
+    const subgraph = await Loopback.start(({ query }) => ({
+      data: query.includes("_meta") ? status : { jobs: [job] },
+    }));
+    try {
+      const told = await estimate({ subgraph: subgraph.url });
+      expect([told.price.source, told.spec.maxStepPrice]).to.deep.equal(["median", con("0.00005")]);
+      subgraph.behaviour = () => "no JSON";
+      const failed = await estimate({ subgraph: subgraph.url });
+      expect([failed.price.source, failed.spec.maxStepPrice]).to.deep.equal(["reference", REFERENCE]);
+    } finally {
+      await subgraph.stop();
+    }
+  });
+});
