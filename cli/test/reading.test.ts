@@ -120,6 +120,7 @@ describe("files of inputs as people and programs write them", () => {
       expect(tasks).to.deep.equal(ROWS);
       expect(notes).to.contain("left out: units in line 2, totals in lines 6, 7 (--all-rows");
       expect((await table(whole, { allRows: true })).tasks).to.have.length(6);
+      expect((await table(BODY.replace("\n", "\n;-;-\n"))).tasks).to.deep.equal(ROWS);
       for (const last of ["합계;;61", ";6,75;60", "Sum;;60"]) {
         expect((await table(BODY + last)).tasks, last).to.deep.equal(ROWS);
       }
@@ -136,6 +137,7 @@ describe("files of inputs as people and programs write them", () => {
       }
       expect((await table("word\nsum\n합계")).tasks).to.deep.equal(["sum", "합계"]);
       expect((await table(`${BODY}Total;1;2`)).notes).to.match(/warning: line 5: called a total, but no sum/);
+      expect((await table(`${BODY}Source: our own`)).notes).to.match(/warning: line 5 has one cell only/);
     });
 
     it("an encoding is named, and cp949 has all its syllables", async () => {

@@ -24,7 +24,7 @@ export function isUnits(row: readonly string[], below: readonly (readonly string
   return (
     units.every((cell) => !/^[-+.]?\d/.test(cell.replace(/^1\//, "")) && !NO_VALUE.test(cell)) &&
     others.every((cell) => UNITS_LABEL.test(cell) || isPlain(cell)) &&
-    units.some(isPlain) &&
+    (units.some(isPlain) || (row.length > 1 && row.every((cell) => cell === "" || cell === "-"))) &&
     below.every((cells) => !row.some((cell, column) => units.includes(cell) && cells[column] === cell))
   );
 }

@@ -2,7 +2,7 @@ import Papa from "papaparse";
 import { cliError } from "../../../errors.ts";
 import { count } from "../../../output/output.ts";
 import { headOf, type TableHead } from "./csv-head.ts";
-import { csvRecords } from "./csv-records.ts";
+import { type CsvRecord, csvRecords } from "./csv-records.ts";
 import { isUnits, Totals } from "./csv-summaries.ts";
 import { excerpt, type Reading, type Text } from "./reading.ts";
 
@@ -23,6 +23,8 @@ interface Summaries {
   readonly units: number[];
   readonly totals: number[];
   readonly doubtful: number[];
+  /** The last one, if it has its first cell alone, as a note below a table has. */
+  readonly footnote?: number | undefined;
 }
 
 /**
@@ -68,7 +70,7 @@ async function* rowsOf(text: Text, head: TableHead, all: boolean): AsyncGenerato
   const units = !all && first !== undefined && isUnits(first.cells, below) ? [first.line] : [];
   const found: Summaries = { units, totals: [], doubtful: [] };
   const totals = new Totals();
-  let isEmpty = true;
+  let last: CsvRecord | undefined;
   for await (const { line, cells } of csvRecords(from(text, names.line), separator)) {
     if (line === names.line || line === units[0]) continue;
     if (cells.length > names.cells.length) {
@@ -82,11 +84,11 @@ async function* rowsOf(text: Text, head: TableHead, all: boolean): AsyncGenerato
     const verdict = all ? "data" : totals.judge(cells);
     if (verdict !== "data") found[verdict].push(line);
     if (verdict === "totals") continue;
-    isEmpty = false;
+    last = { line, cells };
     yield names.cells.map((_, column) => cells[column] ?? "");
   }
-  if (isEmpty) throw cliError("INPUTS_EMPTY", `${text.name} has no row below the names of its columns.`);
-  return found;
+  if (last === undefined) throw cliError("INPUTS_EMPTY", `${text.name} has no row below the names of its columns.`);
+  return { ...found, footnote: last.cells.length === 1 && names.cells.length > 2 ? last.line : undefined };
 }
 
 /** A text whose lines above one are empty: titles need not be CSV. */
@@ -117,7 +119,7 @@ function guessNote({ name }: Text, { names }: TableHead): string {
   return `${name}: the names of the columns seem to be in line ${names.line}, below a title (--header-line says otherwise)`;
 }
 
-function summaryNotes({ units, totals, doubtful }: Summaries): readonly string[] {
+function summaryNotes({ units, totals, doubtful, footnote }: Summaries): readonly string[] {
   const linesText = (lines: readonly number[]): string => {
     const more = lines.length > NAMED ? ` and ${lines.length - NAMED} more` : "";
     return `${lines.length === 1 ? "line" : "lines"} ${lines.slice(0, NAMED).join(", ")}${more}`;
@@ -129,5 +131,6 @@ function summaryNotes({ units, totals, doubtful }: Summaries): readonly string[]
     ...(doubtful.length === 0
       ? []
       : [`warning: ${linesText(doubtful)}: called a total, but no sum of the rows above, so it is a task`]),
+    ...(footnote === undefined ? [] : [`warning: line ${footnote} has one cell only, like a note, and is a task`]),
   ];
 }

@@ -1,0 +1,58 @@
+import { cp, readdir, readFile, writeFile } from "node:fs/promises";
+import { exitCode } from "@conun/sdk";
+import { expect } from "chai";
+import { picky } from "../../test/lib/programs.ts";
+import { conun } from "./lib/cli.ts";
+import { type DevNetwork, startDev } from "./lib/network.ts";
+
+const PRIMES = new URL("../../examples/primes/primes.wasm", import.meta.url).pathname;
+
+describe("work that is run again", function () {
+  this.timeout(240_000);
+  let network: DevNetwork;
+  const path = (...parts: string[]) => network.path(...parts);
+  const text = (...parts: string[]) => readFile(path(...parts), "utf8");
+  const on = (where: DevNetwork, ...argv: string[]) =>
+    conun([...argv, "--yes"], { CONUN_CONFIG_DIR: where.path("config"), CONUN_DATA_DIR: where.path("data") });
+  const command = (...argv: string[]) => on(network, ...argv);
+
+  before(async () => {
+    network = await startDev(1);
+    await writeFile(path("picky.wasm"), picky);
+  });
+  after(() => network?.stop());
+
+  it("a pipeline with a changed step writes its new results, and keeps the earlier ones apart", async () => {
+    await writeFile(path("numbers"), "10\n");
+    const run = async (program: string) => {
+      const file = `lines = "numbers"\nbudget = 1\nout = "piped"\n[[step]]\nprogram = ${JSON.stringify(program)}\n`;
+      await writeFile(path("pipeline.toml"), file);
+      const { code, stderr } = await command("pipeline", "run", path("pipeline.toml"));
+      expect(code, stderr).to.equal(exitCode.ok);
+      return stderr;
+    };
+    await run(PRIMES);
+    expect(await run("picky.wasm")).to.contain(`earlier run are now in ${path("piped", "earlier-1")}`);
+    await run("picky.wasm");
+    expect(await readdir(path("piped"))).to.have.members(["0.out", "index.csv", "earlier-1"]);
+    expect([await text("piped", "0.out"), await text("piped", "earlier-1", "0.out")]).to.deep.equal(["10", "4\n"]);
+  });
+
+  it("a map that was interrupted on an earlier local network is stored and posted anew", async () => {
+    await writeFile(path("few"), "1\n2\n");
+    const map = ["job", "map", path("picky.wasm"), "--lines", path("few"), "--out", path("anew")];
+    const earlier = await startDev(0);
+    try {
+      const { code, stderr } = await on(earlier, ...map, "--timeout", "1");
+      expect(stderr, String(code)).to.contain("TIMED_OUT");
+      await cp(earlier.path("data", "maps"), path("data", "maps"), { recursive: true });
+    } finally {
+      await earlier.stop();
+    }
+    await writeFile(path("anew", "0.out"), "1");
+    const { code, stderr } = await command(...map);
+    expect(code, stderr).to.equal(exitCode.ok);
+    expect(stderr).to.contain("this network has neither its job nor its data");
+    expect(await text("anew", "1.out")).to.equal("2");
+  });
+});
