@@ -22,8 +22,11 @@ const shared = { name: "shared", test: /[\\/]app[\\/]src[\\/]/, minShareCount: 1
 /** The same of small things that the front page has from others. */
 const small = {
   name: "small",
-  test: /app[\\/]src[\\/].*[\\/](cells|time|use-width|manifest|market)\.tsx?$|protocol[\\/]units/,
+  test: /app[\\/]src[\\/].*[\\/](cells|time|use-width|manifest|market|worth)\.tsx?$|protocol[\\/](units|speeds|rates)|history[\\/](ids|percentiles|subgraph[\\/]manifest)\.ts$/,
 };
+
+/** What the front page loads on demand finds its parts by itself: lists of them would weigh on every visit. */
+const resolveDependencies = (file: string, parts: string[]): string[] => (/\/(game|samples)-/.test(file) ? [] : parts);
 
 export default defineConfig({
   plugins: [stylesInPage, engines, offline()],
@@ -33,7 +36,7 @@ export default defineConfig({
   css: pageStyles,
   build: {
     target: oldest,
-    modulePreload: { polyfill: false },
+    modulePreload: { polyfill: false, resolveDependencies },
     chunkSizeWarningLimit: 700,
     rolldownOptions: { output: { codeSplitting: { groups: [shared, small] } } },
   },

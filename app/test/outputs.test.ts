@@ -1,5 +1,5 @@
 import { expect } from "chai";
-import { contentOf, filesOf, outputOf } from "../src/core/outputs.ts";
+import { contentOf, outputOf } from "../src/core/outputs.ts";
 
 const encode = (text: string): Uint8Array => new TextEncoder().encode(text);
 const kindOf = (text: string): string => contentOf(encode(text)).kind;
@@ -54,12 +54,8 @@ describe("what a task gave, as its page shows it", () => {
     expect(content.kind === "text" && content.text.endsWith("가")).to.equal(true);
   });
 
-  it("names files as `conun job get` does, and pictures so that they open", () => {
+  it("tells how it ended, and whether that is final", () => {
     const result = { index: 7, output: encode("x"), kind: "halted", code: 3, trap: undefined, steps: 5n } as const;
-    expect(filesOf(result, 1000)).to.deep.equal([["007.out", encode("x")]]);
-    const drawn = encode('<svg xmlns="http://www.w3.org/2000/svg"/>');
-    expect(filesOf({ ...result, output: drawn }, 10)).to.deep.equal([["7.svg", drawn]]);
-    const whole = { ...result, batch: 0n, root: "0x", final: true, text: () => "x" } as unknown;
-    expect(outputOf(whole as Parameters<typeof outputOf>[0])).to.include({ task: 7, ending: "code", isFinal: true });
+    expect(outputOf({ ...result, final: true })).to.include({ task: 7, ending: "code", isFinal: true });
   });
 });

@@ -6,9 +6,12 @@ export type Cell = string | number | undefined;
 /** Tells Excel that what follows is UTF-8: without it Korean is garbled. */
 const MARK = "\uFEFF";
 
+/** Text that a spreadsheet reads as a number, and computes nothing of. */
+const NEGATIVE = /^-\d+(\.\d+)?(e[+-]?\d+)?$/i;
+
 function written(cell: Cell): string {
   if (cell === undefined) return "";
-  if (typeof cell === "number") return String(cell);
+  if (typeof cell === "number" || NEGATIVE.test(cell)) return String(cell);
   const text = spreadsheetText(cell);
   return /[",\r\n;]/.test(text) || text !== text.trim() ? `"${text.replaceAll('"', '""')}"` : text;
 }

@@ -82,18 +82,25 @@ async function* joined(lines: AsyncIterable<string>, goesOn: (row: string) => bo
   while (held.length > 0) yield* release();
 }
 
-/**
- * The rows of a table, each as one line of CSV with commas, whatever the file has between its cells. A first row that names
- * the columns is none of them.
- */
-export async function* rowsOf(text: string | Blob): AsyncGenerator<string> {
+/** The cells of a table's rows, whatever the file has between them, and whether a row names the columns. */
+async function* cellsIn(text: string | Blob): AsyncGenerator<{ readonly cells: string[]; readonly isNames: boolean }> {
   let separator: string | undefined;
   for await (const row of joined(linesOf(text), (begun) => endsInQuotes(begun, separator ?? separatorOf(begun)))) {
     if (row === "") continue;
     const isFirst = separator === undefined;
     separator ??= separatorOf(row);
     const cells = (cellsOf(row, separator)[0] ?? []).map((cell) => cell.trim());
-    if (isFirst && !cells.every((cell) => cell === "" || NUMBER.test(cell))) continue;
-    yield cells.map(written).join(",");
+    yield { cells, isNames: isFirst && !cells.every((cell) => cell === "" || NUMBER.test(cell)) };
   }
+}
+
+/** The rows of a table, each as one line of CSV with commas. A first row that names the columns is none of them. */
+export async function* rowsOf(text: string | Blob): AsyncGenerator<string> {
+  for await (const { cells, isNames } of cellsIn(text)) if (!isNames) yield cells.map(written).join(",");
+}
+
+/** What a table calls its columns; nothing where it begins with figures. */
+export async function columnNamesOf(text: string | Blob): Promise<readonly string[]> {
+  for await (const { cells, isNames } of cellsIn(text)) return isNames ? cells : [];
+  return [];
 }

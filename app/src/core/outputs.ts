@@ -82,11 +82,9 @@ function textOf(bytes: Uint8Array): string | undefined {
 const MOST_ASKED = 2_000;
 
 /** What a task was asked: its input as text, or else its arguments. */
-export function askedOf(region: Uint8Array | undefined): string | undefined {
-  if (region === undefined) return undefined;
+export function inputOf(region: Uint8Array): string | undefined {
   const { stdin, args } = parseInputRegion(region);
-  const text = stdin.length === 0 ? args.join(" ") : textOf(stdin);
-  return text?.trim().slice(0, MOST_ASKED) || undefined;
+  return (stdin.length === 0 ? args.join(" ") : textOf(stdin))?.trim();
 }
 
 export function outputOf(result: Ended, region?: Uint8Array): Output {
@@ -94,39 +92,9 @@ export function outputOf(result: Ended, region?: Uint8Array): Output {
   const { stdout, files } = splitOutput(bytes);
   return {
     ...{ task, code, trap, steps, isFinal, bytes },
-    asked: askedOf(region),
+    asked: (region && inputOf(region)?.slice(0, MOST_ASKED)) || undefined,
     ending: kind === "trapped" ? "trap" : code === 0 ? "well" : "code",
     printed: stdout.length === 0 ? undefined : contentOf(stdout),
     files: [...files].map(([path, content]) => ({ path, content: contentOf(content) })),
   };
-}
-
-/** Endings by which a double click opens what was printed. */
-const ENDINGS: Readonly<Record<string, string>> = {
-  "image/svg+xml": "svg",
-  "image/png": "png",
-  "image/jpeg": "jpg",
-  "image/gif": "gif",
-  "image/webp": "webp",
-  "image/avif": "avif",
-  "image/bmp": "bmp",
-};
-
-/** What a task gave as files, named as `conun job get` names them; pictures have the ending of their kind. */
-export function filesOf(
-  { index, output }: Pick<TaskResult, "index" | "output">,
-  tasks: number,
-): [string, Uint8Array][] {
-  const number = String(index).padStart(String(tasks - 1).length, "0");
-  const name = `${number}.out`;
-  const { stdout, files, folders } = splitOutput(output);
-  if (files.size + folders.length === 0) {
-    const content = contentOf(output);
-    return [[content.kind === "picture" ? `${number}.${ENDINGS[content.type]}` : name, output]];
-  }
-  let printed = "stdout";
-  while (files.has(printed)) printed = `_${printed}`;
-  const all = stdout.length === 0 ? [...files] : [...files, [printed, stdout] as const];
-  const empty = folders.map((path): [string, Uint8Array] => [`${name}/${path}/`, new Uint8Array(0)]);
-  return [...all.map(([path, content]): [string, Uint8Array] => [`${name}/${path}`, content]), ...empty];
 }

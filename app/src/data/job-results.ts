@@ -99,7 +99,8 @@ async function load(job: Followed, batch: number, signal: AbortSignal): Promise<
   return results.map((result, at) => outputOf(result, asked[at]?.region));
 }
 
-async function questionsOf(job: Followed, batch: number, signal: AbortSignal): Promise<readonly StoredTask[]> {
+/** What the tasks of a batch were asked. */
+export async function questionsOf(job: Followed, batch: number, signal: AbortSignal): Promise<readonly StoredTask[]> {
   const inputs = await openInputs(await jobHandle(job.id, job.postedBlock));
   return inputs.tasks(...tasksOf(job, batch), { signal });
 }

@@ -58,10 +58,6 @@ export const jobWords = texts({
     next: "Next",
     range: (from: string, to: string, all: string) => `${from} to ${to} of ${all}`,
     download: "Download",
-    downloadAll: "Download all",
-    packing: (done: string, all: string) => `${done} of ${all} packed`,
-    stop: "Stop",
-    someMissing: (n: number) => `${n} ${one(n, "result")} could not be had and ${n === 1 ? "is" : "are"} left out.`,
     checked: "Compared with what the network holds: it is exactly what was computed.",
 
     story: "How it came about",
@@ -188,10 +184,6 @@ export const jobWords = texts({
     next: "다음",
     range: (from: string, to: string, all: string) => `${all}개 중 ${from}–${to}`,
     download: "내려받기",
-    downloadAll: "모두 내려받기",
-    packing: (done: string, all: string) => `${all}개 중 ${done}개 담음`,
-    stop: "멈추기",
-    someMissing: (n: number) => `결과 ${n}개는 받을 수 없어 빠졌습니다.`,
     checked: "네트워크에 기록된 값과 비교했습니다. 계산된 그대로입니다.",
 
     story: "지금까지의 과정",

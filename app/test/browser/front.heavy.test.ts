@@ -30,12 +30,50 @@ describe("the front page in a real browser", function () {
     const job = await conun.map(PRIMES, ["100", "1000"], { budget: con("1"), batchSize: 1, resolver: "votes" });
     await job.settle();
     await page.getByText("accepted").first().waitFor();
+    await page.locator(".lately").scrollIntoViewIfNeeded();
+    await page.locator(".lately > ul a[href*='task=']").first().waitFor();
     await page.getByRole("button", { name: "Check a result" }).click();
     await page.getByText("The result is right.").waitFor();
     // Other tests may have posted work on the same market: any result may have been drawn.
     await page.locator(".check-answer dd").last().waitFor();
     expect(await barriers(page)).to.deep.equal([]);
     expect(errors).to.deep.equal([]);
+  });
+
+  it("paints a picture with one lie, which a visitor without a wallet finds, and has a picture of", async () => {
+    const { page, errors } = await stage.page();
+    await page.getByRole("button", { name: "Paint it and play" }).click();
+    await page.getByText("Pick the tile that you do not trust.").waitFor();
+    await page.locator(".lie-board img").nth(23).waitFor();
+    const tiles = page.locator(".lie-board button");
+    // As a sharp eye does: of two neighbours, one is the other's mirror image.
+    const pair = await page.evaluate(async () => {
+      const pictures = [...document.querySelectorAll<HTMLImageElement>(".lie-board img")];
+      await Promise.all(pictures.map((picture) => picture.decode()));
+      const pixels = pictures.map((picture, tile) => {
+        const pen = new OffscreenCanvas(120, 120).getContext("2d");
+        if (tile % 2 === 1) pen?.setTransform(-1, 0, 0, 1, 120, 0);
+        pen?.drawImage(picture, 0, 0);
+        return String(pen?.getImageData(0, 0, 120, 120).data);
+      });
+      return pixels.flatMap((own, tile) => (own === pixels[tile ^ 1] ? [tile] : []));
+    });
+    expect(pair).to.have.length(2);
+    const honest = pair.includes(0) ? 2 : 0;
+    await tiles.nth(honest).click();
+    await page.getByText(`Tile ${honest + 1} is right`).waitFor();
+    await page.locator(".lie .hashes.equal").waitFor();
+    await page.getByRole("button", { name: "Let my browser find it" }).click();
+    await page.locator(".lie .hashes.different").waitFor();
+    const states = await tiles.evaluateAll((all) => all.map((tile) => tile.dataset.state));
+    expect(states.indexOf("forged")).to.be.oneOf(pair);
+    expect(await barriers(page)).to.deep.equal([]);
+    const saving = page.waitForEvent("download");
+    await page.getByRole("button", { name: "Share the picture" }).click();
+    const card = readFileSync(await (await saving).path());
+    expect([card.toString("latin1", 1, 4), card.readUInt32BE(16)]).to.deep.equal(["PNG", 1080]);
+    expect(errors).to.deep.equal([]);
+    await page.context().close();
   });
 
   it("needs few scripts", async () => {

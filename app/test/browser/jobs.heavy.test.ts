@@ -44,10 +44,14 @@ describe("jobs, in a real browser", function () {
     expect(await barriers(page)).to.deep.equal([]);
 
     const saving = page.waitForEvent("download");
-    await page.getByRole("button", { name: "Download all" }).click();
+    await page.getByRole("button", { name: "Download all files" }).click();
     const files = unzipSync(await readFile(await (await saving).path()));
     const texts = Object.entries(files).map(([name, content]) => [name, new TextDecoder().decode(content).trim()]);
-    expect(texts).to.deep.equal(COUNTS.map((count, task) => [`${task}.out`, count]));
+    expect(texts).to.deep.equal(COUNTS.map((count, task) => [`${task}.txt`, count]));
+    const table = page.waitForEvent("download");
+    await page.getByRole("button", { name: "Download as one table" }).click();
+    const rows = INPUTS.map((input, task) => `${input},${COUNTS[task]}\r\n`);
+    expect(await readFile(await (await table).path(), "utf8")).to.equal(`\uFEFFinput,result\r\n${rows.join("")}`);
 
     await page.getByRole("button", { name: "1229" }).click();
     const result = page.getByRole("dialog");

@@ -14,8 +14,9 @@ import { Answer, Empty } from "../../parts/answer.tsx";
 import { Facts } from "../../parts/page.tsx";
 import { frontWords as t } from "../../text/front.ts";
 import { language } from "../../text/language.ts";
-import { CheckAny } from "./check-any.tsx";
 import "./front.css";
+import { Lately } from "./lately/lately.tsx";
+import { Lie } from "./lie/lie.tsx";
 import { Now } from "./now.tsx";
 import { Picture, type Pointed } from "./picture.tsx";
 import { Price } from "./price.tsx";
@@ -86,7 +87,7 @@ function Live({ now, prices }: { readonly now: Market; readonly prices: Query<Co
         <Now market={now} />
         <Picture market={now} pointed={pointed} />
       </section>
-      <CheckAny results={now.results} />
+      {now.results.some(({ state }) => state === "done") ? <Lately market={now} /> : null}
       <div class="three">
         <section>
           <h2>{t.what}</h2>
@@ -120,6 +121,7 @@ export default function Front(): JSX.Element {
   return (
     <article class="front">
       <Hero now={now} prices={prices} />
+      <Lie />
       <div class="live">
         <Answer of={now} lines={8}>
           {(found) => <Live now={found} prices={prices} />}

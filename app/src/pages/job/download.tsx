@@ -3,61 +3,89 @@ import { useSignal } from "@preact/signals";
 import type { JSX } from "preact";
 import { useEffect, useRef } from "preact/hooks";
 import { wholeNumber } from "../../core/format.ts";
+import { tasksOf } from "../../core/job.ts";
 import type { Ready } from "../../core/ready.ts";
+import type { Download } from "../../data/download/walk.ts";
 import { Trouble } from "../../parts/answer.tsx";
 import { save } from "../../parts/save.ts";
-import { jobWords as t } from "../../text/job.ts";
+import { downloadWords as t } from "../../text/download.ts";
 import { language } from "../../text/language.ts";
 
+type Format = "png" | "csv" | "zip";
+
+/** Figures count results. */
 type Step =
-  | { readonly name: "idle"; readonly missing: number }
-  | { readonly name: "packing"; readonly done: number; readonly all: number }
-  | { readonly name: "failed"; readonly error: unknown };
+  | { readonly name: "idle"; readonly missing: number; readonly error?: unknown }
+  | { readonly name: "packing"; readonly format: Format; readonly done: number; readonly all: number };
 
 /** As many digits of the id as the folder has that `conun job get` makes. */
 const NAME_DIGITS = 8;
 
-/** All results that are there, in one archive that is packed while they come. */
-export function DownloadAll({ job, ready }: { readonly job: JobView; readonly ready: Ready }): JSX.Element {
+const WRITERS: Readonly<Record<Format, () => Promise<{ write(download: Download, columns: number): Promise<void> }>>> =
+  {
+    png: () => import("../../data/download/picture.ts"),
+    csv: () => import("../../data/download/table.ts"),
+    zip: () => import("../../data/download/archive.ts"),
+  };
+
+interface DownloadsProps {
+  readonly job: JobView;
+  readonly ready: Ready;
+  /** Pieces side by side, where the results are one picture. */
+  readonly columns: number | undefined;
+  readonly isText: boolean;
+}
+
+/** All results that are there as one file, which is written while they come: a picture, a table, or an archive. */
+export function Downloads({ job, ready, columns, isText }: DownloadsProps): JSX.Element {
   const step = useSignal<Step>({ name: "idle", missing: 0 });
   const running = useRef<AbortController | undefined>(undefined);
   useEffect(() => () => running.current?.abort(), []);
-  const start = async (): Promise<void> => {
-    const { batches } = ready;
+  const start = async (format: Format): Promise<void> => {
+    const { batches, count: all } = ready;
     const over = new AbortController();
     running.current = over;
-    step.value = { name: "packing", done: 0, all: batches.length };
+    let [done, missing] = [0, 0];
+    step.value = { name: "packing", format, done, all };
+    const download: Download = {
+      ...{ job, batches, signal: over.signal },
+      take: (parts, number) =>
+        save(parts, `conun-${job.id.slice(2, 2 + NAME_DIGITS)}${number === 1 ? "" : `-${number}`}.${format}`),
+      onBatch: (batch, isHad) => {
+        const [from, to] = tasksOf(job, batch);
+        done += to - from;
+        if (!isHad) missing += to - from;
+        step.value = { name: "packing", format, done, all };
+      },
+    };
     try {
-      const { packResults } = await import("../../data/job-zip.ts");
-      const missing = await packResults(job, batches, {
-        signal: over.signal,
-        take: (parts, number) =>
-          save(parts, `conun-${job.id.slice(2, 2 + NAME_DIGITS)}${number === 1 ? "" : `-${number}`}.zip`),
-        onProgress: (done) => {
-          step.value = { name: "packing", done, all: batches.length };
-        },
-      });
-      step.value = { name: "idle", missing: missing * job.batchSize };
+      await (await WRITERS[format]()).write(download, columns ?? 1);
+      step.value = { name: "idle", missing };
     } catch (error) {
-      step.value = over.signal.aborted ? { name: "idle", missing: 0 } : { name: "failed", error };
+      step.value = { name: "idle", missing: 0, error: over.signal.aborted ? undefined : error };
     }
   };
   const now = step.value;
-  if (now.name === "failed") return <Trouble error={now.error} retry={() => void start()} />;
   if (now.name === "idle") {
+    const formats: readonly Format[] = columns !== undefined ? ["png", "zip"] : isText ? ["csv", "zip"] : ["zip"];
     return (
-      <div>
-        {now.missing === 0 ? null : <small role="status">{t.someMissing(now.missing)} </small>}
-        <button type="button" class="button quiet small" onClick={() => void start()}>
-          {t.downloadAll}
-        </button>
-      </div>
+      <>
+        <div class="actions">
+          {now.missing === 0 ? null : <small role="status">{t.someMissing(now.missing)}</small>}
+          {formats.map((format) => (
+            <button key={format} type="button" class="button quiet small" onClick={() => void start(format)}>
+              {t[format]}
+            </button>
+          ))}
+        </div>
+        {now.error === undefined ? null : <Trouble error={now.error} />}
+      </>
     );
   }
-  const text = (n: number): string => wholeNumber(n * job.batchSize, language.value);
+  const text = (n: number): string => wholeNumber(n, language.value);
   return (
     <div role="status">
-      <progress value={now.done} max={now.all} aria-label={t.downloadAll} />{" "}
+      <progress value={now.done} max={now.all} aria-label={t[now.format]} />{" "}
       <small>{t.packing(text(now.done), text(now.all))}</small>{" "}
       <button type="button" class="plain" onClick={() => running.current?.abort()}>
         {t.stop}

@@ -12,7 +12,7 @@ import { Loading } from "../../parts/answer.tsx";
 import { common } from "../../text/common.ts";
 import { jobWords as t } from "../../text/job.ts";
 import { language } from "../../text/language.ts";
-import { DownloadAll } from "./download.tsx";
+import { Downloads } from "./download.tsx";
 import { Gallery, type Slot } from "./gallery.tsx";
 
 const PER_PAGE = 24;
@@ -45,13 +45,14 @@ export function Results({ job, states, situation, open }: ResultsProps): JSX.Ele
     return { task, output: found.outputs.find((output) => output.task === task), isLate: false };
   });
   const isComing = slots.every(({ output, isLate }) => output === undefined && !isLate);
+  const isText = slots.some(({ output }) => output?.printed !== undefined && "text" in output.printed);
   const text = (n: number): string => wholeNumber(n, language.value);
   if (ready.count === 0 && isFinished(situation)) return null;
   return (
     <section class="section" aria-labelledby="results">
       <div class="results-head">
         <h2 id="results">{t.results}</h2>
-        {ready.count === 0 ? null : <DownloadAll job={job} ready={ready} />}
+        {ready.count === 0 ? null : <Downloads job={job} ready={ready} columns={columns} isText={isText} />}
       </div>
       {ready.count === 0 ? (
         <p class="note">{t.noResults}</p>

@@ -6,6 +6,7 @@ import { numberOf } from "../../core/format.ts";
 import type { Output } from "../../core/outputs.ts";
 import { isReady } from "../../core/ready.ts";
 import { useOutputs } from "../../data/job-results.ts";
+import { recallPosted } from "../../data/posted.ts";
 import { Loading } from "../../parts/answer.tsx";
 import { Cell } from "../../parts/cells.tsx";
 import { CheckResult } from "../../parts/check/check-result.tsx";
@@ -67,7 +68,7 @@ export function TaskDialog({ job, states, task, open, close }: TaskProps): JSX.E
       <div class="result-body">
         <div>
           {isReady(state) ? (
-            <Given output={output} isLate={known !== undefined && "error" in known} />
+            <Given job={job} output={output} isLate={known !== undefined && "error" in known} />
           ) : (
             <p class="note">{t.noResults}</p>
           )}
@@ -81,7 +82,19 @@ export function TaskDialog({ job, states, task, open, close }: TaskProps): JSX.E
   );
 }
 
-function Given({ output, isLate }: { readonly output: Output | undefined; readonly isLate: boolean }): JSX.Element {
+/** Saves all that a task gave, under the name that it has among all files. */
+async function saveOutput({ id, tasks }: JobView, { task, bytes }: Output): Promise<void> {
+  const [{ fileNameOf }, posted] = await Promise.all([import("../../core/result-files.ts"), recallPosted(id)]);
+  save([bytes], fileNameOf(task, tasks, bytes, posted?.paths?.[task]?.split("/").at(-1)));
+}
+
+interface GivenProps {
+  readonly job: JobView;
+  readonly output: Output | undefined;
+  readonly isLate: boolean;
+}
+
+function Given({ job, output, isLate }: GivenProps): JSX.Element {
   if (output === undefined) return isLate ? <p class="note">{t.notHere}</p> : <Loading lines={8} />;
   return (
     <>
@@ -92,7 +105,7 @@ function Given({ output, isLate }: { readonly output: Output | undefined; readon
       )}
       <Large output={output} />
       <p>
-        <button type="button" class="plain" onClick={() => save([output.bytes], `${output.task}.out`)}>
+        <button type="button" class="plain" onClick={() => void saveOutput(job, output)}>
           {t.download}
         </button>{" "}
         <small>{t.checked}</small>

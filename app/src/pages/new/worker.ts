@@ -1,6 +1,6 @@
 /** The page worker in which programs are made and tried, and jobs stored: it may take long, and the page goes on. */
 import "../../older.ts";
-import { Conun, ConunError, type LoadedProgram } from "@conun/sdk";
+import { Conun, ConunError, jobIdOf, type LoadedProgram } from "@conun/sdk";
 import { isEngine, MOST_PACKED_BYTES, missingIn, programOf } from "@conun/sdk/scripts";
 import { type TaskResult, trapName } from "@conun/vm";
 import type { ScriptLanguage } from "@conun/vm/pack";
@@ -12,6 +12,8 @@ import { InputTooLarge, seeInputs, tasksOf } from "../../core/new-inputs.ts";
 import { NoText } from "../../core/new-lines.ts";
 import { optionsOf, SettingWrong } from "../../core/new-options.ts";
 import { outputOf } from "../../core/outputs.ts";
+import { namesIn } from "../../core/posted.ts";
+import { keepPosted } from "../../data/posted.ts";
 import type { News, PostedBefore, Problem, StoredJob, Tried, Wish } from "./messages.ts";
 
 type Done = Extract<News, { news: "done" }>["done"];
@@ -134,6 +136,8 @@ async function store(
       progress();
     },
   });
+  const id = jobIdOf({ chainId: conun.client.chainId, market: conun.client.deployment.market, spec });
+  await keepPosted(id, await namesIn(draft.inputs));
   return { spec, hint };
 }
 

@@ -13,18 +13,19 @@ function Hash({ name, hash }: { readonly name: string; readonly hash: string | u
   );
 }
 
-/** Both hashes side by side: whoever looks sees that they are the same, or that they are not. */
-export function Hashes({
-  chain,
-  here,
-}: {
-  readonly chain: string | undefined;
+interface HashesProps {
+  readonly said: string | undefined;
+  /** Where the hash that is doubted stands. */
+  readonly by: string;
   readonly here: string | undefined;
-}): JSX.Element {
-  const sign = here === undefined ? "" : here === chain ? "=" : "≠";
+}
+
+/** Both hashes side by side: whoever looks sees that they are the same, or that they are not. */
+export function Hashes({ said, by, here }: HashesProps): JSX.Element {
+  const sign = here === undefined ? "" : here === said ? "=" : "≠";
   return (
     <div class={`hashes ${{ "": "", "=": "equal", "≠": "different" }[sign]}`}>
-      <Hash name={t.chain} hash={chain} />
+      <Hash name={by} hash={said} />
       <span aria-hidden="true">{sign}</span>
       <Hash name={t.here} hash={here} />
     </div>

@@ -1,32 +1,19 @@
 import { useSignal } from "@preact/signals";
 import type { JSX } from "preact";
 import { useEffect } from "preact/hooks";
-import { bytes } from "../../core/format.ts";
-import type { Content, Output } from "../../core/outputs.ts";
-import { Picture } from "../../pages/job/picture.tsx";
+import type { Output } from "../../core/outputs.ts";
 import { checkWords as t } from "../../text/check.ts";
-import { language } from "../../text/language.ts";
 import { Trouble } from "../answer.tsx";
+import { brief, Glance } from "../glance.tsx";
 import { ObjectTo } from "../objection/object.tsx";
 import { type Asked, type Checking, check } from "./check.ts";
 import "./check.css";
 import { Hashes } from "./hashes.tsx";
 import { Steps } from "./steps.tsx";
 
-const LONGEST = 160;
-const brief = (text: string): string => {
-  const line = text.trim().replace(/\s+/g, " ");
-  return line.length <= LONGEST ? line : `${line.slice(0, LONGEST)}…`;
-};
-
-function Given({ of }: { readonly of: Content | undefined }): JSX.Element {
-  if (of === undefined) return <>{t.nothing}</>;
-  if (of.kind === "picture") return <Picture bytes={of.bytes} type={of.type} label={t.picture} />;
-  return <>{"text" in of ? brief(of.text) : t.data(bytes(of.bytes.length, language.value))}</>;
-}
-
 /** What the task was about, so that it was not computed for nothing. */
-function About({ asked, printed, files }: Output): JSX.Element {
+function About({ of }: { readonly of: Output }): JSX.Element {
+  const { asked } = of;
   return (
     <dl class="check-answer">
       {asked === undefined ? null : (
@@ -38,7 +25,7 @@ function About({ asked, printed, files }: Output): JSX.Element {
       <div>
         <dt>{t.answered}</dt>
         <dd>
-          <Given of={printed ?? files[0]?.content} />
+          <Glance of={of} />
         </dd>
       </div>
     </dl>
@@ -72,8 +59,8 @@ export function Run({ asked, again, stop }: RunProps): JSX.Element {
     <div class="check-run">
       <div class="check-drawn">
         <Steps asked={asked} now={now.value} />
-        <Hashes chain={work?.root} here={found?.found} />
-        {output === undefined ? null : <About {...output} />}
+        <Hashes said={work?.root} by={t.chain} here={found?.found} />
+        {output === undefined ? null : <About of={output} />}
       </div>
       {failure.value === undefined ? null : <Trouble error={failure.value} />}
       {found === undefined ? null : (

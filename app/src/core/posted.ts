@@ -1,0 +1,16 @@
+import type { Inputs } from "./new-draft.ts";
+import { columnNamesOf } from "./new-lines.ts";
+
+/** What only the browser that posted a job knows of it: names of files and of columns are not published. */
+export interface Posted {
+  /** Paths of the files that were its inputs, by task. */
+  readonly paths?: readonly string[];
+  /** Where its inputs were rows of a table: the names of the columns, if it had any. */
+  readonly columns?: readonly string[];
+}
+
+/** What tasks do not tell of the inputs that they were made of. */
+export async function namesIn(inputs: Inputs): Promise<Posted> {
+  if (inputs.from === "files") return { paths: inputs.files.map(({ path }) => path) };
+  return inputs.from === "table" ? { columns: await columnNamesOf(inputs.text) } : {};
+}

@@ -1,0 +1,29 @@
+import { csv } from "../../core/csv.ts";
+import { batchCount, tasksOf } from "../../core/job.ts";
+import { inputOf, type Output, outputOf } from "../../core/outputs.ts";
+import { ResultTable } from "../../core/result-table.ts";
+import { endingOf } from "../../pages/job/ending.ts";
+import { downloadWords as t } from "../../text/download.ts";
+import { questionsOf } from "../job-results.ts";
+import { recallPosted } from "../posted.ts";
+import { type Download, walk } from "./walk.ts";
+
+/** One CSV file with a row for every task, also for those without a result: it lines up with the table that was posted. */
+export async function write(download: Download): Promise<void> {
+  const { job, take, signal } = download;
+  const { input, result, remark, missing, elsewhere } = t;
+  const words = { input, result, remark, missing, elsewhere, ending: endingOf };
+  const table = new ResultTable((await recallPosted(job.id)) ?? {}, words);
+  let next = 0;
+  const add = async (outputs: readonly Output[]): Promise<void> => {
+    const [first] = tasksOf(job, next);
+    const asked = await questionsOf(job, next++, signal);
+    for (const [at, { region }] of asked.entries()) table.add(first + at, inputOf(region) ?? "", outputs[at]);
+  };
+  for await (const [batch, results] of walk(download)) {
+    while (next < batch) await add([]);
+    await add(results.map((one) => outputOf(one)));
+  }
+  while (next < batchCount(job)) await add([]);
+  take([new Blob([csv(table.rows())])], 1);
+}
