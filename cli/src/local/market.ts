@@ -43,6 +43,8 @@ export interface LocalMarketOptions {
   readonly storagePort?: number;
   /** Has a sale, locked CON and votes as well; what the sale differs in from that of the local chain. */
   readonly sale?: LocalSaleOptions;
+  /** Seconds for which a slash rests at least; as on the local chain if left out. */
+  readonly quarantine?: number;
   readonly signal: AbortSignal;
 }
 
@@ -58,14 +60,14 @@ export async function startLocalMarket(options: LocalMarketOptions): Promise<Loc
 
 /** As {@link startLocalMarket}, on a chain that signs for its first account. The chain ends with the market. */
 export async function startMarketOn(chain: Chain, options: Omit<LocalMarketOptions, "port">): Promise<LocalMarket> {
-  const { signal } = options;
+  const { signal, quarantine = parametersOf.local.quarantine } = options;
   await using started = new AsyncDisposableStack();
   started.defer(() => chain.stop());
   const storage = createStorageService({ dataDir: null, httpPort: options.storagePort ?? 0, keeper: true });
   const starting = startStorage(storage);
   started.defer(() => starting.catch(() => undefined).then(() => storage.stop()));
   const gameParameters = { ...parametersOf.local.gameParameters, ...CLOCKS };
-  const parameters = { ...parametersOf.local, gameParameters };
+  const parameters = { ...parametersOf.local, gameParameters, quarantine };
   const [base] = await Promise.all([deployLocal(chain.rpc, { parameters, signal }), starting]);
   const { sale } = options;
   const deployment = sale === undefined ? base : await deployLocalEconomy(chain.rpc, base, { ...sale, signal });

@@ -29,7 +29,7 @@ export async function tellRewardNeeds(
   const [time, get] = [timeText(releaseAt), `\`${COMMAND} job get ${result.jobId}\``];
   const needs =
     isPledged && kind !== "none"
-      ? `for the reward, your pledge has to be opened once the batch is settled, and before ${time}: ` +
+      ? `to be sure of the reward, your pledge has to be opened once the batch is settled, and before ${time}: ` +
         `${get} waits for that and does it; ${rewardOf(result)} does it too, and pays from then on`
       : "no pledge of yours can be opened, so the reward is yours only if you alone challenged and nobody opens a pledge: " +
         `${rewardOf(result)} pays from ${time} on`;
