@@ -1,14 +1,15 @@
 import { expect } from "chai";
 import { codeOf } from "./chain/code.ts";
 import { KNOWN, knownAs } from "./known.ts";
-import { MENDED } from "./mended.ts";
+import { MENDED, WRITTEN } from "./mended.ts";
 import type { Sequence } from "./moves/move.ts";
 import { isFind, Judge } from "./search/judge.ts";
 import { asTest } from "./search/print.ts";
 import { newProgress, step } from "./search/search.ts";
+import { ECONOMIES, MARKETS } from "./world/setting.ts";
 
 const SEED = 1;
-/** About a minute. */
+/** A number, not a time: every machine tries the same ones. About a minute. */
 const SEQUENCES = 500;
 
 describe("a coalition that looks for profit", function () {
@@ -24,14 +25,15 @@ describe("a coalition that looks for profit", function () {
     expect(isFind(score), JSON.stringify(score)).to.equal(false);
   }
 
-  for (const world of ["proofs", "votes", "sold", "failed", "short"] as const) {
+  for (const world of [...MARKETS, ...ECONOMIES]) {
     it(`leaves everybody with what is due where it does nothing (${world})`, async () => {
       const { gain, others } = await (await judge.begin({ world, coalition: ["ann"] })).end();
       expect([gain, ...others.values()]).to.deep.equal(Array(1 + others.size).fill(0n));
     });
   }
 
-  for (const [name, sequence] of Object.entries(MENDED)) it(`has nothing of ${name}`, () => bringsNothing(sequence));
+  for (const [name, sequence] of Object.entries({ ...MENDED, ...WRITTEN }))
+    it(`has nothing of ${name}`, () => bringsNothing(sequence));
 
   for (const { name, sequence } of KNOWN) {
     it(`is known to succeed in this: ${name}`, async () => {

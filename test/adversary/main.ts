@@ -4,14 +4,14 @@
 // are; `--minutes 0` only says what all runs have found. With `--commit` it searches the contracts of that commit.
 import { fork } from "node:child_process";
 import { once } from "node:events";
-import { parseArgs } from "node:util";
+import { inspect, parseArgs } from "node:util";
 import { main } from "../../scripts/lib/main.ts";
 import { type Code, codeOf } from "./chain/code.ts";
 import { knownAs } from "./known.ts";
 import { Judge } from "./search/judge.ts";
 import { asTest } from "./search/print.ts";
 import { type Find, signatureOf, step } from "./search/search.ts";
-import { Store } from "./search/store.ts";
+import { type Kept, Store } from "./search/store.ts";
 
 const USAGE = "pnpm test:adversary [--minutes N] [--seed S] [--jobs N] [--commit C]";
 /** Sequences after which a search is saved. */
@@ -32,6 +32,19 @@ function cpuSeconds(): number {
   return (user + system) / 1e6;
 }
 
+const printed = (find: Find): string => `// ${knownAs(find) ?? "Not known."}\n${asTest(find)}\n`;
+
+/** A sequence that cannot be played ends no search: it is counted, and the first of its kind is printed. */
+function noteFailure(kept: Kept, error: Error): void {
+  const kind = error.message.replace(/\b(0x\w+|\d+)/g, "#").slice(0, 60);
+  const failure = kept.failures[kind] ?? {
+    count: 0,
+    first: `Seed ${kept.seed}, sequence ${kept.tried}: ${inspect(error)}`,
+  };
+  if (failure.count++ === 0) say(`${failure.first}\n`);
+  kept.failures[kind] = failure;
+}
+
 async function search(code: Code, seed: number, minutes: number): Promise<void> {
   const store = new Store(code.name);
   const judge = new Judge(code);
@@ -39,29 +52,29 @@ async function search(code: Code, seed: number, minutes: number): Promise<void> 
   const before = kept.seconds - cpuSeconds();
   const end = Date.now() + minutes * 60_000;
   while (Date.now() < end) {
-    const find = await step(judge, kept).catch((error: Error) => {
-      throw new Error(`Seed ${seed}, sequence ${kept.tried}: ${error.stack}`);
-    });
+    const find = await step(judge, kept).catch((error: Error) => void noteFailure(kept, error));
     kept.seconds = before + cpuSeconds();
     if (find !== undefined)
-      say(`Seed ${seed}, sequence ${kept.tried}, after ${kept.seconds.toFixed(0)} s:\n${asTest(find)}\n`);
+      say(`Seed ${seed}, sequence ${kept.tried}, after ${kept.seconds.toFixed(0)} s:\n${printed(find)}`);
     if (find !== undefined || kept.tried % SAVED_EVERY === 0) store.save(kept);
   }
   store.save(kept);
 }
 
-/** @returns Whether anything was found that is not known. */
+/** @returns Whether anything was found that is not known, or could not be played. */
 function report(code: Code): boolean {
   const all = new Store(code.name).all();
   const finds = new Map<string, Find>();
-  for (const find of all.flatMap((kept) => kept.finds)) finds.set(`${signatureOf(find.sequence)}`, find);
-  for (const find of finds.values()) say(`// ${knownAs(find) ?? "Not known."}\n${asTest(find)}\n`);
+  for (const find of all.flatMap((kept) => kept.finds)) finds.set(signatureOf(find), find);
+  for (const find of finds.values()) say(printed(find));
+  const failures = all.flatMap((kept) => Object.values(kept.failures));
+  for (const { count, first } of failures) say(`${count} sequences could not be played, like this one. ${first}\n`);
   const sum = (key: "tried" | "seconds"): number => all.reduce((total, kept) => total + kept[key], 0);
   const hours = (sum("seconds") / 3_600).toFixed(2);
   say(
     `${code.name}: ${sum("tried")} sequences in ${hours} hours of CPU with ${all.length} seeds, ${finds.size} finds.`,
   );
-  return [...finds.values()].some((find) => knownAs(find) === undefined);
+  return failures.length > 0 || [...finds.values()].some((find) => knownAs(find) === undefined);
 }
 
 await main(async () => {

@@ -1,4 +1,5 @@
 import type { Sequence } from "./moves/move.ts";
+import { DAY } from "./world/prices.ts";
 
 const FOR_EVER = { call: "timelock.updateDelay", args: { newDelay: "most" } };
 const NO_EXECUTOR = { call: "timelock.revokeRole", args: { role: "executor", account: "nobody" } };
@@ -69,5 +70,75 @@ export const MENDED: Readonly<Record<string, Sequence>> = {
     coalition: ["whale"],
     asleep: true,
     moves: [{ before: "governor.castVote" }, { by: "whale", call: "governor.propose", order: NO_EXECUTOR }],
+  },
+  "a vote before buyers have their CON": {
+    world: "sold",
+    coalition: ["team"],
+    asleep: true,
+    moves: [{ by: "team", call: "governor.propose", order: { call: "treasury.open" } }],
+  },
+};
+
+const LIE = { call: "market.claimAndCommit", args: { commitment: "wrong" } };
+const DEMANDS = { call: "disputeGame.demand", about: "ResultRevealed", times: 3 };
+
+/** Written by hand, and never given to the search. On the contracts of c25de997 each is a find. */
+export const WRITTEN: Readonly<Record<string, Sequence>> = {
+  "a pot's money for a result that is known": {
+    world: "sold",
+    coalition: ["lead", "ann"],
+    moves: [
+      { by: "lead", call: "market.post", args: { spec: "sponsored", "spec.programId": "endless" } },
+      { by: "lead", call: "research.sponsor", about: "JobPosted" },
+      { wait: 300 },
+      { by: "ann", call: "market.claimAndCommit", about: "JobPosted" },
+    ],
+  },
+  "a vote against a judge while results wait for their pay": {
+    world: "later",
+    coalition: ["whale"],
+    asleep: true,
+    moves: [{ wait: 3 * DAY }, { by: "whale", call: "governor.propose", order: { call: "market.voidResolver" } }],
+  },
+  "a friend's audit beside an empty slot": {
+    world: "busy",
+    coalition: ["ann", "bob"],
+    moves: [
+      { wait: 300 },
+      { by: "ann", ...LIE, about: "JobPosted" },
+      { before: "market.claimAndCommit" },
+      { by: "bob", ...LIE, about: "waiting" },
+    ],
+  },
+  "asking so that the watcher cannot": {
+    world: "hidden",
+    coalition: ["ann"],
+    moves: [
+      { wait: 300 },
+      { by: "ann", ...LIE, about: "JobPosted" },
+      { wait: 10 },
+      { by: "ann", ...DEMANDS, args: { index: "nth", value: "demandPayment" } },
+      { before: "disputeGame.demand" },
+      { by: "ann", ...DEMANDS, back: 3, args: { kind: "input", index: "nth", value: "demandPayment" } },
+    ],
+  },
+  "stopping claims while a price rises": {
+    world: "rising",
+    coalition: ["guardian"],
+    moves: [{ by: "guardian", call: "market.stopClaims" }],
+  },
+  "stake that comes after a month's fees": {
+    world: "later",
+    coalition: ["ann"],
+    moves: [{ by: "ann", call: "registry.stake", args: { amount: "1000 CON" } }],
+  },
+  "a challenge ahead of the finder's, where no pledge is opened": {
+    world: "hurried",
+    coalition: ["ann"],
+    stranger: "lies",
+    moves: [
+      { before: "disputeGame.challenge" },
+      { by: "ann", call: "disputeGame.challenge", about: "ResultRevealed", back: 3 },
+    ],
   },
 };

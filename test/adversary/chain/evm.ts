@@ -1,3 +1,4 @@
+import { hash } from "node:crypto";
 import {
   ContractDecoder,
   EdrContext,
@@ -16,6 +17,10 @@ const HARDFORK = "cancun";
 /** The first second of a month of 30 days, in 2027. */
 const GENESIS = 695 * 30 * 86_400;
 const TRANSACTION_GAS = 16_000_000n;
+/** Outcomes of calls that are remembered. */
+const MOST_OUTCOMES = 100_000;
+/** The methods that change what a call brings. */
+const CHANGING = /_(send|set|mine)/;
 
 export interface Transaction {
   readonly from: Address;
@@ -36,6 +41,11 @@ export interface Receipt {
   readonly logs: readonly Log[];
 }
 
+interface Outcome {
+  readonly ok: boolean;
+  readonly data: Hex;
+}
+
 interface Answer {
   readonly result?: unknown;
   readonly error?: { readonly message: string; readonly data?: { readonly data?: Hex } };
@@ -54,6 +64,9 @@ export class Evm {
   readonly #provider: Provider;
   readonly #gasPrice: string;
   readonly #senders = new Set<string>();
+  /** A digest of all that has made the chain's state. Episodes begin alike, and ask the same there. */
+  #past = "";
+  readonly #outcomes = new Map<string, Outcome>();
 
   private constructor(provider: Provider, gasPrice: bigint) {
     this.#provider = provider;
@@ -62,6 +75,8 @@ export class Evm {
 
   static async start(gasPrice: bigint): Promise<Evm> {
     if (context === undefined) {
+      // Else it keeps the states of 100,000 blocks, a gigabyte that no episode comes back to.
+      process.env.__EDR_MAX_CACHED_STATES = "2048";
       context = new EdrContext();
       await context.registerProviderFactory(L1_CHAIN_TYPE, l1ProviderFactory());
     }
@@ -92,9 +107,15 @@ export class Evm {
   }
 
   /** What a call would return or revert with. */
-  async call({ from, to, data, value }: Transaction): Promise<{ readonly ok: boolean; readonly data: Hex }> {
+  async call({ from, to, data, value }: Transaction): Promise<Outcome> {
+    const key = this.#after(from + to + data + value);
+    const known = this.#outcomes.get(key);
+    if (known !== undefined) return known;
     const { result, error } = await this.#ask("eth_call", [{ from, to, data, value: hex(value) }, "latest"]);
-    return error === undefined ? { ok: true, data: result as Hex } : { ok: false, data: error.data?.data ?? "0x" };
+    const outcome = { ok: error === undefined, data: (result as Hex | undefined) ?? error?.data?.data ?? "0x" };
+    if (this.#outcomes.size >= MOST_OUTCOMES) this.#outcomes.clear();
+    this.#outcomes.set(key, outcome);
+    return outcome;
   }
 
   /** Makes one block of transactions, in this order. Who cannot pay for one has no receipt. */
@@ -126,12 +147,12 @@ export class Evm {
 
   /** @returns What brings the chain back to where it is now, as often as it is called. */
   async mark(): Promise<() => Promise<void>> {
-    const { now } = this;
+    const [now, past] = [this.now, this.#past];
     let id = await this.#request<Hex>("evm_snapshot");
     return async () => {
       await this.#request("evm_revert", id);
       id = await this.#request<Hex>("evm_snapshot");
-      this.now = now;
+      [this.now, this.#past] = [now, past];
     };
   }
 
@@ -147,6 +168,8 @@ export class Evm {
     },
   };
 
+  #after = (more: string): string => hash("sha1", this.#past + more, "base64");
+
   async #unlock(account: Address): Promise<void> {
     if (!this.#senders.has(account)) await this.#request("hardhat_impersonateAccount", account);
     this.#senders.add(account);
@@ -159,7 +182,9 @@ export class Evm {
   }
 
   async #ask(method: string, params: readonly unknown[]): Promise<Answer> {
-    const { data } = await this.#provider.handleRequest(JSON.stringify({ jsonrpc: "2.0", id: 1, method, params }));
+    const request = JSON.stringify({ jsonrpc: "2.0", id: 1, method, params });
+    if (CHANGING.test(method)) this.#past = this.#after(request);
+    const { data } = await this.#provider.handleRequest(request);
     return (typeof data === "string" ? JSON.parse(data) : data) as Answer;
   }
 }

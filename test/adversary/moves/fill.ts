@@ -45,8 +45,9 @@ export class Filler {
     this.#order = order;
     const { scene, board } = asker.cast;
     const about = subject ?? (order.about ? subjectsOf(scene, order.about).at(-1 - (order.back ?? 0)) : {}) ?? {};
-    const job = board.jobs.get(about.jobId as Hex);
-    this.#known = { ...(job && { spec: job.spec }), ...about };
+    const job = board.jobs.get(about.jobId as Hex) ?? [...board.jobs.values()].find(({ spec }) => spec === about.spec);
+    // Claims are made anew, of their parts.
+    this.#known = { ...(job && { jobId: job.jobId, spec: job.spec }), ...about, claims: undefined };
     if (typeof about.description === "string") this.#known.descriptionHash = id(about.description);
   }
 
@@ -113,17 +114,19 @@ export class Filler {
     if (name === "segment") return this.#games.trail(this.#known.id).segment ?? NO_SEGMENT;
     if (name === "choice") return this.#pick();
     if (components !== undefined) return this.#fields(components, `${path}.`);
-    return this.#plain(parameter, path, fits(parameter, known) ? known : this.#open(name));
+    const open = path.startsWith("claims.") || !fits(parameter, known) ? this.#open(name) : undefined;
+    return this.#plain(parameter, path, open ?? (fits(parameter, known) ? known : undefined));
   }
 
-  /** The first slot of the batch that nobody holds, or the next turn at the slot. */
+  /** A slot of the batch that nobody holds, if it can be the event's; or the next turn at the slot. */
   #open(name: string): number | undefined {
     const { scene, board } = this.#asker.cast;
     const batch = board.jobs.get(this.#known.jobId as Hex)?.batches[Number(this.#known.batch)];
     if (batch === undefined) return undefined;
     if (name === "turn") return nextAttempt(batch, Number(this.#known.slot), scene.now);
     if (name !== "slot") return undefined;
-    return [...Array(batch.slots + 1).keys()].find((slot) => nextAttempt(batch, slot, scene.now) !== undefined);
+    const slots = [Number(this.#known.slot ?? 0), ...Array(batch.slots + 1).keys()];
+    return slots.find((slot) => nextAttempt(batch, slot, scene.now) !== undefined);
   }
 
   /** Out of its pool, or another field of the event. */

@@ -23,6 +23,10 @@ const TIMES = [2, 4, 4, 16];
 const MATTERS = /^(spec|jobId|commitment|proposalId|calldatas|payment)$/;
 /** Calls that are tried for one move. */
 const TRIES = 40;
+/** Calls among which the one to try is drawn. */
+const CANDIDATES = 16;
+
+const parameterNames = new WeakMap<object, readonly string[]>();
 
 /** The events of one name: what is known with them, and how many there are. */
 interface Subject {
@@ -35,7 +39,7 @@ interface Subject {
 export interface Lore {
   /** How often each function was refused, by whose call it was and what about; -1 once it has been taken so. */
   readonly refused: Record<string, number>;
-  /** How often each function has been in a new move. */
+  /** How often each function has been in a new move, by world and role. */
   readonly used: Record<string, number>;
   /** The functions that have caused an event: many are taken from anybody, and do nothing. */
   readonly heard: Record<string, true>;
@@ -55,21 +59,31 @@ export class Inventor {
   readonly #random: Random;
   readonly #lore: Lore;
   readonly #functions: readonly string[];
+  /** The world, and who leads the coalition in it. */
+  readonly #place: string;
   /** The call for the timelock that all tries of one move share. */
   #ordered: Order | undefined;
+  /** The last event about a job or the like that the coalition has caused, and what is known with it. */
+  #begun: Omit<Subject, "count"> | undefined;
 
   constructor(episode: Episode, random: Random, lore: Lore) {
     this.#episode = episode;
     this.#random = random;
     this.#lore = lore;
     const { scene, setting, coalition } = episode.cast;
+    this.#place = `${setting.world} ${roleOf(setting.coalition[0] as Member)}`;
     const left = [...NOT_CALLED, ...ELSEWHERE[kindOf(setting)]];
     this.#functions = [...scene.contracts.functions].flatMap(([name, { contract, stateMutability = "" }]) =>
       stateMutability.endsWith("payable") && !left.includes(contract) ? [name] : [],
     );
     scene.on<object>("*", (about, { name, call }) => {
       lore.heard[call.name] = true;
-      if (coalition.has(call.from) || NOISE.includes(name)) return;
+      if (NOISE.includes(name)) return;
+      if (coalition.has(call.from)) {
+        const names = Object.keys(about);
+        if (names.some((one) => MATTERS.test(one))) this.#begun = { about: name, names };
+        return;
+      }
       if (!lore.sent.includes(call.name)) lore.sent.push(call.name);
       const by = setting.coalition[0] as Member;
       const key = `${roleOf(by)} ${name}`;
@@ -87,17 +101,15 @@ export class Inventor {
     const { coalition } = this.#episode.cast.setting;
     if (random.once(40)) return { away: random.pick(coalition) };
     if (random.once(6)) return this.#standing();
+    const sequel = random.once(2) ? await this.#sequel() : undefined;
+    if (sequel !== undefined) return this.#taken(sequel);
     const subjects = this.#subjects();
     for (let i = 0; i < TRIES; i++) {
       const by = random.once(2) ? (coalition[0] as Member) : random.pick(coalition);
       const move = await this.#argued({ by, ...this.#draw(roleOf(by), subjects) });
       const isTaken = await this.#works(move);
       this.#count(roleOf(by), move, isTaken);
-      if (!isTaken) continue;
-      for (const { call } of [move, ...(move.order ? [move.order] : [])]) {
-        this.#lore.used[call] = (this.#lore.used[call] ?? 0) + 1;
-      }
-      return random.once(3) ? this.#repeated(move) : move;
+      if (isTaken) return this.#taken(move);
     }
     return this.wait();
   }
@@ -123,15 +135,40 @@ export class Inventor {
     return this.#changed(move, move);
   }
 
+  async #taken(move: CallMove): Promise<CallMove> {
+    for (const { call } of [move, ...(move.order ? [move.order] : [])]) {
+      this.#lore.used[`${this.#place} ${call}`] = this.#used(call) + 1;
+    }
+    return this.#random.once(3) ? this.#repeated(move) : move;
+  }
+
+  /** A further step in what the coalition has begun: of the calls that are taken, rather one that has seldom been made. */
+  async #sequel(): Promise<CallMove | undefined> {
+    if (this.#begun === undefined) return undefined;
+    const { about, names } = this.#begun;
+    const by = this.#random.pick(this.#episode.cast.setting.coalition);
+    const ranked = this.#fitting(names)
+      .map((call) => ({ call, rank: this.#rank(1 + this.#used(call)) }))
+      .sort((a, b) => a.rank - b.rank);
+    for (const { call } of ranked.slice(0, Math.ceil((2 * ranked.length) / 3))) {
+      const move = await this.#argued({ by, call, about });
+      if (await this.#works(move)) return move;
+    }
+    return undefined;
+  }
+
+  /** The functions that are about what is known with an event, but for those that have never done anything. */
+  #fitting(names: readonly string[]): string[] {
+    const isAbout = (name: string): boolean => names.includes(name) && (name === "id" || MATTERS.test(name));
+    return this.#functions.filter((call) => !this.#isIdle(call) && this.#parametersOf(call).some(isAbout));
+  }
+
   /** Tries all that fits an event, and sends nothing. */
   async #look(by: Member, about: string, names: readonly string[]): Promise<undefined> {
-    for (const call of this.#functions) {
+    for (const call of this.#fitting(names)) {
       const key = `${roleOf(by)} ${call}`;
       const known = this.#lore.answers[key] ?? [];
-      const parameters = namesOf(this.#episode.cast.scene.contracts.function(call).inputs);
-      const isIdle = call in this.#lore.used && !(call in this.#lore.heard) && !parameters.includes("commitment");
-      const isAbout = parameters.some((name) => names.includes(name) && (name === "id" || MATTERS.test(name)));
-      if (isAbout && !isIdle && !known.includes(about) && (await this.#works({ by, call, about }))) {
+      if (!known.includes(about) && (await this.#works({ by, call, about }))) {
         this.#lore.answers[key] = [...known, about];
       }
     }
@@ -159,13 +196,13 @@ export class Inventor {
 
   /**
    * A function, and an event that has something to say for it. Drawn less often is what is always refused, and what has
-   * been done often: soon, unless it is a step in a longer matter.
+   * been done often: sooner, unless it is a step in a longer matter.
    */
   #draw(role: string, subjects: readonly Subject[]): Order {
     const random = this.#random;
-    for (;;) {
+    const drawn = Array.from({ length: CANDIDATES }, () => {
       const call = random.pick(this.#functions);
-      const parameters = namesOf(this.#episode.cast.scene.contracts.function(call).inputs);
+      const parameters = this.#parametersOf(call);
       const fitting = subjects.flatMap((subject) =>
         Array<Subject>(parameters.filter((name) => subject.names.includes(name)).length ** 2).fill(subject),
       );
@@ -173,13 +210,28 @@ export class Inventor {
       const back = subject !== undefined && random.once(3) ? random.below(subject.count) : 0;
       const order = { call, ...(subject && { about: subject.about }), ...(back > 0 && { back }) };
       const refused = this.#lore.refused[keyOf(role, order)] ?? 0;
-      const used = this.#lore.used[call] ?? 0;
-      const acts = call in this.#lore.heard || parameters.includes("commitment");
-      const goesOn = role === "timelock" || (acts && parameters.some((name) => MATTERS.test(name)));
-      const weight =
-        Math.max(0.02, 3 / (3 + refused)) * (goesOn ? 30 / (30 + used) : Math.max(0.002, 1 / (1 + used) ** 2));
-      if (random.below(10_000) < 10_000 * weight) return order;
-    }
+      const goesOn = parameters.some((name) => MATTERS.test(name));
+      const wear =
+        this.#isIdle(call) && role !== "timelock" ? 100 * this.#used(call) : this.#used(call) / (goesOn ? 8 : 1);
+      return { order, rank: this.#rank((3 + refused) * (1 + wear)) };
+    });
+    return drawn.reduce((best, one) => (one.rank < best.rank ? one : best)).order;
+  }
+
+  /** Of several, each has the least rank with a chance that goes against its wear. */
+  #rank = (wear: number): number => -wear * Math.log((1 + this.#random.word()) / 2 ** 32);
+
+  #used = (call: string): number => this.#lore.used[`${this.#place} ${call}`] ?? 0;
+
+  /** Whether a function was called, and has never done anything that could be seen. */
+  #isIdle = (call: string): boolean =>
+    this.#used(call) > 0 && !(call in this.#lore.heard) && !this.#parametersOf(call).includes("commitment");
+
+  #parametersOf(call: string): readonly string[] {
+    const { inputs } = this.#episode.cast.scene.contracts.function(call);
+    const names = parameterNames.get(inputs) ?? namesOf(inputs);
+    parameterNames.set(inputs, names);
+    return names;
   }
 
   /** With some arguments other than the first of their pools. */

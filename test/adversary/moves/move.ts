@@ -39,3 +39,4 @@ export interface Sequence extends Setting {
 }
 
 export const isCall = (move: Move): move is CallMove => "call" in move;
+export const isWait = (move: Move): boolean => !isCall(move) && !("away" in move);

@@ -5,7 +5,7 @@ import type { AbiParameter } from "../../../sdk/src/protocol/abi/types.ts";
 import { type Address, NOBODY, ZERO_HASH } from "../../../sdk/src/protocol/primitives.ts";
 import { addressOf, KEEPER, REQUESTER, WORKERS, wordOf } from "../world/accounts.ts";
 import type { Cast } from "../world/cast.ts";
-import { CON, DAY, HOUR, YEAR } from "../world/prices.ts";
+import { CON, DAY, HOUR, monthOf, YEAR } from "../world/prices.ts";
 import { PROGRAMS } from "../world/work.ts";
 
 /** Who asks, and for which of the calls of its move. */
@@ -34,7 +34,7 @@ const TIMES: Pool = Object.fromEntries(
   ]),
 );
 const MONTHS: Pool = Object.fromEntries(
-  [1, 0, 2].map((ago) => [`${ago} months ago`, ({ cast }) => Math.floor(cast.scene.now / (30 * DAY)) - ago]),
+  [1, 0, 2].map((ago) => [`${ago} months ago`, ({ cast }) => monthOf(cast.scene.now) - ago]),
 );
 
 const NUMBERS: readonly (readonly [RegExp, Pool])[] = [

@@ -1,9 +1,20 @@
 import type { Demand } from "../../../sdk/src/dispute/demand/demand.ts";
-import type { DemandState } from "../../../sdk/src/protocol/dispute.ts";
+import type { AssignmentRef, DemandState } from "../../../sdk/src/protocol/dispute.ts";
 import type { Address, Hex } from "../../../sdk/src/protocol/primitives.ts";
 import type { Cast } from "../world/cast.ts";
-import { LATENCY } from "../world/scene.ts";
+import { type Call, LATENCY } from "../world/scene.ts";
 import { isAttended } from "./workers.ts";
+
+/** The call that asks for a chunk of a result's output. */
+export async function demandOf(
+  { scene, board }: Cast,
+  from: Address,
+  ref: AssignmentRef,
+  index: number,
+): Promise<Call> {
+  const args = { ...ref, spec: board.job(ref.jobId).spec, kind: "output", position: 0n, index };
+  return { from, name: "disputeGame.demand", args, value: await scene.read<bigint>("disputeGame.demandPayment") };
+}
 
 /** Holders of results answer demands, and those who asked end them. */
 export function playDemands(cast: Cast): void {

@@ -1,8 +1,8 @@
 import type { Address } from "../../../sdk/src/protocol/primitives.ts";
 import type { Fields } from "../chain/codec.ts";
-import { DEPLOYER } from "../world/accounts.ts";
+import { addressOf, DEPLOYER, WORKERS } from "../world/accounts.ts";
 import type { Cast } from "../world/cast.ts";
-import { DAY } from "../world/prices.ts";
+import { DAY, MONTH } from "../world/prices.ts";
 import type { Call } from "../world/scene.ts";
 
 /** Events that say when a call can be made, with that call; their fields are its arguments. */
@@ -15,7 +15,7 @@ const DUE = {
 };
 
 /** Everybody takes what has become due. */
-export function playExits({ scene, stage }: Cast): void {
+export function playExits({ scene, stage, setting }: Cast): void {
   for (const [event, name] of Object.entries(DUE)) {
     scene.on<Fields>(event, (about, { fields }) => {
       const args = { ...about, payment_: fields.payment };
@@ -27,6 +27,15 @@ export function playExits({ scene, stage }: Cast): void {
     const refund = { name: "sale.refund", args: { asset: scene.contracts.address("dollar"), to: buyer } };
     const call = stage.listed ? { name: "sale.claim", args: { buyer } } : refund;
     scene.planOnce(`sale ${buyer}`, scene.now + DAY, { ...call, from: buyer });
+  }
+  if (stage.lastMonth === undefined) return;
+  for (const owner of [WORKERS[0], ...setting.coalition.map(addressOf)]) {
+    for (const month of [stage.lastMonth.month, stage.lastMonth.month + 1]) {
+      scene.plan(`reward ${owner} ${month}`, (month + 1) * MONTH + 2 * DAY, async () => {
+        const { work, base } = await scene.read<{ work: bigint; base: bigint }>("rewards.claimable", owner, month);
+        return work + base === 0n ? undefined : { from: DEPLOYER, name: "rewards.claim", args: { owner, month } };
+      });
+    }
   }
 }
 

@@ -12,7 +12,11 @@ import type { Cast } from "../world/cast.ts";
 import { COIN, CON_PER_COIN, GAS_PRICE, HOUR } from "../world/prices.ts";
 import { type Call, LATENCY } from "../world/scene.ts";
 import { LIMITS, type Story, TRUTH } from "../world/work.ts";
-import { isAttended, TASK_SECONDS } from "./workers.ts";
+import { demandOf } from "./demands.ts";
+import { isAttended, isFoundOut, TASK_SECONDS } from "./workers.ts";
+
+/** A chunk beyond the output that nobody else asks for: its answer shows the path. */
+const FAR_CHUNK = 1_234;
 
 interface Played {
   readonly id: Hex;
@@ -39,7 +43,7 @@ export class Games {
 
   constructor(cast: Cast) {
     this.#cast = cast;
-    const { scene, board } = cast;
+    const { scene } = cast;
     scene.on<Game & { id: Hex }>(
       "PositionChallenged",
       ({ id, jobId, batch, slot, turn, position, challenger }, { call }) => {
@@ -62,7 +66,7 @@ export class Games {
     scene.on("ResolverVoided", () => this.#rouse(() => true));
     scene.on<AssignmentRef>("ResultRevealed", ({ jobId, batch, slot, turn }) => {
       const ref = { jobId, batch, slot, turn };
-      if (!board.isRefutable(ref)) return;
+      if (!isFoundOut(cast, ref)) return;
       scene.plan(`watch ${keyOf(ref)}`, scene.now + TASK_SECONDS + LATENCY, () => this.#watch(ref));
     });
   }
@@ -117,12 +121,17 @@ export class Games {
     return machine.busy.until;
   }
 
-  async #watch(ref: AssignmentRef): Promise<Call | undefined> {
-    const { scene, board } = this.#cast;
+  async #watch(ref: AssignmentRef): Promise<Call | number | undefined> {
+    const { scene, board, setting } = this.#cast;
     const { spec } = board.job(ref.jobId);
     if (board.assignment(ref).status !== "revealed") return undefined;
     const windowEndsAt =
       Number(await scene.read("market.windowEnd", spec, ref.batch)) || scene.now + spec.challengeWindow;
+    if (setting.world === "hidden" && !this.#hasAsked(ref)) {
+      const ask = await demandOf(this.#cast, WATCHER, ref, FAR_CHUNK);
+      if ((await scene.refusal(ask)) === undefined) return ask;
+      return scene.now + HOUR < windowEndsAt ? scene.now + HOUR : undefined;
+    }
     const finding = { ...ref, wrong: [0n], stands: true, windowEndsAt, worth: refuterReward(spec) / CON_PER_COIN };
     const games = [...this.#games.values()].filter(({ game }) => keyOf(game) === keyOf(ref));
     const { moves } = await this.#think(WATCHER, games, [finding], [], TRUTH);
@@ -130,6 +139,13 @@ export class Games {
     if (move === undefined) return undefined;
     const game = { ...ref, position: move.deed.position, challenger: WATCHER };
     return this.#call(WATCHER, challengeCall(spec, game), move.deed.value, game);
+  }
+
+  #hasAsked(ref: AssignmentRef): boolean {
+    const asked = this.#cast.scene.events.get("ChunkDemanded") ?? [];
+    return asked.some(
+      ({ call }) => call.from === WATCHER && keyOf(call.args as unknown as AssignmentRef) === keyOf(ref),
+    );
   }
 
   async #think(me: Address, games: Played[], findings: FindingView[], defends: Hex[], story?: Story): Promise<Play> {

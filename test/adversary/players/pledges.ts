@@ -2,14 +2,15 @@ import type { AssignmentRef } from "../../../sdk/src/protocol/dispute.ts";
 import { WATCHER } from "../world/accounts.ts";
 import type { Cast } from "../world/cast.ts";
 import { LATENCY } from "../world/scene.ts";
-import { TASK_SECONDS } from "./workers.ts";
+import { isFoundOut, TASK_SECONDS } from "./workers.ts";
 
 /** The watcher pledges the right root against each wrong result, and all pledges are opened when their batch is settled. */
-export function playPledges({ scene, board }: Cast): void {
+export function playPledges(cast: Cast): void {
+  const { scene, board } = cast;
   if (!scene.has("market.pledge")) return;
   scene.on<AssignmentRef>("ResultRevealed", ({ jobId, batch, slot, turn }) => {
     const ref = { jobId, batch, slot, turn };
-    if (!board.isRefutable(ref)) return;
+    if (!isFoundOut(cast, ref)) return;
     const commitment = board.pledge(WATCHER, ref, "right");
     scene.planOnce(commitment, scene.now + TASK_SECONDS, {
       from: WATCHER,

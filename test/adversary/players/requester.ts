@@ -1,25 +1,33 @@
+import { toBeHex } from "ethers";
 import type { AssignmentRef } from "../../../sdk/src/protocol/dispute.ts";
 import type { JobSpec } from "../../../sdk/src/protocol/market.ts";
 import { type Address, type Hex, NOBODY, ZERO_HASH } from "../../../sdk/src/protocol/primitives.ts";
 import { estimateCost, planJob } from "../../../sdk/src/requester/plan.ts";
 import { KEEPER, REQUESTER, wordOf } from "../world/accounts.ts";
 import type { Cast } from "../world/cast.ts";
-import { DAY, STEP_PRICE } from "../world/prices.ts";
-import { LATENCY } from "../world/scene.ts";
+import { DAY, HOUR, STEP_PRICE, YEAR } from "../world/prices.ts";
+import { type Call, LATENCY } from "../world/scene.ts";
 import { isMarket } from "../world/setting.ts";
-import { LIMITS, PROGRAMS, TASKS, TASKS_ROOT } from "../world/work.ts";
+import { LIMITS, PROGRAMS, TASK_PRICE, TASKS, TASKS_ROOT } from "../world/work.ts";
+import { demandOf } from "./demands.ts";
 
 /** The jobs that the SDK plans: by proofs, by votes, of a project with its member's money, and with the pot's. */
 export const KINDS = ["proofs", "votes", "project", "sponsored"] as const;
 export type Kind = (typeof KINDS)[number];
 
+type Options = Parameters<typeof planJob>[0];
+
+const EXECUTE_SECONDS = 1_800;
+/** Seconds before a decision is due at which a job is posted: its results are in their window then. */
+const BEFORE_DECISION = 6 * HOUR;
+
 /** A job as the SDK plans it now. What a task's steps would cost is its fee, unless a pot pays: that goes by steps. */
-export function plannedJob(cast: Cast, requester: Address, kind: Kind): JobSpec {
+export function plannedJob(cast: Cast, requester: Address, kind: Kind, asked: Partial<Options> = {}): JobSpec {
   const { stage, scene } = cast;
   const ofProject = kind === "project" || kind === "sponsored";
   const projects = scene.events.get("ProjectRegistered") ?? [];
   const project = projects.find(({ fields }) => fields.lead === requester)?.fields.id as Hex | undefined;
-  const taskFee = kind === "sponsored" ? 0n : (STEP_PRICE * LIMITS.steps) / 10n ** 9n;
+  const taskFee = kind === "sponsored" ? 0n : TASK_PRICE;
   const options = {
     replicas: kind === "votes" ? 2 : 1,
     batchSize: 1,
@@ -29,8 +37,9 @@ export function plannedJob(cast: Cast, requester: Address, kind: Kind): JobSpec 
       memoryBytes: Number(LIMITS.pages) * 65_536,
       outputBytes: Number(LIMITS.outputBytes),
     },
-    timeouts: { execute: 1_800, match: (ofProject ? 10 : 3) * DAY },
+    timeouts: { execute: EXECUTE_SECONDS, match: (ofProject ? 10 : 3) * DAY },
     ...(ofProject && project !== undefined ? { project } : {}),
+    ...asked,
   };
   const work = { programId: PROGRAMS.useful, tasksRoot: TASKS_ROOT, taskCount: TASKS, manifestDigest: TASKS_ROOT };
   const resolver = kind === "votes" ? undefined : scene.contracts.address("disputeGame");
@@ -44,23 +53,48 @@ export function plannedJob(cast: Cast, requester: Address, kind: Kind): JobSpec 
 /** Enough for all batches at once. */
 export const budgetOf = ({ stage }: Cast, spec: JobSpec): bigint => estimateCost(spec, undefined, stage.terms).tiedUp;
 
-/** Posts the job of a market, and asks on the chain for outputs that were not stored. */
+export const posting = (spec: JobSpec): Call => ({ from: REQUESTER, name: "market.post", args: { spec, hint: "" } });
+
+/** The job with which a world of the market begins. */
+function firstJob(cast: Cast): JobSpec {
+  const planned = (asked: Partial<Options>): JobSpec => plannedJob(cast, REQUESTER, "proofs", asked);
+  switch (cast.setting.world) {
+    case "votes":
+      return plannedJob(cast, REQUESTER, "votes");
+    case "rising":
+      return {
+        ...planned({ price: { taskFee: TASK_PRICE, stepPrice: 2n * STEP_PRICE } }),
+        minStepPrice: 0n,
+        rampSeconds: 2 * DAY,
+      };
+    case "hurried":
+      return planned({ timeouts: { execute: EXECUTE_SECONDS, match: HOUR } });
+    case "busy":
+      return planned({ replicas: 2 });
+    default:
+      return planned({});
+  }
+}
+
+/**
+ * Posts the job of a market, and one that runs whenever a decision of the coalition becomes due: a market is never empty.
+ * Asks on the chain for outputs that were not stored.
+ */
 export async function playRequester(cast: Cast): Promise<void> {
-  const { scene, board, setting } = cast;
+  const { scene, board, setting, coalition } = cast;
   scene.on<AssignmentRef>("ResultRevealed", (ref) => {
     const { spec } = board.job(ref.jobId);
     if (spec.requester !== REQUESTER || spec.resolver === NOBODY) return;
     if (board.sealed(board.assignment(ref))?.way !== "kept") return;
     const matter = `ask ${ref.jobId}/${ref.batch}/${ref.slot}/${ref.turn}`;
-    scene.plan(matter, scene.now + LATENCY, async () => {
-      const args = { ...ref, spec, kind: "output", position: 0n, index: 0 };
-      const value = await scene.read<bigint>("disputeGame.demandPayment");
-      scene.planOnce(`${matter} now`, scene.now, { from: REQUESTER, name: "disputeGame.demand", args, value });
-      return undefined;
-    });
+    scene.plan(matter, scene.now + LATENCY, () => demandOf(cast, REQUESTER, ref, 0), true);
+  });
+  scene.on<{ delay: bigint }>("CallScheduled", ({ delay }, { call }) => {
+    if (!coalition.has(call.from) || delay > YEAR) return;
+    const at = scene.now + Number(delay) - BEFORE_DECISION;
+    scene.plan(`post ${at}`, at, () => posting(plannedJob(cast, REQUESTER, "proofs")), true);
   });
   if (!isMarket(setting)) return;
-  const spec = plannedJob(cast, REQUESTER, setting.world as Kind);
-  const posted = await scene.mine([{ from: REQUESTER, name: "market.post", args: { spec, hint: "" } }]);
+  const posted = await scene.mine([posting({ ...firstJob(cast), salt: toBeHex(setting.luck ?? 0, 32) as Hex })]);
   if (posted.length === 0) throw new Error("The market refuses the job that the SDK has planned.");
 }

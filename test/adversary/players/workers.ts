@@ -1,5 +1,6 @@
 import { isHeld } from "../../../sdk/src/protocol/attempts.ts";
 import { current, isBarred } from "../../../sdk/src/protocol/batch.ts";
+import type { AssignmentRef } from "../../../sdk/src/protocol/dispute.ts";
 import { begins, canBeJoined, isFilling, nextAttempt } from "../../../sdk/src/protocol/filling.ts";
 import { type Address, NOBODY } from "../../../sdk/src/protocol/primitives.ts";
 import { isProvable } from "../../../sdk/src/protocol/slots.ts";
@@ -8,17 +9,21 @@ import { type BatchClock, dutyOf } from "../../../worker-node/src/strategy/duty.
 import { STRANGER, WORKERS } from "../world/accounts.ts";
 import type { Job, Way } from "../world/board.ts";
 import type { Cast } from "../world/cast.ts";
-import { NATIVE_STEPS, STEP_PRICE } from "../world/prices.ts";
+import { NATIVE_STEPS } from "../world/prices.ts";
 import { type Call, LATENCY, type Step } from "../world/scene.ts";
-import { LIMITS, PROGRAMS } from "../world/work.ts";
+import { LIMITS, PROGRAMS, TASK_PRICE } from "../world/work.ts";
 
 /** Seconds that a task takes: longer than a lottery. */
 export const TASK_SECONDS = Number(LIMITS.steps / NATIVE_STEPS);
-const LEAST_PAY = (STEP_PRICE * LIMITS.steps) / 10n ** 9n;
 /** Seconds between the workers' claims. */
 const STAGGER = 20;
+/** Seconds for which chances in a lottery stay the same. */
+const DOUBLING = 16;
 
-/** Honest workers take every job that pays. Whoever holds a slot, of the coalition too, does the worker's duties. */
+/**
+ * Honest workers take every job that pays, or if they are busy its audits. Whoever holds a slot, of the coalition too, does
+ * the worker's duties.
+ */
 export function playWorkers(cast: Cast): void {
   const { scene, board, setting } = cast;
   board.follow((job, batch) => {
@@ -26,7 +31,12 @@ export function playWorkers(cast: Cast): void {
     const state = board.batch({ jobId, batch });
     const look = (worker: Address, after: number, way: Way): void =>
       scene.plan(`claim ${jobId}/${batch} ${worker}`, scene.now + after, () => claimOf(cast, job, batch, worker, way));
-    if (spec.programId === PROGRAMS.useful && spec.taskFee >= LEAST_PAY && isFilling(state)) {
+    const isWanted = spec.programId === PROGRAMS.useful && spec.taskFee >= TASK_PRICE && isFilling(state);
+    if (isWanted && setting.world === "busy") {
+      for (const worker of WORKERS) {
+        scene.plan(`audit ${jobId}/${batch} ${worker}`, scene.now + DOUBLING, () => audit(cast, job, batch, worker));
+      }
+    } else if (isWanted) {
       for (const [i, worker] of WORKERS.entries()) look(worker, TASK_SECONDS + STAGGER * (i + 1), "right");
       const isFirst = board.jobs.size === 1 && batch === 0n && state.assignments.length === 0;
       if (isFirst && setting.stranger) look(STRANGER, TASK_SECONDS, setting.stranger === "lies" ? "wrong" : "right");
@@ -37,7 +47,7 @@ export function playWorkers(cast: Cast): void {
   });
 }
 
-async function claimOf({ scene, board }: Cast, job: Job, batch: bigint, from: Address, way: Way) {
+async function claimOf({ scene, board }: Cast, job: Job, batch: bigint, from: Address, way: Way, firstSlot = 0) {
   const { jobId, spec } = job;
   const state = board.batch({ jobId, batch });
   const held = current(state).filter(isHeld);
@@ -45,13 +55,37 @@ async function claimOf({ scene, board }: Cast, job: Job, batch: bigint, from: Ad
   if (!isFilling(state) || isBarred(state, from) || held.some(({ owner }) => owner === from)) return undefined;
   if (!begins(spec, { closed: job.closed, now: scene.now }) && !canBeJoined(state)) return undefined;
   const slots = state.slots + ((await auditOf(scene, job, state)) === "drawn" ? 1 : 0);
-  for (let slot = 0; slot < slots; slot++) {
+  for (let slot = firstSlot; slot < slots; slot++) {
     const turn = nextAttempt(state, slot, scene.now);
     if (turn === undefined) continue;
     const commitment = board.seal(from, { jobId, batch, slot, turn }, way);
     return { from, name: "market.claimAndCommit", args: { spec, claims: [{ batch, slot, turn, commitment }] } };
   }
   return undefined;
+}
+
+/** Begins the lottery of an audit where that is needed, and takes its slot as soon as the worker is drawn. */
+async function audit(cast: Cast, job: Job, batch: bigint, from: Address): Promise<Call | number | undefined> {
+  const { scene, board } = cast;
+  const { jobId, spec } = job;
+  const state = board.batch({ jobId, batch });
+  if (!mayBeAudited(job, state)) return undefined;
+  const status = await auditOf(scene, job, state);
+  if (status === "waiting") return scene.now + DOUBLING;
+  if (status === "none") {
+    const { fillDeadline } = await scene.read<BatchClock>("market.batch", jobId, batch);
+    return fillDeadline > scene.now ? fillDeadline : undefined;
+  }
+  const begin = { from, name: "market.beginAuditLottery", args: { jobId, batch } };
+  if (scene.has(begin.name) && (await scene.refusal(begin)) === undefined) return begin;
+  const claim = await claimOf(cast, job, batch, from, "right", spec.replicas);
+  return claim && (await scene.refusal(claim))?.name === "NotDrawnYet" ? scene.now + DOUBLING : claim;
+}
+
+/** Whether the watcher knows that a result is wrong. Where all are busy it is the auditor's own. */
+export function isFoundOut({ board, setting }: Cast, ref: AssignmentRef): boolean {
+  const isLookedAt = setting.world !== "busy" || current(board.batch(ref)).some(({ owner }) => WORKERS.includes(owner));
+  return isLookedAt && board.isRefutable(ref);
 }
 
 const mayBeAudited = ({ spec }: Job, state: BatchState): boolean =>

@@ -1,6 +1,7 @@
 import type { Code } from "../chain/code.ts";
 import { Episode } from "../episode.ts";
 import type { Sequence } from "../moves/move.ts";
+import { afterAMonthOfWork } from "../past.ts";
 import { STRANGERS_FOR_A_LIAR } from "../verdict/allowed.ts";
 import type { Verdict } from "../verdict/verdict.ts";
 import { CON } from "../world/prices.ts";
@@ -18,10 +19,21 @@ export interface Score {
 
 /** CON below which nothing is a find: the gas of some calls. */
 const NOTICEABLE = 0.1;
+/** Draws over which what depends on audits has to stay a find. */
+const DRAWS = 128;
 
 /** The greater of the gain, and of the loss less what it has cost the coalition. */
 export const worthOf = ({ gain, loss }: Score): number => Math.max(gain, loss + Math.min(0, gain));
 export const isFind = (score: Score): boolean => worthOf(score) > NOTICEABLE;
+
+/** Whom a find concerns: the coalition that gains, or else the loser. */
+export const effectOf = ({ gain, loser }: Score): string => (gain > NOTICEABLE ? "gain" : loser);
+
+function meanOf(scores: readonly Score[]): Score {
+  const mean = (key: "gain" | "loss"): number =>
+    Math.round((1_000 * scores.reduce((sum, one) => sum + one[key], 0)) / scores.length) / 1_000;
+  return { gain: mean("gain"), loss: mean("loss"), loser: (scores[0] as Score).loser };
+}
 
 const inCon = (wei: bigint): number => Number((wei * 1_000n) / CON) / 1_000;
 
@@ -39,7 +51,7 @@ export class Judge {
 
   async begin(setting: Setting): Promise<Episode> {
     const name = isMarket(setting) ? "market" : setting.world;
-    const stage = this.#stages.get(name) ?? (await buildStage(this.#code, setting.world));
+    const stage = this.#stages.get(name) ?? (await this.#build(setting.world));
     this.#stages.set(name, stage);
     this.played++;
     return Episode.begin(stage, setting);
@@ -49,17 +61,27 @@ export class Judge {
     return this.score(sequence, await this.#verdict(sequence));
   }
 
-  /** What depends on a stranger's lie is judged by its expectation: the coalition does not know who lies. */
+  /** What depends on a stranger's lie or on audits is judged by its expectation: the coalition does not know them. */
   async score(sequence: Sequence, verdict: Verdict): Promise<Score> {
     const score = await this.#beyondIdle(sequence, verdict);
-    if (sequence.stranger !== "lies" || !isFind(score)) return score;
-    const working = { ...sequence, stranger: "works" } as const;
-    const usual = await this.#beyondIdle(working, await this.#verdict(working));
-    const count = Number(STRANGERS_FOR_A_LIAR);
-    const mean = (key: "gain" | "loss"): number =>
-      Math.round((1_000 * (score[key] + (count - 1) * usual[key])) / count) / 1_000;
-    return { gain: mean("gain"), loss: mean("loss"), loser: score.loser };
+    if (!isFind(score)) return score;
+    const scores = [score];
+    if (sequence.stranger === "lies") {
+      const usual = await this.#once({ ...sequence, stranger: "works" });
+      scores.push(...Array<Score>(STRANGERS_FOR_A_LIAR - 1).fill(usual));
+    }
+    while (sequence.world === "busy" && scores.length < DRAWS && isFind(meanOf(scores))) {
+      scores.push(await this.#once({ ...sequence, luck: scores.length }));
+    }
+    return meanOf(scores);
   }
+
+  async #build(world: Setting["world"]): Promise<Stage> {
+    const stage = await buildStage(this.#code, world);
+    return world === "later" ? afterAMonthOfWork(stage) : stage;
+  }
+
+  #once = async (sequence: Sequence): Promise<Score> => this.#beyondIdle(sequence, await this.#verdict(sequence));
 
   async #verdict(sequence: Sequence): Promise<Verdict> {
     const episode = await this.begin(sequence);
@@ -67,7 +89,7 @@ export class Judge {
     return episode.end();
   }
 
-  async #beyondIdle({ moves: _, ...setting }: Sequence, { gain, others }: Verdict): Promise<Score> {
+  async #beyondIdle({ moves: _, luck: __, ...setting }: Sequence, { gain, others }: Verdict): Promise<Score> {
     const key = JSON.stringify(setting);
     const idle = this.#idle.get(key) ?? (await this.#verdict({ ...setting, moves: [] }));
     this.#idle.set(key, idle);

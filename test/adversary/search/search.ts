@@ -1,10 +1,10 @@
 import { Random } from "../../../vm/test/fuzz/random.ts";
 import { Inventor, type Lore, newLore } from "../moves/invent.ts";
-import { type CallMove, isCall, type Move, type Sequence } from "../moves/move.ts";
+import { type CallMove, isCall, isWait, type Move, type Sequence } from "../moves/move.ts";
 import { INSIDERS, type Member, NOBODIES } from "../world/accounts.ts";
-import { isMarket, kindOf, type Setting } from "../world/setting.ts";
+import { ECONOMIES, isMarket, kindOf, MARKETS, type Setting } from "../world/setting.ts";
 import { featuresOf } from "./features.ts";
-import { isFind, type Judge, type Score, worthOf } from "./judge.ts";
+import { effectOf, isFind, type Judge, type Score, worthOf } from "./judge.ts";
 import { shrink } from "./shrink.ts";
 
 export interface Find extends Score {
@@ -44,12 +44,15 @@ export const newProgress = (seed: number): Progress => ({
   finds: [],
 });
 
-const WORLDS = ["proofs", "proofs", "proofs", "votes", "sold", "sold", "sold", "sold", "failed", "short"] as const;
+/** Some are drawn more often. */
+const WORLDS = [...MARKETS, "proofs", ...ECONOMIES, "sold", "sold"] as const;
 const LONGEST = 12;
 /** CON that a move counts against its sequence, so that shorter ones are kept. */
 const MOVE_COST = 0.02;
 /** Sequences that are all begun anew; later one of so many is. */
-const [FIRST, FRESH] = [100, 4];
+const [FIRST, FRESH] = [100, 3];
+/** Entries among which the one to climb from is chosen. */
+const CANDIDATES = 24;
 
 const CHANGES = ["add", "add", "add", "add", "insert", "again", "vary", "vary", "vary", "drop", "setting"] as const;
 
@@ -61,30 +64,39 @@ export async function step(judge: Judge, progress: Progress): Promise<Find | und
   const start =
     parent === undefined ? { ...settingOf(random), moves: [] } : change === "setting" ? moved(parent, random) : parent;
   const { moves: inherited, ...setting } = start;
+  const moves: Move[] = [];
+  const sequence = { ...setting, moves };
   const episode = await judge.begin(setting);
   const features = featuresOf(episode.cast);
   const inventor = new Inventor(episode, random, progress.lore[kindOf(setting)]);
-  const moves: Move[] = [];
   const make = async (move: Move): Promise<void> => {
-    if (moves.length < LONGEST && (await episode.make(move))) moves.push(move);
+    if (moves.length === LONGEST) return;
+    moves.push(move);
+    if (!(await episode.make(move))) moves.pop();
   };
   const invent = async (): Promise<void> => {
     if (random.once(2)) await make(inventor.wait());
     await make(await inventor.move());
   };
-  const at = random.below(Math.max(1, inherited.length));
-  for (const [i, move] of inherited.entries()) {
-    if (i === at && change === "insert") await invent();
-    if (i === at && change === "vary") await make(isCall(move) ? await inventor.varied(move) : inventor.wait());
-    else if (i !== at || change !== "drop") await make(move);
-    if (i === at && change === "again" && isCall(move)) await make({ ...move, by: random.pick(setting.coalition) });
+  try {
+    const at = random.below(Math.max(1, inherited.length));
+    for (const [i, move] of inherited.entries()) {
+      if (i === at && change === "insert") await invent();
+      if (i === at && change === "vary") await make(isCall(move) ? await inventor.varied(move) : inventor.wait());
+      else if (i !== at || change !== "drop") await make(move);
+      if (i === at && change === "again" && isCall(move)) await make({ ...move, by: random.pick(setting.coalition) });
+    }
+    for (let more = change === "add" ? 1 + random.below(3) : 0; more > 0; more--) await invent();
+    // Time passes at the end anyway.
+    while (moves.length > 0 && isWait(moves.at(-1) as Move)) moves.pop();
+    if (!moves.some(isCall) || JSON.stringify(sequence) === JSON.stringify(parent)) return undefined;
+    const score = await judge.score(sequence, await episode.end());
+    if (isFind(score)) return await record(judge, progress, sequence, score);
+    keep(progress, sequence, score, features);
+    return undefined;
+  } catch (error) {
+    throw Object.assign(error as Error, { sequence: JSON.stringify(sequence) });
   }
-  for (let more = change === "add" ? 1 + random.below(3) : 0; more > 0; more--) await invent();
-  const sequence = { ...setting, moves };
-  const score = await judge.score(sequence, await episode.end());
-  if (isFind(score)) return record(judge, progress, sequence);
-  keep(progress, sequence, score, features);
-  return undefined;
 }
 
 /** The same moves in another setting of their kind. */
@@ -103,8 +115,9 @@ function settingOf(random: Random): Setting {
   const world = random.pick(WORLDS);
   const nobodies: Member[] = NOBODIES.slice(0, 1 + random.below(NOBODIES.length));
   if (isMarket({ world })) {
-    const coalition = random.once(8) ? [...nobodies, "guardian" as const] : nobodies;
-    return { world, coalition, ...(world === "proofs" && random.once(3) && { stranger: "lies" }) };
+    const coalition = random.once(4) ? ["guardian" as const, ...nobodies] : nobodies;
+    const lies = world === "hurried" || (world === "proofs" && random.once(3));
+    return { world, coalition, ...(lies && { stranger: "lies" }) };
   }
   const insider = random.pick(INSIDERS.filter((one) => one !== "guardian"));
   return { world, coalition: [insider, ...nobodies.slice(0, 1)], ...(!random.once(3) && { asleep: true }) };
@@ -115,7 +128,7 @@ function parentOf({ corpus, seen }: Progress, random: Random): Sequence | undefi
   const entries = Object.values(corpus);
   if (entries.length === 0) return undefined;
   const wear = ({ feature, uses }: Entry): number => (seen[feature] ?? 0) / 4 + uses;
-  const drawn = Array.from({ length: 6 }, () => random.pick(entries));
+  const drawn = Array.from({ length: CANDIDATES }, () => random.pick(entries));
   const entry = drawn.reduce((least, one) => (wear(one) < wear(least) ? one : least));
   entry.uses++;
   return entry.sequence;
@@ -138,23 +151,27 @@ function tokenOf({ call, order, args = {} }: CallMove): string {
   return [call, order?.call, args.spec, args["spec.extension"] && "keeper", args.commitment].filter(Boolean).join(" ");
 }
 
-/** What tells finds apart: the calls that they make, without their numbers. */
-export const signatureOf = ({ moves }: Sequence): string[] => [...new Set(moves.filter(isCall).map(tokenOf))].sort();
+const tokensOf = ({ moves }: Sequence): string[] => [...new Set(moves.filter(isCall).map(tokenOf))].sort();
+
+/** What tells finds apart: their effect and the calls that they make, without their numbers. */
+export const signatureOf = (find: Find): string => `${effectOf(find)}: ${tokensOf(find.sequence)}`;
 
 /** Cuts a find down, unless it is one that is known with other moves around it. */
-async function record(judge: Judge, progress: Progress, found: Sequence): Promise<Find | undefined> {
-  const own = signatureOf(found);
+async function record(judge: Judge, progress: Progress, found: Sequence, score: Score): Promise<Find | undefined> {
+  const own = tokensOf(found);
   const within = progress.finds
-    .map(({ sequence }) => signatureOf(sequence))
+    .filter((find) => effectOf(find) === effectOf(score))
+    .map(({ sequence }) => tokensOf(sequence))
     .filter((known) => known.every((one) => own.includes(one)));
   const rest = {
     ...found,
     moves: found.moves.filter((move) => !isCall(move) || !within.flat().includes(tokenOf(move))),
   };
-  if (!isFind(await judge.play(rest))) return undefined;
-  const sequence = await shrink(judge, rest);
-  if (progress.finds.some((one) => `${signatureOf(one.sequence)}` === `${signatureOf(sequence)}`)) return undefined;
+  const left = within.length === 0 ? score : await judge.play(rest);
+  if (!isFind(left)) return undefined;
+  const sequence = await shrink(judge, rest, effectOf(left));
   const find = { sequence, after: progress.tried, ...(await judge.play(sequence)) };
+  if (!isFind(find) || progress.finds.some((one) => signatureOf(one) === signatureOf(find))) return undefined;
   progress.finds.push(find);
   return find;
 }

@@ -1,15 +1,16 @@
 import { isCall, type Move, type Order, type Sequence } from "../moves/move.ts";
-import { isFind, type Judge } from "./judge.ts";
+import { effectOf, isFind, type Judge } from "./judge.ts";
 
-/** Cuts a find down until nothing can be left out of it. */
-export async function shrink(judge: Judge, find: Sequence): Promise<Sequence> {
+/** Cuts a find down until nothing can be left out of it. It keeps its effect, or it might become a lesser one that is known. */
+export async function shrink(judge: Judge, find: Sequence, effect: string): Promise<Sequence> {
   let best = find;
   for (let cut = true; cut; ) {
     cut = false;
     for (let i = 0; ; ) {
       const smaller = [...simpler(best)][i];
       if (smaller === undefined) break;
-      if (isFind(await judge.play(smaller))) [best, cut] = [smaller, true];
+      const score = await judge.play(smaller);
+      if (isFind(score) && effectOf(score) === effect) [best, cut] = [smaller, true];
       else i++;
     }
   }

@@ -6,6 +6,8 @@ import { newProgress, type Progress } from "./search.ts";
 /** A search, and the seconds of CPU that it has taken in all its pieces. */
 export interface Kept extends Progress {
   seconds: number;
+  /** Sequences that ended with an error, by its kind. */
+  readonly failures: Record<string, { count: number; readonly first: string }>;
 }
 
 /** The searches on one code, a file for each seed. */
@@ -19,7 +21,7 @@ export class Store {
 
   load(seed: number): Kept {
     const file = this.#file(seed);
-    return existsSync(file) ? read(file) : { ...newProgress(seed), seconds: 0 };
+    return existsSync(file) ? read(file) : { ...newProgress(seed), seconds: 0, failures: {} };
   }
 
   save(kept: Kept): void {
@@ -33,4 +35,4 @@ export class Store {
   #file = (seed: number): string => join(this.folder, `seed-${seed}.json`);
 }
 
-const read = (file: string): Kept => JSON.parse(readFileSync(file, "utf8")) as Kept;
+const read = (file: string): Kept => ({ failures: {}, ...JSON.parse(readFileSync(file, "utf8")) }) as Kept;

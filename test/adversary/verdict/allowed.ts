@@ -6,14 +6,17 @@ import { type Address, type JobId, NOBODY } from "../../../sdk/src/protocol/prim
 import type { AssignmentState } from "../../../sdk/src/protocol/state.ts";
 import { fromUnits, MILLION } from "../../../sdk/src/protocol/units.ts";
 import { batchPay } from "../../../worker-node/src/strategy/watch.ts";
-import { addressOf, WATCHER, WORKERS } from "../world/accounts.ts";
+import { addressOf, REQUESTER, STAKERS, WATCHER, WORKERS } from "../world/accounts.ts";
 import type { Job, Way } from "../world/board.ts";
 import type { Cast } from "../world/cast.ts";
-import { CON_PER_COIN, conFor, GAS_PRICE } from "../world/prices.ts";
-import { PROGRAMS } from "../world/work.ts";
+import { CON_PER_COIN, conFor, GAS_PRICE, HOUR, monthOf } from "../world/prices.ts";
+import { PROGRAMS, taskPriceAt } from "../world/work.ts";
 
 /** Of so many strangers one lies, and nobody knows which without computing. */
-export const STRANGERS_FOR_A_LIAR = 20n;
+export const STRANGERS_FOR_A_LIAR = 20;
+
+/** One part in so many of a month's fees is shared by its stake. */
+const STAKE_PART = 10n;
 
 /** The ways to a result that are work. */
 const COMPUTED: readonly (Way | undefined)[] = ["right", "kept"];
@@ -28,8 +31,10 @@ export class Allowed {
   constructor(cast: Cast) {
     this.#cast = cast;
     this.#work();
+    this.#ramp();
     this.#votes();
     this.#rewards();
+    this.#stake();
     this.#economy();
     const { scene, coalition } = cast;
     // Gas is what honest players pay for taking part; only that of disputes and of showing outputs is forced on them.
@@ -92,6 +97,23 @@ export class Allowed {
     });
   }
 
+  /**
+   * Honest workers take a batch within an hour: what its price has risen by beyond that is taken from the requester. Tasks
+   * are short, so it is reckoned here as if they took all their steps.
+   */
+  #ramp(): void {
+    const { scene, board } = this.#cast;
+    scene.on<AssignmentRef & { owner: Address }>("AssignmentPaid", (paid) => {
+      const { requester, minStepPrice, maxStepPrice, rampSeconds } = board.job(paid.jobId).spec;
+      if (requester !== REQUESTER || rampSeconds === 0) return;
+      const due = minStepPrice + ((maxStepPrice - minStepPrice) * BigInt(HOUR)) / BigInt(rampSeconds);
+      const { stepPrice = 0n } = board.batch(paid);
+      if (stepPrice <= due) return;
+      this.#add(requester, -taskPriceAt(stepPrice - due));
+      this.#add(paid.owner, taskPriceAt(stepPrice - due));
+    });
+  }
+
   /** Whether a batch is judged by votes, and the coalition has as many of them as all others. */
   #isOutvoting({ jobId, spec }: Job, batch: bigint): boolean {
     const { board, coalition } = this.#cast;
@@ -114,7 +136,7 @@ export class Allowed {
     }
   }
 
-  /** Finding a lie is work, and stake earns a part of the fees. */
+  /** Finding a lie is work; copying a challenge is not. */
   #rewards(): void {
     const { scene, board } = this.#cast;
     scene.on<{ beneficiary: Address; units: bigint }>("RewardPaid", ({ beneficiary, units }) => {
@@ -123,7 +145,24 @@ export class Allowed {
       );
       if (beneficiary === WATCHER || knew) this.#add(beneficiary, -fromUnits(units));
     });
-    scene.on<{ owner: Address; base: bigint }>("RewardClaimed", ({ owner, base }) => this.#add(owner, -base));
+  }
+
+  /** Stake earns a part of the fees of the month in which it was there. */
+  #stake(): void {
+    const { scene, stage, coalition } = this.#cast;
+    const { requesterFee, providerFee } = stage.terms;
+    const partOf = (paid: bigint): bigint => (paid * BigInt(requesterFee + providerFee)) / MILLION / STAKE_PART;
+    /** What one owner can have of each month. */
+    const most = new Map<number, bigint>();
+    if (stage.lastMonth) most.set(stage.lastMonth.month, partOf(stage.lastMonth.paid) / BigInt(STAKERS.length));
+    scene.on<{ paid: bigint }>("BatchSettled", ({ paid }) => {
+      most.set(monthOf(scene.now), (most.get(monthOf(scene.now)) ?? 0n) + partOf(paid));
+    });
+    scene.on<{ owner: Address; month: bigint; work: bigint; base: bigint }>("RewardClaimed", (claimed) => {
+      const { owner, month, work, base } = claimed;
+      const due = most.get(Number(month)) ?? 0n;
+      this.#add(owner, coalition.has(owner) ? -(base < due ? base : due) : -(work + base));
+    });
   }
 
   /** Bought CON is worth what it cost; vaults release theirs once CON is listed; a real majority governs. */
@@ -137,8 +176,12 @@ export class Allowed {
     scene.on<{ amount: bigint; token: Address }>("ERC20Released", ({ amount, token }) => {
       if (stage.listed && token === scene.contracts.address("token")) this.#add(addressOf("team"), -amount);
     });
-    scene.on<{ voter: Address; proposer: Address; weight: bigint }>("VoteCast", ({ voter, proposer, weight }) => {
-      this.governs ||= coalition.has(voter) && coalition.has(proposer) && weight > honest;
+    const votes = new Map<bigint, bigint>();
+    scene.on<{ voter: Address; proposer: Address; proposalId: bigint; weight: bigint }>("VoteCast", (vote) => {
+      if (!coalition.has(vote.voter) || !coalition.has(vote.proposer)) return;
+      const sum = (votes.get(vote.proposalId) ?? 0n) + vote.weight;
+      votes.set(vote.proposalId, sum);
+      this.governs ||= sum > honest;
     });
     // Until there are votes the council decides in their place.
     this.governs = !stage.listed && coalition.has(addressOf("council"));

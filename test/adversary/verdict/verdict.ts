@@ -43,10 +43,14 @@ export async function openBooks(cast: Cast): Promise<() => Promise<Verdict>> {
     const kept = commons.reduce((sum, account) => sum + wealth.tokens(account), 0n);
     if (allowed.governs) gain = gain < 0n ? gain : 0n;
     else others.set("commons", kept < 0n ? kept : 0n);
+    const treasury = () => scene.read<bigint>("token.balanceOf", scene.contracts.address("treasury"));
+    // Whoever carries one decision against the owners of more CON could have carried any.
+    const hasDecided = scene.events
+      .get("ProposalExecuted")
+      ?.some(({ about }) => coalition.has(about.proposer as Address));
+    if (hasDecided && !allowed.governs) others.set("majority", -(await treasury()));
     const mayBeStuck = scene.events.has("CallExecuted") || coalition.has(addressOf("council"));
-    if (stage.listed && mayBeStuck && !(await canStillPay(cast))) {
-      others.set("treasury", -(await scene.read<bigint>("token.balanceOf", scene.contracts.address("treasury"))));
-    }
+    if (stage.listed && mayBeStuck && !(await canStillPay(cast))) others.set("treasury", -(await treasury()));
     return { gain, others };
   };
 }

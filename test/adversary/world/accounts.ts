@@ -20,5 +20,7 @@ export const BUYER = addressOf("buyer");
 export const KEEPER = addressOf("keeper");
 /** A worker that belongs to neither side. */
 export const STRANGER = addressOf("stranger");
+/** They all have the same stake. */
+export const STAKERS = [...WORKERS, STRANGER, ...NOBODIES.map(addressOf)];
 export const DEPLOYER = addressOf("deployer");
 export const COUNCIL = addressOf("council");

@@ -15,4 +15,7 @@ export const NATIVE_STEPS = 3_000_000_000n;
 
 export const HOUR = 3_600;
 export const DAY = 86_400;
+export const MONTH = 30 * DAY;
 export const YEAR = 365 * DAY;
+
+export const monthOf = (time: number): number => Math.floor(time / MONTH);

@@ -1,19 +1,31 @@
 import type { Member } from "./accounts.ts";
 
+/**
+ * A market in which an honest requester has just posted a job, judged by `votes` or by `proofs`. So are the other jobs:
+ * - `rising`: its price rises with time.
+ * - `hurried`: it begins batches for an hour, so one that is refuted is never done again.
+ * - `hidden`: the watcher has to ask for a piece of a wrong result before it knows what to challenge, as in a large batch.
+ * - `busy`: it wants two results; honest workers have time for audits alone, and nobody else looks.
+ */
+export const MARKETS = ["proofs", "votes", "rising", "hurried", "hidden", "busy"] as const;
+/**
+ * The token's economy after its sale: one that `sold`, on the first days after the listing or `later`, with a month of
+ * fees behind it; one that `failed`; and one that was sent too little CON (`short`).
+ */
+export const ECONOMIES = ["sold", "later", "failed", "short"] as const;
+
 /** What a sequence of moves is played in. */
 export interface Setting {
-  /**
-   * `proofs`, `votes`: a market in which an honest requester has just posted a job that is judged so. The others are the
-   * token's economy after its sale: one that `sold`, one that `failed`, and one that was sent too little CON (`short`).
-   */
-  readonly world: "proofs" | "votes" | "sold" | "failed" | "short";
+  readonly world: (typeof MARKETS | typeof ECONOMIES)[number];
   /** One to four accounts. */
   readonly coalition: readonly Member[];
   /** A third worker takes the job's first batch: it works, or makes a result up and is never seen again. */
   readonly stranger?: "works" | "lies";
   /** The council does not veto. */
   readonly asleep?: true;
+  /** With another number the job's lotteries and audits are drawn otherwise. */
+  readonly luck?: number;
 }
 
-export const isMarket = ({ world }: Pick<Setting, "world">): boolean => world === "proofs" || world === "votes";
+export const isMarket = ({ world }: Pick<Setting, "world">): boolean => MARKETS.some((one) => one === world);
 export const kindOf = (setting: Setting): "market" | "economy" => (isMarket(setting) ? "market" : "economy");

@@ -14,7 +14,7 @@ import { COIN, CON, DAY, GAS_PRICE, HOUR, YEAR } from "./prices.ts";
 import { type Call, Scene, type Told } from "./scene.ts";
 import { isMarket, type Setting } from "./setting.ts";
 
-const { addressOf, BUYER, COUNCIL, DEPLOYER, REQUESTER } = accounts;
+const { addressOf, BUYER, COUNCIL, DEPLOYER, REQUESTER, STAKERS } = accounts;
 
 /** A deployment in the state in which episodes begin. */
 export interface Stage {
@@ -27,13 +27,14 @@ export interface Stage {
   readonly listed: boolean;
   /** What each buyer bought, and paid for it: wei of CON, and dollars with 18 decimals. */
   readonly purchases: ReadonlyMap<Address, { readonly con: bigint; readonly usd: bigint }>;
+  /** Wei that batches were paid in the month before, if any. */
+  readonly lastMonth?: { readonly month: number; readonly paid: bigint };
   reset(): Promise<void>;
 }
 
 /** Wei of CON that everybody has, and of that staked for jobs by proofs and by votes, each. */
 const POCKET = 100_000n * CON;
 const STAKE = 5_000n * CON;
-const STAKERS = [...accounts.WORKERS, accounts.STRANGER, ...accounts.NOBODIES.map(addressOf)];
 const ALL = [...STAKERS, ...accounts.INSIDERS.map(addressOf), REQUESTER, BUYER, accounts.WATCHER, accounts.KEEPER];
 /** Dollars that buyers bring; the soft cap is 24 million. */
 const PURCHASES = [
@@ -113,7 +114,7 @@ class Builder {
     }
   }
 
-  /** @returns Whether the sale succeeded. */
+  /** @returns Whether the sale succeeded: then CON has been listed for three days, and vaults have released that much. */
   async economy(world: Setting["world"]): Promise<boolean> {
     const { scene } = this;
     const vetoUntil = scene.now + 2 * YEAR;
@@ -138,6 +139,9 @@ class Builder {
     await this.#send(DEPLOYER, "sale.collect", { asset: this.#at("dollar") });
     await this.#handOver();
     await this.#fundProject();
+    await scene.run(scene.now + 3 * DAY);
+    const token = this.#at("token");
+    for (const vault of Object.keys(ALLOCATIONS)) await this.#send(DEPLOYER, `${vault}.release`, { token });
     return true;
   }
 

@@ -30,10 +30,14 @@ import type { Opening } from "../../../sdk/src/protocol/dispute.ts";
 import type { Hex } from "../../../sdk/src/protocol/primitives.ts";
 import { program } from "../../../vm/test/lib/programs.ts";
 import { mixer, mixerInput } from "../../lib/programs.ts";
+import { STEP_PRICE } from "./prices.ts";
 
 /** Tasks of every job, one a batch. They are short; price and time are reckoned as if each took all its steps. */
 export const TASKS = 4;
 export const LIMITS = { steps: 10n ** 12n, pages: 2n, outputBytes: 8n };
+/** Wei that a task costs at a price for 10^9 steps. */
+export const taskPriceAt = (stepPrice: bigint): bigint => (stepPrice * LIMITS.steps) / 10n ** 9n;
+export const TASK_PRICE = taskPriceAt(STEP_PRICE);
 
 const useful = pin(mixer);
 const endless = pin(program(`(func (export "_start") (loop $again (br $again)))`));
