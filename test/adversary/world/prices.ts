@@ -13,4 +13,7 @@ export const STEP_PRICE = 5n * 10n ** 14n;
 
 export const HOUR = 3_600;
 export const DAY = 86_400;
+export const MONTH = 30 * DAY;
 export const YEAR = 365 * DAY;
+
+export const monthOf = (time: number): number => Math.floor(time / MONTH);
