@@ -95,7 +95,7 @@ contract PlayTest is DisputeTest {
         assertTrue(token.balanceOf(workers[1]) > before, "paid");
     }
 
-    /// @dev A game that is won after another refuted the same result has its part of the reward, and leaves the result
+    /// @dev A game that is won after another refuted the same result lays claim to the reward too, and leaves the result
     /// alone that stands in the slot by then, whatever is open against that one.
     function test_timeout_ofAResultThatWasReplaced() public {
         address late = address(0xB0B1);
@@ -116,7 +116,7 @@ contract PlayTest is DisputeTest {
         assertEq(market.contests(id, 0, 0), 1, "still contested");
         _pass(14 days);
         registry.burnQuarantined(1);
-        assertEq(token.balanceOf(late), 10e18, "the reward: its game was the older one");
+        assertEq(token.balanceOf(late) + token.balanceOf(WATCHER), 0, "neither has shown that it knew");
     }
 
     /// @dev Nothing belongs beyond the count: a challenge of it is lost with the opening.

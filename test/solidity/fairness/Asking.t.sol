@@ -122,8 +122,8 @@ contract AskingTest is DemandTest {
         assertEq(address(disputes).balance, disputes.credit(REQUESTER), "and nothing else");
     }
 
-    /// @dev The holder has a friend refute it when it sees that it is going to lose: the requester was there before.
-    function test_demandChunks_areAsOldAsWhatTheyGoOnFrom() public {
+    /// @dev The holder has a friend refute it when it sees that it is going to lose: that saves it nothing.
+    function test_demandChunks_takeTheRewardFromAFriendOfTheHolder() public {
         IDemands.Demand memory first = _output(1, 0);
         _demand(REQUESTER, first);
         _demand(FRIEND, _output(2, 0));
@@ -135,7 +135,7 @@ contract AskingTest is DemandTest {
         assertEq(registry.quarantined(1).beneficiary, FRIEND, "who refuted it");
         disputes.collectDemand(_output(1, 2));
         disputes.collectDemand(_output(1, 1));
-        assertEq(registry.quarantined(1).beneficiary, REQUESTER, "who asked first");
+        assertEq(registry.quarantined(1).beneficiary, address(0), "nobody");
     }
 
     /// @dev Within the window they are one contest, however many calls it took.

@@ -64,9 +64,9 @@ contract FairGamesTest is DisputeTest {
         _expectSlot(id, 0, 0, IMarketTypes.AssignmentStatus.Refuted);
     }
 
-    /// @dev A liar lets a friend refute it at once, so that the watcher that found the lie comes too late: it has the
-    /// reward all the same.
-    function test_games_whoFoundALieHasTheReward() public {
+    /// @dev A liar lets a friend refute it at once, so that the watcher that found the lie comes too late: the friend
+    /// has no reward for that.
+    function test_games_aLiarSavesNothingByLosingToAFriend() public {
         _revealed(workers[0], 0, 0, 0);
         _challenge(0, WATCHER);
         address friend = address(0xF1E);
@@ -79,12 +79,12 @@ contract FairGamesTest is DisputeTest {
         assertEq(WATCHER.balance + disputes.credit(WATCHER) - coins, disputes.challengerBond(), "its bond");
         _pass(14 days);
         registry.burnQuarantined(1);
-        assertEq(token.balanceOf(WATCHER), 10e18, "half of the bond");
-        assertEq(_stake(workers[0]), STAKE / UNIT - 20e6, "of which the liar saves nothing");
+        assertEq(token.balanceOf(friend), 0, "no reward");
+        assertEq(_stake(workers[0]), STAKE / UNIT - 20e6, "the whole bond");
     }
 
-    /// @dev Whoever was refuted by its friend gives up the other games too: that takes nothing from those who play
-    /// them.
+    /// @dev Whoever was refuted by its friend gives up the other games too: that keeps nobody from laying claim
+    /// to the reward.
     function test_games_aRefutedLiarCannotTakeTheRewardBack() public {
         _revealed(workers[0], 0, 0, 0);
         _challenge(0, WATCHER);
@@ -96,7 +96,7 @@ contract FairGamesTest is DisputeTest {
         vm.stopPrank();
         _pass(14 days);
         registry.burnQuarantined(1);
-        assertEq(token.balanceOf(WATCHER), 10e18, "the reward");
+        assertEq(token.balanceOf(friend), 0, "no reward");
     }
 
     function _dispute(address challenger) private {
