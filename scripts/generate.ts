@@ -1,23 +1,13 @@
 // Writes contracts/src/generated from the compiled artifacts of our own contracts: ABIs `as const` (and as JSON),
 // TypeChain types and factories, artifacts with bytecode for deployments without Hardhat, and the parameters of each
 // chain from ignition/parameters.
-import { existsSync, globSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
+import { globSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import json5 from "json5";
 import { runTypeChain } from "typechain";
 import type { AbiItem } from "../sdk/src/protocol/abi/types.ts";
+import type { Artifact } from "./contracts/compiled.ts";
 import { at } from "./lib/workspace.ts";
-
-interface Artifact {
-  readonly contractName: string;
-  readonly sourceName: string;
-  readonly abi: readonly unknown[];
-  readonly bytecode: string;
-  readonly deployedBytecode: string;
-  readonly linkReferences: unknown;
-  readonly deployedLinkReferences: unknown;
-  readonly immutableReferences: unknown;
-}
 
 const HEADER = "// Generated from the contracts: do not edit.\n";
 const camel = (name: string): string => name.replace(/^[A-Z]+(?=[A-Z][a-z])|^[A-Z]/, (head) => head.toLowerCase());
@@ -37,14 +27,10 @@ function withRest(abi: readonly unknown[], rest: readonly unknown[]): readonly u
   return [...abi, ...(rest as AbiItem[]).filter(isNew)];
 }
 
-function readArtifacts(): { path: string; artifact: Artifact }[] {
-  const found = globSync("artifacts/contracts/**/*.sol/*.json", { cwd: at() })
-    .sort()
-    .map((path) => ({ path, artifact: JSON.parse(readFileSync(at(path), "utf8")) as Artifact }))
-    // Hardhat keeps what it made of sources that are gone.
-    .filter(({ artifact }) => existsSync(at(artifact.sourceName)));
+/** The contracts as their callers see them. */
+function withWholeAbis(compiled: readonly Artifact[]): Artifact[] {
   const seen = new Map<string, Artifact>();
-  for (const { artifact } of found) {
+  for (const artifact of compiled) {
     const other = seen.get(artifact.contractName);
     if (other !== undefined) {
       throw new Error(
@@ -53,9 +39,9 @@ function readArtifacts(): { path: string; artifact: Artifact }[] {
     }
     seen.set(artifact.contractName, artifact);
   }
-  return found.map(({ path, artifact }) => {
+  return compiled.map((artifact) => {
     const rests = (CONTINUED[artifact.contractName] ?? []).map((name) => seen.get(name)?.abi ?? []);
-    return { path, artifact: { ...artifact, abi: rests.reduce(withRest, artifact.abi) } };
+    return { ...artifact, abi: rests.reduce(withRest, artifact.abi) };
   });
 }
 
@@ -120,16 +106,16 @@ function useSourceExtensions(folder: string): void {
   }
 }
 
-async function writeTypeChain(folder: string, found: ReturnType<typeof readArtifacts>): Promise<void> {
+async function writeTypeChain(folder: string, artifacts: readonly Artifact[]): Promise<void> {
   mkdirSync(join(folder, "factories"), { recursive: true });
-  if (found.length === 0) {
+  if (artifacts.length === 0) {
     for (const index of ["index.ts", "factories/index.ts"]) writeFileSync(join(folder, index), `${HEADER}export {};\n`);
     return;
   }
   // TypeChain reads files: the folders below the common one become those of its own.
   const sources = `${folder}-sources`;
-  const paths = found.map(({ path, artifact }) => {
-    const copy = join(sources, path);
+  const paths = artifacts.map((artifact) => {
+    const copy = join(sources, artifact.sourceName, `${artifact.contractName}.json`);
     mkdirSync(dirname(copy), { recursive: true });
     writeFileSync(copy, literal(artifact));
     return copy;
@@ -140,6 +126,8 @@ async function writeTypeChain(folder: string, found: ReturnType<typeof readArtif
     allFiles: paths,
     outDir: folder,
     target: "ethers-v6",
+    // Formatting what only the compiler reads would take most of the time.
+    prettier: { requirePragma: true },
     flags: {
       alwaysGenerateOverloads: false,
       discriminateTypes: false,
@@ -153,16 +141,15 @@ async function writeTypeChain(folder: string, found: ReturnType<typeof readArtif
 }
 
 /** Replaces contracts/src/generated as a whole: readers see the old state or the new one. */
-export async function generate(): Promise<void> {
+export async function generate(compiled: readonly Artifact[]): Promise<void> {
   const target = at("contracts", "src", "generated");
   const next = join(dirname(target), `.${basename(target)}-${process.pid}`);
-  const found = readArtifacts();
-  const artifacts = found.map(({ artifact }) => artifact);
+  const artifacts = withWholeAbis(compiled);
   try {
     writeAbis(join(next, "abi"), artifacts);
     writeArtifacts(join(next, "artifacts"), artifacts);
     writeParameters(next);
-    await writeTypeChain(join(next, "typechain"), found);
+    await writeTypeChain(join(next, "typechain"), artifacts);
     rmSync(target, { recursive: true, force: true });
     renameSync(next, target);
   } finally {

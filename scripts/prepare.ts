@@ -3,7 +3,7 @@
 import { createHash } from "node:crypto";
 import { existsSync, globSync, readFileSync, statSync, writeFileSync } from "node:fs";
 import { pathToFileURL } from "node:url";
-import { generate } from "./generate.ts";
+import { PACKED, packedProblem, readBuild, readPacked } from "./contracts/compiled.ts";
 import { withLock } from "./lib/lock.ts";
 import { main } from "./lib/main.ts";
 import { mustRun } from "./lib/run.ts";
@@ -27,11 +27,16 @@ const CONTRACTS: Product = {
     "package.json",
     "contracts/package.json",
     "scripts/generate.ts",
+    "scripts/contracts/compiled.ts",
+    PACKED,
   ],
   result: "contracts/src/generated/abi/index.ts",
   build: async () => {
-    await mustRun(bin("hardhat"), ["build", "--no-tests"]);
-    await generate();
+    const packed = await readPacked();
+    if (packed === undefined) await compileContracts();
+    else process.stderr.write("Unpacking the compiled contracts.\n");
+    const { generate } = await import("./generate.ts");
+    await generate(packed ?? readBuild());
   },
 };
 
@@ -45,11 +50,12 @@ const SUBGRAPH: Product = {
     "contracts/src/generated/abi/*.json",
   ],
   result: "subgraph/build/subgraph.yaml",
-  build: async () => {
-    for (const command of ["codegen", "build"]) {
-      await mustRun(at("subgraph", "node_modules", ".bin", "graph"), [command], { cwd: at("subgraph") });
-    }
-  },
+  build: () =>
+    building("subgraph", async () => {
+      for (const command of ["codegen", "build"]) {
+        await mustRun(at("subgraph", "node_modules", ".bin", "graph"), [command], { cwd: at("subgraph") });
+      }
+    }),
 };
 
 const APP: Product = {
@@ -60,21 +66,31 @@ const APP: Product = {
     "{contracts,vm,sdk}/src/**/*.{ts,json}",
   ],
   result: "app/app.tar.gz",
-  build: async () => {
-    await mustRun(process.execPath, ["scripts/build.ts"], { cwd: at("app") });
-  },
+  build: () => building("app", () => mustRun(process.execPath, ["scripts/build.ts"], { cwd: at("app") })),
 };
 
 /** Milliseconds between two signs that something is still being built. */
 const SIGN_MS = 20_000;
 
+/** Does what takes long, and says so. */
+async function building(name: string, work: () => Promise<unknown>): Promise<void> {
+  process.stderr.write(`Building the ${name}: this may take minutes.\n`);
+  const began = Date.now();
+  const sign = setInterval(() => {
+    process.stderr.write(`Building the ${name}: ${Math.round((Date.now() - began) / 1000)} s\n`);
+  }, SIGN_MS);
+  await work().finally(() => clearInterval(sign));
+}
+
 /** Folders without sources; typechain names some of its own after the files of contracts. */
 const isSkipped = (path: string): boolean => /(^|\/)(node_modules|typechain)$/.test(path);
 
-function digestOf({ sources }: Product): string {
-  const files = globSync([...sources], { cwd: ROOT, exclude: isSkipped }).filter((path) => statSync(at(path)).isFile());
+const filesOf = ({ sources }: Product): string[] =>
+  globSync([...sources], { cwd: ROOT, exclude: isSkipped }).filter((path) => statSync(at(path)).isFile());
+
+function digestOf(product: Product): string {
   const hash = createHash("sha256");
-  for (const path of files.sort()) hash.update(JSON.stringify([path, readFileSync(at(path), "utf8")]));
+  for (const path of filesOf(product).sort()) hash.update(JSON.stringify([path, readFileSync(at(path), "utf8")]));
   return hash.digest("hex");
 }
 
@@ -87,18 +103,24 @@ async function prepare(product: Product): Promise<void> {
   await withLock(at("cache", `${product.name}.lock.db`), async () => {
     if (isCurrent()) return;
     const digest = digestOf(product);
-    process.stderr.write(`Building the ${product.name}: some minutes the first time.\n`);
-    const began = Date.now();
-    const sign = setInterval(() => {
-      process.stderr.write(`Building the ${product.name}: ${Math.round((Date.now() - began) / 1000)} s\n`);
-    }, SIGN_MS);
-    await product.build().finally(() => clearInterval(sign));
+    await product.build();
     writeFileSync(stamp, digest);
   });
 }
 
-/** Compiles the contracts and writes the TypeScript of @conun/contracts, where it is out of date. */
+/** Has Hardhat compile the contracts, or those of them that changed. */
+export const compileContracts = (): Promise<void> =>
+  withLock(at("cache", "artifacts.lock.db"), () =>
+    building("contracts", () => mustRun(bin("hardhat"), ["build", "--no-tests"])),
+  );
+
+/** Writes the TypeScript of @conun/contracts where it is out of date; compiles only if the packed contracts are, too. */
 export const prepareContracts = (): Promise<void> => prepare(CONTRACTS);
+
+/** Makes Hardhat's own artifacts/, for what runs inside of Hardhat: Solidity tests, Ignition, storage layouts. */
+export async function prepareArtifacts(): Promise<void> {
+  if ((await packedProblem()) !== undefined) await compileContracts();
+}
 
 /** Builds the subgraph, and before it the contracts, where they are out of date. */
 export async function prepareSubgraph(): Promise<void> {

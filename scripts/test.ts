@@ -7,7 +7,7 @@
 import { availableParallelism } from "node:os";
 import { parseArgs } from "node:util";
 import { main } from "./lib/main.ts";
-import { prepareApp, prepareContracts, prepareSubgraph } from "./prepare.ts";
+import { prepareApp, prepareArtifacts, prepareContracts, prepareSubgraph } from "./prepare.ts";
 import { affected, notCovered } from "./suites/changed.ts";
 import { GETH_LANES } from "./suites/geth.ts";
 import { add, NOTHING, type Outcome, summaryLine } from "./suites/outcome.ts";
@@ -18,6 +18,8 @@ const say = (line: string): boolean => process.stdout.write(`${line}\n`);
 
 /** Suites that do not read what is built from the contracts. */
 const WITHOUT_CONTRACTS = new Set(["scripts", "vm"]);
+/** Suites with tests that read what Hardhat itself has built. */
+const WITH_ARTIFACTS = new Set(["solidity", "scenarios"]);
 
 /**
  * Rounds of lanes: the lanes of a round run beside one another, and take about as long. First comes what computes, a lane
@@ -109,6 +111,7 @@ await main(async () => {
   if (rounds === undefined) return 0;
   const suites = rounds.flat(2);
   if (suites.some(({ name }) => !WITHOUT_CONTRACTS.has(name))) await prepareContracts();
+  if (suites.some(({ name }) => WITH_ARTIFACTS.has(name))) await prepareArtifacts();
   if (suites.some(({ name }) => name === "subgraph" || name === "app")) await prepareSubgraph();
   if (suites.some(({ name }) => name === "app")) await prepareApp();
   const beside = availableParallelism() > 1 && !options.bail;

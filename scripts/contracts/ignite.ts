@@ -5,6 +5,7 @@ import type { Deployment } from "@conun/contracts";
 import type { EIP1193Provider } from "@nomicfoundation/ignition-core";
 import hre from "hardhat";
 import { at, bin, ROOT } from "../lib/workspace.ts";
+import { prepareArtifacts } from "../prepare.ts";
 
 const PUBLISHED = at("contracts", "deployments.json");
 
@@ -19,11 +20,12 @@ export const chainOf = async (network: string): Promise<number> =>
   Number(await askChain(network, (provider) => provider.request({ method: "eth_chainId" })));
 
 /** Runs Ignition's own command: it asks before it sends, and takes up a deployment that broke off. */
-export function ignite(
+export async function ignite(
   network: string,
   module: string,
   { parameters, id }: { readonly parameters: string; readonly id: string },
 ): Promise<number> {
+  await prepareArtifacts(); // Ignition would compile without a word
   // The profile that everything else is built and tested with.
   const where = ["--network", network, "--build-profile", "default"];
   const what = [`ignition/modules/${module}.ts`, "--parameters", relative(ROOT, parameters), "--deployment-id", id];

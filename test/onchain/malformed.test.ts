@@ -40,7 +40,7 @@ describe("machine on chain: malformed proofs", function () {
   it(`${CALLS} corruptions of steps are refused with a named error, or do no harm`, async () => {
     const entries = [...vectorPrograms(), ...soupPrograms(SEED, 2)];
     const good = goodCalls(await Promise.all(entries.map((entry) => entry.make())), 150);
-    const errors = errorNames();
+    const errors = await errorNames();
     const { calls, refused, unharmed, kinds } = await corrupt(verifier, good, { count: CALLS, seed: SEED, errors });
     expect(calls).to.equal(CALLS);
     expect(Object.keys(kinds)).to.have.members([...CORRUPTIONS.keys()]);
@@ -86,7 +86,7 @@ describe("machine on chain: malformed proofs", function () {
     const good = goodCalls([await entry.make()], 20);
     const gullible: Verifier = async (calls) =>
       calls.map(() => ({ done: true, word: new Uint8Array(32), error: 0, length: 32, gas: 1 }));
-    const error = await corrupt(gullible, good, { count: 10, seed: SEED, errors: errorNames() }).catch(
+    const error = await corrupt(gullible, good, { count: 10, seed: SEED, errors: await errorNames() }).catch(
       (caught: unknown) => caught,
     );
     expect(String(error)).to.match(/right would be/);

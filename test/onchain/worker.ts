@@ -43,7 +43,7 @@ async function work(job: Job): Promise<Omit<Report, "name" | "group">> {
     return { vectors: job.count };
   }
   good ??= makeGood();
-  return { corrupted: await corrupt(verifier, await good, { ...job, errors: errorNames() }) };
+  return { corrupted: await corrupt(verifier, await good, { ...job, errors: await errorNames() }) };
 }
 
 function titleOf(job: Job): { readonly group: string; readonly name: string } {

@@ -33,7 +33,7 @@ export interface Layout {
 async function storageLayoutOf(contract: string): Promise<StorageLayout> {
   const { buildInfoId, inputSourceName } = await hre.artifacts.readArtifact(contract);
   const path = buildInfoId && (await hre.artifacts.getBuildInfoOutputPath(buildInfoId));
-  if (!path || !inputSourceName) throw new Error(`${contract} has no build output: run build:contracts`);
+  if (!path || !inputSourceName) throw new Error(`${contract} has no build output: run hardhat build`);
   const { output } = JSON.parse(readFileSync(path, "utf8")) as BuildOutput;
   const layout = output.contracts[inputSourceName]?.[contract]?.storageLayout;
   if (layout === undefined) throw new Error(`the compiler gave no storage layout for ${contract}`);
