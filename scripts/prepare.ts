@@ -108,6 +108,9 @@ async function prepare(product: Product): Promise<void> {
   });
 }
 
+/** The files that the TypeScript of @conun/contracts is made from. */
+export const contractSources = (): string[] => filesOf(CONTRACTS);
+
 /** Has Hardhat compile the contracts, or those of them that changed. */
 export const compileContracts = (): Promise<void> =>
   withLock(at("cache", "artifacts.lock.db"), () =>

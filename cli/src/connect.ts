@@ -2,13 +2,14 @@ import { type Address, LOCAL_CHAIN_ID } from "@conun/sdk";
 import {
   Conun,
   connectExternalSigner,
+  developmentAddress,
   developmentSigner,
   type NetworkDefinition,
   unlockKeystore,
 } from "@conun/sdk/node";
 import type { NetworkMoney } from "@conun/sdk/protocol";
 import { configuredNetwork } from "@conun/worker-node/cli";
-import type { Signer } from "ethers";
+import { type Signer, VoidSigner } from "ethers";
 import { cliError } from "./errors.ts";
 import { readToken } from "./files.ts";
 import type { Context } from "./globals.ts";
@@ -26,7 +27,7 @@ function ownRate({ config: { con_price: text } }: Context): NetworkMoney {
 
 /** Whether a command signs; where it does not have to, a wallet that needs a password is left closed. */
 export interface ConnectOptions {
-  readonly signer: "required" | "optional";
+  readonly signer: "required" | "optional" | "none";
 }
 
 /**
@@ -69,13 +70,15 @@ export async function externalSigner({ config, signal }: Context): Promise<Signe
 async function signerOf(
   context: Context,
   network: NetworkDefinition,
-  wanted: "required" | "optional",
+  wanted: ConnectOptions["signer"],
 ): Promise<Signer | undefined> {
   const { config } = context;
+  const isLocal = network.deployment.chainId === LOCAL_CHAIN_ID;
+  // Given none, the SDK would derive the development account's key.
+  if (wanted === "none") return isLocal ? new VoidSigner(developmentAddress(0)) : undefined;
   const external = wanted === "optional" ? undefined : await externalSigner(context);
   if (external !== undefined) return external;
-  if (config.wallet === undefined && config.signer === undefined && network.deployment.chainId === LOCAL_CHAIN_ID)
-    return developmentSigner(0);
+  if (config.wallet === undefined && config.signer === undefined && isLocal) return developmentSigner(0);
   if (wanted === "optional") return undefined;
   return unlockKeystore(config.walletFile, passwordSources(context));
 }

@@ -3,14 +3,15 @@ import { createHash, randomBytes } from "node:crypto";
 import { existsSync, mkdirSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { readFile } from "node:fs/promises";
 import { createRequire } from "node:module";
-import { isAbsolute, join, relative } from "node:path";
+import { join } from "node:path";
 import { getAsset, getRawAsset, isSea } from "node:sea";
 import { fileURLToPath } from "node:url";
 import { raytraceProgram } from "@conun/examples/raytrace/tiles";
 import { conunPaths } from "@conun/sdk/node";
 import manifest from "../package.json" with { type: "json" };
 import { cliError } from "./errors.ts";
-import { EVAL } from "./name.ts";
+import { EVAL } from "./eval.ts";
+import { pathText } from "./output/words.ts";
 
 export const VERSION: string = manifest.version;
 
@@ -25,8 +26,7 @@ export async function raytracer(): Promise<Uint8Array> {
 export function primesPath(): string {
   const beside = import.meta.url.endsWith(".ts") ? "../../examples/primes/primes.wasm" : "./primes.wasm";
   const path = isSea() ? unpacked("primes.wasm", "primes.wasm") : fileURLToPath(new URL(beside, import.meta.url));
-  const near = relative(process.cwd(), path);
-  return near.startsWith("..") || isAbsolute(near) ? path : near;
+  return pathText(path);
 }
 
 const ANVIL = process.platform === "win32" ? "anvil.exe" : "anvil";

@@ -140,7 +140,7 @@ export function createProgram(signal: AbortSignal, serve?: ServeSubgraph): Comma
   const wallet = program.command("wallet").description("the requester's encrypted key");
   wallet
     .command("new")
-    .description("create a key")
+    .description("create a key; a local network that runs gives it CON and coins")
     .action(act(async () => (await wallets()).walletNew));
   wallet
     .command("import")
@@ -150,6 +150,11 @@ export function createProgram(signal: AbortSignal, serve?: ServeSubgraph): Comma
     .command("show")
     .description("show address and balances")
     .action(act(async () => (await wallets()).walletShow));
+  wallet
+    .command("fund")
+    .description("have the local network give 10,000 CON and coins for gas")
+    .argument("[address]", "who gets them; default: the wallet")
+    .action(act(async () => (await import("./commands/wallet-fund.ts")).walletFund));
 
   const prepaid = program.command("prepaid").description("CON kept in the market, to post jobs from with --prepaid");
   prepaid

@@ -78,6 +78,19 @@ describe("job commands on a local network", function () {
     }
   });
 
+  it("a new wallet gets CON and coins at once, and wallet fund gives them to anybody", async () => {
+    await writeFile(path("password"), "a long password of a test", { mode: 0o600 });
+    const wallet = ["--wallet", path("newcomer.json"), "--password-file", path("password")];
+    const holds = async () => (await json("wallet", "show", ...wallet)).value;
+    const { value: made, stderr } = await json("wallet", "new", ...wallet);
+    expect(stderr).to.include("gave it 10000 CON");
+    expect(await holds()).to.include({ con: con("10000").toString(), gas: con("10").toString() });
+    expect((await command("wallet", "fund", "--dry-run", ...wallet)).stdout).to.include(`${made.address} would get`);
+    await json("wallet", "fund", String(made.address));
+    expect(await holds()).to.include({ con: con("20000").toString(), gas: con("20").toString() });
+    expect((await command("wallet", "fund", "0x12")).code).to.equal(2);
+  });
+
   it("run prints what the program wrote, and nothing else", async () => {
     await writeFile(path("input"), "1000000");
     const { code, stdout, stderr } = await command("job", "run", PRIMES, "--input", path("input"), "--yes");
@@ -232,6 +245,11 @@ describe("job commands on a local network", function () {
     expect(jobs.find(({ jobId }) => jobId === value.jobId)).to.deep.include(mine);
     expect(listed.value).to.deep.include({ source: "chain", lag: { blocks: 0, seconds: 0 } });
     const newest = (await command("job", "list", "--limit", "1")).stdout;
+    expect(newest).to.match(new RegExp(`^primes\\.wasm .*\\n +${value.jobId}$`, "m"));
+    expect(jobs.find(({ jobId }) => jobId === value.jobId)).to.include({ program: "primes.wasm" });
+    await rm(path("data", "job-programs"), { recursive: true }); // as if it was posted elsewhere
+    const { programId } = described.value.spec as { programId: string };
+    expect((await command("job", "list", "--limit", "1")).stdout).to.include(`\n${programId.slice(0, 10)} `);
     expect(newest).to.match(/From the chain's events up to block \d+\. No subgraph is named\.\nOlder jobs/);
     const text = (await command("job", "describe", value.jobId)).stdout;
     expect(text).to.match(/posted +20\d\d-\d\d-\d\dT\d\d:\d\d:\d\dZ, in block \d+\n[\s\S]*closed[\s\S]*settled +1\/1/);
@@ -508,7 +526,7 @@ describe("job commands on a local network", function () {
     const ended = once(second, "close");
     process.kill(await childNamed("anvil", second.pid), "SIGKILL");
     expect((await ended)[0]).to.equal(1);
-    expect(said).to.match(/"local" means this network now[\s\S]*CHAIN_ENDED/);
+    expect(said).to.match(/^starting a local network[\s\S]*"local" means this network now[\s\S]*CHAIN_ENDED/);
     expect(await named()).to.equal(network.rpc);
   });
 

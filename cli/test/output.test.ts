@@ -53,7 +53,7 @@ describe("a posting that was ended", () => {
       const error = new ConunError({ ...parts, code });
       expect(postingFailed({ signal }, at(31337), error))
         .to.have.property("hint")
-        .that.includes("dev --fund 0xab");
+        .that.includes("wallet fund 0xab");
       expect(postingFailed({ signal }, at(1), error)).to.equal(error);
     }
   });

@@ -42,7 +42,7 @@ async function sourcesDigest(root: string): Promise<string> {
   const read = (path: string): string => readFileSync(join(root, path), "utf8");
   const { devDependencies } = JSON.parse(read("package.json")) as { devDependencies: Record<string, string> };
   const { default: config } = await import("../../hardhat.config.ts");
-  const { profiles } = config.solidity as { profiles: { default: { compilers: { settings: unknown }[] } } };
+  const { profiles } = config.solidity as unknown as { profiles: { default: { compilers: { settings: unknown }[] } } };
   const decisive = [
     filesOf(root, "contracts/**/*.sol").map((path) => [path, read(path)]),
     TOOLS.map((name) => devDependencies[name]),

@@ -2,7 +2,7 @@
 // start beside themselves.
 import { basename } from "node:path";
 import { runInThisContext } from "node:vm";
-import { EVAL } from "../../cli/src/name.ts";
+import { EVAL } from "../../cli/src/eval.ts";
 import { EXECUTOR } from "../../vm/src/pool/entry.ts";
 
 const [, called = "", part, code = ""] = process.argv;

@@ -13,6 +13,7 @@ import {
   createKeystore,
   credentialPassword,
   developmentAddress,
+  developmentSigner,
   filePassword,
   isDevelopmentKey,
   keystoreAddress,
@@ -95,6 +96,7 @@ describe("Node entry", function () {
   it("knows the keys that everybody knows", async () => {
     for (const key of KEYS) expect(isDevelopmentKey(new Wallet(key).address)).to.equal(true);
     expect(isDevelopmentKey(HDNodeWallet.createRandom().address)).to.equal(false);
+    expect(developmentAddress(0)).to.equal(developmentSigner(0).address);
     expect(() => assertKeyAllowed(developmentAddress(3), 1)).to.throw(ConunError, /publicly known/);
     expect(() => assertKeyAllowed(developmentAddress(3), 31_337)).to.not.throw();
   });

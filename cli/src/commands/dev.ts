@@ -1,19 +1,15 @@
-import { type Address, con, describeError } from "@conun/sdk";
+import { type Address, describeError } from "@conun/sdk";
 import { developmentAddress } from "@conun/sdk/node";
 import { untilAborted } from "@conun/worker-node/cli";
-import { parseEther } from "ethers";
 import type { Context } from "../globals.ts";
 import { primesPath } from "../installed.ts";
-import { startApp } from "../local/app.ts";
-import { hireCrew } from "../local/crew.ts";
-import { startForgers } from "../local/forgers.ts";
-import { startLocalMarket } from "../local/market.ts";
+import { COINS, GIFT } from "../local/gift.ts";
 import { takeLocalName } from "../local/name.ts";
 import { requireFreePorts } from "../local/ports.ts";
 import type { ServeSubgraph } from "../local/subgraph.ts";
 import { startTogether } from "../local/together.ts";
 import { COMMAND } from "../name.ts";
-import { conText, pairs } from "../output/output.ts";
+import { conText, count, pairs } from "../output/output.ts";
 
 export interface DevOptions {
   readonly workers: number;
@@ -28,9 +24,6 @@ export interface DevOptions {
 
 /** Accounts that get CON to try things with, besides account 0, which holds the rest of it. */
 const GIFTED = 4;
-const GIFT = con("10000");
-/** Coins for gas that each funded address gets. */
-const COINS = parseEther("10");
 const FIRST_OWNER = 4;
 
 /** How to find a forger out. The budget is for all tasks at once: none waits until others are paid. */
@@ -56,6 +49,14 @@ export const devCommand =
         { port: appPort ?? 0, purpose: "web app", option: "--app-port", code: "USAGE" },
         { port: graphPort, purpose: "subgraph", option: "--graph-port", code: "USAGE" },
       ]);
+      context.out.note("starting a local network: a chain, its contracts, storage");
+      // Loading these takes seconds, and nobody should wait for them without a word.
+      const [{ startLocalMarket }, { hireCrew }, { startForgers }, { startApp }] = await Promise.all([
+        import("../local/market.ts"),
+        import("../local/crew.ts"),
+        import("../local/forgers.ts"),
+        import("../local/app.ts"),
+      ]);
       const market = await startLocalMarket({ port, storagePort, sale: {}, signal });
       stage.defer(() => market.stop());
       const { chain, deployment, storage } = market;
@@ -78,6 +79,9 @@ export const devCommand =
           (signal) => hireCrew(market, applicants, { logLevel: "warn", shares: forgers > 0, signal }),
           async (signal) => (forgers === 0 ? undefined : startForgers(market, liars, { signal, onError })),
         ]);
+      if (workers + forgers > 0)
+        context.out.note(`the contracts are there; starting ${count(workers + forgers, "worker")}`);
+      if (serve !== undefined) context.out.note("starting the subgraph");
       const [graph] = await startTogether(stage, signal, [
         async (signal) => serve?.(market, { port: graphPort, signal }),
         async (signal) => void (await market.setUp(() => hireAll(signal))),

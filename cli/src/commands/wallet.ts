@@ -6,11 +6,14 @@ import { connect, externalSigner, networkOf } from "../connect.ts";
 import type { Context } from "../globals.ts";
 import { conText, pairs } from "../output/output.ts";
 import { newPasswordSources, passwordSources } from "../password.ts";
+import { welcome } from "./wallet-fund.ts";
 
 /** `conun wallet new`: makes a key and writes it, encrypted. */
 export async function walletNew(context: Context): Promise<void> {
   const { walletFile } = context.config;
-  showWallet(context, await createKeystore(walletFile, newPasswordSources(context)));
+  const address = await createKeystore(walletFile, newPasswordSources(context));
+  showWallet(context, address);
+  await welcome(context, address);
 }
 
 /** `conun wallet show`: whose key it is, and what that account holds on the network, if the network answers. */

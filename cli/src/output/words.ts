@@ -1,3 +1,4 @@
+import { isAbsolute, relative } from "node:path";
 import { toHex } from "@conun/vm";
 
 /** Characters of a program's words, or output, that are shown. */
@@ -31,6 +32,12 @@ export function preview(output: Uint8Array): string {
     // Bytes, shown as such.
   }
   return cut(toHex(output.subarray(0, SHOWN)));
+}
+
+/** A whole path as one types it here: from this folder, if it lies in it. */
+export function pathText(path: string): string {
+  const near = relative(process.cwd(), path);
+  return near.startsWith("..") || isAbsolute(near) ? path : near;
 }
 
 /** A path as it stands in a command line that is shown to be copied. */

@@ -61,8 +61,8 @@ async function resolve({ network, ...options }: NetworkConnectOptions): Promise<
   const storage: StorageSource | undefined =
     options.storage ?? (definition.storage.length === 0 ? undefined : definition.storage);
   const subgraph = options.subgraph ?? definition.subgraph;
-  const local = deployment.chainId === LOCAL_CHAIN_ID ? developmentSigner(0) : undefined;
+  const signer = options.signer ?? (deployment.chainId === LOCAL_CHAIN_ID ? developmentSigner(0) : undefined);
   const rpc = options.rpc ?? definition.rpc;
   const money = { ...definition.money, ...options.money };
-  return { ...options, rpc, deployment, storage, subgraph, money, signer: options.signer ?? local };
+  return { ...options, rpc, deployment, storage, subgraph, money, signer };
 }

@@ -5,6 +5,8 @@ import type { Address } from "../protocol/primitives.ts";
 
 /** The mnemonic that anvil, Hardhat and others start their development chains with. Everybody knows it. */
 const MNEMONIC = "test test test test test test test test test test test junk";
+/** Its first account, which most commands ask for: deriving a key takes a fifth of a short command's time. */
+const FIRST = "0xf39Fd6e51aad88F6F4ce6aB8827279cffFb92266";
 /** Accounts of the mnemonic that count as known. */
 const KNOWN = 100;
 
@@ -35,5 +37,5 @@ export function developmentSigner(index: number, provider?: Provider): Wallet {
 
 /** The address of {@link developmentSigner}. */
 export function developmentAddress(index: number): Address {
-  return developmentSigner(index).address as Address;
+  return (index === 0 ? FIRST : developmentSigner(index).address) as Address;
 }

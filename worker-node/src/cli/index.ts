@@ -3,7 +3,7 @@
 export type { Serving } from "../serving.ts";
 export { serveApp } from "../web/serve-app.ts";
 export { refusedByDefault } from "./acceptance.ts";
-export { count } from "./amounts.ts";
+export { count, roughCon } from "./amounts.ts";
 export { addNetworkOptions, collect, whole } from "./arguments.ts";
 export { listOf, overlay, readConfigFile, readVariables } from "./config.ts";
 export { commandErrors, configInvalid, errorsOf, withHint } from "./errors.ts";

@@ -62,7 +62,8 @@ export function disputeRows({ disputes, watch }: WorkerStatus): Row[] {
 export function poorWatcher({ operator, account, chain, disputes: { purse } }: WorkerStatus): string | undefined {
   if (purse === undefined || purse.challenges !== "0") return undefined;
   const kept = purse.defence === "0" ? "" : `, beside ${coins(purse.defence)} kept aside for defending (defend.games)`;
-  const fund = chain.chainId === LOCAL_CHAIN_ID ? `, or start the network with \`conun dev --fund ${operator}\`` : "";
+  const fund =
+    chain.chainId === LOCAL_CHAIN_ID ? `, or have the local network do so: \`conun wallet fund ${operator}\`` : "";
   return (
     `Wrong results cannot be challenged yet: ${operator} holds ${coins(account.gas)}, and a challenge takes ` +
     `${coins(purse.perChallenge)}${kept}. Send it some of the chain's own coin${fund}.`

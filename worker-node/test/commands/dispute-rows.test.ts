@@ -58,6 +58,6 @@ describe("what status says of disputes", () => {
     expect(said)
       .to.include("holds 0.001 coins")
       .and.include("0.003 coins")
-      .and.include(`--fund ${account(7)}`);
+      .and.include(`wallet fund ${account(7)}`);
   });
 });

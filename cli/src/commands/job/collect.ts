@@ -177,7 +177,7 @@ export function postingFailed(
     return cliError("INTERRUPTED", "Interrupted before the job was posted; nothing was spent.");
   const isPoor = known?.code === "BALANCE_TOO_LOW" || known?.code === "GAS_TOO_LOW";
   if (known === undefined || !isPoor || client.chainId !== LOCAL_CHAIN_ID) return error;
-  return withHint(known, `Fund it where the local network is started: ${COMMAND} dev --fund ${client.address}.`);
+  return withHint(known, `The local network gives it CON and coins: ${COMMAND} wallet fund ${client.address}`);
 }
 
 /** Runs both; where one fails the other is stopped. */

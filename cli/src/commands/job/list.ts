@@ -1,43 +1,89 @@
-import { address, type PastJob } from "@conun/sdk";
-import { describeSource, withoutCursor } from "@conun/worker-node/cli";
+import { address, type Client, getJobSpec, type PastJob } from "@conun/sdk";
+import { describeSource, roughCon, withoutCursor } from "@conun/worker-node/cli";
 import { connect } from "../../connect.ts";
 import type { Context } from "../../globals.ts";
-import { type Columns, conText, table, timeText } from "../../output/output.ts";
+import { type Columns, table, timeText } from "../../output/output.ts";
 import { ownAddress } from "../wallet.ts";
+import { recallProgram } from "./program-name.ts";
+
+/** A job with what its program is called: its file where it was posted from here, else the beginning of its id. */
+export interface ListedJob extends PastJob {
+  readonly program: string | undefined;
+}
 
 /** `conun job list`: the newest jobs of a requester, our own without --requester; of everybody with --all. */
 export async function listCommand(
   context: Context,
   options: { readonly requester?: string; readonly all?: boolean; readonly limit: number },
 ): Promise<void> {
-  await using conun = await connect(context, { signer: "optional" });
+  const { signal } = context;
+  await using conun = await connect(context, { signer: "none" });
   const requester =
     options.all === true ? undefined : address(options.requester ?? (await ownAddress(context)), "requester");
-  const told = await conun.history.jobs({ requester, first: options.limit, signal: context.signal });
-  const { jobs } = told;
+  const told = await conun.history.jobs({ requester, first: options.limit, signal });
+  const jobs = await Promise.all(
+    told.jobs.map(async (job): Promise<ListedJob> => ({ ...job, program: await programOf(conun.client, job, signal) })),
+  );
+  signal.throwIfAborted();
   const older = jobs.length < options.limit ? "" : `\nOlder jobs are left out: --limit says how many are listed.`;
+  const list = jobs.length === 0 ? "no jobs" : describeJobs(jobs, { requesters: requester === undefined });
   context.out.result(
     {
       ok: true,
       ...withoutCursor(told),
       jobs: jobs.map(({ id: jobId, funded: budget, ...job }) => ({ jobId, budget, ...job })),
     },
-    `${jobs.length === 0 ? "no jobs" : table(jobs, COLUMNS)}\n\nFrom ${describeSource(told)}${older}`,
+    `${list}\n\nFrom ${describeSource(told)}${older}`,
   );
 }
 
-/** Characters of a name that are shown. */
-const NAME = 24;
+async function programOf(client: Client, { id, block }: PastJob, signal: AbortSignal): Promise<string | undefined> {
+  const name = await recallProgram(id);
+  if (name !== undefined) return name;
+  // The list is worth having where the node no longer tells of so old a block.
+  const posted = await getJobSpec(client, { jobId: id, fromBlock: block, signal }).catch(() => undefined);
+  return posted?.spec.programId.slice(0, 10);
+}
 
-/** The columns of `conun job list`. */
+/** Columns of a terminal that the list takes at most. */
+const WIDTH = 100;
+const GAP = "  ";
+
+/** The columns of `conun job list` after the program, which takes what they leave. */
 const COLUMNS: Columns<PastJob> = {
-  job: ({ id }) => id,
-  // Names are what strangers say: nothing in them may command the terminal.
-  name: ({ name = "" }) => name.replace(/\p{C}+/gu, " ").slice(0, NAME),
-  requester: ({ requester }) => requester,
   posted: ({ postedAt }) => timeText(postedAt),
+  tasks: ({ tasks }) => tasks,
   batches: (job) => `${job.settledBatches + job.refundedBatches}/${job.batches}${job.closed ? ", closed" : ""}`,
-  budget: ({ funded }) => conText(funded),
-  spent: ({ spent }) => conText(spent),
-  refunded: ({ refunded }) => conText(refunded),
+  budget: ({ funded }) => amountText(funded),
+  spent: ({ spent }) => amountText(spent),
 };
+
+const amountText = (wei: bigint): string => roughCon(wei).replace("less than ", "<");
+
+/** A row for each job, and below it its id, which is too long for a column and has to be whole to be used. */
+export function describeJobs(jobs: readonly ListedJob[], { requesters }: { readonly requesters: boolean }): string {
+  const taken = Math.max(
+    ...table(jobs, COLUMNS)
+      .split("\n")
+      .map((line) => line.length),
+  );
+  const program = (job: ListedJob): string => fitted(job.program ?? "unknown", WIDTH - taken - GAP.length);
+  const [titles, ...rows] = table(jobs, { program, ...COLUMNS }).split("\n");
+  const lines = jobs.flatMap(({ id, name = "", requester }, index) => {
+    const beginning = `${GAP}${id}${GAP}`;
+    const named = `${beginning}${fitted(name, WIDTH - beginning.length)}`.trimEnd();
+    return [rows[index], named, ...(requesters ? [`${GAP}by ${requester}`] : [])];
+  });
+  return [titles, ...lines].join("\n");
+}
+
+/** A name within so many columns. Names are what strangers say: nothing in them may command the terminal. */
+function fitted(name: string, columns: number): string {
+  const letters = [...name.normalize().replace(/[\p{C}\p{Zl}\p{Zp}]+/gu, " ")];
+  // From Hangul on, a letter may take two columns.
+  const widthOf = (some: readonly string[]): number => some.length + some.filter((one) => one >= "\u1100").length;
+  if (widthOf(letters) <= columns) return letters.join("");
+  const kept = letters.slice(0, Math.max(0, columns));
+  while (kept.length > 0 && widthOf(kept) >= columns) kept.pop();
+  return `${kept.join("")}…`;
+}

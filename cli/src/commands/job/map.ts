@@ -19,6 +19,7 @@ import { rememberNames } from "./names.ts";
 import { estimateOptions, type JobOptions, type WaitingOptions } from "./options.ts";
 import { readerOf } from "./plan-lines.ts";
 import { postMap } from "./post-map.ts";
+import { rememberProgram } from "./program-name.ts";
 import { outcome, requireAllOk } from "./results.ts";
 import { writeFiles } from "./task-files.ts";
 import { forgetJob } from "./unfinished.ts";
@@ -52,6 +53,7 @@ export async function mapCommand(
     });
     if (job === undefined) return;
     context.out.note(`job ${job.id}`);
+    await rememberProgram(job.id, program);
     if (inputs.files !== undefined) await rememberNames(job.id, inputs.files);
     if (options.join !== undefined) await rememberTable(job.id, options.join, inputs.rows);
     await forgetCheckpoint(inputs, program);
@@ -100,6 +102,7 @@ export async function runCommand(
   });
   if (job === undefined) return;
   context.out.note(`job ${job.id}`);
+  await rememberProgram(job.id, program);
   const { result, spent, refunded } = await settleOne(context, conun, job, options);
   if (context.out.format === "json") {
     const { text: _text, ...shown } = result;

@@ -1,0 +1,46 @@
+import { type Address, con, type JobId } from "@conun/sdk";
+import { expect } from "chai";
+import { describeJobs, type ListedJob } from "../src/commands/job/list.ts";
+
+const JOB: ListedJob = {
+  id: `0x${"ab".repeat(32)}` as JobId,
+  requester: `0x${"12".repeat(20)}` as Address,
+  program: "count.py",
+  name: undefined,
+  ...{ tasks: 12n, batches: 3n, settledBatches: 2n, refundedBatches: 0n, closed: false, block: 7, postedAt: 86_400 },
+  ...{ funded: con("1.5"), spent: 1_234_567_890_123_456n, refunded: 0n },
+};
+
+/** Columns that a line takes in a terminal, where a syllable of Hangul takes two. */
+const widthOf = (line: string): number => line.replace(/[가-힣]/g, "  ").length;
+
+describe("the list of jobs", () => {
+  it("names the program, rounds amounts, and has the whole id", () => {
+    expect(describeJobs([JOB], { requesters: false }).split("\n")).to.deep.equal([
+      "program   posted                tasks  batches  budget   spent",
+      "count.py  1970-01-02T00:00:00Z  12     2/3      1.5 CON  0.00123 CON",
+      `  ${JOB.id}`,
+    ]);
+  });
+
+  it("fits 100 columns with long names, large jobs and everybody's requesters", () => {
+    const large = { tasks: 1_000_000n, batches: 10_000n, settledBatches: 10_000n, closed: true, spent: 1n };
+    const jobs = [
+      { ...JOB, ...large, program: `${"단어세기".repeat(20)}.py`, name: "겨울 ".repeat(40), funded: con("250000") },
+      { ...JOB, program: "x".repeat(200), name: "y".repeat(200) },
+    ];
+    const text = describeJobs(jobs, { requesters: true });
+    expect(Math.max(...text.split("\n").map(widthOf))).to.be.at.most(100);
+    expect(text)
+      .to.include("단어세기")
+      .and.include("겨울")
+      .and.include(`by ${JOB.requester}`)
+      .and.include("<0.000001 CON");
+  });
+
+  it("lets no name command the terminal, or begin a line", () => {
+    const text = describeJobs([{ ...JOB, program: "a\nb.py", name: "\u001b[2Jgone\r\n" }], { requesters: false });
+    expect(text.split("\n")).to.have.length(3);
+    expect(text.replaceAll("\n", "")).not.to.match(/\p{C}/u);
+  });
+});

@@ -1,0 +1,76 @@
+import { readFile } from "node:fs/promises";
+import { createRequire } from "node:module";
+import { relative, sep } from "node:path";
+import { type BuildOptions, build } from "esbuild";
+import { at, ROOT } from "../lib/workspace.ts";
+
+/** A program with all that it imports, as one script. */
+export interface Bundle {
+  readonly file: string;
+  /** Paths of the files that are in it. */
+  readonly inputs: readonly string[];
+}
+
+/** Bundles a program; our packages from their sources, unless `more` names other conditions. */
+export async function bundleOf(entry: string, file: string, more: BuildOptions = {}): Promise<Bundle> {
+  const { metafile } = await build({
+    absWorkingDir: ROOT,
+    entryPoints: [entry],
+    outfile: file,
+    bundle: true,
+    platform: "node",
+    format: "cjs",
+    target: "node24",
+    conditions: ["conun-source", "import"],
+    alias: { "pg-pool": requiredBy("pg-pool", requiredBy("pg", at("worker-node/package.json"))) },
+    // Names stay, for stack traces.
+    minifyWhitespace: true,
+    minifySyntax: true,
+    legalComments: "none",
+    // There are no files beside it: whoever looks for some asks `node:sea` first, or is told by `amongPackages`.
+    define: { "import.meta.url": '"file:///conun.js"' },
+    logLevel: "error",
+    ...more,
+    metafile: true,
+  });
+  return { file, inputs: Object.keys(metafile.inputs) };
+}
+
+/** Where a module lies: a file that the bundle can `require`, and the path from there. */
+export type Place = readonly [known: string, path: string];
+
+const URL_OF = `const conunUrlOf = (known, path) => new URL(path, require("node:url").pathToFileURL(require.resolve(known))).href;`;
+
+/**
+ * Options for a bundle that runs where our packages lie: each of their modules goes on finding the files beside itself.
+ *
+ * @param placeOf Hears a module's path from the repository's root.
+ */
+export function amongPackages(placeOf: (path: string) => Place): BuildOptions {
+  return {
+    // It looks for its own program.
+    external: ["esbuild"],
+    banner: { js: `"use strict";\n${URL_OF}` },
+    plugins: [
+      {
+        name: "places",
+        setup: (bundler) =>
+          bundler.onLoad({ filter: /[\\/](src|dist|examples)[\\/].*\.[jt]s$/ }, async ({ path }) => {
+            const own = relative(ROOT, path).replaceAll(sep, "/");
+            const text = own.includes("node_modules/") ? "" : await readFile(path, "utf8");
+            if (!text.includes("import.meta.url")) return undefined;
+            const url = `conunUrlOf(...${JSON.stringify(placeOf(own))})`;
+            return { contents: text.replaceAll("import.meta.url", url), loader: "default" };
+          }),
+      },
+    ],
+  };
+}
+
+/**
+ * What `require` gives a package. With the condition `import` it would get a module, also where it asks for the class that
+ * is the module's default.
+ */
+function requiredBy(name: string, file: string): string {
+  return createRequire(file).resolve(name);
+}
