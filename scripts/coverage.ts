@@ -4,7 +4,7 @@ import { existsSync, readFileSync, rmSync } from "node:fs";
 import { main } from "./lib/main.ts";
 import { mustRun, run } from "./lib/run.ts";
 import { at, bin } from "./lib/workspace.ts";
-import { prepareArtifacts, prepareContracts } from "./prepare.ts";
+import { prepareContracts } from "./prepare.ts";
 import { coverageTable, linesIn } from "./suites/lcov.ts";
 
 const SOURCES = [
@@ -22,7 +22,6 @@ await main(async () => {
   const began = Date.now();
   // Before anything is measured: contracts that count their lines are not those that are deployed.
   await prepareContracts();
-  await prepareArtifacts();
   rmSync(at("coverage"), { recursive: true, force: true });
   const counts = at("coverage", "counts");
   const env = { HARDHAT_COVERAGE: "true", NODE_V8_COVERAGE: counts };

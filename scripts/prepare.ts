@@ -111,10 +111,13 @@ async function prepare(product: Product): Promise<void> {
 /** The files that the TypeScript of @conun/contracts is made from. */
 export const contractSources = (): string[] => filesOf(CONTRACTS);
 
+/** Contracts that count their lines are not those that are deployed. */
+const NOT_COUNTED = { HARDHAT_COVERAGE: "false" };
+
 /** Has Hardhat compile the contracts, or those of them that changed. */
 export const compileContracts = (): Promise<void> =>
   withLock(at("cache", "artifacts.lock.db"), () =>
-    building("contracts", () => mustRun(bin("hardhat"), ["build", "--no-tests"])),
+    building("contracts", () => mustRun(bin("hardhat"), ["build", "--no-tests"], { env: NOT_COUNTED })),
   );
 
 /** Writes the TypeScript of @conun/contracts where it is out of date; compiles only if the packed contracts are, too. */
