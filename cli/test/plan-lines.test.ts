@@ -31,7 +31,7 @@ describe("the plan before a job", () => {
       "price  about 0.000562 CON (0.000017 USD); a thread's hour 0.324 CON (0.0097 USD); play money, at an assumed rate",
     );
     expect(when).to.match(/^when +12 tasks, 6 s on one thread, shared by up to 4 workers; .* final 12 h after/);
-    expect(risk).to.match(/^risk +.*wrong result.* the budget, 0\.00124 CON$/);
+    expect(risk).to.match(/^risk +.*checked by samples.* the budget, 0\.00124 CON$/);
     expect(more).to.deep.equal([]);
   });
 
@@ -42,11 +42,11 @@ describe("the plan before a job", () => {
     expect(lines({ price }, { ...ENGLISH, hasOwnRate: true })[0]).to.match(/; at your rate$/);
   });
 
-  it("says what of the price is gas, that a task did not end, and that nobody checks", () => {
+  it("says what of the price is gas, that a task did not end, and that one worker is believed", () => {
     expect(lines({ price: { ...PRICE, workersGas: con("0.0005") } })[0]).to.include("0.0005 CON for workers' gas");
     const cut = lines({ measured: { ...MEASURED, cut: true } }).join("\n");
     expect(cut).to.match(/at least 0\.000562 CON[\s\S]*more than 6 s[\s\S]*did not end here/);
-    expect(lines({ spec: { ...SPEC, resolver: NOBODY } })[2]).to.include("nobody checks");
+    expect(lines({ spec: { ...SPEC, resolver: NOBODY } })[2]).to.include("one worker is believed");
   });
 
   it("rounds amounts up, so that a budget can be copied", () => {

@@ -382,7 +382,8 @@ describe("SDK on a real chain", function () {
   });
 
   it("ends a batch whose votes have no quorum, and says why and what to do", async () => {
-    const job = await map({ replicas: 2, retries: 0, batchSize: 5 });
+    // Stake is lost in millionths of a CON: these tasks would cost less.
+    const job = await map({ replicas: 2, retries: 0, batchSize: 5, price: { taskFee: con("0.00001") } });
     const [honest, liar] = workers as [TestWorker, TestWorker];
     await honest.commit(posted(job), 0n, 0);
     await liar.commit(posted(job), 0n, 1, true);

@@ -1,7 +1,8 @@
 import { readFile } from "node:fs/promises";
-import { createClient, History, type HistorySource, type PastJobs, type Provenance } from "@conun/sdk";
+import { con, createClient, History, type HistorySource, type PastJobs, type Provenance } from "@conun/sdk";
 import { account, disputes, events, workers } from "@conun/sdk/history";
 import { expect } from "chai";
+import { deals } from "../../sdk/src/history/answers.ts";
 import { undo } from "../../test/lib/reorg.ts";
 import { until } from "../../test/lib/until.ts";
 import { ask } from "../node/ask.ts";
@@ -89,6 +90,18 @@ describe("The subgraph of a network", function () {
       return answers.map(({ source: _, cursor: __, ...answer }) => answer);
     };
     expect(await ask("subgraph")).to.deep.equal(await ask("chain"));
+  });
+
+  it("tells what jobs have spent, the most first, for the median price", async () => {
+    const { deployment, node } = indexed.market;
+    const client = await createClient({ rpc: node.url, deployment, subgraph: await indexed.url });
+    indexed.market.defer(() => client.close());
+    const { jobs } = await new History(client).jobs({ source: "chain" });
+    const spent = jobs.map((job) => job.spent).filter((wei) => wei > 0n);
+    const found = await deals(client, 0, undefined);
+    expect(found.map((deal) => deal.spent)).to.deep.equal(spent.sort((a, b) => Number(b - a)));
+    expect(found.map((deal) => deal.stepPrice)).to.include(con("0.1234567"));
+    expect(await deals(client, 2 ** 40, undefined)).to.deep.equal([]);
   });
 
   it("answers the questions of pages as the chain does", async () => {

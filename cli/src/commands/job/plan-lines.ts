@@ -39,7 +39,7 @@ function describeTime({ tasks, batches, measured, spec }: Estimate): string {
 function describeRisk({ spec, measured }: Estimate): string {
   const cap = spec.budget === 0n ? "its project pays" : `never more than the budget, ${aboutCon(spec.budget)}`;
   if (measured?.cut) return `a task did not end here, and may use up its steps and be paid; ${cap}`;
-  if (spec.resolver !== NOBODY) return `a wrong result stays unless it is computed again; ${cap}`;
-  if (spec.replicas === 1) return `nobody checks the one worker of a task; ${cap}`;
+  if (spec.resolver !== NOBODY) return `results are checked by samples, so a rare wrong one may stay; ${cap}`;
+  if (spec.replicas === 1) return `one worker is believed, and a wrong result of it is paid; ${cap}`;
   return `${spec.replicas} workers who tell the same lie are believed; ${cap}`;
 }
