@@ -582,6 +582,8 @@ const AMOUNTS = new Set([
     "minStepPrice",
     "maxStepPrice",
     "stepPrice",
+    "perHour",
+    "workersGas",
     "bond",
     "earned",
     "paid",

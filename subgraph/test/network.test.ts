@@ -93,6 +93,7 @@ describe("The subgraph of a network", function () {
   });
 
   it("tells what jobs have spent, the most first, for the median price", async () => {
+    await indexed.caughtUp();
     const { deployment, node } = indexed.market;
     const client = await createClient({ rpc: node.url, deployment, subgraph: await indexed.url });
     indexed.market.defer(() => client.close());
