@@ -203,6 +203,19 @@ describe("job commands on a local network", function () {
     expect(paid.stderr).to.match(/warning: the first task ended with exit code 3 here[\s\S]*job 0x/);
   });
 
+  it("map posts a task again that ran out of steps, without a question, and get finds its result", async () => {
+    const inputs = await lines(...Array.from({ length: 11 }, (_, task) => (task === 9 ? "2000000" : "0000010")));
+    const { code, value, stderr } = await json("job", "map", PRIMES, "--lines", inputs, "--yes", "--out", path("cut"));
+    expect(code, stderr).to.equal(0);
+    expect(value).to.include({ ok: true, written: 11 });
+    const [, second = ""] = /1 task ran out of steps: posted again with .* as job (0x\w+)/.exec(stderr) ?? [];
+    const spentBy = async (id: string) => BigInt((await json("job", "describe", id)).value.spent as string);
+    expect(BigInt(value.spent as string)).to.equal((await spentBy(value.jobId)) + (await spentBy(second)));
+    expect(stderr).not.to.include("replaced");
+    expect((await command("job", "get", value.jobId, "--out", path("cut-again"))).code).to.equal(0);
+    for (const out of ["cut", "cut-again"]) expect(await readFile(path(out, "09.out"), "utf8")).to.equal("148933\n");
+  });
+
   it("a program with which no task can work is refused, also with --yes", async () => {
     const lines = { "socket.js": 'require("node:net")', "broken.js": "let = = 1" };
     for (const [name, text] of Object.entries(lines)) {

@@ -142,6 +142,7 @@ export { isDone, type Progress, progressOf, type Stage, stageOf } from "./reques
 export { type JobReceipt, type ReceiptBatch, receiptOf } from "./requester/receipt.ts";
 export type { Recheck, RecheckOptions, RecheckProgress } from "./requester/recheck.ts";
 export type { Replay } from "./requester/replay.ts";
+export type { Repost } from "./requester/repost/options.ts";
 export type { RequestedOutputs, RequestOutputsOptions, Unshown } from "./requester/request-outputs.ts";
 export { wasPrepaid } from "./requester/settling.ts";
 export { type MarketSolvency, type Solvency, solvency } from "./requester/solvency.ts";

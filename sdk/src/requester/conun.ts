@@ -35,6 +35,7 @@ import { type LoadedProgram, loadProgram, type Program, type ProgramLoader } fro
 import { type Solvency, solvency } from "./solvency.ts";
 
 const onDemand = () => import("./on-demand.ts");
+const reposts = () => import("./repost/job.ts");
 const pipelines = () => import("./pipeline/pipeline.ts");
 
 /** How to connect as a requester. */
@@ -160,7 +161,8 @@ export class Conun {
 
   /**
    * Runs a program once for each input: stores, posts, and returns as soon as the job stands on the chain. Without a `budget`
-   * it is what {@link estimate} suggests, of which what is not spent comes back.
+   * it is what {@link estimate} suggests, of which what is not spent comes back. Tasks that run out of steps are posted again
+   * within it while the results are read.
    *
    * With a `key` the same account never posts twice: a job posted with it before is returned. A failure after the posting
    * was sent has `details.jobId`, as in {@link submit}.
@@ -169,6 +171,23 @@ export class Conun {
    * `KEY_REUSED`, `STORAGE_*`, `HINT_UNREACHABLE`, `SIGNER_MISSING`, `GAS_TOO_LOW`, `CHAIN_UNAVAILABLE`, and ContractErrors of `post`.
    */
   async map(program: Program, inputs: TaskInputs, options: MapOptions = {}): Promise<Job> {
+    if (options.repost === false || options.limits?.steps !== undefined) return this.#map(program, inputs, options);
+    await reposts(); // nothing that can fail is left for after the posting
+    return this.withReposts(await this.#map(program, inputs, options), options);
+  }
+
+  /**
+   * The same job as {@link map} gives it: its `results` have tasks that ran out of steps posted again, and give what these
+   * come to then. For jobs of {@link submit}, {@link resume} and {@link attach}.
+   *
+   * @param options Those that it was posted with. With `repost: false` nothing is posted, but what was is found.
+   */
+  async withReposts(job: Job, options: MapOptions = {}): Promise<Job> {
+    const { RepostingJob } = await reposts();
+    return new RepostingJob(this, this.#requireStorages(), job, options);
+  }
+
+  async #map(program: Program, inputs: TaskInputs, options: MapOptions): Promise<Job> {
     const { key } = options;
     if (key === undefined) return this.submit(await this.prepare(program, inputs, options), submitting(options));
     const running = this.#posting.get(key);

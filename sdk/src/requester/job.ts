@@ -75,6 +75,8 @@ export interface Settled {
   /** Wei that went back to all payers. */
   readonly refunded: bigint;
   readonly receipt: JobReceipt;
+  /** Of the job that ran tasks of it again: `spent` and `refunded` count it, the receipt does not. */
+  readonly repost?: Settled;
 }
 
 /** What cancelling gave. */
@@ -84,6 +86,8 @@ export interface Cancelled {
   /** Tasks that somebody still works on; what they reserved and do not spend comes back by `settle`. */
   readonly running: number;
 }
+
+type Posted = Omit<PostedJob, "log"> & Partial<Pick<PostedJob, "log">>;
 
 /** What a look at the chain tells of a job; the same object as long as that is the same. */
 interface Look {
@@ -112,6 +116,7 @@ export class Job {
   /** Block from which on there is something about it, as far as that is known. */
   readonly #fromBlock: number | undefined;
   readonly #sponsoring: Sponsoring | undefined;
+  readonly #posted: Posted;
   readonly #tried: readonly TriedTask[] | undefined;
   /** The last ending that was begun: two at once would send the same transactions. */
   #ending: Promise<unknown> = Promise.resolve();
@@ -122,12 +127,9 @@ export class Job {
   /** Program and inputs, which can be large: kept for the next question, unless memory is short. */
   #material: WeakRef<DisputeSource> | undefined;
 
-  constructor(
-    client: Client,
-    storages: Storages | undefined,
-    { jobId, spec, hint, log }: Omit<PostedJob, "log"> & Partial<Pick<PostedJob, "log">>,
-    tried?: readonly TriedTask[],
-  ) {
+  constructor(client: Client, storages: Storages | undefined, posted: Posted, tried?: readonly TriedTask[]) {
+    const { jobId, spec, hint, log } = posted;
+    this.#posted = posted;
     this.#tried = tried;
     this.#client = client;
     this.#storages = storages;
@@ -137,6 +139,11 @@ export class Job {
     this.#sponsoring = spec.project === ZERO_HASH ? undefined : new Sponsoring(client, spec);
     // Where blocks are undone it may be posted again in an earlier one.
     this.#fromBlock = log && Math.max(client.deployment.block, log.blockNumber - SHALLOW);
+  }
+
+  /** What a job was made of, for a subclass that stands for the same one. */
+  protected static originOf(job: Job): [posted: Posted, tried: readonly TriedTask[] | undefined] {
+    return [job.#posted, job.#tried];
   }
 
   /** Its whole state, read from the chain; only new blocks are read again. */

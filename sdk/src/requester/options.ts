@@ -5,6 +5,7 @@ import type { InputsProgress } from "../storage/publish/inputs.ts";
 import type { InputsCheckpoint } from "../storage/publish/uploads.ts";
 import type { MeasuringProgress } from "./long-run.ts";
 import type { Measurement } from "./measure.ts";
+import type { Repost } from "./repost/options.ts";
 
 /** What one task may use. */
 export interface LimitOptions {
@@ -62,6 +63,13 @@ export interface JobOptions {
   readonly retries?: number | undefined;
   /** Tasks answered together; by what was measured if left out. */
   readonly batchSize?: number | undefined;
+  /**
+   * Whether tasks that ran out of steps are posted again while results are read, with a limit that is measured then, out of
+   * what is left of the budget. True, unless `limits.steps` or a `callback` is given, or a project pays.
+   */
+  readonly repost?: boolean | undefined;
+  /** Called when tasks are posted again, or cannot be. */
+  readonly onRepost?: ((repost: Repost) => void) | undefined;
   /** Idempotency: the same key of the same account never posts twice; the job that exists is returned. */
   readonly key?: string | undefined;
   readonly name?: string | undefined;

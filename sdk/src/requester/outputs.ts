@@ -2,7 +2,7 @@ import { trapName } from "@conun/vm";
 import { current } from "../protocol/batch.ts";
 import type { MarketEvent } from "../protocol/events.ts";
 import type { JobSpec } from "../protocol/market.ts";
-import { type ResultRoot, ZERO_HASH } from "../protocol/primitives.ts";
+import { type JobId, type ResultRoot, ZERO_HASH } from "../protocol/primitives.ts";
 import { isProvable } from "../protocol/slots.ts";
 import type { BatchState, JobState } from "../protocol/state.ts";
 import { hasQuorum } from "../protocol/votes.ts";
@@ -35,6 +35,8 @@ export interface TaskResult {
    * Missing where no check was asked for.
    */
   readonly check?: "recomputed" | "corrected" | "sampled" | "unchecked";
+  /** The job that ran it again, because it ran out of steps; `batch` and `root` are that one's. */
+  readonly repost?: JobId;
   /** The output as UTF-8 text. */
   text(): string;
 }

@@ -282,10 +282,14 @@ export function estimateCost(
   const expected = gross + fees;
   const atOnce = spec.resolver === NOBODY ? BATCHES_AT_ONCE.votes : BATCHES_AT_ONCE.proofs;
   const wished = max(expected + expected / 5n + worstCase, atOnce * worstCase);
-  const notMuch = max(LITTLE, TIMES_EXPECTED * expected);
-  const little = funds === undefined ? notMuch : min(notMuch, funds / FUNDS_PARTS);
-  const suggestedBudget = min(tiedUp, max(wished, little));
+  const suggestedBudget = min(tiedUp, max(wished, little(expected, funds)));
   return { worstCase, tiedUp, expected, fees, suggestedBudget };
+}
+
+/** Wei that a job of an expected cost may tie up without that being much. */
+export function little(expected: bigint, funds: bigint | undefined): bigint {
+  const most = max(LITTLE, TIMES_EXPECTED * expected);
+  return funds === undefined ? most : min(most, funds / FUNDS_PARTS);
 }
 
 function defined<T extends object>(options: T): Partial<{ [K in keyof T]: NonNullable<T[K]> }> {

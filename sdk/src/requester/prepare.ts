@@ -7,7 +7,7 @@ import { signing } from "../client/write.ts";
 import { getGameParameters } from "../dispute/actions/resolver.ts";
 import { ROUNDS } from "../dispute/game/rounds.ts";
 import { failure } from "../errors/failure.ts";
-import { formatCon } from "../protocol/amounts.ts";
+import { formatCon, max, min } from "../protocol/amounts.ts";
 import { termsFor } from "../protocol/fees.ts";
 import type { JobSpec } from "../protocol/market.ts";
 import { type Address, address, type Hex, NOBODY, ZERO_HASH } from "../protocol/primitives.ts";
@@ -25,7 +25,16 @@ import { MEASURED_TASKS, Measuring } from "./measuring.ts";
 import type { EstimateOptions, MapOptions } from "./options.ts";
 import { OUTPUTS_KEPT_SECONDS } from "./outputs.ts";
 import { requireBalance, requirePrepaid } from "./pay.ts";
-import { type ChainView, type CostEstimate, estimateCost, isSponsored, planJob, type WorkView } from "./plan.ts";
+import {
+  type ChainView,
+  type CostEstimate,
+  estimateCost,
+  isSponsored,
+  little,
+  planJob,
+  stepCeiling,
+  type WorkView,
+} from "./plan.ts";
 import type { Quote } from "./prices.ts";
 import type { LoadedProgram } from "./program.ts";
 import { getQuote } from "./quote.ts";
@@ -188,6 +197,12 @@ export function measuringFor(
   return new Measuring(program, options, apartOf.get(client));
 }
 
+/** Whether tasks of a job that run out of steps may be posted again. A contract that is called back expects one job. */
+export function mayRepost(options: EstimateOptions, spec: JobSpec): boolean {
+  const isWanted = options.repost !== false && options.limits?.steps === undefined;
+  return isWanted && !isSponsored(spec) && spec.callback === NOBODY && spec.limits.steps < stepCeiling(options);
+}
+
 /** A job and its cost, for the workers that there are and the money that the account has; estimated and posted alike. */
 export async function planWork(
   client: Client,
@@ -202,7 +217,16 @@ export async function planWork(
     fundsOf(client, options),
   ]);
   const plan = planJob(options, work, { ...chain, workers }, identity);
-  const cost = estimateCost(plan, work.measured, chain.terms, funds);
+  const own = estimateCost(plan, work.measured, chain.terms, funds);
+  const isSure = work.measured !== undefined && work.measured.tasks >= work.taskCount;
+  const longest = { ...plan, taskCount: 1n, limits: { ...plan.limits, steps: stepCeiling(options) } };
+  // Room for posting one task again, however long it turns out to be.
+  const spare =
+    !isSure && mayRepost(options, { ...plan, budget: options.budget ?? own.suggestedBudget })
+      ? estimateCost(longest, undefined, chain.terms).worstCase
+      : 0n;
+  const room = max(0n, little(own.expected, funds) - own.suggestedBudget);
+  const cost = { ...own, suggestedBudget: own.suggestedBudget + min(spare, room) };
   return { spec: { ...plan, budget: options.budget ?? cost.suggestedBudget }, cost };
 }
 
@@ -226,7 +250,7 @@ function tooSmall(budget: bigint, cost: CostEstimate, what: string, needed: bigi
 }
 
 /** Wei of CON that the client's account has to pay a job with; undefined without an account. */
-async function fundsOf(
+export async function fundsOf(
   client: Client,
   { prepaid, signal }: Pick<MapOptions, "prepaid" | "signal">,
 ): Promise<bigint | undefined> {

@@ -95,6 +95,7 @@ async function fulfil(wish: Wish): Promise<Done> {
       // What a project pays is no budget of the job's own, and pays no fees.
       budget: draft.project === undefined ? options.budget : 0n,
       taskCount: seen.count,
+      repost: false,
       onMeasuring: ({ mostSteps, isOver }) => tell(isOver ? { news: "running" } : { news: "long", mostSteps }),
       onTried: (task, result) => tell({ news: "tried", tried: triedOf(task, result, draft.program.name) }),
     });

@@ -15,6 +15,7 @@ export interface GetOptions extends WaitingOptions {
 export async function getCommand(context: Context, id: string, options: GetOptions): Promise<void> {
   const signs = options.settle && options.revealed !== true;
   await using conun = await connect(context, { signer: signs ? "required" : "optional" });
-  const job = await conun.attach(jobId(id), { signal: context.signal });
+  const posted = await conun.attach(jobId(id), { signal: context.signal });
+  const job = await conun.withReposts(posted, { repost: false });
   await collect(context, conun, job, options.out ?? folderOf(job.id), options);
 }

@@ -19,7 +19,12 @@ import { rememberNames } from "./names.ts";
 import { estimateOptions, type JobOptions, type WaitingOptions } from "./options.ts";
 import { readerOf } from "./plan-lines.ts";
 import { postMap } from "./post-map.ts";
+
+
 import { rememberProgram } from "./program-name.ts";
+
+import { reposting } from "./reposts.ts";
+
 import { outcome, requireAllOk } from "./results.ts";
 import { writeFiles } from "./task-files.ts";
 import { forgetJob } from "./unfinished.ts";
@@ -58,7 +63,13 @@ export async function mapCommand(
     if (options.join !== undefined) await rememberTable(job.id, options.join, inputs.rows);
     await forgetCheckpoint(inputs, program);
     if (options.wait) {
-      await collect(context, conun, job, options.out ?? folderOf(job.id), options);
+      await collect(
+        context,
+        conun,
+        await reposting(context, conun, job, options),
+        options.out ?? folderOf(job.id),
+        options,
+      );
       return;
     }
     const text = `posted ${job.id}\nfetch results with: ${COMMAND} job get ${job.id}`;

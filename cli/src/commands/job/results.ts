@@ -22,6 +22,9 @@ export const LISTED = 10_000;
 const REPLACED =
   "If it was written by --revealed, that result was replaced by another one since: do not use it. Write all of them to another folder with --out, or move the file away.";
 
+const OUT_OF_STEPS =
+  "It needs more steps than the job allows: post it again without --steps, so that it is measured, or with more --steps, --seconds or --budget.";
+
 /** Name of the table that stands beside outputs named after their inputs. */
 export const INDEX = "index.csv";
 
@@ -170,9 +173,10 @@ export function requireAllOk(results: readonly Ended[], details: Record<string, 
 
 /** The error for tasks that did not end well. @param first One of them. */
 export function tasksFailed(first: Ended, failed: number, tasks: number, details: Record<string, unknown>): Error {
+  const more = { details, ...(first.trap === "outOfSteps" && { hint: OUT_OF_STEPS }) };
   if (failed === 1) {
-    return cliError("TASKS_FAILED", `Task ${taskName(first)} ended with ${outcome(first)}.`, { details });
+    return cliError("TASKS_FAILED", `Task ${taskName(first)} ended with ${outcome(first)}.`, more);
   }
   const which = `${failed} of ${tasks} tasks ended with a trap or an exit code other than 0`;
-  return cliError("TASKS_FAILED", `${which}; task ${taskName(first)}: ${outcome(first)}.`, { details });
+  return cliError("TASKS_FAILED", `${which}; task ${taskName(first)}: ${outcome(first)}.`, more);
 }

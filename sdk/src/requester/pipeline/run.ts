@@ -123,7 +123,7 @@ export class PipelineRun {
 
   #map({ program }: PlacedStep, read: () => TaskInputs, options: JobOptions): Promise<Job> {
     const { conun, options: own } = this.#parts;
-    return conun.map(program, read(), { ...options, prepaid: own.prepaid, signal: this.#signal });
+    return conun.map(program, read(), { ...options, repost: false, prepaid: own.prepaid, signal: this.#signal });
   }
 
   /** Posts a job with as much of the purse as lets all its batches run at once. */

@@ -1,0 +1,170 @@
+import { keccak, parseInputRegion, toHex } from "@conun/vm";
+import { postedJob } from "../../client/events/jobs.ts";
+import { eventsNamed } from "../../client/events/logs.ts";
+import { storageSource } from "../../dispute/source.ts";
+import type { Storages } from "../../storage/storages.ts";
+import type { CheckProgress } from "../check/options.ts";
+import { Job, type ResultsOptions, type Settled } from "../job.ts";
+import { saltOf } from "../key.ts";
+import { isOutOfSteps } from "../measuring.ts";
+import type { EstimateOptions, MapOptions } from "../options.ts";
+import type { TaskResult } from "../outputs.ts";
+import type { Requester } from "../pipeline/options.ts";
+import { mayRepost } from "../prepare.ts";
+import { loadProgram } from "../program.ts";
+import { postAgain, repostKey } from "./post.ts";
+
+/** The job that runs tasks again. */
+interface Again {
+  readonly job: Job;
+  /** By each of its tasks, those of the first job that have the same input. */
+  readonly tasks: readonly (readonly number[])[];
+}
+
+/** What of a job's options holds for its tasks when they are posted again. */
+function keptOf(options: EstimateOptions): MapOptions {
+  const { budget, key, batchSize, taskCount, measured, checkpoint, signal, ...rest } = options;
+  const { onTried, onMeasured, onProgramStored, onStored, ...kept } = rest;
+  return kept;
+}
+
+/** A job whose tasks that ran out of steps get their results from a second job. */
+export class RepostingJob extends Job {
+  readonly #conun: Requester;
+  readonly #storages: Storages;
+  readonly #options: MapOptions;
+  #again: Job | undefined;
+
+  constructor(conun: Requester, storages: Storages, job: Job, options: MapOptions) {
+    super(conun.client, storages, ...Job.originOf(job));
+    this.#conun = conun;
+    this.#storages = storages;
+    this.#options = keptOf(options);
+  }
+
+  /** Holds back what ran out of steps until all tasks have a result: then it is known which to post again. */
+  override async *results(options: ResultsOptions = {}): AsyncGenerator<TaskResult, void, undefined> {
+    const isSeen = new Uint8Array(Number(this.spec.taskCount));
+    let unseen = isSeen.length;
+    const cut = new Map<number, TaskResult>();
+    /** Roots of the results that came from the second job, by task. */
+    const given = new Map<number, string>();
+    let again: Again | undefined;
+    for await (const result of super.results(options)) {
+      const { index } = result;
+      const wasOpen = unseen > 0;
+      if (isSeen[index] === 0) unseen--;
+      isSeen[index] = 1;
+      if (wasOpen && isOutOfSteps(result)) cut.set(index, result);
+      else if (!(isOutOfSteps(result) && given.has(index))) {
+        cut.delete(index);
+        yield result;
+      }
+      if (unseen > 0 || cut.size === 0) continue;
+      again = await this.#repost([...cut.keys()], options);
+      for await (const better of again === undefined ? [] : this.#firstResults(again, options)) {
+        cut.delete(better.index);
+        given.set(better.index, better.root);
+        yield better;
+      }
+      yield* cut.values();
+      cut.clear();
+    }
+    yield* cut.values(); // the job has ended without some results: it was given up
+    if (again === undefined || options.final !== false) return;
+    for await (const last of resultsOf(again, { ...options, final: true, check: checkOf(options) })) {
+      if (given.get(last.index) !== last.root) yield last;
+    }
+  }
+
+  /** Settles the second job too, if {@link results} has come to it: what that cost is spent, and not refunded. */
+  override async settle(options: Parameters<Job["settle"]>[0] = {}): Promise<Settled> {
+    const own = await super.settle(options);
+    const repost = await this.#again?.settle(options);
+    if (repost === undefined) return own;
+    return { ...own, spent: own.spent + repost.spent, refunded: own.refunded - repost.spent, repost };
+  }
+
+  /** Results of the second job until each task has one that is checked. */
+  async *#firstResults(again: Again, options: ResultsOptions): AsyncGenerator<TaskResult, void, undefined> {
+    const { signal } = options;
+    const open = new Set(again.tasks.flat());
+    const checked = new AbortController();
+    const onProgress = ({ isComplete }: CheckProgress): void => {
+      if (isComplete) checked.abort();
+    };
+    const check = checkOf(options);
+    const either = AbortSignal.any([checked.signal, ...(signal === undefined ? [] : [signal])]);
+    try {
+      for await (const result of resultsOf(again, {
+        ...options,
+        check: check && { ...check, onProgress },
+        signal: either,
+      })) {
+        open.delete(result.index);
+        yield result;
+        if (check === false && open.size === 0) break;
+      }
+    } catch (error) {
+      if (!checked.signal.aborted) throw error;
+    }
+    // What it does not use comes back, whether or not anybody stays.
+    if (mayRepost(this.#options, this.spec))
+      await again.job.leave({ signal, maxFeePerGas: this.#options.maxFeePerGas });
+  }
+
+  /** The job that runs these tasks again: one that was posted before, else a new one if that may be. */
+  async #repost(indices: readonly number[], { signal }: ResultsOptions): Promise<Again | undefined> {
+    const before = await this.#postedBefore(signal);
+    if (before === undefined && !mayRepost(this.#options, this.spec)) return undefined;
+    const source = storageSource(this.#conun.client, this.#storages);
+    const { program: bytes, inputs } = await source.job(this.id, { signal });
+    const tasks = [];
+    const byInput = new Map<string, number[]>();
+    for (const index of indices.toSorted((a, b) => a - b)) {
+      for (const { region } of await inputs.tasks(index, index + 1, { signal })) {
+        tasks.push({ index, input: parseInputRegion(region) });
+        byInput.set(hashOf(region), [...(byInput.get(hashOf(region)) ?? []), index]);
+      }
+    }
+    const job =
+      before ??
+      (await postAgain(
+        this.#conun,
+        this,
+        { program: await loadProgram(bytes, undefined), tasks },
+        { ...this.#options, signal },
+      ));
+    if (job === undefined) return undefined;
+    this.#again = job;
+    const theirs = await (await job.inputs({ signal })).tasks(0, Number(job.spec.taskCount), { signal });
+    return { job, tasks: theirs.map(({ region }) => byInput.get(hashOf(region)) ?? []) };
+  }
+
+  async #postedBefore(signal: AbortSignal | undefined): Promise<Job | undefined> {
+    const { client } = this.#conun;
+    const { requester, programId } = this.spec;
+    const salt = saltOf(requester, repostKey(this));
+    const span = { fromBlock: (await this.state({ signal })).postedBlock, signal };
+    for await (const event of eventsNamed(client, "market", ["JobPosted"], [undefined, [requester]], span)) {
+      const posted = postedJob(client, event);
+      if (posted?.spec.salt !== salt || posted.spec.programId !== programId) continue;
+      return new RepostingJob(this.#conun, this.#storages, new Job(client, this.#storages, posted), this.#options);
+    }
+    return undefined;
+  }
+}
+
+const hashOf = (region: Uint8Array): string => toHex(keccak(region));
+
+/** How the second job is checked: as the first, but for what is about that one's tasks. */
+function checkOf({ check = {} }: ResultsOptions): ResultsOptions["check"] {
+  return check && { share: check.share, liars: check.liars, run: check.run };
+}
+
+/** Results of the second job, as those of the first one's tasks. */
+async function* resultsOf({ job, tasks }: Again, options: ResultsOptions): AsyncGenerator<TaskResult, void, undefined> {
+  for await (const result of job.results(options)) {
+    for (const index of tasks[result.index] ?? []) yield { ...result, index, repost: result.repost ?? job.id };
+  }
+}
