@@ -1,0 +1,30 @@
+import { spawn } from "node:child_process";
+import { once } from "node:events";
+import { mkdtemp, rm } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { createInterface } from "node:readline";
+import { Conun, conunPaths, loadNetwork } from "@conun/sdk/node";
+import { at } from "../../scripts/lib/workspace.ts";
+
+/** Starts `conun dev` with its two honest workers, and gives a requester on it to some work. */
+export async function withDev<T>(forgers: number, work: (conun: Conun) => Promise<T>): Promise<T> {
+  await using stage = new AsyncDisposableStack();
+  const folder = await mkdtemp(join(tmpdir(), "conun-plan-"));
+  stage.defer(() => rm(folder, { recursive: true, force: true }));
+  const env = { CONUN_CONFIG_DIR: join(folder, "config"), CONUN_DATA_DIR: join(folder, "data") };
+  const options = ["--port", "0", "--storage-port", "0", "--forgers", String(forgers), "--output", "json"];
+  const dev = spawn(process.execPath, ["--conditions=conun-source", at("cli", "src", "main.ts"), "dev", ...options], {
+    env: { ...process.env, ...env },
+    stdio: ["ignore", "pipe", "inherit"],
+  });
+  const ended = once(dev, "exit");
+  stage.defer(async () => {
+    dev.kill("SIGINT");
+    await ended;
+  });
+  await Promise.race([once(createInterface({ input: dev.stdout }), "line"), ended]);
+  if (dev.exitCode !== null) throw new Error(`conun dev ended with ${dev.exitCode}`);
+  const network = await loadNetwork("local", { paths: conunPaths(env) });
+  return await work(stage.use(await Conun.connect({ network })));
+}
