@@ -102,6 +102,7 @@ export type { CheckOptions, CheckProgress, WrongResult } from "./requester/check
 export type { ClaimedReward, ClaimOptions } from "./requester/claims.ts";
 export type { Contestable } from "./requester/contest.ts";
 export { type ConnectOptions, Conun, type JobsFilter, type SubmitOptions } from "./requester/conun.ts";
+export { type CostEstimate, estimateCost, worstCaseOf } from "./requester/cost.ts";
 export type { ChunkOptions, Demanded, RequestedData } from "./requester/data-request.ts";
 export type { Estimate } from "./requester/estimate.ts";
 export { type Explanation, sentence as describeEvent, type TimelineEntry, whyUnsolved } from "./requester/explain.ts";
@@ -127,13 +128,13 @@ export type {
   PriceOptions,
   TimeoutOptions,
 } from "./requester/options.ts";
+export { DEFAULT_LIMITS } from "./requester/options.ts";
 export type { TaskResult } from "./requester/outputs.ts";
 export { approveAndStake, requireBalance, requirePrepaid } from "./requester/pay.ts";
 export type { GoneOutputs } from "./requester/pipeline/again.ts";
 export type { PipelineOptions, PipelineProgress, PipelineStage } from "./requester/pipeline/options.ts";
 export type { JoinOptions } from "./requester/pipeline/outputs.ts";
 export type { PipelineStep } from "./requester/pipeline/steps.ts";
-export { type CostEstimate, DEFAULT_LIMITS, estimateCost, worstCaseOf } from "./requester/plan.ts";
 export type { PreparedJob } from "./requester/prepare.ts";
 export type { PriceEstimate } from "./requester/price-estimate.ts";
 export { DEFAULT_PRICES } from "./requester/prices.ts";

@@ -15,11 +15,12 @@ import {
   toUnits,
 } from "../src/index.ts";
 import { NOBODY, ZERO_HASH } from "../src/protocol/primitives.ts";
+import { estimateCost, worstCaseOf } from "../src/requester/cost.ts";
 import { auditRateOf } from "../src/requester/judge.ts";
 import { saltOf } from "../src/requester/key.ts";
 import type { Measurement } from "../src/requester/measure.ts";
 import type { EstimateOptions } from "../src/requester/options.ts";
-import { estimateCost, planJob, worstCaseOf } from "../src/requester/plan.ts";
+import { planJob } from "../src/requester/plan.ts";
 import { firstFees, raisedFees } from "../src/transactions/fees.ts";
 
 const TERMS = {

@@ -183,8 +183,8 @@ export class Conun {
    * @param options Those that it was posted with. With `repost: false` nothing is posted, but what was is found.
    */
   async withReposts(job: Job, options: MapOptions = {}): Promise<Job> {
-    const { RepostingJob } = await reposts();
-    return new RepostingJob(this, this.#requireStorages(), job, options);
+    const { withReposts } = await reposts();
+    return withReposts(Job, this, this.#requireStorages(), job, options);
   }
 
   async #map(program: Program, inputs: TaskInputs, options: MapOptions): Promise<Job> {

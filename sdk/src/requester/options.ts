@@ -7,6 +7,9 @@ import type { MeasuringProgress } from "./long-run.ts";
 import type { Measurement } from "./measure.ts";
 import type { Repost } from "./repost/options.ts";
 
+/** Limits where the requester names none. */
+export const DEFAULT_LIMITS = { memoryBytes: 512 * 2 ** 20, outputBytes: 10 * 2 ** 20, seconds: 300 } as const;
+
 /** What one task may use. */
 export interface LimitOptions {
   /**

@@ -19,22 +19,14 @@ import { publishJobManifest, publishProgram } from "../storage/publish/objects.t
 import type { Storage } from "../storage/storage.ts";
 import { apartOf } from "./apart.ts";
 import { LEAST_BATCHES } from "./batching.ts";
+import { type CostEstimate, estimateCost, little } from "./cost.ts";
 import { peekInputs, type TaskInputs } from "./inputs.ts";
 import type { Measurement, TriedTask } from "./measure.ts";
 import { MEASURED_TASKS, Measuring } from "./measuring.ts";
 import type { EstimateOptions, MapOptions } from "./options.ts";
 import { OUTPUTS_KEPT_SECONDS } from "./outputs.ts";
 import { requireBalance, requirePrepaid } from "./pay.ts";
-import {
-  type ChainView,
-  type CostEstimate,
-  estimateCost,
-  isSponsored,
-  little,
-  planJob,
-  stepCeiling,
-  type WorkView,
-} from "./plan.ts";
+import { type ChainView, isSponsored, planJob, stepCeiling, type WorkView } from "./plan.ts";
 import type { Quote } from "./prices.ts";
 import type { LoadedProgram } from "./program.ts";
 import { getQuote } from "./quote.ts";

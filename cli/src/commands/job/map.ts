@@ -19,12 +19,8 @@ import { rememberNames } from "./names.ts";
 import { estimateOptions, type JobOptions, type WaitingOptions } from "./options.ts";
 import { readerOf } from "./plan-lines.ts";
 import { postMap } from "./post-map.ts";
-
-
 import { rememberProgram } from "./program-name.ts";
-
 import { reposting } from "./reposts.ts";
-
 import { outcome, requireAllOk } from "./results.ts";
 import { writeFiles } from "./task-files.ts";
 import { forgetJob } from "./unfinished.ts";

@@ -1,12 +1,14 @@
+// Loaded on demand, with all of `on-demand.ts` and without `Job` itself: else bundlers cut the SDK's entry into more files.
 import { keccak, parseInputRegion, toHex } from "@conun/vm";
 import { postedJob } from "../../client/events/jobs.ts";
 import { eventsNamed } from "../../client/events/logs.ts";
 import { storageSource } from "../../dispute/source.ts";
+import type { JobId } from "../../protocol/primitives.ts";
 import type { Storages } from "../../storage/storages.ts";
 import type { CheckProgress } from "../check/options.ts";
-import { Job, type ResultsOptions, type Settled } from "../job.ts";
-import { saltOf } from "../key.ts";
+import type { Job, ResultsOptions, Settled } from "../job.ts";
 import { isOutOfSteps } from "../measuring.ts";
+import { saltOf } from "../on-demand.ts";
 import type { EstimateOptions, MapOptions } from "../options.ts";
 import type { TaskResult } from "../outputs.ts";
 import type { Requester } from "../pipeline/options.ts";
@@ -28,29 +30,56 @@ function keptOf(options: EstimateOptions): MapOptions {
   return kept;
 }
 
-/** A job whose tasks that ran out of steps get their results from a second job. */
-export class RepostingJob extends Job {
-  readonly #conun: Requester;
+/** What posts jobs and comes back to them. */
+interface Reposter extends Requester {
+  attach(jobId: JobId, options: { fromBlock: number; signal: AbortSignal | undefined }): Promise<Job>;
+  withReposts(job: Job, options: MapOptions): Promise<Job>;
+}
+
+/** The same job, whose tasks that ran out of steps get their results from a second one. */
+export function withReposts(Base: typeof Job, conun: Reposter, storages: Storages, job: Job, options: MapOptions): Job {
+  class RepostingJob extends Base {
+    readonly #reposts = new Reposts(conun, storages, this, options);
+
+    constructor() {
+      super(conun.client, storages, ...Base.originOf(job));
+    }
+
+    override results(reading: ResultsOptions = {}): AsyncGenerator<TaskResult, void, undefined> {
+      return this.#reposts.results(super.results(reading), reading);
+    }
+
+    override async settle(settling: Parameters<Job["settle"]>[0] = {}): Promise<Settled> {
+      return this.#reposts.settle(await super.settle(settling), settling);
+    }
+  }
+  return new RepostingJob();
+}
+
+/** Runs tasks of one job again in a second one. */
+class Reposts {
+  readonly #conun: Reposter;
   readonly #storages: Storages;
+  readonly #job: Job;
   readonly #options: MapOptions;
   #again: Job | undefined;
 
-  constructor(conun: Requester, storages: Storages, job: Job, options: MapOptions) {
-    super(conun.client, storages, ...Job.originOf(job));
+  constructor(conun: Reposter, storages: Storages, job: Job, options: MapOptions) {
     this.#conun = conun;
     this.#storages = storages;
+    this.#job = job;
     this.#options = keptOf(options);
   }
 
   /** Holds back what ran out of steps until all tasks have a result: then it is known which to post again. */
-  override async *results(options: ResultsOptions = {}): AsyncGenerator<TaskResult, void, undefined> {
-    const isSeen = new Uint8Array(Number(this.spec.taskCount));
+  async *results(own: AsyncIterable<TaskResult>, options: ResultsOptions): AsyncGenerator<TaskResult, void, undefined> {
+    const isSeen = new Uint8Array(Number(this.#job.spec.taskCount));
     let unseen = isSeen.length;
     const cut = new Map<number, TaskResult>();
     /** Roots of the results that came from the second job, by task. */
     const given = new Map<number, string>();
     let again: Again | undefined;
-    for await (const result of super.results(options)) {
+    for await (const result of own) {
       const { index } = result;
       const wasOpen = unseen > 0;
       if (isSeen[index] === 0) unseen--;
@@ -78,8 +107,7 @@ export class RepostingJob extends Job {
   }
 
   /** Settles the second job too, if {@link results} has come to it: what that cost is spent, and not refunded. */
-  override async settle(options: Parameters<Job["settle"]>[0] = {}): Promise<Settled> {
-    const own = await super.settle(options);
+  async settle(own: Settled, options: Parameters<Job["settle"]>[0]): Promise<Settled> {
     const repost = await this.#again?.settle(options);
     if (repost === undefined) return own;
     return { ...own, spent: own.spent + repost.spent, refunded: own.refunded - repost.spent, repost };
@@ -109,16 +137,16 @@ export class RepostingJob extends Job {
       if (!checked.signal.aborted) throw error;
     }
     // What it does not use comes back, whether or not anybody stays.
-    if (mayRepost(this.#options, this.spec))
+    if (mayRepost(this.#options, this.#job.spec))
       await again.job.leave({ signal, maxFeePerGas: this.#options.maxFeePerGas });
   }
 
   /** The job that runs these tasks again: one that was posted before, else a new one if that may be. */
   async #repost(indices: readonly number[], { signal }: ResultsOptions): Promise<Again | undefined> {
     const before = await this.#postedBefore(signal);
-    if (before === undefined && !mayRepost(this.#options, this.spec)) return undefined;
+    if (before === undefined && !mayRepost(this.#options, this.#job.spec)) return undefined;
     const source = storageSource(this.#conun.client, this.#storages);
-    const { program: bytes, inputs } = await source.job(this.id, { signal });
+    const { program: bytes, inputs } = await source.job(this.#job.id, { signal });
     const tasks = [];
     const byInput = new Map<string, number[]>();
     for (const index of indices.toSorted((a, b) => a - b)) {
@@ -131,7 +159,7 @@ export class RepostingJob extends Job {
       before ??
       (await postAgain(
         this.#conun,
-        this,
+        this.#job,
         { program: await loadProgram(bytes, undefined), tasks },
         { ...this.#options, signal },
       ));
@@ -143,13 +171,14 @@ export class RepostingJob extends Job {
 
   async #postedBefore(signal: AbortSignal | undefined): Promise<Job | undefined> {
     const { client } = this.#conun;
-    const { requester, programId } = this.spec;
-    const salt = saltOf(requester, repostKey(this));
-    const span = { fromBlock: (await this.state({ signal })).postedBlock, signal };
+    const { requester, programId } = this.#job.spec;
+    const salt = saltOf(requester, repostKey(this.#job));
+    const span = { fromBlock: (await this.#job.state({ signal })).postedBlock, signal };
     for await (const event of eventsNamed(client, "market", ["JobPosted"], [undefined, [requester]], span)) {
       const posted = postedJob(client, event);
       if (posted?.spec.salt !== salt || posted.spec.programId !== programId) continue;
-      return new RepostingJob(this.#conun, this.#storages, new Job(client, this.#storages, posted), this.#options);
+      const job = await this.#conun.attach(posted.jobId, { fromBlock: posted.log.blockNumber, signal });
+      return this.#conun.withReposts(job, this.#options);
     }
     return undefined;
   }
