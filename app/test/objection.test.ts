@@ -7,6 +7,7 @@ import {
   withObjection,
   withoutObjection,
 } from "../src/core/objection.ts";
+import { termsOf } from "../src/core/objection-terms.ts";
 
 const one: Objection = {
   network: "local",
@@ -34,6 +35,17 @@ describe("objections to wrong results", () => {
     const read = afterReading(over) ?? one;
     expect([99, 100].map((now) => isTold(read, now))).to.deep.equal([false, true]);
     expect(afterReading({ ...one, end: { ...won, reward: undefined } })).to.equal(undefined);
+  });
+
+  it("cost fees even if they are won, and are as many as the account can play to their end", () => {
+    const known = { wrong: 5, held: 10_000n, bond: 400n, price: 2n, own: 70n, theirs: 150n, pledging: 30n };
+    expect(termsOf(known)).to.deep.equal({ games: 5, needed: 600n, cost: 2_500n });
+    expect(termsOf({ ...known, held: 1_799n })).to.include({ games: 2, cost: 1_000n });
+    expect(termsOf({ ...known, held: 599n }).games).to.equal(0);
+    expect(termsOf({ ...known, wrong: 1, theirs: 900n }).cost, "no more than the bond pays the other side").to.equal(
+      600n,
+    );
+    expect(termsOf({ ...known, held: 0n, bond: 0n, price: 0n }).games, "where gas is free").to.equal(5);
   });
 
   it("are remembered for their pledge, and told again when it can be opened", () => {

@@ -7,7 +7,7 @@ type Run = NonNullable<DisputeSource["run"]>;
 export const runOn =
   (computer: Computer): ((...asked: Parameters<Run>) => Promise<Computed>) =>
   async ({ program, spec }, { region }, { signal } = {}) => {
-    const id = await computer.load(program, signal);
+    const id = computer.has(spec.programId) ? spec.programId : await computer.load(program, signal);
     if (id !== spec.programId) {
       const { failure } = await import("@conun/sdk");
       throw failure("PROGRAM_REFUSED", `The program that was served is ${id}, not ${spec.programId}.`);

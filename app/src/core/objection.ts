@@ -65,6 +65,20 @@ export const refOf = ({ job, batch, slot, turn }: Objection): AssignmentRef => (
 export const isSame = (one: Objection, other: Objection): boolean =>
   one.network === other.network && one.account === other.account && keyOf(one) === keyOf(other);
 
+/** Whether it is about a batch, or one result of it. One that never became a game is kept for its pledge alone. */
+export function isObjectedTo(
+  one: Objection,
+  job: string,
+  { batch, slot = one.slot, turn = one.turn }: Pick<AssignmentRef, "batch"> & Partial<AssignmentRef>,
+): boolean {
+  const isAbout = one.job === job && one.batch === Number(batch) && one.slot === slot && one.turn === turn;
+  return isAbout && (one.end?.how !== "missed" || one.isRead !== true);
+}
+
+/** Whether a reward for it is still to come. */
+export const isRewarded = ({ end, pledged }: Objection): boolean =>
+  end?.reward !== undefined || (end !== undefined && pledged !== undefined);
+
 /** The list with one that is new, or known better. */
 export const withObjection = (all: readonly Objection[], one: Objection): readonly Objection[] =>
   all.some((known) => isSame(known, one)) ? all.map((known) => (isSame(known, one) ? one : known)) : [...all, one];

@@ -1,3 +1,4 @@
+import type { TriedTask } from "@conun/sdk";
 import type { Inputs } from "./new-draft.ts";
 import { columnNamesOf } from "./new-lines.ts";
 
@@ -7,6 +8,8 @@ export interface Posted {
   readonly paths?: readonly string[];
   /** Where its inputs were rows of a table: the names of the columns, if it had any. */
   readonly columns?: readonly string[];
+  /** What the tasks gave that were tried before it was posted. */
+  readonly tried?: readonly TriedTask[] | undefined;
 }
 
 /** What tasks do not tell of the inputs that they were made of. */

@@ -1,12 +1,17 @@
 import { createStore, get, set } from "idb-keyval";
+import type { Findings } from "../core/findings.ts";
 import type { Posted } from "../core/posted.ts";
 
+/** What this browser knows of jobs, and the network does not. Private windows may refuse: then it knows what strangers do. */
 const store = createStore("conun-posted", "jobs");
+const keep = (key: string, value: unknown): Promise<void> => set(key, value, store).catch(() => undefined);
+const recall = <T>(key: string): Promise<T | undefined> => get<T>(key, store).catch(() => undefined);
 
-/** Private windows may refuse: then the job's page is what strangers see. */
-export const keepPosted = (job: string, posted: Posted): Promise<void> =>
-  set(job, posted, store).catch(() => undefined);
+export const keepPosted = (job: string, posted: Posted): Promise<void> => keep(job, posted);
 
 /** Undefined for a job that was not posted in this browser. */
-export const recallPosted = (job: string): Promise<Posted | undefined> =>
-  get<Posted>(job, store).catch(() => undefined);
+export const recallPosted = (job: string): Promise<Posted | undefined> => recall(job);
+
+export const keepFindings = (job: string, findings: Findings): Promise<void> => keep(`${job} findings`, findings);
+
+export const recallFindings = (job: string): Promise<Findings | undefined> => recall(`${job} findings`);

@@ -30,7 +30,7 @@ export const aboutWords = texts({
     never: "never changes",
     supply: "How much CON there is",
     yours: "Your CON, your stake, the budget of your jobs",
-    accepted: "Results that were accepted",
+    accepted: "Results that are final",
     terms: "Fees and penalties of jobs that are posted later, within limits",
     judges: "Which contracts may judge results",
     parts: "How much of the fees goes to research, and what the treasury pays",

@@ -16,7 +16,7 @@ export const accountWords = texts({
     spent: "Paid for results",
     deposit: "Deposit",
     earned: "Earned",
-    accepted: "Results accepted",
+    accepted: "Final results",
     refuted: "Proved wrong",
 
     jobs: "What it had computed",

@@ -6,8 +6,8 @@ export const cellWords = texts({
     waiting: "waiting",
     working: "being computed",
     shown: "open to objections",
-    done: "accepted",
-    wrong: "proved wrong",
+    done: "final",
+    wrong: "wrong",
     returned: "paid back",
   },
   ko: {
@@ -15,7 +15,7 @@ export const cellWords = texts({
     working: "계산 중",
     shown: "이의 제기 기간",
     done: "확정됨",
-    wrong: "오류 증명됨",
+    wrong: "틀림",
     returned: "환불됨",
   },
 });

@@ -46,7 +46,7 @@ export const computeWords = texts({
       "The worker answers for the results with its stake, so it computes some again before it trusts a phone.",
     guestsTitle: "Without either",
     guestsText:
-      "Any browser can check results: it computes an accepted task again and compares. That earns nothing, and keeps everybody honest.",
+      "Any browser can check results: it computes a finished task again and compares. That earns nothing, and keeps everybody honest.",
     guestsNote: "Paid work for visitors is not offered: somebody has to answer for a result with a stake.",
   },
   ko: {

@@ -15,7 +15,7 @@ export const jobsWords = texts({
     cost: "Paid",
     posted: "Posted",
     unnamed: (id: string) => `Job ${id}`,
-    accepted: (done: string, all: string) => `${done} of ${all} accepted`,
+    accepted: (done: string, all: string) => `${done} of ${all} final`,
     count: (jobs: string) => `${jobs} jobs`,
     one: "1 job",
     coming: "Loading",

@@ -4,11 +4,18 @@ import { texts } from "./language.ts";
 export const objectionWords = texts({
   en: {
     title: "Object to this result",
+    titleMany: (n: number) => `Object to ${n} results`,
     act: "Object",
     hint: "You can prove the mistake from here: this page and the other computer narrow it down to one step, which the chain computes itself.",
     whose: "Whose result",
     deposit: "Your deposit",
     reward: "Your reward",
+    cost: "Costs you even if you win",
+    rewardLater: "Your reward, weeks later",
+    atMost: (amount: string) => `at most ${amount}`,
+    worth: "Objecting can cost more than its reward.",
+    brings: "If you win, the wrong result is not paid, and its computer loses stake.",
+    onlySome: (some: number, all: number) => `Your account has enough for ${some} of ${all} objections at once.`,
     until: "Possible until",
     money:
       "If you are right, the deposit comes back, less what the other side's answers cost, and the reward is paid out some weeks later, from what that computer has at stake; you share it if others knew the right result too. To show that you do, this page first computes the whole batch, and sends one more transaction when that has been done again. If you are wrong, the deposit is lost. The fee is for all of up to nine answers.",
@@ -21,6 +28,9 @@ export const objectionWords = texts({
       `It takes up to ${needed}, and the account holds ${held}. Send it some.`,
 
     mine: "Your objections",
+    many: (all: number, won: number, running: number) =>
+      `${all} objections: ${won} won${running === 0 ? "" : `, ${running} going on`}.`,
+    each: "Each of them",
     about: (task: string) => `Task ${task} of a job`,
     starting: "Your objection is on its way to the chain.",
     theirTurn: (until: string) => `The other computer has to answer until ${until}.`,
@@ -59,11 +69,18 @@ export const objectionWords = texts({
   },
   ko: {
     title: "이 결과에 이의 제기하기",
+    titleMany: (n: number) => `결과 ${n}개에 이의 제기하기`,
     act: "이의 제기하기",
     hint: "여기서 바로 잘못을 증명할 수 있습니다. 이 페이지와 상대 컴퓨터가 한 단계까지 범위를 좁히면, 그 단계를 체인이 직접 계산합니다.",
     whose: "결과를 낸 컴퓨터",
     deposit: "내 보증금",
     reward: "내 보상",
+    cost: "이겨도 드는 비용",
+    rewardLater: "몇 주 뒤에 받는 보상",
+    atMost: (amount: string) => `최대 ${amount}`,
+    worth: "이의 제기에는 보상보다 많은 돈이 들 수 있습니다.",
+    brings: "이기면 틀린 결과에는 값이 지급되지 않고, 그 컴퓨터는 보증금을 잃습니다.",
+    onlySome: (some: number, all: number) => `계정의 돈으로는 ${all}건 중 ${some}건만 한 번에 제기할 수 있습니다.`,
     until: "이의 제기 기한",
     money:
       "맞으면 상대의 응답에 든 비용을 빼고 보증금을 돌려받고, 그 컴퓨터가 맡긴 돈에서 나오는 보상을 몇 주 뒤에 받습니다. 다른 사람도 올바른 결과를 알고 있었으면 보상을 나눕니다. 이를 보이기 위해 이 페이지가 먼저 묶음 전체를 계산하고, 묶음이 다시 계산된 뒤에 거래를 한 번 더 보냅니다. 틀리면 보증금을 잃습니다. 수수료는 최대 아홉 번의 응답에 드는 합계입니다.",
@@ -76,6 +93,9 @@ export const objectionWords = texts({
       `최대 ${needed}이(가) 필요한데 계정에는 ${held}이(가) 있습니다. 계정에 더 보내 주세요.`,
 
     mine: "내가 제기한 이의",
+    many: (all: number, won: number, running: number) =>
+      `이의 ${all}건 중 ${won}건 이김${running === 0 ? "" : `, ${running}건 진행 중`}.`,
+    each: "하나씩 보기",
     about: (task: string) => `어느 작업의 ${task}번 과제`,
     starting: "이의를 체인에 보내는 중입니다.",
     theirTurn: (until: string) => `상대 컴퓨터가 ${until}까지 응답해야 합니다.`,

@@ -15,7 +15,7 @@ export const workersWords = texts({
       few === "1" ? `Half of all earnings went to 1 of ${all}.` : `Half of all earnings went to ${few} of ${all}.`,
     notYet: "Nobody has earned anything yet.",
     deposit: "Deposit",
-    accepted: "Results accepted",
+    accepted: "Final results",
     earned: "Earned",
     refuted: "Proved wrong",
     last: "Last work",

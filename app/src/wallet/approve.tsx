@@ -31,7 +31,7 @@ export interface Approval {
 const TYPICAL = { words: 3n, gas: 235_000n } as const;
 
 /** Gas of some transactions of CONUN, roughly. */
-export function typicalGas(transactions: number): Gas {
+export function typicalGas(transactions: number): (conun: Conun) => Promise<bigint> {
   return async ({ client }) => {
     const { getWordGas } = await import("@conun/sdk");
     return BigInt(transactions) * (TYPICAL.gas + TYPICAL.words * (await getWordGas(client)));

@@ -29,7 +29,7 @@ describe("the front page in a real browser", function () {
     closing.defer(() => conun.close());
     const job = await conun.map(PRIMES, ["100", "1000"], { budget: con("1"), batchSize: 1, resolver: "votes" });
     await job.settle();
-    await page.getByText("accepted").first().waitFor();
+    await page.locator(".legend", { hasText: "final" }).waitFor();
     await page.locator(".lately").scrollIntoViewIfNeeded();
     await page.locator(".lately > ul a[href*='task=']").first().waitFor();
     await page.getByRole("button", { name: "Check a result" }).click();

@@ -38,7 +38,8 @@ describe("jobs, in a real browser", function () {
     });
 
     await page.getByRole("link", { name: "Primes, counted" }).click();
-    await page.getByText("All 5 results are here and accepted.").waitFor({ timeout: 120_000 });
+    await page.getByText("All 5 results are here and final.").waitFor({ timeout: 120_000 });
+    await page.getByText("It has found no wrong result.").waitFor();
     await page.locator(".answers .line").nth(4).waitFor();
     expect(await page.locator(".answers .line").allTextContents()).to.deep.equal(COUNTS);
     expect(await barriers(page)).to.deep.equal([]);
@@ -55,7 +56,7 @@ describe("jobs, in a real browser", function () {
 
     await page.getByRole("button", { name: "1229" }).click();
     const result = page.getByRole("dialog");
-    await result.getByText("The answer is accepted.").waitFor();
+    await result.getByText("The answer is final.").waitFor();
     await result.getByText("10000", { exact: false }).first().waitFor();
     expect(await barriers(page)).to.deep.equal([]);
     await page.keyboard.press("ArrowRight");

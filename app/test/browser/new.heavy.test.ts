@@ -19,8 +19,8 @@ describe("posting work, in a real browser", function () {
     stage = await openStage();
   });
 
-  for (const [language, accepted] of [
-    ["en", "accepted"],
+  for (const [language, final] of [
+    ["en", "final"],
     ["ko", "확정됨"],
   ] as const) {
     it(`a fresh profile has a paid job with its result after three clicks, in ${language}`, async () => {
@@ -35,7 +35,7 @@ describe("posting work, in a real browser", function () {
       await page.locator("dialog .button").first().click();
       await page.waitForURL(/#\/job\/0x/);
       await page.locator(".pictures img").first().waitFor({ timeout: 90_000 });
-      await page.locator(".legend", { hasText: accepted }).waitFor({ timeout: 90_000 });
+      await page.locator(".legend", { hasText: final }).waitFor({ timeout: 90_000 });
       expect((Date.now() - began) / 1000).to.be.below(MOST_SECONDS);
       expect(errors).to.deep.equal([]);
       await page.context().close();

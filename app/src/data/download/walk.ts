@@ -1,5 +1,7 @@
 import type { TaskResult } from "@conun/sdk";
 import type { JobView } from "@conun/sdk/history";
+import type { Findings } from "../../core/findings.ts";
+import type { Ended } from "../../core/outputs.ts";
 import { resultsOf } from "../job-results.ts";
 
 const FETCHED_AT_ONCE = 4;
@@ -9,6 +11,8 @@ export interface Download {
   readonly job: JobView;
   /** Batches that have results. */
   readonly batches: readonly number[];
+  /** What is written in the place of wrong results. */
+  readonly corrected: Findings["corrected"];
   /** Takes a finished file; very many results make several. */
   readonly take: (parts: readonly Blob[], number: number) => void;
   /** Hears of each batch with results that is done, and whether they could be had. */
@@ -20,9 +24,10 @@ export interface Download {
 export async function* walk({
   job,
   batches,
+  corrected,
   onBatch,
   signal,
-}: Download): AsyncGenerator<readonly [batch: number, results: readonly TaskResult[]]> {
+}: Download): AsyncGenerator<readonly [batch: number, results: readonly Ended[]]> {
   const fetches: Promise<readonly TaskResult[] | undefined>[] = [];
   const fetch = (at: number): void => {
     const batch = batches[at];
@@ -34,7 +39,7 @@ export async function* walk({
     delete fetches[at];
     signal.throwIfAborted();
     fetch(at + FETCHED_AT_ONCE);
-    yield [batch, results ?? []];
+    yield [batch, (results ?? []).map((result) => corrected.get(result.index)?.ended ?? result)];
     onBatch(batch, results !== undefined);
   }
   signal.throwIfAborted();

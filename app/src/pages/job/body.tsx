@@ -1,8 +1,10 @@
 import type { JobView } from "@conun/sdk/history";
 import type { JSX } from "preact";
 import { useMemo, useRef } from "preact/hooks";
+import { fatesOf } from "../../core/findings.ts";
 import { shortHex } from "../../core/format.ts";
 import { countTasks, isFinished, isOver, situationOf, statesOf } from "../../core/job.ts";
+import { useChecks } from "../../data/job-findings.ts";
 import { useJobName } from "../../data/job-name.ts";
 import { go, place } from "../../frame/place.ts";
 import { Account } from "../../parts/account.tsx";
@@ -10,6 +12,7 @@ import { now } from "../../parts/now.ts";
 import { Page } from "../../parts/page.tsx";
 import { When } from "../../parts/time.tsx";
 import { jobWords as t } from "../../text/job.ts";
+import { ChecksPart } from "./checks.tsx";
 import { Details } from "./details.tsx";
 import { Money } from "./money.tsx";
 import { OwnerActions } from "./owner.tsx";
@@ -45,6 +48,10 @@ export function JobBody({ job, reload }: JobProps): JSX.Element {
   const over = isOver(job, now.value);
   const states = useSame(useMemo(() => statesOf(job, now.value), [job, over]));
   const situation = situationOf(countTasks(job, states));
+  const checks = useChecks(job);
+  const { findings } = checks;
+  const fates = fatesOf(job, findings.lies);
+  const standing = [...fates.open, ...fates.paid];
   const name = useJobName(job) ?? t.unnamed(shortHex(job.id));
   const title = name.length > LONGEST_TITLE ? `${name.slice(0, LONGEST_TITLE)}…` : name;
   const task = chosenTask(job);
@@ -69,15 +76,26 @@ export function JobBody({ job, reload }: JobProps): JSX.Element {
       }
       actions={<OwnerActions job={job} states={states} reload={reload} />}
     >
-      <Progress job={job} states={states} situation={situation} open={open} />
+      <Progress job={job} states={states} situation={situation} lies={standing} open={open} />
+      <ChecksPart job={job} checks={checks} fates={fates} />
       <Money job={job} situation={situation} />
-      <Results job={job} states={states} situation={situation} open={open} />
+      <Results job={job} findings={findings} states={states} situation={situation} open={open} />
       <div class="job-sides">
         <Helpers job={job} isOver={isFinished(situation)} />
         <Disputes job={job} />
       </div>
       <Details job={job} />
-      {task === undefined ? null : <TaskDialog job={job} states={states} task={task} open={open} close={close} />}
+      {task === undefined ? null : (
+        <TaskDialog
+          job={job}
+          findings={findings}
+          lies={standing}
+          states={states}
+          task={task}
+          open={open}
+          close={close}
+        />
+      )}
     </Page>
   );
 }

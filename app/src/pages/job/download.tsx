@@ -31,13 +31,14 @@ const WRITERS: Readonly<Record<Format, () => Promise<{ write(download: Download,
 interface DownloadsProps {
   readonly job: JobView;
   readonly ready: Ready;
+  readonly corrected: Download["corrected"];
   /** Pieces side by side, where the results are one picture. */
   readonly columns: number | undefined;
   readonly isText: boolean;
 }
 
 /** All results that are there as one file, which is written while they come: a picture, a table, or an archive. */
-export function Downloads({ job, ready, columns, isText }: DownloadsProps): JSX.Element {
+export function Downloads({ job, ready, corrected, columns, isText }: DownloadsProps): JSX.Element {
   const step = useSignal<Step>({ name: "idle", missing: 0 });
   const running = useRef<AbortController | undefined>(undefined);
   useEffect(() => () => running.current?.abort(), []);
@@ -48,7 +49,7 @@ export function Downloads({ job, ready, columns, isText }: DownloadsProps): JSX.
     let [done, missing] = [0, 0];
     step.value = { name: "packing", format, done, all };
     const download: Download = {
-      ...{ job, batches, signal: over.signal },
+      ...{ job, batches, corrected, signal: over.signal },
       take: (parts, number) =>
         save(parts, `conun-${job.id.slice(2, 2 + NAME_DIGITS)}${number === 1 ? "" : `-${number}`}.${format}`),
       onBatch: (batch, isHad) => {

@@ -1,12 +1,14 @@
 import type { JobView } from "@conun/sdk/history";
 import type { JSX } from "preact";
 import type { CellState } from "../../core/cells.ts";
+import { countWrong, type Lie, withLiesShown } from "../../core/findings.ts";
 import { numberOf, relativeTime, wholeNumber } from "../../core/format.ts";
 import { countTasks, freeOf, isFinished, type Situation, tasksOf } from "../../core/job.ts";
 import { usePayment } from "../../data/job-payment.ts";
 import { CellLegend, Cells } from "../../parts/cells.tsx";
 import { now } from "../../parts/now.ts";
 import { cellWords } from "../../text/cells.ts";
+import { findingWords } from "../../text/findings.ts";
 import { jobWords as t } from "../../text/job.ts";
 import { language } from "../../text/language.ts";
 
@@ -14,6 +16,8 @@ export interface ProgressProps {
   readonly job: JobView;
   readonly states: readonly CellState[];
   readonly situation: Situation;
+  /** Those that were found here, and still stand. */
+  readonly lies: readonly Lie[];
   readonly open: (task: number) => void;
 }
 
@@ -22,10 +26,11 @@ const LONG = 120;
 /** Pixels of a cell where there are few. */
 const LARGEST = 40;
 
-function sentence({ job, states, situation }: ProgressProps): string {
+function sentence({ job, states, situation, lies }: ProgressProps): string {
   const { done, shown } = countTasks(job, states);
   const count = (n: number): string => wholeNumber(n, language.value);
   const all = count(job.tasks);
+  if (lies.length > 0 && done + shown === job.tasks) return findingWords.someWrong(all, count(countWrong(lies)));
   if (situation === "working") return t.working(count(done + shown), all);
   return situation === "partly" ? t.partly(count(done), all) : situation === "nothing" ? t.nothing : t[situation](all);
 }
@@ -49,7 +54,8 @@ function Outlook({ job, situation }: ProgressProps): JSX.Element | null {
 
 /** The whole job as a field of cells, and how far it is in a sentence. */
 export function Progress(props: ProgressProps): JSX.Element {
-  const { job, states, open } = props;
+  const { job, open } = props;
+  const states = withLiesShown(props.states, props.lies);
   const describe = (batch: number): string => {
     const [from, to] = tasksOf(job, batch);
     return `${t.about(numberOf(from), numberOf(to - 1))}: ${cellWords[states[batch] ?? "waiting"]}`;

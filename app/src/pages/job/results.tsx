@@ -3,6 +3,7 @@ import { useSignal } from "@preact/signals";
 import type { JSX } from "preact";
 import { useMemo } from "preact/hooks";
 import type { CellState } from "../../core/cells.ts";
+import { type Findings, rightOf } from "../../core/findings.ts";
 import { wholeNumber } from "../../core/format.ts";
 import { isFinished, type Situation } from "../../core/job.ts";
 import { readyOf } from "../../core/ready.ts";
@@ -23,11 +24,12 @@ export interface ResultsProps {
   readonly job: JobView;
   readonly states: readonly CellState[];
   readonly situation: Situation;
+  readonly findings: Findings;
   readonly open: (task: number) => void;
 }
 
 /** What came out, as it arrives: some at a time, so that a page of a hundred thousand is as light as one of ten. */
-export function Results({ job, states, situation, open }: ResultsProps): JSX.Element | null {
+export function Results({ job, states, situation, findings, open }: ResultsProps): JSX.Element | null {
   const ready = useMemo(() => readyOf(job, states), [job, states]);
   const from = useSignal(0);
   const start = from.value < ready.count ? from.value : 0;
@@ -42,7 +44,8 @@ export function Results({ job, states, situation, open }: ResultsProps): JSX.Ele
   const slots = tasks.map(({ task, batch }): Slot => {
     const found = known.get(batch);
     if (found === undefined || "error" in found) return { task, output: undefined, isLate: found !== undefined };
-    return { task, output: found.outputs.find((output) => output.task === task), isLate: false };
+    const output = found.outputs.find((one) => one.task === task);
+    return { task, output: output && rightOf(output, findings), isLate: false };
   });
   const isComing = slots.every(({ output, isLate }) => output === undefined && !isLate);
   const isText = slots.some(({ output }) => output?.printed !== undefined && "text" in output.printed);
@@ -52,7 +55,9 @@ export function Results({ job, states, situation, open }: ResultsProps): JSX.Ele
     <section class="section" aria-labelledby="results">
       <div class="results-head">
         <h2 id="results">{t.results}</h2>
-        {ready.count === 0 ? null : <Downloads job={job} ready={ready} columns={columns} isText={isText} />}
+        {ready.count === 0 ? null : (
+          <Downloads job={job} corrected={findings.corrected} ready={ready} columns={columns} isText={isText} />
+        )}
       </div>
       {ready.count === 0 ? (
         <p class="note">{t.noResults}</p>

@@ -2,6 +2,7 @@ import type { JobView } from "@conun/sdk/history";
 import type { JSX } from "preact";
 import { useEffect, useRef } from "preact/hooks";
 import type { CellState } from "../../core/cells.ts";
+import { type Findings, type Lie, rightOf, withLiesShown } from "../../core/findings.ts";
 import { numberOf } from "../../core/format.ts";
 import type { Output } from "../../core/outputs.ts";
 import { isReady } from "../../core/ready.ts";
@@ -12,6 +13,7 @@ import { Cell } from "../../parts/cells.tsx";
 import { CheckResult } from "../../parts/check/check-result.tsx";
 import { save } from "../../parts/save.ts";
 import { cellWords } from "../../text/cells.ts";
+import { findingWords } from "../../text/findings.ts";
 import { jobWords as t } from "../../text/job.ts";
 import { Large } from "./large.tsx";
 import { Story } from "./story.tsx";
@@ -19,18 +21,22 @@ import { Story } from "./story.tsx";
 export interface TaskProps {
   readonly job: JobView;
   readonly states: readonly CellState[];
+  readonly findings: Findings;
+  /** Those that were found here, and still stand. */
+  readonly lies: readonly Lie[];
   readonly task: number;
   readonly open: (task: number) => void;
   readonly close: () => void;
 }
 
 /** One task above the page: what it gave, as large as there is room, and how that came about. */
-export function TaskDialog({ job, states, task, open, close }: TaskProps): JSX.Element {
+export function TaskDialog({ job, states, findings, lies, task, open, close }: TaskProps): JSX.Element {
   const dialog = useRef<HTMLDialogElement>(null);
   const batch = Math.floor(task / job.batchSize);
   const state = states[batch] ?? "waiting";
   const known = useOutputs(job, isReady(state) ? [[batch, state]] : []).value.get(batch);
   const output = known && "outputs" in known ? known.outputs.find((one) => one.task === task) : undefined;
+  const cell = withLiesShown(states, lies)[batch] ?? state;
   useEffect(() => dialog.current?.showModal(), []);
   const step = (by: number): void => {
     if (task + by >= 0 && task + by < job.tasks) open(task + by);
@@ -53,7 +59,7 @@ export function TaskDialog({ job, states, task, open, close }: TaskProps): JSX.E
       <header class="result-head">
         <h2 id="result-heading">{t.resultOf(numberOf(task))}</h2>
         <span>
-          <Cell state={state} /> {cellWords[state]}
+          <Cell state={cell} /> {cellWords[cell]}
         </span>
         <button type="button" class="button quiet small" disabled={task === 0} onClick={() => step(-1)}>
           {t.previous}
@@ -68,7 +74,12 @@ export function TaskDialog({ job, states, task, open, close }: TaskProps): JSX.E
       <div class="result-body">
         <div>
           {isReady(state) ? (
-            <Given job={job} output={output} isLate={known !== undefined && "error" in known} />
+            <Given
+              job={job}
+              findings={findings}
+              output={output && rightOf(output, findings)}
+              isLate={known !== undefined && "error" in known}
+            />
           ) : (
             <p class="note">{t.noResults}</p>
           )}
@@ -91,11 +102,13 @@ async function saveOutput({ id, tasks }: JobView, { task, bytes }: Output): Prom
 interface GivenProps {
   readonly job: JobView;
   readonly output: Output | undefined;
+  readonly findings: Findings;
   readonly isLate: boolean;
 }
 
-function Given({ job, output, isLate }: GivenProps): JSX.Element {
+function Given({ job, output, findings, isLate }: GivenProps): JSX.Element {
   if (output === undefined) return isLate ? <p class="note">{t.notHere}</p> : <Loading lines={8} />;
+  const isReplaced = findings.corrected.has(output.task);
   return (
     <>
       {output.asked === undefined ? null : (
@@ -103,12 +116,15 @@ function Given({ job, output, isLate }: GivenProps): JSX.Element {
           {t.asked}: {output.asked}
         </p>
       )}
+      {isReplaced ? <p class="notice stale">{findingWords.replaced}</p> : null}
       <Large output={output} />
       <p>
         <button type="button" class="plain" onClick={() => void saveOutput(job, output)}>
           {t.download}
         </button>{" "}
-        <small>{t.checked}</small>
+        {isReplaced ? null : (
+          <small>{findingWords[findings.confirmed.has(output.task) ? "confirmed" : "unconfirmed"]}</small>
+        )}
       </p>
     </>
   );

@@ -1,12 +1,17 @@
 import type { JSX } from "preact";
 import { shortHex } from "../../core/format.ts";
 import { type Due as DueItem, dueOf, type Holdings, isReady } from "../../core/holdings.ts";
+import { isRewarded } from "../../core/objection.ts";
+import { network } from "../../data/network.ts";
+import { objections } from "../../data/objections.ts";
 import { href } from "../../frame/place.ts";
 import { Act } from "../../parts/act.tsx";
 import { Con } from "../../parts/amount.tsx";
+import { Many } from "../../parts/objection/many.tsx";
 import { Section } from "../../parts/page.tsx";
 import { When } from "../../parts/time.tsx";
 import { meWords as t } from "../../text/me.ts";
+import { account } from "../../wallet/account.ts";
 import { collect, collectAll } from "./collect.tsx";
 
 const keyOf = (due: DueItem): string =>
@@ -26,11 +31,13 @@ function Name({ due }: { readonly due: DueItem }): JSX.Element {
 export function Due({ of, reload }: { readonly of: Holdings; readonly reload: () => void }): JSX.Element {
   const due = dueOf(of);
   const ready = due.filter((one) => isReady(one, of.now));
+  const rewarded = objections.value.filter(
+    (one) => isRewarded(one) && one.network === network().id && one.account === account.value?.address,
+  );
   return (
     <Section title={t.due}>
-      {due.length === 0 ? (
-        <p class="note">{t.nothingDue}</p>
-      ) : (
+      {due.length + rewarded.length === 0 ? <p class="note">{t.nothingDue}</p> : null}
+      {due.length === 0 ? null : (
         <>
           <ul class="due">
             {due.map((one) => (
@@ -56,6 +63,7 @@ export function Due({ of, reload }: { readonly of: Holdings; readonly reload: ()
           ) : null}
         </>
       )}
+      {rewarded.length === 0 ? null : <Many of={rewarded} />}
     </Section>
   );
 }

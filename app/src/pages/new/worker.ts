@@ -138,7 +138,7 @@ async function store(
     },
   });
   const id = jobIdOf({ chainId: conun.client.chainId, market: conun.client.deployment.market, spec });
-  await keepPosted(id, await namesIn(draft.inputs));
+  await keepPosted(id, { ...(await namesIn(draft.inputs)), tried: estimate.measured?.results });
   return { spec, hint };
 }
 

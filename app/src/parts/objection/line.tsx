@@ -40,6 +40,27 @@ function standing(one: Objection): string {
   return turn === "worker" ? t.theirTurn(time(clock.movedAt + clock.defenderLeft)) : t.ourTurn;
 }
 
+const isRewardDue = ({ end }: Objection): boolean => end?.reward !== undefined && end.reward.paidAt <= now.value;
+
+/** Whether something is lost or left lying unless the reader acts. */
+export function needsReader(one: Objection): boolean {
+  if (one.end !== undefined) return one.pledged === "openable" || isRewardDue(one);
+  return hindrance(one) !== undefined || seen.value.get(keyOf(one))?.isUnknown === true;
+}
+
+/** Asks to keep the page open for objections that run, and says by when to be back for the first of them. */
+export function stayFor(running: readonly Objection[]): string {
+  const times = running.flatMap(({ backBy }) => backBy ?? []);
+  return times.length === 0 ? t.keepOpenNow : t.keepOpen(time(Math.min(...times)));
+}
+
+/** Its end is not told any more; what is still to come of it is. */
+export function markRead(one: Objection): void {
+  const left = afterReading(one);
+  if (left === undefined) dropObjection(one);
+  else keepObjection(left);
+}
+
 function Running({ of }: { readonly of: Objection }): JSX.Element {
   const hindered = hindrance(of);
   if (hindered === undefined && seen.value.get(keyOf(of))?.isUnknown === true) {
@@ -55,7 +76,7 @@ function Running({ of }: { readonly of: Objection }): JSX.Element {
   return (
     <>
       <p role="status">{hindered ?? standing(of)}</p>
-      <p class="note">{of.backBy === undefined ? t.keepOpenNow : t.keepOpen(time(of.backBy))}</p>
+      <p class="note">{stayFor([of])}</p>
       {hindered === t.locked ? <Act kind="button small" label={t.unlock} run={signer} done={playHere} /> : null}
     </>
   );
@@ -64,12 +85,7 @@ function Running({ of }: { readonly of: Objection }): JSX.Element {
 /** How it ended, and where the money is. */
 function Over({ of, end }: { readonly of: Objection; readonly end: ObjectionEnd }): JSX.Element {
   const { how, won, back, reward } = end;
-  const isDue = reward !== undefined && reward.paidAt <= now.value;
-  const read = (): void => {
-    const left = afterReading(of);
-    if (left === undefined || isDue) dropObjection(of);
-    else keepObjection(left);
-  };
+  const isDue = isRewardDue(of);
   const collect = async (): Promise<void> => {
     const [{ approve }, { burnQuarantined }] = await Promise.all([
       import("../../wallet/approve.tsx"),
@@ -126,8 +142,8 @@ function Over({ of, end }: { readonly of: Objection; readonly end: ObjectionEnd 
       {deadline}
       {isDue ? (
         <Act kind="button small" label={t.collect} run={collect} done={() => dropObjection(of)} />
-      ) : (
-        <button type="button" class="button quiet small" onClick={read}>
+      ) : of.isRead === true ? null : (
+        <button type="button" class="button quiet small" onClick={() => markRead(of)}>
           {t.read}
         </button>
       )}

@@ -7,7 +7,7 @@ import { objectionWords as t } from "../../text/objection.ts";
 import { account, signer } from "../../wallet/account.ts";
 import { now } from "../now.ts";
 import { hand, wanted } from "./hand.ts";
-import { Lines } from "./line.tsx";
+import { Many } from "./many.tsx";
 import { openOnes, playOn } from "./play.ts";
 import { tendRewards } from "./reward.ts";
 import { inOneWindow } from "./turn.ts";
@@ -54,7 +54,7 @@ export function Objections(): JSX.Element | null {
   if (known.state !== "ready" || told.length === 0) return null;
   return (
     <section aria-label={t.mine}>
-      <Lines of={told} />
+      <Many of={told} />
     </section>
   );
 }

@@ -1,0 +1,69 @@
+import type { CheckProgress, WrongResult } from "@conun/sdk";
+import type { JobView } from "@conun/sdk/history";
+import type { CellState } from "./cells.ts";
+import type { Ended, Output } from "./outputs.ts";
+
+/** What a computer handed in for a batch, and is not what this browser computes. */
+export type Lie = Pick<WrongResult, "batch" | "slot" | "turn" | "owner" | "root" | "tasks">;
+
+/** What this browser has found out about a job's results by computing some of them itself. */
+export interface Findings {
+  readonly lies: readonly Lie[];
+  /** The right results of the tasks that somebody got wrong. */
+  readonly corrected: ReadonlyMap<number, { readonly ended: Ended; readonly shown: Output }>;
+  /** Tasks that gave here what their computer had said. */
+  readonly confirmed: ReadonlySet<number>;
+  readonly progress: Pick<CheckProgress, "results" | "recomputed" | "unchecked">;
+  /** Whether the job is over, and all that it brought was looked at. */
+  readonly isOver: boolean;
+}
+
+export const NO_FINDINGS: Findings = {
+  lies: [],
+  corrected: new Map(),
+  confirmed: new Set(),
+  progress: { results: 0, recomputed: 0, unchecked: 0 },
+  isOver: false,
+};
+
+const isSame = (one: Lie, other: Lie): boolean =>
+  one.batch === other.batch && one.slot === other.slot && one.turn === other.turn;
+
+/** The list with those that are new; what is found again after a reload is not. */
+export const withLies = (known: readonly Lie[], found: readonly Lie[]): readonly Lie[] => [
+  ...known,
+  ...found
+    .filter((lie) => !known.some((other) => isSame(lie, other)))
+    .map(({ batch, slot, turn, owner, root, tasks }) => ({ batch, slot, turn, owner, root, tasks })),
+];
+
+/** Lies by what has become of them: they wait for their window, were paid for, or count no more. */
+export type Fates = Readonly<Record<"open" | "paid" | "gone", readonly Lie[]>>;
+
+export function fatesOf({ batches }: Pick<JobView, "batches">, lies: readonly Lie[]): Fates {
+  const fates = Object.groupBy(lies, ({ batch, slot, owner }) => {
+    const { status } =
+      batches.get(Number(batch))?.attempts.findLast((one) => one.slot === slot && one.owner === owner.toLowerCase()) ??
+      {};
+    // The page may not have seen yet what the check has.
+    if (status === undefined || status === "claimed" || status === "committed" || status === "revealed") return "open";
+    return status === "paid" ? "paid" : "gone";
+  });
+  return { open: [], paid: [], gone: [], ...fates };
+}
+
+/** How many tasks are wrong in some lies. */
+export const countWrong = (lies: readonly Lie[]): number => new Set(lies.flatMap(({ tasks }) => tasks)).size;
+
+/** The cells of a job, in which no lie passes for a result. */
+export function withLiesShown(states: readonly CellState[], lies: readonly Lie[]): readonly CellState[] {
+  if (lies.length === 0) return states;
+  const wrong = new Set(lies.map(({ batch }) => Number(batch)));
+  return states.map((state, batch) => (wrong.has(batch) && (state === "shown" || state === "done") ? "wrong" : state));
+}
+
+/** A result as it is shown: the right one in the place of a wrong one. */
+export function rightOf(output: Output, { corrected }: Findings): Output {
+  const right = corrected.get(output.task)?.shown;
+  return right === undefined ? output : { ...right, asked: output.asked, isFinal: output.isFinal };
+}

@@ -1,0 +1,82 @@
+import type { JobView } from "@conun/sdk/history";
+import type { JSX } from "preact";
+import { countWrong, type Fates, type Lie } from "../../core/findings.ts";
+import { wholeNumber } from "../../core/format.ts";
+import { isObjectedTo } from "../../core/objection.ts";
+import type { Checks } from "../../data/job-findings.ts";
+import { objections } from "../../data/objections.ts";
+import { Account } from "../../parts/account.tsx";
+import { Act } from "../../parts/act.tsx";
+import { Trouble } from "../../parts/answer.tsx";
+import { findingWords as t } from "../../text/findings.ts";
+import { language } from "../../text/language.ts";
+
+const number = (n: number): string => wholeNumber(n, language.value);
+
+async function objectTo(job: string, lies: readonly Lie[]): Promise<void> {
+  const { object } = await import("../../parts/objection/object.tsx");
+  const found = lies.flatMap(({ batch, root, tasks: [task] }) =>
+    task === undefined ? [] : [{ task, batch, root, isEqual: false }],
+  );
+  await object(job, found);
+}
+
+interface ChecksProps {
+  readonly job: JobView;
+  readonly checks: Checks;
+  readonly fates: Fates;
+}
+
+/** Wrong results that were found here: whose they are, what has become of them, and what can be done. */
+function Found({ job, checks: { findings }, fates: { open, paid, gone } }: ChecksProps): JSX.Element {
+  const wrong = findings.corrected.size;
+  const liars = [...new Set(findings.lies.map(({ owner }) => owner))];
+  const left = open.filter((lie) => !objections.value.some((one) => isObjectedTo(one, job.id, lie)));
+  const areGone = open.length + paid.length === 0 && gone.length > 0;
+  return (
+    <div class={areGone ? "notice stale" : "notice trouble"}>
+      <p role="alert">
+        <strong>{t.found(wrong, number(wrong))}</strong> {areGone ? null : t.corrected}
+      </p>
+      {liars.length === 0 ? null : (
+        <p>
+          {t.liars} {liars.flatMap((owner) => [<Account key={owner} address={owner} />, " "])}
+        </p>
+      )}
+      <p>
+        {gone.length === 0 ? null : `${t.gone(number(countWrong(gone)))} `}
+        {paid.length === 0 ? null : `${t.paid(number(countWrong(paid)))} `}
+        {left.length === 0 ? null : job.isProvable ? t.open(number(countWrong(left))) : t.byVotes}
+      </p>
+      {left.length === 0 || !job.isProvable ? null : (
+        <Act label={t.object(countWrong(left), number(countWrong(left)))} run={() => objectTo(job.id, left)} />
+      )}
+    </div>
+  );
+}
+
+/** What this browser has computed again of a job, and what came of that. */
+export function ChecksPart(props: ChecksProps): JSX.Element {
+  const { findings, isRunning, trouble, start, stop } = props.checks;
+  const { results, recomputed, unchecked } = findings.progress;
+  const hasFound = findings.corrected.size > 0;
+  const sentence = (): string => {
+    if (results === 0) return isRunning ? t.waiting : t.offer;
+    const done = t.computed(number(recomputed), number(props.job.tasks));
+    return unchecked > 0 ? `${done} ${t.unchecked(number(unchecked))}` : hasFound ? done : `${done} ${t.sound}`;
+  };
+  return (
+    <div class="job-checks">
+      <p class="note">
+        {sentence()}{" "}
+        {findings.isOver && !isRunning ? null : (
+          <button type="button" class="plain" onClick={isRunning ? stop : start}>
+            {isRunning ? t.stop : t.start}
+          </button>
+        )}
+      </p>
+      {trouble === undefined ? null : <Trouble error={trouble} retry={start} />}
+      {hasFound ? <Found {...props} /> : null}
+    </div>
+  );
+}

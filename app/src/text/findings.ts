@@ -1,0 +1,48 @@
+import { texts } from "./language.ts";
+
+/** Words for what a browser finds when it computes a job's results again. */
+export const findingWords = texts({
+  en: {
+    offer: "This browser can compute some of each computer's results again, free of charge.",
+    waiting: "While this page is open, it computes some of each computer's results again.",
+    computed: (some: string, all: string) => `This browser has computed ${some} of the ${all} tasks itself.`,
+    sound: "It has found no wrong result.",
+    unchecked: (n: string) => `Results that came while it could not: ${n}.`,
+    start: "Check the results here",
+    stop: "Stop checking",
+    found: (n: number, text: string) =>
+      n === 1 ? "One result was handed in wrong." : `${text} results were handed in wrong.`,
+    corrected: "In the place of each you see, and download, the right one that this browser has computed.",
+    liars: "After one lie, all results of that computer are computed again here. It lied:",
+    gone: (n: string) => `Thrown out, and not paid: ${n}.`,
+    paid: (n: string) => `Paid for, because nobody refuted them in time: ${n}.`,
+    open: (n: string) => `Paid for unless somebody objects: ${n}.`,
+    byVotes: "This job is decided by votes, so nobody can object.",
+    object: (n: number, text: string) => (n === 1 ? "Object to the wrong one" : `Object to all ${text}`),
+    someWrong: (all: string, wrong: string) => `All ${all} results are here, ${wrong} of them handed in wrong.`,
+    replaced: "A computer handed in a wrong result for this task. This is the right one, computed in this browser.",
+    confirmed: "This browser has computed the same.",
+    unconfirmed: "This is what the computer handed in. Whether it is right, only computing it again shows.",
+  },
+  ko: {
+    offer: "이 브라우저가 컴퓨터마다 결과 일부를 무료로 다시 계산해 볼 수 있습니다.",
+    waiting: "이 페이지가 열려 있는 동안 컴퓨터마다 결과 일부를 다시 계산합니다.",
+    computed: (some: string, all: string) => `일감 ${all}개 중 ${some}개를 이 브라우저가 직접 계산했습니다.`,
+    sound: "틀린 결과는 발견되지 않았습니다.",
+    unchecked: (n: string) => `계산할 수 없는 동안 들어온 결과는 ${n}개입니다.`,
+    start: "여기서 결과 검사하기",
+    stop: "검사 그만하기",
+    found: (_: number, text: string) => `틀린 결과 ${text}개가 제출되었습니다.`,
+    corrected: "화면과 내려받는 파일에는 이 브라우저가 계산한 올바른 결과가 대신 들어갑니다.",
+    liars: "한 번 거짓 결과를 낸 컴퓨터의 결과는 모두 여기서 다시 계산합니다. 거짓 결과를 낸 컴퓨터:",
+    gone: (n: string) => `${n}개는 무효가 되어 값이 지급되지 않습니다.`,
+    paid: (n: string) => `${n}개는 제때 틀렸음을 증명한 사람이 없어 값이 지급되었습니다.`,
+    open: (n: string) => `${n}개는 아무도 이의를 제기하지 않으면 값이 지급됩니다.`,
+    byVotes: "이 작업은 다수결로 정해지므로 이의를 제기할 수 없습니다.",
+    object: (n: number, text: string) => (n === 1 ? "틀린 결과에 이의 제기하기" : `${text}개 모두에 이의 제기하기`),
+    someWrong: (all: string, wrong: string) => `결과 ${all}개가 모두 나왔지만, ${wrong}개는 틀린 채로 제출되었습니다.`,
+    replaced: "이 일감에는 틀린 결과가 제출되었습니다. 지금 보이는 것은 이 브라우저가 계산한 올바른 결과입니다.",
+    confirmed: "이 브라우저가 계산한 결과도 같습니다.",
+    unconfirmed: "컴퓨터가 제출한 그대로입니다. 맞는지는 다시 계산해 보아야 알 수 있습니다.",
+  },
+});

@@ -1,0 +1,68 @@
+import { readFile } from "node:fs/promises";
+import { expect } from "chai";
+import { startApp } from "../../../cli/src/local/app.ts";
+import { startForgers } from "../../../cli/src/local/forgers.ts";
+import { barriers } from "../lib/axe.ts";
+import { startMarket } from "../lib/market.ts";
+import { hasBrowser, visit } from "../lib/stage.ts";
+
+const PRIMES = await readFile(new URL("../../../examples/primes/primes.wasm", import.meta.url));
+/** Bounds, and the primes below each; whoever reads half of a bound finds fewer. */
+const ROWS = ["1000,168", "2000,303", "3000,430"];
+
+describe("a job that a liar works on, in a real browser", function () {
+  this.timeout(300_000);
+  const stage = new AsyncDisposableStack();
+
+  before(function () {
+    if (!hasBrowser) this.skip();
+  });
+  after(() => stage.disposeAsync());
+
+  it("has its lies found unasked, the right results in their place, and all of them refuted by one objection", async () => {
+    const { signal } = new AbortController();
+    const market = await startMarket({ signal });
+    stage.defer(() => market.stop());
+    const forgers = await startForgers(market, [market.account(10)], { signal, onError: () => undefined });
+    stage.defer(() => forgers.stop());
+    const app = await startApp(market, { port: 0 });
+    if (app === undefined) throw new Error("The web app is not built: node scripts/prepare.ts app");
+    stage.defer(() => app.stop());
+
+    const { page, errors } = await visit(`${app.url}#/new`, {});
+    const program = { name: "primes.wasm", mimeType: "application/wasm", buffer: PRIMES };
+    await page.locator("input[type=file][accept*='.wasm']").first().setInputFiles(program);
+    await page.locator("[data-drop=inputs]").getByRole("radio").nth(1).check({ force: true });
+    await page.locator("#new-text").fill(ROWS.map((row) => row.split(",")[0]).join("\n"));
+    await page.locator(".new-more summary").click();
+    await page.locator("#new-resolver").selectOption("proofs");
+    await page.locator("#new-batch-size").fill("1");
+    await page.locator("#new-window").fill("600");
+    await page.locator(".tried", { hasText: "430" }).waitFor();
+    await page.locator(".new-post > .button:enabled").click();
+    await page.locator(".wallets button").first().click();
+    await page.locator("dialog .terms").waitFor();
+    await page.locator("dialog .button").first().click();
+
+    await page.getByText("All 3 results are here, 3 of them handed in wrong.").waitFor();
+    await page.locator(".answers .line", { hasText: "430" }).waitFor();
+    expect(await barriers(page)).to.deep.equal([]);
+    await page.reload();
+    const saving = page.waitForEvent("download");
+    await page.getByRole("button", { name: "Download as one table" }).click();
+    const table = await readFile(await (await saving).path(), "utf8");
+    expect(table.split("\r\n").slice(1, -1)).to.deep.equal(ROWS);
+
+    await page.getByRole("button", { name: "Object to all 3" }).click();
+    await page.locator("dialog .terms", { hasText: "Costs you even if you win" }).waitFor();
+    await page.locator("dialog .actions .button").first().click();
+    await page.locator(".objections").getByText("3 objections: 3 won.").waitFor({ timeout: 180_000 });
+    await page.getByText("Thrown out, and not paid: 3.").waitFor();
+
+    await page.goto(`${app.url}#/me`);
+    await page.locator("main").getByText("Your reward").first().waitFor();
+    expect(await page.getByText("Nothing is waiting for you").count()).to.equal(0);
+    expect(errors).to.deep.equal([]);
+    await page.context().close();
+  });
+});

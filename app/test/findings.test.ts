@@ -1,0 +1,41 @@
+import type { Batch } from "@conun/sdk/history";
+import { expect } from "chai";
+import { countWrong, fatesOf, type Lie, NO_FINDINGS, rightOf, withLies, withLiesShown } from "../src/core/findings.ts";
+import { type Ended, outputOf } from "../src/core/outputs.ts";
+
+const LIAR = "0xAbCd";
+const lie = (batch: number, ...tasks: number[]): Lie =>
+  ({ batch: BigInt(batch), slot: 0, turn: 0, owner: LIAR, root: `0x0${batch}`, tasks }) as never;
+const batchOf = (...attempts: (readonly [owner: string, status: string])[]): Batch =>
+  ({ attempts: attempts.map(([owner, status]) => ({ slot: 0, owner, status })) }) as never;
+
+describe("lies that a browser has found in a job", () => {
+  it("are noted once, also where a later visit finds them again", () => {
+    const all = withLies(withLies([], [lie(0, 0, 1)]), [lie(0, 0, 1), lie(1, 3)]);
+    expect(all).to.deep.equal([lie(0, 0, 1), lie(1, 3)]);
+    expect(countWrong([...all, { ...lie(1, 3), slot: 1 }])).to.equal(3);
+  });
+
+  it("wait, were paid for, or are gone, whatever others did with their batch afterwards", () => {
+    const batches = new Map([
+      [0, batchOf(["0xabcd", "revealed"])],
+      [1, batchOf(["0xabcd", "paid"])],
+      [2, batchOf(["0xabcd", "refuted"], ["0x1234", "paid"])],
+    ]);
+    const lies = [0, 1, 2, 3].map((batch) => lie(batch, batch));
+    expect(fatesOf({ batches }, lies)).to.deep.equal({ open: [lies[0], lies[3]], paid: [lies[1]], gone: [lies[2]] });
+  });
+
+  it("never look like results: not in a cell, and not in what is shown", () => {
+    const cells = withLiesShown(["done", "shown", "done", "working"], [lie(0, 0), lie(1, 1), lie(3, 3)]);
+    expect(cells).to.deep.equal(["wrong", "wrong", "done", "working"]);
+    const ended = (index: number, text: string, code = 0): Ended => {
+      const output = new TextEncoder().encode(text);
+      return { index, kind: "halted", code, trap: undefined, steps: 1n, final: false, output };
+    };
+    const [right, wrong, other] = [outputOf(ended(4, "168")), outputOf(ended(4, "4", 2)), outputOf(ended(5, "25"))];
+    const findings = { ...NO_FINDINGS, corrected: new Map([[4, { ended: ended(4, "168"), shown: right }]]) };
+    expect(rightOf({ ...wrong, asked: "1000" }, findings)).to.deep.equal({ ...right, asked: "1000" });
+    expect(rightOf(other, findings)).to.equal(other);
+  });
+});
