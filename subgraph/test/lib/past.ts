@@ -187,6 +187,7 @@ export async function pay(market: Market, { requester, voted, proved, honest, le
   await confirm(requester, proved, 2n);
   await withdraw(client, { owner: honest.address });
   await collectFees(client);
+  await travel(market, WINDOW); // a slash that several contested rests for two windows
   await burnQuarantined(client, { quarantineId: 1n });
   await withdrawUnbonded(client, { owner: leaving.address, unbondingId: 0n });
   await client.close();
