@@ -5,7 +5,6 @@ import { lastPrice } from "../../core/front/course.ts";
 import { coreSeconds, pricePerCoreHour } from "../../core/speed.ts";
 import { Con } from "../../parts/amount.tsx";
 import { When } from "../../parts/time.tsx";
-import { PriceWorth } from "../../parts/worth.tsx";
 import { frontWords as t } from "../../text/front.ts";
 import { language } from "../../text/language.ts";
 
@@ -74,7 +73,6 @@ export function Price({ course }: { readonly course: Course }): JSX.Element {
         <When time={start} />
         <span>{t.now}</span>
       </p>
-      <PriceWorth stepPrice={price} />
     </div>
   );
 }
