@@ -22,7 +22,7 @@ const shared = { name: "shared", test: /[\\/]app[\\/]src[\\/]/, minShareCount: 1
 /** The same of small things that the front page has from others. */
 const small = {
   name: "small",
-  test: /app[\\/]src[\\/].*[\\/](cells|time|use-width|manifest|market|worth)\.tsx?$|protocol[\\/](units|speeds|rates)|history[\\/](ids|percentiles|subgraph[\\/]manifest)\.ts$/,
+  test: /app[\\/]src[\\/].*[\\/](cells|time|use-width|manifest|market)\.tsx?$|protocol[\\/](units|speeds)|history[\\/](ids|percentiles|subgraph[\\/]manifest)\.ts$/,
 };
 
 /** What the front page loads on demand finds its parts by itself: lists of them would weigh on every visit. */
