@@ -24,7 +24,7 @@ export async function forty(): Promise<Row[]> {
     };
     return [
       row("forty_s", "written", 15, "all results are final and in their files"),
-      row("forty_shown_s", "shown", null, "the command says that all results are in"),
+      row("forty_shown_s", "shown", null, "the command says that all results are here"),
     ];
   } finally {
     await dev.stop();
@@ -51,7 +51,7 @@ async function mapOnce(dev: DevNetwork, out: string): Promise<Waited> {
   ]);
   let shown = Number.NaN;
   command.stderr?.on("data", (said: Buffer) => {
-    if (said.includes("all results are in")) shown = seconds(Date.now());
+    if (said.includes("results are here")) shown = seconds(Date.now());
   });
   const { code, stderr } = await endOf(command);
   if (code !== 0) throw new Error(`conun job map ended with ${code}:\n${stderr}`);

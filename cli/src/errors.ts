@@ -42,7 +42,7 @@ export const cliErrors = {
   },
   TASKS_FAILED: {
     exit: exitCode.unexpected,
-    what: "Tasks ended with a trap or with an exit code other than 0; their results are final, and were written.",
+    what: "Tasks ended with a trap or with an exit code other than 0; their results were written.",
     hint: "`conun job explain JOB TASK --replay` runs such a task here and shows what it writes to standard error.",
   },
   PROGRAM_FAILED: {

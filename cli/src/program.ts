@@ -118,7 +118,7 @@ export function createProgram(signal: AbortSignal, serve?: ServeSubgraph): Comma
     .description("fetch and check the results of a job, waiting for them")
     .argument("<job>", "id of the job")
     .option("--out <folder>", "where results are written")
-    .option("--revealed", "take results as soon as they are revealed: wait for no window, sign nothing")
+    .option("--revealed", "take results as soon as they are revealed: check none, wait for no window, sign nothing")
     .option("--no-settle", "sign nothing: leave the job as it is")
     .action(act(async () => (await import("./commands/job/get.ts")).getCommand));
   job

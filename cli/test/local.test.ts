@@ -216,6 +216,19 @@ describe("job commands on a local network", function () {
     for (const out of ["cut", "cut-again"]) expect(await readFile(path(out, "09.out"), "utf8")).to.equal("148933\n");
   });
 
+  it("a program that fails on every input here is not posted by --yes, unless that is allowed", async () => {
+    await writeFile(path("picky.wasm"), picky);
+    const argv = ["job", "map", path("picky.wasm"), "--lines", await lines("x", "x"), "--no-wait", "--yes"];
+    for (const given of [["--budget", "1"], []]) {
+      const { code, stderr } = await command(...argv, ...given);
+      expect(stderr).to.match(
+        /PROGRAM_FAILED: Nothing was posted: every task[\s\S]*no x, please[\s\S]*--allow-failures/,
+      );
+      expect(code).to.equal(1);
+    }
+    expect((await command(...argv, "--allow-failures")).stdout).to.match(/^posted 0x/);
+  });
+
   it("a program with which no task can work is refused, also with --yes", async () => {
     const lines = { "socket.js": 'require("node:net")', "broken.js": "let = = 1" };
     for (const [name, text] of Object.entries(lines)) {
@@ -326,7 +339,9 @@ describe("job commands on a local network", function () {
 
     const waiting = await command(...get, "--timeout", "1");
     expect(waiting.code).to.equal(5);
-    expect(waiting.stderr).to.match(/to have them now: .*conun job get 0x[0-9a-f]{64} --revealed/);
+    const early = await json(...get, "--early");
+    expect(early.stderr).to.match(/All 2 results are here and checked.* you can go/);
+    expect(early.value).to.include({ ok: true, written: 2, windowEnd: value.windowEnd });
 
     await writeFile(path("soon", "1.out"), "what was refuted since");
     const replaced = await command(...get, "--revealed");
@@ -500,7 +515,7 @@ describe("job commands on a local network", function () {
     let said = "";
     child.stderr?.on("data", (chunk: Buffer) => {
       said += chunk.toString();
-      if (/0\/1 tasks settled/.test(said) && !child.killed) child.kill("SIGINT");
+      if (/0\/1 results in/.test(said) && !child.killed) child.kill("SIGINT");
     });
     const [code] = (await once(child, "exit")) as [number];
     expect(code).to.equal(130);

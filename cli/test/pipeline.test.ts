@@ -98,11 +98,11 @@ describe("a pipeline's file", () => {
     const progress = { ...counts, waiting: 0, funded: 0n, closed: false, done: false, block: 1 };
     const steps = new StepsProgress(["a", "b", "c"]);
     steps.tell({ step: 0, progress });
-    expect(steps.text).to.match(/^step 1 of 3, a: 1\/4 tasks settled, 1 revealed, .* spent 1 CON$/);
+    expect(steps.text).to.match(/^step 1 of 3, a: 2\/4 results in, 1 final, .* spent 1 CON$/);
     steps.end(0);
     steps.tell({ step: 2, progress });
     steps.tell({ step: 1, progress });
-    expect(steps.text).to.match(/^steps 2 and 3 of 3, b and c: 2\/8 tasks settled, 2 revealed, .* spent 2 CON$/);
+    expect(steps.text).to.match(/^steps 2 and 3 of 3, b and c: 4\/8 results in, 2 final, .* spent 2 CON$/);
     expect(steps.share).to.equal(0.5);
   });
 });

@@ -39,6 +39,7 @@ import { LapsedClaims } from "./services/duties/lapsed-claims.ts";
 import { OpenCommitments } from "./services/duties/open-commitments.ts";
 import { OutputsOnChain } from "./services/duties/outputs-on-chain.ts";
 import { Publisher } from "./services/duties/publisher.ts";
+import { Refunds } from "./services/duties/refunds.ts";
 import { RewardClaims } from "./services/duties/reward-claims.ts";
 import { Treasurer } from "./services/duties/treasurer.ts";
 import { JobKeeper } from "./services/job-keeper.ts";
@@ -202,6 +203,7 @@ export function compose({ client, config, database, keeper, metrics, modules, op
       ...[...(phones?.services({ preparer, runner }) ?? []), committer],
       ...[new LapsedClaims(shared), duties, watcher, disputes, rewards, bookmark, reporter, treasurer, rewardClaims],
       pledges,
+      new Refunds(shared),
       new SeedKeeper(shared),
       stateCheck,
       new FreeHours(shared),

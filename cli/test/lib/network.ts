@@ -19,13 +19,15 @@ export interface EndedProcess {
 export interface DevNetwork {
   readonly rpc: string;
   readonly storage: string;
+  /** Their owners. */
+  readonly forgers: readonly string[];
   path(...parts: string[]): string;
   /** Starts a script of `cli/` in the network's folder. */
   start(script: string, args: readonly string[], nodeOptions?: readonly string[]): ChildProcess;
   stop(): Promise<void>;
 }
 
-export async function startDev(workers: number): Promise<DevNetwork> {
+export async function startDev(workers: number, liars = 0): Promise<DevNetwork> {
   const folder = await mkdtemp(join(tmpdir(), "conun-cli-dev-"));
   const path = (...parts: string[]) => join(folder, ...parts);
   const env = { CONUN_CONFIG_DIR: path("config"), CONUN_DATA_DIR: path("data"), TMPDIR: folder };
@@ -33,9 +35,10 @@ export async function startDev(workers: number): Promise<DevNetwork> {
   const start = (script: string, args: readonly string[], nodeOptions: readonly string[] = []) =>
     spawn(process.execPath, ["--conditions=conun-source", ...nodeOptions, join(CLI, script), ...args], options);
   const ports = ["--port", "0", "--storage-port", "0"];
-  const dev = start("src/main.ts", ["dev", ...ports, "--workers", String(workers), "--output", "json"]);
+  const crew = ["--workers", String(workers), "--forgers", String(liars)];
+  const dev = start("src/main.ts", ["dev", ...ports, ...crew, "--output", "json"]);
   const [line] = (await once(createInterface({ input: dev.stdout as NodeJS.ReadableStream }), "line")) as [string];
-  const { rpc, storage } = JSON.parse(line) as { rpc: string; storage: string };
+  const { rpc, storage, forgers } = JSON.parse(line) as Pick<DevNetwork, "rpc" | "storage" | "forgers">;
   const stop = async () => {
     if (dev.exitCode === null) {
       dev.kill("SIGINT");
@@ -43,7 +46,7 @@ export async function startDev(workers: number): Promise<DevNetwork> {
     }
     await rm(folder, { recursive: true, force: true });
   };
-  return { rpc, storage, path, start, stop };
+  return { rpc, storage, forgers, path, start, stop };
 }
 
 /** Waits for a process and keeps what it prints. */

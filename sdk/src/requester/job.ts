@@ -231,7 +231,10 @@ export class Job {
     const fetch = ({ timeline }: JobState, candidate: Candidate): Promise<TaskResult[]> =>
       fetchResults(spec, candidate, new Places(timeline).of(candidate.batch.batch, candidate.root), storages, signal);
     const tried = options.tried ?? this.#tried;
-    return new Checker({ id, spec, source: this.#source(), fetch, signal }, { ...options, tried });
+    return new Checker(
+      { id, spec, source: this.#source(), fetch, client: this.#client, signal },
+      { ...options, tried },
+    );
   }
 
   /**

@@ -11,7 +11,7 @@ export { describePrices, describeSource, describeStanding, withoutCursor } from 
 export { configuredNetwork, withClient } from "./network.ts";
 export { conText, duration, type Output, pairs, processOutput, type Row, timeText, toJson } from "./output.ts";
 export { storedPasswords } from "./passwords.ts";
-export { askHidden, confirm } from "./questions.ts";
+export { askHidden, confirm, hasTerminal } from "./questions.ts";
 export {
   type Actions,
   actions,

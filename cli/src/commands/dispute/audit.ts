@@ -1,10 +1,17 @@
-import { jobId, type VerifiedResult, type VerifyProgress } from "@conun/sdk";
+import { type Address, type JobState, jobId, sameAddress, type VerifiedResult, type VerifyProgress } from "@conun/sdk";
 import { connect } from "../../connect.ts";
 import { cliError } from "../../errors.ts";
 import type { Context } from "../../globals.ts";
 import { count, pairs, type Row, table, timeText } from "../../output/output.ts";
 import { challengeNow } from "./challenge.ts";
 import { tellClaims } from "./claims.ts";
+
+interface AuditOptions {
+  readonly share: number;
+  readonly challenge?: boolean;
+  /** Owners. */
+  readonly worker?: readonly Address[];
+}
 
 /**
  * `conun audit-job JOB`: computes revealed results again. Fails with RESULTS_WRONG while a wrong one stands, with
@@ -13,13 +20,14 @@ import { tellClaims } from "./claims.ts";
 export async function auditCommand(
   context: Context,
   id: string,
-  { share, challenge = false }: { readonly share: number; readonly challenge?: boolean },
+  { share, challenge = false, worker }: AuditOptions,
 ): Promise<void> {
   const { signal, out } = context;
   const signs = challenge && !context.dryRun;
   await using conun = await connect(context, { signer: signs ? "required" : "optional" });
   const job = await conun.attach(jobId(id), { signal });
-  const found = await job.verify({ share, signal, onProgress: (progress) => tell(context, progress) });
+  const chosen = worker && batchesOf(await job.state({ signal }), worker);
+  const found = await job.verify({ share, batches: chosen, signal, onProgress: (progress) => tell(context, progress) });
   const open = found.wrong.filter(({ challengeUntil, wrong, withheld }) => {
     return challengeUntil !== undefined && (wrong.length > 0 || withheld !== undefined);
   });
@@ -67,6 +75,11 @@ export async function auditCommand(
   if (failed.length === 0) return;
   const are = `${count(failed.length, "result")} of job ${job.id} ${failed.length === 1 ? "is" : "are"} ${what}.`;
   throw cliError(code, are, { details: { jobId: job.id } });
+}
+
+function batchesOf({ batches }: JobState, owners: readonly Address[]): bigint[] {
+  const isTheirs = ({ owner }: { readonly owner: Address }): boolean => owners.some((one) => sameAddress(one, owner));
+  return [...batches.values()].filter(({ assignments }) => assignments.some(isTheirs)).map(({ batch }) => batch);
 }
 
 const SAID: Readonly<Record<VerifiedResult["verdict"], string>> = {

@@ -1,5 +1,6 @@
 import {
   type Accused,
+  type ChallengeOptions,
   type Conun,
   formatCon,
   type Job,
@@ -50,23 +51,34 @@ export async function challengeNow(
   results: readonly Accused[],
   pledge = true,
 ): Promise<readonly PlayedGame[]> {
-  const { signal } = context;
   await tellCapital(context, conun, job, results.length);
   await confirmSpending(context, `Challenge ${count(results.length, "result")}?`);
+  const games = await playGames(context, job, results, { pledge });
+  for (const result of results) await tellRewardNeeds(context, conun, result, pledge);
+  return games;
+}
+
+/** Challenges results and plays to the end; where that is interrupted, it says what is at stake. */
+export async function playGames(
+  context: Context,
+  job: Job,
+  results: readonly Accused[],
+  options: Pick<ChallengeOptions, "pledge" | "atOnce">,
+  tell: typeof tellChallenge = tellChallenge,
+): Promise<readonly PlayedGame[]> {
+  const { signal } = context;
   const play = feeCap(context); // it holds for games too
   const running = new Map<string, PlayedGame>();
   const onProgress = (progress: VerifyProgress): void => {
     const event = progress.stage === "playing" ? progress.event : undefined;
     // The account may play about other jobs: their ends are told to whoever asks for these.
     if ((event?.type === "game" || event?.type === "over") && event.game.game.jobId !== job.id) return;
-    tellChallenge(context, progress);
+    tell(context, progress);
     if (event?.type === "game") running.set(event.game.id, event.game);
     if (event?.type === "over") running.delete(event.game.id);
   };
   try {
-    const games = await job.challenge(results, { signal, play, pledge, onProgress });
-    for (const result of results) await tellRewardNeeds(context, conun, result, pledge);
-    return games;
+    return await job.challenge(results, { ...options, signal, play, onProgress });
   } finally {
     if (signal.aborted) for (const game of running.values()) context.out.note(leftAlone(game));
   }
@@ -79,7 +91,7 @@ function leftAlone({ id, clock }: PlayedGame): string {
   return `game ${id} goes on: run the same command again before ${until}, or its bond of ${bond} may be lost`;
 }
 
-function tellChallenge({ out }: Context, progress: VerifyProgress): void {
+export function tellChallenge({ out }: Context, progress: VerifyProgress): void {
   if (progress.stage === "searching") {
     const { result, step } = progress;
     const place = `batch ${result.batch}, slot ${result.slot}`;

@@ -1,7 +1,7 @@
 import type { Actions } from "@conun/worker-node/cli";
 import { type Command, InvalidArgumentError, Option } from "commander";
 import type { Context } from "../../globals.ts";
-import { amount, whole } from "../job/options.ts";
+import { addresses, amount, whole } from "../job/options.ts";
 
 export function addDisputeCommands(program: Command, act: Actions<Context>): void {
   program
@@ -9,6 +9,11 @@ export function addDisputeCommands(program: Command, act: Actions<Context>): voi
     .description("compute results of a job again, and challenge what is wrong")
     .argument("<job>", "id of the job")
     .option("--share <p>", "part of each batch's tasks that is computed again, above 0 and at most 1", share, 1)
+    .option(
+      "--worker <address>",
+      "only batches that this owner's workers have answered; repeat it for several",
+      addresses,
+    )
     .option("--challenge", "challenge wrong results and play to the end; takes bonds of the chain's coin")
     .action(act(async () => (await import("./audit.ts")).auditCommand));
 

@@ -48,6 +48,7 @@ export async function agreeOnBudget(
   const { client } = conun;
   const warn = (text: string | undefined) => text !== undefined && context.out.note(`warning: ${text}`);
   warn(describeHurry(options.matchTimeout));
+  const isUnseen = context.yes && options.allowFailures !== true;
   const onMeasuring = showMeasuring(context);
   if (options.budget !== undefined && !context.dryRun && context.yes) {
     const terms = await getTerms(client, { signal: context.signal });
@@ -57,7 +58,7 @@ export async function agreeOnBudget(
       onMeasuring,
       onMeasured: (measured) => {
         found = measured;
-        requireAble(measured);
+        requireAble(measured, isUnseen);
         warn(describeFailures(measured));
       },
       onPlanned: (spec) => {
@@ -80,7 +81,7 @@ export async function agreeOnBudget(
     return undefined;
   }
   context.out.note(describePlan(estimate, client, readerOf(context)));
-  requireAble(estimate.measured);
+  requireAble(estimate.measured, isUnseen);
   warn(describeShortfall(estimate.spec, estimate, estimate.measured));
   const isSound = warningsOf(estimate, client).length === 0;
   if (!isSound && context.yes) context.out.note("warning: it is posted all the same (--yes)");

@@ -4,7 +4,6 @@ import {
   exitCode,
   type Job,
   LOCAL_CHAIN_ID,
-  type Settled,
   sameAddress,
   type TaskResult,
 } from "@conun/sdk";
@@ -15,16 +14,17 @@ import type { Context } from "../../globals.ts";
 import { COMMAND } from "../../name.ts";
 import { conText, pairs } from "../../output/output.ts";
 import { argumentText } from "../../output/words.ts";
-import { tellClaims } from "../dispute/claims.ts";
-import { followProgress } from "./follow.ts";
+import { JobScreen } from "./follow.ts";
 import { requireOwnIndex, writeIndex } from "./index-file.ts";
 import { writeTable } from "./joined.ts";
 import { recallNames } from "./names.ts";
+import { NotFinalFolder } from "./not-final.ts";
 import type { WaitingOptions } from "./options.ts";
+import { checkedRows, type Received, receive, type Taker } from "./receive.ts";
 import { outcome, ResultFolder, taskName, tasksFailed } from "./results.ts";
 import { writeRevealed } from "./revealed.ts";
 import { forgetJob } from "./unfinished.ts";
-import { lastWindowEnd, windowRows } from "./window.ts";
+import { finalRow, lastWindowEnd, windowRows } from "./window.ts";
 
 /** What became of a job's results, for programs and for people. */
 export interface Collected {
@@ -33,6 +33,8 @@ export interface Collected {
   /** Undefined if all tasks have a result, and none failed. */
   readonly failure: Error | undefined;
 }
+
+type Written = Partial<Received> & { readonly folder: ResultFolder };
 
 /** As {@link writeResults}, and shows what became of them. Throws as it, and what failed of the job. */
 export async function collect(
@@ -48,8 +50,8 @@ export async function collect(
 }
 
 /**
- * Writes results as they come, settles the job if it is ours, opens our pledges, and sums up. Results that are taken as soon as they are
- * revealed are not settled: it says until when they can be challenged.
+ * Writes results as {@link receive} gives them, and sums up. Those that are taken as soon as they are `revealed` are neither
+ * checked nor settled: it says until when they can be challenged.
  *
  * @returns With `failure`: CliError TASKS_FAILED, ConunError TASKS_UNSOLVED, NO_MATCH.
  * @throws ConunError TIMED_OUT, DETACHED.
@@ -66,28 +68,32 @@ export async function writeResults(
   const signs = options.settle !== false && !revealed;
   const ours = signs && sameAddress(conun.address, job.spec.requester);
   const names = await recallNames(job.id);
-  const { settled, folder, windowEnd } = await waitFor(context, conun, job, { ours, revealed, out }, async (signal) => {
+  let told: string | undefined;
+  const writeLists = async ({ out: screen, signal }: Context, folder: ResultFolder): Promise<void> => {
+    if (names !== undefined) await writeIndex(out, names, folder, await job.state({ signal }));
+    const table = await writeTable(job.id, folder);
+    if (table !== undefined && table !== told) screen.note(table);
+    told = table;
+  };
+  const ended = await waitFor(context, conun, job, { ours, out }, async (screen): Promise<Written> => {
+    const { signal } = context;
     if (names !== undefined) await requireOwnIndex(out);
     const folder = await ResultFolder.open(out, tasks, names);
-    const waiting = { timeouts: { total: options.timeout }, signal };
     if (revealed) {
-      await writeRevealed(job, folder, waiting);
+      await writeRevealed(job, folder, { timeouts: { total: options.timeout }, signal });
       return { folder, windowEnd: await lastWindowEnd(conun, await job.state({ signal }), signal) };
     }
-    const write = async (either: AbortSignal) => {
-      for await (const result of job.results({ ...waiting, signal: either })) await folder.write(result);
+    const files = await NotFinalFolder.open(job, out, folder, (line) => screen.note(line));
+    const taker: Taker = {
+      write: (result) => files.write(result),
+      whole: async () => (files.isMarked ? writeLists(screen.context, folder) : undefined),
     };
-    const [, settled] = await together(signal, write, async (either) => {
-      const sending = { ...waiting, ...tellClaims(context), signal: either };
-      if (ours) return job.settle(sending);
-      if (signs) await job.claimRewards({ ...sending, wait: true });
-      return undefined;
-    });
-    return { settled, folder };
+    const received = await receive(screen, conun, job, taker, { ...options, ours, signs });
+    if (received.windowEnd === undefined) await files.end();
+    return { folder, ...received };
   });
-  if (names !== undefined) await writeIndex(out, names, folder, await job.state({ signal: context.signal }));
-  const table = await writeTable(job.id, folder);
-  if (table !== undefined) context.out.note(table);
+  const { settled, folder, windowEnd, checked } = ended;
+  await writeLists(context, folder);
   if (!revealed) await forgetJob(job.id);
   if (folder.unreadable !== undefined) context.out.note(`warning: ${folder.unreadable}`);
   const { count: written, failed: failures } = folder.outcomes;
@@ -104,42 +110,48 @@ export async function writeResults(
     failed,
     spent,
     refunded,
-    ...(revealed ? { windowEnd: windowEnd ?? null } : {}),
+    checked,
+    ...(revealed || options.early === true ? { windowEnd: windowEnd ?? null } : {}),
   };
   const text = pairs([
     ["results", `${written} of ${tasks} in ${out}${failures === 0 ? "" : `, ${failures} of them not ok`}`],
     ...failed.slice(0, 10).map((result) => [`task ${taskName(result)}`, outcome(result)] as const),
+    ...(checked === undefined ? [] : checkedRows(checked)),
     ["spent", settled && conText(settled.spent)],
     ["refunded", settled && conText(settled.refunded)],
-    ...(windowEnd === undefined ? [] : windowRows(job, windowEnd)),
+    ...(windowEnd === undefined ? [] : revealed ? windowRows(job, windowEnd) : [finalRow(windowEnd)]),
   ]);
   const [first] = failed;
   const notOk = first && tasksFailed(first, failures, written, { jobId: job.id });
   return { value, text, failure: missing > 0 ? await job.unsolved(missing, { signal: context.signal }) : notOk };
 }
 
-/** Waits for a job of one task and settles it. Throws as {@link collect}. */
+/**
+ * Waits for a job of one task and settles it. Throws as {@link collect}.
+ *
+ * @param show Gets the result once: as soon as this machine has computed the same, else in the end.
+ */
 export async function settleOne(
   context: Context,
   conun: Conun,
   job: Job,
   options: WaitingOptions,
-): Promise<Pick<Settled, "spent" | "refunded"> & { readonly result: TaskResult }> {
-  const ended = await waitFor(context, conun, job, { ours: true }, async (signal) => {
-    const timeouts = { total: options.timeout };
-    const read = async (either: AbortSignal) => {
-      let last: TaskResult | undefined;
-      for await (const result of job.results({ timeouts, signal: either })) last = result;
-      return last;
+  show: (context: Context, result: TaskResult) => Promise<void>,
+): Promise<Received & { readonly result: TaskResult }> {
+  let last: TaskResult | undefined;
+  let isShown = false;
+  const received = await waitFor(context, conun, job, { ours: true }, (screen) => {
+    const write = async (result: TaskResult): Promise<void> => {
+      last = result;
+      if (isShown || (result.check !== "recomputed" && result.check !== "corrected")) return;
+      isShown = true;
+      await screen.alone(() => show(screen.context, result));
     };
-    const [result, { spent, refunded }] = await together(signal, read, (either) =>
-      job.settle({ timeouts, signal: either, ...tellClaims(context) }),
-    );
-    return { result, spent, refunded };
+    return receive(screen, conun, job, { write }, { ...options, ours: true, signs: true });
   });
-  const { result, ...bill } = ended;
-  if (result === undefined) throw await job.unsolved(1, { signal: context.signal });
-  return { result, ...bill };
+  if (last === undefined) throw await job.unsolved(1, { signal: context.signal });
+  if (!isShown) await show(context, last);
+  return { ...received, result: { ...last, final: received.windowEnd === undefined } };
 }
 
 /** A failure while a job goes on, with how to come back to it. */
@@ -180,43 +192,29 @@ export function postingFailed(
   return withHint(known, `The local network gives it CON and coins: ${COMMAND} wallet fund ${client.address}`);
 }
 
-/** Runs both; where one fails the other is stopped. */
-async function together<A, B>(
-  signal: AbortSignal,
-  first: (either: AbortSignal) => Promise<A>,
-  second: (either: AbortSignal) => Promise<B>,
-): Promise<[A, B]> {
-  const failed = new AbortController();
-  const either = AbortSignal.any([signal, failed.signal]);
-  try {
-    return await Promise.all([first(either), second(either)]);
-  } catch (error) {
-    failed.abort(error);
-    throw error;
-  }
-}
-
 /** Shows progress while something is awaited; whatever ends that early leaves the job running and says how to come back. */
 async function waitFor<T>(
   context: Context,
   conun: Conun,
   job: Job,
-  { ours, revealed = false, out }: { readonly ours: boolean; readonly revealed?: boolean; readonly out?: string },
-  work: (signal: AbortSignal) => Promise<T>,
+  { ours, out }: { readonly ours: boolean; readonly out?: string },
+  work: (screen: JobScreen) => Promise<T>,
 ): Promise<T> {
   const end = new AbortController();
-  const either = AbortSignal.any([context.signal, end.signal]);
+  const screen = new JobScreen(context);
   // What goes wrong there ends the work, too, which says how to come back.
-  const progress = followProgress(context, conun, job, !revealed, either).catch(() => undefined);
+  const progress = screen.follow(conun, job, AbortSignal.any([context.signal, end.signal])).catch(() => undefined);
   try {
-    return await work(context.signal);
+    return await work(screen);
   } catch (error) {
     if (!context.signal.aborted) throw left(error, job, ours);
-    const to = out === undefined ? "" : ` --out ${argumentText(out)}`;
+    const get = `\`${COMMAND} job get ${job.id}${out === undefined ? "" : ` --out ${argumentText(out)}`}\``;
     throw new ConunError({
       code: "DETACHED",
-      message: `Detached from job ${job.id}; it goes on.`,
-      hint: `Fetch its results with \`${COMMAND} job get ${job.id}${to}\`, or end it with \`${COMMAND} job cancel ${job.id}\`.`,
+      message: `Detached from job ${job.id}; ${screen.mayGo ? "all its results are here, and not final yet" : "it goes on"}.`,
+      hint: screen.mayGo
+        ? `Nothing. Later ${get} says what it has cost, and replaces a result if one was refuted.`
+        : `Fetch its results with ${get}, or end it with \`${COMMAND} job cancel ${job.id}\`.`,
       exitCode: exitCode.detached,
     });
   } finally {

@@ -1,42 +1,107 @@
-import type { Job, Progress } from "@conun/sdk";
+import { setTimeout as sleep } from "node:timers/promises";
+import type { CheckProgress, Job, Progress } from "@conun/sdk";
 import type { Conun } from "@conun/sdk/node";
 import type { Context } from "../../globals.ts";
+import { COMMAND } from "../../name.ts";
 import { conText } from "../../output/output.ts";
-import { progressBar } from "../../output/progress.ts";
+import { type ProgressBar, progressBar } from "../../output/progress.ts";
+import { obstaclesOf } from "./obstacles.ts";
 import { shortText, usedUpText } from "./short.ts";
-import { windowText } from "./window.ts";
+import { watchSilence } from "./silence.ts";
 
-/**
- * Shows a job's progress until it is done or the signal aborts: a bar in a terminal, a line for each change otherwise.
- *
- * @param windows Whether it says for which windows one waits.
- */
-export async function followProgress(
-  context: Context,
-  conun: Conun,
-  job: Job,
-  windows: boolean,
-  signal: AbortSignal,
-): Promise<void> {
-  const show = progressBar(context.out);
-  const notes = new Set([shortText, usedUpText, ...(windows ? [windowText] : [])]);
-  try {
-    for await (const progress of job.progress({ signal })) {
-      show.tell(shareOf(progress), progressText(progress));
-      if (progress.done) return;
-      for (const note of notes) {
-        // Each is told once. Where the chain is silent it is tried again at the next change.
-        const text = await note(conun, job, progress, signal).catch(() => undefined);
-        if (text === undefined) continue;
-        notes.delete(note);
-        show.end();
-        context.out.note(text);
-      }
+/** Milliseconds without any claim after which that is explained. */
+const UNCLAIMED_MS = 30_000;
+
+/** What a requester sees while it waits: a bar in a terminal, a line for each change otherwise, and notes in between. */
+export class JobScreen {
+  /** The command's own, whose notes do not run into the bar. */
+  readonly context: Context;
+  /** Whether the requester was told that it can go. */
+  mayGo = false;
+  readonly #out: Context["out"];
+  readonly #bar: ProgressBar;
+  #progress: Progress | undefined;
+  #checked: Pick<CheckProgress, "results" | "recomputed"> = { results: 0, recomputed: 0 };
+  /** Notes that wait while somebody has the screen to itself. */
+  #held: string[] | undefined;
+
+  constructor(context: Context) {
+    this.#out = context.out;
+    this.#bar = progressBar(context.out);
+    this.context = { ...context, out: { ...context.out, note: (line) => this.note(line) } };
+  }
+
+  note(line: string): void {
+    if (this.#held !== undefined) this.#held.push(line);
+    else {
+      this.#bar.end();
+      this.#out.note(line);
     }
-  } catch (error) {
-    if (!signal.aborted) throw error;
-  } finally {
-    show.end();
+  }
+
+  checked(progress: CheckProgress): void {
+    this.#checked = progress;
+    if (this.#out.live) this.#draw();
+  }
+
+  /** Has the screen to itself, for a question or an output. */
+  async alone<T>(ask: () => Promise<T>): Promise<T> {
+    const held: string[] = [];
+    this.#bar.end();
+    this.#held = held;
+    try {
+      return await ask();
+    } finally {
+      this.#held = undefined;
+      for (const line of held) this.note(line);
+    }
+  }
+
+  /** Shows a job until it is done or the signal aborts. */
+  async follow(conun: Conun, job: Job, signal: AbortSignal): Promise<void> {
+    const notes = new Set([shortText, usedUpText]);
+    using silence = watchSilence(conun.client.pollingMs, (line) => this.note(line));
+    this.#explainUnclaimed(conun, job, signal).catch(() => undefined); // a hint that is missing is no failure
+    try {
+      for await (const progress of job.progress({ signal, onAnswer: silence.heard })) {
+        this.#progress = progress;
+        this.#draw();
+        if (progress.done) return;
+        for (const note of notes) {
+          // Each is told once. Where the chain is silent it is tried again at the next change.
+          const text = await note(conun, job, progress, signal).catch(() => undefined);
+          if (text === undefined) continue;
+          notes.delete(note);
+          this.note(text);
+        }
+      }
+    } catch (error) {
+      if (!signal.aborted) throw error;
+    } finally {
+      this.#progress = undefined;
+      this.#bar.end();
+    }
+  }
+
+  #draw(): void {
+    const progress = this.#progress;
+    if (progress === undefined || this.#held !== undefined) return;
+    const { results, recomputed } = this.#checked;
+    // What was refuted is missing on the chain, and here all the same.
+    const revealed = Math.max(progress.revealed, results - progress.settled - progress.refunded);
+    const checked = recomputed === 0 ? "" : `, ${recomputed} computed here too`;
+    this.#bar.tell(
+      shareOf(progress) + revealed / progress.tasks,
+      `${progressText({ ...progress, revealed })}${checked}`,
+    );
+  }
+
+  async #explainUnclaimed(conun: Conun, job: Job, signal: AbortSignal): Promise<void> {
+    await sleep(UNCLAIMED_MS, undefined, { signal });
+    if (this.#progress === undefined || this.#progress.waiting < this.#progress.tasks) return;
+    const obstacles = await obstaclesOf(conun, job, 0n, signal);
+    const usual = `workers compute before they claim, or none is free. More: ${COMMAND} job explain ${job.id} 0`;
+    this.note(`No task is claimed yet: ${obstacles.length === 0 ? usual : obstacles.join("; ")}`);
   }
 }
 
@@ -44,10 +109,16 @@ export async function followProgress(
 export const shareOf = ({ settled, refunded, tasks }: Progress): number => (settled + refunded) / tasks;
 
 /** What is told of progress. */
-export type Counts = Pick<Progress, "settled" | "tasks" | "revealed" | "committed" | "claimed" | "refunded" | "spent">;
+export type Counts = Pick<Progress, "settled" | "tasks" | "revealed" | "refunded" | "spent">;
 
-/** How far a job is, in one line. */
-export function progressText({ settled, tasks, revealed, committed, claimed, refunded, spent }: Counts): string {
-  const running = `${revealed} revealed, ${committed} committed, ${claimed} running`;
-  return `${settled}/${tasks} tasks settled, ${running}, ${refunded} refunded, spent ${conText(spent)}`;
+/** How far a job is, in one line. Workers compute before they claim, so the chain does not tell which tasks are running. */
+export function progressText({ settled, tasks, revealed, refunded, spent }: Counts): string {
+  const open = tasks - settled - revealed - refunded;
+  return [
+    `${settled + revealed}/${tasks} results in`,
+    `${settled} final`,
+    ...(open === 0 ? [] : [`${open} being computed or waiting`]),
+    ...(refunded === 0 ? [] : [`${refunded} ended without one`]),
+    `spent ${conText(spent)}`,
+  ].join(", ");
 }

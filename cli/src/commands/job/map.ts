@@ -1,4 +1,4 @@
-import { describeError, type Job } from "@conun/sdk";
+import { describeError, type Job, type TaskResult } from "@conun/sdk";
 import { splitOutput } from "@conun/vm/pack";
 import { withoutCursor } from "@conun/worker-node/cli";
 import { connect } from "../../connect.ts";
@@ -110,21 +110,24 @@ export async function runCommand(
   if (job === undefined) return;
   context.out.note(`job ${job.id}`);
   await rememberProgram(job.id, program);
-  const { result, spent, refunded } = await settleOne(context, conun, job, options);
-  if (context.out.format === "json") {
+  const isJson = context.out.format === "json";
+  const show = async ({ out: screen }: Context, { output }: TaskResult): Promise<void> => {
+    if (isJson) return;
+    const { stdout, ...left } = splitOutput(output);
+    await screen.raw(stdout);
+    if (left.files.size === 0) return;
+    const folder = out ?? folderOf(job.id);
+    await writeFiles(folder, left);
+    screen.note(`${count(left.files.size, "file")} in ${folder}`);
+  };
+  const { result, settled } = await settleOne(context, conun, job, options, show);
+  const { spent, refunded } = settled ?? {};
+  if (isJson) {
     const { text: _text, ...shown } = result;
     context.out.result({ ok: outcome(result) === "ok", jobId: job.id, ...shown, spent, refunded }, "");
   } else {
-    const { stdout, ...left } = splitOutput(result.output);
-    await context.out.raw(stdout);
-    if (left.files.size > 0) {
-      const folder = out ?? folderOf(job.id);
-      await writeFiles(folder, left);
-      context.out.note(`${count(left.files.size, "file")} in ${folder}`);
-    }
-    context.out.note(
-      `${outcome(result)}, ${result.steps} steps, spent ${conText(spent)}, refunded ${conText(refunded)}`,
-    );
+    const bill = settled && `, spent ${conText(settled.spent)}, refunded ${conText(settled.refunded)}`;
+    context.out.note(`${outcome(result)}, ${result.steps} steps${bill ?? ""}`);
   }
   requireAllOk([result], { jobId: job.id });
 }

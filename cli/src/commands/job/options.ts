@@ -45,6 +45,7 @@ export function addJobOptions(command: Command): Command {
       ]),
     )
     .option("--project <id>", "research project that the job is for; with --budget 0 it pays no fees", project)
+    .option("--allow-failures", "with --yes: post although every task that was tried here failed")
     .option("--no-keeper", "pay for results whether or not the storage has signed for their outputs")
     .option("--prepaid", "pay out of the prepaid balance; what is left goes back there");
 }
@@ -53,6 +54,7 @@ export interface JobOptions
   extends Pick<EstimateOptions, "budget" | "resolver" | "replicas" | "retries" | "batchSize" | "bond" | "auditRate">,
     Pick<EstimateOptions, "key" | "name" | "onNoQuorum" | "prepaid" | "project" | "keeper"> {
   readonly votes?: true;
+  readonly allowFailures?: true;
   readonly taskFee?: bigint;
   readonly stepPrice?: bigint;
   readonly steps?: bigint;
@@ -73,10 +75,24 @@ export interface WaitingOptions {
   readonly settle?: boolean;
   /** Results are taken as soon as they are revealed; no window is waited for and nothing is settled. */
   readonly revealed?: boolean;
+  /** The command ends once all results are here and checked. */
+  readonly early?: boolean;
+  /** Part of the tasks that is computed again. */
+  readonly check?: number;
+  /** Wei of the chain's coin for challenges. */
+  readonly maxCoins?: bigint;
 }
 
 export function addWaitingOptions(command: Command): Command {
-  return command.option("--timeout <seconds>", "stop waiting after this time; the job goes on", whole(1, 2 ** 31));
+  return command
+    .option("--timeout <seconds>", "stop waiting after this time; the job goes on", whole(1, 2 ** 31))
+    .option("--early", "end as soon as all results are here and checked, before they are final")
+    .option("--check <share>", "part of the tasks that this machine computes again, 0 to 1; 0.02", share)
+    .option(
+      "--max-coins <amount>",
+      "most of the chain's coin for challenging wrong results; none unless you agree, on the local network any",
+      amount,
+    );
 }
 
 /** The options as the SDK takes them; what was not given is left to its defaults. */

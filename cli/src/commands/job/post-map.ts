@@ -55,7 +55,8 @@ export async function postMap(
     agreed.onPlanned?.(prepared.spec);
     bar.posting();
     if (before !== undefined) await forgetJob(before.jobId);
-    return await submit(conun, unfinished, await unfinished.keep(prepared, stampOf(inputs)), posting);
+    const kept = await unfinished.keep(prepared, stampOf(inputs));
+    return await submit(conun, unfinished, { ...kept, tried: prepared.tried ?? [] }, posting);
   } finally {
     bar.end();
   }
@@ -66,7 +67,7 @@ const stampOf = (inputs: MapInputs) => inputs.stamp(0, inputs.count);
 async function submit(
   conun: Conun,
   unfinished: UnfinishedMap,
-  job: UnfinishedJob,
+  job: Parameters<Conun["submit"]>[0],
   { prepaid, signal }: Pick<ReturnType<typeof estimateOptions>, "prepaid" | "signal">,
 ): Promise<Job> {
   try {

@@ -1,4 +1,4 @@
-import { access, constants, mkdir, readdir } from "node:fs/promises";
+import { access, constants, mkdir, readdir, rm } from "node:fs/promises";
 import { dirname, join, resolve, sep } from "node:path";
 import type { TaskResult } from "@conun/sdk";
 import { splitOutput } from "@conun/vm/pack";
@@ -20,7 +20,7 @@ export const LISTED = 10_000;
 
 /** What to do about a file that holds another result. */
 const REPLACED =
-  "If it was written by --revealed, that result was replaced by another one since: do not use it. Write all of them to another folder with --out, or move the file away.";
+  "If it is an earlier result of this job, that was wrong, or replaced by another one since: do not use it. Write all of them to another folder with --out, or move the file away.";
 
 const OUT_OF_STEPS =
   "It needs more steps than the job allows: post it again without --steps, so that it is measured, or with more --steps, --seconds or --budget.";
@@ -72,6 +72,12 @@ export class ResultFolder {
     const { path } = this.#placeOf(result);
     if (path !== undefined) await this.#writeFile(path, result);
     this.outcomes.set(result);
+  }
+
+  /** Makes room for another result of a task, however the one before had ended. */
+  async remove(index: number): Promise<void> {
+    const { path } = this.#placeOf({ index, kind: "halted", code: 0 });
+    if (path !== undefined) await rm(path, { recursive: true, force: true });
   }
 
   /** What was written for a task, if anything was. */

@@ -31,15 +31,21 @@ const NO_SCRIPT = /\b(SyntaxError|IndentationError|TabError|syntax errors? found
  * Refuses a program with which no task can work: all that were run here failed, and the first one for want of what is
  * nowhere, or because it cannot be read.
  *
+ * @param isUnseen Whether nobody will be asked: then it is enough that all failed.
  * @throws CliError `PROGRAM_FAILED`.
  */
-export function requireAble(measured: Measurement | undefined): void {
+export function requireAble(measured: Measurement | undefined, isUnseen: boolean): void {
   const { failures = [], tasks = 0 } = measured ?? {};
   const [first] = failures;
   if (first === undefined || failures.length < tasks) return;
   const words = quoted(first.log);
   const advice = adviceOn(words);
-  if (advice === undefined && !NO_SCRIPT.test(words)) return;
+  if (advice === undefined && !NO_SCRIPT.test(words)) {
+    if (!isUnseen) return;
+    const hint = "Mend the program or its inputs. If these failures are expected, add --allow-failures: they are paid.";
+    const message = `Nothing was posted: every task that was tried here failed; ${describeFailures(measured)}`;
+    throw cliError("PROGRAM_FAILED", message, { hint });
+  }
   const hint = advice ?? "Mend the script where its message says.";
   throw cliError("PROGRAM_FAILED", `Nothing was posted: no task can work. ${outcome(first)}; ${words}`, { hint });
 }

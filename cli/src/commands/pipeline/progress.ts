@@ -38,13 +38,11 @@ export class StepsProgress {
 }
 
 function added(all: readonly Counts[]): Counts {
-  const sum = { settled: 0, tasks: 0, revealed: 0, committed: 0, claimed: 0, refunded: 0, spent: 0n };
+  const sum = { settled: 0, tasks: 0, revealed: 0, refunded: 0, spent: 0n };
   for (const one of all) {
     sum.settled += one.settled;
     sum.tasks += one.tasks;
     sum.revealed += one.revealed;
-    sum.committed += one.committed;
-    sum.claimed += one.claimed;
     sum.refunded += one.refunded;
     sum.spent += one.spent;
   }

@@ -1,13 +1,16 @@
 import { type ResultLeaf, resultLeafHash, resultTree, toHex } from "@conun/vm";
-import { leafOf, localRun } from "../../dispute/recompute.ts";
+import type { Client } from "../../client/client.ts";
+import { leafOf } from "../../dispute/recompute.ts";
 import type { DisputeSource, RunResult } from "../../dispute/source.ts";
 import { failure } from "../../errors/failure.ts";
 import { current } from "../../protocol/batch.ts";
 import type { JobSpec } from "../../protocol/market.ts";
 import { type Address, type JobId, NOBODY, type ResultRoot } from "../../protocol/primitives.ts";
 import type { AssignmentState, BatchState, JobState } from "../../protocol/state.ts";
+import { apartOf } from "../apart.ts";
 import { type Candidate, type TaskResult, taskResults } from "../outputs.ts";
 import type { CheckOptions, WrongResult } from "./options.ts";
+import { runOf } from "./run.ts";
 import { CHECKED_SHARE, Sampling } from "./sampling.ts";
 
 /** What a checker needs of its job. */
@@ -17,6 +20,7 @@ export interface CheckedJob {
   readonly source: DisputeSource;
   /** What was published of a batch under a root. */
   readonly fetch: (state: JobState, candidate: Candidate) => Promise<readonly TaskResult[]>;
+  readonly client: Client;
   readonly signal: AbortSignal | undefined;
 }
 
@@ -64,7 +68,7 @@ export class Checker {
 
   /** @throws ConunError `ARGUMENT_INVALID` for a share that is none. */
   constructor(job: CheckedJob, options: CheckOptions) {
-    const { share = CHECKED_SHARE, tried = [], liars = [], run = localRun() } = options;
+    const { share = CHECKED_SHARE, tried = [], liars = [], run = runOf(apartOf.get(job.client)) } = options;
     if (!(share >= 0 && share <= 1)) throw failure("ARGUMENT_INVALID", `check.share: ${share} is not from 0 to 1.`);
     this.#job = job;
     this.#options = options;
@@ -107,18 +111,18 @@ export class Checker {
   /**
    * Computes again what was handed out before it came into doubt, and gives the tasks that were wrong.
    *
-   * @param withRefuted Whether batches are computed too whose only result was refuted: nobody else will do them any more.
+   * @param isOver Whether nobody else will do anything any more: batches whose result was not accepted are computed too.
    */
-  async *goBack(state: JobState, withRefuted: boolean): AsyncGenerator<TaskResult> {
+  async *goBack(state: JobState, isOver: boolean): AsyncGenerator<TaskResult> {
     const isJudged = this.#job.spec.resolver !== NOBODY;
     // A batch that two hold can show that another one has lied.
     for (let liars = -1; liars !== this.#liars.size; ) {
       liars = this.#liars.size;
       for (const batch of state.batches.values()) {
         const given = this.#given.get(batch.batch);
-        const root = given?.root ?? (withRefuted ? batch.assignments.findLast(isRefuted)?.resultRoot : undefined);
+        const root = given?.root ?? (isOver ? batch.assignments.findLast(isRefuted)?.resultRoot : undefined);
         if (root === undefined || given?.isSure === true) continue;
-        const isInDoubt = batch.status === "refunded" || (isJudged && isDisputed(batch, root));
+        const isInDoubt = (isOver && batch.status !== "settled") || (isJudged && isDisputed(batch, root));
         if (!isInDoubt && !this.#isOfLiar(batch, root)) continue;
         const candidate = { batch, root, final: batch.status === "settled" };
         // Without them all of the batch is handed out anew.

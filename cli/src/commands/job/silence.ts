@@ -1,0 +1,30 @@
+/** Seconds without an answer, beside two looks at the chain, before that is told. */
+const PATIENCE = 8;
+
+export const SILENT =
+  "The network does not answer. It is asked for two more minutes; the job and the results that were written are safe.";
+
+/**
+ * Tells when the chain stops answering, and when it is back.
+ *
+ * @param secondMs How long a second is.
+ */
+export function watchSilence(
+  pollingMs: number,
+  note: (line: string) => void,
+  secondMs = 1_000,
+): Disposable & { readonly heard: () => void } {
+  const limit = PATIENCE + Math.ceil((2 * pollingMs) / 1_000);
+  // Ticks, not the time: while this thread computes a task it hears nothing.
+  let ticks = 0;
+  const timer = setInterval(() => {
+    if (++ticks === limit) note(SILENT);
+  }, secondMs);
+  return {
+    heard: () => {
+      if (ticks >= limit) note("The network answers again.");
+      ticks = 0;
+    },
+    [Symbol.dispose]: () => clearInterval(timer),
+  };
+}

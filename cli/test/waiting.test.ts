@@ -1,0 +1,111 @@
+import { readdir, readFile, writeFile } from "node:fs/promises";
+import { type Job, LOCAL_CHAIN_ID, type TaskResult } from "@conun/sdk";
+import { expect } from "chai";
+import { until } from "../../test/lib/until.ts";
+import { progressText } from "../src/commands/job/follow.ts";
+import { leavingText, type Standing } from "../src/commands/job/leaving.ts";
+import { NotFinalFolder } from "../src/commands/job/not-final.ts";
+import { allowedChallenges } from "../src/commands/job/objections.ts";
+import { ResultFolder } from "../src/commands/job/results.ts";
+import { SILENT, watchSilence } from "../src/commands/job/silence.ts";
+import { requireAble } from "../src/commands/job/warnings.ts";
+import { temporaryFolder } from "./lib/cli.ts";
+
+describe("what is said while one waits", () => {
+  it("tasks that nobody has claimed may be running", () => {
+    const counts = { tasks: 12, settled: 0, revealed: 0, refunded: 0, spent: 0n };
+    expect(progressText(counts)).to.equal("0/12 results in, 0 final, 12 being computed or waiting, spent 0 CON");
+    expect(progressText({ ...counts, settled: 2, revealed: 9, refunded: 1 })).to.equal(
+      "11/12 results in, 2 final, 1 ended without one, spent 0 CON",
+    );
+  });
+
+  it("a network that is silent is told of once, and when it is back", async () => {
+    const said: string[] = [];
+    using silence = watchSilence(100, (line) => said.push(line), 1);
+    silence.heard();
+    await until("it is told", () => said.length > 0);
+    silence.heard();
+    expect(said).to.deep.equal([SILENT, "The network answers again."]);
+  });
+
+  it("the line that lets one go promises only what is so", () => {
+    const now = new Date(2030, 4, 6, 15, 0);
+    const checked = { results: 12, recomputed: 12, corrected: 0, unchecked: 0, trouble: undefined, isComplete: true };
+    const standing: Standing = { jobId: "0x12", checked, paidBy: +now / 1000 + 130, rest: "workers", stays: false };
+    const line = (other: Partial<Standing>) => leavingText({ ...standing, ...other }, now);
+    expect(line({})).to.equal("All 12 results are here and checked. The money settles by 15:03 by itself; you can go.");
+    expect(line({ paidBy: standing.paidBy + 43_200 })).to.include("by 03:03 on 7 May by itself");
+    expect(line({ rest: "requester" })).to.match(
+      /Workers are paid by 15:03; .*job get 0x12` then brings back the rest/,
+    );
+    expect(line({ checked: { ...checked, recomputed: 3 } })).to.include("here and checked (3 computed again).");
+    expect(line({ checked: { ...checked, recomputed: 0 } })).to.include("here, unchecked.");
+    expect(line({ checked: { ...checked, unchecked: 4 } })).to.include("here; 4 could not be checked.");
+  });
+});
+
+describe("what is spent without a question", () => {
+  it("coins for challenges: none on a real network, and never more than was allowed", () => {
+    expect(allowedChallenges(13, 10n, undefined, 1)).to.equal(0);
+    expect(allowedChallenges(13, 10n, undefined, LOCAL_CHAIN_ID)).to.equal(13);
+    expect([0n, 9n, 35n, 500n].map((left) => allowedChallenges(13, 10n, left, LOCAL_CHAIN_ID))).to.deep.equal([
+      0, 0, 3, 13,
+    ]);
+  });
+
+  it("nothing for a job of which every task that was tried has failed", () => {
+    const failure = { task: 0, kind: "halted", code: 3, trap: undefined, log: Buffer.from("no such column") } as const;
+    const measured = { tasks: 1, maxSteps: 1n, meanSteps: 1n, seconds: 0, cut: false, failures: [failure] };
+    expect(() => requireAble(measured, true)).to.throw(/Nothing was posted: every task[\s\S]*no such column/);
+    expect(() => requireAble(measured, false)).not.to.throw();
+    expect(() => requireAble({ ...measured, tasks: 2 }, true)).not.to.throw();
+  });
+});
+
+describe("results that are not final", () => {
+  const folder = temporaryFolder();
+  const result = (text: string, more: Partial<TaskResult> = {}) =>
+    ({
+      index: 0,
+      batch: 0n,
+      kind: "halted",
+      code: 0,
+      steps: 1n,
+      final: false,
+      output: Buffer.from(text),
+      ...more,
+    }) as TaskResult;
+  /** @param roots That were revealed for the batch. */
+  const open = async (...roots: string[]) => {
+    const batches = new Map([[0n, { batch: 0n, assignments: roots.map((resultRoot) => ({ resultRoot })) }]]);
+    const job = { id: "0x1234567890", state: async () => ({ batches }) } as unknown as Job;
+    const out = folder.path("out");
+    return NotFinalFolder.open(job, out, await ResultFolder.open(out, 1, ["a.txt"]), () => undefined);
+  };
+  const names = async () => (await readdir(folder.path("out"))).sort();
+  const content = () => readFile(folder.path("out", "a.txt"), "utf8");
+
+  it("are marked until they are, and replaced, also by one that failed", async () => {
+    const files = await open("a");
+    await files.write(result("a lie"));
+    await files.write(result("right"));
+    expect([await names(), await content()]).to.deep.equal([["NOT-FINAL-12345678.txt", "a.txt"], "right"]);
+    await files.write(result("", { code: 1 }));
+    await files.end();
+    expect(await names()).to.deep.equal([]);
+  });
+
+  it("a later command replaces what was refuted meanwhile, and nothing else", async () => {
+    await (await open("a")).write(result("first"));
+    await writeFile(folder.path("out", "a.txt"), "edited");
+    const refused = await (await open("a")).write(result("first")).catch((error: unknown) => error);
+    expect(refused).to.include({ code: "OUTPUT_EXISTS" });
+    const later = await open("a", "b");
+    await later.write(result("second"));
+    expect(await content()).to.equal("second");
+    await later.end();
+    const unmarked = await (await open("a", "b")).write(result("third")).catch((error: unknown) => error);
+    expect([unmarked instanceof Error, await content()]).to.deep.equal([true, "second"]);
+  });
+});

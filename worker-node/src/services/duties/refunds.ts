@@ -1,0 +1,74 @@
+import {
+  ContractError,
+  currentAssignments,
+  describeError,
+  getJobState,
+  getRefundable,
+  type Hex,
+  type JobId,
+  type MarketEvent,
+  refund,
+  sameAddress,
+  wasPrepaid,
+} from "@conun/sdk";
+import { isHeld } from "@conun/sdk/protocol";
+import { Component } from "../../component.ts";
+import { steadyNow } from "../../steady-time.ts";
+import type { BatchView, JobView } from "../../strategy/view.ts";
+import type { Service, Shared } from "../service.ts";
+
+/** Milliseconds, beside a turn, in which a requester who has stayed fetches its money itself. */
+const PATIENCE_MS = 10_000;
+
+const isRunning = (batch: BatchView): boolean =>
+  (batch.status === "open" || batch.status === "revealed") && currentAssignments(batch).some(isHeld);
+
+/**
+ * Sends back what is left of a job that its requester closed while windows ran, if ours was the last batch to be paid: so
+ * nobody has to stay for that. It is tried once; the requester can always fetch it.
+ */
+export class Refunds
+  extends Component<Pick<Shared, "client" | "follower" | "log" | "market" | "outbox" | "signal">>
+  implements Service
+{
+  readonly #due = new Map<Hex, { readonly job: JobView; readonly at: number }>();
+
+  see(events: readonly MarketEvent[]): void {
+    const { client, follower, market } = this.parts;
+    for (const event of events) {
+      if (event.name === "JobRefunded") this.#due.delete(event.jobId);
+      if (event.name !== "BatchSettled") continue;
+      const job = market.job(event.jobId);
+      if (job?.closed !== true) continue;
+      this.#due.delete(job.id);
+      const paid = job.batches.get(event.batch)?.assignments.find(({ status }) => status === "paid");
+      if (paid === undefined || !sameAddress(client.address, paid.operator)) continue;
+      if ([...job.batches.values()].some(isRunning)) continue;
+      this.#due.set(job.id, { job, at: steadyNow() + PATIENCE_MS + follower.pace.turnMs(client.pollingMs) });
+    }
+  }
+
+  round(): void {
+    for (const [id, { job, at }] of this.#due) {
+      if (steadyNow() < at) continue;
+      this.#due.delete(id);
+      void this.#send(job);
+    }
+  }
+
+  async #send({ id, spec, postedBlock }: JobView): Promise<void> {
+    const { client, log, outbox, signal } = this.parts;
+    const payer = spec.requester;
+    try {
+      if ((await getRefundable(client, { spec, payer, signal })) === 0n) return;
+      // Only its requester can have money go back to a prepaid balance.
+      const state = await getJobState(client, { jobId: id as JobId, fromBlock: postedBlock, signal });
+      if (await wasPrepaid(client, state, signal)) return;
+      await outbox.send(refund, { spec, payer }, "sent back what was left of a job's budget", { job: id });
+    } catch (error) {
+      const level = error instanceof ContractError ? "debug" : "warn"; // somebody else was faster
+      if (!signal.aborted)
+        log[level]({ job: id, error: describeError(error) }, "the rest of a budget was not sent back");
+    }
+  }
+}
