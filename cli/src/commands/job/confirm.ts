@@ -117,7 +117,7 @@ export function percent(share: number): string {
 function describeMeasurement({ tasks, meanSteps, maxSteps, seconds, cut }: NonNullable<Estimate["measured"]>): string {
   const most = maxSteps === meanSteps ? "" : `, ${maxSteps} at most`;
   const figures = `${meanSteps} steps${most}, ${seconds.toFixed(3)} s here`;
-  return `${figures} (by the first ${tasks === 1 ? "one" : tasks}${cut ? "; cut short: it may be more" : ""})`;
+  return `${figures} (by ${count(tasks, "task")}${cut ? "; cut short: it may be more" : ""})`;
 }
 
 /**

@@ -11,6 +11,7 @@ import { argumentText } from "../../output/words.ts";
 import { type Collected, postingFailed, writeResults } from "../job/collect.ts";
 import { confirmSpending } from "../job/confirm.ts";
 import { folderOf } from "../job/map.ts";
+import { showMeasuring } from "../job/measuring.ts";
 import { rememberNames } from "../job/names.ts";
 import { AgainQuestions } from "./again.ts";
 import { moveEarlier, requireRoom } from "./earlier.ts";
@@ -100,6 +101,7 @@ async function runSteps(
       key,
       signal,
       saved,
+      onMeasuring: showMeasuring(context),
       onGone: (gone) => {
         bar.end();
         return questions.ask(gone);

@@ -24,6 +24,8 @@ export interface PipelineOptions extends AgainOptions {
   readonly prepaid?: boolean | undefined;
   /** Stops here; the jobs that run go on. */
   readonly signal?: AbortSignal | undefined;
+  /** Called while a long task of a step is run here, before the step is posted. */
+  readonly onMeasuring?: JobOptions["onMeasuring"];
   readonly onProgress?: ((progress: PipelineProgress) => void) | undefined;
   /**
    * Called with each step that is over, by its place: where others cannot be done, these were. Once more where tasks of it

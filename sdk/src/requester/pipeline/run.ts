@@ -128,8 +128,9 @@ export class PipelineRun {
 
   /** Posts a job with as much of the purse as lets all its batches run at once. */
   async #pay(one: PlacedStep, read: () => TaskInputs, posting: Omit<JobOptions, "budget">): Promise<Job> {
-    const { conun } = this.#parts;
-    const { tiedUp, measured } = await conun.estimate(one.program, read(), { ...posting, signal: this.#signal });
+    const { conun, options } = this.#parts;
+    const asked = { ...posting, repost: false, onMeasuring: options.onMeasuring, signal: this.#signal };
+    const { tiedUp, measured } = await conun.estimate(one.program, read(), asked);
     const budget = await this.#purse.take(tiedUp, this.#signal);
     try {
       return await this.#map(one, read, { ...posting, measured, budget });
