@@ -121,6 +121,13 @@ export function createProgram(signal: AbortSignal, serve?: ServeSubgraph): Comma
     .option("--revealed", "take results as soon as they are revealed: check none, wait for no window, sign nothing")
     .option("--no-settle", "sign nothing: leave the job as it is")
     .action(act(async () => (await import("./commands/job/get.ts")).getCommand));
+  addWaitingOptions(addJobOptions(addSourceOptions(job.command("retry"))))
+    .description("post again the tasks of a job that have no result; what they give joins the other results")
+    .argument("<job>", "id of the job")
+    .argument("[program]", "a mended program, to run in place of the job's own")
+    .option("--failed", "also those that ended with a trap or an exit code other than 0")
+    .option("--out <folder>", "where results are written; where they were written last")
+    .action(act(async () => (await import("./commands/job/retry.ts")).retryCommand));
   job
     .command("explain")
     .description("tell what happened to a task, with transactions and cost")

@@ -1,7 +1,7 @@
 import { cp, readdir, readFile, writeFile } from "node:fs/promises";
 import { exitCode } from "@conun/sdk";
 import { expect } from "chai";
-import { picky } from "../../test/lib/programs.ts";
+import { args, picky } from "../../test/lib/programs.ts";
 import { conun } from "./lib/cli.ts";
 import { type DevNetwork, startDev } from "./lib/network.ts";
 
@@ -36,6 +36,39 @@ describe("work that is run again", function () {
     await run("picky.wasm");
     expect(await readdir(path("piped"))).to.have.members(["0.out", "index.csv", "earlier-1"]);
     expect([await text("piped", "0.out"), await text("piped", "earlier-1", "0.out")]).to.deep.equal(["10", "4\n"]);
+  });
+
+  it("retry posts only what failed, and its results take their places in folder and table", async () => {
+    await writeFile(path("limits.csv"), "limit\n10\nword\n1000\n");
+    const to = ["--out", path("counts"), "--join", path("counts.csv"), "--early", "--output", "json"];
+    const first = await command("job", "map", PRIMES, path("limits.csv"), ...to);
+    expect(first.stderr).to.contain("job retry JOB --failed");
+    const { jobId } = JSON.parse(first.stdout) as { jobId: string };
+    expect(await text("counts.csv")).to.match(/^\uFEFFlimit,result,status\n10,4,ok\nword,,.+\n1000,168,ok\n$/);
+    expect((await command("job", "retry", jobId)).stderr).to.contain("--failed posts the 1 task that failed");
+
+    const again = await command("job", "retry", jobId, path("picky.wasm"), "--failed", "--output", "json");
+    expect(again.code, again.stderr).to.equal(exitCode.ok);
+    expect(again.stderr).to.contain("posting 1 of 3 tasks again");
+    expect(JSON.parse(again.stdout)).to.include({ ok: true, jobId, written: 3, out: path("counts") });
+    expect(await text("counts.csv")).to.equal("\uFEFFlimit,result,status\n10,4,ok\nword,word,ok\n1000,168,ok\n");
+    expect(await readdir(path("counts"))).to.have.members(["0.out", "1.out", "2.out"]);
+
+    expect((await command("job", "get", jobId, "--out", path("fetched"))).code).to.equal(exitCode.ok);
+    expect(await text("fetched", "1.out")).to.equal("word");
+    expect((await command("job", "retry", jobId, "--failed")).stderr).to.contain("all tasks ended well");
+  });
+
+  it("retry posts what has no result, with the job's own program and each task's arguments", async () => {
+    await writeFile(path("arguments.wasm"), args);
+    await writeFile(path("tasks.json"), '[{"args": ["a", 1]}]');
+    const untaken = ["--memory", "2048", "--no-wait", "--output", "json"];
+    const posted = await command("job", "map", path("arguments.wasm"), path("tasks.json"), ...untaken);
+    const { jobId } = JSON.parse(posted.stdout) as { jobId: string };
+    await command("job", "cancel", jobId);
+    const { code, stderr } = await command("job", "retry", jobId, "--memory", "64", "--early", "--out", path("late"));
+    expect(code, stderr).to.equal(exitCode.ok);
+    expect((await text("late", "0.out")).split("\0")).to.deep.equal(["arguments.wasm", "a", "1", ""]);
   });
 
   it("a map that was interrupted on an earlier local network is stored and posted anew", async () => {

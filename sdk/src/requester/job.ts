@@ -166,6 +166,11 @@ export class Job {
     return fetchJobManifest(this.hint, this.spec.manifestDigest, storage, { providers, signal });
   }
 
+  /** Its program, as its author wrote it. Throws StorageError where nobody serves it. */
+  async program(options: { signal?: AbortSignal | undefined } = {}): Promise<Uint8Array> {
+    return (await this.#source().job(this.id, options)).program;
+  }
+
   /**
    * What its tasks were asked, read and checked as it is looked at: `parseInputRegion` of `@conun/vm` takes a task's region
    * apart. Throws StorageError where nobody serves it.

@@ -7,6 +7,8 @@ import { conunPaths } from "@conun/sdk/node";
 import type { InputsCheckpoint, InputsChunk } from "@conun/sdk/storage";
 import type { MapInputs } from "./inputs.ts";
 
+type Inputs = Pick<MapInputs, "place" | "count" | "chunkTasks" | "stamp">;
+
 /** Milliseconds after which nobody comes back to an upload. */
 const FORGOTTEN = 30 * 86_400_000;
 
@@ -23,7 +25,7 @@ interface Line extends InputsChunk {
  *
  * @param program Its file: inputs are stored with the program's name.
  */
-export async function openCheckpoint(inputs: MapInputs, program: string): Promise<InputsCheckpoint> {
+export async function openCheckpoint(inputs: Inputs, program: string): Promise<InputsCheckpoint> {
   const path = pathOf(inputs, program);
   await mkdir(dirname(path), { recursive: true, mode: 0o700 });
   await removeForgotten(dirname(path));
@@ -45,11 +47,11 @@ export async function openCheckpoint(inputs: MapInputs, program: string): Promis
   };
 }
 
-export async function forgetCheckpoint(inputs: MapInputs, program: string): Promise<void> {
+export async function forgetCheckpoint(inputs: Inputs, program: string): Promise<void> {
   await rm(pathOf(inputs, program), { force: true });
 }
 
-function pathOf({ place }: MapInputs, program: string): string {
+function pathOf({ place }: Inputs, program: string): string {
   const source = createHash("sha256").update(JSON.stringify([place, basename(program)]));
   return join(conunPaths().data, "maps", `${source.digest("hex").slice(0, 32)}.jsonl`);
 }

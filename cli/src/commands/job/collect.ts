@@ -22,6 +22,7 @@ import { NotFinalFolder } from "./not-final.ts";
 import type { WaitingOptions } from "./options.ts";
 import { checkedRows, type Received, receive, type Taker } from "./receive.ts";
 import { outcome, ResultFolder, taskName, tasksFailed } from "./results.ts";
+import { type Part, partsOf, placed, rememberFolder, takeAll } from "./retries.ts";
 import { writeRevealed } from "./revealed.ts";
 import { forgetJob } from "./unfinished.ts";
 import { finalRow, lastWindowEnd, windowRows } from "./window.ts";
@@ -30,6 +31,7 @@ import { finalRow, lastWindowEnd, windowRows } from "./window.ts";
 export interface Collected {
   readonly value: { readonly ok: boolean };
   readonly text: string;
+  readonly folder: ResultFolder;
   /** Undefined if all tasks have a result, and none failed. */
   readonly failure: Error | undefined;
 }
@@ -75,24 +77,31 @@ export async function writeResults(
     if (table !== undefined && table !== told) screen.note(table);
     told = table;
   };
-  const ended = await waitFor(context, conun, job, { ours, out }, async (screen): Promise<Written> => {
-    const { signal } = context;
-    if (names !== undefined) await requireOwnIndex(out);
-    const folder = await ResultFolder.open(out, tasks, names);
-    if (revealed) {
-      await writeRevealed(job, folder, { timeouts: { total: options.timeout }, signal });
-      return { folder, windowEnd: await lastWindowEnd(conun, await job.state({ signal }), signal) };
-    }
-    const files = await NotFinalFolder.open(job, out, folder, (line) => screen.note(line));
-    const taker: Taker = {
-      write: (result) => files.write(result),
-      whole: async () => (files.isMarked ? writeLists(screen.context, folder) : undefined),
-    };
-    const received = await receive(screen, conun, job, taker, { ...options, ours, signs });
-    if (received.windowEnd === undefined) await files.end();
-    return { folder, ...received };
-  });
-  const { settled, folder, windowEnd, checked } = ended;
+  let opened: ResultFolder | undefined;
+  const take = (part: Part, isLast: boolean): Promise<Written> =>
+    waitFor(context, conun, job, { ours, out, shown: part.job }, async (screen) => {
+      const { signal } = context;
+      if (names !== undefined) await requireOwnIndex(out);
+      opened ??= await ResultFolder.open(out, tasks, names);
+      const folder = opened;
+      if (revealed) {
+        await writeRevealed(part.job, placed(part, folder), { timeouts: { total: options.timeout }, signal });
+        return { folder, windowEnd: await lastWindowEnd(conun, await part.job.state({ signal }), signal) };
+      }
+      const marked = { id: job.id, state: () => part.job.state({ signal }) };
+      const files = await NotFinalFolder.open(marked, out, folder, (line) => screen.note(line));
+      const taker: Taker = {
+        ...placed(part, files),
+        whole: async () => (isLast && files.isMarked ? writeLists(screen.context, folder) : undefined),
+      };
+      const early = options.early === true || !isLast;
+      const received = await receive(screen, conun, part.job, taker, { ...options, early, ours, signs });
+      if (isLast && received.windowEnd === undefined) await files.end();
+      return { folder, ...received };
+    });
+  const parts = await partsOf(conun, job, context.signal);
+  const { settled, folder, windowEnd, checked } = await takeAll(parts, take, options.early !== true && !revealed);
+  await rememberFolder(job.id, out);
   await writeLists(context, folder);
   if (!revealed) await forgetJob(job.id);
   if (folder.unreadable !== undefined) context.out.note(`warning: ${folder.unreadable}`);
@@ -123,7 +132,9 @@ export async function writeResults(
   ]);
   const [first] = failed;
   const notOk = first && tasksFailed(first, failures, written, { jobId: job.id });
-  return { value, text, failure: missing > 0 ? await job.unsolved(missing, { signal: context.signal }) : notOk };
+  const last = parts.at(-1)?.job ?? job;
+  const failure = missing > 0 ? await last.unsolved(missing, { signal: context.signal }) : notOk;
+  return { value, text, folder, failure };
 }
 
 /**
@@ -197,13 +208,13 @@ async function waitFor<T>(
   context: Context,
   conun: Conun,
   job: Job,
-  { ours, out }: { readonly ours: boolean; readonly out?: string },
+  { ours, out, shown = job }: { readonly ours: boolean; readonly out?: string; readonly shown?: Job },
   work: (screen: JobScreen) => Promise<T>,
 ): Promise<T> {
   const end = new AbortController();
   const screen = new JobScreen(context);
   // What goes wrong there ends the work, too, which says how to come back.
-  const progress = screen.follow(conun, job, AbortSignal.any([context.signal, end.signal])).catch(() => undefined);
+  const progress = screen.follow(conun, shown, AbortSignal.any([context.signal, end.signal])).catch(() => undefined);
   try {
     return await work(screen);
   } catch (error) {

@@ -13,7 +13,7 @@ import { forgetJob, type UnfinishedJob, UnfinishedMap } from "./unfinished.ts";
 
 export interface MapOrder {
   readonly program: LoadedProgram;
-  readonly inputs: MapInputs;
+  readonly inputs: Omit<MapInputs, "rows" | "notes" | "close">;
   readonly options: JobOptions;
   /** Folder that takes the results; undefined if it is named after the job, or nobody waits for them. */
   readonly out: string | undefined;
@@ -62,7 +62,7 @@ export async function postMap(
   }
 }
 
-const stampOf = (inputs: MapInputs) => inputs.stamp(0, inputs.count);
+const stampOf = (inputs: MapOrder["inputs"]) => inputs.stamp(0, inputs.count);
 
 async function submit(
   conun: Conun,

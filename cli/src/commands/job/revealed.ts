@@ -14,7 +14,11 @@ import type { ResultFolder } from "./results.ts";
  *
  * @throws CliError OUTPUT_EXISTS where another result takes the place of one that was written; what `job.results` throws.
  */
-export async function writeRevealed(job: Job, folder: ResultFolder, options: WaitOptions): Promise<void> {
+export async function writeRevealed(
+  job: Job,
+  folder: Pick<ResultFolder, "write">,
+  options: WaitOptions,
+): Promise<void> {
   const { batchSize, taskCount } = job.spec;
   const written = new Map<bigint, ResultRoot>();
   const behind = async () => {

@@ -1,0 +1,103 @@
+import { createHash } from "node:crypto";
+import { type Job, jobId, NOBODY, type TaskInput } from "@conun/sdk";
+import { ChunkPlan } from "@conun/sdk/storage";
+import { parseInputRegion } from "@conun/vm";
+import { connect } from "../../connect.ts";
+import { cliError } from "../../errors.ts";
+import type { Context } from "../../globals.ts";
+import { count } from "../../output/output.ts";
+import { programAt, type SourceOptions } from "../program/source.ts";
+import { forgetCheckpoint } from "./checkpoint.ts";
+import { collect, postingFailed, writeResults } from "./collect.ts";
+import { inputsBar } from "./inputs-bar.ts";
+import { folderOf } from "./map.ts";
+import type { JobOptions, WaitingOptions } from "./options.ts";
+import { type MapOrder, postMap } from "./post-map.ts";
+import { outcome } from "./results.ts";
+import { recallFolder, recallRetries, rememberRetry } from "./retries.ts";
+import { forgetJob } from "./unfinished.ts";
+
+export interface RetryOptions extends JobOptions, WaitingOptions, SourceOptions {
+  /** Whether tasks that ended with a trap or an exit code are posted too, and not only those without a result. */
+  readonly failed?: boolean;
+  readonly out?: string;
+}
+
+const PAGES_A_MIB = 16;
+
+/** `conun job retry JOB [PROGRAM]`: posts again what has no result, or has failed, and puts the results among the others. */
+export async function retryCommand(
+  context: Context,
+  id: string,
+  mended: string | undefined,
+  options: RetryOptions,
+): Promise<void> {
+  const { signal } = context;
+  if (mended === undefined && (options.files ?? options.lang) !== undefined) {
+    throw cliError("USAGE", "--files and --lang are about a program.", { hint: "Name it behind the job." });
+  }
+  const given = mended === undefined ? undefined : await programAt(context, mended, options);
+  await using conun = await connect(context, { signer: "required" });
+  const job = await conun.attach(jobId(id), { signal });
+  const out = options.out ?? (await recallFolder(job.id)) ?? folderOf(job.id);
+  const before = await writeResults(context, conun, job, out, { ...options, early: true, settle: !context.dryRun });
+  const { folder } = before;
+  const tasks: number[] = [];
+  for (let task = 0; task < job.spec.taskCount; task++) {
+    const result = folder.written(task);
+    if (result === undefined || (options.failed === true && outcome(result) !== "ok")) tasks.push(task);
+  }
+  if (tasks.length === 0) {
+    const failed = `every task has a result; --failed posts the ${count(folder.outcomes.failed, "task")} that failed`;
+    context.out.note(`nothing is posted: ${before.failure === undefined ? "all tasks ended well" : failed}`);
+    context.out.result(before.value, before.text);
+    if (before.failure !== undefined) throw before.failure;
+    return;
+  }
+  context.out.note(`posting ${tasks.length} of ${count(Number(job.spec.taskCount), "task")} again`);
+  const program = await conun.load(given ?? (await job.program({ signal })), signal);
+  const inputs = await inputsOf(job, tasks, signal);
+  const order = { program, inputs, options: { ...settingsOf(job, options), ...options }, out: undefined };
+  const again = await postMap(context, conun, order, inputsBar(context)).catch((error: unknown) => {
+    throw postingFailed(context, conun, error);
+  });
+  if (again === undefined) return;
+  context.out.note(`job ${again.id}`);
+  for (const task of tasks) await folder.remove(task);
+  await rememberRetry(job.id, { jobId: again.id, tasks });
+  await Promise.all([forgetJob(again.id), forgetCheckpoint(inputs, program.name)]);
+  await collect(context, conun, job, out, options);
+}
+
+/** Room and judges stay what they were. Steps are measured anew, and prices are those of today. */
+function settingsOf({ spec }: Job, { votes, resolver }: JobOptions): JobOptions {
+  const keepsVotes = spec.resolver === NOBODY && votes === undefined && resolver === undefined;
+  return {
+    memory: Number(spec.limits.pages) / PAGES_A_MIB,
+    maxOutput: Number(spec.limits.outputBytes) / 2 ** 20,
+    ...(keepsVotes && { votes: true, replicas: spec.replicas }),
+  };
+}
+
+/** Some tasks of a job as they were stored, each with its arguments and its seed. */
+async function inputsOf(job: Job, tasks: readonly number[], signal: AbortSignal): Promise<MapOrder["inputs"]> {
+  const stored = await job.inputs({ signal });
+  const regions = async function* (): AsyncGenerator<Uint8Array> {
+    for (const task of tasks) for (const { region } of await stored.tasks(task, task + 1, { signal })) yield region;
+  };
+  const read = async function* (): AsyncGenerator<TaskInput> {
+    for await (const region of regions()) yield parseInputRegion(region);
+  };
+  const plan = new ChunkPlan();
+  for await (const region of regions()) plan.add(region.length);
+  return {
+    read,
+    count: tasks.length,
+    chunkTasks: plan.chunkTasks,
+    place: `retry ${(await recallRetries(job.id)).length + 1} of ${job.id}`,
+    stamp: (first, some) =>
+      createHash("sha256")
+        .update(tasks.slice(first, first + some).join())
+        .digest("base64url"),
+  };
+}
