@@ -64,7 +64,7 @@ export class NotFinalFolder {
 
   /** Nothing changes any more. */
   async end(): Promise<void> {
-    if (this.#isMarked) await rm(markOf(this.#out, this.#job.id), { force: true });
+    if (this.#isMarked) await unmark(this.#out, this.#job.id);
   }
 
   async #wasAnother({ batch, check, repost }: TaskResult): Promise<boolean> {
@@ -93,5 +93,8 @@ export class NotFinalFolder {
     );
   }
 }
+
+/** Removes the note that a job's results are not final. */
+export const unmark = (out: string, jobId: string): Promise<void> => rm(markOf(out, jobId), { force: true });
 
 const markOf = (out: string, jobId: string): string => join(out, `NOT-FINAL-${jobId.slice(2, 10)}.txt`);

@@ -7,6 +7,7 @@ import { openCheckpoint } from "./checkpoint.ts";
 import type { MapInputs } from "./inputs.ts";
 import type { InputsBar } from "./inputs-bar.ts";
 import { checkTable } from "./joined.ts";
+import { unmark } from "./not-final.ts";
 import { estimateOptions, type JobOptions } from "./options.ts";
 import { checkFolder } from "./results.ts";
 import { forgetJob, type UnfinishedJob, UnfinishedMap } from "./unfinished.ts";
@@ -54,7 +55,10 @@ export async function postMap(
     const prepared = await conun.prepare(program, inputs.read(), posting);
     agreed.onPlanned?.(prepared.spec);
     bar.posting();
-    if (before !== undefined) await forgetJob(before.jobId);
+    if (before !== undefined && job === "anew") {
+      await forgetJob(before.jobId);
+      if (out !== undefined) await unmark(out, before.jobId);
+    }
     const kept = await unfinished.keep(prepared, stampOf(inputs));
     return await submit(conun, unfinished, { ...kept, tried: prepared.tried ?? [] }, posting);
   } finally {

@@ -12,6 +12,12 @@ export async function rememberProgram(jobId: string, given: string): Promise<voi
 export const recallProgram = (jobId: string): Promise<string | undefined> =>
   readFile(placeOf(jobId), "utf8").catch(() => undefined);
 
+/** Keeps that a job has the program of an earlier one. */
+export async function shareProgram(earlier: string, jobId: string): Promise<void> {
+  const name = await recallProgram(earlier);
+  if (name !== undefined) await writePrivate(placeOf(jobId), name, true);
+}
+
 function nameOf(given: string): string {
   if (existsSync(given)) return basename(resolve(given));
   const url = /^https?:\/\//.test(given) ? URL.parse(given) : null;

@@ -13,6 +13,7 @@ import { inputsBar } from "./inputs-bar.ts";
 import { folderOf } from "./map.ts";
 import type { JobOptions, WaitingOptions } from "./options.ts";
 import { type MapOrder, postMap } from "./post-map.ts";
+import { rememberProgram, shareProgram } from "./program-name.ts";
 import { outcome } from "./results.ts";
 import { recallFolder, recallRetries, rememberRetry } from "./retries.ts";
 import { forgetJob } from "./unfinished.ts";
@@ -38,7 +39,7 @@ export async function retryCommand(
   }
   const given = mended === undefined ? undefined : await programAt(context, mended, options);
   await using conun = await connect(context, { signer: "required" });
-  const job = await conun.attach(jobId(id), { signal });
+  const job = await conun.withReposts(await conun.attach(jobId(id), { signal }), { repost: false });
   const out = options.out ?? (await recallFolder(job.id)) ?? folderOf(job.id);
   const before = await writeResults(context, conun, job, out, { ...options, early: true, settle: !context.dryRun });
   const { folder } = before;
@@ -63,6 +64,7 @@ export async function retryCommand(
   });
   if (again === undefined) return;
   context.out.note(`job ${again.id}`);
+  await (mended === undefined ? shareProgram(job.id, again.id) : rememberProgram(again.id, mended));
   for (const task of tasks) await folder.remove(task);
   await rememberRetry(job.id, { jobId: again.id, tasks });
   await Promise.all([forgetJob(again.id), forgetCheckpoint(inputs, program.name)]);
