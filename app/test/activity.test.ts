@@ -47,7 +47,7 @@ describe("tables for spreadsheets", () => {
   it("an event is a row with its sentence and amount", () => {
     const wording = { sentences: words as never, language: "en", deployment: {}, coin: "ETH" };
     const paid = event("AssignmentPaid", 60, { earned: "1500000000000000000" });
-    expect(plainSentence(paid, wording)).to.equal(`${OWNER} earned 1.5 CON for piece 0 of job 0x1212…1212.`);
+    expect(plainSentence(paid, wording)).to.equal(`${OWNER} earned 1.5 CON for batch 0 of job 0x1212…1212.`);
     const row = rowOf(paid, wording);
     expect(row.slice(0, 1)).to.deep.equal(["1970-01-01 00:01:00"]);
     expect(row.slice(2)).to.deep.equal([1.5, JOB, "0x60", 60, "market", "AssignmentPaid"]);

@@ -32,7 +32,7 @@ describe("a dispute on its page", () => {
     expect(verdictOf(open)).to.contain("1 of 7");
     const silent = { how: "timeout", time: 9, doubterWon: true, left: 7n, taken: 100n, reward: 0n } as const;
     expect(outcomeOf({ end: silent })).to.equal("silent");
-    expect(subjectOf(open)).to.equal("Answer 13 of a job");
+    expect(subjectOf(open)).to.equal("Result 13 of a job");
     expect(subjectOf({ ...open, isTask: false })).to.contain("no task");
   });
 

@@ -14,7 +14,7 @@ export const accountWords = texts({
     holds: "Holds",
     posted: "Jobs posted",
     spent: "Paid for results",
-    deposit: "Deposit",
+    deposit: "Stake",
     earned: "Earned",
     accepted: "Final results",
     refuted: "Proved wrong",
@@ -25,7 +25,7 @@ export const accountWords = texts({
     done: (share: string) => `${share} done`,
 
     work: "What it computed for others",
-    notYet: "It has a deposit, and has not earned anything yet.",
+    notYet: "It has a stake, and has not earned anything yet.",
     per: "Earned, in CON",
     minutes: "every five minutes",
     hour: "by the hour",
@@ -37,7 +37,7 @@ export const accountWords = texts({
 
     mistakes: "Results that did not count",
     mistakesMore: (n: string) => `The newest ${n} are shown.`,
-    piece: (n: string) => `Piece ${n} of`,
+    piece: (n: string) => `Batch ${n} of`,
     lost: "Lost",
     step: "The chain computed one step of it: that was wrong.",
     silent: "Somebody doubted it, and it was not defended in time.",
@@ -90,7 +90,7 @@ export const accountWords = texts({
 
     mistakes: "인정되지 않은 결과",
     mistakesMore: (n: string) => `최근 ${n}개만 보여 줍니다.`,
-    piece: (n: string) => `${n}번 일감,`,
+    piece: (n: string) => `${n}번 묶음,`,
     lost: "잃은 돈",
     step: "체인이 그중 한 단계를 직접 계산했고, 틀린 것으로 나왔습니다.",
     silent: "누군가 의심했지만 제때 맞서지 않았습니다.",

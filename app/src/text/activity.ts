@@ -10,7 +10,7 @@ export const activityWords = texts({
     jobs: "Jobs",
     results: "Results",
     disputes: "Disputes",
-    stake: "Deposits",
+    stake: "Stakes",
     money: "Money",
     votes: "Decisions",
     kinds: "What happened",

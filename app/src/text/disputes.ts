@@ -1,6 +1,6 @@
 import { texts } from "./language.ts";
 
-/** All disagreements about results, and all questions for parts of them. */
+/** All disagreements about results, and all requests for parts of them. */
 export const disputesWords = texts({
   en: {
     title: "Disputes",
@@ -14,14 +14,14 @@ export const disputesWords = texts({
     look: "Look at jobs",
 
     isOpen: "Is being decided",
-    isWrong: "The answer was wrong",
-    isRight: "The answer was right",
-    isSilent: "The answer was not defended",
+    isWrong: "The result was wrong",
+    isRight: "The result was right",
+    isSilent: "The result was not defended",
     isDropped: "The doubt was given up",
     isVoid: "Ended without a decision",
     lost: "lost",
 
-    requests: "Questions for a part of a result",
+    requests: "Requests for a part of a result",
     requestsNote:
       "Whoever wants to check a result can ask for the bytes behind it. Who does not show them loses the result.",
     requestTitle: "May I see that?",
@@ -56,9 +56,9 @@ export const disputesWords = texts({
     look: "작업 보기",
 
     isOpen: "가리는 중입니다",
-    isWrong: "답이 틀렸습니다",
-    isRight: "답이 맞았습니다",
-    isSilent: "답을 지키지 못했습니다",
+    isWrong: "결과가 틀렸습니다",
+    isRight: "결과가 맞았습니다",
+    isSilent: "결과를 지키지 못했습니다",
     isDropped: "의심을 거두었습니다",
     isVoid: "판정 없이 끝났습니다",
     lost: "잃은 돈",

@@ -1,8 +1,44 @@
 import { texts } from "./language.ts";
 
-/** As `events`, for all other contracts: CON itself, its sale, fees, research, the treasury, votes. */
+/** As `events`, for all other contracts: the judge of disputes, CON itself, its sale, fees, research, the treasury, votes. */
 export const moreEvents = texts({
   en: {
+    PositionChallenged:
+      "{who challenger} says that a result for batch {nth batch} of {job jobId} is wrong, and puts up {coin bond}. That begins {game id}.",
+    "PositionChallenged+":
+      "{who challenger} says that results for {n #} batches of {job jobId} are wrong, and puts up {coin bond}.",
+    PositionOpened: "{who defender} stands by the result in {game id}.",
+    "PositionOpened+": "{who defender} stands by the result in {n #} disputes.",
+    SegmentDivided:
+      "The computer said what it had computed at several moments, to narrow {game id} down. Round {nth round}.",
+    "SegmentDivided+": "Computers said what they had computed at several moments, to narrow {n #} disputes down.",
+    PartPicked:
+      "Whoever doubts the result pointed at the moment from which on it is wrong, in {game id}. Round {nth round}.",
+    "PartPicked+": "Whoever doubts the results pointed at the moments from which on they are wrong, in {n #} disputes.",
+    "GameOver.step":
+      "{who winner} won {game id} and gets {coin amount}: the chain computed the one step in question itself.",
+    "GameOver.empty": "{who winner} won {game id} and gets {coin amount}: there was nothing wrong at that place.",
+    "GameOver.timeout": "{who winner} won {game id} and gets {coin amount}: the other side did not answer in time.",
+    "GameOver.conceded": "{who winner} won {game id} and gets {coin amount}: the other side gave up.",
+    "GameOver.refutedElsewhere":
+      "{who winner} got {coin amount} back: the result in {game id} was already proved wrong elsewhere.",
+    "GameOver.cancelled": "{who winner} got {coin amount} back: {game id} was called off.",
+    "ChunkDemanded.output":
+      "{who demander} pays up to {coin payment} to see some of what was computed for batch {nth batch} of {job jobId}.",
+    "ChunkDemanded.input":
+      "{who demander} pays up to {coin payment} to see some of the inputs for batch {nth batch} of {job jobId}.",
+    "ChunkDemanded.code": "{who demander} pays up to {coin payment} to see some of the program of {job jobId}.",
+    ChunkShown: "{who payee} showed the data that was asked for, and gets {coin payment} for it.",
+    "DemandEnded.unanswered":
+      "Nobody showed the data that {who demander} had asked for, so the result does not count. {coin amount} went back.",
+    "DemandEnded.refutedElsewhere":
+      "{who demander} got {coin amount} back: the result was proved wrong before its data was shown.",
+    "DemandEnded.cancelled": "{who demander} got {coin amount} back: its request for data was called off.",
+    "DemandEnded.closed": "The request of {who demander} for data is settled.",
+    DemandFollowed: "The data that was shown led to {game game}.",
+    DefenderSet: "{who defender} may defend the results of {who owner} from now on.",
+    "DefenderSet.none": "{who owner} defends its results itself again.",
+
     Approval: "{who owner} lets {who spender} take up to {con value} from it.",
     "Approval.all": "{who owner} lets {who spender} take any amount of CON from it.",
     "Approval.none": "{who spender} may not take CON from {who owner} any more.",
@@ -29,7 +65,7 @@ export const moreEvents = texts({
       "Fees were shared out: {con rewards} for those who compute, {con research} for research, {con treasury} for the treasury.",
     ResearchShareSet: "{share parts} of all fees go to research from now on.",
     Connected: "Fees are shared from now on with {who research} and {who rewards}.",
-    RewardClaimed: "{who owner} got {con work} of a month's fees for its work, and {con base} for its deposit.",
+    RewardClaimed: "{who owner} got {con work} of a month's fees for its work, and {con base} for its stake.",
     RestReleased: "{con amount} of fees that nobody had asked for are shared out once more.",
 
     ProjectRegistered: "{who lead} proposed a research project: {text about}.",
@@ -95,7 +131,7 @@ export const moreEvents = texts({
     ClaimsStopped: "{who guardian} stopped new work until {when until}. What was begun goes on.",
     ResolverAdded: "New jobs can have their results judged by {who resolver} from now on.",
     ResolverClosed: "{who resolver} gets no new work. It still judges what was begun.",
-    SlashOverturned: "A deposit was taken wrongly. Anybody can have it given back.",
+    SlashOverturned: "A stake was taken wrongly. Anybody can have it given back.",
     ResolverVoided: "{who resolver} does not judge results any more.",
     TermsSet:
       "Fees of new jobs from now on: {share values.requesterFee} on top for who posts, {share values.providerFee} off for who computes.",
@@ -120,10 +156,47 @@ export const moreEvents = texts({
     advisors: "the locked CON of advisors",
   },
   ko: {
+    PositionChallenged:
+      "{who challenger} 님이 보증금({coin bond})을 걸고 {job jobId} 작업의 {nth batch}번 묶음 결과가 틀렸다고 합니다. {game id}이 시작되었습니다.",
+    "PositionChallenged+":
+      "{who challenger} 님이 보증금({coin bond})을 걸고 {job jobId} 작업의 묶음 {n #}개의 결과가 틀렸다고 합니다.",
+    PositionOpened: "{who defender} 님이 {game id}에서 결과가 맞다고 맞섭니다.",
+    "PositionOpened+": "{who defender} 님이 분쟁 {n #}건에서 결과가 맞다고 맞섭니다.",
+    SegmentDivided: "컴퓨터가 순간마다 무엇을 계산했는지 밝혀 {game id}의 범위를 좁혔습니다. {nth round}라운드입니다.",
+    "SegmentDivided+": "컴퓨터가 순간마다 무엇을 계산했는지 밝혀 분쟁 {n #}건의 범위를 좁혔습니다.",
+    PartPicked: "의심한 쪽이 {game id}에서 어느 순간부터 틀렸는지 가리켰습니다. {nth round}라운드입니다.",
+    "PartPicked+": "의심한 쪽이 분쟁 {n #}건에서 어느 순간부터 틀렸는지 가리켰습니다.",
+    "GameOver.step":
+      "{who winner} 님이 {game id}에서 이겨 보증금({coin amount})을 받습니다. 남은 한 단계를 체인이 직접 계산했습니다.",
+    "GameOver.empty":
+      "{who winner} 님이 {game id}에서 이겨 보증금({coin amount})을 받습니다. 그 자리에는 틀린 것이 없었습니다.",
+    "GameOver.timeout":
+      "{who winner} 님이 {game id}에서 이겨 보증금({coin amount})을 받습니다. 상대가 제때 답하지 않았습니다.",
+    "GameOver.conceded": "{who winner} 님이 {game id}에서 이겨 보증금({coin amount})을 받습니다. 상대가 포기했습니다.",
+    "GameOver.refutedElsewhere":
+      "{who winner} 님이 낸 돈({coin amount})을 돌려받았습니다. {game id}의 결과는 이미 다른 곳에서 틀린 것으로 밝혀졌습니다.",
+    "GameOver.cancelled": "{who winner} 님이 낸 돈({coin amount})을 돌려받았습니다. {game id}이 취소되었습니다.",
+    "ChunkDemanded.output":
+      "{who demander} 님이 사례금(최대 {coin payment})을 내고 {job jobId} 작업의 {nth batch}번 묶음 결과를 보여 달라고 합니다.",
+    "ChunkDemanded.input":
+      "{who demander} 님이 사례금(최대 {coin payment})을 내고 {job jobId} 작업의 {nth batch}번 묶음 입력을 보여 달라고 합니다.",
+    "ChunkDemanded.code":
+      "{who demander} 님이 사례금(최대 {coin payment})을 내고 {job jobId} 작업의 프로그램을 보여 달라고 합니다.",
+    ChunkShown: "{who payee} 님이 요청받은 데이터를 보여 주고 사례금({coin payment})을 받습니다.",
+    "DemandEnded.unanswered":
+      "{who demander} 님이 요청한 데이터를 아무도 보여 주지 않아 결과가 무효가 되었습니다. 낸 돈({coin amount})은 돌려받았습니다.",
+    "DemandEnded.refutedElsewhere":
+      "{who demander} 님이 낸 돈({coin amount})을 돌려받았습니다. 데이터를 보기 전에 결과가 틀린 것으로 밝혀졌습니다.",
+    "DemandEnded.cancelled": "{who demander} 님이 낸 돈({coin amount})을 돌려받았습니다. 데이터 요청이 취소되었습니다.",
+    "DemandEnded.closed": "{who demander} 님의 데이터 요청이 마무리되었습니다.",
+    DemandFollowed: "공개된 데이터를 두고 {game game}이 시작되었습니다.",
+    DefenderSet: "이제부터 {who defender} 계정이 {who owner} 님의 결과를 지킬 수 있습니다.",
+    "DefenderSet.none": "{who owner} 님이 다시 직접 자기 결과를 지킵니다.",
+
     Approval: "{who owner} 님이 {who spender} 쪽에서 자기 CON을 {con value}까지 가져갈 수 있게 했습니다.",
     "Approval.all": "{who owner} 님이 {who spender} 쪽에서 자기 CON을 얼마든지 가져갈 수 있게 했습니다.",
     "Approval.none": "이제 {who spender} 쪽에서 {who owner} 님의 CON을 가져갈 수 없습니다.",
-    DelegateChanged: "{who delegator}에 있는 CON의 투표권을 {who toDelegate} 쪽에 맡겼습니다.",
+    DelegateChanged: "{who delegator}에 있는 CON의 투표권을 {who toDelegate} 님에게 맡겼습니다.",
     "DelegateChanged.self": "{who delegator} 님이 자기 CON으로 직접 투표합니다.",
     "DelegateChanged.none": "이제 {who delegator} 님의 CON으로는 아무도 투표하지 않습니다.",
     DelegateVotesChanged: "{who delegate} 님의 투표권은 이제 {con newVotes}입니다.",
@@ -133,15 +206,15 @@ export const moreEvents = texts({
     Claimed: "{who buyer} 님이 산 {con con}을 받았습니다.",
     Refunded: "판매가 목표에 이르지 못해 {who buyer} 님이 {asset amount asset}만큼 돌려받았습니다.",
     Collected: "판매 대금 {asset amount asset}만큼이 금고로 갔습니다.",
-    UnsoldReleased: "팔리지 않은 {con con}이 {who to} 쪽으로 갔습니다.",
+    UnsoldReleased: "팔리지 않은 {con con}이 {who to} 님에게 갔습니다.",
     ListingSet: "CON을 다른 곳에서도 거래할 수 있는 때가 정해졌습니다: {when time}.",
     SignerSet: "이제부터 {who signer} 계정이 살 수 있는 사람인지 확인합니다.",
     PermitsRevoked: "{who buyer} 님이 전에 받은 구매 허가가 끝났습니다.",
     SuccessorSet: "목표에 이르지 못한 판매를 {who successor} 판매가 잇습니다.",
     CouncilSet: "{who council} 계정이 {day until}까지 지출을 멈출 수 있습니다.",
 
-    FeeReceiverSet: "이제부터 수수료는 {who receiver} 쪽으로 갑니다.",
-    FeesCollected: "수수료 {con amount}이 {who receiver} 쪽으로 갔습니다.",
+    FeeReceiverSet: "이제부터 수수료는 {who receiver} 앞으로 갑니다.",
+    FeesCollected: "수수료 {con amount}이 {who receiver} 앞으로 갔습니다.",
     FeesSplit:
       "수수료를 나누었습니다. 계산하는 사람들에게 {con rewards}, 연구에 {con research}, 금고에 {con treasury}입니다.",
     ResearchShareSet: "이제부터 수수료의 {share parts}가 연구에 쓰입니다.",
@@ -167,13 +240,13 @@ export const moreEvents = texts({
     BudgetOpened:
       "{who budget.spender} 님이 {when budget.until}까지 금고에서 {asset budget.limit budget.asset}까지 쓸 수 있습니다.",
     BudgetClosed: "{who by} 님이 금고의 예산 하나를 닫았습니다.",
-    PaymentAnnounced: "금고에서 {who to} 쪽에 돈을 내려고 합니다. 일주일 동안 이의를 제기할 수 있습니다.",
+    PaymentAnnounced: "금고에서 {who to} 님에게 돈을 내려고 합니다. 일주일 동안 이의를 제기할 수 있습니다.",
     PaymentMade: "금고가 {n payment}번 지급을 마쳤습니다.",
     PaymentCancelled: "{who by} 님이 금고의 {n payment}번 지급을 취소했습니다.",
 
     ERC20Released: "{who @address}에서 {con amount}이 풀렸습니다.",
     EtherReleased: "{who @address}에서 {coin amount}만큼 풀렸습니다.",
-    OwnershipTransferred: "이제부터 {who @address}에서 풀리는 몫은 {who newOwner} 쪽에서 받습니다.",
+    OwnershipTransferred: "이제부터 {who @address}에서 풀리는 몫은 {who newOwner} 님이 받습니다.",
 
     ProposalCreated: "{who proposer} 님이 안건을 투표에 부쳤습니다: {vote proposalId description}.",
     "VoteCast.for": "{who voter} 님이 {vote proposalId}에 {con weight}으로 찬성했습니다.",

@@ -12,116 +12,82 @@ export const events = texts({
     JobRefunded: "{who payer} got {con amount} back that {job jobId} did not need.",
     PrepaidChanged: "{who requester} has {con balance} in the market now, ready for jobs.",
 
-    BatchClaimed: "{who owner} took on piece {nth batch} of {job jobId}.",
-    "BatchClaimed+": "{who owner} took on {n #} pieces of {job jobId}.",
-    ResultCommitted: "{who owner} computed piece {nth batch} of {job jobId} and handed in a sealed result.",
-    "ResultCommitted+": "{who owner} computed {n #} pieces of {job jobId} and handed in sealed results.",
-    ResultRevealed: "{who owner} showed its result for piece {nth batch} of {job jobId}. Anybody can check it now.",
-    "ResultRevealed+": "{who owner} showed its results for {n #} pieces of {job jobId}. Anybody can check them now.",
-    OutputsAnnounced: "{who owner} said where to get what it computed for piece {nth batch} of {job jobId}.",
-    "OutputsAnnounced+": "{who owner} said where to get what it computed for {n #} pieces of {job jobId}.",
-    OutputsDelivered: "{who by} confirmed that the outputs of piece {nth batch} of {job jobId} have arrived.",
-    "OutputsDelivered+": "{who by} confirmed that the outputs of {n #} pieces of {job jobId} have arrived.",
-    "OutputsDelivered.shown": "All outputs of piece {nth batch} of {job jobId} are on the chain now.",
-    OutputShown: "A part of the outputs of piece {nth batch} of {job jobId} was put on the chain.",
-    PayWithheld: "{who owner} gets {con amount} for piece {nth batch} of {job jobId} once its outputs have arrived.",
-    "PayWithheld+": "{who owner} gets {con amount} for {n #} pieces of {job jobId} once their outputs have arrived.",
-    PayReleased: "{who owner} got the {con amount} that were held back for piece {nth batch} of {job jobId}.",
-    "PayReleased+": "{who owner} got the {con amount} that were held back for {n #} pieces of {job jobId}.",
-    AssignmentPaid: "{who owner} earned {con earned} for piece {nth batch} of {job jobId}.",
-    "AssignmentPaid+": "{who owner} earned {con earned} for {n #} pieces of {job jobId}.",
-    BatchSettled: "The result for piece {nth batch} of {job jobId} is final. It cost {con paid}, fees included.",
-    "BatchSettled+": "The results for {n #} pieces of {job jobId} are final. They cost {con paid}, fees included.",
-    BatchRefunded: "Piece {nth batch} of {job jobId} ended without a result. Its money is free again.",
-    "BatchRefunded+": "{n #} pieces of {job jobId} ended without a result. Their money is free again.",
-    "BatchRefunded.paid": "Piece {nth batch} of {job jobId} ended without a result. What was shown cost {con paid}.",
-    "BatchRefunded.paid+": "{n #} pieces of {job jobId} ended without a result. What was shown cost {con paid}.",
-    AuditLotteryBegun: "Too few computers came for piece {nth batch} of {job jobId}. Lots are drawn for who checks it.",
+    BatchClaimed: "{who owner} took on batch {nth batch} of {job jobId}.",
+    "BatchClaimed+": "{who owner} took on {n #} batches of {job jobId}.",
+    ResultCommitted: "{who owner} computed batch {nth batch} of {job jobId} and handed in a sealed result.",
+    "ResultCommitted+": "{who owner} computed {n #} batches of {job jobId} and handed in sealed results.",
+    ResultRevealed: "{who owner} showed its result for batch {nth batch} of {job jobId}. Anybody can check it now.",
+    "ResultRevealed+": "{who owner} showed its results for {n #} batches of {job jobId}. Anybody can check them now.",
+    OutputsAnnounced: "{who owner} said where to get what it computed for batch {nth batch} of {job jobId}.",
+    "OutputsAnnounced+": "{who owner} said where to get what it computed for {n #} batches of {job jobId}.",
+    OutputsDelivered: "{who by} confirmed that the outputs of batch {nth batch} of {job jobId} have arrived.",
+    "OutputsDelivered+": "{who by} confirmed that the outputs of {n #} batches of {job jobId} have arrived.",
+    "OutputsDelivered.shown": "All outputs of batch {nth batch} of {job jobId} are on the chain now.",
+    OutputShown: "A part of the outputs of batch {nth batch} of {job jobId} was put on the chain.",
+    PayWithheld: "{who owner} gets {con amount} for batch {nth batch} of {job jobId} once its outputs have arrived.",
+    "PayWithheld+": "{who owner} gets {con amount} for {n #} batches of {job jobId} once their outputs have arrived.",
+    PayReleased: "{who owner} got the {con amount} that were held back for batch {nth batch} of {job jobId}.",
+    "PayReleased+": "{who owner} got the {con amount} that were held back for {n #} batches of {job jobId}.",
+    AssignmentPaid: "{who owner} earned {con earned} for batch {nth batch} of {job jobId}.",
+    "AssignmentPaid+": "{who owner} earned {con earned} for {n #} batches of {job jobId}.",
+    BatchSettled: "The result for batch {nth batch} of {job jobId} is final. It cost {con paid}, fees included.",
+    "BatchSettled+": "The results for {n #} batches of {job jobId} are final. They cost {con paid}, fees included.",
+    BatchRefunded: "Batch {nth batch} of {job jobId} ended without a result. Its money is free again.",
+    "BatchRefunded+": "{n #} batches of {job jobId} ended without a result. Their money is free again.",
+    "BatchRefunded.paid": "Batch {nth batch} of {job jobId} ended without a result. What was shown cost {con paid}.",
+    "BatchRefunded.paid+": "{n #} batches of {job jobId} ended without a result. What was shown cost {con paid}.",
+    AuditLotteryBegun: "Too few computers came for batch {nth batch} of {job jobId}. Lots are drawn for who checks it.",
     BatchReopened:
-      "Nobody could tell which result for piece {nth batch} of {job jobId} is right. It is computed again.",
+      "Nobody could tell which result for batch {nth batch} of {job jobId} is right. It is computed again.",
     "BatchReopened+":
-      "Nobody could tell which results for {n #} pieces of {job jobId} are right. They are computed again.",
+      "Nobody could tell which results for {n #} batches of {job jobId} are right. They are computed again.",
     AssignmentReleased:
-      "{who owner} gave piece {nth batch} of {job jobId} back, and lost {units penaltyUnits} of its deposit.",
+      "{who owner} gave batch {nth batch} of {job jobId} back, and lost {units penaltyUnits} of its stake.",
     "AssignmentReleased+":
-      "{who owner} gave {n #} pieces of {job jobId} back, and lost {units penaltyUnits} of its deposit.",
+      "{who owner} gave {n #} batches of {job jobId} back, and lost {units penaltyUnits} of its stake.",
     AssignmentExpired:
-      "{who owner} was too late with piece {nth batch} of {job jobId}, and lost {units penaltyUnits} of its deposit.",
+      "{who owner} was too late with batch {nth batch} of {job jobId}, and lost {units penaltyUnits} of its stake.",
     "AssignmentExpired+":
-      "{who owner} was too late with {n #} pieces of {job jobId}, and lost {units penaltyUnits} of its deposit.",
-    AuditOpened: "Piece {nth batch} of {job jobId} was drawn by lot: one more computer has to come to the same result.",
-    "AuditOpened+": "{n #} pieces of {job jobId} were drawn by lot: one more computer has to come to the same results.",
-    ReplicaAdded: "One more computer is asked for piece {nth batch} of {job jobId}.",
-    CallbackNotified: "The contract {who callback} was told about piece {nth batch} of {job jobId}.",
+      "{who owner} was too late with {n #} batches of {job jobId}, and lost {units penaltyUnits} of its stake.",
+    AuditOpened: "Batch {nth batch} of {job jobId} was drawn by lot: one more computer has to come to the same result.",
+    "AuditOpened+":
+      "{n #} batches of {job jobId} were drawn by lot: one more computer has to come to the same results.",
+    ReplicaAdded: "One more computer is asked for batch {nth batch} of {job jobId}.",
+    CallbackNotified: "The contract {who callback} was told about batch {nth batch} of {job jobId}.",
     "CallbackNotified.failed":
-      "The contract {who callback} did not want to hear about piece {nth batch} of {job jobId}.",
+      "The contract {who callback} did not want to hear about batch {nth batch} of {job jobId}.",
 
     AssignmentRefuted:
-      "{who owner} lost {units slashedUnits} of its deposit: its result for piece {nth batch} of {job jobId} was wrong, or never shown.",
+      "{who owner} lost {units slashedUnits} of its stake: its result for batch {nth batch} of {job jobId} was wrong, or never shown.",
     "AssignmentRefuted+":
-      "{who owner} lost {units slashedUnits} of its deposit: its results for {n #} pieces of {job jobId} were wrong, or never shown.",
-    ResultContested: "Somebody doubts a result for piece {nth batch} of {job jobId}.",
-    "ResultContested+": "Somebody doubts results for {n #} pieces of {job jobId}.",
-    ContestEnded: "A doubt about a result for piece {nth batch} of {job jobId} came to nothing.",
-    "ContestEnded+": "Doubts about results for {n #} pieces of {job jobId} came to nothing.",
-    PositionChallenged:
-      "{who challenger} says that a result for piece {nth batch} of {job jobId} is wrong, and puts up {coin bond}. That begins {game id}.",
-    "PositionChallenged+":
-      "{who challenger} says that results for {n #} pieces of {job jobId} are wrong, and puts up {coin bond}.",
-    PositionOpened: "{who defender} stands by the result in {game id}.",
-    "PositionOpened+": "{who defender} stands by the result in {n #} disputes.",
-    SegmentDivided:
-      "The computer said what it had computed at several moments, to narrow {game id} down. Round {nth round}.",
-    "SegmentDivided+": "Computers said what they had computed at several moments, to narrow {n #} disputes down.",
-    PartPicked:
-      "Whoever doubts the result pointed at the moment from which on it is wrong, in {game id}. Round {nth round}.",
-    "PartPicked+": "Whoever doubts the results pointed at the moments from which on they are wrong, in {n #} disputes.",
-    "GameOver.step":
-      "{who winner} won {game id} and gets {coin amount}: the chain computed the one step in question itself.",
-    "GameOver.empty": "{who winner} won {game id} and gets {coin amount}: there was nothing wrong at that place.",
-    "GameOver.timeout": "{who winner} won {game id} and gets {coin amount}: the other side did not answer in time.",
-    "GameOver.conceded": "{who winner} won {game id} and gets {coin amount}: the other side gave up.",
-    "GameOver.refutedElsewhere":
-      "{who winner} got {coin amount} back: the result in {game id} was already proved wrong elsewhere.",
-    "GameOver.cancelled": "{who winner} got {coin amount} back: {game id} was called off.",
-    "ChunkDemanded.output":
-      "{who demander} pays up to {coin payment} to see some of what was computed for piece {nth batch} of {job jobId}.",
-    "ChunkDemanded.input":
-      "{who demander} pays up to {coin payment} to see some of the inputs for piece {nth batch} of {job jobId}.",
-    "ChunkDemanded.code": "{who demander} pays up to {coin payment} to see some of the program of {job jobId}.",
-    ChunkShown: "{who payee} showed the data that was asked for, and gets {coin payment} for it.",
-    "DemandEnded.unanswered":
-      "Nobody showed the data that {who demander} had asked for, so the result does not count. {coin amount} went back.",
-    "DemandEnded.refutedElsewhere":
-      "{who demander} got {coin amount} back: the result was proved wrong before its data was shown.",
-    "DemandEnded.cancelled": "{who demander} got {coin amount} back: its request for data was called off.",
-    "DemandEnded.closed": "The request of {who demander} for data is settled.",
-    DemandFollowed: "The data that was shown led to {game game}.",
-    DefenderSet: "{who defender} may defend the results of {who owner} from now on.",
-    "DefenderSet.none": "{who owner} defends its results itself again.",
+      "{who owner} lost {units slashedUnits} of its stake: its results for {n #} batches of {job jobId} were wrong, or never shown.",
+    ResultContested: "Somebody doubts a result for batch {nth batch} of {job jobId}.",
+    "ResultContested+": "Somebody doubts results for {n #} batches of {job jobId}.",
+    ContestEnded: "A doubt about a result for batch {nth batch} of {job jobId} came to nothing.",
+    "ContestEnded+": "Doubts about results for {n #} batches of {job jobId} came to nothing.",
 
-    Staked: "{who owner} put up {units units} as a deposit.",
-    "Staked.other": "{who payer} put up {units units} as a deposit for {who owner}.",
-    UnbondingStarted: "{who owner} takes {units units} out of its deposit, and has them back after {when readyAt}.",
-    UnbondingWithdrawn: "{who owner} got {units units} of its deposit back.",
-    OperatorAuthorised: "{who operator} works for {who owner} from now on, with a deposit of {units units}.",
+    Staked: "{who owner} put up {units units} as a stake.",
+    "Staked.other": "{who payer} put up {units units} as a stake for {who owner}.",
+    UnbondingStarted: "{who owner} takes {units units} out of its stake, and has them back after {when readyAt}.",
+    UnbondingWithdrawn: "{who owner} got {units units} of its stake back.",
+    OperatorAuthorised: "{who operator} works for {who owner} from now on, with a stake of {units units}.",
     OperatorRevoked: "{who operator} does not work for {who owner} any more.",
-    AllotmentChanged: "{who operator} works with {units units} of the deposit of {who owner} now.",
-    MarketCapSet: "{who owner} risks up to {units capUnits} of its deposit for {who market}.",
-    AllotmentsEntrusted: "{who resolver} left the deposits that it judges about to {who market}.",
-    Penalised: "{units units} of the deposit of {who owner} were destroyed: it did not finish in time.",
-    "Penalised+": "{units units} of the deposit of {who owner} were destroyed: it did not finish {n #} times.",
+    AllotmentChanged: "{who operator} works with {units units} of the stake of {who owner} now.",
+    MarketCapSet: "{who owner} risks up to {units capUnits} of its stake for {who market}.",
+    AllotmentsEntrusted: "{who resolver} left the stakes that it judges about to {who market}.",
+    Penalised: "{units units} of the stake of {who owner} were destroyed: it did not finish in time.",
+    "Penalised+": "{units units} of the stake of {who owner} were destroyed: it did not finish {n #} times.",
     Slashed:
-      "{units units} were taken from the deposit of {who owner}. They are kept safe until it is sure that this was right.",
+      "{units units} were taken from the stake of {who owner}. They are kept safe until it is sure that this was right.",
     "Slashed+":
-      "{units units} were taken from the deposit of {who owner}. They are kept safe until it is sure that this was right.",
+      "{units units} were taken from the stake of {who owner}. They are kept safe until it is sure that this was right.",
     RewardAssigned:
       "{who beneficiary} gets {units units} for showing that a result was wrong, once the waiting time is over.",
     "RewardAssigned+":
       "{who beneficiary} gets {units units} for showing that {n #} results were wrong, once the waiting time is over.",
     RewardPaid: "{who beneficiary} was paid {units units} for showing that a result was wrong.",
     QuarantineBurned: "{units units} that were taken for a wrong result are gone for good.",
-    QuarantineRestored: "{who owner} got {units units} of its deposit back: it had been taken by mistake.",
+    QuarantineRestored: "{who owner} got {units units} of its stake back: it had been taken by mistake.",
 
     Withdrawn: "{who owner} took out {con amount} that it had earned.",
     "Withdrawn.coins": "{who account} took out {coin amount} that disputes had left it.",
@@ -135,112 +101,76 @@ export const events = texts({
     game: "a dispute",
     vote: "a proposal",
     market: "the market",
-    registry: "the register of deposits",
+    registry: "the register of stakes",
     disputeGame: "the judge of results",
     other: "Something happened that this page has no words for yet.",
   },
   ko: {
     JobPosted:
-      "{who requester} 님이 {job jobId} 작업을 올렸습니다. 과제 {n spec.taskCount}개, 예산은 최대 {con spec.budget}입니다.",
+      "{who requester} 님이 {job jobId} 작업을 올렸습니다. 일감 {n spec.taskCount}개, 예산은 최대 {con spec.budget}입니다.",
     JobFunded: "{who payer} 님이 {job jobId} 작업의 예산에 {con amount}을 더했습니다.",
     JobClosed: "{who by} 님이 {job jobId} 작업을 마감했습니다. 남은 {con freed}은 돈을 낸 사람에게 돌아갔습니다.",
     JobRefunded: "{who payer} 님이 {job jobId} 작업에 쓰고 남은 {con amount}을 돌려받았습니다.",
     PrepaidChanged: "{who requester} 님이 작업에 쓰려고 시장에 맡겨 둔 돈은 이제 {con balance}입니다.",
 
-    BatchClaimed: "{who owner} 님이 {job jobId} 작업의 {nth batch}번 일감을 맡았습니다.",
-    "BatchClaimed+": "{who owner} 님이 {job jobId} 작업의 일감 {n #}개를 맡았습니다.",
-    ResultCommitted: "{who owner} 님이 {job jobId} 작업의 {nth batch}번 일감을 계산하고 결과를 봉인해 냈습니다.",
-    "ResultCommitted+": "{who owner} 님이 {job jobId} 작업의 일감 {n #}개를 계산하고 결과를 봉인해 냈습니다.",
+    BatchClaimed: "{who owner} 님이 {job jobId} 작업의 {nth batch}번 묶음을 맡았습니다.",
+    "BatchClaimed+": "{who owner} 님이 {job jobId} 작업의 묶음 {n #}개를 맡았습니다.",
+    ResultCommitted: "{who owner} 님이 {job jobId} 작업의 {nth batch}번 묶음을 계산하고 결과를 봉인해 냈습니다.",
+    "ResultCommitted+": "{who owner} 님이 {job jobId} 작업의 묶음 {n #}개를 계산하고 결과를 봉인해 냈습니다.",
     ResultRevealed:
-      "{who owner} 님이 {job jobId} 작업의 {nth batch}번 일감 결과를 공개했습니다. 이제 누구나 확인할 수 있습니다.",
+      "{who owner} 님이 {job jobId} 작업의 {nth batch}번 묶음 결과를 공개했습니다. 이제 누구나 확인할 수 있습니다.",
     "ResultRevealed+":
-      "{who owner} 님이 {job jobId} 작업의 일감 {n #}개의 결과를 공개했습니다. 이제 누구나 확인할 수 있습니다.",
-    OutputsAnnounced: "{who owner} 님이 {job jobId} 작업의 {nth batch}번 일감 결과를 받을 곳을 알렸습니다.",
-    "OutputsAnnounced+": "{who owner} 님이 {job jobId} 작업의 일감 {n #}개의 결과를 받을 곳을 알렸습니다.",
-    OutputsDelivered: "{who by} 님이 {job jobId} 작업의 {nth batch}번 일감 결과물을 받았다고 확인했습니다.",
-    "OutputsDelivered+": "{who by} 님이 {job jobId} 작업의 일감 {n #}개의 결과물을 받았다고 확인했습니다.",
-    "OutputsDelivered.shown": "{job jobId} 작업의 {nth batch}번 일감 결과물이 모두 체인에 올라갔습니다.",
-    OutputShown: "{job jobId} 작업의 {nth batch}번 일감 결과물 일부가 체인에 올라갔습니다.",
-    PayWithheld: "{who owner} 님은 {job jobId} 작업의 {nth batch}번 일감 결과물이 도착하면 {con amount}을 받습니다.",
-    "PayWithheld+": "{who owner} 님은 {job jobId} 작업의 일감 {n #}개의 결과물이 도착하면 {con amount}을 받습니다.",
-    PayReleased: "{who owner} 님이 {job jobId} 작업의 {nth batch}번 일감에서 보류되었던 {con amount}을 받았습니다.",
-    "PayReleased+": "{who owner} 님이 {job jobId} 작업의 일감 {n #}개에서 보류되었던 {con amount}을 받았습니다.",
-    AssignmentPaid: "{who owner} 님이 {job jobId} 작업의 {nth batch}번 일감으로 {con earned}을 벌었습니다.",
-    "AssignmentPaid+": "{who owner} 님이 {job jobId} 작업의 일감 {n #}개로 {con earned}을 벌었습니다.",
+      "{who owner} 님이 {job jobId} 작업의 묶음 {n #}개의 결과를 공개했습니다. 이제 누구나 확인할 수 있습니다.",
+    OutputsAnnounced: "{who owner} 님이 {job jobId} 작업의 {nth batch}번 묶음 결과를 받을 곳을 알렸습니다.",
+    "OutputsAnnounced+": "{who owner} 님이 {job jobId} 작업의 묶음 {n #}개의 결과를 받을 곳을 알렸습니다.",
+    OutputsDelivered: "{who by} 님이 {job jobId} 작업의 {nth batch}번 묶음 결과물을 받았다고 확인했습니다.",
+    "OutputsDelivered+": "{who by} 님이 {job jobId} 작업의 묶음 {n #}개의 결과물을 받았다고 확인했습니다.",
+    "OutputsDelivered.shown": "{job jobId} 작업의 {nth batch}번 묶음 결과물이 모두 체인에 올라갔습니다.",
+    OutputShown: "{job jobId} 작업의 {nth batch}번 묶음 결과물 일부가 체인에 올라갔습니다.",
+    PayWithheld: "{who owner} 님은 {job jobId} 작업의 {nth batch}번 묶음 결과물이 도착하면 {con amount}을 받습니다.",
+    "PayWithheld+": "{who owner} 님은 {job jobId} 작업의 묶음 {n #}개의 결과물이 도착하면 {con amount}을 받습니다.",
+    PayReleased: "{who owner} 님이 {job jobId} 작업의 {nth batch}번 묶음에서 보류되었던 {con amount}을 받았습니다.",
+    "PayReleased+": "{who owner} 님이 {job jobId} 작업의 묶음 {n #}개에서 보류되었던 {con amount}을 받았습니다.",
+    AssignmentPaid: "{who owner} 님이 {job jobId} 작업의 {nth batch}번 묶음으로 {con earned}을 벌었습니다.",
+    "AssignmentPaid+": "{who owner} 님이 {job jobId} 작업의 묶음 {n #}개로 {con earned}을 벌었습니다.",
     BatchSettled:
-      "{job jobId} 작업의 {nth batch}번 일감 결과가 확정되었습니다. 수수료를 포함해 {con paid}이 들었습니다.",
+      "{job jobId} 작업의 {nth batch}번 묶음 결과가 확정되었습니다. 수수료를 포함해 {con paid}이 들었습니다.",
     "BatchSettled+":
-      "{job jobId} 작업의 일감 {n #}개의 결과가 확정되었습니다. 수수료를 포함해 {con paid}이 들었습니다.",
-    BatchRefunded: "{job jobId} 작업의 {nth batch}번 일감은 결과 없이 끝났습니다. 잡아 둔 돈은 풀렸습니다.",
-    "BatchRefunded+": "{job jobId} 작업의 일감 {n #}개는 결과 없이 끝났습니다. 잡아 둔 돈은 풀렸습니다.",
+      "{job jobId} 작업의 묶음 {n #}개의 결과가 확정되었습니다. 수수료를 포함해 {con paid}이 들었습니다.",
+    BatchRefunded: "{job jobId} 작업의 {nth batch}번 묶음은 결과 없이 끝났습니다. 잡아 둔 돈은 풀렸습니다.",
+    "BatchRefunded+": "{job jobId} 작업의 묶음 {n #}개는 결과 없이 끝났습니다. 잡아 둔 돈은 풀렸습니다.",
     "BatchRefunded.paid":
-      "{job jobId} 작업의 {nth batch}번 일감은 결과 없이 끝났습니다. 공개된 답에 {con paid}이 들었습니다.",
+      "{job jobId} 작업의 {nth batch}번 묶음은 결과 없이 끝났습니다. 공개된 결과에 {con paid}이 들었습니다.",
     "BatchRefunded.paid+":
-      "{job jobId} 작업의 일감 {n #}개는 결과 없이 끝났습니다. 공개된 답에 {con paid}이 들었습니다.",
-    AuditLotteryBegun: "{job jobId} 작업의 {nth batch}번 일감에 컴퓨터가 모자라, 점검할 컴퓨터를 추첨합니다.",
-    BatchReopened: "{job jobId} 작업의 {nth batch}번 일감은 어느 결과가 맞는지 가릴 수 없어 다시 계산합니다.",
-    "BatchReopened+": "{job jobId} 작업의 일감 {n #}개는 어느 결과가 맞는지 가릴 수 없어 다시 계산합니다.",
+      "{job jobId} 작업의 묶음 {n #}개는 결과 없이 끝났습니다. 공개된 결과에 {con paid}이 들었습니다.",
+    AuditLotteryBegun: "{job jobId} 작업의 {nth batch}번 묶음에 컴퓨터가 모자라, 점검할 컴퓨터를 추첨합니다.",
+    BatchReopened: "{job jobId} 작업의 {nth batch}번 묶음은 어느 결과가 맞는지 가릴 수 없어 다시 계산합니다.",
+    "BatchReopened+": "{job jobId} 작업의 묶음 {n #}개는 어느 결과가 맞는지 가릴 수 없어 다시 계산합니다.",
     AssignmentReleased:
-      "{who owner} 님이 {job jobId} 작업의 {nth batch}번 일감을 도로 내놓아 보증금 {units penaltyUnits}을 잃었습니다.",
+      "{who owner} 님이 {job jobId} 작업의 {nth batch}번 묶음을 도로 내놓아 보증금 {units penaltyUnits}을 잃었습니다.",
     "AssignmentReleased+":
-      "{who owner} 님이 {job jobId} 작업의 일감 {n #}개를 도로 내놓아 보증금 {units penaltyUnits}을 잃었습니다.",
+      "{who owner} 님이 {job jobId} 작업의 묶음 {n #}개를 도로 내놓아 보증금 {units penaltyUnits}을 잃었습니다.",
     AssignmentExpired:
-      "{who owner} 님이 {job jobId} 작업의 {nth batch}번 일감을 제때 끝내지 못해 보증금 {units penaltyUnits}을 잃었습니다.",
+      "{who owner} 님이 {job jobId} 작업의 {nth batch}번 묶음을 제때 끝내지 못해 보증금 {units penaltyUnits}을 잃었습니다.",
     "AssignmentExpired+":
-      "{who owner} 님이 {job jobId} 작업의 일감 {n #}개를 제때 끝내지 못해 보증금 {units penaltyUnits}을 잃었습니다.",
+      "{who owner} 님이 {job jobId} 작업의 묶음 {n #}개를 제때 끝내지 못해 보증금 {units penaltyUnits}을 잃었습니다.",
     AuditOpened:
-      "{job jobId} 작업의 {nth batch}번 일감이 점검 대상으로 뽑혔습니다. 다른 컴퓨터 한 대가 같은 결과를 내야 합니다.",
+      "{job jobId} 작업의 {nth batch}번 묶음이 점검 대상으로 뽑혔습니다. 다른 컴퓨터 한 대가 같은 결과를 내야 합니다.",
     "AuditOpened+":
-      "{job jobId} 작업의 일감 {n #}개가 점검 대상으로 뽑혔습니다. 다른 컴퓨터가 같은 결과를 내야 합니다.",
-    ReplicaAdded: "{job jobId} 작업의 {nth batch}번 일감에 컴퓨터 한 대를 더 부릅니다.",
-    CallbackNotified: "{job jobId} 작업의 {nth batch}번 일감 소식을 {who callback} 컨트랙트에 알렸습니다.",
+      "{job jobId} 작업의 묶음 {n #}개가 점검 대상으로 뽑혔습니다. 다른 컴퓨터가 같은 결과를 내야 합니다.",
+    ReplicaAdded: "{job jobId} 작업의 {nth batch}번 묶음에 컴퓨터 한 대를 더 부릅니다.",
+    CallbackNotified: "{job jobId} 작업의 {nth batch}번 묶음 소식을 {who callback} 컨트랙트에 알렸습니다.",
     "CallbackNotified.failed":
-      "{job jobId} 작업의 {nth batch}번 일감 소식을 {who callback} 컨트랙트가 받지 않았습니다.",
+      "{job jobId} 작업의 {nth batch}번 묶음 소식을 {who callback} 컨트랙트가 받지 않았습니다.",
 
     AssignmentRefuted:
-      "{who owner} 님이 보증금 {units slashedUnits}을 잃었습니다. {job jobId} 작업의 {nth batch}번 일감 결과가 틀렸거나 공개되지 않았습니다.",
+      "{who owner} 님이 보증금 {units slashedUnits}을 잃었습니다. {job jobId} 작업의 {nth batch}번 묶음 결과가 틀렸거나 공개되지 않았습니다.",
     "AssignmentRefuted+":
-      "{who owner} 님이 보증금 {units slashedUnits}을 잃었습니다. {job jobId} 작업의 일감 {n #}개의 결과가 틀렸거나 공개되지 않았습니다.",
-    ResultContested: "누군가 {job jobId} 작업의 {nth batch}번 일감 결과를 의심합니다.",
-    "ResultContested+": "누군가 {job jobId} 작업의 일감 {n #}개의 결과를 의심합니다.",
-    ContestEnded: "{job jobId} 작업의 {nth batch}번 일감 결과에 대한 의심은 근거가 없었습니다.",
-    "ContestEnded+": "{job jobId} 작업의 일감 {n #}개의 결과에 대한 의심은 근거가 없었습니다.",
-    PositionChallenged:
-      "{who challenger} 님이 보증금({coin bond})을 걸고 {job jobId} 작업의 {nth batch}번 일감 결과가 틀렸다고 합니다. {game id}이 시작되었습니다.",
-    "PositionChallenged+":
-      "{who challenger} 님이 보증금({coin bond})을 걸고 {job jobId} 작업의 일감 {n #}개의 결과가 틀렸다고 합니다.",
-    PositionOpened: "{who defender} 님이 {game id}에서 결과가 맞다고 맞섭니다.",
-    "PositionOpened+": "{who defender} 님이 분쟁 {n #}건에서 결과가 맞다고 맞섭니다.",
-    SegmentDivided: "컴퓨터가 순간마다 무엇을 계산했는지 밝혀 {game id}의 범위를 좁혔습니다. {nth round}라운드입니다.",
-    "SegmentDivided+": "컴퓨터가 순간마다 무엇을 계산했는지 밝혀 분쟁 {n #}건의 범위를 좁혔습니다.",
-    PartPicked: "의심한 쪽이 {game id}에서 어느 순간부터 틀렸는지 가리켰습니다. {nth round}라운드입니다.",
-    "PartPicked+": "의심한 쪽이 분쟁 {n #}건에서 어느 순간부터 틀렸는지 가리켰습니다.",
-    "GameOver.step":
-      "{who winner} 님이 {game id}에서 이겨 보증금({coin amount})을 받습니다. 남은 한 단계를 체인이 직접 계산했습니다.",
-    "GameOver.empty":
-      "{who winner} 님이 {game id}에서 이겨 보증금({coin amount})을 받습니다. 그 자리에는 틀린 것이 없었습니다.",
-    "GameOver.timeout":
-      "{who winner} 님이 {game id}에서 이겨 보증금({coin amount})을 받습니다. 상대가 제때 답하지 않았습니다.",
-    "GameOver.conceded": "{who winner} 님이 {game id}에서 이겨 보증금({coin amount})을 받습니다. 상대가 포기했습니다.",
-    "GameOver.refutedElsewhere":
-      "{who winner} 님이 낸 돈({coin amount})을 돌려받았습니다. {game id}의 결과는 이미 다른 곳에서 틀린 것으로 밝혀졌습니다.",
-    "GameOver.cancelled": "{who winner} 님이 낸 돈({coin amount})을 돌려받았습니다. {game id}이 취소되었습니다.",
-    "ChunkDemanded.output":
-      "{who demander} 님이 사례금(최대 {coin payment})을 내고 {job jobId} 작업의 {nth batch}번 일감 결과를 보여 달라고 합니다.",
-    "ChunkDemanded.input":
-      "{who demander} 님이 사례금(최대 {coin payment})을 내고 {job jobId} 작업의 {nth batch}번 일감 입력을 보여 달라고 합니다.",
-    "ChunkDemanded.code":
-      "{who demander} 님이 사례금(최대 {coin payment})을 내고 {job jobId} 작업의 프로그램을 보여 달라고 합니다.",
-    ChunkShown: "{who payee} 님이 요청받은 데이터를 보여 주고 사례금({coin payment})을 받습니다.",
-    "DemandEnded.unanswered":
-      "{who demander} 님이 요청한 데이터를 아무도 보여 주지 않아 결과가 무효가 되었습니다. 낸 돈({coin amount})은 돌려받았습니다.",
-    "DemandEnded.refutedElsewhere":
-      "{who demander} 님이 낸 돈({coin amount})을 돌려받았습니다. 데이터를 보기 전에 결과가 틀린 것으로 밝혀졌습니다.",
-    "DemandEnded.cancelled": "{who demander} 님이 낸 돈({coin amount})을 돌려받았습니다. 데이터 요청이 취소되었습니다.",
-    "DemandEnded.closed": "{who demander} 님의 데이터 요청이 마무리되었습니다.",
-    DemandFollowed: "공개된 데이터를 두고 {game game}이 시작되었습니다.",
-    DefenderSet: "이제부터 {who defender} 계정이 {who owner} 님의 결과를 지킬 수 있습니다.",
-    "DefenderSet.none": "{who owner} 님이 다시 직접 자기 결과를 지킵니다.",
+      "{who owner} 님이 보증금 {units slashedUnits}을 잃었습니다. {job jobId} 작업의 묶음 {n #}개의 결과가 틀렸거나 공개되지 않았습니다.",
+    ResultContested: "누군가 {job jobId} 작업의 {nth batch}번 묶음 결과를 의심합니다.",
+    "ResultContested+": "누군가 {job jobId} 작업의 묶음 {n #}개의 결과를 의심합니다.",
+    ContestEnded: "{job jobId} 작업의 {nth batch}번 묶음 결과에 대한 의심은 근거가 없었습니다.",
+    "ContestEnded+": "{job jobId} 작업의 묶음 {n #}개의 결과에 대한 의심은 근거가 없었습니다.",
 
     Staked: "{who owner} 님이 보증금으로 {units units}을 맡겼습니다.",
     "Staked.other": "{who payer} 님이 {who owner} 님의 보증금으로 {units units}을 맡겼습니다.",
@@ -267,8 +197,8 @@ export const events = texts({
 
     Withdrawn: "{who owner} 님이 번 돈 {con amount}을 찾았습니다.",
     "Withdrawn.coins": "{who account} 님이 분쟁이 끝나고 남은 돈({coin amount})을 찾았습니다.",
-    Transfer: "{who from}에서 {who to} 쪽으로 {con value}을 보냈습니다.",
-    "Transfer+": "{who from}에서 {who to} 쪽으로 {con value}을 {n #}번에 나누어 보냈습니다.",
+    Transfer: "{who from} 님이 {who to} 님에게 {con value}을 보냈습니다.",
+    "Transfer+": "{who from} 님이 {who to} 님에게 {con value}을 {n #}번에 나누어 보냈습니다.",
     "Transfer.made": "{who to} 몫으로 {con value}을 새로 만들었습니다.",
     "Transfer.destroyed": "{who from}의 {con value}을 없앴습니다.",
 
@@ -282,3 +212,6 @@ export const events = texts({
     other: "아직 이 페이지에 설명이 없는 일이 있었습니다.",
   },
 });
+
+/** What follows the name of a contract in a sentence: in Korean only people are 님. */
+export const afterThing = (text: string): string => text.replace(/^ 님[이은]/, "에서").replace(/^ 님(에)게|^ 님/, "$1");

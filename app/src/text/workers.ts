@@ -3,18 +3,18 @@ import { texts } from "./language.ts";
 /** Words of the page about those who compute. */
 export const workersWords = texts({
   en: {
-    lead: "Who computes here. Everybody puts up a deposit first, and loses it for wrong results.",
+    lead: "Who computes here. Everybody puts up a stake first, and loses it for wrong results.",
     join: "Earn with yours",
     people: "Owners",
     active: "At work in the last hour",
-    deposits: "Deposits in all",
+    deposits: "Staked in all",
     earnedAll: "Earned in all",
 
     spread: "Who has how much of it",
     half: (few: string, all: string) =>
       few === "1" ? `Half of all earnings went to 1 of ${all}.` : `Half of all earnings went to ${few} of ${all}.`,
     notYet: "Nobody has earned anything yet.",
-    deposit: "Deposit",
+    deposit: "Stake",
     accepted: "Final results",
     earned: "Earned",
     refuted: "Proved wrong",

@@ -108,7 +108,7 @@ describe("a wrong result in a real browser", function () {
     expect(rewards.map(({ beneficiary }) => beneficiary)).to.have.members([requester, kept.account]);
     await page.goto(`${app.url}#/disputes`);
 
-    await page.getByRole("link", { name: "The answer was wrong" }).click();
+    await page.getByRole("link", { name: "The result was wrong" }).click();
     await page.getByText("the result is wrong").waitFor();
     await page.getByText("168", { exact: true }).waitFor();
     await page.locator(".step").waitFor();

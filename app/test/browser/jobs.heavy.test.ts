@@ -56,7 +56,7 @@ describe("jobs, in a real browser", function () {
 
     await page.getByRole("button", { name: "1229" }).click();
     const result = page.getByRole("dialog");
-    await result.getByText("The answer is final.").waitFor();
+    await result.getByText("The result is final.").waitFor();
     await result.getByText("10000", { exact: false }).first().waitFor();
     expect(await barriers(page)).to.deep.equal([]);
     await page.keyboard.press("ArrowRight");
@@ -114,11 +114,16 @@ describe("jobs, in a real browser", function () {
       ...{ postingDeadline: "1", postedAt: "1" },
     });
     type Where = { readonly block_gte?: number; readonly or?: readonly { readonly block_lt?: number }[] };
-    const answer = ({ first, ids = [], where }: { first: number; ids?: string[]; where: { and: Where[] } }) => {
+    const { chain, deployment } = stage.market;
+    await using conun = await Conun.connect({ rpc: chain.rpc, deployment });
+    const answer = async ({ first, ids = [], where }: { first: number; ids?: string[]; where?: { and: Where[] } }) => {
+      const { number, hash, timestamp = 0 } = (await conun.client.provider.getBlock("latest")) ?? {};
+      // Asked how it is, it follows this market and chain.
+      if (where === undefined) return { _meta: { block: { number, hash, timestamp } }, market: { address: deployment.market } };
       const [{ block_gte: least = 1, or = [] } = {}] = where.and;
       const last = (or[0]?.block_lt ?? COUNT + 1) - 1;
       const jobs = Array.from({ length: Math.min(first, last - least + 1) }, (_, at) => job(last - at));
-      const block = { number: COUNT, timestamp: Math.floor(Date.now() / 1000) - 400, hash: "0x" };
+      const block = { number: COUNT, timestamp: timestamp - 400, hash: "0x" };
       return { _meta: { block }, market: { jobCount: COUNT }, jobs, known: ids.map((id) => job(Number(id))) };
     };
     const subgraph = `${stage.url}graph`;
@@ -130,8 +135,8 @@ describe("jobs, in a real browser", function () {
           const { networks } = await (await route.fetch()).json();
           await route.fulfill({ json: { networks: [{ ...networks[0], subgraph }] } });
         });
-        await opened.route(subgraph, (route) =>
-          route.fulfill({ json: { data: answer(route.request().postDataJSON().variables) } }),
+        await opened.route(subgraph, async (route) =>
+          route.fulfill({ json: { data: await answer(route.request().postDataJSON().variables) } }),
         );
       },
     });
@@ -151,5 +156,7 @@ describe("jobs, in a real browser", function () {
     await page.locator("nav a[href='#/jobs']").dispatchEvent("click");
     await page.waitForFunction(() => document.querySelector<HTMLInputElement>("[type=search]")?.value === "");
     expect(errors).to.deep.equal([]);
+    await page.unrouteAll({ behavior: "ignoreErrors" });
+    await page.context().close();
   });
 });

@@ -4,7 +4,7 @@ import type { JSX } from "preact";
 import { useMemo } from "preact/hooks";
 import type { CellState } from "../../core/cells.ts";
 import { type Findings, rightOf } from "../../core/findings.ts";
-import { wholeNumber } from "../../core/format.ts";
+import { numberOf, wholeNumber } from "../../core/format.ts";
 import { isFinished, type Situation } from "../../core/job.ts";
 import { readyOf } from "../../core/ready.ts";
 import { useColumns } from "../../data/job-pieces.ts";
@@ -82,7 +82,7 @@ export function Results({ job, states, situation, findings, open }: ResultsProps
           >
             {t.previous}
           </button>
-          <span>{t.range(text(start + 1), text(start + tasks.length), text(ready.count))}</span>
+          <span>{t.range(numberOf(tasks[0]?.task ?? 0), numberOf(tasks.at(-1)?.task ?? 0), text(ready.count))}</span>
           <button
             type="button"
             class="button quiet small"

@@ -23,7 +23,7 @@ export const decisions = texts({
     "market.setFeeReceiver": "Sends all fees to {who receiver}.",
     "market.addResolver": "Lets {who resolver} judge results of new jobs.",
     "market.voidResolver": "Gives {who resolver} no new work. It still judges what was begun.",
-    "market.overturn": "Gives back deposits that a judge took wrongly.",
+    "market.overturn": "Gives back stakes that a judge took wrongly.",
     "market.dismissResolver": "Does not let {who resolver} judge results any more.",
 
     researchShare: "Gives research {share next} of all fees.",
@@ -100,7 +100,7 @@ export const decisions = texts({
     expiryRate: "일을 붙들고 있으면 하루마다 보수의 {share next}를 잃습니다.",
     "expiryRate.more": "일을 붙들고 있을 때 하루마다 잃는 보수를 {share now}에서 {share next}로 늘립니다.",
     "expiryRate.less": "일을 붙들고 있을 때 하루마다 잃는 보수를 {share now}에서 {share next}로 줄입니다.",
-    "market.setFeeReceiver": "모든 수수료를 {who receiver} 쪽으로 보냅니다.",
+    "market.setFeeReceiver": "모든 수수료를 {who receiver} 앞으로 보냅니다.",
     "market.addResolver": "새 작업의 결과를 {who resolver} 쪽에서 판정할 수 있게 합니다.",
     "market.voidResolver": "{who resolver} 쪽에 새 일을 맡기지 않습니다. 이미 시작한 일은 계속 판정합니다.",
     "market.overturn": "심판이 잘못 거둔 보증금을 돌려줍니다.",
@@ -132,7 +132,7 @@ export const decisions = texts({
     "treasury.setCouncil": "{day until}까지 {who council_} 계정만 위원회로서 금고의 지급을 멈출 수 있게 합니다.",
     "sale.setListing": "{day time}부터 CON을 다른 곳에서도 거래할 수 있습니다. 묶인 CON은 그날부터 풀립니다.",
     "sale.setSigner": "{who signer} 계정이 CON을 살 수 있는 사람인지 확인하게 합니다.",
-    "token.transfer": "모아 둔 {con value}을 {who to} 쪽으로 보냅니다.",
+    "token.transfer": "모아 둔 {con value}을 {who to} 님에게 보냅니다.",
 
     votingDelay: "제안하고 {time next} 뒤에 투표가 시작됩니다.",
     "votingDelay.more": "제안 뒤 투표가 시작되기까지의 시간을 {time now}에서 {time next}으로 늘립니다.",

@@ -39,7 +39,7 @@ export const research = texts({
     announced: (sum: string, from: string) => `${sum} announced, to be paid from ${from}`,
     payAnnounced: (sum: string) => `Pay the announced ${sum}`,
     payAnnouncedNote: "Anybody can do this. A project pays a quarter of its money a week at most; the rest waits.",
-    accepted: (settled: string, all: string) => `${settled} of ${all} parts final`,
+    accepted: (settled: string, all: string) => `${settled} of ${all} batches final`,
 
     // Those who belong to it
     member: "You may post jobs for this project. They pay no fees, and the project pays for them.",

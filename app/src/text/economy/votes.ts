@@ -90,7 +90,7 @@ export const votes = texts({
   },
   ko: {
     title: "결정에 참여하기",
-    lead: "CON을 가지고 있거나 스테이크한 사람이 수수료와 연구, 금고에 관한 일을 정합니다. 1 CON이 한 표입니다.",
+    lead: "CON을 가지고 있거나 보증금으로 맡긴 사람이 수수료와 연구, 금고에 관한 일을 정합니다. 1 CON이 한 표입니다.",
     open: "지금 정할 일",
     noneOpen: "지금은 정할 일이 없습니다.",
     past: "이미 정해진 일",
@@ -105,7 +105,7 @@ export const votes = texts({
     connectNote: "선택하면 내 투표권을 볼 수 있습니다.",
     canVote: "투표권",
     held: "가지고 있는 CON",
-    staked: "스테이크한 CON",
+    staked: "보증금으로 맡긴 CON",
     stakedNote: "저절로 투표권이 됩니다",
     bought: "판매에서 산 CON",
     boughtNote: "받기 전까지는 저절로 투표권이 되고, 받은 뒤에는 가지고 있는 CON으로 셉니다",
@@ -158,7 +158,8 @@ export const votes = texts({
     castTitle: (choice) => `“${choice}” 투표`,
     castNote: "투표한 뒤에는 바꿀 수 없습니다.",
     weight: "내 투표권",
-    noWeight: "이 투표에는 투표권이 없습니다. 투표가 시작되기 전에 스테이크했거나 투표권으로 정해 둔 CON만 셉니다.",
+    noWeight:
+      "이 투표에는 투표권이 없습니다. 투표가 시작되기 전에 보증금으로 맡겼거나 투표권으로 정해 둔 CON만 셉니다.",
     voted: "이미 투표했습니다.",
     about: "무엇을",
     queue: "시행 절차 시작하기",
