@@ -2,7 +2,7 @@ import type { UserConfig } from "vite";
 
 /** Pages that a style sheet is for, by their folders; undefined for what may stand on any page. */
 export function pagesOf(path: string): readonly string[] | undefined {
-  const [, page] = /\/pages\/(\w+)\//.exec(path) ?? [];
+  const [, page] = /\/src\/pages\/(\w+)\//.exec(path) ?? [];
   // One's own CON has parts of the economy's pages, too.
   return path.includes("/parts/economy/") ? ["economy", "me"] : page === undefined ? undefined : [page];
 }

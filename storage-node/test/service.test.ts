@@ -8,6 +8,7 @@ import { expect } from "chai";
 import { rawCid } from "../../sdk/src/storage/cid.ts";
 import { httpStorage } from "../../sdk/src/storage/http/http-storage.ts";
 import { buildManifestUri } from "../../sdk/src/storage/manifest-uri.ts";
+import { publishProgram } from "../../sdk/src/storage/publish/objects.ts";
 import { Bench, failsWith, noise } from "../../sdk/test/storage/helpers.ts";
 
 const bench = new Bench();
@@ -53,6 +54,42 @@ describe("storage service: a connection that breaks", () => {
     await failsWith("STORAGE_UNREACHABLE", httpStorage({ url }).put(noise(100, 1)));
     expect(asked).to.equal(4);
   });
+});
+
+describe("storage service: a program of which it has a part", () => {
+  const MIB = 2 ** 20;
+  /** A client that counts the whole blocks that it sends. @param isTold Whether it is told of each that it is there. */
+  const counting = (url: string, isTold = false) => {
+    const sent = { blocks: 0 };
+    const watched: typeof fetch = async (place, request) => {
+      if (request?.body instanceof Uint8Array && request.body.length === MIB) sent.blocks++;
+      return isTold && String(place).includes("/v0/objects/")
+        ? Response.json({ complete: true })
+        : fetch(place, request);
+    };
+    return { sent, storage: httpStorage({ url, fetch: watched }) };
+  };
+
+  it("is sent only as far as it lacks it", async () => {
+    const { sent, storage } = counting((await bench.service()).url);
+    const program = noise(4 * MIB, 70);
+    const edited = program.map((byte, at) => (at === 3 * MIB + 5 ? byte ^ 1 : byte));
+    const counts: number[] = [];
+    for (const bytes of [program, program, edited]) {
+      sent.blocks = 0;
+      const { cid } = await publishProgram(bytes, storage, {}, () => undefined);
+      counts.push(sent.blocks);
+      same(await storage.get(cid), bytes);
+    }
+    expect(counts).to.deep.equal([4, 0, 1]);
+  }).timeout(20_000);
+
+  it("is sent whole where blocks that were there are gone before it is pinned", async () => {
+    const { sent, storage } = counting((await bench.service()).url, true);
+    const program = noise(2 * MIB, 71);
+    same(await storage.get((await publishProgram(program, storage)).cid), program);
+    expect(sent.blocks).to.equal(2);
+  }).timeout(20_000);
 });
 
 describe("storage service: two of them", () => {

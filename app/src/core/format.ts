@@ -69,6 +69,9 @@ export function bytes(size: number, language: string): string {
 export const shortHex = (value: string): string =>
   value.length <= 12 ? value : `${value.slice(0, 6)}…${value.slice(-4)}`;
 
+/** The first line of a text in Markdown as a title: without the marks of a heading, of bold type and of code. */
+export const plainTitle = (line: string): string => line.replace(/^#+\s*|\*\*|`/g, "");
+
 const SPANS: readonly (readonly [unit: Intl.RelativeTimeFormatUnit, seconds: number])[] = [
   ["year", 31_536_000],
   ["month", 2_592_000],

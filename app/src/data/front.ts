@@ -1,6 +1,7 @@
 import { type Course, course as courseAt, work } from "@conun/sdk/history";
 import type { CellState } from "../core/cells.ts";
 import type { Market } from "../core/front/market.ts";
+import { chainTime } from "../parts/now.ts";
 import { ask } from "./history.ts";
 
 /** Jobs whose manifests are looked for at once where no subgraph names them, the newest ones. */
@@ -19,4 +20,4 @@ export async function market(signal: AbortSignal): Promise<Market> {
 }
 
 /** How price and work went, from the first result to now. */
-export const course = (signal: AbortSignal): Promise<Course> => ask(courseAt(Date.now() / 1000), signal);
+export const course = (signal: AbortSignal): Promise<Course> => ask(courseAt(chainTime()), signal);

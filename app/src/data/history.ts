@@ -1,6 +1,8 @@
 import { Chronicle, type Question, type Told } from "@conun/sdk/history";
 import { signal as state } from "@preact/signals";
+import { chainTime, sawBlock } from "../parts/now.ts";
 import { reader } from "./conun.ts";
+import { blockAt, newestBlock } from "./head.ts";
 import { type Network, network } from "./network.ts";
 
 /** Where the last answer about the market came from, and how many seconds old it was then: for the line that says so. */
@@ -9,6 +11,9 @@ export const source = state<(Told & { readonly age: number }) | undefined>(undef
 /** Seconds after which the newest block is old enough to speak of. */
 export const OLD = 120;
 
+/** Milliseconds for which a block counts as the newest one. */
+const FRESH_MS = 2_000;
+
 let kept: { readonly of: Network; readonly chronicle: Chronicle } | undefined;
 
 /** The history of the network that is looked at. */
@@ -16,9 +21,16 @@ export function chronicle(): Chronicle {
   const of = network();
   if (kept?.of !== of) {
     const onTold = (told: Told): void => {
-      source.value = { ...told, age: Date.now() / 1000 - told.time };
+      if (network() === of) sawBlock(told.time, false);
+      source.value = { ...told, age: chainTime() - told.time };
     };
-    kept = { of, chronicle: new Chronicle({ ...of, client: async () => (await reader()).client, onTold }) };
+    const chronicle = new Chronicle({
+      ...of,
+      client: async () => (await reader()).client,
+      blockAt: (block) => (block === "latest" ? newestBlock(FRESH_MS) : blockAt(block)),
+      onTold,
+    });
+    kept = { of, chronicle };
   }
   return kept.chronicle;
 }

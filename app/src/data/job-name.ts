@@ -6,7 +6,7 @@ import { useQuery } from "./query.ts";
 export function useJobName({ id, name, postedBlock }: JobView): string | undefined {
   const asked = useQuery(name === undefined ? `name ${id}` : undefined, async (signal) => {
     const manifest = await (await jobHandle(id, postedBlock)).manifest({ signal });
-    return manifest.name;
+    return manifest.name.trim();
   });
   return name ?? (asked.known.value.data || undefined);
 }

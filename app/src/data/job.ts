@@ -1,6 +1,7 @@
 import { type JobView, job as jobQuestion } from "@conun/sdk/history";
 import { useMemo, useState } from "preact/hooks";
 import { countTasks, isFinished, situationOf, statesOf } from "../core/job.ts";
+import { chainTime } from "../parts/now.ts";
 import { ask } from "./history.ts";
 import { network } from "./network.ts";
 import { type Query, useQuery } from "./query.ts";
@@ -27,6 +28,6 @@ export function useJob(id: string | undefined): Query<JobView | typeof MISSING> 
 }
 
 function isStill(job: JobView): boolean {
-  const states = statesOf(job, Date.now() / 1000);
+  const states = statesOf(job, chainTime());
   return isFinished(situationOf(countTasks(job, states))) && job.budget.reserved === 0n;
 }

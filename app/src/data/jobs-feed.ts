@@ -1,6 +1,7 @@
 import type { JobNews, JobRow, JobsPage, NewsQuestion } from "@conun/sdk/history";
 import { signal } from "@preact/signals";
 import { isListed, type JobsFilter, withJobs } from "../core/jobs.ts";
+import { chainTime } from "../parts/now.ts";
 
 /** Where a list comes from. */
 export interface JobsSource {
@@ -93,7 +94,7 @@ export class JobsFeed {
   }
 
   #listed({ rows }: Pick<JobsPage, "rows">): readonly JobRow[] {
-    const now = Date.now() / 1000;
+    const now = chainTime();
     return rows.filter((row) => isListed(row, this.#filter, now));
   }
 

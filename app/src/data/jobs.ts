@@ -1,6 +1,7 @@
 import { jobNews, jobsPage, type Question, SubgraphUnusable } from "@conun/sdk/history";
 import { useEffect, useMemo } from "preact/hooks";
 import type { JobsFilter } from "../core/jobs.ts";
+import { chainTime } from "../parts/now.ts";
 import { chronicle } from "./history.ts";
 import { JobsFeed, type JobsSource } from "./jobs-feed.ts";
 import { type Query, useQuery } from "./query.ts";
@@ -23,7 +24,7 @@ function sourceOf({ isOpen, ...filter }: JobsFilter): JobsSource {
       return chronicle().ask(question, signal, "chain");
     }
   };
-  const now = () => ({ ...filter, openAt: isOpen ? Math.floor(Date.now() / 1000) : undefined });
+  const now = () => ({ ...filter, openAt: isOpen ? chainTime() : undefined });
   return {
     page: (after, first, signal) => ask(jobsPage(now(), first, after), signal),
     news: (question, signal) => ask(jobNews(now(), question), signal),

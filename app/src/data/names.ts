@@ -14,7 +14,7 @@ export async function namesOf(jobs: readonly string[], signal: AbortSignal): Pro
   await Promise.all(
     missing.map(async (job) => {
       const manifest = conun.attach(job as `0x${string}`).then((found) => found.manifest({ signal }));
-      const name = (await manifest.catch(() => undefined))?.name ?? "";
+      const name = (await manifest.catch(() => undefined))?.name.trim() ?? "";
       if (!signal.aborted) known.set(job, name); // whoever left does not know whether it has one
     }),
   );

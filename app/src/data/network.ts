@@ -20,6 +20,8 @@ export interface Network {
   readonly deployment: ClientDeployment;
   /** Address of a page about a transaction; `{hash}` stands for its hash. */
   readonly explorer?: string;
+  /** Address of the repository, for `git clone`: "Earn" tells visitors to get the worker there. */
+  readonly source?: string;
   /** What the chain's own coin is called. */
   readonly coin?: string;
   /** On test networks: a page that gives away CON, or `local` for this machine's own chain. */

@@ -1,5 +1,7 @@
 import { type ReadonlySignal, signal } from "@preact/signals";
 import { useEffect, useMemo, useRef } from "preact/hooks";
+import { beat } from "../parts/now.ts";
+import { isSilent, newestBlock } from "./head.ts";
 import { network } from "./network.ts";
 
 /** What is known of something that is asked again and again. */
@@ -10,6 +12,8 @@ export interface Known<T> {
   readonly error: unknown;
   /** Milliseconds since 1970 of the last answer. */
   readonly at: number | undefined;
+  /** Whether that is of an earlier visit, and stands in until the first one of this. */
+  readonly isRecalled?: boolean;
 }
 
 export interface Query<T> {
@@ -19,10 +23,10 @@ export interface Query<T> {
 }
 
 export interface QueryOptions {
-  /** Milliseconds between the end of a request and the next one; asked once if left out. */
+  /** Milliseconds between two requests; asked once if left out. */
   readonly every?: number | undefined;
   /**
-   * Whether the last answer is kept on this device, so that there is something to see when the app is opened without a
+   * Whether the last answer is kept on this device, so that there is something to see at once, and without a
    * connection. For the few things that people look at first.
    */
   readonly stays?: boolean;
@@ -32,7 +36,13 @@ const UNKNOWN: Known<never> = { data: undefined, error: undefined, at: undefined
 const MOST_KEPT = 60;
 const LONGEST_WAIT = 60_000;
 /** Milliseconds between two times that an answer is kept on the device. */
-const STAYS_MS = 300_000;
+const STAYS_MS = 60_000;
+/** Milliseconds without an answer after which that of the last visit is shown, and after which the chain is looked at. */
+const RECALL_MS = 300;
+const SLOW_MS = 3_000;
+/** Milliseconds between two times that the clock is set. */
+const CLOCK_MS = 60_000;
+const SILENCE = { code: "CHAIN_UNAVAILABLE" } as const;
 
 /** The last answers, so that going back shows a page at once. The oldest go first. */
 const kept = new Map<string, Known<unknown>>();
@@ -74,16 +84,34 @@ export function useQuery<T>(
         const wait = pace.current;
         if (over.signal.aborted || document.hidden || (wait === undefined && failures === 0)) return;
         const slower = failures === 0 ? 0 : Math.min(LONGEST_WAIT, 2_000 * 2 ** (failures - 1));
-        timer = setTimeout(ask, Math.max(wait ?? 0, slower));
+        // What is asked at the same pace is asked at the same moment, and shares one reading of the chain.
+        timer = setTimeout(
+          ask,
+          Math.max(wait === undefined ? 0 : Math.ceil(wait - (performance.now() % wait)), slower),
+        );
+      };
+      const recall = async (): Promise<void> => {
+        if (!stays || known.value.data !== undefined) return;
+        const seen = (await (await import("./last-seen.ts")).recallSeen(whole)) as Known<T> | undefined;
+        if (seen && known.value.data === undefined) known.value = { ...known.value, ...seen, isRecalled: true };
       };
       const ask = async (): Promise<void> => {
         if (busy || over.signal.aborted) return;
         busy = true;
         clearTimeout(timer);
+        void newestBlock(CLOCK_MS);
+        const soon = setTimeout(() => recall().catch(() => undefined), RECALL_MS);
+        // The SDK tries for a minute before it gives up: the reader is told meanwhile.
+        const slow = setInterval(async () => {
+          if (document.hidden) return;
+          const before = known.value.at;
+          if ((await isSilent()) && busy && known.value.at === before) known.value = { ...known.value, error: SILENCE };
+        }, SLOW_MS);
         try {
           const data = await load(over.signal);
           if (over.signal.aborted) return;
           failures = 0;
+          beat();
           known.value = { data, error: undefined, at: Date.now() };
           keep(whole, known.value);
           if (stays && Date.now() - stored > STAYS_MS) {
@@ -93,16 +121,13 @@ export function useQuery<T>(
         } catch (error) {
           if (over.signal.aborted) return;
           failures++;
-          const seen =
-            stays && known.value.data === undefined
-              ? ((await (await import("./last-seen.ts")).recallSeen(whole)) as
-                  | Pick<Known<T>, "data" | "at">
-                  | undefined)
-              : undefined;
+          await recall();
           if (over.signal.aborted) return;
-          known.value = { ...known.value, ...seen, error };
+          known.value = { ...known.value, error };
         } finally {
           busy = false;
+          clearTimeout(soon);
+          clearInterval(slow);
         }
         plan();
       };

@@ -4,7 +4,7 @@ import type { Query } from "../data/query.ts";
 import { common as t } from "../text/common.ts";
 import { language } from "../text/language.ts";
 import { messageOf } from "./message.ts";
-import { now } from "./now.ts";
+import { chainTime, now } from "./now.ts";
 
 /** Something that could not be had: what happened, in plain words, and a way on. */
 export function Trouble({ error, retry }: { readonly error: unknown; readonly retry?: () => void }): JSX.Element {
@@ -50,14 +50,20 @@ export interface AnswerProps<T> {
  * not to be had.
  */
 export function Answer<T>({ of: { known, reload }, lines, children }: AnswerProps<T>): JSX.Element {
-  const { data, error, at } = known.value;
+  const { data, error, at, isRecalled } = known.value;
   if (data === undefined)
     return error === undefined ? <Loading lines={lines ?? 3} /> : <Trouble error={error} retry={reload} />;
+  const when = (ms: number): string => relativeTime(Math.min(chainTime(ms), now.value), now.value, language.value);
   return (
     <>
+      {isRecalled && error === undefined && at !== undefined ? (
+        <p class="note" role="status">
+          {t.renewing(when(at))}
+        </p>
+      ) : null}
       {error === undefined || at === undefined ? null : (
         <p class="notice stale" role="status">
-          {t.stale(relativeTime(Math.floor(at / 1000), now.value, language.value))}{" "}
+          {t.stale(when(at))}{" "}
           <button type="button" class="plain" onClick={reload}>
             {t.retry}
           </button>

@@ -5,7 +5,7 @@ import { capital, fill, nameOf, type Piece, type Sentences } from "../core/event
 import { sentenceKey } from "../core/events/variant.ts";
 import { network } from "../data/network.ts";
 import { href } from "../frame/place.ts";
-import { events as words } from "../text/events.ts";
+import { afterThing, events as words } from "../text/events.ts";
 import { language } from "../text/language.ts";
 import { Account } from "./account.tsx";
 import { Con } from "./amount.tsx";
@@ -66,6 +66,9 @@ function Asset({ amount, asset }: { readonly amount: bigint; readonly asset: str
   return <Account address={asset} />;
 }
 
+const isThing = (piece: Piece | undefined): boolean =>
+  typeof piece === "object" && nameOf(piece, sentences, network().deployment) !== undefined;
+
 export interface EventLineProps {
   readonly event: Happening;
   /** Others of the same kind that the same sentence tells of. */
@@ -77,9 +80,12 @@ export function EventLine({ event, others = [] }: EventLineProps): JSX.Element {
   const key = sentenceKey(event);
   const sentence = (others.length > 0 ? wordsOf(`${key}+`) : undefined) ?? wordsOf(key);
   if (sentence === undefined) return <span>{more.value === undefined ? "…" : words.other}</span>;
+  const pieces = fill(sentence, [event, ...others], language.value);
   return (
     <span class="event">
-      {fill(sentence, [event, ...others], language.value).map((one, at) => show(one, at === 0))}
+      {pieces.map((one, at) =>
+        typeof one === "string" && isThing(pieces[at - 1]) ? afterThing(one) : show(one, at === 0),
+      )}
     </span>
   );
 }

@@ -18,20 +18,24 @@ interface Priced {
   readonly workersGas?: bigint | undefined;
 }
 
+const ownRates = (): ReturnType<typeof ratesOf> => ratesOf(network().chainId, moneyOf(network()));
+
+/** What CON is worth in the reader's currency, at the rate that {@link PriceWorth} names. */
+export function worthText(wei: bigint): string {
+  const { amount, currency } = worthOf(wei, ownRates(), language.value);
+  return money(amount, currency, language.value);
+}
+
 /** A price by the job and by the hour in the reader's currency, and what that was reckoned with. */
 export function PriceWorth({ stepPrice = 0n, expected = 0n, spent = 0n, workersGas = 0n }: Priced): JSX.Element {
-  const rates = ratesOf(network().chainId, moneyOf(network()));
-  const worth = (wei: bigint): string => {
-    const { amount, currency } = worthOf(wei, rates, language.value);
-    return money(amount, currency, language.value);
-  };
+  const rates = ownRates();
   const hour = pricePerHour(stepPrice);
   const sentences = [
-    expected > 0n && t.job(worth(expected)),
-    spent > 0n && t.spent(worth(spent)),
-    hour > 0n && t.hour(shortCon(hour, language.value), worth(hour)),
+    expected > 0n && t.job(worthText(expected)),
+    spent > 0n && t.spent(worthText(spent)),
+    hour > 0n && t.hour(shortCon(hour, language.value), worthText(hour)),
     workersGas > 0n && t.gas(shortCon(workersGas, language.value)),
-    (rates.assumed ? t.assumed : t.named)(worth(ONE_CON)),
+    (rates.assumed ? t.assumed : t.named)(worthText(ONE_CON)),
     rates.playMoney && t.playMoney,
   ];
   return <p class="note">{sentences.filter(Boolean).join(" ")}</p>;

@@ -1,8 +1,29 @@
 import { texts } from "./language.ts";
 
-/** As `events`, for all other contracts: the judge of disputes, CON itself, its sale, fees, research, the treasury, votes. */
+/** As `events`, for all the rest: what becomes of stakes, disputes, CON itself, its sale, fees, research, the treasury, votes. */
 export const moreEvents = texts({
   en: {
+    UnbondingStarted: "{who owner} takes {units units} out of its stake, and has them back after {when readyAt}.",
+    UnbondingWithdrawn: "{who owner} got {units units} of its stake back.",
+    OperatorAuthorised: "{who operator} works for {who owner} from now on, with a stake of {units units}.",
+    OperatorRevoked: "{who operator} does not work for {who owner} any more.",
+    AllotmentChanged: "{who operator} works with {units units} of the stake of {who owner} now.",
+    MarketCapSet: "{who owner} risks up to {units capUnits} of its stake for {who market}.",
+    AllotmentsEntrusted: "{who resolver} left the stakes that it judges about to {who market}.",
+    Penalised: "{units units} of the stake of {who owner} were destroyed: it did not finish in time.",
+    "Penalised+": "{units units} of the stake of {who owner} were destroyed: it did not finish {n #} times.",
+    Slashed:
+      "{units units} were taken from the stake of {who owner}. They are kept safe until it is sure that this was right.",
+    "Slashed+":
+      "{units units} were taken from the stake of {who owner}. They are kept safe until it is sure that this was right.",
+    RewardAssigned:
+      "{who beneficiary} gets {units units} for showing that a result was wrong, once the waiting time is over.",
+    "RewardAssigned+":
+      "{who beneficiary} gets {units units} for showing that {n #} results were wrong, once the waiting time is over.",
+    RewardPaid: "{who beneficiary} was paid {units units} for showing that a result was wrong.",
+    QuarantineBurned: "{units units} that were taken for a wrong result are gone for good.",
+    QuarantineRestored: "{who owner} got {units units} of its stake back: it had been taken by mistake.",
+
     PositionChallenged:
       "{who challenger} says that a result for batch {nth batch} of {job jobId} is wrong, and puts up {coin bond}. That begins {game id}.",
     "PositionChallenged+":
@@ -156,6 +177,27 @@ export const moreEvents = texts({
     advisors: "the locked CON of advisors",
   },
   ko: {
+    UnbondingStarted: "{who owner} 님이 보증금에서 {units units}을 뺍니다. 찾을 수 있는 때: {when readyAt}.",
+    UnbondingWithdrawn: "{who owner} 님이 보증금 {units units}을 돌려받았습니다.",
+    OperatorAuthorised: "이제부터 {who operator} 컴퓨터가 보증금 {units units}으로 {who owner} 님의 일을 합니다.",
+    OperatorRevoked: "{who operator} 컴퓨터는 이제 {who owner} 님의 일을 하지 않습니다.",
+    AllotmentChanged: "{who operator} 컴퓨터가 쓰는 {who owner} 님의 보증금은 이제 {units units}입니다.",
+    MarketCapSet: "{who owner} 님이 {who market} 몫으로 보증금을 {units capUnits}까지 걸기로 했습니다.",
+    AllotmentsEntrusted: "{who resolver} 쪽에서 판정하는 보증금을 {who market} 쪽에 맡겼습니다.",
+    Penalised: "{who owner} 님의 보증금 {units units}이 사라졌습니다. 맡은 일을 제때 끝내지 못했습니다.",
+    "Penalised+": "{who owner} 님의 보증금 {units units}이 사라졌습니다. 맡은 일을 {n #}번 끝내지 못했습니다.",
+    Slashed:
+      "{who owner} 님의 보증금에서 {units units}을 거두었습니다. 옳은 판정이었는지 확실해질 때까지 따로 보관합니다.",
+    "Slashed+":
+      "{who owner} 님의 보증금에서 {units units}을 거두었습니다. 옳은 판정이었는지 확실해질 때까지 따로 보관합니다.",
+    RewardAssigned:
+      "{who beneficiary} 님이 틀린 결과를 밝혀 {units units}을 받게 됩니다. 대기 기간이 지나면 지급됩니다.",
+    "RewardAssigned+":
+      "{who beneficiary} 님이 틀린 결과 {n #}개를 밝혀 {units units}을 받게 됩니다. 대기 기간이 지나면 지급됩니다.",
+    RewardPaid: "{who beneficiary} 님이 틀린 결과를 밝힌 보상으로 {units units}을 받았습니다.",
+    QuarantineBurned: "틀린 결과 때문에 거둔 {units units}이 완전히 사라졌습니다.",
+    QuarantineRestored: "{who owner} 님이 보증금 {units units}을 돌려받았습니다. 잘못 거둔 것이었습니다.",
+
     PositionChallenged:
       "{who challenger} 님이 보증금({coin bond})을 걸고 {job jobId} 작업의 {nth batch}번 묶음 결과가 틀렸다고 합니다. {game id}이 시작되었습니다.",
     "PositionChallenged+":

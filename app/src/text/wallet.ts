@@ -23,6 +23,8 @@ export const walletWords = texts({
     partly: "What was done before that stands. Nothing else was sent.",
     refused: "The network refused it. Only the fee was spent.",
     perhapsSent: "It may have been sent, and can still arrive. See what your account shows before you try again.",
+    transaction: "See the transaction",
+    copyHash: "Copy its hash",
     done: (title: string) => `Done: ${title}`,
   },
   ko: {
@@ -46,6 +48,8 @@ export const walletWords = texts({
     partly: "그 전에 한 일은 그대로입니다. 나머지는 보내지 않았습니다.",
     refused: "네트워크가 거절했습니다. 수수료만 쓰였습니다.",
     perhapsSent: "보냈을 수도 있지만 아직 확인되지 않았습니다. 다시 하기 전에 계정의 내역을 확인하세요.",
+    transaction: "거래 보기",
+    copyHash: "거래 해시 복사",
     done: (title: string) => `완료: ${title}`,
   },
 });

@@ -13,6 +13,7 @@ import { ask, HEADING, type ModalProps } from "./modal.tsx";
 import { useSameAccount } from "./same-account.ts";
 import { type Gas, type Line, Terms } from "./terms.tsx";
 import { prepareNews, tell } from "./told.tsx";
+import { Transaction } from "./transaction.tsx";
 
 /** What the reader agrees to. */
 export interface Approval {
@@ -142,6 +143,7 @@ export async function approve<T>(approval: Approval, run: (conun: Conun) => Prom
           {t.fee}: <Coin wei={done.fee} />
         </small>
       )}
+      {done.hash === undefined ? null : <Transaction hash={done.hash} from={conun.address} />}
     </>,
   );
   return done.result;

@@ -19,6 +19,8 @@ export class Broken extends Error {
 export interface Success<T> {
   readonly result: T;
   readonly fee: bigint;
+  /** Hash of the last of its transactions; undefined if it took none. */
+  readonly hash: string | undefined;
 }
 
 /**
@@ -42,7 +44,8 @@ export async function attempt<T>(
     if (connection.value?.address.toLowerCase() !== conun.address?.toLowerCase()) throw new Failure("ACCOUNT_CHANGED");
     const result = await run(conun);
     const costs = events.map(({ type, record }) => (type === "confirmed" ? (record.receipt?.cost ?? 0n) : 0n));
-    return { result, fee: costs.reduce((sum, one) => sum + one, 0n) };
+    const hash = events.findLast(({ type }) => type === "confirmed")?.record.receipt?.hash;
+    return { result, fee: costs.reduce((sum, one) => sum + one, 0n), hash };
   } catch (error) {
     throw new Broken(error, outcomeOf(events, error, connection.value?.kind === "browser"));
   } finally {

@@ -30,6 +30,11 @@ export function lock(): void {
   disconnect();
 }
 
+// Signed out in another tab: the keys that are open in this one go too.
+addEventListener("storage", () => {
+  if (connection.value === undefined) lock();
+});
+
 /** Has the reader choose another account. */
 export async function change(): Promise<void> {
   await choose();

@@ -36,6 +36,11 @@ const read = (): Connection | undefined => {
 
 const chosen = signal<Connection | undefined>(read());
 
+// All tabs use one account: who signs out in one has done so in all.
+globalThis.addEventListener?.("storage", ({ key }) => {
+  if (key === null || key.endsWith(MEMORY)) chosen.value = read();
+});
+
 /** The account that is used, with where its key is. */
 export const connection = computed<Connection | undefined>(() => {
   const known = networks.value;

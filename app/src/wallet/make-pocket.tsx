@@ -7,10 +7,8 @@ import { use } from "./connection.ts";
 import { Field } from "./field.tsx";
 import { Form } from "./form.tsx";
 import type { ModalProps } from "./modal.tsx";
+import { useNewPassphrase } from "./new-passphrase.tsx";
 import { keep, newKey, type Pocket, seal } from "./pocket.ts";
-
-/** Characters of a passphrase at least. */
-export const SHORTEST = 8;
 
 interface Made {
   readonly key: HDNodeWallet;
@@ -60,28 +58,17 @@ export function MakePocket({ answer, close }: ModalProps<void>): JSX.Element {
 }
 
 function ChoosePassphrase({ next, close }: { next: (made: Made) => void; close: () => void }): JSX.Element {
-  const passphrase = useSignal("");
-  const wrong = useSignal<string | undefined>(undefined);
+  const passphrase = useNewPassphrase();
   const make = async (): Promise<void> => {
-    wrong.value = passphrase.value.length < SHORTEST ? t.short : undefined;
-    if (wrong.value !== undefined) return;
+    const chosen = passphrase.take();
+    if (chosen === undefined) return;
     const key = await newKey();
-    next({ key, pocket: await seal(key, passphrase.value) });
+    next({ key, pocket: await seal(key, chosen) });
   };
   return (
     <Form title={t.make} act={t.next} busy={t.locking} run={make} close={close}>
       <p>{t.makeLead}</p>
-      <Field
-        label={t.newPassphrase}
-        note={t.newPassphraseNote}
-        wrong={wrong.value}
-        type="password"
-        autocomplete="new-password"
-        value={passphrase.value}
-        onInput={(value) => {
-          passphrase.value = value;
-        }}
-      />
+      {passphrase.fields}
     </Form>
   );
 }

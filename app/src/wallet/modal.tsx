@@ -14,19 +14,22 @@ export const HEADING = "dialog-heading";
 /**
  * Asks the reader something in a dialog above the page.
  *
- * @throws Closed if it is closed without an answer.
+ * @throws Closed if it is closed without an answer, as when the reader leaves the page.
  */
 export function ask<T>(Content: ComponentType<ModalProps<T>>): Promise<T> {
   return new Promise((resolve, reject) => {
     const dialog = document.createElement("dialog");
     dialog.className = "dialog";
     dialog.setAttribute("aria-labelledby", HEADING);
+    const close = (): void => dialog.close();
+    // It asks about the page below it.
+    addEventListener("hashchange", close);
     dialog.addEventListener("close", () => {
+      removeEventListener("hashchange", close);
       reject(new Closed());
       render(null, dialog);
       dialog.remove();
     });
-    const close = (): void => dialog.close();
     const answer = (value: T): void => {
       resolve(value);
       close();

@@ -5,8 +5,8 @@ import { pocketWords as t } from "../text/wallet-pocket.ts";
 import { use } from "./connection.ts";
 import { Field } from "./field.tsx";
 import { Form } from "./form.tsx";
-import { SHORTEST } from "./make-pocket.tsx";
 import type { ModalProps } from "./modal.tsx";
+import { useNewPassphrase } from "./new-passphrase.tsx";
 import { type Key, keep, keyOfWords, readKeystore, seal } from "./pocket.ts";
 
 /** Bytes of a backup file at most; such files have less than one thousand. */
@@ -17,15 +17,14 @@ export function RestorePocket({ answer, close }: ModalProps<void>): JSX.Element 
   const words = useSignal("");
   const file = useSignal<File | undefined>(undefined);
   const passphrase = useSignal("");
+  const chosen = useNewPassphrase();
   const wrong = useSignal<{ readonly words?: string; readonly file?: string; readonly passphrase?: string }>({});
   const id = useId();
   const read = async (): Promise<Key | undefined> => {
     if (file.value === undefined) {
       const key = await keyOfWords(words.value);
       if (key === undefined) wrong.value = { words: t.wordsWrong };
-      else if (passphrase.value.length < SHORTEST) wrong.value = { passphrase: t.short };
-      else return key;
-      return undefined;
+      return key;
     }
     const { isKeystoreJson } = await import("ethers");
     const text = file.value.size > MOST ? "" : await file.value.text();
@@ -41,8 +40,9 @@ export function RestorePocket({ answer, close }: ModalProps<void>): JSX.Element 
   const restore = async (): Promise<void> => {
     wrong.value = {};
     const key = await read();
-    if (key === undefined) return;
-    const pocket = await seal(key, passphrase.value);
+    const secret = file.value === undefined ? chosen.take() : passphrase.value;
+    if (key === undefined || secret === undefined) return;
+    const pocket = await seal(key, secret);
     await keep(pocket, key);
     use({ address: pocket.address, kind: "pocket", name: t.name });
     answer();
@@ -85,16 +85,20 @@ export function RestorePocket({ answer, close }: ModalProps<void>): JSX.Element 
           </p>
         )}
       </div>
-      <Field
-        label={file.value === undefined ? t.newPassphrase : t.filePassphrase}
-        wrong={wrong.value.passphrase}
-        type="password"
-        autocomplete={file.value === undefined ? "new-password" : "current-password"}
-        value={passphrase.value}
-        onInput={(value) => {
-          passphrase.value = value;
-        }}
-      />
+      {file.value === undefined ? (
+        chosen.fields
+      ) : (
+        <Field
+          label={t.filePassphrase}
+          wrong={wrong.value.passphrase}
+          type="password"
+          autocomplete="current-password"
+          value={passphrase.value}
+          onInput={(value) => {
+            passphrase.value = value;
+          }}
+        />
+      )}
     </Form>
   );
 }

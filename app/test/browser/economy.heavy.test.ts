@@ -50,6 +50,7 @@ describe("the token's economy, by somebody with a wallet", function () {
     await page.getByRole("button", { name: "Write a proposal" }).click();
     await page.getByLabel("Percent for research").fill("30");
     await page.getByLabel("Title").fill("More for research");
+    await page.getByLabel(/^Why/).fill("- **Folding** is slow\n- <b>[see](javascript:alert(1))</b>");
     await page.getByText("Gives research more of all fees: 30% in place of 20%.").waitFor();
     expect(await barriers(page)).to.deep.equal([]);
     await page.getByRole("button", { name: "Propose it" }).click();
@@ -57,6 +58,9 @@ describe("the token's economy, by somebody with a wallet", function () {
 
     await page.getByRole("heading", { name: "More for research" }).waitFor();
     await stage.market.pass(2);
+    await page.locator(".said li strong", { hasText: "Folding" }).waitFor();
+    expect(await page.locator(".said li").last().innerHTML()).to.equal("&lt;b&gt;see (javascript:alert(1))&lt;/b&gt;");
+    expect(await page.getByRole("button", { name: "Vote", exact: true }).isDisabled()).to.equal(true);
     await page.getByRole("radio", { name: "For" }).check();
     await page.getByLabel(/^Why/).fill("Proteins fold slowly.");
     await page.getByRole("button", { name: "Vote", exact: true }).click();

@@ -119,7 +119,8 @@ describe("jobs, in a real browser", function () {
     const answer = async ({ first, ids = [], where }: { first: number; ids?: string[]; where?: { and: Where[] } }) => {
       const { number, hash, timestamp = 0 } = (await conun.client.provider.getBlock("latest")) ?? {};
       // Asked how it is, it follows this market and chain.
-      if (where === undefined) return { _meta: { block: { number, hash, timestamp } }, market: { address: deployment.market } };
+      if (where === undefined)
+        return { _meta: { block: { number, hash, timestamp } }, market: { address: deployment.market } };
       const [{ block_gte: least = 1, or = [] } = {}] = where.and;
       const last = (or[0]?.block_lt ?? COUNT + 1) - 1;
       const jobs = Array.from({ length: Math.min(first, last - least + 1) }, (_, at) => job(last - at));

@@ -41,11 +41,30 @@ describe("the wallet of the web app, in a real browser", function () {
     await page.getByText("Nobody can bring it back").waitFor();
     expect(await barriers(page)).to.deep.equal([]);
     await press(page.locator("dialog"), "Send");
-    await page.getByText("Done: Send 2.5 CON").waitFor();
+    await page
+      .locator(".told", { hasText: "Done: Send 2.5 CON" })
+      .getByRole("link", { name: "See the transaction" })
+      .waitFor();
     expect((await conun.balance(to)) - before).to.equal(con("2.5"));
     await page.reload();
     await page.getByText("997.5", { exact: false }).first().waitFor();
     expect(errors).to.deep.equal([]);
+  });
+
+  it("closes its dialogs on the way back, and signs out in all tabs", async () => {
+    const { page } = await stage.page("#/about");
+    await page.goto(`${stage.url}#/me`);
+    await press(page, "Get CON to try things");
+    await press(page, "Send");
+    await page.locator("dialog").waitFor();
+    await page.goBack();
+    await page.locator("dialog").waitFor({ state: "detached" });
+    const other = await page.context().newPage();
+    await other.goto(`${stage.url}#/me`);
+    await page.locator("header .account[title]").waitFor();
+    await press(other, "Sign out");
+    await page.locator("header .account[title^='0x']").waitFor({ state: "detached" });
+    await page.context().close();
   });
 
   it("asks the browser to keep an account for good, and can send all of its coins that it offers", async () => {
@@ -105,7 +124,11 @@ describe("the wallet of the web app, in a real browser", function () {
     const { page, errors } = await stage.page("#/me");
     await press(page, "Choose an account");
     await page.getByText("Make a pocket").click();
-    await fill(page, { "Choose a passphrase": PASSPHRASE }, "Next");
+    await fill(page, { "Choose a passphrase": PASSPHRASE, "Type it again": "some good worms" }, "Next");
+    await page.getByText("The two are not the same.").waitFor();
+    await page.getByLabel("Show what I type").check();
+    await page.locator("dialog input[type=password]").first().waitFor({ state: "detached" });
+    await fill(page, { "Type it again": PASSPHRASE }, "Next");
     await page.getByText("Write down these twelve words").waitFor();
     const words = await page.locator(".words li").allTextContents();
     expect(words).to.have.length(12);
@@ -134,7 +157,11 @@ describe("the wallet of the web app, in a real browser", function () {
     await press(other, "Choose an account");
     await other.getByText("Bring back a pocket").click();
     const typed = words.join(" ").toUpperCase();
-    await fill(other, { "Your twelve words": typed, "Choose a passphrase": PASSPHRASE }, "Open my pocket");
+    await fill(
+      other,
+      { "Your twelve words": typed, "Choose a passphrase": PASSPHRASE, "Type it again": PASSPHRASE },
+      "Open my pocket",
+    );
     await other.locator(`main [title="${address}"]`).waitFor();
   });
 });

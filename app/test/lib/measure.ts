@@ -70,8 +70,7 @@ export async function passAnHour(browser: Browser, url: string, isHidden: boolea
     await protocol.send("HeapProfiler.collectGarbage");
     return (await protocol.send("Runtime.getHeapUsage")).usedSize;
   };
-  // It ends now: a page whose clock were ahead of the chain's would take the subgraph for one that fell behind.
-  await page.clock.install({ time: Date.now() - HOUR_S * 1000 });
+  await page.clock.install();
   await page.goto(url);
   await page.locator("main h1").waitFor();
   await page.waitForLoadState("networkidle");

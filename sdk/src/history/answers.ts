@@ -4,7 +4,7 @@ import type { Client } from "../client/client.ts";
 import { ConunError } from "../errors/error.ts";
 import { failure } from "../errors/failure.ts";
 import { address, jobId } from "../protocol/primitives.ts";
-import { lagOf, type Place, startOf } from "./blocks.ts";
+import { type Place, startOf } from "./blocks.ts";
 import { readDisputes } from "./chain/disputes.ts";
 import { readEarnings } from "./chain/earnings.ts";
 import { readJobs } from "./chain/jobs.ts";
@@ -28,6 +28,7 @@ import { askDisputes } from "./subgraph/disputes.ts";
 import { askEarnings } from "./subgraph/earnings.ts";
 import { askJobs } from "./subgraph/jobs.ts";
 import { askPrices } from "./subgraph/prices.ts";
+import { lagOf } from "./subgraph/trust.ts";
 import { openSubgraph, type SubgraphView } from "./subgraph/view.ts";
 import type { Earner } from "./sums.ts";
 

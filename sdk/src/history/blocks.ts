@@ -8,11 +8,6 @@ export type Place = Omit<BlockHead, "parentHash">;
 const READS_AT_ONCE = 8;
 const HOUR = 3600;
 
-/** How far one block is behind another; never below zero. */
-export function lagOf(place: Place, head: Place): { blocks: number; seconds: number } {
-  return { blocks: Math.max(0, head.number - place.number), seconds: Math.max(0, head.timestamp - place.timestamp) };
-}
-
 /** Entries with the unix seconds of their blocks. */
 export async function withTimes<T extends { readonly block: number }, N extends string>(
   client: Client,

@@ -21,6 +21,11 @@ export interface AbortOptions {
 export interface PutOptions extends AbortOptions {
   /** Unix time in seconds until which the content is kept. Without it, until it is unpinned. */
   readonly until?: number | undefined;
+  /**
+   * A storage service is asked before each block of large content, and is sent only those that it lacks. Storing fails with
+   * `STORAGE_NOT_FOUND` if it drops one of the others before all is there.
+   */
+  readonly onlyMissing?: boolean | undefined;
 }
 
 export interface GetOptions extends AbortOptions {
@@ -33,7 +38,7 @@ export interface GetOptions extends AbortOptions {
 }
 
 /** A pin is prolonged, never shortened, by pinning again; what is missing is fetched from `providers`. */
-export interface PinOptions extends PutOptions, Pick<GetOptions, "providers" | "timeout"> {}
+export interface PinOptions extends Omit<PutOptions, "onlyMissing">, Pick<GetOptions, "providers" | "timeout"> {}
 
 /** How one place that was asked to keep something keeps it. */
 export interface Pin extends Stored {

@@ -102,6 +102,22 @@ describe("a chronicle that follows a subgraph", () => {
     }
   });
 
+  it("compares the subgraph with market and chain where it can ask for blocks, and then needs no clock", async () => {
+    const place = (number: number, hash = `0x${number}` as const) => ({ number, hash, timestamp: 12 * number });
+    const blockAt = async (block: number | "latest") => place(block === "latest" ? 500 : block);
+    const answer = async (block: object, address: string): Promise<string> => {
+      const _meta = { block, hasIndexingErrors: false };
+      server.behaviour = () => ({ data: { _meta, market: { address }, last: [], results: [], working: [] } });
+      const deployment = { market: "0xAB" } as unknown as ClientDeployment;
+      const own = new Chronicle({ deployment, subgraph: server.url, client: () => Promise.reject(noChain), blockAt });
+      return own.ask(work(), signal, "subgraph").then(() => "used", String);
+    };
+    expect(await answer(place(498), "0xab")).to.equal("used");
+    expect(await answer(place(498), "0xcd")).to.match(/another market, 0xcd/);
+    expect(await answer(place(399), "0xab")).to.match(/101 blocks behind/);
+    expect(await answer(place(498, "0x1"), "0xab")).to.match(/498 that is not on the chain/);
+  });
+
   it("reads structs and choices of events as the chain has them", () => {
     const spec = Array.from({ length: 27 }, (_, at) => String(at));
     expect(parametersOf("JobPosted", JSON.stringify({ spec }))).to.deep.equal({

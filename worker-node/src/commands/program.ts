@@ -45,9 +45,12 @@ export function createProgram(signal: AbortSignal, exit: (code: number) => void)
     .option("--watch", "look at results of others too, and challenge wrong ones for their reward")
     .option(
       "--phones [address]",
-      "let phones compute for this worker; the address that this machine has in your network",
+      "let phones compute for this worker; the address that this machine has in your network, or lan to have it found",
     )
-    .option("--fleet [address]", "let other machines of yours compute for this worker; the address is as for --phones")
+    .option(
+      "--fleet [address]",
+      "let other machines of yours compute for this worker; the address that this machine has in your network",
+    )
     .action(act(async () => (await runs()).startCommand));
   program
     .command("watch")

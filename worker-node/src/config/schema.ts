@@ -208,7 +208,7 @@ export const configSchema = z
       .strictObject({
         /** Let phones compute for this worker: what `start --phones` turns on. */
         enabled: flag.default(false),
-        /** Address that phones reach this machine at: its own one, or one of the local network. */
+        /** Address that phones reach this machine at: its own one, one of the local network, or `lan`, which finds that. */
         host: z.string().min(1).default("127.0.0.1"),
         /** Port that phones reach it at. */
         port: z.coerce.number().int().min(0).max(65_535).default(8556),
@@ -225,7 +225,7 @@ export const configSchema = z
       .strictObject({
         /** Let other machines of yours compute for this worker: what `start --fleet` turns on. */
         enabled: flag.default(false),
-        /** Address that they reach this machine at: its own one, or one of the local network. */
+        /** Address that they reach this machine at: its own one, one of the local network, or `lan`, which finds that. */
         host: z.string().min(1).default("127.0.0.1"),
         /** Port that they reach it at. */
         port: z.coerce.number().int().min(0).max(65_535).default(8557),

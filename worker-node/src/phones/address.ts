@@ -43,6 +43,17 @@ export function nearAddresses(interfaces = networkInterfaces()): readonly string
   );
 }
 
+/** What stands for this machine's address in its local network, whatever that is. */
+export const LAN = "lan";
+/** The likeliest first: routers of homes and shops give these, while containers and tunnels mostly take 172.16 and above. */
+const USUAL = ["192.168.", "10.", "172."];
+
+/** The address at which phones most likely reach this machine; undefined where it is in no local network. */
+export function lanAddress(interfaces = networkInterfaces()): string | undefined {
+  const near = nearAddresses(interfaces);
+  return USUAL.flatMap((start) => near.filter((address) => address.startsWith(start)))[0];
+}
+
 /** Endpoints whose address holds no key: everybody may see them. */
 export function withoutSecrets(endpoints: readonly string[]): readonly string[] {
   return endpoints.filter((endpoint) => {

@@ -3,7 +3,7 @@ import type { Config } from "../config/schema.ts";
 import { workerError } from "../errors.ts";
 import type { Serving } from "../serving.ts";
 import { serveApp } from "../web/serve-app.ts";
-import { isNear, withoutSecrets } from "./address.ts";
+import { isNear, LAN, lanAddress, withoutSecrets } from "./address.ts";
 import type { Crew } from "./crew.ts";
 import { phoneRoutes } from "./routes.ts";
 
@@ -15,9 +15,13 @@ import { phoneRoutes } from "./routes.ts";
  */
 export async function servePhones(
   crew: Crew,
-  { host, port, url }: Config["phones"],
+  { host: named, port, url }: Config["phones"],
   network: NetworkDefinition,
 ): Promise<Serving> {
+  const host = named === LAN ? lanAddress() : named;
+  if (host === undefined) {
+    throw workerError("PHONES_UNREACHABLE", "This machine is in no local network. Connect it to that of the phones.");
+  }
   if (url === undefined && !isNear(host)) {
     const message = `phones.host: ${host} is no address of this machine or of a local network. Others come by https: set phones.url.`;
     throw workerError("CONFIG_INVALID", message);

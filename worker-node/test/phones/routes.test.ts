@@ -5,7 +5,7 @@ import { DatabaseSync } from "node:sqlite";
 import { expect } from "chai";
 import { WorkerError } from "../../src/errors.ts";
 import { createLog } from "../../src/log.ts";
-import { isNear, nearAddresses, withoutSecrets } from "../../src/phones/address.ts";
+import { isNear, lanAddress, nearAddresses, withoutSecrets } from "../../src/phones/address.ts";
 import { PhoneBooks } from "../../src/phones/books.ts";
 import { Crew } from "../../src/phones/crew.ts";
 import { Offers } from "../../src/phones/offers.ts";
@@ -113,6 +113,9 @@ describe("where phones reach a worker", () => {
       eth0: [{ address: "192.168.1.5" }, { address: "203.0.113.9" }],
     };
     expect(nearAddresses(interfaces as never)).to.deep.equal(["192.168.1.5"]);
+    const docker0 = [{ address: "172.17.0.1" }];
+    expect(lanAddress({ docker0, ...interfaces } as never)).to.equal("192.168.1.5");
+    expect(lanAddress({ lo: interfaces.lo, eth0: [{ address: "169.254.3.4" }] } as never)).to.equal(undefined);
     const endpoints = [
       "https://rpc.example",
       "https://rpc.example/v3/key",

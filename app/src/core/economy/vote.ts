@@ -1,4 +1,5 @@
 import type { Proposal } from "@conun/sdk/economy";
+import { plainTitle } from "../format.ts";
 
 /** The steps that a proposal goes through. `move` waits for somebody to move it on, which anybody may do. */
 export const STEPS = ["before", "vote", "move", "delay", "done"] as const;
@@ -67,5 +68,5 @@ export function titleOf(description: string): { readonly title: string; readonly
     .replace(/#proposer=0x[0-9a-f]{40}$/i, "")
     .trim()
     .split("\n");
-  return { title: title.replace(/^#+\s*/, ""), rest: rest.join("\n").trim() };
+  return { title: plainTitle(title), rest: rest.join("\n").trim() };
 }

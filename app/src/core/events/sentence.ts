@@ -1,6 +1,17 @@
 import { type Happening, partOf } from "@conun/sdk/history";
 import { fromUnits } from "@conun/sdk/protocol";
-import { day, duration, fullTime, money, numberOf, percent, shortHex, toNumber, wholeNumber } from "../format.ts";
+import {
+  day,
+  duration,
+  fullTime,
+  money,
+  numberOf,
+  percent,
+  plainTitle,
+  shortHex,
+  toNumber,
+  wholeNumber,
+} from "../format.ts";
 import { fieldOf } from "./event.ts";
 import { sentenceKey } from "./variant.ts";
 
@@ -18,6 +29,7 @@ export type Sentences = Readonly<Record<string, string | undefined>>;
 
 const MILLION = 1e6;
 const LONGEST_TEXT = 90;
+const LONGEST_NAME = 60;
 /** The last second that a date can tell. */
 const LATEST = 8.64e12;
 
@@ -34,7 +46,7 @@ export function brief(value: unknown, most = LONGEST_TEXT): string {
   const [line = ""] = String(value ?? "")
     .trim()
     .split(/\s*\n/);
-  const text = line.replace(/^#+\s*/, "");
+  const text = plainTitle(line);
   return text.length <= most ? text : `${text.slice(0, most).trimEnd()}…`;
 }
 
@@ -81,7 +93,7 @@ function piece(
     case "time":
       return duration(Number(value), language);
     case "text":
-      return `“${brief(value)}”`;
+      return brief(value) === "" ? "–" : `“${brief(value)}”`;
     default:
       return wholeNumber(whole(value), language);
   }
@@ -116,7 +128,9 @@ export function nameOf(piece: Exclude<Piece, string>, words: Sentences, deployme
       return part === undefined ? undefined : words[part];
     }
     case "job":
-      return piece.name === undefined ? `${words.job} ${shortHex(piece.id)}`.trim() : `“${piece.name}”`;
+      return piece.name === undefined
+        ? `${words.job} ${shortHex(piece.id)}`.trim()
+        : `“${brief(piece.name, LONGEST_NAME)}”`;
     case "game":
     case "vote":
       return piece.name ?? words[piece.kind];

@@ -50,3 +50,10 @@ export function drawResult(results: readonly Result[], random: () => number = Ma
   const fit = results.filter(({ state, steps }) => state === "done" && steps <= SOON);
   return fit[Math.floor(random() * fit.length)];
 }
+
+/** Seconds without a result after which the market is called quiet: between two results nobody is at work for a moment. */
+const A_WHILE = 120;
+
+/** Whether nobody computes, nor has for a while. */
+export const isQuiet = ({ atWork, results }: Market, now: number): boolean =>
+  atWork.length === 0 && now - (results.at(-1)?.time ?? 0) > A_WHILE;

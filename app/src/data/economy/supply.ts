@@ -1,6 +1,7 @@
 import type { Address } from "@conun/sdk";
 import type { Sale, Vault } from "@conun/sdk/economy";
 import type { Holding, Place } from "../../core/economy/supply.ts";
+import { chainTime } from "../../parts/now.ts";
 import { reader } from "../conun.ts";
 
 export interface Supply {
@@ -56,7 +57,7 @@ export async function readSupply(signal: AbortSignal): Promise<Supply> {
   ];
   const rest = kept.reduce((sum, one) => sum - one.held, all);
   const holdings = [still("people", rest), ...kept];
-  return { all, holdings, now: head?.timestamp ?? Math.floor(Date.now() / 1000), sale };
+  return { all, holdings, now: head?.timestamp ?? chainTime(), sale };
 }
 
 function ofVault(vault: Vault, vestedAt: (vault: Vault, time: number) => bigint): Holding {

@@ -14,6 +14,7 @@ import { Con } from "../../parts/amount.tsx";
 import { Answer, Empty } from "../../parts/answer.tsx";
 import { Copy } from "../../parts/copy.tsx";
 import { wordsOf } from "../../parts/event-line.tsx";
+import { chainTime } from "../../parts/now.ts";
 import { Facts, Page } from "../../parts/page.tsx";
 import { accountWords as t } from "../../text/account.ts";
 import { language } from "../../text/language.ts";
@@ -67,7 +68,7 @@ export default function AccountPage({ of: { address = "" } }: { readonly of: Pag
     isValid ? `account ${id}` : undefined,
     (signal) =>
       ask(
-        accountQuestion(id, (first) => periodsOf(first, Math.floor(Date.now() / 1000))),
+        accountQuestion(id, (first) => periodsOf(first, chainTime())),
         signal,
       ),
     {

@@ -6,7 +6,7 @@ import { relativeTime, shortNumber } from "../../core/format.ts";
 import { newestEvents } from "../../data/log-events.ts";
 import { useQuery } from "../../data/query.ts";
 import { href, place } from "../../frame/place.ts";
-import { now } from "../../parts/now.ts";
+import { chainTime, now } from "../../parts/now.ts";
 import { activityWords as t } from "../../text/activity.ts";
 import { language } from "../../text/language.ts";
 
@@ -52,7 +52,7 @@ export function Kinds({ filter: { kind, ...others } }: { readonly filter: EventF
     `pulse ${JSON.stringify(others)}`,
     async (signal) => {
       const events = await newestEvents(others, DRAWN, signal);
-      return pulseOf(events, others.until ?? Math.floor(Date.now() / 1000), PARTS);
+      return pulseOf(events, others.until ?? chainTime(), PARTS);
     },
     { every: EVERY_MS },
   );

@@ -5,6 +5,7 @@ import { wholeNumber } from "../../core/format.ts";
 import type { Result } from "../../core/front/market.ts";
 import { coreSeconds } from "../../core/speed.ts";
 import { market } from "../../data/front.ts";
+import { network } from "../../data/network.ts";
 import { useQuery } from "../../data/query.ts";
 import { Copy } from "../../parts/copy.tsx";
 import { Page } from "../../parts/page.tsx";
@@ -12,6 +13,7 @@ import { computeWords as t } from "../../text/compute.ts";
 import { language } from "../../text/language.ts";
 import { CheckOne } from "../front/check-any.tsx";
 import { Flower } from "./flower.tsx";
+import { Yield } from "./yield.tsx";
 
 function Commands({ lines }: { readonly lines: readonly string[] }): JSX.Element {
   return (
@@ -28,6 +30,35 @@ function Way({ title, children }: { readonly title: string; readonly children: C
       <h2>{title}</h2>
       {children}
     </section>
+  );
+}
+
+/** From a computer that has nothing of CONUN to one that works on the network that is looked at. */
+function Steps(): JSX.Element {
+  const { id, source, faucet, rpc, storage, subgraph, deployment } = network();
+  return (
+    <ol>
+      <li>
+        <p>
+          {t.getIt} {source === undefined ? t.noSource : null}
+        </p>
+        <Commands lines={[`git clone ${source ?? "ADDRESS"} conun && cd conun`, 'export PATH="$PWD/bin:$PATH"']} />
+      </li>
+      <li>
+        {faucet === "local" ? null : (
+          <p>
+            {t.tellNetwork}{" "}
+            <Copy text={JSON.stringify({ [id]: { rpc, storage, subgraph, deployment } })} label={t.copyNetwork} />
+          </p>
+        )}
+        <p>{t.setUp}</p>
+        <Commands lines={["conun wallet new", `conun-worker init --network ${id}`, "conun-worker simulate"]} />
+      </li>
+      <li>
+        <p>{t.stakeIt}</p>
+        <Commands lines={["conun-worker stake setup 1000", "conun-worker start"]} />
+      </li>
+    </ol>
   );
 }
 
@@ -57,11 +88,12 @@ export function Ways(): JSX.Element {
       <div class="ways">
         <Way title={t.computerTitle}>
           <p>{t.computerText}</p>
-          <Commands lines={["conun-worker init", "conun-worker start"]} />
+          <Yield />
+          <Steps />
         </Way>
         <Way title={t.phonesTitle}>
           <p>{t.phonesText}</p>
-          <Commands lines={["conun-worker start --phones"]} />
+          <Commands lines={["conun-worker start --phones lan"]} />
           <p class="note">{t.phonesNote}</p>
         </Way>
         <Way title={t.guestsTitle}>

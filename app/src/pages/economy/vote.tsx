@@ -14,6 +14,7 @@ import { Cast } from "../../parts/economy/cast.tsx";
 import { Course, standing } from "../../parts/economy/course.tsx";
 import { Does } from "../../parts/economy/decision.tsx";
 import { Having } from "../../parts/economy/having.tsx";
+import { Markdown } from "../../parts/economy/markdown.tsx";
 import { Mine } from "../../parts/economy/mine.tsx";
 import { Move, VetoNote } from "../../parts/economy/move.tsx";
 import { Tally } from "../../parts/economy/tally.tsx";
@@ -69,7 +70,7 @@ function Proposal({ of, reload }: { readonly of: Decisions; readonly reload: () 
       <Move of={of} done={reload} />
       <Section title={t.does}>
         <Does calls={proposal.does} background={of} past={isPast} />
-        {rest === "" ? null : <p class="said">{rest}</p>}
+        {rest === "" ? null : <Markdown text={rest} />}
         <p class="note">
           {t.by} <Account address={proposal.proposer} />
         </p>

@@ -1,16 +1,17 @@
 import type { Course } from "@conun/sdk/history";
 import { useSignal } from "@preact/signals";
 import type { JSX } from "preact";
-import { useEffect } from "preact/hooks";
+import { useEffect, useState } from "preact/hooks";
 import { wholeNumber } from "../../core/format.ts";
 import { lastPrice } from "../../core/front/course.ts";
-import type { Market } from "../../core/front/market.ts";
+import { isQuiet, type Market } from "../../core/front/market.ts";
 import { pricePerCoreHour } from "../../core/speed.ts";
 import { course, market } from "../../data/front.ts";
 import { type Query, useQuery } from "../../data/query.ts";
 import { href } from "../../frame/place.ts";
 import { Con } from "../../parts/amount.tsx";
 import { Answer, Empty } from "../../parts/answer.tsx";
+import { chainTime } from "../../parts/now.ts";
 import { Facts } from "../../parts/page.tsx";
 import { frontWords as t } from "../../text/front.ts";
 import { language } from "../../text/language.ts";
@@ -23,7 +24,9 @@ import { Price } from "./price.tsx";
 import { Earners, Jobs } from "./shares.tsx";
 import { Ticker } from "./ticker.tsx";
 
+/** Milliseconds between two looks at a market that is at work, and at one that is quiet. */
 const MARKET_MS = 5_000;
+const QUIET_MS = 15_000;
 const COURSE_MS = 60_000;
 
 interface Asked {
@@ -50,7 +53,7 @@ function Figures({ now, prices }: Asked): JSX.Element | null {
   );
 }
 
-function Hero(asked: Asked): JSX.Element {
+function Hero({ every, ...asked }: Asked & { readonly every: number }): JSX.Element {
   return (
     <header class="hero">
       <div>
@@ -66,7 +69,7 @@ function Hero(asked: Asked): JSX.Element {
         </p>
         <Figures {...asked} />
       </div>
-      <Ticker names={asked.now.known.value.data?.names} />
+      <Ticker names={asked.now.known.value.data?.names} every={every} />
     </header>
   );
 }
@@ -116,11 +119,17 @@ export default function Front(): JSX.Element {
   useEffect(() => {
     document.title = "CONUN";
   }, []);
-  const now = useQuery("market", market, { every: MARKET_MS, stays: true });
+  const [every, setEvery] = useState(MARKET_MS);
+  const look = async (signal: AbortSignal): Promise<Market> => {
+    const found = await market(signal);
+    setEvery(isQuiet(found, chainTime()) ? QUIET_MS : MARKET_MS);
+    return found;
+  };
+  const now = useQuery("market", look, { every, stays: true });
   const prices = useQuery("course", course, { every: COURSE_MS, stays: true });
   return (
     <article class="front">
-      <Hero now={now} prices={prices} />
+      <Hero now={now} prices={prices} every={every} />
       <Lie />
       <div class="live">
         <Answer of={now} lines={8}>

@@ -1,6 +1,6 @@
 import type { JSX } from "preact";
 import { wholeNumber } from "../../core/format.ts";
-import { type Market, nowOf } from "../../core/front/market.ts";
+import { isQuiet, type Market, nowOf } from "../../core/front/market.ts";
 import { href } from "../../frame/place.ts";
 import { Cell } from "../../parts/cells.tsx";
 import { now } from "../../parts/now.ts";
@@ -9,8 +9,6 @@ import { frontWords as t } from "../../text/front.ts";
 import { language } from "../../text/language.ts";
 
 const NAMED = 2;
-/** Seconds without a result after which the market is called quiet: between two results nobody is at work for a moment. */
-const A_WHILE = 120;
 
 /** Whether the market is alive, in a sentence. */
 export function Now({ market }: { readonly market: Market }): JSX.Element {
@@ -21,7 +19,7 @@ export function Now({ market }: { readonly market: Market }): JSX.Element {
       <h2>{t.never}</h2>
     ) : (
       <h2>
-        {now.value - last.time > A_WHILE ? t.quiet : ""} {t.last} <When time={last.time} />
+        {isQuiet(market, now.value) ? t.quiet : ""} {t.last} <When time={last.time} />
       </h2>
     );
   }

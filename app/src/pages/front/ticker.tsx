@@ -11,7 +11,6 @@ import { EventLine, loadedWords } from "../../parts/event-line.tsx";
 import { When } from "../../parts/time.tsx";
 import { frontWords as t } from "../../text/front.ts";
 
-const EVERY_MS = 6_000;
 /** Many events are told by one sentence. */
 const READ = 60;
 const SHOWN = 5;
@@ -20,9 +19,15 @@ const NAMES = ["JobPosted", "BatchClaimed", "AssignmentPaid", "AssignmentRefuted
 
 const canJoin = (event: Happening): boolean => loadedWords(`${sentenceKey(event)}+`) !== undefined;
 
+interface TickerProps {
+  readonly names: ReadonlyMap<string, string> | undefined;
+  /** Milliseconds between two looks. */
+  readonly every: number;
+}
+
 /** The last things that happened, in a sentence each. */
-export function Ticker({ names }: { readonly names: ReadonlyMap<string, string> | undefined }): JSX.Element | null {
-  const events = useQuery("ticker", (signal) => newestEvents({ names: NAMES }, READ, signal), { every: EVERY_MS });
+export function Ticker({ names, every }: TickerProps): JSX.Element | null {
+  const events = useQuery("ticker", (signal) => newestEvents({ names: NAMES }, READ, signal), { every });
   const { data, error } = events.known.value;
   // What is wrong with the connection is told once on the page, by the market.
   if (data === undefined && error !== undefined) return null;

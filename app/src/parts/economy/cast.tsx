@@ -24,12 +24,13 @@ interface CastProps {
 /** Votes on a proposal that is open, with a reason if the reader wants to give one. */
 export function Cast({ of, address, done }: CastProps): JSX.Element {
   const own = useQuery(`ballot ${of.id} ${address}`, (signal) => readOwnBallot(of, address, signal));
-  const choice = useSignal<Choice>("for");
+  // A vote cannot be changed: nothing is chosen for the reader.
+  const choice = useSignal<Choice | undefined>(undefined);
   const reason = useSignal("");
-  const vote = (weight: bigint) => () =>
+  const vote = (chosen: Choice, weight: bigint) =>
     approve(
       {
-        title: t.castTitle(t[choice.value]),
+        title: t.castTitle(t[chosen]),
         lines: [
           [t.about, titleOf(of.description).title || t.untitled],
           [t.weight, <Con wei={weight} bare />],
@@ -40,7 +41,7 @@ export function Cast({ of, address, done }: CastProps): JSX.Element {
       async ({ client }) =>
         (await import("@conun/sdk/economy")).castVote(client, {
           id: of.id,
-          choice: choice.value,
+          choice: chosen,
           reason: reason.value.trim(),
         }),
     );
@@ -83,7 +84,8 @@ export function Cast({ of, address, done }: CastProps): JSX.Element {
             </div>
             <Act
               label={t.castAct}
-              run={vote(weight)}
+              disabled={choice.value === undefined}
+              run={async () => choice.value && vote(choice.value, weight)}
               done={() => {
                 own.reload();
                 done();

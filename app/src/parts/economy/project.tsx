@@ -11,6 +11,7 @@ import { Con } from "../amount.tsx";
 import { now } from "../now.ts";
 import { Give } from "./give.tsx";
 import { Jobs } from "./jobs.tsx";
+import { Markdown } from "./markdown.tsx";
 import { Member } from "./member.tsx";
 import "./research.css";
 import "./economy.css";
@@ -43,7 +44,7 @@ export function Project({ of, done }: ProjectProps): JSX.Element {
           {standing(of)}
           {weight === 0 ? null : ` · ${t.grant(percent(weight / MILLION, language.value, 1))}`}
         </p>
-        {more === "" ? null : <p class="said">{more}</p>}
+        {more === "" ? null : <Markdown text={more} />}
         <p class="note">
           {t.ledBy} <Account address={lead} />
           {link === undefined ? null : (

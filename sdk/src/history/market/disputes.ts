@@ -249,7 +249,7 @@ function subjectOfRow({ position, job, assignment }: SubjectRow): Subject {
   const manifest = ownManifest(job);
   return {
     jobId: job.id,
-    jobName: manifest?.name || undefined,
+    jobName: manifest?.name.trim() || undefined,
     ...taskAt(Number(assignment.batch.number), Number(position), Number(job.batchSize), Number(job.taskCount)),
     worker: assignment.owner.id,
     stake: BigInt(assignment.reservation.amount),

@@ -9,4 +9,4 @@ export const ownManifest = <M extends { readonly digest: string }>(job: Describe
   job?.manifest?.digest === job?.manifestDigest ? (job?.manifest ?? undefined) : undefined;
 
 /** What a job is called; undefined for one without a name, as for one that is not known. */
-export const ownName = (job: Described | null): string | undefined => ownManifest(job)?.name || undefined;
+export const ownName = (job: Described | null): string | undefined => ownManifest(job)?.name.trim() || undefined;

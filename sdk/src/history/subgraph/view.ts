@@ -1,12 +1,12 @@
 import * as z from "zod/mini";
 import type { Client } from "../../client/client.ts";
 import { blockAt, newestBlock } from "../../client/head.ts";
-import { sameAddress } from "../../protocol/primitives.ts";
-import { lagOf, type Place } from "../blocks.ts";
+import type { Place } from "../blocks.ts";
 import type { HistoryOptions } from "../questions.ts";
 import { bytes } from "./fields.ts";
 import type { GraphEndpoint, Variables } from "./post.ts";
 import { type GraphQuery, request, unusable } from "./request.ts";
+import { STATUS_QUERY, whyAstray, whyForeign } from "./trust.ts";
 
 /** A subgraph that was found to be that of our deployment, at one block: whatever is asked of it is of that block. */
 export interface SubgraphView {
@@ -24,17 +24,12 @@ export interface Rows<R> {
   readonly rows: readonly R[];
 }
 
-/** How far a subgraph may be behind, where nobody says: both has to be exceeded. */
-const LAG = { blocks: 100, seconds: 60 } as const;
 const TIMEOUT = 5;
 /** Entities that a subgraph gives at once. */
 const AT_ONCE = 1000;
 
 const STATUS = {
-  text: `query Status {
-    _meta { block { number hash timestamp } hasIndexingErrors }
-    market(id: "market") { address }
-  }`,
+  text: STATUS_QUERY,
   data: z.object({
     _meta: z.object({
       block: z.object({ number: z.int(), hash: bytes, timestamp: z.int() }),
@@ -53,21 +48,14 @@ export async function openSubgraph(client: Client, options: HistoryOptions): Pro
   const { maxLag, timeout = TIMEOUT, signal } = options;
   if (client.subgraph === undefined) throw unusable("No subgraph is named.");
   const endpoint: GraphEndpoint = { url: client.subgraph, seconds: timeout, signal };
-  const { _meta, market } = await request(endpoint, STATUS, {});
-  const place: Place = _meta.block;
-  const { number, hash } = place;
-  if (_meta.hasIndexingErrors) throw unusable("The subgraph failed at an event, and went no further.");
-  if (!sameAddress(market?.address, client.deployment.market)) {
-    throw unusable(`The subgraph indexes ${market === null ? "no market yet" : `another market, ${market.address}`}.`);
-  }
+  const status = await request(endpoint, STATUS, {});
+  const place: Place = status._meta.block;
+  const foreign = whyForeign(status, client.deployment.market);
+  if (foreign !== undefined) throw unusable(foreign);
   const head = await newestBlock(client, 0, signal);
-  const lag = lagOf(place, head);
-  const isBehind = maxLag === undefined ? lag.blocks > LAG.blocks && lag.seconds > LAG.seconds : lag.blocks > maxLag;
-  if (isBehind) throw unusable(`The subgraph is ${lag.blocks} blocks behind the chain.`);
-  // The same addresses are on every development chain, and blocks may be undone. Our node may be behind, too.
-  const same = number > head.number ? place : await blockAt(client, number, signal);
-  if (same?.hash !== hash) throw unusable(`The subgraph is at a block ${number} that is not on the chain.`);
-  const ask: SubgraphView["ask"] = (query, variables) => request(endpoint, query, { block: hash, ...variables });
+  const astray = await whyAstray(place, head, (block) => blockAt(client, block, signal), maxLag);
+  if (astray !== undefined) throw unusable(astray);
+  const ask: SubgraphView["ask"] = (query, variables) => request(endpoint, query, { block: place.hash, ...variables });
   return { place, head, ask, all: (query, where) => every(ask, query, where) };
 }
 

@@ -4,7 +4,7 @@ import * as z from "zod/mini";
 import { readFile } from "../blocks/read-file.ts";
 import { type BlockSource, fetchBlock, ProviderBook } from "../blocks/source.ts";
 import { writeFile } from "../blocks/write-file.ts";
-import { LEAF_BYTES, parseCid, rawCid } from "../cid.ts";
+import { DAG_PB, LEAF_BYTES, parseCid, rawCid } from "../cid.ts";
 import type { InputsIndex } from "../codec/manifest.ts";
 import { StorageError, storageError } from "../errors.ts";
 import { isHttpAddress, isPeerAddress, MAX_PROVIDERS } from "../manifest-uri.ts";
@@ -103,7 +103,7 @@ class HttpStorage implements ServiceClient {
     this.#book = options.book ?? new ProviderBook();
   }
 
-  async put(content: Content, { until, signal }: PutOptions = {}): Promise<Stored> {
+  async put(content: Content, { until, signal, onlyMissing }: PutOptions = {}): Promise<Stored> {
     const query = until === undefined ? "" : `&until=${until}`;
     if (content instanceof Uint8Array && content.length <= LEAF_BYTES) {
       const cid = await rawCid(content);
@@ -112,7 +112,11 @@ class HttpStorage implements ServiceClient {
     }
     const stored = await writeFile(
       content,
-      (cid, bytes) => this.#send({ method: "PUT", path: `v0/blocks/${cid}`, body: bytes }, signal),
+      async (cid, bytes) => {
+        // A raw block is a whole file, which every service tells of.
+        if (onlyMissing && cid.code !== DAG_PB && (await this.has(`${cid}`, { signal }))) return;
+        await this.#send({ method: "PUT", path: `v0/blocks/${cid}`, body: bytes }, signal);
+      },
       { signal, concurrency: this.#endpoint.concurrency },
     );
     await this.pin(stored.cid, { until, signal });

@@ -2,7 +2,7 @@ import { type Hex, toHex } from "@conun/vm";
 import { LEAF_BYTES } from "../cid.ts";
 import { encodeJobManifest, type JobManifest, manifestDigest } from "../codec/manifest.ts";
 import { bundleTree, encodeOutputsBundle, type OutputsBundle } from "../codec/outputs-bundle.ts";
-import { storageError } from "../errors.ts";
+import { StorageError, storageError } from "../errors.ts";
 import { buildManifestUri } from "../manifest-uri.ts";
 import type { PutOptions, Storage, Stored } from "../storage.ts";
 
@@ -16,7 +16,7 @@ export interface Published extends Stored {
 }
 
 /**
- * Stores a program as its author wrote it.
+ * Stores a program as its author wrote it. Of a large one a service gets only what it lacks: most of a script is its engine.
  *
  * @param onProgress Called with the bytes that are on their way or stored, now and then.
  * @throws StorageError `STORAGE_TOO_LARGE` beyond 640 MiB, and what the storage throws.
@@ -31,7 +31,12 @@ export async function publishProgram(
     throw storageError("STORAGE_TOO_LARGE", `The program has ${program.length} bytes, more than ${MAX_PROGRAM_BYTES}.`);
   }
   const isSmall = program.length <= LEAF_BYTES;
-  const stored = await storage.put(isSmall || onProgress === undefined ? program : told(program, onProgress), options);
+  const put = (onlyMissing: boolean): Promise<Stored> =>
+    storage.put(isSmall || onProgress === undefined ? program : told(program, onProgress), { ...options, onlyMissing });
+  const stored = await put(true).catch((error: unknown) => {
+    if (error instanceof StorageError && error.code === "STORAGE_NOT_FOUND") return put(false);
+    throw error;
+  });
   onProgress?.(program.length);
   return stored;
 }

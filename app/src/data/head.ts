@@ -1,0 +1,67 @@
+import type { Hex } from "@conun/sdk";
+import { SLACK } from "../core/clock.ts";
+import { chainTime, forgetClock, sawBlock } from "../parts/now.ts";
+import { type Network, network } from "./network.ts";
+
+interface Block {
+  readonly number: number;
+  readonly hash: Hex;
+  readonly timestamp: number;
+}
+
+const TIMEOUT_MS = 5_000;
+/** While the newest block is old it is asked for again, so often and so soon: a chain that moves shows that the clock is off. */
+const AGAIN = { times: 10, ms: 1_500 } as const;
+
+const endpoints = (): readonly string[] => network().rpc.filter((url) => url.startsWith("http"));
+
+/** A block, by the endpoint that has it first; without the SDK, which a page with a subgraph never loads. */
+export const blockAt = (block: number | "latest"): Promise<Block> =>
+  Promise.any(
+    endpoints().map(async (url) => {
+      const params = [block === "latest" ? block : `0x${block.toString(16)}`, false];
+      const response = await fetch(url, {
+        method: "POST",
+        headers: { "content-type": "application/json" },
+        body: JSON.stringify({ jsonrpc: "2.0", id: 1, method: "eth_getBlockByNumber", params }),
+        signal: AbortSignal.timeout(TIMEOUT_MS),
+      });
+      const { number, hash, timestamp } = ((await response.json()) as { result: Record<keyof Block, Hex> }).result;
+      return { number: Number(number), hash, timestamp: Number(timestamp) };
+    }),
+  );
+
+let look: { readonly of: Network; readonly at: number; readonly head: Promise<Block> } | undefined;
+let doubts = 0;
+
+/**
+ * The chain's newest block, by which the clock is set.
+ *
+ * @param maxAgeMs How long ago the look may have begun that answers this.
+ */
+export function newestBlock(maxAgeMs: number): Promise<Block> {
+  const [of, at] = [network(), performance.now()];
+  if (look?.of === of && at - look.at < maxAgeMs) return look.head;
+  if (look?.of !== of) {
+    forgetClock();
+    doubts = 0;
+  }
+  look = { of, at, head: blockAt("latest") };
+  look.head.then(
+    ({ timestamp }) => {
+      if (network() !== of) return;
+      sawBlock(timestamp, true);
+      if (chainTime() - timestamp <= SLACK) doubts = 0;
+      else if (doubts++ < AGAIN.times) setTimeout(() => void newestBlock(0), AGAIN.ms);
+    },
+    () => undefined, // whoever waits for it tells
+  );
+  return look.head;
+}
+
+/** Whether no endpoint of the chain answers in some seconds. */
+export const isSilent = (): Promise<boolean> =>
+  newestBlock(TIMEOUT_MS).then(
+    () => false,
+    () => endpoints().length > 0,
+  );
