@@ -2,6 +2,7 @@ import { type Course, course as courseAt, work } from "@conun/sdk/history";
 import type { CellState } from "../core/cells.ts";
 import type { Market } from "../core/front/market.ts";
 import { chainTime } from "../parts/now.ts";
+import { setClock } from "./head.ts";
 import { ask } from "./history.ts";
 
 /** Jobs whose manifests are looked for at once where no subgraph names them, the newest ones. */
@@ -20,4 +21,7 @@ export async function market(signal: AbortSignal): Promise<Market> {
 }
 
 /** How price and work went, from the first result to now. */
-export const course = (signal: AbortSignal): Promise<Course> => ask(courseAt(chainTime()), signal);
+export async function course(signal: AbortSignal): Promise<Course> {
+  await setClock();
+  return ask(courseAt(chainTime()), signal);
+}

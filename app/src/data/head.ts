@@ -10,6 +10,8 @@ interface Block {
 }
 
 const TIMEOUT_MS = 5_000;
+/** Milliseconds between two times that the clock is set. */
+const CLOCK_MS = 60_000;
 /** While the newest block is old it is asked for again, so often and so soon: a chain that moves shows that the clock is off. */
 const AGAIN = { times: 10, ms: 1_500 } as const;
 
@@ -58,6 +60,9 @@ export function newestBlock(maxAgeMs: number): Promise<Block> {
   );
   return look.head;
 }
+
+/** Sets the clock, unless that was done lately or the chain does not answer. */
+export const setClock = (): Promise<unknown> => newestBlock(CLOCK_MS).catch(() => undefined);
 
 /** Whether no endpoint of the chain answers in some seconds. */
 export const isSilent = (): Promise<boolean> =>

@@ -1,7 +1,7 @@
 import { type ReadonlySignal, signal } from "@preact/signals";
 import { useEffect, useMemo, useRef } from "preact/hooks";
 import { beat } from "../parts/now.ts";
-import { isSilent, newestBlock } from "./head.ts";
+import { isSilent, setClock } from "./head.ts";
 import { network } from "./network.ts";
 
 /** What is known of something that is asked again and again. */
@@ -40,8 +40,6 @@ const STAYS_MS = 60_000;
 /** Milliseconds without an answer after which that of the last visit is shown, and after which the chain is looked at. */
 const RECALL_MS = 300;
 const SLOW_MS = 3_000;
-/** Milliseconds between two times that the clock is set. */
-const CLOCK_MS = 60_000;
 const SILENCE = { code: "CHAIN_UNAVAILABLE" } as const;
 
 /** The last answers, so that going back shows a page at once. The oldest go first. */
@@ -99,7 +97,7 @@ export function useQuery<T>(
         if (busy || over.signal.aborted) return;
         busy = true;
         clearTimeout(timer);
-        void newestBlock(CLOCK_MS);
+        void setClock();
         const soon = setTimeout(() => recall().catch(() => undefined), RECALL_MS);
         // The SDK tries for a minute before it gives up: the reader is told meanwhile.
         const slow = setInterval(async () => {
