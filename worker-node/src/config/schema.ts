@@ -225,7 +225,7 @@ export const configSchema = z
       .strictObject({
         /** Let other machines of yours compute for this worker: what `start --fleet` turns on. */
         enabled: flag.default(false),
-        /** Address that they reach this machine at: its own one, one of the local network, or `lan`, which finds that. */
+        /** Address that they reach this machine at: its own one, or one of the local network. */
         host: z.string().min(1).default("127.0.0.1"),
         /** Port that they reach it at. */
         port: z.coerce.number().int().min(0).max(65_535).default(8557),
