@@ -95,8 +95,8 @@ contract PlayTest is DisputeTest {
         assertTrue(token.balanceOf(workers[1]) > before, "paid");
     }
 
-    /// @dev A game that is won after another refuted the same result lays claim to the reward too, and leaves the result
-    /// alone that stands in the slot by then, whatever is open against that one.
+    /// @dev A game that is won after another refuted the same result lays claim to the reward too, and leaves the
+    /// result alone that stands in the slot by then, whatever is open against that one.
     function test_timeout_ofAResultThatWasReplaced() public {
         address late = address(0xB0B1);
         vm.deal(late, 1 ether);
