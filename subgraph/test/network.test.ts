@@ -160,8 +160,8 @@ describe("The subgraph of a network", function () {
       mistakes.every(({ dispute }) => dispute !== id),
     );
     expect(
-      others.filter(({ end }) => (end?.reward ?? 0n) > 0n),
-      "games that shared a reward",
+      others.filter(({ end }) => end !== undefined && end.taken > 0n && end.reward === 0n),
+      "games that were won beside another, and have no reward",
     ).to.not.deep.equal([]);
     expect(await ask(events({ first: 1, names: ["AuditOpened"] }), signal)).to.have.length(1);
   });

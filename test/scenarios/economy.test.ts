@@ -229,7 +229,8 @@ describe("four years of the token's economy", function () {
     ] as const) {
       const before = (await getProject(founder, { id })).funds;
       await bench.pass(days * DAY);
-      while ((await getProject(founder, { id })).funds === before) await sleep(50);
+      // What the requester could not do it tries again after a minute of the chain, which makes no block by itself.
+      while ((await getProject(founder, { id })).funds === before) await sleep(200).then(() => bench.pass(60));
       expect((await getProject(founder, { id })).funds).to.equal(left);
     }
     await suspendProject(founder, { id });

@@ -245,7 +245,7 @@ export class Crowd {
       }
       await unlessRefused(challenge(client, { spec, ...place }));
       if (doubt === "conceded") await unlessRefused(concedeGame(hand.client, { spec, game }));
-      // The second to doubt takes its part of a reward; the first plays to the end, also of a result that has fallen.
+      // The second to doubt lays claim to the reward too; the first plays to the end, also of a result that has fallen.
       if (at > 0) later.push(() => collectGame(client, { game }));
       later.push(() => timeoutGame(client, { spec, game }));
     }

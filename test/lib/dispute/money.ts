@@ -14,6 +14,7 @@ import {
   getGameClock,
   getRegistryEvents,
   type Hex,
+  isContractError,
   type RegistryEvent,
   readContract,
   toUnits,
@@ -137,7 +138,10 @@ export async function expectRefuted(
   const supply = () => readContract(client, "token", "totalSupply", []);
   const [burned, rewarded] = [await supply(), await getBalance(client, { address })];
   await travel(market, Math.max(1, Number(slash?.releaseAt) - (await chainTime(client)) + 1));
-  await burnQuarantined(client, { quarantineId });
+  await burnQuarantined(client, { quarantineId }).catch((error: unknown) => {
+    // A watcher fetches its reward itself, and may be faster.
+    if (!isContractError(error, "QuarantineUnknown")) throw error;
+  });
   expect(await getBalance(client, { address }), "the reward").to.equal(rewarded + reward);
   expect(await supply(), "what is burned").to.equal(burned - bond + reward);
 }
