@@ -13,6 +13,9 @@ interface Manifest {
   readonly exports: Readonly<Record<string, string | { readonly import?: unknown; readonly require?: unknown }>>;
 }
 
+/** Each command in both forms, whatever npm installs in front of it. */
+const MAINS = ["./dist/main.js", "./dist/main.cjs"];
+
 /** Entry points that are code (the others are Solidity or JSON files). */
 const codeEntries = (manifest: Manifest): string[] =>
   Object.entries(manifest.exports)
@@ -59,7 +62,7 @@ try {
       for (const how of ["import", "require"] as const) problems.push(...(await load(folder, entry, how)));
     }
     for (const [name, file] of Object.entries(manifest.bin ?? {})) {
-      for (const form of [file, file.replace(/\.js$/, ".cjs")]) problems.push(...(await startBin(folder, name, form)));
+      for (const form of new Set([file, ...MAINS])) problems.push(...(await startBin(folder, name, form)));
     }
     process.stdout.write(
       problems.length === 0 ? `ok      ${manifest.name}\n` : `FAILED  ${manifest.name}\n${problems.join("\n")}\n`,
