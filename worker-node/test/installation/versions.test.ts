@@ -58,9 +58,10 @@ describe("the versions of a program", () => {
     if (process.platform !== "linux") this.skip();
     const worker = join(folder, "conun-worker");
     copyFileSync("/bin/sh", worker);
-    const children = ["start", "status"].map((command) => spawn(worker, ["-c", "read line", command]));
+    const children = ["start", "status"].map((command) => spawn(worker, ["-c", "echo; read line", command]));
     try {
-      await Promise.all(children.map((child) => once(child, "spawn")));
+      // A process that was just spawned may have no command line yet.
+      await Promise.all(children.map((child) => once(child.stdout, "data")));
       expect(workersFrom(worker)).to.deep.equal([children[0]?.pid]);
       expect(workersFrom(program)).to.deep.equal([]);
     } finally {
