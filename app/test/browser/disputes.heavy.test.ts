@@ -5,6 +5,7 @@ import { expect } from "chai";
 import { startApp } from "../../../cli/src/local/app.ts";
 import { hireCrew } from "../../../cli/src/local/crew.ts";
 import { startForgers } from "../../../cli/src/local/forgers.ts";
+import { isOnGeth } from "../../../test/lib/chosen-node.ts";
 import type { Objection } from "../../src/core/objection.ts";
 import { barriers } from "../lib/axe.ts";
 import { startMarket } from "../lib/market.ts";
@@ -67,45 +68,48 @@ describe("a wrong result in a real browser", function () {
     expect((await job.state()).batches.get(0n)?.assignments[0]?.status).to.equal("refuted");
     await objection.getByText("Show it before").waitFor();
 
-    const owners = [11, 12].map((index) => ({ owner: market.account(index) }));
-    const crew = await hireCrew(market, owners, { logLevel: "silent", signal });
-    stage.defer(() => crew.stop());
-    const { client } = conun;
-    const isShown = async () =>
-      (await job.state()).batches.get(0n)?.status === "settled" ||
-      (await getWindowEnd(client, { spec: job.spec, batch: 0n })) !== 0;
-    while (!(await isShown())) await sleep(200);
-    await market.pass(WINDOW + 1);
-    await job.wait();
-    const [kept] = JSON.parse(await page.evaluate((key) => localStorage.getItem(key) ?? "", KEPT)) as [Objection];
-    const claimOf = async (account: Address) => (await getRewardClaim(client, { ...lie, account })).kind;
-    const requester = signer.address as Address;
+    // Pledges wait for a window, and on a real node that takes its ten minutes.
+    if (!isOnGeth) {
+      const owners = [11, 12].map((index) => ({ owner: market.account(index) }));
+      const crew = await hireCrew(market, owners, { logLevel: "silent", signal });
+      stage.defer(() => crew.stop());
+      const { client } = conun;
+      const isShown = async () =>
+        (await job.state()).batches.get(0n)?.status === "settled" ||
+        (await getWindowEnd(client, { spec: job.spec, batch: 0n })) !== 0;
+      while (!(await isShown())) await sleep(200);
+      await market.pass(WINDOW + 1);
+      await job.wait();
+      const [kept] = JSON.parse(await page.evaluate((key) => localStorage.getItem(key) ?? "", KEPT)) as [Objection];
+      const claimOf = async (account: Address) => (await getRewardClaim(client, { ...lie, account })).kind;
+      const requester = signer.address as Address;
 
-    // A wallet of the browser is asked for nothing until its reader wants that.
-    const other = await visit(`${app.url}#/me`, {
-      before: (one) => installWallet(one, { rpc: chain.rpc, address: requester }),
-    });
-    await other.page.getByRole("button", { name: "Choose an account" }).click();
-    await other.page.getByText("Test Wallet").click();
-    await other.page.getByRole("button", { name: "Send", exact: true }).waitFor();
-    const own = JSON.stringify([{ ...kept, account: requester, pledged: "sealed" }]);
-    await other.page.evaluate(([key, value]) => localStorage.setItem(key, value), [KEPT, own] as const);
-    await other.page.reload();
-    const open = other.page.locator(".objections").getByRole("button", { name: "Show that I knew it" });
-    await open.waitFor();
-    expect(await walletOf(other.page).calls()).not.to.include("eth_sendTransaction");
-    await open.click();
-    await other.page.locator("dialog .actions .button").first().click();
-    await other.page.locator(".objections").getByText("Your reward").waitFor();
-    expect([await claimOf(requester), other.errors]).to.deep.equal(["none", []]);
+      // A wallet of the browser is asked for nothing until its reader wants that.
+      const other = await visit(`${app.url}#/me`, {
+        before: (one) => installWallet(one, { rpc: chain.rpc, address: requester }),
+      });
+      await other.page.getByRole("button", { name: "Choose an account" }).click();
+      await other.page.getByText("Test Wallet").click();
+      await other.page.getByRole("button", { name: "Send", exact: true }).waitFor();
+      const own = JSON.stringify([{ ...kept, account: requester, pledged: "sealed" }]);
+      await other.page.evaluate(([key, value]) => localStorage.setItem(key, value), [KEPT, own] as const);
+      await other.page.reload();
+      const open = other.page.locator(".objections").getByRole("button", { name: "Show that I knew it" });
+      await open.waitFor();
+      expect(await walletOf(other.page).calls()).not.to.include("eth_sendTransaction");
+      await open.click();
+      await other.page.locator("dialog .actions .button").first().click();
+      await other.page.locator(".objections").getByText("Your reward").waitFor();
+      expect([await claimOf(requester), other.errors]).to.deep.equal(["none", []]);
 
-    // A pocket that is open needs no question.
-    await page.reload();
-    await objection.getByText("Your reward").waitFor();
-    await objection.getByText("Show it before").waitFor({ state: "detached" });
-    expect(await claimOf(kept.account)).to.equal("none");
-    const rewards = await getRestingRewards(client, { accounts: [requester, kept.account] });
-    expect(rewards.map(({ beneficiary }) => beneficiary)).to.have.members([requester, kept.account]);
+      // A pocket that is open needs no question.
+      await page.reload();
+      await objection.getByText("Your reward").waitFor();
+      await objection.getByText("Show it before").waitFor({ state: "detached" });
+      expect(await claimOf(kept.account)).to.equal("none");
+      const rewards = await getRestingRewards(client, { accounts: [requester, kept.account] });
+      expect(rewards.map(({ beneficiary }) => beneficiary)).to.have.members([requester, kept.account]);
+    }
     await page.goto(`${app.url}#/disputes`);
 
     await page.getByRole("link", { name: "The result was wrong" }).click();
