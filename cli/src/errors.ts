@@ -43,7 +43,7 @@ export const cliErrors = {
   TASKS_FAILED: {
     exit: exitCode.unexpected,
     what: "Tasks ended with a trap or with an exit code other than 0; their results were written.",
-    hint: "`conun job explain JOB TASK --replay` runs such a task here and shows what it writes to standard error; `conun job retry JOB --failed` posts them again, with a mended program or other limits.",
+    hint: "`conun job explain JOB TASK --replay` runs such a task here and shows what it writes to standard error; `conun job retry JOB --failed` posts them again with other limits, and `conun job retry JOB --failed PROGRAM` with a mended program.",
   },
   PROGRAM_FAILED: {
     exit: exitCode.unexpected,

@@ -32,9 +32,17 @@ describe("what is said while one waits", () => {
   it("the line that lets one go promises only what is so", () => {
     const now = new Date(2030, 4, 6, 15, 0);
     const checked = { results: 12, recomputed: 12, corrected: 0, unchecked: 0, trouble: undefined, isComplete: true };
-    const standing: Standing = { jobId: "0x12", checked, paidBy: +now / 1000 + 130, rest: "workers", stays: false };
+    const standing: Standing = {
+      jobId: "0x12",
+      checked,
+      failed: 0,
+      paidBy: +now / 1000 + 130,
+      rest: "workers",
+      stays: false,
+    };
     const line = (other: Partial<Standing>) => leavingText({ ...standing, ...other }, now);
     expect(line({})).to.equal("All 12 results are here and checked. The money settles by 15:03 by itself; you can go.");
+    expect(line({ failed: 2 })).to.include("here and checked; 2 tasks failed. The money");
     expect(line({ paidBy: standing.paidBy + 43_200 })).to.include("by 03:03 on 7 May by itself");
     expect(line({ rest: "requester" })).to.match(
       /Workers are paid by 15:03; .*job get 0x12` then brings back the rest/,

@@ -20,7 +20,7 @@ import { writeTable } from "./joined.ts";
 import { recallNames } from "./names.ts";
 import { NotFinalFolder } from "./not-final.ts";
 import type { WaitingOptions } from "./options.ts";
-import { checkedRows, type Received, receive, type Taker } from "./receive.ts";
+import { checkedRows, type Received, type Receiving, receive, type Taker } from "./receive.ts";
 import { outcome, ResultFolder, taskName, tasksFailed } from "./results.ts";
 import { type Part, partsOf, placed, rememberFolder, takeAll } from "./retries.ts";
 import { writeRevealed } from "./revealed.ts";
@@ -63,7 +63,7 @@ export async function writeResults(
   conun: Conun,
   job: Job,
   out: string,
-  options: WaitingOptions,
+  options: Receiving,
 ): Promise<Collected> {
   const tasks = Number(job.spec.taskCount);
   const { revealed = false } = options;
@@ -95,7 +95,8 @@ export async function writeResults(
         whole: async () => (isLast && files.isMarked ? writeLists(screen.context, folder) : undefined),
       };
       const early = options.early === true || !isLast;
-      const received = await receive(screen, conun, part.job, taker, { ...options, early, ours, signs });
+      const goesOn = options.goesOn === true || !isLast;
+      const received = await receive(screen, conun, part.job, taker, { ...options, early, goesOn, ours, signs });
       if (isLast && received.windowEnd === undefined) await files.end();
       return { folder, ...received };
     });

@@ -11,6 +11,7 @@ import {
 import type { Conun } from "@conun/sdk/node";
 import type { Context } from "../../globals.ts";
 import { COMMAND } from "../../name.ts";
+import { count } from "../../output/output.ts";
 import { lastWindowEnd } from "./window.ts";
 
 /** Seconds after a window in which workers settle and send back the rest. */
@@ -22,6 +23,8 @@ const LONGEST_MS = 2 ** 31 - 1;
 export interface Standing {
   readonly jobId: string;
   readonly checked: CheckProgress;
+  /** Tasks that ended with a trap or an exit code other than 0. */
+  readonly failed: number;
   /** Unix seconds by which workers are paid. */
   readonly paidBy: number;
   /** Who brings back the rest of the budget; undefined if it is not ours to care for. */
@@ -33,6 +36,9 @@ export interface Standing {
 interface Leaving extends Pick<Standing, "stays"> {
   readonly ours: boolean;
   readonly checked: () => CheckProgress;
+  readonly failed: () => number;
+  /** Whether the command has another job to post or to wait for: nobody is told to go then. */
+  readonly goesOn: boolean;
   /** Jobs that ran tasks of it again; they are closed. */
   readonly reposts: ReadonlySet<JobId>;
 }
@@ -46,7 +52,7 @@ function hereText({ results, recomputed, unchecked }: CheckProgress): string {
 }
 
 /** The line that lets a requester go. */
-export function leavingText({ jobId, checked, paidBy, rest, stays }: Standing, now: Date = new Date()): string {
+export function leavingText({ jobId, checked, failed, paidBy, rest, stays }: Standing, now: Date = new Date()): string {
   const by = clockText(paidBy, now);
   const go = stays ? "you can go (ctrl-C)" : "you can go";
   const money =
@@ -55,7 +61,7 @@ export function leavingText({ jobId, checked, paidBy, rest, stays }: Standing, n
       : rest === "requester"
         ? `Workers are paid by ${by}; ${go}, and \`${COMMAND} job get ${jobId}\` then brings back the rest of the budget.`
         : `That is final by ${by}; ${go}.`;
-  return `${hereText(checked)}. ${money}`;
+  return `${hereText(checked)}${failed === 0 ? "" : `; ${count(failed, "task")} failed`}. ${money}`;
 }
 
 /** A time on this machine's clock, to the next minute; with its day unless that is today. */
@@ -75,7 +81,7 @@ export async function takeLeave(
   context: Context,
   conun: Conun,
   job: Job,
-  { ours, stays, checked, reposts }: Leaving,
+  { ours, stays, checked, failed, goesOn, reposts }: Leaving,
 ): Promise<number | undefined> {
   const { signal, out } = context;
   const { client } = conun;
@@ -95,11 +101,12 @@ export async function takeLeave(
     end = Math.max(end, (await lastWindowEnd(conun, await again.state({ signal }), signal)) ?? 0);
   }
   if (end === 0) return undefined;
+  if (goesOn) return end;
   const isOwnMoney = [...state.payers.keys()].every((payer) => sameAddress(payer, job.spec.requester));
   const isSentBack = ours && isOwnMoney && !(await wasPrepaid(client, state, signal));
   const rest = isSentBack ? "workers" : ours ? "requester" : undefined;
   const paidBy = end + (client.chainId === LOCAL_CHAIN_ID ? SETTLING.local : SETTLING.elsewhere);
-  out.note(leavingText({ jobId: job.id, checked: checked(), paidBy, rest, stays }));
+  out.note(leavingText({ jobId: job.id, checked: checked(), failed: failed(), paidBy, rest, stays }));
   return end;
 }
 

@@ -33,7 +33,7 @@ function describeTime({ tasks, batches, measured, spec }: Estimate): string {
   const length = `${measured?.cut ? "more than " : ""}${seconds < 1 ? "a moment" : duration(seconds)}`;
   const work = `${count(tasks, "task")}${measured === undefined ? "" : `, ${length} on one thread`}`;
   const shared = batches > 1n ? `, shared by up to ${batches} workers` : "";
-  return `${work}${shared}; a result is final ${duration(spec.challengeWindow)} after it is there`;
+  return `${work}${shared}; a result is final ${duration(spec.challengeWindow)} after it is there, time for anybody to check it: you need not stay`;
 }
 
 function describeRisk({ spec, measured }: Estimate): string {

@@ -17,6 +17,7 @@ import { takeLeave } from "./leaving.ts";
 import { recallLiars, rememberLiars } from "./liars.ts";
 import { Objections } from "./objections.ts";
 import type { WaitingOptions } from "./options.ts";
+import { outcome } from "./results.ts";
 
 /** Who gets the results. */
 export interface Taker {
@@ -40,6 +41,11 @@ export interface Received {
   readonly windowEnd: number | undefined;
 }
 
+export interface Receiving extends WaitingOptions {
+  /** Whether the command has another job to post or to wait for after this one. */
+  readonly goesOn?: boolean;
+}
+
 /** Wrong tasks that a warning names. */
 const NAMED = 10;
 
@@ -52,7 +58,7 @@ export async function receive(
   conun: Conun,
   job: Job,
   taker: Taker,
-  { ours, signs, ...options }: WaitingOptions & { readonly ours: boolean; readonly signs: boolean },
+  { ours, signs, goesOn = false, ...options }: Receiving & { readonly ours: boolean; readonly signs: boolean },
 ): Promise<Received> {
   const over = new AbortController();
   const signal = AbortSignal.any([screen.context.signal, over.signal]);
@@ -62,6 +68,7 @@ export async function receive(
   const liars = new Set(await recallLiars(job.id));
   /** Jobs that ran tasks of it again. */
   const reposts = new Set<JobId>();
+  const failures = new Set<number>();
   const whole = Promise.withResolvers<void>();
   let progress: CheckProgress | undefined;
   /** Files are written one after another. */
@@ -100,6 +107,8 @@ export async function receive(
         screen.note(`warning: the result of batch ${batch} was replaced by another worker's`);
       }
       roots.set(place, root);
+      if (outcome(result) === "ok") failures.delete(result.index);
+      else failures.add(result.index);
       await inTurn(() => taker.write(result));
     }
   };
@@ -115,16 +124,15 @@ export async function receive(
     await inTurn(() => taker.whole?.());
     await objections.idle();
     const checked = () => progress as CheckProgress;
-    const windowEnd = await takeLeave(context, conun, job, { ours, stays, checked, reposts }).catch(
-      (error: unknown) => {
-        if (!stays || signal.aborted) throw error;
-        screen.note(
-          `warning: all results are here, but stay for the rest of the budget: ${describeError(error).message}`,
-        );
-        return undefined;
-      },
-    );
-    screen.mayGo = windowEnd !== undefined;
+    const leaving = { ours, stays, checked, failed: () => failures.size, goesOn, reposts };
+    const windowEnd = await takeLeave(context, conun, job, leaving).catch((error: unknown) => {
+      if (!stays || signal.aborted) throw error;
+      screen.note(
+        `warning: all results are here, but stay for the rest of the budget: ${describeError(error).message}`,
+      );
+      return undefined;
+    });
+    screen.mayGo = windowEnd !== undefined && !goesOn;
     await objections.idle();
     return stays || windowEnd === undefined ? ended : { settled: undefined, windowEnd };
   };

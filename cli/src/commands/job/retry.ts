@@ -41,7 +41,12 @@ export async function retryCommand(
   await using conun = await connect(context, { signer: "required" });
   const job = await conun.withReposts(await conun.attach(jobId(id), { signal }), { repost: false });
   const out = options.out ?? (await recallFolder(job.id)) ?? folderOf(job.id);
-  const before = await writeResults(context, conun, job, out, { ...options, early: true, settle: !context.dryRun });
+  const before = await writeResults(context, conun, job, out, {
+    ...options,
+    early: true,
+    goesOn: true,
+    settle: !context.dryRun,
+  });
   const { folder } = before;
   const tasks: number[] = [];
   for (let task = 0; task < job.spec.taskCount; task++) {
@@ -55,7 +60,8 @@ export async function retryCommand(
     if (before.failure !== undefined) throw before.failure;
     return;
   }
-  context.out.note(`posting ${tasks.length} of ${count(Number(job.spec.taskCount), "task")} again`);
+  const which = mended === undefined ? ", with the program as it was posted; name a mended one behind the job" : "";
+  context.out.note(`posting ${tasks.length} of ${count(Number(job.spec.taskCount), "task")} again${which}`);
   const program = await conun.load(given ?? (await job.program({ signal })), signal);
   const inputs = await inputsOf(job, tasks, signal);
   const order = { program, inputs, options: { ...settingsOf(job, options), ...options }, out: undefined };
