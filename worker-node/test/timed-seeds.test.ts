@@ -112,7 +112,8 @@ describe("a worker where seeds age by the clock", function () {
     const block = await claimed(jobId, 2);
     const { timeline } = await getJobState(stage.requester, { jobId });
     const begun = timeline.find(({ name }) => name === "AuditLotteryBegun")?.log.blockNumber ?? block;
-    expect((await timeOf(block)) - (await timeOf(begun))).to.be.at.least(1);
+    // Its stake is old by now, so it may be drawn in the very next block, within the same second.
+    expect(block).to.be.above(begun);
     expect(log).to.include("began the lottery of an audit");
     expect(log).to.not.match(/NOT_DRAWN_YET|RESOLVER_VOID/);
   });
