@@ -2,13 +2,14 @@ import { isUtf8 } from "node:buffer";
 import { createHash } from "node:crypto";
 import { createReadStream } from "node:fs";
 import { mkdir, readFile, rename, stat, writeFile } from "node:fs/promises";
-import { dirname, join, resolve } from "node:path";
+import { dirname, resolve } from "node:path";
 import { createInterface } from "node:readline";
 import { spreadsheetText } from "@conun/sdk";
-import { conunPaths, writePrivate } from "@conun/sdk/node";
+import { writePrivate } from "@conun/sdk/node";
 import Papa from "papaparse";
 import { cliError } from "../../errors.ts";
 import type { InputRows } from "./inputs/reading.ts";
+import { jobFile } from "./job-file.ts";
 import { ResultColumns } from "./result-columns.ts";
 import { checkFolder, outcome, type ResultFolder } from "./results.ts";
 
@@ -24,9 +25,6 @@ interface Wanted {
   readonly columns: readonly string[];
   readonly separator: string;
 }
-
-const placeOf = (jobId: string, what: "table.json" | "rows.jsonl" | "table.sha256"): string =>
-  join(conunPaths().data, "jobs", `${jobId.toLowerCase()}.${what}`);
 
 /**
  * Looks, before money is spent, whether a table of results can be written.
@@ -50,10 +48,10 @@ export async function rememberTable(jobId: string, path: string, rows: InputRows
   const lines = async function* (): AsyncGenerator<string> {
     for await (const cells of rows.read()) yield `${JSON.stringify(cells)}\n`;
   };
-  await mkdir(dirname(placeOf(jobId, "rows.jsonl")), { recursive: true, mode: 0o700 });
-  await writeFile(placeOf(jobId, "rows.jsonl"), inBlocks(lines()), { mode: 0o600 });
+  await mkdir(dirname(jobFile(jobId, "rows.jsonl")), { recursive: true, mode: 0o700 });
+  await writeFile(jobFile(jobId, "rows.jsonl"), inBlocks(lines()), { mode: 0o600 });
   const wanted: Wanted = { path: resolve(path), columns: rows.columns, separator };
-  await writePrivate(placeOf(jobId, "table.json"), JSON.stringify(wanted), true);
+  await writePrivate(jobFile(jobId, "table.json"), JSON.stringify(wanted), true);
 }
 
 /**
@@ -62,19 +60,19 @@ export async function rememberTable(jobId: string, path: string, rows: InputRows
  * @returns What to tell of it. A table that somebody has changed since it was written is left alone.
  */
 export async function writeTable(jobId: string, results: Pick<ResultFolder, "written">): Promise<string | undefined> {
-  const record = await readFile(placeOf(jobId, "table.json"), "utf8").catch(() => undefined);
+  const record = await readFile(jobFile(jobId, "table.json"), "utf8").catch(() => undefined);
   if (record === undefined) return undefined;
   const wanted = JSON.parse(record) as Wanted;
   const { path } = wanted;
   const there = await digestOf(path).catch(() => undefined);
-  const ours = await readFile(placeOf(jobId, "table.sha256"), "utf8").catch(() => undefined);
+  const ours = await readFile(jobFile(jobId, "table.sha256"), "utf8").catch(() => undefined);
   if (there !== undefined && there !== ours) {
     return `warning: ${path} was changed or written by somebody else, and is left as it is; move it away to get a new one`;
   }
   const draft = `${path}.${process.pid}.tmp`;
   await mkdir(dirname(path), { recursive: true });
   await writeFile(draft, inBlocks(linesOf(jobId, wanted, results)));
-  await writePrivate(placeOf(jobId, "table.sha256"), await digestOf(draft), true);
+  await writePrivate(jobFile(jobId, "table.sha256"), await digestOf(draft), true);
   await rename(draft, path);
   return `inputs and results in one table: ${path}`;
 }
@@ -86,7 +84,7 @@ async function* linesOf(
 ): AsyncGenerator<string> {
   const rows = async function* (): AsyncGenerator<{ cells: string[]; output?: string; status: string }> {
     let task = 0;
-    for await (const line of createInterface({ input: createReadStream(placeOf(jobId, "rows.jsonl")) })) {
+    for await (const line of createInterface({ input: createReadStream(jobFile(jobId, "rows.jsonl")) })) {
       const result = results.written(task++);
       const status = result === undefined ? "no result" : outcome(result);
       const path = status === "ok" ? result?.path : undefined;

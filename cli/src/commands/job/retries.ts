@@ -1,7 +1,8 @@
 import { readFile } from "node:fs/promises";
-import { join, resolve } from "node:path";
+import { resolve } from "node:path";
 import type { Hex, Job, TaskResult } from "@conun/sdk";
-import { type Conun, conunPaths, writePrivate } from "@conun/sdk/node";
+import { type Conun, writePrivate } from "@conun/sdk/node";
+import { jobFile } from "./job-file.ts";
 import type { Received, Taker } from "./receive.ts";
 
 /** A job that runs some tasks of another one again. */
@@ -11,27 +12,24 @@ export interface Retry {
   readonly tasks: readonly number[];
 }
 
-const placeOf = (jobId: string, what: "retries.json" | "folder"): string =>
-  join(conunPaths().data, "jobs", `${jobId.toLowerCase()}.${what}`);
-
 /** The retries of a job that were posted on this machine, the first one first. */
 export async function recallRetries(jobId: string): Promise<readonly Retry[]> {
-  return JSON.parse(await readFile(placeOf(jobId, "retries.json"), "utf8").catch(() => "[]")) as Retry[];
+  return JSON.parse(await readFile(jobFile(jobId, "retries.json"), "utf8").catch(() => "[]")) as Retry[];
 }
 
 /** From now on, whichever command fetches the job's results takes those of these tasks from the retry. */
 export async function rememberRetry(jobId: string, retry: Retry): Promise<void> {
   const others = (await recallRetries(jobId)).filter((one) => one.jobId !== retry.jobId);
-  await writePrivate(placeOf(jobId, "retries.json"), JSON.stringify([...others, retry]), true);
+  await writePrivate(jobFile(jobId, "retries.json"), JSON.stringify([...others, retry]), true);
 }
 
 /** Keeps where a job's results go, so that those of a retry join them. */
 export async function rememberFolder(jobId: string, folder: string): Promise<void> {
-  await writePrivate(placeOf(jobId, "folder"), resolve(folder), true);
+  await writePrivate(jobFile(jobId, "folder"), resolve(folder), true);
 }
 
 export async function recallFolder(jobId: string): Promise<string | undefined> {
-  return readFile(placeOf(jobId, "folder"), "utf8").catch(() => undefined);
+  return readFile(jobFile(jobId, "folder"), "utf8").catch(() => undefined);
 }
 
 /** A job that gives some of the results of another one, or that job itself. */
