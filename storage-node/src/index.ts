@@ -1,4 +1,7 @@
 export type {
+  GroupMember,
+  GroupOptions,
+  GroupStatus,
   HeliaStorageOptions,
   NodeStatus,
   Retention,

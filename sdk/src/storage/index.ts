@@ -35,6 +35,7 @@ export type { InputsCheckpoint, InputsChunk } from "./publish/uploads.ts";
 export { type InputsReader, type OpenInputsOptions, openInputs, type StoredTask } from "./read/inputs.ts";
 export * from "./read/objects.ts";
 export { type AssignmentLookup, type AssignmentRef, chainLookup, type HeldAssignment } from "./service/assignments.ts";
+export type { GroupMember, GroupOptions, GroupStatus } from "./service/group.ts";
 export { createStorageService, HeliaStorage } from "./service/stand-ins.ts";
 export type {
   HeliaStorageOptions,

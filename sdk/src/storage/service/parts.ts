@@ -27,6 +27,7 @@ export type {
   Stored,
 } from "../storage.ts";
 export type { AssignmentLookup } from "./assignments.ts";
+export type { GroupMember, GroupOptions, GroupStatus } from "./group.ts";
 export type {
   HeliaStorageOptions,
   LedgerTotals,

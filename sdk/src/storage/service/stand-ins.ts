@@ -151,5 +151,8 @@ export function createStorageService(options: StorageServiceOptions): StorageSer
     get keeper() {
       return service?.keeper;
     },
+    get group() {
+      return service?.group;
+    },
   };
 }

@@ -1,6 +1,7 @@
 import type { Hex } from "@conun/vm";
 import type { AbortOptions, Storage } from "../storage.ts";
 import type { AssignmentLookup } from "./assignments.ts";
+import type { GroupOptions, GroupStatus } from "./group.ts";
 
 /** Where the node and the service report what they do. Messages are short, values are in `fields`. */
 export interface StorageLogger {
@@ -86,6 +87,8 @@ export interface StorageServiceOptions extends Omit<HeliaStorageOptions, "listen
   readonly assignments?: AssignmentLookup | undefined;
   /** Whether it signs receipts for outputs, with a key that it makes and keeps in its folder. Default false. */
   readonly keeper?: boolean | undefined;
+  /** The group of which it is a member. It then speaks HTTP alone, and keeps pins for 120 days at most by default. */
+  readonly group?: GroupOptions | undefined;
 }
 
 /** A storage that others reach by HTTP and libp2p. */
@@ -99,6 +102,8 @@ export interface StorageService {
   readonly peerId: string;
   /** Address by which jobs name it as their keeper; undefined before start, and if it signs no receipts. */
   readonly keeper?: Hex | undefined;
+  /** How it stands with its copies; undefined before start, and outside of a group. */
+  readonly group?: GroupStatus | undefined;
   /** The node itself, for use in the same process. */
   readonly storage: Storage;
   /** Drops what is no longer kept, at once. */
