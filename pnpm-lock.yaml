@@ -28,6 +28,9 @@ importers:
       '@conun/contracts':
         specifier: workspace:*
         version: link:contracts
+      '@conun/network-node':
+        specifier: workspace:*
+        version: link:network-node
       '@conun/sdk':
         specifier: workspace:*
         version: link:sdk
@@ -226,6 +229,9 @@ importers:
       '@conun/contracts':
         specifier: workspace:*
         version: link:../contracts
+      '@conun/network-node':
+        specifier: workspace:*
+        version: link:../network-node
       '@conun/sdk':
         specifier: workspace:*
         version: link:../sdk
@@ -308,6 +314,36 @@ importers:
       assemblyscript:
         specifier: 0.28.20
         version: 0.28.20
+
+  network-node:
+    dependencies:
+      '@conun/contracts':
+        specifier: workspace:*
+        version: link:../contracts
+      '@conun/sdk':
+        specifier: workspace:*
+        version: link:../sdk
+      '@conun/storage-node':
+        specifier: workspace:*
+        version: link:../storage-node
+      '@conun/worker-node':
+        specifier: workspace:*
+        version: link:../worker-node
+      ethers:
+        specifier: 6.17.0
+        version: 6.17.0
+      protobufjs:
+        specifier: 8.8.1
+        version: 8.8.1
+      smol-toml:
+        specifier: 1.9.1
+        version: 1.9.1
+      ws:
+        specifier: 8.23.0
+        version: 8.23.0
+      zod:
+        specifier: 4.6.7
+        version: 4.6.7
 
   sdk:
     dependencies:
@@ -4034,6 +4070,10 @@ packages:
 
   proto-list@1.2.4:
     resolution: {integrity: sha512-vtK/94akxsTMhe0/cbfpR+syPuszcuwhqVjJq26CuNDgFGj682oRBXOP5MJpv2r7JtE8MsiepGIqvvOTBwn2vA==}
+
+  protobufjs@8.8.1:
+    resolution: {integrity: sha512-d9e9179bjXSJdpJ3+R9fP8hzXsnKLyxTjHLG1dUzje8a27pPyXCe6PrcRtgx2rjoM3IZzHd2vAs+6J/BsO1k7Q==}
+    engines: {node: '>=12.0.0'}
 
   protons-runtime@5.6.0:
     resolution: {integrity: sha512-/Kde+sB9DsMFrddJT/UZWe6XqvL7SL5dbag/DBCElFKhkwDj7XKt53S+mzLyaDP5OqS0wXjV5SA572uWDaT0Hg==}
@@ -8826,6 +8866,10 @@ snapshots:
       sisteransi: 1.0.5
 
   proto-list@1.2.4: {}
+
+  protobufjs@8.8.1:
+    dependencies:
+      long: 5.3.2
 
   protons-runtime@5.6.0:
     dependencies:

@@ -4,6 +4,7 @@ packages:
   - sdk
   - storage-node
   - worker-node
+  - network-node
   - cli
   - subgraph
   - examples
@@ -45,6 +46,7 @@ versioning:
       - "@conun/sdk"
       - "@conun/storage-node"
       - "@conun/worker-node"
+      - "@conun/network-node"
       - "@conun/cli"
       - "@conun/subgraph"
       - "@conun/examples"

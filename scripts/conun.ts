@@ -7,7 +7,7 @@ import { at, ROOT } from "./lib/workspace.ts";
 const BUNDLE = at("cache", "conun.cjs");
 const STAMP = at("cache", "conun.stamp");
 /** Commands that serve the web app. */
-const WITH_APP = ["dev", "demo"];
+const WITH_APP = ["dev", "demo", "network"];
 
 try {
   if (!existsSync(BUNDLE)) rmSync(STAMP, { force: true });

@@ -3,6 +3,7 @@ import { type Command, Option } from "commander";
 import { addDisputeCommands } from "./commands/dispute/commands.ts";
 import { addEconomyCommands } from "./commands/economy/commands.ts";
 import { addJobOptions, addresses, addWaitingOptions, amount, whole } from "./commands/job/options.ts";
+import { addNetworkCommands } from "./commands/network/commands.ts";
 import { addPipelineCommands } from "./commands/pipeline/commands.ts";
 import { addProgramCommands } from "./commands/program/commands.ts";
 import { addSourceOptions, PROGRAM } from "./commands/program/source.ts";
@@ -55,6 +56,8 @@ export function createProgram(signal: AbortSignal, serve?: ServeSubgraph): Comma
     .option("--fund <address>", "gives it 10,000 CON and coins for gas; repeat it for several", addresses)
     .action(act(async () => (await import("./commands/dev.ts")).devCommand(serve)));
   if (serve !== undefined) dev.option("--graph-port <n>", "port of the subgraph", whole(0, 65535), 8000);
+
+  addNetworkCommands(program, act);
 
   const storage = program.command("storage").description("keep programs, inputs and outputs for others");
   storage

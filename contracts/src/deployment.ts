@@ -31,6 +31,10 @@ export interface ConunAddresses {
   readonly governor?: Address;
   /** The council's right to cancel what was decided, which ends. */
   readonly veto?: Address;
+  /** Who makes the blocks; only a network of one's own has it, as the next one. */
+  readonly members?: Address;
+  /** Gives the coin that pays for gas for CON, and CON for it, one for one. */
+  readonly exchange?: Address;
 }
 
 /** The locked allocations of CON, by what they are for. */
@@ -70,8 +74,11 @@ export const CONTRACT_KEYS = [
 /** What a sale brings along: `deployEconomy` and `pnpm contracts:economy` deploy it, beside the market. */
 export const ECONOMY_KEYS = ["sale", "votes", "governor", "veto"] as const satisfies (keyof ConunAddresses)[];
 
+/** What a network of one's own brings along. */
+const NETWORK_KEYS = ["members", "exchange"] as const satisfies (keyof ConunAddresses)[];
+
 /** Those that a deployment may be without. */
-const OPTIONAL_KEYS = [...CONTRACT_KEYS.slice(CONTRACT_KEYS.indexOf("machine")), ...ECONOMY_KEYS];
+const OPTIONAL_KEYS = [...CONTRACT_KEYS.slice(CONTRACT_KEYS.indexOf("machine")), ...ECONOMY_KEYS, ...NETWORK_KEYS];
 
 /** A deployment file that cannot be used. */
 export class DeploymentInvalidError extends Error {

@@ -1,4 +1,5 @@
 import { cliErrors } from "@conun/cli";
+import { networkErrors } from "@conun/network-node";
 import { contractErrorCode, contractErrors, type ErrorTable, exitCode, sdkErrors } from "@conun/sdk";
 import { economyErrors } from "@conun/sdk/economy";
 import { storageErrors } from "@conun/sdk/storage";
@@ -72,6 +73,7 @@ export const errorsPage: Page = {
       ),
       section("Worker", "Thrown by `conun-worker`.", workerErrors),
       section("Command line", "Thrown by `conun`.", cliErrors),
+      section("Network", "Thrown by `conun network`.", networkErrors),
       section("Subgraph", "Thrown by what runs the subgraph in a checkout (`dev:graph`).", subgraphErrors),
     ].join("\n");
   },

@@ -14,7 +14,7 @@ import { heading, type Page, table } from "./page.ts";
 const INTRODUCTION = `What a deployment sets: the files of \`ignition/parameters\`, and who holds CON once there is [a sale](economy.md).
 `;
 
-const CHAINS = { local: "local", baseSepolia: "Base Sepolia", sepolia: "Sepolia" } as const;
+const CHAINS = { local: "local", own: "one's own", baseSepolia: "Base Sepolia", sepolia: "Sepolia" } as const;
 
 const SOURCE = "contracts/src/deploy/parameters.ts";
 

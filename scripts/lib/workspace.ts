@@ -4,7 +4,7 @@ import { join, resolve } from "node:path";
 export const ROOT = resolve(import.meta.dirname, "../..");
 
 /** The packages, each depending only on those before it. */
-export const PACKAGES = ["contracts", "vm", "sdk", "storage-node", "worker-node", "cli"] as const;
+export const PACKAGES = ["contracts", "vm", "sdk", "storage-node", "worker-node", "network-node", "cli"] as const;
 export type PackageFolder = (typeof PACKAGES)[number];
 
 /** Folders whose TypeScript is checked and tested: the packages, and what is not published. */

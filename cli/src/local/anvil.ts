@@ -7,6 +7,8 @@ import { guard } from "./guard.ts";
 export interface ChainOptions {
   /** Port on the loopback interface; 0 chooses a free one. */
   readonly port?: number;
+  /** The rules of its EVM; `cancun` if left out. */
+  readonly hardfork?: string;
   readonly signal?: AbortSignal;
 }
 
@@ -33,7 +35,7 @@ const START_TIMEOUT_MS = 20_000;
 export async function startChain(options: ChainOptions = {}): Promise<Chain> {
   options.signal?.throwIfAborted();
   const args = ["--host", "127.0.0.1", "--port", String(options.port ?? 0), "--chain-id", String(CHAIN_ID)];
-  args.push("--accounts", "20", "--hardfork", "cancun", "--mnemonic", MNEMONIC, "--color", "never");
+  args.push("--accounts", "20", "--hardfork", options.hardfork ?? "cancun", "--mnemonic", MNEMONIC, "--color", "never");
   // As real chains make them: what comes within a second shares a block.
   args.push("--block-time", "1");
   // It keeps the states of the last blocks in memory. Older ones it would write to the user's home, and leave there.

@@ -21,6 +21,7 @@ export {
   timedModule,
   timedOwnReceiverModule,
 } from "./module.ts";
+export { deployNetwork, type Grant, type NetworkPlan, SUPPLY } from "./network.ts";
 export { DeploymentFailedError, withInstantBlocks } from "./node.ts";
 export * from "./parameters.ts";
 export { httpProvider, RpcRequestError } from "./provider.ts";

@@ -34,7 +34,10 @@ export async function codeOf(commit?: string): Promise<Code> {
   if (commit === undefined) {
     const code = deployed(today, today.parametersOf[NETWORK]);
     const hash = createHash("sha256").update(JSON.stringify(code.parameters));
-    const all = Object.values(artifacts) as unknown as Artifact[];
+    // Who makes the blocks of a network of one's own is no part of the market.
+    const all = (Object.values(artifacts) as unknown as Artifact[]).filter(
+      (one) => !one.sourceName.includes("/network/"),
+    );
     for (const { bytecode } of all) hash.update(bytecode);
     const name = `tree-${hash.digest("hex").slice(0, 8)}`;
     const abiOf = async (part: string) => all.flatMap((one) => (one.sourceName.includes(`/${part}/`) ? one.abi : []));

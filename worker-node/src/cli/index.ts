@@ -1,6 +1,6 @@
 /** What the two commands, `conun` and `conun-worker`, have in common. */
 
-export type { Serving } from "../serving.ts";
+export { listen, type Serving } from "../serving.ts";
 export { serveApp } from "../web/serve-app.ts";
 export { refusedByDefault } from "./acceptance.ts";
 export { count, roughCon } from "./amounts.ts";
@@ -11,7 +11,7 @@ export { describePrices, describeSource, describeStanding, withoutCursor } from 
 export { configuredNetwork, withClient } from "./network.ts";
 export { conText, duration, type Output, pairs, processOutput, type Row, timeText, toJson } from "./output.ts";
 export { storedPasswords } from "./passwords.ts";
-export { askHidden, confirm, hasTerminal } from "./questions.ts";
+export { ask, askHidden, confirm, hasTerminal } from "./questions.ts";
 export {
   type Actions,
   actions,

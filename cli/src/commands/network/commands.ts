@@ -1,0 +1,24 @@
+import type { Actions } from "@conun/worker-node/cli";
+import type { Command } from "commander";
+import { type Context, collect } from "../../globals.ts";
+import { whole } from "../job/options.ts";
+
+/** Adds `conun network`: a network of one's own. */
+export function addNetworkCommands(program: Command, act: Actions<Context>): void {
+  const group = program.command("network").description("found a network of your own, and run a member of it");
+  group
+    .command("new")
+    .description("make keys and genesis of a network, and write a folder for each member")
+    .argument("<name>", "what the network is called; also the folder that is written")
+    .option("--member <name,country,host>", "a member, such as seoul,KR,node.example.org; repeat it for each", collect)
+    .option("--here <n>", "so many members on this machine, to try it", whole(1, 32))
+    .option("--chain-id <n>", "the chain's number; drawn by chance if not given", whole(2, 2 ** 32 - 1))
+    .option("--give <address=con>", "gives CON to an account at the start; repeat it for several", collect)
+    .option("--port <n>", "the first of a member's ten ports", whole(1024, 65000), 8600)
+    .action(act(async () => (await import("./new.ts")).newCommand));
+  group
+    .command("start")
+    .description("run a member until ctrl-C: chain, storage, index and web app")
+    .argument("[folder]", "the member's folder, or one with several; default: this one")
+    .action(act(async () => (await import("./start.ts")).startCommand));
+}

@@ -1,0 +1,131 @@
+// The wire between CometBFT and its application: messages of protobuf behind their length, answered in their order.
+import { once } from "node:events";
+import { createServer, type Socket } from "node:net";
+import { Request, Response } from "./messages.ts";
+
+/** A key that begins to sign blocks, or ends to. */
+export interface SeatChange {
+  readonly key: Uint8Array;
+  readonly isTaken: boolean;
+}
+
+/** What CometBFT asks of an application. Whatever is thrown ends the connection, and with it CometBFT. */
+export interface Application {
+  /** Never changes: after each change CometBFT makes a further block, and so would never rest. */
+  readonly appHash: Uint8Array;
+  height(): number;
+  /** Whether a transaction of CometBFT's own pool is a reason for a block. */
+  wants(transaction: Uint8Array): boolean;
+  propose(): Promise<Uint8Array>;
+  judge(block: Uint8Array): Promise<boolean>;
+  /** Executes a block that is decided; nobody sees it before {@link Application.commit}. */
+  finalize(block: Uint8Array): Promise<readonly SeatChange[]>;
+  commit(): Promise<void>;
+}
+
+export interface AbciServer {
+  /** Resolves with what the application threw. */
+  readonly failed: Promise<unknown>;
+  stop(): Promise<void>;
+}
+
+/** A request of the kind that `kind` names. */
+interface Asked {
+  readonly kind: string;
+  readonly echo: unknown;
+  readonly checkTx: { readonly tx: Uint8Array };
+  readonly processProposal: { readonly txs: readonly Uint8Array[] };
+  readonly finalizeBlock: { readonly txs: readonly [Uint8Array] };
+}
+
+const [ACCEPT, REJECT] = [1, 2];
+
+async function answer(application: Application, asked: Asked): Promise<unknown> {
+  const { appHash } = application;
+  switch (asked.kind) {
+    case "echo":
+      return asked.echo;
+    case "info":
+      return { lastBlockHeight: application.height(), lastBlockAppHash: appHash };
+    case "initChain":
+      return { appHash };
+    case "checkTx":
+      return { code: application.wants(asked.checkTx.tx) ? 0 : 1 };
+    case "prepareProposal":
+      return { txs: [await application.propose()] };
+    case "processProposal": {
+      const [block, ...more] = asked.processProposal.txs;
+      return { status: block !== undefined && more.length === 0 && (await application.judge(block)) ? ACCEPT : REJECT };
+    }
+    case "finalizeBlock": {
+      const changes = await application.finalize(asked.finalizeBlock.txs[0]);
+      const validatorUpdates = changes.map(({ key, isTaken }) => ({
+        pubKey: { ed25519: key },
+        power: Number(isTaken),
+      }));
+      return { txResults: [{}], validatorUpdates, appHash };
+    }
+    case "commit":
+      await application.commit();
+      return {};
+    default:
+      return {};
+  }
+}
+
+/** Where the first message of some bytes lies; undefined while its length is not whole. */
+function placeOfMessage(bytes: Uint8Array): { readonly from: number; readonly to: number } | undefined {
+  let length = 0;
+  for (const [index, byte] of bytes.entries()) {
+    length += (byte & 0x7f) * 128 ** index;
+    if (byte < 0x80) return { from: index + 1, to: index + 1 + length };
+  }
+  return undefined;
+}
+
+async function* messagesOf(socket: Socket): AsyncGenerator<Uint8Array> {
+  let parts: Buffer[] = [];
+  let [have, need] = [0, 0];
+  for await (const part of socket as AsyncIterable<Buffer>) {
+    parts.push(part);
+    have += part.length;
+    if (have < need) continue;
+    let bytes = Buffer.concat(parts);
+    let place = placeOfMessage(bytes);
+    for (; place !== undefined && place.to <= bytes.length; place = placeOfMessage(bytes)) {
+      yield bytes.subarray(place.from, place.to);
+      bytes = bytes.subarray(place.to);
+    }
+    [parts, have, need] = [[bytes], bytes.length, place?.to ?? 0];
+  }
+}
+
+/** Serves an application on the loopback interface. */
+export async function serveAbci(application: Application, port: number): Promise<AbciServer> {
+  const failure = Promise.withResolvers<unknown>();
+  const sockets = new Set<Socket>();
+  const serve = async (socket: Socket): Promise<void> => {
+    for await (const message of messagesOf(socket)) {
+      const asked = Request.decode(message) as unknown as Asked;
+      const answered = await answer(application, asked).catch((error: unknown) => {
+        failure.resolve(error);
+        throw error;
+      });
+      socket.write(Response.encodeDelimited({ [asked.kind]: answered }).finish());
+    }
+  };
+  const server = createServer({ noDelay: true }, (socket) => {
+    sockets.add(socket);
+    socket.once("close", () => sockets.delete(socket)).on("error", () => undefined);
+    // A connection that breaks, or brings nonsense, is ended by itself.
+    serve(socket).catch(() => socket.destroy());
+  });
+  await once(server.listen(port, "127.0.0.1"), "listening");
+  return {
+    failed: failure.promise,
+    stop: async () => {
+      for (const socket of sockets) socket.destroy();
+      await new Promise((resolve) => server.close(resolve));
+    },
+  };
+}

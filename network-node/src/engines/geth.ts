@@ -1,0 +1,67 @@
+import { randomBytes } from "node:crypto";
+import { existsSync } from "node:fs";
+import { mkdir, rename, writeFile } from "node:fs/promises";
+import { writePrivate } from "@conun/sdk/node";
+import { stringify } from "smol-toml";
+import { dataPath, type MemberFolder } from "../folder/folder.ts";
+import type { Seat } from "../folder/seat.ts";
+import { portsOf } from "../folder/settings.ts";
+import { LEAST_TIP } from "../founding/rehearsal.ts";
+import type { EngineProcess } from "./process.ts";
+
+/** Members write their addresses themselves, and geth does not start with one that it cannot read. */
+const ENODE = /^enode:\/\/[0-9a-f]{128}@[\w.-]+:\d{1,5}$/;
+
+export interface GethOptions {
+  readonly folder: MemberFolder;
+  /** The other members. */
+  readonly peers: readonly Seat[];
+  readonly run: (args: readonly string[]) => EngineProcess;
+}
+
+/** Starts a member's geth. @returns It, and the secret of its Engine API. */
+export async function startGeth({ folder, peers, run }: GethOptions): Promise<{ geth: EngineProcess; secret: Buffer }> {
+  const { settings, genesis, keys } = folder;
+  const at = (name: string): string => dataPath(folder, "execution", name);
+  const ports = portsOf(settings);
+  await mkdir(at(""), { recursive: true });
+  if (!existsSync(at("genesis.json"))) {
+    await writeFile(at("genesis.new"), JSON.stringify(genesis.execution));
+    const init = run(["init", "--datadir", at(""), at("genesis.new")]);
+    const end = await init.ended;
+    if (!end.message.includes("(exit code 0)")) throw end;
+    await rename(at("genesis.new"), at("genesis.json"));
+  }
+  const secret = randomBytes(32);
+  await writePrivate(at("engine.secret"), secret.toString("hex"), true);
+  await writePrivate(at("peer.key"), keys.executionPeer.slice(2), true);
+  const enodes = peers.map(({ executionPeer }) => executionPeer).filter((enode) => ENODE.test(enode));
+  const P2P = { ListenAddr: `${settings.listen}:${ports.execution}`, StaticNodes: enodes, TrustedNodes: enodes };
+  await writeFile(at("config.toml"), stringify({ Node: { P2P } }));
+  const options = {
+    config: at("config.toml"),
+    datadir: at(""),
+    networkid: genesis.deployment.chainId,
+    nodekey: at("peer.key"),
+    nat: "none",
+    // Blocks come by the consensus; peers bring transactions.
+    syncmode: "full",
+    "authrpc.addr": "127.0.0.1",
+    "authrpc.port": ports.engine,
+    "authrpc.jwtsecret": at("engine.secret"),
+    ...{ "http.addr": "127.0.0.1", "http.port": ports.rpc, "http.api": "eth,net,web3,txpool" },
+    ...{ "ws.addr": "127.0.0.1", "ws.port": ports.rpc, "ws.api": "eth,net,web3,txpool" },
+    "miner.gaslimit": Number(genesis.execution.gasLimit),
+    "miner.gasprice": LEAST_TIP,
+    "miner.recommit": "500ms",
+    "txpool.pricelimit": LEAST_TIP,
+    // All of them, so that old receipts and events are found.
+    "history.transactions": 0,
+    cache: 256,
+    // It would end itself where little disk is left, and no member gains by that: alerts tell it earlier.
+    "datadir.minfreedisk": 0,
+    verbosity: 2,
+  };
+  const args = Object.entries(options).map(([name, value]) => `--${name}=${value}`);
+  return { geth: run([...args, "--http", "--ws", "--nodiscover", "--ipcdisable"]), secret };
+}

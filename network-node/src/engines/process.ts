@@ -1,0 +1,83 @@
+import { type ChildProcess, spawn } from "node:child_process";
+import { appendFileSync, renameSync, statSync } from "node:fs";
+import { setTimeout as sleep } from "node:timers/promises";
+import { networkError } from "../errors.ts";
+
+/** Sees to it that a child ends when this process is killed. */
+export type Guard = (child: ChildProcess, signal: NodeJS.Signals) => void;
+
+export interface EngineProcess {
+  /** Resolves when it has ended, with an error that says how. */
+  readonly ended: Promise<Error>;
+  /** Tries something until it works; throws if the engine ends before. */
+  until<T>(attempt: () => Promise<T>, signal: AbortSignal): Promise<T>;
+  /** Asks it to end, and waits for that. */
+  stop(): Promise<void>;
+}
+
+export interface ProcessOptions {
+  readonly name: string;
+  /** File for what it prints; one older file is kept beside it. */
+  readonly log: string;
+  readonly guard?: Guard | undefined;
+}
+
+const LOG_BYTES = 4 * 2 ** 20;
+/** geth writes its state when it is asked to end; killed, it executes blocks again at the next start. */
+const STOP_MS = 60_000;
+const RETRY_MS = 100;
+/** Characters of its last words that errors repeat. */
+const TOLD = 300;
+
+function append(log: string, text: Buffer): void {
+  try {
+    appendFileSync(log, text);
+    if (statSync(log).size > LOG_BYTES) renameSync(log, `${log}.1`);
+  } catch {
+    // A full disk is told by the engine's end.
+  }
+}
+
+export function startProcess(
+  path: string,
+  args: readonly string[],
+  { name, log, guard }: ProcessOptions,
+): EngineProcess {
+  // A group of its own: the terminal's ctrl-C must not end the engines in any order.
+  const child = spawn(path, args, { stdio: ["ignore", "pipe", "pipe"], detached: process.platform !== "win32" });
+  guard?.(child, "SIGTERM");
+  let last = "";
+  for (const stream of [child.stdout, child.stderr]) {
+    stream.on("data", (text: Buffer) => {
+      append(log, text);
+      last = /^(?:panic|Fatal|CRIT|ERROR).*/m.exec(String(text))?.[0].slice(0, TOLD) ?? last;
+    });
+  }
+  let end: Error | undefined;
+  const ended = new Promise<string>((resolve) => {
+    child.once("error", (error) => resolve(error.message));
+    child.once("close", (code, signal) => resolve(signal ?? `exit code ${code}`));
+  }).then((how) => {
+    end = networkError("ENGINE_FAILED", `${name} has ended (${how}). ${last}`.trim(), { hint: `Read ${log}.` });
+    return end;
+  });
+  return {
+    ended,
+    async until(attempt, signal) {
+      for (; end === undefined; await sleep(RETRY_MS, undefined, { signal })) {
+        try {
+          return await attempt();
+        } catch {
+          // It does not listen yet.
+        }
+      }
+      throw end;
+    },
+    async stop() {
+      child.kill("SIGTERM");
+      const force = setTimeout(() => child.kill("SIGKILL"), STOP_MS);
+      await ended;
+      clearTimeout(force);
+    },
+  };
+}

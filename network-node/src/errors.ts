@@ -1,0 +1,36 @@
+import { ConunError, type ErrorTable, exitCode } from "@conun/sdk";
+import { errorsOf } from "@conun/worker-node/cli";
+
+/** The error codes of a network's members: exit code, what each means, what to do about it. */
+export const networkErrors = {
+  ENGINE_MISSING: {
+    exit: exitCode.usage,
+    what: "geth or CometBFT is not on the search path, or too old.",
+    hint: "Install it as the message says.",
+  },
+  ENGINE_FAILED: {
+    exit: exitCode.unexpected,
+    what: "geth or CometBFT did not start, ended by itself, or refused what a member has to ask of it.",
+    hint: "Read its log in the member's folder, under data/logs.",
+  },
+  FOUNDING_INVALID: {
+    exit: exitCode.usage,
+    what: "A network cannot be founded with these members, or these amounts.",
+    hint: "Correct what the message names.",
+  },
+  MEMBER_FOLDER_INVALID: {
+    exit: exitCode.usage,
+    what: "A folder is not that of a member, or one of its files is missing or damaged.",
+    hint: "Name a folder that `conun network new` has written, or put the file back from a backup.",
+  },
+  MEMBER_PORT_TAKEN: {
+    exit: exitCode.usage,
+    what: "Another program has one of a member's ports.",
+    hint: "Perhaps this member runs already. If not, choose another `port` in its member.toml.",
+  },
+} as const satisfies ErrorTable;
+
+export class NetworkError extends ConunError {}
+
+/** Makes one of these errors: exit code and hint come from the table. */
+export const networkError = errorsOf(networkErrors, NetworkError);

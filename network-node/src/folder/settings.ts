@@ -1,0 +1,83 @@
+import { problemsOf, readToml } from "@conun/worker-node/cli";
+import { z } from "zod";
+import { networkError } from "../errors.ts";
+
+/** What each of a member's ports is for, from its first one on. Others reach the first three; the rest are for itself. */
+const PORTS = [
+  "web",
+  "consensus",
+  "execution",
+  "rpc",
+  "engine",
+  "abci",
+  "consensusRpc",
+  "storage",
+  "index",
+  "metrics",
+] as const;
+export const PORTS_OF_A_MEMBER: number = PORTS.length;
+export const USUAL_PORT = 8600;
+
+export type Ports = Readonly<Record<(typeof PORTS)[number], number>>;
+
+const schema = z.strictObject({
+  name: z.string().regex(/^[a-z0-9][a-z0-9-]{0,31}$/, "up to 32 small letters, digits and hyphens"),
+  country: z.string().regex(/^[A-Z]{2}$/, "two capital letters, such as KR"),
+  host: z.union([z.ipv4(), z.hostname()], "a name such as node.example.org, or an IPv4 address"),
+  url: z
+    .url({ protocol: /^https?$/ })
+    .max(256)
+    .optional(),
+  port: z
+    .int()
+    .min(1024)
+    .max(65536 - PORTS.length)
+    .default(USUAL_PORT),
+  listen: z.ipv4().default("0.0.0.0"),
+  storage_gib: z.number().positive().default(20),
+});
+
+/** What a member's administrator sets, in member.toml. */
+export type Settings = z.output<typeof schema>;
+export type SettingsInput = z.input<typeof schema>;
+
+const MEANINGS: Readonly<Record<keyof Settings, string>> = {
+  name: "What people call this member.",
+  country: "Where it stands.",
+  host: "Where the other members reach it.",
+  url: "Where people reach it, if not by http at host and port: behind a proxy with a certificate, say.",
+  port: `The first of ${PORTS.length} ports. Open it and the next two (TCP); the others stay on this machine.`,
+  listen: "The interface that those three listen on.",
+  storage_gib: "Disk for programs, inputs and outputs.",
+};
+
+export const portsOf = ({ port }: Settings): Ports =>
+  Object.fromEntries(PORTS.map((name, index) => [name, port + index])) as Ports;
+
+/** Where people reach a member. */
+export const urlOf = ({ url, host, port }: Settings): string => url?.replace(/\/+$/, "") ?? `http://${host}:${port}`;
+
+/** @param fail Makes the error for values that do not fit. */
+export function parseSettings(values: unknown, fail: (problems: string) => Error): Settings {
+  const parsed = schema.safeParse(values);
+  if (parsed.success) return parsed.data;
+  throw fail(problemsOf(parsed.error).join("; "));
+}
+
+/** @throws NetworkError `MEMBER_FOLDER_INVALID` */
+export function readSettings(path: string): Settings {
+  const fail = (message: string, cause?: unknown): Error => networkError("MEMBER_FOLDER_INVALID", message, { cause });
+  const hint = "Correct the key that is named; the file says what each means.";
+  const values = readToml(path, { mustExist: true, fail });
+  return parseSettings(values, (problems) => networkError("MEMBER_FOLDER_INVALID", `${path}: ${problems}`, { hint }));
+}
+
+/** The text of member.toml. */
+export function settingsText(settings: Settings): string {
+  const lines = Object.entries(MEANINGS).map(([key, meaning]) => {
+    const value = settings[key as keyof Settings];
+    const line = value === undefined ? `# ${key} = "https://${settings.host}"` : `${key} = ${JSON.stringify(value)}`;
+    return `# ${meaning}\n${line}\n`;
+  });
+  return lines.join("\n");
+}

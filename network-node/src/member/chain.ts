@@ -1,0 +1,101 @@
+import { mkdir } from "node:fs/promises";
+import { serveAbci } from "../consensus/abci.ts";
+import { ChainApplication } from "../consensus/application.ts";
+import { ChainClock } from "../consensus/clock.ts";
+import { Execution } from "../consensus/execution.ts";
+import type { Head } from "../consensus/head.ts";
+import type { Rpc } from "../consensus/rpc.ts";
+import { Waker } from "../consensus/waker.ts";
+import { askComet, startComet } from "../engines/cometbft.ts";
+import type { EngineName, Engines } from "../engines/find.ts";
+import { startGeth } from "../engines/geth.ts";
+import { type Guard, startProcess } from "../engines/process.ts";
+import { dataPath, type MemberFolder } from "../folder/folder.ts";
+import { accountOf } from "../folder/keys.ts";
+import type { Seat } from "../folder/seat.ts";
+import { portsOf } from "../folder/settings.ts";
+import { FirstBlocks } from "../founding/first-blocks.ts";
+import type { Logger } from "../log.ts";
+import type { Running } from "./supervise.ts";
+
+export interface ChainOptions {
+  readonly folder: MemberFolder;
+  readonly engines: Engines;
+  readonly guard?: Guard | undefined;
+  /** The other members, as far as they are known. */
+  readonly peers: readonly Seat[];
+  /** Called for each block that is decided, also while it catches up. */
+  readonly onBlock: (head: Head, transactions: number) => void;
+  readonly logger: Logger;
+  readonly signal: AbortSignal;
+}
+
+/** A member's geth and CometBFT, and the application between them. One that ends takes the others along. */
+export interface Chain extends Running {
+  /** Its geth. */
+  readonly rpc: Rpc;
+  head(): Head;
+  /** Whether the contracts are there. */
+  isFounded(): Promise<boolean>;
+}
+
+export async function startChain(options: ChainOptions): Promise<Chain> {
+  const { folder, engines, guard, peers, logger, signal } = options;
+  const { settings, genesis } = folder;
+  const ports = portsOf(settings);
+  await mkdir(dataPath(folder, "logs"), { recursive: true });
+  const runner = (name: EngineName) => (args: readonly string[]) =>
+    startProcess(engines[name], args, { name, log: dataPath(folder, "logs", `${name}.log`), guard });
+  await using started = new AsyncDisposableStack();
+
+  const { geth, secret } = await startGeth({ folder, peers, run: runner("geth") });
+  started.defer(() => geth.stop());
+  let waker: Waker | undefined;
+  const reach = { enginePort: ports.engine, rpcPort: ports.rpc, secret, onPending: () => waker?.onPending() };
+  const execution = await geth.until(() => Execution.connect(reach), signal);
+  started.defer(() => execution.close());
+  let head = await execution.block("latest");
+  // Until it is told of a head, geth takes no transactions from peers.
+  await execution.finalize(head.hash);
+
+  const clock = new ChainClock(head.time, head.number === 0);
+  // One that is refused was brought by another member first.
+  const wake = (transaction: Buffer): void =>
+    void askComet(settings, "broadcast_tx_async", { tx: transaction.toString("base64") }).catch(() => undefined);
+  waker = new Waker(head.number, clock, wake);
+  started.defer(() => waker?.stop());
+  const first = new FirstBlocks(genesis);
+  const application = new ChainApplication(
+    {
+      origin: (await execution.block("earliest")).hash,
+      head,
+      members: genesis.deployment.members,
+      // The founder's coins are no CON: what it pays goes where coins wait to become that.
+      prepare: async () => ((await first.feed(execution.rpc)) ? genesis.deployment.exchange : accountOf(folder.keys)),
+      onBlock: (block, transactions) => {
+        head = block;
+        waker?.onBlock(block.number, transactions);
+        options.onBlock(block, transactions);
+      },
+    },
+    { execution, clock, logger },
+  );
+  const abci = await serveAbci(application, ports.abci);
+  started.defer(() => abci.stop());
+
+  const comet = await startComet({ folder, peers, run: runner("cometbft") });
+  started.defer(() => comet.stop());
+  await comet.until(() => askComet(settings, "health"), signal);
+
+  const all = started.move();
+  return {
+    rpc: execution.rpc,
+    head: () => head,
+    isFounded: () => first.isOver(execution.rpc),
+    // The end of geth says more than that of the connections to it.
+    lost: Promise.race([geth.ended, comet.ended, abci.failed, execution.closed]).then((why) =>
+      Promise.race([geth.ended, new Promise((resolve) => setTimeout(resolve, 200, why))]),
+    ),
+    stop: () => all.disposeAsync(),
+  };
+}

@@ -1,0 +1,81 @@
+import { setTimeout as sleep } from "node:timers/promises";
+import type { StorageService } from "@conun/storage-node";
+import type { Engines } from "../engines/find.ts";
+import type { Guard } from "../engines/process.ts";
+import type { MemberFolder } from "../folder/folder.ts";
+import { accountOf } from "../folder/keys.ts";
+import { urlOf } from "../folder/settings.ts";
+import { type AppRoute, startGateway } from "../gateway/gateway.ts";
+import type { Logger } from "../log.ts";
+import { type Chain, startChain } from "./chain.ts";
+import { requirePorts } from "./ports.ts";
+import { Roster } from "./roster.ts";
+import { startStorage } from "./storage.ts";
+import { type Supervised, supervise } from "./supervise.ts";
+
+export interface MemberOptions {
+  readonly folder: MemberFolder;
+  readonly engines: Engines;
+  readonly guard?: Guard | undefined;
+  /** Answers what the web app asks beside its own files. */
+  readonly appRoute?: AppRoute | undefined;
+  readonly logger: Logger;
+  /** Ends the start; a member that runs is ended by `stop`. */
+  readonly signal: AbortSignal;
+}
+
+/** A member that runs. */
+export interface Member {
+  readonly folder: MemberFolder;
+  /** Where people reach it. */
+  readonly url: string;
+  readonly chain: Supervised<Chain>;
+  readonly storage: StorageService;
+  readonly roster: Roster;
+  /** Resolves when it has the blocks that make the contracts, for which more than two thirds of the members have to run. */
+  founded(signal: AbortSignal): Promise<void>;
+  /** Ends its parts, the last one first. */
+  stop(): Promise<void>;
+}
+
+/** Milliseconds between two looks at who the members are, while blocks bring transactions. */
+const ROSTER_MS = 2_000;
+
+/** Starts a member: chain, storage, and the gateway by which people reach them and the web app. */
+export async function startMember(options: MemberOptions): Promise<Member> {
+  const { folder, engines, guard, appRoute, logger, signal } = options;
+  await requirePorts(folder.settings);
+  await using started = new AsyncDisposableStack();
+  const roster = new Roster(folder);
+  const account = accountOf(folder.keys);
+
+  let hasNews = true;
+  const onBlock = (_: unknown, transactions: number): void => {
+    hasNews ||= transactions > 0;
+  };
+  const start = (signal: AbortSignal): Promise<Chain> => {
+    const peers = roster.seats.filter((seat) => seat.account !== account);
+    return startChain({ folder, engines, guard, peers, onBlock, logger, signal });
+  };
+  const chain = await supervise("chain", start, { logger, signal });
+  started.defer(() => chain.stop());
+  const isFounded = async (): Promise<boolean> => (await chain.current?.isFounded().catch(() => false)) === true;
+  const look = async (): Promise<void> => {
+    if (!hasNews || !(await isFounded())) return;
+    hasNews = false;
+    await roster.refresh((chain.current as Chain).rpc);
+  };
+  const looking = setInterval(() => void look().catch(() => (hasNews = true)), ROSTER_MS);
+  started.defer(() => clearInterval(looking));
+
+  const storage = await startStorage(folder, logger);
+  started.defer(() => storage.stop());
+  const gateway = await startGateway({ folder, roster, appRoute });
+  started.defer(() => gateway.stop());
+
+  const all = started.move();
+  const founded = async (signal: AbortSignal): Promise<void> => {
+    while (!(await isFounded())) await sleep(100, undefined, { signal });
+  };
+  return { folder, url: urlOf(folder.settings), chain, storage, roster, founded, stop: () => all.disposeAsync() };
+}

@@ -1,0 +1,71 @@
+import { setTimeout as sleep } from "node:timers/promises";
+import { describeError } from "@conun/sdk";
+import { untilAborted } from "@conun/worker-node/cli";
+import type { Logger } from "../log.ts";
+
+/** Something that runs until it is stopped, or is lost. */
+export interface Running {
+  /** Resolves with the reason if it ends by itself. */
+  readonly lost: Promise<unknown>;
+  stop(): Promise<void>;
+}
+
+/** A part of a member, which is started again whenever it is lost. */
+export interface Supervised<T extends Running> {
+  /** Undefined while it is started again. */
+  readonly current: T | undefined;
+  /** How often it was lost. */
+  readonly crashes: number;
+  /** Why it does not run; undefined while it does. */
+  readonly problem: string | undefined;
+  stop(): Promise<void>;
+}
+
+/** Milliseconds before it is started again: twice as many each time, and the first again once it has run for the last. */
+const PAUSE = { first: 500, last: 30_000 } as const;
+
+/** Starts a part, and keeps it running. Throws if it does not start the first time. */
+export async function supervise<T extends Running>(
+  name: string,
+  start: (signal: AbortSignal) => Promise<T>,
+  { logger, signal }: { readonly logger: Logger; readonly signal: AbortSignal },
+): Promise<Supervised<T>> {
+  const ending = new AbortController();
+  const state = {
+    current: (await start(signal)) as T | undefined,
+    crashes: 0,
+    problem: undefined as string | undefined,
+  };
+  const fail = (error: unknown): void => {
+    if (ending.signal.aborted) return;
+    state.problem = describeError(error).message;
+    logger.warn(`the ${name} is started again: ${state.problem}`);
+  };
+  const watch = async (): Promise<void> => {
+    for (let pause: number = PAUSE.first; !ending.signal.aborted; pause = Math.min(2 * pause, PAUSE.last)) {
+      const [running, since] = [state.current, performance.now()];
+      if (running !== undefined) {
+        fail(await Promise.race([running.lost, untilAborted(ending.signal)]));
+        state.current = undefined;
+        await running.stop().catch(fail);
+        if (!ending.signal.aborted) state.crashes++;
+        if (performance.now() - since > PAUSE.last) pause = PAUSE.first;
+      }
+      try {
+        await sleep(pause, undefined, { signal: ending.signal });
+        state.current = await start(ending.signal);
+        state.problem = undefined;
+        logger.info(`the ${name} runs again`);
+      } catch (error) {
+        fail(error);
+      }
+    }
+    await state.current?.stop();
+  };
+  const watching = watch();
+  const stop = (): Promise<void> => {
+    ending.abort();
+    return watching;
+  };
+  return Object.assign(state, { stop });
+}

@@ -1,0 +1,65 @@
+import { execFileSync } from "node:child_process";
+import { conunTimelockAbi, conunTokenAbi } from "@conun/contracts";
+import { SUPPLY } from "@conun/contracts/deploy";
+import { con } from "@conun/sdk";
+import { expect } from "chai";
+import { Contract, id, Wallet } from "ethers";
+import { until } from "../../test/lib/until.ts";
+import { headOf } from "../src/consensus/head.ts";
+import type { MemberFolder, OwnDeployment } from "../src/index.ts";
+import { describeWithEngines, startNetwork, type TestNetwork } from "./lib/network.ts";
+
+const FRIEND = Wallet.createRandom().address as `0x${string}`;
+
+describeWithEngines("a network of two members", () => {
+  let network: TestNetwork;
+  let deployment: OwnDeployment;
+  const view = (to: string, abi: object, name: string, ...args: unknown[]) =>
+    new Contract(to, abi as never, network.provider()).getFunction(name).staticCall(...args);
+  const conOf = (account: string, blockTag?: number): Promise<bigint> =>
+    view(deployment.token, conunTokenAbi, "balanceOf", account, { blockTag });
+  const pay = async (from: number) => (await network.wallet(from).sendTransaction({ to: FRIEND, value: 1 })).wait();
+
+  before(async () => {
+    network = await startNetwork(2, { grants: [{ account: FRIEND, con: con("7") }] });
+    deployment = (network.folders[0] as MemberFolder).genesis.deployment;
+  });
+  after(() => network?.stop());
+
+  it("begins with all CON given out, and all power with the members", async () => {
+    const holders = [FRIEND, network.wallet().address, deployment.exchange, deployment.deployer, deployment.members];
+    const given = ["7", "1000000", "200", "0", "4997999793"].map((amount) => con(amount));
+    expect(await Promise.all(holders.map((holder) => conOf(holder)))).to.deep.equal(given);
+    for (const role of ["PROPOSER_ROLE", "CANCELLER_ROLE"]) {
+      const holds = (account: string) => view(deployment.timelock, conunTimelockAbi, "hasRole", id(role), account);
+      expect([await holds(deployment.members), await holds(deployment.deployer)]).to.deep.equal([true, false]);
+    }
+  });
+
+  it("pays all gas to the members, so that each coin outside the exchange is a CON in it", async () => {
+    await Promise.all([pay(0), pay(1)]);
+    const block = await network.provider().send("eth_getBlockByNumber", ["finalized", false]);
+    const { number, burned } = headOf(block);
+    const coinsOf = (account: string) => network.provider().getBalance(account, number);
+    const outside = await Promise.all([FRIEND, network.wallet(0).address, network.wallet(1).address].map(coinsOf));
+    const held = await conOf(deployment.exchange, number);
+    // Less than a gwei of what the founder has paid came with a member's first fees.
+    expect(Number(outside.reduce((sum, coins) => sum + coins, burned) - held)).to.be.within(0, 1e9);
+    expect((await coinsOf(deployment.exchange)) + held >= SUPPLY).to.equal(true);
+  });
+
+  for (const engine of ["geth", "cometbft"]) {
+    it(`goes on, with the same blocks, when a member's ${engine} is killed`, async function () {
+      if (process.platform !== "linux") return this.skip();
+      const { blockNumber, blockHash } = (await pay(1)) as { blockNumber: number; blockHash: string };
+      const [member] = network.members.slice(1);
+      const before = member?.chain.crashes as number;
+      const own = ["-P", String(process.pid), "-f", `${engine} .*${member?.folder.path}`];
+      process.kill(Number(execFileSync("pgrep", own, { encoding: "utf8" })), "SIGKILL");
+      await until("it runs again", () => member?.chain.crashes === before + 1 && member.chain.current !== undefined);
+      expect((await pay(0))?.blockNumber).to.be.above(blockNumber);
+      expect((await network.provider(1).getBlock(blockNumber))?.hash).to.equal(blockHash);
+      expect(network.log.join("\n")).to.contain(`${engine} has ended (SIGKILL)`);
+    });
+  }
+});
