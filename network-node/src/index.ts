@@ -1,5 +1,6 @@
 export { ENGINES, type EngineName, type Engines, findEngines, howToGet, locate } from "./engines/find.ts";
 export { NetworkError, networkErrors } from "./errors.ts";
+export { chooseFolder, foldersNamed } from "./folder/choose.ts";
 export { findFolders, type MemberFolder, openFolder } from "./folder/folder.ts";
 export type { Genesis, OwnDeployment } from "./folder/genesis.ts";
 export { accountOf } from "./folder/keys.ts";
@@ -7,4 +8,5 @@ export type { Seat } from "./folder/seat.ts";
 export { PORTS_OF_A_MEMBER, type Settings, type SettingsInput, USUAL_PORT, urlOf } from "./folder/settings.ts";
 export { type FoundingOptions, foundNetwork } from "./founding/found.ts";
 export type { Logger } from "./log.ts";
+export { connectMember } from "./member/client.ts";
 export { type Member, type MemberOptions, startMember } from "./member/member.ts";

@@ -1,0 +1,10 @@
+import type { Command } from "commander";
+
+/** Which member a command is about: hand `member` to `chooseFolder`. */
+export interface MemberOption {
+  readonly member?: string;
+}
+
+/** Adds a command that is about one member. */
+export const memberCommand = (group: Command, name: string): Command =>
+  group.command(name).option("--member <folder>", "the member's folder, or its name where there are several; this one");

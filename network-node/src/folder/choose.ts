@@ -1,0 +1,27 @@
+import { basename, relative } from "node:path";
+import { networkError } from "../errors.ts";
+import { findFolders, type MemberFolder, openFolder } from "./folder.ts";
+
+/**
+ * The members that a command may be about: those at a path, else those of this name below the current folder.
+ *
+ * @param wanted A folder, or the name of one; the current folder if left out.
+ * @throws NetworkError `MEMBER_FOLDER_INVALID` if there is none.
+ */
+export async function foldersNamed(wanted?: string): Promise<[string, ...string[]]> {
+  const there = await findFolders(wanted ?? ".");
+  const [first, ...more] = there.length > 0 ? there : (await findFolders(".")).filter((at) => basename(at) === wanted);
+  if (first !== undefined) return [first, ...more];
+  const message = wanted === undefined ? "This is no member's folder." : `There is no member's folder "${wanted}".`;
+  throw networkError("MEMBER_FOLDER_INVALID", message, {
+    hint: "Go into your member's folder, or give --member FOLDER.",
+  });
+}
+
+/** Opens the one member that a command is about. Throws as {@link foldersNamed} does, also if there are several. */
+export async function chooseFolder(wanted?: string): Promise<MemberFolder> {
+  const paths = await foldersNamed(wanted);
+  if (paths.length === 1) return openFolder(paths[0]);
+  const hint = `Say which, by --member: ${paths.map((path) => relative(".", path)).join(", ")}.`;
+  throw networkError("MEMBER_FOLDER_INVALID", `There are ${paths.length} members here.`, { hint });
+}
