@@ -9,4 +9,5 @@ export { PORTS_OF_A_MEMBER, type Settings, type SettingsInput, USUAL_PORT, urlOf
 export { type FoundingOptions, foundNetwork } from "./founding/found.ts";
 export type { Logger } from "./log.ts";
 export { connectMember } from "./member/client.ts";
+export type { StartIndex } from "./member/index-part.ts";
 export { type Member, type MemberOptions, startMember } from "./member/member.ts";

@@ -20,6 +20,8 @@ export interface GraphNodeOptions {
   readonly postgres: string;
   /** Port for queries; 0 (the default) takes any free one. */
   readonly port?: number;
+  /** Milliseconds between looks for a new block; 100 if left out. */
+  readonly pollingMs?: number | undefined;
   readonly signal: AbortSignal;
   /** Called for each line of its log. */
   readonly log?: ((line: string) => void) | undefined;
@@ -42,8 +44,6 @@ export interface GraphNode {
 
 /** For a chain on this machine, which has nobody else to serve. */
 const SETTINGS = {
-  /** Milliseconds between looks for a new block. */
-  ETHEREUM_POLLING_INTERVAL: "100",
   /**
    * Seconds after which it looks for a new head without having been told of one. It is told half a second after the last
    * block, so on a chain that never rests that long it would otherwise be ten seconds behind.
@@ -67,7 +67,7 @@ const NAME = "subgraph-0";
  * @throws SubgraphError `GRAPH_UNAVAILABLE`, `GRAPH_NOT_STARTED`.
  */
 export async function startGraphNode(options: GraphNodeOptions): Promise<GraphNode> {
-  const { rpc, ipfs, manifest, network, postgres, port: wanted = 0, signal, log } = options;
+  const { rpc, ipfs, manifest, network, postgres, port: wanted = 0, pollingMs = 100, signal, log } = options;
   const gnd = findGraphNode();
   signal.throwIfAborted();
   const [port, index, admin, metrics] = await freePorts(wanted, 0, 0, 0);
@@ -77,7 +77,7 @@ export async function startGraphNode(options: GraphNodeOptions): Promise<GraphNo
   const node = startChild(gnd, ["dev", ...args], {
     name: "graph-node",
     atOnce: "SIGKILL",
-    env: { ...SETTINGS, ...buildFence(gnd), POSTGRES_URL: postgres },
+    env: { ...SETTINGS, ...buildFence(gnd), ETHEREUM_POLLING_INTERVAL: String(pollingMs), POSTGRES_URL: postgres },
     log,
   });
   try {

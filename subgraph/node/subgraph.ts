@@ -3,12 +3,12 @@ import { temporaryFolder } from "@conun/cli/local";
 import type { Deployment } from "@conun/contracts";
 import { headOf } from "./ask.ts";
 import { copySubgraph } from "./copy.ts";
-import { type GraphNode, startGraphNode } from "./graph-node.ts";
+import { type GraphNode, type GraphNodeOptions, startGraphNode } from "./graph-node.ts";
 import { startPostgres } from "./postgres.ts";
 import { findCompiler, findGraphNode } from "./programs.ts";
 
 /** Which network a subgraph follows. */
-export interface SubgraphOptions {
+export interface SubgraphOptions extends Pick<GraphNodeOptions, "pollingMs"> {
   readonly rpc: string;
   /** Address of a storage service: the subgraph reads jobs' manifests there. */
   readonly storage: string;
@@ -31,7 +31,7 @@ const NETWORK = "local";
  * @throws SubgraphError `GRAPH_UNAVAILABLE`, `GRAPH_NOT_STARTED`, `SUBGRAPH_INVALID`, `SUBGRAPH_FAILED`.
  */
 export async function startSubgraph(options: SubgraphOptions): Promise<GraphNode> {
-  const { rpc, storage, deployment, port = 0, signal, log } = options;
+  const { rpc, storage, deployment, port = 0, pollingMs, signal, log } = options;
   await using started = new AsyncDisposableStack();
   // Where it cannot run, no database is of use.
   findGraphNode();
@@ -42,7 +42,7 @@ export async function startSubgraph(options: SubgraphOptions): Promise<GraphNode
   started.defer(() => folder.remove());
   const manifest = await copySubgraph({ build: BUILD, folder: folder.path, deployment, network: NETWORK });
   const place = { rpc, ipfs: storage, manifest, network: NETWORK, postgres: postgres.url, port };
-  const node = await startGraphNode({ ...place, signal, log });
+  const node = await startGraphNode({ ...place, pollingMs, signal, log });
   started.defer(() => node.stop());
   await node.reach(await headOf(rpc, signal), signal);
   const all = started.move();

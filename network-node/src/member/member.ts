@@ -8,6 +8,7 @@ import { urlOf } from "../folder/settings.ts";
 import { type AppRoute, startGateway } from "../gateway/gateway.ts";
 import type { Logger } from "../log.ts";
 import { type Chain, startChain } from "./chain.ts";
+import { keepIndex, type StartIndex } from "./index-part.ts";
 import { requirePorts } from "./ports.ts";
 import { Roster } from "./roster.ts";
 import { startStorage } from "./storage.ts";
@@ -19,6 +20,7 @@ export interface MemberOptions {
   readonly guard?: Guard | undefined;
   /** Answers what the web app asks beside its own files. */
   readonly appRoute?: AppRoute | undefined;
+  readonly startIndex?: StartIndex | undefined;
   readonly logger: Logger;
   /** Ends the start; a member that runs is ended by `stop`. */
   readonly signal: AbortSignal;
@@ -41,9 +43,9 @@ export interface Member {
 /** Milliseconds between two looks at who the members are, while blocks bring transactions. */
 const ROSTER_MS = 2_000;
 
-/** Starts a member: chain, storage, and the gateway by which people reach them and the web app. */
+/** Starts a member: chain, storage, index, and the gateway by which people reach them and the web app. */
 export async function startMember(options: MemberOptions): Promise<Member> {
-  const { folder, engines, guard, appRoute, logger, signal } = options;
+  const { folder, engines, guard, appRoute, startIndex, logger, signal } = options;
   await requirePorts(folder.settings);
   await using started = new AsyncDisposableStack();
   const roster = new Roster(folder);
@@ -70,12 +72,14 @@ export async function startMember(options: MemberOptions): Promise<Member> {
 
   const storage = await startStorage(folder, logger);
   started.defer(() => storage.stop());
+  const founded = async (signal: AbortSignal): Promise<void> => {
+    while (!(await isFounded())) await sleep(100, undefined, { signal });
+  };
+  const index = startIndex && keepIndex(folder, { start: startIndex, ready: founded, logger });
+  started.defer(() => index?.stop());
   const gateway = await startGateway({ folder, roster, appRoute });
   started.defer(() => gateway.stop());
 
   const all = started.move();
-  const founded = async (signal: AbortSignal): Promise<void> => {
-    while (!(await isFounded())) await sleep(100, undefined, { signal });
-  };
   return { folder, url: urlOf(folder.settings), chain, storage, roster, founded, stop: () => all.disposeAsync() };
 }

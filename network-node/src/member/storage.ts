@@ -12,7 +12,7 @@ export async function startStorage(folder: MemberFolder, logger: Logger): Promis
     publicUrl: `${urlOf(settings)}/storage`,
     quotaBytes: settings.storage_gib * 2 ** 30,
     keeper: true,
-    logger,
+    logger: { ...logger, info: logger.debug },
   });
   await service.start();
   return service;

@@ -20,5 +20,8 @@ export function addNetworkCommands(program: Command, act: Actions<Context>): voi
     .command("start")
     .description("run a member until ctrl-C: chain, storage, index and web app")
     .argument("[folder]", "the member's folder, or one with several; default: this one")
+    .option("--workers <n>", "workers to try it with; default: 2 where several members run here, else 0", whole(0, 16))
+    .option("--forgers <n>", "workers that forge results, to try a dispute", whole(0, 16), 0)
+    .option("--no-index", "run no index: lists come from the chain, more slowly")
     .action(act(async () => (await import("./start.ts")).startCommand));
 }

@@ -1,58 +1,77 @@
 import { randomInt } from "node:crypto";
 import type { Grant } from "@conun/contracts/deploy";
-import { foundNetwork, PORTS_OF_A_MEMBER, type SettingsInput, urlOf } from "@conun/network-node";
-import { address, con } from "@conun/sdk";
+import { accountOf, findEngines, foundNetwork, type MemberFolder, urlOf } from "@conun/network-node";
+import { address, con, describeError } from "@conun/sdk";
+import { ask, hasTerminal } from "@conun/worker-node/cli";
 import { cliError } from "../../errors.ts";
 import type { Context } from "../../globals.ts";
 import { startChain } from "../../local/anvil.ts";
-import { table } from "../../output/output.ts";
+import { COMMAND } from "../../name.ts";
+import { count, table } from "../../output/output.ts";
+import { pathText } from "../../output/words.ts";
+import { type FounderOptions, foundersOf } from "./founders.ts";
 
-export interface NewOptions {
-  readonly member?: readonly string[];
-  readonly here?: number;
+export interface NewOptions extends FounderOptions {
   readonly chainId?: number;
   readonly give?: readonly string[];
-  readonly port: number;
 }
 
-/** Where members on one machine are said to stand. */
-const PLACES = [
-  ["seoul", "KR"],
-  ["berlin", "DE"],
-  ["toronto", "CA"],
-  ["nairobi", "KE"],
-] as const;
-
-function membersHere(count: number, port: number): SettingsInput[] {
-  return Array.from({ length: count }, (_, index) => {
-    const [place, country] = PLACES[index % PLACES.length] as (typeof PLACES)[number];
-    const name = index < PLACES.length ? place : `${place}-${index + 1}`;
-    return { name, country, host: "127.0.0.1", listen: "127.0.0.1", port: port + index * PORTS_OF_A_MEMBER };
-  });
-}
-
-function memberOf(text: string, port: number): SettingsInput {
-  const [name = "", country = "", host = ""] = text.split(",").map((part) => part.trim());
-  return { name, country: country.toUpperCase(), host, port };
-}
+/** Ids that are drawn: above those of the chains that wallets know. */
+const CHAIN_IDS = [10 ** 8, 2 ** 31] as const;
 
 function grantOf(text: string): Grant {
-  const [account = "", amount = ""] = text.split("=");
+  const [account = "", amount, ...more] = text.split("=").map((part) => part.trim());
+  if (amount === undefined || more.length > 0) throw cliError("USAGE", `"${text}" is not ADDRESS=CON.`);
   return { account: address(account), con: con(amount) };
 }
 
-/** `conun network new NAME`. */
+async function askGrants({ out, signal }: Context): Promise<Grant[]> {
+  out.note("Each member gets a million CON to hand out; the rest is the members' together. Who else gets some?");
+  const grants: Grant[] = [];
+  for (;;) {
+    const text = await ask("ADDRESS=CON, or an empty line:", { signal });
+    if (text === "") return grants;
+    try {
+      grants.push(grantOf(text));
+    } catch (error) {
+      out.note(describeError(error).message);
+    }
+  }
+}
+
+function nextSteps(name: string, folders: readonly MemberFolder[], isHere: boolean): string {
+  if (isHere) return `Start it: ${COMMAND} network start ${name}`;
+  const mayFail = Math.floor((folders.length - 1) / 3);
+  return [
+    "Each folder holds that member's keys: bring it to its machine in secret, and keep no copy of the others'.",
+    `There, open its port and the next two, and give in the folder: ${COMMAND} network start`,
+    `Blocks are made while ${folders.length - mayFail} of ${count(folders.length, "member")} run.`,
+  ].join("\n");
+}
+
+/** `conun network new NAME`: founds a network, and writes a folder for each of its members. */
 export async function newCommand(context: Context, name: string, options: NewOptions): Promise<void> {
-  const { member = [], here, give = [], port, chainId = randomInt(10 ** 8, 2 ** 31) } = options;
-  if (member.length > 0 === (here !== undefined)) throw cliError("USAGE", "Give either --member or --here.");
-  const members = here === undefined ? member.map((text) => memberOf(text, port)) : membersHere(here, port);
-  const { signal } = context;
+  const { signal, out, dryRun } = context;
+  const isAsked = options.member === undefined && options.here === undefined && hasTerminal();
+  const members = await foundersOf(context, options);
+  const grants = options.give?.map(grantOf) ?? (isAsked ? await askGrants(context) : []);
+  const drawn = randomInt(...CHAIN_IDS);
+  const chainId = options.chainId ?? Number((isAsked && (await ask(`Chain id (${drawn}):`, { signal }))) || drawn);
+  const founding = `"${name}", chain ${chainId}, with ${count(members.length, "member")}`;
+  if (dryRun) return out.result({ ok: true, dryRun, name, chainId, members }, `would found ${founding}`);
+
+  out.note(`founding ${founding}: keys, contracts, genesis`);
   const startAnvil = (hardfork: string) => startChain({ hardfork, signal });
-  const grants = give.map(grantOf);
   const folders = await foundNetwork({ name, path: name, chainId, members, grants, startAnvil, signal });
-  const rows = folders.map(({ path, settings }) => ({ name: settings.name, url: urlOf(settings), folder: path }));
-  context.out.result(
-    { ok: true, name, chainId, members: rows },
-    table(rows, { member: (row) => row.name, address: (row) => row.url, folder: (row) => row.folder }),
-  );
+  const rows = folders.map(({ path, settings, keys }) => {
+    return { name: settings.name, url: urlOf(settings), account: accountOf(keys), folder: path };
+  });
+  const list = table(rows, {
+    member: (row) => row.name,
+    address: (row) => row.url,
+    folder: (row) => pathText(row.folder),
+  });
+  const next = nextSteps(name, folders, options.here !== undefined);
+  out.result({ ok: true, name, chainId, members: rows }, `${list}\n\n${next}`);
+  await findEngines().catch((error: unknown) => out.note(describeError(error).hint));
 }

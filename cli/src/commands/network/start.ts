@@ -1,34 +1,119 @@
-import { findEngines, findFolders, type Logger, openFolder, startMember } from "@conun/network-node";
+import {
+  findEngines,
+  findFolders,
+  type Logger,
+  type Member,
+  type MemberFolder,
+  openFolder,
+  startMember,
+} from "@conun/network-node";
 import { untilAborted } from "@conun/worker-node/cli";
 import { cliError } from "../../errors.ts";
 import type { Context } from "../../globals.ts";
+import { primesPath } from "../../installed.ts";
 import { serveEngine } from "../../local/engines.ts";
 import { guard } from "../../local/guard.ts";
 import { startTogether } from "../../local/together.ts";
-import { pairs } from "../../output/output.ts";
+import { COMMAND } from "../../name.ts";
+import { count, pairs } from "../../output/output.ts";
+import { startIndex } from "./index-process.ts";
+import { remember } from "./known.ts";
+
+export interface StartOptions {
+  readonly workers?: number;
+  readonly forgers: number;
+  /** False: it runs no index. */
+  readonly index: boolean;
+}
+
+type Some<T> = readonly [T, ...T[]];
+
+/** Workers that come along where several members are tried on one machine. */
+const WORKERS_TO_TRY = 2;
+/** Milliseconds after which a start that waits says why. */
+const PATIENCE_MS = 15_000;
 
 function loggerOf({ out }: Context, name: string): Logger {
-  const note: Logger["info"] = (message, fields) =>
-    out.note(`${name}: ${message}${fields === undefined ? "" : ` ${JSON.stringify(fields)}`}`);
+  const note: Logger["info"] = (message, fields = {}) =>
+    out.note([`${name}: ${message}`, ...Object.entries(fields).map(([key, value]) => `${key} ${value}`)].join(", "));
   return { debug: () => undefined, info: note, warn: note };
 }
 
+async function foldersIn(path: string | undefined): Promise<Some<MemberFolder>> {
+  const [first, ...others] = await Promise.all((await findFolders(path ?? ".")).map(openFolder));
+  if (first === undefined) {
+    const hint = `Name the folder that \`${COMMAND} network new\` or \`network join\` has written.`;
+    throw cliError("USAGE", `There is no member's folder in ${path ?? "this folder"}.`, { hint });
+  }
+  const other = others.find(({ genesis }) => genesis.deployment.market !== first.genesis.deployment.market);
+  if (other !== undefined) {
+    const hint = `Name one: ${COMMAND} network start ${first.genesis.name}`;
+    throw cliError("USAGE", `Here are two networks, "${first.genesis.name}" and "${other.genesis.name}".`, { hint });
+  }
+  const elsewhere = others.find(({ settings }) => settings.host !== first.settings.host);
+  if (elsewhere !== undefined) {
+    const hint = `Name the folder of this machine's member: ${COMMAND} network start FOLDER`;
+    const hosts = `${first.settings.host} and ${elsewhere.settings.host}`;
+    throw cliError("USAGE", `These members are for different machines, ${hosts}.`, { hint });
+  }
+  return [first, ...others];
+}
+
+/** Waits for the blocks that make the contracts, and says what for if that takes long. */
+async function untilFounded({ out, signal }: Context, members: Some<Member>): Promise<void> {
+  const seats = members[0].roster.seats.length;
+  const why = `waiting for the first blocks, which need ${Math.floor((2 * seats) / 3) + 1} of ${count(seats, "member")}`;
+  const hint = `if they run, look whether their ports are open: ${COMMAND} network status`;
+  const telling = setTimeout(() => out.note(`${why}; ${hint}`), PATIENCE_MS);
+  await Promise.all(members.map((member) => member.founded(signal))).finally(() => clearTimeout(telling));
+}
+
+function tell({ out }: Context, members: Some<Member>, network: string, workers: number): void {
+  const { name, deployment } = members[0].folder.genesis;
+  const rows = members.map(({ folder, url }) => ({ name: folder.settings.name, url }));
+  const text = [
+    pairs([
+      ["network", `${name}, chain id ${deployment.chainId}`],
+      ...rows.map((row) => [row.name, `${row.url}   web app, and --network for anybody`] as const),
+      ["workers", workers === 0 ? undefined : String(workers)],
+    ]),
+    "",
+    "In another terminal:",
+    `  export CONUN_NETWORK=${network}`,
+    `  ${COMMAND} wallet new && ${COMMAND} wallet fund`,
+    `  echo 1000000 | ${COMMAND} job run ${primesPath()} --input - --yes`,
+    `  ${COMMAND} network status`,
+    "",
+    "Ctrl-C ends it; the next start goes on where it was.",
+  ];
+  out.result({ ok: true, name, network, deployment, members: rows, workers }, text.join("\n"));
+}
+
 /** `conun network start [FOLDER]`: runs the members whose folders are there, until it is interrupted. */
-export async function startCommand(context: Context, path: string | undefined): Promise<void> {
-  const { signal } = context;
-  const folders = await Promise.all((await findFolders(path ?? ".")).map(openFolder));
-  if (folders.length === 0) throw cliError("USAGE", `There is no member's folder in ${path ?? "this folder"}.`);
+export async function startCommand(context: Context, path: string | undefined, options: StartOptions): Promise<void> {
+  const { signal, out } = context;
+  const folders = await foldersIn(path);
+  const { forgers, workers = folders.length > 1 ? WORKERS_TO_TRY : 0 } = options;
   const engines = await findEngines();
   await using stage = new AsyncDisposableStack();
+  stage.defer(() => void (signal.aborted && out.note("stopped")));
   try {
-    const starts = folders.map((folder) => (signal: AbortSignal) => {
+    out.note(`starting ${folders.map(({ settings }) => settings.name).join(", ")}: geth, CometBFT, storage, web app`);
+    const starts = folders.map((folder, place) => (signal: AbortSignal) => {
       const logger = loggerOf(context, folder.settings.name);
-      return startMember({ folder, engines, guard, appRoute: serveEngine, logger, signal });
+      // One index is enough for a machine.
+      const index = options.index && place === 0 ? startIndex : undefined;
+      return startMember({ folder, engines, guard, appRoute: serveEngine, startIndex: index, logger, signal });
     });
-    const members = await startTogether(stage, signal, starts);
-    await Promise.all(members.map((member) => member.founded(signal)));
-    const rows = members.map(({ folder, url }) => [folder.settings.name, url] as const);
-    context.out.result({ ok: true, members: rows.map(([name, url]) => ({ name, url })) }, pairs(rows));
+    const members = (await startTogether(stage, signal, starts)) as unknown as Some<Member>;
+    const network = await remember(members);
+    await untilFounded(context, members);
+    if (workers + forgers > 0) {
+      out.note(`the contracts are there; starting ${count(workers + forgers, "worker")}`);
+      const staff = await (await import("./staff.ts")).startStaff(context, members[0], { workers, forgers });
+      stage.defer(() => staff.stop());
+    }
+    tell(context, members, network, workers);
     await untilAborted(signal);
   } catch (error) {
     if (!signal.aborted) throw error; // interrupted while it started: that is an end like any other

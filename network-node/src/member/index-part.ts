@@ -1,0 +1,49 @@
+import type { Deployment } from "@conun/contracts";
+import { describeError } from "@conun/sdk";
+import type { MemberFolder } from "../folder/folder.ts";
+import { portsOf } from "../folder/settings.ts";
+import type { Logger } from "../log.ts";
+import { type Running, type Supervised, supervise } from "./supervise.ts";
+
+type Index = Running & { readonly url: string };
+
+/** Starts a subgraph, and resolves when it has caught up. Throws what says why it cannot run here. */
+export type StartIndex = (
+  place: { readonly rpc: string; readonly storage: string; readonly port: number; readonly deployment: Deployment },
+  signal: AbortSignal,
+) => Promise<Index>;
+
+/** A member's index, for which nothing waits: without one, lists come from the chain. */
+export interface IndexPart {
+  /** Where it answers on this machine; undefined while it does not. */
+  url(): string | undefined;
+  stop(): Promise<void>;
+}
+
+/** @param ready Resolves when the chain has its contracts. */
+export function keepIndex(
+  folder: MemberFolder,
+  { start, ready, logger }: { start: StartIndex; ready: (signal: AbortSignal) => Promise<void>; logger: Logger },
+): IndexPart {
+  const ending = new AbortController();
+  const { signal } = ending;
+  const { rpc, storage, index: port } = portsOf(folder.settings);
+  const { deployment } = folder.genesis;
+  const place = { rpc: `http://127.0.0.1:${rpc}`, storage: `http://127.0.0.1:${storage}`, port, deployment };
+  let index: Supervised<Index> | undefined;
+  const starting = (async () => {
+    await ready(signal);
+    index = await supervise("index", (signal) => start(place, signal), { logger, signal });
+    logger.info("the index has caught up");
+  })().catch((error: unknown) => {
+    if (!signal.aborted) logger.info(`no index, so lists come from the chain: ${describeError(error).message}`);
+  });
+  return {
+    url: () => index?.current?.url,
+    async stop() {
+      ending.abort();
+      await starting;
+      await index?.stop();
+    },
+  };
+}
