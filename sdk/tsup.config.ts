@@ -5,6 +5,7 @@ export default library({
   "dispute/index": "src/dispute/index.ts",
   "economy/index": "src/economy/index.ts",
   "history/index": "src/history/index.ts",
+  "members/index": "src/members/index.ts",
   "node/index": "src/node/index.ts",
   "protocol/index": "src/protocol/index.ts",
   "scripts/index": "src/scripts/index.ts",

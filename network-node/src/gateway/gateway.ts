@@ -1,34 +1,86 @@
-import type { IncomingMessage, ServerResponse } from "node:http";
-import { type Serving, serveApp } from "@conun/worker-node/cli";
+import { createServer, type IncomingMessage, type ServerResponse } from "node:http";
+import { appFiles, listen, placeOf, readApp, type Serving } from "@conun/worker-node/cli";
 import type { MemberFolder } from "../folder/folder.ts";
 import { portsOf } from "../folder/settings.ts";
 import type { Roster } from "../member/roster.ts";
+import { CODES } from "./calls.ts";
+import { descriptionOf } from "./description.ts";
 import { forward } from "./forward.ts";
+import { allowPages } from "./http.ts";
+import { Allowances, clientOf, LIMITS } from "./limits.ts";
+import { answerRpc, type RpcParts, refuse } from "./rpc.ts";
 
 /** Answers requests of its own, and says whether it did. */
 export type AppRoute = (request: IncomingMessage, response: ServerResponse) => boolean;
 
 export interface GatewayOptions {
   readonly folder: MemberFolder;
-  readonly roster: Roster;
+  readonly roster: Pick<Roster, "seats">;
+  readonly chain: { readonly current: RpcParts["chain"] };
+  /** The local address of a GraphQL server, while one runs. */
+  readonly index?: (() => string | undefined) | undefined;
   readonly appRoute?: AppRoute | undefined;
 }
 
-/** The one port by which people reach a member: `/rpc`, `/storage`, `/networks.json`, and the web app. */
-export async function startGateway({ folder, roster, appRoute }: GatewayOptions): Promise<Serving> {
-  const { settings, genesis } = folder;
+/** Points of a question to the index. */
+const INDEX_POINTS = 25;
+/** A resting connection outlasts a worker's longest pause; an upload has as long as the storage service gives it. */
+const TIMES = { keepAliveTimeout: 65_000, headersTimeout: LIMITS.seconds * 1000, requestTimeout: 600_000 } as const;
+
+/** The one port by which people reach a member: `/rpc`, `/storage`, `/index`, `/networks.json`, and the web app. */
+export async function startGateway(options: GatewayOptions): Promise<Serving> {
+  const { folder, roster, chain, index, appRoute } = options;
+  const { settings } = folder;
   const ports = portsOf(settings);
-  const route = (request: IncomingMessage, response: ServerResponse, { pathname, search }: URL): boolean => {
-    if (pathname === "/rpc") forward(request, response, ports.rpc, "/");
-    else if (pathname.startsWith("/storage/")) forward(request, response, ports.storage, pathname.slice(8) + search);
-    else return appRoute?.(request, response) ?? false;
-    return true;
+  const allowances = new Allowances();
+  const sendFile = appFiles(await readApp(), () => descriptionOf(folder, roster.seats, index?.() !== undefined));
+
+  const route = async (request: IncomingMessage, response: ServerResponse): Promise<void> => {
+    const place = placeOf(request);
+    if (place === undefined) return void response.writeHead(400).end();
+    const { pathname: path, search } = place;
+    const isStorage = path.startsWith("/storage/");
+    // The storage service lets strangers' pages only read; those of members store too.
+    if (!isStorage || isMembersPage(request, roster)) {
+      if (allowPages(request, response, isStorage ? "GET, HEAD, PUT, POST, DELETE" : "GET, POST")) return;
+      if (isStorage) delete request.headers.origin;
+    }
+    const client = clientOf(request, settings.url !== undefined);
+    const wait = allowances.wait(client);
+    if (wait > 0) return refuse(response.setHeader("retry-after", wait), 429, CODES.limit, "too many requests");
+    const spend = (points: number): void => allowances.spend(client, points);
+
+    if (request.method === "POST" && (path === "/rpc" || path === "/")) {
+      return answerRpc(request, response, { chain: chain.current, port: ports.rpc, spend });
+    }
+    spend(path === "/index" ? INDEX_POINTS : 1);
+    if (path === "/rpc") refuse(response.setHeader("allow", "POST"), 405, CODES.request, "JSON-RPC is sent by POST");
+    else if (isStorage)
+      forward(request, response, new URL(`http://127.0.0.1:${ports.storage}${path.slice(8)}${search}`));
+    else if (path === "/index") askIndex(request, response, index?.());
+    else if (!appRoute?.(request, response)) sendFile(request, response, place);
   };
-  const networks = () => {
-    const { name, deployment } = genesis;
-    const at = (path: string): string[] => roster.seats.map(({ url }) => url + path);
-    const network = { id: name, name, chainId: deployment.chainId, deployment, coin: "CON", coinsPerCon: 1 };
-    return { networks: [{ ...network, rpc: at("/rpc"), storage: at("/storage") }] };
-  };
-  return (await serveApp({ networks, port: ports.web, host: settings.listen, route })) as Serving;
+  // Nothing that a stranger sends ends the process.
+  const server = createServer(
+    TIMES,
+    (request, response) => void route(request, response).catch(() => response.destroy()),
+  );
+  server.maxConnections = LIMITS.connections;
+  return listen(server, ports.web, settings.listen);
+}
+
+/** Whether a browser asks for the web app of a member, or for this one's by whatever name. */
+function isMembersPage({ headers: { origin, host } }: IncomingMessage, { seats }: Pick<Roster, "seats">): boolean {
+  if (origin === undefined) return false;
+  const isIts = (url: string): boolean => /^https?:/.test(url) && URL.canParse(url) && new URL(url).origin === origin;
+  return origin === `http://${host}` || origin === `https://${host}` || seats.some(({ url }) => isIts(url));
+}
+
+function askIndex(request: IncomingMessage, response: ServerResponse, address: string | undefined): void {
+  const length = request.headers["content-length"];
+  if (address === undefined) response.writeHead(503).end();
+  else if (request.method !== "POST") response.writeHead(405, { allow: "POST" }).end();
+  else if (length === undefined) response.writeHead(411).end();
+  else if (Number(length) > LIMITS.requestBytes) response.writeHead(413).end();
+  else forward(request, response, new URL(address));
 }

@@ -37,6 +37,8 @@ export interface Chain extends Running {
   head(): Head;
   /** Whether the contracts are there. */
   isFounded(): Promise<boolean>;
+  /** Whether it has the contracts, and has fetched the blocks that were made while it was away. Never throws. */
+  isCaughtUp(): Promise<boolean>;
 }
 
 export async function startChain(options: ChainOptions): Promise<Chain> {
@@ -87,11 +89,23 @@ export async function startChain(options: ChainOptions): Promise<Chain> {
   started.defer(() => comet.stop());
   await comet.until(() => askComet(settings, "health"), signal);
 
+  // CometBFT catches up once, after its start.
+  let caughtUp: Promise<boolean> | undefined;
+  const askCaughtUp = async (): Promise<boolean> => {
+    const asking = askComet<{ sync_info: { catching_up: boolean } }>(settings, "status");
+    const is = await asking
+      .then(({ sync_info: s }) => !s.catching_up && first.isOver(execution.rpc))
+      .catch(() => false);
+    if (!is) caughtUp = undefined;
+    return is;
+  };
+
   const all = started.move();
   return {
     rpc: execution.rpc,
     head: () => head,
     isFounded: () => first.isOver(execution.rpc),
+    isCaughtUp: () => (caughtUp ??= askCaughtUp()),
     // The end of geth says more than that of the connections to it.
     lost: Promise.race([geth.ended, comet.ended, abci.failed, execution.closed]).then((why) =>
       Promise.race([geth.ended, new Promise((resolve) => setTimeout(resolve, 200, why))]),

@@ -34,7 +34,7 @@ export interface Member {
   readonly chain: Supervised<Chain>;
   readonly storage: StorageService;
   readonly roster: Roster;
-  /** Resolves when it has the blocks that make the contracts, for which more than two thirds of the members have to run. */
+  /** Resolves when it has caught up, and has the contracts, for which more than two thirds of the members have to run. */
   founded(signal: AbortSignal): Promise<void>;
   /** Ends its parts, the last one first. */
   stop(): Promise<void>;
@@ -73,11 +73,11 @@ export async function startMember(options: MemberOptions): Promise<Member> {
   const storage = await startStorage(folder, logger);
   started.defer(() => storage.stop());
   const founded = async (signal: AbortSignal): Promise<void> => {
-    while (!(await isFounded())) await sleep(100, undefined, { signal });
+    while (!(await chain.current?.isCaughtUp())) await sleep(100, undefined, { signal });
   };
   const index = startIndex && keepIndex(folder, { start: startIndex, ready: founded, logger });
   started.defer(() => index?.stop());
-  const gateway = await startGateway({ folder, roster, appRoute });
+  const gateway = await startGateway({ folder, roster, chain, index: () => index?.url(), appRoute });
   started.defer(() => gateway.stop());
 
   const all = started.move();

@@ -1,7 +1,9 @@
 /** What the two commands, `conun` and `conun-worker`, have in common. */
 
+export { isNear, isOwn } from "../phones/address.ts";
 export { listen, type Serving } from "../serving.ts";
-export { serveApp } from "../web/serve-app.ts";
+export { readApp } from "../web/app-files.ts";
+export { appFiles, placeOf, serveApp } from "../web/serve-app.ts";
 export { refusedByDefault } from "./acceptance.ts";
 export { count, roughCon } from "./amounts.ts";
 export { addNetworkOptions, collect, whole } from "./arguments.ts";

@@ -42,9 +42,22 @@ function send(request: IncomingMessage, response: ServerResponse, path: string, 
 }
 
 /** What is asked for; undefined for what is no path. Strangers may send anything, and nothing of it ends the process. */
-function placeOf({ url = "" }: IncomingMessage): URL | undefined {
+export function placeOf({ url = "" }: IncomingMessage): URL | undefined {
   const address = `http://app${url}`;
   return url.startsWith("/") && URL.canParse(address) ? new URL(address) : undefined;
+}
+
+/** Answers with a file of the web app, or with its `networks.json`. */
+export function appFiles(files: ReadonlyMap<string, AppFile> | undefined, networks: () => unknown) {
+  return (request: IncomingMessage, response: ServerResponse, place: URL): void => {
+    const path = place.pathname.slice(1) || "index.html";
+    const file =
+      path === "networks.json"
+        ? { type: "application/json", body: new TextEncoder().encode(JSON.stringify(networks())) }
+        : files?.get(path);
+    if ((request.method ?? "GET") !== "GET" || file === undefined) return void response.writeHead(404).end();
+    send(request, response, path, file);
+  };
 }
 
 /** Serves the web app; undefined where it was not built. Throws as Node does if the port is taken. */
@@ -52,17 +65,11 @@ export async function serveApp(options: ServeAppOptions): Promise<Serving | unde
   const { networks, port, host = "127.0.0.1", route } = options;
   const files = await readApp();
   if (files === undefined) return undefined;
+  const sendFile = appFiles(files, networks);
   const server = createServer((request, response) => {
     const place = placeOf(request);
-    if (place === undefined) return void response.writeHead(400).end();
-    if (route?.(request, response, place)) return;
-    const path = place.pathname.slice(1) || "index.html";
-    const file =
-      path === "networks.json"
-        ? { type: "application/json", body: new TextEncoder().encode(JSON.stringify(networks())) }
-        : files.get(path);
-    if ((request.method ?? "GET") !== "GET" || file === undefined) return void response.writeHead(404).end();
-    send(request, response, path, file);
+    if (place === undefined) response.writeHead(400).end();
+    else if (!route?.(request, response, place)) sendFile(request, response, place);
   });
   return listen(server, port, host);
 }

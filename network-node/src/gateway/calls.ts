@@ -1,0 +1,78 @@
+import { LIMITS } from "./limits.ts";
+
+const costing = (points: number, methods: readonly string[]) => methods.map((method) => [method, points] as const);
+
+/** What clients, wallets and explorers need, with its points. Nothing of it leaves anything in geth but a transaction. */
+const METHODS: ReadonlyMap<string, number> = new Map([
+  ...costing(1, ["web3_clientVersion", "net_version", "net_listening", "eth_chainId", "eth_syncing", "eth_accounts"]),
+  ...costing(1, ["eth_blockNumber", "eth_getBlockByNumber", "eth_getBlockByHash"]),
+  ...costing(1, ["eth_getBlockTransactionCountByNumber", "eth_getBlockTransactionCountByHash"]),
+  ...costing(1, ["eth_getTransactionByBlockNumberAndIndex", "eth_getTransactionByBlockHashAndIndex"]),
+  ...costing(1, ["eth_sendRawTransaction", "eth_getTransactionByHash", "eth_getTransactionReceipt"]),
+  ...costing(1, ["eth_getBalance", "eth_getTransactionCount", "eth_getCode", "eth_getStorageAt"]),
+  ...costing(1, ["eth_gasPrice", "eth_maxPriorityFeePerGas"]),
+  ...costing(5, [
+    "eth_call",
+    "eth_estimateGas",
+    "eth_getLogs",
+    "eth_getBlockReceipts",
+    "eth_feeHistory",
+    "eth_getProof",
+  ]),
+]);
+
+type Id = string | number | null;
+
+export interface Call {
+  readonly jsonrpc: "2.0";
+  readonly id: Id;
+  readonly method: string;
+  readonly params: readonly unknown[];
+}
+
+export interface Refused {
+  readonly jsonrpc: "2.0";
+  readonly id: Id;
+  readonly error: { readonly code: number; readonly message: string };
+}
+
+/** The codes of JSON-RPC and of EIP-1474. */
+export const CODES = { parse: -32700, request: -32600, method: -32601, params: -32602, limit: -32005, down: -32002 };
+
+export const refused = (id: Id, code: number, message: string): Refused => ({
+  jsonrpc: "2.0",
+  id,
+  error: { code, message },
+});
+
+export const pointsOf = (one: Call | Refused): number => ("method" in one ? (METHODS.get(one.method) as number) : 1);
+
+/**
+ * A stranger's call as geth gets it, or why not. It is made anew of what was checked: geth would take `Method` for `method`.
+ *
+ * @param head Number of the newest block.
+ */
+export function admit(value: unknown, head: number): Call | Refused {
+  const { id: given, method, params: list } = Object(value) as Record<string, unknown>;
+  const id = typeof given === "string" || typeof given === "number" ? given : null;
+  const params: unknown = list ?? [];
+  if (typeof method !== "string" || !Array.isArray(params)) return refused(id, CODES.request, "invalid request");
+  if (!METHODS.has(method)) return refused(id, CODES.method, `the method ${method.slice(0, 64)} does not exist here`);
+  // A blob would be kept for weeks, and its fee burned for good.
+  if (method === "eth_sendRawTransaction" && typeof params[0] === "string" && /^0x03/i.test(params[0])) {
+    return refused(id, CODES.params, "transactions with blobs are not supported");
+  }
+  if (method !== "eth_getLogs") return { jsonrpc: "2.0", id, method, params };
+  const { address, topics, blockHash, fromBlock, toBlock } = Object(params[0]) as Record<string, unknown>;
+  if (numberOf(toBlock, head) - numberOf(fromBlock, head) >= LIMITS.logBlocks) {
+    return refused(id, CODES.limit, `the block range is limited to ${LIMITS.logBlocks} blocks`);
+  }
+  return { jsonrpc: "2.0", id, method, params: [{ address, topics, blockHash, fromBlock, toBlock }] };
+}
+
+/** All other names of blocks mean the newest one here, or are refused by geth. */
+function numberOf(tag: unknown, head: number): number {
+  const text = typeof tag === "string" ? tag.trim() : "";
+  if (text === "earliest") return 0;
+  return /^0x[\da-f]+$/i.test(text) ? Number(text) : head;
+}

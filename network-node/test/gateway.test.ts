@@ -1,0 +1,190 @@
+import { createServer } from "node:http";
+import { listen, type Serving } from "@conun/worker-node/cli";
+import { expect } from "chai";
+import { id, Wallet } from "ethers";
+import { until } from "../../test/lib/until.ts";
+import { admit } from "../src/gateway/calls.ts";
+import { descriptionOf } from "../src/gateway/description.ts";
+import { type GatewayOptions, startGateway } from "../src/gateway/gateway.ts";
+import { Allowances, LIMITS } from "../src/gateway/limits.ts";
+import type { Member, Seat } from "../src/index.ts";
+import { describeWithEngines, membersHere, startNetwork, type TestNetwork } from "./lib/network.ts";
+
+const call = (method: string, params: unknown[] = [], id = 1) => ({ jsonrpc: "2.0", id, method, params });
+
+describe("what a gateway lets through", () => {
+  it("is only what was checked, whatever geth would make of other spellings", () => {
+    const filter = { fromBlock: "0x9000", FromBlock: "0x0" };
+    const admitted = admit({ ...call("eth_getLogs", [filter]), Method: "txpool_content" }, 0x9001);
+    expect(JSON.stringify(admitted)).to.equal(JSON.stringify(call("eth_getLogs", [{ fromBlock: "0x9000" }])));
+  });
+
+  it("is logs of 10,000 blocks at most", () => {
+    const isAdmitted = (filter: object) => "method" in admit(call("eth_getLogs", [filter]), 10_000);
+    expect([{ fromBlock: "0x1" }, { fromBlock: "0x0", toBlock: "0x270f" }, {}].filter(isAdmitted)).to.have.length(3);
+    const wide = [{ fromBlock: "0x0" }, { fromBlock: "earliest", toBlock: "latest" }, { fromBlock: "0X0" }];
+    expect(wide.filter(isAdmitted)).to.deep.equal([]);
+  });
+
+  it("is so much a second for each client, and more after a rest", () => {
+    let now = 100;
+    const allowances = new Allowances(() => now);
+    allowances.spend("a", LIMITS.pointsAtOnce);
+    expect(allowances.wait("a")).to.equal(0);
+    allowances.spend("a", 2 * LIMITS.pointsPerSecond);
+    expect([allowances.wait("a"), allowances.wait("b")]).to.deep.equal([2, 0]);
+    now += 2;
+    expect(allowances.wait("a")).to.equal(0);
+  });
+});
+
+describeWithEngines("a member's gateway", () => {
+  let network: TestNetwork;
+  let member: Member;
+  const post = (body: unknown, { url = `${member.url}/rpc`, headers = {} } = {}) =>
+    fetch(url, { method: "POST", headers, body: typeof body === "string" ? body : JSON.stringify(body) });
+  const answer = async (body: unknown, options = {}) => JSON.parse(await (await post(body, options)).text());
+  /** A second gateway, on ports behind which no geth listens. */
+  const another = async (options: Partial<GatewayOptions>): Promise<Serving> => {
+    const { folder, roster, chain } = member;
+    const settings = { ...folder.settings, port: (await membersHere(1))[0]?.port as number };
+    return startGateway({ folder: { ...folder, settings }, roster, chain, ...options });
+  };
+
+  before(async () => {
+    network = await startNetwork(1);
+    member = network.members[0] as Member;
+  });
+  after(() => network?.stop());
+
+  it("takes transactions, and answers at its bare address too", async () => {
+    const sent = await network.wallet().sendTransaction({ to: Wallet.createRandom().address, value: 1 });
+    expect((await sent.wait())?.status).to.equal(1);
+    expect(await answer(call("eth_chainId"), { url: member.url })).to.deep.equal({
+      jsonrpc: "2.0",
+      id: 1,
+      result: "0xfb5",
+    });
+  });
+
+  it("refuses the pool, filters and blobs, and answers the rest of a batch", async () => {
+    const asked = [
+      call("txpool_content"),
+      call("eth_newBlockFilter", [], 2),
+      call("eth_sendRawTransaction", ["0x03c0"], 3),
+    ];
+    const answers = await answer([...asked, call("net_version", [], 4), 7]);
+    const told = answers.map((one: { id: number; result?: string; error?: { code: number } }) => [
+      one.id,
+      one.result ?? one.error?.code,
+    ]);
+    expect(told).to.have.deep.members([
+      [1, -32601],
+      [2, -32601],
+      [3, -32602],
+      [4, "4021"],
+      [null, -32600],
+    ]);
+  });
+
+  it("says what is wrong with a request that is none, or too large", async () => {
+    const bodies = ["{", [], Array(LIMITS.batch + 1).fill(call("eth_chainId")), " ".repeat(LIMITS.requestBytes + 1)];
+    expect(await Promise.all(bodies.map(async (body) => (await post(body)).status))).to.deep.equal([
+      400, 400, 413, 413,
+    ]);
+    expect((await fetch(`${member.url}/rpc`)).status).to.equal(405);
+    expect(await answer(Array(LIMITS.batch).fill(call("eth_chainId")))).to.have.length(LIMITS.batch);
+  });
+
+  it("has one client wait who asks too much, and not the others behind the same proxy", async () => {
+    const from = (address: string) => ({ headers: { "x-forwarded-for": `198.51.100.1, ${address}` } });
+    const heavy = Array(LIMITS.batch).fill(call("eth_feeHistory"));
+    const waiting = await until("it has to wait", async () => {
+      const answers = await Promise.all(Array.from({ length: 8 }, () => post(heavy, from("192.0.2.1"))));
+      await Promise.all(answers.map((one) => one.text()));
+      return answers.find(({ status }) => status === 429);
+    });
+    expect(Number(waiting.headers.get("retry-after"))).to.be.above(0);
+    expect((await post(call("eth_chainId"), from("192.0.2.2"))).status).to.equal(200);
+  });
+
+  it("answers any page, and stores only for those of members", async () => {
+    const origin = "https://elsewhere.example";
+    const asked = await fetch(`${member.url}/rpc`, { method: "OPTIONS", headers: { origin } });
+    const read = await fetch(`${member.url}/networks.json`, { headers: { origin } });
+    expect([asked, read].map(({ headers }) => headers.get("access-control-allow-origin"))).to.deep.equal(["*", "*"]);
+    const store = (url: string) => post("text", { url: `${url}storage/v0/objects`, headers: { origin } });
+    expect((await store(`${member.url}/`)).status).to.equal(401);
+    const { folder, roster, chain } = member;
+    // Another interface of this machine, for the same storage service.
+    const beside = { ...folder, settings: { ...folder.settings, listen: "127.0.0.2" } };
+    const seats = [{ ...(roster.seats[0] as Seat), url: `${origin}/conun` }];
+    if (process.platform === "darwin") return; // it has only one
+    const gateway = await startGateway({ folder: beside, roster: { seats }, chain });
+    const stored = await store(gateway.url).finally(gateway.stop);
+    expect([stored.ok, stored.headers.get("access-control-allow-origin")]).to.deep.equal([true, "*"]);
+  });
+
+  it("tells its network, without members whose address is none", async () => {
+    const { folder, roster, url } = member;
+    const [own] = roster.seats as [Seat];
+    const told = (await (await fetch(`${url}/networks.json`)).json()) as ReturnType<typeof descriptionOf>;
+    expect(told.networks).to.have.length(1);
+    expect(told.networks[0]).to.deep.include({
+      ...{ id: "test", chainId: 4021, rpc: [`${url}/rpc`], storage: [`${url}/storage`] },
+      ...{
+        deployment: folder.genesis.deployment,
+        members: [{ account: own.account, name: own.name, country: "KR", url }],
+      },
+    });
+    const urls = [
+      "javascript:alert(1)",
+      "https://a:b@c.example",
+      "https://c.example/?x",
+      "https://c.example/",
+      "https://C.example",
+    ];
+    const others = urls.map((url) => ({
+      ...own,
+      account: id(url).slice(0, 42) as Seat["account"],
+      name: "a\u001b[2Jb",
+      url,
+    }));
+    const [{ rpc, members }] = descriptionOf(folder, [...others, own], false).networks as [(typeof told.networks)[0]];
+    expect([rpc, members[0]?.name]).to.deep.equal([[`${url}/rpc`, "https://c.example/rpc"], "a [2Jb"]);
+  });
+
+  it("answers 503 while its chain is down or catches up", async () => {
+    const chain: { current: GatewayOptions["chain"]["current"] } = { current: undefined };
+    const { url, stop } = await another({ chain });
+    try {
+      expect((await post(call("eth_blockNumber"), { url })).status).to.equal(503);
+      chain.current = { head: () => member.chain.current?.head() as never, isCaughtUp: async () => false };
+      const behind = await post(call("eth_blockNumber"), { url });
+      expect(behind.status).to.equal(503);
+      expect(await behind.text()).to.contain("catches up");
+      chain.current = member.chain.current;
+      expect((await post(call("eth_blockNumber"), { url })).status).to.equal(504);
+    } finally {
+      await stop();
+    }
+  });
+
+  it("names an index, and hands questions to it, while one runs", async () => {
+    const server = createServer(
+      (request, response) => void request.pipe(response.setHeader("x-path", String(request.url))),
+    );
+    const index = await listen(server, 0, "127.0.0.1");
+    let address: string | undefined;
+    const { url, stop } = await another({ index: () => address });
+    const subgraph = async () => JSON.parse(await (await fetch(`${url}networks.json`)).text()).networks[0].subgraph;
+    try {
+      expect([await subgraph(), (await post("{}", { url: `${url}index` })).status]).to.deep.equal([undefined, 503]);
+      address = `${index.url}graphql`;
+      const asked = await post('{"query":"{a}"}', { url: await subgraph() });
+      expect([asked.headers.get("x-path"), await asked.text()]).to.deep.equal(["/graphql", '{"query":"{a}"}']);
+    } finally {
+      await Promise.all([stop(), index.stop()]);
+    }
+  });
+});

@@ -1,0 +1,1 @@
+export { memberUrl, type NetworkMember, reachableMembers, servicesOf } from "./list.ts";
