@@ -16,6 +16,9 @@ contract CoinExchange {
     event CoinsTaken(address indexed from, address indexed to, uint256 amount);
     event CoinsReturned(address indexed from, address indexed to, uint256 amount);
 
+    /// @notice What is sent to this address would be lost.
+    error ReceiverInvalid(address to);
+
     constructor(IConunToken con) payable {
         token = con;
     }
@@ -41,13 +44,19 @@ contract CoinExchange {
 
     /// @notice Takes the coins that come with it, and sends as much CON.
     function toCon(address to) public payable {
+        _requireReceiver(to);
         emit CoinsReturned(msg.sender, to, msg.value);
         token.safeTransfer(to, msg.value);
     }
 
     function _toCoins(address from, address to, uint256 amount) private {
+        _requireReceiver(to);
         emit CoinsTaken(from, to, amount);
         token.safeTransferFrom(from, address(this), amount);
         Address.sendValue(payable(to), amount);
+    }
+
+    function _requireReceiver(address to) private view {
+        require(to != address(0) && to != address(this), ReceiverInvalid(to));
     }
 }
