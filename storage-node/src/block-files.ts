@@ -1,4 +1,5 @@
-import { readdir, rm, stat, statfs } from "node:fs/promises";
+import type { Dirent } from "node:fs";
+import { opendir, rm, stat, statfs } from "node:fs/promises";
 import { join } from "node:path";
 import { checkBlock, StorageError, storageError } from "@conun/sdk/storage/parts";
 import type { Blockstore } from "interface-blockstore";
@@ -119,8 +120,7 @@ export class BlockFiles {
     const { folder } = this.#settings;
     if (folder === null) return 0;
     let removed = 0;
-    for (const entry of await readdir(folder, { recursive: true, withFileTypes: true })) {
-      if (!entry.isFile()) continue;
+    for await (const entry of filesIn(folder)) {
       const path = join(entry.parentPath, entry.name);
       const hash = hashOfFile(entry.name);
       if (hash !== undefined && this.#ledger.hasBlock(hash)) continue;
@@ -171,6 +171,14 @@ export class BlockFiles {
     } finally {
       if (this.#busy.get(hash) === turn) this.#busy.delete(hash);
     }
+  }
+}
+
+/** One at a time: there may be millions. */
+async function* filesIn(folder: string): AsyncGenerator<Dirent> {
+  for await (const entry of await opendir(folder, { bufferSize: 256 })) {
+    if (entry.isDirectory()) yield* filesIn(join(folder, entry.name));
+    else if (entry.isFile()) yield entry;
   }
 }
 

@@ -1,6 +1,6 @@
 import type { BlockFiles } from "./block-files.ts";
 import type { Ledger } from "./ledger.ts";
-import type { NodeSettings } from "./settings.ts";
+import { type NodeSettings, UNPINNED_SECONDS } from "./settings.ts";
 
 /** Removes what is no longer kept, from time to time, and once what an earlier process left behind. */
 export class Collector {
@@ -30,13 +30,13 @@ export class Collector {
     const seconds = Math.floor(now() / 1000);
     const pins = this.#ledger.dropExpired(seconds);
     this.#ledger.jobs.dropExpired(seconds);
-    this.#ledger.receipts.dropUnpinned();
-    const hashes = this.#ledger.dropUnpinned(now() - (retention.unpinnedSeconds ?? 3600) * 1000);
+    const hashes = this.#ledger.dropUnpinned(now() - (retention.unpinnedSeconds ?? UNPINNED_SECONDS) * 1000);
     await this.#files.removeFiles(hashes);
     if (pins + hashes.length > 0) logger.info("collected", { pins, blocks: hashes.length });
   }
 
   async #sweep(): Promise<void> {
+    this.#ledger.receipts.dropUnpinned();
     const files = await this.#files.sweep();
     if (files > 0) this.#settings.logger.info("removed files of an interrupted upload", { files });
   }

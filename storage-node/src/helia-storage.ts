@@ -6,6 +6,7 @@ import {
   DAG_PB,
   DEFAULT_MAX_BYTES,
   DEFAULT_TIMEOUT,
+  type GetBlock,
   type GetOptions,
   type HeliaStorageOptions,
   MAX_PROVIDERS,
@@ -31,28 +32,42 @@ import { Collector } from "./collector.ts";
 import type { JobBook } from "./job-book.ts";
 import { Ledger } from "./ledger.ts";
 import { ledgerDatastore, type PeerNode, startPeerNode } from "./libp2p.ts";
-import { type BlockFetcher, blockFetcher, Peers } from "./peers.ts";
+import { type BlockFetcher, blockFetcher, hereOr, Peers, storing } from "./peers.ts";
 import { Pins, storeChecked } from "./pins.ts";
 import type { ReceiptBook } from "./receipt-book.ts";
 import { DEFAULT_QUOTA, silent } from "./settings.ts";
 
-/** What a running node consists of. */
-interface NodeParts {
+/** The books and files of a running node. */
+export interface Opened {
   readonly ledger: Ledger;
   readonly files: BlockFiles;
+  readonly pins: Pins;
+}
+
+/** What a running node consists of. */
+interface NodeParts extends Opened {
   readonly peerNode: PeerNode;
   readonly fetcher: BlockFetcher;
-  readonly pins: Pins;
   readonly collector: Collector;
+}
+
+/** What a group is to the node of a member. */
+export interface Surroundings {
+  /** A block of another member. Nobody else is asked, whatever places are named. */
+  block(cid: CID, named: readonly string[], signal: AbortSignal | undefined): Promise<Uint8Array>;
+  opened(parts: Opened): void;
 }
 
 /** An embedded, private node of Helia's modules: see `startPeerNode`. Blocks are files, the book is a SQLite database. */
 export class HeliaStorage implements StorageNode {
   readonly #options: HeliaStorageOptions;
   readonly #quotaBytes: number;
+  readonly #group: Surroundings | undefined;
   #running: NodeParts | undefined;
 
-  constructor(options: HeliaStorageOptions) {
+  /** @param group Given by a storage service that is a member of one. */
+  constructor(options: HeliaStorageOptions, group?: Surroundings) {
+    this.#group = group;
     this.#options = options;
     this.#quotaBytes = options.quotaBytes ?? DEFAULT_QUOTA;
   }
@@ -75,9 +90,14 @@ export class HeliaStorage implements StorageNode {
       const files = await BlockFiles.open(ledger, settings);
       const datastore = await ledgerDatastore(ledger);
       const peerNode = await startPeerNode({ blockstore: files, datastore, listen, announce });
-      const fetcher = blockFetcher(files, new Peers(peerNode));
+      const group = this.#group;
+      const fetcher: BlockFetcher =
+        group === undefined
+          ? blockFetcher(files, new Peers(peerNode))
+          : (named, signal) => storing(files, (cid) => group.block(cid, named, signal));
       const pins = new Pins({ ledger, files, fetcher }, settings);
       this.#running = { ledger, files, peerNode, fetcher, pins, collector: new Collector(ledger, files, settings) };
+      group?.opened(this.#running);
     } catch (error) {
       ledger.close();
       throw error;
@@ -109,15 +129,14 @@ export class HeliaStorage implements StorageNode {
   async get(cid: string, options: GetOptions = {}): Promise<Uint8Array> {
     const { providers = [], maxBytes = DEFAULT_MAX_BYTES, timeout = DEFAULT_TIMEOUT } = options;
     return within(`Content ${cid}`, timeout, options.signal, (signal) => {
-      const get = this.#started().fetcher(providers, signal);
+      const get = this.#group === undefined ? this.#started().fetcher(providers, signal) : this.#reading();
       return readFile(cid, get, { maxBytes, signal });
     });
   }
 
-  /** Opens a file of which all blocks are here, to be read in parts. */
+  /** Opens a file of which all blocks are here, or in the group, to be read in parts. */
   async open(cid: string, options: ReadOptions = {}): Promise<OpenFile> {
-    const { files } = this.#started();
-    return openFile(cid, (block) => files.read(block), { maxBytes: Number.MAX_SAFE_INTEGER, ...options });
+    return openFile(cid, this.#reading(), { maxBytes: Number.MAX_SAFE_INTEGER, ...options });
   }
 
   /** One block that is here. Throws StorageError `STORAGE_NOT_FOUND`. */
@@ -174,7 +193,7 @@ export class HeliaStorage implements StorageNode {
     return pins.pin(cid, pins.until(options.until), options);
   }
 
-  /** Pins content that is here until a time, beyond what the retention allows others. */
+  /** Pins content that is here, or in the group, until a time, beyond what the retention allows others. */
   async keep(cid: string, until: number): Promise<Pin> {
     return this.#started().pins.pin(cid, until);
   }
@@ -206,6 +225,14 @@ export class HeliaStorage implements StorageNode {
   /** Drops expired pins, and the blocks that no pin holds any more. */
   async collect(): Promise<void> {
     await this.#started().collector.collect();
+  }
+
+  /** What is read from other members is passed on, not stored: or readers could fill the disk. */
+  #reading(): GetBlock {
+    const [{ files }, group] = [this.#started(), this.#group];
+    return group === undefined
+      ? (cid) => files.read(cid)
+      : hereOr(files, (cid, signal) => group.block(cid, [], signal));
   }
 
   #started(): NodeParts {

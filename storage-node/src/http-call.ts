@@ -1,5 +1,6 @@
 import type { IncomingMessage, ServerResponse } from "node:http";
 import { type NodeStatus, type StorageError, type StorageLogger, storageError } from "@conun/sdk/storage/parts";
+import type { Group } from "./group/group.ts";
 import type { HeliaStorage } from "./helia-storage.ts";
 import type { Keeper } from "./keeper.ts";
 import type { OutputUploads } from "./output-uploads.ts";
@@ -16,6 +17,8 @@ export interface HttpServerOptions {
   readonly uploads: OutputUploads;
   /** Signs receipts; undefined where nobody does. */
   readonly keeper: Keeper | undefined;
+  /** Undefined where the service stands alone. */
+  readonly group: Group | undefined;
   /** Called for the status, with what the node says. */
   readonly status: () => NodeStatus & Readonly<Record<string, unknown>>;
 }
@@ -66,12 +69,21 @@ export async function readBody(request: IncomingMessage, maxBytes: number): Prom
 /** The JSON value of a body, a small one if nothing is said; an empty object if there is none. Throws StorageError. */
 export async function readJsonBody(request: IncomingMessage, maxBytes: number = MAX_JSON_BYTES): Promise<unknown> {
   const bytes = await readBody(request, maxBytes);
-  if (bytes.length === 0) return {};
+  return bytes.length === 0 ? {} : parseJson(bytes);
+}
+
+/** Throws StorageError `STORAGE_BAD_INPUT`. */
+export function parseJson(bytes: Uint8Array): unknown {
   try {
     return JSON.parse(new TextDecoder().decode(bytes));
   } catch (error) {
     throw storageError("STORAGE_BAD_INPUT", "The body is not JSON.", error);
   }
+}
+
+/** Whether a request asks only for what is here. */
+export function wantsOnlyCached({ headers }: IncomingMessage): boolean {
+  return /\bonly-if-cached\b/i.test(headers["cache-control"] ?? "");
 }
 
 /** Ends an answer with a JSON value. */

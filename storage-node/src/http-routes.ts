@@ -1,10 +1,20 @@
 import { pipeline } from "node:stream/promises";
 import { DEFAULT_TIMEOUT, MAX_BLOCK_BYTES, MAX_PROVIDERS, parseCid, storageError } from "@conun/sdk/storage/parts";
 import * as z from "zod/mini";
-import { type Call, checkLength, limited, REQUEST_TIMEOUT, readBody, readJsonBody, sendJson } from "./http-call.ts";
+import { answerMember, sendOwnBlock } from "./group/routes.ts";
+import {
+  type Call,
+  checkLength,
+  limited,
+  REQUEST_TIMEOUT,
+  readBody,
+  readJsonBody,
+  sendJson,
+  wantsOnlyCached,
+} from "./http-call.ts";
 import { describeJob, expectJob, takeOutputs } from "./job-routes.ts";
 import { describeOutputs, joinOutputs } from "./join-routes.ts";
-import { findOutputs, signOutputs } from "./receipt-routes.ts";
+import { findOutputs, findOwnOutputs, signOutputs } from "./receipt-routes.ts";
 
 const pinRequest = z.strictObject({
   until: z.optional(z.int().check(z.nonnegative())),
@@ -43,24 +53,31 @@ export const ROUTES: readonly Route[] = [
   { methods: ["PUT"], prefix: "/v0/jobs/", writes: true, handle: expectJob },
   { methods: ["PUT"], prefix: "/v0/receipts/", handle: signOutputs },
   { methods: ["GET"], prefix: "/v0/results/", handle: findOutputs },
+  { methods: ["GET"], prefix: "/v0/group/blocks/", handle: sendOwnBlock },
+  { methods: ["GET"], prefix: "/v0/group/results/", handle: findOwnOutputs },
+  { methods: ["POST"], prefix: "/v0/group/", handle: answerMember },
 ];
 
-async function sendContent({ node, request, response, url, rest, signal }: Call): Promise<void> {
+async function sendContent({ node, options, request, response, url, rest, signal }: Call): Promise<void> {
   const cid = parseCid(rest);
   const format = url.searchParams.get("format");
   if ((format !== null && format !== "raw") || request.headers.accept === "application/vnd.ipld.car") {
     throw storageError("STORAGE_BAD_INPUT", "Files and single blocks (format=raw) are served, no archives.");
   }
+  if (options.group !== undefined && wantsOnlyCached(request)) await node.readBlock(cid);
   const body = request.method === "HEAD" ? undefined : true;
   response.setHeader("etag", `"${cid}${format === "raw" ? ".raw" : ""}"`);
   response.setHeader("cache-control", "public, max-age=29030400, immutable");
   response.setHeader("x-content-type-options", "nosniff");
   if (format === "raw" || request.headers.accept === "application/vnd.ipld.raw") {
-    const block = await node.readBlock(cid);
+    const block = await node
+      .readBlock(cid)
+      .catch((error: unknown) => options.group?.findBlock(cid, signal) ?? Promise.reject(error));
     response.writeHead(200, { "content-type": "application/vnd.ipld.raw", "content-length": block.length });
     return void response.end(body && block);
   }
-  const { size } = await node.open(rest, { signal });
+  const whole = await node.open(rest, { signal });
+  const { size } = whole;
   const range = parseRange(request.headers.range, size);
   const headers = { "content-type": "application/octet-stream", "accept-ranges": "bytes" };
   if (range === "unsatisfiable") {
@@ -70,7 +87,7 @@ async function sendContent({ node, request, response, url, rest, signal }: Call)
   const partial = range === undefined ? {} : { "content-range": `bytes ${first}-${first + length - 1}/${size}` };
   response.writeHead(range === undefined ? 200 : 206, { ...headers, ...partial, "content-length": length });
   if (!body) return void response.end();
-  const file = await node.open(rest, { offset: first, length, signal });
+  const file = range === undefined ? whole : await node.open(rest, { offset: first, length, signal });
   await pipeline(file.content(), response);
 }
 
@@ -102,6 +119,15 @@ async function pinObject({ node, request, response, rest, signal }: Call): Promi
 }
 
 async function unpinObject({ node, options, response, rest }: Call): Promise<void> {
+  if (options.group !== undefined) {
+    const hint = "It goes when its time is over.";
+    throw storageError(
+      "STORAGE_DENIED",
+      "Nothing is unpinned in a group: others may need the same content.",
+      undefined,
+      hint,
+    );
+  }
   // Without a token the caller may be the worker, who has its receipt.
   if (options.token === undefined && options.keeper?.vouchesFor(parseCid(rest).toString())) {
     const hint = "It goes when its time is over. Only a service with a token drops it before.";

@@ -9,7 +9,7 @@ import {
   storageError,
 } from "@conun/sdk/storage/parts";
 import type { HeliaStorage } from "./helia-storage.ts";
-import { type HttpServerOptions, REQUEST_TIMEOUT, sendJson } from "./http-call.ts";
+import { type HttpServerOptions, REQUEST_TIMEOUT, sendJson, wantsOnlyCached } from "./http-call.ts";
 import { ROUTES, type Route } from "./http-routes.ts";
 
 const STATUS_OF_CODE: Readonly<Record<StorageErrorCode, number>> = {
@@ -23,7 +23,6 @@ const STATUS_OF_CODE: Readonly<Record<StorageErrorCode, number>> = {
   STORAGE_TIMEOUT: 504,
   STORAGE_FULL: 507,
 };
-/** Pages of this machine may write without a token; those of the web may only read. */
 const LOCAL_ORIGIN = /^https?:\/\/(localhost|127\.0\.0\.1|\[::1\])(:\d+)?$/;
 
 /** Starts the HTTP side of a storage service; see `docs/storage.md` for the requests. */
@@ -71,6 +70,7 @@ async function serve(
     const route = here.find(({ methods }) => methods.includes(request.method ?? ""));
     if (route === undefined) throw noRoute(here, request.method, url.pathname);
     if (route.writes) authorise(request, options);
+    if (request.method === "PUT" || route.writes) options.group?.requireMember();
     const rest = url.pathname.slice(route.prefix.length);
     await route.handle({ node, options, request, response, url, rest, signal: gone.signal });
   } catch (error) {
@@ -88,10 +88,10 @@ function noRoute(here: readonly Route[], method = "", path = ""): StorageError {
   return storageError("STORAGE_BAD_INPUT", `${path} does not take ${method}.`, undefined, hint);
 }
 
-function setCors({ headers }: IncomingMessage, response: ServerResponse, { token }: HttpServerOptions): void {
+function setCors({ headers }: IncomingMessage, response: ServerResponse, options: HttpServerOptions): void {
   const { origin } = headers;
   if (origin === undefined) return;
-  const writer = token !== undefined || LOCAL_ORIGIN.test(origin);
+  const writer = options.token !== undefined || isOwnPage(origin, options);
   response.setHeader("access-control-allow-origin", writer ? origin : "*");
   response.setHeader("vary", "origin");
   response.setHeader("access-control-allow-methods", writer ? "GET, HEAD, PUT, POST, DELETE" : "GET, HEAD");
@@ -99,14 +99,20 @@ function setCors({ headers }: IncomingMessage, response: ServerResponse, { token
   response.setHeader("access-control-expose-headers", "content-length, content-range");
 }
 
-function authorise({ headers }: IncomingMessage, { token }: HttpServerOptions): void {
+/** Pages of this machine, and of a group's members, may write without a token; others may only read. */
+function isOwnPage(origin: string, { group }: HttpServerOptions): boolean {
+  return LOCAL_ORIGIN.test(origin) || group?.servesOrigin(origin) === true;
+}
+
+function authorise({ headers }: IncomingMessage, options: HttpServerOptions): void {
+  const { token } = options;
   if (token !== undefined) {
     const given = Buffer.from(headers.authorization ?? "");
     const wanted = Buffer.from(`Bearer ${token}`);
     if (given.length === wanted.length && timingSafeEqual(given, wanted)) return;
     throw storageError("STORAGE_DENIED", "This service stores and pins only for callers with its token.");
   }
-  if (headers.origin !== undefined && !LOCAL_ORIGIN.test(headers.origin)) {
+  if (headers.origin !== undefined && !isOwnPage(headers.origin, options)) {
     const hint = "Start the service with a token and pass it.";
     throw storageError("STORAGE_DENIED", `Pages of ${headers.origin} may not store here.`, undefined, hint);
   }
@@ -130,7 +136,7 @@ function sendFailure(logger: StorageLogger, request: IncomingMessage, response: 
  * Content that is not here is a failed precondition to who asked only for what is: "only-if-cached" of the path gateway
  * specification, by which clients also tell whether a server is a gateway.
  */
-function statusOf(code: StorageErrorCode, { url, headers }: IncomingMessage): number {
-  const onlyHere = /\bonly-if-cached\b/i.test(headers["cache-control"] ?? "") && url?.startsWith("/ipfs/");
+function statusOf(code: StorageErrorCode, request: IncomingMessage): number {
+  const onlyHere = wantsOnlyCached(request) && request.url?.startsWith("/ipfs/");
   return onlyHere && code === "STORAGE_NOT_FOUND" ? 412 : STATUS_OF_CODE[code];
 }

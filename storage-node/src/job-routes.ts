@@ -24,6 +24,11 @@ const expectRequest = z.strictObject({
 
 /** `PUT /v0/jobs/JOB`: outputs of this job are taken from now on. */
 export async function expectJob({ options, request, response, rest }: Call): Promise<void> {
+  if (options.group !== undefined && options.token === undefined) {
+    // Anybody could rewrite a job, or have content kept beyond the retention by it.
+    const hint = "Its workers store their outputs as everybody does.";
+    throw storageError("STORAGE_DENIED", "A group without a token keeps no book of jobs.", undefined, hint);
+  }
   const jobId = jobOf(rest);
   const parsed = expectRequest.safeParse(await readJsonBody(request));
   if (!parsed.success) throw storageError("STORAGE_BAD_INPUT", `Malformed job: ${z.prettifyError(parsed.error)}`);

@@ -1,14 +1,8 @@
-import {
-  contentCid,
-  type Receipt,
-  type ReceiptPlace,
-  readFile,
-  signReceipt,
-  storageError,
-  storedRoot,
-} from "@conun/sdk/storage/parts";
+import { type Receipt, type ReceiptPlace, StorageError, signReceipt, storageError } from "@conun/sdk/storage/parts";
 import type { Hex } from "@conun/vm";
 import pLimit from "p-limit";
+import { bundleRoot } from "./bundle-root.ts";
+import type { Group } from "./group/group.ts";
 import type { HeliaStorage } from "./helia-storage.ts";
 import type { KeeperKey } from "./keeper-key.ts";
 import type { OutputUploads } from "./output-uploads.ts";
@@ -20,6 +14,8 @@ export interface KeeperOptions {
   readonly book: ReceiptBook;
   /** Where storing asks for a token: the jobs that are kept. Only their outputs are signed for then. */
   readonly uploads: Pick<OutputUploads, "find"> | undefined;
+  /** Where the keeper is a group: the bundle may be at another member, and is to be at two. */
+  readonly group: Pick<Group, "secure"> | undefined;
   /** Longest time that a pin may ask for; null for any. */
   readonly maxSeconds: number | null | undefined;
   /** Milliseconds since 1970. */
@@ -48,13 +44,20 @@ export class Keeper {
    *   `STORAGE_DENIED` for a job that is not kept.
    */
   async sign(place: ReceiptPlace, cid: string): Promise<Receipt> {
-    const { book, key } = this.#options;
+    const { book, group, key } = this.#options;
     const until = await this.#until(place, cid);
-    if (!(await this.#node.has(cid))) throw notHere(cid);
+    if (!(await this.#node.has(cid))) {
+      if (group === undefined) throw notHere(cid);
+      // Also where members are away: the worker has the outputs, and stores them again when it is told so.
+      await this.#node.keep(cid, until).catch((error: unknown) => {
+        throw error instanceof StorageError && error.code !== "STORAGE_FULL" ? notHere(cid) : error;
+      });
+    }
     const known = () => book.find("cid", cid)?.root;
-    const root = known() ?? (await this.#inTurn(() => known() ?? this.#rootOf(cid)));
+    const root = known() ?? (await this.#inTurn(() => known() ?? bundleRoot(this.#node, cid)));
     await this.#node.keep(cid, until);
     book.enter({ root, cid, until });
+    await group?.secure(cid);
     return signReceipt({ ...place, resultRoot: root }, key);
   }
 
@@ -79,17 +82,6 @@ export class Keeper {
     }
     if (!this.#node.jobs.took(jobId, batch, cid)) throw notHere(cid);
     return job.until;
-  }
-
-  async #rootOf(cid: string): Promise<Hex> {
-    const node = this.#node;
-    const { size, content } = await node.open(cid);
-    const root = await storedRoot(size, (offset, length) =>
-      readFile(cid, (block) => node.readBlock(block), { offset, length, maxBytes: size }),
-    );
-    // The same bytes can be cut into blocks that readers refuse.
-    if ((await contentCid(content())) === cid) return root;
-    throw storageError("STORAGE_CORRUPT", `${cid} is not the CID that its bytes have when they are stored here.`);
   }
 }
 

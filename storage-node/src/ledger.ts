@@ -2,6 +2,7 @@ import { chmodSync, mkdirSync } from "node:fs";
 import { dirname } from "node:path";
 import type { DatabaseSync, StatementSync } from "node:sqlite";
 import { type LedgerTotals, type Pin, storageError } from "@conun/sdk/storage/parts";
+import { INVENTORY_TABLES } from "./group/tables.ts";
 import { JOB_TABLES, JobBook } from "./job-book.ts";
 import { RECEIPT_TABLES, ReceiptBook } from "./receipt-book.ts";
 
@@ -16,7 +17,17 @@ const SCHEMA: readonly string[] = [
 `,
   JOB_TABLES,
   RECEIPT_TABLES,
+  `
+  CREATE INDEX pins_until ON pins (until) WHERE until IS NOT NULL;
+  CREATE INDEX blocks_added ON blocks (added);
+  ${INVENTORY_TABLES}`,
 ];
+
+/** Blocks that a pin has let go of since the last collection. */
+const RELEASED = `
+  CREATE TEMP TABLE released (hash TEXT NOT NULL);
+  CREATE TEMP TRIGGER releasing AFTER DELETE ON pinned BEGIN INSERT INTO released VALUES (old.hash); END;
+`;
 
 /**
  * Opens the database of a storage node, created or brought up to date if need be.
@@ -70,7 +81,10 @@ export class Ledger {
   readonly receipts: ReceiptBook;
   readonly #db: DatabaseSync;
   readonly #statements = new Map<string, StatementSync>();
-  #bytes: number;
+  /** Counted along: counting a million rows takes too long for each status. */
+  readonly #totals: { blocks: number; pins: number; bytes: number };
+  /** Of the blocks that were stored before this time, only released ones can be without a pin. */
+  #collected = 0;
 
   /**
    * @param path Database file, created if missing; ":memory:" for none.
@@ -80,7 +94,13 @@ export class Ledger {
     this.#db = openDatabase(path);
     this.jobs = new JobBook(this.#db);
     this.receipts = new ReceiptBook(this.#db);
-    this.#bytes = Number(this.#statement("SELECT coalesce(sum(size), 0) AS bytes FROM blocks").get()?.bytes);
+    this.#db.exec(RELEASED);
+    const { blocks, bytes, pins } = {
+      ...this.statement(
+        "SELECT count(*) AS blocks, total(size) AS bytes, (SELECT count(*) FROM pins) AS pins FROM blocks",
+      ).get(),
+    };
+    this.#totals = { blocks: Number(blocks), pins: Number(pins), bytes: Number(bytes) };
   }
 
   get open(): boolean {
@@ -93,49 +113,56 @@ export class Ledger {
   }
 
   totals(): LedgerTotals {
-    const count = (table: "blocks" | "pins"): number =>
-      Number(this.#statement(`SELECT count(*) AS n FROM ${table}`).get()?.n);
-    return { blocks: count("blocks"), pins: count("pins"), bytes: this.#bytes };
+    return { ...this.#totals };
   }
 
   get bytes(): number {
-    return this.#bytes;
+    return this.#totals.bytes;
   }
 
   /** Enters a block that was written, or notes that it was stored again. */
   addBlock(hash: string, size: number, now: number): void {
     const known = this.hasBlock(hash);
-    this.#statement("INSERT INTO blocks VALUES (?, ?, ?) ON CONFLICT (hash) DO UPDATE SET added = excluded.added").run(
+    this.statement("INSERT INTO blocks VALUES (?, ?, ?) ON CONFLICT (hash) DO UPDATE SET added = excluded.added").run(
       hash,
       size,
       now,
     );
-    if (!known) this.#bytes += size;
+    this.#collected = Math.min(this.#collected, now);
+    if (!known) this.#count(1, size);
   }
 
   hasBlock(hash: string): boolean {
-    return this.#statement("SELECT 1 FROM blocks WHERE hash = ?").get(hash) !== undefined;
+    return this.statement("SELECT 1 FROM blocks WHERE hash = ?").get(hash) !== undefined;
   }
 
   /** Strikes out a block, even a pinned one (its file turned out to be damaged). */
   dropBlock(hash: string): void {
-    const row = this.#statement("DELETE FROM blocks WHERE hash = ? RETURNING size").get(hash);
-    this.#bytes -= Number(row?.size ?? 0);
+    const row = this.statement("DELETE FROM blocks WHERE hash = ? RETURNING size").get(hash);
+    if (row !== undefined) this.#count(-1, Number(row.size));
   }
 
   /** Strikes out the blocks that no pin holds and that were stored before `before`; their files are to be removed. */
   dropUnpinned(before: number): string[] {
-    const rows = this.#statement(
-      "DELETE FROM blocks WHERE added < ? AND NOT EXISTS (SELECT 1 FROM pinned WHERE pinned.hash = blocks.hash) " +
-        "RETURNING hash, size",
-    ).all(before);
-    for (const { size } of rows) this.#bytes -= Number(size);
+    const drop = (which: string) =>
+      this.statement(
+        `DELETE FROM blocks WHERE ${which} AND NOT EXISTS (SELECT 1 FROM pinned WHERE pinned.hash = blocks.hash) ` +
+          "RETURNING hash, size",
+      );
+    const rows = this.transaction(() => {
+      const aged = drop("added >= ? AND added < ?").all(this.#collected, before);
+      const released = drop("hash IN (SELECT hash FROM released) AND +added < ?").all(before);
+      this.statement("DELETE FROM released").run();
+      return [...aged, ...released];
+    });
+    this.#collected = before;
+    for (const { size } of rows) this.#count(-1, Number(size));
     return rows.map(({ hash }) => String(hash));
   }
 
   /** Strikes out those of these blocks that no pin holds; their files are to be removed. */
   dropLoose(hashes: Iterable<string>): string[] {
-    const loose = this.#statement("SELECT 1 FROM pinned WHERE hash = ? LIMIT 1");
+    const loose = this.statement("SELECT 1 FROM pinned WHERE hash = ? LIMIT 1");
     const dropped = [...new Set(hashes)].filter((hash) => loose.get(hash) === undefined);
     for (const hash of dropped) this.dropBlock(hash);
     return dropped;
@@ -147,27 +174,30 @@ export class Ledger {
    * @returns The pin, or null if a block is no longer there.
    */
   pin(pin: Pin, hashes: Iterable<string>): Pin | null {
-    return this.#transaction(() => {
+    const isNew = this.getPin(pin.cid) === null;
+    const pinned = this.transaction(() => {
       const unique = new Set(hashes);
       for (const hash of unique) if (!this.hasBlock(hash)) return null;
-      this.#statement(
+      this.statement(
         "INSERT INTO pins VALUES (?, ?, ?) ON CONFLICT (cid) DO UPDATE SET until = " +
           "CASE WHEN until IS NULL OR excluded.until IS NULL THEN NULL ELSE max(until, excluded.until) END",
       ).run(pin.cid, pin.size, pin.until);
-      const insert = this.#statement("INSERT OR IGNORE INTO pinned VALUES (?, ?)");
+      const insert = this.statement("INSERT OR IGNORE INTO pinned VALUES (?, ?)");
       for (const hash of unique) insert.run(pin.cid, hash);
       return this.getPin(pin.cid);
     });
+    if (isNew && pinned !== null) this.#totals.pins++;
+    return pinned;
   }
 
   getPin(cid: string): Pin | null {
-    const row = this.#statement("SELECT size, until FROM pins WHERE cid = ?").get(cid);
+    const row = this.statement("SELECT size, until FROM pins WHERE cid = ?").get(cid);
     return row === undefined ? null : { cid, size: Number(row.size), until: row.until as number | null };
   }
 
   /** Whether all blocks of a pin are still there. */
   isWhole(cid: string): boolean {
-    const missing = this.#statement(
+    const missing = this.statement(
       "SELECT 1 FROM pinned WHERE cid = ? AND NOT EXISTS (SELECT 1 FROM blocks WHERE blocks.hash = pinned.hash) LIMIT 1",
     ).get(cid);
     return missing === undefined;
@@ -175,40 +205,40 @@ export class Ledger {
 
   /** Drops a pin; false if there was none. */
   unpin(cid: string): boolean {
-    return this.#transaction(() => {
-      this.#statement("DELETE FROM pinned WHERE cid = ?").run(cid);
-      return this.#statement("DELETE FROM pins WHERE cid = ?").run(cid).changes > 0;
-    });
+    return this.#dropPins("cid = ?", cid) > 0;
   }
 
   /** Drops the pins whose time is over; returns how many. */
   dropExpired(now: number): number {
-    return this.#transaction(() => {
-      this.#statement("DELETE FROM pinned WHERE cid IN (SELECT cid FROM pins WHERE until < ?)").run(now);
-      return Number(this.#statement("DELETE FROM pins WHERE until < ?").run(now).changes);
-    });
+    return this.#dropPins("until < ?", now);
   }
 
   getEntry(key: string): Uint8Array | undefined {
-    return this.#statement("SELECT value FROM entries WHERE key = ?").get(key)?.value as Uint8Array | undefined;
+    return this.statement("SELECT value FROM entries WHERE key = ?").get(key)?.value as Uint8Array | undefined;
   }
 
   putEntry(key: string, value: Uint8Array): void {
-    this.#statement("INSERT OR REPLACE INTO entries VALUES (?, ?)").run(key, value);
+    this.statement("INSERT OR REPLACE INTO entries VALUES (?, ?)").run(key, value);
   }
 
   dropEntry(key: string): void {
-    this.#statement("DELETE FROM entries WHERE key = ?").run(key);
+    this.statement("DELETE FROM entries WHERE key = ?").run(key);
   }
 
   /** Keys and values of all entries, in the order of the keys. */
   entries(): { key: string; value: Uint8Array }[] {
-    return this.#statement("SELECT key, value FROM entries ORDER BY key")
+    return this.statement("SELECT key, value FROM entries ORDER BY key")
       .all()
       .map(({ key, value }) => ({ key: String(key), value: value as Uint8Array }));
   }
 
-  #statement(sql: string): StatementSync {
+  /** For the books that share this database. */
+  execute(sql: string): void {
+    this.#db.exec(sql);
+  }
+
+  /** Prepared once. */
+  statement(sql: string): StatementSync {
     let statement = this.#statements.get(sql);
     if (statement === undefined) {
       statement = this.#db.prepare(sql);
@@ -217,15 +247,32 @@ export class Ledger {
     return statement;
   }
 
-  #transaction<T>(work: () => T): T {
+  transaction<T>(work: () => T): T {
     this.#db.exec("BEGIN IMMEDIATE");
     try {
       const result = work();
       this.#db.exec("COMMIT");
       return result;
     } catch (error) {
-      this.#db.exec("ROLLBACK");
+      // On a full disk SQLite has rolled back by itself.
+      if (this.#db.isTransaction) this.#db.exec("ROLLBACK");
       throw error;
     }
+  }
+
+  #dropPins(which: string, value: string | number): number {
+    const dropped = this.transaction(() => {
+      for (const table of ["pinned", "receipts"]) {
+        this.statement(`DELETE FROM ${table} WHERE cid IN (SELECT cid FROM pins WHERE ${which})`).run(value);
+      }
+      return Number(this.statement(`DELETE FROM pins WHERE ${which}`).run(value).changes);
+    });
+    this.#totals.pins -= dropped;
+    return dropped;
+  }
+
+  #count(blocks: 1 | -1, size: number): void {
+    this.#totals.blocks += blocks;
+    this.#totals.bytes += blocks * size;
   }
 }

@@ -20,6 +20,8 @@ import type { HeliaStorage } from "./helia-storage.ts";
 
 export interface OutputUploadsOptions {
   readonly lookup: AssignmentLookup | undefined;
+  /** In a group nothing is unpinned, and the manifest of a job may be at other members. */
+  readonly isMember: boolean;
   /** Longest time that a job may be kept after its end; null for any. */
   readonly maxSeconds: number | null | undefined;
   /** Milliseconds since 1970. */
@@ -70,11 +72,16 @@ export class OutputUploads {
     if (job !== undefined) await this.#keep({ ...job, until });
   }
 
+  /** Keeps a job as another member of the group does, with all that is here of it. */
+  async adopt(job: ExpectedJob): Promise<void> {
+    await this.#keep(job);
+  }
+
   /** The job, if its outputs are taken; undefined if not. */
   async find(jobId: Hex): Promise<ExpectedJob | undefined> {
     const job = this.#node.jobs.find(jobId);
     if (job === undefined || job.until < this.#options.now() / 1000) return undefined;
-    return (await this.#node.describe(job.manifest)).pin === null ? undefined : job;
+    return this.#options.isMember || (await this.#node.describe(job.manifest)).pin !== null ? job : undefined;
   }
 
   /**
@@ -127,7 +134,7 @@ export class OutputUploads {
   async #materialOf(manifest: string): Promise<string[]> {
     const { program, inputs } = decodeJobManifest(await this.#node.get(manifest, { maxBytes: MAX_MANIFEST_BYTES }));
     const all = [manifest, program.cid, inputs.cid];
-    if (!(await this.#node.has(inputs.cid))) return all;
+    if (!this.#options.isMember && !(await this.#node.has(inputs.cid))) return all;
     const { chunks } = decodeInputsIndex(await this.#node.get(inputs.cid, { maxBytes: MAX_INDEX_BYTES }));
     return [...all, ...chunks.map(({ cid }) => cid)];
   }

@@ -99,16 +99,25 @@ export function blockFetcher(files: BlockFiles, peers: Peers): BlockFetcher {
     const asked = providers.slice(0, MAX_PROVIDERS);
     const http = asked.filter(isHttpAddress).map((url) => httpBlockSource({ url }));
     const sources = [...peers.sources(asked.filter(isPeerAddress)), ...http];
-    return async (cid) => {
-      try {
-        return await files.read(cid);
-      } catch (error) {
-        const missing = error instanceof StorageError && error.code === "STORAGE_NOT_FOUND";
-        if (!missing || sources.length === 0) throw error;
-      }
-      const bytes = await fetchBlock(cid, sources, { book, signal });
-      await files.put(cid, bytes);
-      return bytes;
-    };
+    if (sources.length === 0) return (cid) => files.read(cid);
+    return storing(files, (cid) => fetchBlock(cid, sources, { book, signal }));
   };
+}
+
+/** Reads a block that is here, or else elsewhere. */
+export function hereOr(files: BlockFiles, elsewhere: GetBlock): GetBlock {
+  return (cid, signal) =>
+    files.read(cid).catch((error: unknown) => {
+      if (error instanceof StorageError && error.code === "STORAGE_NOT_FOUND") return elsewhere(cid, signal);
+      throw error;
+    });
+}
+
+/** The same, and what comes from elsewhere is stored here. */
+export function storing(files: BlockFiles, elsewhere: GetBlock): GetBlock {
+  return hereOr(files, async (cid, signal) => {
+    const bytes = await elsewhere(cid, signal);
+    await files.put(cid, bytes);
+    return bytes;
+  });
 }

@@ -1,4 +1,4 @@
-import type { DatabaseSync } from "node:sqlite";
+import type { DatabaseSync, StatementSync } from "node:sqlite";
 import type { SignedBundle } from "@conun/sdk/storage/parts";
 
 /** Tables of the receipt book. */
@@ -10,9 +10,12 @@ export const RECEIPT_TABLES = `
 /** The bundles that a service has signed for, by their result roots. */
 export class ReceiptBook {
   readonly #db: DatabaseSync;
+  readonly #finding: Readonly<Record<"root" | "cid", StatementSync>>;
 
   constructor(db: DatabaseSync) {
     this.#db = db;
+    const finding = (by: string) => db.prepare(`SELECT root, cid, until FROM receipts WHERE ${by} = ?`);
+    this.#finding = { root: finding("root"), cid: finding("cid") };
   }
 
   /** Enters a bundle; the time of one that is there is never shortened. */
@@ -25,7 +28,7 @@ export class ReceiptBook {
   }
 
   find(by: "root" | "cid", value: string): SignedBundle | undefined {
-    const row = this.#db.prepare(`SELECT root, cid, until FROM receipts WHERE ${by} = ?`).get(value);
+    const row = this.#finding[by].get(value);
     return row && ({ ...row } as unknown as SignedBundle);
   }
 

@@ -26,8 +26,16 @@ export async function signOutputs({ options: { keeper }, request, response, rest
   sendJson(response, 200, { resultRoot, signature });
 }
 
-/** `GET /v0/results/ROOT`: the bundle with this root that was signed for. */
-export function findOutputs({ options, response, rest }: Call): void {
+/** `GET /v0/results/ROOT`: the bundle with this root that was signed for, here or in the group. */
+export async function findOutputs(call: Call): Promise<void> {
+  const { options, response, rest, signal } = call;
+  const isElsewhere = /^0x[0-9a-f]{64}$/.test(rest) && options.keeper?.find(rest as Hex) === undefined;
+  if (options.group === undefined || !isElsewhere) return findOwnOutputs(call);
+  sendJson(response, 200, { cid: await options.group.findResult(rest, signal) });
+}
+
+/** `GET /v0/group/results/ROOT`: the same, where nobody else is asked. */
+export function findOwnOutputs({ options, response, rest }: Call): void {
   const cid = options.keeper?.find(rest as Hex);
   if (cid === undefined) throw storageError("STORAGE_NOT_FOUND", `No outputs with the root ${rest} are kept here.`);
   sendJson(response, 200, { cid });

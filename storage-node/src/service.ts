@@ -1,7 +1,15 @@
 import type { Server } from "node:http";
 import { isIP } from "node:net";
-import type { Storage, StorageLogger, StorageService, StorageServiceOptions } from "@conun/sdk/storage/parts";
+import type {
+  GroupStatus,
+  Storage,
+  StorageLogger,
+  StorageService,
+  StorageServiceOptions,
+} from "@conun/sdk/storage/parts";
 import type { Hex } from "@conun/vm";
+import type { Group } from "./group/group.ts";
+import { asMember, Member } from "./group/member.ts";
 import { HeliaStorage } from "./helia-storage.ts";
 import { portOf, startHttpServer, stopHttpServer } from "./http-server.ts";
 import { Keeper } from "./keeper.ts";
@@ -16,9 +24,9 @@ const UNSPECIFIED: ReadonlyMap<string, string> = new Map([
   ["::", "::1"],
 ]);
 
-/** A storage service; `start` resolves when both sides listen. `docs/storage.md` describes its requests. */
+/** A storage service; `start` resolves when it listens. `docs/storage.md` describes its requests. */
 export function createStorageService(options: StorageServiceOptions): StorageService {
-  return new Service(options);
+  return new Service(options.group === undefined ? options : asMember(options));
 }
 
 class Service implements StorageService {
@@ -26,6 +34,8 @@ class Service implements StorageService {
   readonly #logger: StorageLogger;
   readonly #node: HeliaStorage;
   readonly #host: string;
+  readonly #member: Member | undefined;
+  #group: Group | undefined;
   #server: Server | undefined;
   #key: KeeperKey | undefined;
   #late: LateJobs | undefined;
@@ -37,7 +47,9 @@ class Service implements StorageService {
     const base = `/ip${isIP(this.#host) === 6 ? 6 : 4}/${this.#host}/tcp`;
     const { libp2pPort = 0, webSocketPort } = options;
     const listen = [`${base}/${libp2pPort}`, ...(webSocketPort === undefined ? [] : [`${base}/${webSocketPort}/ws`])];
-    this.#node = new HeliaStorage({ ...options, listen, otherAddresses: () => this.#publicUrls() });
+    this.#member = options.group && new Member(options.group, this.#logger);
+    const otherAddresses = () => this.#group?.addresses() ?? this.#publicUrls();
+    this.#node = new HeliaStorage({ ...options, listen: this.#member ? [] : listen, otherAddresses }, this.#member);
   }
 
   get url(): string {
@@ -59,6 +71,10 @@ class Service implements StorageService {
     return this.#key?.address as Hex | undefined;
   }
 
+  get group(): GroupStatus | undefined {
+    return this.#group?.status();
+  }
+
   get storage(): Storage {
     return this.#node;
   }
@@ -73,11 +89,15 @@ class Service implements StorageService {
     const { httpPort = 0, token, quotaBytes = DEFAULT_QUOTA, maxObjectBytes = quotaBytes } = this.#options;
     const { assignments: lookup, dataDir, retention, now = Date.now } = this.#options;
     const writes = token === undefined ? "all" : "token";
+    const member = this.#member;
     await this.#node.start();
     try {
       const keeping = { maxSeconds: retention?.maxSeconds, now };
-      const uploads = new OutputUploads(this.#node, { lookup, ...keeping });
-      if (this.#options.keeper === true) this.#key ??= openKeeperKey(dataDir);
+      const uploads = new OutputUploads(this.#node, { lookup, isMember: member !== undefined, ...keeping });
+      const isKeeper = this.#options.keeper === true;
+      if (member !== undefined) this.#key = member.keeperKey(isKeeper);
+      else if (isKeeper) this.#key ??= openKeeperKey(dataDir);
+      const group = await member?.join({ node: this.#node, uploads, now }, this.#options);
       const signing = { book: this.#node.receipts, uploads: token === undefined ? undefined : uploads, ...keeping };
       const offered = { service: "conun-storage", version: 1, writes, keeper: this.keeper };
       this.#server = await startHttpServer(this.#node, {
@@ -86,10 +106,13 @@ class Service implements StorageService {
         token,
         maxObjectBytes,
         uploads,
-        keeper: this.#key && new Keeper(this.#node, { key: this.#key, ...signing }),
+        keeper: this.#key && new Keeper(this.#node, { key: this.#key, group, ...signing }),
+        group,
         logger: this.#logger,
-        status: () => ({ ...this.#node.status(), ...offered, url: this.url }),
+        status: () => ({ ...this.#node.status(), ...offered, url: this.url, group: group?.status() }),
       });
+      this.#group = group;
+      group?.start();
       const isSettled = lookup?.isSettled;
       const { jobs } = this.#node;
       this.#late = isSettled && new LateJobs({ jobs, uploads, isSettled, logger: this.#logger, ...keeping });
@@ -109,7 +132,8 @@ class Service implements StorageService {
     if (server === undefined) return;
     this.#server = undefined;
     await this.#late?.stop();
-    await stopHttpServer(server);
+    await Promise.all([this.#group?.stop(), stopHttpServer(server)]);
+    this.#group = undefined;
     await this.#node.stop();
     this.#logger.info("storage service stopped");
   }

@@ -5,6 +5,9 @@ export const silent: StorageLogger = { debug: () => {}, info: () => {}, warn: ()
 
 export const DEFAULT_QUOTA: number = 10 * 2 ** 30;
 
+/** Seconds for which content stays that nobody has pinned. */
+export const UNPINNED_SECONDS = 3600;
+
 /** What the parts of a node go by: its options, with the usual values filled in. */
 export interface NodeSettings {
   /** Folder of the block files; null keeps them in memory. */

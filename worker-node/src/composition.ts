@@ -78,6 +78,8 @@ export interface Ingredients
   readonly keeper: Pick<Keeper, "confirmed" | "neighbours">;
   readonly modules: WorkerModules;
   readonly metrics: Metrics;
+  /** The network's storage services. */
+  readonly spares: readonly string[] | undefined;
 }
 
 /** Makes all parts of a worker; each names what it needs of the others. */
@@ -97,7 +99,7 @@ export function compose({ client, config, database, keeper, metrics, modules, op
     wake: () => loop.wake(),
   });
   const { computer } = computing;
-  const storages = new StorageClients(config.storage.publish);
+  const storages = new StorageClients(config.storage.publish, given.spares);
   const library = new JobLibrary({ ...stores, storages, pool: programs, timeoutMs });
 
   const market = new MarketView(operator, client.deployment.asksInTurn);

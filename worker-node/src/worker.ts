@@ -14,6 +14,8 @@ export interface WorkerOptions {
   readonly rpc: RpcSource;
   /** Where the contracts are; known by itself for public networks. */
   readonly deployment?: ClientDeployment | undefined;
+  /** The network's storage services: those of a group stand in for a job's own when that is gone. */
+  readonly storage?: readonly string[] | undefined;
   /** Journal, outputs and state of this worker. */
   readonly dataDir: string;
   /** Locks of operator keys, common to all workers of this machine. */

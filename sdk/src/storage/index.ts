@@ -20,7 +20,9 @@ export {
   type TaskResult,
 } from "./codec/outputs-bundle.ts";
 export { isStorageErrorCode, StorageError, type StorageErrorCode, storageErrors } from "./errors.ts";
+export { type FirstOfOptions, firstOf } from "./first-of.ts";
 export { buildHint, type Hint, parseHint } from "./hint.ts";
+export { fetchGroup, type ServiceGroup } from "./http/group.ts";
 export * from "./http/http-storage.ts";
 export { fetchReceipt, findKept, type WantedReceipt } from "./http/keeper.ts";
 export { type KuboStorageOptions, kuboStorage } from "./kubo-storage.ts";

@@ -1,9 +1,13 @@
 import { failure } from "../errors/failure.ts";
+import { anyMember } from "./http/group.ts";
 import { httpStorage } from "./http/http-storage.ts";
 import { isHttpAddress } from "./manifest-uri.ts";
 import type { Storage } from "./storage.ts";
 
-/** Base addresses of storage services (the first is written to, all are read from), or any adapter. */
+/**
+ * Base addresses of storage services, or any adapter. All are read from. The first is written to, and when it fails, another
+ * one of its group.
+ */
 export type StorageSource = string | readonly string[] | Storage;
 
 /** Where a requester's data goes, and where results are looked for. */
@@ -23,8 +27,11 @@ export function openStorages(source: StorageSource | undefined, token?: string):
   const urls = typeof source === "string" ? [source] : source;
   const bad = urls.find((url) => !isHttpAddress(url));
   if (bad !== undefined) throw failure("ARGUMENT_INVALID", `storage: "${bad}" is not an http(s) address.`);
-  const [first] = urls;
-  return first === undefined ? undefined : { storage: httpStorage({ url: first, token }), providers: urls };
+  const [first, ...others] = urls;
+  if (first === undefined) return undefined;
+  // A token is for the first one alone.
+  const isAlone = others.length === 0 || token !== undefined;
+  return { storage: isAlone ? httpStorage({ url: first, token }) : anyMember(first, others), providers: urls };
 }
 
 function isList(source: StorageSource): source is readonly string[] {

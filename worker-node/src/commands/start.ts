@@ -47,6 +47,7 @@ async function runWorker(
     operator,
     rpc,
     deployment,
+    storage: network.storage,
     dataDir: loaded.stateDir,
     lockDir: loaded.lockDir,
     config: watches ? { ...values, watch: { ...values.watch, enabled: true } } : values,

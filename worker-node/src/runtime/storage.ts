@@ -2,7 +2,9 @@ import { type Address, describeError, type Hex, sameAddress } from "@conun/sdk";
 import {
   buildHint,
   contentCid,
+  fetchGroup,
   fetchReceipt,
+  firstOf,
   type GetOptions,
   httpStorage,
   ProviderBook,
@@ -16,11 +18,14 @@ import {
 } from "@conun/sdk/storage";
 import { HeliaStorage } from "@conun/storage-node";
 import { workerError } from "../errors.ts";
+import { type Places, storagesAmong } from "./storage-groups.ts";
 
 /** Addresses that a hint names, at most. */
 const MAX_NAMED = 8;
 const ANSWERS_LIVE_MS = 60_000;
 const MAX_ANSWERS = 1_000;
+/** Milliseconds after which the next member of a group is asked beside a slow one; for outputs, one more for 100 bytes. */
+const PATIENCE_MS = 2_000;
 
 /** Outputs to publish: how long they are to be kept, and whose they are. */
 export interface PublishOptions extends PutOptions {
@@ -45,11 +50,16 @@ export class StorageClients {
   readonly #services = new Map<string, Service>();
   readonly #book = new ProviderBook();
   readonly #own: readonly string[];
+  readonly #spares: readonly string[];
   #node: Promise<HeliaStorage> | undefined;
 
-  /** @param own Places where outputs are stored beside those that a job names. */
-  constructor(own: readonly string[] = []) {
+  /**
+   * @param own Places where outputs are stored beside those that a job names.
+   * @param spares The network's storage services, for jobs whose own are gone.
+   */
+  constructor(own: readonly string[] = [], spares: readonly string[] = []) {
     this.#own = own;
+    this.#spares = spares;
   }
 
   placesOf({ hint }: { readonly hint: string }): readonly string[] {
@@ -63,7 +73,10 @@ export class StorageClients {
     const get = async (cid: string, options: GetOptions = {}): Promise<Uint8Array> => {
       if (http !== undefined) {
         try {
-          return await http.get(cid, options);
+          return await http.get(cid, {
+            ...options,
+            providers: [...new Set([...(options.providers ?? []), ...this.#spares])],
+          });
         } catch (error) {
           const elsewhere = error instanceof StorageError && error.code !== "STORAGE_TOO_LARGE";
           if (!peers || !elsewhere) throw error;
@@ -75,27 +88,27 @@ export class StorageClients {
   }
 
   /**
-   * Stores content at each of the HTTP places, and pins it there.
+   * Stores content at each of the HTTP places, at one of a group, and pins it there.
    *
    * @returns A hint that names all places that took it.
    * @throws WorkerError OUTPUT_NOT_STORED if none did.
    */
   async publish(content: Uint8Array, places: readonly string[], options: PublishOptions): Promise<string> {
-    const urls = [...new Set(places.filter(isHttp))];
-    const outcomes = await Promise.allSettled(
-      urls.map(async (url) => {
-        const service = this.#service(url);
-        const cid = await this.#store(service, content, options);
-        return { cid, providers: [url, ...(await this.#addresses(service))] };
-      }),
-    );
+    const storages = await this.#storages(places);
+    const store = async (url: string, signal: AbortSignal) => {
+      const service = this.#service(url);
+      const cid = await this.#store(service, content, { ...options, signal });
+      return { cid, providers: [url, ...(await this.#addresses(service))] };
+    };
+    const patience = PATIENCE_MS + content.length / 100;
+    const outcomes = await Promise.allSettled(storages.map((urls) => this.#any(urls, store, options.signal, patience)));
     options.signal?.throwIfAborted();
     const stored = outcomes.filter((outcome) => outcome.status === "fulfilled").map(({ value }) => value);
     const [first] = stored;
     if (first === undefined) {
       const failures = outcomes.filter((outcome) => outcome.status === "rejected").map(({ reason }) => reason);
       const why = failures.map((failure) => describeError(failure).message).join(" ");
-      const message = urls.length === 0 ? "The job's manifest URI names no HTTP storage that takes outputs." : why;
+      const message = storages.length === 0 ? "The job's manifest URI names no HTTP storage that takes outputs." : why;
       throw workerError("OUTPUT_NOT_STORED", message, { cause: failures[0] });
     }
     return buildHint({ cid: first.cid, providers: stored.flatMap(({ providers }) => providers).slice(0, MAX_NAMED) });
@@ -107,8 +120,7 @@ export class StorageClients {
    * @throws WorkerError OUTPUT_NOT_STORED if none of the places takes the job's outputs.
    */
   async hintFor(content: Uint8Array, job: Hex, places: readonly string[]): Promise<string> {
-    const urls = [...new Set(places.filter(isHttp))];
-    const found = urls.map(async (url) => {
+    const found = (await this.#storages(places)).map(async ([url]) => {
       const service = this.#service(url);
       const access = await this.#access(service, job).catch((): Access => "all");
       return access === "none" ? [] : [url, ...(await this.#addresses(service))];
@@ -123,8 +135,9 @@ export class StorageClients {
    * one does not answer, that is not known, and counts as yes.
    */
   async takesOutputs(job: Hex, places: readonly string[]): Promise<boolean> {
-    const urls = [...new Set(places.filter(isHttp))];
-    const found = urls.map((url) => this.#access(this.#service(url), job).catch((): Access => "all"));
+    const found = (await this.#storages(places)).map(([url]) =>
+      this.#access(this.#service(url), job).catch((): Access => "all"),
+    );
     return (await Promise.all(found)).some((access) => access !== "none");
   }
 
@@ -134,24 +147,24 @@ export class StorageClients {
    * @throws WorkerError KEEPER_NOT_FOUND if there is none.
    */
   async placesOfKeeper(keeper: Address, places: readonly string[]): Promise<readonly string[]> {
-    const urls = [...new Set(places.filter(isHttp))];
-    const asked = await Promise.allSettled(
-      urls.map(async (url) => {
-        const { storage, answers } = this.#service(url);
-        return remembered(answers, "keeper", async () => storage.keeper?.());
-      }),
-    );
-    const found = urls.filter((_, i) => asked[i]?.status === "fulfilled" && sameAddress(asked[i].value, keeper));
+    const storages = await this.#storages(places);
+    const keeperAt = (url: string) => {
+      const { storage, answers } = this.#service(url);
+      return remembered(answers, "keeper", async () => storage.keeper?.());
+    };
+    const asked = await Promise.allSettled(storages.map((urls) => this.#any(urls, keeperAt)));
+    const found = storages
+      .filter((_, i) => asked[i]?.status === "fulfilled" && sameAddress(asked[i].value, keeper))
+      .flat();
     if (found.length > 0) return found;
     const why = asked.flatMap((one) => (one.status === "rejected" ? [describeError(one.reason).message] : []));
     throw workerError("KEEPER_NOT_FOUND", [`No storage of the job answers as its keeper ${keeper}.`, ...why].join(" "));
   }
 
-  /** A keeper's receipt, from any of the places. Throws as {@link placesOfKeeper}, and what the first of them failed with. */
+  /** A keeper's receipt, from any of the places. Throws as {@link placesOfKeeper}, and what they failed with. */
   async receipt(wanted: WantedReceipt, places: readonly string[], options: GetOptions): Promise<Receipt> {
     const urls = await this.placesOfKeeper(wanted.keeper, places);
-    const asked = urls.map((url) => fetchReceipt(url, wanted, options));
-    return Promise.any(asked).catch(({ errors }: AggregateError) => Promise.reject(errors[0]));
+    return this.#any(urls, (url, signal) => fetchReceipt(url, wanted, { ...options, signal }), options.signal);
   }
 
   /** Whether a storage service answers; throws what it failed with. */
@@ -162,6 +175,26 @@ export class StorageClients {
   async stop(): Promise<void> {
     await (await this.#node?.catch(() => undefined))?.stop();
     this.#node = undefined;
+  }
+
+  #storages(places: readonly string[]): Promise<Places[]> {
+    const groupOf = (url: string) => remembered(this.#service(url).answers, "group", () => fetchGroup(url));
+    return storagesAmong([...new Set(places.filter(isHttp))], { spares: this.#spares, own: this.#own }, groupOf);
+  }
+
+  /** The first answer of places of which any will do. That one lacks something is thrown before that another is away. */
+  async #any<T>(
+    urls: readonly string[],
+    ask: (url: string, signal: AbortSignal) => Promise<T>,
+    signal?: AbortSignal,
+    patience = PATIENCE_MS,
+  ): Promise<T> {
+    return firstOf(urls, ask, { patience, book: this.#book, signal }).catch((error: unknown) => {
+      if (!(error instanceof AggregateError)) throw error;
+      throw (
+        error.errors.find((one) => one instanceof StorageError && one.code === "STORAGE_NOT_FOUND") ?? error.errors[0]
+      );
+    });
   }
 
   #service(url: string): Service {
@@ -178,7 +211,9 @@ export class StorageClients {
     { push, ...options }: PublishOptions,
   ): Promise<string> {
     const operators = push !== undefined && (await this.#access({ storage, answers }, push.jobId)) === "operators";
-    const { cid } = operators ? await storage.pushOutputs(content, push) : await storage.put(content, options);
+    const { cid } = operators
+      ? await storage.pushOutputs(content, { ...push, signal: options.signal })
+      : await storage.put(content, options);
     return cid;
   }
 

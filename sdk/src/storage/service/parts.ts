@@ -3,11 +3,12 @@ export { LONGEST_QUEUE } from "../../protocol/queue.ts";
 export { type GetBlock, type OpenFile, openFile, type ReadOptions, readFile } from "../blocks/read-file.ts";
 export { type BlockSource, fetchBlock, ProviderBook } from "../blocks/source.ts";
 export { contentCid, writeFile } from "../blocks/write-file.ts";
-export { checkBlock, DAG_PB, MAX_BLOCK_BYTES, parseCid } from "../cid.ts";
+export { checkBlock, DAG_PB, LEAF_BYTES, MAX_BLOCK_BYTES, parseCid } from "../cid.ts";
 export { decodeInputsIndex, decodeJobManifest, MAX_INDEX_BYTES, MAX_MANIFEST_BYTES } from "../codec/manifest.ts";
 export { bundleLimits, checkedBundle } from "../codec/outputs-bundle.ts";
 export { StorageError, type StorageErrorCode, storageError } from "../errors.ts";
-export { httpBlockSource } from "../http/requests.ts";
+export { firstOf } from "../first-of.ts";
+export { httpBlockSource, readBytes, readJson, send } from "../http/requests.ts";
 export { isHttpAddress, isPeerAddress, MAX_PROVIDERS } from "../manifest-uri.ts";
 export { outputsHead } from "../outputs/head.ts";
 export { MAX_JOINED_BUNDLE, storeJoined } from "../outputs/join.ts";
@@ -28,6 +29,7 @@ export type {
 } from "../storage.ts";
 export type { AssignmentLookup } from "./assignments.ts";
 export type { GroupMember, GroupOptions, GroupStatus } from "./group.ts";
+export { digestSigner, memberDigest, signerOfDigest } from "./member-proof.ts";
 export type {
   HeliaStorageOptions,
   LedgerTotals,
