@@ -174,6 +174,24 @@ describe("a group of storage services, each time another", function () {
     expect(a.status.loneReceipts).to.equal(1);
   });
 
+  it("takes what a member offers whom it had given up for away", async () => {
+    group = new TestGroup();
+    const [a, b] = await group.add(2, { group: { copies: 1 } });
+    const { cid, size } = await b.client.put(noise(10, 7));
+    await a.burn();
+    const { target } = b;
+    // It is asked for all but blocks in vain.
+    b.onAsked = (line) => {
+      b.target = line.startsWith("GET /v0/group/blocks/") ? target : "";
+    };
+    await a.start();
+    await until("it is given up", () => a.status.members.some(({ away }) => away));
+    const answers = () => offer(a, b.wallet, [{ kind: "pin", cid, size, until: null }]);
+    expect(
+      await until("it has decided", async () => (await answers()).find((one: string) => one !== "coming")),
+    ).to.equal("held");
+  });
+
   it("with a token tells every member of jobs and of the outputs that were taken for them", async () => {
     const operator = new Wallet(id("operator"));
     const assignments = async () => ({ operator: operator.address as Hex, turn: 0, committed: true });

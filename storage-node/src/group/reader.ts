@@ -45,7 +45,8 @@ export class Reader {
   block(cid: CID, named: readonly string[], signal: AbortSignal | undefined): Promise<Uint8Array> {
     const reachable = this.#roster.reachable(shardOfContent(cid.toString()));
     const likely = [
-      ...reachable.filter(({ url }) => named.includes(url)),
+      // Who offers something may be back before that is known here.
+      ...this.#roster.others.filter(({ url }) => named.includes(url)),
       ...reachable.filter(({ url }) => url === this.#last),
       ...reachable.slice(0, this.#roster.placement.copies),
     ];
@@ -78,7 +79,7 @@ export class Reader {
     }
     // One that has lied or failed is not waited for before all others have been asked.
     const first = new Set(likely.map(({ url }) => url).filter((url) => !this.#book.isBad(url)));
-    const rest = reachable.map(({ url }) => url).filter((url) => !first.has(url));
+    const rest = [...new Set([...likely, ...reachable])].map(({ url }) => url).filter((url) => !first.has(url));
     let unsure = this.#roster.others.length;
     const asked = (url: string, wanted: AbortSignal): Promise<T> =>
       within(url, BLOCK_MS, wanted, (limited) => ask(url, limited)).catch((error: unknown) => {

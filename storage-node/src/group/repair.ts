@@ -11,8 +11,8 @@ export interface RepairParts extends SpreadParts {
 
 /** Entries that may wait for copies before a repair offers more: it goes at the pace of those who fetch. */
 const MAX_WAITING = 2 * PAGE;
-/** Milliseconds after which a shard that could not be put in order is tried again although nothing has changed. */
-const RETRY_MS = 3_600_000;
+/** Milliseconds after which a shard that differs is tried again although nothing has changed: longer each time. */
+const RETRY = { firstMs: 60_000, factor: 4, longestMs: 3_600_000 } as const;
 
 /** A shard that was gone through. */
 interface Look {
@@ -20,6 +20,7 @@ interface Look {
   readonly view: string;
   /** Milliseconds since 1970 from which on it is gone through again all the same. */
   again: number;
+  readonly pauseMs: number;
 }
 
 /**
@@ -112,7 +113,8 @@ export class Repair {
     if (last?.view === view && now() < last.again) return undefined;
     const isAlike = keepers.some(({ account }) => account === roster.self) && told.every((other) => other === digest);
     if (isAlike) inventory.countedAll(shard, keepers.length);
-    return { view, again: isAlike ? Infinity : now() + RETRY_MS, isAlike };
+    const pauseMs = last?.view === view ? Math.min(RETRY.longestMs, last.pauseMs * RETRY.factor) : RETRY.firstMs;
+    return { view, again: isAlike ? Infinity : now() + pauseMs, pauseMs, isAlike };
   }
 
   /**
