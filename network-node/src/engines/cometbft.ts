@@ -19,6 +19,9 @@ export interface CometOptions {
   readonly run: (args: readonly string[]) => EngineProcess;
 }
 
+export const consensusPeers = (seats: readonly Seat[]): string[] =>
+  seats.map(({ consensusPeer }) => consensusPeer).filter((peer) => PEER.test(peer));
+
 const typed = (type: string, bytes: Buffer) => ({ type: `tendermint/${type}Ed25519`, value: bytes.toString("base64") });
 const secretOf = (pair: string) => ({ priv_key: typed("PrivKey", Buffer.from(pair.slice(2), "hex")) });
 
@@ -28,7 +31,8 @@ function configOf(settings: Settings, peers: readonly string[]) {
     moniker: settings.name,
     proxy_app: `tcp://127.0.0.1:${ports.abci}`,
     log_level: "error",
-    rpc: { laddr: `tcp://127.0.0.1:${ports.consensusRpc}` },
+    // "Unsafe" lets this machine have peers dialled.
+    rpc: { laddr: `tcp://127.0.0.1:${ports.consensusRpc}`, unsafe: true },
     p2p: {
       laddr: `tcp://${settings.listen}:${ports.consensus}`,
       persistent_peers: peers.join(","),
@@ -46,6 +50,8 @@ function configOf(settings: Settings, peers: readonly string[]) {
       timeout_commit: "100ms",
       create_empty_blocks: false,
       create_empty_blocks_interval: `${IDLE_SECONDS}s`,
+      // It would end itself at a block from a minute ahead of its clock. Nothing goes by its own time of blocks.
+      block_time_tolerance: "87600h",
       peer_gossip_sleep_duration: "50ms",
     },
     storage: { discard_abci_responses: true },
@@ -66,8 +72,7 @@ export async function startComet({ folder, peers, run }: CometOptions): Promise<
   await writePrivate(at("config", "priv_validator_key.json"), JSON.stringify(signer), true);
   await writePrivate(at("config", "node_key.json"), JSON.stringify(secretOf(keys.consensusPeer)), true);
   await writeFile(at("config", "genesis.json"), JSON.stringify(genesis.consensus));
-  const addresses = peers.map(({ consensusPeer }) => consensusPeer).filter((peer) => PEER.test(peer));
-  await writeFile(at("config", "config.toml"), stringify(configOf(settings, addresses)));
+  await writeFile(at("config", "config.toml"), stringify(configOf(settings, consensusPeers(peers))));
   await mkdir(at("data"), { recursive: true });
   // What it has signed last, so that it never signs twice.
   const signed = at("data", "priv_validator_state.json");

@@ -10,6 +10,7 @@ import type { Logger } from "../log.ts";
 import { type Chain, startChain } from "./chain.ts";
 import { keepIndex, type StartIndex } from "./index-part.ts";
 import { requirePorts } from "./ports.ts";
+import { redialInSilence } from "./redial.ts";
 import { Roster } from "./roster.ts";
 import { startStorage } from "./storage.ts";
 import { type Supervised, supervise } from "./supervise.ts";
@@ -51,14 +52,16 @@ export async function startMember(options: MemberOptions): Promise<Member> {
   const roster = new Roster(folder);
   const account = accountOf(folder.keys);
 
+  const others = () => roster.seats.filter((seat) => seat.account !== account);
+  const redial = redialInSilence(folder.settings, others);
+  started.defer(() => redial.stop());
   let hasNews = true;
   const onBlock = (_: unknown, transactions: number): void => {
+    redial.heard();
     hasNews ||= transactions > 0;
   };
-  const start = (signal: AbortSignal): Promise<Chain> => {
-    const peers = roster.seats.filter((seat) => seat.account !== account);
-    return startChain({ folder, engines, guard, peers, onBlock, logger, signal });
-  };
+  const start = (signal: AbortSignal): Promise<Chain> =>
+    startChain({ folder, engines, guard, peers: others(), onBlock, logger, signal });
   const chain = await supervise("chain", start, { logger, signal });
   started.defer(() => chain.stop());
   const isFounded = async (): Promise<boolean> => (await chain.current?.isFounded().catch(() => false)) === true;
