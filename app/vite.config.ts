@@ -1,3 +1,4 @@
+import { fileURLToPath } from "node:url";
 import { defineConfig, type Plugin } from "vite";
 import { engines } from "./scripts/engines.ts";
 import { pageStyles } from "./scripts/page-styles.ts";
@@ -25,6 +26,22 @@ const small = {
   test: /app[\\/]src[\\/].*[\\/](cells|time|use-width|manifest|market)\.tsx?$|protocol[\\/](units|speeds)|history[\\/](ids|percentiles|subgraph[\\/]manifest)\.ts$/,
 };
 
+/** What reads the chain and jobs' manifests, with all that it needs. Left alone, parts of it end up beside the machine. */
+const chain = {
+  name: "chain",
+  test: /sdk[\\/]src[\\/].*[\\/](client|getJobSpec|http-storage|read[\\/]objects|chain[\\/]source)\.ts$/,
+};
+
+/** A group takes what earlier ones have left: these keep out of `chain` what pages need before the chain, and the machine without it. */
+const rules = {
+  name: "rules",
+  test: /sdk[\\/]src[\\/](concurrent|protocol[\\/](attempts|dispute|network-prices|rates))\.ts$/,
+};
+const hashes = {
+  name: "hashes",
+  test: /vm[\\/]src[\\/](formats[\\/](ids|input)|trees[\\/](region|results|tasks)|machine[\\/]encoding)\.ts$/,
+};
+
 /** What the front page loads on demand finds its parts by itself: lists of them would weigh on every visit. */
 const resolveDependencies = (file: string, parts: string[]): string[] => (/\/(game|samples)-/.test(file) ? [] : parts);
 
@@ -32,13 +49,16 @@ export default defineConfig({
   plugins: [stylesInPage, engines, offline()],
   // Any path of any server will do.
   base: "./",
-  resolve: { conditions: ["conun-source", "module", "browser", "development|production"] },
+  resolve: {
+    conditions: ["conun-source", "module", "browser", "development|production"],
+    alias: { "@adraffy/ens-normalize": fileURLToPath(new URL("src/wallet/no-ens.ts", import.meta.url)) },
+  },
   css: pageStyles,
   build: {
     target: oldest,
     modulePreload: { polyfill: false, resolveDependencies },
     chunkSizeWarningLimit: 700,
-    rolldownOptions: { output: { codeSplitting: { groups: [shared, small] } } },
+    rolldownOptions: { output: { codeSplitting: { groups: [shared, small, rules, hashes, chain] } } },
   },
   oxc: { jsx: { runtime: "automatic", importSource: "preact" } },
   worker: { format: "es" },

@@ -2,7 +2,7 @@ import type { ConnectOptions, Conun } from "@conun/sdk";
 import { type Network, network } from "./network.ts";
 
 /** Milliseconds between two looks at the chain's newest block, by whoever waits for something. */
-const POLLING_MS = 2_000;
+export const POLLING_MS = 2_000;
 
 export async function connect(
   { rpc, storage, deployment, subgraph, faucet }: Network,
@@ -15,19 +15,23 @@ export async function connect(
   return sdk.Conun.connect({ rpc, storage, deployment, subgraph, signer, tx, pollingMs });
 }
 
-let reading: { readonly of: Network; readonly conun: Promise<Conun> } | undefined;
+/** One connection to the network that is looked at: opened when somebody first asks, closed when it is another one. */
+export function perNetwork<T extends { close(): Promise<void> }>(open: (of: Network) => Promise<T>): () => Promise<T> {
+  let kept: { readonly of: Network; readonly opened: Promise<T> } | undefined;
+  return () => {
+    const of = network();
+    if (kept?.of !== of) {
+      void kept?.opened.then((old) => old.close()).catch(() => undefined);
+      const opened = open(of);
+      kept = { of, opened };
+      // Whoever asks next tries again.
+      opened.catch(() => {
+        if (kept?.opened === opened) kept = undefined;
+      });
+    }
+    return kept.opened;
+  };
+}
 
 /** The SDK on the network that is looked at, to read with. Its code is loaded when somebody first asks. */
-export function reader(): Promise<Conun> {
-  const of = network();
-  if (reading?.of !== of) {
-    void reading?.conun.then((old) => old.close()).catch(() => undefined);
-    const conun = connect(of);
-    reading = { of, conun };
-    // Whoever asks next tries again.
-    conun.catch(() => {
-      if (reading?.conun === conun) reading = undefined;
-    });
-  }
-  return reading.conun;
-}
+export const reader: () => Promise<Conun> = perNetwork(connect);

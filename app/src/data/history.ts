@@ -1,7 +1,6 @@
 import { Chronicle, type Question, type Told } from "@conun/sdk/history";
 import { signal as state } from "@preact/signals";
 import { chainTime, sawBlock } from "../parts/now.ts";
-import { reader } from "./conun.ts";
 import { blockAt, newestBlock } from "./head.ts";
 import { type Network, network } from "./network.ts";
 
@@ -26,7 +25,7 @@ export function chronicle(): Chronicle {
     };
     const chronicle = new Chronicle({
       ...of,
-      client: async () => (await reader()).client,
+      client: async () => (await import("./client.ts")).chainClient(),
       blockAt: (block) => (block === "latest" ? newestBlock(FRESH_MS) : blockAt(block)),
       onTold,
     });

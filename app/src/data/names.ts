@@ -1,4 +1,6 @@
-import { reader } from "./conun.ts";
+import { getJobSpec, type JobId } from "@conun/sdk";
+import { fetchJobManifest, httpStorage } from "@conun/sdk/storage";
+import { chainClient } from "./client.ts";
 import { type Network, network } from "./network.ts";
 
 let names: { readonly of: Network; readonly known: Map<string, string> } | undefined;
@@ -9,11 +11,14 @@ export async function namesOf(jobs: readonly string[], signal: AbortSignal): Pro
   if (names?.of !== of) names = { of, known: new Map() };
   const { known } = names;
   const missing = jobs.filter((job) => !known.has(job));
-  if (missing.length === 0) return known;
-  const conun = await reader();
+  const [url] = of.storage;
+  if (missing.length === 0 || url === undefined) return known;
+  const [client, storage] = [await chainClient(), httpStorage({ url })];
   await Promise.all(
     missing.map(async (job) => {
-      const manifest = conun.attach(job as `0x${string}`).then((found) => found.manifest({ signal }));
+      const manifest = getJobSpec(client, { jobId: job as JobId, signal }).then(({ hint, spec }) =>
+        fetchJobManifest(hint, spec.manifestDigest, storage, { providers: of.storage, signal }),
+      );
       const name = (await manifest.catch(() => undefined))?.name.trim() ?? "";
       if (!signal.aborted) known.set(job, name); // whoever left does not know whether it has one
     }),

@@ -1,16 +1,14 @@
+import { parseInputRegion } from "@conun/vm";
+import { splitOutput } from "@conun/vm/pack";
 import { decidingStep, type Replay, type Shown, shown } from "../core/dispute-evidence.ts";
+import { contentOf } from "../core/outputs.ts";
 import { reader } from "./conun.ts";
 
 const bytesOf = (base64: string): Uint8Array => Uint8Array.from(atob(base64), (letter) => letter.charCodeAt(0));
 
 /** Computes the task that a dispute is about again, here: only so anybody can say what is right. */
 export async function replay(id: string, signal: AbortSignal): Promise<Replay> {
-  const [conun, { parseInputRegion }, { splitOutput }, { contentOf }] = await Promise.all([
-    reader(),
-    import("@conun/vm"),
-    import("@conun/vm/pack"),
-    import("../core/outputs.ts"),
-  ]);
+  const conun = await reader();
   const evidence = await conun.collectEvidence(id as `0x${string}`, { signal });
   const given = (base64: string): Shown => {
     const output = bytesOf(base64);

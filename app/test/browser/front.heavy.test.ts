@@ -10,6 +10,8 @@ const PRIMES = readFileSync(new URL("../../../examples/primes/primes.wasm", impo
 const ACCOUNT = 2;
 /** Bytes of compressed scripts that the front page may need. */
 const MOST_BYTES = 45_000;
+/** The same where it has to read the chain, and the names of jobs, by itself. */
+const MOST_BY_CHAIN = 215_000;
 
 describe("the front page in a real browser", function () {
   this.timeout(240_000);
@@ -81,5 +83,15 @@ describe("the front page in a real browser", function () {
     const browser = await launch();
     const { scriptBytes } = await openAsPhone(browser, url).finally(() => browser.close());
     expect(scriptBytes).to.be.within(MOST_BYTES / 2, MOST_BYTES);
+  });
+
+  it("needs neither machine nor keys where there is no subgraph, and names jobs all the same", async () => {
+    const { chain, deployment, storage, account } = stage.market;
+    await using conun = await Conun.connect({ rpc: chain.rpc, storage: [storage.url], deployment, signer: account(ACCOUNT) });
+    const job = await conun.map(PRIMES, ["100"], { budget: con("1"), resolver: "votes", name: "Few primes" });
+    await job.settle();
+    await using browser = await launch();
+    const { scriptBytes } = await openAsPhone(browser, stage.url, "Few primes");
+    expect(scriptBytes).to.be.within(MOST_BY_CHAIN / 2, MOST_BY_CHAIN);
   });
 });

@@ -41,7 +41,8 @@ async function fresh(browser: Browser): Promise<Page> {
   return profile.newPage();
 }
 
-export async function openAsPhone(browser: Browser, url: string): Promise<Opening> {
+/** @param text What the page has to show before its scripts are counted. */
+export async function openAsPhone(browser: Browser, url: string, text?: string): Promise<Opening> {
   const page = await fresh(browser);
   const scripts: Promise<number>[] = [];
   page.on("response", (response) => {
@@ -56,6 +57,7 @@ export async function openAsPhone(browser: Browser, url: string): Promise<Openin
   await page.goto(url);
   const marked = await page.waitForFunction(() => performance.getEntriesByName("usable")[0]?.startTime);
   const usableMs = Number(await marked.jsonValue());
+  if (text !== undefined) await page.getByText(text).first().waitFor();
   await page.waitForTimeout(REST_MS);
   const sizes = await Promise.all(scripts);
   await page.context().close();

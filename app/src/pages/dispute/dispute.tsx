@@ -7,7 +7,6 @@ import { subjectOf, verdictOf } from "../../core/dispute-words.ts";
 import { isJobId } from "../../core/job.ts";
 import { ask } from "../../data/history.ts";
 import { type Query, useQuery } from "../../data/query.ts";
-import { replay } from "../../data/replay.ts";
 import type { PageParameters } from "../../frame/match.ts";
 import { href } from "../../frame/place.ts";
 import { Answer, Empty, Loading } from "../../parts/answer.tsx";
@@ -69,7 +68,9 @@ function Story({ of: { dispute, moves } }: { readonly of: DisputeStory }): JSX.E
   const wanted = useSignal(isLight(dispute));
   // Once two sides are at one step there is something to show; before that the sum itself is open.
   const isAsked = wanted.value && dispute.isTask && (dispute.end !== undefined || dispute.state === "proving");
-  const again = useQuery(isAsked ? `replay ${dispute.id}` : undefined, (signal) => replay(dispute.id, signal));
+  const again = useQuery(isAsked ? `replay ${dispute.id}` : undefined, async (signal) =>
+    (await import("../../data/replay.ts")).replay(dispute.id, signal),
+  );
   const { data, error } = again.known.value;
   const wasOpened = moves.some(({ kind }) => kind === "open");
   return (

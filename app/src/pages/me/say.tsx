@@ -15,7 +15,7 @@ import { useSameAccount } from "../../wallet/same-account.ts";
 
 /** Asks who shall vote with the CON of an account, and lets them. */
 async function entrust(own: Address): Promise<void> {
-  const [{ address }, { isAddress }] = await Promise.all([import("@conun/sdk"), import("ethers")]);
+  const [{ address }, { isAddress }] = await Promise.all([import("@conun/sdk"), import("../../wallet/ethers.ts")]);
   const check = { own, deployment: network().deployment, isAddress };
   const to = await ask<Address>(function Entrust({ answer, close }: ModalProps<Address>): JSX.Element {
     useSameAccount(close);

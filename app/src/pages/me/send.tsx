@@ -51,7 +51,7 @@ export async function send(): Promise<void> {
   const conun = await signer();
   const [sdk, { isAddress }, con, coins] = await Promise.all([
     import("@conun/sdk"),
-    import("ethers"),
+    import("../../wallet/ethers.ts"),
     conun.balance(),
     spendableCoins(conun),
   ]);

@@ -1,9 +1,8 @@
-// Brings the ABIs of all contracts of a deployment.
-import "../../economy/index.ts";
 import { abortable } from "../../abort.ts";
 import type { Client } from "../../client/client.ts";
 import { timesOf } from "../../client/events/times.ts";
 import { readContract } from "../../client/read.ts";
+import { useEconomy } from "../../economy/abis.ts";
 import type { MarketEvent } from "../../protocol/events.ts";
 import type { Address, JobId } from "../../protocol/primitives.ts";
 import { isProvable } from "../../protocol/slots.ts";
@@ -38,6 +37,7 @@ export class ChainSource {
   #past: Past | undefined;
 
   constructor(client: Client, onTold: ChronicleOptions["onTold"]) {
+    useEconomy(); // the log has the events of all contracts
     this.client = client;
     this.#keeper = new LogKeeper(client);
     this.#onTold = onTold;

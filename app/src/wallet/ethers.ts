@@ -1,0 +1,11 @@
+// What the app itself takes of ethers. An `import()` of the whole package would keep all of it in one file, for every page.
+export {
+  defaultPath,
+  encryptKeystoreJson,
+  HDNodeWallet,
+  isAddress,
+  isKeystoreJson,
+  JsonRpcProvider,
+  Mnemonic,
+  Wallet,
+} from "ethers";
