@@ -383,6 +383,9 @@ importers:
       p-limit:
         specifier: 7.3.3
         version: 7.3.3
+      papaparse:
+        specifier: 5.7.2
+        version: 5.7.2
       quickjs-wasi:
         specifier: 3.7.1
         version: 3.7.1
@@ -399,6 +402,9 @@ importers:
       '@ruby/3.4-wasm-wasi':
         specifier: 2.10.1
         version: 2.10.1
+      '@types/papaparse':
+        specifier: 5.5.3
+        version: 5.5.3
       esbuild:
         specifier: 0.28.2
         version: 0.28.2

@@ -11,5 +11,6 @@ export default library({
   "scripts/index": "src/scripts/index.ts",
   "storage/index": "src/storage/index.ts",
   "storage/parts": "src/storage/service/parts.ts",
+  "tables/index": "src/tables/index.ts",
   "testing/index": "src/testing/index.ts",
 });

@@ -1,4 +1,5 @@
 import { con, type Estimate } from "@conun/sdk";
+import type { TableError } from "@conun/sdk/tables";
 import { expect } from "chai";
 import { doubtOf } from "../src/core/new-doubt.ts";
 import { type InputKind, type Inputs, inputsOfKind, isProgram, programFrom } from "../src/core/new-draft.ts";
@@ -8,6 +9,7 @@ import { MOST_INPUT_BYTES } from "../src/core/new-limits.ts";
 import { NoText } from "../src/core/new-lines.ts";
 import { optionsOf, SettingWrong } from "../src/core/new-options.ts";
 import { columnsOf, typeOfPieces } from "../src/core/pieces.ts";
+import { namesIn } from "../src/core/posted.ts";
 
 const read = async (inputs: Inputs): Promise<unknown[]> => {
   const tasks: unknown[] = [];
@@ -45,13 +47,31 @@ describe("a draft of a job", () => {
     const rows = (text: string | Blob) => read({ from: "table", text });
     expect(await rows('name;note\nKim; says \nLee;"a; b"')).to.deep.equal(["Kim,says", "Lee,a; b"]);
     expect(await rows('name,note\nKim,"two\nlines, and ""more"""')).to.deep.equal(['Kim,"two\nlines, and ""more"""']);
-    const alone = 'size,n\n5" pipe,1\n"6 pipe,2\n7 pipe,3';
-    expect(await rows(alone), "quotes without a partner").to.deep.equal(['"5"" pipe",1', '"""6 pipe",2', "7 pipe,3"]);
-    const long = `a,b\n"${"\n".repeat(2_000)}x,1\n${"y,2\n".repeat(2_000)}`;
-    expect((await rows(long)).slice(-2_001)).to.deep.equal(["x,1", ...Array(2_000).fill("y,2")]);
+    expect(await rows('size,n\n5" pipe,1')).to.deep.equal(['"5"" pipe",1']);
+    expect([await rows(""), await rows("name,n\n")], "while it is typed").to.deep.equal([[], []]);
     expect(await rows("1\t2\n3\t4")).to.deep.equal(["1,2", "3,4"]); // nobody named the columns
     const windows = Buffer.from("\ufeffname,n\n김,1\n", "utf16le");
     expect(await rows(new Blob([windows]))).to.deep.equal(["김,1"]);
+  });
+
+  it("leaves titles, units and totals of a table out, says which, and takes them where that is wanted", async () => {
+    const text = "Loans of May\n\nname;sum;rate\n;EUR;%\nKim;100;2\nLee;250;3\nTotal;350;\n";
+    const table = { from: "table", text } as const;
+    expect(await read(table)).to.deep.equal(["Kim,100,2", "Lee,250,3"]);
+    expect((await seeInputs(table)).table).to.deep.include({ hasTitles: true, namesLine: 3, units: [4], totals: [7] });
+    expect(await namesIn(table)).to.deep.equal({ columns: ["name", "sum", "rate"] });
+    expect(await read({ ...table, allRows: true })).to.deep.equal([",EUR,%", "Kim,100,2", "Lee,250,3", "Total,350,"]);
+    expect(await read({ ...table, headerLine: 5, allRows: true })).to.deep.equal(["Lee,250,3", "Total,350,"]);
+    expect(await namesIn({ from: "table", text: "1,2\n3,4" })).to.deep.equal({ columns: [] });
+    expect(await read({ from: "table", text: "sep=;\n1;2\n3;4;5" })).to.deep.equal(["1,2,", "3,4,5"]);
+  });
+
+  it("names the line in which a table is broken", async () => {
+    const problem = (text: string, headerLine?: number) =>
+      seeInputs({ from: "table", text, headerLine }).catch((error: TableError) => error.problem);
+    expect(await problem('size,n\n5,1\n"6 pipe,2\n7,3')).to.include({ kind: "quotes", line: 3 });
+    expect(await problem("a,b\nx,1\ny,2,3")).to.include({ kind: "wide", line: 3, cells: 3, columns: 2 });
+    expect(await problem("a,b\nx,1", 9)).to.deep.equal({ kind: "noNames", line: 9 });
   });
 
   it("refuses what is no text, and what is too large, before anything is read", async () => {

@@ -11,10 +11,18 @@ export interface Program {
   readonly content: string | Blob;
 }
 
+/** What somebody has said of a table, as `conun job map` takes it. */
+export interface TableWishes {
+  /** The line that names the columns. */
+  readonly headerLine?: number | undefined;
+  /** Whether rows of units and totals are tasks, too. */
+  readonly allRows?: boolean | undefined;
+}
+
 /** What tasks are made of. */
 export type Inputs =
   | { readonly from: "numbers"; readonly first: number; readonly last: number }
-  | { readonly from: "lines" | "table"; readonly text: string | Blob; readonly name?: string }
+  | ({ readonly from: "lines" | "table"; readonly text: string | Blob; readonly name?: string } & TableWishes)
   | { readonly from: "files"; readonly files: readonly Brought[] }
   | { readonly from: "nothing" };
 

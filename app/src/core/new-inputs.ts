@@ -1,7 +1,8 @@
 import type { TaskInputs } from "@conun/sdk";
 import type { Inputs } from "./new-draft.ts";
 import { MOST_INPUT_BYTES } from "./new-limits.ts";
-import { linesOf, rowsOf } from "./new-lines.ts";
+import { linesOf } from "./new-lines.ts";
+import { rowsOf, type TableNotes } from "./new-table.ts";
 
 /** Inputs that are shown, and characters of each. */
 const SHOWN = 8;
@@ -13,6 +14,7 @@ export interface Seen {
   /** What the first tasks read: beginnings of texts, names of files. */
   readonly first: readonly string[];
   readonly bytes: number;
+  readonly table?: TableNotes;
 }
 
 /** A file that is larger than an input may be. */
@@ -34,14 +36,14 @@ function* numbers(first: number, last: number): Generator<string> {
 export function tasksOf(inputs: Inputs): TaskInputs {
   if (inputs.from === "numbers") return numbers(inputs.first, inputs.last);
   if (inputs.from === "lines") return linesOf(inputs.text);
-  if (inputs.from === "table") return rowsOf(inputs.text);
+  if (inputs.from === "table") return rowsOf(inputs);
   return inputs.from === "files" ? inputs.files.map(({ content }) => content) : [""];
 }
 
 /**
  * Counts the tasks that inputs make, and looks at the first one.
  *
- * @throws InputTooLarge, and NoText for a file that has no lines.
+ * @throws InputTooLarge, TableError, and NoText for a file that has no lines.
  */
 export async function seeInputs(inputs: Inputs): Promise<Seen> {
   if (inputs.from === "nothing") return { count: 1, first: [], bytes: 0 };
@@ -61,9 +63,13 @@ export async function seeInputs(inputs: Inputs): Promise<Seen> {
   }
   const first: string[] = [];
   let [count, bytes] = [0, 0];
-  for await (const line of inputs.from === "lines" ? linesOf(inputs.text) : rowsOf(inputs.text)) {
+  const noted: { table?: TableNotes } = {};
+  const note = (table: TableNotes): void => {
+    noted.table = table;
+  };
+  for await (const line of inputs.from === "lines" ? linesOf(inputs.text) : rowsOf(inputs, note)) {
     if (count++ < SHOWN) first.push(line.slice(0, MOST_SHOWN));
     bytes += line.length;
   }
-  return { count, first, bytes };
+  return { count, first, bytes, ...noted };
 }

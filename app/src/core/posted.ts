@@ -1,6 +1,6 @@
 import type { TriedTask } from "@conun/sdk";
 import type { Inputs } from "./new-draft.ts";
-import { columnNamesOf } from "./new-lines.ts";
+import { columnNamesOf } from "./new-table.ts";
 
 /** What only the browser that posted a job knows of it: names of files and of columns are not published. */
 export interface Posted {
@@ -15,5 +15,5 @@ export interface Posted {
 /** What tasks do not tell of the inputs that they were made of. */
 export async function namesIn(inputs: Inputs): Promise<Posted> {
   if (inputs.from === "files") return { paths: inputs.files.map(({ path }) => path) };
-  return inputs.from === "table" ? { columns: await columnNamesOf(inputs.text) } : {};
+  return inputs.from === "table" ? { columns: await columnNamesOf(inputs) } : {};
 }

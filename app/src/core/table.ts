@@ -43,16 +43,10 @@ function fromCells(text: string, separator: string): Table | undefined {
 }
 
 /** Cells by RFC 4180: in quotes there may be separators, ends of lines, and quotes that are written twice. */
-export const cellsOf = (text: string, separator: string): string[][] => scan(text, separator).rows;
-
-/** Whether a text ends within quotes, so that its last cell goes on in the next line if one of those closes them. */
-export const endsInQuotes = (text: string, separator: string): boolean => scan(text, separator).isOpen;
-
-function scan(text: string, separator: string): { readonly rows: string[][]; readonly isOpen: boolean } {
+export function cellsOf(text: string, separator: string): string[][] {
   const rows: string[][] = [[]];
   let cell = "";
   let quote: number | undefined; // that a cell is in
-  let isOpen = false;
   const end = (): void => {
     rows.at(-1)?.push(cell);
     cell = "";
@@ -62,7 +56,6 @@ function scan(text: string, separator: string): { readonly rows: string[][]; rea
     if (quote !== undefined) {
       if (at === text.length) {
         // Nothing closes it: it is a sign like any other, as in 5" or in what somebody typed.
-        isOpen = true;
         cell = '"';
         at = quote;
         quote = undefined;
@@ -77,5 +70,5 @@ function scan(text: string, separator: string): { readonly rows: string[][]; rea
     } else if (sign !== "\r") cell += sign;
   }
   end();
-  return { rows, isOpen };
+  return rows;
 }

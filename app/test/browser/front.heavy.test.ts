@@ -87,7 +87,12 @@ describe("the front page in a real browser", function () {
 
   it("needs neither machine nor keys where there is no subgraph, and names jobs all the same", async () => {
     const { chain, deployment, storage, account } = stage.market;
-    await using conun = await Conun.connect({ rpc: chain.rpc, storage: [storage.url], deployment, signer: account(ACCOUNT) });
+    await using conun = await Conun.connect({
+      rpc: chain.rpc,
+      storage: [storage.url],
+      deployment,
+      signer: account(ACCOUNT),
+    });
     const job = await conun.map(PRIMES, ["100"], { budget: con("1"), resolver: "votes", name: "Few primes" });
     await job.settle();
     await using browser = await launch();

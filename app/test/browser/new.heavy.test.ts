@@ -42,6 +42,22 @@ describe("posting work, in a real browser", function () {
     });
   }
 
+  it("says what it leaves out of a table, and takes that when asked to", async () => {
+    const { page, errors } = await stage.page("#/new", { width: 360 });
+    await page.locator("[data-drop=inputs]").getByRole("radio").nth(2).check({ force: true });
+    await page.locator("#new-text").fill("Loans of May\n\nname;sum;rate\n;EUR;%\nKim;100;2\nLee;250;3\nTotal;350;");
+    await page.getByText("Left out: the totals in line 7.").waitFor();
+    expect(await page.locator(".new-table p").allTextContents()).to.have.length(3);
+    expect(await page.locator(".new-seen").textContent()).to.match(/^2 tasks.*Kim,100,2$/);
+    expect(await barriers(page)).to.deep.equal([]);
+    await page.getByLabel("Rows of units and totals are tasks, too").check();
+    await page.locator(".new-seen", { hasText: "4 tasks" }).waitFor();
+    await page.getByLabel("Line with the names of the columns").fill("1");
+    await page.getByText("Line 3 has 3 cells, and the table has one column.").waitFor();
+    expect(errors).to.deep.equal([]);
+    await page.context().close();
+  });
+
   it("an error shows its line; a page that is closed while it posts finds draft and job again, and posts once", async () => {
     const { deployment, chain } = stage.market;
     await using conun = await Conun.connect({ rpc: chain.rpc, deployment });

@@ -14,6 +14,7 @@ import { language } from "../../text/language.ts";
 import { newWords as t } from "../../text/new.ts";
 import type { Desk } from "./desk.ts";
 import { Pick, sizeOf } from "./files.tsx";
+import { TablePart } from "./table.tsx";
 
 const NAMES = {
   numbers: "numbers",
@@ -69,7 +70,7 @@ function Text({ desk, inputs }: { desk: Desk; inputs: Extract<Inputs, { text: un
           class="mono"
           wrap="off"
           value={text}
-          onInput={({ currentTarget }) => desk.change({ inputs: { from, text: currentTarget.value } })}
+          onInput={({ currentTarget }) => desk.change({ inputs: { ...inputs, text: currentTarget.value } })}
         />
       ) : (
         <div class="new-file" id="new-text">
@@ -146,6 +147,7 @@ export function InputsPart({ desk }: { readonly desk: Desk }): JSX.Element | nul
       {inputs.from === "files" ? <Files desk={desk} inputs={inputs} /> : null}
       {inputs.from === "nothing" ? <p class="note">{t.nothingNote}</p> : null}
       <Seen desk={desk} />
+      {inputs.from === "table" ? <TablePart desk={desk} inputs={inputs} /> : null}
     </section>
   );
 }

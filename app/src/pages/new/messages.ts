@@ -1,5 +1,6 @@
 import type { Address, Estimate, JobSpec } from "@conun/sdk";
 import type { Missing } from "@conun/sdk/scripts";
+import type { TableProblem } from "@conun/sdk/tables";
 import type { ScriptLanguage } from "@conun/vm/pack";
 import type { Draft, Setting } from "../../core/new-draft.ts";
 import type { ScriptFailure } from "../../core/new-failure.ts";
@@ -53,6 +54,7 @@ export type Problem =
   | { readonly problem: "engine"; readonly language: ScriptLanguage }
   | { readonly problem: "setting"; readonly setting: Setting }
   | { readonly problem: "inputTooLarge"; readonly path: string }
+  | { readonly problem: "table"; readonly table: TableProblem }
   | { readonly problem: "dataTooLarge" | "codeTooLarge" | "noText" | "noTasks" | "noRoom" }
   /** The SDK says itself what is wrong. */
   | { readonly problem: "sdk"; readonly code: string; readonly message: string; readonly hint: string };

@@ -1,9 +1,11 @@
+import type { TableProblem } from "@conun/sdk/tables";
 import type { JSX } from "preact";
 import { bytes } from "../../core/format.ts";
 import { MOST_DATA_BYTES, MOST_INPUT_BYTES } from "../../core/new-limits.ts";
 import { common } from "../../text/common.ts";
 import { language } from "../../text/language.ts";
 import { newWords as t } from "../../text/new.ts";
+import { tableWords } from "../../text/table.ts";
 import type { Problem } from "./messages.ts";
 
 export const LANGUAGES = { javascript: "JavaScript", python: "Python", ruby: "Ruby" } as const;
@@ -26,6 +28,23 @@ function sdkWords({ code, message, hint }: Extract<Problem, { problem: "sdk" }>)
   return { message: code.startsWith("STORAGE") ? t.storage : t.cannot, details };
 }
 
+function tableProblem(table: TableProblem): Words {
+  switch (table.kind) {
+    case "empty":
+      return { message: t.noTasks };
+    case "noNames":
+    case "numbers":
+      return { message: tableWords.noNames(table.line), hint: tableWords.noNamesHint };
+    case "quotes":
+      return { message: tableWords.quotes(table.line), hint: tableWords.quotesHint };
+    case "wide":
+      return {
+        message: tableWords.wide(table.line, table.cells, table.columns),
+        hint: table.doubt === undefined ? tableWords.wideHint : tableWords.doubt(table.doubt),
+      };
+  }
+}
+
 /** What is wrong, and what to do about it. @param name The program's name. */
 function wordsOf(problem: Problem, name: string): Words {
   switch (problem.problem) {
@@ -42,6 +61,8 @@ function wordsOf(problem: Problem, name: string): Words {
     case "noRoom":
     case "noTasks":
       return { message: t[problem.problem] };
+    case "table":
+      return tableProblem(problem.table);
     case "sdk":
       return sdkWords(problem);
   }

@@ -2,6 +2,7 @@
 import "../../older.ts";
 import { Conun, ConunError, jobIdOf, type LoadedProgram } from "@conun/sdk";
 import { isEngine, MOST_PACKED_BYTES, missingIn, programOf } from "@conun/sdk/scripts";
+import { TableError } from "@conun/sdk/tables";
 import { type TaskResult, trapName } from "@conun/vm";
 import type { ScriptLanguage } from "@conun/vm/pack";
 import { VoidSigner } from "ethers";
@@ -147,6 +148,7 @@ function problemOf(error: unknown): Problem {
   if (error instanceof SettingWrong) return { problem: "setting", setting: error.setting };
   if (error instanceof InputTooLarge) return { problem: "inputTooLarge", path: error.path };
   if (error instanceof NoText) return { problem: "noText" };
+  if (error instanceof TableError) return { problem: "table", table: error.problem };
   // Engines say so wherever they happen to be when memory ends.
   if (error instanceof RangeError) return { problem: "noRoom" };
   if (error instanceof ConunError) {

@@ -1,5 +1,5 @@
+import { isNumberCell } from "@conun/sdk/tables";
 import Papa from "papaparse";
-import { isNumber } from "./inputs/csv-summaries.ts";
 
 /** Columns that outputs are spread over at most. */
 const MOST_COLUMNS = 200;
@@ -47,9 +47,9 @@ function fieldsOf(output: string): readonly [form: string, fields: Fields] | und
   const { data, errors } = Papa.parse<string[]>(output, { delimiter: output.includes("\t") ? "\t" : ",", preview: 3 });
   const [cells = [], names, more] = data.toReversed();
   // Prose has commas too, and so have large numbers.
-  const isRow = cells.length > 1 && cells.some(isNumber) && !/^-?\d{1,3}(,\d{3})+(\.\d+)?$/.test(output);
+  const isRow = cells.length > 1 && cells.some(isNumberCell) && !/^-?\d{1,3}(,\d{3})+(\.\d+)?$/.test(output);
   if (!isRow || errors.length > 0 || more !== undefined) return undefined;
-  if (names !== undefined && (new Set(names).size !== cells.length || names.some(isNumber))) return undefined;
+  if (names !== undefined && (new Set(names).size !== cells.length || names.some(isNumberCell))) return undefined;
   const fields = new Map(cells.map((cell, at) => [names?.[at] ?? `${WHOLE} ${at + 1}`, cell.trim()]));
   return [[...fields.keys()].join("\n"), fields];
 }

@@ -12,12 +12,13 @@ const TOTALS = /^(grand total|sub-?total|합\s*계|총\s*계|소\s*계|총\s*합
 const MAYBE_TOTALS = /^(totals?|sum|summe|gesamt|계|전체):?$/i;
 const MEANS = /^(average|mean|평균):?$/i;
 
-export const isNumber = (cell: string): boolean => NUMBER.test(cell);
+/** Whether a cell holds a number, with points or commas, as people write them. */
+export const isNumberCell = (cell: string): boolean => NUMBER.test(cell);
 
 /** Whether a row has units where those below it have numbers, and nothing else. */
 export function isUnits(row: readonly string[], below: readonly (readonly string[])[]): boolean {
   const hasNumbers = (column: number): boolean =>
-    2 * below.filter((cells) => isNumber(cells[column] ?? "")).length > below.length;
+    2 * below.filter((cells) => isNumberCell(cells[column] ?? "")).length > below.length;
   const units = row.filter((cell, column) => hasNumbers(column) && cell !== "" && cell !== "-");
   const others = row.filter((cell, column) => !hasNumbers(column) && cell !== "");
   const isPlain = (cell: string): boolean => UNIT.test(cell) || BRACKETS.test(cell);
@@ -46,7 +47,7 @@ class Sums {
   add(cells: readonly string[]): void {
     this.#rows++;
     for (const [column, cell] of cells.entries()) {
-      if (!isNumber(cell)) continue;
+      if (!isNumberCell(cell)) continue;
       for (const [way, [value]] of valuesOf(cell).entries()) {
         this.#sums[2 * column + way] = (this.#sums[2 * column + way] ?? 0) + value;
       }
@@ -57,7 +58,7 @@ class Sums {
   has(cell: string, column: number, rows: number): boolean {
     const isSum = ([value, rounding]: readonly [number, number], way: number): boolean =>
       value !== 0 && Math.abs(value - (this.#sums[2 * column + way] ?? 0)) <= rounding;
-    return this.#rows >= rows && isNumber(cell) && valuesOf(cell).some(isSum);
+    return this.#rows >= rows && isNumberCell(cell) && valuesOf(cell).some(isSum);
   }
 }
 
@@ -78,7 +79,7 @@ export class Totals {
   }
 
   #verdictOn(cells: readonly string[]): "totals" | "doubtful" | "data" {
-    const [label, ...words] = cells.filter((cell) => cell !== "" && cell !== "-" && !isNumber(cell));
+    const [label, ...words] = cells.filter((cell) => cell !== "" && cell !== "-" && !isNumberCell(cell));
     const isSum = (rows: number) => (cell: string, column: number) =>
       [this.#all, this.#part].some((sums) => sums?.has(cell, column, rows));
     if (label === undefined) {

@@ -1,8 +1,7 @@
 import Papa from "papaparse";
-import { cliError } from "../../../errors.ts";
-import { type CsvRecord, parseBlock } from "./csv-records.ts";
-import { isNumber } from "./csv-summaries.ts";
-import type { Text } from "./reading.ts";
+import { TableError } from "./error.ts";
+import { type CsvRecord, parseBlock, type TableLines } from "./records.ts";
+import { isNumberCell } from "./summaries.ts";
 
 /** Lines and characters below the names by which a table is judged. */
 const SAMPLE_LINES = 100;
@@ -15,7 +14,7 @@ const YEAR = /^(19|20)\d\d$/;
 /** How a table begins. */
 export interface TableHead {
   readonly separator: string;
-  /** The row that names the columns. */
+  /** The row that names the columns; where there is none, empty cells in line 0. */
   readonly names: CsvRecord;
   /** Whether titles stand above it, so that it is a guess. */
   readonly isGuessed: boolean;
@@ -25,14 +24,26 @@ export interface TableHead {
   readonly below: readonly CsvRecord[];
 }
 
+/** What is known of the names of a table's columns. */
+export interface HeadOptions {
+  /** Their line, if somebody has said that. */
+  readonly headerLine?: number | undefined;
+  /** Whether a table that begins with numbers is one without names; else it is refused. */
+  readonly mayBeNameless?: boolean | undefined;
+}
+
 /**
- * Finds what stands between the cells of a table, and the names of its columns.
+ * Finds what stands between the cells of a table, and the names of its columns, also below titles.
  *
- * @param headerLine Where the names are, if somebody has said that.
- * @throws CliError USAGE if there are no names, INPUTS_EMPTY.
+ * @throws TableError, and what reading its lines throws.
+ *
+ * @example
+ * const head = await tableHead(lines);
+ * for await (const cells of tableRows(lines, head)) inputs.push(rowText(cells));
  */
-export async function headOf(text: Text, headerLine: number | undefined): Promise<TableHead> {
-  const { sample, separator } = await sampleOf(text, headerLine ?? 1);
+export async function tableHead(lines: TableLines, options: HeadOptions = {}): Promise<TableHead> {
+  const { headerLine, mayBeNameless = false } = options;
+  const { sample, separator } = await sampleOf(lines, headerLine ?? 1);
   const usual = Papa.parse(sample.replace(/^\n+/, ""), { newline: "\n", preview: 1 }).meta.delimiter;
   const heads = (separator === undefined ? [usual, ...SEPARATORS] : [separator]).flatMap(
     (one) => headBy(sample, one, headerLine === undefined) ?? [],
@@ -40,21 +51,18 @@ export async function headOf(text: Text, headerLine: number | undefined): Promis
   // Titles and empty lines mislead the usual guess: the best is that by which most rows have the columns that are named.
   const [head] = heads.toSorted((a, b) => fitOf(b) - fitOf(a));
   if (headerLine !== undefined && head?.names.line !== headerLine) {
-    throw cliError("USAGE", `${text.name} has no names of columns in line ${headerLine}.`, {
-      hint: "Lines are counted from 1, empty ones too.",
-    });
+    throw new TableError({ kind: "noNames", line: headerLine });
   }
-  if (head === undefined) return refuseNameless(text, sample, separator ?? usual);
-  if (headerLine === undefined && head.names.cells.every((cell) => cell === "" || isNumber(cell))) {
-    const message = `${text.name}, line ${head.names.line}: it holds numbers, and not the names of the columns.`;
-    const hint = `Put a row with names above the first one; if these are the names, give --header-line ${head.names.line}.`;
-    throw cliError("USAGE", message, { hint });
-  }
-  return head;
+  if (head === undefined) return refuseRowless(sample, separator ?? usual);
+  if (headerLine !== undefined || !head.names.cells.every((cell) => cell === "" || isNumberCell(cell))) return head;
+  if (!mayBeNameless) throw new TableError({ kind: "numbers", line: head.names.line });
+  const below = [head.names, ...head.below];
+  const width = Math.max(...below.map(({ cells }) => cells.length));
+  return { ...head, names: { line: 0, cells: Array<string>(width).fill("") }, below };
 }
 
 /** The first lines from one on; those above it are empty, so that all keep their numbers. */
-async function sampleOf({ lines }: Text, from: number): Promise<{ sample: string; separator: string | undefined }> {
+async function sampleOf(lines: TableLines, from: number): Promise<{ sample: string; separator: string | undefined }> {
   const sample: string[] = [];
   let separator: string | undefined;
   let size = 0;
@@ -99,16 +107,16 @@ function namesBelowTitles(
     return undefined;
   // A corner without a name, as tables of data frames have it.
   if (records.slice(0, at).some(({ cells }) => cells.length === width && cells[0] === "")) return undefined;
-  if (names.cells.some((cell) => isNumber(cell) && !YEAR.test(cell)) || names.cells.every(isNumber)) return undefined;
+  if (names.cells.some((cell) => isNumberCell(cell) && !YEAR.test(cell)) || names.cells.every(isNumberCell))
+    return undefined;
   const below = records.slice(at + 1, at + 3);
-  const hasNumbers = below.some(({ cells }) => cells.some((cell) => isNumber(cell) && !YEAR.test(cell)));
+  const hasNumbers = below.some(({ cells }) => cells.some((cell) => isNumberCell(cell) && !YEAR.test(cell)));
   return { at, isSure: below.length > 0 && (hasNumbers || names.line > above.line + 1) };
 }
 
-function refuseNameless({ name }: Text, sample: string, separator: string): never {
-  const { line, problem } = parseBlock(sample, separator, 1, true);
-  if (problem === undefined) throw cliError("INPUTS_EMPTY", `${name} has no row.`);
-  throw cliError("USAGE", `${name}, line ${line}: ${problem}.`, {
-    hint: "Mend the quotes in the names of the columns.",
-  });
+function refuseRowless(sample: string, separator: string): never {
+  const { line, problem: cause } = parseBlock(sample, separator, 1, true);
+  throw new TableError(
+    cause === undefined ? { kind: "empty", hasNames: false } : { kind: "quotes", line, cause, inNames: true },
+  );
 }

@@ -1,12 +1,13 @@
 import Papa from "papaparse";
-import { cliError } from "../../../errors.ts";
-import type { Text } from "./reading.ts";
+import { TableError } from "./error.ts";
 
 /** Characters that are parsed at once. */
 const BLOCK = 2 ** 20;
 /** Longest row: one that is longer has a quote that nobody closed. */
 const MAX_ROW = 2 ** 26;
-const QUOTES = "Quotes come in pairs, and double inside of cells.";
+
+/** Gives the lines of a text, without their line breaks, anew each time. */
+export type TableLines = () => AsyncIterable<string>;
 
 /** A row of a table that is not empty. */
 export interface CsvRecord {
@@ -25,8 +26,8 @@ interface Block {
   readonly problem: string | undefined;
 }
 
-/** The rows of a table, block by block. Throws CliError USAGE naming line and cause, and what reading its lines throws. */
-export async function* csvRecords({ name, lines }: Text, separator: string): AsyncGenerator<CsvRecord> {
+/** The rows of a table, block by block. Throws TableError, and what reading its lines throws. */
+export async function* csvRecords(lines: TableLines, separator: string): AsyncGenerator<CsvRecord> {
   let block: string[] = [];
   let size = 0;
   let enough = BLOCK;
@@ -34,7 +35,7 @@ export async function* csvRecords({ name, lines }: Text, separator: string): Asy
   const take = function* (last: boolean): Generator<CsvRecord> {
     const { records, rest, line, problem } = parseBlock(`${block.join("\n")}\n`, separator, next, last);
     yield* records;
-    if (problem !== undefined) throw cliError("USAGE", `${name}, line ${line}: ${problem}.`, { hint: QUOTES });
+    if (problem !== undefined) throw new TableError({ kind: "quotes", line, cause: problem, inNames: false });
     [block, size, next] = [rest === "" ? [] : [rest.slice(0, -1)], rest.length, line];
     enough = Math.max(BLOCK, 2 * size); // a long row is not parsed anew for each of its lines
   };

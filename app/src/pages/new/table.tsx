@@ -1,0 +1,72 @@
+import type { JSX } from "preact";
+import { wholeNumber } from "../../core/format.ts";
+import type { Inputs } from "../../core/new-draft.ts";
+import type { TableNotes } from "../../core/new-table.ts";
+import { language } from "../../text/language.ts";
+import { tableWords as t } from "../../text/table.ts";
+import type { Desk } from "./desk.ts";
+
+/** Lines that a note names. */
+const NAMED = 5;
+
+function linesText(lines: readonly number[]): string {
+  const named = lines.slice(0, NAMED).join(", ");
+  return lines.length > NAMED ? t.more(named, wholeNumber(lines.length - NAMED, language.value)) : named;
+}
+
+function notesOf({ hasTitles, namesLine, units, totals, doubtful, footnote }: TableNotes): readonly string[] {
+  return [
+    ...(hasTitles ? [t.titles(namesLine)] : []),
+    ...(units.length === 0 ? [] : [t.units(linesText(units))]),
+    ...(totals.length === 0 ? [] : [t.totals(totals.length, linesText(totals))]),
+    ...(doubtful.length === 0 ? [] : [t.doubtful(doubtful.length, linesText(doubtful))]),
+    ...(footnote === undefined ? [] : [t.footnote(footnote)]),
+  ];
+}
+
+interface TableProps {
+  readonly desk: Desk;
+  readonly inputs: Extract<Inputs, { text: unknown }>;
+}
+
+/** What of a table is no task, and how to say otherwise. */
+export function TablePart({ desk, inputs }: TableProps): JSX.Element {
+  const { headerLine, allRows = false } = inputs;
+  const table = desk.trial.value.seen?.table;
+  const notes = table === undefined ? [] : notesOf(table);
+  const hasSummaries = table !== undefined && table.units.length + table.totals.length > 0;
+  return (
+    <div class="new-table">
+      <div role="status">
+        {notes.map((note) => (
+          <p key={note}>{note}</p>
+        ))}
+      </div>
+      <label>
+        {t.headerLine}
+        <input
+          type="number"
+          inputMode="numeric"
+          min="1"
+          value={headerLine ?? ""}
+          placeholder={String(table?.namesLine || "")}
+          onInput={({ currentTarget: { valueAsNumber: line } }) =>
+            desk.change({
+              inputs: { ...inputs, headerLine: Number.isSafeInteger(line) && line > 0 ? line : undefined },
+            })
+          }
+        />
+      </label>
+      {hasSummaries || inputs.allRows !== undefined ? (
+        <label>
+          <input
+            type="checkbox"
+            checked={allRows}
+            onChange={({ currentTarget }) => desk.change({ inputs: { ...inputs, allRows: currentTarget.checked } })}
+          />
+          {t.allRows}
+        </label>
+      ) : null}
+    </div>
+  );
+}

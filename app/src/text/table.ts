@@ -1,0 +1,42 @@
+import { texts } from "./language.ts";
+
+/** Words for how a table of inputs is read. Lines are those of its file, from 1. */
+export const tableWords = texts({
+  en: {
+    headerLine: "Line with the names of the columns",
+    allRows: "Rows of units and totals are tasks, too",
+    titles: (line: number) => `Left out: the title above line ${line}.`,
+    units: (line: string) => `Left out: the units in line ${line}.`,
+    totals: (n: number, lines: string) => `Left out: the totals in ${n === 1 ? "line" : "lines"} ${lines}.`,
+    doubtful: (n: number, lines: string) =>
+      `Called a total, but no sum of the rows above, and so a task: ${n === 1 ? "line" : "lines"} ${lines}.`,
+    footnote: (line: number) => `Line ${line} has one cell only, like a note, and is a task.`,
+    more: (lines: string, n: string) => `${lines} and ${n} more`,
+    noNames: (line: number) => `Line ${line} has no names of columns.`,
+    noNamesHint: "Lines are counted from 1, empty ones too.",
+    quotes: (line: number) => `The quotes in line ${line} of the table do not match.`,
+    quotesHint: "Quotes come in pairs, and double inside of cells. If this is no table, take it line by line.",
+    wide: (line: number, cells: number, columns: number) =>
+      `Line ${line} has ${cells} cells, and the table has ${columns === 1 ? "one column" : `${columns} columns`}.`,
+    wideHint: "A cell with a separator in it needs quotes. If this is no table, take it line by line.",
+    doubt: (line: number) => `The names seem to be in line ${line}: say so below the table.`,
+  },
+  ko: {
+    headerLine: "열 이름이 있는 줄",
+    allRows: "단위 행과 합계 행도 일감으로 만들기",
+    titles: (line: number) => `${line}번째 줄 위의 제목은 뺐습니다.`,
+    units: (line: string) => `단위가 적힌 ${line}번째 줄은 뺐습니다.`,
+    totals: (_: number, lines: string) => `합계가 적힌 줄은 뺐습니다: ${lines}`,
+    doubtful: (_: number, lines: string) => `합계라고 적혀 있지만 위 행들의 합과 달라 일감으로 둔 줄: ${lines}`,
+    footnote: (line: number) => `${line}번째 줄은 주석처럼 칸이 하나뿐이지만 일감으로 두었습니다.`,
+    more: (lines: string, n: string) => `${lines} 외 ${n}줄`,
+    noNames: (line: number) => `${line}번째 줄에는 열 이름이 없습니다.`,
+    noNamesHint: "줄은 빈 줄까지 포함해 1부터 셉니다.",
+    quotes: (line: number) => `표의 ${line}번째 줄에 짝이 맞지 않는 따옴표가 있습니다.`,
+    quotesHint: "따옴표는 짝을 맞추고, 칸 안에서는 두 번 적어 주세요. 표가 아니라면 줄 단위 입력을 골라 주세요.",
+    wide: (line: number, cells: number, columns: number) =>
+      `표의 열은 ${columns}개인데 ${line}번째 줄에는 칸이 ${cells}개 있습니다.`,
+    wideHint: "구분 문자가 들어 있는 칸은 따옴표로 감싸 주세요. 표가 아니라면 줄 단위 입력을 골라 주세요.",
+    doubt: (line: number) => `열 이름은 ${line}번째 줄에 있는 것 같습니다. 표 아래에 그 줄을 적어 주세요.`,
+  },
+});

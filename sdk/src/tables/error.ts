@@ -1,0 +1,30 @@
+/** Why a text is no table. Lines are counted from 1, empty ones too. */
+export type TableProblem =
+  /** It has no row; with `hasNames` none below the names of its columns. */
+  | { readonly kind: "empty"; readonly hasNames: boolean }
+  /** The line that was said to hold the names has none. */
+  | { readonly kind: "noNames"; readonly line: number }
+  /** Its first row holds numbers. */
+  | { readonly kind: "numbers"; readonly line: number }
+  /** Quotes are broken, as `cause` says; `inNames`: in the first row. */
+  | { readonly kind: "quotes"; readonly line: number; readonly cause: string; readonly inNames: boolean }
+  /** A row has more `cells` than `namesLine` has `columns`; `doubt` is the line of another row that may hold the names. */
+  | {
+      readonly kind: "wide";
+      readonly line: number;
+      readonly cells: number;
+      readonly namesLine: number;
+      readonly columns: number;
+      readonly doubt: number | undefined;
+    };
+
+/** A text is no table. What to do about it depends on where it was brought, so whoever reads it puts `problem` into words. */
+export class TableError extends Error {
+  override readonly name = "TableError";
+  readonly problem: TableProblem;
+
+  constructor(problem: TableProblem) {
+    super(`The table cannot be read: ${JSON.stringify(problem)}`);
+    this.problem = problem;
+  }
+}
