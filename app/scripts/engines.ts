@@ -5,8 +5,9 @@ import { ENGINES } from "../../sdk/src/scripts/engines.ts";
 
 /** Engines are packages that the SDK depends on. */
 const sdk = createRequire(new URL("../../sdk/package.json", import.meta.url));
-const read = ({ package: from, file }: { readonly package: string; readonly file: string }) =>
-  readFile(sdk.resolve(`${from}/${file}`));
+
+export const readEngine = (language: keyof typeof ENGINES): Promise<Uint8Array> =>
+  readFile(sdk.resolve(`${ENGINES[language].package}/${ENGINES[language].file}`));
 
 /**
  * Engines of scripts at `engines/LANGUAGE.wasm`. The built app brings the one for JavaScript, which is small; whoever
@@ -17,15 +18,14 @@ export const engines: Plugin = {
   configureServer({ middlewares }) {
     middlewares.use("/engines", (request, response, next) => {
       const language = request.url?.match(/^\/(\w+)\.wasm$/)?.[1] ?? "";
-      const engine = Object.entries(ENGINES).find(([name]) => name === language)?.[1];
-      if (engine === undefined) return next();
-      read(engine).then(
+      if (!Object.hasOwn(ENGINES, language)) return next();
+      readEngine(language as keyof typeof ENGINES).then(
         (bytes) => response.setHeader("content-type", "application/wasm").end(bytes),
         () => response.writeHead(404).end(),
       );
     });
   },
   async generateBundle() {
-    this.emitFile({ type: "asset", fileName: "engines/javascript.wasm", source: await read(ENGINES.javascript) });
+    this.emitFile({ type: "asset", fileName: "engines/javascript.wasm", source: await readEngine("javascript") });
   },
 };

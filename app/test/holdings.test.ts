@@ -7,6 +7,7 @@ const NOTHING: Holdings = {
   free: 0n,
   earned: 0n,
   prepaid: 0n,
+  refutations: [],
   deposit: { whole: 0n, given: 0n, machines: [], leaving: [], wait: 60, rewards: [] },
   jobs: [],
   now: 1000,
@@ -33,6 +34,19 @@ describe("what somebody holds", () => {
     ];
     const places = placesOf({ ...NOTHING, free: 1000n, earned: 13n, prepaid: 17n, deposit, jobs });
     expect(places).to.deep.equal({ free: 1000n, due: 13n + 17n + 7n + 11n + 5n, jobs: 2n + 5n + 2n, deposit: 100n });
+  });
+
+  it("counts rewards for objections, which can be had from their time on", () => {
+    const refutations = [
+      { id: 1n, amount: 3n, readyAt: 2000 },
+      { id: 2n, amount: 4n, readyAt: 1000 },
+    ];
+    expect(placesOf({ ...NOTHING, refutations }).due).to.equal(7n);
+    const due = dueOf({ ...NOTHING, refutations });
+    expect(due.map((one) => [one.amount, isReady(one, 1000)])).to.deep.equal([
+      [4n, true],
+      [3n, false],
+    ]);
   });
 
   it("what is ready comes before what has to wait, and that in the order of its time", () => {

@@ -144,6 +144,7 @@ export { type JobReceipt, type ReceiptBatch, receiptOf } from "./requester/recei
 export type { Recheck, RecheckOptions, RecheckProgress } from "./requester/recheck.ts";
 export type { Replay } from "./requester/replay.ts";
 export type { Repost } from "./requester/repost/options.ts";
+export type { PreparedRepost } from "./requester/repost/prepare.ts";
 export type { RequestedOutputs, RequestOutputsOptions, Unshown } from "./requester/request-outputs.ts";
 export { wasPrepaid } from "./requester/settling.ts";
 export { type MarketSolvency, type Solvency, solvency } from "./requester/solvency.ts";

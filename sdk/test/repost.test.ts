@@ -66,6 +66,20 @@ describe("a task that ran out of steps", function () {
     expect([spent + refunded, await conun.balance()]).to.deep.equal([job.spec.budget, balance - spent]);
   });
 
+  it("is prepared for somebody who has to agree first, once, and found when it was posted", async () => {
+    const { job } = await run(LONG, { repost: false, resolver: "votes" });
+    const prepared = await conun.prepareRepost(job, [9]);
+    if (prepared.kind !== "prepared") return expect.fail(prepared.kind);
+    expect(prepared.job.spec).to.include({ taskCount: 1n, resolver: job.spec.resolver });
+    const again = await conun.submit(prepared.job);
+    await work(again);
+    expect((await firstOf(await conun.withReposts(job, { repost: false })))[9]).to.include({
+      repost: again.id,
+      kind: "halted",
+    });
+    expect(await conun.prepareRepost(job, [9])).to.deep.equal({ kind: "posted", jobId: again.id });
+  });
+
   it("is paid out of what the first job gives back, where that holds most of the budget", async () => {
     const { job, told, results } = await run(LONG, TIGHT, 601);
     expect([told.map(({ kind }) => kind), results[9]?.kind]).to.deep.equal([["posted"], "halted"]);

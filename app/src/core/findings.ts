@@ -6,11 +6,22 @@ import type { Ended, Output } from "./outputs.ts";
 /** What a computer handed in for a batch, and is not what this browser computes. */
 export type Lie = Pick<WrongResult, "batch" | "slot" | "turn" | "owner" | "root" | "tasks">;
 
+/** A result that stands in the place of the one that the job has. */
+export interface Replacement {
+  readonly ended: Ended;
+  readonly shown: Output;
+}
+
 /** What this browser has found out about a job's results by computing some of them itself. */
 export interface Findings {
   readonly lies: readonly Lie[];
   /** The right results of the tasks that somebody got wrong. */
-  readonly corrected: ReadonlyMap<number, { readonly ended: Ended; readonly shown: Output }>;
+  readonly corrected: ReadonlyMap<number, Replacement>;
+  /** Tasks that ran out of steps, and have no better result. */
+  readonly cut: ReadonlySet<number>;
+  /** Id of the job in which such tasks were posted again, and what they gave there. */
+  readonly repost: string | undefined;
+  readonly reposted: ReadonlyMap<number, Replacement>;
   /** Tasks that gave here what their computer had said. */
   readonly confirmed: ReadonlySet<number>;
   readonly progress: Pick<CheckProgress, "results" | "recomputed" | "unchecked">;
@@ -21,6 +32,9 @@ export interface Findings {
 export const NO_FINDINGS: Findings = {
   lies: [],
   corrected: new Map(),
+  cut: new Set(),
+  repost: undefined,
+  reposted: new Map(),
   confirmed: new Set(),
   progress: { results: 0, recomputed: 0, unchecked: 0 },
   isOver: false,
@@ -62,8 +76,12 @@ export function withLiesShown(states: readonly CellState[], lies: readonly Lie[]
   return states.map((state, batch) => (wrong.has(batch) && (state === "shown" || state === "done") ? "wrong" : state));
 }
 
-/** A result as it is shown: the right one in the place of a wrong one. */
-export function rightOf(output: Output, { corrected }: Findings): Output {
-  const right = corrected.get(output.task)?.shown;
+/** All results that stand in the place of others, by task. */
+export const replacementsOf = ({ corrected, reposted }: Findings): ReadonlyMap<number, Replacement> =>
+  new Map([...corrected, ...reposted]);
+
+/** A result as it is shown: the right one in the place of a wrong one, and a whole one in the place of one that was cut short. */
+export function rightOf(output: Output, { corrected, reposted }: Findings): Output {
+  const right = (reposted.get(output.task) ?? corrected.get(output.task))?.shown;
   return right === undefined ? output : { ...right, asked: output.asked, isFinal: output.isFinal };
 }

@@ -6,6 +6,8 @@ export interface Holdings {
   readonly earned: bigint;
   /** Kept in the market to post jobs from. */
   readonly prepaid: bigint;
+  /** Rewards for objections, which rest until a time. */
+  readonly refutations: readonly Leaving[];
   readonly deposit: Deposit;
   readonly jobs: readonly JobMoney[];
   /** The chain's time, in Unix seconds. */
@@ -37,7 +39,7 @@ export interface Machine {
   readonly held: bigint;
 }
 
-/** A part of a deposit on its way out. */
+/** CON on its way home, by its number: a part of a deposit, or the reward for an objection. */
 export interface Leaving {
   readonly id: bigint;
   readonly amount: bigint;
@@ -64,22 +66,23 @@ export type Due =
   | { readonly kind: "earned" | "prepaid"; readonly amount: bigint }
   | { readonly kind: "job"; readonly amount: bigint; readonly job: JobMoney }
   | { readonly kind: "reward"; readonly amount: bigint; readonly month: bigint }
-  | { readonly kind: "leaving"; readonly amount: bigint; readonly id: bigint; readonly readyAt: number };
+  | ({ readonly kind: "leaving" | "refutation" } & Leaving);
 
 /** What waits to be brought home, and what will: that which is ready first. */
-export function dueOf({ earned, prepaid, deposit, jobs, now }: Holdings): readonly Due[] {
+export function dueOf({ earned, prepaid, refutations, deposit, jobs, now }: Holdings): readonly Due[] {
   const due: readonly Due[] = [
     { kind: "earned", amount: earned },
     ...jobs.flatMap((job): Due[] => (job.isOver ? [{ kind: "job", amount: job.back, job }] : [])),
     ...deposit.rewards.map((one): Due => ({ kind: "reward", ...one })),
     ...deposit.leaving.map((one): Due => ({ kind: "leaving", ...one })),
+    ...refutations.map((one): Due => ({ kind: "refutation", ...one })),
     { kind: "prepaid", amount: prepaid },
   ];
-  const waits = (one: Due): number => (isReady(one, now) ? 0 : one.kind === "leaving" ? one.readyAt : 0);
+  const waits = (one: Due): number => (isReady(one, now) ? 0 : "readyAt" in one ? one.readyAt : 0);
   return due.filter(({ amount }) => amount > 0n).sort((a, b) => waits(a) - waits(b));
 }
 
-export const isReady = (due: Due, now: number): boolean => due.kind !== "leaving" || due.readyAt <= now;
+export const isReady = (due: Due, now: number): boolean => !("readyAt" in due) || due.readyAt <= now;
 
 /** Where CON can be: the order is that of the picture. */
 export const PLACES = ["free", "due", "jobs", "deposit"] as const;

@@ -1,8 +1,10 @@
-import type { Address, AllotmentId, Client, EventReader, JobSpec, PastJob, RegistryEvent } from "@conun/sdk";
+import type { Address, AllotmentId, Client, JobSpec, PastJob } from "@conun/sdk";
 import type { Deposit, Holdings, JobMoney } from "../core/holdings.ts";
 import { reader } from "./conun.ts";
 import { either, graph } from "./graph.ts";
 import { network } from "./network.ts";
+import { readRefutations } from "./refutations.ts";
+import { registryLog } from "./registry-log.ts";
 
 /** Jobs that are looked through for money, the newest. */
 const MOST_JOBS = 100;
@@ -19,7 +21,7 @@ interface Numbers {
 export async function readHoldings(address: Address, signal: AbortSignal): Promise<Holdings> {
   const [conun, sdk] = await Promise.all([reader(), import("@conun/sdk")]);
   const { client } = conun;
-  const [free, earned, prepaid, coins, head, jobs, deposit] = await Promise.all([
+  const [free, earned, prepaid, coins, head, jobs, deposit, refutations] = await Promise.all([
     sdk.getBalance(client, { address, signal }),
     sdk.getCredit(client, { owner: address, signal }),
     sdk.getPrepaid(client, { requester: address, signal }),
@@ -27,11 +29,12 @@ export async function readHoldings(address: Address, signal: AbortSignal): Promi
     client.provider.getBlock("latest"),
     conun.history.jobs({ requester: address, first: MOST_JOBS, signal }),
     readDeposit(client, address, signal),
+    readRefutations(client, address, signal),
   ]);
   const now = head?.timestamp ?? 0;
   const open = jobs.jobs.filter(({ funded, spent, refunded }) => funded > spent + refunded).slice(0, MOST_OPEN);
   const money = await Promise.all(open.map((job) => moneyOf(client, job, now, signal)));
-  return { free, earned, prepaid, coins, now, deposit, jobs: money };
+  return { free, earned, prepaid, coins, now, deposit, refutations, jobs: money };
 }
 
 async function readDeposit(client: Client, owner: Address, signal: AbortSignal): Promise<Deposit> {
@@ -91,27 +94,9 @@ async function numbersOfGraph(owner: string, signal: AbortSignal): Promise<Numbe
   };
 }
 
-/** What the registry said of an owner, and where reading stands. */
-interface Told {
-  readonly client: Client;
-  readonly reader: EventReader<RegistryEvent>;
-  readonly events: readonly RegistryEvent[];
-}
-
-const told = new Map<string, Told>();
-
 async function numbersOfLog(client: Client, owner: Address, signal: AbortSignal): Promise<Numbers> {
-  const { EventReader, registryEvents } = await import("@conun/sdk");
-  const key = `${network().id} ${owner.toLowerCase()}`;
   const names = ["UnbondingStarted", "UnbondingWithdrawn", "OperatorAuthorised"] as const;
-  const kept = told.get(key);
-  const known = kept?.client === client ? kept : undefined;
-  const reader = known?.reader.fork() ?? new EventReader(client, registryEvents(client, { owner, names }));
-  let events = known?.events ?? [];
-  for await (const { events: more, rewoundTo = Infinity } of reader.read(signal)) {
-    events = [...events.filter(({ log }) => log.blockNumber <= rewoundTo), ...more];
-  }
-  told.set(key, { client, reader, events });
+  const events = await registryLog(client, { owner, names }, signal);
   const leaving = new Set<bigint>();
   const machines = new Map<AllotmentId, string>();
   for (const event of events) {

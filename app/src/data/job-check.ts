@@ -4,6 +4,7 @@ import { Computer } from "../compute/computer.ts";
 import { runOn } from "../compute/run-task.ts";
 import { type Findings, withLies } from "../core/findings.ts";
 import { type Ended, outputOf } from "../core/outputs.ts";
+import { reader } from "./conun.ts";
 import { jobHandle } from "./job-handle.ts";
 
 /** A result as the browser can keep it. */
@@ -31,13 +32,15 @@ export async function checkJob(
   { before, tried, tell, signal }: Check,
 ): Promise<void> {
   const [corrected, confirmed] = [new Map(before.corrected), new Set(before.confirmed)];
-  let findings: Findings = { ...before, corrected, confirmed, isOver: false };
+  const [cut, reposted] = [new Set(before.cut), new Map(before.reposted)];
+  let findings: Findings = { ...before, corrected, confirmed, cut, reposted, isOver: false };
   let trouble: unknown;
   const learn = (more: Partial<Findings>): void => {
     findings = { ...findings, ...more };
     if (!signal.aborted) tell(findings, trouble);
   };
-  const job = await jobHandle(id, postedBlock);
+  // Nothing is posted from here, but what was is found.
+  const job = await (await reader()).withReposts(await jobHandle(id, postedBlock), { repost: false });
   const computer = new Computer();
   try {
     const results = job.results({
@@ -55,9 +58,15 @@ export async function checkJob(
       },
     });
     for await (const result of results) {
-      if (result.check === "corrected")
-        corrected.set(result.index, { ended: endedOf(result), shown: outputOf(result) });
-      if (result.check === "recomputed") confirmed.add(result.index);
+      const { index, check, repost } = result;
+      const isCut = result.trap === "outOfSteps";
+      const isNews = isCut !== cut.has(index) || repost !== undefined;
+      if (isCut) cut.add(index);
+      else cut.delete(index);
+      if (repost !== undefined) reposted.set(index, { ended: endedOf(result), shown: outputOf(result) });
+      else if (check === "corrected") corrected.set(index, { ended: endedOf(result), shown: outputOf(result) });
+      if (check === "recomputed") confirmed.add(index);
+      if (isNews) learn({ repost: findings.repost ?? repost });
     }
     learn({ isOver: findings.progress.unchecked === 0 });
   } finally {

@@ -14,6 +14,8 @@ export interface Checks {
   readonly trouble: unknown;
   readonly start: () => void;
   readonly stop: () => void;
+  /** Tasks were posted again as this job: its results are waited for. */
+  readonly follow: (repost: string) => void;
 }
 
 /**
@@ -21,7 +23,7 @@ export interface Checks {
  * wants that. What was found is there again at the next visit.
  */
 export function useChecks(job: JobView): Checks {
-  const known = useSignal<Omit<Checks, "start" | "stop">>({
+  const known = useSignal<Omit<Checks, "start" | "stop" | "follow">>({
     findings: NO_FINDINGS,
     isRunning: false,
     trouble: undefined,
@@ -42,7 +44,9 @@ export function useChecks(job: JobView): Checks {
     };
     const run = async (): Promise<void> => {
       const [posted, kept] = await Promise.all([recallPosted(job.id), recallFindings(job.id)]);
-      const before = known.peek().findings === NO_FINDINGS ? (kept ?? NO_FINDINGS) : known.peek().findings;
+      // What an earlier version has kept lacks some parts.
+      const before =
+        known.peek().findings === NO_FINDINGS && kept ? { ...NO_FINDINGS, ...kept } : known.peek().findings;
       const isNew = suspected?.some(({ task }) => !before.corrected.has(task)) === true;
       const isDue = !before.isOver && (isOwn || posted !== undefined || before.lies.length > 0);
       const isRunning = wish.peek().isWanted ?? (isNew || isDue);
@@ -58,5 +62,11 @@ export function useChecks(job: JobView): Checks {
   const want = (isWanted: boolean) => (): void => {
     wish.value = { isWanted };
   };
-  return { ...known.value, start: want(true), stop: want(false) };
+  const follow = (repost: string): void => {
+    const findings = { ...known.peek().findings, repost, isOver: false };
+    void keepFindings(job.id, findings);
+    known.value = { ...known.peek(), findings };
+    want(true)();
+  };
+  return { ...known.value, start: want(true), stop: want(false), follow };
 }

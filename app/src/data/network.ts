@@ -22,6 +22,8 @@ export interface Network {
   readonly explorer?: string;
   /** Address of the repository, for `git clone`: "Earn" tells visitors to get the worker there. */
   readonly source?: string;
+  /** Ids of jobs and programs, and addresses of requesters, whose outputs the front page shows beside those of the examples. */
+  readonly showcase?: readonly string[];
   /** What the chain's own coin is called. */
   readonly coin?: string;
   /** On test networks: a page that gives away CON, or `local` for this machine's own chain. */

@@ -4,6 +4,8 @@ import { texts } from "./language.ts";
 export const checkWords = texts({
   en: {
     title: "Do not believe us: check a result",
+    nothingToShow:
+      "Only results of the examples, and those that this site has chosen, stand here. Others are on their jobs' pages.",
     lead: "Your browser computes one of these results again and compares it with what stands on the chain, bit by bit. It takes some seconds, costs nothing, and needs no account.",
     start: "Check a result",
     again: "Check another one",
@@ -37,6 +39,8 @@ export const checkWords = texts({
   },
   ko: {
     title: "믿지 말고 직접 확인하세요",
+    nothingToShow:
+      "여기에는 예제의 결과와 이 사이트가 고른 결과만 나옵니다. 다른 결과는 각 작업의 페이지에서 볼 수 있습니다.",
     lead: "브라우저가 위 결과 중 하나를 다시 계산해, 체인에 기록된 값과 한 비트씩 비교합니다. 몇 초면 끝나고, 비용도 계정도 필요 없습니다.",
     start: "결과 확인하기",
     again: "다른 결과 확인하기",

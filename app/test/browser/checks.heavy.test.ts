@@ -2,9 +2,10 @@ import { readFile } from "node:fs/promises";
 import { expect } from "chai";
 import { startApp } from "../../../cli/src/local/app.ts";
 import { startForgers } from "../../../cli/src/local/forgers.ts";
+import { startSubgraph } from "../../../subgraph/node/subgraph.ts";
 import { barriers } from "../lib/axe.ts";
 import { startMarket } from "../lib/market.ts";
-import { hasBrowser, visit } from "../lib/stage.ts";
+import { changeNetwork, hasBrowser, visit } from "../lib/stage.ts";
 
 const PRIMES = await readFile(new URL("../../../examples/primes/primes.wasm", import.meta.url));
 /** Bounds, and the primes below each; whoever reads half of a bound finds fewer. */
@@ -29,7 +30,7 @@ describe("a job that a liar works on, in a real browser", function () {
     if (app === undefined) throw new Error("The web app is not built: node scripts/prepare.ts app");
     stage.defer(() => app.stop());
 
-    const { page, errors } = await visit(`${app.url}#/new`, {});
+    const { page, errors } = await visit(`${app.url}#/new`, { context: { serviceWorkers: "block" } });
     const program = { name: "primes.wasm", mimeType: "application/wasm", buffer: PRIMES };
     await page.locator("input[type=file][accept*='.wasm']").first().setInputFiles(program);
     await page.locator("[data-drop=inputs]").getByRole("radio").nth(1).check({ force: true });
@@ -62,6 +63,26 @@ describe("a job that a liar works on, in a real browser", function () {
     await page.goto(`${app.url}#/me`);
     await page.locator("main").getByText("Your reward").first().waitFor();
     expect(await page.getByText("Nothing is waiting for you").count()).to.equal(0);
+
+    // The rewards are on the chain: a browser that knows nothing of the objections counts them, too.
+    const waiting = page.locator(".where-parts > div", { hasText: "Waiting for you" }).locator("dd:not(.note)");
+    const listed = page.locator("ul.due li", { hasText: "Reward for an objection" });
+    expect(await listed.count(), "each is told once").to.equal(0);
+    await page.goto(`${app.url}networks.json`);
+    await page.evaluate(() => localStorage.removeItem("conun.objections"));
+    await page.goto(`${app.url}#/me`);
+    await listed.nth(2).waitFor();
+    expect(Number(await waiting.textContent())).to.be.above(0);
+    const { chain, storage, deployment } = market;
+    const subgraph = await startSubgraph({ rpc: chain.rpc, storage: storage.url, deployment, signal });
+    stage.defer(() => subgraph.stop());
+    await changeNetwork(page, { subgraph: subgraph.url });
+    const told = page.waitForResponse(
+      async (one) => one.url() === subgraph.url && /"rewards":\[\{/.test(await one.text()),
+    );
+    await page.reload();
+    await told;
+    await listed.nth(2).waitFor();
     expect(errors).to.deep.equal([]);
     await page.context().close();
   });

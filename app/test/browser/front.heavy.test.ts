@@ -4,7 +4,7 @@ import { expect } from "chai";
 import { barriers } from "../lib/axe.ts";
 import { launch } from "../lib/chromium.ts";
 import { openAsPhone } from "../lib/measure.ts";
-import { hasBrowser, openStage, type Stage } from "../lib/stage.ts";
+import { changeNetwork, hasBrowser, openStage, type Stage } from "../lib/stage.ts";
 
 const PRIMES = readFileSync(new URL("../../../examples/primes/primes.wasm", import.meta.url));
 const ACCOUNT = 2;
@@ -41,6 +41,39 @@ describe("the front page in a real browser", function () {
     expect(await barriers(page)).to.deep.equal([]);
     expect(errors).to.deep.equal([]);
   });
+
+  for (const graph of [false, true]) {
+    it(`shows no stranger's output on a public network, unless the host lists it, ${graph ? "by a subgraph" : "by the chain"}`, async () => {
+      const { market, page: open } = await openStage({ graph });
+      const { chain, deployment, storage, account } = market;
+      await using conun = await Conun.connect({
+        rpc: chain.rpc,
+        storage: [storage.url],
+        deployment,
+        signer: account(ACCOUNT),
+      });
+      const post = async (input: string) => {
+        const job = await conun.map(PRIMES, [input], { budget: con("1"), resolver: "votes" });
+        await job.settle();
+        return job.id;
+      };
+      const listed = await post("2000");
+      const other = await post("3000");
+      const { page, errors } = await open("#/", {
+        context: { serviceWorkers: "block" },
+        before: (fresh) => changeNetwork(fresh, { faucet: undefined, showcase: [listed] }),
+      });
+      await page.locator(`.ticker a[href*='${other}']`).first().waitFor();
+      await page.locator(".lately").scrollIntoViewIfNeeded();
+      await page.locator(".lately > ul", { hasText: "303" }).waitFor();
+      expect(await page.locator(".lately > ul :is(div, small)").allTextContents()).to.deep.equal(["303", ""]);
+      await page.getByRole("button", { name: "Check a result" }).click();
+      await page.getByText("The result is right.").waitFor();
+      expect(await page.locator(".check-answer").count()).to.equal(0);
+      expect(errors).to.deep.equal([]);
+      await page.context().close();
+    });
+  }
 
   it("paints a picture with one lie, which a visitor without a wallet finds, and has a picture of", async () => {
     const { page, errors } = await stage.page();

@@ -73,6 +73,14 @@ async function build(graph: boolean): Promise<Stage> {
   return { market, url: app.url, page: (place = "#/", look = {}) => visit(app.url + place, look) };
 }
 
+/** Has a page find other things in `networks.json` than its host says. Its service worker has to be blocked. */
+export async function changeNetwork(page: Page, changes: object): Promise<void> {
+  await page.route("**/networks.json", async (route) => {
+    const { networks } = (await (await route.fetch()).json()) as { readonly networks: readonly object[] };
+    await route.fulfill({ json: { networks: networks.map((one) => ({ ...one, ...changes })) } });
+  });
+}
+
 /** A window of a fresh profile at any address of this machine. */
 export async function visit(
   url: string,

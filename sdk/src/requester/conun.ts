@@ -32,6 +32,7 @@ import type { JoinOptions } from "./pipeline/outputs.ts";
 import type { PipelineStep } from "./pipeline/steps.ts";
 import type { PreparedJob } from "./prepare.ts";
 import { type LoadedProgram, loadProgram, type Program, type ProgramLoader } from "./program.ts";
+import type { PreparedRepost } from "./repost/prepare.ts";
 import { type Solvency, solvency } from "./solvency.ts";
 
 const onDemand = () => import("./on-demand.ts");
@@ -185,6 +186,14 @@ export class Conun {
   async withReposts(job: Job, options: MapOptions = {}): Promise<Job> {
     const { withReposts } = await reposts();
     return withReposts(Job, this, this.#requireStorages(), job, options);
+  }
+
+  /**
+   * Measures tasks of a job that ran out of steps, and stores and plans a job for them with a budget of its own: for pages,
+   * whose readers agree to each payment. {@link submit} posts it, and {@link withReposts} finds it. Throws as {@link map}.
+   */
+  async prepareRepost(job: Job, tasks: readonly number[], options: MapOptions = {}): Promise<PreparedRepost> {
+    return (await reposts()).prepareRepost(this, job, tasks, options);
   }
 
   async #map(program: Program, inputs: TaskInputs, options: MapOptions): Promise<Job> {

@@ -11,7 +11,7 @@ export interface Download {
   readonly job: JobView;
   /** Batches that have results. */
   readonly batches: readonly number[];
-  /** What is written in the place of wrong results. */
+  /** What is written in the place of wrong results, and of those that ran out of steps. */
   readonly corrected: Findings["corrected"];
   /** Takes a finished file; very many results make several. */
   readonly take: (parts: readonly Blob[], number: number) => void;

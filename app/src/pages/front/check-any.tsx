@@ -1,5 +1,7 @@
 import type { JSX } from "preact";
 import { drawResult, type Result } from "../../core/front/market.ts";
+import { isOwnNetwork } from "../../core/front/showcase.ts";
+import { network } from "../../data/network.ts";
 import { CheckButton } from "../../parts/check/check-result.tsx";
 import { checkWords as t } from "../../text/check.ts";
 
@@ -12,7 +14,7 @@ export function CheckOne({ results }: CheckProps): JSX.Element | null {
   if (drawResult(results) === undefined) return null;
   const draw = () => {
     const { job: jobId, batch } = drawResult(results) ?? {};
-    return jobId === undefined ? undefined : { jobId, batch };
+    return jobId === undefined ? undefined : { jobId, batch, isUnseen: !isOwnNetwork(network()) };
   };
   return <CheckButton draw={draw} start={t.start} again={t.again} />;
 }

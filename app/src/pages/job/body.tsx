@@ -18,6 +18,7 @@ import { Money } from "./money.tsx";
 import { OwnerActions } from "./owner.tsx";
 import { Disputes, Helpers } from "./people.tsx";
 import { Progress } from "./progress.tsx";
+import { RepostPart } from "./repost.tsx";
 import { Results } from "./results.tsx";
 import { TaskDialog } from "./task.tsx";
 
@@ -78,6 +79,7 @@ export function JobBody({ job, reload }: JobProps): JSX.Element {
     >
       <Progress job={job} states={states} situation={situation} lies={standing} open={open} />
       <ChecksPart job={job} checks={checks} fates={fates} />
+      <RepostPart job={job} checks={checks} />
       <Money job={job} situation={situation} />
       <Results job={job} findings={findings} states={states} situation={situation} open={open} />
       <div class="job-sides">

@@ -3,7 +3,7 @@ import { useSignal } from "@preact/signals";
 import type { JSX } from "preact";
 import { useMemo } from "preact/hooks";
 import type { CellState } from "../../core/cells.ts";
-import { type Findings, rightOf } from "../../core/findings.ts";
+import { type Findings, replacementsOf, rightOf } from "../../core/findings.ts";
 import { numberOf, wholeNumber } from "../../core/format.ts";
 import { isFinished, type Situation } from "../../core/job.ts";
 import { readyOf } from "../../core/ready.ts";
@@ -56,7 +56,7 @@ export function Results({ job, states, situation, findings, open }: ResultsProps
       <div class="results-head">
         <h2 id="results">{t.results}</h2>
         {ready.count === 0 ? null : (
-          <Downloads job={job} corrected={findings.corrected} ready={ready} columns={columns} isText={isText} />
+          <Downloads job={job} corrected={replacementsOf(findings)} ready={ready} columns={columns} isText={isText} />
         )}
       </div>
       {ready.count === 0 ? (

@@ -15,6 +15,7 @@ import { save } from "../../parts/save.ts";
 import { cellWords } from "../../text/cells.ts";
 import { findingWords } from "../../text/findings.ts";
 import { jobWords as t } from "../../text/job.ts";
+import { repostWords } from "../../text/repost.ts";
 import { Large } from "./large.tsx";
 import { Story } from "./story.tsx";
 
@@ -108,7 +109,8 @@ interface GivenProps {
 
 function Given({ job, output, findings, isLate }: GivenProps): JSX.Element {
   if (output === undefined) return isLate ? <p class="note">{t.notHere}</p> : <Loading lines={8} />;
-  const isReplaced = findings.corrected.has(output.task);
+  const isReposted = findings.reposted.has(output.task);
+  const isReplaced = !isReposted && findings.corrected.has(output.task);
   return (
     <>
       {output.asked === undefined ? null : (
@@ -117,6 +119,7 @@ function Given({ job, output, findings, isLate }: GivenProps): JSX.Element {
         </p>
       )}
       {isReplaced ? <p class="notice stale">{findingWords.replaced}</p> : null}
+      {isReposted ? <p class="note">{repostWords.fromThere}</p> : null}
       <Large output={output} />
       <p>
         <button type="button" class="plain" onClick={() => void saveOutput(job, output)}>

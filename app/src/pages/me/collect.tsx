@@ -1,5 +1,6 @@
 import type { ContractName, Conun, JobId, Written } from "@conun/sdk";
 import type { Due } from "../../core/holdings.ts";
+import { restingFor } from "../../data/refutations.ts";
 import { Con } from "../../parts/amount.tsx";
 import { meWords as t } from "../../text/me.ts";
 import { signer } from "../../wallet/account.ts";
@@ -15,6 +16,8 @@ async function amountNow(due: Due, { client, address: owner = "0x" }: Conun): Pr
       return sdk.getPrepaid(client, { requester: owner });
     case "leaving":
       return sdk.fromUnits((await sdk.getUnbonding(client, { owner, unbondingId: due.id })).units);
+    case "refutation":
+      return (await restingFor(client, owner, due.id))?.amount ?? 0n;
     case "reward": {
       const { work, base } = await sdk.getClaimable(client, { owner, month: due.month });
       return work + base;
@@ -42,6 +45,8 @@ async function bring(due: Due, amount: bigint, conun: Conun): Promise<unknown> {
       return sdk.withdrawPrepaid(client, { amount });
     case "leaving":
       return once(() => sdk.withdrawUnbonded(client, { unbondingId: due.id }));
+    case "refutation":
+      return once(() => sdk.burnQuarantined(client, { quarantineId: due.id }));
     case "reward":
       return once(() => sdk.claimReward(client, { month: due.month }));
     case "job":

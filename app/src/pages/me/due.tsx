@@ -15,7 +15,7 @@ import { account } from "../../wallet/account.ts";
 import { collect, collectAll } from "./collect.tsx";
 
 const keyOf = (due: DueItem): string =>
-  `${due.kind} ${due.kind === "job" ? due.job.id : due.kind === "reward" ? due.month : due.kind === "leaving" ? due.id : ""}`;
+  `${due.kind} ${due.kind === "job" ? due.job.id : due.kind === "reward" ? due.month : "id" in due ? due.id : ""}`;
 
 function Name({ due }: { readonly due: DueItem }): JSX.Element {
   if (due.kind !== "job") return <>{t[due.kind]}</>;
@@ -29,11 +29,13 @@ function Name({ due }: { readonly due: DueItem }): JSX.Element {
 
 /** What can be brought home, and what will be able to, each with its button. */
 export function Due({ of, reload }: { readonly of: Holdings; readonly reload: () => void }): JSX.Element {
-  const due = dueOf(of);
-  const ready = due.filter((one) => isReady(one, of.now));
   const rewarded = objections.value.filter(
     (one) => isRewarded(one) && one.network === network().id && one.account === account.value?.address,
   );
+  // Rewards for objections that were made in this browser stand with those.
+  const told = new Set(rewarded.map(({ end }) => end?.reward?.id));
+  const due = dueOf(of).filter((one) => one.kind !== "refutation" || !told.has(`${one.id}`));
+  const ready = due.filter((one) => isReady(one, of.now));
   return (
     <Section title={t.due}>
       {due.length + rewarded.length === 0 ? <p class="note">{t.nothingDue}</p> : null}
@@ -49,7 +51,7 @@ export function Due({ of, reload }: { readonly of: Holdings; readonly reload: ()
                 <span class="due-act">
                   {isReady(one, of.now) ? (
                     <Act kind="button small" label={t.home} run={() => collect(one)} done={reload} />
-                  ) : one.kind === "leaving" ? (
+                  ) : "readyAt" in one ? (
                     <When time={one.readyAt} />
                   ) : null}
                 </span>

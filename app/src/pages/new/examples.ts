@@ -1,11 +1,6 @@
 import type { Draft } from "../../core/new-draft.ts";
+import { FLOWER } from "../../core/new-flower.ts";
 import { newWords as t } from "../../text/new.ts";
-
-const FLOWER = `const n = Number(require("fs").readFileSync(0, "utf8"));
-let petals = "";
-for (let i = 1; i < 240; i++) petals += \`<circle cx="\${Math.cos(i * n) * i}" cy="\${Math.sin(i * n) * i}" r="\${2 + i / 22}"/>\`;
-const color = \`hsl(\${n * 15} 55% 52%)\`;
-console.log(\`<svg xmlns="http://www.w3.org/2000/svg" viewBox="-255 -255 510 510" fill="\${color}">\${petals}</svg>\`);`;
 
 const SAVINGS = `// Each task reads one row: name, savings, spending in a year.
 const [name, savings, spending] = require("fs").readFileSync(0, "utf8").split(",");
@@ -36,7 +31,7 @@ export async function exampleOf(example: Example): Promise<Draft> {
   if (example === "script") {
     return {
       ...rest,
-      program: { name: "flower.js", content: FLOWER },
+      program: FLOWER,
       inputs: { from: "numbers", first: 1, last: 24 },
     };
   }

@@ -1,4 +1,4 @@
-import type { Address, Estimate, JobSpec } from "@conun/sdk";
+import type { Address, Estimate, JobSpec, PreparedRepost } from "@conun/sdk";
 import type { Missing } from "@conun/sdk/scripts";
 import type { TableProblem } from "@conun/sdk/tables";
 import type { ScriptLanguage } from "@conun/vm/pack";
@@ -9,7 +9,19 @@ import type { Output } from "../../core/outputs.ts";
 import type { Network } from "../../data/network.ts";
 
 /** What the page wants of its workshop. */
-export type Wish = {
+export type Wish = DraftWish | RepostWish;
+
+/** Tasks of a job that ran out of steps are to be measured and stored as another one. */
+export interface RepostWish {
+  readonly wish: "repost";
+  readonly network: Network;
+  readonly requester: Address;
+  readonly id: string;
+  readonly postedBlock: number;
+  readonly tasks: readonly number[];
+}
+
+export type DraftWish = {
   readonly draft: Draft;
   readonly network: Network;
   /** Changes with program and data: as long as it does not, the program is not made again. */
@@ -67,5 +79,5 @@ export type News =
   | { readonly news: "long"; readonly mostSteps: bigint }
   | { readonly news: "tried"; readonly tried: Tried }
   | { readonly news: "storing"; readonly bytes: number; readonly of: number }
-  | { readonly news: "done"; readonly done: Estimate | StoredJob | PostedBefore }
+  | { readonly news: "done"; readonly done: Estimate | StoredJob | PostedBefore | PreparedRepost }
   | ({ readonly news: "failed" } & Problem);

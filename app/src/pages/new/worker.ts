@@ -1,6 +1,6 @@
 /** The page worker in which programs are made and tried, and jobs stored: it may take long, and the page goes on. */
 import "../../older.ts";
-import { Conun, ConunError, jobIdOf, type LoadedProgram } from "@conun/sdk";
+import { Conun, ConunError, type Hex, jobIdOf, type LoadedProgram, type PreparedRepost } from "@conun/sdk";
 import { isEngine, MOST_PACKED_BYTES, missingIn, programOf } from "@conun/sdk/scripts";
 import { TableError } from "@conun/sdk/tables";
 import { type TaskResult, trapName } from "@conun/vm";
@@ -15,7 +15,7 @@ import { optionsOf, SettingWrong } from "../../core/new-options.ts";
 import { outputOf } from "../../core/outputs.ts";
 import { namesIn } from "../../core/posted.ts";
 import { keepPosted } from "../../data/posted.ts";
-import type { News, PostedBefore, Problem, StoredJob, Tried, Wish } from "./messages.ts";
+import type { DraftWish, News, PostedBefore, Problem, RepostWish, StoredJob, Tried, Wish } from "./messages.ts";
 
 type Done = Extract<News, { news: "done" }>["done"];
 
@@ -78,15 +78,33 @@ function triedOf(task: number, { kind, code, steps, output, log }: TaskResult, n
   };
 }
 
-async function fulfil(wish: Wish): Promise<Done> {
-  const { draft, network, version } = wish;
+/** What is stored is the requester's, who signs in the page. */
+function connect(wish: Wish): Promise<Conun> {
+  const signer = "requester" in wish ? new VoidSigner(wish.requester) : undefined;
+  const { rpc, storage, deployment, subgraph } = wish.network;
+  return Conun.connect({ rpc, storage, deployment, subgraph, money: moneyOf(wish.network), signer });
+}
+
+async function repost(wish: RepostWish): Promise<PreparedRepost> {
+  const conun = await connect(wish);
+  try {
+    const job = await conun.attach(wish.id as Hex, { fromBlock: wish.postedBlock });
+    const { name, outputs } = await job.manifest();
+    // Some tiles are no picture: how many stand side by side is left out.
+    const [mediaType] = outputs.mediaType.split(";");
+    return await conun.prepareRepost(job, wish.tasks, { name, mediaType });
+  } finally {
+    await conun.close();
+  }
+}
+
+async function fulfil(wish: DraftWish): Promise<Done> {
+  const { draft, version } = wish;
   const seen = await seeInputs(draft.inputs);
   tell({ news: "seen", seen });
   if (seen.count === 0) throw new Stopped({ problem: "noTasks" });
   const options = optionsOf(draft);
-  const signer = wish.wish === "store" ? new VoidSigner(wish.requester) : undefined;
-  const { rpc, storage, deployment, subgraph } = network;
-  const conun = await Conun.connect({ rpc, storage, deployment, subgraph, money: moneyOf(network), signer });
+  const conun = await connect(wish);
   try {
     const program = await programFor(conun, draft, version);
     if (wish.wish === "store") return await store(conun, program, wish, seen.bytes);
@@ -161,7 +179,7 @@ function problemOf(error: unknown): Problem {
 addEventListener("message", async ({ data }: MessageEvent<{ readonly wish: Wish; readonly base: string }>) => {
   base = data.base;
   try {
-    tell({ news: "done", done: await fulfil(data.wish) });
+    tell({ news: "done", done: await (data.wish.wish === "repost" ? repost(data.wish) : fulfil(data.wish)) });
   } catch (error) {
     tell({ news: "failed", ...problemOf(error) });
   }

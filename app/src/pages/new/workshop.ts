@@ -1,5 +1,5 @@
-import type { Estimate } from "@conun/sdk";
-import type { News, PostedBefore, Problem, StoredJob, Wish } from "./messages.ts";
+import type { Estimate, PreparedRepost } from "@conun/sdk";
+import type { News, PostedBefore, Problem, RepostWish, StoredJob, Wish } from "./messages.ts";
 
 /** Why a wish was not fulfilled. */
 export class WishFailed extends Error {
@@ -27,6 +27,7 @@ export class Workshop {
     hear: (news: News) => void,
     signal: AbortSignal,
   ): Promise<StoredJob | PostedBefore>;
+  async fulfil(wish: RepostWish, hear: (news: News) => void, signal: AbortSignal): Promise<PreparedRepost>;
   async fulfil(wish: Wish, hear: (news: News) => void, signal: AbortSignal): Promise<unknown> {
     signal.throwIfAborted();
     this.#worker ??= new Worker(new URL("./worker.ts", import.meta.url), { type: "module", name: "CONUN" });

@@ -12,6 +12,8 @@ export interface Asked {
   readonly jobId: string;
   readonly batch?: number | undefined;
   readonly task?: number | undefined;
+  /** Whether its input and output stay unshown: they are a stranger's, and the reader has not chosen them. */
+  readonly isUnseen?: boolean;
 }
 
 /** How far it is, and what is known by then. */

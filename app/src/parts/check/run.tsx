@@ -60,7 +60,7 @@ export function Run({ asked, again, stop }: RunProps): JSX.Element {
       <div class="check-drawn">
         <Steps asked={asked} now={now.value} />
         <Hashes said={work?.root} by={t.chain} here={found?.found} />
-        {output === undefined ? null : <About of={output} />}
+        {output === undefined || asked.isUnseen ? null : <About of={output} />}
       </div>
       {failure.value === undefined ? null : <Trouble error={failure.value} />}
       {found === undefined ? null : (

@@ -16,6 +16,8 @@ import { mayRepost } from "../prepare.ts";
 import { loadProgram } from "../program.ts";
 import { postAgain, repostKey } from "./post.ts";
 
+export { prepareRepost } from "./prepare.ts";
+
 /** The job that runs tasks again. */
 interface Again {
   readonly job: Job;

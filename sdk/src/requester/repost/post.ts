@@ -60,7 +60,7 @@ export async function postAgain(
 const inputsOf = (tasks: readonly CutTask[]): readonly ParsedInput[] => tasks.map(({ input }) => input);
 
 /** The tasks without those that were found not to end, and what they will cost; undefined if none is known to end. */
-async function thatEnd(
+export async function thatEnd(
   conun: Requester,
   program: LoadedProgram,
   all: readonly CutTask[],

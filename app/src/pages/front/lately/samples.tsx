@@ -1,12 +1,16 @@
 import type { JSX } from "preact";
-import { useMemo } from "preact/hooks";
+import { useMemo, useRef } from "preact/hooks";
 import type { Market, Result } from "../../../core/front/market.ts";
 import { samplesOf } from "../../../core/front/samples.ts";
+import { isOwnNetwork } from "../../../core/front/showcase.ts";
 import { type Output, outputOf } from "../../../core/outputs.ts";
 import { jobHandle } from "../../../data/job-handle.ts";
+import { network } from "../../../data/network.ts";
 import { useQuery } from "../../../data/query.ts";
+import { showableOf } from "../../../data/showcase.ts";
 import { href } from "../../../frame/place.ts";
 import { brief, Glance } from "../../../parts/glance.tsx";
+import { checkWords } from "../../../text/check.ts";
 import { frontWords as t } from "../../../text/front.ts";
 import { CheckAny } from "../check-any.tsx";
 
@@ -21,6 +25,8 @@ async function firstOf({ job: id, batch }: Result, over: AbortSignal): Promise<O
     const signal = AbortSignal.any([over, AbortSignal.timeout(PATIENCE_MS)]);
     const [first] = (await job.resultsOf(BigInt(batch), { signal })) ?? [];
     if (first === undefined) return undefined;
+    // Whoever posts an example can write anything into its inputs.
+    if (!isOwnNetwork(network())) return outputOf(first);
     const [asked] = await (await job.inputs({ signal })).tasks(first.index, first.index + 1, { signal });
     return outputOf(first, asked?.region);
   } catch {
@@ -41,10 +47,19 @@ function Sample({ of, name }: { readonly of: Result; readonly name: string }): J
 
 /** Some results of the market, which stand still while they are looked at, and the offer to check one. */
 export function Samples({ market }: { readonly market: Market }): JSX.Element {
-  const newest = samplesOf(market.results, SHOWN);
+  const jobs = [...new Set(market.results.filter(({ state }) => state === "done").map(({ job }) => job))];
+  const { data } = useQuery(`showable ${jobs.length} ${jobs.at(-1)}`, (signal) => showableOf(jobs, signal)).known.value;
+  // What was known stays while a newer job is looked up.
+  const showable = useRef(data);
+  showable.current = data ?? showable.current;
+  const newest = samplesOf(
+    market.results.filter(({ job }) => showable.current?.has(job)),
+    SHOWN,
+  );
   const samples = useMemo(() => newest, [newest.length]);
   return (
     <>
+      {showable.current?.size === 0 ? <p class="note">{checkWords.nothingToShow}</p> : null}
       <ul>
         {samples.map((one) => (
           <Sample key={one.id} of={one} name={market.names.get(one.job) || t.unnamed} />

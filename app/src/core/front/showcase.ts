@@ -1,0 +1,31 @@
+import type { Network } from "../../data/network.ts";
+
+/** Where a job comes from; ids and addresses in small letters. */
+export interface Origin {
+  readonly id: string;
+  readonly requester: string;
+  readonly programId: string;
+  /** Whether a worker who hands in something else than the program gives can be refuted. */
+  readonly isProvable: boolean;
+}
+
+/**
+ * Ids of the examples that paint, which a test holds. The one with a table repeats words of its inputs, so that anybody
+ * could make it say anything.
+ */
+export const PAINTERS = {
+  picture: "0x0bc7a0bcda4f6a64d5ddeac4fb9ac637d83a30d01ec373efba9c8bfdf56e6f05",
+  script: "0x70cedec46010a3837da5a0b2771d046d458151d968e978ee905b5b85ecdf8950",
+} as const;
+
+/** Whether all that is computed on a network is its reader's own: it is that of this machine. */
+export const isOwnNetwork = ({ faucet }: Pick<Network, "faucet">): boolean => faucet === "local";
+
+/** Whether outputs of a job may stand on the front page, where nobody has asked for them, and nobody moderates. */
+export function isShowable(
+  { id, requester, programId, isProvable }: Origin,
+  showcase: readonly string[] = [],
+): boolean {
+  if (showcase.some((entry) => [id, requester, programId].includes(entry.toLowerCase()))) return true;
+  return isProvable && Object.values<string>(PAINTERS).includes(programId);
+}
