@@ -65,14 +65,12 @@ describe("a job that a liar works on, in a real browser", function () {
     expect(await page.getByText("Nothing is waiting for you").count()).to.equal(0);
 
     // The rewards are on the chain: a browser that knows nothing of the objections counts them, too.
-    const waiting = page.locator(".where-parts > div", { hasText: "Waiting for you" }).locator("dd:not(.note)");
     const listed = page.locator("ul.due li", { hasText: "Reward for an objection" });
     expect(await listed.count(), "each is told once").to.equal(0);
-    await page.goto(`${app.url}networks.json`);
-    await page.evaluate(() => localStorage.removeItem("conun.objections"));
-    await page.goto(`${app.url}#/me`);
+    await page.addInitScript(() => localStorage.removeItem("conun.objections"));
+    await page.reload();
     await listed.nth(2).waitFor();
-    expect(Number(await waiting.textContent())).to.be.above(0);
+    expect(await page.locator(".where-bar .due").count()).to.equal(1);
     const { chain, storage, deployment } = market;
     const subgraph = await startSubgraph({ rpc: chain.rpc, storage: storage.url, deployment, signal });
     stage.defer(() => subgraph.stop());
