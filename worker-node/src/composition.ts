@@ -1,5 +1,6 @@
 import type { DatabaseSync } from "node:sqlite";
 import type { Address, JobId } from "@conun/sdk";
+import { hasMembers } from "@conun/sdk/protocol";
 import { Account } from "./chain/account.ts";
 import { Bookmark } from "./chain/bookmark.ts";
 import { ChainClock } from "./chain/clock.ts";
@@ -8,6 +9,7 @@ import { Follower } from "./chain/follower.ts";
 import { LogPoll } from "./chain/log-poll.ts";
 import { MarketView } from "./chain/market-view.ts";
 import { Outbox } from "./chain/outbox.ts";
+import { OwnClock } from "./chain/own-clock.ts";
 import { PollingSchedule } from "./chain/polling-schedule.ts";
 import { resolversOf } from "./chain/resolvers.ts";
 import { policyOf } from "./config/policy.ts";
@@ -103,7 +105,8 @@ export function compose({ client, config, database, keeper, metrics, modules, op
   const library = new JobLibrary({ ...stores, storages, pool: programs, timeoutMs });
 
   const market = new MarketView(operator, client.deployment.asksInTurn);
-  const clock = new ChainClock();
+  const isOwn = hasMembers(client.deployment);
+  const clock = isOwn ? new OwnClock() : new ChainClock();
   const account = new Account(client, operator, resolvers);
   const bookmark = new Bookmark({ ...stores, market });
   const logPoll = new LogPoll({
@@ -112,7 +115,7 @@ export function compose({ client, config, database, keeper, metrics, modules, op
     onStake: () => accountKeeper.takeUp(),
   });
   const polling: PollingSchedule = new PollingSchedule({
-    client,
+    ...{ client, isOwn },
     isBusy: () => signal.aborted || follower.awaited || !follower.ready || isBusy({ ...shared, duties }),
     isCalm: () => computer.running >= computer.cores && !duties.waitsForOthers && !disputes.running,
     isNews: () => logPoll.isNews(Math.min(market.unsureFrom || Infinity, follower.state.block)),

@@ -10,8 +10,9 @@ export async function connect(
   tx?: ConnectOptions["tx"],
 ): Promise<Conun> {
   const sdk = await import("@conun/sdk");
-  // Who signs on this machine's own chain asks as often as the SDK does: games about results take seconds there.
-  const pollingMs = faucet === "local" && signer !== undefined ? undefined : POLLING_MS;
+  // Who signs on this machine's own chain, or on that of members, asks as often as the SDK does: windows take seconds there.
+  const pollingMs =
+    (faucet === "local" || deployment.members !== undefined) && signer !== undefined ? undefined : POLLING_MS;
   return sdk.Conun.connect({ rpc, storage, deployment, subgraph, signer, tx, pollingMs });
 }
 

@@ -1,10 +1,11 @@
 // The chain's time. Workers lose stake by its deadlines, so it does not run while the network stands still: afterwards
 // it goes on where it was, a little faster than clocks do until it has caught up with them.
+import { OWN_CHAIN } from "@conun/sdk/protocol";
 
 /** Seconds between blocks while nobody sends anything. */
-export const IDLE_SECONDS = 15;
+export const IDLE_SECONDS = OWN_CHAIN.idleSeconds;
 /** The most that one block adds while somebody may have a deadline. */
-const LONGEST_STEP = IDLE_SECONDS + 5;
+const LONGEST_STEP = OWN_CHAIN.longestStep;
 /** How fast a chain that is behind runs. */
 const PACE = 1.2;
 /** After so many seconds of blocks without a transaction nobody waits to get one in: the time leaps to the clocks'. */

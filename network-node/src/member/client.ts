@@ -5,9 +5,6 @@ import { accountOf } from "../folder/keys.ts";
 import { portsOf } from "../folder/settings.ts";
 import { Roster } from "./roster.ts";
 
-/** Blocks are a second apart. */
-const POLLING_MS = 250;
-
 /** Members write their addresses themselves. */
 export const isWebAddress = (url: string): boolean => /^https?:\/\/[!-~]+$/.test(url) && URL.canParse(url);
 
@@ -28,7 +25,6 @@ export function connectMember(folder: MemberFolder, signal: AbortSignal, rpc = e
     rpc,
     signer: new Wallet(keys.account),
     deployment: genesis.deployment,
-    pollingMs: POLLING_MS,
     signal,
   });
 }

@@ -4,6 +4,7 @@ import { abortable } from "../abort.ts";
 import { failure } from "../errors/failure.ts";
 import { chainError } from "../errors/revert.ts";
 import { abis, type ContractName, compiled } from "../protocol/abi/contracts.ts";
+import { hasMembers } from "../protocol/own-chain.ts";
 import { type Address, address } from "../protocol/primitives.ts";
 import type { NetworkMoney } from "../protocol/rates.ts";
 import type { RpcPool, RpcPoolOptions } from "../rpc/pool.ts";
@@ -23,6 +24,8 @@ export interface ClientDeployment extends Readonly<Partial<Record<ContractName, 
   readonly machine?: Address | undefined;
   /** Judges results: the resolver that new jobs name, and that actions of games ask where none is named. */
   readonly disputeGame?: Address | undefined;
+  /** Who makes the blocks, in a network of one's own. */
+  readonly members?: Address | undefined;
   /** Who holds the locked allocations of CON, by what they are for. */
   readonly vaults?: Readonly<Partial<Record<string, Address>>> | undefined;
   /** Whether the market asks for votes one after the other, as those without prepaid balances do; a client finds it out. */
@@ -56,7 +59,7 @@ export interface ClientOptions {
   readonly pool?: RpcPoolOptions | undefined;
   /** Blocks of one log request at most; halved by itself where a provider allows fewer. 10,000. */
   readonly maxLogRange?: number | undefined;
-  /** Milliseconds between two looks at the chain; 1,000, on the local chain 100. */
+  /** Milliseconds between two looks at the chain; 1,000, where members make it 200, on the local chain 100. */
   readonly pollingMs?: number | undefined;
   readonly signal?: AbortSignal | undefined;
 }
@@ -107,7 +110,7 @@ export async function createClient(options: ClientOptions): Promise<Client> {
   };
   try {
     const deployment = await abortable(checkedDeployment(provider, chainId, options.deployment), options.signal);
-    const pollingMs = options.pollingMs ?? (chainId === LOCAL_CHAIN_ID ? 100 : 1_000);
+    const pollingMs = options.pollingMs ?? (chainId === LOCAL_CHAIN_ID ? 100 : hasMembers(deployment) ? 200 : 1_000);
     const signer = options.signer && (await connectSigner(options.signer, provider, chainId));
     const tx =
       signer && (await createTransactionManager({ pollMs: pollingMs, ...options.tx, provider, signer, chainId }));

@@ -7,6 +7,7 @@ export * from "./filling.ts";
 export { keeperExtension, keeperOf } from "./keeper.ts";
 export { type Drawn, drawLottery, type Lottery, lotteryEnd, OPEN_LOTTERY, ticketsOf } from "./lottery.ts";
 export { referencePriceOf } from "./network-prices.ts";
+export { hasMembers, OWN_CHAIN } from "./own-chain.ts";
 export { BlockPace, type Moment } from "./pace.ts";
 export { type NetworkMoney, type Rates, ratesOf, type Worth, worthOf } from "./rates.ts";
 export { revealDeadline } from "./revealing.ts";

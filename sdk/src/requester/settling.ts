@@ -12,6 +12,7 @@ import { chainError } from "../errors/revert.ts";
 import { isHeld } from "../protocol/attempts.ts";
 import { current } from "../protocol/batch.ts";
 import type { JobSpec } from "../protocol/market.ts";
+import { hasMembers } from "../protocol/own-chain.ts";
 import { BlockPace } from "../protocol/pace.ts";
 import { type Address, type Hex, sameAddress } from "../protocol/primitives.ts";
 import type { BatchState, JobState } from "../protocol/state.ts";
@@ -38,8 +39,8 @@ export class Settling {
   readonly #settled: Patience;
   /** Has workers go first who take over what others have left. */
   readonly #left: Patience;
-  readonly #pace = new BlockPace();
-  readonly #standstill = new Standstill(this.#pace);
+  readonly #pace: BlockPace;
+  readonly #standstill: Standstill;
   #ready: readonly BatchState[] = [];
   #seenAt: Hex | undefined;
   #triedAt: Hex | undefined;
@@ -47,6 +48,8 @@ export class Settling {
   constructor(client: Client, options: WriteOptions) {
     this.#client = client;
     this.#options = options;
+    this.#pace = new BlockPace(hasMembers(client.deployment));
+    this.#standstill = new Standstill(this.#pace);
     this.#overdue = new Overdue(client, this.#pace);
     this.#settled = new Patience(client.pollingMs, this.#pace);
     this.#left = new Patience(client.pollingMs, this.#pace);

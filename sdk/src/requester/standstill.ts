@@ -21,6 +21,7 @@ export class Standstill {
   timeOf(newest: Moment): number | undefined {
     if (newest.block !== this.#block) [this.#block, this.#since] = [newest.block, performance.now()];
     const waited = performance.now() - this.#since;
-    return waited < PATIENCE * this.#pace.quietMs ? undefined : newest.time + Math.floor(waited / 1000);
+    if (waited < PATIENCE * this.#pace.quietMs) return undefined;
+    return newest.time + Math.min(Math.floor(waited / 1000), this.#pace.longestStep);
   }
 }

@@ -11,7 +11,7 @@ import {
 import { auditEnd, fillEnd, isAudited, isBarred, isFilled, isHeld, lotteryEnd, mayBeDrawn } from "@conun/sdk/protocol";
 import type { BatchView, JobView, Self } from "../strategy/view.ts";
 import type { Account } from "./account.ts";
-import type { ChainClock } from "./clock.ts";
+import type { Clock } from "./clock.ts";
 import type { MarketView } from "./market-view.ts";
 import { type Seeds, secondsUntil } from "./seeds.ts";
 
@@ -39,11 +39,11 @@ type Seeded = BatchView & { readonly seed: NonNullable<BatchView["seed"]> };
 export class Audits {
   readonly #client: Client;
   readonly #account: Account;
-  readonly #clock: ChainClock;
+  readonly #clock: Clock;
   readonly #seeds: Seeds;
   readonly #answers = new Map<Hex, Map<bigint, Answer>>();
 
-  constructor(client: Client, account: Account, clock: ChainClock, seeds: Seeds) {
+  constructor(client: Client, account: Account, clock: Clock, seeds: Seeds) {
     this.#client = client;
     this.#account = account;
     this.#clock = clock;

@@ -5,6 +5,9 @@ const QUIET_MS = 30_000;
 /** Seconds that this machine's clock may be ahead of a new block: endpoints lag. */
 const LAG = 600;
 
+/** What tells the chain's time. */
+export type Clock = Pick<ChainClock, "see" | "mined" | "now">;
+
 /**
  * The chain's time, in Unix seconds. It is this machine's, unless the chain is ahead of it: a development chain whose
  * time was set forward stays forward. Blocks that lie back say nothing, a quiet chain makes none. But a block that came since

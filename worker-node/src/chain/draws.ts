@@ -4,7 +4,7 @@ import type { Chances } from "../strategy/pick.ts";
 import type { JobView, Self } from "../strategy/view.ts";
 import type { Account } from "./account.ts";
 import { Audits } from "./audits.ts";
-import type { ChainClock } from "./clock.ts";
+import type { Clock } from "./clock.ts";
 import type { Follower } from "./follower.ts";
 import { Lotteries } from "./lotteries.ts";
 import type { MarketView } from "./market-view.ts";
@@ -13,7 +13,7 @@ import { Seeds } from "./seeds.ts";
 export interface DrawsParts {
   readonly client: Client;
   readonly account: Account;
-  readonly clock: ChainClock;
+  readonly clock: Clock;
   readonly follower: Pick<Follower, "state">;
   readonly signal: AbortSignal;
 }

@@ -12,10 +12,10 @@ import {
   type TxReceipt,
   watchMarketEvents,
 } from "@conun/sdk";
-import { BlockPace } from "@conun/sdk/protocol";
+import { BlockPace, hasMembers } from "@conun/sdk/protocol";
 import type { Logger } from "pino";
 import { Component } from "../component.ts";
-import type { ChainClock } from "./clock.ts";
+import type { Clock } from "./clock.ts";
 import { EndpointLog } from "./endpoint-log.ts";
 import type { MarketView } from "./market-view.ts";
 import type { PollingSchedule } from "./polling-schedule.ts";
@@ -33,7 +33,7 @@ export interface ChainState {
 export interface FollowerOptions {
   readonly client: Client;
   readonly view: MarketView;
-  readonly clock: ChainClock;
+  readonly clock: Clock;
   readonly log: Logger;
   readonly polling: PollingSchedule;
   /** Where to begin; undefined: at the deployment. */
@@ -51,7 +51,7 @@ const LOOKS = 3;
 
 /** Keeps the market view up with the chain; reads it anew where what has to be taken back is deep. */
 export class Follower extends Component<FollowerOptions> {
-  readonly pace = new BlockPace();
+  readonly pace = new BlockPace(hasMembers(this.parts.client.deployment));
   readonly #stopping = new AbortController();
   readonly #waiting = new Set<() => void>();
   #loop: Promise<void> | undefined;

@@ -3,7 +3,7 @@ import { type Drawn, drawLottery, lotteryEnd, OPEN_LOTTERY } from "@conun/sdk/pr
 import { steadyNow } from "../steady-time.ts";
 import type { JobView, Self } from "../strategy/view.ts";
 import type { Account } from "./account.ts";
-import type { ChainClock } from "./clock.ts";
+import type { Clock } from "./clock.ts";
 import { ageAfter, type Seeds } from "./seeds.ts";
 
 interface Entry {
@@ -34,12 +34,12 @@ const STAKES_MS = 600_000;
 export class Lotteries {
   readonly #client: Client;
   readonly #account: Account;
-  readonly #clock: ChainClock;
+  readonly #clock: Clock;
   readonly #seeds: Seeds;
   readonly #entries = new Map<Hex, Entry>();
   readonly #origins = new Map<Hex, Origin>();
 
-  constructor(client: Client, account: Account, clock: ChainClock, seeds: Seeds) {
+  constructor(client: Client, account: Account, clock: Clock, seeds: Seeds) {
     this.#client = client;
     this.#account = account;
     this.#clock = clock;

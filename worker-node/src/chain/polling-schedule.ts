@@ -6,6 +6,8 @@ import { steadyNow } from "../steady-time.ts";
 /** Least time between two looks while it is calm; and between two for what only strangers begin. */
 const CALM_MS = 1_000;
 const STRANGERS_MS = 3_000;
+/** Milliseconds between two looks at the chain of members while nothing depends on the next block: many workers share them. */
+const IDLE_MS = 500;
 /** Milliseconds between two polls while nothing depends on the next block, at most. */
 const POLL_MS = 16_000;
 /** Part of the time to answer a challenge that may pass before it is seen: a game takes some polls more. */
@@ -17,6 +19,8 @@ const WHOLE_MS = 1_800_000;
 
 export interface PollingOptions {
   readonly client: Pick<Client, "chainId" | "pollingMs">;
+  /** Whether members make the chain. */
+  readonly isOwn?: boolean;
   /** Whether something of the worker's depends on the next block. */
   readonly isBusy: () => boolean;
   /** Whether nothing that others do on chain would change what the worker does next. */
@@ -33,14 +37,14 @@ export interface PollingOptions {
  * that they can do with one look.
  */
 export class PollingSchedule extends Component<PollingOptions> {
-  /** A development chain costs nothing, and nobody wants to wait for it. */
+  /** A development chain costs nothing to ask, nor does that of members, and nobody wants to wait for them. */
   readonly #always: boolean;
   #hurry = new AbortController();
   #pause: Promise<void> | undefined;
 
   constructor(options: PollingOptions) {
     super(options);
-    this.#always = options.client.chainId === LOCAL_CHAIN_ID;
+    this.#always = options.client.chainId === LOCAL_CHAIN_ID || options.isOwn === true;
   }
 
   /** Least milliseconds between two looks for challenges and data requests, which leave time to answer. */
@@ -52,7 +56,7 @@ export class PollingSchedule extends Component<PollingOptions> {
   /**
    * Milliseconds between two readings of something that only what happens on chain can change.
    *
-   * @param localMs On a development chain.
+   * @param localMs On a development chain, and on that of members.
    */
   every(localMs: number): number {
     if (this.#always) return localMs;
@@ -69,11 +73,11 @@ export class PollingSchedule extends Component<PollingOptions> {
   };
 
   async #wait(): Promise<void> {
-    const { client, isCalm, isNews } = this.parts;
+    const { client, isBusy, isCalm, isNews, isOwn } = this.parts;
     const { signal } = this.#hurry;
     const rest = (ms: number) => sleep(ms, undefined, { signal, ref: false }).catch(() => undefined);
     const began = steadyNow();
-    await rest(isCalm() ? Math.max(client.pollingMs, CALM_MS) : client.pollingMs);
+    await rest(Math.max(client.pollingMs, isCalm() ? CALM_MS : isOwn && !isBusy() ? IDLE_MS : 0));
     for (let polledAt = began; !signal.aborted && !this.#isBusy() && steadyNow() < began + WHOLE_MS; ) {
       await rest(client.pollingMs);
       if (signal.aborted || steadyNow() < polledAt + this.#pollMs) continue;

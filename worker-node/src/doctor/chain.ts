@@ -42,7 +42,7 @@ export function chainChecks(
     ...network.rpc.map((url) => endpointCheck(url, network.deployment, signal)),
     { name: "contracts", run: () => contracts(network, signal) },
     { name: "logs", run: () => withClient({ ...network, signal }, (client) => logs(client, signal)) },
-    { name: "requests", run: async () => [requests(network.deployment.chainId)] },
+    { name: "requests", run: async () => [requests(network.deployment)] },
     withOwn("gas", (client, operator) => gas(loaded, client, operator)),
     ...(watch ? [] : [withOwn("stake", stake)]),
     withOwn("disputes", (client, operator) => disputes(loaded, client, operator, { watch, signal })),

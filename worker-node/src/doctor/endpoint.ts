@@ -1,5 +1,6 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { type ClientDeployment, ConunError, describeError, LOCAL_CHAIN_ID, RpcPool, silenceOf } from "@conun/sdk";
+import { hasMembers, OWN_CHAIN } from "@conun/sdk/protocol";
 import { LOG_SPAN, REQUESTS_A_SECOND } from "../chain/requests.ts";
 import { type Check, type CheckResult, fail, ok, warn } from "./check.ts";
 
@@ -40,7 +41,7 @@ async function check(url: string, deployment: ClientDeployment, signal: AbortSig
     const before = await ask("eth_getBlockByNumber", `0x${(Number(number) - past).toString(16)}`, false);
     const since = Number((before as { readonly timestamp: string } | null)?.timestamp ?? 0);
     const found = [
-      ...age(origin, Number(timestamp), { pace: (Number(timestamp) - since) / Math.max(1, past), chainId }),
+      ...age(origin, Number(timestamp), (Number(timestamp) - since) / Math.max(1, past), deployment),
       ok("rpc", `${origin}: chain ${chainId}, block ${Number(number)}, ${took} ms`),
       clock(Number(timestamp), chainId),
     ];
@@ -98,21 +99,15 @@ async function burst(ask: Ask, origin: string): Promise<CheckResult> {
 }
 
 /** @param pace Seconds from one block to the next, as a rule. */
-function age(
-  origin: string,
-  time: number,
-  { pace, chainId }: { readonly pace: number; readonly chainId: number },
-): CheckResult[] {
+function age(origin: string, time: number, pace: number, deployment: ClientDeployment): CheckResult[] {
   const seconds = Math.floor(Date.now() / 1000 - time);
-  const quiet = Math.min(QUIET.most, Math.max(QUIET.least, QUIET.blocks * pace));
-  if (seconds <= quiet || chainId === LOCAL_CHAIN_ID) return [];
-  return [
-    warn(
-      "rpc",
-      `${origin}: the newest block is ${seconds} s old`,
-      "It lags, or the chain stands still: name a second endpoint.",
-    ),
-  ];
+  const isOwn = hasMembers(deployment);
+  const quiet = Math.min(QUIET.most, Math.max(QUIET.least, QUIET.blocks * (isOwn ? OWN_CHAIN.idleSeconds : pace)));
+  if (seconds <= quiet || deployment.chainId === LOCAL_CHAIN_ID) return [];
+  const todo = isOwn
+    ? "The member lags, or the network stands still, or its time catches up after that: deadlines go by the chain."
+    : "It lags, or the chain stands still: name a second endpoint.";
+  return [warn("rpc", `${origin}: the newest block is ${seconds} s old`, todo)];
 }
 
 function clock(time: number, chainId: number): CheckResult {

@@ -1,4 +1,5 @@
-import { LOCAL_CHAIN_ID } from "@conun/sdk";
+import { type ClientDeployment, LOCAL_CHAIN_ID } from "@conun/sdk";
+import { hasMembers } from "@conun/sdk/protocol";
 import { LOG_SPAN, REQUESTS_A_SECOND, REQUESTS_AN_HOUR } from "../chain/requests.ts";
 import { type CheckResult, ok } from "./check.ts";
 
@@ -7,8 +8,9 @@ const HOURS_A_MONTH = 730;
 const USUAL = 0.25;
 
 /** The plan that an RPC service has to give. */
-export function requests(chainId: number): CheckResult {
-  if (chainId === LOCAL_CHAIN_ID) return ok("requests", "the local chain needs no plan");
+export function requests(deployment: ClientDeployment): CheckResult {
+  if (deployment.chainId === LOCAL_CHAIN_ID) return ok("requests", "the local chain needs no plan");
+  if (hasMembers(deployment)) return ok("requests", "members need no plan");
   const { idle, defending, working } = REQUESTS_AN_HOUR;
   const month = (idle * (1 - USUAL) + working * USUAL) * HOURS_A_MONTH;
   const millions = (month / 1e6).toFixed(1);

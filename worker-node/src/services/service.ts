@@ -2,7 +2,7 @@ import type { Address, Client, MarketEvent } from "@conun/sdk";
 import type { Pool, TracePool } from "@conun/vm/pool";
 import type { Logger } from "pino";
 import type { Account } from "../chain/account.ts";
-import type { ChainClock } from "../chain/clock.ts";
+import type { Clock } from "../chain/clock.ts";
 import type { Draws } from "../chain/draws.ts";
 import type { Follower } from "../chain/follower.ts";
 import type { MarketView } from "../chain/market-view.ts";
@@ -47,7 +47,7 @@ export interface Shared extends Stores {
 
   readonly client: Client;
   readonly market: MarketView;
-  readonly clock: ChainClock;
+  readonly clock: Clock;
   readonly account: Account;
   readonly follower: Follower;
   readonly polling: PollingSchedule;

@@ -1,5 +1,6 @@
 import { expect } from "chai";
 import { ChainClock } from "../../src/chain/clock.ts";
+import { OwnClock } from "../../src/chain/own-clock.ts";
 
 const HOUR = 3600;
 const START = 1_800_000_000;
@@ -59,5 +60,21 @@ describe("the chain's clock", () => {
     pass(HOUR);
     expect(clock.now()).to.equal(START + 2 * HOUR);
     expect(clock.mined()).to.equal(START + 2 * HOUR);
+  });
+});
+
+describe("the clock of a chain that members make", () => {
+  it("goes by blocks alone, and stands still with the network", () => {
+    let passed = 0;
+    const clock = new OwnClock(() => passed * 1000);
+    clock.see(START - HOUR);
+    passed = 7;
+    clock.see(START - HOUR);
+    expect([clock.mined(), clock.now()]).to.deep.equal([START - HOUR, START - HOUR + 7]);
+    passed = 300;
+    expect([clock.mined(), clock.now()]).to.deep.equal([START - HOUR, START - HOUR + 20]);
+    clock.see(START - HOUR + 20);
+    passed = 301;
+    expect(clock.now()).to.equal(START - HOUR + 21);
   });
 });

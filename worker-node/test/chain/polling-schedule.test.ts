@@ -34,6 +34,12 @@ describe("polling schedule", () => {
     expect(scheduleOf({ answerSeconds: () => 128 }).strangersMs).to.equal(2_000);
   });
 
+  it("looks at the chain of members twice a second when idle, without a poll for logs", async () => {
+    const polling = scheduleOf({ isOwn: true, isBusy: () => false });
+    expect(await timed(polling.pause)).to.be.above(490);
+    expect([polling.strangersMs, polling.every(10_000)]).to.deep.equal([0, 10_000]);
+  });
+
   it("ends for all at once, and early when something is known to have happened", async () => {
     const polling = scheduleOf({}, 60_000);
     const all = [polling.pause(), polling.pause()];

@@ -9,13 +9,14 @@ import {
   wasPrepaid,
 } from "@conun/sdk";
 import type { Conun } from "@conun/sdk/node";
+import { hasMembers } from "@conun/sdk/protocol";
 import type { Context } from "../../globals.ts";
 import { COMMAND } from "../../name.ts";
 import { count } from "../../output/output.ts";
 import { lastWindowEnd } from "./window.ts";
 
 /** Seconds after a window in which workers settle and send back the rest. */
-const SETTLING = { local: 30, elsewhere: 300 } as const;
+const SETTLING = { quick: 30, elsewhere: 300 } as const;
 /** Timers take no more. */
 const LONGEST_MS = 2 ** 31 - 1;
 
@@ -105,7 +106,8 @@ export async function takeLeave(
   const isOwnMoney = [...state.payers.keys()].every((payer) => sameAddress(payer, job.spec.requester));
   const isSentBack = ours && isOwnMoney && !(await wasPrepaid(client, state, signal));
   const rest = isSentBack ? "workers" : ours ? "requester" : undefined;
-  const paidBy = end + (client.chainId === LOCAL_CHAIN_ID ? SETTLING.local : SETTLING.elsewhere);
+  const isQuick = client.chainId === LOCAL_CHAIN_ID || hasMembers(client.deployment);
+  const paidBy = end + (isQuick ? SETTLING.quick : SETTLING.elsewhere);
   out.note(leavingText({ jobId: job.id, checked: checked(), failed: failed(), paidBy, rest, stays }));
   return end;
 }

@@ -32,7 +32,7 @@ export interface PlayerOptions {
   readonly policy?: Partial<Policy> | undefined;
   /** Wei of the chain's coin for wei of CON; one for one if left out. */
   readonly worthOf?: ((con: bigint) => bigint) | undefined;
-  /** Seconds in which a transaction is included, with some to spare; 300, on the local chain 3. */
+  /** Seconds in which a transaction is included, with some to spare; 300, on the local chain and where members make it 3. */
   readonly marginSeconds?: number | undefined;
   /** Wei of the chain's coin that are not put into challenges: they stay for defending. */
   readonly reserve?: bigint | undefined;

@@ -6,6 +6,7 @@ import { signing } from "../../client/write.ts";
 import { failure } from "../../errors/failure.ts";
 import { chainError } from "../../errors/revert.ts";
 import type { AssignmentRef } from "../../protocol/dispute.ts";
+import { hasMembers } from "../../protocol/own-chain.ts";
 import { type Hex, sameAddress } from "../../protocol/primitives.ts";
 import { forgetBlocks, seenBlock } from "../../rpc/newest.ts";
 import { MAX_POLLS } from "../../rpc/poll.ts";
@@ -279,7 +280,8 @@ export class DisputePlayer {
   async #play(sight: Sight, block: SeenBlock, gasPrice: bigint, signal: AbortSignal): Promise<Play> {
     const { client, me, resolver } = this.#context;
     this.#gas = await getMoveGas(client, { resolver, signal });
-    const { reserve = 0n, marginSeconds = client.chainId === LOCAL_CHAIN_ID ? 3 : 300 } = this.#options;
+    const isQuick = client.chainId === LOCAL_CHAIN_ID || hasMembers(client.deployment);
+    const { reserve = 0n, marginSeconds = isQuick ? 3 : 300 } = this.#options;
     const balance = await abortable(client.provider.getBalance(me), signal);
     const { defends } = sight;
     const own = { defends, knowledge: this.#knowledge.known, funds: balance, reserve, policy: this.#policy };

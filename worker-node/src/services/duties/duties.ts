@@ -10,7 +10,7 @@ import {
   revealAndDeliver,
   settle,
 } from "@conun/sdk";
-import { isProvable, mayBeDrawn } from "@conun/sdk/protocol";
+import { hasMembers, isProvable, mayBeDrawn } from "@conun/sdk/protocol";
 import { batchOf } from "../../chain/outbox.ts";
 import { Component } from "../../component.ts";
 import { steadyNow } from "../../steady-time.ts";
@@ -134,7 +134,7 @@ export class Duties extends Component<DutiesParts> implements Service {
   }
 
   async round(): Promise<void> {
-    const { account, clock, clocks, client, commitments, deliveries, follower } = this.parts;
+    const { account, blocks, clock, clocks, client, commitments, deliveries, follower } = this.parts;
     const parameters = await account.parameters();
     const stagger = Math.ceil(follower.pace.turnMs(client.pollingMs) / 1000);
     const waiting: Waiting[] = [];
@@ -155,6 +155,8 @@ export class Duties extends Component<DutiesParts> implements Service {
           ...{ stagger, now: clock.mined() },
         });
         if (duty.kind === "over") continue;
+        // Members would make the block that ends the wait only after their rest, and gas counts for nothing there.
+        if (hasMembers(client.deployment) && duty.kind === "wait" && (duty.at ?? NEVER) <= clock.now()) blocks.make();
         if (AT_KEEPER.includes(duty.kind)) deliveries.awaits(item);
         const owed = deliveries.undelivered(item);
         if (owed !== undefined) undelivered.push(owed);
