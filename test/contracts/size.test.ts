@@ -34,6 +34,7 @@ describe("contract sizes", () => {
     "SaleVotes",
     "ConunGovernor",
     "Veto",
+    "Members",
   ]) {
     it(`${name} is below ${LIMIT} bytes`, () => {
       expect(dataLength(artifactOf(name).deployedBytecode)).to.be.within(1, LIMIT - 1);

@@ -26,8 +26,8 @@ export interface FoundingOptions {
   readonly signal: AbortSignal;
 }
 
-/** As in `Members`. */
-const MOST_MEMBERS = 32;
+/** So many fit into the transaction that makes `Members`; up to 32 can have a seat later. */
+const MOST_FOUNDERS = 20;
 /** What each founder has to give to its people, and for gas. */
 const FOUNDERS_SHARE = { con: con("1000000"), coins: con("100") } as const;
 
@@ -67,7 +67,7 @@ function settingsOf({ name, path, chainId, members }: FoundingOptions): Settings
   if (!Number.isInteger(chainId) || chainId < 2 || chainId >= 2 ** 32 || CHAIN_NAMES.has(chainId)) {
     throw invalid(`The chain id ${chainId} is another chain's, or no whole number below 2^32.`);
   }
-  if (members.length < 1 || members.length > MOST_MEMBERS) throw invalid(`A network has 1 to ${MOST_MEMBERS} members.`);
+  if (members.length < 1 || members.length > MOST_FOUNDERS) throw invalid(`A network begins with 1 to ${MOST_FOUNDERS} members.`);
   if (existsSync(path) && readdirSync(path).length > 0) throw invalid(`${path} is there already, and not empty.`);
   const all = members.map((one) => parseSettings(one, (problems) => invalid(`The member "${one.name}": ${problems}.`)));
   for (const [index, one] of all.entries()) {
