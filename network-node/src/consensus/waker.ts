@@ -5,7 +5,7 @@ import type { ChainClock } from "./clock.ts";
 /** Blocks that follow one with transactions at once: their senders wait for seeds, and for short windows to end. */
 const LIVELY_BLOCKS = 10;
 
-const wakeFor = (height: number): Buffer => Buffer.from(String(height));
+export const wakeFor = (height: number): Buffer => Buffer.from(String(height));
 
 export const isWakeFor = (transaction: Uint8Array, height: number): boolean => wakeFor(height).equals(transaction);
 

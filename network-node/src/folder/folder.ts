@@ -24,9 +24,12 @@ export const dataPath = ({ path }: Pick<MemberFolder, "path">, ...parts: readonl
 
 const json = (value: unknown): string => `${JSON.stringify(value, undefined, 2)}\n`;
 
+export const writeKeys = ({ path, keys }: Pick<MemberFolder, "path" | "keys">, replace: boolean): Promise<void> =>
+  writePrivate(join(path, KEYS), json(keys), replace);
+
 export async function writeFolder({ path, settings, keys, genesis }: MemberFolder): Promise<void> {
   await mkdir(path, { recursive: true, mode: 0o700 });
-  await writePrivate(join(path, KEYS), json(keys), false);
+  await writeKeys({ path, keys }, false);
   await writeFile(join(path, GENESIS), json(genesis));
   await writeFile(join(path, SETTINGS), settingsText(settings));
 }

@@ -16,12 +16,14 @@ export const keysSchema = z.object({
   /** By these the engines of other members know this one's. */
   consensusPeer: pair,
   executionPeer: secret,
+  /** Signs receipts for outputs, and is the same at all members. Who joins gets it with its seat. */
+  keeper: secret.optional(),
 });
 
 /** A member's secrets, in keys.json. */
 export type Keys = z.output<typeof keysSchema>;
 
-const newSecret = (): string => hexlify(randomBytes(32));
+export const newSecret = (): string => hexlify(randomBytes(32));
 
 function newPair(): string {
   const { d = "", x = "" } = generateKeyPairSync("ed25519").privateKey.export({ format: "jwk" });

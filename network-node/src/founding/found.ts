@@ -6,7 +6,7 @@ import { conText } from "@conun/worker-node/cli";
 import { networkError } from "../errors.ts";
 import { type MemberFolder, writeFolder } from "../folder/folder.ts";
 import type { Genesis } from "../folder/genesis.ts";
-import { newKeys } from "../folder/keys.ts";
+import { newKeys, newSecret } from "../folder/keys.ts";
 import { seatOf, toStruct } from "../folder/seat.ts";
 import { PORTS_OF_A_MEMBER, parseSettings, type Settings, type SettingsInput } from "../folder/settings.ts";
 import { consensusGenesis, executionGenesis, HARDFORK } from "./engine-genesis.ts";
@@ -36,7 +36,8 @@ const invalid = (message: string): Error => networkError("FOUNDING_INVALID", mes
 /** Makes keys and genesis of a new network, and writes a folder for each member. Throws `FOUNDING_INVALID`. */
 export async function foundNetwork(options: FoundingOptions): Promise<readonly MemberFolder[]> {
   const { name, path, chainId, parameters, signal } = options;
-  const members = settingsOf(options).map((settings) => ({ settings, keys: newKeys() }));
+  const keeper = newSecret();
+  const members = settingsOf(options).map((settings) => ({ settings, keys: { ...newKeys(), keeper } }));
   const founders = members.map(({ settings, keys }) => seatOf(settings, keys));
   const grants = [...founders.map(({ account }) => ({ account, ...FOUNDERS_SHARE })), ...(options.grants ?? [])];
   const given = grants.reduce((sum, grant) => sum + grant.con + (grant.coins ?? 0n), 0n);

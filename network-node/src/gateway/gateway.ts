@@ -2,11 +2,12 @@ import { createServer, type IncomingMessage, type ServerResponse } from "node:ht
 import { appFiles, listen, placeOf, readApp, type Serving } from "@conun/worker-node/cli";
 import type { MemberFolder } from "../folder/folder.ts";
 import { portsOf } from "../folder/settings.ts";
+import { KEEPER_PATH, sealKeeperKey } from "../member/keeper-key.ts";
 import type { Roster } from "../member/roster.ts";
 import { CODES } from "./calls.ts";
 import { descriptionOf } from "./description.ts";
 import { forward } from "./forward.ts";
-import { allowPages } from "./http.ts";
+import { allowPages, sendJson } from "./http.ts";
 import { Allowances, clientOf, LIMITS } from "./limits.ts";
 import { answerRpc, type RpcParts, refuse } from "./rpc.ts";
 
@@ -58,7 +59,10 @@ export async function startGateway(options: GatewayOptions): Promise<Serving> {
     else if (isStorage)
       forward(request, response, new URL(`http://127.0.0.1:${ports.storage}${path.slice(8)}${search}`));
     else if (path === "/index") askIndex(request, response, index?.());
-    else if (!appRoute?.(request, response)) sendFile(request, response, place);
+    else if (path.startsWith(KEEPER_PATH)) {
+      const sealed = sealKeeperKey(folder.keys, roster.seats, path.slice(KEEPER_PATH.length));
+      sendJson(response, sealed === undefined ? 404 : 200, JSON.stringify(sealed ?? {}));
+    } else if (!appRoute?.(request, response)) sendFile(request, response, place);
   };
   // Nothing that a stranger sends ends the process.
   const server = createServer(

@@ -1,5 +1,4 @@
 import { setTimeout as sleep } from "node:timers/promises";
-import type { StorageService } from "@conun/storage-node";
 import type { Engines } from "../engines/find.ts";
 import type { Guard } from "../engines/process.ts";
 import type { MemberFolder } from "../folder/folder.ts";
@@ -12,7 +11,7 @@ import { keepIndex, type StartIndex } from "./index-part.ts";
 import { requirePorts } from "./ports.ts";
 import { redialInSilence } from "./redial.ts";
 import { Roster } from "./roster.ts";
-import { startStorage } from "./storage.ts";
+import { type Storage, startStorage } from "./storage.ts";
 import { type Supervised, supervise } from "./supervise.ts";
 
 export interface MemberOptions {
@@ -33,7 +32,7 @@ export interface Member {
   /** Where people reach it. */
   readonly url: string;
   readonly chain: Supervised<Chain>;
-  readonly storage: StorageService;
+  readonly storage: Supervised<Storage>;
   readonly roster: Roster;
   /** Resolves when it has caught up, and has the contracts, for which more than two thirds of the members have to run. */
   founded(signal: AbortSignal): Promise<void>;
@@ -73,7 +72,7 @@ export async function startMember(options: MemberOptions): Promise<Member> {
   const looking = setInterval(() => void look().catch(() => (hasNews = true)), ROSTER_MS);
   started.defer(() => clearInterval(looking));
 
-  const storage = await startStorage(folder, logger);
+  const storage = await supervise("storage", () => startStorage(folder, roster, logger), { logger, signal });
   started.defer(() => storage.stop());
   const founded = async (signal: AbortSignal): Promise<void> => {
     while (!(await chain.current?.isCaughtUp())) await sleep(100, undefined, { signal });

@@ -2,7 +2,7 @@ import type { parametersOf } from "@conun/contracts/deploy";
 import { DEFAULT_PRICES } from "../../../sdk/src/requester/prices.ts";
 
 /** A chain whose parameters are in `ignition/parameters`. */
-export type Network = keyof typeof parametersOf;
+export type Network = Exclude<keyof typeof parametersOf, "own">;
 
 /** What the figures take for granted: everything that neither contracts nor defaults of the software say. */
 export interface Assumptions {
