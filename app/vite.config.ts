@@ -17,8 +17,11 @@ const stylesInPage: Plugin = {
 /** The oldest browsers that the app serves; src/older.ts has the functions that they lack. */
 const oldest = ["chrome111", "firefox115", "safari16.4"];
 
-/** What so many pages need comes in one file: compressed together it is smaller than by itself, for each of them. */
-const shared = { name: "shared", test: /[\\/]app[\\/]src[\\/]/, minShareCount: 14 };
+/**
+ * What so many pages need comes in one file: compressed together it is smaller than by itself, for each of them. The front
+ * page has no use for the wallet's words.
+ */
+const shared = { name: "shared", test: /[\\/]app[\\/]src[\\/](?!text[\\/]wallet)/, minShareCount: 14 };
 
 /** The same of small things that the front page has from others. */
 const small = {
