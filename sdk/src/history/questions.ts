@@ -54,6 +54,8 @@ export interface PastJob extends JobTotals {
   readonly block: number;
   /** Unix seconds of that block. */
   readonly postedAt: number;
+  /** Unix seconds at which it was closed, if it is: before its posting deadline, its requester did it. */
+  readonly closedAt?: number | undefined;
 }
 
 /** One page of jobs, newest first. One that is shorter than it might be is the last. */

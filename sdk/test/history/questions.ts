@@ -81,6 +81,6 @@ export const RECORDED = new URL("recorded.json", import.meta.url);
 export const common = (answer: object): object =>
   JSON.parse(
     JSON.stringify(answer, (key, value: unknown) =>
-      key === "name" ? undefined : typeof value === "bigint" ? `${value}n` : value,
+      key === "name" || key === "cursor" ? undefined : typeof value === "bigint" ? `${value}n` : value,
     ),
   );

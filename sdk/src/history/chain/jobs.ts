@@ -10,8 +10,8 @@ import type { JobsQuestion, PastJob, PastJobs } from "../questions.ts";
 import { gather, type Read } from "./read.ts";
 import { both, named } from "./wanted.ts";
 
-/** A job without what its block alone tells. */
-type GatheredJob = Omit<PastJob, "postedAt">;
+/** A job without what blocks alone tell. */
+type GatheredJob = Omit<PastJob, "postedAt" | "closedAt"> & { readonly closedBlock?: number };
 type Jobs = Readonly<Record<JobId, GatheredJob>>;
 
 /** Reads a page of jobs from the market's events. */
@@ -33,7 +33,7 @@ export async function readJobs(client: Client, question: JobsQuestion): Promise<
         for (const event of events) {
           const job = "jobId" in event ? jobs[event.jobId] : undefined;
           if (job === undefined) addPosted(client, jobs, event);
-          else jobs[job.id] = reduceTotals(job, event);
+          else jobs[job.id] = withEvent(job, event);
         }
         return jobs;
       },
@@ -41,7 +41,21 @@ export async function readJobs(client: Client, question: JobsQuestion): Promise<
     question,
   );
   const page = pageOf(Object.values<GatheredJob>(value), question);
-  return { ...read, value: { jobs: await withTimes(client, page, "postedAt", signal) } };
+  const closings = page.flatMap(({ closedBlock: block }) => (block === undefined ? [] : [{ block }]));
+  const [posted, closed] = await Promise.all([
+    withTimes(client, page, "postedAt", signal),
+    withTimes(client, closings, "time", signal),
+  ]);
+  const times = new Map(closed.map(({ block, time }) => [block, time]));
+  const jobs = posted.map(({ closedBlock, ...job }) =>
+    closedBlock === undefined ? job : { ...job, closedAt: times.get(closedBlock) },
+  );
+  return { ...read, value: { jobs } };
+}
+
+function withEvent(job: GatheredJob, event: MarketEvent): GatheredJob {
+  const next = reduceTotals(job, event);
+  return event.name === "JobClosed" && !job.closed ? { ...next, closedBlock: event.log.blockNumber } : next;
 }
 
 function addPosted(client: Client, jobs: Record<JobId, GatheredJob>, event: MarketEvent): void {

@@ -49,6 +49,7 @@ function pastJob({ manifest, manifestDigest, closedAt, ...told }: z.infer<typeof
     tasks: told.taskCount,
     batches: told.batchCount,
     closed: closedAt !== null,
+    ...(closedAt !== null && { closedAt }),
     ...{ settledBatches, refundedBatches, funded, spent, refunded, block, postedAt },
   };
 }
