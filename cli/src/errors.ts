@@ -15,6 +15,11 @@ export const cliErrors = {
     what: "A file or folder of inputs does not exist, or cannot be read.",
     hint: "Check the path that the message names.",
   },
+  JOB_AMBIGUOUS: {
+    exit: exitCode.usage,
+    what: "Several jobs begin with what was given as a job's id.",
+    hint: "Give more of its digits.",
+  },
   OUTPUT_EXISTS: {
     exit: exitCode.usage,
     what: "A file that would be written exists already and holds something else.",

@@ -2,7 +2,7 @@ import { actions, commandLine } from "@conun/worker-node/cli";
 import { type Command, Option } from "commander";
 import { addDisputeCommands } from "./commands/dispute/commands.ts";
 import { addEconomyCommands } from "./commands/economy/commands.ts";
-import { addJobOptions, addresses, addWaitingOptions, amount, whole } from "./commands/job/options.ts";
+import { addJobOptions, addresses, addWaitingOptions, amount, JOB, whole } from "./commands/job/options.ts";
 import { addNetworkCommands } from "./commands/network/commands.ts";
 import { addPipelineCommands } from "./commands/pipeline/commands.ts";
 import { addProgramCommands } from "./commands/program/commands.ts";
@@ -115,18 +115,19 @@ export function createProgram(signal: AbortSignal, serve?: ServeSubgraph): Comma
   job
     .command("describe")
     .description("say where a job stands")
-    .argument("<job>", "id of the job")
+    .argument("<job>", JOB)
     .action(act(async () => (await import("./commands/job/describe.ts")).describeCommand));
   addWaitingOptions(job.command("get"))
     .description("fetch and check the results of a job, waiting for them")
-    .argument("<job>", "id of the job")
+    .argument("<job>", JOB)
     .option("--out <folder>", "where results are written")
+    .option("--join <file>", "write one table, too: each input with its result beside it, as CSV")
     .option("--revealed", "take results as soon as they are revealed: check none, wait for no window, sign nothing")
     .option("--no-settle", "sign nothing: leave the job as it is")
     .action(act(async () => (await import("./commands/job/get.ts")).getCommand));
   addWaitingOptions(addJobOptions(addSourceOptions(job.command("retry"))))
     .description("post again the tasks of a job that have no result; what they give joins the other results")
-    .argument("<job>", "id of the job")
+    .argument("<job>", JOB)
     .argument("[program]", "a mended program, to run in place of the job's own")
     .option("--failed", "also those that ended with a trap or an exit code other than 0")
     .option("--out <folder>", "where results are written; where they were written last")
@@ -134,14 +135,14 @@ export function createProgram(signal: AbortSignal, serve?: ServeSubgraph): Comma
   job
     .command("explain")
     .description("tell what happened to a task, with transactions and cost")
-    .argument("<job>", "id of the job")
+    .argument("<job>", JOB)
     .argument("<task>", "number of the task, from 0", whole(0, Number.MAX_SAFE_INTEGER))
     .option("--replay", "run the task here, and show what it writes to standard error")
     .action(act(async () => (await import("./commands/job/explain.ts")).explainCommand));
   job
     .command("cancel")
     .description("close a job; what nobody has begun is refunded")
-    .argument("<job>", "id of the job")
+    .argument("<job>", JOB)
     .action(act(async () => (await import("./commands/job/cancel.ts")).cancelCommand));
 
   addPipelineCommands(program, act);

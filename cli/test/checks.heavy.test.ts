@@ -78,7 +78,7 @@ describe("a map with one liar among three workers", function () {
     expect(said).to.match(
       /All 40 results are here and checked.*\. The money settles by \d\d:\d\d.* by itself; you can go/,
     );
-    expect(said).to.include("all its results are here, and not final yet");
+    expect(said).to.include("Goodbye. Your results are in");
     expect(await files("left")).to.deep.equal({ texts: RIGHT, isMarked: true });
 
     const job = await jobIn(said);

@@ -1,12 +1,14 @@
 import { type Address, con, type JobId } from "@conun/sdk";
 import { expect } from "chai";
 import { describeJobs, type ListedJob } from "../src/commands/job/list.ts";
+import { type Left, standingBy } from "../src/commands/job/standing.ts";
 
 const JOB: ListedJob = {
   id: `0x${"ab".repeat(32)}` as JobId,
   requester: `0x${"12".repeat(20)}` as Address,
   program: "count.py",
   name: undefined,
+  state: "running",
   ...{ tasks: 12n, batches: 3n, settledBatches: 2n, refundedBatches: 0n, closed: false, block: 7, postedAt: 86_400 },
   ...{ funded: con("1.5"), spent: 1_234_567_890_123_456n, refunded: 0n },
 };
@@ -15,12 +17,26 @@ const JOB: ListedJob = {
 const widthOf = (line: string): number => line.replace(/[가-힣]/g, "  ").length;
 
 describe("the list of jobs", () => {
-  it("names the program, rounds amounts, and has the whole id", () => {
+  it("names the program, rounds amounts, and has the beginning of the id", () => {
     expect(describeJobs([JOB], { requesters: false }).split("\n")).to.deep.equal([
-      "program   posted                tasks  batches  budget   spent",
-      "count.py  1970-01-02T00:00:00Z  12     2/3      1.5 CON  0.00123 CON",
-      `  ${JOB.id}`,
+      "job         program   state    posted                tasks  batches  budget   spent",
+      "0xabababab  count.py  running  1970-01-02T00:00:00Z  12     2/3      1.5 CON  0.00123 CON",
     ]);
+  });
+
+  it("tells jobs apart that are closed or open alike", () => {
+    const state = (closedAt: number | undefined, counts: Partial<Left["progress"]> | undefined, now = 50) => {
+      const progress = counts && { waiting: 0, claimed: 0, committed: 0, revealed: 0, ...counts };
+      return standingBy({ ...JOB, closed: closedAt !== undefined, closedAt }, { postingDeadline: 100, progress }, now);
+    };
+    expect(state(undefined, { waiting: 4 })).to.equal("waiting");
+    expect(state(undefined, { waiting: 2, revealed: 2 })).to.equal("running");
+    expect([state(undefined, { revealed: 4 }), state(40, { revealed: 4 })]).to.deep.equal(["not final", "not final"]);
+    expect([state(40, undefined, 200), state(40, { waiting: 2, claimed: 2 })]).to.deep.equal([
+      "cancelled",
+      "cancelled",
+    ]);
+    expect([state(undefined, undefined, 200), state(100, undefined, 200)]).to.deep.equal(["expired", "expired"]);
   });
 
   it("fits 100 columns with long names, large jobs and everybody's requesters", () => {
@@ -31,11 +47,7 @@ describe("the list of jobs", () => {
     ];
     const text = describeJobs(jobs, { requesters: true });
     expect(Math.max(...text.split("\n").map(widthOf))).to.be.at.most(100);
-    expect(text)
-      .to.include("단어세기")
-      .and.include("겨울")
-      .and.include(`by ${JOB.requester}`)
-      .and.include("<0.000001 CON");
+    expect(text).to.include("단어").and.include("겨울").and.include(`by ${JOB.requester}`).and.include("<0.000001 CON");
   });
 
   it("lets no name command the terminal, or begin a line", () => {

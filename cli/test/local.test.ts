@@ -138,12 +138,12 @@ describe("job commands on a local network", function () {
     const jobs = async () => ((await json("job", "list", "--all")).value.jobs as unknown[]).length;
     const before = await jobs();
     await writeFile(path("mixer.wasm"), mixer);
-    const endless = [path("mixer.wasm"), "--lines", await lines("~".repeat(16)), "--seconds", "86400"];
+    const endless = [path("mixer.wasm"), "--lines", await lines("~".repeat(16))];
     const child = start("job", "map", ...endless, "--yes", "--out", path("early"));
     let said = "";
     child.stderr?.on("data", (chunk: Buffer) => {
       said += chunk.toString();
-      if (/task 0 is long: .* at most 17,280,000,000,000 steps/.test(said) && !child.killed) child.kill("SIGINT");
+      if (/task 0 is long: .* at most 1,099,511,626,751 steps/.test(said) && !child.killed) child.kill("SIGINT");
     });
     const [code] = (await once(child, "exit")) as [number];
     expect(code).to.equal(130);
@@ -271,11 +271,11 @@ describe("job commands on a local network", function () {
     expect(jobs.find(({ jobId }) => jobId === value.jobId)).to.deep.include(mine);
     expect(listed.value).to.deep.include({ source: "chain", lag: { blocks: 0, seconds: 0 } });
     const newest = (await command("job", "list", "--limit", "1")).stdout;
-    expect(newest).to.match(new RegExp(`^primes\\.wasm .*\\n +${value.jobId}$`, "m"));
+    expect(newest).to.match(new RegExp(`^${value.jobId.slice(0, 10)} +primes\\.wasm +done `, "m"));
     expect(jobs.find(({ jobId }) => jobId === value.jobId)).to.include({ program: "primes.wasm" });
     await rm(path("data", "job-programs"), { recursive: true }); // as if it was posted elsewhere
     const { programId } = described.value.spec as { programId: string };
-    expect((await command("job", "list", "--limit", "1")).stdout).to.include(`\n${programId.slice(0, 10)} `);
+    expect((await command("job", "list", "--limit", "1")).stdout).to.include(` ${programId.slice(0, 10)} `);
     expect(newest).to.match(/From the chain's events up to block \d+\. No subgraph is named\.\nOlder jobs/);
     const text = (await command("job", "describe", value.jobId)).stdout;
     expect(text).to.match(/posted +20\d\d-\d\d-\d\dT\d\d:\d\d:\d\dZ, in block \d+\n[\s\S]*closed[\s\S]*settled +1\/1/);
@@ -520,7 +520,7 @@ describe("job commands on a local network", function () {
     const [code] = (await once(child, "exit")) as [number];
     expect(code).to.equal(130);
     const id = /Detached from job (0x[0-9a-f]{64})/.exec(said)?.[1] ?? "";
-    expect(said).to.include(`conun job get ${id}`);
+    expect(said).to.include(`conun job get ${id.slice(0, 10)} --out`);
     expect((await json("job", "describe", id)).value).to.include({ closed: false });
   });
 

@@ -2,20 +2,19 @@ import { con, type Estimate, NOBODY } from "@conun/sdk";
 import { ratesOf } from "@conun/sdk/protocol";
 import { expect } from "chai";
 import { planLines } from "../src/commands/job/plan-lines.ts";
+import { describeSlowness } from "../src/commands/job/warnings.ts";
 import { aboutCon } from "../src/output/money.ts";
 
 const ENGLISH = { language: "en-US", hasOwnRate: false };
 const MEASURED = { tasks: 8, seconds: 0.5, cut: false };
 const SPEC = {
   ...{ maxStepPrice: con("0.00003"), budget: con("0.001234567890123456") },
-  ...{ challengeWindow: 43_200, resolver: `0x${"ab".repeat(20)}`, replicas: 1 },
+  ...{ challengeWindow: 43_200, resolver: `0x${"ab".repeat(20)}`, replicas: 1, taskCount: 12n, batchSize: 3 },
 };
 const PRICE = { perHour: con("0.324"), workersGas: 0n, rates: ratesOf(31_337) };
 
 function lines(changes: object = {}, reader = ENGLISH): string[] {
   const estimate = {
-    tasks: 12,
-    batches: 4n,
     expected: con("0.000561234567"),
     measured: MEASURED,
     spec: SPEC,
@@ -25,12 +24,15 @@ function lines(changes: object = {}, reader = ENGLISH): string[] {
 }
 
 describe("the plan before a job", () => {
-  it("has three lines with few digits: price, when, what may go wrong", () => {
-    const [price, when, risk, ...more] = lines();
+  it("has four lines with few digits: price, when results come and are final, what may go wrong", () => {
+    const [price, when, final, risk, ...more] = lines();
     expect(price).to.equal(
       "price  about 0.000562 CON (0.000017 USD); a thread's hour 0.324 CON (0.0097 USD); play money, at an assumed rate",
     );
-    expect(when).to.match(/^when +12 tasks, 6 s on one thread, shared by up to 4 workers; .* final 12 h after/);
+    expect(when).to.match(
+      /^when +12 tasks, 6 s on one thread, shared by up to 4 workers; the first results come 2 s after/,
+    );
+    expect(final).to.match(/^final +12 h after a result is there: the contracts .* refute it; you need not stay$/);
     expect(risk).to.match(/^risk +.*checked by samples.* the budget, 0\.00124 CON$/);
     expect(more).to.deep.equal([]);
   });
@@ -46,7 +48,13 @@ describe("the plan before a job", () => {
     expect(lines({ price: { ...PRICE, workersGas: con("0.0005") } })[0]).to.include("0.0005 CON for workers' gas");
     const cut = lines({ measured: { ...MEASURED, cut: true } }).join("\n");
     expect(cut).to.match(/at least 0\.000562 CON[\s\S]*more than 6 s[\s\S]*did not end here/);
-    expect(lines({ spec: { ...SPEC, resolver: NOBODY } })[2]).to.include("one worker is believed");
+    expect(lines({ spec: { ...SPEC, resolver: NOBODY } })[3]).to.include("one worker is believed");
+  });
+
+  it("warns where the longest task took more time than workers give one", () => {
+    const measured = { ...MEASURED, seconds: 40, meanSteps: 10n ** 11n };
+    expect(describeSlowness({ ...measured, maxSteps: 7n * 10n ** 11n })).to.equal(undefined);
+    expect(describeSlowness({ ...measured, maxSteps: 9n * 10n ** 11n })).to.match(/took 6 min here.* after 5 min/);
   });
 
   it("rounds amounts up, so that a budget can be copied", () => {

@@ -9,6 +9,9 @@ import { allowedChallenges } from "../src/commands/job/objections.ts";
 import { ResultFolder } from "../src/commands/job/results.ts";
 import { SILENT, watchSilence } from "../src/commands/job/silence.ts";
 import { requireAble } from "../src/commands/job/warnings.ts";
+import { activity } from "../src/output/activity.ts";
+import { aside, type Drawn, leaveLine, takeLine } from "../src/output/last-line.ts";
+import type { Output } from "../src/output/output.ts";
 import { temporaryFolder } from "./lib/cli.ts";
 
 describe("what is said while one waits", () => {
@@ -18,6 +21,36 @@ describe("what is said while one waits", () => {
     expect(progressText({ ...counts, settled: 2, revealed: 9, refunded: 1 })).to.equal(
       "11/12 results in, 2 final, 1 ended without one, spent 0 CON",
     );
+  });
+
+  it("a log has what takes long, and at once what may hold the thread", async () => {
+    const said: string[] = [];
+    using shown = activity({ live: false, note: (line: string) => void said.push(line) } as Output, 1);
+    shown.begin("soon over");
+    shown.begin("compiling", true);
+    shown.begin("posting");
+    expect(said).to.deep.equal(["compiling"]);
+    await until("it is told", () => said.length > 1);
+    expect(said).to.deep.equal(["compiling", "posting"]);
+  });
+
+  it("a terminal's last line is the newest one's, and makes room for notes", () => {
+    let line = "";
+    const drawn = (text: string): Drawn => ({
+      show: () => {
+        line += text;
+      },
+      hide: () => {
+        line = "";
+      },
+    });
+    const [job, measuring] = [drawn("job"), drawn("measuring")];
+    for (const one of [job, measuring, job]) takeLine(one);
+    expect([line, aside(() => line), line]).to.deep.equal(["measuring", "", "measuring"]);
+    leaveLine(measuring);
+    expect(line).to.equal("job");
+    leaveLine(job);
+    expect(line).to.equal("");
   });
 
   it("a network that is silent is told of once, and when it is back", async () => {

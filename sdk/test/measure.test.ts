@@ -59,7 +59,7 @@ describe("measuring a job", function () {
     const told: MeasuringProgress[] = [];
     const measured = await measure([input(Number(turns))], { onMeasuring: (now) => told.push(now) }, runInProcess);
     expect(measured).to.include({ maxSteps: one + (turns - 1n) * each, cut: false });
-    expect(told[0]).to.deep.equal({ task: 0, seconds: 0, mostSteps: 60_000_000_000n, isOver: false });
+    expect(told[0]).to.deep.equal({ task: 0, seconds: 0, mostSteps: 2n ** 40n - 1025n, isOver: false });
     expect(told.at(-1)).to.include({ isOver: true });
   });
 
@@ -69,10 +69,17 @@ describe("measuring a job", function () {
     expect(measured?.failures?.map(({ trap }) => trap)).to.deep.equal(["outOfSteps"]);
   });
 
+  it("refuses a task that uses up what the market allows, however much time is named", async () => {
+    // All of these steps take minutes.
+    const soonOver: RunApart = (run) => runInProcess({ ...run, limits: { ...run.limits, steps: 1_000n } });
+    const error = await measure([input(1), ENDLESS], { limits: { seconds: 86_400 } }, soonOver).catch((one) => one);
+    expect(error).to.deep.include({ code: "TASK_TOO_LONG", details: { task: 1, steps: 2n ** 40n - 1025n } });
+  });
+
   it("is interrupted in the middle of a task that never ends", async () => {
     const abort = new AbortController();
     const onMeasuring = ({ seconds }: MeasuringProgress) => seconds > 0 && abort.abort(new Error("enough"));
-    const options = { limits: { seconds: 86_400 }, onMeasuring, signal: abort.signal };
+    const options = { onMeasuring, signal: abort.signal };
     expect(await measure([ENDLESS], options, runInProcess).catch(({ message }) => message)).to.equal("enough");
   });
 });

@@ -230,6 +230,16 @@ describe("planning a job", () => {
       expect([limits.steps, challengeWindow]).to.deep.equal([10n ** 10n, 501 + 3]);
     });
 
+    it("gives a task what it was measured to take, as far as the market allows", () => {
+      const stepsOf = (...given: Parameters<typeof planned>) => planned(...given).spec.limits.steps;
+      expect(stepsOf(1, 10n ** 11n)).to.equal(10n ** 11n);
+      expect(stepsOf(100, 10n ** 11n)).to.equal(2n * 10n ** 11n);
+      expect(stepsOf(100, 10n ** 12n)).to.equal(2n ** 40n - 1025n);
+      expect(stepsOf(100, 10n ** 12n, 2, { limits: { seconds: 86_400 } })).to.equal(2n ** 40n - 1025n);
+      expect(stepsOf(100, 10n ** 9n, 2, { limits: { seconds: 6 } })).to.equal(1_200_000_000n);
+      expect(planned(100, 10n ** 12n).spec.challengeWindow).to.be.below(336 * 3_600);
+    });
+
     it("suggests a budget for all batches at once, unless that is more than half of what the account has", () => {
       const { spec, measured } = planned(2_000, 10n ** 9n, 2, { price: { stepPrice: con("0.01") } });
       const { tiedUp, expected } = estimateCost(spec, measured, TERMS);

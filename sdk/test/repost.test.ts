@@ -29,7 +29,7 @@ describe("a task that ran out of steps", function () {
     const told: Repost[] = [];
     const working: Promise<void>[] = [];
     const onRepost = (repost: Repost): void => {
-      told.push(repost);
+      if (repost.kind !== "measuring") told.push(repost);
       if (repost.kind === "posted") working.push(conun.attach(repost.jobId).then(work));
     };
     const inputs = turnsOf(long).map((turns, task) => mixerInput(turns, task));
@@ -53,7 +53,7 @@ describe("a task that ran out of steps", function () {
     expect(results.map(({ output }) => readMixed(output))).to.deep.equal(turnsOf(LONG).map(mixed));
     const { repost, steps } = results[9] as TaskResult;
     expect(steps > job.spec.limits.steps).to.equal(true);
-    expect(told).to.deep.equal([{ kind: "posted", tasks: [9], jobId: repost, steps }]);
+    expect(told).to.deep.equal([{ kind: "posted", tasks: [9], jobId: repost, steps, challengeWindow: 600 }]);
 
     const later = await conun.withReposts(await conun.attach(job.id), { repost: false });
     expect((await firstOf(later))[9]).to.include({ repost, steps });
@@ -82,9 +82,25 @@ describe("a task that ran out of steps", function () {
 
   it("is paid out of what the first job gives back, where that holds most of the budget", async () => {
     const { job, told, results } = await run(LONG, TIGHT, 601);
-    expect([told.map(({ kind }) => kind), results[9]?.kind]).to.deep.equal([["posted"], "halted"]);
+    expect([told.map(({ kind }) => kind), results[9]?.kind]).to.deep.equal([["waiting", "posted"], "halted"]);
     const { spec } = await conun.attach(results[9]?.repost ?? job.id);
     expect(spec.budget + (await job.state()).spent <= TIGHT.budget).to.equal(true);
+  });
+
+  it("keeps the room of its job, also for whoever comes back to that without its options", async () => {
+    const inputs = turnsOf(LONG).map((turns, task) => mixerInput(turns, task));
+    const limits = { memoryBytes: 2 ** 24, outputBytes: 4_096 };
+    const first = await conun.map(mixer, inputs, {
+      limits,
+      budget: con("1"),
+      timeouts: { verify: 600 },
+      repost: false,
+    });
+    await work(first);
+    const again = Promise.withResolvers<Job>();
+    const onRepost = (repost: Repost) => repost.kind === "posted" && again.resolve(conun.attach(repost.jobId));
+    await Promise.all([firstOf(await conun.withReposts(first, { onRepost })), again.promise.then(work)]);
+    expect((await again.promise).spec.limits).to.include({ pages: 256n, outputBytes: 4_096n });
   });
 
   it("stays as it is where the requester has named the limit", async () => {

@@ -5,6 +5,7 @@ import {
   table,
   timeText,
 } from "@conun/worker-node/cli";
+import { aside } from "./last-line.ts";
 
 export { type Columns, conText, count, type Output, pairs, type Row, table, timeText } from "@conun/worker-node/cli";
 
@@ -21,8 +22,13 @@ export const COUNTS: ReadonlySet<string> = new Set([
 export const toJson = (value: unknown): string => commonJson(value, COUNTS);
 
 /** An output on the process's own streams, with that JSON. */
-export const processOutput = (format: Output["format"], logFormat: Output["format"]): Output =>
-  commonOutput(format, logFormat, COUNTS);
+export function processOutput(format: Output["format"], logFormat: Output["format"]): Output {
+  const out = commonOutput(format, logFormat, COUNTS);
+  return { ...out, note: (line) => aside(() => out.note(line)) };
+}
+
+/** Bytes for a person, in whole MiB. */
+export const mibText = (bytes: number): string => `${Math.ceil(bytes / 2 ** 20).toLocaleString("en")} MiB`;
 
 /** What happened, with times, gas and transactions. */
 export function timeline<T extends { time: number; gasUsed: bigint; transaction: string; text: string }>(

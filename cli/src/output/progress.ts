@@ -1,5 +1,9 @@
 import cliProgress from "cli-progress";
+import { type Drawn, hasLine, leaveLine, takeLine } from "./last-line.ts";
 import type { Output } from "./output.ts";
+
+/** Milliseconds that anybody waits without hearing what for. */
+export const PATIENCE_MS = 2_000;
 
 export interface ProgressBar {
   /** @param share From 0 to 1. */
@@ -10,33 +14,33 @@ export interface ProgressBar {
 /**
  * A bar in a terminal, lines otherwise.
  *
- * @param pauseMs Least time before each line, for what may take no time at all: then the bar does not stay either.
+ * @param pauseMs Least time between two lines, for what may take no time at all: the first waits until somebody wonders.
  */
 export function progressBar({ live, note }: Output, pauseMs = 0): ProgressBar {
-  let [started, last, at] = [false, "", performance.now()];
-  if (!live) {
-    return {
-      tell(_, text) {
-        if (text === last || performance.now() < at + pauseMs) return;
-        [last, at] = [text, performance.now()];
-        note(text);
-      },
-      end: () => undefined,
-    };
-  }
-  const view = new cliProgress.SingleBar({
-    ...{ format: "  {bar} {text}", barsize: 24, hideCursor: true, stream: process.stderr },
-    clearOnComplete: pauseMs > 0,
-  });
+  if (live) return liveLine("  {bar} {text}");
+  let [last, next] = ["", performance.now() + Math.min(pauseMs, PATIENCE_MS)];
+  return {
+    tell(_, text) {
+      if (text === last || performance.now() < next) return;
+      [last, next] = [text, performance.now() + pauseMs];
+      note(text);
+    },
+    end: () => undefined,
+  };
+}
+
+/** The terminal's last line, from the first word until its end. */
+export function liveLine(format: string): ProgressBar {
+  const { stderr: stream } = process;
+  const view = new cliProgress.SingleBar({ format, barsize: 24, hideCursor: true, clearOnComplete: true, stream });
+  let now = { share: 0, text: "" };
+  const drawn: Drawn = { show: () => view.start(1, now.share, { text: now.text }), hide: () => view.stop() };
   return {
     tell(share, text) {
-      if (started) view.update(share, { text });
-      else view.start(1, share, { text });
-      started = true;
+      now = { share, text };
+      if (hasLine(drawn)) view.update(share, { text });
+      else takeLine(drawn);
     },
-    end() {
-      view.stop();
-      started = false;
-    },
+    end: () => leaveLine(drawn),
   };
 }

@@ -174,6 +174,10 @@ export const sdkErrors = {
       "A folder that a program is to have with it cannot be packed.",
       "Name a folder of ordinary files.",
     ],
+    TASK_TOO_LONG: [
+      "A task that was run here did not end within the 2^40 steps that the market allows.",
+      "Look for a loop without end. If it only takes long, cut its work into several inputs. To post the other tasks, and have such ones cut off and paid, give `--seconds 300`.",
+    ],
     SCRIPT_INVALID: ["A script, or what it imports, cannot be read.", "Mend it where the message says."],
     PROGRAM_REFUSED: [
       "The machine does not run this program.",

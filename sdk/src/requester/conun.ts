@@ -168,7 +168,7 @@ export class Conun {
    * With a `key` the same account never posts twice: a job posted with it before is returned. A failure after the posting
    * was sent has `details.jobId`, as in {@link submit}.
    *
-   * @throws ConunError `PROGRAM_REFUSED`, `BUDGET_TOO_SMALL`, `BALANCE_TOO_LOW` or with `prepaid` `PREPAID_TOO_LOW`,
+   * @throws ConunError `PROGRAM_REFUSED`, `TASK_TOO_LONG`, `BUDGET_TOO_SMALL`, `BALANCE_TOO_LOW` or with `prepaid` `PREPAID_TOO_LOW`,
    * `KEY_REUSED`, `STORAGE_*`, `HINT_UNREACHABLE`, `SIGNER_MISSING`, `GAS_TOO_LOW`, `CHAIN_UNAVAILABLE`, and ContractErrors of `post`.
    */
   async map(program: Program, inputs: TaskInputs, options: MapOptions = {}): Promise<Job> {
@@ -270,8 +270,8 @@ export class Conun {
   }
 
   /**
-   * The jobs of each step of a pipeline: its own, then those that ran tasks of it again, because their outputs were gone.
-   * None where none was posted yet.
+   * The jobs of each step of a pipeline: its own, then those that ran tasks of it again, because their outputs were gone
+   * or they had run out of steps. None where none was posted yet.
    */
   async pipelineJobs(
     steps: readonly PipelineStep[],

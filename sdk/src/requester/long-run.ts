@@ -1,6 +1,6 @@
 import { HostFailure, type PinnedProgram, type TaskLimits, type TaskResult } from "@conun/vm";
 
-/** A task that may run for a minute. */
+/** A task that may run for minutes. */
 export interface LongRun {
   readonly program: PinnedProgram;
   readonly region: Uint8Array;

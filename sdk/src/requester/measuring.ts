@@ -9,7 +9,9 @@ import {
   taskSeed,
   trapName,
 } from "@conun/vm";
+import { failure } from "../errors/failure.ts";
 import { max } from "../protocol/amounts.ts";
+import { PROVABLE_STEPS } from "../protocol/slots.ts";
 import { ownWords } from "../scripts/places.ts";
 import type { InputSizes, SizedTask } from "./inputs.ts";
 import { type RunApart, runLong, unlessUnable } from "./long-run.ts";
@@ -87,12 +89,13 @@ export class Measuring {
     return this.#summary((value) => (1 - share) * mean(rest.map(value)) + share * value(top));
   }
 
-  /** Runs one task; gives nothing if this machine cannot. Throws the signal's reason. */
+  /** Runs one task; gives nothing if this machine cannot. Throws `TASK_TOO_LONG`, the signal's reason. */
   async run({ index, size, task }: SizedTask): Promise<Sample | undefined> {
     const { stdin, args = [], seed = taskSeed(index) } = typeof task === "function" ? await task() : task;
     const ended = await this.#toItsEnd(index, inputRegion({ stdin, args, seed }));
     if (ended === undefined) return undefined;
     const { kind, code, steps, output, seconds, limit } = ended;
+    if (isOutOfSteps(ended) && limit === PROVABLE_STEPS) throw tooLong(index, seconds);
     const result = { kind, code, steps, output, log: await ownWords(ended.log, this.#program.bytes) };
     this.#options.onTried?.(index, result);
     const sample = { ...result, task: index, size, seconds, limit };
@@ -144,6 +147,12 @@ export class Measuring {
         .map(({ task, kind, code, steps, output }) => ({ task, kind, code, steps, output })),
     };
   }
+}
+
+function tooLong(task: number, seconds: number): Error {
+  const most = `${PROVABLE_STEPS.toLocaleString("en")} steps, the most that the market allows for one task`;
+  const message = `Task ${task} did not end in ${Math.round(seconds)} s here and ${most}.`;
+  return failure("TASK_TOO_LONG", message, { details: { task, steps: PROVABLE_STEPS } });
 }
 
 const mean = (values: readonly number[]): number => values.reduce((sum, value) => sum + value, 0) / values.length;

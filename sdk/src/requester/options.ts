@@ -7,7 +7,7 @@ import type { MeasuringProgress } from "./long-run.ts";
 import type { Measurement } from "./measure.ts";
 import type { Repost } from "./repost/options.ts";
 
-/** Limits where the requester names none. */
+/** Limits where the requester names none; `seconds` only for tasks that could not be measured. */
 export const DEFAULT_LIMITS = { memoryBytes: 512 * 2 ** 20, outputBytes: 10 * 2 ** 20, seconds: 300 } as const;
 
 /** What one task may use. */
@@ -22,7 +22,10 @@ export interface LimitOptions {
   readonly memoryBytes?: number | undefined;
   /** Bytes of output; 10 MiB. */
   readonly outputBytes?: number | undefined;
-  /** Time on a machine of 200 million steps a second; 300. No task is measured for longer. */
+  /**
+   * Time on a machine of 200 million steps a second, after which tasks are cut off, here and at workers. If left out, a task
+   * may take what the market allows, 2^40 steps; 300 where none could be measured.
+   */
   readonly seconds?: number | undefined;
 }
 

@@ -3,6 +3,7 @@ import { ceilDiv, MILLION, max, min, PRICED_STEPS, UNIT } from "../protocol/amou
 import { keeperExtension } from "../protocol/keeper.ts";
 import type { ChainParameters, JobSpec, TaskLimits, Terms } from "../protocol/market.ts";
 import { type Address, type Hex, NOBODY, ZERO_HASH } from "../protocol/primitives.ts";
+import { PROVABLE_STEPS } from "../protocol/slots.ts";
 import { MODEST_STEPS } from "../protocol/speeds.ts";
 import { bestBatchSize, LEAST_WORKERS } from "./batching.ts";
 import { BATCHES_AT_ONCE, type CostView, reservedBy } from "./cost.ts";
@@ -146,9 +147,11 @@ export function planSpace({ limits = {} }: EstimateOptions): Omit<TaskLimits, "s
   return { pages: BigInt(Math.ceil(memoryBytes / PAGE)), outputBytes: BigInt(outputBytes) };
 }
 
-/** Most steps that a task gets where the requester names none. */
-export const stepCeiling = ({ limits = {} }: EstimateOptions): bigint =>
-  BigInt(Math.ceil(limits.seconds ?? DEFAULT_LIMITS.seconds)) * MODEST_STEPS;
+const stepsIn = (seconds: number): bigint => min(BigInt(Math.ceil(seconds)) * MODEST_STEPS, PROVABLE_STEPS);
+
+/** Most steps that a task gets where the requester names none: what the market takes, unless a time is named. */
+export const stepCeiling = ({ limits: { seconds } = {} }: EstimateOptions): bigint =>
+  seconds === undefined ? PROVABLE_STEPS : stepsIn(seconds);
 
 /**
  * Steps that one task may take. A program takes the same steps everywhere: where every task was measured that is the limit.
@@ -156,8 +159,9 @@ export const stepCeiling = ({ limits = {} }: EstimateOptions): bigint =>
  */
 function planSteps(options: EstimateOptions, { measured, taskCount }: WorkView, parameters: ChainParameters): bigint {
   if (options.limits?.steps !== undefined) return options.limits.steps;
+  // Not the ceiling: window and stake grow with the limit.
+  if (measured === undefined || measured.cut) return stepsIn(options.limits?.seconds ?? DEFAULT_LIMITS.seconds);
   const ceiling = stepCeiling(options);
-  if (measured === undefined || measured.cut) return ceiling;
   const { tasks, maxSteps } = measured;
   if (tasks >= taskCount) return min(max(1n, maxSteps), ceiling);
   const ample = max(LEAST_STEP_LIMIT, STEP_MARGIN * maxSteps);

@@ -9,3 +9,6 @@ import type { Refusal } from "../strategy/refusal.ts";
 export function refusedByDefault(spec: JobSpec, deployment: ClientDeployment): Refusal | undefined {
   return judgeSpec(spec, policyOf(parseConfig({}), resolversOf(undefined, deployment)));
 }
+
+/** Seconds after which workers with default settings give up a task. */
+export const defaultTaskSeconds = (): number => parseConfig({}).work.max_task_seconds;

@@ -41,6 +41,9 @@ export function errorsOf<Code extends string, E>(
   };
 }
 
+/** Ends a command that somebody has left as it was offered: people read no error, programs get one and its exit code. */
+export class Farewell extends ConunError {}
+
 /** The same error with another hint. */
 export function withHint({ code, message, exitCode, cause, details }: ConunError, hint: string): ConunError {
   return new ConunError({ code, message, hint, exitCode, cause, details });

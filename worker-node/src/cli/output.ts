@@ -1,4 +1,5 @@
 import { ConunError, describeError, formatCon, fromUnits } from "@conun/sdk";
+import { Farewell } from "./errors.ts";
 
 /** How results are printed: for people, or as JSON for programs. */
 export type OutputFormat = "text" | "json";
@@ -46,6 +47,7 @@ export function processOutput(format: OutputFormat, logFormat = format, counts?:
         print(process.stderr, { ok: false, code, message, hint, exitCode, causes, details });
         return;
       }
+      if (error instanceof Farewell) return void process.stderr.write(`${message} ${hint}\n`);
       const because = causes.map((cause) => `  because: ${cause}\n`).join("");
       process.stderr.write(`error ${code}: ${message}\n${because}${hint === "" ? "" : `  what to do: ${hint}\n`}`);
     },

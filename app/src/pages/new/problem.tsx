@@ -1,6 +1,7 @@
+import { PROVABLE_STEPS } from "@conun/sdk/protocol";
 import type { TableProblem } from "@conun/sdk/tables";
 import type { JSX } from "preact";
-import { bytes } from "../../core/format.ts";
+import { bytes, shortNumber } from "../../core/format.ts";
 import { MOST_DATA_BYTES, MOST_INPUT_BYTES } from "../../core/new-limits.ts";
 import { common } from "../../text/common.ts";
 import { language } from "../../text/language.ts";
@@ -24,6 +25,9 @@ function sdkWords({ code, message, hint }: Extract<Problem, { problem: "sdk" }>)
   if (code === "PROGRAM_REFUSED") return { message: t.refused, details };
   if (code === "SCRIPT_INVALID") return { message: t.invalid, details: message };
   if (code === "CHAIN_UNAVAILABLE") return { message: common.unreachable, hint: common.unreachableHint };
+  if (code === "TASK_TOO_LONG") {
+    return { message: t.endless(shortNumber(PROVABLE_STEPS, language.value)), hint: t.endlessHint };
+  }
   if (code === "BUDGET_TOO_SMALL") return { message: t.budgetTooSmall };
   return { message: code.startsWith("STORAGE") ? t.storage : t.cannot, details };
 }

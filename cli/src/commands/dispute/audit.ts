@@ -1,8 +1,9 @@
-import { type Address, type JobState, jobId, sameAddress, type VerifiedResult, type VerifyProgress } from "@conun/sdk";
+import { type Address, type JobState, sameAddress, type VerifiedResult, type VerifyProgress } from "@conun/sdk";
 import { connect } from "../../connect.ts";
 import { cliError } from "../../errors.ts";
 import type { Context } from "../../globals.ts";
 import { count, pairs, type Row, table, timeText } from "../../output/output.ts";
+import { attachJob } from "../job/job-id.ts";
 import { challengeNow } from "./challenge.ts";
 import { tellClaims } from "./claims.ts";
 
@@ -25,7 +26,7 @@ export async function auditCommand(
   const { signal, out } = context;
   const signs = challenge && !context.dryRun;
   await using conun = await connect(context, { signer: signs ? "required" : "optional" });
-  const job = await conun.attach(jobId(id), { signal });
+  const job = await attachJob(context, conun, id);
   const chosen = worker && batchesOf(await job.state({ signal }), worker);
   const found = await job.verify({ share, batches: chosen, signal, onProgress: (progress) => tell(context, progress) });
   const open = found.wrong.filter(({ challengeUntil, wrong, withheld }) => {

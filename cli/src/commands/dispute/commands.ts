@@ -1,13 +1,13 @@
 import type { Actions } from "@conun/worker-node/cli";
 import { type Command, InvalidArgumentError, Option } from "commander";
 import type { Context } from "../../globals.ts";
-import { addresses, amount, whole } from "../job/options.ts";
+import { addresses, amount, JOB, whole } from "../job/options.ts";
 
 export function addDisputeCommands(program: Command, act: Actions<Context>): void {
   program
     .command("audit-job")
     .description("compute results of a job again, and challenge what is wrong")
-    .argument("<job>", "id of the job")
+    .argument("<job>", JOB)
     .option("--share <p>", "part of each batch's tasks that is computed again, above 0 and at most 1", share, 1)
     .option(
       "--worker <address>",
@@ -26,7 +26,7 @@ export function addDisputeCommands(program: Command, act: Actions<Context>): voi
     .action(act(async () => (await import("./list.ts")).listDisputesCommand));
   const slotted = (command: Command): Command =>
     command
-      .argument("<job>", "id of the job")
+      .argument("<job>", JOB)
       .requiredOption("--batch <n>", "number of the batch", whole(0, Number.MAX_SAFE_INTEGER))
       .option("--slot <n>", "slot of the batch", whole(0, 15), 0);
   slotted(dispute.command("open"))
@@ -46,12 +46,12 @@ export function addDisputeCommands(program: Command, act: Actions<Context>): voi
   dispute
     .command("reward")
     .description("show that you knew the truth about refuted results of a job, and fetch rewards that are due")
-    .argument("<job>", "id of the job")
+    .argument("<job>", JOB)
     .action(act(async () => (await import("./reward.ts")).rewardCommand));
   dispute
     .command("outputs")
     .description("pay for all outputs of a job that no storage serves; who does not show them is refuted")
-    .argument("<job>", "id of the job")
+    .argument("<job>", JOB)
     .requiredOption("--max-coins <amount>", "the most that it may cost, in the chain's own coin", amount)
     .option("--out <folder>", "where results are written")
     .action(act(async () => (await import("./outputs.ts")).outputsCommand));

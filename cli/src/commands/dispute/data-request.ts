@@ -1,10 +1,11 @@
 import { writeFile } from "node:fs/promises";
-import { type DemandKind, formatCon, getDemandPayment, jobId, NOBODY, type RequestedData } from "@conun/sdk";
+import { type DemandKind, formatCon, getDemandPayment, NOBODY, type RequestedData } from "@conun/sdk";
 import { connect } from "../../connect.ts";
 import { cliError } from "../../errors.ts";
 import type { Context } from "../../globals.ts";
 import { timeText } from "../../output/output.ts";
 import { confirmSpending } from "../job/confirm.ts";
+import { attachJob } from "../job/job-id.ts";
 
 export interface DataRequestOptions {
   readonly batch: number;
@@ -23,7 +24,7 @@ export async function dataRequestCommand(context: Context, id: string, options: 
   const { signal, out } = context;
   const { slot, position, of: kind, chunk: index, out: file } = options;
   await using conun = await connect(context, { signer: context.dryRun ? "optional" : "required" });
-  const job = await conun.attach(jobId(id), { signal });
+  const job = await attachJob(context, conun, id);
   if (context.dryRun) {
     if (job.spec.resolver === NOBODY) throw cliError("USAGE", "Results of this job are judged by votes.");
     const payment = await getDemandPayment(conun.client, { resolver: job.spec.resolver, signal });

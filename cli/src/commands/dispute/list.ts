@@ -1,7 +1,8 @@
-import { address, getJobSpec, jobId, type ListedDispute, NOBODY } from "@conun/sdk";
+import { address, type ListedDispute, NOBODY } from "@conun/sdk";
 import { connect } from "../../connect.ts";
 import type { Context } from "../../globals.ts";
 import { table } from "../../output/output.ts";
+import { attachJob } from "../job/job-id.ts";
 
 /** `conun dispute list`: games that were begun. */
 export async function listDisputesCommand(
@@ -10,16 +11,15 @@ export async function listDisputesCommand(
 ): Promise<void> {
   await using conun = await connect(context, { signer: "optional" });
   const { signal } = context;
-  const job = options.job === undefined ? undefined : { jobId: jobId(options.job) };
-  // Throws JOB_UNKNOWN. Each job names who judges it.
-  const resolver = job && (await getJobSpec(conun.client, { ...job, signal })).spec.resolver;
+  const job = options.job === undefined ? undefined : await attachJob(context, conun, options.job);
+  const resolver = job?.spec.resolver;
   if (resolver === NOBODY) {
     const text = "no games: results of this job are judged by votes, and nobody can challenge them";
     context.out.result({ ok: true, games: [] }, text);
     return;
   }
   const filter = {
-    ...job,
+    ...(job && { jobId: job.id }),
     resolver,
     ...(options.challenger === undefined ? {} : { challenger: address(options.challenger, "challenger") }),
     signal,

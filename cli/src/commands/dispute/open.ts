@@ -1,8 +1,9 @@
-import { batchRange, formatCon, type Job, jobId, NOBODY, type VerifiedResult } from "@conun/sdk";
+import { batchRange, formatCon, type Job, NOBODY, type VerifiedResult } from "@conun/sdk";
 import { connect } from "../../connect.ts";
 import { cliError } from "../../errors.ts";
 import type { Context } from "../../globals.ts";
 import { pairs } from "../../output/output.ts";
+import { attachJob } from "../job/job-id.ts";
 import { challengeNow, tellCapital } from "./challenge.ts";
 
 export interface OpenOptions {
@@ -19,7 +20,7 @@ export interface OpenOptions {
 export async function openDisputeCommand(context: Context, id: string, options: OpenOptions): Promise<void> {
   const { signal, out, dryRun } = context;
   await using conun = await connect(context, { signer: dryRun ? "optional" : "required" });
-  const job = await conun.attach(jobId(id), { signal });
+  const job = await attachJob(context, conun, id);
   const { slot, position } = options;
   const [batch, wrong] = [BigInt(options.batch), [BigInt(position)]];
   const place = `slot ${slot} of batch ${batch}`;

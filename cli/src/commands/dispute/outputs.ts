@@ -1,9 +1,10 @@
-import { formatCon, jobId, NOBODY, type Unshown } from "@conun/sdk";
+import { formatCon, NOBODY, type Unshown } from "@conun/sdk";
 import { connect } from "../../connect.ts";
 import { cliError } from "../../errors.ts";
 import type { Context } from "../../globals.ts";
 import { pairs, timeText } from "../../output/output.ts";
 import { confirmSpending } from "../job/confirm.ts";
+import { attachJob } from "../job/job-id.ts";
 import { folderOf } from "../job/map.ts";
 import { recallNames } from "../job/names.ts";
 import { ResultFolder } from "../job/results.ts";
@@ -28,7 +29,7 @@ export async function outputsCommand(context: Context, id: string, options: Outp
   const { signal, out } = context;
   const { maxCoins } = options;
   await using conun = await connect(context, { signer: context.dryRun ? "optional" : "required" });
-  const job = await conun.attach(jobId(id), { signal });
+  const job = await attachJob(context, conun, id);
   if (job.spec.resolver === NOBODY) throw cliError("USAGE", "Results of this job are judged by votes.");
   const most = `${formatCon(maxCoins)} of the chain's coin at most`;
   if (context.dryRun) {

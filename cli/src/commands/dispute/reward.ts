@@ -6,7 +6,6 @@ import {
   getRestingRewards,
   getRewardClaim,
   isContractError,
-  jobId,
   type RestingReward,
   type RewardClaim,
 } from "@conun/sdk";
@@ -14,6 +13,7 @@ import { connect, feeCap } from "../../connect.ts";
 import { cliError } from "../../errors.ts";
 import type { Context } from "../../globals.ts";
 import { table, timeText } from "../../output/output.ts";
+import { attachJob } from "../job/job-id.ts";
 
 const SAID: Readonly<Record<RewardClaim["kind"], string>> = {
   none: "nothing to show",
@@ -31,7 +31,7 @@ export async function rewardCommand(context: Context, id: string): Promise<void>
   await using conun = await connect(context, { signer: "required" });
   const { client, address: account } = conun;
   if (account === undefined) throw cliError("USAGE", "Rewards are those of an account: name one.");
-  const job = await conun.attach(jobId(id), { signal });
+  const job = await attachJob(context, conun, id);
   const { batches, postedBlock } = await job.state({ signal });
   const write = { signal, ...feeCap(context) };
   const results: (AssignmentRef & { readonly found: RewardClaim["kind"] })[] = [];

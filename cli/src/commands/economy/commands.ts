@@ -2,7 +2,7 @@ import { VAULT_NAMES } from "@conun/contracts";
 import type { Actions } from "@conun/worker-node/cli";
 import { Argument, type Command } from "commander";
 import type { Context } from "../../globals.ts";
-import { addresses, amount, big, whole } from "../job/options.ts";
+import { addresses, amount, big, JOB, whole } from "../job/options.ts";
 
 /** What the token's economy offers: the sale, locked CON, fees, research, the treasury, votes. */
 export function addEconomyCommands(program: Command, act: Actions<Context>): void {
@@ -113,18 +113,18 @@ function addResearch(research: Command, act: Actions<Context>): void {
   research
     .command("sponsor")
     .description("announce that a project pays for a job of its; it can be paid three days later")
-    .argument("<job>", "id of the job")
+    .argument("<job>", JOB)
     .argument("<con>", "how much, in CON", amount)
     .action(act(async () => (await import("./research.ts")).researchSponsor));
   research
     .command("pay")
     .description("have a project pay what it announced for a job, a quarter of its money a week at most; anyone may")
-    .argument("<job>", "id of the job")
+    .argument("<job>", JOB)
     .action(act(async () => (await import("./research.ts")).researchPay));
   research
     .command("cancel")
     .description("take back what a project announced for a job, and close the job if it has paid; lead or council")
-    .argument("<job>", "id of the job")
+    .argument("<job>", JOB)
     .action(act(async () => (await import("./research.ts")).researchCancel));
   research
     .command("suspend")
@@ -134,7 +134,7 @@ function addResearch(research: Command, act: Actions<Context>): void {
   research
     .command("reclaim")
     .description("bring back to a project what a closed job of its did not spend; anyone may")
-    .argument("<job>", "id of the job")
+    .argument("<job>", JOB)
     .action(act(async () => (await import("./research.ts")).researchReclaim));
 }
 

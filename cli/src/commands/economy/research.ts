@@ -1,4 +1,4 @@
-import { type Address, getBalance, getJobSpec, type Hex, type JobId } from "@conun/sdk";
+import { type Address, getBalance } from "@conun/sdk";
 import {
   cancelSponsorship,
   donate,
@@ -17,6 +17,7 @@ import { connect } from "../../connect.ts";
 import type { Context } from "../../globals.ts";
 import { COMMAND } from "../../name.ts";
 import { type Columns, conText, pairs, table, timeText } from "../../output/output.ts";
+import { attachJob, meantJob } from "../job/job-id.ts";
 import { act, idOf, lineOf } from "./act.ts";
 
 /** Characters of a project's description in the list. */
@@ -106,17 +107,13 @@ export function researchDonate(
   });
 }
 
-const jobOf = (text: string): JobId => idOf(text, "job") as Hex as JobId;
-
-const specOf = async (client: Parameters<typeof getJobSpec>[0], text: string, signal: AbortSignal) =>
-  (await getJobSpec(client, { jobId: jobOf(text), signal })).spec;
-
 /** `conun research sponsor JOB CON`: announces that a project pays for a job of its. */
-export function researchSponsor(context: Context, job: string, amount: bigint): Promise<void> {
+export function researchSponsor(context: Context, text: string, amount: bigint): Promise<void> {
   const { signal } = context;
   const would = `${conText(amount)} of the project would pay for the job`;
-  return act(context, { would }, async ({ client }) => {
-    const { events } = await sponsorJob(client, { spec: await specOf(client, job, signal), amount, signal });
+  return act(context, { would }, async (conun) => {
+    const { id: job, spec } = await attachJob(context, conun, text);
+    const { events } = await sponsorJob(conun.client, { spec, amount, signal });
     const readyAt = events.find((event) => event.name === "SponsorshipAnnounced")?.readyAt;
     const pays = `${conText(amount)} of the project pay for the job`;
     if (readyAt === undefined) return { value: { job, amount }, text: pays };
@@ -126,12 +123,13 @@ export function researchSponsor(context: Context, job: string, amount: bigint): 
 }
 
 /** `conun research pay JOB`: has a project pay what it announced. */
-export function researchPay(context: Context, job: string): Promise<void> {
+export function researchPay(context: Context, text: string): Promise<void> {
   const { signal } = context;
-  return act(context, { would: "the project would pay what it announced for the job" }, async ({ client }) => {
-    const spec = await specOf(client, job, signal);
+  return act(context, { would: "the project would pay what it announced for the job" }, async (conun) => {
+    const { client } = conun;
+    const { id: job, spec } = await attachJob(context, conun, text);
     const { amount } = await paySponsorship(client, { spec, signal });
-    const [rest] = await getSponsorships(client, { id: spec.project, known: [jobOf(job)], signal });
+    const [rest] = await getSponsorships(client, { id: spec.project, known: [job], signal });
     const waiting = rest?.waiting ?? 0n;
     const later = waiting === 0n ? "" : `; ${conText(waiting)} wait, as it pays a quarter of its money a week at most`;
     return { value: { job, amount, waiting }, text: `the project paid ${conText(amount)} for the job${later}` };
@@ -139,9 +137,10 @@ export function researchPay(context: Context, job: string): Promise<void> {
 }
 
 /** `conun research cancel JOB`: takes back what a project announced. */
-export function researchCancel(context: Context, job: string): Promise<void> {
-  return act(context, { would: "the project would pay for no further batch of the job" }, async ({ client }) => {
-    await cancelSponsorship(client, { jobId: jobOf(job), signal: context.signal });
+export function researchCancel(context: Context, text: string): Promise<void> {
+  return act(context, { would: "the project would pay for no further batch of the job" }, async (conun) => {
+    const { jobId: job } = await meantJob(context, conun, text);
+    await cancelSponsorship(conun.client, { jobId: job, signal: context.signal });
     return { value: { job }, text: "the project pays for no further batch of the job" };
   });
 }
@@ -157,10 +156,11 @@ export function researchSuspend(context: Context, text: string): Promise<void> {
 }
 
 /** `conun research reclaim JOB`: brings back to a project what its closed job did not spend. */
-export function researchReclaim(context: Context, job: string): Promise<void> {
+export function researchReclaim(context: Context, text: string): Promise<void> {
   const { signal } = context;
-  return act(context, { would: "what the job did not spend would go back to its project" }, async ({ client }) => {
-    const { amount } = await reclaimGrant(client, { spec: await specOf(client, job, signal), signal });
+  return act(context, { would: "what the job did not spend would go back to its project" }, async (conun) => {
+    const { id: job, spec } = await attachJob(context, conun, text);
+    const { amount } = await reclaimGrant(conun.client, { spec, signal });
     return { value: { job, amount }, text: `${conText(amount)} went back to the project` };
   });
 }

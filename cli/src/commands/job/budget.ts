@@ -1,11 +1,10 @@
 import {
   type Estimate,
-  estimateCost,
-  getTerms,
-  type JobSpec,
+  type EstimateOptions,
+  type LoadedProgram,
   type Measurement,
   type MeasuringProgress,
-  type Program,
+  type PreparedJob,
   requireBalance,
   requirePrepaid,
   type TaskInputs,
@@ -13,13 +12,14 @@ import {
 import type { Conun } from "@conun/sdk/node";
 import type { Context } from "../../globals.ts";
 import { aboutCon } from "../../output/money.ts";
-import { conText } from "../../output/output.ts";
+import { conText, pairs } from "../../output/output.ts";
 import { confirmSpending, describeEstimate, describePlan, warningsOf } from "./confirm.ts";
 import { showMeasuring } from "./measuring.ts";
 import { estimateOptions, type JobOptions } from "./options.ts";
-import { readerOf } from "./plan-lines.ts";
+import { readerOf, timeRows } from "./plan-lines.ts";
+import { showPreparing } from "./preparing.ts";
 import { describeShortfall } from "./short.ts";
-import { describeFailures, describeHurry, describeRefusal, requireAble } from "./warnings.ts";
+import { describeFailures, describeHurry, describeRefusal, describeSlowness, requireAble } from "./warnings.ts";
 
 export interface Agreed {
   readonly budget: bigint;
@@ -28,7 +28,7 @@ export interface Agreed {
   /** Where nobody has seen an estimate, these warn of tasks that fail here, and of what workers leave alone. */
   readonly onMeasured?: (measured: Measurement) => void;
   readonly onMeasuring?: (progress: MeasuringProgress) => void;
-  readonly onPlanned?: (spec: JobSpec) => void;
+  readonly onPlanned?: (prepared: PreparedJob) => void;
 }
 
 /**
@@ -40,7 +40,7 @@ export interface Agreed {
 export async function agreeOnBudget(
   context: Context,
   conun: Conun,
-  program: Program,
+  program: LoadedProgram,
   inputs: () => TaskInputs,
   options: JobOptions,
   taskCount?: number,
@@ -49,27 +49,24 @@ export async function agreeOnBudget(
   const warn = (text: string | undefined) => text !== undefined && context.out.note(`warning: ${text}`);
   warn(describeHurry(options.matchTimeout));
   const isUnseen = context.yes && options.allowFailures !== true;
-  const onMeasuring = showMeasuring(context);
   if (options.budget !== undefined && !context.dryRun && context.yes) {
-    const terms = await getTerms(client, { signal: context.signal });
-    let found: Measurement | undefined;
     return {
       budget: options.budget,
-      onMeasuring,
+      onMeasuring: showMeasuring(context),
       onMeasured: (measured) => {
-        found = measured;
         requireAble(measured, isUnseen);
         warn(describeFailures(measured));
       },
-      onPlanned: (spec) => {
+      onPlanned: ({ spec, measured, cost }) => {
+        context.out.note(pairs(timeRows({ spec, measured })));
         warn(describeRefusal(spec, client));
-        warn(describeShortfall(spec, estimateCost(spec, found, terms), found));
+        warn(describeSlowness(measured));
+        warn(describeShortfall(spec, cost, measured));
       },
     };
   }
   const { signal } = context;
-  const chosen = { ...estimateOptions(options), taskCount, onMeasuring, signal };
-  const estimate = await conun.estimate(program, inputs(), chosen);
+  const estimate = await estimateTold(context, conun, program, inputs(), { ...estimateOptions(options), taskCount });
   const budget = options.budget ?? estimate.suggestedBudget;
   // With a key the job may be posted, and paid, already.
   const require = options.prepaid ? requirePrepaid : requireBalance;
@@ -89,6 +86,23 @@ export async function agreeOnBudget(
   const amount = options.budget === undefined ? aboutCon(budget) : conText(budget);
   await confirmSpending(context, `Post this job${all} with a budget of ${amount}? (--dry-run tells more)`, isSound);
   return { budget, measured: estimate.measured };
+}
+
+/** Estimates a job, and says what is waited for. Throws as `conun.estimate`. */
+export async function estimateTold(
+  context: Context,
+  conun: Conun,
+  program: LoadedProgram,
+  inputs: TaskInputs,
+  options: EstimateOptions,
+): Promise<Estimate> {
+  using shown = showPreparing(context.out, program);
+  shown.measuring();
+  return await conun.estimate(program, inputs, {
+    ...options,
+    onMeasuring: showMeasuring(context),
+    signal: context.signal,
+  });
 }
 
 /** An estimate as programs get it: outputs may have megabytes. */

@@ -1,16 +1,17 @@
-import { getJob, jobId } from "@conun/sdk";
+import { getJob } from "@conun/sdk";
 import { connect } from "../../connect.ts";
 import type { Context } from "../../globals.ts";
 import { COMMAND } from "../../name.ts";
 import { conText } from "../../output/output.ts";
 import { tellClaims } from "../dispute/claims.ts";
 import { confirmSpending } from "./confirm.ts";
+import { attachJob } from "./job-id.ts";
 import { forgetJob } from "./unfinished.ts";
 
 /** `conun job cancel JOB`: closes a job; what no worker has begun is refunded. */
 export async function cancelCommand(context: Context, id: string): Promise<void> {
   await using conun = await connect(context, { signer: "required" });
-  const job = await conun.attach(jobId(id), { signal: context.signal });
+  const job = await attachJob(context, conun, id);
   const before = await job.state({ signal: context.signal });
   if (context.dryRun) {
     const { free, reserved } = await getJob(conun.client, { jobId: job.id, signal: context.signal });
@@ -23,7 +24,7 @@ export async function cancelCommand(context: Context, id: string): Promise<void>
     context.out.result({ ok: true, dryRun: true, jobId: job.id, closed: before.closed, refunded, reserved }, text);
     return;
   }
-  if (!before.closed) await confirmSpending(context, `Close job ${id}? Batches that run are still paid.`);
+  if (!before.closed) await confirmSpending(context, `Close job ${job.id}? Batches that run are still paid.`);
   const after = await job.cancel({ signal: context.signal, ...tellClaims(context) });
   await forgetJob(job.id);
   const { running } = after;

@@ -8,7 +8,7 @@ import {
   type TaskResult,
 } from "@conun/sdk";
 import type { Conun } from "@conun/sdk/node";
-import { withHint } from "@conun/worker-node/cli";
+import { Farewell, withHint } from "@conun/worker-node/cli";
 import { cliError } from "../../errors.ts";
 import type { Context } from "../../globals.ts";
 import { COMMAND } from "../../name.ts";
@@ -16,7 +16,9 @@ import { conText, pairs } from "../../output/output.ts";
 import { argumentText } from "../../output/words.ts";
 import { JobScreen } from "./follow.ts";
 import { requireOwnIndex, writeIndex } from "./index-file.ts";
+import { shortId } from "./job-id.ts";
 import { writeTable } from "./joined.ts";
+import { clockText } from "./leaving.ts";
 import { recallNames } from "./names.ts";
 import { NotFinalFolder } from "./not-final.ts";
 import type { WaitingOptions } from "./options.ts";
@@ -24,6 +26,7 @@ import { checkedRows, type Received, type Receiving, receive, type Taker } from 
 import { outcome, ResultFolder, taskName, tasksFailed } from "./results.ts";
 import { type Part, partsOf, placed, rememberFolder, takeAll } from "./retries.ts";
 import { writeRevealed } from "./revealed.ts";
+import { joinHint } from "./source.ts";
 import { forgetJob } from "./unfinished.ts";
 import { finalRow, lastWindowEnd, windowRows } from "./window.ts";
 
@@ -44,7 +47,7 @@ export async function collect(
   conun: Conun,
   job: Job,
   out: string,
-  options: WaitingOptions,
+  options: Receiving,
 ): Promise<void> {
   const { value, text, failure } = await writeResults(context, conun, job, out, options);
   context.out.result(value, text);
@@ -73,7 +76,8 @@ export async function writeResults(
   let told: string | undefined;
   const writeLists = async ({ out: screen, signal }: Context, folder: ResultFolder): Promise<void> => {
     if (names !== undefined) await writeIndex(out, names, folder, await job.state({ signal }));
-    const table = await writeTable(job.id, folder);
+    const mayJoin = names === undefined && tasks > 1 && options.goesOn !== true;
+    const table = (await writeTable(job.id, folder)) ?? (mayJoin ? await joinHint(job.id, out) : undefined);
     if (table !== undefined && table !== told) screen.note(table);
     told = table;
   };
@@ -100,7 +104,7 @@ export async function writeResults(
       if (isLast && received.windowEnd === undefined) await files.end();
       return { folder, ...received };
     });
-  const parts = await partsOf(conun, job, context.signal);
+  const parts = await partsOf(conun, job, context.signal, options.retried);
   const { settled, folder, windowEnd, checked } = await takeAll(parts, take, options.early !== true && !revealed);
   await rememberFolder(job.id, out);
   await writeLists(context, folder);
@@ -220,17 +224,26 @@ async function waitFor<T>(
     return await work(screen);
   } catch (error) {
     if (!context.signal.aborted) throw left(error, job, ours);
-    const get = `\`${COMMAND} job get ${job.id}${out === undefined ? "" : ` --out ${argumentText(out)}`}\``;
-    throw new ConunError({
-      code: "DETACHED",
-      message: `Detached from job ${job.id}; ${screen.mayGo ? "all its results are here, and not final yet" : "it goes on"}.`,
-      hint: screen.mayGo
-        ? `Nothing. Later ${get} says what it has cost, and replaces a result if one was refuted.`
-        : `Fetch its results with ${get}, or end it with \`${COMMAND} job cancel ${job.id}\`.`,
-      exitCode: exitCode.detached,
-    });
+    throw detached(job, out, screen.finalAt);
   } finally {
     end.abort();
     await progress;
   }
+}
+
+/**
+ * The end of a command that was interrupted while it waited. Never with exit code 0, which says that results are final.
+ *
+ * @param finalAt Unix seconds at which they are, if the requester was told that it can go.
+ */
+function detached({ id: jobId }: Job, out: string | undefined, finalAt: number | undefined): ConunError {
+  const get = `\`${COMMAND} job get ${shortId(jobId)}${out === undefined ? "" : ` --out ${argumentText(out)}`}\``;
+  const parts = { code: "DETACHED", exitCode: exitCode.detached, details: { jobId } };
+  if (finalAt === undefined) {
+    const hint = `Fetch its results with ${get}, or end it with \`${COMMAND} job cancel ${shortId(jobId)}\`.`;
+    return new ConunError({ ...parts, message: `Detached from job ${jobId}; it goes on.`, hint });
+  }
+  const here = out === undefined ? "The result becomes" : `Your results are in ${out}, and become`;
+  const hint = `Later ${get} says what it has cost, and replaces a result if one was refuted.`;
+  return new Farewell({ ...parts, message: `Goodbye. ${here} final by ${clockText(finalAt)} without you.`, hint });
 }

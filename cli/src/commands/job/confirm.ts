@@ -16,17 +16,18 @@ import type { Context } from "../../globals.ts";
 import { aboutCon, type Reader, roundedUp } from "../../output/money.ts";
 import { conText, count, pairs, type Row } from "../../output/output.ts";
 import { planLines } from "./plan-lines.ts";
-import { describeFailures, describeRefusal } from "./warnings.ts";
+import { describeFailures, describeRefusal, describeSlowness } from "./warnings.ts";
 
 /** What the market paid of late, or why that is not known. */
 type Prices = (PastPrices & Provenance) | { readonly unknown: string };
 
 /** What speaks against posting a job as it was planned. */
 export function warningsOf({ measured, spec }: Pick<Estimate, "measured" | "spec">, client: Client): readonly string[] {
-  return [describeFailures(measured), describeRefusal(spec, client)].filter((text) => text !== undefined);
+  const found = [describeFailures(measured), describeRefusal(spec, client), describeSlowness(measured)];
+  return found.filter((text) => text !== undefined);
 }
 
-/** The plan before a job: three lines, and what speaks against it. */
+/** The plan before a job: four lines, and what speaks against it. */
 export function describePlan(estimate: Estimate, client: Client, reader: Reader): string {
   return [planLines(estimate, reader), ...warningsOf(estimate, client)].join("\n\n");
 }

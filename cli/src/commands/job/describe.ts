@@ -1,15 +1,16 @@
-import { type BatchState, failure, formatCon, type JobState, jobId, NOBODY } from "@conun/sdk";
+import { type BatchState, failure, formatCon, type JobState, NOBODY } from "@conun/sdk";
 import type { Conun } from "@conun/sdk/node";
 import { connect } from "../../connect.ts";
 import type { Context } from "../../globals.ts";
 import { type Columns, conText, pairs, table, timeText } from "../../output/output.ts";
 import { judgeOf } from "./confirm.ts";
+import { attachJob } from "./job-id.ts";
 import { lastWindowEnd } from "./window.ts";
 
 /** `conun job describe JOB`: where a job stands. */
 export async function describeCommand(context: Context, id: string): Promise<void> {
   await using conun = await connect(context, { signer: "optional" });
-  const job = await conun.attach(jobId(id), { signal: context.signal });
+  const job = await attachJob(context, conun, id);
   const state = await job.state({ signal: context.signal });
   const [postedTime, windowEnd] = await Promise.all([
     timeOfBlock(conun, state.postedBlock),

@@ -1,8 +1,8 @@
-import { jobId } from "@conun/sdk";
 import { connect } from "../../connect.ts";
 import type { Context } from "../../globals.ts";
 import { conText, count, pairs, timeline } from "../../output/output.ts";
 import { quoted } from "../../output/words.ts";
+import { attachJob } from "./job-id.ts";
 import { obstaclesOf } from "./obstacles.ts";
 import { outcome } from "./results.ts";
 
@@ -18,7 +18,7 @@ export async function explainCommand(
   { replay = false }: { readonly replay?: boolean },
 ): Promise<void> {
   await using conun = await connect(context, { signer: "optional" });
-  const job = await conun.attach(jobId(id), { signal: context.signal });
+  const job = await attachJob(context, conun, id);
   const explanation = await job.explain(task, { signal: context.signal });
   const { batch, stage, waitsFor, timeline: entries, paid } = explanation;
   const replayed = replay ? await job.replay(task, { signal: context.signal }) : undefined;

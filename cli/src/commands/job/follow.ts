@@ -3,25 +3,26 @@ import type { CheckProgress, Job, Progress } from "@conun/sdk";
 import type { Conun } from "@conun/sdk/node";
 import type { Context } from "../../globals.ts";
 import { COMMAND } from "../../name.ts";
-import { conText } from "../../output/output.ts";
-import { type ProgressBar, progressBar } from "../../output/progress.ts";
+import { conText, mibText } from "../../output/output.ts";
+import { PATIENCE_MS, type ProgressBar, progressBar } from "../../output/progress.ts";
 import { obstaclesOf } from "./obstacles.ts";
 import { shortText, usedUpText } from "./short.ts";
 import { watchSilence } from "./silence.ts";
 
-/** Milliseconds without any claim after which that is explained. */
-const UNCLAIMED_MS = 30_000;
+/** Further milliseconds without any claim after which it is told what may keep workers away. */
+const UNCLAIMED_MS = 28_000;
 
 /** What a requester sees while it waits: a bar in a terminal, a line for each change otherwise, and notes in between. */
 export class JobScreen {
   /** The command's own, whose notes do not run into the bar. */
   readonly context: Context;
-  /** Whether the requester was told that it can go. */
-  mayGo = false;
+  /** Unix seconds at which the results are final, once the requester was told that it can go. */
+  finalAt: number | undefined;
   readonly #out: Context["out"];
   readonly #bar: ProgressBar;
   #progress: Progress | undefined;
   #checked: Pick<CheckProgress, "results" | "recomputed"> = { results: 0, recomputed: 0 };
+  #isChecking = false;
   /** Notes that wait while somebody has the screen to itself. */
   #held: string[] | undefined;
 
@@ -33,10 +34,13 @@ export class JobScreen {
 
   note(line: string): void {
     if (this.#held !== undefined) this.#held.push(line);
-    else {
-      this.#bar.end();
-      this.#out.note(line);
-    }
+    else this.#out.note(line);
+  }
+
+  /** Says, once, why results that are in are not written yet. */
+  checking(): void {
+    if (!this.#isChecking) this.note("checking: some tasks are computed here too, before their results are written");
+    this.#isChecking = true;
   }
 
   checked(progress: CheckProgress): void {
@@ -97,12 +101,23 @@ export class JobScreen {
   }
 
   async #explainUnclaimed(conun: Conun, job: Job, signal: AbortSignal): Promise<void> {
+    const isUnclaimed = (): boolean => this.#progress !== undefined && this.#progress.waiting === this.#progress.tasks;
+    await sleep(PATIENCE_MS, undefined, { signal });
+    if (!isUnclaimed()) return;
+    const manifest = await job.manifest({ signal }).catch(() => undefined);
+    if (isUnclaimed()) this.note(workersText(manifest?.program.size));
     await sleep(UNCLAIMED_MS, undefined, { signal });
-    if (this.#progress === undefined || this.#progress.waiting < this.#progress.tasks) return;
+    if (!isUnclaimed()) return;
     const obstacles = await obstaclesOf(conun, job, 0n, signal);
     const usual = `workers compute before they claim, or none is free. More: ${COMMAND} job explain ${job.id} 0`;
     this.note(`No task is claimed yet: ${obstacles.length === 0 ? usual : obstacles.join("; ")}`);
   }
+}
+
+/** Why nothing is claimed at first. @param bytes Of the program, if that is known. */
+export function workersText(bytes = 0): string {
+  const size = bytes < 2 ** 20 ? "" : ` (${mibText(bytes)})`;
+  return `waiting for workers: each fetches and compiles the program${size}, and computes before it claims`;
 }
 
 /** The part of a job's tasks that is over, from 0 to 1. */

@@ -1,12 +1,16 @@
-import { jobId } from "@conun/sdk";
 import { connect } from "../../connect.ts";
 import type { Context } from "../../globals.ts";
 import { collect } from "./collect.ts";
+import { attachJob } from "./job-id.ts";
 import { folderOf } from "./map.ts";
 import type { WaitingOptions } from "./options.ts";
+import { withReposted } from "./reposts.ts";
+import { joinLater } from "./source.ts";
 
 export interface GetOptions extends WaitingOptions {
   readonly out?: string;
+  /** File that takes inputs and results as one table. */
+  readonly join?: string;
   /** False: nothing is signed; the job is left as it is. */
   readonly settle: boolean;
 }
@@ -15,7 +19,7 @@ export interface GetOptions extends WaitingOptions {
 export async function getCommand(context: Context, id: string, options: GetOptions): Promise<void> {
   const signs = options.settle && options.revealed !== true;
   await using conun = await connect(context, { signer: signs ? "required" : "optional" });
-  const posted = await conun.attach(jobId(id), { signal: context.signal });
-  const job = await conun.withReposts(posted, { repost: false });
+  const job = await withReposted(conun, await attachJob(context, conun, id));
+  if (options.join !== undefined) await joinLater(job.id, options.join, context.signal);
   await collect(context, conun, job, options.out ?? folderOf(job.id), options);
 }

@@ -1,10 +1,11 @@
 import type { JobOptions } from "@conun/sdk";
 import type { Context } from "../../globals.ts";
+import { mibText } from "../../output/output.ts";
 import { progressBar } from "../../output/progress.ts";
 
 type Stored = Parameters<NonNullable<JobOptions["onStored"]>>[0];
 
-/** Shows how far the inputs of a map are: read, hashed and stored, posted. */
+/** Shows how far the inputs of a map are: read, hashed and stored. */
 export type InputsBar = ReturnType<typeof inputsBar>;
 
 /** Milliseconds between lines where nobody watches. */
@@ -16,10 +17,8 @@ export function inputsBar(context: Context) {
   return {
     reading: (count: number) => tell(0, `reading, ${number(count)} inputs so far`),
     storing: ({ hashed, tasks, bytes }: Stored, of: number) => {
-      const size = `${number(Math.ceil(bytes / 2 ** 20))} MiB`;
-      tell(tasks / of, `hashed ${number(hashed)}, stored ${number(tasks)} of ${number(of)} inputs, ${size}`);
+      tell(tasks / of, `hashed ${number(hashed)}, stored ${number(tasks)} of ${number(of)} inputs, ${mibText(bytes)}`);
     },
-    posting: () => tell(1, "posting the job"),
     end,
   };
 }

@@ -54,15 +54,22 @@ export async function rememberTable(jobId: string, path: string, rows: InputRows
   await writePrivate(jobFile(jobId, "table.json"), JSON.stringify(wanted), true);
 }
 
+async function recallTable(jobId: string): Promise<Wanted | undefined> {
+  const record = await readFile(jobFile(jobId, "table.json"), "utf8").catch(() => undefined);
+  return record === undefined ? undefined : (JSON.parse(record) as Wanted);
+}
+
+/** Where a job's table is written; undefined if none was asked for. */
+export const tablePath = async (jobId: string): Promise<string | undefined> => (await recallTable(jobId))?.path;
+
 /**
  * Writes each input of a job with its result beside it, if that was asked for.
  *
  * @returns What to tell of it. A table that somebody has changed since it was written is left alone.
  */
 export async function writeTable(jobId: string, results: Pick<ResultFolder, "written">): Promise<string | undefined> {
-  const record = await readFile(jobFile(jobId, "table.json"), "utf8").catch(() => undefined);
-  if (record === undefined) return undefined;
-  const wanted = JSON.parse(record) as Wanted;
+  const wanted = await recallTable(jobId);
+  if (wanted === undefined) return undefined;
   const { path } = wanted;
   const there = await digestOf(path).catch(() => undefined);
   const ours = await readFile(jobFile(jobId, "table.sha256"), "utf8").catch(() => undefined);

@@ -66,7 +66,7 @@ export function leavingText({ jobId, checked, failed, paidBy, rest, stays }: Sta
 }
 
 /** A time on this machine's clock, to the next minute; with its day unless that is today. */
-function clockText(seconds: number, now: Date): string {
+export function clockText(seconds: number, now: Date = new Date()): string {
   const time = new Date(Math.ceil(seconds / 60) * 60_000);
   const clock = time.toLocaleTimeString("en-GB", { hour: "2-digit", minute: "2-digit" });
   if (time.toDateString() === now.toDateString()) return clock;

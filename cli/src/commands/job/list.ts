@@ -4,11 +4,15 @@ import { connect } from "../../connect.ts";
 import type { Context } from "../../globals.ts";
 import { type Columns, table, timeText } from "../../output/output.ts";
 import { ownAddress } from "../wallet.ts";
+import { shortId } from "./job-id.ts";
 import { recallProgram } from "./program-name.ts";
+import { type Standing, standingOf } from "./standing.ts";
 
 /** A job with what its program is called: its file where it was posted from here, else the beginning of its id. */
 export interface ListedJob extends PastJob {
   readonly program: string | undefined;
+  /** Undefined where the node does not tell. */
+  readonly state: Standing | undefined;
 }
 
 /** `conun job list`: the newest jobs of a requester, our own without --requester; of everybody with --all. */
@@ -22,7 +26,10 @@ export async function listCommand(
     options.all === true ? undefined : address(options.requester ?? (await ownAddress(context)), "requester");
   const told = await conun.history.jobs({ requester, first: options.limit, signal });
   const jobs = await Promise.all(
-    told.jobs.map(async (job): Promise<ListedJob> => ({ ...job, program: await programOf(conun.client, job, signal) })),
+    told.jobs.map(async (job): Promise<ListedJob> => {
+      const state = await standingOf(conun.client, job, told.time, signal).catch(() => undefined);
+      return { ...job, program: await programOf(conun.client, job, signal), state };
+    }),
   );
   signal.throwIfAborted();
   const older = jobs.length < options.limit ? "" : `\nOlder jobs are left out: --limit says how many are listed.`;
@@ -49,31 +56,33 @@ async function programOf(client: Client, { id, block }: PastJob, signal: AbortSi
 const WIDTH = 100;
 const GAP = "  ";
 
-/** The columns of `conun job list` after the program, which takes what they leave. */
-const COLUMNS: Columns<PastJob> = {
+/** The columns of `conun job list` after job and program, which takes what they leave. */
+const COLUMNS: Columns<ListedJob> = {
+  state: ({ state }) => state ?? "unknown",
   posted: ({ postedAt }) => timeText(postedAt),
   tasks: ({ tasks }) => tasks,
-  batches: (job) => `${job.settledBatches + job.refundedBatches}/${job.batches}${job.closed ? ", closed" : ""}`,
+  batches: (job) => `${job.settledBatches + job.refundedBatches}/${job.batches}`,
   budget: ({ funded }) => amountText(funded),
   spent: ({ spent }) => amountText(spent),
 };
 
 const amountText = (wei: bigint): string => roughCon(wei).replace("less than ", "<");
 
-/** A row for each job, and below it its id, which is too long for a column and has to be whole to be used. */
+/** A row for each job, and below it what is too long for a column. */
 export function describeJobs(jobs: readonly ListedJob[], { requesters }: { readonly requesters: boolean }): string {
+  const job = ({ id }: ListedJob): string => shortId(id);
   const taken = Math.max(
-    ...table(jobs, COLUMNS)
+    ...table(jobs, { job, ...COLUMNS })
       .split("\n")
       .map((line) => line.length),
   );
-  const program = (job: ListedJob): string => fitted(job.program ?? "unknown", WIDTH - taken - GAP.length);
-  const [titles, ...rows] = table(jobs, { program, ...COLUMNS }).split("\n");
-  const lines = jobs.flatMap(({ id, name = "", requester }, index) => {
-    const beginning = `${GAP}${id}${GAP}`;
-    const named = `${beginning}${fitted(name, WIDTH - beginning.length)}`.trimEnd();
-    return [rows[index], named, ...(requesters ? [`${GAP}by ${requester}`] : [])];
-  });
+  const program = (one: ListedJob): string => fitted(one.program ?? "unknown", WIDTH - taken - GAP.length);
+  const [titles, ...rows] = table(jobs, { job, program, ...COLUMNS }).split("\n");
+  const lines = jobs.flatMap(({ name, requester }, index) => [
+    rows[index],
+    ...(name === undefined ? [] : [`${GAP}${fitted(name, WIDTH - GAP.length)}`]),
+    ...(requesters ? [`${GAP}by ${requester}`] : []),
+  ]);
   return [titles, ...lines].join("\n");
 }
 

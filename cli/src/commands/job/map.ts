@@ -7,21 +7,23 @@ import type { Context } from "../../globals.ts";
 import { COMMAND } from "../../name.ts";
 import { conText, count } from "../../output/output.ts";
 import { programAt, type SourceOptions } from "../program/source.ts";
-import { agreeOnBudget, withoutOutputs } from "./budget.ts";
+import { agreeOnBudget, estimateTold, withoutOutputs } from "./budget.ts";
 import { forgetCheckpoint } from "./checkpoint.ts";
 import { collect, postingFailed, settleOne } from "./collect.ts";
 import { describeEstimate } from "./confirm.ts";
 import { type InputSource, type MapInputs, openInputs } from "./inputs.ts";
 import { inputsBar } from "./inputs-bar.ts";
 import { rememberTable } from "./joined.ts";
-import { showMeasuring } from "./measuring.ts";
 import { rememberNames } from "./names.ts";
 import { estimateOptions, type JobOptions, type WaitingOptions } from "./options.ts";
 import { readerOf } from "./plan-lines.ts";
+import { postAgreed } from "./post.ts";
 import { postMap } from "./post-map.ts";
+import { loadTold } from "./preparing.ts";
 import { rememberProgram } from "./program-name.ts";
 import { reposting } from "./reposts.ts";
 import { outcome, requireAllOk } from "./results.ts";
+import { rememberSource } from "./source.ts";
 import { writeFiles } from "./task-files.ts";
 import { forgetJob } from "./unfinished.ts";
 
@@ -45,7 +47,7 @@ export async function mapCommand(
     const place = await programAt(context, program, options);
     await using conun = await connect(context, { signer: "required" });
     const post = async (): Promise<Job | undefined> => {
-      const loaded = await conun.load(place, context.signal);
+      const loaded = await loadTold(context, conun, place);
       const out = options.wait ? options.out : undefined;
       return postMap(context, conun, { program: loaded, inputs, options, out, table: options.join }, bar);
     };
@@ -56,6 +58,7 @@ export async function mapCommand(
     context.out.note(`job ${job.id}`);
     await rememberProgram(job.id, program);
     if (inputs.files !== undefined) await rememberNames(job.id, inputs.files);
+    await rememberSource(job.id, { ...options, program }, inputs);
     if (options.join !== undefined) await rememberTable(job.id, options.join, inputs.rows);
     await forgetCheckpoint(inputs, program);
     if (options.wait) {
@@ -93,16 +96,16 @@ export async function runCommand(
 ): Promise<void> {
   const args = arg === undefined ? {} : { args: [program, ...arg] };
   const input = { stdin: await readInput(context.signal, file), ...args };
-  const loaded = await programAt(context, program, options);
+  const place = await programAt(context, program, options);
   await using conun = await connect(context, { signer: "required" });
   const post = async (): Promise<Job | undefined> => {
+    const loaded = await loadTold(context, conun, place);
     const agreed = await agreeOnBudget(context, conun, loaded, () => [input], options);
     if (agreed === undefined) return undefined;
-    const posting = { ...estimateOptions(options), ...agreed, signal: context.signal };
-    if (options.key !== undefined) return conun.map(loaded, [input], posting);
-    const prepared = await conun.prepare(loaded, [input], posting);
-    agreed.onPlanned?.(prepared.spec);
-    return conun.submit(prepared, { prepaid: options.prepaid, signal: context.signal });
+    const posting = { ...estimateOptions(options), ...agreed };
+    return postAgreed(context, conun, { program: loaded, inputs: [input] }, posting, (prepared) =>
+      conun.submit(prepared, { prepaid: options.prepaid, signal: context.signal }),
+    );
   };
   const job = await post().catch((error: unknown) => {
     throw postingFailed(context, conun, error);
@@ -140,16 +143,11 @@ export async function estimateCommand(
   options: JobOptions & InputSource & SourceOptions,
 ): Promise<void> {
   await withInputs(context, program, { ...options, folder }, async (inputs) => {
-    const loaded = await programAt(context, program, options);
+    const place = await programAt(context, program, options);
     await using conun = await connect(context, { signer: "optional" });
     const { signal } = context;
-    const chosen = {
-      ...estimateOptions(options),
-      taskCount: inputs.count,
-      onMeasuring: showMeasuring(context),
-      signal,
-    };
-    const estimate = await conun.estimate(loaded, inputs.read(), chosen);
+    const chosen = { ...estimateOptions(options), taskCount: inputs.count };
+    const estimate = await estimateTold(context, conun, await loadTold(context, conun, place), inputs.read(), chosen);
     const prices = await conun.history.prices({ signal }).catch((error: unknown) => {
       signal.throwIfAborted();
       return { unknown: describeError(error).message };

@@ -11,7 +11,7 @@ export function showMeasuring({ out }: Pick<Context, "out">): (progress: Measuri
   return ({ task, seconds, mostSteps, isOver }) => {
     if (isOver) return bar.end();
     if (seconds > 0) return bar.tell(0, `measuring task ${task}: ${Math.round(seconds)} s`);
-    const bound = `at most ${mostSteps.toLocaleString("en")} steps (--seconds)`;
-    out.note(`task ${task} is long: it is run here to its end to know its price, ${bound}; --steps spares that`);
+    const bound = `at most ${mostSteps.toLocaleString("en")} steps`;
+    out.note(`task ${task} is long: it is run here to its end to know its price, ${bound}; ctrl-C stops that`);
   };
 }

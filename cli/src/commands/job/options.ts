@@ -1,8 +1,12 @@
-import { type Address, address, con, type EstimateOptions, type Hex } from "@conun/sdk";
+import { type Address, address, con, type EstimateOptions, type Hex, type JobSpec } from "@conun/sdk";
+import { sameSettings } from "@conun/sdk/node";
 import { whole } from "@conun/worker-node/cli";
 import { type Command, InvalidArgumentError, Option } from "commander";
 
 export { whole };
+
+/** What a job argument may be. */
+export const JOB = "id of the job, or its beginning";
 
 /** Adds the options of `run`, `map` and `estimate` that shape a job. */
 export function addJobOptions(command: Command): Command {
@@ -33,7 +37,11 @@ export function addJobOptions(command: Command): Command {
     .option("--steps <n>", "step limit of one task; by what was measured", big)
     .option("--memory <mib>", "memory limit of one task, in MiB; 512", whole(1, 4096))
     .option("--max-output <mib>", "output limit of one task, in MiB; 10", whole(1, 2 ** 20))
-    .option("--seconds <n>", "time limit of one task on an ordinary machine; 300", whole(1, 86_400))
+    .option(
+      "--seconds <n>",
+      "cut off a task after this time on a slow machine; none: each runs to its end",
+      whole(1, 86_400),
+    )
     .option("--match-timeout <seconds>", "nothing is claimed any more after this time; a day", whole(1, 30 * 86_400))
     .option("--execute-timeout <seconds>", "from a claim to its result; by what was measured", whole(1, 30 * 86_400))
     .option("--key <text>", "idempotency key: the same key never posts twice")
@@ -53,6 +61,8 @@ export function addJobOptions(command: Command): Command {
 export interface JobOptions
   extends Pick<EstimateOptions, "budget" | "resolver" | "replicas" | "retries" | "batchSize" | "bond" | "auditRate">,
     Pick<EstimateOptions, "key" | "name" | "onNoQuorum" | "prepaid" | "project" | "keeper"> {
+  /** The job whose tasks are posted again. */
+  readonly like?: JobSpec;
   readonly votes?: true;
   readonly allowFailures?: true;
   readonly taskFee?: bigint;
@@ -101,7 +111,7 @@ export function estimateOptions(options: JobOptions): EstimateOptions {
   const { taskFee, stepPrice, steps, seconds, memory, maxOutput } = options;
   const { matchTimeout: match, executeTimeout: execute, window: verify } = options;
   // What an interrupted command had begun is found by these options in this order.
-  return {
+  const chosen: EstimateOptions = {
     ...{ budget, resolver: options.votes ? "votes" : options.resolver, replicas, retries, batchSize, bond, auditRate },
     ...{ key, name, onNoQuorum, prepaid, project },
     limits: { steps, seconds, memoryBytes: inBytes(memory), outputBytes: inBytes(maxOutput) },
@@ -109,6 +119,7 @@ export function estimateOptions(options: JobOptions): EstimateOptions {
     timeouts: { match, execute, verify },
     ...(options.keeper === false && { keeper: false }),
   };
+  return options.like === undefined ? chosen : sameSettings(options.like, chosen);
 }
 
 /** Bytes of so many MiB. */

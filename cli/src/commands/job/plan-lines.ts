@@ -1,8 +1,8 @@
-import { type Estimate, NOBODY } from "@conun/sdk";
+import { batchCount, type Estimate, NOBODY } from "@conun/sdk";
 import { duration } from "@conun/worker-node/cli";
 import type { Context } from "../../globals.ts";
 import { aboutCon, describeRates, type Reader, withWorth } from "../../output/money.ts";
-import { count, pairs } from "../../output/output.ts";
+import { count, pairs, type Row } from "../../output/output.ts";
 
 /** Who reads this command's plan. */
 export const readerOf = ({ config }: Pick<Context, "config">): Reader => ({
@@ -10,13 +10,9 @@ export const readerOf = ({ config }: Pick<Context, "config">): Reader => ({
   hasOwnRate: config.con_price !== undefined,
 });
 
-/** What a person wants to know before a job, in three lines: its price, when it is done, and what may go wrong. */
+/** What a person wants to know before a job, in four lines: its price, when results come and are final, what may go wrong. */
 export function planLines(estimate: Estimate, reader: Reader): string {
-  return pairs([
-    ["price", describePrice(estimate, reader)],
-    ["when", describeTime(estimate)],
-    ["risk", describeRisk(estimate)],
-  ]);
+  return pairs([["price", describePrice(estimate, reader)], ...timeRows(estimate), ["risk", describeRisk(estimate)]]);
 }
 
 function describePrice({ expected, measured, price, spec }: Estimate, reader: Reader): string {
@@ -28,12 +24,27 @@ function describePrice({ expected, measured, price, spec }: Estimate, reader: Re
   return `${how} ${withWorth(expected, rates, reader)}${gas}${hour}; ${describeRates(rates, reader)}`;
 }
 
-function describeTime({ tasks, batches, measured, spec }: Estimate): string {
-  const seconds = (measured?.seconds ?? 0) * tasks;
-  const length = `${measured?.cut ? "more than " : ""}${seconds < 1 ? "a moment" : duration(seconds)}`;
-  const work = `${count(tasks, "task")}${measured === undefined ? "" : `, ${length} on one thread`}`;
+/** When results come, and when they are final. @param staying Whether anybody has to stay for that. */
+export function timeRows(plan: Pick<Estimate, "spec" | "measured">, staying = "you need not stay"): Row[] {
+  const { challengeWindow, resolver } = plan.spec;
+  const why = resolver === NOBODY ? "" : ": the contracts give a slow machine time to compute it again and refute it";
+  return [
+    ["when", describeTime(plan)],
+    ["final", `${duration(challengeWindow)} after a result is there${why}; ${staying}`],
+  ];
+}
+
+function describeTime({ measured, spec }: Pick<Estimate, "spec" | "measured">): string {
+  const [tasks, batches] = [Number(spec.taskCount), batchCount(spec)];
   const shared = batches > 1n ? `, shared by up to ${batches} workers` : "";
-  return `${work}${shared}; a result is final ${duration(spec.challengeWindow)} after it is there, time for anybody to check it: you need not stay`;
+  if (measured === undefined) return `${count(tasks, "task")}${shared}; results come as they are computed`;
+  const timeOf = (some: number): string => {
+    const seconds = measured.seconds * some;
+    return `${measured.cut ? "more than " : ""}${seconds < 1 ? "a moment" : duration(seconds)}`;
+  };
+  const first = tasks === 1 ? "its result comes" : batches > 1n ? "the first results come" : "results come";
+  const after = `${timeOf(Math.min(tasks, spec.batchSize))} after a worker has the program`;
+  return `${count(tasks, "task")}, ${timeOf(tasks)} on one thread${shared}; ${first} ${after}`;
 }
 
 function describeRisk({ spec, measured }: Estimate): string {

@@ -9,6 +9,7 @@ import type { InputsBar } from "./inputs-bar.ts";
 import { checkTable } from "./joined.ts";
 import { unmark } from "./not-final.ts";
 import { estimateOptions, type JobOptions } from "./options.ts";
+import { postAgreed } from "./post.ts";
 import { checkFolder } from "./results.ts";
 import { forgetJob, type UnfinishedJob, UnfinishedMap } from "./unfinished.ts";
 
@@ -51,16 +52,15 @@ export async function postMap(
   const onStored: typeof chosen.onStored = (progress) => bar.storing(progress, inputs.count);
   const posting = { ...chosen, ...agreed, checkpoint, onStored, signal };
   try {
-    if (options.key !== undefined) return await conun.map(program, inputs.read(), posting);
-    const prepared = await conun.prepare(program, inputs.read(), posting);
-    agreed.onPlanned?.(prepared.spec);
-    bar.posting();
-    if (before !== undefined && job === "anew") {
-      await forgetJob(before.jobId);
-      if (out !== undefined) await unmark(out, before.jobId);
-    }
-    const kept = await unfinished.keep(prepared, stampOf(inputs));
-    return await submit(conun, unfinished, { ...kept, tried: prepared.tried ?? [] }, posting);
+    return await postAgreed(context, conun, { program, inputs: inputs.read() }, posting, async (prepared) => {
+      bar.end();
+      if (before !== undefined && job === "anew") {
+        await forgetJob(before.jobId);
+        if (out !== undefined) await unmark(out, before.jobId);
+      }
+      const kept = await unfinished.keep(prepared, stampOf(inputs));
+      return submit(conun, unfinished, { ...kept, tried: prepared.tried ?? [] }, posting);
+    });
   } finally {
     bar.end();
   }

@@ -44,6 +44,8 @@ export interface Received {
 export interface Receiving extends WaitingOptions {
   /** Whether the command has another job to post or to wait for after this one. */
   readonly goesOn?: boolean;
+  /** The retry that the command has just posted. */
+  readonly retried?: Job;
 }
 
 /** Wrong tasks that a warning names. */
@@ -95,7 +97,13 @@ export async function receive(
   };
   const read = async (): Promise<void> => {
     const roots = new Map<string, ResultRoot>();
-    const check = { share: options.check, liars: [...liars], onProgress, onWrong };
+    const check = {
+      share: options.check,
+      liars: [...liars],
+      onProgress,
+      onWrong,
+      onRecompute: () => screen.checking(),
+    };
     for await (const result of job.results({ ...waiting, final: false, check })) {
       const { batch, root, repost } = result;
       if (repost !== undefined) reposts.add(repost);
@@ -132,7 +140,7 @@ export async function receive(
       );
       return undefined;
     });
-    screen.mayGo = windowEnd !== undefined && !goesOn;
+    if (!goesOn) screen.finalAt = windowEnd;
     await objections.idle();
     return stays || windowEnd === undefined ? ended : { settled: undefined, windowEnd };
   };

@@ -1,5 +1,6 @@
 import type { Job, Repost } from "@conun/sdk";
 import type { Conun } from "@conun/sdk/node";
+import { duration } from "@conun/worker-node/cli";
 import type { Context } from "../../globals.ts";
 import { conText, count } from "../../output/output.ts";
 import { showMeasuring } from "./measuring.ts";
@@ -11,13 +12,23 @@ export function reposting(context: Context, conun: Conun, job: Job, options: Job
   return conun.withReposts(job, { ...estimateOptions(options), onMeasuring: showMeasuring(context), onRepost });
 }
 
-function describeRepost(repost: Repost): string {
+/** A job with the results of the tasks that were posted again; it posts none. */
+export const withReposted = (conun: Conun, job: Job): Promise<Job> => conun.withReposts(job, { repost: false });
+
+export function describeRepost(repost: Repost): string {
   const cut = `${count(repost.tasks.length, "task")} ran out of steps`;
-  if (repost.kind === "posted") {
-    return `${cut}: posted again with ${repost.steps.toLocaleString("en")}, within the budget, as job ${repost.jobId}`;
+  switch (repost.kind) {
+    case "measuring":
+      return `${cut}: measuring here how many it takes`;
+    case "waiting":
+      return `${cut}: posting again waits until the other results are final, for they hold the budget`;
+    case "posted": {
+      const final = `final ${duration(repost.challengeWindow)} after its results`;
+      return `${cut}: posted again with ${repost.steps.toLocaleString("en")}, within the budget, as job ${repost.jobId}; ${final}`;
+    }
+    case "endless":
+      return `warning: ${cut} and did not end here either: look for a loop without end, or cut the work into more inputs`;
+    case "tooDear":
+      return `warning: ${cut}; posting again takes ${conText(repost.needed)}, and ${conText(repost.left)} are left of the budget`;
   }
-  if (repost.kind === "endless") {
-    return `warning: ${cut} and did not end here either: look for a loop without end, or allow more with --seconds`;
-  }
-  return `warning: ${cut}; posting again takes ${conText(repost.needed)}, and ${conText(repost.left)} are left of the budget`;
 }

@@ -23,7 +23,7 @@ const REPLACED =
   "If it is an earlier result of this job, that was wrong, or replaced by another one since: do not use it. Write all of them to another folder with --out, or move the file away.";
 
 const OUT_OF_STEPS =
-  "It needs more steps than the job allows: post it again without --steps, so that it is measured, or with more --steps, --seconds or --budget.";
+  "It needs more steps than the job allows: `conun job retry JOB --failed` runs it here to its end, and posts it again with what it takes.";
 
 /** Name of the table that stands beside outputs named after their inputs. */
 export const INDEX = "index.csv";

@@ -4,6 +4,7 @@ import type { Hex, Job, TaskResult } from "@conun/sdk";
 import { type Conun, writePrivate } from "@conun/sdk/node";
 import { jobFile } from "./job-file.ts";
 import type { Received, Taker } from "./receive.ts";
+import { withReposted } from "./reposts.ts";
 
 /** A job that runs some tasks of another one again. */
 export interface Retry {
@@ -39,8 +40,8 @@ export interface Part {
   readonly place: (result: TaskResult) => TaskResult | undefined;
 }
 
-/** A job and its retries, in the order in which they were posted. */
-export async function partsOf(conun: Conun, job: Job, signal: AbortSignal): Promise<readonly Part[]> {
+/** A job and its retries, in the order in which they were posted. @param retried One of them that is at hand. */
+export async function partsOf(conun: Conun, job: Job, signal: AbortSignal, retried?: Job): Promise<readonly Part[]> {
   const retries = await recallRetries(job.id);
   const last = new Map(retries.flatMap((retry) => retry.tasks.map((task) => [task, retry] as const)));
   const parts: Part[] = [{ job, place: (result) => (last.has(result.index) ? undefined : result) }];
@@ -49,7 +50,8 @@ export async function partsOf(conun: Conun, job: Job, signal: AbortSignal): Prom
       const index = retry.tasks[result.index];
       return index !== undefined && last.get(index) === retry ? { ...result, index } : undefined;
     };
-    parts.push({ job: await conun.attach(retry.jobId, { signal }), place });
+    if (retry.jobId === retried?.id) parts.push({ job: retried, place });
+    else parts.push({ job: await withReposted(conun, await conun.attach(retry.jobId, { signal })), place });
   }
   return parts;
 }

@@ -1,19 +1,24 @@
 import { createHash } from "node:crypto";
-import { type Job, jobId, NOBODY, type TaskInput } from "@conun/sdk";
+import type { Job, TaskInput } from "@conun/sdk";
+import { sameTasks } from "@conun/sdk/node";
 import { ChunkPlan } from "@conun/sdk/storage";
 import { parseInputRegion } from "@conun/vm";
 import { connect } from "../../connect.ts";
 import { cliError } from "../../errors.ts";
 import type { Context } from "../../globals.ts";
+import { doing } from "../../output/activity.ts";
 import { count } from "../../output/output.ts";
 import { programAt, type SourceOptions } from "../program/source.ts";
 import { forgetCheckpoint } from "./checkpoint.ts";
 import { collect, postingFailed, writeResults } from "./collect.ts";
 import { inputsBar } from "./inputs-bar.ts";
+import { attachJob } from "./job-id.ts";
 import { folderOf } from "./map.ts";
 import type { JobOptions, WaitingOptions } from "./options.ts";
 import { type MapOrder, postMap } from "./post-map.ts";
+import { loadTold } from "./preparing.ts";
 import { rememberProgram, shareProgram } from "./program-name.ts";
+import { reposting, withReposted } from "./reposts.ts";
 import { outcome } from "./results.ts";
 import { recallFolder, recallRetries, rememberRetry } from "./retries.ts";
 import { forgetJob } from "./unfinished.ts";
@@ -23,8 +28,6 @@ export interface RetryOptions extends JobOptions, WaitingOptions, SourceOptions 
   readonly failed?: boolean;
   readonly out?: string;
 }
-
-const PAGES_A_MIB = 16;
 
 /** `conun job retry JOB [PROGRAM]`: posts again what has no result, or has failed, and puts the results among the others. */
 export async function retryCommand(
@@ -39,7 +42,7 @@ export async function retryCommand(
   }
   const given = mended === undefined ? undefined : await programAt(context, mended, options);
   await using conun = await connect(context, { signer: "required" });
-  const job = await conun.withReposts(await conun.attach(jobId(id), { signal }), { repost: false });
+  const job = await withReposted(conun, await attachJob(context, conun, id));
   const out = options.out ?? (await recallFolder(job.id)) ?? folderOf(job.id);
   const before = await writeResults(context, conun, job, out, {
     ...options,
@@ -62,9 +65,13 @@ export async function retryCommand(
   }
   const which = mended === undefined ? ", with the program as it was posted; name a mended one behind the job" : "";
   context.out.note(`posting ${tasks.length} of ${count(Number(job.spec.taskCount), "task")} again${which}`);
-  const program = await conun.load(given ?? (await job.program({ signal })), signal);
+  const program = await loadTold(
+    context,
+    conun,
+    given ?? (await doing(context.out, "fetching the program", false, () => job.program({ signal }))),
+  );
   const inputs = await inputsOf(job, tasks, signal);
-  const order = { program, inputs, options: { ...settingsOf(job, options), ...options }, out: undefined };
+  const order = { program, inputs, options: { ...options, like: job.spec }, out: undefined };
   const again = await postMap(context, conun, order, inputsBar(context)).catch((error: unknown) => {
     throw postingFailed(context, conun, error);
   });
@@ -74,30 +81,19 @@ export async function retryCommand(
   for (const task of tasks) await folder.remove(task);
   await rememberRetry(job.id, { jobId: again.id, tasks });
   await Promise.all([forgetJob(again.id), forgetCheckpoint(inputs, program.name)]);
-  await collect(context, conun, job, out, options);
+  await collect(context, conun, job, out, {
+    ...options,
+    retried: await reposting(context, conun, again, order.options),
+  });
 }
 
-/** Room and judges stay what they were. Steps are measured anew, and prices are those of today. */
-function settingsOf({ spec }: Job, { votes, resolver }: JobOptions): JobOptions {
-  const keepsVotes = spec.resolver === NOBODY && votes === undefined && resolver === undefined;
-  return {
-    memory: Number(spec.limits.pages) / PAGES_A_MIB,
-    maxOutput: Number(spec.limits.outputBytes) / 2 ** 20,
-    ...(keepsVotes && { votes: true, replicas: spec.replicas }),
-  };
-}
-
-/** Some tasks of a job as they were stored, each with its arguments and its seed. */
+/** Some tasks of a job as the inputs of a map. */
 async function inputsOf(job: Job, tasks: readonly number[], signal: AbortSignal): Promise<MapOrder["inputs"]> {
-  const stored = await job.inputs({ signal });
-  const regions = async function* (): AsyncGenerator<Uint8Array> {
-    for (const task of tasks) for (const { region } of await stored.tasks(task, task + 1, { signal })) yield region;
-  };
   const read = async function* (): AsyncGenerator<TaskInput> {
-    for await (const region of regions()) yield parseInputRegion(region);
+    for await (const { region } of sameTasks(job, tasks, signal)) yield parseInputRegion(region);
   };
   const plan = new ChunkPlan();
-  for await (const region of regions()) plan.add(region.length);
+  for await (const { region } of sameTasks(job, tasks, signal)) plan.add(region.length);
   return {
     read,
     count: tasks.length,

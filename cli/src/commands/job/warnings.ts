@@ -1,12 +1,12 @@
 import type { Client, JobSpec, Measurement } from "@conun/sdk";
 import type { RefusalReason } from "@conun/worker-node";
-import { refusedByDefault } from "@conun/worker-node/cli";
+import { defaultTaskSeconds, duration, refusedByDefault } from "@conun/worker-node/cli";
 import { cliError } from "../../errors.ts";
 import { quoted } from "../../output/words.ts";
 import { adviceOn } from "../program/advice.ts";
 import { outcome } from "./results.ts";
 
-const ENDLESS = "look for a loop without end; if it only takes long, allow more with --seconds or --steps";
+const ENDLESS = "look for a loop without end; if it only takes long, leave out --seconds and --steps";
 
 /**
  * What went wrong with tasks that were run here, with the words of the first one; undefined if all ended well.
@@ -68,6 +68,18 @@ export function describeRefusal(spec: JobSpec, { deployment }: Pick<Client, "dep
   if (refusal === undefined) return undefined;
   const [what, todo] = CHANGES[refusal.reason] ?? [refusal.reason, "see docs/worker.md"];
   return `workers with default settings leave this job alone: ${what} (${refusal.detail}); ${todo}`;
+}
+
+/** Why workers that are no faster than this machine give the job up; undefined if they do not, or nobody knows. */
+export function describeSlowness(measured: Measurement | undefined): string | undefined {
+  if (measured === undefined) return undefined;
+  const [longest, most] = [
+    (measured.seconds * Number(measured.maxSteps)) / Number(measured.meanSteps),
+    defaultTaskSeconds(),
+  ];
+  if (!(longest > most)) return undefined;
+  const given = `workers with default settings give up after ${duration(most)}`;
+  return `a task took ${duration(longest)} here, and ${given}: only faster ones take this job; cut its work into more inputs`;
 }
 
 /** Seconds in which no worker can see a job, compute a task and claim it: a lottery comes before the first claims. */

@@ -3,6 +3,7 @@ import { connect } from "../../connect.ts";
 import type { Context } from "../../globals.ts";
 import { COMMAND } from "../../name.ts";
 import { type Columns, conText, table } from "../../output/output.ts";
+import { withReposted } from "../job/reposts.ts";
 import { outcome } from "../job/results.ts";
 import { readPipeline } from "./file.ts";
 
@@ -37,7 +38,7 @@ export async function explainCommand(context: Context, path: string): Promise<vo
     const { tasks, settled, done, spent: own } = progressOf(await job.state({ signal }), now);
     let spent = own;
     for (const other of again) spent += progressOf(await other.state({ signal }), now).spent;
-    const failed = done ? await failuresOf(job, signal) : [];
+    const failed = done ? await failuresOf(await withReposted(conun, job), signal) : [];
     found.push({ ...step, jobId: job.id, tasks, settled, failed, spent });
   }
   const [failure] = found.filter(({ failed }) => failed.length > 0);

@@ -1,5 +1,5 @@
 import { join } from "node:path";
-import { ConunError, exitCode, type PipelineStage } from "@conun/sdk";
+import { ConunError, exitCode, type LoadedProgram, type PipelineStage } from "@conun/sdk";
 import type { Conun } from "@conun/sdk/node";
 import { connect } from "../../connect.ts";
 import { cliError } from "../../errors.ts";
@@ -13,9 +13,11 @@ import { confirmSpending } from "../job/confirm.ts";
 import { folderOf } from "../job/map.ts";
 import { showMeasuring } from "../job/measuring.ts";
 import { rememberNames } from "../job/names.ts";
+import { loadTold } from "../job/preparing.ts";
 import { AgainQuestions } from "./again.ts";
 import { moveEarlier, requireRoom } from "./earlier.ts";
 import { type Pipeline, readPipeline } from "./file.ts";
+import { StepNotes } from "./notes.ts";
 import { StepsProgress } from "./progress.ts";
 import { savedResults } from "./saved.ts";
 
@@ -87,6 +89,10 @@ async function runSteps(
   { budget, out }: { readonly budget: bigint; readonly out: string | undefined },
 ): Promise<Ended> {
   const { signal } = context;
+  const programs: LoadedProgram[] = [];
+  for (const { program } of steps) programs.push(await loadTold(context, conun, program));
+  const loaded = steps.map((step, place) => ({ ...step, program: programs[place] as LoadedProgram }));
+  using notes = new StepNotes(context.out, programs);
   const stages = new Map<number, PipelineStage>();
   const progress = new StepsProgress(names);
   const bar = progressBar(context.out);
@@ -96,17 +102,19 @@ async function runSteps(
     ...(out === undefined ? [] : [out, join(out, folderNameOf(steps, step))]),
   ]);
   try {
-    await conun.runPipeline(() => inputs.read(), steps, {
+    await conun.runPipeline(() => inputs.read(), loaded, {
       budget,
       key,
       signal,
       saved,
+      ...notes.hooks,
       onMeasuring: showMeasuring(context),
       onGone: (gone) => {
         bar.end();
         return questions.ask(gone);
       },
       onProgress: (told) => {
+        notes.posted(told.step);
         progress.tell(told);
         if (!questions.isOpen) bar.tell(progress.share, progress.text);
       },

@@ -1,9 +1,11 @@
 import { access } from "node:fs/promises";
 import { ConunError, type NamedProgram } from "@conun/sdk";
 import { type BuildOptions, buildProgram } from "@conun/sdk/node";
+import { languageOf } from "@conun/sdk/scripts";
 import { type Command, Option } from "commander";
 import { cliError } from "../../errors.ts";
 import type { Context } from "../../globals.ts";
+import { doing } from "../../output/activity.ts";
 
 /** What a program argument may be. */
 export const PROGRAM = "a .wasm file, or a script: .js, .ts, .py, .rb";
@@ -79,7 +81,12 @@ export async function programAt(
   place: string,
   options: SourceOptions = {},
 ): Promise<NamedProgram | string> {
-  if (!/^https?:/.test(place)) return readProgram(context, place, options);
+  if (!/^https?:/.test(place)) {
+    const language = options.lang ?? languageOf(place);
+    const what = language === undefined ? "reading the program and its files" : "packing the script with its engine";
+    const hasLargeEngine = language === "python" || language === "ruby";
+    return doing(context.out, what, hasLargeEngine, () => readProgram(context, place, options));
+  }
   if (options.files === undefined && options.lang === undefined) return place;
   throw cliError("USAGE", "Files and scripts are packed with programs that lie here, not at an address.", {
     hint: "Download the program first.",

@@ -199,6 +199,7 @@ export class Checker {
 
   async #compute(index: number): Promise<RunResult> {
     const { id, source, signal } = this.#job;
+    this.#options.onRecompute?.(index);
     const material = await source.job(id, { signal });
     const [input] = await material.inputs.tasks(index, index + 1, { signal });
     if (input === undefined) throw failure("SPEC_MISMATCH", `There is no input of task ${index}.`);

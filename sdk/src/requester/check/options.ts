@@ -21,6 +21,8 @@ export interface CheckOptions {
    * the window is gone. `job.challenge` takes them as they are; only with `final: false` they come in time for that.
    */
   readonly onWrong?: ((results: readonly WrongResult[]) => void) | undefined;
+  /** Called before a task is computed again, which may hold this thread for seconds. */
+  readonly onRecompute?: ((task: number) => void) | undefined;
   readonly onProgress?: ((progress: CheckProgress) => void) | undefined;
 }
 

@@ -9,7 +9,7 @@ import { StorageError } from "../../storage/errors.ts";
 import { type TaskInputs, toTask } from "../inputs.ts";
 import type { Job } from "../job.ts";
 import type { Candidate } from "../outputs.ts";
-import { PAGE } from "../plan.ts";
+import { sameSettings } from "../repost/same.ts";
 import { bringBack, goneBatches, type Reach } from "./gone.ts";
 import { againKey, type PlacedStep } from "./steps.ts";
 
@@ -62,6 +62,7 @@ export async function ensureOutputs(
   const { job } = one;
   const restore = (gone: readonly Candidate[], from: Parameters<typeof bringBack>[2]) =>
     gone.length === 0 ? gone : bringBack(gone, parts, from);
+  if (one.reposts.length > 0) return requireKept([job, ...one.reposts], parts);
   let gone = await goneBatches(job, parts);
   if (saved !== undefined) gone = await restore(gone, (batch) => savedResults(batch, (task) => saved(job, step, task)));
   for (const again of one.again) {
@@ -91,10 +92,24 @@ export async function ensureOutputs(
   });
 }
 
+/** Which task a result of a second job belongs to is told by the inputs of both, and these go when the outputs do. */
+async function requireKept(jobs: readonly Job[], reach: Reach): Promise<void> {
+  for (const job of jobs) {
+    if ((await goneBatches(job, reach)).length === 0) continue;
+    throw failure(
+      "PIPELINE_STOPPED",
+      `Outputs of job ${job.id} are gone from storage, and its step had several jobs.`,
+      {
+        hint: "Give the pipeline another key: it runs from its beginning then.",
+        details: { jobId: job.id },
+      },
+    );
+  }
+}
+
 /** With the same limits a task ends in the same way. Batches of the same size are stored as they were. */
 function sameLimits({ spec }: Job) {
-  const { steps, pages, outputBytes } = spec.limits;
-  const limits = { steps, memoryBytes: Number(pages) * PAGE, outputBytes: Number(outputBytes) };
+  const { limits } = sameSettings(spec, { limits: { steps: spec.limits.steps } });
   return { limits, batchSize: spec.batchSize };
 }
 

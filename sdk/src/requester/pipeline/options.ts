@@ -2,9 +2,10 @@ import type { Client } from "../../client/client.ts";
 import type { Estimate } from "../estimate.ts";
 import type { TaskInputs } from "../inputs.ts";
 import type { Job } from "../job.ts";
-import type { EstimateOptions, JobOptions } from "../options.ts";
+import type { EstimateOptions, JobOptions, MapOptions } from "../options.ts";
 import type { LoadedProgram } from "../program.ts";
 import type { Progress } from "../progress.ts";
+import type { Repost } from "../repost/options.ts";
 import type { AgainOptions } from "./again.ts";
 import type { Finder } from "./steps.ts";
 
@@ -24,6 +25,12 @@ export interface PipelineOptions extends AgainOptions {
   readonly prepaid?: boolean | undefined;
   /** Stops here; the jobs that run go on. */
   readonly signal?: AbortSignal | undefined;
+  /** Called before the first tasks of a step are run here. */
+  readonly onPlanning?: ((step: number) => void) | undefined;
+  /** Called with the plan of a step's job, before that is stored and posted. */
+  readonly onPlanned?: ((step: number, estimate: Estimate) => void) | undefined;
+  /** Called when tasks of a step that ran out of steps are posted again, or cannot be. */
+  readonly onRepost?: ((step: number, repost: Repost) => void) | undefined;
   /** Called while a long task of a step is run here, before the step is posted. */
   readonly onMeasuring?: JobOptions["onMeasuring"];
   readonly onProgress?: ((progress: PipelineProgress) => void) | undefined;
@@ -36,6 +43,7 @@ export interface PipelineOptions extends AgainOptions {
 
 /** A step that is over. */
 export interface PipelineStage {
+  /** Its `results` have those of tasks that were posted again in their places. */
   readonly job: Job;
   /** Wei that left the budget. */
   readonly spent: bigint;
@@ -48,4 +56,5 @@ export interface Requester extends Finder {
   readonly client: Client;
   estimate(program: LoadedProgram, inputs: TaskInputs, options: EstimateOptions): Promise<Estimate>;
   map(program: LoadedProgram, inputs: TaskInputs, options: JobOptions): Promise<Job>;
+  withReposts(job: Job, options: MapOptions): Promise<Job>;
 }

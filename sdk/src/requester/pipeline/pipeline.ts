@@ -14,7 +14,8 @@ export async function pipelineJobs(
   steps: readonly PipelineStep[],
   options: Pick<PipelineOptions, "key" | "signal">,
 ): Promise<(readonly Job[])[]> {
-  return (await placeSteps(conun, steps, options)).map(({ job, again }) => (job === undefined ? [] : [job, ...again]));
+  const placed = await placeSteps(conun, steps, options);
+  return placed.map(({ job, again, reposts }) => (job === undefined ? [] : [job, ...again, ...reposts]));
 }
 
 /**

@@ -4,7 +4,12 @@ import type { Storages } from "../../storage/storages.ts";
 import type { TaskInputs } from "../inputs.ts";
 import type { Job } from "../job.ts";
 import type { JobOptions } from "../options.ts";
+import { mayRepost } from "../prepare.ts";
+import type { Repost } from "../repost/options.ts";
+import { postAgain } from "../repost/post.ts";
 import { ensureOutputs } from "./again.ts";
+import { cutTasks } from "./cut.ts";
+import { goneBatches, type Reach } from "./gone.ts";
 import type { TaskSpan } from "./groups.ts";
 import type { PipelineOptions, PipelineStage, Requester } from "./options.ts";
 import type { JoinOptions } from "./outputs.ts";
@@ -22,8 +27,10 @@ interface Parts {
 }
 
 /** The jobs of a step that stand on the chain already. */
-const postedOf = ({ job, isVoid, again }: PlacedStep): readonly Job[] =>
-  job === undefined || isVoid ? [] : [job, ...again];
+const postedOf = ({ job, isVoid, again, reposts }: PlacedStep): readonly Job[] =>
+  job === undefined || isVoid ? [] : [job, ...again, ...reposts];
+/** What of a step its jobs are posted with. */
+const settingsOf = ({ step: { program, from, group, ...settings } }: PlacedStep) => settings;
 const budgetOf = (jobs: readonly Job[]): bigint => jobs.reduce((sum, { spec }) => sum + spec.budget, 0n);
 
 /** A pipeline while it runs: each step begins when those that it reads are over, and all are paid out of one purse. */
@@ -32,6 +39,7 @@ export class PipelineRun {
   readonly #purse: Purse;
   readonly #broken = new AbortController();
   readonly #signal: AbortSignal;
+  readonly #reach: Reach;
   readonly #stages: Promise<PipelineStage>[] = [];
   /** What it cost to have the outputs of steps again, by their places. */
   readonly #ensured = new Map<number, Promise<bigint>>();
@@ -43,6 +51,7 @@ export class PipelineRun {
     for (const posted of placed.map(postedOf)) if (posted.length > 0) this.#purse.hold(budgetOf(posted));
     const { signal } = this.#broken;
     this.#signal = options.signal === undefined ? signal : AbortSignal.any([signal, options.signal]);
+    this.#reach = { client: parts.conun.client, storages: parts.storages, signal: this.#signal };
   }
 
   /** Runs all steps. A step for which nothing is left stops only those that need it. */
@@ -56,7 +65,8 @@ export class PipelineRun {
   async #run(place: number): Promise<PipelineStage> {
     const { placed, options } = this.#parts;
     try {
-      const stage = await this.#runOnce(placed[place] as PlacedStep, place);
+      const one = placed[place] as PlacedStep;
+      const stage = await this.#withReposts(one, place, await this.#runOnce(one, place));
       const isRead = placed.some(({ sources }) => sources.includes(place));
       if (!isRead) await this.#ensure(place);
       options.onStage?.(place, await this.#withAgain(place, stage));
@@ -83,11 +93,11 @@ export class PipelineRun {
         if (source.stored === undefined) leftOut = 0;
         return source.read();
       };
-      const { program: _, from: __, group = 1, ...settings } = one.step;
+      const { group = 1 } = one.step;
       const post = async (): Promise<Job> => {
-        const posting = { ...settings, ...source.stored, key: one.key };
+        const posting = { ...settingsOf(one), ...source.stored, key: one.key };
         if (held !== undefined) return this.#map(one, read, { ...posting, budget: held });
-        const job = await this.#pay(one, read, posting);
+        const job = await this.#pay(one, place, read, posting);
         held = job.spec.budget;
         return job;
       };
@@ -102,6 +112,58 @@ export class PipelineRun {
       return { job, spent, leftOut: Math.max(leftOut, tasks - Number(job.spec.taskCount) * group) };
     } finally {
       if (held !== undefined) this.#purse.giveBack(max(0n, held - spent));
+    }
+  }
+
+  /** A step that is over, once its tasks that ran out of steps were posted again. */
+  async #withReposts(one: PlacedStep, place: number, stage: PipelineStage): Promise<PipelineStage> {
+    const { conun, placed } = this.#parts;
+    const jobs = [stage.job, ...one.reposts];
+    let { spent } = stage;
+    const isTooLate = placed.some((other) => other.sources.includes(place) && postedOf(other).length > 0);
+    while (!isTooLate && (await this.#mayRepost(one, jobs))) {
+      const again = await this.#repost(one, place, jobs.at(-1) as Job);
+      if (again === undefined) break;
+      jobs.push(again.job);
+      spent += again.spent;
+    }
+    return jobs.length === 1 ? stage : { ...stage, spent, job: await conun.withReposts(stage.job, { repost: false }) };
+  }
+
+  /** Whether tasks of the last of a step's jobs may be posted again. */
+  async #mayRepost(one: PlacedStep, jobs: readonly Job[]): Promise<boolean> {
+    const [last, before] = jobs.toReversed() as [Job, Job?];
+    // Tasks that needed no higher limit were lied about, which could go on until the budget is gone.
+    if (before !== undefined && last.spec.limits.steps <= before.spec.limits.steps) return false;
+    if (!mayRepost(settingsOf(one), last.spec) || one.again.length > 0) return false;
+    // Inputs go from storage when outputs do.
+    return !postedOf(one).includes(last) || (await goneBatches(last, this.#reach)).length === 0;
+  }
+
+  /** Posts the tasks of a job again that ran out of steps, out of the purse, and sees that to its end. */
+  async #repost(one: PlacedStep, place: number, job: Job): Promise<Omit<PipelineStage, "leftOut"> | undefined> {
+    const { conun, options } = this.#parts;
+    const tasks = await cutTasks(job, this.#reach);
+    if (tasks.length === 0) return undefined;
+    let held: bigint | undefined;
+    let spent = 0n;
+    const funds = async (_: bigint, wished: bigint): Promise<bigint> => {
+      held = await this.#purse.take(wished, this.#signal);
+      return held;
+    };
+    const posting = {
+      ...{ ...settingsOf(one), batchSize: undefined, repost: false, prepaid: options.prepaid, signal: this.#signal },
+      onMeasuring: options.onMeasuring,
+      onRepost: (repost: Repost) => options.onRepost?.(place, repost),
+    };
+    try {
+      const again = await postAgain(conun, job, { tasks, program: one.program, funds }, posting);
+      if (again === undefined) return undefined;
+      spent = again.spec.budget;
+      spent = await this.#follow(again, place);
+      return { job: again, spent };
+    } finally {
+      if (held !== undefined) this.#purse.giveBack(held - spent);
     }
   }
 
@@ -127,10 +189,18 @@ export class PipelineRun {
   }
 
   /** Posts a job with as much of the purse as lets all its batches run at once. */
-  async #pay(one: PlacedStep, read: () => TaskInputs, posting: Omit<JobOptions, "budget">): Promise<Job> {
+  async #pay(
+    one: PlacedStep,
+    place: number,
+    read: () => TaskInputs,
+    posting: Omit<JobOptions, "budget">,
+  ): Promise<Job> {
     const { conun, options } = this.#parts;
     const asked = { ...posting, repost: false, onMeasuring: options.onMeasuring, signal: this.#signal };
-    const { tiedUp, measured } = await conun.estimate(one.program, read(), asked);
+    options.onPlanning?.(place);
+    const estimate = await conun.estimate(one.program, read(), asked);
+    options.onPlanned?.(place, estimate);
+    const { tiedUp, measured } = estimate;
     const budget = await this.#purse.take(tiedUp, this.#signal);
     try {
       return await this.#map(one, read, { ...posting, measured, budget });
@@ -178,17 +248,16 @@ export class PipelineRun {
   async #ensureOnce(one: PlacedStep, place: number): Promise<bigint> {
     const [job] = postedOf(one);
     if (job === undefined) return 0n;
-    const { conun, storages, options } = this.#parts;
+    const { options } = this.#parts;
     let cost = 0n;
     await ensureOutputs({ ...one, job }, place, {
-      ...{ client: conun.client, storages, saved: options.saved, onGone: options.onGone, signal: this.#signal },
+      ...{ ...this.#reach, saved: options.saved, onGone: options.onGone, signal: this.#signal },
       inputs: async () => {
         await this.#ensureAll(one.sources);
         return (await this.#sourceOf(one, await this.#jobsBefore(one))).read;
       },
       post: async (read, posting) => {
-        const { program: _, from: __, group: ___, ...settings } = one.step;
-        const again = await this.#pay(one, read, { ...settings, ...posting });
+        const again = await this.#pay(one, place, read, { ...settingsOf(one), ...posting });
         cost = again.spec.budget;
         try {
           cost = await this.#follow(again, place);

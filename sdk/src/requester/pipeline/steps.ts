@@ -6,6 +6,7 @@ import type { Job } from "../job.ts";
 import type { JobOptions } from "../options.ts";
 import { planSpace } from "../plan.ts";
 import type { LoadedProgram, Program } from "../program.ts";
+import { repostKey } from "../repost/key.ts";
 
 /**
  * One job of a pipeline. Where its program, `group`, `limits`, `resolver` or `replicas` are changed, it is another job. All
@@ -47,6 +48,8 @@ export interface PlacedStep {
   readonly isVoid: boolean;
   /** Jobs that ran tasks of its job again, because their outputs were gone; the first one first. */
   readonly again: readonly Job[];
+  /** Jobs that ran tasks again that had run out of steps: the first those of its job, each other those of the one before. */
+  readonly reposts: readonly Job[];
 }
 
 /** Key of a job that runs tasks of a step again. @param number From 1. */
@@ -73,8 +76,9 @@ export async function placeSteps(
     const isReady = before.every(({ job, isVoid }) => job !== undefined && !isVoid);
     const found = isReady ? await findJob(conun, path, step, signal) : { key: path + settingsOf(step) };
     const one = { step, program, sources, job: undefined, isVoid: false, ...found };
-    const again = one.job === undefined || one.isVoid ? [] : await findAgain(conun, one.key, signal);
-    placed.push({ ...one, again });
+    const own = one.isVoid ? undefined : one.job;
+    const again = own === undefined ? [] : await findAgain(conun, one.key, signal);
+    placed.push({ ...one, again, reposts: own === undefined ? [] : await findReposts(conun, own, signal) });
   }
   return placed;
 }
@@ -124,6 +128,11 @@ async function findAgain(conun: Finder, key: string, signal: AbortSignal | undef
     if (job === undefined) return jobs;
     jobs.push(job);
   }
+}
+
+async function findReposts(conun: Finder, job: Job, signal: AbortSignal | undefined): Promise<readonly Job[]> {
+  const next = await conun.find(repostKey(job), { signal });
+  return next === undefined ? [] : [next, ...(await findReposts(conun, next, signal))];
 }
 
 /** Settings by which results may differ, or are judged, as text for a key; empty where none is given. */

@@ -1,10 +1,11 @@
 import { type ResultLeaf, resultTree, toHex } from "@conun/vm";
 import { mapAtOnce } from "../../concurrent.ts";
-import { storageError } from "../../storage/errors.ts";
+import { StorageError, storageError } from "../../storage/errors.ts";
 import { decodeOutputsHead } from "../../storage/outputs/head.ts";
 import { byFirstUri } from "../../storage/read/objects.ts";
 import type { Storage } from "../../storage/storage.ts";
 import type { Job } from "../job.ts";
+import { isOutOfSteps } from "../measuring.ts";
 import { type Candidate, settledOutputs } from "../outputs.ts";
 
 /** Bundles that are asked about at once. */
@@ -25,20 +26,25 @@ export interface StoredBatch {
   readonly firstOutput: number;
   /** Bytes of each output; NaN where the task failed. */
   readonly sizes: Float64Array;
+  /** Its tasks that ran out of steps, by their numbers in their job. */
+  readonly cut: readonly number[];
 }
+
+type Described = Pick<StoredBatch, "cid" | "sizes" | "cut">;
 
 /**
  * The settled batches of jobs, in the order of their tasks. What the storage says of their outputs is checked against the
  * results on the chain.
  *
- * @throws StorageError if it does not have them, or says something else.
+ * @returns Undefined if it does not tell of outputs, does not have them, or says something else.
  */
 export async function findBatches(
   jobs: readonly Job[],
-  joiner: Joiner,
+  storage: Storage,
   signal: AbortSignal | undefined,
-): Promise<readonly StoredBatch[]> {
-  const found: Omit<StoredBatch, "cid" | "sizes" | "firstOutput">[] = [];
+): Promise<readonly StoredBatch[] | undefined> {
+  if (storage.joinOutputs === undefined) return undefined;
+  const found: Omit<StoredBatch, keyof Described | "firstOutput">[] = [];
   let first = 0;
   for (const job of jobs) {
     for (const { candidate, hints } of settledOutputs(await job.state({ signal }))) {
@@ -46,13 +52,16 @@ export async function findBatches(
     }
     first += Number(job.spec.taskCount);
   }
-  const described = await mapAtOnce(ASKED_AT_ONCE, found, (batch) => describe(batch, joiner, signal));
+  const described = await ifAble(signal, () =>
+    mapAtOnce(ASKED_AT_ONCE, found, (batch) => describe(batch, storage as Joiner, signal)),
+  );
+  if (described === undefined) return undefined;
   let outputs = 0;
   return found.map((batch, i) => {
-    const { cid, sizes } = described[i] as (typeof described)[number];
+    const told = described[i] as Described;
     const firstOutput = outputs;
-    outputs += sizes.length;
-    return { ...batch, cid, sizes, firstOutput };
+    outputs += told.sizes.length;
+    return { ...batch, ...told, firstOutput };
   });
 }
 
@@ -61,11 +70,12 @@ function describe(
   { candidate: { batch, root }, hints }: Pick<StoredBatch, "candidate" | "hints">,
   joiner: Joiner,
   signal: AbortSignal | undefined,
-): Promise<Pick<StoredBatch, "cid" | "sizes">> {
-  const read = async (cid: string, providers: readonly string[]): Promise<Pick<StoredBatch, "cid" | "sizes">> => {
+): Promise<Described> {
+  const read = async (cid: string, providers: readonly string[]): Promise<Described> => {
     const leaves = decodeOutputsHead(await joiner.describeOutputs(cid, { providers, signal }));
     const isTrue = leaves.length === batch.count && toHex(resultTree(leaves).root) === root.toLowerCase();
-    if (isTrue && leaves[0]?.taskIndex === Number(batch.firstTask)) return { cid, sizes: sizesOf(leaves) };
+    const cut = leaves.filter(isOutOfSteps).map(({ taskIndex }) => taskIndex);
+    if (isTrue && leaves[0]?.taskIndex === Number(batch.firstTask)) return { cid, sizes: sizesOf(leaves), cut };
     throw storageError("STORAGE_WRONG_ROOT", `What is said of the outputs ${cid} does not hash to ${root}.`);
   };
   return byFirstUri(`The outputs of ${root}`, hints, read, signal);
@@ -73,3 +83,14 @@ function describe(
 
 const sizesOf = (leaves: readonly ResultLeaf[]): Float64Array =>
   Float64Array.from(leaves, ({ kind, code, outputLength }) => (kind === "halted" && code === 0 ? outputLength : NaN));
+
+/** What a storage gives; undefined where it cannot. */
+export async function ifAble<T>(signal: AbortSignal | undefined, work: () => Promise<T>): Promise<T | undefined> {
+  try {
+    return await work();
+  } catch (error) {
+    signal?.throwIfAborted();
+    if (error instanceof StorageError) return undefined;
+    throw error;
+  }
+}

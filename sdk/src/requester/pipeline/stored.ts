@@ -1,6 +1,6 @@
 import { chunkRoot, inputRegion, inputRoots, taskSeed, toHex } from "@conun/vm";
 import { decodeInputsChunk } from "../../storage/codec/inputs-chunk.ts";
-import { StorageError, storageError } from "../../storage/errors.ts";
+import { storageError } from "../../storage/errors.ts";
 import { joinedOutputs } from "../../storage/outputs/join.ts";
 import { ChunkPlan } from "../../storage/publish/chunk-plan.ts";
 import { regionBytes } from "../../storage/publish/regions.ts";
@@ -11,7 +11,7 @@ import { fetchResults } from "../fetch-results.ts";
 import type { LazyBytes } from "../inputs.ts";
 import type { Job } from "../job.ts";
 import { type Group, groupOutputs, type TaskSpan } from "./groups.ts";
-import { findBatches, type Joiner, type StoredBatch } from "./stored-batches.ts";
+import { findBatches, ifAble, type Joiner, type StoredBatch } from "./stored-batches.ts";
 
 /** What one request makes: about as many bytes, and as many chunks and tasks at most. */
 const MADE_AT_ONCE = { bytes: 64 * 2 ** 20, chunks: 256, tasks: 65_536 } as const;
@@ -48,7 +48,8 @@ export class StoredOutputs {
    * Finds the outputs of jobs.
    *
    * @param size Outputs that one input is made of.
-   * @returns Undefined where the storage joins no outputs, or does not have all of them.
+   * @returns Undefined where the storage joins no outputs, or does not have all of them; and where tasks ran out of steps,
+   * whose outputs another job may have.
    */
   static async find(
     jobs: readonly Job[],
@@ -56,12 +57,10 @@ export class StoredOutputs {
     size: number,
     signal?: AbortSignal,
   ): Promise<StoredOutputs | undefined> {
-    if (storages.storage.joinOutputs === undefined) return undefined;
-    const joiner = storages.storage as Joiner;
-    const batches = await ifAble(signal, () => findBatches(jobs, joiner, signal));
-    if (batches === undefined) return undefined;
+    const batches = await findBatches(jobs, storages.storage, signal);
+    if (batches === undefined || batches.some(({ cut }) => cut.length > 0)) return undefined;
     const tasks = jobs.reduce((sum, { spec }) => sum + Number(spec.taskCount), 0);
-    return new StoredOutputs(storages, joiner, batches, tasks, size);
+    return new StoredOutputs(storages, storages.storage as Joiner, batches, tasks, size);
   }
 
   /** How many inputs there are. */
@@ -168,16 +167,5 @@ export class StoredOutputs {
       if (isEqual && root === chunk.root) return;
     }
     throw storageError("STORAGE_WRONG_ROOT", `The storage did not make input ${index} of the outputs that it holds.`);
-  }
-}
-
-/** What a storage gives; undefined where it cannot. */
-async function ifAble<T>(signal: AbortSignal | undefined, work: () => Promise<T>): Promise<T | undefined> {
-  try {
-    return await work();
-  } catch (error) {
-    signal?.throwIfAborted();
-    if (error instanceof StorageError) return undefined;
-    throw error;
   }
 }

@@ -1,8 +1,7 @@
 // Loaded on demand, with all of `on-demand.ts` and without `Job` itself: else bundlers cut the SDK's entry into more files.
-import { keccak, parseInputRegion, toHex } from "@conun/vm";
+import { keccak, toHex } from "@conun/vm";
 import { postedJob } from "../../client/events/jobs.ts";
 import { eventsNamed } from "../../client/events/logs.ts";
-import { storageSource } from "../../dispute/source.ts";
 import type { JobId } from "../../protocol/primitives.ts";
 import type { Storages } from "../../storage/storages.ts";
 import type { CheckProgress } from "../check/options.ts";
@@ -13,8 +12,10 @@ import type { EstimateOptions, MapOptions } from "../options.ts";
 import type { TaskResult } from "../outputs.ts";
 import type { Requester } from "../pipeline/options.ts";
 import { mayRepost } from "../prepare.ts";
-import { loadProgram } from "../program.ts";
-import { postAgain, repostKey } from "./post.ts";
+import { leftFor } from "./funds.ts";
+import { repostKey } from "./key.ts";
+import { postAgain } from "./post.ts";
+import { sameTasks } from "./same.ts";
 
 export { prepareRepost } from "./prepare.ts";
 
@@ -35,13 +36,12 @@ function keptOf(options: EstimateOptions): MapOptions {
 /** What posts jobs and comes back to them. */
 interface Reposter extends Requester {
   attach(jobId: JobId, options: { fromBlock: number; signal: AbortSignal | undefined }): Promise<Job>;
-  withReposts(job: Job, options: MapOptions): Promise<Job>;
 }
 
 /** The same job, whose tasks that ran out of steps get their results from a second one. */
 export function withReposts(Base: typeof Job, conun: Reposter, storages: Storages, job: Job, options: MapOptions): Job {
   class RepostingJob extends Base {
-    readonly #reposts = new Reposts(conun, storages, this, options);
+    readonly #reposts = new Reposts(conun, this, options);
 
     constructor() {
       super(conun.client, storages, ...Base.originOf(job));
@@ -61,14 +61,12 @@ export function withReposts(Base: typeof Job, conun: Reposter, storages: Storage
 /** Runs tasks of one job again in a second one. */
 class Reposts {
   readonly #conun: Reposter;
-  readonly #storages: Storages;
   readonly #job: Job;
   readonly #options: MapOptions;
   #again: Job | undefined;
 
-  constructor(conun: Reposter, storages: Storages, job: Job, options: MapOptions) {
+  constructor(conun: Reposter, job: Job, options: MapOptions) {
     this.#conun = conun;
-    this.#storages = storages;
     this.#job = job;
     this.#options = keptOf(options);
   }
@@ -145,30 +143,25 @@ class Reposts {
 
   /** The job that runs these tasks again: one that was posted before, else a new one if that may be. */
   async #repost(indices: readonly number[], { signal }: ResultsOptions): Promise<Again | undefined> {
-    const before = await this.#postedBefore(signal);
-    if (before === undefined && !mayRepost(this.#options, this.#job.spec)) return undefined;
-    const source = storageSource(this.#conun.client, this.#storages);
-    const { program: bytes, inputs } = await source.job(this.#job.id, { signal });
-    const tasks = [];
-    const byInput = new Map<string, number[]>();
-    for (const index of indices.toSorted((a, b) => a - b)) {
-      for (const { region } of await inputs.tasks(index, index + 1, { signal })) {
-        tasks.push({ index, input: parseInputRegion(region) });
-        byInput.set(hashOf(region), [...(byInput.get(hashOf(region)) ?? []), index]);
-      }
-    }
-    const job =
-      before ??
-      (await postAgain(
-        this.#conun,
-        this.#job,
-        { program: await loadProgram(bytes, undefined), tasks },
-        { ...this.#options, signal },
-      ));
+    const tasks = indices.toSorted((a, b) => a - b);
+    const job = (await this.#postedBefore(signal)) ?? (await this.#post(tasks, signal));
     if (job === undefined) return undefined;
+    const byInput = new Map<string, number[]>();
+    for await (const { index, region } of sameTasks(this.#job, tasks, signal)) {
+      byInput.set(hashOf(region), [...(byInput.get(hashOf(region)) ?? []), index]);
+    }
     this.#again = job;
     const theirs = await (await job.inputs({ signal })).tasks(0, Number(job.spec.taskCount), { signal });
     return { job, tasks: theirs.map(({ region }) => byInput.get(hashOf(region)) ?? []) };
+  }
+
+  /** Posts tasks again out of what is left of the job's budget, if that may be. */
+  async #post(tasks: readonly number[], signal: AbortSignal | undefined): Promise<Job | undefined> {
+    const options = { ...this.#options, signal };
+    if (!mayRepost(options, this.#job.spec)) return undefined;
+    const onWait = () => options.onRepost?.({ kind: "waiting", tasks });
+    const funds = (needed: bigint) => leftFor(this.#conun.client, this.#job, needed, { ...options, onWait });
+    return postAgain(this.#conun, this.#job, { tasks, funds }, options);
   }
 
   async #postedBefore(signal: AbortSignal | undefined): Promise<Job | undefined> {
@@ -190,7 +183,7 @@ const hashOf = (region: Uint8Array): string => toHex(keccak(region));
 
 /** How the second job is checked: as the first, but for what is about that one's tasks. */
 function checkOf({ check = {} }: ResultsOptions): ResultsOptions["check"] {
-  return check && { share: check.share, liars: check.liars, run: check.run };
+  return check && { share: check.share, liars: check.liars, run: check.run, onRecompute: check.onRecompute };
 }
 
 /** Results of the second job, as those of the first one's tasks. */

@@ -4,12 +4,17 @@ import type { JobId } from "../../protocol/primitives.ts";
 export type Repost = {
   /** Their numbers in the job. */
   readonly tasks: readonly number[];
-} & (
+} /** They are run here now, to know what they take. */ & (
+  | { readonly kind: "measuring" }
+  /** The budget is held for the other results until these are final. */
+  | { readonly kind: "waiting" }
   | {
       readonly kind: "posted";
       readonly jobId: JobId;
       /** Their new limit. */
       readonly steps: bigint;
+      /** Seconds from their results until these are final. */
+      readonly challengeWindow: number;
     }
   /** They did not end here either, or could not be run here. */
   | { readonly kind: "endless" }

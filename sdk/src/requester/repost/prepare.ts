@@ -1,14 +1,15 @@
-import { parseInputRegion } from "@conun/vm";
 import type { JobId } from "../../protocol/primitives.ts";
 import { isProvable } from "../../protocol/slots.ts";
 import type { TaskInputs } from "../inputs.ts";
 import type { Job } from "../job.ts";
 import type { MapOptions } from "../options.ts";
 import type { Requester } from "../pipeline/options.ts";
-import { PAGE, stepCeiling } from "../plan.ts";
+import { stepCeiling } from "../plan.ts";
 import type { PreparedJob } from "../prepare.ts";
-import { type LoadedProgram, loadProgram } from "../program.ts";
-import { type CutTask, repostKey, thatEnd } from "./post.ts";
+import type { LoadedProgram } from "../program.ts";
+import { repostKey } from "./key.ts";
+import { thatEnd } from "./measure.ts";
+import { sameSettings } from "./same.ts";
 
 /** The job that would run tasks again, for somebody who has to agree to it first. */
 export type PreparedRepost =
@@ -34,30 +35,12 @@ export async function prepareRepost(
   const key = repostKey(job);
   const before = await conun.find(key, { signal });
   if (before !== undefined) return { kind: "posted", jobId: before.id };
-  const options: MapOptions = {
-    resolver: isProvable(spec) ? spec.resolver : "votes",
-    replicas: spec.replicas,
-    repost: false,
-    ...given,
-    limits: {
-      memoryBytes: Number(spec.limits.pages) * PAGE,
-      outputBytes: Number(spec.limits.outputBytes),
-      ...given.limits,
-    },
-  };
+  const judge = isProvable(spec) ? { resolver: spec.resolver, replicas: spec.replicas } : {};
+  const options = sameSettings(spec, { ...judge, repost: false, ...given });
   if (spec.limits.steps >= stepCeiling(options)) return { kind: "endless" };
-  const [bytes, inputs] = await Promise.all([job.program({ signal }), job.inputs({ signal })]);
-  const program = await loadProgram(bytes, undefined);
-  const cut: CutTask[] = [];
-  for (const index of indices.toSorted((a, b) => a - b)) {
-    for (const { region } of await inputs.tasks(index, index + 1, { signal })) {
-      cut.push({ index, input: parseInputRegion(region) });
-    }
-  }
-  const ending = await thatEnd(conun, program, cut, options);
+  const ending = await thatEnd(conun, job, { tasks: indices.toSorted((a, b) => a - b) }, options);
   if (ending === undefined) return { kind: "endless" };
-  const { tasks, estimate } = ending;
-  const again = tasks.map(({ input }) => input);
-  const prepared = await conun.prepare(program, again, { ...options, measured: estimate.measured, key });
-  return { kind: "prepared", tasks: tasks.map(({ index }) => index), job: prepared };
+  const { program, tasks, inputs, estimate } = ending;
+  const prepared = await conun.prepare(program, inputs, { ...options, measured: estimate.measured, key });
+  return { kind: "prepared", tasks, job: prepared };
 }

@@ -1,0 +1,68 @@
+import { failure, type Job, type JobId, type PostedJob, sameAddress } from "@conun/sdk";
+import type { Conun } from "@conun/sdk/node";
+import { cliError } from "../../errors.ts";
+import type { Context } from "../../globals.ts";
+import { COMMAND } from "../../name.ts";
+import { doing } from "../../output/activity.ts";
+import { ownAddress } from "../wallet.ts";
+
+/** Jobs that an error names. */
+const NAMED = 5;
+
+/** A job's id as lists and hints have it. */
+export const shortId = (id: string): string => id.slice(0, 10);
+
+/**
+ * The job that somebody means by its id or a beginning of it, with or without `0x`. Our own jobs come first: anybody can post
+ * one that begins like them. The chain is asked, for a subgraph could say anything.
+ *
+ * @throws ConunError `ARGUMENT_INVALID`, `JOB_UNKNOWN`; CliError `JOB_AMBIGUOUS`.
+ */
+export function attachJob(context: Context, conun: Conun, text: string): Promise<Job> {
+  const { out, signal } = context;
+  return doing(out, "looking for the job on the chain", false, async () => {
+    const { jobId, fromBlock } = await meantJob(context, conun, text);
+    return conun.attach(jobId, { fromBlock, signal });
+  });
+}
+
+/** As {@link attachJob}, but a whole id is taken as it is. */
+export async function meantJob(
+  context: Context,
+  conun: Conun,
+  text: string,
+): Promise<{ readonly jobId: JobId; readonly fromBlock?: number }> {
+  const digits = /^(?:0x)?([0-9a-f]{1,64})$/i.exec(text)?.[1];
+  if (digits === undefined) {
+    const hint = `Give its beginning, as \`${COMMAND} job list\` prints it, or all of it: 0x and 64 hexadecimal digits.`;
+    throw failure("ARGUMENT_INVALID", `${JSON.stringify(text)} is no job id.`, { hint });
+  }
+  const beginning = `0x${digits.toLowerCase()}`;
+  if (digits.length === 64) return { jobId: beginning as JobId };
+  const found: PostedJob[] = [];
+  for await (const job of conun.jobs({ signal: context.signal })) if (job.jobId.startsWith(beginning)) found.push(job);
+  const [job, ...others] = found.length > 1 ? await oursFirst(context, conun, found) : found;
+  if (job === undefined) {
+    const hint = `Check the network; \`${COMMAND} job list\` lists your jobs, and with --all everybody's.`;
+    throw failure("JOB_UNKNOWN", `No job on chain ${conun.client.chainId} begins with ${beginning}.`, { hint });
+  }
+  if (others.length > 0)
+    throw ambiguous(
+      beginning,
+      [job, ...others].map((one) => one.jobId),
+    );
+  return { jobId: job.jobId, fromBlock: job.log.blockNumber };
+}
+
+/** Our own of some jobs; all if none is. */
+async function oursFirst(context: Context, conun: Conun, jobs: readonly PostedJob[]): Promise<readonly PostedJob[]> {
+  const own = conun.address ?? (await ownAddress(context).catch(() => undefined)); // who only looks needs no wallet
+  const ours = jobs.filter(({ spec }) => sameAddress(own, spec.requester));
+  return ours.length > 0 ? ours : jobs;
+}
+
+function ambiguous(beginning: string, jobIds: readonly JobId[]): Error {
+  const named = jobIds.slice(-NAMED);
+  const message = `${jobIds.length} jobs begin with ${beginning}, last of all ${named.join(", ")}.`;
+  return cliError("JOB_AMBIGUOUS", message, { details: { jobIds: named } });
+}

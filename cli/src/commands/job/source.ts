@@ -1,0 +1,72 @@
+/** Where a job's inputs came from, kept on this machine: a table of its results can be asked for afterwards. */
+import { readFile, stat } from "node:fs/promises";
+import { resolve } from "node:path";
+import { writePrivate } from "@conun/sdk/node";
+import { cliError } from "../../errors.ts";
+import { COMMAND } from "../../name.ts";
+import { argumentText } from "../../output/words.ts";
+import { type InputSource, type MapInputs, type OpenInputsOptions, openInputs } from "./inputs.ts";
+import { jobFile } from "./job-file.ts";
+import { shortId } from "./job-id.ts";
+import { checkTable, rememberTable, tablePath } from "./joined.ts";
+
+type Source = InputSource & Pick<OpenInputsOptions, "program" | "out">;
+
+interface Kept {
+  /** Missing where it can be read only once, as a pipe. */
+  readonly source?: Source;
+  /** That of all inputs. */
+  readonly stamp: string;
+}
+
+const PLACES = ["folder", "inputs", "lines", "csv", "jsonl"] as const;
+
+export async function rememberSource(jobId: string, given: Source, inputs: MapInputs): Promise<void> {
+  const { program, out, encoding, rows, headerLine, allRows } = given;
+  const kind = PLACES.find((one) => given[one] !== undefined) ?? "folder";
+  const path = resolve(given[kind] ?? "");
+  const found = given[kind] === "-" ? undefined : await stat(path).catch(() => undefined);
+  const source = { [kind]: path, program, out: out && resolve(out), encoding, rows, headerLine, allRows };
+  const stays = found?.isFile() === true || found?.isDirectory() === true;
+  const kept: Kept = { ...(stays && { source }), stamp: inputs.stamp(0, inputs.count) };
+  await writePrivate(jobFile(jobId, "source.json"), JSON.stringify(kept), true);
+}
+
+async function recallSource(jobId: string): Promise<Kept | undefined> {
+  const text = await readFile(jobFile(jobId, "source.json"), "utf8").catch(() => undefined);
+  return text === undefined ? undefined : (JSON.parse(text) as Kept);
+}
+
+/** How to get a job's results as one table; undefined if it was posted elsewhere. */
+export async function joinHint(jobId: string, out: string): Promise<string | undefined> {
+  const kept = await recallSource(jobId);
+  if (kept === undefined) return undefined;
+  const get = `${COMMAND} job get ${shortId(jobId)} --out ${argumentText(out)} --join results.csv`;
+  return `for inputs and results in one table: ${kept.source === undefined ? "next time add --join results.csv" : get}`;
+}
+
+/**
+ * Has a table written of a job that is posted already: its inputs are read again.
+ *
+ * @throws CliError USAGE if they are not what they were; as {@link checkTable} and {@link openInputs}.
+ */
+export async function joinLater(jobId: string, path: string, signal: AbortSignal): Promise<void> {
+  if ((await tablePath(jobId)) === resolve(path)) return;
+  await checkTable(path, false);
+  const { source, stamp } = (await recallSource(jobId)) ?? {};
+  const hint = "Leave out --join: each result is written to a file of its own.";
+  if (source === undefined) {
+    throw cliError("USAGE", "--join needs the job's inputs, and it was not posted from a file or folder here.", {
+      hint,
+    });
+  }
+  const inputs = await openInputs(source, { ...source, signal });
+  try {
+    if (inputs.stamp(0, inputs.count) !== stamp) {
+      throw cliError("USAGE", "--join needs the job's inputs, and they have changed since it was posted.", { hint });
+    }
+    await rememberTable(jobId, path, inputs.rows);
+  } finally {
+    await inputs.close();
+  }
+}

@@ -1,0 +1,46 @@
+import type { LoadedProgram, PipelineOptions } from "@conun/sdk";
+import { type Output, pairs } from "../../output/output.ts";
+import { workersText } from "../job/follow.ts";
+import { timeRows } from "../job/plan-lines.ts";
+import { showPreparing } from "../job/preparing.ts";
+import { describeRepost } from "../job/reposts.ts";
+
+const STAYING = "the pipeline goes on then. You need not stay: the same command takes it up";
+
+/** Says of each step of a pipeline what it waits for. */
+export class StepNotes implements Disposable {
+  readonly #out: Output;
+  readonly #programs: readonly LoadedProgram[];
+  readonly #preparing = new Map<number, ReturnType<typeof showPreparing>>();
+
+  /** @param programs Of all steps. */
+  constructor(out: Output, programs: readonly LoadedProgram[]) {
+    this.#out = out;
+    this.#programs = programs;
+  }
+
+  readonly hooks: Pick<PipelineOptions, "onPlanning" | "onPlanned" | "onRepost"> = {
+    onPlanning: (step) => {
+      const shown = showPreparing(this.#out, this.#programs[step] as LoadedProgram, prefixOf(step));
+      this.#preparing.set(step, shown);
+      shown.measuring();
+    },
+    onPlanned: (step, estimate) => {
+      this.#out.note(pairs(timeRows(estimate, STAYING)).replace(/^/gm, prefixOf(step)));
+      this.#preparing.get(step)?.storing();
+    },
+    onRepost: (step, repost) => this.#out.note(describeRepost(repost).replace(/^(warning: )?/, `$1${prefixOf(step)}`)),
+  };
+
+  /** A job of a step stands on the chain. */
+  posted(step: number): void {
+    this.#preparing.get(step)?.[Symbol.dispose]();
+    if (this.#preparing.delete(step)) this.#out.note(prefixOf(step) + workersText(this.#programs[step]?.bytes.length));
+  }
+
+  [Symbol.dispose](): void {
+    for (const shown of this.#preparing.values()) shown[Symbol.dispose]();
+  }
+}
+
+const prefixOf = (step: number): string => `step ${step + 1}: `;

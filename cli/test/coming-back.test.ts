@@ -1,0 +1,107 @@
+import { once } from "node:events";
+import { readFile, writeFile } from "node:fs/promises";
+import { con, exitCode, jobIdOf } from "@conun/sdk";
+import { Conun, developmentSigner } from "@conun/sdk/node";
+import { expect } from "chai";
+import { until } from "../../test/lib/until.ts";
+import { conun } from "./lib/cli.ts";
+import { type DevNetwork, startDev } from "./lib/network.ts";
+
+const PRIMES = new URL("../../examples/primes/primes.wasm", import.meta.url).pathname;
+/** What no local worker takes: they offer 512 MiB. */
+const UNTAKEN = { budget: con("1"), limits: { memoryBytes: 2 ** 31 } };
+
+describe("leaving a job and coming back to it", function () {
+  this.timeout(120_000);
+  let network: DevNetwork;
+  const path = (...parts: string[]) => network.path(...parts);
+  const command = (...argv: string[]) =>
+    conun([...argv, "--yes"], { CONUN_CONFIG_DIR: path("config"), CONUN_DATA_DIR: path("data") });
+  const stateOf = async (id: string) =>
+    new RegExp(`^${id.slice(0, 10)} +\\S+ +(.+?) +20\\d\\d-`, "m").exec((await command("job", "list")).stdout)?.[1];
+  const connect = (account: number) => {
+    process.env.CONUN_DATA_DIR = path("data");
+    const connecting = Conun.connect({ network: "local", signer: developmentSigner(account) });
+    return connecting.finally(() => delete process.env.CONUN_DATA_DIR);
+  };
+
+  before(async () => {
+    network = await startDev(1);
+  });
+  after(() => network?.stop());
+
+  it("who goes when it is offered reads no error, and gets the table that it hears of", async () => {
+    await writeFile(path("limits.csv"), "limit\n10\n1000\n");
+    const map = ["job", "map", PRIMES, path("limits.csv"), "--window", "3600", "--yes", "--out", path("counts")];
+    const child = network.start("src/main.ts", map);
+    const ended = once(child, "close");
+    let said = "";
+    child.stderr?.on("data", (piece) => {
+      said += piece;
+    });
+    await until("one can go", () => said.includes("you can go"), { seconds: 90, context: () => said });
+    child.kill("SIGINT");
+    expect((await ended)[0], "0 would say that they are final").to.equal(exitCode.detached);
+    expect(said).to.match(
+      /\nfinal +60 min after [\s\S]*\nGoodbye\. Your results are in .*counts, and become final by /,
+    );
+    expect(said).not.to.match(/error|what to do/);
+
+    const [, id = ""] = /in one table: .*job get (\w+) --out \S+counts --join results\.csv/.exec(said) ?? [];
+    expect(await stateOf(id), said).to.equal("not final");
+    const join = (name: string) => command("job", "get", id, "--early", "--out", path("counts"), "--join", path(name));
+    const joined = await join("results.csv");
+    expect(joined.code, joined.stderr).to.equal(exitCode.ok);
+    expect(await readFile(path("results.csv"), "utf8")).to.equal("\uFEFFlimit,result,status\n10,4,ok\n1000,168,ok\n");
+    expect((await join("limits.csv")).stderr).to.contain("OUTPUT_EXISTS");
+    await writeFile(path("limits.csv"), "limit\n11\n10000\n");
+    expect((await join("other.csv")).stderr).to.contain("they have changed since");
+  });
+
+  it("the beginning of an id will do, and the list tells a cancelled job from one that waits", async () => {
+    await using own = await connect(0);
+    const { id } = await own.map(PRIMES, ["10"], UNTAKEN);
+    const short = id.slice(0, 10);
+    expect(await stateOf(id)).to.equal("waiting");
+    for (const argv of [
+      ["job", "describe", short],
+      ["job", "describe", short.slice(2).toUpperCase()],
+      ["audit-job", short],
+      ["job", "cancel", short],
+    ]) {
+      const { stdout, stderr } = await command(...argv, "--output", "json");
+      expect(stdout, stderr).to.contain(`"jobId":"${id}"`);
+    }
+    expect(await stateOf(id)).to.equal("cancelled");
+    expect((await command("job", "explain", short, "0")).code).to.equal(exitCode.ok);
+    expect((await command("dispute", "list", "--job", short)).stdout).to.equal("no games\n");
+    expect((await command("job", "describe", "primes")).stderr).to.match(/ARGUMENT_INVALID[\s\S]*job list/);
+    expect((await command("job", "describe", "0".repeat(40))).stderr).to.match(/JOB_UNKNOWN: No job .* begins with/);
+  });
+
+  it("of jobs that begin alike our own is meant, and several of ours are named", async () => {
+    await using own = await connect(0);
+    await using stranger = await connect(5);
+    await command("wallet", "fund", String(stranger.address));
+    const { chainId, deployment } = own.client;
+    const taken = new Set<string>();
+    for await (const { jobId } of own.jobs()) taken.add(jobId.slice(0, 3));
+    const beginning = ["0xa", "0xb", "0xc"].find((one) => !taken.has(one)) as string;
+    const post = async (who: Conun) => {
+      const { spec, hint } = await who.prepare(PRIMES, ["10"], UNTAKEN);
+      for (let budget = spec.budget; ; budget++) {
+        const id = jobIdOf({ chainId, market: deployment.market, spec: { ...spec, budget } });
+        if (id.startsWith(beginning)) return (await who.submit({ spec: { ...spec, budget }, hint })).id;
+      }
+    };
+    const meant = () => command("job", "describe", beginning);
+    const theirs = await post(stranger);
+    expect((await meant()).stdout).to.contain(theirs);
+    const first = await post(own);
+    expect((await meant()).stdout).to.contain(first);
+    const second = await post(own);
+    const { code, stderr } = await meant();
+    expect(stderr).to.contain("JOB_AMBIGUOUS: 2 jobs").and.contain(`${first}, ${second}`);
+    expect(code).to.equal(exitCode.usage);
+  });
+});
