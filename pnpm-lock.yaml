@@ -332,6 +332,9 @@ importers:
       ethers:
         specifier: 6.17.0
         version: 6.17.0
+      p-limit:
+        specifier: 7.3.3
+        version: 7.3.3
       protobufjs:
         specifier: 8.8.1
         version: 8.8.1

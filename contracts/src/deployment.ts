@@ -35,6 +35,8 @@ export interface ConunAddresses {
   readonly members?: Address;
   /** Gives the coin that pays for gas for CON, and CON for it, one for one. */
   readonly exchange?: Address;
+  /** Gave out the CON of a network that took over another chain's token, and keeps what of it is locked. */
+  readonly takeover?: Address;
 }
 
 /** The locked allocations of CON, by what they are for. */
@@ -75,7 +77,7 @@ export const CONTRACT_KEYS = [
 export const ECONOMY_KEYS = ["sale", "votes", "governor", "veto"] as const satisfies (keyof ConunAddresses)[];
 
 /** What a network of one's own brings along. */
-const NETWORK_KEYS = ["members", "exchange"] as const satisfies (keyof ConunAddresses)[];
+const NETWORK_KEYS = ["members", "exchange", "takeover"] as const satisfies (keyof ConunAddresses)[];
 
 /** Those that a deployment may be without. */
 const OPTIONAL_KEYS = [...CONTRACT_KEYS.slice(CONTRACT_KEYS.indexOf("machine")), ...ECONOMY_KEYS, ...NETWORK_KEYS];

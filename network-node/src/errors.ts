@@ -28,6 +28,16 @@ export const networkErrors = {
     what: "Another program has one of a member's ports.",
     hint: "Perhaps this member runs already. If not, choose another `port` in its member.toml.",
   },
+  TAKEOVER_INVALID: {
+    exit: exitCode.verification,
+    what: "A takeover file is damaged, does not prove what it says, or does not fit the chain or genesis that it is held against.",
+    hint: "Do not rely on it. `conun network takeover make` makes one from the chain.",
+  },
+  TOKEN_UNFIT: {
+    exit: exitCode.usage,
+    what: "The balances of a token at this block cannot be proved, or do not fit into CON.",
+    hint: "Name an ERC-20 that keeps plain balances, with 18 decimals and 5 billion tokens at most.",
+  },
 } as const satisfies ErrorTable;
 
 export class NetworkError extends ConunError {}

@@ -30,13 +30,14 @@ export {
   registryEvents,
 } from "./client/events/get.ts";
 export { type JobPage, type PostedJob, watchJobs } from "./client/events/jobs.ts";
-export { canReadLogs, type EventRange } from "./client/events/logs.ts";
+export { canReadLogs, type EventRange, eventsNamed, logRanges } from "./client/events/logs.ts";
 export { distrustLogs, requireLogs } from "./client/events/proof.ts";
 export { EventReader, type Page, type ReaderOptions } from "./client/events/reader.ts";
 export { contractEvents, type EventSource } from "./client/events/source.ts";
 export { timesOf } from "./client/events/times.ts";
 export { type EventPage, type WatchOptions, watchMarketEvents } from "./client/events/watch.ts";
 export { type ContractArguments, type FunctionName, type ReadOptions, readContract } from "./client/read.ts";
+export { createTokenClient } from "./client/token-client.ts";
 export { eventsOf, type WriteOptions, type Written, writeContract } from "./client/write.ts";
 export * from "./dispute/index.ts";
 export {

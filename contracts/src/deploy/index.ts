@@ -26,3 +26,4 @@ export { DeploymentFailedError, withInstantBlocks } from "./node.ts";
 export * from "./parameters.ts";
 export { httpProvider, RpcRequestError } from "./provider.ts";
 export { artifactOf, packageArtifacts } from "./resolver.ts";
+export { type FoundingCall, type Lock, listOf, type Share, type TakeoverPlan, takeoverCalls } from "./takeover.ts";

@@ -9,8 +9,9 @@ import { decisionTo } from "./decision.ts";
 import { deployWith } from "./deploy.ts";
 import { type DevelopmentNode, decide, deployModule, nodeOf, send, withInstantBlocks } from "./node.ts";
 import type { ConunParameters } from "./parameters.ts";
+import { listOf, type TakeoverPlan } from "./takeover.ts";
 
-/** Wei of all CON, and so of all coins of a network of one's own. */
+/** Wei of all CON, and so of all coins of a network of one's own; one that takes over a token may have less. */
 export const SUPPLY: bigint = 5_000_000_000n * 10n ** 18n;
 
 /** What an account begins with, in wei. */
@@ -31,6 +32,8 @@ export interface NetworkPlan {
   }[];
   /** Who gets CON; the rest is the members', who spend it by majority. */
   readonly grants: readonly Grant[];
+  /** In place of grants: who gets all CON. It is given out by `takeoverCalls`, which have to follow. */
+  readonly takeover?: TakeoverPlan;
   /** Those of `own.json5` if left out. */
   readonly parameters?: ConunParameters;
 }
@@ -38,7 +41,14 @@ export interface NetworkPlan {
 const membersModule = buildModule("Members", (m) => ({ members: m.contract("Members", [m.getParameter("founders")]) }));
 
 const exchangeModule = buildModule("Exchange", (m) => ({
-  exchange: m.contract("CoinExchange", [m.getParameter("token")], { value: SUPPLY }),
+  exchange: m.contract("CoinExchange", [m.getParameter("token")], { value: m.getParameter<bigint>("supply") }),
+}));
+
+const takeoverModule = buildModule("Takeover", (m) => ({
+  takeover: m.contract(
+    "Takeover",
+    ["origin", "supply", "first"].map((name) => m.getParameter(name)),
+  ),
 }));
 
 /**
@@ -55,15 +65,22 @@ export function deployNetwork(
     const node = await nodeOf(provider);
     const founders = plan.members.map(({ account, key, profile }) => ({ account, key, profile: { ...profile } }));
     const members = (await deployModule(node, membersModule, { Members: { founders } })).members as Address;
-    const parameters = { ...(plan.parameters ?? parametersOf.own), vetoer: members, guardian: members };
-    const base = await deployWith(provider, { parameters });
-    const exchange = (await deployModule(node, exchangeModule, { Exchange: { token: base.token } }))
-      .exchange as Address;
-    const deployment = { ...base, members, exchange };
+    const takeover = plan.takeover && (await deployTakeover(node, plan.takeover, members));
+    const roles = { vetoer: members, guardian: members, ...(takeover && { holder: takeover }) };
+    const base = await deployWith(provider, { parameters: { ...(plan.parameters ?? parametersOf.own), ...roles } });
+    const Exchange = { token: base.token, supply: plan.takeover?.supply ?? SUPPLY };
+    const exchange = (await deployModule(node, exchangeModule, { Exchange })).exchange as Address;
+    const deployment = { ...base, members, exchange, ...(takeover && { takeover }) };
     await handOver(node, deployment.timelock, members);
-    await distribute(node, deployment, plan.grants);
+    if (takeover === undefined) await distribute(node, deployment, plan.grants);
     return deployment;
   });
+}
+
+async function deployTakeover(node: DevelopmentNode, plan: TakeoverPlan, members: Address): Promise<Address> {
+  const { origin, supply } = plan;
+  const { first } = listOf(plan, { deployer: node.deployer as Address, members });
+  return (await deployModule(node, takeoverModule, { Takeover: { origin, supply, first } })).takeover as Address;
 }
 
 async function handOver(node: DevelopmentNode, timelock: Address, members: Address): Promise<void> {

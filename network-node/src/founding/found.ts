@@ -7,8 +7,10 @@ import { networkError } from "../errors.ts";
 import { type MemberFolder, writeFolder } from "../folder/folder.ts";
 import type { Genesis } from "../folder/genesis.ts";
 import { newKeys, newSecret } from "../folder/keys.ts";
-import { seatOf, toStruct } from "../folder/seat.ts";
+import { type Seat, seatOf, toStruct } from "../folder/seat.ts";
 import { PORTS_OF_A_MEMBER, parseSettings, type Settings, type SettingsInput } from "../folder/settings.ts";
+import type { Takeover } from "../takeover/allot.ts";
+import { planOf } from "../takeover/plan.ts";
 import { consensusGenesis, executionGenesis, HARDFORK } from "./engine-genesis.ts";
 import { rehearse } from "./rehearsal.ts";
 
@@ -20,6 +22,8 @@ export interface FoundingOptions {
   readonly members: readonly SettingsInput[];
   /** Who gets CON beside the members; the rest is theirs together. */
   readonly grants?: readonly Grant[];
+  /** In place of grants: another chain's token, whose holders get all CON. */
+  readonly takeover?: Takeover | undefined;
   readonly parameters?: ConunParameters;
   /** Starts an anvil by these rules. */
   readonly startAnvil: (hardfork: string) => Promise<{ readonly rpc: string; stop(): Promise<void> }>;
@@ -39,13 +43,10 @@ export async function foundNetwork(options: FoundingOptions): Promise<readonly M
   const keeper = newSecret();
   const members = settingsOf(options).map((settings) => ({ settings, keys: { ...newKeys(), keeper } }));
   const founders = members.map(({ settings, keys }) => seatOf(settings, keys));
-  const grants = [...founders.map(({ account }) => ({ account, ...FOUNDERS_SHARE })), ...(options.grants ?? [])];
-  const given = grants.reduce((sum, grant) => sum + grant.con + (grant.coins ?? 0n), 0n);
-  if (given > SUPPLY)
-    throw invalid(`${conText(given)} are to be given, the founders' included, of ${conText(SUPPLY)}.`);
+  const giving = givingOf(options, founders);
 
   const anvil = await options.startAnvil(HARDFORK);
-  const plan = { chainId, members: founders.map(toStruct), grants, ...(parameters && { parameters }) };
+  const plan = { chainId, members: founders.map(toStruct), ...giving, ...(parameters && { parameters }) };
   const rehearsed = await rehearse(anvil.rpc, plan, signal).finally(() => anvil.stop());
   const genesis: Genesis = {
     version: 1,
@@ -59,6 +60,19 @@ export async function foundNetwork(options: FoundingOptions): Promise<readonly M
   const folders = members.map((member) => ({ ...member, genesis, path: resolve(join(path, member.settings.name)) }));
   for (const folder of folders) await writeFolder(folder);
   return folders;
+}
+
+/** Who gets the CON. */
+function givingOf({ grants: others = [], takeover }: FoundingOptions, founders: readonly Seat[]) {
+  if (takeover !== undefined) {
+    if (others.length > 0) throw invalid("A network that takes over a token has no CON to give: it is the holders'.");
+    return { grants: [], takeover: planOf(takeover, founders) };
+  }
+  const grants = [...founders.map(({ account }) => ({ account, ...FOUNDERS_SHARE })), ...others];
+  const given = grants.reduce((sum, grant) => sum + grant.con + (grant.coins ?? 0n), 0n);
+  if (given > SUPPLY)
+    throw invalid(`${conText(given)} are to be given, the founders' included, of ${conText(SUPPLY)}.`);
+  return { grants };
 }
 
 function settingsOf({ name, path, chainId, members }: FoundingOptions): Settings[] {

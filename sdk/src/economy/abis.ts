@@ -9,6 +9,7 @@ export const economyAbis: EconomyAbis = {
   treasury: all.treasuryAbi,
   sale: all.tokenSaleAbi,
   vault: all.vestingVaultAbi,
+  takeover: all.takeoverAbi,
   votes: all.conunVotesAbi,
   governor: all.conunGovernorAbi,
   timelock: all.conunTimelockAbi,

@@ -9,6 +9,7 @@ export { type DescribedCall, describeCall, encodeCall, functionsOf, proposable }
 export { economyErrors } from "./errors.ts";
 export { type DeploymentEvent, type DeploymentEvents, deploymentEvents, getAllEvents } from "./events.ts";
 export { type FeeShares, type FeeSplit, getFeeSplit, type SplitFees, splitFees } from "./fees.ts";
+export * from "./locks.ts";
 export * from "./permit.ts";
 export * from "./research.ts";
 export { type ClaimableReward, getClaimableRewards, getRewards, type Rewards } from "./rewards.ts";

@@ -2,21 +2,24 @@ import { VAULT_NAMES } from "@conun/contracts";
 import type { Actions } from "@conun/worker-node/cli";
 import { Argument, type Command } from "commander";
 import type { Context } from "../../globals.ts";
-import { addresses, amount, big, JOB, whole } from "../job/options.ts";
+import { addresses, addressIn, amount, big, JOB, whole } from "../job/options.ts";
 
 /** What the token's economy offers: the sale, locked CON, fees, research, the treasury, votes. */
 export function addEconomyCommands(program: Command, act: Actions<Context>): void {
   addSale(program.command("sale").description("buy CON, and have it or all that was paid"), act);
 
+  const holder = "on a network that took over a token: whose locks; default: ours";
   const vesting = program.command("vesting").description("locked CON: who holds it, and what unlocks when");
   vesting
     .command("show")
     .description("list the locked allocations")
+    .option("--holder <address>", holder, addressIn)
     .action(act(async () => (await import("./vesting.ts")).vestingShow));
   vesting
     .command("release")
     .description("send what has vested to whom it belongs; anyone may")
-    .addArgument(new Argument("<name>", "name of the allocation").choices(VAULT_NAMES))
+    .addArgument(new Argument("[name]", "name of the allocation, where they have names").choices(VAULT_NAMES))
+    .option("--holder <address>", holder, addressIn)
     .action(act(async () => (await import("./vesting.ts")).vestingRelease));
 
   const fees = program.command("fees").description("where protocol fees go");

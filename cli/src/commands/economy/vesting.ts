@@ -1,17 +1,24 @@
-import type { VaultName } from "@conun/contracts";
+import { VAULT_NAMES, type VaultName } from "@conun/contracts";
 import { type Address, type Client, getBalance } from "@conun/sdk";
 import { awaitsSale, getVault, getVaults, releaseVault, type Vault } from "@conun/sdk/economy";
-import { connect } from "../../connect.ts";
+import { connect, networkOf } from "../../connect.ts";
+import { cliError } from "../../errors.ts";
 import type { Context } from "../../globals.ts";
 import { type Columns, conText, pairs, table, timeText } from "../../output/output.ts";
 import { act } from "./act.ts";
+import { locksRelease, locksShow } from "./locks.ts";
+
+export interface VestingOptions {
+  readonly holder?: Address;
+}
 
 const AWAITING = "nothing vests before another sale has succeeded";
 
 /** `conun vesting show`: who holds locked CON, and what unlocks when. */
-export async function vestingShow(context: Context): Promise<void> {
+export async function vestingShow(context: Context, { holder }: VestingOptions): Promise<void> {
   await using conun = await connect(context, { signer: "optional" });
   const { client } = conun;
+  if (client.deployment.takeover !== undefined) return await locksShow(context, client, holder); // before it is disconnected
   const read = { signal: context.signal };
   const holdingOf = (address: Address | undefined) =>
     address === undefined ? 0n : getBalance(client, { address, ...read });
@@ -41,8 +48,14 @@ const COLUMNS: Columns<Vault> = {
   to: ({ beneficiary }) => beneficiary,
 };
 
-/** `conun vesting release NAME`: sends what has vested to whom it belongs. */
-export function vestingRelease(context: Context, name: VaultName): Promise<void> {
+/** `conun vesting release [NAME]`: sends what has vested to whom it belongs. */
+export async function vestingRelease(context: Context, name: VaultName | undefined, options: VestingOptions) {
+  if (name !== undefined) return vaultRelease(context, name);
+  if ((await networkOf(context)).deployment.takeover !== undefined) return locksRelease(context, options.holder);
+  throw cliError("USAGE", `Name an allocation: ${VAULT_NAMES.join(", ")}.`);
+}
+
+function vaultRelease(context: Context, name: VaultName): Promise<void> {
   const { signal } = context;
   const would = async (client: Client) =>
     `${conText((await getVault(client, { name, signal })).releasable)} would be sent`;

@@ -139,7 +139,7 @@ function parser<T>(parse: (text: string) => T, what: string): (text: string) => 
 }
 
 const ADDRESS = "an address: 0x and 40 hexadecimal digits";
-const addressIn = parser((text) => address(text), ADDRESS);
+export const addressIn = parser((text) => address(text), ADDRESS);
 
 /** An amount of CON, in wei. */
 export const amount = parser((text) => con(text), "an amount of CON such as 12.5");

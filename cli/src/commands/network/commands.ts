@@ -2,6 +2,7 @@ import type { Actions } from "@conun/worker-node/cli";
 import type { Command } from "commander";
 import { type Context, collect } from "../../globals.ts";
 import { whole } from "../job/options.ts";
+import { addTakeoverCommands } from "./takeover/commands.ts";
 
 /** Adds `conun network`: a network of one's own. */
 export function addNetworkCommands(program: Command, act: Actions<Context>): void {
@@ -14,8 +15,10 @@ export function addNetworkCommands(program: Command, act: Actions<Context>): voi
     .option("--here <n>", "so many members on this machine, to try it", whole(1, 20))
     .option("--chain-id <n>", "the chain's number; drawn by chance if not given", whole(2, 2 ** 32 - 1))
     .option("--give <address=con>", "gives CON to an account at the start; repeat it for several", collect)
+    .option("--takeover <file>", "the holders of another chain's token get all CON, by a file of `takeover make`")
     .option("--port <n>", "the first of a member's ten ports", whole(1024, 65000), 8600)
     .action(act(async () => (await import("./new.ts")).newCommand));
+  addTakeoverCommands(group, act);
   group
     .command("start")
     .description("run a member until ctrl-C: chain, storage, index and web app")

@@ -10,10 +10,12 @@ import { COMMAND } from "../../name.ts";
 import { count, table } from "../../output/output.ts";
 import { pathText } from "../../output/words.ts";
 import { type FounderOptions, foundersOf } from "./founders.ts";
+import { takeoverFor } from "./takeover/check.ts";
 
 export interface NewOptions extends FounderOptions {
   readonly chainId?: number;
   readonly give?: readonly string[];
+  readonly takeover?: string;
 }
 
 /** Ids that are drawn: above those of the chains that wallets know. */
@@ -54,7 +56,9 @@ export async function newCommand(context: Context, name: string, options: NewOpt
   const { signal, out, dryRun } = context;
   const isAsked = options.member === undefined && options.here === undefined && hasTerminal();
   const members = await foundersOf(context, options);
-  const grants = options.give?.map(grantOf) ?? (isAsked ? await askGrants(context) : []);
+  const file = options.takeover;
+  const takeover = file === undefined ? undefined : await takeoverFor(context, file, members.length);
+  const grants = options.give?.map(grantOf) ?? (isAsked && takeover === undefined ? await askGrants(context) : []);
   const drawn = randomInt(...CHAIN_IDS);
   const chainId = options.chainId ?? Number((isAsked && (await ask(`Chain id (${drawn}):`, { signal }))) || drawn);
   const founding = `"${name}", chain ${chainId}, with ${count(members.length, "member")}`;
@@ -62,7 +66,7 @@ export async function newCommand(context: Context, name: string, options: NewOpt
 
   out.note(`founding ${founding}: keys, contracts, genesis`);
   const startAnvil = (hardfork: string) => startChain({ hardfork, signal });
-  const folders = await foundNetwork({ name, path: name, chainId, members, grants, startAnvil, signal });
+  const folders = await foundNetwork({ name, path: name, chainId, members, grants, takeover, startAnvil, signal });
   const rows = folders.map(({ path, settings, keys }) => {
     return { name: settings.name, url: urlOf(settings), account: accountOf(keys), folder: path };
   });

@@ -93,7 +93,9 @@ function tell({ out }: Context, members: Some<Member>, network: string, workers:
 export async function startCommand(context: Context, path: string | undefined, options: StartOptions): Promise<void> {
   const { signal, out } = context;
   const folders = await foldersIn(path);
-  const { forgers, workers = folders.length > 1 ? WORKERS_TO_TRY : 0 } = options;
+  // The founders of a network that took over a token have no CON for their workers' stake.
+  const isTried = folders.length > 1 && folders[0].genesis.deployment.takeover === undefined;
+  const { forgers, workers = isTried ? WORKERS_TO_TRY : 0 } = options;
   const engines = await findEngines();
   await using stage = new AsyncDisposableStack();
   stage.defer(() => void (signal.aborted && out.note("stopped")));

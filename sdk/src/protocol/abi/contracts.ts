@@ -28,6 +28,7 @@ export interface EconomyAbis {
   readonly treasury: typeof all.treasuryAbi;
   readonly sale: typeof all.tokenSaleAbi;
   readonly vault: typeof all.vestingVaultAbi;
+  readonly takeover: typeof all.takeoverAbi;
   readonly votes: typeof all.conunVotesAbi;
   readonly governor: typeof all.conunGovernorAbi;
   readonly timelock: typeof all.conunTimelockAbi;
