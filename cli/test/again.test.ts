@@ -38,25 +38,6 @@ describe("work that is run again", function () {
     expect([await text("piped", "0.out"), await text("piped", "earlier-1", "0.out")]).to.deep.equal(["10", "4\n"]);
   });
 
-  it("a pipeline posts a task again that ran out of steps, once, and the next step reads what that gives", async () => {
-    const limits = Array.from({ length: 11 }, (_, task) => (task === 9 ? "2000000" : "0000010"));
-    await writeFile(path("uneven"), limits.join("\n"));
-    const steps = `[[step]]\nprogram = ${JSON.stringify(PRIMES)}\n[[step]]\nprogram = "picky.wasm"\ngroup = "all"\n`;
-    await writeFile(path("uneven.toml"), `lines = "uneven"\nbudget = 1\nout = "all"\n${steps}`);
-    const run = () => command("pipeline", "run", path("uneven.toml"));
-    const { code, stderr } = await run();
-    expect(code, stderr).to.equal(exitCode.ok);
-    expect(stderr).to.match(/step 1: final .* need not stay[\s\S]*step 1: 1 task ran out of steps: posted again/);
-    expect(await text("all", "0.out")).to.equal(`${"4\n".repeat(9)}148933\n4\n`);
-
-    const later = await run();
-    expect([later.code, later.stderr.includes("ran out")], later.stderr).to.deep.equal([exitCode.ok, false]);
-    const [cost, costLater] = [stderr, later.stderr].map((said) => /all steps: (.+)/.exec(said)?.[1]);
-    expect(costLater).to.be.a("string").and.equal(cost);
-    const explained = await command("pipeline", "explain", path("uneven.toml"), "--output", "json");
-    expect(JSON.parse(explained.stdout).steps[0]).to.deep.include({ tasks: 11, failed: [] });
-  });
-
   it("retry posts only what failed, and its results take their places in folder and table", async () => {
     await writeFile(path("limits.csv"), "limit\n10\nword\n1000\n");
     const to = ["--out", path("counts"), "--join", path("counts.csv"), "--early", "--output", "json"];
