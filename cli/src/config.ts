@@ -5,7 +5,7 @@ import { z } from "zod";
 import { cliError } from "./errors.ts";
 
 const configSchema = z.strictObject({
-  /** Name of a network: `local`, or one of networks.json beside the configuration. */
+  /** `local`, the address of any member of a network, or a name of networks.json beside the configuration. */
   network: z.string().min(1).default("local"),
   /** Endpoints of the chain, HTTP or WebSocket, in a list or with commas. Default: the network's own. */
   rpc: listOf(z.url()).default([]),

@@ -8,7 +8,7 @@ import {
   unlockKeystore,
 } from "@conun/sdk/node";
 import type { NetworkMoney } from "@conun/sdk/protocol";
-import { configuredNetwork } from "@conun/worker-node/cli";
+import { configuredNetwork, noticesTo } from "@conun/worker-node/cli";
 import { type Signer, VoidSigner } from "ethers";
 import { cliError } from "./errors.ts";
 import { readToken } from "./files.ts";
@@ -47,18 +47,24 @@ export async function connect(context: Context, { signer }: ConnectOptions): Pro
     storageToken: config.storage_token_file === undefined ? undefined : await readToken(config.storage_token_file),
     money: ownRate(context),
     tx: feeCap(context),
+    pool: noticesTo(context.out),
     signal,
   });
 }
 
+const found = new WeakMap<Context["config"], NetworkDefinition>();
+
 /** The network of the configuration: a known one, with what the configuration says in its place. */
-export async function networkOf({ config }: Context): Promise<NetworkDefinition> {
+export async function networkOf({ config, out, signal }: Context): Promise<NetworkDefinition> {
   if (config.deployment !== undefined && config.rpc.length === 0) {
     throw cliError("USAGE", "A deployment is given, but no endpoint of its chain.", {
       hint: "Give --rpc besides --deployment.",
     });
   }
-  return configuredNetwork(config);
+  // Its members are asked once for a command; the local network may be started meanwhile.
+  const network = found.get(config) ?? (await configuredNetwork(config, { ...noticesTo(out), signal }));
+  if (network.members !== undefined) found.set(config, network);
+  return network;
 }
 
 /** The external signer that the configuration names, if it names one. */

@@ -1,6 +1,6 @@
 #!/usr/bin/env node
 import { fileURLToPath } from "node:url";
-import { launch } from "@conun/worker-node/launch";
+import { endSoon, launch } from "@conun/worker-node/launch";
 
 launch(fileURLToPath(import.meta.url), async () => {
   // Loading takes a moment; an interruption meanwhile ends the process as any later one does.
@@ -12,4 +12,5 @@ launch(fileURLToPath(import.meta.url), async () => {
   const ended = run(process.argv.slice(2));
   process.off("SIGINT", early).off("SIGTERM", early);
   process.exitCode = await ended;
+  endSoon();
 });

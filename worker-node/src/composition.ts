@@ -46,6 +46,7 @@ import { RewardClaims } from "./services/duties/reward-claims.ts";
 import { Treasurer } from "./services/duties/treasurer.ts";
 import { JobKeeper } from "./services/job-keeper.ts";
 import { Loop } from "./services/loop.ts";
+import { MemberWatch } from "./services/member-watch.ts";
 import { Rounds } from "./services/rounds.ts";
 import { SeedKeeper } from "./services/seed-keeper.ts";
 import type { Shared } from "./services/service.ts";
@@ -71,7 +72,7 @@ import { Retries } from "./services/work/retries.ts";
 import type { Keeper } from "./store/keeper.ts";
 import { OwnResults } from "./store/own-results.ts";
 import { openStores, sweep } from "./store/stores.ts";
-import type { WorkerModules } from "./worker.ts";
+import type { WorkerModules, WorkerOptions } from "./worker.ts";
 
 export interface Ingredients
   extends Pick<Shared, "client" | "config" | "dataDir" | "log" | "signal" | "startedAt" | "works"> {
@@ -80,12 +81,21 @@ export interface Ingredients
   readonly keeper: Pick<Keeper, "confirmed" | "neighbours">;
   readonly modules: WorkerModules;
   readonly metrics: Metrics;
-  /** The network's storage services. */
-  readonly spares: readonly string[] | undefined;
+  readonly network: Pick<WorkerOptions, "members" | "onMembers" | "storage">;
 }
 
 /** Makes all parts of a worker; each names what it needs of the others. */
-export function compose({ client, config, database, keeper, metrics, modules, operator, ...given }: Ingredients) {
+export function compose({
+  client,
+  config,
+  database,
+  keeper,
+  metrics,
+  modules,
+  network,
+  operator,
+  ...given
+}: Ingredients) {
   const { dataDir, log, signal, works } = given;
   const resolvers = resolversOf(config.accept.resolvers, client.deployment);
   const timeoutMs = config.storage.timeout_seconds * 1000;
@@ -101,7 +111,7 @@ export function compose({ client, config, database, keeper, metrics, modules, op
     wake: () => loop.wake(),
   });
   const { computer } = computing;
-  const storages = new StorageClients(config.storage.publish, given.spares);
+  const storages = new StorageClients(config.storage.publish, network.storage);
   const library = new JobLibrary({ ...stores, storages, pool: programs, timeoutMs });
 
   const market = new MarketView(operator, client.deployment.asksInTurn);
@@ -204,6 +214,7 @@ export function compose({ client, config, database, keeper, metrics, modules, op
     follower,
     services: [
       new ClockWatch({ log }),
+      new MemberWatch({ client, log, storages, members: network.members, onMembers: network.onMembers }),
       ...[accountKeeper, refutations, jobKeeper, producer, new ClaimCheck({ ...shared, preparer, stateCheck })],
       ...[...(phones?.services({ preparer, runner }) ?? []), committer],
       ...[new LapsedClaims(shared), duties, watcher, disputes, rewards, bookmark, reporter, treasurer, rewardClaims],

@@ -72,7 +72,7 @@ export async function createWorker(options: WorkerOptions, modules: WorkerModule
     const connecting = { ...options, database, confirmed, journalFile, maxFeePerGas, onTransaction, log };
     const client = await connect(connecting, until);
     const given = { client, operator, config, database, keeper, dataDir, metrics, modules, works, startedAt };
-    parts = compose({ ...given, log, signal, spares: options.storage });
+    parts = compose({ ...given, network: options, log, signal });
     const { account, budget, disputes, fleet, follower, loop, notes, ownGate, pool, reporter, rounds } = parts;
     monitor.watched = { status: () => reporter.status(), touch: () => notes.set("touched", startedAt) };
     await Promise.all([pool.start(), follower.start(until), parts.sweep(), ownGate.start()]);

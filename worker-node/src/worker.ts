@@ -1,4 +1,5 @@
 import type { Address, ClientDeployment, Hex, RpcSource } from "@conun/sdk";
+import type { NetworkMember } from "@conun/sdk/members";
 import type { Signer } from "ethers";
 import type { Logger } from "pino";
 import type { ConfigInput } from "./config/schema.ts";
@@ -16,6 +17,10 @@ export interface WorkerOptions {
   readonly deployment?: ClientDeployment | undefined;
   /** The network's storage services: those of a group stand in for a job's own when that is gone. */
   readonly storage?: readonly string[] | undefined;
+  /** Whose addresses `rpc` has, in a network of one's own: the worker follows as members come and go. */
+  readonly members?: readonly NetworkMember[] | undefined;
+  /** Hears of them when they have changed. */
+  readonly onMembers?: ((members: readonly NetworkMember[]) => void | Promise<void>) | undefined;
   /** Journal, outputs and state of this worker. */
   readonly dataDir: string;
   /** Locks of operator keys, common to all workers of this machine. */

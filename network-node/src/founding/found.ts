@@ -1,7 +1,8 @@
 import { existsSync, readdirSync } from "node:fs";
 import { join, resolve } from "node:path";
-import { CHAIN_NAMES, type ConunParameters, type Grant, SUPPLY } from "@conun/contracts/deploy";
+import { type ConunParameters, type Grant, SUPPLY } from "@conun/contracts/deploy";
 import { con } from "@conun/sdk";
+import { isPublicChain } from "@conun/sdk/members";
 import { conText } from "@conun/worker-node/cli";
 import { networkError } from "../errors.ts";
 import { type MemberFolder, writeFolder } from "../folder/folder.ts";
@@ -79,7 +80,7 @@ function settingsOf({ name, path, chainId, members }: FoundingOptions): Settings
   if (!/^[a-z][a-z0-9-]{0,31}$/.test(name) || name === "local") {
     throw invalid(`"${name}" cannot name a network: take up to 32 small letters, digits and hyphens, but not "local".`);
   }
-  if (!Number.isInteger(chainId) || chainId < 2 || chainId >= 2 ** 32 || CHAIN_NAMES.has(chainId)) {
+  if (!Number.isInteger(chainId) || chainId < 2 || chainId >= 2 ** 32 || isPublicChain(chainId)) {
     throw invalid(`The chain id ${chainId} is another chain's, or no whole number below 2^32.`);
   }
   if (members.length < 1 || members.length > MOST_FOUNDERS) throw invalid(`A network begins with 1 to ${MOST_FOUNDERS} members.`);

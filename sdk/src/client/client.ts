@@ -103,14 +103,15 @@ export async function createClient(options: ClientOptions): Promise<Client> {
   if (options.subgraph !== undefined && !/^https?:\/\/\S+$/.test(options.subgraph)) {
     throw failure("ARGUMENT_INVALID", `subgraph: "${options.subgraph}" is not an http(s) address.`);
   }
-  const { provider, chainId, rpc } = await abortable(connectRpc(options.rpc, options.pool), options.signal);
+  const isOwn = hasMembers(options.deployment ?? {});
+  const { provider, chainId, rpc } = await abortable(connectRpc(options.rpc, options.pool, isOwn), options.signal);
   const disconnect = (): void => {
     rpc?.close();
     if (rpc !== undefined) provider.destroy();
   };
   try {
     const deployment = await abortable(checkedDeployment(provider, chainId, options.deployment), options.signal);
-    const pollingMs = options.pollingMs ?? (chainId === LOCAL_CHAIN_ID ? 100 : hasMembers(deployment) ? 200 : 1_000);
+    const pollingMs = options.pollingMs ?? (chainId === LOCAL_CHAIN_ID ? 100 : isOwn ? 200 : 1_000);
     const signer = options.signer && (await connectSigner(options.signer, provider, chainId));
     const tx =
       signer && (await createTransactionManager({ pollMs: pollingMs, ...options.tx, provider, signer, chainId }));

@@ -13,7 +13,11 @@ export const sdkErrors = {
     AMOUNT_INVALID: ["A text is no amount of CON, or has more than 18 decimals.", 'Write amounts of CON like "1.5".'],
     NETWORK_UNKNOWN: [
       "No network of this name is defined.",
-      "Define it in networks.json of the configuration folder, or give RPC addresses and a deployment.",
+      "Give a member's address, or define it in networks.json of the configuration folder, or give RPC addresses and a deployment.",
+    ],
+    NETWORK_CHANGED: [
+      "An address serves another network than it did before.",
+      "Ask its members whether they have founded it anew; until then use another member's address.",
     ],
     DEPLOYMENT_UNKNOWN: [
       "CONUN's contracts on this chain are not known.",
@@ -94,6 +98,14 @@ export const sdkErrors = {
     CHAIN_UNAVAILABLE: [
       "No RPC address answered, after several attempts at each.",
       "Check the addresses and the network connection, or add another RPC address.",
+    ],
+    NETWORK_UNREACHABLE: [
+      "No member of a network answers at an address, and no other member is known from before.",
+      "Check the address, which is that of the member's web app, or name another member.",
+    ],
+    NETWORK_DISPUTED: [
+      "What a member says of its network cannot be believed.",
+      "Name another member, and tell the members of this.",
     ],
     SUBGRAPH_UNUSABLE: [
       "The subgraph does not answer, lags too far behind, or indexes something else, and nothing but it may be asked.",

@@ -6,14 +6,15 @@ import type { ProgramLoader } from "../requester/program.ts";
 import { takeTurnsBy } from "../requester/turns.ts";
 import { openStorages, type StorageSource } from "../storage/storages.ts";
 import { assertKeyAllowed, developmentSigner } from "./devkeys.ts";
-import { loadNetwork, type NetworkDefinition } from "./networks.ts";
+import { openNetwork } from "./members.ts";
+import type { NetworkDefinition } from "./networks.ts";
 import { paymentTurn } from "./payment-turn.ts";
 import { runInProcess } from "./run-apart.ts";
 import { buildProgram } from "./scripts/program.ts";
 
 /** A network by its name or definition, in place of addresses. */
 export interface NetworkConnectOptions extends Omit<RpcOptions, "rpc" | "deployment"> {
-  /** `local`, a name of `networks.json`, or a whole definition. */
+  /** `local`, a name of `networks.json`, the address of any member of a network, or a whole definition. */
   readonly network: string | NetworkDefinition;
   /** In place of the network's own. */
   readonly rpc?: RpcOptions["rpc"] | undefined;
@@ -33,7 +34,7 @@ export class Conun extends BrowserConun {
    * On the local chain a signer may be left out: the first development account signs. Publicly known keys are refused
    * everywhere else.
    *
-   * @throws ConunError `NETWORK_UNKNOWN`, `KEY_PUBLIC`, and what {@link createClient} throws.
+   * @throws ConunError `KEY_PUBLIC`, and what {@link openNetwork} and {@link createClient} throw.
    *
    * @example
    * const conun = await Conun.connect({ network: "local" });
@@ -56,7 +57,8 @@ export class Conun extends BrowserConun {
 }
 
 async function resolve({ network, ...options }: NetworkConnectOptions): Promise<RpcOptions> {
-  const definition = typeof network === "string" ? await loadNetwork(network) : network;
+  const asking = { onNotice: options.pool?.onNotice, signal: options.signal };
+  const definition = typeof network === "string" ? await openNetwork(network, asking) : network;
   const { deployment } = definition;
   const storage: StorageSource | undefined =
     options.storage ?? (definition.storage.length === 0 ? undefined : definition.storage);

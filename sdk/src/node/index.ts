@@ -6,6 +6,7 @@ export { requirePrivate, writePrivate } from "./atomic.ts";
 export { Conun, fileLoader, type NetworkConnectOptions, type NodeConnectOptions } from "./conun.ts";
 export { assertKeyAllowed, developmentAddress, developmentSigner, isDevelopmentKey } from "./devkeys.ts";
 export * from "./keystore.ts";
+export { forgetAddress, isMemberAddress, type OpenOptions, openNetwork, rememberMembers } from "./members.ts";
 export { loadDeployment, loadNetwork, type NetworkDefinition, type NetworkOptions, saveNetwork } from "./networks.ts";
 export { askPassword, credentialPassword, filePassword, type PasswordSource, promptPassword } from "./passwords.ts";
 export { conunPaths, type Paths, type UsualPaths } from "./paths.ts";

@@ -2,6 +2,7 @@ import { readFile } from "node:fs/promises";
 import { type Deployment, deploymentOf, parseDeployment } from "@conun/contracts";
 import { z } from "zod/mini";
 import { failure } from "../errors/failure.ts";
+import type { NetworkMember } from "../members/list.ts";
 import type { NetworkMoney } from "../protocol/rates.ts";
 import { decodeText } from "../scripts/text.ts";
 import { writePrivate } from "./atomic.ts";
@@ -18,6 +19,8 @@ export interface NetworkDefinition {
   readonly subgraph?: string;
   /** Its reference price, and what its CON is worth. */
   readonly money?: NetworkMoney;
+  /** Those of a network of one's own, as `openNetwork` has found them. */
+  readonly members?: readonly NetworkMember[];
 }
 
 const http = z.string().check(z.regex(/^https?:\/\/\S+$/, "not an http(s) address"));
@@ -59,7 +62,10 @@ export async function loadNetwork(name: string, options: NetworkOptions = {}): P
   const found = networks?.[name];
   if (found === undefined) {
     const known = Object.keys(networks ?? {});
-    const hint = name === "local" ? await localHint(paths) : `Name local, or one that ${listed(path, known)}.`;
+    const hint =
+      name === "local"
+        ? await localHint(paths)
+        : `Name local, a member's address with https://, or one that ${listed(path, known)}.`;
     throw failure("NETWORK_UNKNOWN", `There is no network "${name}".`, { hint, details: { name, known, path } });
   }
   const { rpc, storage = [], deployment, subgraph, ...money } = found;

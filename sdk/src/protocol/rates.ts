@@ -31,7 +31,7 @@ export interface Worth {
 /** The price of the sale's first round, at 1,470 won a dollar. */
 const ASSUMED = { USD: 0.03, KRW: 44 } as const;
 /** The local chain, Sepolia, Base Sepolia. */
-const TEST_CHAINS: readonly number[] = [31_337, 11_155_111, 84_532];
+export const TEST_CHAINS: readonly number[] = [31_337, 11_155_111, 84_532];
 
 /** The rates of a network. */
 export function ratesOf(chainId: number, { price = {}, playMoney }: NetworkMoney = {}): Rates {

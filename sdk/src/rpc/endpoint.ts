@@ -16,6 +16,8 @@ export interface EndpointHealth {
   readonly lastError: string | undefined;
   /** Why it is not asked for logs, while that is so. */
   readonly lacksLogs?: string;
+  /** What two other members of its network have contradicted: it is not asked any more. */
+  readonly lied?: string;
 }
 
 /** A block of which an address told fewer logs than there are. */

@@ -17,6 +17,16 @@ export interface RpcPoolOptions {
   readonly maxLag?: number;
   /** Milliseconds between two looks at every address's head; 15,000. */
   readonly checkEveryMs?: number;
+  /** Hears what people should know of the members of a network of one's own; the same once a minute at most. */
+  readonly onNotice?: ((notice: MemberNotice) => void) | undefined;
+}
+
+/** A member was contradicted by two others, lags behind them, or is the only one that answers. */
+export interface MemberNotice {
+  readonly kind: "lied" | "behind" | "alone";
+  readonly url: string;
+  /** For people. */
+  readonly message: string;
 }
 
 /** Methods that would do something twice if an answer is lost and they are sent again. */
@@ -33,13 +43,13 @@ const LONGEST_WAIT_MS = 60_000;
  * behind the others; a failing address is asked again after a growing pause.
  */
 export class RpcPool {
-  readonly #endpoints: readonly Endpoint[];
-  readonly #options: RpcPoolOptions & Required<Omit<RpcPoolOptions, "maxLag">>;
-  readonly #closed = new AbortController();
+  protected endpoints: readonly Endpoint[];
+  protected readonly options: RpcPoolOptions & Required<Omit<RpcPoolOptions, "maxLag" | "onNotice">>;
+  protected readonly closed = new AbortController();
   #current = 0;
   #checkedAt = 0;
   /** The address that told the last logs. */
-  #logsFrom: Endpoint | undefined;
+  protected logsFrom: Endpoint | undefined;
 
   /** @throws ConunError `ARGUMENT_INVALID` if there is no address, or one that is neither http(s) nor ws(s). */
   constructor(urls: readonly string[], options: RpcPoolOptions = {}) {
@@ -48,39 +58,39 @@ export class RpcPool {
       if (/^(https?|wss?):\/\/./.test(url) && URL.canParse(url)) continue;
       throw failure("ARGUMENT_INVALID", `rpc: "${url}" is not an http(s) or ws(s) address.`);
     }
-    this.#options = { timeoutMs: 15_000, rounds: 4, backoffMs: 250, checkEveryMs: 15_000, ...options };
-    this.#endpoints = [...new Set(urls)].map((url) => new Endpoint(url, this.#options.timeoutMs));
+    this.options = { timeoutMs: 15_000, rounds: 4, backoffMs: 250, checkEveryMs: 15_000, ...options };
+    this.endpoints = [...new Set(urls)].map((url) => new Endpoint(url, this.options.timeoutMs));
   }
 
   /** How each address is doing, for metrics and for people. */
   health(): readonly EndpointHealth[] {
     const now = steadyNow();
-    return this.#endpoints.map((endpoint) => endpoint.health(now));
+    return this.endpoints.map((endpoint) => endpoint.health(now));
   }
 
   /** Stops asking the address that told the last logs for any, until it tells those of the witness. */
   lacksLogs(reason: string, witness?: LogWitness): void {
-    this.#logsFrom?.lacksLogs(reason, witness, steadyNow());
+    this.logsFrom?.lacksLogs(reason, witness, steadyNow());
   }
 
   /** Interrupts every request, and ends every connection. */
   close(): void {
-    this.#closed.abort(failure("CHAIN_UNAVAILABLE", "The connection was closed."));
-    for (const endpoint of this.#endpoints) endpoint.close();
+    this.closed.abort(failure("CHAIN_UNAVAILABLE", "The connection was closed."));
+    for (const endpoint of this.endpoints) endpoint.close();
   }
 
   /** Asks until an address answers. Throws `CHAIN_UNAVAILABLE` with the last failure of each address. */
   async ask(payload: RpcPayload): Promise<RpcAnswer> {
-    const { rounds, backoffMs, checkEveryMs } = this.#options;
-    const signal = this.#closed.signal;
-    if (this.#endpoints.length > 1 && steadyNow() - this.#checkedAt > checkEveryMs) await this.#compareHeads(signal);
+    const { rounds, backoffMs, checkEveryMs } = this.options;
+    const signal = this.closed.signal;
+    if (this.endpoints.length > 1 && steadyNow() - this.#checkedAt > checkEveryMs) await this.#compareHeads(signal);
     const isLogs = payload.method === "eth_getLogs";
-    if (isLogs) for (const endpoint of this.#endpoints) void endpoint.retryLogs(steadyNow(), signal);
+    if (isLogs) for (const endpoint of this.endpoints) void endpoint.retryLogs(steadyNow(), signal);
     let last: EndpointError | undefined;
     let unsure = false;
     let behind = 0;
     for (let round = 0; round < rounds; round++) {
-      if (isLogs && this.#isLogless()) throw this.#unavailable(payload.method, "logless");
+      if (isLogs && this.#isLogless()) throw this.unavailable(payload.method, "logless");
       const told = this.#toldMs();
       if (told > LONGEST_WAIT_MS) break;
       const pause = Math.max(told, round > 0 ? backoffMs * 2 ** (round - 1) : behind > 0 ? backoffMs : 0);
@@ -90,11 +100,11 @@ export class RpcPool {
         try {
           const answer = await endpoint.ask(payload, signal);
           if (isLogs && !endpoint.tellsLogs(steadyNow())) continue;
-          if (isLogs) this.#logsFrom = endpoint;
+          if (isLogs) this.logsFrom = endpoint;
           if (index !== this.#current && endpoint.ready(steadyNow())) this.#current = index;
           // An address that did not answer may have the transaction: what another one says of it then is no refusal.
           if (unsure && answer.error != null && meaningOfBroadcast(answer.error) !== "accepted") {
-            throw this.#unavailable(payload.method, "unanswered");
+            throw this.unavailable(payload.method, "unanswered");
           }
           return answer;
         } catch (error) {
@@ -102,35 +112,35 @@ export class RpcPool {
           last = error;
           endpoint.failed(error, steadyNow());
           unsure ||= payload.method === "eth_sendRawTransaction" && error.meaning === "unanswered";
-          if (ONCE.test(payload.method)) throw this.#unavailable(payload.method, error.meaning);
+          if (ONCE.test(payload.method)) throw this.unavailable(payload.method, error.meaning);
         }
       }
       // Behind one address there may be several nodes, and one that lags catches up.
       if (last?.meaning === "behind" && ++behind < ROUNDS_BEHIND) round--;
     }
-    throw this.#unavailable(payload.method, unsure ? "unanswered" : last?.meaning);
+    throw this.unavailable(payload.method, unsure ? "unanswered" : last?.meaning);
   }
 
   /** Whether an address leaves out logs, and no other one can be asked for them now. */
   #isLogless(): boolean {
     const now = steadyNow();
-    const believed = this.#endpoints.filter((endpoint) => endpoint.tellsLogs(now));
-    return believed.length < this.#endpoints.length && !believed.some((endpoint) => endpoint.ready(now));
+    const believed = this.endpoints.filter((endpoint) => endpoint.tellsLogs(now));
+    return believed.length < this.endpoints.length && !believed.some((endpoint) => endpoint.ready(now));
   }
 
   /** Milliseconds until the first address may be asked again, where all asked to be left alone. */
   #toldMs(): number {
-    return Math.max(0, Math.min(...this.#endpoints.map(({ toldUntil }) => toldUntil)) - steadyNow());
+    return Math.max(0, Math.min(...this.endpoints.map(({ toldUntil }) => toldUntil)) - steadyNow());
   }
 
   /** Addresses in the order in which to try them: the one in use first; those that cool down only if asked for. */
   #candidates(all: boolean): (readonly [number, Endpoint])[] {
     const now = steadyNow();
-    const count = this.#endpoints.length;
-    const rotated = this.#endpoints
+    const count = this.endpoints.length;
+    const rotated = this.endpoints
       .map((_, i) => {
         const index = (this.#current + i) % count;
-        return [index, this.#endpoints[index] as Endpoint] as const;
+        return [index, this.endpoints[index] as Endpoint] as const;
       })
       .filter(([, endpoint]) => endpoint.toldUntil <= now);
     const ready = rotated.filter(([, endpoint]) => endpoint.ready(now));
@@ -140,17 +150,17 @@ export class RpcPool {
   /** Leaves out addresses that lag, so that an answer never comes from a past that was already left behind. */
   async #compareHeads(signal: AbortSignal): Promise<void> {
     this.#checkedAt = steadyNow();
-    const ready = this.#endpoints.filter((endpoint) => endpoint.ready(this.#checkedAt));
+    const ready = this.endpoints.filter((endpoint) => endpoint.ready(this.#checkedAt));
     const look: RpcPayload = { id: 0, jsonrpc: "2.0", method: "eth_blockNumber", params: [] };
     const looks = ready.map((endpoint) =>
       endpoint.ask(look, signal).catch((error: unknown) => {
         if (error instanceof EndpointError) endpoint.failed(error, steadyNow());
       }),
     );
-    await Promise.race([Promise.all(looks), sleep(Math.min(2_000, this.#options.timeoutMs), signal)]);
+    await Promise.race([Promise.all(looks), sleep(Math.min(2_000, this.options.timeoutMs), signal)]);
     const best = Math.max(...ready.map((endpoint) => endpoint.head ?? 0));
     const leader = ready.find(({ head }) => head === best);
-    const { maxLag } = this.#options;
+    const { maxLag } = this.options;
     for (const endpoint of ready) {
       const lag = best - (endpoint.head ?? best);
       if (lag <= (maxLag ?? LAG.blocks)) continue;
@@ -160,7 +170,7 @@ export class RpcPool {
     }
   }
 
-  #unavailable(method: string, meaning: Meaning | undefined): Error {
+  protected unavailable(method: string, meaning: Meaning | undefined): Error {
     const reasons = this.health().map(({ url, lastError }) => `${withoutSecrets(url)}: ${lastError ?? "not asked"}`);
     const hint = meaning && SILENCE_HINTS[meaning];
     return failure("CHAIN_UNAVAILABLE", `No RPC address answered ${method}: ${reasons.join("; ")}.`, {

@@ -82,10 +82,15 @@ export interface Connection {
 /** What leads to a chain: RPC addresses, an ethers provider, or a browser wallet. */
 export type RpcSource = string | readonly string[] | Provider | Eip1193Provider;
 
-/** Connects, and asks for the chain's id. Throws `CHAIN_UNAVAILABLE` if nothing answers. */
-export async function connectRpc(source: RpcSource, options: RpcPoolOptions = {}): Promise<Connection> {
+/**
+ * Connects, and asks for the chain's id. Throws `CHAIN_UNAVAILABLE` if nothing answers.
+ *
+ * @param isOwn Whether members make the chain: their answers are held against each other.
+ */
+export async function connectRpc(source: RpcSource, options: RpcPoolOptions = {}, isOwn = false): Promise<Connection> {
   if (typeof source === "string" || isList(source)) {
-    const rpc = new RpcPool(typeof source === "string" ? [source] : source, options);
+    const Pool = isOwn ? (await import("./members/pool.ts")).MemberPool : RpcPool;
+    const rpc = new Pool(typeof source === "string" ? [source] : source, options);
     try {
       const chainId = chainIdOf(await rpc.ask({ id: 1, jsonrpc: "2.0", method: "eth_chainId", params: [] }));
       return { provider: new PoolProvider(rpc, Network.from(chainId)), chainId, rpc };

@@ -10,6 +10,7 @@ import {
   type TxRecord,
   type TxStatusEvent,
 } from "@conun/sdk";
+import type { MemberNotice } from "@conun/sdk/members";
 import type { Signer } from "ethers";
 import type { Logger } from "pino";
 import { beginChain } from "../store/chain-mark.ts";
@@ -43,12 +44,13 @@ export async function connect(parts: ConnectParts, signal: AbortSignal): Promise
     onTransaction(event);
     tellTransaction(event, log);
   };
+  const onNotice = ({ kind, url, message }: MemberNotice) => log.warn({ member: new URL(url).origin, kind }, message);
   return untilAnswered(
     async () => {
       await checkChain(parts, signal);
       const onForgotten = (record: TxRecord) => tellTransaction({ type: "forgotten", record }, log);
       const tx = { store: sqliteTxStore(database, confirmed), maxFeePerGas, onStatus, onForgotten };
-      return createClient({ rpc, signer, deployment, tx, signal });
+      return createClient({ rpc, signer, deployment, tx, pool: { onNotice }, signal });
     },
     log,
     signal,

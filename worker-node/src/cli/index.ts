@@ -10,7 +10,7 @@ export { addNetworkOptions, collect, whole } from "./arguments.ts";
 export { listOf, overlay, readConfigFile, readVariables } from "./config.ts";
 export { commandErrors, configInvalid, errorsOf, Farewell, withHint } from "./errors.ts";
 export { describePrices, describeSource, describeStanding, withoutCursor } from "./history.ts";
-export { configuredNetwork, withClient } from "./network.ts";
+export { configuredNetwork, noticesTo, withClient } from "./network.ts";
 export { conText, duration, type Output, pairs, processOutput, type Row, timeText, toJson } from "./output.ts";
 export { storedPasswords } from "./passwords.ts";
 export { ask, askHidden, confirm, hasTerminal } from "./questions.ts";

@@ -1,5 +1,13 @@
 import { type Client, type ClientOptions, createClient } from "@conun/sdk";
-import { loadDeployment, loadNetwork, type NetworkDefinition } from "@conun/sdk/node";
+import {
+  isMemberAddress,
+  loadDeployment,
+  loadNetwork,
+  type NetworkDefinition,
+  type OpenOptions,
+  openNetwork,
+} from "@conun/sdk/node";
+import type { Output } from "./output.ts";
 
 export interface NetworkChoice {
   readonly network: string;
@@ -11,19 +19,27 @@ export interface NetworkChoice {
 }
 
 /** The network of a configuration: a known one, with what the configuration says in its place. */
-export async function configuredNetwork(choice: NetworkChoice): Promise<NetworkDefinition> {
+export async function configuredNetwork(choice: NetworkChoice, options: OpenOptions = {}): Promise<NetworkDefinition> {
   const { network: name, rpc, storage = [], subgraph, deployment } = choice;
   // Whoever names endpoints and contracts needs no definition.
   const isWhole = deployment !== undefined && rpc.length > 0;
-  const known = isWhole ? { name, rpc, storage } : await loadNetwork(name);
+  const asksMembers = rpc.length === 0 || isMemberAddress(name);
+  const known = isWhole ? { name, rpc, storage } : await (asksMembers ? openNetwork : loadNetwork)(name, options);
+  const { members, ...rest } = known as NetworkDefinition;
   return {
-    ...(known as NetworkDefinition),
-    ...(rpc.length === 0 ? {} : { rpc }),
+    ...rest,
+    // Endpoints that somebody has named stay, whoever the members are.
+    ...(rpc.length === 0 ? members && { members } : { rpc }),
     ...(storage.length === 0 ? {} : { storage }),
     ...(subgraph === undefined ? {} : { subgraph }),
     ...(deployment === undefined ? {} : { deployment: await loadDeployment(deployment) }),
   };
 }
+
+/** Has a command say what it finds out about members. */
+export const noticesTo = (out: Pick<Output, "note">): Pick<OpenOptions, "onNotice"> => ({
+  onNotice: ({ message }) => out.note(message),
+});
 
 /** Connects to a chain for as long as `use` takes. */
 export async function withClient<T>(options: ClientOptions, use: (client: Client) => Promise<T>): Promise<T> {

@@ -2,7 +2,7 @@ import type { Client } from "@conun/sdk";
 import type { NetworkDefinition } from "@conun/sdk/node";
 import { type Command, Option } from "commander";
 import { addNetworkOptions } from "../cli/arguments.ts";
-import { configuredNetwork, withClient } from "../cli/network.ts";
+import { configuredNetwork, noticesTo, withClient } from "../cli/network.ts";
 import { type Output, type OutputFormat, processOutput } from "../cli/output.ts";
 import { type LoadedConfig, loadConfig } from "../config/load.ts";
 
@@ -53,13 +53,19 @@ export function contextOf(command: Command, signal: AbortSignal): CommandContext
   return { loaded, out: processOutput(options.output as OutputFormat), yes: options.yes === true, signal };
 }
 
-export function networkOf({
-  config: { network, rpc, subgraph, deployment },
-}: LoadedConfig): Promise<NetworkDefinition> {
-  return configuredNetwork({ network, rpc, subgraph, deployment });
+/** @param context Hears of its members, and ends the wait for them. */
+export function networkOf(
+  { config: { network, rpc, subgraph, deployment } }: LoadedConfig,
+  context?: Pick<CommandContext, "out" | "signal">,
+): Promise<NetworkDefinition> {
+  return configuredNetwork(
+    { network, rpc, subgraph, deployment },
+    context && { ...noticesTo(context.out), signal: context.signal },
+  );
 }
 
 /** Connects to the configured network for as long as `use` takes, and only reads. */
-export async function reading<T>({ loaded, signal }: CommandContext, use: (client: Client) => Promise<T>): Promise<T> {
-  return withClient({ ...(await networkOf(loaded)), signal }, use);
+export async function reading<T>(context: CommandContext, use: (client: Client) => Promise<T>): Promise<T> {
+  const { loaded, out, signal } = context;
+  return withClient({ ...(await networkOf(loaded, context)), pool: noticesTo(out), signal }, use);
 }

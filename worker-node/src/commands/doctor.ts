@@ -38,7 +38,7 @@ async function checksOf(context: CommandContext, watch: boolean): Promise<readon
     groupsCheck(loaded.config),
   ];
   try {
-    const network = await networkOf(loaded);
+    const network = await networkOf(loaded, context);
     return [
       ...local,
       ...chainChecks(loaded, network, { watch, signal }),

@@ -1,7 +1,7 @@
 import { mkdir, writeFile } from "node:fs/promises";
 import { dirname } from "node:path";
 import { address, signOperator } from "@conun/sdk";
-import { createKeystore, type PasswordSource } from "@conun/sdk/node";
+import { createKeystore, isMemberAddress, type PasswordSource } from "@conun/sdk/node";
 import { pairs, timeText } from "../cli/output.ts";
 import { askHidden, hasTerminal } from "../cli/questions.ts";
 import { defaultPaths } from "../config/paths.ts";
@@ -21,6 +21,8 @@ const DAY = 86_400;
 /** Makes configuration and operator key where they are missing, and the operator's consent to work for an owner. */
 export async function initCommand(context: CommandContext, options: InitOptions): Promise<void> {
   const { loaded, out } = context;
+  // A wrong address is not written down, and the members of a right one are known from now on.
+  if (isMemberAddress(loaded.config.network)) await networkOf(loaded, context);
   const configFile = loaded.file ?? defaultPaths().config;
   const madeConfig = loaded.file === undefined && (await writeConfig(configFile, loaded));
   const madeKey = !hasOperator(loaded);
@@ -123,7 +125,7 @@ function modeFor(network: string): "always" | "auto" {
 
 function template(network: string): string {
   return `# Configuration of conun-worker. All keys with their defaults: docs/worker.md.
-network = "${network}"
+network = ${JSON.stringify(network)}
 
 [run]
 mode = "${modeFor(network)}"           # auto: only while nobody uses this machine

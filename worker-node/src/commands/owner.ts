@@ -2,7 +2,7 @@ import { join } from "node:path";
 import { address, type Client, type Hex } from "@conun/sdk";
 import { assertKeyAllowed, connectExternalSigner, conunPaths, paymentTurn, unlockKeystore } from "@conun/sdk/node";
 import type { Signer } from "ethers";
-import { withClient } from "../cli/network.ts";
+import { noticesTo, withClient } from "../cli/network.ts";
 import { storedPasswords } from "../cli/passwords.ts";
 import { confirm, hasTerminal, terminalPassword } from "../cli/questions.ts";
 import { defaultPaths } from "../config/paths.ts";
@@ -38,12 +38,12 @@ export async function asOwner(
   work: (owner: Owner) => Promise<unknown>,
 ): Promise<void> {
   const { loaded, out, signal } = context;
-  const { rpc, deployment } = await networkOf(loaded);
+  const { rpc, deployment } = await networkOf(loaded, context);
   try {
     const signer = await ownerSigner(options, signal);
     const owner = (await signer.getAddress()) as Hex;
     assertKeyAllowed(owner, deployment.chainId);
-    await withClient({ rpc, deployment, signer, signal }, async (client) => {
+    await withClient({ rpc, deployment, signer, pool: noticesTo(context.out), signal }, async (client) => {
       // Each reads stake and caps, and then changes them.
       const endTurn = await paymentTurn(client, join(conunPaths().data, "staking"))(signal);
       const more = await work({ client, owner, signal, agree: (question) => agree(context, question) }).finally(

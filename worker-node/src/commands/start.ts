@@ -1,3 +1,4 @@
+import { rememberMembers } from "@conun/sdk/node";
 import { resolversOf } from "../chain/resolvers.ts";
 import { untilAborted } from "../cli/run.ts";
 import { workerError } from "../errors.ts";
@@ -33,8 +34,8 @@ async function runWorker(
 ): Promise<void> {
   const { loaded, out, signal } = context;
   const { works, watches, drainSeconds } = role;
-  const network = await networkOf(loaded);
-  const { rpc, deployment } = network;
+  const network = await networkOf(loaded, context);
+  const { name, rpc, deployment, members } = network;
   if (watches && !works && resolversOf(loaded.config.accept.resolvers, deployment).length === 0) {
     throw workerError("NOTHING_TO_WATCH", "No contract judges results on this network, or none is accepted.");
   }
@@ -48,6 +49,8 @@ async function runWorker(
     rpc,
     deployment,
     storage: network.storage,
+    members,
+    onMembers: (members) => rememberMembers({ name, deployment, members }),
     dataDir: loaded.stateDir,
     lockDir: loaded.lockDir,
     config: watches ? { ...values, watch: { ...values.watch, enabled: true } } : values,

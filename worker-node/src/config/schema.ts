@@ -50,7 +50,7 @@ const lower = (values: readonly string[]) => values.map((value) => value.toLower
 /** All keys of the configuration file, with their defaults. Unknown keys are errors. */
 export const configSchema = z
   .strictObject({
-    /** `local`, or a name of networks.json in the configuration folder. */
+    /** `local`, the address of any member of a network, or a name of networks.json in the configuration folder. */
     network: z.string().min(1).default("local"),
     /** Endpoints of the chain, HTTP or WebSocket; the next one is used when one fails or lags. Default: the network's own. */
     rpc: listOf(z.url({ protocol: /^(https?|wss?)$/ })).default([]),

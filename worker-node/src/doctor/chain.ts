@@ -25,7 +25,7 @@ import { type Scope, scopesOf } from "../commands/stake-allocation.ts";
 import type { LoadedConfig } from "../config/load.ts";
 import { DisputeBudget, type DisputeFunds } from "../services/disputes/dispute-budget.ts";
 import { type Check, type CheckResult, fail, ok, warn } from "./check.ts";
-import { endpointCheck } from "./endpoint.ts";
+import { endpointCheck, membersCheck } from "./endpoint.ts";
 import { requests } from "./requests.ts";
 
 /** Checks of endpoints, contracts, clock, gas and, unless the machine only watches, stake. */
@@ -38,8 +38,9 @@ export function chainChecks(
     name,
     run: () => withOperator(loaded, network, signal, check),
   });
+  const endpoints = network.rpc.map((url) => endpointCheck(url, network.deployment, signal));
   return [
-    ...network.rpc.map((url) => endpointCheck(url, network.deployment, signal)),
+    ...(network.members === undefined ? endpoints : [membersCheck(endpoints)]),
     { name: "contracts", run: () => contracts(network, signal) },
     { name: "logs", run: () => withClient({ ...network, signal }, (client) => logs(client, signal)) },
     { name: "requests", run: async () => [requests(network.deployment)] },

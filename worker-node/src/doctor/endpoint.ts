@@ -18,6 +18,21 @@ export function endpointCheck(url: string, deployment: ClientDeployment, signal:
   return { name: "rpc", run: () => check(url, deployment, signal) };
 }
 
+/** Checks all members at once. One that is away keeps nobody from working, as long as another one answers. */
+export function membersCheck(endpoints: readonly Check[]): Check {
+  const run = async (): Promise<CheckResult[]> => {
+    const found = (await Promise.all(endpoints.map((endpoint) => endpoint.run()))).flat();
+    const [clock] = found.filter(({ name }) => name === "clock");
+    if (clock === undefined) return found;
+    const away = ({ detail }: CheckResult) => warn("rpc", detail, "The other members are asked instead.");
+    return [
+      ...found.filter(({ name }) => name === "rpc").map((one) => (one.level === "fail" ? away(one) : one)),
+      clock,
+    ];
+  };
+  return { name: "rpc", run };
+}
+
 async function check(url: string, deployment: ClientDeployment, signal: AbortSignal): Promise<CheckResult[]> {
   const { origin } = new URL(url);
   const { chainId } = deployment;
@@ -45,7 +60,7 @@ async function check(url: string, deployment: ClientDeployment, signal: AbortSig
       ok("rpc", `${origin}: chain ${chainId}, block ${Number(number)}, ${took} ms`),
       clock(Number(timestamp), chainId),
     ];
-    if (chainId === LOCAL_CHAIN_ID) return found;
+    if (chainId === LOCAL_CHAIN_ID || hasMembers(deployment)) return found;
     found.push(await span(ask, origin, deployment, Number(number)));
     await sleep(SECOND_MS, undefined, { signal }); // what was asked so far counts in the same second
     return [...found, await burst(askerOf(strict), origin)];

@@ -30,6 +30,18 @@ function become(node: string, file: string): void {
   });
 }
 
+/** Milliseconds that a program has to end by itself once its work is done. */
+const LATE_MS = 300;
+
+/**
+ * Ends the process once all is printed, whatever still runs. Node goes on connecting to a dead host for ten seconds after the
+ * request was given up, and what is left of a failed start would keep a service from starting it again.
+ */
+export function endSoon(): void {
+  const end = (): unknown => setTimeout(() => process.exit(), LATE_MS).unref();
+  process.stdout.write("", () => process.stderr.write("", end));
+}
+
 /**
  * Starts a program: here where this Node will do, otherwise on the one that CONUN keeps for itself.
  *

@@ -1,3 +1,4 @@
+import { servicesOf } from "@conun/sdk/members";
 import type { NetworkDefinition } from "@conun/sdk/node";
 import type { Config } from "../config/schema.ts";
 import { workerError } from "../errors.ts";
@@ -42,10 +43,10 @@ export async function servePhones(
 }
 
 /** The network as the web app gets it. What the worker itself asks may have a key in its address. */
-function shown({ name, rpc, storage, subgraph, deployment }: NetworkDefinition) {
+function shown({ name, rpc, storage, subgraph, deployment, members }: NetworkDefinition) {
   return {
     ...{ id: name, name, chainId: deployment.chainId, deployment },
-    ...{ rpc: withoutSecrets(rpc), storage: withoutSecrets(storage) },
+    ...(members ? { members, ...servicesOf(members) } : { rpc: withoutSecrets(rpc), storage: withoutSecrets(storage) }),
     ...(subgraph === undefined ? {} : { subgraph }),
   };
 }

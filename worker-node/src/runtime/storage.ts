@@ -50,7 +50,7 @@ export class StorageClients {
   readonly #services = new Map<string, Service>();
   readonly #book = new ProviderBook();
   readonly #own: readonly string[];
-  readonly #spares: readonly string[];
+  #spares: readonly string[];
   #node: Promise<HeliaStorage> | undefined;
 
   /**
@@ -59,6 +59,11 @@ export class StorageClients {
    */
   constructor(own: readonly string[] = [], spares: readonly string[] = []) {
     this.#own = own;
+    this.#spares = spares;
+  }
+
+  /** Takes in that the network's storage services are others now. */
+  useSpares(spares: readonly string[]): void {
     this.#spares = spares;
   }
 

@@ -1,7 +1,7 @@
 // What this machine remembers of networks whose members it runs.
 import { join } from "node:path";
 import type { Member } from "@conun/network-node";
-import { conunPaths, loadNetwork, saveNetwork, writePrivate } from "@conun/sdk/node";
+import { conunPaths, forgetAddress, loadNetwork, saveNetwork, writePrivate } from "@conun/sdk/node";
 
 /** The file that lists the folders of a network's members on this machine. */
 export const foldersFile = (network: string): string => join(conunPaths().data, "networks", `${network}.json`);
@@ -15,6 +15,8 @@ export const foldersFile = (network: string): string => join(conunPaths().data, 
 export async function remember(members: readonly [Member, ...Member[]]): Promise<string> {
   const [{ folder, roster, url }] = members;
   const { name, deployment } = folder.genesis;
+  // Whatever was here before at these addresses, it is this network now.
+  await Promise.all(members.map((member) => forgetAddress(member.url)));
   const before = await loadNetwork(name).catch(() => undefined);
   if (before !== undefined && before.deployment.members === undefined) return url;
   const urls = [...new Set([...members, ...roster.seats].map((one) => one.url))];

@@ -124,11 +124,12 @@ export class Reporter
 }
 
 function endpointsOf(pool: RpcPool | undefined): EndpointStatus[] {
-  return (pool?.health() ?? []).map(({ url, ok, head, errors, lacksLogs }) => ({
+  return (pool?.health() ?? []).map(({ url, ok, head, errors, lacksLogs, lied }) => ({
     origin: new URL(url).origin,
     ok,
     head,
     errors,
     lacksLogs,
+    lied,
   }));
 }

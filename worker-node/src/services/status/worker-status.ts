@@ -18,6 +18,8 @@ export interface EndpointStatus {
   readonly errors: number;
   /** What shows that it leaves out logs, while it is not asked for them. */
   readonly lacksLogs?: string | undefined;
+  /** What two other members of its network have contradicted. */
+  readonly lied?: string | undefined;
 }
 
 /** What the worker is doing, as `conun-worker status` and `why` show it. Amounts as decimal text in wei or units. */

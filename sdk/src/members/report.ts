@@ -1,0 +1,59 @@
+import { type Deployment, deploymentOf, parseDeployment } from "@conun/contracts";
+import { Network } from "ethers";
+import { TEST_CHAINS } from "../protocol/rates.ts";
+import { postJson } from "../rpc/post.ts";
+import { parseAnswer } from "../rpc/transport.ts";
+import { membersIn, membersQuestion } from "./contract.ts";
+import { type NetworkMember, reachableMembers } from "./list.ts";
+
+/** What a member's `networks.json` says. */
+export interface Description {
+  readonly deployment: Deployment;
+  readonly members: readonly NetworkMember[];
+  readonly hasIndex: boolean;
+}
+
+/** Of a `networks.json`: 32 members take a tenth of it. */
+const MOST_BYTES = 256 * 1024;
+
+/** Whether a chain id is that of a chain of others: what is signed for a network with it would count there too. */
+export const isPublicChain = (chainId: number): boolean =>
+  TEST_CHAINS.includes(chainId) || deploymentOf(chainId) !== undefined || Network.from(chainId).name !== "unknown";
+
+/** Throws an Error that says why there is none. */
+export async function describe(url: string, signal: AbortSignal): Promise<Description> {
+  const response = await fetch(`${url}/networks.json`, { signal, cache: "no-store" });
+  const text = await textOf(response);
+  if (!response.ok) throw new Error(`it answers with HTTP status ${response.status}`);
+  try {
+    const [network] = JSON.parse(text).networks;
+    const deployment = parseDeployment(network.deployment);
+    const members = reachableMembers(network.members);
+    if (deployment.members !== undefined)
+      return { deployment, members, hasIndex: typeof network.subgraph === "string" };
+  } catch {
+    // What is wrong with it would be told in a stranger's words.
+  }
+  throw new Error("what answers there is no member of a network");
+}
+
+async function textOf({ body }: Response): Promise<string> {
+  const [reader, decoder] = [body?.getReader(), new TextDecoder()];
+  let text = "";
+  for (let part = await reader?.read(); part?.done === false; part = await reader?.read()) {
+    text += decoder.decode(part.value, { stream: true });
+    if (text.length > MOST_BYTES) await reader?.cancel();
+  }
+  return text;
+}
+
+/** The members by the contract, as a member's chain has it; undefined if that does not answer. */
+export async function listOf(
+  url: string,
+  deployment: Deployment,
+  signal: AbortSignal,
+): Promise<NetworkMember[] | undefined> {
+  const question = JSON.stringify(membersQuestion(deployment.members as string));
+  const posted = await postJson(`${url}/rpc`, question, signal).catch(() => undefined);
+  return membersIn(parseAnswer(posted?.text ?? "")?.result);
+}

@@ -1,0 +1,38 @@
+import { describeError } from "@conun/sdk";
+import { followMembers, servicesOf } from "@conun/sdk/members";
+import { Component } from "../component.ts";
+import { steadyNow } from "../steady-time.ts";
+import type { WorkerOptions } from "../worker.ts";
+import type { Service, Shared } from "./service.ts";
+
+/** Milliseconds between two looks: members change seldom, and the others serve meanwhile. */
+const LOOK_MS = 30_000;
+
+/** Follows the members of a network of one's own as they come, go and move. */
+export class MemberWatch
+  extends Component<Pick<Shared, "client" | "log" | "storages"> & Pick<WorkerOptions, "members" | "onMembers">>
+  implements Service
+{
+  #members = this.parts.members;
+  #lookAt = 0;
+
+  round(): void {
+    if (steadyNow() < this.#lookAt) return;
+    this.#lookAt = Number.POSITIVE_INFINITY;
+    void this.#look()
+      .catch((error: unknown) => this.parts.log.debug({ error: describeError(error) }, "the members were not read"))
+      .finally(() => {
+        this.#lookAt = steadyNow() + LOOK_MS;
+      });
+  }
+
+  async #look(): Promise<void> {
+    const { client, log, onMembers, storages } = this.parts;
+    const members = this.#members && (await followMembers(client, this.#members));
+    if (members === undefined) return;
+    this.#members = members;
+    storages.useSpares(servicesOf(members).storage);
+    log.info({ members: members.map(({ url }) => url) }, "the members have changed");
+    await onMembers?.(members);
+  }
+}
