@@ -57,7 +57,7 @@ describeWithEngines("clients of three members, each behind a proxy", () => {
   };
   /** On a busy machine the first member may be passed over for a while. */
   const untilTold = (kind: MemberNotice["kind"], ask: () => Promise<unknown>) =>
-    until(`it has ${kind}`, async () => (await ask().then(() => told(kind).length > 0)));
+    until(`it has ${kind}`, async () => await ask().then(() => told(kind).length > 0));
   const lying = (method: string, result: unknown): Conduct => ({
     says: (question) => (question.method === method ? { result } : undefined),
   });
@@ -194,43 +194,45 @@ describeWithEngines("clients of three members, each behind a proxy", () => {
   });
 
   describe("work", () => {
-  it("a job to its end past a member that denies reveals, and follow one that has moved", async () => {
-    const { rpc, members } = await findNetwork(a.url);
-    const moved = await openFront((network.folders[2] as MemberFolder).settings.port);
-    stage.defer(moved.stop);
-    const { profile } = toStruct({ ...(network.members[2]?.roster.seats[2] as Seat), url: moved.url });
-    const publishing = new Contract(deployment.members, membersAbi, network.wallet(2)).getFunction("publish")(profile);
-    const [owner, operator, { signal }] = [
-      await connect(),
-      new Wallet(Wallet.createRandom().privateKey),
-      new AbortController(),
-    ];
-    const gas = network.wallet(1).sendTransaction({ to: operator.address, value: parseEther("10") });
-    await deposit(owner, con("1000"), signal);
-    await employ(owner, operator, { market: deployment.disputeGame as Address, units: toUnits(con("1000")) }, signal);
-    await Promise.all([(await publishing).wait(), (await gas).wait()]);
+    it("a job to its end past a member that denies reveals, and follow one that has moved", async () => {
+      const { rpc, members } = await findNetwork(a.url);
+      const moved = await openFront((network.folders[2] as MemberFolder).settings.port);
+      stage.defer(moved.stop);
+      const { profile } = toStruct({ ...(network.members[2]?.roster.seats[2] as Seat), url: moved.url });
+      const publishing = new Contract(deployment.members, membersAbi, network.wallet(2)).getFunction("publish")(
+        profile,
+      );
+      const [owner, operator, { signal }] = [
+        await connect(),
+        new Wallet(Wallet.createRandom().privateKey),
+        new AbortController(),
+      ];
+      const gas = network.wallet(1).sendTransaction({ to: operator.address, value: parseEther("10") });
+      await deposit(owner, con("1000"), signal);
+      await employ(owner, operator, { market: deployment.disputeGame as Address, units: toUnits(con("1000")) }, signal);
+      await Promise.all([(await publishing).wait(), (await gas).wait()]);
 
-    const no = { error: { code: 3, message: "execution reverted", data: "0x" } };
-    a.conduct = { says: ({ method }) => (method === "eth_estimateGas" ? no : undefined) };
-    moved.conduct = FAR;
-    const followed: (readonly NetworkMember[])[] = [];
-    const worker = await createWorker({
-      ...{ operator, rpc, deployment, members, config: { work: { cores: 1 }, log: { level: "error" } } },
-      ...{ dataDir: join(env.CONUN_DATA_DIR, "worker"), lockDir: join(env.CONUN_DATA_DIR, "locks") },
-      onMembers: (now) => void followed.push(now),
+      const no = { error: { code: 3, message: "execution reverted", data: "0x" } };
+      a.conduct = { says: ({ method }) => (method === "eth_estimateGas" ? no : undefined) };
+      moved.conduct = FAR;
+      const followed: (readonly NetworkMember[])[] = [];
+      const worker = await createWorker({
+        ...{ operator, rpc, deployment, members, config: { work: { cores: 1 }, log: { level: "error" } } },
+        ...{ dataDir: join(env.CONUN_DATA_DIR, "worker"), lockDir: join(env.CONUN_DATA_DIR, "locks") },
+        onMembers: (now) => void followed.push(now),
+      });
+      stage.defer(() => worker.stop());
+      await worker.start();
+      await until("it has followed", () => followed[0]);
+      expect(worker.status().chain.endpoints.map(({ origin }) => origin)).to.have.members([a.url, b.url, moved.url]);
+
+      const signer = new Wallet(network.wallet(1).privateKey);
+      await using requester = await Conun.connect({ network: await open(b.url), signer });
+      const job = await requester.map(readFileSync(primesPath()), ["1000"], { budget: con("5") });
+      const outputs: string[] = [];
+      for await (const { output } of job.results()) outputs.push(Buffer.from(output).toString().trim());
+      expect(outputs).to.deep.equal(["168"]);
+      expect((await job.wait()).done).to.equal(true);
     });
-    stage.defer(() => worker.stop());
-    await worker.start();
-    await until("it has followed", () => followed[0]);
-    expect(worker.status().chain.endpoints.map(({ origin }) => origin)).to.have.members([a.url, b.url, moved.url]);
-
-    const signer = new Wallet(network.wallet(1).privateKey);
-    await using requester = await Conun.connect({ network: await open(b.url), signer });
-    const job = await requester.map(readFileSync(primesPath()), ["1000"], { budget: con("5") });
-    const outputs: string[] = [];
-    for await (const { output } of job.results()) outputs.push(Buffer.from(output).toString().trim());
-    expect(outputs).to.deep.equal(["168"]);
-    expect((await job.wait()).done).to.equal(true);
   });
-});
 });
