@@ -56,6 +56,7 @@ export {
   type TraceableProgram,
 } from "./pin.ts";
 export { HostFailure, type HostFailureCode } from "./run/failure.ts";
+export type { Forms } from "./run/forms.ts";
 export {
   type CompiledProgram,
   compileProgram,

@@ -6,6 +6,7 @@ import { type Instrumented, type InstrumentOptions, instrument } from "./instrum
 import { type Origins, OriginsRecorder } from "./instrument/origins.ts";
 import type { Image } from "./machine/image.ts";
 import { lower } from "./machine/lower/lower.ts";
+import type { Forms } from "./run/forms.ts";
 import { link } from "./shim/link.ts";
 import { type CheckedProgram, inspect, type ProgramInfo, type ValidationReport } from "./validate.ts";
 import { explain } from "./validate-hints.ts";
@@ -36,6 +37,8 @@ export interface PinnedProgram {
   readonly id: ProgramId;
   /** What is known of the program it was made from. */
   readonly info: ProgramInfo;
+  /** What engines compile of it, where that is known already: `compileProgram` takes it. */
+  readonly forms?: Forms | undefined;
 }
 
 /**
@@ -126,7 +129,7 @@ function assemble({ context, facts: known, entry: start }: CheckedProgram, optio
 }
 
 /** Runs a step after validation: what is found to be too large there is refused like what validation refuses. */
-function orRefused<T>(info: ProgramInfo, step: () => T): T {
+export function orRefused<T>(info: ProgramInfo, step: () => T): T {
   try {
     return step();
   } catch (error) {

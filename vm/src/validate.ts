@@ -44,7 +44,7 @@ export interface CheckedProgram {
 /** Problems after which the search in function bodies stops. */
 const ENOUGH = 20;
 
-function describe(module: Module): ProgramInfo {
+export function describe(module: Module): ProgramInfo {
   const [memory] = module.memories;
   return {
     bytes: module.bytes.length,

@@ -33,7 +33,7 @@ describe("browser bundle", function () {
 
   it("a Node built-in would be noticed", async () => {
     const error = await bundle('export * from "../src/pool/index.ts";').catch((failure: Error) => failure);
-    expect(String(error)).to.match(/Could not resolve "node:child_process"/);
+    expect(String(error)).to.match(/Could not resolve "node:/);
   });
 
   it("pins and runs a program without any global of Node", async () => {

@@ -23,8 +23,11 @@ export function programId(pinned: Uint8Array): ProgramId {
 
 /** As {@link programId}, of what a pinned module becomes in the machine. */
 export function idOfImage(image: ImageStart): ProgramId {
-  return programIdOf(imageRoot(image), MACHINE_VERSION, MACHINE_LIMITS);
+  return idOfRoot(imageRoot(image));
 }
+
+/** As {@link programId}, of the root of an image. */
+export const idOfRoot = (root: Uint8Array): ProgramId => programIdOf(root, MACHINE_VERSION, MACHINE_LIMITS);
 
 /** Id of the program with this image root on a machine of this version and limits. */
 export function programIdOf(root: Uint8Array, machineVersion: number, limits: MachineLimits): ProgramId {

@@ -45,18 +45,26 @@ export interface Image {
 /** The part of an image that its root is made of. */
 export type ImageStart = Omit<Image, "maxPages" | "functions" | "sources">;
 
+/** The same without the code. */
+export type ImageState = Omit<ImageStart, "code">;
+
 /**
  * What a program id is made of: `keccak(TAG_IMAGE, codeRoot, globals, memory, tables, segments, entry, initialPages)`.
  * Regions are as deep as in the machine.
  */
 export function imageRoot(image: ImageStart): Uint8Array {
-  const { code, entry, initialPages } = image;
+  return imageRootOf(codeRoot(image.code), image);
+}
+
+/** As {@link imageRoot}, where the root of the code is known. */
+export function imageRootOf(code: Uint8Array, image: ImageState): Uint8Array {
+  const { entry, initialPages } = image;
   const start = [uintWord(entry), uintWord(initialPages)];
-  return keccak(concat([TAGS.image, codeRoot(code), ...regionRoots(image), ...start]));
+  return keccak(concat([TAGS.image, code, ...regionRoots(image), ...start]));
 }
 
 /** Roots of the regions that an image fills: globals, memory, tables, segments. */
-export const regionRoots = remembering((image: ImageStart): readonly Uint8Array[] => {
+export const regionRoots = remembering((image: ImageState): readonly Uint8Array[] => {
   const { globals, memory, tables } = image;
   const roots = [[{ at: 0, bytes: globals }], memory, tables].map((pieces) => sparseRoot(pieces, REGION_DEPTH));
   return [...roots, segmentTree(image).node(REGION_DEPTH, 0)];

@@ -1,7 +1,7 @@
 import { lastCustomSection, withCustomSection } from "../wasm/sections.ts";
 
 /** The custom section of a program that says where its script's lines come from. */
-const PLACES = "conun.places";
+export const PLACES = "conun.places";
 
 export const withPlaces = (program: Uint8Array, places: Uint8Array): Uint8Array =>
   withCustomSection(program, PLACES, places);

@@ -39,14 +39,23 @@ export function readResults({ kind, payload }: Frame, limits: TaskLimits, asked:
 
 /** A pinned program from an answer. Throws ProgramRefused, HostFailure. */
 export function readPinned({ kind, payload }: Frame): PinnedAnswer {
-  if (kind === Kind.failure) throw failureOf(payload);
-  if (kind === Kind.refused) {
-    const report = decodeJson<ValidationReport>(payload);
-    if (report) throw new ProgramRefused(report);
-  }
+  requireAccepted({ kind, payload });
   const pinned = kind === Kind.pinned ? decodePinned(payload) : undefined;
   if (!pinned) throw broken("answered no pinned program");
   return pinned;
+}
+
+/** Pinned code from an answer; undefined if the program has none. Throws as {@link readPinned}. */
+export function readCode({ kind, payload }: Frame): Uint8Array | undefined {
+  requireAccepted({ kind, payload });
+  if (kind !== Kind.code) throw broken("answered no pinned code");
+  return payload.length === 0 ? undefined : payload.slice();
+}
+
+function requireAccepted({ kind, payload }: Frame): void {
+  if (kind === Kind.failure) throw failureOf(payload);
+  const report = kind === Kind.refused ? decodeJson<ValidationReport>(payload) : undefined;
+  if (report) throw new ProgramRefused(report);
 }
 
 /** The failure that a process reports. */

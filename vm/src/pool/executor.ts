@@ -1,15 +1,15 @@
 // The process that runs strangers' programs. It reads requests and writes answers on one descriptor and blocks in
 // between; it opens nothing and starts nothing.
 import { readSync, writeSync } from "node:fs";
-import { type ProgramId, toBytes, toHex } from "../formats/bytes.ts";
+import { type ProgramId, toHex } from "../formats/bytes.ts";
 import type { Image } from "../machine/image.ts";
 import { HostFailure } from "../run/failure.ts";
 import { type CompiledProgram, compileProgram, Runner } from "../run/runner.ts";
 import { outputRoot } from "../trees/region.ts";
 import {
+  decodeLoad,
   decodeRun,
   encodeJson,
-  encodePinned,
   encodeResult,
   type Frame,
   FrameParser,
@@ -19,9 +19,11 @@ import {
   KEPT,
   Kind,
   keep,
+  type LoadRequest,
   type RunRequest,
   splitParts,
 } from "./frames.ts";
+import { compileQuickly, quickly } from "./quick-compiler.ts";
 
 const STREAM = 3;
 /** A parser's buffer beyond this is dropped once its request is done. */
@@ -34,7 +36,7 @@ const MANY = { ms: 250, bytes: 1 << 19 } as const;
 /** Less than this does not suffice to compile the fast interpreter and to run a program on it. */
 const FAST_MIB = 512;
 
-const programs = new Map<string, CompiledProgram>();
+const programs = new Map<string, { readonly compiled: CompiledProgram; readonly isQuick: boolean }>();
 const images = new Map<string, Image>();
 const collectGarbage = (globalThis as { gc?: () => void }).gc;
 const runner = new Runner({ collectGarbage });
@@ -42,24 +44,29 @@ const runner = new Runner({ collectGarbage });
 async function answer({ kind, payload }: Frame): Promise<Uint8Array> {
   if (kind === Kind.run) return run(decodeRun(payload));
   if (kind === Kind.runMany) return runMany(decodeRun(payload));
-  if (kind === Kind.load) return load(payload.subarray(0, 32), payload.subarray(32));
-  if (kind === Kind.pin) return await pinProgram(payload);
+  if (kind === Kind.load) return load(decodeLoad(payload));
+  if (kind === Kind.pin || kind === Kind.pinWithCode || kind === Kind.pinCode) {
+    const { answerPin } = await import("./pinning.ts");
+    return answerPin({ kind, payload });
+  }
   if (kind === Kind.lower) return await lowerProgram(payload.subarray(0, 32), payload.subarray(32));
   if (kind === Kind.replay) return await replay(payload);
   if (kind === Kind.trace) return await trace(decodeRun(payload));
   throw new HostFailure("host-broken", `No request is of kind ${kind}.`);
 }
 
-function load(id: Uint8Array, pinned: Uint8Array): Uint8Array {
-  const program = toHex(id) as ProgramId;
-  keep(programs, program, compileProgram(pinned, program), KEPT[Kind.load]);
+function load({ programId, module, forms, isQuick }: LoadRequest): Uint8Array {
+  const id = toHex(programId) as ProgramId;
+  const compiled = (isQuick ? compileQuickly : compileProgram)(module, id, forms);
+  keep(programs, id, { compiled, isQuick }, KEPT[Kind.load]);
   return frameOf(Kind.ready);
 }
 
 function run({ programId, limits, region }: RunRequest): Uint8Array {
   const program = programs.get(toHex(programId));
   if (!program) throw notLoaded();
-  const result = runner.run(program, region, limits);
+  const task = () => runner.run(program.compiled, region, limits);
+  const result = program.isQuick ? quickly(task) : task();
   return encodeResult(result, outputRoot(result.output));
 }
 
@@ -107,17 +114,6 @@ async function trace(request: RunRequest): Promise<Uint8Array> {
 
 function notLoaded(): HostFailure {
   return new HostFailure("host-broken", "The program is not loaded.");
-}
-
-async function pinProgram(bytes: Uint8Array): Promise<Uint8Array> {
-  const { ProgramRefused, pin } = await import("../pin.ts");
-  try {
-    const { module, id, info } = pin(bytes.slice());
-    return encodePinned({ programId: toBytes(id), report: { ok: true, problems: [], info }, module });
-  } catch (error) {
-    if (error instanceof ProgramRefused) return frameOf(Kind.refused, encodeJson(error.report));
-    throw error;
-  }
 }
 
 function failure(error: unknown): Uint8Array {

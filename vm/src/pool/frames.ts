@@ -1,4 +1,5 @@
 import type { HostFailureCode } from "../run/failure.ts";
+import type { Forms } from "../run/forms.ts";
 import type { TaskLimits, TaskResult } from "../run/runner.ts";
 import type { ValidationReport } from "../validate.ts";
 
@@ -7,13 +8,13 @@ import type { ValidationReport } from "../validate.ts";
  * integers little-endian. The executor says `ready` once; then every request has one answer, one at a time.
  */
 export const Kind = {
-  /** Request: `programId, pinned module`. Answer: `ready`. */
+  /** Request: {@link encodeLoad}. Answer: `ready`. */
   load: 1,
   /** Request: `programId, u64 steps, u32 pages, f64 outputBytes, input region`. Answer: `result` or `failure`. */
   run: 2,
   /** Request: a program as its author built it. Answer: `pinned`, `refused` or `failure`. */
   pin: 3,
-  /** As `load` and `run`, for the machine's interpreter. */
+  /** As `load` and `run`, for the machine's interpreter; the request is `programId, pinned module`. */
   lower: 4,
   replay: 5,
   /**
@@ -26,6 +27,10 @@ export const Kind = {
    * or `failure`.
    */
   trace: 7,
+  /** As `pin`, with the program's pinned code behind it, each after its `u32 length`. */
+  pinWithCode: 8,
+  /** Request: as `pin`. Answer: `code`, `refused` or `failure`. */
+  pinCode: 9,
   ready: 128,
   /** `u8 kind, u32 code, u64 steps, outputRoot, u32 logLength, log, output`. */
   result: 129,
@@ -39,6 +44,8 @@ export const Kind = {
   results: 133,
   /** A `TraceAnswer` as JSON. */
   traced: 134,
+  /** A program's pinned code; nothing if it has none. */
+  code: 135,
 } as const;
 
 /** Programs that an executor keeps compiled, and lowered ones; a new one takes the place of the oldest. */
@@ -87,6 +94,30 @@ export function frameOf(kind: number, ...parts: readonly Uint8Array[]): Uint8Arr
     at += part.length;
   }
   return frame;
+}
+
+/** A frame of parts, each after its length; they are copied only once. */
+export function frameOfParts(kind: number, parts: readonly Uint8Array[]): Uint8Array {
+  return frameOf(kind, ...parts.flatMap((part) => [lengthOf(part), part]));
+}
+
+export interface LoadRequest {
+  readonly programId: Uint8Array;
+  readonly module: Uint8Array;
+  readonly forms: Forms | undefined;
+  /** Whether it begins with the baseline compiler's code. */
+  readonly isQuick: boolean;
+}
+
+export function encodeLoad({ programId, module, forms, isQuick }: LoadRequest): Uint8Array {
+  const heads = [forms?.exact, forms?.speculative].filter((head) => head !== undefined);
+  return frameOfParts(Kind.load, [programId, Uint8Array.of(Number(isQuick)), module, ...heads]);
+}
+
+export function decodeLoad(payload: Uint8Array): LoadRequest {
+  type Parts = [Uint8Array, Uint8Array, Uint8Array, Uint8Array?, Uint8Array?];
+  const [programId, [quick], module, exact, speculative] = splitParts(payload) as Parts;
+  return { programId, module, forms: exact && { exact, speculative }, isQuick: quick === 1 };
 }
 
 export interface RunRequest {
@@ -192,9 +223,7 @@ export interface PinnedAnswer {
 
 export function encodePinned({ programId, report, module }: PinnedAnswer): Uint8Array {
   const json = encodeJson(report);
-  const length = new Uint8Array(4);
-  viewOf(length).setUint32(0, json.length, true);
-  return frameOf(Kind.pinned, programId, length, json, module);
+  return frameOf(Kind.pinned, programId, lengthOf(json), json, module);
 }
 
 /** The answer taken apart, or `undefined` if the payload is malformed. */
@@ -273,6 +302,12 @@ export class FrameParser {
     this.#start = 0;
     this.#end = held;
   }
+}
+
+function lengthOf({ length }: Uint8Array): Uint8Array {
+  const bytes = new Uint8Array(4);
+  viewOf(bytes).setUint32(0, length, true);
+  return bytes;
 }
 
 function viewOf(bytes: Uint8Array): DataView {

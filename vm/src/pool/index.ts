@@ -1,3 +1,4 @@
+export { CodeCache } from "./code-cache.ts";
 export type { ExecutedTask } from "./frames.ts";
 export type { Isolation } from "./isolation.ts";
 export { createPool, type LoadedProgram, Pool, type PoolOptions, type RunOptions } from "./pool.ts";

@@ -126,7 +126,7 @@ export function namespacesWork(): boolean {
 let grows: boolean | undefined;
 
 /** Whether this system gives a process the stack that deep programs need. */
-function stackGrows(): boolean {
+export function stackGrows(): boolean {
   if (process.platform === "win32") return false;
   if (grows === undefined) {
     try {

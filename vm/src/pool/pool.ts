@@ -7,11 +7,34 @@ import type { PinnedProgram } from "../pin.ts";
 import { HostFailure } from "../run/failure.ts";
 import type { TaskLimits } from "../run/runner.ts";
 import type { ProgramInfo } from "../validate.ts";
-import { broken, failureOf, MAX_MODULE_BYTES, readPinned, readResult, readResults, stopped } from "./answers.ts";
-import { type ExecutedTask, encodeRun, type Frame, frameOf, joinParts, KEPT, Kind, keep } from "./frames.ts";
+import {
+  broken,
+  failureOf,
+  MAX_MODULE_BYTES,
+  readCode,
+  readPinned,
+  readResult,
+  readResults,
+  stopped,
+} from "./answers.ts";
+import { CodeCache } from "./code-cache.ts";
+import {
+  type ExecutedTask,
+  encodeLoad,
+  encodeRun,
+  type Frame,
+  frameOf,
+  frameOfParts,
+  joinParts,
+  KEPT,
+  Kind,
+  keep,
+} from "./frames.ts";
 import { type Command, executorCommand, type Isolation } from "./isolation.ts";
 import { PausableTimer } from "./pausable-timer.ts";
-import { ExecutorProcess, ProcessGone } from "./process.ts";
+import { decodeCode } from "./pinned-code.ts";
+import { ExecutorProcess, type Held, ProcessGone } from "./process.ts";
+import { startsQuickly, staysQuick } from "./quick-start.ts";
 
 export interface PoolOptions {
   /** Processes at most; one for each core if left out. */
@@ -22,6 +45,8 @@ export interface PoolOptions {
   readonly taskTimeoutMs?: number;
   /** Runs at the lowest priority; true if left out. */
   readonly lowPriority?: boolean;
+  /** Folder of a {@link CodeCache}; without one all of each program is pinned each time. */
+  readonly cache?: string | undefined;
 }
 
 export interface RunOptions {
@@ -44,10 +69,20 @@ export interface LoadedProgram {
 /** Forms in which processes hold programs: compiled, or lowered for the interpreter. */
 type Form = typeof Kind.load | typeof Kind.lower;
 
+/** A program that is ready to run. */
+type Ready = Pick<PinnedProgram, "module" | "forms">;
+
+/** A program that a process needs for a task, and in which form. */
+interface Needed {
+  readonly id: ProgramId;
+  readonly form: Form;
+  /** The task's limit. */
+  readonly steps: bigint;
+}
+
 /** One thing to ask of any process. */
 interface Job<T> {
-  /** Pinned module that the process needs first, and in which form. */
-  readonly program: { readonly id: ProgramId; readonly form: Form } | undefined;
+  readonly program: Needed | undefined;
   readonly request: () => Uint8Array;
   readonly maxPayload: number;
   readonly read: (frame: Frame) => T;
@@ -85,7 +120,10 @@ export class Pool {
   #command: Command;
   /** MiB that processes have for programs that bring files. */
   #programMiB = 0;
-  readonly #pinned = new Map<ProgramId, Uint8Array>();
+  readonly #pinned = new Map<ProgramId, Ready>();
+  readonly #cache: CodeCache | undefined;
+  /** Pools of one process each, which pin code for the cache. */
+  readonly #pinning = new Set<Pool>();
   readonly #queue: Job<unknown>[] = [];
   /** What processes work on. */
   readonly #running = new Set<Job<unknown>>();
@@ -107,6 +145,7 @@ export class Pool {
     this.#lowPriority = options.lowPriority ?? true;
     this.#memoryMiB = options.memoryMiB ?? DEFAULT_MEMORY_MIB;
     this.#command = executorCommand(this.#memoryMiB);
+    this.#cache = options.cache === undefined ? undefined : new CodeCache(options.cache);
   }
 
   /** What is enforced on this system. */
@@ -162,31 +201,45 @@ export class Pool {
    * @param program WebAssembly as its author built it.
    * @throws ProgramRefused if it will not run, HostFailure if this machine cannot say.
    */
-  async load(program: Uint8Array, { signal, timeoutMs }: RunOptions = {}): Promise<LoadedProgram> {
-    this.#makeRoom(program.length);
-    const {
-      programId: id,
-      report,
-      module,
-    } = await this.#submit({
-      program: undefined,
-      request: () => frameOf(Kind.pin, program),
-      maxPayload: MAX_MODULE_BYTES,
-      read: readPinned,
-      timeoutMs: timeoutMs ?? this.#timeoutMs,
-      signal,
-      urgent: true,
-    });
+  async load(program: Uint8Array, options: RunOptions = {}): Promise<LoadedProgram> {
+    const code = this.#cache && (await this.#cache.codeOf(program, () => this.#pinCode(program, options)));
+    const request = () => (code ? frameOfParts(Kind.pinWithCode, [program, code]) : frameOf(Kind.pin, program));
+    const { programId: id, report, module } = await this.#pin(program, request, readPinned, options);
     if (report.info === undefined) throw broken("said nothing about the program");
     const programId = toHex(id) as ProgramId;
-    this.#pinned.set(programId, module);
+    this.#pinned.set(programId, { module, forms: code && decodeCode(code).forms });
     return { programId, module, info: report.info };
   }
 
+  /** What is kept outlasts a process that a stranger's program has broken: so it comes from one that never runs any. */
+  async #pinCode(program: Uint8Array, options: RunOptions): Promise<Uint8Array | undefined> {
+    if (this.#stopped) throw stopped();
+    const alike = { memoryMiB: this.#memoryMiB, taskTimeoutMs: this.#timeoutMs, lowPriority: this.#lowPriority };
+    const apart = new Pool({ ...alike, size: 1 });
+    this.#pinning.add(apart);
+    try {
+      return await apart.#pin(program, () => frameOf(Kind.pinCode, program), readCode, options);
+    } finally {
+      await apart.stop();
+      this.#pinning.delete(apart);
+    }
+  }
+
+  #pin<T>(
+    program: Uint8Array,
+    request: Job<T>["request"],
+    read: Job<T>["read"],
+    { signal, timeoutMs = this.#timeoutMs }: RunOptions,
+  ): Promise<T> {
+    this.#makeRoom(program.length);
+    const maxPayload = MAX_MODULE_BYTES;
+    return this.#submit({ program: undefined, request, maxPayload, read, timeoutMs, signal, urgent: true });
+  }
+
   /** Keeps a program ready to run that the caller has pinned itself. */
-  add({ id, module }: Pick<PinnedProgram, "id" | "module">): void {
+  add({ id, module, forms }: Pick<PinnedProgram, "id" | "module" | "forms">): void {
     this.#makeRoom(module.length);
-    this.#pinned.set(id, module);
+    this.#pinned.set(id, { module, forms });
   }
 
   /** Processes that were started with too little memory for a program end when they are idle; others take their place. */
@@ -205,7 +258,7 @@ export class Pool {
 
   /** The pinned module of a program that was loaded and not unloaded. */
   module(id: ProgramId): Uint8Array | undefined {
-    return this.#pinned.get(id);
+    return this.#pinned.get(id)?.module;
   }
 
   /**
@@ -260,7 +313,7 @@ export class Pool {
   ): Promise<T> {
     if (!this.#pinned.has(id)) throw new VmError("not-loaded", `Program ${id} is not loaded.`, "Call load() first.");
     return await this.#submit({
-      program: { id, form: kind === Kind.replay ? Kind.lower : Kind.load },
+      program: { id, form: kind === Kind.replay ? Kind.lower : Kind.load, steps: limits.steps },
       request: () => encodeRun(kind, { programId: toBytes(id), limits, region }),
       maxPayload: limits.outputBytes,
       read,
@@ -276,7 +329,7 @@ export class Pool {
     for (const job of this.#queue.splice(0)) job.reject(stopped());
     const processes = [...this.#processes];
     for (const process of processes) process.kill(stopped());
-    await Promise.all(processes.map(({ ended }) => ended));
+    await Promise.all([...processes.map(({ ended }) => ended), ...[...this.#pinning].map((apart) => apart.stop())]);
     const directory = await this.#directory;
     this.#directory = undefined;
     if (directory !== undefined) await rm(directory, { recursive: true, force: true });
@@ -373,8 +426,10 @@ export class Pool {
     job.timer = new PausableTimer(late, job.timeoutMs);
     this.#running.add(job);
     try {
-      await this.#provide(process, job.program);
+      const held = job.program && (await this.#provide(process, job.program));
+      const began = performance.now();
       job.resolve(job.read(await process.ask(job.request(), job.maxPayload)));
+      if (held?.quickMs !== undefined) held.quickMs += performance.now() - began;
     } catch (error) {
       this.#failed(process, job, error);
     } finally {
@@ -388,18 +443,24 @@ export class Pool {
     this.#schedule();
   }
 
-  /** Gives the process the program that it lacks. */
-  async #provide(process: ExecutorProcess, program: Job<unknown>["program"]): Promise<void> {
-    if (program === undefined) return;
-    const { id, form } = program;
-    const held = process.programs[form];
-    if (held.has(id)) return;
-    const module = this.#pinned.get(id);
-    if (!module) throw new VmError("not-loaded", `Program ${id} is not loaded any more.`, "Load it again.");
-    const { kind, payload } = await process.ask(frameOf(form, toBytes(id), module), 0);
+  /** Gives the process the program that it lacks, or that it holds too slow a form of. */
+  async #provide(process: ExecutorProcess, { id, form, steps }: Needed): Promise<Held> {
+    const programs = process.programs[form];
+    const before = programs.get(id);
+    if (before !== undefined && (before.quickMs === undefined || staysQuick(steps, before.quickMs))) return before;
+    const ready = this.#pinned.get(id);
+    if (!ready) throw new VmError("not-loaded", `Program ${id} is not loaded any more.`, "Load it again.");
+    const { module, forms } = ready;
+    const programId = toBytes(id);
+    const isQuick = form === Kind.load && before === undefined && startsQuickly(module, steps);
+    const request =
+      form === Kind.load ? encodeLoad({ programId, module, forms, isQuick }) : frameOf(form, programId, module);
+    const { kind, payload } = await process.ask(request, 0);
     if (kind === Kind.failure) throw failureOf(payload);
     if (kind !== Kind.ready) throw broken(`answered ${kind} to a program`);
-    keep(held, id, true, KEPT[form]);
+    const held = isQuick ? { quickMs: 0 } : {};
+    keep(programs, id, held, KEPT[form]);
+    return held;
   }
 
   #failed(process: ExecutorProcess, job: Job<unknown>, error: unknown): void {

@@ -22,6 +22,12 @@ const START_MS = 180_000;
 /** End of what a process said on standard error, kept for error messages. */
 const NOTE_BYTES = 2000;
 
+/** How a process holds a program. */
+export interface Held {
+  /** Milliseconds for which it has run since a quick start; undefined if it was compiled as usual. */
+  quickMs?: number;
+}
+
 /** One executor process: started, asked one thing at a time, killed. */
 export class ExecutorProcess {
   readonly #child: ChildProcess;
@@ -32,7 +38,7 @@ export class ExecutorProcess {
   #suspended = false;
   #note = "";
   /** Ids of the programs that it holds compiled, and of those that it holds lowered. */
-  readonly programs = { [Kind.load]: new Map<string, true>(), [Kind.lower]: new Map<string, true>() } as const;
+  readonly programs = { [Kind.load]: new Map<string, Held>(), [Kind.lower]: new Map<string, Held>() } as const;
   /** Settles when it has ended. */
   readonly ended: Promise<void>;
 

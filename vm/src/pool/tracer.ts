@@ -85,5 +85,5 @@ async function provide(process: ExecutorProcess, { program, programId }: TracedT
   if (toHex(id) !== programId) throw new TypeError(`The program is ${toHex(id)}, not ${programId}.`);
   const { kind, payload } = await process.ask(frameOf(Kind.lower, id, module), 0);
   if (kind === Kind.failure) throw failureOf(payload);
-  keep(held, programId, true, KEPT[Kind.lower]);
+  keep(held, programId, {}, KEPT[Kind.lower]);
 }

@@ -5,13 +5,9 @@ import { programId } from "../formats/program.ts";
 import { EXPORTS, HOST_MODULE } from "../shim/host.ts";
 import { Status, TrapReason } from "../trap.ts";
 import type { ResultKind } from "../trees/results.ts";
-import { WITH_VECTORS } from "../vectors/section.ts";
-import { WasmError } from "../wasm/error.ts";
-import { lastCustomSection } from "../wasm/sections.ts";
 import { HostFailure } from "./failure.ts";
+import { type Forms, formsOf } from "./forms.ts";
 import { Host } from "./host.ts";
-import { speculate } from "./speculate.ts";
-import { steady } from "./steady.ts";
 
 /** A job's limits for one task, as in `JobSpec`. */
 export interface TaskLimits {
@@ -48,11 +44,12 @@ export interface CompiledProgram {
  * {@link compileProgramAsync} or a worker.
  *
  * @param id What `pin` gave for it, if known; else it is computed.
+ * @param forms Likewise.
  * @throws VmError `not-pinned` if the bytes are no pinned module.
  */
-export function compileProgram(pinned: Uint8Array, id?: ProgramId): CompiledProgram {
+export function compileProgram(pinned: Uint8Array, id?: ProgramId, forms?: Forms): CompiledProgram {
   try {
-    const { exact, speculative } = formsOf(pinned);
+    const { exact, speculative } = formsOf(pinned, forms);
     const module = checked(new engine.Module(exact));
     return { id: id ?? programId(pinned), module, speculative: speculative && new engine.Module(speculative) };
   } catch (error) {
@@ -61,27 +58,14 @@ export function compileProgram(pinned: Uint8Array, id?: ProgramId): CompiledProg
 }
 
 /** As {@link compileProgram}, without blocking. */
-export async function compileProgramAsync(pinned: Uint8Array, id?: ProgramId): Promise<CompiledProgram> {
+export async function compileProgramAsync(pinned: Uint8Array, id?: ProgramId, forms?: Forms): Promise<CompiledProgram> {
   try {
-    const { exact, speculative } = formsOf(pinned);
+    const { exact, speculative } = formsOf(pinned, forms);
     const module = checked(await engine.compile(exact));
     const form = speculative && (await engine.compile(speculative));
     return { id: id ?? programId(pinned), module, speculative: form };
   } catch (error) {
     throw error instanceof engine.CompileError ? notPinned(error) : error;
-  }
-}
-
-/** What engines compile: a form that does exactly what the pinned module does, and perhaps one that speculates. */
-function formsOf(bytes: Uint8Array): { readonly exact: Uint8Array; readonly speculative: Uint8Array | undefined } {
-  const pinned = lastCustomSection(bytes, WITH_VECTORS) ?? bytes;
-  try {
-    const exact = steady(pinned) ?? pinned;
-    return { exact, speculative: speculate(exact) };
-  } catch (error) {
-    // What cannot be read here, or is at the end of its limits, has no forms; the engine says whether it is a module.
-    if (error instanceof WasmError) return { exact: pinned, speculative: undefined };
-    throw error;
   }
 }
 

@@ -5,7 +5,7 @@ import { decode } from "../../wasm/decode.ts";
 import { MAX_PAGES, PINNED_SCALE } from "../../wasm/limits.ts";
 import { type Body, type ConstExpr, countLocals, type FuncType, type Module } from "../../wasm/types.ts";
 import { TABLE_WORDS } from "../encoding.ts";
-import type { Image, LoweredFunction } from "../image.ts";
+import type { Image, ImageState, LoweredFunction } from "../image.ts";
 import { MachineOp } from "../opcodes.ts";
 import { Assembler } from "./assembler.ts";
 import { lowerFunction } from "./function.ts";
@@ -22,34 +22,53 @@ import { type Layout, layOut, type Target, tableSizeWord } from "./layout.ts";
  */
 export function lower(pinned: Uint8Array): Image {
   const module = decode(pinned, PINNED_SCALE);
-  const exported = (name: string) => module.exports.find((item) => item.name === name)?.index;
-  const layout = layOut(module, exported(EXPORTS.status));
-  const run = exported(EXPORTS.run);
+  const layout = layoutOf(module);
   const [memory] = module.memories;
   const asm = new Assembler();
   const references: number[] = [];
   const maxPages = Math.min(memory?.max ?? MAX_PAGES, MAX_PAGES);
   const refer = (pc: number, func: number) => references.push(pc, func);
   asm.emit(MachineOp.stop, 0, 0, 0, 0, 0, 0);
-  const functions = lowerFunctions({ asm, layout, refer, maxPages }, run);
+  const functions = lowerFunctions({ asm, layout, refer, maxPages }, exported(module, EXPORTS.run));
 
-  const entries = new Int32Array(module.funcs.length);
-  for (const { index, entry } of functions) entries[index] = entry;
+  const entries = entriesOf(module, functions);
   for (let k = 0; k < references.length; k += 2) {
     asm.setLow(references[k] as number, entries[references[k + 1] as number] as number);
   }
-  const values = new Values(layout, entries);
   return {
     code: asm.code(),
+    ...stateOf(layout, entries),
+    maxPages: memory === undefined ? 0 : maxPages,
+    functions,
+    sources: asm.sources(),
+  };
+}
+
+const exported = ({ exports }: Module, name: string): number | undefined =>
+  exports.find((item) => item.name === name)?.index;
+
+/** Where the machine has what a pinned module declares. */
+export const layoutOf = (module: Module): Layout => layOut(module, exported(module, EXPORTS.status));
+
+/** The first instruction of each function, by its index. */
+export function entriesOf(module: Module, functions: readonly LoweredFunction[]): Int32Array {
+  const entries = new Int32Array(module.funcs.length);
+  for (const { index, entry } of functions) entries[index] = entry;
+  return entries;
+}
+
+/** What the machine starts with beside the code. */
+export function stateOf(layout: Layout, entries: Int32Array): ImageState {
+  const { module } = layout;
+  const run = exported(module, EXPORTS.run);
+  const values = new Values(layout, entries);
+  return {
     globals: globalWords(layout, values),
     segments: segmentBytes(layout, values),
     memory: memoryPieces(module, values),
     tables: tablePieces(module, values),
     entry: run === undefined ? 0 : (entries[run] as number),
-    initialPages: memory?.min ?? 0,
-    maxPages: memory === undefined ? 0 : maxPages,
-    functions,
-    sources: asm.sources(),
+    initialPages: module.memories[0]?.min ?? 0,
   };
 }
 
