@@ -10,6 +10,9 @@ import type { BatchState } from "./state.ts";
 const LEAST_HUNDREDTHS = 150n;
 const WORD = 32;
 
+/** Workers ask for every batch at each look, and a draw takes a hash. */
+const draws = new WeakMap<BatchState, { readonly seed: Hex; readonly jobId: JobId; readonly draw: number }>();
+
 /** Whether a seed decides about an audit of a batch, and nobody has taken its slot. */
 export function hasSeed(spec: JobSpec, batch: BatchState): boolean {
   return isProvable(spec) && batch.committed > 0 && batch.slots === spec.replicas && mostAuditRate(spec, batch) > 0;
@@ -29,7 +32,11 @@ export function awaitsAudit(spec: JobSpec, batch: BatchState): boolean {
 export function mayBeDrawn(spec: JobSpec, jobId: JobId, batch: BatchState, seed: Hex): boolean {
   if (!awaitsAudit(spec, batch)) return false;
   // Where a slot stays empty the batch is audited whatever its seed says.
-  return batch.committed < batch.slots || isDrawn(seed, jobId, batch.batch, mostAuditRate(spec, batch));
+  if (batch.committed < batch.slots) return true;
+  const known = draws.get(batch);
+  const draw = known?.seed === seed && known.jobId === jobId ? known.draw : drawOf(seed, jobId, batch.batch);
+  draws.set(batch, { seed, jobId, draw });
+  return draw < mostAuditRate(spec, batch);
 }
 
 /**
@@ -68,8 +75,13 @@ export function auditRateFor(hundredths: bigint, gain: bigint, bond: bigint): nu
 
 /** Whether a seed draws a batch at a rate in parts of a million. */
 export function isDrawn(seed: Hex, jobId: JobId, batch: bigint, rate: number): boolean {
+  return drawOf(seed, jobId, batch) < rate;
+}
+
+/** A number below a million. */
+function drawOf(seed: Hex, jobId: JobId, batch: bigint): number {
   const number = new Uint8Array(WORD);
   new DataView(number.buffer).setBigUint64(WORD - 8, batch);
   const draw = keccak(concat([TAGS.audit, toBytes(seed), toBytes(jobId), number]));
-  return BigInt(toHex(draw)) % MILLION < BigInt(rate);
+  return Number(BigInt(toHex(draw)) % MILLION);
 }

@@ -1,4 +1,4 @@
-import { type Address, type Hex, sameAddress } from "@conun/sdk";
+import { type Address, batchCount, type Hex, sameAddress } from "@conun/sdk";
 import { ticketsOf } from "@conun/sdk/protocol";
 import type { AtWork, JobView, Self } from "./view.ts";
 
@@ -31,9 +31,27 @@ export function turnsOf(
   };
 }
 
+/** Batches among which a worker looks for its first one. */
+const NEAR = 64n;
+
+/** The batch that a worker begins with, and whose first task is its sample: one that is its turn, or the sample would be in vain. */
+export function firstBatchOf(
+  job: Pick<JobView, "id" | "postedBlock" | "spec">,
+  self: Address,
+  atWork: readonly AtWork[],
+): bigint {
+  const turns = turnsOf(job, self, atWork);
+  const from = (BigInt(self) % job.spec.taskCount) / BigInt(job.spec.batchSize);
+  for (let step = 0n; step < NEAR; step++) {
+    const batch = (from + step) % batchCount(job.spec);
+    if (turns(batch) === 0) return batch;
+  }
+  return from;
+}
+
 /**
- * The same while a lottery is held, for slots that a worker is drawn for: others may be drawn too. The lowest ticket goes
- * first, and among the workers of one owner the usual order decides. Nobody waits for more than one turn: who has the lower
+ * As {@link turnsOf} while a lottery is held, for slots that a worker is drawn for: others may be drawn too. The lowest ticket
+ * goes first, and among the workers of one owner the usual order decides. Nobody waits for more than one turn: who has the lower
  * ticket may have too little stake for it.
  */
 export function lotteryTurnsOf(

@@ -2,7 +2,7 @@ import { drawLottery } from "@conun/sdk/protocol";
 import { expect } from "chai";
 import fc from "fast-check";
 import { pickBatches } from "../../src/strategy/pick.ts";
-import { lotteryTurnsOf, turnsOf } from "../../src/strategy/turns.ts";
+import { firstBatchOf, lotteryTurnsOf, turnsOf } from "../../src/strategy/turns.ts";
 import { account, jobOf, SELF, word } from "../lib/samples.ts";
 
 const operators = fc.uniqueArray(fc.integer({ min: 1, max: 1_000_000 }), { minLength: 1, maxLength: 17 });
@@ -19,6 +19,13 @@ function turnsAt(batch: bigint, all: readonly Operator[], gone: readonly Operato
 }
 
 describe("turns to begin a batch", () => {
+  it("say with which one a worker begins, whose first task is its sample", () => {
+    const job = { ...jobOf({ taskCount: 12n, batchSize: 1 }), ...JOB };
+    const all = [1, 2, 13].map(account);
+    const atWork = all.map(seen(100));
+    expect(all.map((self) => turnsOf(job, self, atWork)(firstBatchOf(job, self, atWork)))).to.deep.equal([0, 0, 0]);
+  });
+
   it("are the same for all who know one another: one is first, one second, and so on", () => {
     fc.assert(
       fc.property(operators, fc.bigInt({ min: 0n, max: 2n ** 64n }), (numbers, batch) => {

@@ -1,7 +1,8 @@
 import { lastAttempt } from "@conun/sdk/protocol";
 import { Component } from "../../component.ts";
-import { freeSlot } from "../../strategy/pick.ts";
+import { type Chances, freeSlot } from "../../strategy/pick.ts";
 import { mustRelease, PATIENCE_SECONDS } from "../../strategy/timing.ts";
+import type { JobView } from "../../strategy/view.ts";
 import type { Service, Shared } from "../service.ts";
 import type { StateCheck } from "../state-check.ts";
 import type { Draft } from "./draft.ts";
@@ -18,10 +19,12 @@ export class ClaimCheck
   implements Service
 {
   round(): void {
+    // Working them out looks at every batch of a job.
+    const chances = new Map<JobView, Chances>();
     for (const draft of this.parts.drafts.all) {
       this.#checkHeld(draft);
       this.#checkTime(draft);
-      this.#checkOthers(draft);
+      this.#checkOthers(draft, chances);
     }
   }
 
@@ -64,12 +67,14 @@ export class ClaimCheck
   }
 
   /** A batch that others took before its tasks began is dropped: nobody would pay for it. */
-  #checkOthers(draft: Draft): void {
+  #checkOthers(draft: Draft, known: Map<JobView, Chances>): void {
     const { account, draws } = this.parts;
     const { job, batch, held, stage } = draft;
     const self = account.for(job.spec)?.self;
     if (held !== undefined || stage !== "running" || draft.started > 0 || self === undefined) return;
-    const free = freeSlot(job, job.batches.get(batch), batch, self, draws.prospects(job, self));
+    const chances = known.get(job) ?? draws.prospects(job, self);
+    known.set(job, chances);
+    const free = freeSlot(job, job.batches.get(batch), batch, self, chances);
     if (typeof free === "string") draft.drop("others took the batch");
   }
 }

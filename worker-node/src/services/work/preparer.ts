@@ -9,6 +9,7 @@ import { type Material, MaterialError } from "../../runtime/library.ts";
 import { steadyNow } from "../../steady-time.ts";
 import { judgeSample, type Sample } from "../../strategy/policy.ts";
 import { type Refusal, refuse } from "../../strategy/refusal.ts";
+import { firstBatchOf } from "../../strategy/turns.ts";
 import type { JobView } from "../../strategy/view.ts";
 import type { Shared } from "../service.ts";
 import { Setbacks } from "./setbacks.ts";
@@ -193,7 +194,7 @@ export class Preparer extends Component<
       meetNewcomers(client, market, signal),
     ]);
     await this.#requireKeeper(job, places);
-    const cursor = (BigInt(account.operator) % spec.taskCount) / BigInt(spec.batchSize);
+    const cursor = firstBatchOf(job, account.operator, market.atWork);
     const run = async (idle: boolean) => {
       const [task] = await this.tasks({ job, material }, cursor, signal);
       if (task === undefined) throw new RangeError(`batch ${cursor} has no tasks`);
