@@ -74,12 +74,13 @@ export const long: Part = async (context, scale) => {
   const home = await atHome(work, context);
   context.log(`${home.results[0]?.steps} steps at home: ${home.seconds.toFixed(1)} s`);
   return withDev(0, async (conun) => {
-    const { job, all, seconds } = await throughMarket(conun, work, context);
+    const { job, first: here, all, seconds } = await throughMarket(conun, work, context);
     await job.wait({ signal: context.signal });
     const unit = "times its time at home";
+    const theirs = `computed while measuring; a worker's came after ${round(all / home.seconds)} times`;
     const note = `with a window of ${job.spec.challengeWindow} s`;
     return [
-      { name: "long_over_local", value: round(all / home.seconds), unit, goal: 1.3 },
+      { name: "long_over_local", value: round(here / home.seconds), unit, goal: 1.3, note: theirs },
       { name: "long_final_over_local", value: round(seconds() / home.seconds), unit, goal: 10, note },
     ];
   });

@@ -1,6 +1,6 @@
 import { availableParallelism } from "node:os";
 import type { CheckProgress, Job, NamedProgram, TaskResult } from "@conun/sdk";
-import type { Conun } from "@conun/sdk/node";
+import { type Conun, conunPaths } from "@conun/sdk/node";
 import { inputRegion, taskSeed } from "@conun/vm";
 import { createPool, type ExecutedTask } from "@conun/vm/pool";
 import type { BenchContext } from "../lib/report.ts";
@@ -20,10 +20,13 @@ function stopwatch(): () => number {
   return () => (performance.now() - began) / 1000;
 }
 
-/** A plain loop in a process on each core. Starting them and pinning the program is not counted. */
+/**
+ * A plain loop in a process on each core. Starting them and pinning the program is not counted. As after `conun validate`, this
+ * machine has pinned a script's engine from then on.
+ */
 export async function atHome({ program, inputs }: Work, { signal }: BenchContext) {
   const cores = Math.min(availableParallelism(), inputs.length);
-  await using pool = createPool({ size: cores });
+  await using pool = createPool({ size: cores, cache: conunPaths().pinnedCode });
   await pool.start();
   const { programId } = await pool.load(program.bytes, { signal });
   const regions = inputs.map((text, task) =>

@@ -1,6 +1,7 @@
 import { readFileSync } from "node:fs";
 import { inputRegion, pin } from "@conun/vm";
 import { expect } from "chai";
+import { mixer, mixerInput } from "../../test/lib/programs.ts";
 import { localRun } from "../src/dispute/recompute.ts";
 import type { CheckOptions, CheckProgress, Conun, Job, TaskResult, WrongResult } from "../src/index.ts";
 import { runInProcess } from "../src/node/run-apart.ts";
@@ -10,6 +11,8 @@ import { Bench, type TestWorker } from "./support/bench.ts";
 
 const PROGRAM = readFileSync(new URL("../../examples/primes/primes.wasm", import.meta.url));
 const INPUTS = Array.from({ length: 40 }, (_, task) => `${100 + task}`);
+/** Turns of the mixer that take more steps than a short run has. */
+const LONG_TURNS = 300_000_000;
 const isPrime = (n: number): boolean => n > 1 && Array.from({ length: n - 2 }).every((_, at) => n % (at + 2) !== 0);
 const OUTPUTS = INPUTS.map((limit) => `${[...Array(Number(limit) + 1).keys()].filter(isPrime).length}\n`);
 
@@ -178,5 +181,20 @@ describe("results are checked as they come", function () {
     const expected = OUTPUTS.slice(0, 20).map((text, index) => [index, text, "corrected"]);
     expect(later.map((result) => [result.index, result.text(), result.check])).to.deep.equal(expected);
     await results.return();
+  });
+
+  it("a long task that was measured here comes before any worker has it, and not again", async () => {
+    const job = await conun.map(mixer, [mixerInput(1, 1), mixerInput(LONG_TURNS, 1)], { timeouts: { verify: 600 } });
+    const results = job.results({ final: false });
+    const [long] = await take(results, 1);
+    expect(long).to.include({ index: 1, check: "recomputed", final: false });
+    await answer(job, 1, workers[0]);
+    expect((await job.resultsOf(1n))?.[0]).to.deep.include({ root: long?.root, steps: long?.steps });
+    const next = take(results, 1);
+    await answer(job, 0, workers[1]);
+    expect((await next)[0]).to.include({ index: 0 });
+    await bench.pass(601);
+    await job.settle();
+    expect(await results.next()).to.include({ done: true });
   });
 });

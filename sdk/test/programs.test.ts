@@ -223,6 +223,17 @@ puts RUBY_VERSION[0, 3]`;
     }
   });
 
+  it("Python gives the same after a quick start as with all of it optimised, at the end of its stack too", async () => {
+    const script = "def down(): list(map(lambda _: down(), [0]))\ntry: down()\nexcept RecursionError: print(2 ** 0.5)";
+    const { programId } = await pool.load((await buildProgram(script, { language: "python" })).bytes);
+    const limits = [LIMITS.steps, 10n * LIMITS.steps]; // the second is too much for a quick start
+    const region = inputRegion({ stdin: new Uint8Array(0), args: ["task"] });
+    const ends = [];
+    for (const steps of limits) ends.push(await pool.run(programId, region, { ...LIMITS, steps }));
+    expect(ends[0]).to.deep.equal(ends[1]);
+    expect(Buffer.from(ends[0]?.output ?? []).toString()).to.equal(`${Math.SQRT2}\n`);
+  });
+
   it("a Python script takes along the modules that it imports from its folder, and nothing else", async () => {
     await write({
       "main.py": `"""

@@ -77,6 +77,7 @@ import type { WorkerModules, WorkerOptions } from "./worker.ts";
 export interface Ingredients
   extends Pick<Shared, "client" | "config" | "dataDir" | "log" | "signal" | "startedAt" | "works"> {
   readonly operator: Address;
+  readonly cacheDir: string;
   readonly database: DatabaseSync;
   readonly keeper: Pick<Keeper, "confirmed" | "neighbours">;
   readonly modules: WorkerModules;
@@ -86,6 +87,7 @@ export interface Ingredients
 
 /** Makes all parts of a worker; each names what it needs of the others. */
 export function compose({
+  cacheDir,
   client,
   config,
   database,
@@ -107,7 +109,7 @@ export function compose({
   const stores = openStores(database, dataDir);
   const { counts } = metrics;
   const { execute, fleet, ownGate, programs, ...computing } = openComputing({
-    ...{ ...stores, config, counts, database, dataDir, keeper, log, modules, works },
+    ...{ ...stores, cacheDir, config, counts, database, dataDir, keeper, log, modules, works },
     wake: () => loop.wake(),
   });
   const { computer } = computing;

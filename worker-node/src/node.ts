@@ -8,6 +8,7 @@ import { untilAnswered } from "./chain/until-answered.ts";
 import { untilMined } from "./chain/until-mined.ts";
 import { compose } from "./composition.ts";
 import { parseConfig } from "./config/load.ts";
+import { pinnedCodeIn } from "./config/paths.ts";
 import { createLog } from "./log.ts";
 import { Metrics } from "./monitor/metrics.ts";
 import { Monitor } from "./monitor/monitor.ts";
@@ -34,7 +35,7 @@ const KILLED = "It goes on with what it owes. If nobody did that, look at the sy
  * await worker.drain();
  */
 export async function createWorker(options: WorkerOptions, modules: WorkerModules = {}): Promise<Worker> {
-  const { dataDir, works = true } = options;
+  const { dataDir, cacheDir = pinnedCodeIn(dataDir), works = true } = options;
   const config = parseConfig(options.config ?? {});
   const log = options.log ?? createLog(config.log.level);
   const operator = (await options.operator.getAddress()) as Address;
@@ -72,7 +73,7 @@ export async function createWorker(options: WorkerOptions, modules: WorkerModule
     const connecting = { ...options, database, confirmed, journalFile, maxFeePerGas, onTransaction, log };
     const client = await connect(connecting, until);
     const given = { client, operator, config, database, keeper, dataDir, metrics, modules, works, startedAt };
-    parts = compose({ ...given, network: options, log, signal });
+    parts = compose({ ...given, cacheDir, network: options, log, signal });
     const { account, budget, disputes, fleet, follower, loop, notes, ownGate, pool, reporter, rounds } = parts;
     monitor.watched = { status: () => reporter.status(), touch: () => notes.set("touched", startedAt) };
     await Promise.all([pool.start(), follower.start(until), parts.sweep(), ownGate.start()]);

@@ -25,6 +25,8 @@ export interface WorkerOptions {
   readonly dataDir: string;
   /** Locks of operator keys, common to all workers of this machine. */
   readonly lockDir: string;
+  /** Where the pinned code of large programs is kept, so that an engine is pinned once; in `dataDir` if left out. */
+  readonly cacheDir?: string | undefined;
   /** Policy and limits, as in the configuration file; see docs/worker.md. */
   readonly config?: ConfigInput | undefined;
   readonly log?: Logger | undefined;

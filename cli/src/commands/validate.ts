@@ -1,4 +1,5 @@
 import { DEFAULT_PRICES, PRICED_STEPS } from "@conun/sdk";
+import { conunPaths } from "@conun/sdk/node";
 import { ownWords } from "@conun/sdk/scripts";
 import { trapName, validate } from "@conun/vm";
 import { splitOutput } from "@conun/vm/pack";
@@ -49,7 +50,7 @@ export async function validateCommand(
     context.out.result({ ok: false, path, problems: report.problems }, lines.join("\n"));
     throw cliError("PROGRAM_REFUSED", `${path} does not run: ${report.problems.length} problem(s).`);
   }
-  await using pool = createPool({ size: 1, lowPriority: false });
+  await using pool = createPool({ size: 1, lowPriority: false, cache: conunPaths().pinnedCode });
   const { signal } = context;
   const { programId, module } = await pool.load(bytes, { signal });
   const work = stdin && workOf(path, stdin, { ...LIMITS, arg });

@@ -1,5 +1,6 @@
 import { join } from "node:path";
 import { type Address, con, createClient, fromUnits, toUnits } from "@conun/sdk";
+import { conunPaths } from "@conun/sdk/node";
 import { createWorker, type Worker, type WorkerModules, type WorkerStatus } from "@conun/worker-node";
 import { deposit, employ } from "@conun/worker-node/cli";
 import { type HDNodeWallet, parseEther, Wallet } from "ethers";
@@ -88,6 +89,8 @@ export async function hireCrew(
             rpc: market.chain.rpc,
             deployment: market.deployment,
             dataDir: join(folder.path, String(index)),
+            // They run on the requester's machine, which has pinned the engines already.
+            cacheDir: conunPaths().pinnedCode,
             lockDir: join(folder.path, "locks"),
             config: { work, pay: { direct: true }, phones: { enabled: phones }, ...watch },
             works: watches === undefined,

@@ -1,28 +1,31 @@
-import { type CompiledProgram, compileProgramAsync, type PinnedProgram, pin } from "@conun/vm";
+import { type CompiledProgram, compileProgramAsync, type PinnedProgram } from "@conun/vm";
+import { pinOnce } from "../pinning.ts";
 import type { JobSpec } from "../protocol/market.ts";
 import { requireProgram } from "./source.ts";
 
-const pinned = new WeakMap<Uint8Array, PinnedProgram>();
-const compiled = new WeakMap<Uint8Array, Promise<CompiledProgram>>();
+const compiled = new WeakMap<PinnedProgram, Promise<CompiledProgram>>();
 
 /**
- * The pinned program of a job. It takes seconds for a large one, and is made once for the same array of bytes.
+ * The pinned program of a job, made once for the same array of bytes.
  *
  * @throws ConunError `PROGRAM_REFUSED` if it is not the job's.
  */
-export function pinnedOf(program: Uint8Array, spec: Pick<JobSpec, "programId">): PinnedProgram {
-  const found = pinned.get(program) ?? pin(program);
-  pinned.set(program, found);
+export async function pinnedOf(program: Uint8Array, spec: Pick<JobSpec, "programId">): Promise<PinnedProgram> {
+  const found = await pinOnce(program);
   requireProgram(found.id, spec);
   return found;
 }
 
-/** As {@link pinnedOf}, ready to run. */
-export function compiledOf(program: Uint8Array, spec: Pick<JobSpec, "programId">): Promise<CompiledProgram> {
-  const { module, id } = pinnedOf(program, spec);
-  const found = compiled.get(program) ?? compileProgramAsync(module, id);
-  compiled.set(program, found);
+/** A pinned program, ready to run. It is compiled once: what the engine has optimised while measuring serves the checks too. */
+export function compileOnce(pinned: PinnedProgram): Promise<CompiledProgram> {
+  const found = compiled.get(pinned) ?? compileProgramAsync(pinned.module, pinned.id, pinned.forms);
+  compiled.set(pinned, found);
   // What failed for want of memory is tried again.
-  found.catch(() => compiled.delete(program));
+  found.catch(() => compiled.delete(pinned));
   return found;
+}
+
+/** As {@link pinnedOf}, ready to run. */
+export async function compiledOf(program: Uint8Array, spec: Pick<JobSpec, "programId">): Promise<CompiledProgram> {
+  return compileOnce(await pinnedOf(program, spec));
 }

@@ -69,6 +69,9 @@ export async function publishedOutputs(
   });
 }
 
+/** The program that a client has stored last: whoever checks the results of their own job need not fetch and pin it again. */
+export const lastStored: WeakMap<Client, { readonly cid: string; readonly bytes: Uint8Array }> = new WeakMap();
+
 /** Jobs that are kept open. */
 const KEPT = 8;
 
@@ -102,8 +105,9 @@ async function openJob(client: Client, { storage, providers: known }: Storages, 
   const { spec, hint } = await getJobSpec(client, { jobId });
   const providers = [...new Set([...parseManifestUri(hint).providers, ...known])];
   const manifest = await fetchJobManifest(hint, spec.manifestDigest, storage, { providers });
+  const own = lastStored.get(client);
   const [program, inputs] = await Promise.all([
-    fetchProgram(manifest.program, storage, { providers }),
+    own?.cid === manifest.program.cid ? own.bytes : fetchProgram(manifest.program, storage, { providers }),
     openInputs(manifest.inputs.cid, spec.tasksRoot, storage, { providers }),
   ]);
   if (BigInt(inputs.taskCount) !== spec.taskCount) {

@@ -1,5 +1,6 @@
 import type { Eip1193Provider, Signer } from "ethers";
 import { createClient, LOCAL_CHAIN_ID } from "../client/client.ts";
+import { pinBy } from "../pinning.ts";
 import { apartOf } from "../requester/apart.ts";
 import { Conun as BrowserConun, type ConnectOptions as RpcOptions } from "../requester/conun.ts";
 import type { ProgramLoader } from "../requester/program.ts";
@@ -9,6 +10,7 @@ import { assertKeyAllowed, developmentSigner } from "./devkeys.ts";
 import { openNetwork } from "./members.ts";
 import type { NetworkDefinition } from "./networks.ts";
 import { paymentTurn } from "./payment-turn.ts";
+import { pinCached } from "./pin-cached.ts";
 import { runInProcess } from "./run-apart.ts";
 import { buildProgram } from "./scripts/program.ts";
 
@@ -48,6 +50,7 @@ export class Conun extends BrowserConun {
       if (signer !== undefined && client.address !== undefined) assertKeyAllowed(client.address, client.chainId);
       if (client.address !== undefined) takeTurnsBy(client, paymentTurn(client));
       apartOf.set(client, runInProcess);
+      pinBy(pinCached);
       return new Conun(client, openStorages(resolved.storage, resolved.storageToken), resolved.loader ?? fileLoader);
     } catch (error) {
       await client.close();

@@ -18,6 +18,8 @@ export interface Paths {
 export interface UsualPaths extends Paths {
   /** What can be made again at any time. */
   readonly cache: string;
+  /** In the cache: the code of large programs, as it was pinned. */
+  readonly pinnedCode: string;
 }
 
 /**
@@ -36,6 +38,7 @@ export function conunPaths(
     config,
     data,
     cache,
+    pinnedCode: join(cache, "pinned"),
     networks: join(config, "networks.json"),
     keystores: join(config, "keystores"),
     localNetwork: join(data, "local-network.json"),

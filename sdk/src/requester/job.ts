@@ -63,7 +63,8 @@ export interface GatherOptions extends WaitOptions {
 export interface ResultsOptions extends GatherOptions {
   /**
    * Only results of settled batches (true, if left out). With false, results come as soon as they are revealed and checked;
-   * where another one is accepted in the end, the task comes again with it.
+   * where another one is accepted in the end, the task comes again with it. A long task that was run here before the job was
+   * posted comes at once, unless `check` is false.
    */
   readonly final?: boolean | undefined;
 }
@@ -199,6 +200,10 @@ export class Job {
     const { final = true, check = {}, signal, timeouts = {} } = options;
     const storages = this.#requireStorages();
     const checker = check === false ? undefined : await this.#checker(check, storages, signal);
+    const measured = final || checker === undefined ? [] : await this.#measured();
+    yield* measured;
+    const isNews = ({ index, root, check }: TaskResult): boolean =>
+      check === "corrected" || !measured.some((one) => one.index === index && one.root === root);
     const told = new Map<bigint, string>();
     const late = new LateOutputs(timeouts.outputs);
     let seen: JobState | undefined;
@@ -224,10 +229,17 @@ export class Job {
         if (results === undefined) continue;
         late.came(candidate);
         told.set(candidate.batch.batch, candidate.root);
-        yield* checker?.check(state, candidate, results) ?? results;
+        for await (const result of checker?.check(state, candidate, results) ?? results) {
+          if (isNews(result)) yield result;
+        }
       }
       if (checker !== undefined) yield* checker.goBack(state, !final && progress.done && !late.any);
     }
+  }
+
+  async #measured(): Promise<readonly TaskResult[]> {
+    const { measuredResults } = await import("./on-demand.ts");
+    return measuredResults(this.spec, this.#tried ?? []);
   }
 
   async #checker(options: CheckOptions, storages: Storages, signal: AbortSignal | undefined) {

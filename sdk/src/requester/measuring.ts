@@ -1,14 +1,5 @@
-import {
-  type CompiledProgram,
-  compileProgramAsync,
-  inputRegion,
-  Runner,
-  type TaskLimits,
-  type TaskResult,
-  TrapReason,
-  taskSeed,
-  trapName,
-} from "@conun/vm";
+import { inputRegion, Runner, type TaskLimits, type TaskResult, taskSeed, trapName } from "@conun/vm";
+import { compileOnce } from "../dispute/programs.ts";
 import { failure } from "../errors/failure.ts";
 import { max } from "../protocol/amounts.ts";
 import { PROVABLE_STEPS } from "../protocol/slots.ts";
@@ -19,11 +10,10 @@ import type { Measurement } from "./measure.ts";
 import type { EstimateOptions } from "./options.ts";
 import { planSpace, stepCeiling } from "./plan.ts";
 import type { LoadedProgram } from "./program.ts";
+import { isOutOfSteps, runShort, SHORT_STEPS } from "./short-run.ts";
 
 /** First inputs that are run, at most. */
 export const MEASURED_TASKS = 8;
-/** Steps that a task may block the thread for before anybody is told: a second or two. */
-const SHORT_STEPS = 2_000_000_000n;
 /** Steps after which no more of the first tasks are run. Not a time, so that the same program gives the same figures. */
 const ENOUGH_STEPS = 1_000_000_000n;
 
@@ -38,9 +28,6 @@ interface Sample extends Ended {
   readonly size: number;
 }
 
-export const isOutOfSteps = ({ kind, code }: Pick<TaskResult, "kind" | "code">): boolean =>
-  kind === "trapped" && code === TrapReason.outOfSteps;
-
 /**
  * Runs tasks of a job here, to know what they take. Each runs to its end, or to the most steps that a task of the job can
  * have; where the requester has named these, for some seconds at most.
@@ -51,7 +38,6 @@ export class Measuring {
   readonly #apart: RunApart | undefined;
   readonly #runner = new Runner();
   readonly #samples: Sample[] = [];
-  #compiled: Promise<CompiledProgram> | undefined;
   /** Whether a task was too much for a short run in this thread. */
   #isLong = false;
 
@@ -106,23 +92,24 @@ export class Measuring {
   async #toItsEnd(task: number, region: Uint8Array): Promise<Ended | undefined> {
     const { pinned } = this.#program;
     const { signal, limits: named, onMeasuring } = this.#options;
-    this.#compiled ??= compileProgramAsync(pinned.module, pinned.id);
-    const compiled = await this.#compiled;
+    const compiled = await compileOnce(pinned);
     const here = (limits: TaskLimits) => this.#runner.run(compiled, region, limits);
     const { pages, outputBytes } = planSpace(this.#options);
     const space = { pages: Number(pages), outputBytes: Number(outputBytes) };
     await new Promise((resolve) => setTimeout(resolve)); // an interruption is heard
     signal?.throwIfAborted();
-    const short = this.#isLong ? undefined : await timed(SHORT_STEPS, () => here({ ...space, steps: SHORT_STEPS }));
     const steps = max(SHORT_STEPS, stepCeiling(this.#options));
-    const isFinal = short !== undefined && (!isOutOfSteps(short) || steps === SHORT_STEPS);
+    const shortEnded = timing(SHORT_STEPS);
+    const first = this.#isLong ? undefined : await runShort(steps, (most) => here({ ...space, steps: most }));
+    const short = shortEnded(first?.result);
     // A page must not stand still for a minute; its workers may.
     const isPage = this.#apart === undefined && "document" in globalThis;
-    if (isFinal || isPage || named?.steps !== undefined) return short;
+    if (first?.isFinal || isPage || named?.steps !== undefined) return short;
     this.#isLong = true;
     const run = { program: pinned, region, limits: { ...space, steps }, signal };
     const tell = (seconds: number, isOver: boolean) => onMeasuring?.({ task, seconds, mostSteps: steps, isOver });
-    return (await timed(steps, () => runLong(run, this.#apart, here, tell))) ?? short;
+    const longEnded = timing(steps);
+    return longEnded(await unlessUnable(() => runLong(run, this.#apart, here, tell))) ?? short;
   }
 
   /** @param average What one of the job's tasks is taken to have of a figure. */
@@ -157,8 +144,8 @@ function tooLong(task: number, seconds: number): Error {
 
 const mean = (values: readonly number[]): number => values.reduce((sum, value) => sum + value, 0) / values.length;
 
-async function timed(limit: bigint, run: () => TaskResult | Promise<TaskResult>): Promise<Ended | undefined> {
+/** Begins to time a run; what it gives is called with the result. */
+function timing(limit: bigint): (result: TaskResult | undefined) => Ended | undefined {
   const started = performance.now();
-  const result = await unlessUnable(run);
-  return result && { ...result, limit, seconds: (performance.now() - started) / 1000 };
+  return (result) => result && { ...result, limit, seconds: (performance.now() - started) / 1000 };
 }

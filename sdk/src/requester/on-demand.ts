@@ -4,6 +4,7 @@
  */
 export { challengeResults, challengerOf } from "./challenge.ts";
 export { Checker } from "./check/checker.ts";
+export { measuredResults } from "./check/measured.ts";
 export { contestable } from "./contest.ts";
 export { requestData } from "./data-request.ts";
 export { deliveredOutputs } from "./delivered-outputs.ts";

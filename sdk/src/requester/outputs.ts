@@ -106,7 +106,14 @@ export function settledOutputs(
 }
 
 /** The results of a batch's tasks, in their order, as callers get them. */
-export function taskResults({ batch, root, final }: Candidate, results: OutputsBundle["results"]): TaskResult[] {
+export function taskResults(
+  {
+    batch,
+    root,
+    final,
+  }: Pick<Candidate, "root" | "final"> & { readonly batch: Pick<BatchState, "batch" | "firstTask"> },
+  results: OutputsBundle["results"],
+): TaskResult[] {
   return results.map(({ kind, code, steps, output }, i) => ({
     index: Number(batch.firstTask) + i,
     output,

@@ -6,6 +6,7 @@ import type { Client } from "../client/client.ts";
 import { signing } from "../client/write.ts";
 import { getGameParameters } from "../dispute/actions/resolver.ts";
 import { ROUNDS } from "../dispute/game/rounds.ts";
+import { lastStored } from "../dispute/source.ts";
 import { failure } from "../errors/failure.ts";
 import { formatCon, max, min } from "../protocol/amounts.ts";
 import { termsFor } from "../protocol/fees.ts";
@@ -118,6 +119,7 @@ export async function prepareJob(
   if (soFar !== undefined) options.onMeasured?.(soFar);
   signal?.throwIfAborted();
   const stored = await publishProgram(program.bytes, storage, { signal }, options.onProgramStored);
+  lastStored.set(client, { cid: stored.cid, bytes: program.bytes });
   const { checkpoint, onStored: onProgress } = options;
   const before = typeof checkpoint === "function" ? await checkpoint(program.name) : checkpoint;
   const published = await publishInputs(all, storage, { signal, onProgress, checkpoint: before });

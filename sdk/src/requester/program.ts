@@ -1,5 +1,6 @@
-import { type PinnedProgram, pin, validate } from "@conun/vm";
+import { type PinnedProgram, ProgramRefused } from "@conun/vm";
 import { failure } from "../errors/failure.ts";
+import { pinAnew } from "../pinning.ts";
 import type { ProgramId } from "../protocol/primitives.ts";
 
 /** A program: its bytes, with its name if wanted, or where to read them. */
@@ -39,16 +40,10 @@ export async function loadProgram(
 ): Promise<LoadedProgram> {
   if (isLoaded(program)) return program;
   const { bytes, name } = await bytesOf(program, loader, signal);
-  const report = validate(bytes);
-  const [first] = report.problems;
-  if (first !== undefined) {
-    const more = report.problems.length > 1 ? ` (and ${report.problems.length - 1} more)` : "";
-    throw failure("PROGRAM_REFUSED", `The program will not run: ${first.what}${more}`, {
-      hint: first.hint,
-      details: { problems: report.problems },
-    });
-  }
-  const pinned = pin(bytes);
+  const pinned = await pinAnew(bytes).catch((error: unknown) => {
+    if (!(error instanceof ProgramRefused)) throw error;
+    throw failure("PROGRAM_REFUSED", error.message, { hint: error.hint, details: { problems: error.report.problems } });
+  });
   return { bytes, pinned, id: pinned.id, name };
 }
 

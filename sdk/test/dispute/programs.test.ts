@@ -13,7 +13,7 @@ describe("programs of jobs", () => {
   it("are prepared once, and again where that failed for want of memory", async () => {
     const program = new Uint8Array(await readFile(new URL("../../../examples/primes/primes.wasm", import.meta.url)));
     const spec = { programId: pin(program).id as Hex };
-    expect(pinnedOf(program, spec)).to.equal(pinnedOf(program, spec));
+    expect(await pinnedOf(program, spec)).to.equal(await pinnedOf(program, spec));
     WebAssembly.compile = () => Promise.reject(new RangeError("out of memory"));
     const thrown = await compiledOf(program, spec).catch((error: unknown) => error);
     expect(thrown).to.be.instanceOf(RangeError);

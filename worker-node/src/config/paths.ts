@@ -14,3 +14,6 @@ export function defaultPaths(env: Readonly<Record<string, string | undefined>> =
     wallet: join(config, "wallet.json"),
   };
 }
+
+/** Where a worker keeps the pinned code of large programs, in the folder of its state. */
+export const pinnedCodeIn = (stateDir: string): string => join(stateDir, "pinned");

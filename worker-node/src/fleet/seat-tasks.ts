@@ -3,6 +3,7 @@ import type { ProgramId } from "@conun/vm";
 import { createPool, type Pool, type PoolOptions } from "@conun/vm/pool";
 import PQueue from "p-queue";
 import type { Logger } from "pino";
+import { pinnedCodeIn } from "../config/paths.ts";
 import { RunGate } from "../idle/gate.ts";
 import type { Machine } from "../idle/reading.ts";
 import type { Hold } from "../idle/rules.ts";
@@ -89,7 +90,7 @@ export class SeatTasks {
     const { log, machine, openPool = createPool, stateDir } = this.#parts;
     this.#handBack();
     await this.#close();
-    const pool = openPool({ size: cores ?? 1, memoryMiB: memoryMiB + 64 });
+    const pool = openPool({ size: cores ?? 1, memoryMiB: memoryMiB + 64, cache: pinnedCodeIn(stateDir) });
     const ordered = () => (this.#rests ? RESTS : undefined);
     const gate = new RunGate({ rules, stateDir, runner: pool, log, machine, ordered, onChange: () => this.#tell() });
     [this.#pool, this.#gate, this.#execute] = [pool, gate, poolExecute(pool)];

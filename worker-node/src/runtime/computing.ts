@@ -17,6 +17,7 @@ import { answering, poolExecute, poolReplay } from "./execute.ts";
 import { replaying } from "./replay.ts";
 
 interface Given {
+  readonly cacheDir: string;
   readonly config: Config;
   readonly counts: Counts;
   readonly database: DatabaseSync;
@@ -36,10 +37,10 @@ export function snapshotBytes({ work }: Config): number {
 }
 
 /** Makes what runs tasks: this machine's processes, the gate that holds them, and other machines where there is a fleet. */
-export function openComputing({ config, counts, dataDir, modules, wake, works, ...given }: Given) {
+export function openComputing({ cacheDir, config, counts, dataDir, modules, wake, works, ...given }: Given) {
   const { keeper, log } = given;
   const { cores, max_memory_mib: memoryMiB, replay_share: share } = config.work;
-  const pool = createPool({ size: cores, memoryMiB: memoryMiB + 64 });
+  const pool = createPool({ size: cores, memoryMiB: memoryMiB + 64, cache: cacheDir });
   const traces = new TracePool({ size: cores, memoryBytes: snapshotBytes(config) });
   const replay = poolReplay(pool);
   const ownGate = new RunGate({

@@ -215,7 +215,7 @@ export class Traces {
     const known = this.#images.get(programId);
     if (known !== undefined) return known;
     const { lower } = await import("../machine.ts");
-    const image = lower(pinnedOf(program, { programId }).module);
+    const image = lower((await pinnedOf(program, { programId })).module);
     this.#images.set(programId, image);
     const [oldest] = this.#images.keys();
     if (this.#images.size > IMAGES && oldest !== undefined) this.#images.delete(oldest);
