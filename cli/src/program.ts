@@ -24,7 +24,7 @@ const FOLDER =
  *
  * @param serve Serves the subgraph of the network that `dev` starts.
  */
-export function createProgram(signal: AbortSignal, serve?: ServeSubgraph): Command {
+export function createProgram(signal: AbortSignal, serve?: ServeSubgraph, exit?: (code: number) => void): Command {
   const program = commandLine(
     "conun",
     "Run programs on other people's machines, and pay for what they prove to have computed.",
@@ -32,7 +32,7 @@ export function createProgram(signal: AbortSignal, serve?: ServeSubgraph): Comma
   );
   addGlobalOptions(program);
 
-  const act = actions<Context>((command) => contextOf(command, signal));
+  const act = actions<Context>((command) => contextOf(command, signal), exit);
 
   const demo = program
     .command("demo")

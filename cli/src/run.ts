@@ -13,5 +13,6 @@ import { createProgram } from "./program.ts";
  * @returns What the process should exit with.
  */
 export function run(argv: readonly string[], serve?: ServeSubgraph): Promise<number> {
-  return runProgram(argv, (signal) => createProgram(signal, serve), cliError, ["SIGINT", "SIGTERM", "SIGHUP"]);
+  const create = (signal: AbortSignal, exit: (code: number) => void) => createProgram(signal, serve, exit);
+  return runProgram(argv, create, cliError, ["SIGINT", "SIGTERM", "SIGHUP"]);
 }

@@ -38,6 +38,11 @@ export const networkErrors = {
     what: "The balances of a token at this block cannot be proved, or do not fit into CON.",
     hint: "Name an ERC-20 that keeps plain balances, with 18 decimals and 5 billion tokens at most.",
   },
+  MEMBER_UNREACHABLE: {
+    exit: exitCode.chain,
+    what: "No member of the network answers.",
+    hint: "Look at this machine's connection, or name another member by --network.",
+  },
 } as const satisfies ErrorTable;
 
 export class NetworkError extends ConunError {}

@@ -48,7 +48,13 @@ describeWithEngines("a member's gateway", () => {
   const another = async (options: Partial<GatewayOptions>): Promise<Serving> => {
     const { folder, roster, chain } = member;
     const settings = { ...folder.settings, port: (await membersHere(1))[0]?.port as number };
-    return startGateway({ folder: { ...folder, settings }, roster, chain, ...options });
+    return startGateway({
+      folder: { ...folder, settings },
+      roster,
+      chain,
+      status: () => member.health.status(),
+      ...options,
+    });
   };
 
   before(async () => {
@@ -120,7 +126,12 @@ describeWithEngines("a member's gateway", () => {
     const beside = { ...folder, settings: { ...folder.settings, listen: "127.0.0.2" } };
     const seats = [{ ...(roster.seats[0] as Seat), url: `${origin}/conun` }];
     if (process.platform === "darwin") return; // it has only one
-    const gateway = await startGateway({ folder: beside, roster: { seats }, chain });
+    const gateway = await startGateway({
+      folder: beside,
+      roster: { seats },
+      chain,
+      status: () => member.health.status(),
+    });
     const stored = await store(gateway.url).finally(gateway.stop);
     expect([stored.ok, stored.headers.get("access-control-allow-origin")]).to.deep.equal([true, "*"]);
   });

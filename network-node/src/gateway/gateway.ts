@@ -2,6 +2,7 @@ import { createServer, type IncomingMessage, type ServerResponse } from "node:ht
 import { appFiles, listen, placeOf, readApp, type Serving } from "@conun/worker-node/cli";
 import type { MemberFolder } from "../folder/folder.ts";
 import { portsOf } from "../folder/settings.ts";
+import type { Status } from "../health/status.ts";
 import { KEEPER_PATH, sealKeeperKey } from "../member/keeper-key.ts";
 import type { Roster } from "../member/roster.ts";
 import { CODES } from "./calls.ts";
@@ -20,6 +21,8 @@ export interface GatewayOptions {
   readonly chain: { readonly current: RpcParts["chain"] };
   /** The local address of a GraphQL server, while one runs. */
   readonly index?: (() => string | undefined) | undefined;
+  /** How the member is. */
+  readonly status: () => Status;
   readonly appRoute?: AppRoute | undefined;
 }
 
@@ -28,7 +31,7 @@ const INDEX_POINTS = 25;
 /** A resting connection outlasts a worker's longest pause; an upload has as long as the storage service gives it. */
 const TIMES = { keepAliveTimeout: 65_000, headersTimeout: LIMITS.seconds * 1000, requestTimeout: 600_000 } as const;
 
-/** The one port by which people reach a member: `/rpc`, `/storage`, `/index`, `/networks.json`, and the web app. */
+/** The one port by which people reach a member: `/rpc`, `/storage`, `/index`, `/status`, `/networks.json`, and the web app. */
 export async function startGateway(options: GatewayOptions): Promise<Serving> {
   const { folder, roster, chain, index, appRoute } = options;
   const { settings } = folder;
@@ -58,6 +61,7 @@ export async function startGateway(options: GatewayOptions): Promise<Serving> {
     if (path === "/rpc") refuse(response.setHeader("allow", "POST"), 405, CODES.request, "JSON-RPC is sent by POST");
     else if (isStorage)
       forward(request, response, new URL(`http://127.0.0.1:${ports.storage}${path.slice(8)}${search}`));
+    else if (path === "/status") sendJson(response, 200, JSON.stringify(options.status()));
     else if (path === "/index") askIndex(request, response, index?.());
     else if (path.startsWith(KEEPER_PATH)) {
       const sealed = sealKeeperKey(folder.keys, roster.seats, path.slice(KEEPER_PATH.length));

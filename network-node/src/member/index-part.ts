@@ -17,6 +17,8 @@ export type StartIndex = (
 export interface IndexPart {
   /** Where it answers on this machine; undefined while it does not. */
   url(): string | undefined;
+  /** How often it was lost. */
+  crashes(): number;
   stop(): Promise<void>;
 }
 
@@ -40,6 +42,7 @@ export function keepIndex(
   });
   return {
     url: () => index?.current?.url,
+    crashes: () => index?.crashes ?? 0,
     async stop() {
       ending.abort();
       await starting;

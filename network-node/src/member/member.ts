@@ -5,6 +5,8 @@ import type { MemberFolder } from "../folder/folder.ts";
 import { accountOf } from "../folder/keys.ts";
 import { urlOf } from "../folder/settings.ts";
 import { type AppRoute, startGateway } from "../gateway/gateway.ts";
+import { Health } from "../health/health.ts";
+import { serveMonitor } from "../health/monitor.ts";
 import type { Logger } from "../log.ts";
 import { type Chain, startChain } from "./chain.ts";
 import { keepIndex, type StartIndex } from "./index-part.ts";
@@ -34,6 +36,7 @@ export interface Member {
   readonly chain: Supervised<Chain>;
   readonly storage: Supervised<Storage>;
   readonly roster: Roster;
+  readonly health: Health;
   /** Resolves when it has caught up, and has the contracts, for which more than two thirds of the members have to run. */
   founded(signal: AbortSignal): Promise<void>;
   /** Ends its parts, the last one first. */
@@ -79,9 +82,24 @@ export async function startMember(options: MemberOptions): Promise<Member> {
   };
   const index = startIndex && keepIndex(folder, { start: startIndex, ready: founded, logger });
   started.defer(() => index?.stop());
-  const gateway = await startGateway({ folder, roster, chain, index: () => index?.url(), appRoute });
+  const crashes = () => ({ index: index?.crashes() ?? 0 });
+  const health = new Health({ folder, roster, chain, crashes, group: () => storage.current?.service.group, logger });
+  started.defer(() => health.stop());
+  const monitor = await serveMonitor(folder.settings, health);
+  started.defer(() => monitor.stop());
+  const status = () => health.status();
+  const gateway = await startGateway({ folder, roster, chain, status, index: () => index?.url(), appRoute });
   started.defer(() => gateway.stop());
 
   const all = started.move();
-  return { folder, url: urlOf(folder.settings), chain, storage, roster, founded, stop: () => all.disposeAsync() };
+  return {
+    folder,
+    url: urlOf(folder.settings),
+    chain,
+    storage,
+    roster,
+    health,
+    founded,
+    stop: () => all.disposeAsync(),
+  };
 }

@@ -1,6 +1,6 @@
 /** What the two commands, `conun` and `conun-worker`, have in common. */
 
-export { isNear, isOwn } from "../phones/address.ts";
+export { isAskedAsOwn, isNear, isOwn } from "../phones/address.ts";
 export { listen, type Serving } from "../serving.ts";
 export { readApp } from "../web/app-files.ts";
 export { appFiles, placeOf, serveApp } from "../web/serve-app.ts";

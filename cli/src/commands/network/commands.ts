@@ -3,6 +3,7 @@ import type { Command } from "commander";
 import { type Context, collect } from "../../globals.ts";
 import { whole } from "../job/options.ts";
 import { addTakeoverCommands } from "./takeover/commands.ts";
+import { addUpkeepCommands } from "./upkeep-commands.ts";
 
 /** Adds `conun network`: a network of one's own. */
 export function addNetworkCommands(program: Command, act: Actions<Context>): void {
@@ -27,4 +28,5 @@ export function addNetworkCommands(program: Command, act: Actions<Context>): voi
     .option("--forgers <n>", "workers that forge results, to try a dispute", whole(0, 16), 0)
     .option("--no-index", "run no index: lists come from the chain, more slowly")
     .action(act(async () => (await import("./start.ts")).startCommand));
+  addUpkeepCommands(group, act);
 }

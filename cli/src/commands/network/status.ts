@@ -1,0 +1,70 @@
+import {
+  foldersNamed,
+  openFolder,
+  quorumOf,
+  type Status,
+  type Surveyed,
+  surveyFromEndpoints,
+  surveyFromFolder,
+} from "@conun/network-node";
+import { exitCode } from "@conun/sdk";
+import { networkOf } from "../../connect.ts";
+import type { Context } from "../../globals.ts";
+import { table } from "../../output/output.ts";
+import type { MemberOption } from "./member-option.ts";
+
+async function surveyOf(context: Context, { member }: MemberOption): Promise<Surveyed[]> {
+  const { config, signal } = context;
+  const network = member === undefined && config.network !== "local" ? await networkOf(context) : undefined;
+  if (network?.deployment.members !== undefined) return surveyFromEndpoints(network.rpc, signal);
+  const [path] = await foldersNamed(member);
+  return surveyFromFolder(await openFolder(path), signal);
+}
+
+function stateOf(status: Status | undefined): string {
+  if (status === undefined) return "unreachable";
+  const notes = [
+    ...(status.isMember ? [] : ["has no seat"]),
+    ...(status.isCatchingUp ? ["catching up"] : []),
+    ...new Set(status.alerts.map(({ kind }) => kind)),
+  ];
+  return notes.join(", ") || "well";
+}
+
+function adviceOf({ name, url, status }: Surveyed): string[] {
+  if (status === undefined) return [`${name}: No answer at ${url}. Have it started, or its first port opened.`];
+  return status.alerts.map(({ text }) => `${name}: ${text}`);
+}
+
+/** Whether one more may go, for an upgrade say. */
+function marginOf(members: readonly Surveyed[]): { readonly mayStop: number; readonly text: string } {
+  const seated = members.filter(({ status }) => status?.isMember !== false);
+  const needed = quorumOf(seated.length);
+  const isAtWork = ({ status }: Surveyed): boolean =>
+    status?.isCatchingUp === false &&
+    status.peers + 1 >= needed &&
+    !status.alerts.some(({ kind }) => kind === "behind");
+  const working = seated.filter(isAtWork).length;
+  const mayStop = Math.max(0, working - needed);
+  const end = working < needed ? "" : `: ${mayStop === 0 ? "none" : mayStop} may stop`;
+  return { mayStop, text: `${working} of ${seated.length} are at work, and blocks need ${needed}${end}.` };
+}
+
+/** `conun network status`: how all members are. Its exit code is not 0 if one has an alert, or does not answer. */
+export async function statusCommand(context: Context, options: MemberOption): Promise<number> {
+  const members = await surveyOf(context, options);
+  const list = table(members, {
+    member: ({ name }) => name,
+    country: ({ country }) => country,
+    block: ({ status }) => status?.block ?? "-",
+    peers: ({ status }) => status?.peers ?? "-",
+    geth: ({ status }) => status?.engines.geth ?? "-",
+    cometbft: ({ status }) => status?.engines.cometbft ?? "-",
+    state: ({ status }) => stateOf(status),
+  });
+  const advice = members.flatMap(adviceOf);
+  const { mayStop, text } = marginOf(members);
+  const ok = advice.length === 0;
+  context.out.result({ ok, mayStop, members }, [list, "", text, ...advice].join("\n"));
+  return ok ? exitCode.ok : exitCode.chain;
+}

@@ -1,0 +1,36 @@
+import { Gauge, Registry } from "prom-client";
+import { ALERT_KINDS, blocksBehind, clockAhead, quorumOf, type Readings } from "./alerts.ts";
+import type { Status } from "./status.ts";
+
+type Sample = readonly [value: number | undefined, labels?: Readonly<Record<string, string>>];
+
+/** A member's figures for Prometheus. One that is not known is left out. */
+export async function metricsOf(status: Status, readings: Readings): Promise<{ type: string; body: string }> {
+  const registry = new Registry();
+  const add = (name: string, help: string, ...samples: readonly Sample[]): void => {
+    const labelNames = Object.keys(samples[0]?.[1] ?? {});
+    const gauge = new Gauge({ name: `conun_member_${name}`, help, labelNames, registers: [registry] });
+    gauge.remove({});
+    for (const [value, labels = {}] of samples) if (value !== undefined) gauge.set(labels, value);
+  };
+  const { name, engines, alerts } = status;
+  const { geth = "", cometbft = "" } = engines;
+  const { disk, storage, members } = readings;
+  add("info", "Its name, and the versions of its engines.", [1, { name, geth, cometbft }]);
+  add("block", "Number of its newest block.", [status.block]);
+  add("silence_seconds", "Since the last block came.", [readings.silence]);
+  add("blocks_behind", "Blocks that most other members have more.", [blocksBehind(readings)]);
+  add("clock_ahead_seconds", "By how much its clock is ahead of most others'.", [clockAhead(readings)]);
+  add("in_touch", "Members that it is connected to, itself included.", [members - readings.missing.length]);
+  add("quorum", "Members that a block needs.", [quorumOf(members)]);
+  add("disk_free_bytes", "Free on the disk of its folder.", [disk?.free]);
+  add("storage_bytes", "Job data that it keeps.", [storage?.bytes]);
+  add("storage_quota_bytes", "Job data that it may keep.", [storage?.quotaBytes]);
+  add("under_copied", "Objects of job data with too few copies.", [readings.underCopied.objects]);
+  add("memory_bytes", "Memory of its own process, without the engines.", [process.memoryUsage.rss()]);
+  const crashes = readings.parts.map(({ name: part, crashes }): Sample => [crashes, { part }]);
+  add("crashes", "How often a part has ended by itself since the start.", ...crashes);
+  const states = ALERT_KINDS.map((kind): Sample => [Number(alerts.some((one) => one.kind === kind)), { kind }]);
+  add("alert", "1 while it has an alert of this kind.", ...states);
+  return { type: registry.contentType, body: await registry.metrics() };
+}
