@@ -1,4 +1,5 @@
 export type * from "./client/actions/aliases.ts";
+export * from "./client/actions/exchange.ts";
 export * from "./client/actions/machine.ts";
 export * from "./client/actions/market/accounts.ts";
 export * from "./client/actions/market/batches.ts";
@@ -18,6 +19,7 @@ export * from "./client/actions/rewards.ts";
 export * from "./client/actions/roles.ts";
 export * from "./client/actions/token.ts";
 export * from "./client/client.ts";
+export { createClient } from "./client/create.ts";
 export type { Cursor } from "./client/events/cursor.ts";
 export { decodeEvent } from "./client/events/decode.ts";
 export { readAgain } from "./client/events/doubts.ts";

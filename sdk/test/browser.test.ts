@@ -7,9 +7,9 @@ import * as sdk from "../src/index.ts";
 
 const KIB = 1024;
 /** Everything but ethers, which most web apps have anyway. */
-const LIMIT = 232 * KIB;
+const LIMIT = 234 * KIB;
 /** With all of ethers that is used. Whoever plays games needs the machine: that is 40 KiB. */
-const LIMIT_WITH_ETHERS = 327 * KIB;
+const LIMIT_WITH_ETHERS = 329 * KIB;
 
 /** What a page loads with the entry: its file and those that it imports at once, not what it imports when it is needed. */
 async function bundle(external: string[]): Promise<{ text: string; bytes: number; metafile: Metafile }> {
@@ -77,7 +77,7 @@ describe("browser entry", function () {
       external: ["ethers"],
       logLevel: "silent",
     });
-    expect(gzipSync(outputFiles[0]?.contents ?? "").length).to.be.below(42 * KIB);
+    expect(gzipSync(outputFiles[0]?.contents ?? "").length).to.be.below(44 * KIB);
   });
 
   it("exports exactly this", () => {
@@ -214,6 +214,7 @@ const EXPORTS: readonly string[] = [
   "getFees",
   "getGameClock",
   "getGameParameters",
+  "getGasFunds",
   "getInitialState",
   "getJob",
   "getJobSpec",
@@ -330,6 +331,8 @@ const EXPORTS: readonly string[] = [
   "timeoutDemand",
   "timeoutGame",
   "timesOf",
+  "toCoins",
+  "toCon",
   "toUnits",
   "tokenActions",
   "traceEvidence",

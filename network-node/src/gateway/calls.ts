@@ -1,3 +1,4 @@
+import { RELAY_METHOD } from "@conun/sdk/protocol";
 import { LIMITS } from "./limits.ts";
 
 const costing = (points: number, methods: readonly string[]) => methods.map((method) => [method, points] as const);
@@ -19,6 +20,7 @@ const METHODS: ReadonlyMap<string, number> = new Map([
     "eth_feeHistory",
     "eth_getProof",
   ]),
+  ...costing(500, [RELAY_METHOD]),
 ]);
 
 type Id = string | number | null;

@@ -10,6 +10,7 @@ import { descriptionOf } from "./description.ts";
 import { forward } from "./forward.ts";
 import { allowPages, sendJson } from "./http.ts";
 import { Allowances, clientOf, LIMITS } from "./limits.ts";
+import { Relay } from "./relay.ts";
 import { answerRpc, type RpcParts, refuse } from "./rpc.ts";
 
 /** Answers requests of its own, and says whether it did. */
@@ -37,6 +38,7 @@ export async function startGateway(options: GatewayOptions): Promise<Serving> {
   const { settings } = folder;
   const ports = portsOf(settings);
   const allowances = new Allowances();
+  const relay = new Relay(folder);
   const sendFile = appFiles(await readApp(), () => descriptionOf(folder, roster.seats, index?.() !== undefined));
 
   const route = async (request: IncomingMessage, response: ServerResponse): Promise<void> => {
@@ -55,7 +57,7 @@ export async function startGateway(options: GatewayOptions): Promise<Serving> {
     const spend = (points: number): void => allowances.spend(client, points);
 
     if (request.method === "POST" && (path === "/rpc" || path === "/")) {
-      return answerRpc(request, response, { chain: chain.current, port: ports.rpc, spend });
+      return answerRpc(request, response, { chain: chain.current, port: ports.rpc, relay, spend });
     }
     spend(path === "/index" ? INDEX_POINTS : 1);
     if (path === "/rpc") refuse(response.setHeader("allow", "POST"), 405, CODES.request, "JSON-RPC is sent by POST");
@@ -74,7 +76,8 @@ export async function startGateway(options: GatewayOptions): Promise<Serving> {
     (request, response) => void route(request, response).catch(() => response.destroy()),
   );
   server.maxConnections = LIMITS.connections;
-  return listen(server, ports.web, settings.listen);
+  const serving = await listen(server, ports.web, settings.listen);
+  return { ...serving, stop: () => relay.stop().then(() => serving.stop()) };
 }
 
 /** Whether a browser asks for the web app of a member, or for this one's by whatever name. */

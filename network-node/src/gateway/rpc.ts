@@ -1,15 +1,18 @@
 import { type IncomingMessage, type ServerResponse, request as send } from "node:http";
+import { RELAY_METHOD } from "@conun/sdk/protocol";
 import type { Chain } from "../member/chain.ts";
 import { admit, CODES, pointsOf, refused } from "./calls.ts";
 import { agent } from "./forward.ts";
 import { readBody, sendJson } from "./http.ts";
 import { LIMITS } from "./limits.ts";
+import type { Relay } from "./relay.ts";
 
 export interface RpcParts {
   /** Undefined while it is started again. */
   readonly chain: Pick<Chain, "head" | "isCaughtUp"> | undefined;
   /** Where geth listens. */
   readonly port: number;
+  readonly relay: Pick<Relay, "answer">;
   /** Takes points from the client's allowance. */
   readonly spend: (points: number) => void;
 }
@@ -20,7 +23,7 @@ export const refuse = (response: ServerResponse, status: number, code: number, m
 
 /** Answers JSON-RPC. Where it cannot, that is a 503: clients ask another member then. Throws if the request breaks off. */
 export async function answerRpc(request: IncomingMessage, response: ServerResponse, parts: RpcParts): Promise<void> {
-  const { chain, port, spend } = parts;
+  const { chain, port, relay, spend } = parts;
   const body = await readBody(request, LIMITS.requestBytes);
   spend((body?.length ?? LIMITS.requestBytes) / LIMITS.bytesPerPoint);
   if (body === undefined)
@@ -39,9 +42,14 @@ export async function answerRpc(request: IncomingMessage, response: ServerRespon
   const head = chain.head().number;
   const judged = list.map((one) => admit(one, head));
   spend(judged.reduce((sum, one) => sum + pointsOf(one), 0));
-  const [calls, refusals] = [judged.filter((one) => "method" in one), judged.filter((one) => "error" in one)];
+  const calls = judged.filter((one) => "method" in one).filter(({ method }) => method !== RELAY_METHOD);
+  const relayed = judged.filter((one) => "method" in one).filter(({ method }) => method === RELAY_METHOD);
+  const own = [
+    ...judged.filter((one) => "error" in one),
+    ...(await Promise.all(relayed.map((one) => relay.answer(one)))),
+  ];
   const asAsked = (all: readonly unknown[]): string => JSON.stringify(isBatch ? all : all[0]);
-  if (calls.length === 0) return sendJson(response, 200, asAsked(refusals));
+  if (calls.length === 0) return sendJson(response, 200, asAsked(own));
 
   const question = asAsked(calls);
   let answer: Buffer | undefined;
@@ -54,9 +62,9 @@ export async function answerRpc(request: IncomingMessage, response: ServerRespon
   spend((answer?.length ?? LIMITS.answerBytes) / LIMITS.bytesPerPoint);
   if (answer === undefined) {
     const message = `the response size is limited to ${LIMITS.answerBytes} bytes`;
-    return sendJson(response, 200, asAsked([...calls.map(({ id }) => refused(id, CODES.limit, message)), ...refusals]));
+    return sendJson(response, 200, asAsked([...calls.map(({ id }) => refused(id, CODES.limit, message)), ...own]));
   }
-  sendJson(response, 200, refusals.length === 0 ? answer : asAsked([parsed(answer), refusals].flat()));
+  sendJson(response, 200, own.length === 0 ? answer : asAsked([parsed(answer), own].flat()));
 }
 
 function parsed(body: Buffer): unknown {

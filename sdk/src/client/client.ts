@@ -1,16 +1,11 @@
-import { deploymentOf } from "@conun/contracts";
-import { BrowserProvider, type Eip1193Provider, JsonRpcSigner, type Provider, type Signer } from "ethers";
-import { abortable } from "../abort.ts";
-import { failure } from "../errors/failure.ts";
-import { chainError } from "../errors/revert.ts";
-import { abis, type ContractName, compiled } from "../protocol/abi/contracts.ts";
-import { hasMembers } from "../protocol/own-chain.ts";
-import { type Address, address } from "../protocol/primitives.ts";
+import type { Eip1193Provider, Provider, Signer } from "ethers";
+import type { ContractName } from "../protocol/abi/contracts.ts";
+import type { Address } from "../protocol/primitives.ts";
 import type { NetworkMoney } from "../protocol/rates.ts";
 import type { RpcPool, RpcPoolOptions } from "../rpc/pool.ts";
-import { connectRpc, isEip1193, type RpcSource } from "../rpc/provider.ts";
-import { createTransactionManager, type TransactionManager, type TxManagerOptions } from "../transactions/manager.ts";
-import { WalletSigner } from "./wallet.ts";
+import type { RpcSource } from "../rpc/provider.ts";
+import type { TransactionManager, TxManagerOptions } from "../transactions/manager.ts";
+import type { Exchanged } from "../transactions/record.ts";
 
 /** Where CONUN's contracts are on one chain. Other contracts of a deployment are not needed by a client. */
 export interface ClientDeployment extends Readonly<Partial<Record<ContractName, Address | undefined>>> {
@@ -26,6 +21,8 @@ export interface ClientDeployment extends Readonly<Partial<Record<ContractName, 
   readonly disputeGame?: Address | undefined;
   /** Who makes the blocks, in a network of one's own. */
   readonly members?: Address | undefined;
+  /** Gives the coins that pay for gas for CON, and back; only a network of one's own has it. */
+  readonly exchange?: Address | undefined;
   /** Who holds the locked allocations of CON, by what they are for. */
   readonly vaults?: Readonly<Partial<Record<string, Address>>> | undefined;
   /** Whether the market asks for votes one after the other, as those without prepaid balances do; a client finds it out. */
@@ -55,6 +52,8 @@ export interface ClientOptions {
   readonly money?: NetworkMoney | undefined;
   /** How transactions are sent. */
   readonly tx?: Partial<Omit<TxManagerOptions, "provider" | "signer" | "chainId">> | undefined;
+  /** Where CON pays for gas: hears that some was exchanged, since the account's coins did not reach for a transaction. */
+  readonly onTopUp?: ((exchanged: Exchanged) => void) | undefined;
   /** How RPC addresses are used. */
   readonly pool?: RpcPoolOptions | undefined;
   /** Blocks of one log request at most; halved by itself where a provider allows fewer. 10,000. */
@@ -87,105 +86,3 @@ export interface Client {
 
 /** Chain id of development chains. */
 export const LOCAL_CHAIN_ID = 31_337;
-
-/**
- * Connects to CONUN on the chain that the RPC addresses lead to.
- *
- * @returns A client with a started transaction manager, if there is a signer.
- * @throws ConunError `CHAIN_UNAVAILABLE`, `DEPLOYMENT_UNKNOWN`, `DEPLOYMENT_MISMATCH`, `ARGUMENT_INVALID`.
- *
- * @example
- * const client = await createClient({ rpc: ["https://one.example", "https://two.example"], signer: wallet });
- * const { jobId } = await post(client, { spec, hint });
- * await client.close();
- */
-export async function createClient(options: ClientOptions): Promise<Client> {
-  if (options.subgraph !== undefined && !/^https?:\/\/\S+$/.test(options.subgraph)) {
-    throw failure("ARGUMENT_INVALID", `subgraph: "${options.subgraph}" is not an http(s) address.`);
-  }
-  const isOwn = hasMembers(options.deployment ?? {});
-  const { provider, chainId, rpc } = await abortable(connectRpc(options.rpc, options.pool, isOwn), options.signal);
-  const disconnect = (): void => {
-    rpc?.close();
-    if (rpc !== undefined) provider.destroy();
-  };
-  try {
-    const deployment = await abortable(checkedDeployment(provider, chainId, options.deployment), options.signal);
-    const pollingMs = options.pollingMs ?? (chainId === LOCAL_CHAIN_ID ? 100 : isOwn ? 200 : 1_000);
-    const signer = options.signer && (await connectSigner(options.signer, provider, chainId));
-    const tx =
-      signer && (await createTransactionManager({ pollMs: pollingMs, ...options.tx, provider, signer, chainId }));
-    await tx?.start();
-    return {
-      chainId,
-      deployment,
-      subgraph: options.subgraph,
-      money: options.money,
-      provider,
-      rpc,
-      signer,
-      address: tx?.address,
-      tx,
-      pollingMs,
-      maxLogRange: options.maxLogRange ?? 10_000,
-      close: async () => {
-        await tx?.stop();
-        disconnect();
-      },
-    };
-  } catch (error) {
-    disconnect();
-    throw error;
-  }
-}
-
-/** Contracts without which there is no market; what needs another one says so when it is called. */
-const NEEDED: readonly ContractName[] = ["token", "registry", "market"];
-
-async function checkedDeployment(
-  provider: Provider,
-  chainId: number,
-  given: ClientDeployment | undefined,
-): Promise<ClientDeployment> {
-  const deployment = given ?? deploymentOf(chainId);
-  if (deployment === undefined) {
-    throw failure("DEPLOYMENT_UNKNOWN", `CONUN's contracts on chain ${chainId} are not known.`);
-  }
-  if (deployment.chainId !== chainId) {
-    throw failure(
-      "DEPLOYMENT_MISMATCH",
-      `The deployment is for chain ${deployment.chainId}, chain ${chainId} answered.`,
-    );
-  }
-  const market = address(deployment.market, "deployment.market");
-  const code = await provider.getCode(market).catch((error) => {
-    throw chainError(error, "Looking for the market");
-  });
-  if (code === "0x") {
-    throw failure("DEPLOYMENT_MISMATCH", `There is no contract at the market's address ${market} on chain ${chainId}.`);
-  }
-  // What a contract offers stands in its code.
-  const offers = (name: string) => code.includes(compiled("market").codec.getFunction(name)?.selector.slice(2) ?? "");
-  const [asksInTurn, claimsWhole] = [!offers("postPrepaid"), !offers("claimFree")];
-  const voidsAtOnce = !offers("beginAuditLottery");
-  const knowsKeepers = code.includes(compiled("market").codec.getEvent("PayWithheld")?.topicHash.slice(2) ?? "");
-  const contracts = (Object.keys(abis) as (keyof typeof abis)[]).flatMap((name) => {
-    const at = deployment[name];
-    return at === undefined && !NEEDED.includes(name) ? [] : [[name, address(String(at), `deployment.${name}`)]];
-  });
-  return { ...deployment, ...Object.fromEntries(contracts), asksInTurn, claimsWhole, voidsAtOnce, knowsKeepers };
-}
-
-async function connectSigner(signer: Signer | Eip1193Provider, provider: Provider, chainId: number): Promise<Signer> {
-  if (isEip1193(signer)) {
-    try {
-      const wallet = new BrowserProvider(signer, "any", { cacheTimeout: -1 });
-      return new WalletSigner(await wallet.getSigner(), chainId);
-    } catch (error) {
-      throw chainError(error, "Asking the wallet for an account");
-    }
-  }
-  if (signer instanceof JsonRpcSigner) return new WalletSigner(signer, chainId);
-  if (signer.provider !== null) return signer;
-  return signer.connect(provider);
-}

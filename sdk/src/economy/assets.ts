@@ -19,7 +19,8 @@ export interface Asset {
 
 /** What an asset is called, and how it counts. @throws ConunError `CHAIN_UNAVAILABLE`. */
 export async function getAsset(client: Client, { address, ...options }: ReadOptions & { readonly address: Address }) {
-  if (address === COIN) return { address, symbol: "ETH", decimals: 18 };
+  if (address === COIN)
+    return { address, symbol: client.deployment.exchange === undefined ? "ETH" : "CON", decimals: 18 };
   const token = { contract: "token", address } as const;
   const [symbol, decimals] = await Promise.all([
     readContract(client, token, "symbol", {}, options),

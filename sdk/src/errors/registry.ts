@@ -112,6 +112,10 @@ export const sdkErrors = {
       'Check its address, or let the chain answer in its place: `source: "auto"`.',
     ],
     CHAIN_REFUSED: ["The chain's node refused a request.", "Read the cause; another RPC address may accept it."],
+    RELAY_REFUSED: [
+      "An account has CON and nothing for gas yet, and no member of the network has exchanged some for it.",
+      "Reach the network by a member's address, not by another node, and try again.",
+    ],
     CONTRACT_REVERTED: [
       "A contract reverted without an error that CONUN knows.",
       "Check that deployment and SDK are of the same version; the cause holds the raw data.",
@@ -144,7 +148,10 @@ export const sdkErrors = {
       "The wallet is on another chain than the contracts, and did not switch. Nothing was signed.",
       "Switch the wallet to the chain that the message names, and try again.",
     ],
-    GAS_TOO_LOW: ["The account cannot pay for gas.", "Send some of the chain's own coin to the account that is named."],
+    GAS_TOO_LOW: [
+      "The account cannot pay for gas.",
+      "Send some of the chain's own coin to the account that is named; on a network of one's own, CON.",
+    ],
     KEY_PUBLIC: [
       "The key is a publicly known development key, and this is not the local chain.",
       "Use a key of your own; anyone can take what is sent to this one.",

@@ -1,5 +1,6 @@
 import type { Eip1193Provider, Signer } from "ethers";
-import { createClient, LOCAL_CHAIN_ID } from "../client/client.ts";
+import { LOCAL_CHAIN_ID } from "../client/client.ts";
+import { createClient } from "../client/create.ts";
 import { pinBy } from "../pinning.ts";
 import { apartOf } from "../requester/apart.ts";
 import { Conun as BrowserConun, type ConnectOptions as RpcOptions } from "../requester/conun.ts";

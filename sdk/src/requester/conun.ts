@@ -3,7 +3,8 @@ import { getPrepaid, withdrawPrepaid } from "../client/actions/market/accounts.t
 import { getJobSpec } from "../client/actions/market/getJobSpec.ts";
 import { postPrepaid } from "../client/actions/market/jobs.ts";
 import { getBalance } from "../client/actions/token.ts";
-import { type Client, type ClientOptions, createClient } from "../client/client.ts";
+import type { Client, ClientOptions } from "../client/client.ts";
+import { createClient } from "../client/create.ts";
 import { type EventSpan, getMarketEvents } from "../client/events/get.ts";
 import { type PostedJob, postedJob } from "../client/events/jobs.ts";
 import { signing, type WriteOptions, type Written } from "../client/write.ts";

@@ -1,4 +1,5 @@
 import { sleep } from "../abort.ts";
+import { isContract } from "../client/account.ts";
 import { deposit, getPrepaid } from "../client/actions/market/accounts.ts";
 import { fund, post, postWithPermit } from "../client/actions/market/jobs.ts";
 import { stake } from "../client/actions/registry/stake.ts";
@@ -7,7 +8,6 @@ import type { Client } from "../client/client.ts";
 import { signing, type WriteOptions, type Written } from "../client/write.ts";
 import { isContractError } from "../errors/contracts.ts";
 import { failure } from "../errors/failure.ts";
-import { chainError } from "../errors/revert.ts";
 import { formatCon } from "../protocol/amounts.ts";
 import type { JobSpec } from "../protocol/market.ts";
 import { type Address, type JobId, NOBODY, sameAddress } from "../protocol/primitives.ts";
@@ -65,14 +65,6 @@ export function payAndPost(
     }
     return post(client, { ...job, ...write });
   });
-}
-
-/** Whether an account has code that checks its signatures (EIP-1271). One that only delegates to code (EIP-7702) has a key. */
-async function isContract({ provider }: Client, account: Address): Promise<boolean> {
-  const code = await provider.getCode(account).catch((error) => {
-    throw chainError(error, "Looking at the account");
-  });
-  return code !== "0x" && !code.startsWith("0xef0100");
 }
 
 /** Adds to a job's budget, approving the amount first where that is needed. Throws `JOB_NOT_PROVABLE`. */

@@ -34,9 +34,12 @@ export function firstFees(market: FeeMarket, cap: bigint): Fees {
     });
   }
   if (baseFee === undefined) return { maxFeePerGas: gasPrice, maxPriorityFeePerGas: gasPrice, dynamic: false };
-  const wished = 2n * baseFee + tip;
-  return { maxFeePerGas: min(wished, cap), maxPriorityFeePerGas: tip, dynamic: true };
+  return { maxFeePerGas: min(wishedFee(market), cap), maxPriorityFeePerGas: tip, dynamic: true };
 }
+
+/** What is offered for a unit of gas where no cap is in the way. */
+export const wishedFee = ({ baseFee, tip, gasPrice }: FeeMarket): bigint =>
+  baseFee === undefined ? gasPrice : 2n * baseFee + tip;
 
 /**
  * The same fees with a cap of a thousandth more at most, which costs nothing: two programs that send the same call at the
@@ -59,9 +62,8 @@ const LEAST_BUMP = 10n;
  * @returns undefined if the cap leaves no room for a raise that nodes accept.
  */
 export function raisedFees(last: Fees, market: FeeMarket, bumpPercent: number, cap: bigint): Fees | undefined {
-  const { baseFee, tip, gasPrice } = market;
-  const now = baseFee === undefined ? gasPrice : 2n * baseFee + tip;
-  const wished = max(raise(last.maxFeePerGas, BigInt(bumpPercent)), now);
+  const { tip, gasPrice } = market;
+  const wished = max(raise(last.maxFeePerGas, BigInt(bumpPercent)), wishedFee(market));
   const maxFeePerGas = min(wished, cap);
   if (maxFeePerGas < raise(last.maxFeePerGas, LEAST_BUMP)) return undefined;
   const tipWished = max(raise(last.maxPriorityFeePerGas, BigInt(bumpPercent)), last.dynamic ? tip : gasPrice);

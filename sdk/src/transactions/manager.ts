@@ -60,6 +60,11 @@ export interface TransactionManager {
    * `GAS_TOO_LOW`, `TX_STUCK`, `TX_STOPPED`, `CHAIN_UNAVAILABLE`; the signal's reason if that comes first.
    */
   send(call: TxCall, options?: TxOptions): Promise<TxReceipt>;
+  /**
+   * Only where CON pays for gas: gets the coins for a transaction that takes so much CON, as `send` would. Call it before a
+   * permit for that transaction is signed: permits are numbered, and an exchange takes one.
+   */
+  topUp?(con: bigint, signal?: AbortSignal): Promise<void>;
   /** Transactions on their way, by nonce. */
   pending(): readonly TxRecord[];
   /** What is recorded under a reference. */

@@ -73,6 +73,15 @@ export interface TxReceipt extends TxLogs {
   readonly replaced: number;
 }
 
+/** CON that has become coins, or the other way round. */
+export interface Exchanged {
+  /** Wei. */
+  readonly amount: bigint;
+  readonly hash: Hex;
+  /** Whether a member of the network sent it, and paid its gas. */
+  readonly isRelayed: boolean;
+}
+
 /**
  * Where a transaction stands: `queued`: handed to a wallet that signs and broadcasts by itself; `sent`: signed and
  * stored, and from then on broadcast; `confirmed`, `reverted`: mined and confirmed; `dropped`: will never be mined.

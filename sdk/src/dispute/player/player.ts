@@ -1,4 +1,5 @@
 import { abortable, sleep } from "../../abort.ts";
+import { getGasFunds } from "../../client/actions/exchange.ts";
 import { contractAddress } from "../../client/address.ts";
 import { LOCAL_CHAIN_ID } from "../../client/client.ts";
 import { newestBlock } from "../../client/head.ts";
@@ -282,7 +283,7 @@ export class DisputePlayer {
     this.#gas = await getMoveGas(client, { resolver, signal });
     const isQuick = client.chainId === LOCAL_CHAIN_ID || hasMembers(client.deployment);
     const { reserve = 0n, marginSeconds = isQuick ? 3 : 300 } = this.#options;
-    const balance = await abortable(client.provider.getBalance(me), signal);
+    const balance = await getGasFunds(client, { address: me, signal });
     const { defends } = sight;
     const own = { defends, knowledge: this.#knowledge.known, funds: balance, reserve, policy: this.#policy };
     const secrets = { challenger: me, defender: me, ...own };

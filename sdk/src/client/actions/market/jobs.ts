@@ -44,6 +44,7 @@ export async function postWithPermit(
   parameters: WriteParameters<"spec" | "hint", "deadline">,
 ): Promise<Posted> {
   const { spec, hint, deadline } = parameters;
+  await client.tx?.topUp?.(spec.budget, parameters.signal);
   const permit = await signPermit(client, { spender: client.deployment.market, amount: spec.budget, deadline });
   return posted(await writeContract(client, "market", "postWithPermit", { spec, hint, ...permit }, parameters));
 }

@@ -27,6 +27,7 @@ export async function stakeWithPermit(
   parameters: WriteParameters<"amount", "deadline">,
 ): Promise<Written<"registry">> {
   const { amount, deadline } = parameters;
+  await client.tx?.topUp?.(amount, parameters.signal);
   const permit = await signPermit(client, { spender: client.deployment.registry, amount, deadline });
   return writeContract(client, "registry", "stakeWithPermit", { amount, ...permit }, parameters);
 }
