@@ -8,7 +8,7 @@ import {
   unlockKeystore,
 } from "@conun/sdk/node";
 import type { NetworkMoney } from "@conun/sdk/protocol";
-import { configuredNetwork, noticesTo } from "@conun/worker-node/cli";
+import { configuredNetwork, noticesTo, topUpText } from "@conun/worker-node/cli";
 import { type Signer, VoidSigner } from "ethers";
 import { cliError } from "./errors.ts";
 import { readToken } from "./files.ts";
@@ -48,6 +48,7 @@ export async function connect(context: Context, { signer }: ConnectOptions): Pro
     money: ownRate(context),
     tx: feeCap(context),
     pool: noticesTo(context.out),
+    onTopUp: (exchanged) => context.out.note(topUpText(exchanged)),
     signal,
   });
 }

@@ -1,5 +1,5 @@
 import { actions, commandLine } from "@conun/worker-node/cli";
-import { type Command, Option } from "commander";
+import { Argument, type Command, Option } from "commander";
 import { addDisputeCommands } from "./commands/dispute/commands.ts";
 import { addEconomyCommands } from "./commands/economy/commands.ts";
 import { addJobOptions, addresses, addWaitingOptions, amount, JOB, whole } from "./commands/job/options.ts";
@@ -163,9 +163,24 @@ export function createProgram(signal: AbortSignal, serve?: ServeSubgraph, exit?:
     .action(act(async () => (await wallets()).walletShow));
   wallet
     .command("fund")
-    .description("have the local network give 10,000 CON and coins for gas")
+    .description(
+      "have the local network give CON and coins for gas; on a network of your own, a member on this machine",
+    )
     .argument("[address]", "who gets them; default: the wallet")
+    .option("--amount <con>", "how much CON; default: 10,000", amount)
     .action(act(async () => (await import("./commands/wallet-fund.ts")).walletFund));
+  wallet
+    .command("send")
+    .description("send CON to an account")
+    .argument("<address>", "who gets it")
+    .argument("<con>", "how much, in CON", amount)
+    .action(act(async () => (await import("./commands/wallet-move.ts")).walletSend));
+  wallet
+    .command("exchange")
+    .description("on a network of your own: set CON aside for gas, as commands do by themselves, or take it back")
+    .addArgument(new Argument("<way>", "gas: CON becomes coins; back: coins become CON").choices(["gas", "back"]))
+    .argument("[con]", "how much; back takes all if it is left out", amount)
+    .action(act(async () => (await import("./commands/wallet-move.ts")).walletExchange));
 
   const prepaid = program.command("prepaid").description("CON kept in the market, to post jobs from with --prepaid");
   prepaid

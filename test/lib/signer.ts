@@ -49,7 +49,9 @@ export async function startSigner(keys: readonly string[], habits: SignerHabits 
   const wallets = keys.map((key) => new Wallet(key));
   const asked: string[] = [];
   const walletOf = (address: unknown): Wallet => {
-    const found = mixesUp ? wallets.at(-1) : wallets.find((wallet) => wallet.address === address);
+    const found = mixesUp
+      ? wallets.at(-1)
+      : wallets.find((wallet) => wallet.address.toLowerCase() === String(address).toLowerCase());
     if (found === undefined) throw new Refusal(-32000, `no key for account ${String(address)}`);
     if (declines) throw new Refusal(-32000, "request denied");
     return found;

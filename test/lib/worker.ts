@@ -132,6 +132,15 @@ export class WorkerProcess {
     return (await this.#ask<{ status?: WorkerStatus }>("status")).status;
   }
 
+  /** Runs a command of the operator's program to its end. */
+  async run(...args: readonly string[]): Promise<{ code: number | string; out: string; log: string }> {
+    const program = start(MAIN, [...args, "--config", this.#config], {
+      name: `${this.name}-${args[0]}`,
+      folder: this.#folder,
+    });
+    return { code: await program.ended, out: program.out, log: program.log };
+  }
+
   async #ask<T>(command: string): Promise<T> {
     const args = [command, "--config", this.#config, "--output", "json"];
     const program = start(MAIN, args, { name: `${this.name}-${command}`, folder: this.#folder });

@@ -7,6 +7,7 @@ import { tellLeft } from "./chain/transaction-log.ts";
 import { untilAnswered } from "./chain/until-answered.ts";
 import { untilMined } from "./chain/until-mined.ts";
 import { compose } from "./composition.ts";
+import { withCoinRate } from "./config/coin-rate.ts";
 import { parseConfig } from "./config/load.ts";
 import { pinnedCodeIn } from "./config/paths.ts";
 import { createLog } from "./log.ts";
@@ -73,7 +74,8 @@ export async function createWorker(options: WorkerOptions, modules: WorkerModule
     const connecting = { ...options, database, confirmed, journalFile, maxFeePerGas, onTransaction, log };
     const client = await connect(connecting, until);
     const given = { client, operator, config, database, keeper, dataDir, metrics, modules, works, startedAt };
-    parts = compose({ ...given, cacheDir, network: options, log, signal });
+    const rated = withCoinRate(config, client.deployment);
+    parts = compose({ ...given, config: rated, cacheDir, network: options, log, signal });
     const { account, budget, disputes, fleet, follower, loop, notes, ownGate, pool, reporter, rounds } = parts;
     monitor.watched = { status: () => reporter.status(), touch: () => notes.set("touched", startedAt) };
     await Promise.all([pool.start(), follower.start(until), parts.sweep(), ownGate.start()]);

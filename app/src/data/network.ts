@@ -1,5 +1,6 @@
 import type { ClientDeployment } from "@conun/sdk";
 import { signal } from "@preact/signals";
+import { paysInCon } from "../core/gas.ts";
 import { remembered } from "./remembered.ts";
 
 /** A network as `networks.json` beside the app names it: docs/networks.md is made from this. */
@@ -24,7 +25,7 @@ export interface Network {
   readonly source?: string;
   /** Ids of jobs and programs, and addresses of requesters, whose outputs the front page shows beside those of the examples. */
   readonly showcase?: readonly string[];
-  /** What the chain's own coin is called. */
+  /** What the chain's own coin is called. Where the deployment has an `exchange` it is CON, and worth one. */
   readonly coin?: string;
   /** On test networks: a page that gives away CON, or `local` for this machine's own chain. */
   readonly faucet?: string;
@@ -57,7 +58,10 @@ export async function loadNetworks(): Promise<void> {
   try {
     const response = await fetch("./networks.json", { cache: "no-cache" });
     if (!response.ok) throw new Error(`networks.json: ${response.status}`);
-    const { networks: listed = [] } = (await response.json()) as { networks?: readonly Network[] };
+    const { networks: given = [] } = (await response.json()) as { networks?: readonly Network[] };
+    const listed = given.map((one) =>
+      one.deployment && paysInCon(one) ? { ...one, coin: "CON", coinsPerCon: 1 } : one,
+    );
     const chosen = listed.find(({ id }) => id === remembered.get("network")) ?? listed[0];
     networks.value =
       chosen === undefined ? { state: "missing", reason: "" } : { state: "ready", networks: listed, chosen };

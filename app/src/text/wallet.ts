@@ -16,6 +16,7 @@ export const walletWords = texts({
     from: "Your account",
     fee: "Fee for the network",
     about: "about",
+    setAside: "A little of your CON may be set aside for fees first. It stays yours; a wallet asks you for that too.",
     working: "Working on it …",
     confirmIn: (wallet: string) => `Please confirm in ${wallet}.`,
     onItsWay: "Sent. The network is taking it in, which takes a few seconds.",
@@ -41,6 +42,8 @@ export const walletWords = texts({
     from: "내 계정",
     fee: "네트워크 수수료",
     about: "약",
+    setAside:
+      "먼저 내 CON에서 수수료용으로 조금 떼어 둘 수 있습니다. 그 돈도 내 것이며, 지갑은 이것도 확인을 요청합니다.",
     working: "처리하고 있습니다 …",
     confirmIn: (wallet: string) => `${wallet}에서 확인해 주세요.`,
     onItsWay: "보냈습니다. 네트워크가 처리하는 데 몇 초가 걸립니다.",

@@ -1,3 +1,5 @@
+import { paysInCon } from "../core/gas.ts";
+import { networks } from "../data/network.ts";
 import { language } from "../text/language.ts";
 import { failureWords as t } from "../text/wallet-failures.ts";
 
@@ -37,7 +39,9 @@ const said = (message: string, hint: string): Error => Object.assign(new Error(m
 export function inWords(error: unknown): Error {
   if (error instanceof Failure) return error;
   const { code, message } = (error ?? {}) as { readonly code?: unknown; readonly message?: unknown };
-  const name = SAME[String(code)] ?? String(code);
+  const looked = networks.value;
+  const lacksCon = code === "GAS_TOO_LOW" && looked.state === "ready" && paysInCon(looked.chosen);
+  const name = lacksCon ? "BALANCE_TOO_LOW" : (SAME[String(code)] ?? String(code));
   const words = t as Readonly<Record<string, string | undefined>>;
   const known = words[name];
   if (known !== undefined) return said(known, words[`${name}_hint`] ?? "");

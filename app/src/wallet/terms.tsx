@@ -2,6 +2,7 @@ import type { Conun } from "@conun/sdk";
 import { useSignal } from "@preact/signals";
 import type { ComponentChildren, JSX } from "preact";
 import { useEffect } from "preact/hooks";
+import { FOR_FEES, paysInCon } from "../core/gas.ts";
 import { Account } from "../parts/account.tsx";
 import { Coin } from "../parts/coin.tsx";
 import { walletWords as t } from "../text/wallet.ts";
@@ -14,9 +15,13 @@ export type Gas = bigint | ((conun: Conun) => Promise<bigint>);
 /** What the network will take for it, roughly, in its own coin. */
 function Fee({ conun, gas }: { readonly conun: Conun; readonly gas: Gas }): JSX.Element {
   const fee = useSignal<bigint | undefined>(undefined);
+  const isShort = useSignal(false);
   useEffect(() => {
-    Promise.all([conun.client.provider.getFeeData(), typeof gas === "bigint" ? gas : gas(conun)]).then(
-      ([{ gasPrice }, units]) => {
+    const { client, address = "0x" } = conun;
+    const coins = paysInCon(client) ? client.provider.getBalance(address) : FOR_FEES;
+    Promise.all([client.provider.getFeeData(), typeof gas === "bigint" ? gas : gas(conun), coins]).then(
+      ([{ gasPrice }, units, held]) => {
+        isShort.value = held < FOR_FEES;
         fee.value = (gasPrice ?? 0n) * units;
       },
       () => undefined,
@@ -27,6 +32,7 @@ function Fee({ conun, gas }: { readonly conun: Conun; readonly gas: Gas }): JSX.
   ) : (
     <>
       {t.about} <Coin wei={fee.value} />
+      {isShort.value ? <p class="note">{t.setAside}</p> : null}
     </>
   );
 }

@@ -9,33 +9,48 @@ import { COMMAND } from "../name.ts";
 import { conText } from "../output/output.ts";
 import { passwordSources } from "../password.ts";
 
-const WHAT = `${conText(GIFT)} and coins for gas`;
+const giftText = (amount: bigint): string => `${conText(amount)} and coins for gas`;
+const WHAT = giftText(GIFT);
 
-/** `conun wallet fund [ADDRESS]`: money to try things with on the local network; for the wallet if nobody is named. */
-export async function walletFund(context: Context, named: string | undefined): Promise<void> {
-  const { chainId } = (await networkOf(context)).deployment;
-  if (chainId !== LOCAL_CHAIN_ID) {
+/**
+ * `conun wallet fund [ADDRESS]`: money from the local network, or from a member of a network of one's own; for the wallet
+ * if nobody is named.
+ */
+export async function walletFund(
+  context: Context,
+  named: string | undefined,
+  { amount = GIFT }: { readonly amount?: bigint },
+): Promise<void> {
+  const network = await networkOf(context);
+  const { chainId, exchange } = network.deployment;
+  if (chainId !== LOCAL_CHAIN_ID && exchange === undefined) {
     throw cliError("USAGE", `Only a local network gives money away, and this is chain ${chainId}.`, {
       hint: "Have CON and coins sent to the address that `conun wallet show` tells.",
     });
   }
   const to = named === undefined ? await walletAddress(context) : address(named);
+  if (exchange !== undefined) return (await import("./network/fund.ts")).fundByMember(context, network, { to, amount });
   const { dryRun } = context;
-  if (!dryRun) await fund(context, to);
-  const value = { ok: true, address: to, con: GIFT, gas: COINS, ...(dryRun && { dryRun }) };
-  context.out.result(value, `${to} ${dryRun ? "would get" : "got"} ${WHAT}`);
+  if (!dryRun) await fund(context, to, amount);
+  const value = { ok: true, address: to, con: amount, gas: COINS, ...(dryRun && { dryRun }) };
+  context.out.result(value, `${to} ${dryRun ? "would get" : "got"} ${giftText(amount)}`);
 }
 
-/** Funds a new wallet if it is for a local network that runs. The wallet is made, whatever comes of that. */
+/** Funds a new wallet if it is for a local network that runs, or says how. The wallet is made, whatever comes of that. */
 export async function welcome(context: Context, to: Address): Promise<void> {
   const { network, rpc, deployment } = context.config;
-  if (network !== "local" || rpc.length > 0 || deployment !== undefined || context.dryRun) return;
+  if (context.dryRun) return;
+  if (network !== "local" || rpc.length > 0 || deployment !== undefined) {
+    if ((await networkOf(context).catch(() => undefined))?.deployment.exchange === undefined) return;
+    const how = `\`${COMMAND} wallet fund ${to}\` on a member's machine gives it some`;
+    return context.out.note(`It needs nothing but CON, which pays for gas too: ${how}.`);
+  }
   const later = `\`${COMMAND} wallet fund ${to}\` gives it ${WHAT}`;
   if ((await runningNetwork())?.deployment.chainId !== LOCAL_CHAIN_ID) {
     context.out.note(`While \`${COMMAND} dev\` runs, ${later}.`);
     return;
   }
-  await fund(context, to).then(
+  await fund(context, to, GIFT).then(
     () => context.out.note(`The local network gave it ${WHAT}.`),
     (error: unknown) => context.out.note(`It got no money: ${describeError(error).message} ${later}.`),
   );
@@ -47,11 +62,11 @@ async function walletAddress(context: Context): Promise<Address> {
   return keystoreAddress(context.config.walletFile, passwordSources(context));
 }
 
-async function fund(context: Context, to: Address): Promise<void> {
+async function fund(context: Context, to: Address, amount: bigint): Promise<void> {
   const { signal } = context;
   // Without a key of our own the first development account signs, which holds the local network's CON.
   const config = { ...context.config, wallet: undefined, signer: undefined };
   await using holder = await connect({ ...context, config }, { signer: "required" });
   await holder.client.tx?.send({ to, data: "0x", value: COINS, kind: "gas" }, { signal });
-  await transfer(holder.client, { to, amount: GIFT, signal });
+  await transfer(holder.client, { to, amount, signal });
 }

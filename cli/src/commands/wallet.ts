@@ -1,6 +1,6 @@
 import { existsSync } from "node:fs";
 import { type Address, ConunError, LOCAL_CHAIN_ID } from "@conun/sdk";
-import { createKeystore, developmentAddress, keystoreAddress } from "@conun/sdk/node";
+import { type Conun, createKeystore, developmentAddress, keystoreAddress } from "@conun/sdk/node";
 import { formatEther } from "ethers";
 import { connect, externalSigner, networkOf } from "../connect.ts";
 import type { Context } from "../globals.ts";
@@ -37,7 +37,7 @@ export async function walletShow(context: Context): Promise<void> {
       ["address", address],
       ["network", config.network],
       ["holds", holds && conText(holds.con)],
-      ["for gas", holds && `${formatEther(holds.gas)} of the chain's own coin`],
+      ["for gas", holds && gasText(holds)],
     ]),
   );
 }
@@ -65,10 +65,26 @@ export async function isLocal(context: Context): Promise<boolean> {
   return (await networkOf(context)).deployment.chainId === LOCAL_CHAIN_ID;
 }
 
-async function balances(context: Context, address: Address): Promise<{ con: bigint; gas: bigint }> {
+/** An account's CON and coins in wei, and whether the one pays for gas as the other does. */
+interface Balances {
+  readonly con: bigint;
+  readonly gas: bigint;
+  readonly paysInCon: boolean;
+}
+
+const gasText = ({ gas, paysInCon }: Balances): string =>
+  paysInCon
+    ? `${conText(gas)} besides; more of what it holds is set aside whenever that is needed`
+    : `${formatEther(gas)} of the chain's own coin`;
+
+async function balances(context: Context, address: Address): Promise<Balances> {
   await using conun = await connect(context, { signer: "optional" });
+  return await balancesOf(conun, address);
+}
+
+export async function balancesOf(conun: Conun, address: Address): Promise<Balances> {
   const [con, gas] = await Promise.all([conun.balance(address), conun.client.provider.getBalance(address)]);
-  return { con, gas };
+  return { con, gas, paysInCon: conun.client.deployment.exchange !== undefined };
 }
 
 /** What a command says that wrote the wallet. */

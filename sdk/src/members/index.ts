@@ -1,4 +1,5 @@
 export type { MemberNotice } from "../rpc/pool.ts";
+export { membersIn, membersQuestion } from "./contract.ts";
 export { type FindOptions, type FoundNetwork, findNetwork, type KnownNetwork } from "./find.ts";
 export { followMembers } from "./follow.ts";
 export { memberUrl, type NetworkMember, reachableMembers, servicesOf } from "./list.ts";

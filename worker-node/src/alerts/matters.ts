@@ -3,6 +3,7 @@ import { count } from "../cli/amounts.ts";
 import { leftOpen, ranOut } from "../services/status/left-open.ts";
 import { obstaclesIn } from "../services/status/obstacles.ts";
 import type { WorkerStatus } from "../services/status/worker-status.ts";
+import { lowGas, refillText } from "../strategy/gas-supply.ts";
 import type { Matter } from "./book.ts";
 
 const MINUTE_MS = 60_000;
@@ -29,6 +30,11 @@ export function mattersOf(status: WorkerStatus, minGas: bigint): readonly Matter
     } else if (code.startsWith("chain-") && !found.some(({ key }) => key === "chain")) {
       found.push(noChain(what, status));
     }
+  }
+  const gas = BigInt(status.account.gas);
+  if (status.account.paysInCon && gas < lowGas(minGas)) {
+    const text = `The operator's gas runs low: ${formatCon(gas)} CON are left. ${refillText(status.operator)}`;
+    found.push({ key: "gas-low", text, over: "The operator has enough for gas again.", patienceMs: 0 });
   }
   const late = status.commitments.filter(({ at, status: stage }) => stage === "committed" && at === undefined).length;
   if (late > 0) {

@@ -7,6 +7,7 @@ import {
   getAllotmentOf,
   getChainParameters,
   getCredit,
+  getGasFunds,
   getOwnerOf,
   getResolverClosed,
   getTerms,
@@ -102,7 +103,7 @@ export class Account {
     const operator = this.operator;
     this.#stops.clear();
     const [gas, owner, resolvers] = await Promise.all([
-      client.provider.getBalance(operator),
+      getGasFunds(client, { address: operator, signal }),
       getOwnerOf(client, { operator, signal }),
       this.#readResolvers(signal),
     ]);
@@ -127,7 +128,7 @@ export class Account {
     if (owner === undefined) return this.refresh(signal);
     const client = this.#client;
     const [gas, credit, ...held] = await Promise.all([
-      client.provider.getBalance(this.operator),
+      getGasFunds(client, { address: this.operator, signal }),
       getCredit(client, { owner, signal }),
       ...[...allocations].map(async ([scope, { self }]) => [scope, await this.#stakeOf(self, signal)] as const),
     ]);

@@ -7,6 +7,7 @@ export { appFiles, placeOf, serveApp } from "../web/serve-app.ts";
 export { defaultTaskSeconds, refusedByDefault } from "./acceptance.ts";
 export { count, roughCon } from "./amounts.ts";
 export { addNetworkOptions, collect, whole } from "./arguments.ts";
+export { coinName, topUpText } from "./coins.ts";
 export { listOf, overlay, readConfigFile, readVariables } from "./config.ts";
 export { commandErrors, configInvalid, errorsOf, Farewell, withHint } from "./errors.ts";
 export { describePrices, describeSource, describeStanding, withoutCursor } from "./history.ts";

@@ -4,6 +4,7 @@ import { conText, duration } from "../cli/output.ts";
 import type { SideStatus } from "../services/disputes/dispute-status.ts";
 import { ranOut } from "../services/status/left-open.ts";
 import type { WorkerStatus } from "../services/status/worker-status.ts";
+import { refillText } from "../strategy/gas-supply.ts";
 
 type Row = [string, string];
 
@@ -64,9 +65,10 @@ export function poorWatcher({ operator, account, chain, disputes: { purse } }: W
   const kept = purse.defence === "0" ? "" : `, beside ${coins(purse.defence)} kept aside for defending (defend.games)`;
   const fund =
     chain.chainId === LOCAL_CHAIN_ID ? `, or have the local network do so: \`conun wallet fund ${operator}\`` : "";
+  const todo = account.paysInCon ? refillText(operator) : `Send it some of the chain's own coin${fund}.`;
   return (
     `Wrong results cannot be challenged yet: ${operator} holds ${coins(account.gas)}, and a challenge takes ` +
-    `${coins(purse.perChallenge)}${kept}. Send it some of the chain's own coin${fund}.`
+    `${coins(purse.perChallenge)}${kept}. ${todo}`
   );
 }
 

@@ -72,6 +72,7 @@ function nextSteps(operator: string): string {
   return [
     "Next, once conun-worker simulate says that it is worth it:",
     "1. Send some of the chain's own coin to the operator: it pays for the transactions.",
+    "   Where CON pays for gas, as on a network of one's own, step 2 does that; to watch only, conun-worker stake gas.",
     "2. Let the owner of the stake authorise it. Print the owner's command with",
     "     conun-worker init --owner ADDRESS",
     "   or, if the owner's wallet is on this machine, do all of it with",

@@ -1,7 +1,8 @@
 import { join } from "node:path";
-import { address, type Client, type Hex } from "@conun/sdk";
+import { address, type Client, type Exchanged, type Hex } from "@conun/sdk";
 import { assertKeyAllowed, connectExternalSigner, conunPaths, paymentTurn, unlockKeystore } from "@conun/sdk/node";
 import type { Signer } from "ethers";
+import { topUpText } from "../cli/coins.ts";
 import { noticesTo, withClient } from "../cli/network.ts";
 import { storedPasswords } from "../cli/passwords.ts";
 import { confirm, hasTerminal, terminalPassword } from "../cli/questions.ts";
@@ -43,7 +44,8 @@ export async function asOwner(
     const signer = await ownerSigner(options, signal);
     const owner = (await signer.getAddress()) as Hex;
     assertKeyAllowed(owner, deployment.chainId);
-    await withClient({ rpc, deployment, signer, pool: noticesTo(context.out), signal }, async (client) => {
+    const onTopUp = (exchanged: Exchanged): void => out.note(topUpText(exchanged));
+    await withClient({ rpc, deployment, signer, pool: noticesTo(context.out), onTopUp, signal }, async (client) => {
       // Each reads stake and caps, and then changes them.
       const endTurn = await paymentTurn(client, join(conunPaths().data, "staking"))(signal);
       const more = await work({ client, owner, signal, agree: (question) => agree(context, question) }).finally(

@@ -131,6 +131,7 @@ function withCosts(command: Command): Command {
     .option("--coins-per-con <n>", "what a CON is worth in the chain's own coin, in which gas is paid");
 }
 
+const GAS = "where CON pays for gas: what the operator gets for that (default: 1, unless it has enough)";
 const SCOPE = "votes, proofs, or the address of another resolver (default: votes)";
 
 function addStake(stake: Command, act: Actions<CommandContext>): void {
@@ -149,7 +150,13 @@ function addStake(stake: Command, act: Actions<CommandContext>): void {
     .description("stake and authorise this machine's operator in one go; needs wallet and operator key here")
     .argument("<con>", "stake that the operator shall work with")
     .option("--votes <con>", "how much of it is for jobs by votes, the rest for those that are judged (default: half)")
+    .option("--gas <con>", GAS)
     .action(act(async () => (await stakes()).stakeSetup));
+  owner(stake.command("gas"))
+    .description("where CON pays for gas: give an operator more for that")
+    .argument("[con]", "amount; default: 1")
+    .option("--operator <address>", "default: this machine's")
+    .action(act(async () => (await import("./stake-gas.ts")).stakeGas));
   owner(stake.command("add"))
     .description("stake CON")
     .argument("<con>", "amount")
@@ -167,6 +174,7 @@ function addStake(stake: Command, act: Actions<CommandContext>): void {
     .option("--signature <hex>", "its consent to jobs by votes, as `conun-worker init --owner` printed it")
     .option("--proof-signature <hex>", "its consent to jobs whose results are judged, from the same command")
     .option("--votes <con>", "how much of the amount is for jobs by votes (default: half, with both consents)")
+    .option("--gas <con>", GAS)
     .action(act(async () => (await stakes()).stakeAuthorise));
   owner(stake.command("allocate").alias("allot"))
     .description("change an operator's allocation")

@@ -2,6 +2,7 @@ import { getOwnerOf } from "@conun/sdk";
 import { resolversOf } from "../chain/resolvers.ts";
 import type { Output } from "../cli/output.ts";
 import { ask, hasTerminal } from "../cli/questions.ts";
+import { withCoinRate } from "../config/coin-rate.ts";
 import { rulesOf } from "../idle/rules.ts";
 import { type Advice, adviceOn } from "../simulate/advice.ts";
 import { wholeText } from "../simulate/describe.ts";
@@ -28,7 +29,8 @@ export async function simulate(
 ): Promise<{ readonly week: SimulatedWeek; readonly advice: Advice }> {
   const { loaded, out, signal } = context;
   return reading(context, async (client) => {
-    const { config, stateDir } = loaded;
+    const { stateDir } = loaded;
+    const config = withCoinRate(loaded.config, client.deployment);
     const speed = await speedOf(stateDir, config.work.cores, signal, () =>
       out.note("Measuring how fast this machine is: some seconds, once."),
     );

@@ -27,9 +27,10 @@ import { operatorAddress, requireOwner, unlockOperator } from "./operator.ts";
 import { asOwner, type OwnerOptions } from "./owner.ts";
 import { divide, type Scope, type ScopedStake, scopedStakeText, scopeNamed, scopesOf } from "./stake-allocation.ts";
 import { capNote, checkAuthorisation, checkBalance, unitsOf } from "./stake-checks.ts";
+import { type GasOption, planGas } from "./stake-gas.ts";
 import { readStake, stakeText } from "./stake-shown.ts";
 
-export interface AuthoriseOptions extends OwnerOptions {
+export interface AuthoriseOptions extends OwnerOptions, GasOption {
   readonly operator: string;
   readonly amount: string;
   readonly deadline: number;
@@ -80,7 +81,8 @@ export function stakeCap(context: CommandContext, given: string, options: ScopeO
 
 /** Authorises an operator with the signature that its `init` printed. */
 export function stakeAuthorise(context: CommandContext, options: AuthoriseOptions): Promise<void> {
-  return asOwner(context, options, async ({ client, owner, signal, agree }) => {
+  return asOwner(context, options, async (acting) => {
+    const { client, owner, signal, agree } = acting;
     const operator = address(options.operator, "--operator");
     const units = unitsOf(options.amount);
     const { deadline, signature: votes, proofSignature: proofs } = options;
@@ -89,13 +91,15 @@ export function stakeAuthorise(context: CommandContext, options: AuthoriseOption
     if (scopes.length === 0) throw failure("ARGUMENT_INVALID", "--signature or --proof-signature is needed.");
     const parts = divide(units, scopes, options.votes).filter((part) => part.units > 0n);
     await checkAuthorisation(client, { owner, operator, parts }, signal);
+    const gas = await planGas(context, acting, { ...options, operator });
     const question = `Let ${operator} work with ${stakeAmount(units)} (${scopedStakeText(parts)})?`;
-    await agree(`${question} It can lose what it reserves, never more.`);
+    await agree(`${question} It can lose what it reserves, never more.${gas.told}`);
     for (const { name, address: market, units: part } of parts) {
       await raiseCap(client, market, part, signal);
       const signature = consents[name] as Hex;
       await authorise(client, { operator, units: part, deadline, signature, market, signal });
     }
+    await gas.give();
   });
 }
 
@@ -159,9 +163,10 @@ export function stakeWithdraw(context: CommandContext, id: number | string, opti
 export function stakeSetup(
   context: CommandContext,
   given: string,
-  options: OwnerOptions & Pick<AuthoriseOptions, "votes">,
+  options: OwnerOptions & Pick<AuthoriseOptions, "votes" | "gas">,
 ): Promise<void> {
-  return asOwner(context, options, async ({ client, owner, signal, agree }) => {
+  return asOwner(context, options, async (acting) => {
+    const { client, owner, signal, agree } = acting;
     const units = unitsOf(given);
     const signer = await unlockOperator(context.loaded, client.chainId, signal);
     const operator = (await signer.getAddress()) as Hex;
@@ -170,8 +175,15 @@ export function stakeSetup(
     const before = await Promise.all(parts.map((part) => heldBy(client, operator, part, signal)));
     const missing = units - before.reduce((sum, { held }) => sum + held, 0n) - free;
     if (missing > 0n) await checkBalance(client, owner, fromUnits(missing), signal);
+    const gas = await planGas(context, acting, {
+      ...options,
+      operator,
+      staked: missing > 0n ? fromUnits(missing) : 0n,
+    });
     const first = missing > 0n ? `, staking ${stakeAmount(missing)} first` : "";
-    await agree(`Let ${operator} work with ${stakeAmount(units)} of ${owner} (${scopedStakeText(parts)})${first}?`);
+    await agree(
+      `Let ${operator} work with ${stakeAmount(units)} of ${owner} (${scopedStakeText(parts)})${first}?${gas.told}`,
+    );
     if (missing > 0n) await deposit(client, fromUnits(missing), signal);
     // What shrinks comes first: it frees stake for what grows.
     const order = before.toSorted((a, b) => Number(a.part.units - a.held - (b.part.units - b.held)));
@@ -184,6 +196,7 @@ export function stakeSetup(
       await raiseCap(client, market, wanted - held, signal);
       await setAllotment(client, { allotmentId, units: wanted, signal });
     }
+    await gas.give();
   });
 }
 

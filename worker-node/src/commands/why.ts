@@ -8,6 +8,7 @@ import { policyOf } from "../config/policy.ts";
 import { leftOpen, ranOut } from "../services/status/left-open.ts";
 import { accountObstacles, type Obstacle, obstaclesIn } from "../services/status/obstacles.ts";
 import { RefusalBook, type RefusalSummary } from "../services/work/refusal-book.ts";
+import { refillText } from "../strategy/gas-supply.ts";
 import { pickBatches } from "../strategy/pick.ts";
 import { judgeJob } from "../strategy/policy.ts";
 import { type RefusalReason, refuse } from "../strategy/refusal.ts";
@@ -90,6 +91,7 @@ interface Judged {
   readonly refusals: readonly RefusalSummary[];
   readonly owner: string | undefined;
   readonly gas: bigint;
+  readonly refill: string | undefined;
 }
 
 async function summaryOf(
@@ -119,7 +121,8 @@ async function summaryOf(
     if (picks.length === 0 && reason !== undefined) book.refused(job.id, refuse(reason, `${skipped[reason]} batches`));
     else book.accepted(job.id, {});
   }
-  return { refusals: book.summary(), owner, gas };
+  const refill = client.deployment.exchange === undefined ? undefined : refillText(operator);
+  return { refusals: book.summary(), owner, gas, refill };
 }
 
 interface Pay {

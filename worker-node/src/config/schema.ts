@@ -197,7 +197,7 @@ export const configSchema = z
         /**
          * What a CON is worth in the chain's own coin. Set it: gas is paid in coins, rewards come in CON. Without it a CON
          * counts as a coin, games pay no more than `gas.max_fee_gwei`, and outputs are not shown on the chain in place
-         * of a receipt. Default: 1.
+         * of a receipt. Default: 1; where CON pays for gas, it is always set so.
          */
         coins_per_con: amount.optional(),
         /** Coins that challenges may bind and spend at a time. Default: all but what `defend` keeps aside. */

@@ -7,6 +7,7 @@ import {
   getAllotment,
   getAllotmentOf,
   getChainParameters,
+  getGasFunds,
   getOwnerOf,
   getResolverClosed,
   getTerms,
@@ -24,6 +25,7 @@ import { hasOperator, operatorAddress } from "../commands/operator.ts";
 import { type Scope, scopesOf } from "../commands/stake-allocation.ts";
 import type { LoadedConfig } from "../config/load.ts";
 import { DisputeBudget, type DisputeFunds } from "../services/disputes/dispute-budget.ts";
+import { lowGas, refillText } from "../strategy/gas-supply.ts";
 import { type Check, type CheckResult, fail, ok, warn } from "./check.ts";
 import { endpointCheck, membersCheck } from "./endpoint.ts";
 import { requests } from "./requests.ts";
@@ -98,11 +100,22 @@ async function gas({ config }: LoadedConfig, client: Client, operator: Hex): Pro
       fail("key", `the key of ${operator} is known to everybody`, "Make one of your own with `conun-worker init`."),
     ];
   }
-  const balance = await client.provider.getBalance(operator);
-  const shown = `${formatCon(balance)} of the chain's own coin`;
-  if (balance >= config.gas.min_balance) return [ok("gas", shown)];
-  return [fail("gas", `${shown}, less than gas.min_balance`, `Send some to ${operator}.`)];
+  const balance = await getGasFunds(client, { address: operator });
+  const refill = refillOf(client, operator);
+  const shown = `${formatCon(balance)} ${refill === undefined ? "of the chain's own coin" : "CON"}`;
+  const least = config.gas.min_balance;
+  if (balance < least)
+    return [fail("gas", `${shown}, less than gas.min_balance`, refill ?? `Send some to ${operator}.`)];
+  return [
+    refill !== undefined && balance < lowGas(least)
+      ? warn("gas", `${shown}, which runs low`, refill)
+      : ok("gas", shown),
+  ];
 }
+
+/** What helps an operator that has too little, where CON pays for gas. */
+const refillOf = ({ deployment }: Client, operator: Hex): string | undefined =>
+  deployment.exchange === undefined ? undefined : refillText(operator);
 
 async function stake(client: Client, operator: Hex): Promise<CheckResult[]> {
   const owner = await getOwnerOf(client, { operator });
@@ -162,23 +175,24 @@ async function disputes(
   );
   const budget = new DisputeBudget(client, config, resolver);
   await budget.refresh(signal);
-  const balance = await client.provider.getBalance(operator);
-  if (watch) return [...gone, ...challenges(budget.state(balance, 0n), operator)];
+  const balance = await getGasFunds(client, { address: operator, signal });
+  const refill = refillOf(client, operator);
+  if (watch) return [...gone, ...challenges(budget.state(balance, 0n), operator, refill)];
   const shortage = budget.shortage(balance);
   if (shortage === undefined) {
     const aside = budget.state(balance, 0n)?.defence ?? 0n;
     return [...gone, ok("disputes", `${formatCon(aside)} coins kept aside for defending results`)];
   }
-  return [...gone, warn("disputes", shortage, `Send coins to ${operator}.`)];
+  return [...gone, warn("disputes", shortage, refill ?? `Send coins to ${operator}.`)];
 }
 
-function challenges(state: DisputeFunds | undefined, operator: Hex): CheckResult[] {
+function challenges(state: DisputeFunds | undefined, operator: Hex, refill: string | undefined): CheckResult[] {
   if (state === undefined) return [];
   const takes = `a challenge takes ${formatCon(state.perChallenge)} coins`;
   if (state.challenges > 0) return [ok("disputes", `${takes}; enough for ${state.challenges}`)];
   const kept = `beside ${formatCon(state.defence)} kept aside for defending`;
   const todo = `Send coins to ${operator}, or set defend.games to 0: who only watches has nothing to defend.`;
-  return [warn("disputes", `${takes}, ${kept}: not enough for one`, todo)];
+  return [warn("disputes", `${takes}, ${kept}: not enough for one`, refill ?? todo)];
 }
 
 async function withOperator(

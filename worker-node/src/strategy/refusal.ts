@@ -44,8 +44,10 @@ export const REFUSALS = {
   "content-wrong": "What storage served is not what the job names on chain.",
   "program-invalid": "The machine refuses the program, or it is not the one the job names.",
   "host-failure": "This machine could not run a task of it (memory, time, a killed process).",
-  "gas-low": "The operator's balance for gas is below `gas.min_balance`. Send it some of the chain's own coin.",
-  "defence-short": "The operator's coins do not reach to defend results that can be challenged. Send it some.",
+  "gas-low":
+    "The operator's balance for gas is below `gas.min_balance`. Send it some of the chain's own coin; where CON pays for gas, by `conun-worker stake gas`.",
+  "defence-short":
+    "The operator's coins do not reach to defend results that can be challenged. Send it some; where CON pays for gas, by `conun-worker stake gas`.",
   "too-much-to-defend":
     "This machine could not replay more results in time if all were challenged. It goes on as batches are paid; " +
     "more `work.cores` raise the bound.",

@@ -1,12 +1,10 @@
 import type { JSX } from "preact";
 import { readHoldings } from "../../data/holdings.ts";
-import { network } from "../../data/network.ts";
 import { useQuery } from "../../data/query.ts";
 import { Account } from "../../parts/account.tsx";
 import { Act } from "../../parts/act.tsx";
 import { again } from "../../parts/again.ts";
 import { Answer } from "../../parts/answer.tsx";
-import { Coin } from "../../parts/coin.tsx";
 import { Copy } from "../../parts/copy.tsx";
 import { Unlocking } from "../../parts/economy/unlocking.tsx";
 import { Page } from "../../parts/page.tsx";
@@ -14,7 +12,7 @@ import { meWords as t } from "../../text/me.ts";
 import { connection } from "../../wallet/connection.ts";
 import { Deposit } from "./deposit.tsx";
 import { Due } from "./due.tsx";
-import { GetCon } from "./get-con.tsx";
+import { Fees } from "./fees.tsx";
 import { Jobs } from "./jobs.tsx";
 import { Pocket } from "./pocket.tsx";
 import { Say } from "./say.tsx";
@@ -64,10 +62,7 @@ export default function Me(): JSX.Element {
         {(of) => (
           <>
             <Where of={of} />
-            <div class={of.coins === 0n ? "notice stale" : "note"}>
-              {t.fees}: <Coin wei={of.coins} />. {of.coins === 0n ? t.noFees(network().coin ?? "ETH") : t.feesNote}{" "}
-              <GetCon address={address} done={reload} />
-            </div>
+            <Fees of={of} address={address} reload={reload} />
             <Due of={of} reload={reload} />
             <Unlocking key={address} address={address} />
             <Jobs of={of.jobs} />

@@ -2,6 +2,7 @@ import type { Address, Conun } from "@conun/sdk";
 import { useSignal } from "@preact/signals";
 import type { JSX } from "preact";
 import { useId } from "preact/hooks";
+import { FOR_FEES, paysInCon } from "../../core/gas.ts";
 import { refusalOf } from "../../core/receiver.ts";
 import { network } from "../../data/network.ts";
 import { Con } from "../../parts/amount.tsx";
@@ -56,6 +57,9 @@ export async function send(): Promise<void> {
     spendableCoins(conun),
   ]);
   const { coin = "ETH", deployment } = network();
+  const inCon = paysInCon(network());
+  // There the fee comes out of the CON, unless some is set aside already.
+  const kept = inCon && coins === 0n && con > FOR_FEES ? FOR_FEES : 0n;
   const check = { own: conun.address ?? "", deployment, isAddress };
   const parcel = await ask<Parcel>(function Send({ answer, close }: ModalProps<Parcel>): JSX.Element {
     useSameAccount(close);
@@ -64,7 +68,7 @@ export async function send(): Promise<void> {
     const isCoin = useSignal(false);
     const wrong = useSignal<{ readonly to?: string | undefined; readonly amount?: string | undefined }>({});
     const id = useId();
-    const wei = isCoin.value ? coins : con;
+    const wei = isCoin.value ? coins : con - kept;
     const most = { wei, text: sdk.formatCon(wei), coin: isCoin.value ? coin : "CON" };
     const next = async (): Promise<void> => {
       const address = to.value.trim();
@@ -86,19 +90,21 @@ export async function send(): Promise<void> {
             to.value = value;
           }}
         />
-        <div class="field">
-          <label for={id}>{t.what}</label>
-          <select
-            id={id}
-            value={isCoin.value ? "coin" : "con"}
-            onChange={(event) => {
-              isCoin.value = event.currentTarget.value === "coin";
-            }}
-          >
-            <option value="con">CON</option>
-            <option value="coin">{coin}</option>
-          </select>
-        </div>
+        {inCon ? null : (
+          <div class="field">
+            <label for={id}>{t.what}</label>
+            <select
+              id={id}
+              value={isCoin.value ? "coin" : "con"}
+              onChange={(event) => {
+                isCoin.value = event.currentTarget.value === "coin";
+              }}
+            >
+              <option value="con">CON</option>
+              <option value="coin">{coin}</option>
+            </select>
+          </div>
+        )}
         <AmountField typed={typed} wrong={wrong.value.amount} most={most} />
       </Form>
     );

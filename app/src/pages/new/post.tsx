@@ -3,6 +3,7 @@ import { useSignal } from "@preact/signals";
 import type { JSX } from "preact";
 import { useEffect } from "preact/hooks";
 import { bytes } from "../../core/format.ts";
+import { paysInCon } from "../../core/gas.ts";
 import { doubtOf } from "../../core/new-doubt.ts";
 import { typeOfPieces } from "../../core/pieces.ts";
 import { readProject } from "../../data/economy/research.ts";
@@ -45,9 +46,11 @@ async function lackOf(conun: Conun, budget: bigint, project: string | undefined)
   const { client, address } = conun;
   if (address === undefined) return undefined;
   const held = project === undefined ? conun.balance() : readProject(project as Hex).then(({ funds }) => funds);
-  const [con, coins] = await Promise.all([held, client.provider.getBalance(address)]);
+  const funds = import("@conun/sdk").then(({ getGasFunds }) => getGasFunds(client, { address }));
+  const [con, coins] = await Promise.all([held, funds]);
   if (con < budget) return project === undefined ? "con" : "project";
-  return coins === 0n ? "coins" : undefined;
+  // Where CON pays for fees, the budget is no part of what is there for them.
+  return coins === (paysInCon(client) && project === undefined ? budget : 0n) ? "coins" : undefined;
 }
 
 function Progress({ bytes: done, of, cancel }: { bytes: number; of: number; cancel: () => void }): JSX.Element {

@@ -95,7 +95,7 @@ export async function object(id: string, found: readonly Found[]): Promise<void>
   const [wrong, each, held, moves, pledging] = await Promise.all([
     wrongNow(job, found),
     workingCapital(client, { resolver }),
-    client.provider.getBalance(address),
+    import("@conun/sdk").then(({ getGasFunds }) => getGasFunds(client, { address })),
     getMoveGas(client, { resolver }),
     typicalGas(PLEDGE_TRANSACTIONS)(conun),
   ]);

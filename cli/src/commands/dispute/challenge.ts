@@ -3,6 +3,7 @@ import {
   type ChallengeOptions,
   type Conun,
   formatCon,
+  getGasFunds,
   type Job,
   type PlayedGame,
   type PlayerEvent,
@@ -11,6 +12,7 @@ import {
   type WorkingCapital,
   workingCapital,
 } from "@conun/sdk";
+import { coinName } from "@conun/worker-node/cli";
 import { feeCap } from "../../connect.ts";
 import type { Context } from "../../globals.ts";
 import { count, timeText } from "../../output/output.ts";
@@ -19,7 +21,7 @@ import { tellRewardNeeds } from "./claims.ts";
 
 /** Why nothing happens that a person can change or has to know. */
 const RESTS: Partial<Record<Rest, string>> = {
-  poor: "waits: the account's coins do not reach for bond and gas; send it some",
+  poor: "waits: the account's coins do not reach for bond and gas; send it some (CON, where that pays for gas)",
   late: "too late: its time is over",
   dear: "waits: it costs more than it brings at today's price of gas",
   lost: "nothing that was computed here fits what was challenged",
@@ -33,12 +35,12 @@ export async function tellCapital(
 ): Promise<WorkingCapital> {
   const [capital, coins] = await Promise.all([
     workingCapital(client, { games, resolver: job.spec.resolver }),
-    client.address === undefined ? undefined : client.provider.getBalance(client.address),
+    client.address === undefined ? undefined : getGasFunds(client, { address: client.address }),
   ]);
   const { bonds, gas, total } = capital;
   const short = coins !== undefined && coins < total;
   const held = short ? `; the account holds ${formatCon(coins)}, which does not reach for all at a time` : "";
-  const taken = `bonds ${formatCon(bonds)} of the chain's coin (back with the other side's if won)`;
+  const taken = `bonds ${formatCon(bonds)} ${coinName(client.deployment)} (back with the other side's if won)`;
   out.note(`${taken}, gas at most ${formatCon(gas)}${held}`);
   return capital;
 }

@@ -1,5 +1,6 @@
 import { writeFile } from "node:fs/promises";
 import { type DemandKind, formatCon, getDemandPayment, NOBODY, type RequestedData } from "@conun/sdk";
+import { coinName } from "@conun/worker-node/cli";
 import { connect } from "../../connect.ts";
 import { cliError } from "../../errors.ts";
 import type { Context } from "../../globals.ts";
@@ -28,14 +29,14 @@ export async function dataRequestCommand(context: Context, id: string, options: 
   if (context.dryRun) {
     if (job.spec.resolver === NOBODY) throw cliError("USAGE", "Results of this job are judged by votes.");
     const payment = await getDemandPayment(conun.client, { resolver: job.spec.resolver, signal });
-    const text = `the answer costs ${formatCon(payment)} of the chain's coin at most`;
+    const text = `the answer costs ${formatCon(payment)} ${coinName(conun.client.deployment)} at most`;
     out.result({ ok: true, dryRun: true, jobId: job.id, payment }, text);
     return;
   }
   const shown = await job.requestData({
     ...{ batch: BigInt(options.batch), slot, position: BigInt(position), kind, index, signal },
     confirm: (payment) =>
-      confirmSpending(context, `Pay up to ${formatCon(payment)} of the chain's coin for the answer?`),
+      confirmSpending(context, `Pay up to ${formatCon(payment)} ${coinName(conun.client.deployment)} for the answer?`),
     onWait: (until) =>
       out.note(`waiting for the answer; if none comes until ${timeText(until)}, the result is refuted`),
   });

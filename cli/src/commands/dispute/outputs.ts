@@ -1,4 +1,5 @@
 import { formatCon, NOBODY, type Unshown } from "@conun/sdk";
+import { coinName } from "@conun/worker-node/cli";
 import { connect } from "../../connect.ts";
 import { cliError } from "../../errors.ts";
 import type { Context } from "../../globals.ts";
@@ -31,7 +32,7 @@ export async function outputsCommand(context: Context, id: string, options: Outp
   await using conun = await connect(context, { signer: context.dryRun ? "optional" : "required" });
   const job = await attachJob(context, conun, id);
   if (job.spec.resolver === NOBODY) throw cliError("USAGE", "Results of this job are judged by votes.");
-  const most = `${formatCon(maxCoins)} of the chain's coin at most`;
+  const most = `${formatCon(maxCoins)} ${coinName(conun.client.deployment)} at most`;
   if (context.dryRun) {
     out.result({ ok: true, dryRun: true, jobId: job.id, maxCoins }, `the answers cost ${most}`);
     return;
@@ -49,7 +50,7 @@ export async function outputsCommand(context: Context, id: string, options: Outp
     { ok: unshown.length === 0, jobId: job.id, out: to, written: results.length, unshown, spent },
     pairs([
       ["results", `${results.length} of ${job.spec.taskCount} in ${to}`],
-      ["spent", `${formatCon(spent)} of the chain's coin`],
+      ["spent", `${formatCon(spent)} ${coinName(conun.client.deployment)}`],
       ...unshown.map(({ batch, reason }) => [`batch ${batch}`, WHY[reason]] as const),
     ]),
   );

@@ -1,4 +1,5 @@
 import {
+  type ClientDeployment,
   ConunError,
   describeError,
   exitCode,
@@ -192,7 +193,9 @@ function left(error: unknown, job: Job, ours: boolean): ConunError {
  */
 export function postingFailed(
   context: Pick<Context, "signal">,
-  { client }: { readonly client: Pick<Conun["client"], "chainId" | "address"> },
+  {
+    client,
+  }: { readonly client: Pick<Conun["client"], "chainId" | "address"> & { readonly deployment?: ClientDeployment } },
   error: unknown,
 ): unknown {
   const known = error instanceof ConunError ? error : undefined;
@@ -204,7 +207,14 @@ export function postingFailed(
   if (context.signal.aborted)
     return cliError("INTERRUPTED", "Interrupted before the job was posted; nothing was spent.");
   const isPoor = known?.code === "BALANCE_TOO_LOW" || known?.code === "GAS_TOO_LOW";
-  if (known === undefined || !isPoor || client.chainId !== LOCAL_CHAIN_ID) return error;
+  if (known === undefined || !isPoor) return error;
+  if (client.deployment?.exchange !== undefined) {
+    return withHint(
+      known,
+      `Give a smaller --budget, or get CON from a member: ${COMMAND} wallet fund ${client.address}`,
+    );
+  }
+  if (client.chainId !== LOCAL_CHAIN_ID) return error;
   return withHint(known, `The local network gives it CON and coins: ${COMMAND} wallet fund ${client.address}`);
 }
 

@@ -10,7 +10,7 @@ import {
   type Provenance,
 } from "@conun/sdk";
 import { firstSlots } from "@conun/sdk/protocol";
-import { confirm, describePrices, describeSource, describeStanding } from "@conun/worker-node/cli";
+import { coinName, confirm, describePrices, describeSource, describeStanding } from "@conun/worker-node/cli";
 import { cliError } from "../../errors.ts";
 import type { Context } from "../../globals.ts";
 import { aboutCon, type Reader, roundedUp } from "../../output/money.ts";
@@ -52,7 +52,10 @@ export function describeEstimate(estimate: Estimate, client: Client, reader: Rea
       "paid",
       `${estimate.spec.challengeWindow} s after a batch's last result; use results before (job get --revealed) if you check them`,
     ],
-    ["gas to post", `${estimate.gas.units} (${formatCon(roundedUp(estimate.gas.cost))} of the chain's coin)`],
+    [
+      "gas to post",
+      `${estimate.gas.units} (${formatCon(roundedUp(estimate.gas.cost))} ${coinName(client.deployment)})`,
+    ],
     ...(prices === undefined ? [] : priceRows(estimate.spec.maxStepPrice, prices)),
   ]);
   return [planLines(estimate, reader), rows, ...warningsOf(estimate, client)].join("\n\n");

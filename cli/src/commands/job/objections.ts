@@ -1,5 +1,6 @@
 import {
   type Address,
+  CON,
   describeError,
   formatCon,
   type Job,
@@ -8,7 +9,7 @@ import {
   workingCapital,
 } from "@conun/sdk";
 import type { Conun } from "@conun/sdk/node";
-import { confirm, hasTerminal } from "@conun/worker-node/cli";
+import { coinName, confirm, hasTerminal } from "@conun/worker-node/cli";
 import { COMMAND } from "../../name.ts";
 import { count } from "../../output/output.ts";
 import { playGames, tellChallenge } from "../dispute/challenge.ts";
@@ -34,6 +35,9 @@ export function allowedChallenges(wanted: number, each: bigint, left: bigint | u
   return each * BigInt(wanted) <= left ? wanted : Number(left / each);
 }
 
+/** The limit where CON pays for gas and nobody names one: a challenge binds some thousandths of it, and gives them back. */
+const UNASKED = CON;
+
 const coinText = (wei: bigint): string =>
   Number(formatCon(wei)).toLocaleString("en", { maximumSignificantDigits: 2, roundingMode: "ceil" });
 
@@ -55,7 +59,7 @@ export class Objections {
     this.#conun = conun;
     this.#job = job;
     this.#signs = signs;
-    this.#left = maxCoins;
+    this.#left = maxCoins ?? (conun.client.deployment.exchange === undefined ? undefined : UNASKED);
     this.#signal = signal;
   }
 
@@ -86,7 +90,7 @@ export class Objections {
     if (!this.#signs) return this.#leave(open, "This command signs nothing.");
     const { client } = this.#conun;
     const { bonds, gas, total } = await workingCapital(client, { resolver: this.#job.spec.resolver });
-    const each = `each takes a bond of ${coinText(bonds)} of the chain's coin, which comes back, and at most ${coinText(gas)} for gas`;
+    const each = `each takes a bond of ${coinText(bonds)} ${coinName(client.deployment)}, which comes back, and at most ${coinText(gas)} for gas`;
     let allowed = allowedChallenges(open.length, total, this.#left, client.chainId);
     if (allowed === 0 && this.#left === undefined && (await this.#ask(each))) allowed = open.length;
     if (this.#left !== undefined) this.#left -= BigInt(allowed) * total;

@@ -100,7 +100,7 @@ export function addWaitingOptions(command: Command): Command {
     .option("--check <share>", "part of the tasks that this machine computes again, 0 to 1; 0.02", share)
     .option(
       "--max-coins <amount>",
-      "most of the chain's coin for challenging wrong results; none unless you agree, on the local network any",
+      "most of the chain's coin for challenging wrong results; none unless you agree, on a network of your own 1 CON, on the local one any",
       amount,
     );
 }

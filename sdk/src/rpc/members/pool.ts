@@ -1,5 +1,6 @@
 import { sleep } from "../../abort.ts";
 import { failure } from "../../errors/failure.ts";
+import { RELAY_METHOD } from "../../protocol/relay.ts";
 import { steadyNow } from "../../steady-time.ts";
 import type { EndpointHealth } from "../endpoint.ts";
 import { type MemberNotice, RpcPool, type RpcPoolOptions, withoutSecrets } from "../pool.ts";
@@ -54,7 +55,8 @@ export class MemberPool extends RpcPool {
   }
 
   override async ask(payload: RpcPayload): Promise<RpcAnswer> {
-    if (this.endpoints.length === 1) return super.ask(payload);
+    // Of two members that sent the same permit, one would pay for a transaction that fails.
+    if (this.endpoints.length === 1 || payload.method === RELAY_METHOD) return super.ask(payload);
     if (steadyNow() - this.#lookedAt > this.options.checkEveryMs) this.#look();
     if (payload.method === HEAD.method) return { id: payload.id, result: await this.#head() };
     const kind = kindOf(payload);

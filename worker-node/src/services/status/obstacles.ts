@@ -2,6 +2,7 @@ import { LACKS_LOGS } from "../../chain/endpoint-log.ts";
 import { count } from "../../cli/amounts.ts";
 import { duration } from "../../cli/output.ts";
 import { workerErrors } from "../../errors.ts";
+import { refillText } from "../../strategy/gas-supply.ts";
 import type { WorkerStatus } from "./worker-status.ts";
 
 /** Something that keeps all work or all pay away. */
@@ -25,7 +26,7 @@ export function runText({ mode, hold }: NonNullable<WorkerStatus["run"]>): strin
 
 /** What is in the way of a worker that runs. @param minGas Wei below which nothing is claimed. */
 export function obstaclesIn(
-  { account, chain, fleet, owner, run, state, unopened = 0, works }: WorkerStatus,
+  { account, chain, fleet, operator, owner, run, state, unopened = 0, works }: WorkerStatus,
   minGas: bigint,
 ): Obstacle[] {
   const found: Obstacle[] = [];
@@ -48,7 +49,8 @@ export function obstaclesIn(
       what: `No new block was seen for ${duration(silent)}.`,
       todo: "Check the endpoints with conun-worker doctor.",
     });
-  found.push(...accountObstacles({ owner, works, gas: BigInt(account.gas) }, minGas));
+  const refill = account.paysInCon ? refillText(operator) : undefined;
+  found.push(...accountObstacles({ owner, works, gas: BigInt(account.gas), refill }, minGas));
   if (unopened > 0) {
     const what = `${count(unopened, "result")} that this operator committed to cannot be shown from here.`;
     found.push({ code: "unopened", what, todo: workerErrors.OPENING_MISSING.hint });
@@ -58,10 +60,15 @@ export function obstaclesIn(
   return found;
 }
 
-export function accountObstacles(
-  { owner, works, gas }: { readonly owner: string | undefined; readonly works: boolean; readonly gas: bigint },
-  minGas: bigint,
-): Obstacle[] {
+interface Standing {
+  readonly owner: string | undefined;
+  readonly works: boolean;
+  readonly gas: bigint;
+  /** What to do about too little gas, where CON pays for it. */
+  readonly refill?: string | undefined;
+}
+
+export function accountObstacles({ owner, works, gas, refill }: Standing, minGas: bigint): Obstacle[] {
   const found: Obstacle[] = [];
   if (owner === undefined && works) {
     const todo =
@@ -69,7 +76,7 @@ export function accountObstacles(
     found.push({ code: "no-owner", what: "No owner has authorised this operator.", todo });
   }
   if (gas < minGas) {
-    const todo = "Send it some of the chain's own coin, or lower gas.min_balance.";
+    const todo = refill ?? "Send it some of the chain's own coin, or lower gas.min_balance.";
     found.push({ code: "no-coins", what: "The operator cannot pay for transactions.", todo });
   }
   return found;

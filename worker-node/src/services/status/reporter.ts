@@ -86,6 +86,7 @@ export class Reporter
       chain: { ...follower.state, chainId: client.chainId, endpoints: endpointsOf(client.rpc) },
       account: {
         gas: String(gas),
+        ...(client.deployment.exchange === undefined ? {} : { paysInCon: true }),
         allottedUnits: String(units),
         reservedUnits: String(reservedUnits),
         credit: String(credit),

@@ -37,6 +37,8 @@ export interface WorkerStatus {
   readonly chain: ChainState & { readonly chainId: number; readonly endpoints: readonly EndpointStatus[] };
   readonly account: {
     readonly gas: string;
+    /** Whether CON pays for gas on this network. */
+    readonly paysInCon?: boolean;
     readonly allottedUnits: string;
     readonly reservedUnits: string;
     readonly credit: string;

@@ -1,0 +1,76 @@
+import { readdir, readFile } from "node:fs/promises";
+import { dirname, join } from "node:path";
+import { accountOf, connectMember, findFolders, type MemberFolder, openFolder } from "@conun/network-node";
+import { type Address, failure, getBalance, sameAddress, transfer } from "@conun/sdk";
+import { membersIn, membersQuestion } from "@conun/sdk/members";
+import type { NetworkDefinition } from "@conun/sdk/node";
+import { withClient } from "@conun/worker-node/cli";
+import { cliError } from "../../errors.ts";
+import type { Context } from "../../globals.ts";
+import { COMMAND } from "../../name.ts";
+import { conText } from "../../output/output.ts";
+import { requireReceiver } from "../receiver.ts";
+import { foldersFile } from "./known.ts";
+
+/** `conun wallet fund` on a network of one's own: a member whose folder is on this machine gives CON of its account. */
+export async function fundByMember(
+  context: Context,
+  network: NetworkDefinition,
+  { to, amount }: { readonly to: Address; readonly amount: bigint },
+): Promise<void> {
+  const { dryRun, out, signal } = context;
+  requireReceiver(network.deployment, to);
+  const folders = await foldersHere(network);
+  if (folders.length === 0) throw await whomToAsk(context, network, to);
+  const held = await withClient({ ...network, signal }, (client) =>
+    Promise.all(folders.map(({ keys }) => getBalance(client, { address: accountOf(keys), signal }))),
+  );
+  const folder = folders.find((_, index) => (held[index] as bigint) >= amount);
+  if (folder === undefined) {
+    const has = folders.map(({ settings }, index) => `"${settings.name}" holds ${conText(held[index] as bigint)}`);
+    throw failure("BALANCE_TOO_LOW", `${conText(amount)} are needed, and ${has.join(", ")}.`, {
+      hint: "Give a smaller --amount.",
+    });
+  }
+  if (!dryRun) {
+    const member = await connectMember(folder, signal, [...network.rpc]);
+    await transfer(member, { to, amount, signal }).finally(() => member.close());
+  }
+  const { name } = folder.settings;
+  out.result(
+    { ok: true, address: to, con: amount, gas: 0n, member: name, ...(dryRun && { dryRun }) },
+    `${to} ${dryRun ? "would get" : "got"} ${conText(amount)} from the member "${name}"; CON pays for gas too`,
+  );
+}
+
+/** The network's members in the current folder or below, then those that `network start` has run. */
+async function foldersHere({ deployment }: NetworkDefinition): Promise<MemberFolder[]> {
+  // Named by a member's address, a network does not tell which list is its own.
+  const lists = dirname(foldersFile("any"));
+  const names = await readdir(lists).catch(() => []);
+  const started = await Promise.all(names.map((name) => pathsIn(join(lists, name))));
+  const paths = [...(await findFolders(".")), ...started.flat()];
+  // What is gone by now, or another user's, is no member of ours.
+  const opened = await Promise.all(paths.map((path) => openFolder(path).catch(() => undefined)));
+  const own = opened
+    .filter((folder) => folder !== undefined)
+    .filter(({ genesis }) => sameAddress(genesis.deployment.token, deployment.token));
+  return [...new Map(own.map((folder) => [folder.path, folder])).values()];
+}
+
+async function pathsIn(file: string): Promise<string[]> {
+  const list: unknown = await readFile(file, "utf8")
+    .then(JSON.parse)
+    .catch(() => []);
+  return Array.isArray(list) ? list.map(String) : [];
+}
+
+async function whomToAsk({ signal }: Context, network: NetworkDefinition, to: Address): Promise<Error> {
+  const asked = membersQuestion(network.deployment.members as Address);
+  const answer = await withClient({ ...network, signal }, async ({ rpc }) => rpc?.ask(asked));
+  const members = membersIn(answer?.result) ?? [];
+  const named = members.map(({ name, url }) => `${name} (${url})`).join(", ");
+  return cliError("USAGE", "Only a member gives CON away on this network, and no member's folder is on this machine.", {
+    hint: `Ask whoever runs ${named || "a member"} to type \`${COMMAND} wallet fund ${to}\`, or anybody who has CON to send you some.`,
+  });
+}
