@@ -19,8 +19,6 @@ function textOf(answer: RpcAnswer, fields?: string[]): string {
   return isClaim(answer) ? `reverted ${error.data ?? ""}` : "refused";
 }
 
-export const isSame = (a: RpcAnswer, b: RpcAnswer): boolean => textOf(a) === textOf(b);
-
 /** Whether two answers cannot both be true. */
 export const contradicts = (a: RpcAnswer, b: RpcAnswer): boolean =>
   isClaim(a) && isClaim(b) && textOf(a, ESSENTIAL) !== textOf(b, ESSENTIAL);
