@@ -1,9 +1,9 @@
 // Runs the tests: `pnpm test [suite or file ...] [--grep TEXT] [--bail]`, with `--heavy` also `*.heavy.test.ts`, some
 // 40 minutes more on two cores, and property tests from a seed of their own each time (test/lib/seed.ts); with
 // `--changed` those that an edit since the last commit may have broken, the nearest first, as many as take half a
-// minute; with `--geth` scenarios of the SDK, the worker, the commands, disputes and the web app on a real node. The
-// last line is `N passed, N failed, N skipped`, or "nothing ran: " and why after `--changed`; the exit code is 1 when a
-// test failed, 2 on a wrong call.
+// minute; with `--geth` scenarios of the SDK, the worker, the commands, disputes and the web app on a real node; with
+// `--apart` in namespaces of their own. The last line is `N passed, N failed, N skipped`, or "nothing ran: " and why after
+// `--changed`; the exit code is 1 when a test failed, 2 on a wrong call.
 import { availableParallelism } from "node:os";
 import { parseArgs } from "node:util";
 import { main } from "./lib/main.ts";
@@ -44,11 +44,12 @@ async function readCommandLine() {
       bail: { type: "boolean" },
       changed: { type: "boolean" },
       geth: { type: "boolean" },
+      apart: { type: "boolean" },
     },
   });
   if (values.heavy) process.env.CONUN_SEED ??= "random";
-  const { bail = false, geth = false, heavy = false, changed, grep } = values;
-  const options = { bail, geth, ...(grep === undefined ? {} : { grep }) };
+  const { bail = false, geth = false, apart = false, heavy = false, changed, grep } = values;
+  const options = { bail, geth, apart, ...(grep === undefined ? {} : { grep }) };
   if (geth && positionals.length === 0)
     return { rounds: [GETH_LANES.map((files) => selectSuites(files, false))], options };
   if (!changed) return { rounds: roundsOf(selectSuites(positionals, heavy)), options };

@@ -1,4 +1,4 @@
-import { execFileSync, spawn } from "node:child_process";
+import { execFileSync, spawn, spawnSync } from "node:child_process";
 import { closeSync, mkdtempSync, openSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -11,6 +11,8 @@ export interface SuiteOptions {
   readonly bail: boolean;
   /** Whether markets are opened on geth, not on the development chain. */
   readonly geth?: boolean;
+  /** Whether it runs in namespaces of its own, for networks and disks, where the system has them. */
+  readonly apart?: boolean;
   /** Shows what the suite printed, all at once when it has ended; it prints as it goes where this is left out. */
   readonly show?: (output: string) => void;
 }
@@ -34,6 +36,15 @@ function command(suite: Suite, options: SuiteOptions): string[] {
     ...(options.geth ? ["--require", at("test/lib/needs-geth.ts")] : []),
     ...suite.files,
   ];
+}
+
+const UNSHARE = ["--user", "--map-root-user", "--net", "--mount"];
+
+/** The program that runs a suite, and its arguments. */
+function launch(suite: Suite, options: SuiteOptions): [string, string[]] {
+  const args = command(suite, options);
+  if (!options.apart || spawnSync("unshare", [...UNSHARE, "true"]).status !== 0) return [process.execPath, args];
+  return ["unshare", [...UNSHARE, "env", "CONUN_TEST_APART=1", process.execPath, ...args]];
 }
 
 function readOutcome(path: string): Outcome | undefined {
@@ -91,7 +102,7 @@ export async function runSuite(suite: Suite, options: SuiteOptions): Promise<Out
   const output = options.show === undefined ? undefined : openSync(printed, "w");
   const node = options.geth ? { CONUN_TEST_NODE: "geth" } : {};
   try {
-    const child = spawn(process.execPath, command(suite, options), {
+    const child = spawn(...launch(suite, options), {
       cwd: ROOT,
       // Tests start hundreds of processes from the same sources: each compiles them in two thirds of the time.
       env: { NODE_COMPILE_CACHE: at("cache", "node"), ...process.env, ...node, CONUN_TEST_OUTCOME: path },
