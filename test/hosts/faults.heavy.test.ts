@@ -126,7 +126,7 @@ describeWithEngines("four members on four hosts, 100 ms apart, with a worker and
     witness = new Witness(HOSTS.map((host) => `${urlOf(host)}/rpc`));
     stage.defer(() => witness.stop());
     await hire();
-    conun = await Conun.connect({ network: {name:"t",rpc:[1,2,3,0].map(h=>urlOf(h)+"/rpc"),storage:[1,2,3,0].map(h=>urlOf(h)+"/storage"),deployment:folders[0].genesis.deployment}, signer: new Wallet(folders[1]?.keys.account as string) });
+    conun = await Conun.connect({ network: urlOf(1), signer: new Wallet(folders[1]?.keys.account as string) });
     stage.defer(() => conun.close());
   });
   after(async function () {

@@ -13,6 +13,9 @@ export class Refusal extends Error {}
 /** Above the largest block in hexadecimal. */
 const MAX_BYTES = 64 * 2 ** 20;
 
+/** An engine that answers nothing for so long hangs, and is taken to be gone. */
+const PATIENCE_MS = 120_000;
+
 /** JSON-RPC with an engine on this machine, over one connection: it takes a tenth of the time of a request by HTTP. */
 export class Rpc {
   /** Resolves when the connection has ended. */
@@ -52,7 +55,8 @@ export class Rpc {
     const asking = Promise.withResolvers<unknown>();
     this.#waiting.set(id, asking);
     this.#socket.send(JSON.stringify({ jsonrpc: "2.0", id, method, params }));
-    return asking.promise as Promise<T>;
+    const late = setTimeout(() => this.close(), PATIENCE_MS);
+    return asking.promise.finally(() => clearTimeout(late)) as Promise<T>;
   }
 
   close(): void {

@@ -29,6 +29,9 @@ const RETRY_MS = 100;
 /** Characters of its last words that errors repeat. */
 const TOLD = 300;
 
+/** CometBFT says this, of a full disk for one, and then runs on without deciding anything. */
+const BROKEN = /CONSENSUS FAILURE.*/;
+
 function append(log: string, text: Buffer): void {
   try {
     appendFileSync(log, text);
@@ -50,7 +53,9 @@ export function startProcess(
   for (const stream of [child.stdout, child.stderr]) {
     stream.on("data", (text: Buffer) => {
       append(log, text);
-      last = /^(?:panic|Fatal|CRIT|ERROR).*/m.exec(String(text))?.[0].slice(0, TOLD) ?? last;
+      const broken = BROKEN.exec(String(text));
+      last = (broken ?? /^(?:panic|Fatal|CRIT|ERROR).*/m.exec(String(text)))?.[0].slice(0, TOLD) ?? last;
+      if (broken !== null) child.kill("SIGKILL");
     });
   }
   let end: Error | undefined;

@@ -32,11 +32,20 @@ type Some<T> = readonly [T, ...T[]];
 const WORKERS_TO_TRY = 2;
 /** Milliseconds after which a start that waits says why. */
 const PATIENCE_MS = 15_000;
+/** Milliseconds for which a warning is not repeated. */
+const REPEAT_MS = 60_000;
 
 function loggerOf({ out }: Context, name: string): Logger {
   const note: Logger["info"] = (message, fields = {}) =>
     out.note([`${name}: ${message}`, ...Object.entries(fields).map(([key, value]) => `${key} ${value}`)].join(", "));
-  return { debug: () => undefined, info: note, warn: note };
+  const warned = new Map<string, number>();
+  const warn: Logger["warn"] = (message, fields) => {
+    for (const [said, time] of warned) if (performance.now() - time > REPEAT_MS) warned.delete(said);
+    if (warned.has(message)) return;
+    warned.set(message, performance.now());
+    note(message, fields);
+  };
+  return { debug: () => undefined, info: note, warn };
 }
 
 async function foldersIn(path: string | undefined): Promise<Some<MemberFolder>> {
