@@ -30,7 +30,7 @@ const ROUNDS: readonly (readonly (readonly string[])[])[] = [
     ["solidity", "contracts", "subgraph"],
     ["scripts", "vm", "onchain", "released", "examples", "app"],
   ],
-  [["scenarios"], ["worker-node"], ["sdk", "storage-node", "network-node", "cli"]],
+  [["scenarios", "hosts"], ["worker-node"], ["sdk", "storage-node", "network-node", "cli"]],
 ];
 
 type Lanes = readonly (readonly Suite[])[];

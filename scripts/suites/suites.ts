@@ -16,6 +16,7 @@ const FOLDERS: ReadonlyMap<string, string> = new Map([
   ...PROJECTS.map((project): [string, string] => [project, `${project}/test`]),
   ["onchain", "test/onchain"],
   ["released", "test/released"],
+  ["hosts", "test/hosts"],
   ["scenarios", "test"],
 ]);
 
