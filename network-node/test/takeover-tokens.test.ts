@@ -65,7 +65,7 @@ describe("taking over other tokens", function () {
     await token.send(minter, "transfer", BOB, 2_500_000);
     const block = Number(await node.request("eth_blockNumber"));
     await token.send(minter, "mint", BOB, 1);
-    const { file, takeover } = await make(token.address, { block });
+    const { file, takeover } = await make(token.address, { block, holders: [minter as Address] });
     expect(takeover.shares).to.have.deep.members([
       { to: ANN, amount: con(5) },
       { to: BOB, amount: con("2.5") },

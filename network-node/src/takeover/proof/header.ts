@@ -1,4 +1,5 @@
 import { decodeRlp, encodeRlp, keccak256, toBeArray } from "ethers";
+import { numberOf } from "./slots.ts";
 import { unproved } from "./state.ts";
 
 /** A block, as its header says. */
@@ -36,7 +37,7 @@ export function decodeHeader(bytes: string): Header {
   try {
     const items = decodeRlp(bytes);
     const item = (name: string) => items[FIELDS.indexOf(name)] as string;
-    const number = (name: string) => Number(BigInt(`0x0${item(name).slice(2)}`));
+    const number = (name: string) => Number(numberOf(item(name)));
     const time = number("#timestamp");
     if (!Array.isArray(items) || Number.isNaN(new Date(time * 1000).getTime())) throw new RangeError(bytes);
     return { number: number("#number"), hash: keccak256(bytes), time, stateRoot: item("stateRoot") };

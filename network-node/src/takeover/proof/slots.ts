@@ -7,6 +7,9 @@ const digits = (value: bigint | string): string => BigInt(value).toString(16).pa
 /** A number as 32 bytes. */
 export const toWord = (value: bigint): string => `0x${digits(value)}`;
 
+/** The number that some bytes are; none are zero. */
+export const numberOf = (bytes: string): bigint => BigInt(`0x0${bytes.slice(2)}`);
+
 /** The slot of a mapping's entry. */
 export const entryOf = (mapping: bigint | string, key: bigint | string): bigint =>
   BigInt(keccak256(Buffer.from(digits(key) + digits(mapping), "hex")));

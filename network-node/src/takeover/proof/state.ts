@@ -1,7 +1,7 @@
 import type { Address } from "@conun/sdk";
 import { decodeRlp, keccak256 } from "ethers";
 import { networkError } from "../../errors.ts";
-import { toWord } from "./slots.ts";
+import { numberOf, toWord } from "./slots.ts";
 import type { Preimages } from "./trie.ts";
 
 /** Where proofs come from that are not known yet. Nothing that it says is believed. */
@@ -39,7 +39,7 @@ export class ProvenState {
     return first.map(({ slot, found: before }) => {
       const found = "missing" in before ? find(slot) : before;
       if ("missing" in found) throw unproved(`The proof of slot ${toWord(slot)} of ${account} is missing or wrong.`);
-      return found.value === undefined ? 0n : BigInt(decodeRlp(found.value) as string);
+      return found.value === undefined ? 0n : numberOf(decodeRlp(found.value) as string);
     });
   }
 
