@@ -1,3 +1,7 @@
+import { once } from "node:events";
+import { createServer } from "node:http";
+import type { AddressInfo } from "node:net";
+import { json } from "node:stream/consumers";
 import { localDollarAbi } from "@conun/contracts";
 import { artifactOf } from "@conun/contracts/deploy";
 import { type Address, con, NOBODY } from "@conun/sdk";
@@ -5,6 +9,7 @@ import { expect } from "chai";
 import { concat, dataSlice, id, keccak256, toBeHex } from "ethers";
 import { Calls } from "../../sdk/src/testing/calls.ts";
 import { type Anvil, startAnvil } from "../../test/lib/anvil.ts";
+import type { RpcRequest } from "../../test/lib/rpc/node.ts";
 import { checkChain, type MakeOptions, makeTakeover, payerOfCoins, verifyTakeover } from "../src/index.ts";
 import { providerOf } from "./lib/old-chain.ts";
 import { refusalOf } from "./lib/refusal.ts";
@@ -24,6 +29,21 @@ function codeOf(decimals: number, multiple: number): string {
     ...["0x5b60", toBeHex(decimals), answer],
     ...["0x5b60075f5260043560205260405f205460", toBeHex(multiple), "0x02", answer],
   ]);
+}
+
+/** A service before a node, which refuses what `refuse` has a message for. */
+async function serviceBefore(node: Anvil, refuse: (request: RpcRequest) => string | undefined) {
+  const server = createServer(async (request, response) => {
+    const asked = (await json(request)) as RpcRequest;
+    const message = refuse(asked);
+    const said = message
+      ? { error: { code: -32000, message } }
+      : { result: await node.request(asked.method, ...asked.params) };
+    response.end(JSON.stringify({ jsonrpc: "2.0", id: asked.id, ...said }));
+  });
+  await once(server.listen(0, "127.0.0.1"), "listening");
+  const rpc = [`http://127.0.0.1:${(server.address() as AddressInfo).port}`];
+  return { rpc, [Symbol.dispose]: () => void server.close().closeAllConnections() };
 }
 
 describe("taking over other tokens", function () {
@@ -92,6 +112,36 @@ describe("taking over other tokens", function () {
     const elsewhere = () =>
       checkChain({ ...takeover, layout: { ...file.layout, supply: 4n } }, { rpc: [node.url], signal });
     expect(await refusalOf("TAKEOVER_INVALID", elsewhere)).to.contain("tells other amounts");
+  });
+
+  it("asks for fewer proofs at once where a service wants that, and stops when it is told to", async () => {
+    const holders = Array.from({ length: 60 }, (_, index) => account(`holder ${index}`));
+    const token = await silent(18, 1, holders);
+    let refused = 0;
+    using stingy = await serviceBefore(node, ({ method, params }) =>
+      method === "eth_getProof" && (params[1] as unknown[]).length > 50 ? `too many keys (${++refused})` : undefined,
+    );
+    expect(await make(token, { holders, rpc: stingy.rpc })).to.deep.equal(await make(token, { holders }));
+    expect(refused).to.be.above(0);
+    const abort = new AbortController();
+    const stopped = make(token, {
+      holders,
+      signal: abort.signal,
+      onProgress: (what) => what === "proofs" && abort.abort(),
+    });
+    expect(await stopped.catch((error: Error) => error.name)).to.equal("AbortError");
+  });
+
+  it("asks for an archive to make a file of an old block, and needs none to check one", async () => {
+    const { takeover } = await make(await silent(18, 1, [ANN]), { holders: [ANN] });
+    const { number: block } = takeover.block;
+    await node.request("evm_mine");
+    using pruned = await serviceBefore(node, ({ params }) =>
+      params.at(-1) === `0x${block.toString(16)}` ? "historical state is not available" : undefined,
+    );
+    const failed = await make(takeover.token, { block, rpc: pruned.rpc }).catch(({ hint }) => hint);
+    expect(failed).to.contain("need an archive node");
+    await checkChain(takeover, { rpc: pruned.rpc, signal });
   });
 
   it("refuses what computes its balances, has too many decimals or tokens, or is no token", async () => {

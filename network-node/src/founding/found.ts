@@ -83,7 +83,8 @@ function settingsOf({ name, path, chainId, members }: FoundingOptions): Settings
   if (!Number.isInteger(chainId) || chainId < 2 || chainId >= 2 ** 32 || isPublicChain(chainId)) {
     throw invalid(`The chain id ${chainId} is another chain's, or no whole number below 2^32.`);
   }
-  if (members.length < 1 || members.length > MOST_FOUNDERS) throw invalid(`A network begins with 1 to ${MOST_FOUNDERS} members.`);
+  if (members.length < 1 || members.length > MOST_FOUNDERS)
+    throw invalid(`A network begins with 1 to ${MOST_FOUNDERS} members.`);
   if (existsSync(path) && readdirSync(path).length > 0) throw invalid(`${path} is there already, and not empty.`);
   const all = members.map((one) => parseSettings(one, (problems) => invalid(`The member "${one.name}": ${problems}.`)));
   for (const [index, one] of all.entries()) {
