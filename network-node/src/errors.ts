@@ -43,6 +43,26 @@ export const networkErrors = {
     what: "No member of the network answers.",
     hint: "Look at this machine's connection, or name another member by --network.",
   },
+  MEMBER_MAY_SIGN_TWICE: {
+    exit: exitCode.usage,
+    what: "A member is not started, because its key signs elsewhere, or may have signed the next block already.",
+    hint: "Stop it on its old machine for good, wait a minute, and start it here again.",
+  },
+  ARCHIVE_INVALID: {
+    exit: exitCode.usage,
+    what: "A backup or snapshot is damaged, is of another network, or holds what does not belong there.",
+    hint: "Take a file that `conun network backup` or `snapshot` has written. Nothing was changed.",
+  },
+  ARCHIVE_IN_THE_WAY: {
+    exit: exitCode.usage,
+    what: "A backup, a snapshot or a restored member cannot be written where it was asked for.",
+    hint: "Name a new place in a folder that exists: nothing is overwritten.",
+  },
+  SNAPSHOT_UNCONFIRMED: {
+    exit: exitCode.verification,
+    what: "Too few of the other members confirm the newest block of the snapshot that a member is to start from.",
+    hint: "Start it again when more of them answer: `conun network status` shows them.",
+  },
 } as const satisfies ErrorTable;
 
 export class NetworkError extends ConunError {}

@@ -61,7 +61,7 @@ describe("another member's status", () => {
     };
     try {
       expect(await ask(good)).to.deep.include({ name: "a [2Jb", alerts: [{ kind: "disk", text: "x y" }] });
-      for (const bad of [null, { ...good, account: "0xb" }, { ...good, block: "1" }, { ...good, x: "x".repeat(1e5) }]) {
+      for (const bad of [null, { ...good, account: "0xb" }, { ...good, block: "1" }, { ...good, x: "x".repeat(1e6) }]) {
         expect(await ask(bad)).to.equal(undefined);
       }
     } finally {

@@ -24,7 +24,7 @@ export interface ProcessOptions {
 
 const LOG_BYTES = 4 * 2 ** 20;
 /** geth writes its state when it is asked to end; killed, it executes blocks again at the next start. */
-const STOP_MS = 60_000;
+export const STOP_MS = 60_000;
 const RETRY_MS = 100;
 /** Characters of its last words that errors repeat. */
 const TOLD = 300;
@@ -39,6 +39,22 @@ function append(log: string, text: Buffer): void {
   } catch {
     // A full disk is told by the engine's end.
   }
+}
+
+/** The `until` of an engine that ends so. */
+export function untilWorks(ended: Promise<Error>): EngineProcess["until"] {
+  let end: Error | undefined;
+  void ended.then((error) => (end = error));
+  return async (attempt, signal) => {
+    for (; end === undefined; await sleep(RETRY_MS, undefined, { signal })) {
+      try {
+        return await attempt();
+      } catch {
+        // It does not listen yet.
+      }
+    }
+    throw end;
+  };
 }
 
 export function startProcess(
@@ -58,26 +74,15 @@ export function startProcess(
       if (broken !== null) child.kill("SIGKILL");
     });
   }
-  let end: Error | undefined;
   const ended = new Promise<string>((resolve) => {
     child.once("error", (error) => resolve(error.message));
     child.once("close", (code, signal) => resolve(signal ?? `exit code ${code}`));
   }).then((how) => {
-    end = networkError("ENGINE_FAILED", `${name} has ended (${how}). ${last}`.trim(), { hint: `Read ${log}.` });
-    return end;
+    return networkError("ENGINE_FAILED", `${name} has ended (${how}). ${last}`.trim(), { hint: `Read ${log}.` });
   });
   return {
     ended,
-    async until(attempt, signal) {
-      for (; end === undefined; await sleep(RETRY_MS, undefined, { signal })) {
-        try {
-          return await attempt();
-        } catch {
-          // It does not listen yet.
-        }
-      }
-      throw end;
-    },
+    until: untilWorks(ended),
     async stop() {
       child.kill("SIGTERM");
       const force = setTimeout(() => child.kill("SIGKILL"), STOP_MS);

@@ -4,6 +4,7 @@ import { join, resolve } from "node:path";
 import { requirePrivate, writePrivate } from "@conun/sdk/node";
 import type { z } from "zod";
 import { networkError } from "../errors.ts";
+import { composeText } from "./compose.ts";
 import { type Genesis, genesisSchema } from "./genesis.ts";
 import { type Keys, keysSchema } from "./keys.ts";
 import { readSettings, type Settings, settingsText } from "./settings.ts";
@@ -32,6 +33,7 @@ export async function writeFolder({ path, settings, keys, genesis }: MemberFolde
   await writeKeys({ path, keys }, false);
   await writeFile(join(path, GENESIS), json(genesis));
   await writeFile(join(path, SETTINGS), settingsText(settings));
+  await writeFile(join(path, "compose.yaml"), composeText(settings, genesis));
 }
 
 /** @throws NetworkError `MEMBER_FOLDER_INVALID`; ConunError `KEYSTORE_EXPOSED`. */

@@ -109,7 +109,7 @@ export class Health {
       const objects = group()?.underCopied ?? 0;
       this.#short = { objects, since: this.#short.objects === 0 ? steady() : this.#short.since };
     }
-    if (!this.#isSettling() || chain === undefined) this.#log();
+    if (!this.#isSettling() || supervised.problem !== undefined) this.#log();
   }
 
   async stop(): Promise<void> {

@@ -11,14 +11,19 @@ interface Answer {
   readonly body: string;
 }
 
-/** Serves a member's own machine, and no other: `/metrics` and `/status`. */
-export function serveMonitor(settings: Settings, health: Health): Promise<Serving> {
+/** Serves a member's own machine, and no other: `/metrics`, `/status`, and `/copy` for snapshots. */
+export function serveMonitor(
+  settings: Settings,
+  health: Health,
+  copy: (name: string) => Promise<void>,
+): Promise<Serving> {
   const answer = async (request: IncomingMessage): Promise<Answer> => {
     if (!isAskedAsOwn(request)) return { code: 421, body: "Ask for this as 127.0.0.1 or localhost." };
     const place = placeOf(request);
     const asked = `${request.method} ${place?.pathname}`;
     if (asked === "GET /metrics") return metricsOf(health.status(), health.readings());
     if (asked === "GET /status") return { type: "application/json", body: JSON.stringify(health.status()) };
+    if (asked === "POST /copy") return copy(place?.search.slice(1) ?? "").then(() => ({ body: "" }));
     return { code: 404, body: "There is /metrics and /status." };
   };
   const server = createServer(async (request, response) => {

@@ -28,7 +28,8 @@ const schema = z.object({
 /** How a member is, by its own word: what it answers at `/status`. */
 export type Status = z.output<typeof schema>;
 
-const MOST_BYTES = 64 * 2 ** 10;
+/** Above the hashes of the fullest block. */
+const MOST_BYTES = 2 ** 19;
 const PATIENCE_MS = 5_000;
 
 /** What a member answers, as JSON; undefined if that is nothing, too much or too late. */

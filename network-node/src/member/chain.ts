@@ -1,4 +1,5 @@
 import { mkdir } from "node:fs/promises";
+import { confirmSnapshot } from "../backup/confirm.ts";
 import { serveAbci } from "../consensus/abci.ts";
 import { ChainApplication } from "../consensus/application.ts";
 import { ChainClock } from "../consensus/clock.ts";
@@ -7,6 +8,7 @@ import type { Head } from "../consensus/head.ts";
 import type { Rpc } from "../consensus/rpc.ts";
 import { Waker } from "../consensus/waker.ts";
 import { askComet, startComet } from "../engines/cometbft.ts";
+import { askExternal } from "../engines/external.ts";
 import type { EngineName, Engines } from "../engines/find.ts";
 import { startGeth } from "../engines/geth.ts";
 import { type Guard, startProcess } from "../engines/process.ts";
@@ -20,7 +22,7 @@ import type { Running } from "./supervise.ts";
 
 export interface ChainOptions {
   readonly folder: MemberFolder;
-  readonly engines: Engines;
+  readonly engines: Engines | "external";
   readonly guard?: Guard | undefined;
   /** The other members, as far as they are known. */
   readonly peers: readonly Seat[];
@@ -47,7 +49,9 @@ export async function startChain(options: ChainOptions): Promise<Chain> {
   const ports = portsOf(settings);
   await mkdir(dataPath(folder, "logs"), { recursive: true });
   const runner = (name: EngineName) => (args: readonly string[]) =>
-    startProcess(engines[name], args, { name, log: dataPath(folder, "logs", `${name}.log`), guard });
+    engines === "external"
+      ? askExternal(folder, args, { name, logger, signal })
+      : startProcess(engines[name], args, { name, log: dataPath(folder, "logs", `${name}.log`), guard });
   await using started = new AsyncDisposableStack();
 
   const { geth, secret } = await startGeth({ folder, peers, run: runner("geth") });
@@ -57,6 +61,7 @@ export async function startChain(options: ChainOptions): Promise<Chain> {
   const execution = await geth.until(() => Execution.connect(reach), signal);
   started.defer(() => execution.close());
   let head = await execution.block("latest");
+  await confirmSnapshot(folder, { head, peers, stopGeth: () => geth.stop(), logger, signal });
   // Until it is told of a head, geth takes no transactions from peers.
   await execution.finalize(head.hash);
 

@@ -1,4 +1,7 @@
 import { setTimeout as sleep } from "node:timers/promises";
+import { copyInPause } from "../backup/save.ts";
+import { signOnce } from "../backup/sign-once.ts";
+import { endExternal } from "../engines/external.ts";
 import type { Engines } from "../engines/find.ts";
 import type { Guard } from "../engines/process.ts";
 import type { MemberFolder } from "../folder/folder.ts";
@@ -7,6 +10,7 @@ import { urlOf } from "../folder/settings.ts";
 import { type AppRoute, startGateway } from "../gateway/gateway.ts";
 import { Health } from "../health/health.ts";
 import { serveMonitor } from "../health/monitor.ts";
+import { askOwnStatus } from "../health/survey.ts";
 import type { Logger } from "../log.ts";
 import { type Chain, startChain } from "./chain.ts";
 import { keepIndex, type StartIndex } from "./index-part.ts";
@@ -18,7 +22,8 @@ import { type Supervised, supervise } from "./supervise.ts";
 
 export interface MemberOptions {
   readonly folder: MemberFolder;
-  readonly engines: Engines;
+  /** "external": they run in containers of their own, as compose.yaml has them. */
+  readonly engines: Engines | "external";
   readonly guard?: Guard | undefined;
   /** Answers what the web app asks beside its own files. */
   readonly appRoute?: AppRoute | undefined;
@@ -49,9 +54,11 @@ const ROSTER_MS = 2_000;
 /** Starts a member: chain, storage, index, and the gateway by which people reach them and the web app. */
 export async function startMember(options: MemberOptions): Promise<Member> {
   const { folder, engines, guard, appRoute, startIndex, logger, signal } = options;
+  if (engines === "external" && !(await askOwnStatus(folder, signal))) await endExternal(folder);
   await requirePorts(folder.settings);
   await using started = new AsyncDisposableStack();
   const roster = new Roster(folder);
+  await signOnce(folder, roster.seats, signal);
   const account = accountOf(folder.keys);
 
   const others = () => roster.seats.filter((seat) => seat.account !== account);
@@ -85,7 +92,7 @@ export async function startMember(options: MemberOptions): Promise<Member> {
   const crashes = () => ({ index: index?.crashes() ?? 0 });
   const health = new Health({ folder, roster, chain, crashes, group: () => storage.current?.service.group, logger });
   started.defer(() => health.stop());
-  const monitor = await serveMonitor(folder.settings, health);
+  const monitor = await serveMonitor(folder.settings, health, (name) => copyInPause(folder, chain, name));
   started.defer(() => monitor.stop());
   const status = () => health.status();
   const gateway = await startGateway({ folder, roster, chain, status, index: () => index?.url(), appRoute });

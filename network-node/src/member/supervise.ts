@@ -18,6 +18,8 @@ export interface Supervised<T extends Running> {
   readonly crashes: number;
   /** Why it does not run; undefined while it does. */
   readonly problem: string | undefined;
+  /** Stops it for as long as some work takes; it is started again afterwards. Throws if it does not run. */
+  pause(work: () => Promise<void>): Promise<void>;
   stop(): Promise<void>;
 }
 
@@ -41,15 +43,22 @@ export async function supervise<T extends Running>(
     state.problem = describeError(error).message;
     logger.warn(`the ${name} is started again: ${state.problem}`);
   };
+  let interrupt: ((work: () => Promise<void>) => void) | undefined;
   const watch = async (): Promise<void> => {
     for (let pause: number = PAUSE.first; !ending.signal.aborted; pause = Math.min(2 * pause, PAUSE.last)) {
       const [running, since] = [state.current, performance.now()];
       if (running !== undefined) {
-        fail(await Promise.race([running.lost, untilAborted(ending.signal)]));
+        const { work, why } = await new Promise<{ work?: () => Promise<void>; why?: unknown }>((resolve) => {
+          interrupt = (work) => resolve({ work });
+          void Promise.race([running.lost, untilAborted(ending.signal)]).then((why) => resolve({ why }));
+        });
+        interrupt = undefined;
+        if (work === undefined) fail(why);
         state.current = undefined;
         await running.stop().catch(fail);
-        if (!ending.signal.aborted) state.crashes++;
-        if (performance.now() - since > PAUSE.last) pause = PAUSE.first;
+        if (work !== undefined) await work();
+        else if (!ending.signal.aborted) state.crashes++;
+        if (work !== undefined || performance.now() - since > PAUSE.last) pause = PAUSE.first;
       }
       try {
         await sleep(pause, undefined, { signal: ending.signal });
@@ -67,5 +76,10 @@ export async function supervise<T extends Running>(
     ending.abort();
     return watching;
   };
-  return Object.assign(state, { stop });
+  const pause = (work: () => Promise<void>): Promise<void> =>
+    new Promise((resolve, reject) => {
+      if (interrupt === undefined) reject(new Error(`Its ${name} does not run just now.`));
+      else interrupt(() => work().then(resolve, reject));
+    });
+  return Object.assign(state, { pause, stop });
 }

@@ -26,6 +26,7 @@ export function addNetworkCommands(program: Command, act: Actions<Context>): voi
     .argument("[folder]", "the member's folder, or one with several; default: this one")
     .option("--workers <n>", "workers to try it with; default: 2 where several members run here, else 0", whole(0, 16))
     .option("--forgers <n>", "workers that forge results, to try a dispute", whole(0, 16), 0)
+    .option("--external-engines", "geth and CometBFT run in containers of their own, as in the folder's compose.yaml")
     .option("--no-index", "run no index: lists come from the chain, more slowly")
     .action(act(async () => (await import("./start.ts")).startCommand));
   addUpkeepCommands(group, act);

@@ -24,6 +24,7 @@ export interface StartOptions {
   readonly forgers: number;
   /** False: it runs no index. */
   readonly index: boolean;
+  readonly externalEngines?: boolean;
 }
 
 type Some<T> = readonly [T, ...T[]];
@@ -105,7 +106,7 @@ export async function startCommand(context: Context, path: string | undefined, o
   // The founders of a network that took over a token have no CON for their workers' stake.
   const isTried = folders.length > 1 && folders[0].genesis.deployment.takeover === undefined;
   const { forgers, workers = isTried ? WORKERS_TO_TRY : 0 } = options;
-  const engines = await findEngines();
+  const engines = options.externalEngines ? "external" : await findEngines();
   await using stage = new AsyncDisposableStack();
   stage.defer(() => void (signal.aborted && out.note("stopped")));
   try {

@@ -1,0 +1,73 @@
+import { statSync } from "node:fs";
+import {
+  chooseFolder,
+  hasChain,
+  type Kind,
+  kindOf,
+  restoreBackup,
+  restoreSnapshot,
+  saveArchive,
+} from "@conun/network-node";
+import { confirm, hasTerminal } from "@conun/worker-node/cli";
+import { cliError } from "../../errors.ts";
+import type { Context } from "../../globals.ts";
+import { COMMAND } from "../../name.ts";
+import { pathText } from "../../output/words.ts";
+import type { MemberOption } from "./member-option.ts";
+
+type SaveOptions = MemberOption & { readonly chain?: boolean };
+
+async function requireConsent({ yes, signal, out }: Context, warning: string): Promise<void> {
+  if (yes) return out.note(warning);
+  if (hasTerminal() && (await confirm(`${warning} Go on?`, false, { signal }))) return;
+  throw cliError("CONFIRMATION_MISSING", `Not confirmed: ${warning}`, { hint: "Give --yes if that is all right." });
+}
+
+const AFTERWARDS = {
+  backup: "It holds the member's keys, not encrypted: keep it secret, and away from this machine.",
+  snapshot: `It holds no key. Another member starts from it after: ${COMMAND} network restore FILE FOLDER`,
+} as const;
+
+async function save(context: Context, kind: Kind, file: string, { member, chain }: SaveOptions): Promise<void> {
+  const { out, signal, dryRun } = context;
+  const folder = await chooseFolder(member);
+  const { name } = folder.settings;
+  if (dryRun) return out.result({ ok: true, dryRun, kind, file }, `would write a ${kind} of "${name}" to ${file}`);
+  const beforePause = async (stopsNetwork: boolean): Promise<void> => {
+    if (stopsNetwork)
+      await requireConsent(context, `The network makes no blocks in the seconds that "${name}" pauses.`);
+    out.note(`"${name}" pauses while its chain is copied; the copy is packed afterwards`);
+  };
+  await saveArchive(folder, file, { kind, chain, beforePause, signal });
+  const { size: bytes } = statSync(file);
+  const text = `wrote ${file}, ${(bytes / 1e6).toFixed(1)} MB\n${AFTERWARDS[kind]}`;
+  out.result({ ok: true, kind, file, bytes }, text);
+}
+
+/** `conun network backup FILE` */
+export const backupCommand = (context: Context, file: string, options: SaveOptions): Promise<void> =>
+  save(context, "backup", file, options);
+
+/** `conun network snapshot FILE` */
+export const snapshotCommand = (context: Context, file: string, options: MemberOption): Promise<void> =>
+  save(context, "snapshot", file, options);
+
+/** `conun network restore FILE [FOLDER]`: a backup becomes a member's folder, a snapshot the chain in one. */
+export async function restoreCommand(context: Context, file: string, path: string | undefined): Promise<void> {
+  const { out, signal, dryRun } = context;
+  const kind = await kindOf(file);
+  if (dryRun) return out.result({ ok: true, dryRun, kind, file }, `would restore the ${kind} ${file}`);
+  out.note(`unpacking the ${kind}`);
+  const folder = kind === "backup" ? await restoreBackup(file, path, signal) : await chooseFolder(path);
+  const { name } = folder.settings;
+  if (kind === "snapshot") {
+    if (hasChain(folder.path)) await requireConsent(context, `The snapshot replaces the chain that "${name}" has.`);
+    await restoreSnapshot(file, folder, signal);
+  }
+  const next =
+    kind === "backup"
+      ? `"${name}" is restored. Its old folder must never be started again.`
+      : `"${name}" has the snapshot's chain. At its start the other members have to confirm the newest block.`;
+  const start = `Start it: ${COMMAND} network start ${pathText(folder.path)}`;
+  out.result({ ok: true, kind, name, folder: folder.path }, `${next}\n${start}`);
+}

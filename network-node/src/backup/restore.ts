@@ -1,0 +1,59 @@
+import { existsSync } from "node:fs";
+import { mkdir, mkdtemp, readdir, rename, rm } from "node:fs/promises";
+import { dirname, join, resolve } from "node:path";
+import { writePrivate } from "@conun/sdk/node";
+import { networkError } from "../errors.ts";
+import { dataPath, type MemberFolder, openFolder } from "../folder/folder.ts";
+import { requirePorts } from "../member/ports.ts";
+import { networkIdOf, unpack } from "./archive.ts";
+import { CHAIN_FOLDERS, hasChain, removeChain } from "./chain-files.ts";
+import { UNCONFIRMED } from "./confirm.ts";
+import { RESTORED } from "./sign-once.ts";
+
+async function inScratch<T>(parent: string, use: (scratch: string) => Promise<T>): Promise<T> {
+  await mkdir(parent, { recursive: true });
+  const scratch = await mkdtemp(join(parent, ".restoring-"));
+  return use(scratch).finally(() => rm(scratch, { recursive: true, force: true, maxRetries: 3 }));
+}
+
+async function requireEmpty(path: string): Promise<void> {
+  if (!existsSync(path) || (await readdir(path).catch(() => [path])).length === 0) return;
+  throw networkError("ARCHIVE_IN_THE_WAY", `${path} is there already, and not empty.`);
+}
+
+/** Makes a member's folder of a backup. @param path Called as the member is, if left out. */
+export async function restoreBackup(
+  file: string,
+  path: string | undefined,
+  signal: AbortSignal,
+): Promise<MemberFolder> {
+  if (path !== undefined) await requireEmpty(path);
+  return inScratch(path === undefined ? "." : dirname(resolve(path)), async (scratch) => {
+    await unpack(file, "backup", scratch, signal);
+    const { settings } = await openFolder(scratch);
+    const target = resolve(path ?? settings.name);
+    await requireEmpty(target);
+    await writePrivate(join(scratch, RESTORED), "", true);
+    await rename(scratch, target);
+    return openFolder(target);
+  });
+}
+
+/** Puts a snapshot's chain in the place of that of a member which does not run. Keys, and what they have signed, stay. */
+export async function restoreSnapshot(file: string, folder: MemberFolder, signal: AbortSignal): Promise<void> {
+  const { path, settings, genesis } = folder;
+  await requirePorts(settings);
+  await inScratch(dataPath(folder), async (scratch) => {
+    const id = await unpack(file, "snapshot", scratch, signal);
+    if (id !== networkIdOf(genesis) || !hasChain(scratch)) {
+      throw networkError("ARCHIVE_INVALID", `${file} does not hold the chain of this network, "${genesis.name}".`);
+    }
+    await requirePorts(settings);
+    await writePrivate(join(path, UNCONFIRMED), "", true);
+    await removeChain(path);
+    for (const name of CHAIN_FOLDERS.filter((name) => existsSync(join(scratch, name)))) {
+      await mkdir(dirname(join(path, name)), { recursive: true });
+      await rename(join(scratch, name), join(path, name));
+    }
+  });
+}

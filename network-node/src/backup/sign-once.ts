@@ -1,0 +1,56 @@
+// A key that signs two different votes for one block counts as a dishonest member's. CometBFT prevents that by a file with
+// what it has signed last; but that of a backup is old, and the member may still run where the backup was made.
+import { existsSync } from "node:fs";
+import { readFile, rm } from "node:fs/promises";
+import { join } from "node:path";
+import { reachableMembers } from "@conun/sdk/members";
+import { writePrivate } from "@conun/sdk/node";
+import { networkError } from "../errors.ts";
+import type { MemberFolder } from "../folder/folder.ts";
+import { type Seat, seatOf } from "../folder/seat.ts";
+import { quorumOf } from "../health/alerts.ts";
+import { askStatus } from "../health/status.ts";
+
+export const SIGNED = "data/consensus/data/priv_validator_state.json";
+/** In a member's folder from when it is restored until its key may sign. */
+export const RESTORED = "data/restored";
+
+/** The old one may have had a block more than the others tell, and have voted on the next; one more may come meanwhile. */
+const MARGIN = 4;
+/** A member that tells of so many more blocks than most do cannot silence this one for longer. */
+const MOST_AHEAD = 100;
+
+/** The first block for which a key has surely signed nothing, by the newest blocks of the others. */
+function firstUnsigned(blocks: readonly number[]): number {
+  const middle = blocks.toSorted((a, b) => a - b)[blocks.length >> 1] as number;
+  return Math.min(Math.max(...blocks), middle + MOST_AHEAD) + MARGIN;
+}
+
+/**
+ * Before a member starts: it does not run elsewhere, and if it is restored, it signs only blocks that are yet to come.
+ *
+ * @throws NetworkError `MEMBER_MAY_SIGN_TWICE`
+ */
+export async function signOnce(folder: MemberFolder, seats: readonly Seat[], signal: AbortSignal): Promise<void> {
+  const own = seatOf(folder.settings, folder.keys);
+  const refuse = (message: string, more = {}): Error => networkError("MEMBER_MAY_SIGN_TWICE", message, more);
+  if (await askStatus(own, signal)) throw refuse(`"${own.name}" runs already, at ${own.url}.`);
+  const [mark, signed] = [join(folder.path, RESTORED), join(folder.path, SIGNED)];
+  if (!existsSync(mark)) return;
+
+  const answers = await Promise.all(reachableMembers(seats).map((member) => askStatus(member, signal)));
+  const told = answers.filter((status) => status !== undefined);
+  const witness = told.find(({ account, connected }) => [account, ...connected].includes(own.account));
+  if (witness !== undefined) throw refuse(`"${own.name}" still runs elsewhere, as "${witness.name}" tells.`);
+  const blocks = told.filter(({ isCatchingUp }) => !isCatchingUp).map(({ block }) => block);
+  const needed = quorumOf(seats.length);
+  if (blocks.length < needed) {
+    const message = `"${own.name}" is restored, and may have signed the next block before. It could pass that over if ${needed} other members made it, but ${blocks.length} can.`;
+    const hint = `Have the others started. If the chain cannot go on without this member, make sure that its old machine never runs it again, and delete ${mark}: then it signs at once.`;
+    throw refuse(message, { hint });
+  }
+  const height = firstUnsigned(blocks);
+  const before = existsSync(signed) ? Number(JSON.parse(await readFile(signed, "utf8")).height) : 0;
+  if (before < height) await writePrivate(signed, JSON.stringify({ height: String(height), round: 0, step: 0 }), true);
+  await rm(mark);
+}
