@@ -21,7 +21,7 @@ async function end(folder: MemberFolder, name: string): Promise<void> {
   await rm(file("asked"), { force: true });
   if (!existsSync(file("taken"))) return;
   await writePrivate(file("stop"), "", true);
-  for (let waited = 0; existsSync(file("taken")) && waited < STOP_MS; waited += LOOK_MS) await sleep(LOOK_MS);
+  for (let waited = 0; existsSync(file("taken")) && waited < 1.5 * STOP_MS; waited += LOOK_MS) await sleep(LOOK_MS);
 }
 
 /** Ends engines that a member has left behind when it was killed. */

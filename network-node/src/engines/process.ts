@@ -30,7 +30,8 @@ const RETRY_MS = 100;
 const TOLD = 300;
 
 /** CometBFT says this, of a full disk for one, and then runs on without deciding anything. */
-const BROKEN = /CONSENSUS FAILURE.*/;
+export const GIVEN_UP = "CONSENSUS FAILURE";
+const BROKEN = new RegExp(`${GIVEN_UP}.*`);
 
 function append(log: string, text: Buffer): void {
   try {
