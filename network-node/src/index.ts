@@ -11,7 +11,6 @@ export { accountOf } from "./folder/keys.ts";
 export type { Seat } from "./folder/seat.ts";
 export { PORTS_OF_A_MEMBER, type Settings, type SettingsInput, USUAL_PORT, urlOf } from "./folder/settings.ts";
 export { type FoundingOptions, foundNetwork } from "./founding/found.ts";
-export { quorumOf } from "./health/alerts.ts";
 export type { Status } from "./health/status.ts";
 export { type Surveyed, surveyFromEndpoints, surveyFromFolder } from "./health/survey.ts";
 export type { Logger } from "./log.ts";

@@ -10,6 +10,8 @@ interface Block {
 }
 
 const TIMEOUT_MS = 5_000;
+/** Milliseconds that the first two endpoints have before all are asked: a network may have dozens of members. */
+const SLOW_MS = 500;
 /** Milliseconds between two times that the clock is set. */
 const CLOCK_MS = 60_000;
 /** While the newest block is old it is asked for again, so often and so soon: a chain that moves shows that the clock is off. */
@@ -17,21 +19,29 @@ const AGAIN = { times: 10, ms: 1_500 } as const;
 
 const endpoints = (): readonly string[] => network().rpc.filter((url) => url.startsWith("http"));
 
+async function blockFrom(url: string, block: number | "latest"): Promise<Block> {
+  const params = [block === "latest" ? block : `0x${block.toString(16)}`, false];
+  const response = await fetch(url, {
+    method: "POST",
+    headers: { "content-type": "application/json" },
+    body: JSON.stringify({ jsonrpc: "2.0", id: 1, method: "eth_getBlockByNumber", params }),
+    signal: AbortSignal.timeout(TIMEOUT_MS),
+  });
+  const { number, hash, timestamp } = ((await response.json()) as { result: Record<keyof Block, Hex> }).result;
+  return { number: Number(number), hash, timestamp: Number(timestamp) };
+}
+
 /** A block, by the endpoint that has it first; without the SDK, which a page with a subgraph never loads. */
-export const blockAt = (block: number | "latest"): Promise<Block> =>
-  Promise.any(
-    endpoints().map(async (url) => {
-      const params = [block === "latest" ? block : `0x${block.toString(16)}`, false];
-      const response = await fetch(url, {
-        method: "POST",
-        headers: { "content-type": "application/json" },
-        body: JSON.stringify({ jsonrpc: "2.0", id: 1, method: "eth_getBlockByNumber", params }),
-        signal: AbortSignal.timeout(TIMEOUT_MS),
-      });
-      const { number, hash, timestamp } = ((await response.json()) as { result: Record<keyof Block, Hex> }).result;
-      return { number: Number(number), hash, timestamp: Number(timestamp) };
+export function blockAt(block: number | "latest"): Promise<Block> {
+  let found: Block | undefined;
+  return Promise.any(
+    endpoints().map(async (url, index) => {
+      if (index > 1) await new Promise((go) => setTimeout(go, SLOW_MS));
+      found ??= await blockFrom(url, block);
+      return found;
     }),
   );
+}
 
 let look: { readonly of: Network; readonly at: number; readonly head: Promise<Block> } | undefined;
 let doubts = 0;

@@ -1,4 +1,5 @@
 import type { ClientDeployment } from "@conun/sdk";
+import type { NetworkMember } from "@conun/sdk/members";
 import { signal } from "@preact/signals";
 import { paysInCon } from "../core/gas.ts";
 import { remembered } from "./remembered.ts";
@@ -19,6 +20,8 @@ export interface Network {
   readonly subgraph?: string;
   /** Addresses of the contracts, as `contracts:deploy` writes them. */
   readonly deployment: ClientDeployment;
+  /** Of a network of one's own, each with `account`, `name`, `country` and `url`. They are asked who they are now, and stand in for `rpc`, `storage` and `subgraph`, the nearest first. */
+  readonly members?: readonly NetworkMember[];
   /** Address of a page about a transaction; `{hash}` stands for its hash. */
   readonly explorer?: string;
   /** Address of the repository, for `git clone`: "Earn" tells visitors to get the worker there. */
@@ -59,7 +62,8 @@ export async function loadNetworks(): Promise<void> {
     const response = await fetch("./networks.json", { cache: "no-cache" });
     if (!response.ok) throw new Error(`networks.json: ${response.status}`);
     const { networks: given = [] } = (await response.json()) as { networks?: readonly Network[] };
-    const listed = given.map((one) =>
+    const found = given.some(({ members }) => members) ? await (await import("./nearest.ts")).nearest(given) : given;
+    const listed = found.map((one) =>
       one.deployment && paysInCon(one) ? { ...one, coin: "CON", coinsPerCon: 1 } : one,
     );
     const chosen = listed.find(({ id }) => id === remembered.get("network")) ?? listed[0];

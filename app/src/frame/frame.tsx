@@ -53,7 +53,7 @@ function Me(): JSX.Element {
 
 function Header(): JSX.Element {
   const open = useSignal(false);
-  const at = place.value;
+  const [at, known] = [place.value, networks.value];
   useEffect(() => {
     open.value = false;
   }, [at]);
@@ -78,6 +78,7 @@ function Header(): JSX.Element {
         {LINKS.map(([path, name]) => (
           <Link key={path} path={path} label={t[name]} />
         ))}
+        {known.state === "ready" && known.chosen.members ? <Link path="/members" label={t.members} /> : null}
         <span class="grow" />
         <Link path="/me" label={<Me />} />
         <Link path="/new" label={t.post} kind="button small" />

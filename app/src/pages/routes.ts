@@ -6,6 +6,7 @@ export const routes: readonly Route[] = [
   ["/jobs", () => import("./jobs/jobs.tsx")],
   ["/job/:id", () => import("./job/job.tsx")],
   ["/workers", () => import("./workers/workers.tsx")],
+  ["/members", () => import("./members/members.tsx")],
   ["/account/:address", () => import("./account/account.tsx")],
   ["/activity", () => import("./activity/activity.tsx")],
   ["/disputes", () => import("./disputes/disputes.tsx")],

@@ -1,13 +1,12 @@
 import { existsSync } from "node:fs";
 import { rm } from "node:fs/promises";
 import { join } from "node:path";
-import { reachableMembers } from "@conun/sdk/members";
+import { quorumOf, reachableMembers } from "@conun/sdk/members";
 import { toQuantity } from "ethers";
 import type { Head } from "../consensus/head.ts";
 import { networkError } from "../errors.ts";
 import type { MemberFolder } from "../folder/folder.ts";
 import type { Seat } from "../folder/seat.ts";
-import { quorumOf } from "../health/alerts.ts";
 import { askMember } from "../health/status.ts";
 import type { Logger } from "../log.ts";
 import { removeChain } from "./chain-files.ts";

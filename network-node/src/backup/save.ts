@@ -1,10 +1,10 @@
 import { existsSync } from "node:fs";
 import { mkdtemp, readdir, rm } from "node:fs/promises";
 import { basename, dirname } from "node:path";
+import { quorumOf } from "@conun/sdk/members";
 import { networkError } from "../errors.ts";
 import { dataPath, type MemberFolder } from "../folder/folder.ts";
 import { portsOf } from "../folder/settings.ts";
-import { quorumOf } from "../health/alerts.ts";
 import { askOwnStatus } from "../health/survey.ts";
 import { requirePorts } from "../member/ports.ts";
 import { Roster } from "../member/roster.ts";

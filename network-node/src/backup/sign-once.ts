@@ -3,12 +3,11 @@
 import { existsSync } from "node:fs";
 import { readFile, rm } from "node:fs/promises";
 import { join } from "node:path";
-import { reachableMembers } from "@conun/sdk/members";
+import { quorumOf, reachableMembers } from "@conun/sdk/members";
 import { writePrivate } from "@conun/sdk/node";
 import { networkError } from "../errors.ts";
 import type { MemberFolder } from "../folder/folder.ts";
 import { type Seat, seatOf } from "../folder/seat.ts";
-import { quorumOf } from "../health/alerts.ts";
 import { askStatus } from "../health/status.ts";
 
 export const SIGNED = "data/consensus/data/priv_validator_state.json";

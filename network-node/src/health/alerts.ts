@@ -1,3 +1,4 @@
+import { quorumOf } from "@conun/sdk/members";
 import { count, duration } from "@conun/worker-node/cli";
 import { IDLE_SECONDS } from "../consensus/clock.ts";
 
@@ -37,9 +38,6 @@ const LIMITS = {
   quota: 0.9,
   underCopied: 900,
 } as const;
-
-/** How many of so many members a block needs. */
-export const quorumOf = (members: number): number => Math.floor((2 * members) / 3) + 1;
 
 /** The difference that more than half of the others reach: one whose own figure is wrong alarms nobody else. */
 export function byMost(differences: readonly number[]): number {

@@ -1,5 +1,6 @@
+import { quorumOf } from "@conun/sdk/members";
 import { Gauge, Registry } from "prom-client";
-import { ALERT_KINDS, blocksBehind, clockAhead, quorumOf, type Readings } from "./alerts.ts";
+import { ALERT_KINDS, blocksBehind, clockAhead, type Readings } from "./alerts.ts";
 import type { Status } from "./status.ts";
 
 type Sample = readonly [value: number | undefined, labels?: Readonly<Record<string, string>>];

@@ -4,3 +4,4 @@ export { type FindOptions, type FoundNetwork, findNetwork, type KnownNetwork } f
 export { followMembers } from "./follow.ts";
 export { memberUrl, type NetworkMember, reachableMembers, servicesOf } from "./list.ts";
 export { isPublicChain } from "./report.ts";
+export { isBehind, type Margin, type MemberStatus, marginOf, memberStatus, quorumOf } from "./status.ts";

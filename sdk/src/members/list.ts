@@ -15,6 +15,10 @@ const LONGEST = { name: 64, url: 256 } as const;
 /** As in `Members`. */
 const MOST_MEMBERS = 32;
 
+/** A stranger's text, short, and without anything that a terminal would obey. */
+export const plainText = (text: string, most: number): string =>
+  text.slice(0, most).replace(/[\p{C}\p{Zl}\p{Zp}]+/gu, " ");
+
 /** A member's address in its one spelling; undefined unless it is plain http(s), without user, query or odd characters. */
 export function memberUrl(text: unknown): string | undefined {
   if (typeof text !== "string" || text.length > LONGEST.url || !URL.canParse(text)) return undefined;
@@ -32,7 +36,7 @@ export function reachableMembers(list: unknown): NetworkMember[] {
     if (typeof account !== "string" || !/^0x[\da-fA-F]{40}$/.test(account)) continue;
     found.set(url, {
       account: account as Address,
-      name: name.slice(0, LONGEST.name).replace(/[\p{C}\p{Zl}\p{Zp}]+/gu, " "),
+      name: plainText(name, LONGEST.name),
       country: typeof country === "string" && /^[A-Z]{2}$/.test(country) ? country : "",
       url,
     });

@@ -37,7 +37,8 @@ export async function describe(url: string, signal: AbortSignal): Promise<Descri
   throw new Error("what answers there is no member of a network");
 }
 
-async function textOf({ body }: Response): Promise<string> {
+/** An answer's text, cut off where it is too long. */
+export async function textOf({ body }: Response): Promise<string> {
   const [reader, decoder] = [body?.getReader(), new TextDecoder()];
   let text = "";
   for (let part = await reader?.read(); part?.done === false; part = await reader?.read()) {

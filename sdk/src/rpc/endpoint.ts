@@ -18,6 +18,8 @@ export interface EndpointHealth {
   readonly lacksLogs?: string;
   /** What two other members of its network have contradicted: it is not asked any more. */
   readonly lied?: string;
+  /** Whether it is one of the two members that are asked first. */
+  readonly isPreferred?: boolean;
 }
 
 /** A block of which an address told fewer logs than there are. */

@@ -1,13 +1,13 @@
 import {
   foldersNamed,
   openFolder,
-  quorumOf,
   type Status,
   type Surveyed,
   surveyFromEndpoints,
   surveyFromFolder,
 } from "@conun/network-node";
 import { exitCode } from "@conun/sdk";
+import { type Margin, marginOf } from "@conun/sdk/members";
 import { networkOf } from "../../connect.ts";
 import type { Context } from "../../globals.ts";
 import { table } from "../../output/output.ts";
@@ -37,17 +37,9 @@ function adviceOf({ name, url, status }: Surveyed): string[] {
 }
 
 /** Whether one more may go, for an upgrade say. */
-function marginOf(members: readonly Surveyed[]): { readonly mayStop: number; readonly text: string } {
-  const seated = members.filter(({ status }) => status?.isMember !== false);
-  const needed = quorumOf(seated.length);
-  const isAtWork = ({ status }: Surveyed): boolean =>
-    status?.isCatchingUp === false &&
-    status.peers + 1 >= needed &&
-    !status.alerts.some(({ kind }) => kind === "behind");
-  const working = seated.filter(isAtWork).length;
-  const mayStop = Math.max(0, working - needed);
+function marginText({ members, working, needed, mayStop }: Margin): string {
   const end = working < needed ? "" : `: ${mayStop === 0 ? "none" : mayStop} may stop`;
-  return { mayStop, text: `${working} of ${seated.length} are at work, and blocks need ${needed}${end}.` };
+  return `${working} of ${members} are at work, and blocks need ${needed}${end}.`;
 }
 
 /** `conun network status`: how all members are. Its exit code is not 0 if one has an alert, or does not answer. */
@@ -63,8 +55,8 @@ export async function statusCommand(context: Context, options: MemberOption): Pr
     state: ({ status }) => stateOf(status),
   });
   const advice = members.flatMap(adviceOf);
-  const { mayStop, text } = marginOf(members);
+  const margin = marginOf(members.map(({ status }) => status));
   const ok = advice.length === 0;
-  context.out.result({ ok, mayStop, members }, [list, "", text, ...advice].join("\n"));
+  context.out.result({ ok, mayStop: margin.mayStop, members }, [list, "", marginText(margin), ...advice].join("\n"));
   return ok ? exitCode.ok : exitCode.chain;
 }

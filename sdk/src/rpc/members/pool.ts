@@ -37,11 +37,12 @@ export class MemberPool extends RpcPool {
   }
 
   override health(): readonly EndpointHealth[] {
+    const preferred = inOrder(this.endpoints).slice(0, 2);
     return this.endpoints.map((voice) => {
       const { lied, isMute, isTroubled } = voice;
       const health = voice.health(steadyNow());
       return lied === undefined
-        ? { ...health, ok: health.ok && !isMute && !isTroubled }
+        ? { ...health, ok: health.ok && !isMute && !isTroubled, isPreferred: preferred.includes(voice) }
         : { ...health, ok: false, lied };
     });
   }
