@@ -18,6 +18,11 @@ export const networkErrors = {
     what: "A network cannot be founded with these members, or these amounts.",
     hint: "Correct what the message names.",
   },
+  JOIN_FAILED: {
+    exit: exitCode.usage,
+    what: "An address is not that of a member, no second member confirms what it says, or the newcomer's settings do not fit.",
+    hint: "Ask a member for the address of its web app.",
+  },
   MEMBER_FOLDER_INVALID: {
     exit: exitCode.usage,
     what: "A folder is not that of a member, or one of its files is missing or damaged.",
@@ -62,6 +67,11 @@ export const networkErrors = {
     exit: exitCode.verification,
     what: "Too few of the other members confirm the newest block of the snapshot that a member is to start from.",
     hint: "Start it again when more of them answer: `conun network status` shows them.",
+  },
+  MEMBERS_REFUSED: {
+    exit: exitCode.chain,
+    what: "The members' contract does not take a vote, a seat or a profile, as things stand.",
+    hint: "`conun network members` shows how they stand.",
   },
 } as const satisfies ErrorTable;
 

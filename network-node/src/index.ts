@@ -13,6 +13,7 @@ export { PORTS_OF_A_MEMBER, type Settings, type SettingsInput, USUAL_PORT, urlOf
 export { type FoundingOptions, foundNetwork } from "./founding/found.ts";
 export type { Status } from "./health/status.ts";
 export { type Surveyed, surveyFromEndpoints, surveyFromFolder } from "./health/survey.ts";
+export { learnNetwork, newcomerOf, writeNewcomer } from "./founding/join.ts";
 export type { Logger } from "./log.ts";
 export { connectMember } from "./member/client.ts";
 export type { StartIndex } from "./member/index-part.ts";
@@ -23,3 +24,6 @@ export { checkGenesis } from "./takeover/check-genesis.ts";
 export { formatTakeover, MOST_FILE_BYTES, parseTakeover, type TakeoverFile } from "./takeover/file.ts";
 export { type Made, type MakeOptions, makeTakeover } from "./takeover/make/make.ts";
 export { FOUNDERS_COINS, payerOfCoins } from "./takeover/plan.ts";
+export { type Agenda, readAgenda } from "./votes/agenda.ts";
+export { hasPassed, MembersView, sendToMembers, type Tally } from "./votes/contract.ts";
+export { effectsOf, isSameMotion, type Motion, marketMotion, motionOf, paymentMotion } from "./votes/motion.ts";

@@ -7,10 +7,8 @@ import { dataPath, type MemberFolder } from "../folder/folder.ts";
 import { fingerprintOf, publicKeyOf } from "../folder/keys.ts";
 import type { Seat } from "../folder/seat.ts";
 import { portsOf, type Settings } from "../folder/settings.ts";
+import { consensusPeers } from "./addresses.ts";
 import type { EngineProcess } from "./process.ts";
-
-/** Members write their addresses themselves, and CometBFT does not start with one that it cannot read. */
-const PEER = /^[0-9a-f]{40}@[\w.-]+:\d{1,5}$/;
 
 export interface CometOptions {
   readonly folder: MemberFolder;
@@ -18,9 +16,6 @@ export interface CometOptions {
   readonly peers: readonly Seat[];
   readonly run: (args: readonly string[]) => EngineProcess;
 }
-
-export const consensusPeers = (seats: readonly Seat[]): string[] =>
-  seats.map(({ consensusPeer }) => consensusPeer).filter((peer) => PEER.test(peer));
 
 const typed = (type: string, bytes: Buffer) => ({ type: `tendermint/${type}Ed25519`, value: bytes.toString("base64") });
 const secretOf = (pair: string) => ({ priv_key: typed("PrivKey", Buffer.from(pair.slice(2), "hex")) });

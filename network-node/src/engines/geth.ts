@@ -7,20 +7,21 @@ import { dataPath, type MemberFolder } from "../folder/folder.ts";
 import type { Seat } from "../folder/seat.ts";
 import { portsOf } from "../folder/settings.ts";
 import { LEAST_TIP } from "../founding/rehearsal.ts";
+import { executionPeers } from "./addresses.ts";
 import type { EngineProcess } from "./process.ts";
-
-/** Members write their addresses themselves, and geth does not start with one that it cannot read. */
-const ENODE = /^enode:\/\/[0-9a-f]{128}@[\w.-]+:\d{1,5}$/;
 
 export interface GethOptions {
   readonly folder: MemberFolder;
   /** The other members. */
   readonly peers: readonly Seat[];
+  /** Where it is to listen for its administration. */
+  readonly admin: string;
   readonly run: (args: readonly string[]) => EngineProcess;
 }
 
 /** Starts a member's geth. @returns It, and the secret of its Engine API. */
-export async function startGeth({ folder, peers, run }: GethOptions): Promise<{ geth: EngineProcess; secret: Buffer }> {
+export async function startGeth(options: GethOptions): Promise<{ geth: EngineProcess; secret: Buffer }> {
+  const { folder, peers, admin, run } = options;
   const { settings, genesis, keys } = folder;
   const at = (name: string): string => dataPath(folder, "execution", name);
   const ports = portsOf(settings);
@@ -35,15 +36,16 @@ export async function startGeth({ folder, peers, run }: GethOptions): Promise<{ 
   const secret = randomBytes(32);
   await writePrivate(at("engine.secret"), secret.toString("hex"), true);
   await writePrivate(at("peer.key"), keys.executionPeer.slice(2), true);
-  const enodes = peers.map(({ executionPeer }) => executionPeer).filter((enode) => ENODE.test(enode));
+  const enodes = executionPeers(peers);
   const P2P = { ListenAddr: `${settings.listen}:${ports.execution}`, StaticNodes: enodes, TrustedNodes: enodes };
   await writeFile(at("config.toml"), stringify({ Node: { P2P } }));
-  const options = {
+  const flags = {
     config: at("config.toml"),
     datadir: at(""),
     networkid: genesis.deployment.chainId,
     nodekey: at("peer.key"),
     nat: "none",
+    ipcpath: admin,
     // Blocks come by the consensus; peers bring transactions.
     syncmode: "full",
     "authrpc.addr": "127.0.0.1",
@@ -62,6 +64,6 @@ export async function startGeth({ folder, peers, run }: GethOptions): Promise<{ 
     "datadir.minfreedisk": 0,
     verbosity: 2,
   };
-  const args = Object.entries(options).map(([name, value]) => `--${name}=${value}`);
-  return { geth: run([...args, "--http", "--ws", "--nodiscover", "--ipcdisable"]), secret };
+  const args = Object.entries(flags).map(([name, value]) => `--${name}=${value}`);
+  return { geth: run([...args, "--http", "--ws", "--nodiscover"]), secret };
 }

@@ -23,6 +23,8 @@ const [SETTINGS, KEYS, GENESIS] = ["member.toml", "keys.json", "genesis.json"];
 export const dataPath = ({ path }: Pick<MemberFolder, "path">, ...parts: readonly string[]): string =>
   join(path, "data", ...parts);
 
+export const genesisPath = ({ path }: Pick<MemberFolder, "path">): string => join(path, GENESIS);
+
 const json = (value: unknown): string => `${JSON.stringify(value, undefined, 2)}\n`;
 
 export const writeKeys = ({ path, keys }: Pick<MemberFolder, "path" | "keys">, replace: boolean): Promise<void> =>

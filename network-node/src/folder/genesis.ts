@@ -19,6 +19,9 @@ export interface Genesis {
   readonly consensus: Readonly<Record<string, unknown>>;
 }
 
+/** It names files, and stands in commands. */
+export const NETWORK_NAME = /^[a-z][a-z0-9-]{0,31}$/;
+
 const text = z.string();
 const address = text.regex(/^0x[0-9a-fA-F]{40}$/).transform((value) => value as Address);
 

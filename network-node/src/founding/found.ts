@@ -6,7 +6,7 @@ import { isPublicChain } from "@conun/sdk/members";
 import { conText } from "@conun/worker-node/cli";
 import { networkError } from "../errors.ts";
 import { type MemberFolder, writeFolder } from "../folder/folder.ts";
-import type { Genesis } from "../folder/genesis.ts";
+import { type Genesis, NETWORK_NAME } from "../folder/genesis.ts";
 import { newKeys, newSecret } from "../folder/keys.ts";
 import { type Seat, seatOf, toStruct } from "../folder/seat.ts";
 import { PORTS_OF_A_MEMBER, parseSettings, type Settings, type SettingsInput } from "../folder/settings.ts";
@@ -77,7 +77,7 @@ function givingOf({ grants: others = [], takeover }: FoundingOptions, founders: 
 }
 
 function settingsOf({ name, path, chainId, members }: FoundingOptions): Settings[] {
-  if (!/^[a-z][a-z0-9-]{0,31}$/.test(name) || name === "local") {
+  if (!NETWORK_NAME.test(name) || name === "local") {
     throw invalid(`"${name}" cannot name a network: take up to 32 small letters, digits and hyphens, but not "local".`);
   }
   if (!Number.isInteger(chainId) || chainId < 2 || chainId >= 2 ** 32 || isPublicChain(chainId)) {

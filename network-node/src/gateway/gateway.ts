@@ -8,6 +8,7 @@ import type { Roster } from "../member/roster.ts";
 import { CODES } from "./calls.ts";
 import { descriptionOf } from "./description.ts";
 import { forward } from "./forward.ts";
+import { sendGenesis } from "./genesis.ts";
 import { allowPages, sendJson } from "./http.ts";
 import { Allowances, clientOf, LIMITS } from "./limits.ts";
 import { Relay } from "./relay.ts";
@@ -65,6 +66,7 @@ export async function startGateway(options: GatewayOptions): Promise<Serving> {
       forward(request, response, new URL(`http://127.0.0.1:${ports.storage}${path.slice(8)}${search}`));
     else if (path === "/status") sendJson(response, 200, JSON.stringify(options.status()));
     else if (path === "/index") askIndex(request, response, index?.());
+    else if (path === "/genesis.json") await sendGenesis(response, folder, spend);
     else if (path.startsWith(KEEPER_PATH)) {
       const sealed = sealKeeperKey(folder.keys, roster.seats, path.slice(KEEPER_PATH.length));
       sendJson(response, sealed === undefined ? 404 : 200, JSON.stringify(sealed ?? {}));

@@ -1,4 +1,4 @@
-import { mkdir } from "node:fs/promises";
+import { mkdir, rm } from "node:fs/promises";
 import { confirmSnapshot } from "../backup/confirm.ts";
 import { serveAbci } from "../consensus/abci.ts";
 import { ChainApplication } from "../consensus/application.ts";
@@ -11,6 +11,7 @@ import { askComet, startComet } from "../engines/cometbft.ts";
 import { askExternal } from "../engines/external.ts";
 import type { EngineName, Engines } from "../engines/find.ts";
 import { startGeth } from "../engines/geth.ts";
+import { newAdminSocket } from "../engines/geth-admin.ts";
 import { type Guard, startProcess } from "../engines/process.ts";
 import { dataPath, type MemberFolder } from "../folder/folder.ts";
 import { accountOf } from "../folder/keys.ts";
@@ -18,6 +19,7 @@ import type { Seat } from "../folder/seat.ts";
 import { portsOf } from "../folder/settings.ts";
 import { FirstBlocks } from "../founding/first-blocks.ts";
 import type { Logger } from "../log.ts";
+import { peerKeeper } from "./peers.ts";
 import type { Running } from "./supervise.ts";
 
 export interface ChainOptions {
@@ -37,10 +39,10 @@ export interface Chain extends Running {
   /** Its geth. */
   readonly rpc: Rpc;
   head(): Head;
-  /** Whether the contracts are there. */
-  isFounded(): Promise<boolean>;
   /** Whether it has the contracts, and has fetched the blocks that were made while it was away. Never throws. */
   isCaughtUp(): Promise<boolean>;
+  /** Tells the engines who the other members are now. */
+  connect(peers: readonly Seat[]): Promise<void>;
 }
 
 export async function startChain(options: ChainOptions): Promise<Chain> {
@@ -54,7 +56,11 @@ export async function startChain(options: ChainOptions): Promise<Chain> {
       : startProcess(engines[name], args, { name, log: dataPath(folder, "logs", `${name}.log`), guard });
   await using started = new AsyncDisposableStack();
 
-  const { geth, secret } = await startGeth({ folder, peers, run: runner("geth") });
+  // Containers share nothing but the folder.
+  const admin = engines === "external" ? dataPath(folder, "run", "geth.ipc") : newAdminSocket();
+  // A geth that is killed leaves it behind.
+  started.defer(() => rm(admin, { force: true }).catch(() => undefined));
+  const { geth, secret } = await startGeth({ folder, peers, admin, run: runner("geth") });
   started.defer(() => geth.stop());
   let waker: Waker | undefined;
   const reach = { enginePort: ports.engine, rpcPort: ports.rpc, secret, onPending: () => waker?.onPending() };
@@ -109,8 +115,8 @@ export async function startChain(options: ChainOptions): Promise<Chain> {
   return {
     rpc: execution.rpc,
     head: () => head,
-    isFounded: () => first.isOver(execution.rpc),
     isCaughtUp: () => (caughtUp ??= askCaughtUp()),
+    connect: peerKeeper(settings, admin, peers),
     // The end of geth says more than that of the connections to it.
     lost: Promise.race([geth.ended, comet.ended, abci.failed, execution.closed]).then((why) =>
       Promise.race([geth.ended, new Promise((resolve) => setTimeout(resolve, 200, why))]),

@@ -13,7 +13,9 @@ import { serveMonitor } from "../health/monitor.ts";
 import { askOwnStatus } from "../health/survey.ts";
 import type { Logger } from "../log.ts";
 import { type Chain, startChain } from "./chain.ts";
+import { Duties } from "./duties.ts";
 import { keepIndex, type StartIndex } from "./index-part.ts";
+import { OnNews } from "./on-news.ts";
 import { requirePorts } from "./ports.ts";
 import { redialInSilence } from "./redial.ts";
 import { Roster } from "./roster.ts";
@@ -48,9 +50,6 @@ export interface Member {
   stop(): Promise<void>;
 }
 
-/** Milliseconds between two looks at who the members are, while blocks bring transactions. */
-const ROSTER_MS = 2_000;
-
 /** Starts a member: chain, storage, index, and the gateway by which people reach them and the web app. */
 export async function startMember(options: MemberOptions): Promise<Member> {
   const { folder, engines, guard, appRoute, startIndex, logger, signal } = options;
@@ -64,23 +63,18 @@ export async function startMember(options: MemberOptions): Promise<Member> {
   const others = () => roster.seats.filter((seat) => seat.account !== account);
   const redial = redialInSilence(folder.settings, others);
   started.defer(() => redial.stop());
-  let hasNews = true;
+  const news = new OnNews();
   const onBlock = (_: unknown, transactions: number): void => {
     redial.heard();
-    hasNews ||= transactions > 0;
+    if (transactions > 0) news.hear();
   };
   const start = (signal: AbortSignal): Promise<Chain> =>
     startChain({ folder, engines, guard, peers: others(), onBlock, logger, signal });
   const chain = await supervise("chain", start, { logger, signal });
   started.defer(() => chain.stop());
-  const isFounded = async (): Promise<boolean> => (await chain.current?.isFounded().catch(() => false)) === true;
-  const look = async (): Promise<void> => {
-    if (!hasNews || !(await isFounded())) return;
-    hasNews = false;
-    await roster.refresh((chain.current as Chain).rpc);
-  };
-  const looking = setInterval(() => void look().catch(() => (hasNews = true)), ROSTER_MS);
-  started.defer(() => clearInterval(looking));
+  const duties = new Duties(folder, roster, logger);
+  news.start((signal) => duties.fulfil(chain.current, signal), logger);
+  started.defer(() => news.stop());
 
   const storage = await supervise("storage", () => startStorage(folder, roster, logger), { logger, signal });
   started.defer(() => storage.stop());

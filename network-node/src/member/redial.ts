@@ -1,5 +1,6 @@
 import { IDLE_SECONDS } from "../consensus/clock.ts";
-import { askComet, consensusPeers } from "../engines/cometbft.ts";
+import { consensusPeers } from "../engines/addresses.ts";
+import { askComet } from "../engines/cometbft.ts";
 import type { Seat } from "../folder/seat.ts";
 import type { Settings } from "../folder/settings.ts";
 

@@ -1,13 +1,10 @@
 import { readFileSync } from "node:fs";
-import { membersAbi } from "@conun/contracts";
 import { writePrivate } from "@conun/sdk/node";
-import { Interface } from "ethers";
 import type { Rpc } from "../consensus/rpc.ts";
 import { dataPath, type MemberFolder } from "../folder/folder.ts";
 import { seatSchema } from "../folder/genesis.ts";
-import { fromStruct, type MemberStruct, type Seat } from "../folder/seat.ts";
-
-const MEMBERS = new Interface(membersAbi);
+import type { Seat } from "../folder/seat.ts";
+import { MembersView } from "../votes/contract.ts";
 
 /** Who the members are, as this one saw it last. It is kept on disk: the engines need peers before they can tell. */
 export class Roster {
@@ -31,9 +28,7 @@ export class Roster {
 
   /** Reads them from the chain, which has to be founded. */
   async refresh(rpc: Rpc): Promise<void> {
-    const call = { to: this.#folder.genesis.deployment.members, data: MEMBERS.encodeFunctionData("members") };
-    const [members] = MEMBERS.decodeFunctionResult("members", await rpc.ask<string>("eth_call", call, "latest"));
-    await this.set(Array.from(members as MemberStruct[], fromStruct));
+    await this.set(await MembersView.byRpc(rpc, this.#folder.genesis.deployment.members).seats());
   }
 
   async set(seats: readonly Seat[]): Promise<void> {

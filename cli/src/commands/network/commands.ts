@@ -4,6 +4,7 @@ import { type Context, collect } from "../../globals.ts";
 import { whole } from "../job/options.ts";
 import { addTakeoverCommands } from "./takeover/commands.ts";
 import { addUpkeepCommands } from "./upkeep-commands.ts";
+import { addVoteCommands } from "./votes/commands.ts";
 
 /** Adds `conun network`: a network of one's own. */
 export function addNetworkCommands(program: Command, act: Actions<Context>): void {
@@ -30,4 +31,5 @@ export function addNetworkCommands(program: Command, act: Actions<Context>): voi
     .option("--no-index", "run no index: lists come from the chain, more slowly")
     .action(act(async () => (await import("./start.ts")).startCommand));
   addUpkeepCommands(group, act);
+  addVoteCommands(group, act);
 }

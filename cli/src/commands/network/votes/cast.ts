@@ -1,0 +1,83 @@
+import { effectsOf, hasPassed, type Motion, sendToMembers, type Tally } from "@conun/network-node";
+import { chainError, NOBODY, sameAddress } from "@conun/sdk";
+import { COMMAND } from "../../../name.ts";
+import { count } from "../../../output/output.ts";
+import { confirmSpending } from "../../job/confirm.ts";
+import { seeOff, welcome } from "./passed.ts";
+import type { Voter } from "./voter.ts";
+import { inWords } from "./words.ts";
+
+export interface Casting {
+  /** What speaks against it, beside what the motion itself shows. */
+  readonly warnings?: readonly string[];
+  /** Asks also where nothing speaks against it. */
+  readonly asks?: boolean;
+}
+
+/** Of four members one may fail. */
+const FEWEST_SAFE = 4;
+
+/** An id as it is typed. Nobody finds another motion with the same first 64 bits. */
+export const shortId = ({ id }: Pick<Tally, "id">): string => id.slice(2, 18);
+
+export const agreeLine = (tally: Tally): string => `${COMMAND} network agree ${shortId(tally)}`;
+
+/** An address with capitals has a checksum, which a slip would break. */
+export const slipWarnings = (typed: string): string[] =>
+  /[a-f]/.test(typed) && /[A-F]/.test(typed) ? [] : [`${typed} has no checksum: a slip in it would not be noticed.`];
+
+async function sizeWarnings({ seats, view }: Voter, { leaving, joining }: Motion): Promise<string[]> {
+  const goes = seats.some(({ account }) => account === leaving);
+  if (goes === (joining !== NOBODY)) return [];
+  const areLeaving = await Promise.all(seats.map(({ account }) => view.isLeaving(account)));
+  const size = areLeaving.filter((is) => !is).length + (goes ? -1 : 1);
+  return size < FEWEST_SAFE
+    ? [`With ${count(size, "member")} none may fail: while one is away, the chain stands still.`]
+    : [];
+}
+
+/** Else only the last vote would find out that a call fails. Of several calls each may need the one before. */
+async function tryCall({ client, deployment }: Voter, motion: Motion): Promise<void> {
+  const [first] = effectsOf(deployment, motion);
+  if (first === undefined) return;
+  await client.provider.call(first).catch((error: unknown) => {
+    throw chainError(error, "Trying the motion");
+  });
+}
+
+async function afterPassing(voter: Voter, { leaving, joining }: Motion): Promise<string> {
+  if (joining !== NOBODY) return welcome(voter, joining);
+  return voter.seats.some(({ account }) => sameAddress(account, leaving))
+    ? seeOff(voter, leaving)
+    : "It is carried out.";
+}
+
+/** Votes for a motion, and says what has come of it. */
+export async function cast(
+  voter: Voter,
+  motion: Motion,
+  { warnings: given = [], asks = false }: Casting = {},
+): Promise<void> {
+  const { client, view, deployment, out, signal } = voter;
+  const tally = await view.tallyOf(motion);
+  await tryCall(voter, motion);
+  const { text: does, isPlain } = await inWords(voter, motion);
+  const unusual = isPlain ? [] : ["No command makes such a motion: agree only if you understand each of its calls."];
+  const warnings = [...given, ...unusual, ...(await sizeWarnings(voter, motion))];
+  for (const warning of warnings) out.note(warning);
+  const about = { ok: true, id: tally.id, does, warnings };
+  if (voter.dryRun)
+    return out.result({ ...about, dryRun: true }, `it would vote to ${does}\nnothing was sent (--dry-run)`);
+  if (asks || warnings.length > 0) await confirmSpending(voter, `Vote to ${does}?`, warnings.length === 0);
+
+  const passed = hasPassed(await sendToMembers(client, deployment.members, ["vote", motion, tally.id], signal));
+  // Another vote may have passed it since: then there is no tally, or a new one.
+  const now = passed ? undefined : await view.tallyOf(motion).catch(() => undefined);
+  if (now?.id === tally.id) {
+    const needed = `It needs ${count(now.missing, "more vote")} within two weeks, by the same command or: ${agreeLine(now)}`;
+    return out.result({ ...about, passed, missing: now.missing }, `Voted to ${does}.\n${needed}`);
+  }
+  if (!passed)
+    return out.result({ ...about, passed }, `Voted to ${does}.\n\`${COMMAND} network members\` shows how it stands.`);
+  out.result({ ...about, passed, missing: 0 }, `Passed: to ${does}.\n${await afterPassing(voter, motion)}`);
+}

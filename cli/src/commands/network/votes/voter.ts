@@ -1,0 +1,63 @@
+import {
+  accountOf,
+  chooseFolder,
+  connectMember,
+  foldersNamed,
+  type MemberFolder,
+  MembersView,
+  NetworkError,
+  type OwnDeployment,
+  openFolder,
+  type Seat,
+} from "@conun/network-node";
+import { type Address, type Client, sameAddress } from "@conun/sdk";
+import { cliError } from "../../../errors.ts";
+import type { Context } from "../../../globals.ts";
+import { COMMAND } from "../../../name.ts";
+import { lineOf } from "../../economy/act.ts";
+import type { MemberOption } from "../member-option.ts";
+
+/** A member at its command line, and the network as it stands. */
+export interface Voter extends Context, AsyncDisposable {
+  readonly account: Address;
+  readonly deployment: OwnDeployment;
+  readonly client: Client;
+  readonly view: MembersView;
+  readonly seats: readonly Seat[];
+}
+
+export const LIST_HINT = `\`${COMMAND} network members\` lists them.`;
+
+async function connectAs(context: Context, folder: MemberFolder): Promise<Voter> {
+  const { deployment } = folder.genesis;
+  await using stack = new AsyncDisposableStack();
+  const client = stack.adopt(await connectMember(folder, context.signal), (one) => one.close());
+  const view = MembersView.byClient(client, deployment.members);
+  const parts = { account: accountOf(folder.keys), deployment, client, view, seats: await view.seats() };
+  const kept = stack.move();
+  return { ...context, ...parts, [Symbol.asyncDispose]: () => kept.disposeAsync() };
+}
+
+/** Connects to look: any folder will do, with a seat or without. */
+export async function connectAny(context: Context, { member }: MemberOption): Promise<Voter> {
+  return connectAs(context, await openFolder((await foldersNamed(member))[0]));
+}
+
+/** Connects as the member that a command is about, which has to have a seat. */
+export async function connectVoter(context: Context, { member }: MemberOption): Promise<Voter> {
+  const folder = await chooseFolder(member);
+  const voter = await connectAs(context, folder);
+  if (voter.seats.some(({ account }) => account === voter.account)) return voter;
+  await voter[Symbol.asyncDispose]();
+  const hint = `The members give it one by: ${COMMAND} network add ${voter.account}`;
+  throw cliError("USAGE", `"${folder.settings.name}" has no seat, and so no vote.`, { hint });
+}
+
+/** A member's name; any other account as it is. */
+export function nameOf({ seats }: Pick<Voter, "seats">, account: Address): string {
+  return lineOf(seats.find((seat) => sameAddress(seat.account, account))?.name ?? account);
+}
+
+/** Whether the members' contract has refused something with this error. */
+export const isRefusal = (error: unknown, name: string): boolean =>
+  error instanceof NetworkError && error.details.refusal === name;

@@ -1,0 +1,80 @@
+// Motions in words, for who is to vote on them.
+import { effectsOf, type Motion } from "@conun/network-node";
+import { type Address, fromUnits, getTerms, NOBODY, type Terms } from "@conun/sdk";
+import { type DescribedCall, describeCall } from "@conun/sdk/economy";
+import { conText, toJson } from "../../../output/output.ts";
+import { lineOf } from "../../economy/act.ts";
+import { nameOf, type Voter } from "./voter.ts";
+
+export interface Words {
+  /** What follows "to". */
+  readonly text: string;
+  /** False if it makes calls that no command here would propose. */
+  readonly isPlain: boolean;
+}
+
+/** Characters of one call that are shown. */
+const SHOWN = 2_000;
+
+const percent = (parts: number): string => `${parts / 10_000} %`;
+
+/** The market's terms, by the names of their options. */
+export function termsRows(terms: Terms): (readonly [name: string, value: string])[] {
+  return [
+    ["requester fee", percent(terms.requesterFee)],
+    ["provider fee", percent(terms.providerFee)],
+    ["expiry floor", conText(fromUnits(terms.expiryFloor))],
+    ["expiry rate", percent(terms.expiryRate)],
+  ];
+}
+
+async function termsInWords({ client, signal }: Voter, terms: Terms): Promise<string> {
+  const now = new Map(termsRows(await getTerms(client, { signal })));
+  const changes = termsRows(terms).filter(([name, value]) => now.get(name) !== value);
+  const listed = changes.map(([name, value]) => `the ${name} from ${now.get(name)} to ${value}`);
+  return changes.length === 0 ? "set the market's terms as they are" : `change ${listed.join(", and ")}`;
+}
+
+async function plainWords(voter: Voter, { contract, name, args }: DescribedCall, from: Address) {
+  const isTimelock = from === voter.deployment.timelock;
+  switch (`${isTimelock ? "timelock" : "members"}: ${contract}.${name}`) {
+    case "members: token.transfer":
+      return `pay ${conText(args.value as bigint)} of the members' common CON to ${args.to}`;
+    case "timelock: market.setTerms":
+      return termsInWords(voter, args.values as Terms);
+    case "timelock: market.addResolver":
+      return `let the game ${args.resolver} judge results, and take the stake that is given to it`;
+    case "timelock: market.voidResolver":
+      return `give the game ${args.resolver} no new work, for good`;
+    default:
+      return undefined;
+  }
+}
+
+async function callInWords(voter: Voter, call: ReturnType<typeof effectsOf>[number]): Promise<Words> {
+  let known: DescribedCall | undefined;
+  try {
+    known = describeCall(voter.client, call);
+  } catch {
+    // A function of CONUN with arguments that are none.
+  }
+  const plain = known && (await plainWords(voter, known, call.from));
+  if (plain !== undefined) return { text: plain, isPlain: true };
+  const what =
+    known === undefined ? `${call.to} with ${call.data}` : `${known.contract}.${known.name} with ${toJson(known.args)}`;
+  const who = call.from === voter.deployment.timelock ? "have the timelock call" : "call";
+  return { text: `${who} ${lineOf(what, SHOWN)}`, isPlain: false };
+}
+
+function seatsInWords(voter: Voter, { leaving, joining }: Motion): string {
+  if (leaving === NOBODY) return `give ${joining} a seat`;
+  if (joining !== NOBODY) return `give the seat of ${nameOf(voter, leaving)} to ${joining}`;
+  const isMember = voter.seats.some(({ account }) => account === leaving);
+  return isMember ? `end the seat of ${nameOf(voter, leaving)}` : `end the invitation of ${leaving}`;
+}
+
+export async function inWords(voter: Voter, motion: Motion): Promise<Words> {
+  if (motion.calls.length === 0) return { text: seatsInWords(voter, motion), isPlain: true };
+  const calls = await Promise.all(effectsOf(voter.deployment, motion).map((call) => callInWords(voter, call)));
+  return { text: calls.map(({ text }) => text).join(", then "), isPlain: calls.every(({ isPlain }) => isPlain) };
+}
