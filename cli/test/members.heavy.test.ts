@@ -28,14 +28,20 @@ describeWithEngines("members that decide who is a member", function () {
   this.bail(true);
   let network: TestNetwork;
   let [a, b, c, d, e] = [] as unknown as [MemberFolder, MemberFolder, MemberFolder, MemberFolder, MemberFolder];
-  let newcomer: Member;
+  const newcomers: Member[] = [];
   let provider: JsonRpcProvider;
 
-  const typed = (...words: string[]) =>
-    conun(["network", ...words], {
-      CONUN_CONFIG_DIR: join(network.path, "config"),
-      CONUN_DATA_DIR: join(network.path, "data"),
-    });
+  /** Waits until each node that runs has what any had: commands ask their own. */
+  const level = async (): Promise<void> => {
+    const heads = () => [...network.members, ...newcomers].flatMap(({ chain }) => chain.current?.head().number ?? []);
+    const newest = Math.max(...heads());
+    await eventually("all have the newest block", () => Math.min(...heads()) >= newest);
+  };
+  const typed = async (...words: string[]) => {
+    await level();
+    const [config, data] = [join(network.path, "config"), join(network.path, "data")];
+    return conun(["network", ...words], { CONUN_CONFIG_DIR: config, CONUN_DATA_DIR: data }).finally(level);
+  };
   const by = async ({ path }: MemberFolder, ...words: string[]): Promise<string> => {
     const { code, stdout, stderr } = await typed(...words, "--member", path);
     expect(code, stderr).to.equal(0);
@@ -52,8 +58,10 @@ describeWithEngines("members that decide who is a member", function () {
     eventually(words, () => network.log.some((line) => line.startsWith(settings.name) && line.includes(words)));
   const contract = (runner: JsonRpcProvider | Wallet = provider) =>
     new Contract(a.genesis.deployment.members, membersAbi, runner);
-  const seats = async (): Promise<string[]> =>
-    Array.from((await contract().getFunction("members")()) as { account: string }[], ({ account }) => account);
+  const seats = async (): Promise<string[]> => {
+    await level();
+    return Array.from((await contract().getFunction("members")()) as { account: string }[], ({ account }) => account);
+  };
   const accounts = (...folders: MemberFolder[]) => folders.map(({ keys }) => accountOf(keys));
   /** Blocks come quickly after a transaction. */
   const makesBlock = async ({ keys }: MemberFolder): Promise<void> => {
@@ -106,7 +114,7 @@ describeWithEngines("members that decide who is a member", function () {
     expect(told.stderr).to.contain(`${b.settings.name} confirms it`);
     expect(told.stdout).to.contain(`network add ${account}`);
     expect(other.stdout).to.contain(`network replace ${a.settings.name} ${accountOf(e.keys)}`);
-    newcomer = await network.start(d);
+    newcomers.push(await network.start(d));
 
     expect(await refused(d, "add", account)).to.contain("has no seat");
     expect(await refused(a, "add", account.toLowerCase())).to.contain("has no checksum");
@@ -187,13 +195,13 @@ describeWithEngines("members that decide who is a member", function () {
   it("gives a seat to new keys, whose node finds a member that it has never heard of", async () => {
     const roster = new Roster(e);
     await roster.set([...roster.seats, seatOf({ ...a.settings, host: NOWHERE }, newKeys())]);
-    await network.start(e);
+    newcomers.push(await network.start(e));
     expect(await by(d, "replace", a.settings.name, accountOf(e.keys))).to.contain("Passed");
     await hasTold(a, "no member any more");
     const last = await provider.getBlockNumber();
     await eventually("the old key has signed its last block", async () => (await provider.getBlockNumber()) > last + 1);
     await Promise.all(network.members.slice(0, 2).map((member) => member.stop()));
-    provider = new JsonRpcProvider(`${newcomer.url}/rpc`, undefined, { cacheTimeout: -1, pollingInterval: 100 });
+    provider = new JsonRpcProvider(`${newcomers[0]?.url}/rpc`, undefined, { cacheTimeout: -1, pollingInterval: 100 });
     expect(await seats()).to.have.members(accounts(d, e));
     await makesBlock(e);
   });
@@ -202,6 +210,6 @@ describeWithEngines("members that decide who is a member", function () {
     expect(await by(e, "leave", "--yes")).to.contain("Passed");
     await eventually("it has left", async () => (await seats()).length === 1);
     expect(await refused(d, "leave", "--yes")).to.contain("The last member cannot leave");
-    expect(newcomer.chain.crashes).to.equal(0);
+    expect(newcomers.map(({ chain }) => chain.crashes)).to.deep.equal([0, 0]);
   });
 });

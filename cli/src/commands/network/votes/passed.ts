@@ -5,7 +5,7 @@ import { conText } from "../../../output/output.ts";
 import { nameOf, type Voter } from "./voter.ts";
 
 /** Blocks within which nodes that run have answered a roll call. */
-const ANSWERING_BLOCKS = 8;
+const ANSWERING_BLOCKS = 6;
 /** A key signs one block more after the one that ends its seat. */
 const LAST_BLOCKS = 2;
 /** Milliseconds for which blocks are waited for. */
