@@ -1,4 +1,4 @@
-import { type Agenda, readAgenda, sendToMembers } from "@conun/network-node";
+import { type Agenda, quorumOf, readAgenda, sendToMembers } from "@conun/network-node";
 import { getBalance, NOBODY } from "@conun/sdk";
 import { cliError } from "../../../errors.ts";
 import type { Context } from "../../../globals.ts";
@@ -34,7 +34,7 @@ export async function membersCommand(context: Context, options: MemberOption): P
     open.map(async (one) => ({ ...one, does: (await inWords(voter, one.motion)).text })),
   );
   const waiting = members.some(({ isLeaving }) => isLeaving) ? await waitingText(voter) : "";
-  const mayFail = Math.floor((members.length - 1) / 3);
+  const mayFail = members.length - quorumOf(members.length);
   const sections = [
     table(members, {
       member: ({ name }) => lineOf(name),

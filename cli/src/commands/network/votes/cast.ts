@@ -1,4 +1,4 @@
-import { effectsOf, hasPassed, type Motion, sendToMembers, type Tally } from "@conun/network-node";
+import { effectsOf, hasPassed, type Motion, quorumOf, sendToMembers, type Tally } from "@conun/network-node";
 import { chainError, NOBODY, sameAddress } from "@conun/sdk";
 import { COMMAND } from "../../../name.ts";
 import { count } from "../../../output/output.ts";
@@ -14,9 +14,6 @@ export interface Casting {
   readonly asks?: boolean;
 }
 
-/** Of four members one may fail. */
-const FEWEST_SAFE = 4;
-
 /** An id as it is typed. Nobody finds another motion with the same first 64 bits. */
 export const shortId = ({ id }: Pick<Tally, "id">): string => id.slice(2, 18);
 
@@ -31,7 +28,7 @@ async function sizeWarnings({ seats, view }: Voter, { leaving, joining }: Motion
   if (goes === (joining !== NOBODY)) return [];
   const areLeaving = await Promise.all(seats.map(({ account }) => view.isLeaving(account)));
   const size = areLeaving.filter((is) => !is).length + (goes ? -1 : 1);
-  return size < FEWEST_SAFE
+  return size === quorumOf(size)
     ? [`With ${count(size, "member")} none may fail: while one is away, the chain stands still.`]
     : [];
 }
