@@ -11,6 +11,8 @@ export const economyErrors = {
       "The sale does not take this asset.",
       "Pay with one of those that `conun sale show`, getSale(), lists.",
     ],
+    CannotBegin: ["A takeover is begun once, by the network's genesis.", "Send nothing: it has begun."],
+    NotNextOnList: ["A takeover gives out only the list that it was made with.", "Send nothing: the genesis does."],
     PlanInvalid: ["The plan of the sale is out of bounds.", CORRECT],
     ListingInvalid: ["The listing is not within its time, or was set before.", "Name a time between those two."],
     ShareOutOfBounds: ["The part for research is out of bounds.", "Name one between those two, in millionths."],

@@ -80,7 +80,7 @@ export class Roster {
   failed({ account, url }: GroupMember, error: unknown): void {
     if (this.#silent.has(account)) return;
     this.#silent.set(account, performance.now());
-    this.#logger.warn("a member is away", { account, url, error });
+    this.#logger.info("a member is away", { account, url, error });
   }
 
   /** Notes that a member has asked this one; true if that shows that it has started anew. */
