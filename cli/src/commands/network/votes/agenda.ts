@@ -1,5 +1,6 @@
-import { type Agenda, quorumOf, readAgenda, sendToMembers } from "@conun/network-node";
+import { type Agenda, readAgenda, sendToMembers } from "@conun/network-node";
 import { getBalance, NOBODY } from "@conun/sdk";
+import { quorumOf } from "@conun/sdk/members";
 import { cliError } from "../../../errors.ts";
 import type { Context } from "../../../globals.ts";
 import { conText, count, table, timeText } from "../../../output/output.ts";

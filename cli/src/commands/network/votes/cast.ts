@@ -1,5 +1,6 @@
-import { effectsOf, hasPassed, type Motion, quorumOf, sendToMembers, type Tally } from "@conun/network-node";
+import { effectsOf, hasPassed, type Motion, sendToMembers, type Tally } from "@conun/network-node";
 import { chainError, NOBODY, sameAddress } from "@conun/sdk";
+import { quorumOf } from "@conun/sdk/members";
 import { COMMAND } from "../../../name.ts";
 import { count } from "../../../output/output.ts";
 import { confirmSpending } from "../../job/confirm.ts";
