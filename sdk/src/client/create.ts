@@ -4,7 +4,7 @@ import { abortable } from "../abort.ts";
 import { failure } from "../errors/failure.ts";
 import { chainError } from "../errors/revert.ts";
 import { abis, type ContractName, compiled } from "../protocol/abi/contracts.ts";
-import { hasMembers } from "../protocol/own-chain.ts";
+import { hasMembers, OWN_CHAIN } from "../protocol/own-chain.ts";
 import { address } from "../protocol/primitives.ts";
 import { connectRpc, isEip1193 } from "../rpc/provider.ts";
 import { createTransactionManager } from "../transactions/manager.ts";
@@ -36,8 +36,8 @@ export async function createClient(options: ClientOptions): Promise<Client> {
     const deployment = await abortable(checkedDeployment(provider, chainId, options.deployment), options.signal);
     const pollingMs = options.pollingMs ?? (chainId === LOCAL_CHAIN_ID ? 100 : isOwn ? 200 : 1_000);
     const signer = options.signer && (await connectSigner(options.signer, provider, chainId));
-    const tx =
-      signer && (await createTransactionManager({ pollMs: pollingMs, ...options.tx, provider, signer, chainId }));
+    const pace = { pollMs: pollingMs, ...(isOwn && { stillAfterMs: OWN_CHAIN.longestStep * 1000 }) };
+    const tx = signer && (await createTransactionManager({ ...pace, ...options.tx, provider, signer, chainId }));
     const paysInCon = deployment.exchange !== undefined;
     const plain: Client = {
       chainId,

@@ -31,6 +31,8 @@ export interface TxManagerOptions {
   readonly confirmations?: number;
   /** Milliseconds after which an unmined transaction is replaced at a higher fee; 30,000. */
   readonly replaceAfterMs?: number;
+  /** A chain without a block for so many milliseconds stands still, and no fee helps: that time does not count. Never. */
+  readonly stillAfterMs?: number;
   /** Raise of a replacement in per cent, at least 10; 15. */
   readonly bumpPercent?: number;
   /** Cap in wei for one unit of gas; 500 gwei. */
@@ -109,6 +111,9 @@ class Manager implements TransactionManager {
   #counter = 0;
   /** The last nonce for which an empty transaction was made. */
   #emptied: number | undefined;
+  /** The newest block and when it was first seen; and when the chain was last seen to stand still. */
+  #newest = { block: -1, since: 0 };
+  #stoodAt = -Infinity;
 
   constructor({ provider, ...options }: TxManagerOptions, account: Address) {
     this.address = account;
@@ -117,6 +122,7 @@ class Manager implements TransactionManager {
       store: new MemoryTxStore(),
       confirmations: 1,
       replaceAfterMs: 30_000,
+      stillAfterMs: Infinity,
       maxFeePerGas: 500_000_000_000n,
       maxAttempts: 8,
       pollMs: 1_000,
@@ -319,7 +325,15 @@ class Manager implements TransactionManager {
     }
   }
 
+  async #noticeStandstill(): Promise<void> {
+    const { now, stillAfterMs } = this.#settings;
+    const block = await this.#chain.head();
+    if (block > this.#newest.block) this.#newest = { block, since: now() };
+    if (now() - this.#newest.since >= stillAfterMs) this.#stoodAt = now();
+  }
+
   async #lookOnce(): Promise<void> {
+    if (this.#settings.stillAfterMs !== Infinity) await this.#noticeStandstill();
     let asked: Promise<number> | undefined;
     const mined = () => (asked ??= this.#mined());
     for (const tracked of this.#byNonce()) {
@@ -392,7 +406,7 @@ class Manager implements TransactionManager {
   #ageOf({ record }: Tracked): number {
     const { now } = this.#settings;
     const age = now() - (record.attempts.at(-1)?.sentAt ?? now());
-    return age < 0 ? Infinity : age;
+    return age < 0 ? Infinity : Math.min(age, now() - this.#stoodAt);
   }
 
   /** Whether it has waited for as long as its fee would be raised. */
