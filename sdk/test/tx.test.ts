@@ -189,6 +189,15 @@ function managing(hardfork: Hardfork): void {
     expect(await balance()).to.equal(1n);
   });
 
+  it("raises no fee, and gives nothing up, while the chain stands still", async () => {
+    const manager = await make({ maxAttempts: 2, replaceAfterMs: 1_000, stillAfterMs: 0 });
+    const sent = manager.send(CALL);
+    await sleep(3_000);
+    await mine();
+    await sent;
+    expect(types()).not.to.include("replaced");
+  });
+
   it("refuses to pay more than the cap for a unit of gas", async () => {
     const manager = await make();
     const error = await manager.send(CALL, { maxFeePerGas: 1n }).catch((e: unknown) => e);

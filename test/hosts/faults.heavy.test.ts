@@ -113,6 +113,8 @@ describeWithEngines("four members on four hosts, 100 ms apart, with a worker and
       this.skip();
     }
     path = mkdtempSync(join(tmpdir(), "conun-hosts-"));
+    // The requester remembers which network an address has served.
+    process.env.CONUN_DATA_DIR = join(path, "data");
     hosts = await Hosts.open(HOSTS.length, path);
     stage.defer(() => hosts.close());
     const founders = HOSTS.map((host) => ({ name: `host-${host}`, country: "KR", host: hosts.address(host) }));
