@@ -10,6 +10,7 @@ export type { Genesis, OwnDeployment } from "./folder/genesis.ts";
 export { accountOf } from "./folder/keys.ts";
 export type { Seat } from "./folder/seat.ts";
 export { PORTS_OF_A_MEMBER, type Settings, type SettingsInput, USUAL_PORT, urlOf } from "./folder/settings.ts";
+export { checkChainId, checkFounders, checkName } from "./founding/checks.ts";
 export { type FoundingOptions, foundNetwork } from "./founding/found.ts";
 export { learnNetwork, newcomerOf, writeNewcomer } from "./founding/join.ts";
 export type { Status } from "./health/status.ts";

@@ -34,6 +34,7 @@ describeWithEngines("four members on four hosts, 100 ms apart, with a worker and
   this.bail(true);
   const stage = new AsyncDisposableStack();
   const members: Program[] = [];
+  let begun = 0;
   let [path, hosts, folders, witness, conun] = [] as unknown as [
     string,
     Hosts,
@@ -54,6 +55,7 @@ describeWithEngines("four members on four hosts, 100 ms apart, with a worker and
 
   /** Posts a job, and waits until its results are right and paid. */
   async function job(): Promise<void> {
+    begun++;
     const posted = await conun.map(PRIMES, Object.keys(COUNTS));
     const outputs: string[] = [];
     for await (const result of posted.results()) outputs[result.index] = result.text();
@@ -181,6 +183,6 @@ describeWithEngines("four members on four hosts, 100 ms apart, with a worker and
     const all = (await request(`${urlOf(0)}/rpc`, "eth_getLogs", [filter])) as { topics: string[]; data: string }[];
     const count = (...names: string[]) => all.filter((log) => names.includes(events.parseLog(log)?.name ?? "")).length;
     expect(count("Penalised", "Slashed", "AssignmentExpired")).to.equal(0);
-    expect([count("JobPosted"), count("JobClosed")]).to.deep.equal([18, 18]);
+    expect([count("JobPosted"), count("JobClosed")]).to.deep.equal([begun, begun]);
   });
 });

@@ -22,6 +22,6 @@ export async function foldersNamed(wanted?: string): Promise<[string, ...string[
 export async function chooseFolder(wanted?: string): Promise<MemberFolder> {
   const paths = await foldersNamed(wanted);
   if (paths.length === 1) return openFolder(paths[0]);
-  const hint = `Say which, by --member: ${paths.map((path) => relative(".", path)).join(", ")}.`;
+  const hint = `Name one (votes and backups by --member): ${paths.map((path) => relative(".", path)).join(", ")}.`;
   throw networkError("MEMBER_FOLDER_INVALID", `There are ${paths.length} members here.`, { hint });
 }

@@ -1,17 +1,15 @@
-import { existsSync, readdirSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { type ConunParameters, type Grant, SUPPLY } from "@conun/contracts/deploy";
 import { con } from "@conun/sdk";
-import { isPublicChain } from "@conun/sdk/members";
 import { conText } from "@conun/worker-node/cli";
-import { networkError } from "../errors.ts";
 import { type MemberFolder, writeFolder } from "../folder/folder.ts";
-import { type Genesis, NETWORK_NAME } from "../folder/genesis.ts";
+import type { Genesis } from "../folder/genesis.ts";
 import { newKeys, newSecret } from "../folder/keys.ts";
 import { type Seat, seatOf, toStruct } from "../folder/seat.ts";
-import { PORTS_OF_A_MEMBER, parseSettings, type Settings, type SettingsInput } from "../folder/settings.ts";
+import type { SettingsInput } from "../folder/settings.ts";
 import type { Takeover } from "../takeover/allot.ts";
 import { planOf } from "../takeover/plan.ts";
+import { checkChainId, checkFounders, checkName, invalid } from "./checks.ts";
 import { consensusGenesis, executionGenesis, HARDFORK } from "./engine-genesis.ts";
 import { rehearse } from "./rehearsal.ts";
 
@@ -31,18 +29,16 @@ export interface FoundingOptions {
   readonly signal: AbortSignal;
 }
 
-/** So many fit into the transaction that makes `Members`; up to 32 can have a seat later. */
-const MOST_FOUNDERS = 20;
 /** What each founder has to give to its people, and for gas. */
 const FOUNDERS_SHARE = { con: con("1000000"), coins: con("100") } as const;
-
-const invalid = (message: string): Error => networkError("FOUNDING_INVALID", message);
 
 /** Makes keys and genesis of a new network, and writes a folder for each member. Throws `FOUNDING_INVALID`. */
 export async function foundNetwork(options: FoundingOptions): Promise<readonly MemberFolder[]> {
   const { name, path, chainId, parameters, signal } = options;
+  checkName(name, path);
+  checkChainId(chainId);
   const keeper = newSecret();
-  const members = settingsOf(options).map((settings) => ({ settings, keys: { ...newKeys(), keeper } }));
+  const members = checkFounders(options.members).map((settings) => ({ settings, keys: { ...newKeys(), keeper } }));
   const founders = members.map(({ settings, keys }) => seatOf(settings, keys));
   const giving = givingOf(options, founders);
 
@@ -74,25 +70,4 @@ function givingOf({ grants: others = [], takeover }: FoundingOptions, founders: 
   if (given > SUPPLY)
     throw invalid(`${conText(given)} are to be given, the founders' included, of ${conText(SUPPLY)}.`);
   return { grants };
-}
-
-function settingsOf({ name, path, chainId, members }: FoundingOptions): Settings[] {
-  if (!NETWORK_NAME.test(name) || name === "local") {
-    throw invalid(`"${name}" cannot name a network: take up to 32 small letters, digits and hyphens, but not "local".`);
-  }
-  if (!Number.isInteger(chainId) || chainId < 2 || chainId >= 2 ** 32 || isPublicChain(chainId)) {
-    throw invalid(`The chain id ${chainId} is another chain's, or no whole number below 2^32.`);
-  }
-  if (members.length < 1 || members.length > MOST_FOUNDERS)
-    throw invalid(`A network begins with 1 to ${MOST_FOUNDERS} members.`);
-  if (existsSync(path) && readdirSync(path).length > 0) throw invalid(`${path} is there already, and not empty.`);
-  const all = members.map((one) => parseSettings(one, (problems) => invalid(`The member "${one.name}": ${problems}.`)));
-  for (const [index, one] of all.entries()) {
-    for (const other of all.slice(0, index)) {
-      if (other.name === one.name) throw invalid(`Two members are called "${one.name}".`);
-      if (other.host !== one.host || Math.abs(other.port - one.port) >= PORTS_OF_A_MEMBER) continue;
-      throw invalid(`"${other.name}" and "${one.name}" share a host: their ports must be ${PORTS_OF_A_MEMBER} apart.`);
-    }
-  }
-  return all;
 }

@@ -49,7 +49,7 @@ export class Duties {
       return true;
     }
     if (BigInt(await chain.rpc.ask<string>("eth_getBalance", account, "latest")) === 0n) {
-      this.#tell("it is invited, and waits for coins for gas; a member sends them by repeating its vote");
+      this.#tell("it is invited, and waits for coins for gas; if none come in a minute, a member repeats its vote");
       return true;
     }
     this.#tell("it is invited, and takes its seat as soon as it is in step with the members");

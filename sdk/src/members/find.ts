@@ -111,7 +111,9 @@ async function introduce(url: string, signal: AbortSignal | undefined): Promise<
       const why = late.aborted
         ? `no answer in ${WAIT_MS.first / 1000} s`
         : (cause.cause as Error | undefined)?.message || cause.message;
-      throw failure("NETWORK_UNREACHABLE", `${url} tells no network: ${why}.`, { cause });
+      // What OpenSSL says of an answer in plain text.
+      const told = /wrong version number/.test(why) ? "it speaks http, not https" : why;
+      throw failure("NETWORK_UNREACHABLE", `${url} tells no network: ${told}.`, { cause });
     },
   );
   const { chainId } = told.deployment;

@@ -65,7 +65,7 @@ export async function loadNetwork(name: string, options: NetworkOptions = {}): P
     const hint =
       name === "local"
         ? await localHint(paths)
-        : `Name local, a member's address with https://, or one that ${listed(path, known)}.`;
+        : `Name local, a member's address with http:// or https://, or one that ${listed(path, known)}.`;
     throw failure("NETWORK_UNKNOWN", `There is no network "${name}".`, { hint, details: { name, known, path } });
   }
   const { rpc, storage = [], deployment, subgraph, ...money } = found;

@@ -20,8 +20,9 @@ export const ZERO_HASH: Hex = `0x${"00".repeat(32)}`;
 
 /** Checks an address and gives it its checksum. Throws `ARGUMENT_INVALID`. */
 export function address(value: string, what = "address"): Address {
-  if (!isAddress(value)) throw failure("ARGUMENT_INVALID", `${what}: "${value}" is not an address.`);
-  return getAddress(value) as Address;
+  if (isAddress(value as unknown)) return getAddress(value) as Address;
+  const why = /^0x[0-9a-f]{40}$/i.test(value) ? " Its checksum is wrong: a character is mistyped." : "";
+  throw failure("ARGUMENT_INVALID", `${what}: "${value}" is not an address.${why}`);
 }
 
 /** Whether two texts name the same account. */

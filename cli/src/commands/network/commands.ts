@@ -13,7 +13,11 @@ export function addNetworkCommands(program: Command, act: Actions<Context>): voi
     .command("new")
     .description("make keys and genesis of a network, and write a folder for each member")
     .argument("<name>", "what the network is called; also the folder that is written")
-    .option("--member <name,country,host>", "a member, such as seoul,KR,node.example.org; repeat it for each", collect)
+    .option(
+      "--member <name,country,host>",
+      "a member, such as seoul,KR,node.example.org[:8600]; repeat it for each",
+      collect,
+    )
     .option("--here <n>", "so many members on this machine, to try it", whole(1, 20))
     .option("--chain-id <n>", "the chain's number; drawn by chance if not given", whole(2, 2 ** 32 - 1))
     .option("--give <address=con>", "gives CON to an account at the start; repeat it for several", collect)

@@ -1,7 +1,8 @@
-import { PORTS_OF_A_MEMBER, type SettingsInput } from "@conun/network-node";
-import { ask, hasTerminal } from "@conun/worker-node/cli";
+import { checkFounders, PORTS_OF_A_MEMBER, type SettingsInput } from "@conun/network-node";
+import { hasTerminal } from "@conun/worker-node/cli";
 import { cliError } from "../../errors.ts";
 import type { Context } from "../../globals.ts";
+import { askUntilRight } from "./asking.ts";
 
 export interface FounderOptions {
   readonly member?: readonly string[];
@@ -27,23 +28,22 @@ function membersHere(count: number, port: number): SettingsInput[] {
   });
 }
 
-/** `HOST` may have a port behind it. */
-function memberOf(text: string, usualPort: number): SettingsInput | undefined {
+/** The members with one more. `HOST` may have a port behind it; without, those of one host follow one another. */
+function withMember(members: readonly SettingsInput[], text: string, usualPort: number): SettingsInput[] {
   const [name = "", country = "", place = "", ...more] = text.split(",").map((part) => part.trim());
-  if (place === "" || more.length > 0) return undefined;
-  const [, host = place, port = usualPort] = /^([^:]+):(\d+)$/.exec(place) ?? [];
-  return { name: name.toLowerCase(), country: country.toUpperCase(), host, port: Number(port) };
+  if (place === "" || more.length > 0) throw cliError("USAGE", `"${text}" is not ${FORM}.`);
+  const [, host = place, given] = /^([^:]+):(\d+)$/.exec(place) ?? [];
+  const port = Number(given ?? usualPort + PORTS_OF_A_MEMBER * members.filter((one) => one.host === host).length);
+  return checkFounders([...members, { name: name.toLowerCase(), country: country.toUpperCase(), host, port }]);
 }
 
-async function askMembers({ out, signal }: Context, port: number): Promise<SettingsInput[]> {
-  out.note(`Name each member as ${FORM}; an empty line ends the list. Of four members one may fail.`);
-  const members: SettingsInput[] = [];
-  for (;;) {
-    const text = await ask(`Member ${members.length + 1}:`, { signal });
-    if (text === "") return members;
-    const member = memberOf(text, port);
-    if (member === undefined) out.note(`That is not ${FORM}.`);
-    else members.push(member);
+async function askMembers(context: Context, port: number): Promise<SettingsInput[]> {
+  context.out.note(`Name each member as ${FORM}; an empty line ends the list. Of four members one may fail.`);
+  for (let members: SettingsInput[] = []; ; ) {
+    const read = (text: string) => (text === "" && members.length > 0 ? members : withMember(members, text, port));
+    const next = await askUntilRight(context, `Member ${members.length + 1}:`, read);
+    if (next === members) return members;
+    members = next;
   }
 }
 
@@ -51,14 +51,8 @@ async function askMembers({ out, signal }: Context, port: number): Promise<Setti
 export async function foundersOf(context: Context, options: FounderOptions): Promise<SettingsInput[]> {
   const { member = [], here, port } = options;
   if (here !== undefined && member.length > 0) throw cliError("USAGE", "Give --member or --here, not both.");
-  if (here !== undefined) return membersHere(here, port);
-  if (member.length === 0) {
-    if (hasTerminal()) return askMembers(context, port);
-    throw cliError("USAGE", "No member is named.", { hint: `Give --member ${FORM}, for each; or --here 4 to try it.` });
-  }
-  return member.map((text) => {
-    const one = memberOf(text, port);
-    if (one === undefined) throw cliError("USAGE", `--member: "${text}" is not ${FORM}.`);
-    return one;
-  });
+  if (here !== undefined) return checkFounders(membersHere(here, port));
+  if (member.length > 0) return member.reduce<SettingsInput[]>((members, text) => withMember(members, text, port), []);
+  if (hasTerminal()) return askMembers(context, port);
+  throw cliError("USAGE", "No member is named.", { hint: `Give --member ${FORM}, for each; or --here 4 to try it.` });
 }

@@ -1,14 +1,23 @@
 import { randomInt } from "node:crypto";
 import type { Grant } from "@conun/contracts/deploy";
-import { accountOf, findEngines, foundNetwork, type MemberFolder, urlOf } from "@conun/network-node";
+import {
+  accountOf,
+  checkChainId,
+  checkName,
+  findEngines,
+  foundNetwork,
+  type MemberFolder,
+  urlOf,
+} from "@conun/network-node";
 import { address, con, describeError } from "@conun/sdk";
-import { ask, hasTerminal } from "@conun/worker-node/cli";
+import { hasTerminal } from "@conun/worker-node/cli";
 import { cliError } from "../../errors.ts";
 import type { Context } from "../../globals.ts";
 import { startChain } from "../../local/anvil.ts";
 import { COMMAND } from "../../name.ts";
 import { count, table } from "../../output/output.ts";
 import { pathText } from "../../output/words.ts";
+import { askUntilRight } from "./asking.ts";
 import { type FounderOptions, foundersOf } from "./founders.ts";
 import { takeoverFor } from "./takeover/check.ts";
 
@@ -27,17 +36,15 @@ function grantOf(text: string): Grant {
   return { account: address(account), con: con(amount) };
 }
 
-async function askGrants({ out, signal }: Context): Promise<Grant[]> {
-  out.note("Each member gets a million CON to hand out; the rest is the members' together. Who else gets some?");
-  const grants: Grant[] = [];
-  for (;;) {
-    const text = await ask("ADDRESS=CON, or an empty line:", { signal });
-    if (text === "") return grants;
-    try {
-      grants.push(grantOf(text));
-    } catch (error) {
-      out.note(describeError(error).message);
-    }
+async function askGrants(context: Context): Promise<Grant[]> {
+  context.out.note(
+    "Each member gets a million CON to hand out; the rest is the members' together. Who else gets some?",
+  );
+  const read = (text: string) => (text === "" ? undefined : grantOf(text));
+  for (const grants: Grant[] = []; ; ) {
+    const grant = await askUntilRight(context, "ADDRESS=CON, or an empty line:", read);
+    if (grant === undefined) return grants;
+    grants.push(grant);
   }
 }
 
@@ -54,13 +61,18 @@ function nextSteps(name: string, folders: readonly MemberFolder[], isHere: boole
 /** `conun network new NAME`: founds a network, and writes a folder for each of its members. */
 export async function newCommand(context: Context, name: string, options: NewOptions): Promise<void> {
   const { signal, out, dryRun } = context;
+  checkName(name, name);
   const isAsked = options.member === undefined && options.here === undefined && hasTerminal();
   const members = await foundersOf(context, options);
   const file = options.takeover;
   const takeover = file === undefined ? undefined : await takeoverFor(context, file, members.length);
   const grants = options.give?.map(grantOf) ?? (isAsked && takeover === undefined ? await askGrants(context) : []);
   const drawn = randomInt(...CHAIN_IDS);
-  const chainId = options.chainId ?? Number((isAsked && (await ask(`Chain id (${drawn}):`, { signal }))) || drawn);
+  const readId = (text: string): number => checkChainId(Number(text || drawn));
+  const asksId = isAsked && options.chainId === undefined;
+  const chainId = asksId
+    ? await askUntilRight(context, `Chain id (${drawn}):`, readId)
+    : checkChainId(options.chainId ?? drawn);
   const founding = `"${name}", chain ${chainId}, with ${count(members.length, "member")}`;
   if (dryRun) return out.result({ ok: true, dryRun, name, chainId, members }, `would found ${founding}`);
 
