@@ -215,7 +215,7 @@ function addInputs(command: Command): Command {
     .addOption(
       new Option(
         "--rows <form>",
-        "a task reads its row as cells alone, below a header with their names, or as a JSON object; cells",
+        "a task reads its row as cells alone, below a header with their names, or as a JSON object; the first that works",
       ).choices(["cells", "header", "objects"]),
     )
     .option(

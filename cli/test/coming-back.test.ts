@@ -46,6 +46,7 @@ describe("leaving a job and coming back to it", function () {
       /\nfinal +60 min after [\s\S]*\nGoodbye\. Your results are in .*counts, and become final by /,
     );
     expect(said).not.to.match(/error|what to do/);
+    expect(said, "one time").to.contain(`final by ${/settles by (.+) by itself/.exec(said)?.[1]} without you`);
 
     const [, id = ""] = /in one table: .*job get (\w+) --out \S+counts --join results\.csv/.exec(said) ?? [];
     expect(await stateOf(id), said).to.equal("not final");

@@ -1,5 +1,5 @@
 import { readFile, writeFile } from "node:fs/promises";
-import { exitCode } from "@conun/sdk";
+import { con, exitCode } from "@conun/sdk";
 import { expect } from "chai";
 import { picky } from "../../test/lib/programs.ts";
 import { conun } from "./lib/cli.ts";
@@ -38,5 +38,17 @@ describe("a pipeline on a local network", function () {
     expect(costLater).to.be.a("string").and.equal(cost);
     const explained = await command("pipeline", "explain", path("uneven.toml"), "--output", "json");
     expect(JSON.parse(explained.stdout).steps[0]).to.deep.include({ tasks: 11, failed: [] });
+  });
+
+  it("a pipeline has a budget without naming one, and says what all steps cost", async () => {
+    await writeFile(path("numbers"), "100\n");
+    const step = `[[step]]\nprogram = ${JSON.stringify(PRIMES)}\n`;
+    await writeFile(path("plain.toml"), `lines = "numbers"\nout = "piped"\n${step}${step}`);
+    const { code, stdout, stderr } = await command("pipeline", "run", path("plain.toml"));
+    expect([code, await text("piped", "0.out")], stderr).to.deep.equal([exitCode.ok, "9\n"]);
+    expect(stderr).to.match(/^budget: at most 5 CON for all steps/);
+    const costs = [...stderr.matchAll(/step \d: job \w+, (\S+) CON/g)].map(([, cost = ""]) => con(cost));
+    const [, spent = ""] = /spent +(\S+) CON for all 2 steps/.exec(stdout) ?? [];
+    expect(con(spent)).to.equal(costs.reduce((sum, cost) => sum + cost));
   });
 });

@@ -4,6 +4,7 @@ import { expect } from "chai";
 import { StepsProgress } from "../src/commands/pipeline/progress.ts";
 import { savedResults } from "../src/commands/pipeline/saved.ts";
 import { sourcesOf } from "../src/commands/pipeline/sources.ts";
+import { StepWindows } from "../src/commands/pipeline/windows.ts";
 import { conun, temporaryFolder } from "./lib/cli.ts";
 
 const PRIMES = new URL("../../examples/primes/primes.wasm", import.meta.url).pathname;
@@ -104,5 +105,26 @@ describe("a pipeline's file", () => {
     steps.tell({ step: 1, progress });
     expect(steps.text).to.match(/^steps 2 and 3 of 3, b and c: 4\/8 results in, 2 final, .* spent 2 CON$/);
     expect(steps.share).to.equal(0.5);
+  });
+
+  it("a step whose results are all in names the end of its wait, once", async () => {
+    const said: string[] = [];
+    const windows = new StepWindows(
+      (line) => said.push(line),
+      async () => Date.now() / 1000 + 3600,
+    );
+    const see = (step: number, revealed: number, done = false) => {
+      const progress = { tasks: 2, settled: 0, refunded: 0, revealed, done };
+      return windows.see({ step, job: { id: `0x${step}` }, progress } as never);
+    };
+    await see(0, 1);
+    expect([said.length, windows.isNamed]).to.deep.equal([0, false]);
+    await Promise.all([see(0, 2), see(0, 2)]);
+    expect(said.join("\n")).to.match(/^step 1: all results are in, and final by \d\d:\d\d.*goes on then$/);
+    expect(windows.isNamed).to.equal(true);
+    await see(1, 0);
+    expect(windows.isNamed, "another step is computed").to.equal(false);
+    await see(1, 2, true);
+    expect(windows.isNamed).to.equal(true);
   });
 });

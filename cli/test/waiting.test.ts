@@ -12,6 +12,7 @@ import { requireAble } from "../src/commands/job/warnings.ts";
 import { activity } from "../src/output/activity.ts";
 import { aside, type Drawn, leaveLine, takeLine } from "../src/output/last-line.ts";
 import type { Output } from "../src/output/output.ts";
+import { waitingBar } from "../src/output/progress.ts";
 import { temporaryFolder } from "./lib/cli.ts";
 
 describe("what is said while one waits", () => {
@@ -32,6 +33,21 @@ describe("what is said while one waits", () => {
     expect(said).to.deep.equal(["compiling"]);
     await until("it is told", () => said.length > 1);
     expect(said).to.deep.equal(["compiling", "posting"]);
+  });
+
+  it("a log has a line that stands still again, until the wait's end is named", async () => {
+    const said: string[] = [];
+    let [isNamed, asked] = [false, 0];
+    const out = { live: false, note: (line: string) => void said.push(line) } as Output;
+    const bar = waitingBar(out, () => ++asked > 0 && isNamed, 8);
+    bar.tell(0, "0/1 results in");
+    await until("it is repeated", () => said.length > 2);
+    expect(said[2]).to.match(/^0\/1 results in \(for .+ now\)$/);
+    [isNamed, asked] = [true, 0];
+    const lines = said.length;
+    await until("it was due again", () => asked > 1);
+    bar.end();
+    expect(said).to.have.length(lines);
   });
 
   it("a terminal's last line is the newest one's, and makes room for notes", () => {

@@ -1,5 +1,6 @@
 import type { Output } from "./output.ts";
 import { liveLine, PATIENCE_MS } from "./progress.ts";
+import { remind } from "./reminder.ts";
 
 /** Says what a command is busy with, one thing after another. */
 export interface Activity extends Disposable {
@@ -7,17 +8,20 @@ export interface Activity extends Disposable {
   begin(text: string, holdsThread?: boolean): void;
 }
 
-/** In a terminal a line that goes away; in a log a line once it has taken two seconds. */
+/** In a terminal a line that goes away; in a log a line once it has taken two seconds, and again after a silence. */
 export function activity({ live, note }: Output, patienceMs = PATIENCE_MS): Activity {
   const line = live ? liveLine("  {text} ...") : undefined;
   let timer: NodeJS.Timeout | undefined;
+  let forget: (() => void) | undefined;
   const end = (): void => {
+    forget?.();
     clearTimeout(timer);
     line?.end();
   };
   return {
     begin(text, holdsThread = false) {
       end();
+      if (line === undefined) forget = remind(note, text);
       if (line !== undefined) line.tell(0, text);
       else if (holdsThread) note(text);
       else timer = setTimeout(() => note(text), patienceMs);

@@ -6,6 +6,7 @@ import {
   timeText,
 } from "@conun/worker-node/cli";
 import { aside } from "./last-line.ts";
+import { said } from "./reminder.ts";
 
 export { type Columns, conText, count, type Output, pairs, type Row, table, timeText } from "@conun/worker-node/cli";
 
@@ -24,7 +25,11 @@ export const toJson = (value: unknown): string => commonJson(value, COUNTS);
 /** An output on the process's own streams, with that JSON. */
 export function processOutput(format: Output["format"], logFormat: Output["format"]): Output {
   const out = commonOutput(format, logFormat, COUNTS);
-  return { ...out, note: (line) => aside(() => out.note(line)) };
+  const note = (line: string): void => {
+    said();
+    aside(() => out.note(line));
+  };
+  return { ...out, note };
 }
 
 /** Bytes for a person, in whole MiB. */

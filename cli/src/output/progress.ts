@@ -1,6 +1,7 @@
 import cliProgress from "cli-progress";
 import { type Drawn, hasLine, leaveLine, takeLine } from "./last-line.ts";
 import type { Output } from "./output.ts";
+import { remind } from "./reminder.ts";
 
 /** Milliseconds that anybody waits without hearing what for. */
 export const PATIENCE_MS = 2_000;
@@ -26,6 +27,29 @@ export function progressBar({ live, note }: Output, pauseMs = 0): ProgressBar {
       note(text);
     },
     end: () => undefined,
+  };
+}
+
+/**
+ * A {@link progressBar} for what may stand still: until its end, a log has its last line again after a silence.
+ *
+ * @param isNamed Whether the wait's end has been named.
+ */
+export function waitingBar(out: Output, isNamed: () => boolean, silenceMs?: number): ProgressBar {
+  const bar = progressBar(out);
+  if (out.live) return bar;
+  let last: { readonly text: string; readonly forget: () => void } | undefined;
+  return {
+    tell(share, text) {
+      bar.tell(share, text);
+      if (text === last?.text) return;
+      last?.forget();
+      last = { text, forget: remind(out.note, text, isNamed, silenceMs) };
+    },
+    end() {
+      last?.forget();
+      last = undefined;
+    },
   };
 }
 

@@ -19,6 +19,7 @@ export interface SummaryLines {
  * The rows of a table that are work, each with a cell for every column.
  *
  * @param all Whether rows of units and totals are work, too.
+ * @param onLine Called before each row with the line in which it begins.
  * @returns Once all were read: which were left out, or look as if they should be.
  * @throws TableError, and what reading its lines throws.
  */
@@ -26,6 +27,7 @@ export async function* tableRows(
   lines: TableLines,
   head: TableHead,
   all = false,
+  onLine?: (line: number) => void,
 ): AsyncGenerator<readonly string[], SummaryLines> {
   const { names, separator, doubt } = head;
   const [first, ...others] = head.below;
@@ -44,6 +46,7 @@ export async function* tableRows(
     if (verdict !== "data") found[verdict].push(line);
     if (verdict === "totals") continue;
     last = { line, cells };
+    onLine?.(line);
     yield names.cells.map((_, column) => cells[column] ?? "");
   }
   if (last === undefined) throw new TableError({ kind: "empty", hasNames: true });

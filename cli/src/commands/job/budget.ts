@@ -13,13 +13,23 @@ import type { Conun } from "@conun/sdk/node";
 import type { Context } from "../../globals.ts";
 import { aboutCon } from "../../output/money.ts";
 import { conText, pairs } from "../../output/output.ts";
-import { confirmSpending, describeEstimate, describePlan, warningsOf } from "./confirm.ts";
+import { askSpending, confirmSpending, describeEstimate, describePlan, warningsOf } from "./confirm.ts";
+import { doneHere, doneHereText, type OwnResult } from "./done-here.ts";
+import type { InputRows } from "./inputs/reading.ts";
 import { showMeasuring } from "./measuring.ts";
 import { estimateOptions, type JobOptions } from "./options.ts";
+import { originsOf } from "./origins.ts";
 import { readerOf, timeRows } from "./plan-lines.ts";
 import { showPreparing } from "./preparing.ts";
 import { describeShortfall } from "./short.ts";
-import { describeFailures, describeHurry, describeRefusal, describeSlowness, requireAble } from "./warnings.ts";
+import {
+  describeEmptiness,
+  describeFailures,
+  describeHurry,
+  describeRefusal,
+  describeSlowness,
+  requireAble,
+} from "./warnings.ts";
 
 export interface Agreed {
   readonly budget: bigint;
@@ -31,11 +41,18 @@ export interface Agreed {
   readonly onPlanned?: (prepared: PreparedJob) => void;
 }
 
+/** What a command knows of its job beside the inputs. */
+export interface Known {
+  readonly taskCount?: number;
+  readonly rows?: InputRows | undefined;
+  /** Gets the results where measuring has computed them all, and the answer is no. */
+  readonly takeOwn?: ((results: readonly OwnResult[]) => Promise<void>) | undefined;
+}
+
 /**
  * Estimates a job and asks whether it is to be posted.
  *
- * @param taskCount How many inputs there are, if that is known.
- * @returns Undefined if it was a dry run.
+ * @returns Undefined if it was a dry run, or `takeOwn` has the results.
  */
 export async function agreeOnBudget(
   context: Context,
@@ -43,7 +60,7 @@ export async function agreeOnBudget(
   program: LoadedProgram,
   inputs: () => TaskInputs,
   options: JobOptions,
-  taskCount?: number,
+  { taskCount, rows, takeOwn }: Known,
 ): Promise<Agreed | undefined> {
   const { client } = conun;
   const warn = (text: string | undefined) => text !== undefined && context.out.note(`warning: ${text}`);
@@ -59,6 +76,7 @@ export async function agreeOnBudget(
       },
       onPlanned: ({ spec, measured, cost }) => {
         context.out.note(pairs(timeRows({ spec, measured })));
+        warn(describeEmptiness(measured));
         warn(describeRefusal(spec, client));
         warn(describeSlowness(measured));
         warn(describeShortfall(spec, cost, measured));
@@ -78,14 +96,25 @@ export async function agreeOnBudget(
     return undefined;
   }
   context.out.note(describePlan(estimate, client, readerOf(context)));
+  const failed = estimate.measured?.failures?.slice(0, 1).map(({ task }) => task) ?? [];
+  for (const [task, origin] of rows ? await originsOf(rows, failed) : []) context.out.note(`task ${task} is ${origin}`);
   requireAble(estimate.measured, isUnseen);
   warn(describeShortfall(estimate.spec, estimate, estimate.measured));
   const isSound = warningsOf(estimate, client).length === 0;
   if (!isSound && context.yes) context.out.note("warning: it is posted all the same (--yes)");
   const all = isSound ? "" : " all the same";
   const amount = options.budget === undefined ? aboutCon(budget) : conText(budget);
-  await confirmSpending(context, `Post this job${all} with a budget of ${amount}? (--dry-run tells more)`, isSound);
-  return { budget, measured: estimate.measured };
+  const question = `Post this job${all} with a budget of ${amount}? (--dry-run tells more)`;
+  const agreed = { budget, measured: estimate.measured };
+  const own = doneHere(estimate);
+  if (own === undefined || takeOwn === undefined) {
+    await confirmSpending(context, question, isSound);
+    return agreed;
+  }
+  context.out.note(doneHereText(estimate, !context.yes && process.stdin.isTTY === true));
+  if (await askSpending(context, question, isSound)) return agreed;
+  await takeOwn(own);
+  return undefined;
 }
 
 /** Estimates a job, and says what is waited for. Throws as `conun.estimate`. */

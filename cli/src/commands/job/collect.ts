@@ -13,28 +13,31 @@ import { Farewell, withHint } from "@conun/worker-node/cli";
 import { cliError } from "../../errors.ts";
 import type { Context } from "../../globals.ts";
 import { COMMAND } from "../../name.ts";
-import { conText, pairs } from "../../output/output.ts";
+import { conText, pairs, type Row } from "../../output/output.ts";
 import { argumentText } from "../../output/words.ts";
 import { JobScreen } from "./follow.ts";
 import { requireOwnIndex, writeIndex } from "./index-file.ts";
 import { shortId } from "./job-id.ts";
 import { writeTable } from "./joined.ts";
-import { clockText } from "./leaving.ts";
+import { clockText, settledBy } from "./leaving.ts";
 import { recallNames } from "./names.ts";
 import { NotFinalFolder } from "./not-final.ts";
 import type { WaitingOptions } from "./options.ts";
+import { NAMED_TASKS } from "./origins.ts";
 import { checkedRows, type Received, type Receiving, receive, type Taker } from "./receive.ts";
-import { outcome, ResultFolder, taskName, tasksFailed } from "./results.ts";
+import { failureRow, ResultFolder, tasksFailed } from "./results.ts";
 import { type Part, partsOf, placed, rememberFolder, takeAll } from "./retries.ts";
 import { writeRevealed } from "./revealed.ts";
-import { joinHint } from "./source.ts";
+import { joinHint, recallOrigins } from "./source.ts";
 import { forgetJob } from "./unfinished.ts";
-import { finalRow, lastWindowEnd, windowRows } from "./window.ts";
+import { lastWindowEnd, windowRows } from "./window.ts";
 
 /** What became of a job's results, for programs and for people. */
 export interface Collected {
   readonly value: { readonly ok: boolean };
   readonly text: string;
+  /** The rows of that text. */
+  readonly rows: readonly Row[];
   readonly folder: ResultFolder;
   /** Undefined if all tasks have a result, and none failed. */
   readonly failure: Error | undefined;
@@ -112,7 +115,10 @@ export async function writeResults(
   if (!revealed) await forgetJob(job.id);
   if (folder.unreadable !== undefined) context.out.note(`warning: ${folder.unreadable}`);
   const { count: written, failed: failures } = folder.outcomes;
-  const failed = folder.failures();
+  const listed = folder.failures();
+  const unnamed = names === undefined ? listed.map(({ index }) => index) : [];
+  const origins = await recallOrigins(job.id, unnamed, context.signal);
+  const failed = listed.map((one) => ({ ...one, origin: origins?.get(one.index) }));
   const missing = tasks - written;
   const { spent, refunded } = settled ?? {};
   const value = {
@@ -128,19 +134,20 @@ export async function writeResults(
     checked,
     ...(revealed || options.early === true ? { windowEnd: windowEnd ?? null } : {}),
   };
-  const text = pairs([
+  const finalBy = (end: number): Row => ["final by", clockText(settledBy(conun.client, end))];
+  const rows: Row[] = [
     ["results", `${written} of ${tasks} in ${out}${failures === 0 ? "" : `, ${failures} of them not ok`}`],
-    ...failed.slice(0, 10).map((result) => [`task ${taskName(result)}`, outcome(result)] as const),
+    ...failed.slice(0, NAMED_TASKS).map(failureRow),
     ...(checked === undefined ? [] : checkedRows(checked)),
     ["spent", settled && conText(settled.spent)],
     ["refunded", settled && conText(settled.refunded)],
-    ...(windowEnd === undefined ? [] : revealed ? windowRows(job, windowEnd) : [finalRow(windowEnd)]),
-  ]);
+    ...(windowEnd === undefined ? [] : revealed ? windowRows(job, windowEnd) : [finalBy(windowEnd)]),
+  ];
   const [first] = failed;
   const notOk = first && tasksFailed(first, failures, written, { jobId: job.id });
   const last = parts.at(-1)?.job ?? job;
   const failure = missing > 0 ? await last.unsolved(missing, { signal: context.signal }) : notOk;
-  return { value, text, folder, failure };
+  return { value, text: pairs(rows), rows, folder, failure };
 }
 
 /**

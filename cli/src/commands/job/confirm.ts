@@ -16,14 +16,19 @@ import type { Context } from "../../globals.ts";
 import { aboutCon, type Reader, roundedUp } from "../../output/money.ts";
 import { conText, count, pairs, type Row } from "../../output/output.ts";
 import { planLines } from "./plan-lines.ts";
-import { describeFailures, describeRefusal, describeSlowness } from "./warnings.ts";
+import { describeEmptiness, describeFailures, describeRefusal, describeSlowness } from "./warnings.ts";
 
 /** What the market paid of late, or why that is not known. */
 type Prices = (PastPrices & Provenance) | { readonly unknown: string };
 
 /** What speaks against posting a job as it was planned. */
 export function warningsOf({ measured, spec }: Pick<Estimate, "measured" | "spec">, client: Client): readonly string[] {
-  const found = [describeFailures(measured), describeRefusal(spec, client), describeSlowness(measured)];
+  const found = [
+    describeFailures(measured),
+    describeEmptiness(measured),
+    describeRefusal(spec, client),
+    describeSlowness(measured),
+  ];
   return found.filter((text) => text !== undefined);
 }
 
@@ -131,8 +136,13 @@ function describeMeasurement({ tasks, meanSteps, maxSteps, seconds, cut }: NonNu
  * @throws CliError CONFIRMATION_MISSING without a terminal and without --yes, USAGE if the answer is no.
  */
 export async function confirmSpending(context: Context, question: string, expected = true): Promise<void> {
-  if (context.yes) return;
+  if (await askSpending(context, question, expected)) return;
+  throw cliError("USAGE", "Not confirmed; nothing was sent.", { hint: "Run it again when you want it." });
+}
+
+/** As {@link confirmSpending}, where no is an answer like yes. */
+export async function askSpending(context: Context, question: string, expected: boolean): Promise<boolean> {
+  if (context.yes) return true;
   if (process.stdin.isTTY !== true) throw cliError("CONFIRMATION_MISSING", `Not confirmed: ${question}`);
-  const answer = await confirm(question, expected, { signal: context.signal });
-  if (!answer) throw cliError("USAGE", "Not confirmed; nothing was sent.", { hint: "Run it again when you want it." });
+  return confirm(question, expected, { signal: context.signal });
 }

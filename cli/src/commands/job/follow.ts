@@ -4,7 +4,7 @@ import type { Conun } from "@conun/sdk/node";
 import type { Context } from "../../globals.ts";
 import { COMMAND } from "../../name.ts";
 import { conText, mibText } from "../../output/output.ts";
-import { PATIENCE_MS, type ProgressBar, progressBar } from "../../output/progress.ts";
+import { PATIENCE_MS, type ProgressBar, waitingBar } from "../../output/progress.ts";
 import { obstaclesOf } from "./obstacles.ts";
 import { shortText, usedUpText } from "./short.ts";
 import { watchSilence } from "./silence.ts";
@@ -28,7 +28,7 @@ export class JobScreen {
 
   constructor(context: Context) {
     this.#out = context.out;
-    this.#bar = progressBar(context.out);
+    this.#bar = waitingBar(context.out, () => this.finalAt !== undefined);
     this.context = { ...context, out: { ...context.out, note: (line) => this.note(line) } };
   }
 
@@ -58,6 +58,7 @@ export class JobScreen {
     } finally {
       this.#held = undefined;
       for (const line of held) this.note(line);
+      if (!this.#out.live) this.#draw();
     }
   }
 

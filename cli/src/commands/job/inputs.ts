@@ -4,7 +4,7 @@ import type { TaskInput, TaskInputs } from "@conun/sdk";
 import { ChunkPlan, MAX_REGION_BYTES, regionBytes } from "@conun/sdk/storage";
 import { cliError } from "../../errors.ts";
 import { COMMAND } from "../../name.ts";
-import { readTable, type TableOptions } from "./inputs/csv.ts";
+import { type RowForm, readTable, type TableOptions } from "./inputs/csv.ts";
 import { requireEncoding } from "./inputs/encoding.ts";
 import { FolderFiles, listFiles, listOwnFiles } from "./inputs/folder.ts";
 import { readJson } from "./inputs/jsonl.ts";
@@ -49,6 +49,8 @@ export interface MapInputs {
   readonly place: string;
   /** Changes when some of the inputs do. */
   readonly stamp: (first: number, count: number) => string;
+  /** The same rows in another form; only of a table whose form nobody has named. Closing one closes both. */
+  readonly inForm?: ((form: RowForm) => Promise<MapInputs>) | undefined;
   readonly close: () => Promise<void>;
 }
 
@@ -62,10 +64,11 @@ export interface OpenInputsOptions {
   readonly onRead?: ((count: number) => void) | undefined;
 }
 
-type Opened = Omit<MapInputs, "count" | "chunkTasks" | "notes"> &
+type Opened = Omit<MapInputs, "count" | "chunkTasks" | "notes" | "inForm"> &
   Pick<Reading, "notes"> & {
     /** What messages call an input. */
     readonly nameOf: (task: number) => string;
+    readonly inForm?: ((form: RowForm) => Promise<Opened>) | undefined;
   };
 
 /** Inputs after which somebody hears how far the reading is. */
@@ -79,26 +82,31 @@ const TOLD_EVERY = 10_000;
  */
 export async function openInputs(source: InputSource, options: OpenInputsOptions): Promise<MapInputs> {
   requireOneSource(source);
-  const { signal, onRead } = options;
   const opened = await open(await byEnding(source), options);
   try {
-    const name = Buffer.byteLength(basename(options.program)) + 1;
-    const plan = new ChunkPlan();
-    let count = 0;
-    for await (const input of opened.read()) {
-      const bytes = sizeOf(input, name);
-      if (bytes > MAX_REGION_BYTES) throw tooLarge(opened.nameOf(count), bytes);
-      plan.add(bytes);
-      if (++count % TOLD_EVERY !== 0) continue;
-      signal?.throwIfAborted();
-      onRead?.(count);
-    }
-    const { nameOf: _, ...inputs } = opened;
-    return { ...inputs, notes: opened.notes(), count, chunkTasks: plan.chunkTasks };
+    return await survey(opened, options);
   } catch (error) {
     await opened.close();
     throw error;
   }
+}
+
+async function survey(opened: Opened, options: OpenInputsOptions): Promise<MapInputs> {
+  const { signal, onRead } = options;
+  const name = Buffer.byteLength(basename(options.program)) + 1;
+  const plan = new ChunkPlan();
+  let count = 0;
+  for await (const input of opened.read()) {
+    const bytes = sizeOf(input, name);
+    if (bytes > MAX_REGION_BYTES) throw tooLarge(opened.nameOf(count), bytes);
+    plan.add(bytes);
+    if (++count % TOLD_EVERY !== 0) continue;
+    signal?.throwIfAborted();
+    onRead?.(count);
+  }
+  const { nameOf: _, inForm: reopen, ...inputs } = opened;
+  const inForm = reopen && (async (form: RowForm) => survey(await reopen(form), { ...options, onRead: undefined }));
+  return { ...inputs, inForm, notes: opened.notes(), count, chunkTasks: plan.chunkTasks };
 }
 
 /** A file that stands in the place of a folder is what its ending says. */
@@ -132,9 +140,9 @@ async function open(source: InputSource, { program, out, signal }: OpenInputsOpt
   const [kind, name, readerOf] = textOf(source, program);
   const { encoding } = source;
   const file = await openText(name, signal);
-  try {
-    const lines = () => textLines(file.path, { name, encoding, signal });
-    const { variant, ...reading } = await readerOf({ name: textName(name), lines });
+  const lines = () => textLines(file.path, { name, encoding, signal });
+  const readBy = async (reader: ReaderOf): Promise<Opened> => {
+    const { variant, ...reading } = await reader({ name: textName(name), lines });
     return {
       ...reading,
       place: `${kind} ${file.place}`,
@@ -142,6 +150,10 @@ async function open(source: InputSource, { program, out, signal }: OpenInputsOpt
       stamp: () => [file.stamp, ...(encoding === undefined ? [] : [encoding]), ...variant()].join(" "),
       close: () => file.close(),
     };
+  };
+  const inForm = (rows: RowForm) => readBy((text) => readTable(text, { ...source, rows }));
+  try {
+    return { ...(await readBy(readerOf)), ...(kind === "csv" && source.rows === undefined && { inForm }) };
   } catch (error) {
     await file.close();
     throw error;

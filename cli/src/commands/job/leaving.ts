@@ -65,6 +65,11 @@ export function leavingText({ jobId, checked, failed, paidBy, rest, stays }: Sta
   return `${hereText(checked)}${failed === 0 ? "" : `; ${count(failed, "task")} failed`}. ${money}`;
 }
 
+/** The one time that people are told of a window that ends: results are final by then, and paid. Unix seconds. */
+export function settledBy({ chainId, deployment }: Conun["client"], windowEnd: number): number {
+  return windowEnd + (chainId === LOCAL_CHAIN_ID || hasMembers(deployment) ? SETTLING.quick : SETTLING.elsewhere);
+}
+
 /** A time on this machine's clock, to the next minute; with its day unless that is today. */
 export function clockText(seconds: number, now: Date = new Date()): string {
   const time = new Date(Math.ceil(seconds / 60) * 60_000);
@@ -106,8 +111,7 @@ export async function takeLeave(
   const isOwnMoney = [...state.payers.keys()].every((payer) => sameAddress(payer, job.spec.requester));
   const isSentBack = ours && isOwnMoney && !(await wasPrepaid(client, state, signal));
   const rest = isSentBack ? "workers" : ours ? "requester" : undefined;
-  const isQuick = client.chainId === LOCAL_CHAIN_ID || hasMembers(client.deployment);
-  const paidBy = end + (isQuick ? SETTLING.quick : SETTLING.elsewhere);
+  const paidBy = settledBy(client, end);
   out.note(leavingText({ jobId: job.id, checked: checked(), failed: failed(), paidBy, rest, stays }));
   return end;
 }

@@ -11,6 +11,7 @@ import { agreeOnBudget, estimateTold, withoutOutputs } from "./budget.ts";
 import { forgetCheckpoint } from "./checkpoint.ts";
 import { collect, postingFailed, settleOne } from "./collect.ts";
 import { describeEstimate } from "./confirm.ts";
+import { NOT_POSTED, type OwnResult, ownName, writeOwn } from "./done-here.ts";
 import { type InputSource, type MapInputs, openInputs } from "./inputs.ts";
 import { inputsBar } from "./inputs-bar.ts";
 import { rememberTable } from "./joined.ts";
@@ -23,6 +24,7 @@ import { loadTold } from "./preparing.ts";
 import { rememberProgram } from "./program-name.ts";
 import { reposting } from "./reposts.ts";
 import { outcome, requireAllOk } from "./results.ts";
+import { type Formed, findRowForm, formlessNotes } from "./row-form.ts";
 import { rememberSource } from "./source.ts";
 import { writeFiles } from "./task-files.ts";
 import { forgetJob } from "./unfinished.ts";
@@ -43,22 +45,26 @@ export async function mapCommand(
   given: MapCommandOptions,
 ): Promise<void> {
   const options = { ...given, folder };
-  await withInputs(context, program, options, async (inputs, bar) => {
+  await withInputs(context, program, options, async (opened, bar) => {
     const place = await programAt(context, program, options);
     await using conun = await connect(context, { signer: "required" });
-    const post = async (): Promise<Job | undefined> => {
+    const post = async (): Promise<Formed & { readonly job: Job | undefined }> => {
       const loaded = await loadTold(context, conun, place);
+      const formed = await findRowForm(context, conun, loaded, opened, options);
+      const { inputs } = formed;
       const out = options.wait ? options.out : undefined;
-      return postMap(context, conun, { program: loaded, inputs, options, out, table: options.join }, bar);
+      const takeOwn = (results: readonly OwnResult[]) => writeOwn(context, results, inputs, options);
+      const order = { program: loaded, inputs, rows: inputs.rows, options, out, table: options.join, takeOwn };
+      return { ...formed, job: await postMap(context, conun, order, bar) };
     };
-    const job = await post().catch((error: unknown) => {
+    const { job, inputs, form } = await post().catch((error: unknown) => {
       throw postingFailed(context, conun, error);
     });
     if (job === undefined) return;
     context.out.note(`job ${job.id}`);
     await rememberProgram(job.id, program);
     if (inputs.files !== undefined) await rememberNames(job.id, inputs.files);
-    await rememberSource(job.id, { ...options, program }, inputs);
+    await rememberSource(job.id, { ...options, program, rows: form ?? options.rows }, inputs);
     if (options.join !== undefined) await rememberTable(job.id, options.join, inputs.rows);
     await forgetCheckpoint(inputs, program);
     if (options.wait) {
@@ -98,9 +104,18 @@ export async function runCommand(
   const input = { stdin: await readInput(context.signal, file), ...args };
   const place = await programAt(context, program, options);
   await using conun = await connect(context, { signer: "required" });
+  const isJson = context.out.format === "json";
+  const takeOwn = async (results: readonly OwnResult[]): Promise<void> => {
+    for (const result of results) {
+      await showOutput(context, result, out ?? `conun-${ownName()}`);
+      if (isJson) context.out.result({ ok: outcome(result) === "ok", posted: false, ...result }, "");
+      else context.out.note(`${outcome(result)}, ${result.steps} steps, ${NOT_POSTED}`);
+    }
+    requireAllOk(results);
+  };
   const post = async (): Promise<Job | undefined> => {
     const loaded = await loadTold(context, conun, place);
-    const agreed = await agreeOnBudget(context, conun, loaded, () => [input], options);
+    const agreed = await agreeOnBudget(context, conun, loaded, () => [input], options, { takeOwn });
     if (agreed === undefined) return undefined;
     const posting = { ...estimateOptions(options), ...agreed };
     return postAgreed(context, conun, { program: loaded, inputs: [input] }, posting, (prepared) =>
@@ -113,16 +128,7 @@ export async function runCommand(
   if (job === undefined) return;
   context.out.note(`job ${job.id}`);
   await rememberProgram(job.id, program);
-  const isJson = context.out.format === "json";
-  const show = async ({ out: screen }: Context, { output }: TaskResult): Promise<void> => {
-    if (isJson) return;
-    const { stdout, ...left } = splitOutput(output);
-    await screen.raw(stdout);
-    if (left.files.size === 0) return;
-    const folder = out ?? folderOf(job.id);
-    await writeFiles(folder, left);
-    screen.note(`${count(left.files.size, "file")} in ${folder}`);
-  };
+  const show = (screen: Context, result: TaskResult) => showOutput(screen, result, out ?? folderOf(job.id));
   const { result, settled } = await settleOne(context, conun, job, options, show);
   const { spent, refunded } = settled ?? {};
   if (isJson) {
@@ -135,6 +141,16 @@ export async function runCommand(
   requireAllOk([result], { jobId: job.id });
 }
 
+/** Prints what a task wrote, and puts the files that it left into a folder. JSON has both in its result. */
+async function showOutput({ out }: Context, { output }: Pick<TaskResult, "output">, folder: string): Promise<void> {
+  if (out.format === "json") return;
+  const { stdout, ...left } = splitOutput(output);
+  await out.raw(stdout);
+  if (left.files.size === 0) return;
+  await writeFiles(folder, left);
+  out.note(`${count(left.files.size, "file")} in ${folder}`);
+}
+
 /** `conun job estimate PROGRAM [FOLDER]`: what a map would cost; nothing is posted or stored. */
 export async function estimateCommand(
   context: Context,
@@ -142,12 +158,14 @@ export async function estimateCommand(
   folder: string | undefined,
   options: JobOptions & InputSource & SourceOptions,
 ): Promise<void> {
-  await withInputs(context, program, { ...options, folder }, async (inputs) => {
+  await withInputs(context, program, { ...options, folder }, async (opened) => {
     const place = await programAt(context, program, options);
     await using conun = await connect(context, { signer: "optional" });
     const { signal } = context;
+    const loaded = await loadTold(context, conun, place);
+    const { inputs } = await findRowForm(context, conun, loaded, opened, options);
     const chosen = { ...estimateOptions(options), taskCount: inputs.count };
-    const estimate = await estimateTold(context, conun, await loadTold(context, conun, place), inputs.read(), chosen);
+    const estimate = await estimateTold(context, conun, loaded, inputs.read(), chosen);
     const prices = await conun.history.prices({ signal }).catch((error: unknown) => {
       signal.throwIfAborted();
       return { unknown: describeError(error).message };
@@ -169,7 +187,7 @@ async function withInputs(
   const opening = openInputs(options, { program, out: options.out, signal: context.signal, onRead: bar.reading });
   const inputs = await opening.finally(bar.end);
   try {
-    for (const note of inputs.notes) context.out.note(note);
+    for (const note of formlessNotes(inputs)) context.out.note(note);
     await use(inputs, bar);
   } finally {
     await inputs.close();

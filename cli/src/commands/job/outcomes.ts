@@ -19,6 +19,9 @@ export interface Outcome extends Pick<TaskResult, "index" | "kind" | "code" | "t
   readonly bytes: number;
 }
 
+/** What is written of a result, whoever has computed it. */
+export type Computed = Pick<TaskResult, "index" | "kind" | "code" | "steps" | "output">;
+
 /** How the tasks of a job ended, in 17 bytes for each, whatever their number. */
 export class Outcomes {
   readonly #pages = new Map<number, Page>();
@@ -35,7 +38,7 @@ export class Outcomes {
     return this.#failed;
   }
 
-  set({ index, kind, code, steps, output }: TaskResult): void {
+  set({ index, kind, code, steps, output }: Computed): void {
     const before = this.get(index);
     if (before === undefined) this.#count++;
     else if (isFailure(before)) this.#failed--;

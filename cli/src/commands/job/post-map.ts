@@ -2,7 +2,7 @@ import { resolve } from "node:path";
 import { ConunError, isContractError, type Job, type LoadedProgram } from "@conun/sdk";
 import type { Conun } from "@conun/sdk/node";
 import type { Context } from "../../globals.ts";
-import { agreeOnBudget } from "./budget.ts";
+import { agreeOnBudget, type Known } from "./budget.ts";
 import { openCheckpoint } from "./checkpoint.ts";
 import type { MapInputs } from "./inputs.ts";
 import type { InputsBar } from "./inputs-bar.ts";
@@ -13,7 +13,7 @@ import { postAgreed } from "./post.ts";
 import { checkFolder } from "./results.ts";
 import { forgetJob, type UnfinishedJob, UnfinishedMap } from "./unfinished.ts";
 
-export interface MapOrder {
+export interface MapOrder extends Pick<Known, "rows" | "takeOwn"> {
   readonly program: LoadedProgram;
   readonly inputs: Omit<MapInputs, "rows" | "notes" | "close">;
   readonly options: JobOptions;
@@ -27,7 +27,7 @@ export interface MapOrder {
  * Stores and posts a map, once that is confirmed. What an interrupted run of the same command has begun is taken up: inputs
  * that are stored are not stored again, and a job that was posted, or may have been, is never posted a second time.
  *
- * @returns Undefined if it was a dry run.
+ * @returns Undefined if it was a dry run, or `takeOwn` has the results.
  */
 export async function postMap(
   context: Context,
@@ -46,7 +46,8 @@ export async function postMap(
   const repeated = options.key !== undefined || job === "anew";
   if (out !== undefined && !context.dryRun) await checkFolder(out, repeated, inputs.files);
   if (order.table !== undefined) await checkTable(order.table, repeated);
-  const agreed = await agreeOnBudget(context, conun, program, inputs.read, options, inputs.count);
+  const known = { taskCount: inputs.count, rows: order.rows, takeOwn: order.takeOwn };
+  const agreed = await agreeOnBudget(context, conun, program, inputs.read, options, known);
   if (agreed === undefined) return undefined;
   const checkpoint = await openCheckpoint(inputs, program.name);
   const onStored: typeof chosen.onStored = (progress) => bar.storing(progress, inputs.count);

@@ -8,7 +8,7 @@ import { mibText, type Output } from "../../output/output.ts";
 /** Bytes of a program from which on checking, compiling or hashing it may take seconds. */
 const LARGE = 2 * 2 ** 20;
 
-const isLarge = (program: Program): boolean =>
+export const isLarge = (program: Program): boolean =>
   program instanceof Uint8Array
     ? program.length > LARGE
     : typeof program === "object" && "bytes" in program && isLarge(program.bytes);

@@ -13,7 +13,7 @@ import type { Conun } from "@conun/sdk/node";
 import { count, type Row } from "../../output/output.ts";
 import { tellClaims } from "../dispute/claims.ts";
 import type { JobScreen } from "./follow.ts";
-import { takeLeave } from "./leaving.ts";
+import { settledBy, takeLeave } from "./leaving.ts";
 import { recallLiars, rememberLiars } from "./liars.ts";
 import { Objections } from "./objections.ts";
 import type { WaitingOptions } from "./options.ts";
@@ -140,7 +140,7 @@ export async function receive(
       );
       return undefined;
     });
-    if (!goesOn) screen.finalAt = windowEnd;
+    if (!goesOn) screen.finalAt = windowEnd && settledBy(conun.client, windowEnd);
     await objections.idle();
     return stays || windowEnd === undefined ? ended : { settled: undefined, windowEnd };
   };

@@ -4,13 +4,16 @@ import type { TaskResult } from "@conun/sdk";
 import { splitOutput } from "@conun/vm/pack";
 import { cliError } from "../../errors.ts";
 import { writeNew } from "../../files.ts";
-import { type Outcome, Outcomes } from "./outcomes.ts";
+import type { Row } from "../../output/output.ts";
+import { type Computed, type Outcome, Outcomes } from "./outcomes.ts";
 import { whyUnreadable, writeFiles } from "./task-files.ts";
 
 export interface WrittenResult extends Outcome {
   /** The file that was its input, where that is known. */
   readonly input?: string | undefined;
-  /** Its file in the folder; a task that failed has none where files are named after inputs. */
+  /** Else the line and text that were, for the first tasks that failed. */
+  readonly origin?: string | undefined;
+  /** Its file in the folder; a task that failed has one only if it wrote something, and files have numbers. */
   readonly output: string | undefined;
   readonly path: string | undefined;
 }
@@ -34,9 +37,9 @@ export function outputName(input: string): string {
 }
 
 /**
- * Writes results into a folder: one file `<index>.out` a task, or, where inputs have names, one of the same name for each
- * task that ended well. A task that left files has a folder there instead. A file that holds the same bytes already is
- * left alone, so that an interrupted download can be repeated.
+ * Writes results into a folder: one file `<index>.out` a task, unless it failed without output, or, where inputs
+ * have names, one of the same name for each task that ended well. A task that left files has a folder there instead. A file
+ * that holds the same bytes already is left alone, so that an interrupted download can be repeated.
  */
 export class ResultFolder {
   readonly #folder: string;
@@ -68,15 +71,15 @@ export class ResultFolder {
   }
 
   /** @throws CliError OUTPUT_EXISTS if another file is in the way. */
-  async write(result: TaskResult): Promise<void> {
-    const { path } = this.#placeOf(result);
+  async write(result: Computed): Promise<void> {
+    const { path } = this.#placeOf({ ...result, bytes: result.output.length });
     if (path !== undefined) await this.#writeFile(path, result);
     this.outcomes.set(result);
   }
 
   /** Makes room for another result of a task, however the one before had ended. */
   async remove(index: number): Promise<void> {
-    const { path } = this.#placeOf({ index, kind: "halted", code: 0 });
+    const { path } = this.#placeOf({ index, kind: "halted", code: 0, bytes: 0 });
     if (path !== undefined) await rm(path, { recursive: true, force: true });
   }
 
@@ -91,15 +94,18 @@ export class ResultFolder {
     return [...this.outcomes.failures().take(LISTED)].map((ended) => ({ ...ended, ...this.#placeOf(ended) }));
   }
 
-  #placeOf(result: Pick<TaskResult, "index" | "kind" | "code">): Pick<WrittenResult, "input" | "output" | "path"> {
+  #placeOf(
+    result: Pick<Outcome, "index" | "kind" | "code" | "bytes">,
+  ): Pick<WrittenResult, "input" | "output" | "path"> {
     const { index } = result;
     const input = this.#names?.[index];
     const numbered = `${String(index).padStart(this.#digits, "0")}.out`;
-    const output = input === undefined ? numbered : outcome(result) === "ok" ? outputName(input) : undefined;
+    const hasFile = outcome(result) === "ok" || (input === undefined && result.bytes > 0);
+    const output = hasFile ? (input === undefined ? numbered : outputName(input)) : undefined;
     return { input, output, path: output && join(this.#folder, output) };
   }
 
-  async #writeFile(path: string, { index, output }: TaskResult): Promise<void> {
+  async #writeFile(path: string, { index, output }: Computed): Promise<void> {
     if (this.#names !== undefined) await mkdir(dirname(path), { recursive: true });
     const { stdout, ...left } = splitOutput(output);
     if (left.files.size + left.folders.length > 0) {
@@ -162,13 +168,19 @@ export function outcome(result: Pick<TaskResult, "kind" | "code"> & { readonly t
   return result.code === 0 ? "ok" : `exit code ${result.code}`;
 }
 
-/** A task's number, with the file that was its input where that is known. */
-export function taskName({ index, input }: Pick<WrittenResult, "index" | "input">): string {
-  return input === undefined ? String(index) : `${index} (${input})`;
+/** A task's number, with the file or line that was its input where that is known. */
+export function taskName({ index, input, origin }: Pick<WrittenResult, "index" | "input" | "origin">): string {
+  const name = input ?? origin;
+  return name === undefined ? String(index) : `${index} (${name})`;
+}
+
+/** A task that failed, in a summary. A row's text may be long, and stands last. */
+export function failureRow({ origin, ...result }: Ended): Row {
+  return [`task ${taskName(result)}`, origin === undefined ? outcome(result) : `${outcome(result)}; ${origin}`];
 }
 
 /** How a task ended, and which. */
-type Ended = Pick<WrittenResult, "index" | "input" | "kind" | "code" | "trap">;
+type Ended = Pick<WrittenResult, "index" | "input" | "origin" | "kind" | "code" | "trap">;
 
 /** Ends a command whose tasks did not all end well. Throws CliError TASKS_FAILED. */
 export function requireAllOk(results: readonly Ended[], details: Record<string, unknown> = {}): void {

@@ -9,6 +9,7 @@ import { type InputSource, type MapInputs, type OpenInputsOptions, openInputs } 
 import { jobFile } from "./job-file.ts";
 import { shortId } from "./job-id.ts";
 import { checkTable, rememberTable, tablePath } from "./joined.ts";
+import { originsOf } from "./origins.ts";
 
 type Source = InputSource & Pick<OpenInputsOptions, "program" | "out">;
 
@@ -35,6 +36,24 @@ export async function rememberSource(jobId: string, given: Source, inputs: MapIn
 async function recallSource(jobId: string): Promise<Kept | undefined> {
   const text = await readFile(jobFile(jobId, "source.json"), "utf8").catch(() => undefined);
   return text === undefined ? undefined : (JSON.parse(text) as Kept);
+}
+
+/** As {@link originsOf}, of a job that is posted; nothing unless its inputs lie where they were, unchanged. */
+export async function recallOrigins(
+  jobId: string,
+  tasks: readonly number[],
+  signal: AbortSignal,
+): Promise<ReadonlyMap<number, string> | undefined> {
+  const { source, stamp } = (await recallSource(jobId)) ?? {};
+  if (source === undefined || tasks.length === 0) return undefined;
+  const inputs = await openInputs(source, { ...source, signal }).catch(() => undefined);
+  try {
+    return inputs !== undefined && inputs.stamp(0, inputs.count) === stamp
+      ? await originsOf(inputs.rows, tasks)
+      : undefined;
+  } finally {
+    await inputs?.close();
+  }
 }
 
 /** How to get a job's results as one table; undefined if it was posted elsewhere. */

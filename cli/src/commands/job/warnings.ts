@@ -24,6 +24,16 @@ export function describeFailures(measured: Measurement | undefined): string | un
   return [`${name} ended with ${how} here${more}`, advice ?? "", words].filter((part) => part !== "").join("; ");
 }
 
+/** That the tasks which were run here gave nothing, where no failure says why; undefined if one wrote something. */
+export function describeEmptiness(measured: Measurement | undefined): string | undefined {
+  const { results = [], cut = false } = measured ?? {};
+  if (cut || results.some(({ output }) => output.length > 0)) return undefined;
+  if (!results.some((result) => outcome(result) === "ok")) return undefined;
+  const which = results.length === 1 ? "the task that was" : `all ${results.length} tasks that were`;
+  const how = "a program reads its input from standard input, and prints its result or leaves files in /out";
+  return `${which} run here wrote nothing, and empty results are paid, too; ${how}`;
+}
+
 /** What engines say of a script that is none. */
 const NO_SCRIPT = /\b(SyntaxError|IndentationError|TabError|syntax errors? found)\b/;
 

@@ -16,7 +16,7 @@ export async function lastWindowEnd(
   return getWindowEnd(client, { spec, batch: last.batch, signal });
 }
 
-export const finalRow = (end: number): Row => ["final after", timeText(end)];
+const finalRow = (end: number): Row => ["final after", timeText(end)];
 
 /** What has to be done with results that were taken before their window ended, and until when. */
 export function windowRows({ id, spec }: Job, end: number): Row[] {

@@ -12,7 +12,7 @@ export function addPipelineCommands(program: Command, act: Actions<Context>): vo
     .command("run")
     .description("run all steps, or go on where they stopped, and write what the last one gives")
     .argument("<file>", FILE)
-    .option("--budget <con>", "most that all steps may cost together, in CON; what the file says", amount)
+    .option("--budget <con>", "most that all steps may cost together, in CON; what the file says, else 5", amount)
     .option("--out <folder>", "where results are written; what the file says")
     .action(act(async () => (await import("./run.ts")).runCommand));
   group

@@ -4,6 +4,7 @@ import { workersText } from "../job/follow.ts";
 import { timeRows } from "../job/plan-lines.ts";
 import { showPreparing } from "../job/preparing.ts";
 import { describeRepost } from "../job/reposts.ts";
+import { describeEmptiness } from "../job/warnings.ts";
 
 const STAYING = "the pipeline goes on then. You need not stay: the same command takes it up";
 
@@ -27,6 +28,8 @@ export class StepNotes implements Disposable {
     },
     onPlanned: (step, estimate) => {
       this.#out.note(pairs(timeRows(estimate, STAYING)).replace(/^/gm, prefixOf(step)));
+      const empty = describeEmptiness(estimate.measured);
+      if (empty !== undefined) this.#out.note(`warning: ${prefixOf(step)}${empty}`);
       this.#preparing.get(step)?.storing();
     },
     onRepost: (step, repost) => this.#out.note(describeRepost(repost).replace(/^(warning: )?/, `$1${prefixOf(step)}`)),

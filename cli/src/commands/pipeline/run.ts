@@ -1,25 +1,31 @@
 import { join } from "node:path";
-import { ConunError, exitCode, type LoadedProgram, type PipelineStage } from "@conun/sdk";
+import { ConunError, con, exitCode, type LoadedProgram, type PipelineStage } from "@conun/sdk";
 import type { Conun } from "@conun/sdk/node";
 import { connect } from "../../connect.ts";
 import { cliError } from "../../errors.ts";
 import type { Context } from "../../globals.ts";
 import { COMMAND } from "../../name.ts";
-import { conText, count } from "../../output/output.ts";
-import { progressBar } from "../../output/progress.ts";
+import { conText, count, pairs, type Row } from "../../output/output.ts";
+import { waitingBar } from "../../output/progress.ts";
 import { argumentText } from "../../output/words.ts";
 import { type Collected, postingFailed, writeResults } from "../job/collect.ts";
 import { confirmSpending } from "../job/confirm.ts";
+import { settledBy } from "../job/leaving.ts";
 import { folderOf } from "../job/map.ts";
 import { showMeasuring } from "../job/measuring.ts";
 import { rememberNames } from "../job/names.ts";
 import { loadTold } from "../job/preparing.ts";
+import { lastWindowEnd } from "../job/window.ts";
 import { AgainQuestions } from "./again.ts";
 import { moveEarlier, requireRoom } from "./earlier.ts";
 import { type Pipeline, readPipeline } from "./file.ts";
 import { StepNotes } from "./notes.ts";
 import { StepsProgress } from "./progress.ts";
 import { savedResults } from "./saved.ts";
+import { StepWindows } from "./windows.ts";
+
+/** Later steps cannot be measured before their inputs are there. This pays for some fifteen hours of a thread. */
+const DEFAULT_BUDGET = con("5");
 
 /** `conun pipeline run FILE`: runs jobs that follow one another, or goes on with them. */
 export async function runCommand(
@@ -31,10 +37,11 @@ export async function runCommand(
   const pipeline = await readPipeline(context, path);
   const { steps, names, inputs } = pipeline;
   try {
-    const budget = given.budget ?? pipeline.budget;
-    if (budget === undefined) {
-      const hint = "Write budget = 5 into the file, or give --budget 5.";
-      throw cliError("USAGE", `${path} does not say what the pipeline may cost.`, { hint });
+    const named = given.budget ?? pipeline.budget;
+    const budget = named ?? DEFAULT_BUDGET;
+    if (named === undefined) {
+      const rest = "each step takes what it needs, and what it does not spend comes back";
+      out.note(`budget: at most ${conText(budget)} for all steps (--budget says otherwise); ${rest}`);
     }
     for (const note of inputs.notes) out.note(note);
     const target = given.out ?? pipeline.out;
@@ -62,7 +69,7 @@ export async function runCommand(
       missed += leftOut;
     }
     if (stages.size > 1) out.note(`all steps: ${conText(all)}`);
-    await writeEnds(context, conun, pipeline, stages, { out: target, isWhole: missed === 0 });
+    await writeEnds(context, conun, pipeline, stages, { out: target, isWhole: missed === 0, spent: all });
     if (stopped !== undefined) throw stopped;
     if (missed > 0) {
       const hint = `Which ones, and why: ${COMMAND} pipeline explain ${argumentText(path)}`;
@@ -95,7 +102,11 @@ async function runSteps(
   using notes = new StepNotes(context.out, programs);
   const stages = new Map<number, PipelineStage>();
   const progress = new StepsProgress(names);
-  const bar = progressBar(context.out);
+  const windows = new StepWindows(context.out.note, async (job) => {
+    const end = await lastWindowEnd(conun, await job.state({ signal }), signal);
+    return end && settledBy(conun.client, end);
+  });
+  const bar = waitingBar(context.out, () => windows.isNamed);
   const questions = new AgainQuestions(context, names, budget);
   const saved = savedResults((job, step) => [
     folderOf(job.id),
@@ -116,10 +127,12 @@ async function runSteps(
       onProgress: (told) => {
         notes.posted(told.step);
         progress.tell(told);
+        void windows.see(told);
         if (!questions.isOpen) bar.tell(progress.share, progress.text);
       },
       onStage: (step, stage) => {
         progress.end(step);
+        windows.end(stage.job);
         stages.set(step, stage);
       },
     });
@@ -150,7 +163,7 @@ async function writeEnds(
   conun: Conun,
   { steps }: Pipeline,
   stages: Ended["stages"],
-  { out, isWhole }: { readonly out: string | undefined; readonly isWhole: boolean },
+  { out, isWhole, spent }: { readonly out: string | undefined; readonly isWhole: boolean; readonly spent: bigint },
 ): Promise<void> {
   const ends = endsOf(steps, out);
   const collected: (Collected & { readonly step: number })[] = [];
@@ -171,11 +184,15 @@ async function writeEnds(
   if (collected.length === 0) return;
   const ok = isWhole && collected.length === ends.length && collected.every(({ value }) => value.ok);
   const [only] = collected;
-  if (only !== undefined && ends.length === 1) context.out.result({ ...only.value, ok }, only.text);
-  else {
+  // What one job of several has cost would be taken for the whole.
+  const unbilled = ({ rows }: Collected) => rows.filter(([name]) => name !== "spent" && name !== "refunded");
+  const bill: Row = ["spent", `${conText(spent)}${stages.size > 1 ? ` for all ${stages.size} steps` : ""}`];
+  if (only !== undefined && ends.length === 1) {
+    context.out.result({ ...only.value, ok, totalSpent: spent }, pairs([...unbilled(only), bill]));
+  } else {
     context.out.result(
-      { ok, ends: collected.map(({ step, value }) => ({ step, ...value })) },
-      collected.map(({ step, text }) => `step ${step}\n${text}`).join("\n\n"),
+      { ok, ends: collected.map(({ step, value }) => ({ step, ...value })), totalSpent: spent },
+      [...collected.map((one) => `step ${one.step}\n${pairs(unbilled(one))}`), pairs([bill])].join("\n\n"),
     );
   }
   const failure = collected.find((one) => one.failure !== undefined)?.failure;

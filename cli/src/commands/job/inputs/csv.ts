@@ -4,9 +4,11 @@ import { cliError } from "../../../errors.ts";
 import { refuseTable } from "./csv-refusal.ts";
 import { excerpt, type Reading, type Text } from "./reading.ts";
 
+export type RowForm = "cells" | "header" | "objects";
+
 export interface TableOptions {
   /** What a task reads of its row: the `cells` alone, those below a `header` with their names, or JSON `objects`. */
-  readonly rows?: "cells" | "header" | "objects" | undefined;
+  readonly rows?: RowForm | undefined;
   /** The line that names the columns; the first one below the titles. */
   readonly headerLine?: number | undefined;
   /** Whether rows of units and totals are tasks, too. */
@@ -28,9 +30,9 @@ export async function readTable(text: Text, options: TableOptions): Promise<Read
   const columns = head.names.cells;
   const write = writerOf(form, columns, `${text.name}, line ${head.names.line}`);
   let found: SummaryLines = { units: [], totals: [], doubtful: [] };
-  const rows = async function* (): AsyncGenerator<readonly string[]> {
+  const rows = async function* (onLine?: (line: number) => void): AsyncGenerator<readonly string[]> {
     try {
-      found = yield* tableRows(text.lines, head, allRows);
+      found = yield* tableRows(text.lines, head, allRows, onLine);
     } catch (error) {
       refuseTable(text.name, error);
     }
@@ -38,13 +40,12 @@ export async function readTable(text: Text, options: TableOptions): Promise<Read
   const read = async function* (): AsyncGenerator<string> {
     for await (const cells of rows()) yield write(cells);
   };
-  const order = `each task reads the cells of a row without their names, in this order: ${excerpt(columns.join(", "))}`;
   return {
     read,
     rows: { columns, separator: head.separator, read: rows },
     notes: () => [
       ...(head.isGuessed ? [guessNote(text, head)] : []),
-      ...(options.rows === undefined && columns.length > 1 ? [`${order} (--rows objects gives the names, too)`] : []),
+      ...(options.rows === undefined && columns.length > 1 ? [cellsNote(columns)] : []),
       ...summaryNotes(found),
     ],
     variant: () => [
@@ -55,11 +56,13 @@ export async function readTable(text: Text, options: TableOptions): Promise<Read
   };
 }
 
-function writerOf(
-  form: NonNullable<TableOptions["rows"]>,
-  columns: readonly string[],
-  where: string,
-): (cells: readonly string[]) => string {
+/** What is said of rows that tasks read as cells, where nobody has asked for that. */
+export function cellsNote(columns: readonly string[]): string {
+  const order = `each task reads the cells of a row without their names, in this order: ${excerpt(columns.join(", "))}`;
+  return `${order} (--rows objects or header gives the names, too)`;
+}
+
+function writerOf(form: RowForm, columns: readonly string[], where: string): (cells: readonly string[]) => string {
   if (form === "cells") return rowText;
   const twice = columns.find((name, at) => columns.indexOf(name) !== at);
   if (twice !== undefined) {

@@ -14,7 +14,8 @@ export interface InputRows {
   readonly columns: readonly string[];
   /** What stood between the cells, if they come from a table. */
   readonly separator?: string;
-  readonly read: () => AsyncIterable<readonly string[]> | Iterable<readonly string[]>;
+  /** @param onLine Called before each row with its line in the file, where that is known. */
+  readonly read: (onLine?: (line: number) => void) => AsyncIterable<readonly string[]> | Iterable<readonly string[]>;
 }
 
 /** How a text is made into inputs. What it says of itself holds once all of it was read. */
@@ -38,8 +39,12 @@ export function excerpt(text: string): string {
 
 /** Each line is the standard input of a task. */
 export function readLines({ lines }: Text): Reading {
-  const rows = async function* (): AsyncGenerator<readonly string[]> {
-    for await (const line of lines()) yield [line];
+  const rows = async function* (onLine?: (line: number) => void): AsyncGenerator<readonly string[]> {
+    let number = 0;
+    for await (const line of lines()) {
+      onLine?.(++number);
+      yield [line];
+    }
   };
   return { read: lines, rows: { columns: ["input"], read: rows }, notes: () => [], variant: () => [] };
 }

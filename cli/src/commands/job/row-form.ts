@@ -1,0 +1,90 @@
+/** Finds the form in which a program reads the rows of a table. */
+import { ConunError, type EstimateOptions, type LoadedProgram, type TaskInput } from "@conun/sdk";
+import type { Conun } from "@conun/sdk/node";
+import type { Context } from "../../globals.ts";
+import { doing } from "../../output/activity.ts";
+import { cellsNote, type RowForm } from "./inputs/csv.ts";
+import type { MapInputs } from "./inputs.ts";
+import { LONG_STEPS, showMeasuring } from "./measuring.ts";
+import { estimateOptions, type JobOptions } from "./options.ts";
+import { isLarge } from "./preparing.ts";
+import { outcome } from "./results.ts";
+
+/** Rows that are tried as cells: one bad row, or one that a filter drops, says nothing of the form. */
+const TRIED_ROWS = 4;
+
+const FORMS = [
+  ["header", "below a line with the names of the columns"],
+  ["objects", "as a JSON object"],
+] as const;
+
+export interface Formed {
+  readonly inputs: MapInputs;
+  /** Undefined if they are as they were opened. */
+  readonly form?: RowForm;
+}
+
+/** Notes on inputs that hold in whatever form their rows are read. */
+export function formlessNotes({ notes, rows }: MapInputs): readonly string[] {
+  return notes.filter((note) => note !== cellsNote(rows.columns));
+}
+
+/**
+ * The inputs in the first form with which the program writes something and ends well, if they are a table whose form nobody
+ * has named; as cells if there is none. Only results decide, never time, so the same command finds the same form again.
+ */
+export async function findRowForm(
+  context: Context,
+  conun: Conun,
+  program: LoadedProgram,
+  inputs: MapInputs,
+  options: JobOptions,
+): Promise<Formed> {
+  const { out, signal } = context;
+  const { inForm } = inputs;
+  if (inForm === undefined) return { inputs };
+  const { limits } = estimateOptions(options);
+  /** @param more Its limits. A row that is still at work when they end it has been read. */
+  const works = async (row: TaskInput, more: EstimateOptions["limits"]): Promise<boolean> => {
+    const asked = { limits: more, onMeasuring: showMeasuring(context), signal };
+    const [result] = (await conun.estimate(program, [row], asked)).measured?.results ?? [];
+    return result === undefined || (outcome(result) === "ok" && result.output.length > 0);
+  };
+  const found = await doing(
+    out,
+    "trying the first row here, to see how the program reads it",
+    isLarge(program),
+    async () => {
+      // Briefly: the usual form must not cost a long task twice.
+      const brief = { ...limits, steps: LONG_STEPS, seconds: undefined };
+      for (const row of await firstRows(inputs, TRIED_ROWS)) if (await works(row, brief)) return undefined;
+      for (const [form, how] of FORMS) {
+        const other = await inForm(form).catch(unlessUnfit);
+        if (other === undefined) continue;
+        for (const row of await firstRows(other, 1)) if (await works(row, limits)) return { inputs: other, form, how };
+      }
+      return undefined;
+    },
+  );
+  if (found === undefined) {
+    const note = cellsNote(inputs.rows.columns);
+    if (inputs.notes.includes(note)) out.note(note);
+    return { inputs };
+  }
+  out.note(
+    `each task reads its row ${found.how} (--rows ${found.form}): with the cells alone the program gave no result`,
+  );
+  return found;
+}
+
+/** A table whose columns share a name has no other form. */
+function unlessUnfit(error: unknown): undefined {
+  if (error instanceof ConunError && error.code === "USAGE") return undefined;
+  throw error;
+}
+
+async function firstRows(inputs: MapInputs, most: number): Promise<TaskInput[]> {
+  const rows: TaskInput[] = [];
+  for await (const row of inputs.read()) if (rows.push(row) === most) break;
+  return rows;
+}

@@ -1,0 +1,90 @@
+import { readdir, readFile, writeFile } from "node:fs/promises";
+import { PassThrough } from "node:stream";
+import { exitCode } from "@conun/sdk";
+import { expect } from "chai";
+import { picky } from "../../test/lib/programs.ts";
+import { conun } from "./lib/cli.ts";
+import { type DevNetwork, startDev } from "./lib/network.ts";
+
+const PRIMES = new URL("../../examples/primes/primes.wasm", import.meta.url).pathname;
+const READ = 'const text = require("fs").readFileSync(0, "utf8");';
+
+describe("work that is given no option", function () {
+  this.timeout(240_000);
+  let network: DevNetwork;
+  const path = (...parts: string[]) => network.path(...parts);
+  const text = (...parts: string[]) => readFile(path(...parts), "utf8");
+  const file = async (name: string, content: string | Uint8Array) => {
+    await writeFile(path(name), content);
+    return path(name);
+  };
+  const command = (...argv: string[]) =>
+    conun(argv, { CONUN_CONFIG_DIR: path("config"), CONUN_DATA_DIR: path("data") });
+  /** In a terminal at which the question is answered with no. */
+  const refused = async (...argv: string[]) => {
+    const stdin = Object.getOwnPropertyDescriptor(process, "stdin") as PropertyDescriptor;
+    const keys = Object.assign(new PassThrough(), { isTTY: true });
+    Object.defineProperty(process, "stdin", { value: keys, configurable: true });
+    const typing = setInterval(() => keys.listenerCount("keypress") > 1 && keys.write("n\n"), 50);
+    try {
+      return await command(...argv);
+    } finally {
+      clearInterval(typing);
+      Object.defineProperty(process, "stdin", stdin);
+    }
+  };
+
+  before(async () => {
+    network = await startDev(1);
+  });
+  after(() => network?.stop());
+
+  it("a program that reads names gets them, again when it goes on, and a bad row is named by its line", async () => {
+    const rows =
+      'for (const row of text.trim().split("\\n").slice(1)) console.log(String(2n * BigInt(row.split(",")[1])));';
+    const table = await file("masses.csv", "name,kg\na,1\n\nb,heavy\nc,3\n");
+    const work = [await file("twice.js", READ + rows), table];
+    const told = "each task reads its row below a line with the names of the columns (--rows header)";
+    expect((await command("job", "estimate", ...work)).stderr)
+      .to.contain(told)
+      .and.not.contain("--rows objects");
+    const map = ["job", "map", ...work, "--yes", "--out", path("twice")];
+    const first = await command(...map, "--window", "3600", "--timeout", "1", "--memory", "2048");
+    expect(first.stderr).to.contain("task 1 is line 4: b,heavy").and.contain("TIMED_OUT");
+    const second = await command(...map, "--window", "3600", "--timeout", "1", "--memory", "2048");
+    expect(second.stderr).to.contain("going on with the job that it posted");
+
+    const { stdout, stderr } = await command(...map, "--window", "3600", "--early");
+    expect(stderr).to.contain("Task 1 (line 4: b,heavy) ended with exit code 1");
+    expect(stdout).to.match(/task 1 +exit code 1; line 4: b,heavy/);
+    expect((await readdir(path("twice"))).filter((name) => name.endsWith(".out"))).to.have.members(["0.out", "2.out"]);
+    expect(await text("twice", "2.out")).to.equal("6\n");
+    expect(/final by +(.+)/.exec(stdout)?.[1])
+      .to.be.a("string")
+      .and.equal(/settles by (.+) by/.exec(stderr)?.[1]);
+  });
+
+  it("objects are tried last; one bad row changes no form; tasks that write nothing are warned of", async () => {
+    const table = await file("marks.csv", "mark,n\nx,1\ny,2\n");
+    const json = await file("json.js", `${READ} if (text[0] === "{") console.log(JSON.parse(text).n);`);
+    expect((await command("job", "estimate", json, table)).stderr).to.contain("as a JSON object (--rows objects)");
+    const cells = await command("job", "estimate", await file("picky.wasm", picky), table);
+    expect(cells.stderr).to.contain("in this order: mark, n").and.not.contain("(--rows header)");
+    expect(cells.stdout).not.to.contain("wrote nothing");
+    const empty = await command("job", "map", json, table, "--rows", "cells");
+    expect(empty.stderr).to.match(/all 2 tasks that were run here wrote nothing[\s\S]*Post this job all the same/);
+  });
+
+  it("who says no to a long job that was computed here has its results", async () => {
+    const limit = await file("limit", "200000000");
+    const run = await refused("job", "run", PRIMES, "--input", limit);
+    expect(run.stderr).to.match(/task 0 ran here for[\s\S]*computed here already.*answer no[\s\S]*Post this job/);
+    expect(run.stderr).to.contain("nothing was posted or spent").and.not.contain("job 0x");
+    expect([run.code, run.stdout]).to.deep.equal([exitCode.ok, "11078937\n"]);
+    const map = await refused("job", "map", PRIMES, "--lines", limit, "--out", path("own"), "--join", path("own.csv"));
+    expect([map.code, await text("own", "0.out")], map.stderr).to.deep.equal([exitCode.ok, "11078937\n"]);
+    expect(await text("own.csv")).to.contain("200000000,11078937,ok");
+    const short = await refused("job", "run", PRIMES, "--input", await file("small", "10"));
+    expect(short.stderr).to.contain("Not confirmed; nothing was sent").and.not.contain("already");
+  });
+});
