@@ -1,7 +1,6 @@
 import { mkdtempSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
-import { membersAbi } from "@conun/contracts";
 import {
   type Address,
   type Client,
@@ -17,12 +16,11 @@ import { Conun, conunPaths, openNetwork, saveNetwork } from "@conun/sdk/node";
 import { createWorker } from "@conun/worker-node";
 import { deposit, employ } from "@conun/worker-node/cli";
 import { expect } from "chai";
-import { Contract, parseEther, toBeHex, toQuantity, Wallet } from "ethers";
+import { parseEther, toBeHex, toQuantity, Wallet } from "ethers";
 import { primesPath } from "../../cli/src/installed.ts";
 import { conun } from "../../cli/test/lib/cli.ts";
 import { until } from "../../test/lib/until.ts";
-import { toStruct } from "../src/folder/seat.ts";
-import type { MemberFolder, OwnDeployment, Seat } from "../src/index.ts";
+import type { MemberFolder, OwnDeployment } from "../src/index.ts";
 import { type Conduct, type Front, openFront } from "./lib/front.ts";
 import { describeWithEngines, membersHere, startNetwork, type TestNetwork } from "./lib/network.ts";
 
@@ -196,12 +194,12 @@ describeWithEngines("clients of three members, each behind a proxy", () => {
   describe("work", () => {
     it("a job to its end past a member that denies reveals, and follow one that has moved", async () => {
       const { rpc, members } = await findNetwork(a.url);
-      const moved = await openFront((network.folders[2] as MemberFolder).settings.port);
+      const mover = network.folders[2] as MemberFolder;
+      const moved = await openFront(mover.settings.port);
       stage.defer(moved.stop);
-      const { profile } = toStruct({ ...(network.members[2]?.roster.seats[2] as Seat), url: moved.url });
-      const publishing = new Contract(deployment.members, membersAbi, network.wallet(2)).getFunction("publish")(
-        profile,
-      );
+      await network.members[2]?.stop();
+      await network.start({ ...mover, settings: { ...mover.settings, url: moved.url } });
+      await until("it has said so", () => network.members[0]?.roster.seats.some(({ url }) => url === moved.url));
       const [owner, operator, { signal }] = [
         await connect(),
         new Wallet(Wallet.createRandom().privateKey),
@@ -210,7 +208,7 @@ describeWithEngines("clients of three members, each behind a proxy", () => {
       const gas = network.wallet(1).sendTransaction({ to: operator.address, value: parseEther("10") });
       await deposit(owner, con("1000"), signal);
       await employ(owner, operator, { market: deployment.disputeGame as Address, units: toUnits(con("1000")) }, signal);
-      await Promise.all([(await publishing).wait(), (await gas).wait()]);
+      await (await gas).wait();
 
       const no = { error: { code: 3, message: "execution reverted", data: "0x" } };
       a.conduct = { says: ({ method }) => (method === "eth_estimateGas" ? no : undefined) };
