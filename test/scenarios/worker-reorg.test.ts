@@ -1,6 +1,6 @@
 import { con } from "@conun/sdk";
 import { expect } from "chai";
-import { eventsOf, post, whenEvents } from "../lib/market.ts";
+import { type EventNamed, eventsOf, post, whenEvents } from "../lib/market.ts";
 import { mixed, mixerInput, readMixed, TURNS_A_SECOND } from "../lib/programs.ts";
 import { Commitments, expectClean, undo } from "../lib/reorg.ts";
 import { describeScenarios, settleExactly, stakeLost } from "../lib/scenario.ts";
@@ -16,20 +16,24 @@ describeScenarios("a chain that is reorganised", con("1000"), (stage) => {
     const timeouts = { execute: 120, verify: 6 };
     const job = await post(requester, [mixerInput(turns, 1)], { batchSize: 1, timeouts });
     const commitments = new Commitments();
+    type Step = "BatchClaimed" | "ResultCommitted" | "ResultRevealed";
+    const undone = async (name: Step, event: EventNamed<Step> | undefined) => {
+      await undo(market, event?.log.blockNumber ?? 0);
+      // A quick worker may have done it again already, in another block.
+      const blocks = (await eventsOf(job, name)).map(({ log }) => log.blockHash);
+      expect(blocks, `${name} is undone`).not.to.include(event?.log.blockHash);
+    };
 
     const [claim] = await whenEvents(job, "BatchClaimed", 1, market);
-    await undo(market, claim?.log.blockNumber ?? 0);
-    expect(await eventsOf(job, "BatchClaimed"), "the claim is undone").to.be.empty;
+    await undone("BatchClaimed", claim);
 
     const committed = await whenEvents(job, "ResultCommitted", 1, market);
     commitments.see(committed);
-    await undo(market, committed[0]?.log.blockNumber ?? 0);
-    expect(await eventsOf(job, "ResultCommitted"), "the commitment is undone").to.be.empty;
+    await undone("ResultCommitted", committed[0]);
 
     const [reveal] = await whenEvents(job, "ResultRevealed", 1, market);
     commitments.see(await eventsOf(job, "ResultCommitted"));
-    await undo(market, reveal?.log.blockNumber ?? 0);
-    expect(await eventsOf(job, "ResultRevealed"), "the reveal is undone").to.be.empty;
+    await undone("ResultRevealed", reveal);
 
     const [result] = await job.gather({ timeouts: { total: 240 } });
     expect(readMixed(result?.output ?? new Uint8Array(8))).to.equal(mixed(turns, 1));

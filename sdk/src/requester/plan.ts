@@ -160,11 +160,12 @@ export const stepCeiling = ({ limits: { seconds } = {} }: EstimateOptions): bigi
 function planSteps(options: EstimateOptions, { measured, taskCount }: WorkView, parameters: ChainParameters): bigint {
   if (options.limits?.steps !== undefined) return options.limits.steps;
   // Not the ceiling: window and stake grow with the limit.
-  if (measured === undefined || measured.cut) return stepsIn(options.limits?.seconds ?? DEFAULT_LIMITS.seconds);
+  const usual = stepsIn(options.limits?.seconds ?? DEFAULT_LIMITS.seconds);
+  if (measured === undefined || measured.cut) return usual;
   const ceiling = stepCeiling(options);
   const { tasks, maxSteps } = measured;
   if (tasks >= taskCount) return min(max(1n, maxSteps), ceiling);
-  const ample = max(LEAST_STEP_LIMIT, STEP_MARGIN * maxSteps);
+  const ample = min(max(LEAST_STEP_LIMIT, STEP_MARGIN * maxSteps), usual);
   return min(max(LEAST_STEP_MARGIN * maxSteps, min(ample, stepsInWindow(parameters))), ceiling);
 }
 
