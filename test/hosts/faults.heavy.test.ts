@@ -25,7 +25,9 @@ const PRIMES = at("examples", "primes", "primes.wasm");
 const COUNTS = { 1000: "168\n", 1000000: "78498\n" };
 const CUT_SECONDS = Number(process.env.CONUN_CUT_SECONDS ?? 300);
 /** Longer than blocks are apart where nobody sends anything. */
-const STANDSTILL_SECONDS = 20;
+const STANDSTILL_SECONDS = 25;
+/** In these the last blocks before a fault are seen, also on a busy machine. */
+const SEEN_SECONDS = 8;
 /** The host whose disk is small. */
 const SMALL = 3;
 
@@ -84,9 +86,9 @@ describeWithEngines("four members on four hosts, 100 ms apart, with a worker and
 
   /** No block is made for so long, but for one that was decided before. */
   async function standsStill(seconds: number): Promise<void> {
-    await sleep(3_000);
+    await sleep(SEEN_SECONDS * 1000);
     const { height } = witness;
-    await sleep((seconds - 3) * 1000);
+    await sleep((seconds - SEEN_SECONDS) * 1000);
     expect(witness.height - height).to.be.at.most(1);
   }
 

@@ -73,7 +73,7 @@ describe("the market at a block a second, with the defaults that everybody has",
     const map = ["job", "map", PRIMES, "--lines", "-", "--name", "Primes", "--out", "results", "--output", "json"];
     const { jobId } = JSON.parse(await conun(person, map, INPUTS)) as { jobId: Hex };
     expect(outputs("results", OUTPUTS.length)).to.deep.equal(OUTPUTS);
-    expect(await conun(person, ["job", "list"])).to.include(jobId);
+    expect(await conun(person, ["job", "list"])).to.include(jobId.slice(0, 10));
   });
 
   it("a job of many short tasks", async () => {

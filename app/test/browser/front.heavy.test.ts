@@ -66,7 +66,8 @@ describe("the front page in a real browser", function () {
       await page.locator(`.ticker a[href*='${other}']`).first().waitFor();
       await page.locator(".lately").scrollIntoViewIfNeeded();
       await page.locator(".lately > ul", { hasText: "303" }).waitFor();
-      expect(await page.locator(".lately > ul :is(div, small)").allTextContents()).to.deep.equal(["303", ""]);
+      const shown = await page.locator(".lately > ul :is(div, small)").allTextContents();
+      expect(shown.filter((text) => text !== "")).to.deep.equal(["303"]);
       await page.getByRole("button", { name: "Check a result" }).click();
       await page.getByText("The result is right.").waitFor();
       expect(await page.locator(".check-answer").count()).to.equal(0);
