@@ -27,10 +27,10 @@ const WITH_ARTIFACTS = new Set(["solidity", "scenarios"]);
  */
 const ROUNDS: readonly (readonly (readonly string[])[])[] = [
   [
-    ["solidity", "contracts", "subgraph"],
+    ["solidity", "contracts", "subgraph", "network-node"],
     ["scripts", "vm", "onchain", "released", "examples", "app"],
   ],
-  [["scenarios", "hosts"], ["worker-node"], ["sdk", "storage-node", "network-node", "cli"]],
+  [["scenarios", "hosts"], ["worker-node"], ["sdk", "storage-node", "cli"]],
 ];
 
 type Lanes = readonly (readonly Suite[])[];
