@@ -38,6 +38,12 @@ interface Asked {
   readonly finalizeBlock: { readonly txs: readonly [Uint8Array] };
 }
 
+/**
+ * The weight of every seat. Not 1: CometBFT rounds a third of the sum down, would take one member of four for one without
+ * which no block is made, and have it catch up block by block through the consensus, ten times more slowly.
+ */
+export const SEAT_POWER = 100;
+
 const [ACCEPT, REJECT] = [1, 2];
 
 async function answer(application: Application, asked: Asked): Promise<unknown> {
@@ -61,7 +67,7 @@ async function answer(application: Application, asked: Asked): Promise<unknown> 
       const changes = await application.finalize(asked.finalizeBlock.txs[0]);
       const validatorUpdates = changes.map(({ key, isTaken }) => ({
         pubKey: { ed25519: key },
-        power: Number(isTaken),
+        power: isTaken ? SEAT_POWER : 0,
       }));
       return { txResults: [{}], validatorUpdates, appHash };
     }

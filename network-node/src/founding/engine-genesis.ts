@@ -1,4 +1,5 @@
 import { concat, getBytes, keccak256, toQuantity } from "ethers";
+import { SEAT_POWER } from "../consensus/abci.ts";
 import type { Genesis } from "../folder/genesis.ts";
 import { fingerprintOf } from "../folder/keys.ts";
 import type { Seat } from "../folder/seat.ts";
@@ -62,7 +63,7 @@ export function consensusGenesis(founders: readonly Seat[], { deployment, founde
       name,
       address: fingerprintOf(getBytes(key)).toUpperCase(),
       pub_key: { type: "tendermint/PubKeyEd25519", value: Buffer.from(getBytes(key)).toString("base64") },
-      power: "1",
+      power: String(SEAT_POWER),
     })),
   };
 }
