@@ -10,6 +10,7 @@ import {
   urlOf,
 } from "@conun/network-node";
 import { address, con, describeError } from "@conun/sdk";
+import { quorumOf } from "@conun/sdk/members";
 import { hasTerminal } from "@conun/worker-node/cli";
 import { cliError } from "../../errors.ts";
 import type { Context } from "../../globals.ts";
@@ -50,11 +51,10 @@ async function askGrants(context: Context): Promise<Grant[]> {
 
 function nextSteps(name: string, folders: readonly MemberFolder[], isHere: boolean): string {
   if (isHere) return `Start it: ${COMMAND} network start ${name}`;
-  const mayFail = Math.floor((folders.length - 1) / 3);
   return [
     "Each folder holds that member's keys: bring it to its machine in secret, and keep no copy of the others'.",
     `There, open its port and the next two, and give in the folder: ${COMMAND} network start`,
-    `Blocks are made while ${folders.length - mayFail} of ${count(folders.length, "member")} run.`,
+    `Blocks are made while ${quorumOf(folders.length)} of ${count(folders.length, "member")} run.`,
   ].join("\n");
 }
 

@@ -7,6 +7,7 @@ import {
   openFolder,
   startMember,
 } from "@conun/network-node";
+import { quorumOf } from "@conun/sdk/members";
 import { untilAborted } from "@conun/worker-node/cli";
 import { cliError } from "../../errors.ts";
 import type { Context } from "../../globals.ts";
@@ -72,7 +73,7 @@ async function foldersIn(path: string | undefined): Promise<Some<MemberFolder>> 
 /** Waits for the blocks that make the contracts, and says what for if that takes long. */
 async function untilFounded({ out, signal }: Context, members: Some<Member>): Promise<void> {
   const seats = members[0].roster.seats.length;
-  const why = `waiting for the first blocks, which need ${Math.floor((2 * seats) / 3) + 1} of ${count(seats, "member")}`;
+  const why = `waiting for the first blocks, which need ${quorumOf(seats)} of ${count(seats, "member")}`;
   const hint = `if they run, look whether their ports are open: ${COMMAND} network status`;
   const telling = setTimeout(() => out.note(`${why}; ${hint}`), PATIENCE_MS);
   await Promise.all(members.map((member) => member.founded(signal))).finally(() => clearTimeout(telling));
