@@ -1,13 +1,11 @@
-import { mkdir, writeFile } from "node:fs/promises";
-import { dirname } from "node:path";
 import { address, signOperator } from "@conun/sdk";
-import { createKeystore, isMemberAddress, type PasswordSource } from "@conun/sdk/node";
+import type { PasswordSource } from "@conun/sdk/node";
 import { pairs, timeText } from "../cli/output.ts";
 import { askHidden, hasTerminal } from "../cli/questions.ts";
-import { defaultPaths } from "../config/paths.ts";
 import { workerError } from "../errors.ts";
 import { type CommandContext, networkOf } from "./context.ts";
-import { hasOperator, operatorAddress, operatorPassword, unlockOperator } from "./operator.ts";
+import { initialise } from "./initialise.ts";
+import { operatorPassword, unlockOperator } from "./operator.ts";
 import { scopesOf } from "./stake-allocation.ts";
 
 export interface InitOptions {
@@ -21,13 +19,7 @@ const DAY = 86_400;
 /** Makes configuration and operator key where they are missing, and the operator's consent to work for an owner. */
 export async function initCommand(context: CommandContext, options: InitOptions): Promise<void> {
   const { loaded, out } = context;
-  // A wrong address is not written down, and the members of a right one are known from now on.
-  if (isMemberAddress(loaded.config.network)) await networkOf(loaded, context);
-  const configFile = loaded.file ?? defaultPaths().config;
-  const madeConfig = loaded.file === undefined && (await writeConfig(configFile, loaded));
-  const madeKey = !hasOperator(loaded);
-  if (madeKey) await createKeystore(loaded.keyFile, newPassword(context));
-  const operator = await operatorAddress(loaded);
+  const { operator, configFile, madeConfig, madeKey } = await initialise(context, { password: newPassword(context) });
   const consent = options.owner === undefined ? undefined : await consentOf(context, options, options.owner);
   const made = (fresh: boolean) => (fresh ? "written" : "was there");
   const value = { operator, keyFile: loaded.keyFile, configFile, madeKey, madeConfig, ...consent };
@@ -104,46 +96,4 @@ async function askTwice(): Promise<string> {
     if (first === (await askHidden("Once more"))) return first;
     process.stderr.write("They differ.\n");
   }
-}
-
-async function writeConfig(path: string, { config: { network } }: CommandContext["loaded"]): Promise<boolean> {
-  await mkdir(dirname(path), { recursive: true, mode: 0o700 });
-  try {
-    await writeFile(path, template(network), { flag: "wx", mode: 0o600 });
-    return true;
-  } catch (error) {
-    if (error instanceof Error && "code" in error && error.code === "EEXIST") return false;
-    throw error;
-  }
-}
-
-/** People sit at machines with a display; but whoever tries things out on the local network wants to see them work. */
-function modeFor(network: string): "always" | "auto" {
-  const { DISPLAY, WAYLAND_DISPLAY } = process.env;
-  const hasDisplay = process.platform !== "linux" || Boolean(DISPLAY || WAYLAND_DISPLAY);
-  return hasDisplay && network !== "local" ? "auto" : "always";
-}
-
-function template(network: string): string {
-  return `# Configuration of conun-worker. All keys with their defaults: docs/worker.md.
-network = ${JSON.stringify(network)}
-
-[run]
-mode = "${modeFor(network)}"           # auto: only while nobody uses this machine
-# hours = ["22:00-07:00"]
-
-[work]
-# cores = 4               # tasks at a time; without it half the processors
-# max_task_seconds = 300
-
-[price]
-# per_billion_steps = "0" # CON, the least you work for
-# per_task = "0"
-
-[stake]
-# max_at_risk = "500"     # CON reserved for all batches together, at most
-
-[pay]
-# withdraw_above = "10"   # CON
-`;
 }
