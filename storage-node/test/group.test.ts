@@ -174,6 +174,17 @@ describe("a group of storage services, each time another", function () {
     expect(a.status.loneReceipts).to.equal(1);
   });
 
+  it("signs nothing alone because it is stopped while it waits for a second copy", async () => {
+    group = new TestGroup();
+    const [a, b] = await group.add(2);
+    const { bytes, wanted } = await outputsOf(1);
+    b.fault = "silent";
+    await a.client.put(bytes);
+    const refused = failsWith("STORAGE_UNREACHABLE", fetchReceipt(a.url, wanted));
+    await until("it is about to sign", async () => (await fetch(`${a.url}/v0/group/results/${wanted.resultRoot}`)).ok);
+    await Promise.all([refused, a.stop()]);
+  });
+
   it("takes what a member offers whom it had given up for away", async () => {
     group = new TestGroup();
     const [a, b] = await group.add(2, { group: { copies: 1 } });

@@ -101,10 +101,15 @@ export class Group {
     throw storageError("STORAGE_UNREACHABLE", message, undefined, "Use the storage service of a member.");
   }
 
-  /** Has another member keep a bundle that is about to be signed for, if any does in time. */
+  /**
+   * Has another member keep a bundle that is about to be signed for, if any does in time.
+   *
+   * @throws StorageError `STORAGE_UNREACHABLE` if this member stops before: the only copy would go with it.
+   */
   async secure(cid: string): Promise<void> {
-    const { logger, roster } = this.#parts;
+    const { logger, roster, signal } = this.#parts;
     if (roster.placement.copies < 2 || (await secondCopy(this.#parts, cid))) return;
+    if (signal.aborted) throw storageError("STORAGE_UNREACHABLE", "This member stops.", undefined, "Ask another one.");
     this.#loneReceipts++;
     logger.warn("a receipt is signed for outputs that no other member has yet", { cid });
   }
