@@ -53,6 +53,11 @@ const NOTHING: AccountState = {
   credit: 0n,
 };
 
+/** Seconds from taking stake out until it can be withdrawn. */
+export async function unbondingSeconds(client: Client, signal: AbortSignal): Promise<number> {
+  return Number(await readContract(client, "registry", "UNBONDING", [], { signal }));
+}
+
 /** Reads the operator's account, and keeps what never changes. */
 export class Account {
   readonly #client: Client;
@@ -62,6 +67,8 @@ export class Account {
   readonly #parameters = new Map<"", Promise<ChainParameters>>();
   readonly #stops = new Map<"", Promise<Stop | undefined>>();
   #state: AccountState = NOTHING;
+  /** Seconds that taking stake out takes; known from the first {@link refresh} on that finds an owner. */
+  unbondingSeconds: number | undefined;
 
   /** @param resolvers Those whose jobs the worker takes. */
   constructor(client: Client, operator: Address, resolvers: readonly Address[] = []) {
@@ -111,6 +118,7 @@ export class Account {
       this.#state = { ...NOTHING, ...resolvers, gas };
       return this.#state;
     }
+    this.unbondingSeconds ??= await unbondingSeconds(client, signal);
     const scopes = [client.deployment.market, ...this.#resolvers];
     const [credit, ...allotted] = await Promise.all([
       getCredit(client, { owner, signal }),

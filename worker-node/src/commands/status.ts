@@ -1,3 +1,4 @@
+import { exposureText } from "../cli/exposure.ts";
 import { conText, duration, pairs, stakeAmount } from "../cli/output.ts";
 import { readSeatNote, type SeatState } from "../fleet/seat-note.ts";
 import { phonesText } from "../phones/describe.ts";
@@ -6,6 +7,7 @@ import { readStatus } from "../services/status/status-file.ts";
 import type { WorkerStatus } from "../services/status/worker-status.ts";
 import { isLocked, lockHolder } from "../store/lock.ts";
 import { readMembership } from "../store/shared/membership.ts";
+import { mapExposure } from "../strategy/exposure.ts";
 import type { CommandContext } from "./context.ts";
 import { disputeRows, lateRows, refutedRows, replayRows, watchRows } from "./dispute-rows.ts";
 import { hasOperator, keyMissing, operatorAddress } from "./operator.ts";
@@ -84,6 +86,7 @@ function statusText({ running, pid, operator, status, stuck, active }: LocalStat
       "stake",
       `${stakeAmount(BigInt(account.reservedUnits))} of ${stakeAmount(BigInt(account.allottedUnits))} reserved`,
     ],
+    ["can be lost", status.exposure && exposureText(mapExposure(status.exposure, BigInt))],
     ["credited", `${conText(BigInt(account.credit))}, not withdrawn`],
     ...withheldRows(status),
     ["transactions", `${status.pendingTransactions} on their way`],

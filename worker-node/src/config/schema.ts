@@ -131,8 +131,14 @@ export const configSchema = z
       .strictObject({
         /** CON reserved for one batch, at most. */
         max_per_batch: limit,
-        /** CON reserved for all batches together, at most. */
-        max_at_risk: limit,
+        /**
+         * CON reserved for all batches together, at most: what one outage or one broken machine can cost. Or `unlimited`,
+         * or `half` of what is allocated to the operator, which allows 100 CON in any case.
+         */
+        max_at_risk: z
+          .union([z.literal(["half", UNLIMITED]), amount])
+          .default("half")
+          .transform((value) => (value === UNLIMITED ? undefined : value)),
       })
       .prefault({}),
     accept: z

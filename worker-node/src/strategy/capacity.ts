@@ -26,7 +26,8 @@ export function room(options: {
   }
   const byLimit = maxAtRisk === undefined ? byAllotment : (maxAtRisk - atRisk) / bond;
   if (byLimit < 1n) {
-    return refuse("stake-at-risk", `${formatCon(atRisk)} CON of ${formatCon(maxAtRisk ?? 0n)} CON at risk`);
+    const used = `${formatCon(atRisk)} CON of ${formatCon(maxAtRisk ?? 0n)} CON at risk`;
+    return refuse("stake-at-risk", `${used}, ${formatCon(bond)} CON more needed for a batch`);
   }
   return { count: Math.min(want, Number(byAllotment), Number(byLimit)) };
 }

@@ -24,7 +24,8 @@ export const REFUSALS = {
   "too-slow": "This machine cannot finish a batch in the time that the job gives.",
   "no-stake": "The operator has no allocation of stake. The owner authorises it with `conun-worker stake`.",
   "bond-too-high": "The bond of one batch is above `stake.max_per_batch`.",
-  "stake-at-risk": "Your limit `stake.max_at_risk` is reached; it frees up as batches are paid.",
+  "stake-at-risk":
+    "One more bond would pass `stake.max_at_risk`. It frees up as batches are paid; with a higher limit more can be lost.",
   "allotment-full":
     "The operator's allocation is reserved in full. The owner can raise it; it frees up as batches are paid.",
   "budget-short": "What is left of the job's budget does not cover another batch.",

@@ -1,9 +1,10 @@
-import type { RpcPool } from "@conun/sdk";
+import { fromUnits, type RpcPool } from "@conun/sdk";
 import { Component } from "../../component.ts";
 import type { Fleet } from "../../fleet/open-fleet.ts";
 import type { Metrics } from "../../monitor/metrics.ts";
 import type { Crew } from "../../phones/crew.ts";
 import { steadyNow } from "../../steady-time.ts";
+import { exposureOf, mapExposure } from "../../strategy/exposure.ts";
 import type { Disputes } from "../disputes/disputes.ts";
 import type { ReplayLoad } from "../disputes/replay-load.ts";
 import type { Duties } from "../duties/duties.ts";
@@ -73,6 +74,10 @@ export class Reporter
       stages[stage] = (stages[stage] ?? 0) + 1;
       if (stage === "running") waitingTasks += Math.max(0, tasks - started);
     }
+    const exposure = exposureOf({
+      ...{ allocated: fromUnits(units), reserved: fromUnits(reservedUnits) },
+      ...{ limit: config.stake.max_at_risk, unbondingSeconds: account.unbondingSeconds },
+    });
     const pending = client.tx?.pending() ?? [];
     return {
       version: 1,
@@ -96,6 +101,7 @@ export class Reporter
           reservedUnits: String(one.reservedUnits),
         })),
       },
+      exposure: mapExposure(exposure, String),
       run: {
         mode: config.run.mode,
         hold: gate.hold && { ...gate.hold, seconds: Math.round(gate.standsMs / 1000) },

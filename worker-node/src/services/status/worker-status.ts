@@ -2,6 +2,7 @@ import type { ChainState } from "../../chain/follower.ts";
 import type { FleetStatus } from "../../fleet/status.ts";
 import type { Hold, HoldReason } from "../../idle/rules.ts";
 import type { PhoneStatus } from "../../phones/messages.ts";
+import type { Exposure } from "../../strategy/exposure.ts";
 import type { DisputeStatus } from "../disputes/dispute-status.ts";
 import type { ReplayStatus } from "../disputes/replay-load.ts";
 import type { Undelivered } from "../duties/deliveries.ts";
@@ -49,6 +50,8 @@ export interface WorkerStatus {
       readonly reservedUnits: string;
     }[];
   };
+  /** What can be lost of the stake, in wei of CON. */
+  readonly exposure?: Exposure<string>;
   /** Whether this machine computes now, and if not, why. Unix milliseconds, and seconds since the start. */
   readonly run?: {
     readonly mode: "always" | "auto" | "never";

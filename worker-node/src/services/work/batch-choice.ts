@@ -4,6 +4,7 @@ import type { Allocation } from "../../chain/account.ts";
 import { Component } from "../../component.ts";
 import { steadyNow } from "../../steady-time.ts";
 import { room } from "../../strategy/capacity.ts";
+import { riskLimit } from "../../strategy/exposure.ts";
 import { type Picked, pickBatches, pickReserved, type Search, type Pick as Slot } from "../../strategy/pick.ts";
 import { type Refusal, type RefusalReason, refuse } from "../../strategy/refusal.ts";
 import { batchSeconds, chooseMode, judgeTime, lookaheadFor, type Mode, margin } from "../../strategy/timing.ts";
@@ -181,7 +182,8 @@ export class BatchChoice extends Component<
     const planned = this.#planned;
     const rivals = planned.filter((one) => account.for(one.job.spec)?.self.allotmentId === self.allotmentId);
     const staked = room({
-      ...{ want, maxAtRisk: config.stake.max_at_risk, bondUnits: toUnits(job.spec.bond) },
+      ...{ want, bondUnits: toUnits(job.spec.bond) },
+      maxAtRisk: riskLimit(config.stake.max_at_risk, account.total.units * UNIT),
       freeUnits: units - reservedUnits - bondsOf(rivals) / UNIT,
       atRisk: account.total.reservedUnits * UNIT + bondsOf(planned),
     });

@@ -1,0 +1,22 @@
+import type { Exposure } from "../strategy/exposure.ts";
+import { conText, duration } from "./output.ts";
+
+const DAY = 86_400;
+
+/** What can be lost, by what, and how long it takes to get stake out: one line, to follow the words "can be lost". */
+export function exposureText({ now, atOnce, inAll, unbondingSeconds }: Exposure): string {
+  const amounts = [
+    ...(now === 0n ? [] : [`${conText(now)} now`]),
+    ...(atOnce === inAll ? [] : [`up to ${conText(atOnce)} at a time`]),
+    `${conText(inAll)} at most`,
+  ];
+  const causes = "by wrong or late results, by being off while results are open, or to a thief of the operator's key";
+  const wait = unbondingSeconds === undefined ? "time" : spanText(unbondingSeconds);
+  return `${amounts.join(", ")}: ${causes}; taking stake out takes ${wait} after its last result is paid`;
+}
+
+/** The same as a sentence. */
+export const exposureSentence = (exposure: Exposure): string => `Can be lost: ${exposureText(exposure)}.`;
+
+const spanText = (seconds: number): string =>
+  seconds < 2 * DAY ? duration(seconds) : `${Math.ceil(seconds / DAY)} days`;
