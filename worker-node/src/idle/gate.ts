@@ -28,6 +28,8 @@ export interface GateOptions {
  * machine that is held.
  */
 const LOOK_MS = { open: 200, held: 1000 } as const;
+const UNSEEN =
+  "That is usual after a log-out. It is asked again and again; tasks run as soon as the machine is seen to be free.";
 
 /** Whether tasks stand still, and for how long. */
 export interface Standstill {
@@ -43,6 +45,7 @@ export interface Standstill {
 export class RunGate implements Standstill {
   readonly #options: GateOptions;
   #machine: Machine | undefined;
+  #unseen: readonly string[] = [];
   #hold: Hold | undefined;
   /** When it closed, and when for the reason that holds now; by {@link performance.now}, which no set clock moves. */
   #closedAt = 0;
@@ -127,7 +130,18 @@ export class RunGate implements Standstill {
     const byTime = judgeTimes(rules, now);
     if (byTime !== undefined || rules.mode !== "auto") return byTime;
     this.#machine ??= machine();
-    return judgeMachine(rules, await this.#machine.read(runner.pids), now) ?? this.#settling(now);
+    const reading = await this.#machine.read(runner.pids);
+    // A reading that was under way at the end may have connected anew.
+    if (this.#stopped) this.#machine.close();
+    else this.#tell(this.#machine.unseen ?? []);
+    return judgeMachine(rules, reading, now) ?? this.#settling(now);
+  }
+
+  #tell(unseen: readonly string[]): void {
+    const { log } = this.#options;
+    for (const one of unseen) if (!this.#unseen.includes(one)) log.warn({ hint: UNSEEN }, `${one} cannot be seen`);
+    for (const one of this.#unseen) if (!unseen.includes(one)) log.info(`${one} is seen again`);
+    this.#unseen = unseen;
   }
 
   /** A load or a heat that went down has to stay down for a while. */

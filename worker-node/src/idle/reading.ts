@@ -16,7 +16,7 @@ export interface Reading extends Presence {
 }
 
 /** Where readings come from. */
-export interface Machine {
+export interface Machine extends Pick<PresenceSource, "unseen"> {
   /** @param own Processes of this worker, beside the one that asks. */
   read(own: readonly number[]): Promise<Reading>;
   close(): void;
@@ -24,6 +24,8 @@ export interface Machine {
 
 /** Whatever knows when the machine was used last. */
 export interface PresenceSource {
+  /** What should have answered at the last reading and did not, for people: "the display :0". */
+  readonly unseen?: readonly string[];
   /** Undefined while it does not answer. */
   read(): Promise<Presence | undefined>;
   close(): void;

@@ -1,10 +1,15 @@
 import { spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";
+import { mkdtempSync, rmSync } from "node:fs";
 import { createRequire } from "node:module";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
 import { expect } from "chai";
 import { Bus } from "../../src/idle/linux/bus.ts";
 import { LogindSource } from "../../src/idle/linux/logind.ts";
 import { MutterSource } from "../../src/idle/linux/mutter.ts";
+import { LinuxPresence } from "../../src/idle/linux/presence.ts";
+import { until } from "../lib/wait.ts";
 
 const dbus = createRequire(import.meta.url)("@homebridge/dbus-native");
 
@@ -19,6 +24,7 @@ interface Session {
 /** Answers on a bus as the login manager and GNOME do. */
 function stand(address: string, sessions: readonly Session[], inhibited: string): { readonly close: () => void } {
   const bus = dbus.createClient({ busAddress: address });
+  bus.connection.on("error", () => {});
   const login = "org.freedesktop.login1";
   const path = (i: number) => `/org/freedesktop/login1/session/_${i}`;
   const offer = (at: string, name: string, methods: object, signatures: object, properties: object = {}) =>
@@ -44,7 +50,7 @@ function stand(address: string, sessions: readonly Session[], inhibited: string)
 }
 
 describe("idle: people at displays of which the login manager knows", function () {
-  this.timeout(20_000);
+  this.timeout(60_000);
   const AGO = 1000;
   const idle = {
     ...{ uid: 1000, Type: "wayland", Class: "user", IdleHint: true },
@@ -54,24 +60,33 @@ describe("idle: people at displays of which the login manager knows", function (
     },
   };
   let daemon: ReturnType<typeof spawn>;
+  let folder: string;
   let address: string;
+
+  async function startBus(): Promise<void> {
+    daemon = spawn("dbus-daemon", ["--session", "--nofork", "--print-address", `--address=${address}`], {
+      stdio: ["ignore", "pipe", "ignore"],
+    });
+    await once(daemon.stdout as NonNullable<typeof daemon.stdout>, "data");
+  }
 
   before(async function () {
     if (spawnSync("which", ["dbus-daemon"]).status !== 0) this.skip();
-    daemon = spawn("dbus-daemon", ["--session", "--nofork", "--print-address"], {
-      stdio: ["ignore", "pipe", "ignore"],
-    });
-    const [line] = await once(daemon.stdout as NonNullable<typeof daemon.stdout>, "data");
-    address = String(line).trim();
+    folder = mkdtempSync(join(tmpdir(), "conun-bus-"));
+    address = `unix:path=${join(folder, "bus")}`;
+    await startBus();
   });
-  after(() => void daemon?.kill());
+  after(() => {
+    daemon?.kill();
+    if (folder !== undefined) rmSync(folder, { recursive: true, force: true });
+  });
 
   async function read(sessions: readonly Session[], inhibited = "", but?: number) {
     const service = stand(address, sessions, inhibited);
-    const source = new LogindSource(new Bus(address), but);
+    const source = new LogindSource(new Bus(address));
     try {
-      let answer = await source.read();
-      while (answer === undefined) answer = await source.read();
+      let answer = await source.read(but);
+      while (answer === undefined) answer = await source.read(but);
       return answer;
     } finally {
       source.close();
@@ -93,6 +108,37 @@ describe("idle: people at displays of which the login manager knows", function (
   it("a program that keeps the screen awake fills it", async () => {
     expect((await read([idle], "handle-lid-switch:idle")).fullScreen).to.equal(true);
     expect((await read([idle], "shutdown:sleep")).fullScreen).to.equal(false);
+  });
+
+  it("speaks for a display that is gone, as far as it knows of any, and again when the bus has started anew", async () => {
+    const buses = { DBUS_SYSTEM_BUS_ADDRESS: address, DBUS_SESSION_BUS_ADDRESS: `unix:path=${join(folder, "none")}` };
+    const presence = new LinuxPresence({ ...buses, WAYLAND_DISPLAY: "wayland-0", XDG_RUNTIME_DIR: folder });
+    const own = { ...idle, uid: process.getuid?.() ?? 0, IdleHint: false };
+    const readWith = async (...sessions: readonly Session[]) => {
+      const service = stand(address, sessions, "");
+      const answer = await until("the manager is seen", async () => {
+        const one = await presence.read();
+        return presence.unseen.length === 1 ? one : undefined;
+      });
+      expect(presence.unseen).to.deep.equal(["the display wayland-0"]);
+      service.close();
+      await until("it is missed", async () => (await presence.read()) && presence.unseen[1]);
+      return answer.inputIdle;
+    };
+    try {
+      const service = stand(address, [own], "");
+      await until("somebody is seen", async () => (await presence.read()).inputIdle === 0 || undefined);
+      daemon.kill();
+      await once(daemon, "exit");
+      service.close();
+      expect((await presence.read()).inputIdle).to.equal(undefined);
+      expect(presence.unseen).to.deep.equal(["the display wayland-0", "the login manager"]);
+      await startBus();
+      expect(await readWith({ ...own, Class: "greeter" })).to.be.greaterThan(0);
+      expect(await readWith({ ...own, Type: "tty" })).to.equal(undefined);
+    } finally {
+      presence.close();
+    }
   });
 
   it("GNOME tells of its own session", async () => {

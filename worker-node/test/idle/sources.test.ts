@@ -2,34 +2,48 @@ import { type ChildProcess, execFileSync, spawn } from "node:child_process";
 import { once } from "node:events";
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { createRequire } from "node:module";
-import { createServer } from "node:net";
+import { createServer, type Socket } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { Readable } from "node:stream";
 import { setTimeout as sleep } from "node:timers/promises";
 import { promisify } from "node:util";
 import { expect } from "chai";
+import { pino } from "pino";
+import { parseConfig } from "../../src/config/load.ts";
+import { RunGate } from "../../src/idle/gate.ts";
 import { cpuTimes } from "../../src/idle/linux/cpu-times.ts";
+import { LinuxMachine } from "../../src/idle/linux/machine.ts";
 import { LinuxPresence } from "../../src/idle/linux/presence.ts";
 import { onBattery, temperature } from "../../src/idle/linux/sensors.ts";
+import { WaylandSource } from "../../src/idle/linux/wayland.ts";
+import { messageOf } from "../../src/idle/linux/wayland-wire.ts";
 import { LoadMeter } from "../../src/idle/load-meter.ts";
 import { displayIsKeptAwake, hidIdleSeconds, parseCpuTimes, usesBattery } from "../../src/idle/macos/said.ts";
+import { rulesOf } from "../../src/idle/rules.ts";
 import { parseSaid } from "../../src/idle/windows/said.ts";
+import { until } from "../lib/wait.ts";
 
-function hasXvfb(): boolean {
+function has(...programs: readonly string[]): boolean {
   try {
-    execFileSync("which", ["Xvfb", "xdotool"], { stdio: "ignore" });
+    execFileSync("which", programs, { stdio: "ignore" });
     return true;
   } catch {
     return false;
   }
 }
 
-/** Starts an X server that chooses its own number. */
-async function startDisplay(): Promise<{ readonly server: ChildProcess; readonly display: string }> {
-  const server = spawn("Xvfb", ["-displayfd", "3", "-screen", "0", "640x480x24", "-nolisten", "tcp"], {
-    stdio: ["ignore", "ignore", "ignore", "pipe"],
-  });
+/** Starts an X server; it chooses its own number unless one is given. */
+async function startDisplay(
+  ...display: readonly string[]
+): Promise<{ readonly server: ChildProcess; readonly display: string }> {
+  const server = spawn(
+    "Xvfb",
+    [...display, "-noreset", "-displayfd", "3", "-screen", "0", "640x480x24", "-nolisten", "tcp"],
+    {
+      stdio: ["ignore", "ignore", "ignore", "pipe"],
+    },
+  );
   const [number] = await (server.stdio[3] as Readable).toArray({ signal: AbortSignal.timeout(20_000) }).catch(() => []);
   return { server, display: `:${String(number).trim()}` };
 }
@@ -39,6 +53,8 @@ async function fillScreen(display: string): Promise<() => void> {
   const x11 = createRequire(import.meta.url)("x11");
   const { client, screen } = await promisify(x11.createClient)({ display });
   const { root } = screen[0];
+  client.atoms = {};
+  client.on("error", () => {});
   const atom = (name: string): Promise<number> => promisify(client.InternAtom).call(client, false, name);
   const set = async (window: number, property: string, type: string, value: number): Promise<void> => {
     const data = Buffer.alloc(4);
@@ -57,7 +73,7 @@ describe("idle: sources", function () {
   this.timeout(60_000);
 
   it("an X server tells of a key that was pressed, and of a window that fills the screen", async function () {
-    if (!hasXvfb()) this.skip();
+    if (!has("Xvfb", "xdotool")) this.skip();
     const { server, display } = await startDisplay();
     const env = { ...process.env, DISPLAY: display };
     const presence = new LinuxPresence({ DISPLAY: display, DBUS_SYSTEM_BUS_ADDRESS: "unix:path=/nowhere" });
@@ -78,6 +94,69 @@ describe("idle: sources", function () {
     } finally {
       presence.close();
       server.kill();
+    }
+  });
+
+  it("an X server that starts anew is seen again, and the log says so", async function () {
+    if (!has("Xvfb")) this.skip();
+    // Above the numbers that servers choose, so that none takes it in between.
+    const display = `:${1000 + (process.pid % 5000)}`;
+    let { server } = await startDisplay(display);
+    const said: string[] = [];
+    const run = {
+      mode: "auto" as const,
+      idle_minutes: 0.001,
+      on_battery: true,
+      max_other_load: 1,
+      max_temperature: 120,
+    };
+    const stateDir = mkdtempSync(join(tmpdir(), "conun-display-"));
+    const presence = new LinuxPresence({ DISPLAY: display, DBUS_SYSTEM_BUS_ADDRESS: "unix:path=/nowhere" });
+    const gate = new RunGate({
+      ...{ rules: rulesOf(parseConfig({ run }).run), stateDir, onChange: () => {} },
+      log: pino({}, { write: (line) => void said.push(JSON.parse(line).msg) }),
+      runner: { pids: [], pause: () => {}, resume: () => {} },
+      machine: () => new LinuxMachine(presence),
+    });
+    const holds = (reason?: string) => until(`${reason}`, () => gate.hold?.reason === reason || undefined, 25);
+    try {
+      await gate.start();
+      await holds();
+      server.kill();
+      await Promise.all([once(server, "exit"), holds("unknown")]);
+      ({ server } = await startDisplay(display));
+      await holds();
+      const told = said.filter((line) => line.startsWith("the display")).slice(-2);
+      expect(told).to.deep.equal([`the display ${display} cannot be seen`, `the display ${display} is seen again`]);
+      await fillScreen(display);
+      await holds("full-screen");
+    } finally {
+      gate.stop();
+      server.kill();
+      rmSync(stateDir, { recursive: true, force: true });
+    }
+  });
+
+  it("a compositor that never answers is given up, and the next one at its place is asked", async () => {
+    const folder = mkdtempSync(join(tmpdir(), "conun-wayland-"));
+    const path = join(folder, "wayland-0");
+    const sockets: Socket[] = [];
+    const compositor = createServer((socket) => {
+      if (sockets.push(socket.resume().on("error", () => {})) === 1) return;
+      const offers = ["wl_seat", "ext_idle_notifier_v1"].map((name, i) => messageOf(2, 0, i + 1, name, 1));
+      socket.write(Buffer.concat([...offers, messageOf(3, 0, 0), ...(sockets.length > 2 ? [messageOf(6, 0)] : [])]));
+    }).listen(path);
+    const source = new WaylandSource(path);
+    try {
+      await once(compositor, "listening");
+      expect(await source.read()).to.equal(undefined);
+      await until("it answers", () => source.read());
+      sockets.at(-1)?.destroy();
+      await until("its seat is idle", async () => (await source.read())?.inputIdle || undefined);
+    } finally {
+      source.close();
+      compositor.close();
+      rmSync(folder, { recursive: true, force: true });
     }
   });
 

@@ -12,7 +12,7 @@ export interface Call {
 
 const TIMEOUT_MS = 2000;
 /** Time for which a bus that cannot be reached is left alone. */
-const ABSENT_MS = 10_000;
+const ABSENT_MS = 3_000;
 
 /** A message bus: D-Bus of the system, or of somebody's session. */
 export class Bus {
@@ -31,7 +31,8 @@ export class Bus {
     if (performance.now() < this.#absentUntil) return undefined;
     const { promise, resolve } = Promise.withResolvers<T | undefined>();
     const giveUp = () => resolve(undefined);
-    const timer = setTimeout(giveUp, TIMEOUT_MS);
+    // A connection that has fallen silent may stay so for ever: the next call makes another one.
+    const timer = setTimeout(() => this.close(), TIMEOUT_MS);
     this.#waiting.add(giveUp);
     try {
       this.#bus ??= this.#connect();
@@ -58,14 +59,15 @@ export class Bus {
   close(): void {
     this.#bus?.connection.stream.destroy();
     this.#bus = undefined;
+    for (const giveUp of this.#waiting) giveUp();
   }
 
   #connect(): MessageBus {
     const bus = createClient({ busAddress: this.#address });
     const over = () => {
-      for (const giveUp of this.#waiting) giveUp();
+      if (this.#bus !== bus) return;
       this.#absentUntil = performance.now() + ABSENT_MS;
-      if (this.#bus === bus) this.#bus = undefined;
+      this.close();
     };
     bus.connection.on("error", over);
     bus.connection.on("end", over);

@@ -12,6 +12,10 @@ export class LinuxMachine implements Machine {
     this.#presence = presence;
   }
 
+  get unseen(): readonly string[] {
+    return this.#presence.unseen ?? [];
+  }
+
   async read(own: readonly number[]): Promise<Reading> {
     const nobody = { inputIdle: undefined, fullScreen: undefined };
     const [presence = nobody, battery, otherLoad, heat] = await Promise.all([

@@ -17,26 +17,36 @@ const CONTAINER_MARKS = ["/.dockerenv", "/run/.containerenv"];
 /** Everything on Linux that may know whether somebody uses the machine: displays, other people's sessions, terminals. */
 export class LinuxPresence implements PresenceSource {
   readonly #displays: readonly PresenceSource[];
-  readonly #sessions: PresenceSource;
+  readonly #displayName: string;
+  readonly #sessions: LogindSource;
   readonly #terminals = new TerminalsSource();
   /** Whether displays that cannot be asked stay out of sight. */
   readonly #isBlind: () => boolean;
+  /** Whether the login manager has ever answered: not every machine has one. */
+  #hasManager = false;
+  #unseen: readonly string[] = [];
 
   constructor(env: Env = process.env, isBlind: () => boolean = hidesDisplays) {
     this.#displays = displaysOf(env);
+    this.#displayName = `the display ${env.WAYLAND_DISPLAY || env.DISPLAY}`;
     this.#isBlind = isBlind;
-    const own = this.#displays.length > 0 ? process.getuid?.() : undefined;
-    this.#sessions = new LogindSource(new Bus(env.DBUS_SYSTEM_BUS_ADDRESS ?? SYSTEM_BUS), own);
+    this.#sessions = new LogindSource(new Bus(env.DBUS_SYSTEM_BUS_ADDRESS ?? SYSTEM_BUS));
+  }
+
+  get unseen(): readonly string[] {
+    return this.#unseen;
   }
 
   async read(): Promise<Presence> {
-    const [display, sessions, terminals] = await Promise.all([
-      firstOf(this.#displays),
-      this.#sessions.read(),
-      this.#terminals.read(),
-    ]);
-    const unseen = this.#displays.length > 0 ? display === undefined : sessions === undefined && this.#isBlind();
-    if (unseen) return { inputIdle: undefined, fullScreen: undefined };
+    const [display, terminals] = await Promise.all([firstOf(this.#displays), this.#terminals.read()]);
+    const sessions = await this.#sessions.read(display && process.getuid?.());
+    const isLost = this.#displays.length > 0 && display === undefined;
+    this.#hasManager ||= sessions !== undefined;
+    const lacksManager = this.#hasManager && sessions === undefined;
+    this.#unseen = [...(isLost ? [this.#displayName] : []), ...(lacksManager ? ["the login manager"] : [])];
+    // After a log-out the display is another one, or has another key. A manager that knows of any speaks for it.
+    const isUnknown = isLost ? !sessions?.displays : !display && !sessions && this.#isBlind();
+    if (isUnknown) return { inputIdle: undefined, fullScreen: undefined };
     const answers = [display, sessions, terminals].filter((answer) => answer !== undefined);
     const inputIdle = Math.min(...answers.map((answer) => answer.inputIdle ?? 0));
     return { inputIdle, fullScreen: sessions?.fullScreen || (display ?? terminals).fullScreen };

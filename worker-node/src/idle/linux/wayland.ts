@@ -4,6 +4,8 @@ import { MessageParser, messageOf, readString } from "./wayland-wire.ts";
 
 /** Milliseconds without input after which a compositor shall call its seat idle. */
 const TIMEOUT_MS = 1000;
+/** Milliseconds in which a compositor has to say what it offers. */
+const ANSWER_MS = 2000;
 const NOTIFIER = "ext_idle_notifier_v1";
 /** The display is the first object; the others are numbered by us. */
 const OBJECT = { display: 1, registry: 2, sync: 3, seat: 4, notifier: 5, notification: 6 } as const;
@@ -49,6 +51,8 @@ export class WaylandSource implements PresenceSource {
       socket.destroy();
       if (this.#socket === socket) this.#socket = undefined;
     };
+    const timer = setTimeout(over, ANSWER_MS);
+    void answers.promise.then(() => clearTimeout(timer));
     socket.on("error", over);
     socket.on("close", over);
     socket.on("data", (chunk) => {

@@ -8,6 +8,8 @@ declare module "x11" {
   export interface XClient extends EventEmitter {
     /** Once there is a connection. */
     readonly stream?: Duplex;
+    /** Numbers of names, for which the server is not asked again. */
+    atoms: Record<string, number>;
     InternAtom(onlyIfExists: boolean, name: string, done: Done<number>): void;
     GetProperty(
       remove: number,
@@ -18,7 +20,6 @@ declare module "x11" {
       length: number,
       done: Done<{ readonly data: Buffer }>,
     ): void;
-    terminate(): void;
   }
 
   export interface XDisplay {

@@ -1,4 +1,5 @@
 /// <reference path="./x11-package.d.ts" />
+import { access } from "node:fs/promises";
 import { createClient, type XClient, type XDisplay } from "x11";
 import { requireExt, type ScreenSaver } from "x11/lib/ext/screen-saver.js";
 import type { Presence, PresenceSource } from "../reading.ts";
@@ -15,6 +16,8 @@ interface Connection {
 export class X11Source implements PresenceSource {
   readonly #display: string;
   #connection: Promise<Connection> | undefined;
+  /** From the first byte on: one that is never answered has to be ended too. */
+  #client: XClient | undefined;
 
   /** @param display As in the variable `DISPLAY`. */
   constructor(display: string) {
@@ -37,24 +40,22 @@ export class X11Source implements PresenceSource {
   }
 
   close(): void {
-    void this.#connection?.then(({ client }) => client.terminate()).catch(() => {});
+    this.#client?.stream?.destroy();
+    this.#client = undefined;
     this.#connection = undefined;
   }
 
   async #connect(): Promise<Connection> {
-    const begun: { client?: XClient } = {};
-    const begin = (done: Done<XDisplay>): void => {
-      begun.client = createClient({ display: this.#display }, done);
-    };
-    const display = await asked(begin).catch((error) => {
-      begun.client?.stream?.destroy(); // else it would wait for its answer for ever, and the next one beside it
-      throw error;
+    // Without its socket the package would try a TCP port, behind which a display of another machine may be.
+    await access(`/tmp/.X11-unix/X${Number.parseInt(this.#display.slice(1), 10)}`);
+    const display = await asked<XDisplay>((done) => {
+      const client = createClient({ display: this.#display }, done);
+      const over = () => this.#client === client && this.close();
+      this.#client = client.on("error", over).on("end", over);
     });
     const { client } = display;
-    client.on("error", () => {});
-    client.on("end", () => {
-      this.#connection = undefined;
-    });
+    // The package keeps one table for all connections, and a server that starts anew gives other numbers.
+    client.atoms = {};
     const atom = (name: string) => asked<number>((done) => client.InternAtom(false, name, done));
     return {
       client,
