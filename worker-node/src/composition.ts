@@ -8,6 +8,7 @@ import { Draws } from "./chain/draws.ts";
 import { Follower } from "./chain/follower.ts";
 import { LogPoll } from "./chain/log-poll.ts";
 import { MarketView } from "./chain/market-view.ts";
+import { NotedClaims } from "./chain/noted-claims.ts";
 import { Outbox } from "./chain/outbox.ts";
 import { OwnClock } from "./chain/own-clock.ts";
 import { PollingSchedule } from "./chain/polling-schedule.ts";
@@ -145,6 +146,7 @@ export function compose({
       if (reorganised) counts.reorganised();
       rounds.takeUp();
     },
+    onDoubt: () => stateCheck.takeUp(),
   });
   const chain = { client, market, clock, account, follower, polling };
 
@@ -159,8 +161,10 @@ export function compose({
     refusals: new RefusalBook(),
   };
 
+  const claims = new NotedClaims(stores.notes);
   const stateCheck: StateCheck = new StateCheck({
     ...shared,
+    claims,
     answerSeconds: () => disputes.answerSeconds,
     isMet: ({ job, ...place }) => disputes.isMet({ jobId: job as JobId, ...place }),
   });
@@ -179,7 +183,7 @@ export function compose({
   const replays: ReplayLoad = new ReplayLoad({ ...shared, preparer, timeOf: (resolver) => disputes.timeOf(resolver) });
   const lotteries = new LotteryOpener(shared);
   const batches = new BatchChoice({ ...shared, preparer, blocks, lotteries, replays, helped: phones?.work.helped });
-  const producer = new Producer({ ...shared, jobs, batches, runner, committer });
+  const producer = new Producer({ ...shared, jobs, batches, runner, committer, claims, stateCheck });
   if (!works) producer.drain();
 
   const commitments = new OpenCommitments({ ...shared, stateCheck });

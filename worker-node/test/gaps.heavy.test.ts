@@ -5,4 +5,10 @@ describeGaps(
   MOMENTS.flatMap((from) =>
     (["all", "half"] as const).flatMap((omitsLogs) => [true, false].map((alone) => ({ from, omitsLogs, alone }))),
   ),
+  [
+    { left: "claim", faults: {} },
+    { left: "result", faults: { omitsLogs: "all" } },
+    { left: "challenge", faults: {} },
+    { left: "challenge", faults: { omitsLogs: "all", noBlooms: true } },
+  ],
 );

@@ -7,5 +7,9 @@ describeGaps(
     { from: "commitment", omitsLogs: "all", alone: true },
     { from: "commitment", omitsLogs: "all", alone: false, noBlooms: true },
   ],
+  [
+    { left: "result", faults: {} },
+    { left: "claim", faults: { omitsLogs: "all", noBlooms: true } },
+  ],
   true,
 );

@@ -41,6 +41,8 @@ export interface FollowerOptions {
   readonly onPage: (cursor: Cursor, events: readonly MarketEvent[]) => void;
   /** Called when the view is whole again after blocks were undone or events were missed, before the page's `onPage`. */
   readonly onRewound: (reorganised: boolean) => void;
+  /** Called when the view may lack events of a transaction of ours, and reading the newest blocks again does not help. */
+  readonly onDoubt: () => void;
 }
 
 const RETRY_MS = 1_000;
@@ -106,12 +108,13 @@ export class Follower extends Component<FollowerOptions> {
 
   /** Resolves when the view has the block of a transaction. Events of it that the view lacks then are asked for at once. */
   async caughtUpWith(receipt: TxReceipt, signal: AbortSignal): Promise<void> {
-    const { client, view } = this.parts;
+    const { client, onDoubt, view } = this.parts;
     const { hash, blockNumber } = receipt;
     const { length } = eventsOf(client, "market", receipt);
     for (let looks = 0; ; looks++) {
       await this.reached(blockNumber, signal);
-      if (looks === LOOKS || view.isDeep(blockNumber) || (this.#told.get(hash)?.events ?? 0) >= length) return;
+      if ((this.#told.get(hash)?.events ?? 0) >= length) return;
+      if (looks === LOOKS || view.isDeep(blockNumber)) return onDoubt();
       await requireLogs(client, blockNumber, { again: true, signal }).catch(() => undefined); // only to name who lacks them
       await this.readAgain(undefined, signal);
     }

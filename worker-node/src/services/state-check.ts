@@ -6,11 +6,12 @@ import {
   getBatch,
   getContests,
   getJobSpec,
-  type Hex,
   type JobId,
   requireLogs,
+  silenceOf,
 } from "@conun/sdk";
 import { isHeld, lastAttempt } from "@conun/sdk/protocol";
+import { isSameSlot, type NotedClaims, type Stake } from "../chain/noted-claims.ts";
 import { Component } from "../component.ts";
 import { steadyNow } from "../steady-time.ts";
 import { disagreement, type SlotState } from "../strategy/agreement.ts";
@@ -24,15 +25,9 @@ const EVERY = { least: 2, open: 300, revealed: 1_800 } as const;
 const GAP = 5;
 /** Milliseconds before a slot is looked at again whose check failed; and for each mending in vain. */
 const RETRY_MS = 2_000;
+/** Checks in a row at which nobody here knows of a contest before its events are read again; then twice as many, and so on. */
+const UNMET = 3;
 const MISSED = "The chain is read again, elsewhere if need be. If it happens often, replace the endpoint.";
-
-/** A slot on which money of this operator hangs, or may. */
-export interface Stake {
-  readonly job: Hex;
-  readonly batch: bigint;
-  readonly slot: number;
-  readonly allotment: number;
-}
 
 /** How it stands with the check of one slot. Times are steady. */
 interface Watched extends Stake {
@@ -52,7 +47,11 @@ interface Watched extends Stake {
 }
 
 interface StateCheckParts
-  extends Pick<Shared, "account" | "client" | "follower" | "journal" | "log" | "market" | "signal" | "wake"> {
+  extends Pick<
+    Shared,
+    "account" | "client" | "drafts" | "follower" | "journal" | "log" | "market" | "signal" | "wake"
+  > {
+  readonly claims: NotedClaims;
   /** Seconds in which a challenge has to be answered; undefined where there are none. */
   readonly answerSeconds: () => number | undefined;
   /** Whether a game or a data request about a result is known. */
@@ -60,8 +59,8 @@ interface StateCheckParts
 }
 
 /**
- * State decides, events only tell that something happened: holds each slot that the journal or the view calls ours against the
- * market's own views. That is done at the start, after each gap, before a slot is given up, and when it has stood still for a
+ * State decides, events only tell that something happened: holds each slot that the journal, a note or the view calls ours against the
+ * market's own views. That is done at the start, after each gap, before a slot is taken up or given up, and when it has stood still for a
  * while. Where they differ the chain is read again.
  */
 export class StateCheck extends Component<StateCheckParts> implements Service {
@@ -76,18 +75,24 @@ export class StateCheck extends Component<StateCheckParts> implements Service {
     this.#all = true;
   }
 
-  /** Whether the market has confirmed what the view says of a slot. If not it is asked, and the services are woken then. */
+  /**
+   * Whether the market has confirmed what the view says of a slot. If not it is asked, and the services are woken then. A yes
+   * is given once: who asks again has acted on it in vain.
+   */
   confirms({ job, batch, slot, allotment }: Stake): boolean {
     const stake = { job, batch, slot, allotment };
     const watched = this.#watched.get(keyOf(stake));
-    this.#wanted.set(keyOf(stake), stake);
-    return watched?.agreed === true && watched.told === this.#viewOf(stake)?.block;
+    const isAgreed = !this.#all && watched?.agreed === true && watched.told === this.#viewOf(stake)?.block;
+    if (isAgreed) watched.agreed = false;
+    else this.#wanted.set(keyOf(stake), stake);
+    return isAgreed;
   }
 
   async round(): Promise<void> {
     const { account, answerSeconds, client } = this.parts;
     const { revealFloor } = await account.parameters();
     const now = steadyNow();
+    this.#forgetClaims();
     this.#gather(now);
     if (this.#checking) return;
     const within = (seconds: number, most: number) => 1000 * Math.min(most, Math.max(EVERY.least, seconds * SHARE));
@@ -108,9 +113,20 @@ export class StateCheck extends Component<StateCheckParts> implements Service {
     void this.#checkAll(next);
   }
 
+  /** A claim needs no note once the journal has its commitment, or the market says that it is not ours. */
+  #forgetClaims(): void {
+    const { claims, client, drafts, journal, market } = this.parts;
+    claims.forget((claim) => {
+      const { job, batch } = claim;
+      if (journal.all().some((entry) => isSameSlot(entry, claim))) return true;
+      if (drafts.find(job, batch) !== undefined || market.job(job)?.mine.has(batch)) return false;
+      return (client.tx?.pending().length ?? 0) === 0 && this.confirms(claim);
+    });
+  }
+
   /** Brings the list of slots up to date. */
   #gather(now: number): void {
-    const { journal, market } = this.parts;
+    const { claims, journal, market } = this.parts;
     const held = [...market.jobs].flatMap(({ id: job, mine }) =>
       [...mine].map(([batch, slot]) => {
         const place = { job, batch, slot };
@@ -118,7 +134,12 @@ export class StateCheck extends Component<StateCheckParts> implements Service {
       }),
     );
     const watched = new Map<string, Watched>();
-    for (const { job, batch, slot, allotment } of [...journal.all(), ...held, ...this.#wanted.values()]) {
+    for (const { job, batch, slot, allotment } of [
+      ...journal.all(),
+      ...claims.all,
+      ...held,
+      ...this.#wanted.values(),
+    ]) {
       const stake = { job, batch, slot, allotment };
       const [key, view] = [keyOf(stake), this.#viewOf(stake)];
       const fresh = {
@@ -180,7 +201,8 @@ export class StateCheck extends Component<StateCheckParts> implements Service {
     const isContested = attempt?.status === "revealed" && attempt.allotmentId === one.allotment && attempt.contests > 0;
     one.unmet = isContested && !this.parts.isMet({ ...one, turn: attempt.turn }) ? one.unmet + 1 : 0;
     // The judge's events are read beside the market's, and may come a moment later.
-    if (one.unmet === 3) await this.#readAgain(one);
+    if (one.unmet > 0 && one.unmet < UNMET) Object.assign(one, { asked: true, notBefore: steadyNow() + RETRY_MS });
+    else if (Number.isInteger(Math.log2(one.unmet / UNMET))) await this.#readAgain(one);
   }
 
   async #read({ job, batch, slot }: Stake, block?: number): Promise<SlotState> {
@@ -205,12 +227,22 @@ export class StateCheck extends Component<StateCheckParts> implements Service {
   /** Has all be read again that happened since the slot's job was posted; says whether an endpoint told all of that. */
   async #readAgain({ job }: Stake): Promise<boolean> {
     const { client, follower, market, signal } = this.parts;
-    const posted = async () => (await getJobSpec(client, { jobId: job as JobId, signal })).log.blockNumber;
-    const from = market.job(job)?.postedBlock ?? (await posted());
+    const from = market.job(job)?.postedBlock ?? (await this.#postedBlock(job as JobId));
     await requireLogs(client, from, { again: true, signal });
     const isAsked = canReadLogs(client, Infinity);
     await follower.readAgain(from, signal);
     return isAsked;
+  }
+
+  async #postedBlock(jobId: JobId): Promise<number> {
+    const { client, signal } = this.parts;
+    try {
+      return (await getJobSpec(client, { jobId, signal })).log.blockNumber;
+    } catch (error) {
+      // The market knows the job: the next try goes elsewhere, or by receipts.
+      if (silenceOf(error) === "logless") distrustLogs(client, `left out the posting of job ${jobId}`);
+      throw error;
+    }
   }
 
   #viewOf({ job, batch }: Pick<Stake, "job" | "batch">): BatchView | undefined {

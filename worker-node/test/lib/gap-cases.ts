@@ -1,6 +1,7 @@
 import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
-import { con, createClient, getGameClock, getJobState, type JobId } from "@conun/sdk";
+import { setTimeout as sleep } from "node:timers/promises";
+import { con, createClient, getGameClock, getJobState, type JobId, type JobSpec } from "@conun/sdk";
 import { expect } from "chai";
 import { pino } from "pino";
 import { RpcService, type ServiceFaults } from "../../../test/lib/rpc/service.ts";
@@ -26,8 +27,26 @@ export interface GapCase {
   readonly noBlooms?: boolean;
 }
 
+const LEFT = {
+  claim: "a claim that it has not committed to",
+  result: "a result that is due",
+  challenge: "a challenge that came meanwhile",
+} as const;
+
+/** A worker with one endpoint goes on from a place behind what it has to know. */
+export interface RestartCase {
+  readonly left: keyof typeof LEFT;
+  /** Of the endpoint, from the restart on. */
+  readonly faults: ServiceFaults;
+}
+
 /** A worker whose first endpoint leaves out logs for ten minutes of the chain's time and more. */
-export function describeGaps(title: string, cases: readonly GapCase[], others = false): void {
+export function describeGaps(
+  title: string,
+  cases: readonly GapCase[],
+  restarts: readonly RestartCase[],
+  others = false,
+): void {
   describe(title, function () {
     this.timeout(300_000);
     let stage: Stage;
@@ -36,7 +55,7 @@ export function describeGaps(title: string, cases: readonly GapCase[], others = 
     let lines: { msg: string; endpoint?: string }[] = [];
 
     before(async () => {
-      stage = await Stage.open({ answerFloor: 30, gameFloor: 600 }, { revealFloor: 20 });
+      stage = await Stage.open({ answerFloor: others ? 30 : 600, gameFloor: 600 }, { revealFloor: 20 });
       await stage.staff(OWNER, OPERATOR, 0n, con("1000"));
     });
     beforeEach(async () => {
@@ -51,16 +70,27 @@ export function describeGaps(title: string, cases: readonly GapCase[], others = 
     });
     after(() => stage?.close());
 
-    async function hire(rpc: readonly string[], dataDir = stage.folder()): Promise<Worker> {
-      worker = await createWorker({
-        ...{ operator: stage.wallet(OPERATOR), rpc, deployment: stage.deployment, dataDir, lockDir: dataDir },
-        log: pino({}, { write: (line) => void lines.push(JSON.parse(line)) }),
-        config: { work: { cores: 1, short_batch_seconds: 0 } },
-      });
+    async function hire(rpc: readonly string[], dataDir = stage.folder(), stalls = false): Promise<Worker> {
+      let runs = 0;
+      worker = await createWorker(
+        {
+          ...{ operator: stage.wallet(OPERATOR), rpc, deployment: stage.deployment, dataDir, lockDir: dataDir },
+          log: pino({}, { write: (line) => void lines.push(JSON.parse(line)) }),
+          config: { work: { cores: 1, short_batch_seconds: 0 } },
+        },
+        {
+          // The first task is a sample, before the claim.
+          execute: (honest) => async (task, signal) => {
+            if (stalls && ++runs > 1) await sleep(300_000, undefined, { signal });
+            return honest(task, signal);
+          },
+        },
+      );
       await worker.start();
       return worker;
     }
-    const post = () => stage.post({ inputs: primesUpTo(100), ...stage.provable({ challengeWindow: 600 }) });
+    const post = (more: Partial<JobSpec> = {}) =>
+      stage.post({ inputs: primesUpTo(100), ...stage.provable({ challengeWindow: 600, ...more }) });
     const namesOf = async (jobId: JobId) =>
       (await getJobState(stage.requester, { jobId })).timeline.map(({ name }) => name);
     const seen = (jobId: JobId, name: string) =>
@@ -73,6 +103,18 @@ export function describeGaps(title: string, cases: readonly GapCase[], others = 
       await seen(jobId, "AssignmentPaid");
       expect(await namesOf(jobId)).to.not.include.members(["AssignmentExpired"]);
       await until("nothing waits", () => worker?.status().commitments.length === 0 || undefined);
+    }
+    async function challenged(spec: JobSpec, jobId: JobId): ReturnType<typeof attack> {
+      const { deployment, node } = stage;
+      const attacker = await createClient({ rpc: node.url, deployment, signer: stage.wallet(ATTACKER) });
+      return attack(attacker, spec, jobId).finally(() => attacker.close());
+    }
+    async function isAnswered({ id }: Awaited<ReturnType<typeof attack>>): Promise<void> {
+      const { state } = await until("it is answered", async () => {
+        const clock = await getGameClock(stage.requester, { id });
+        return clock.state === "challenged" ? undefined : clock;
+      });
+      expect(state).to.not.equal("over");
     }
 
     for (const { from, omitsLogs, alone, noBlooms = false } of cases) {
@@ -90,38 +132,46 @@ export function describeGaps(title: string, cases: readonly GapCase[], others = 
         expect(lines.map(({ msg }) => msg).join()).to.not.match(/reorganised|not on chain any more/);
       });
     }
-    if (!others) return;
 
-    it("answers a challenge of which no log and no header tells", async () => {
-      await hire([service.url]);
-      const { jobId, spec } = await post();
-      await until("the result waits", () => worker?.status().commitments.find(({ status }) => status === "revealed"));
-      service.faults = { omitsLogs: "all", noBlooms: true };
-      const { deployment, node } = stage;
-      const attacker = await createClient({ rpc: node.url, deployment, signer: stage.wallet(ATTACKER) });
-      const { id } = await attack(attacker, spec, jobId).finally(() => attacker.close());
-      const { state } = await until("it is answered", async () => {
-        const clock = await getGameClock(stage.requester, { id });
-        return clock.state === "challenged" ? undefined : clock;
+    if (others)
+      it("answers a challenge of which no log and no header tells", async () => {
+        await hire([service.url]);
+        const { jobId, spec } = await post();
+        await until("the result waits", () => worker?.status().commitments.find(({ status }) => status === "revealed"));
+        service.faults = { omitsLogs: "all", noBlooms: true };
+        await isAnswered(await challenged(spec, jobId));
+        await named();
       });
-      expect(state).to.not.equal("over");
-      await named();
-    });
 
-    it("finds by its journal a result that is due, where it goes on behind a gap after a restart", async () => {
-      const dataDir = stage.folder();
-      const first = await hire([service.url], dataDir);
-      const { jobId } = await post();
-      await seen(jobId, "ResultRevealed");
-      await first.stop();
-      await stage.anvil.request("anvil_mine", "0x50", "0x2");
+    /** Lets hundreds of blocks pass, and has the journal say that they were read. */
+    async function leaveBehindGap(dataDir: string): Promise<void> {
+      await stage.anvil.request("anvil_mine", "0xc8", "0x1");
       const head = await stage.requester.provider.getBlock("latest");
       const database = new DatabaseSync(join(dataDir, "worker.db"));
-      new Notes(database).set("cursor", { block: head?.number, hash: head?.hash });
+      const notes = new Notes(database);
+      notes.set("cursor", { block: head?.number, hash: head?.hash });
+      notes.set(`games-from/${stage.deployment.disputeGame?.toLowerCase()}`, head?.number);
       database.close();
-      await hire([service.url], dataDir);
-      await isPaid(jobId);
-      expect(lines.map(({ msg }) => msg)).to.include("the market says more of a slot than its events did");
-    });
+    }
+
+    for (const { left, faults } of restarts) {
+      const when = faults.omitsLogs ? `in a gap${faults.noBlooms ? " without blooms" : ""}` : "behind a gap";
+      it(`finds ${LEFT[left]}, where it starts anew ${when}`, async () => {
+        const dataDir = stage.folder();
+        const stalls = left === "claim";
+        await hire([service.url], dataDir, stalls);
+        const { jobId, spec } = await post({ commitTimeout: 900 });
+        await seen(jobId, stalls ? "BatchClaimed" : "ResultRevealed");
+        await worker?.stop();
+        const challenge = left === "challenge" ? await challenged(spec, jobId) : undefined;
+        await leaveBehindGap(dataDir);
+        service.faults = faults;
+        await hire([service.url], dataDir);
+        await (challenge === undefined ? isPaid(jobId) : isAnswered(challenge));
+        const said = lines.map(({ msg }) => msg);
+        expect(said).to.include("the market says more of a slot than its events did");
+        expect(said.join()).to.not.match(/reorganised|a transaction was not sent/);
+      });
+    }
   });
 }

@@ -53,6 +53,8 @@ function claiming(
     batches: { choose: async () => [{ mode: "claim-first", slots: [{ batch: 0n, slot: 0, turn: 0 }] }] },
     runner: { run: async () => undefined, resume: async () => undefined, failed: () => undefined },
     committer: { claim },
+    claims: { add: () => undefined },
+    stateCheck: { confirms: () => true, takeUp: () => undefined },
   } as never);
 }
 

@@ -1,10 +1,12 @@
 import { batchRange, ContractError } from "@conun/sdk";
 import { lastAttempt } from "@conun/sdk/protocol";
+import type { NotedClaims } from "../../chain/noted-claims.ts";
 import { Component } from "../../component.ts";
 import { steadyNow } from "../../steady-time.ts";
 import { refuse } from "../../strategy/refusal.ts";
 import type { JobView, Self } from "../../strategy/view.ts";
 import type { Service, Shared } from "../service.ts";
+import type { StateCheck } from "../state-check.ts";
 import type { BatchChoice, Choice } from "./batch-choice.ts";
 import type { BatchRunner } from "./batch-runner.ts";
 import type { Committer } from "./committer.ts";
@@ -23,6 +25,8 @@ interface ProducerParts
   readonly batches: BatchChoice;
   readonly runner: BatchRunner;
   readonly committer: Committer;
+  readonly claims: Pick<NotedClaims, "add">;
+  readonly stateCheck: Pick<StateCheck, "confirms" | "takeUp">;
 }
 
 /** Takes batches on, and has them worked on until there is a result. */
@@ -37,6 +41,7 @@ export class Producer extends Component<ProducerParts> implements Service {
       .then(() => {
         this.#waiting = false;
         this.takeUp();
+        this.parts.stateCheck.takeUp();
       })
       .catch(() => undefined); // The worker stops.
   }
@@ -94,24 +99,25 @@ export class Producer extends Component<ProducerParts> implements Service {
     for (const prepared of await jobs.ranked()) {
       const held = account.for(prepared.job.spec);
       if (held === undefined) continue;
-      for (const choice of await batches.choose(prepared, held)) this.#begin(prepared, choice);
+      for (const choice of await batches.choose(prepared, held)) this.#begin(prepared, choice, held.self);
     }
   }
 
-  #begin(prepared: PreparedJob, { mode, slots }: Choice): void {
+  #begin(prepared: PreparedJob, { mode, slots }: Choice, self: Self): void {
     const { drafts, runner } = this.parts;
     if (slots.length === 0) return;
     const { job } = prepared;
     const begun = slots.map(({ batch }) => drafts.add({ job, batch, tasks: batchRange(job.spec, batch).count, mode }));
-    if (mode === "claim-first") void this.#claim(prepared, begun, slots);
+    if (mode === "claim-first") void this.#claim(prepared, begun, slots, self);
     else for (const draft of begun) void runner.run(draft, prepared);
   }
 
   /** Claims batches whose inputs are here and were checked, then runs them. */
-  async #claim(prepared: PreparedJob, begun: readonly Draft[], slots: Choice["slots"]): Promise<void> {
-    const { committer, runner, signal } = this.parts;
+  async #claim(prepared: PreparedJob, begun: readonly Draft[], slots: Choice["slots"], self: Self): Promise<void> {
+    const { claims, committer, runner, signal } = this.parts;
     try {
       for (const { batch } of begun) await prepared.material.inputs(batch, signal);
+      claims.add(slots.map(({ batch, slot }) => ({ job: prepared.job.id, batch, slot, allotment: self.allotmentId })));
       const claimed = this.#draining ? [] : await committer.claim(prepared.job, begun, slots);
       for (const draft of claimed) if (draft.stage === "claiming") void runner.run(draft, prepared);
     } catch (error) {
@@ -125,7 +131,7 @@ export class Producer extends Component<ProducerParts> implements Service {
 
   /** Claims on chain that nobody works on: left over from before a restart, or with a receipt that does not come. */
   #adopt(job: JobView, self: Self): void {
-    const { clock, drafts, log, results, runner } = this.parts;
+    const { clock, drafts, log, results, runner, stateCheck } = this.parts;
     for (const [batch, slot] of job.mine) {
       const view = job.batches.get(batch);
       const mine = view && lastAttempt(view, slot);
@@ -134,6 +140,9 @@ export class Producer extends Component<ProducerParts> implements Service {
       const { turn, deadline } = mine;
       const stored = results.commitment({ jobId: job.id, batch, slot, turn });
       if (clock.now() > deadline || (this.#waiting && stored !== undefined)) continue;
+      // Its commitment may be on chain, in a log that was left out.
+      const stake = { job: job.id, batch, slot, allotment: self.allotmentId };
+      if (known === undefined && stored !== undefined && !stateCheck.confirms(stake)) continue;
       const held = { slot, turn, deadline, block: view?.block ?? 0 };
       const tasks = batchRange(job.spec, batch).count;
       const draft = known ?? drafts.add({ job, batch, tasks, mode: "claim-first" });
