@@ -79,7 +79,8 @@ async function real(context: BenchContext, size: Size): Promise<Measured> {
     const requester = await market.requester(con("1000000"));
     const groups = join(market.folder, "fleet.toml");
     writeFileSync(groups, '[groups.default]\nmode = "always"\ncores = 1\n');
-    const fleet = ["enabled = true", "port = 0", `file = ${JSON.stringify(groups)}`];
+    // Seats that have earned their trust: new ones compute everything twice.
+    const fleet = ["enabled = true", "port = 0", 'risk = "100000"', `file = ${JSON.stringify(groups)}`];
     const config = { run: ['mode = "never"'], work: ["cores = 1"], fleet };
     const hub = await market.hire({ name: "hub", stake: con("100000"), rpc: service.url, config });
     await hub.start();

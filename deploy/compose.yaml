@@ -83,9 +83,8 @@ services:
   seat:
     <<: *worker
     hostname: ${SEAT_NAME:-seat}
-    entrypoint: ["sh", "-c"]
-    command:
-      - exec conun-worker join "$$(cat /run/secrets/join_code)" --group servers
+    entrypoint: ["conun-worker"]
+    command: ["join", "--code-file", "/run/secrets/join_code", "--group", "servers"]
     secrets: [join_code]
     healthcheck:
       # A connection to port 8557 (hexadecimal 216D) that stands.

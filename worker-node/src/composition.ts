@@ -62,6 +62,8 @@ import { BatchChoice } from "./services/work/batch-choice.ts";
 import { BatchRunner } from "./services/work/batch-runner.ts";
 import { ClaimCheck } from "./services/work/claim-check.ts";
 import { Committer } from "./services/work/committer.ts";
+import { DoubtCheck } from "./services/work/doubt-check.ts";
+import { Doubts } from "./services/work/doubts.ts";
 import { Drafts } from "./services/work/drafts.ts";
 import { JobChoice } from "./services/work/job-choice.ts";
 import { LotteryOpener } from "./services/work/lottery-opener.ts";
@@ -170,9 +172,11 @@ export function compose({
   });
   const preparer = new Preparer(shared);
   const phones = works && config.phones.enabled ? openCrew({ ...shared, database, execute }) : undefined;
-  const runner = new BatchRunner({ ...shared, ...phones?.work, preparer });
+  const doubts = new Doubts({ ...shared, sources: [phones, fleet].flatMap((one) => one?.isDoubtful ?? []) });
+  const runner = new BatchRunner({ ...shared, ...phones?.work, doubts, preparer });
+  const doubtCheck = new DoubtCheck({ ...shared, doubts, preparer, runner });
   const retries = new Retries({ ...shared, preparer });
-  const committer = new Committer({ ...shared, preparer, retries });
+  const committer = new Committer({ ...shared, doubts, preparer, retries });
   const jobs = new JobChoice({
     ...shared,
     preparer,
@@ -212,7 +216,7 @@ export function compose({
   const jobKeeper = new JobKeeper({ ...shared, commitments, preparer });
   const reporter = new Reporter({
     ...{ ...shared, crew: phones?.crew, fleet, metrics },
-    ...{ disputes, duties, refutations, replays, watcher },
+    ...{ disputes, doubtCheck, duties, refutations, replays, watcher },
   });
   const treasurer = new Treasurer(shared);
   const rewardClaims = new RewardClaims(shared);
@@ -222,7 +226,7 @@ export function compose({
       new ClockWatch({ log }),
       new MemberWatch({ client, log, storages, members: network.members, onMembers: network.onMembers }),
       ...[accountKeeper, refutations, jobKeeper, producer, new ClaimCheck({ ...shared, preparer, stateCheck })],
-      ...[...(phones?.services({ preparer, runner }) ?? []), committer],
+      ...[...(phones === undefined ? [] : [phones.payments]), doubtCheck, committer],
       ...[new LapsedClaims(shared), duties, watcher, disputes, rewards, bookmark, reporter, treasurer, rewardClaims],
       pledges,
       new Refunds(shared),

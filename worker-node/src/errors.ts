@@ -46,7 +46,12 @@ export const workerErrors = {
   JOIN_CODE_WRONG: {
     exit: exitCode.usage,
     what: "The code with which a machine joins a fleet cannot be read.",
-    hint: "Copy the whole of it: `conun-worker fleet` on the hub shows it.",
+    hint: "Copy the whole line: `conun-worker fleet --code` on the hub shows it.",
+  },
+  SEAT_NOT_OUT: {
+    exit: exitCode.usage,
+    what: "No seat of that name is out, or several are.",
+    hint: "`conun-worker fleet` on the active hub names the seats that are out.",
   },
   FLEET_UNREACHABLE: {
     exit: exitCode.usage,

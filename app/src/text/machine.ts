@@ -83,6 +83,7 @@ const HOLDS: Readonly<Record<HoldReason, string>> = {
   "other-load": "다른 프로그램이 프로세서를 많이 쓰고 있습니다.",
   hot: "프로세서가 뜨겁습니다.",
   "no-seat": "연결된 컴퓨터 가운데 지금 쓸 수 있는 것이 없습니다.",
+  wrong: "계산을 틀리게 해서 일을 받지 않습니다. 메모리와 냉각을 점검하세요.",
 };
 
 /** Why a job is not worked on. */

@@ -1,5 +1,7 @@
 import { formatCon } from "@conun/sdk";
 import { count } from "../cli/amounts.ts";
+import { outText, outTodo } from "../fleet/out.ts";
+import { wrongText } from "../strategy/wrong-result.ts";
 import { leftOpen, ranOut } from "../services/status/left-open.ts";
 import { obstaclesIn } from "../services/status/obstacles.ts";
 import type { WorkerStatus } from "../services/status/worker-status.ts";
@@ -44,6 +46,13 @@ export function mattersOf(status: WorkerStatus, minGas: bigint): readonly Matter
   for (const { job, batch, slot, slashed, tx } of status.refuted) {
     const text = `A result did not stand (batch ${batch} of ${job.slice(0, 12)}..): ${formatCon(BigInt(slashed))} CON are lost.`;
     found.push({ key: `refuted:${tx}/${batch}/${slot}`, text, over: undefined, patienceMs: 0 });
+  }
+  for (const seat of status.fleet?.out ?? []) {
+    const text = `${outText(seat)} ${outTodo(seat)}`;
+    found.push({ key: `out:${seat.seat}/${seat.at}`, text, over: `${seat.name} was let in again.`, patienceMs: 0 });
+  }
+  for (const wrong of status.wrong ?? []) {
+    found.push({ key: `wrong:${wrong.job}/${wrong.batch}`, text: wrongText(wrong), over: undefined, patienceMs: 0 });
   }
   // Of many batches one after the other it tells once.
   const lost = ranOut(status);

@@ -1,15 +1,16 @@
-import { conText, duration } from "../cli/output.ts";
+import { conText, duration, timeText } from "../cli/output.ts";
 import { qrText } from "../cli/qr.ts";
 import { type Columns, table } from "../cli/table.ts";
-import { readJoinCode } from "../fleet/join-code.ts";
+import { joinLine, readJoinCode } from "../fleet/join-code.ts";
+import { outText, outTodo } from "../fleet/out.ts";
 import type { SeatReport } from "../fleet/report.ts";
 import { unseenTodo } from "../fleet/unseen.ts";
 import { isOwn, nearAddresses } from "../phones/address.ts";
 
 const COLUMNS: Columns<SeatReport> = {
   name: ({ name }) => name,
-  group: ({ now }) => now?.group ?? "",
-  state: ({ now }) => stateOf(now),
+  group: ({ group }) => group,
+  state: stateOf,
   tasks: ({ tasks }) => `${tasks} tasks`,
   earned: ({ earned }) => conText(earned),
 };
@@ -18,6 +19,7 @@ const COLUMNS: Columns<SeatReport> = {
 export interface FleetShown {
   /** Days that were added up. */
   readonly days: number;
+  /** Only where it was asked for. */
   readonly joinCode: string | undefined;
   /** What is wrong with `fleet.toml`. */
   readonly problem: string | undefined;
@@ -25,6 +27,8 @@ export interface FleetShown {
   readonly isAlone: boolean;
 }
 
+/** In place of the code, where others may read it. */
+export const CODE_HINT = "The line with which machines join: conun-worker fleet --code";
 const HOW = "Start it with `conun-worker start --fleet ADDRESS`.";
 const NOBODY = `No machine has joined this worker. ${HOW}`;
 const ALONE = `The worker runs without its fleet: no other machine can compute for it. ${HOW}`;
@@ -34,7 +38,7 @@ export function fleetText(seats: readonly SeatReport[], { days, joinCode, proble
   const machines =
     seats.length === 0 ? [NOBODY] : [table(seats, COLUMNS, { titles: false }), ...todos(seats), totals(seats, days)];
   return [
-    ...(joinCode === undefined ? [] : [joinText(joinCode)]),
+    ...(joinCode !== undefined ? [joinText(joinCode)] : seats.length > 0 && !isAlone ? [CODE_HINT] : []),
     ...(problem === undefined ? [] : [`fleet.toml is not used: ${problem}`]),
     ...(isAlone && seats.length > 0 ? [ALONE] : []),
     ...machines,
@@ -43,7 +47,7 @@ export function fleetText(seats: readonly SeatReport[], { days, joinCode, proble
 
 /** How one more machine joins, for a terminal. */
 export function joinText(joinCode: string): string {
-  const line = `conun-worker join ${joinCode}`;
+  const line = joinLine(joinCode);
   const how = [
     "Each machine that runs this line computes for the fleet; keep it to yourself:",
     `  ${line}`,
@@ -55,16 +59,21 @@ export function joinText(joinCode: string): string {
   return `${how}\n\nOnly this machine can reach it. For others start with this machine's address:${near.join("")}`;
 }
 
-function stateOf(now: SeatReport["now"]): string {
-  if (now === undefined) return "not connected";
+function stateOf({ now, out, seenAt }: SeatReport): string {
+  if (out !== undefined) return "out: it computed wrongly";
+  if (now === undefined) {
+    if (seenAt === undefined) return "not connected";
+    return `not connected since ${timeText(seenAt / 1000)} (${duration((Date.now() - seenAt) / 1000)})`;
+  }
   if (now.hold === undefined) return `computes, ${now.running} tasks in hand`;
   return `${now.hold.text}, for ${duration((Date.now() - now.since) / 1000)}`;
 }
 
-/** One line for each group with machines that do not see whether they are used. */
+/** What to do for each group with machines that do not see whether they are used, and for each seat that is out. */
 function todos(seats: readonly SeatReport[]): string[] {
   const groups = seats.flatMap(({ now }) => (now?.hold?.reason === "unknown" ? [now.group] : []));
-  return [...new Set(groups)].map(unseenTodo);
+  const out = seats.flatMap(({ out }) => (out === undefined ? [] : [`${outText(out)}\n  -> ${outTodo(out)}`]));
+  return [...[...new Set(groups)].map(unseenTodo), ...out];
 }
 
 function totals(seats: readonly SeatReport[], days: number): string {

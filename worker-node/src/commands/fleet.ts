@@ -1,7 +1,8 @@
 import { workerError } from "../errors.ts";
 import { SeatBooks } from "../fleet/books.ts";
 import { KEY } from "../fleet/open-fleet.ts";
-import { lastDays, reportSeats } from "../fleet/report.ts";
+import { admittedOf, writeAdmitted } from "../fleet/out.ts";
+import { lastDays, reportSeats, type SeatReport } from "../fleet/report.ts";
 import { readDatabase } from "../store/database.ts";
 import { Notes } from "../store/notes.ts";
 import type { CommandContext } from "./context.ts";
@@ -9,20 +10,31 @@ import { editJournal } from "./edit-journal.ts";
 import { fleetText } from "./fleet-shown.ts";
 import { localState } from "./status.ts";
 
-/** The machines of a fleet: what each does, why it does not, and what it earned; and how one more joins. */
+const NO_CODE = "There is a code only while the hub runs: conun-worker start --fleet ADDRESS";
+
+interface FleetOptions {
+  readonly days: number;
+  readonly admit?: string;
+  readonly code?: boolean;
+  readonly newCode?: boolean;
+}
+
+/** The machines of a fleet: what each does, why it does not, and what it earned; and, if asked, how one more joins. */
 export async function fleetCommand(
   context: CommandContext,
-  { days, newCode }: { readonly days: number; readonly newCode?: boolean },
+  { admit, code, days, newCode }: FleetOptions,
 ): Promise<void> {
   const { loaded, out } = context;
   const { running, status } = await localState(context);
   if (newCode) return forgetKey(context, running);
-  const joinCode = running ? status?.fleet?.joinCode : undefined;
+  const joinCode = running && code ? status?.fleet?.joinCode : undefined;
+  if (code && joinCode === undefined) out.note(NO_CODE);
   const [from = ""] = lastDays(days);
   const database = readDatabase(loaded.databaseFile);
   try {
     const books = database && new SeatBooks(database);
     const seats = reportSeats(running ? status : undefined, books, from);
+    if (admit !== undefined) return await admitSeat(context, seats, admit);
     const isAlone = running && status !== undefined && status.fleet === undefined;
     const shown = { days, joinCode, problem: status?.fleet?.problem, isAlone };
     out.result(
@@ -34,12 +46,24 @@ export async function fleetCommand(
   }
 }
 
+async function admitSeat({ loaded, out }: CommandContext, seats: readonly SeatReport[], word: string): Promise<void> {
+  const all = seats.flatMap((seat) => seat.out ?? []);
+  const [one, ...more] = all.filter(({ seat, name }) => word === seat || word === name);
+  if (one === undefined || more.length > 0) {
+    const names = all.map(({ seat, name }) => `${name} (id ${seat})`).join(", ");
+    const what = one === undefined ? `No seat "${word}" is out.` : `Several seats "${word}" are out: name one by its id.`;
+    throw workerError("SEAT_NOT_OUT", all.length === 0 ? what : `${what} These are: ${names}.`);
+  }
+  await writeAdmitted(loaded.stateDir, [...admittedOf(loaded.stateDir, all), one]);
+  out.result({ admitted: one.seat }, `${one.name} gets tasks again. At first all its answers are checked.`);
+}
+
 /** For a code that others have seen. */
 async function forgetKey(context: CommandContext, running: boolean): Promise<void> {
   if (running) throw workerError("WORKER_LOCKED", "The worker runs, and its machines with it.");
   await editJournal(context, (database) => new Notes(database).set(KEY, null));
   context.out.result(
     { forgotten: true },
-    "The next start shows a new code. Machines that joined with the old one have to join again.",
+    "After the next start `conun-worker fleet --code` shows a new code. Machines that joined with the old one have to join again.",
   );
 }

@@ -1,21 +1,31 @@
 import { hostname } from "node:os";
 import { DEFAULT_GROUP } from "../fleet/groups.ts";
 import { seatId } from "../fleet/identity.ts";
-import { readJoinCode } from "../fleet/join-code.ts";
+import { joinLine, readJoinCode } from "../fleet/join-code.ts";
 import { Seat } from "../fleet/seat.ts";
 import { SeatNote } from "../fleet/seat-note.ts";
 import { thisMachine } from "../idle/machine.ts";
 import { createLog } from "../log.ts";
 import { VERSION } from "../version.ts";
 import type { CommandContext } from "./context.ts";
+import { givenCode } from "./given-code.ts";
+
+interface JoinOptions {
+  readonly codeFile?: string;
+  readonly group?: string;
+  readonly name?: string;
+}
+
+const SEEN = `Warning: whoever uses this machine can read the code in the list of processes. Better: ${joinLine("CODE")}`;
 
 /** Computes for a hub, until ctrl-C. */
 export async function joinCommand(
   { loaded, out, signal }: CommandContext,
-  joinCode: string,
-  { group = DEFAULT_GROUP, name = hostname() }: { readonly group?: string; readonly name?: string },
+  argument: string | undefined,
+  { codeFile, group = DEFAULT_GROUP, name = hostname() }: JoinOptions,
 ): Promise<void> {
-  const code = readJoinCode(joinCode);
+  const code = readJoinCode(argument ?? (await givenCode(codeFile, signal)));
+  if (argument !== undefined) out.note(SEEN);
   const note = new SeatNote(loaded.stateDir, code.host);
   const seat = new Seat({
     ...{ code, group, name, id: seatId(name), version: VERSION, machine: thisMachine },

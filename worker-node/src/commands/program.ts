@@ -62,15 +62,18 @@ export function createProgram(signal: AbortSignal, exit: (code: number) => void)
   program
     .command("join")
     .description("compute for another machine's worker, until ctrl-C; needs no key and no coins")
-    .argument("<code>", "what `conun-worker fleet` shows there")
+    .argument("[code]", "what `conun-worker fleet --code` shows there; safer on standard input, or in CONUN_JOIN_CODE")
+    .option("--code-file <file>", "file that holds the code")
     .option("--group <name>", "group of fleet.toml that says when this machine may compute")
     .option("--name <name>", "how this machine is shown; default: its own name")
     .option("--log-level <level>", "trace, debug, info, warn, error or silent")
     .action(act(async () => (await import("./join.ts")).joinCommand));
   program
     .command("fleet")
-    .description("the machines that compute for this worker: what each does and earned, and how one more joins")
+    .description("the machines that compute for this worker: what each does and earned")
     .option("--days <n>", "days to add up", whole(1, 3650), 7)
+    .option("--code", "show the line with which one more joins; keep it to yourself")
+    .option("--admit <seat>", "let a seat that computed wrongly in again, by its name or its id")
     .option("--new-code", "forget the code with which machines join, while the worker does not run")
     .action(act(async () => (await import("./fleet.ts")).fleetCommand));
   program

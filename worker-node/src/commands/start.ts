@@ -8,7 +8,7 @@ import { invitation } from "../phones/invitation.ts";
 import { servePhones } from "../phones/serve.ts";
 import { type CommandContext, networkOf } from "./context.ts";
 import { poorWatcher } from "./dispute-rows.ts";
-import { joinText } from "./fleet-shown.ts";
+import { CODE_HINT, joinText } from "./fleet-shown.ts";
 import { showNewcomer } from "./newcomer.ts";
 import { hasOperator, unlockOperator } from "./operator.ts";
 
@@ -71,10 +71,11 @@ async function runWorker(
       await worker.stop();
       throw error;
     }));
-  const { joinCode } = worker;
+  // What a service prints ends in a log.
+  const joinCode = process.stdout.isTTY ? worker.joinCode : undefined;
   const what = [
     `The ${works ? "worker" : "watcher"} ${worker.operator} runs.`,
-    ...(joinCode === undefined ? [] : [joinText(joinCode)]),
+    ...(worker.joinCode === undefined ? [] : [joinCode === undefined ? CODE_HINT : joinText(joinCode)]),
     ...(phones?.address === undefined ? [] : [invitation(phones.address)]),
   ];
   out.result(

@@ -235,6 +235,11 @@ export const configSchema = z
         host: z.string().min(1).default("127.0.0.1"),
         /** Port that they reach it at. */
         port: z.coerce.number().int().min(0).max(65_535).default(8557),
+        /**
+         * CON that a faulty seat may cost you, on average. More makes new seats useful sooner: without it each answer is computed
+         * again until the seat has earned its trust.
+         */
+        risk: amount.default(0n),
         /** Groups of machines, and when each may compute. Default: `fleet.toml` in the configuration folder. */
         file: z.string().min(1).optional(),
       })

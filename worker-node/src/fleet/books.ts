@@ -4,11 +4,28 @@ import { relaxed } from "../store/database.ts";
 import { type Fields, Table } from "../store/table.ts";
 
 /** What a seat did of a batch. */
-interface SeatShare {
+export interface SeatShare {
   readonly job: Hex;
   readonly batch: bigint;
   readonly seat: string;
   readonly steps: bigint;
+  /** Whether some of it rests on the seat's word alone. */
+  readonly unchecked: boolean;
+}
+
+/** A seat that has joined. Times in Unix milliseconds. */
+export interface SeatRecord {
+  readonly seat: string;
+  readonly name: string;
+  readonly groupName: string;
+  /** When it was connected last. */
+  readonly seenAt: number;
+  /** Answers that another machine had as well, and the wei that they bring. */
+  readonly agreed: number;
+  readonly credit: bigint;
+  /** When it was found wrong, and about what. */
+  readonly outAt: number | undefined;
+  readonly outFor: string | undefined;
 }
 
 /** What a seat did on a day, and what it was paid for on that day. */
@@ -24,7 +41,14 @@ export interface SeatDay {
   readonly earned: bigint;
 }
 
-const SHARE: Fields<SeatShare> = { plain: ["job", "seat"], bigints: ["batch", "steps"] };
+const SHARE: Fields<SeatShare> = { plain: ["job", "seat"], bigints: ["batch", "steps"], flags: ["unchecked"] };
+const SEAT: Fields<SeatRecord> = {
+  plain: ["seat", "name", "groupName", "seenAt", "agreed", "outAt", "outFor"],
+  bigints: ["credit"],
+};
+const UPDATE = `ON CONFLICT (seat) DO UPDATE SET name = excluded.name, group_name = excluded.group_name,
+  seen_at = excluded.seen_at, agreed = excluded.agreed, credit = excluded.credit, out_at = excluded.out_at,
+  out_for = excluded.out_for`;
 const DAY: Fields<SeatDay> = { plain: ["seat", "name", "day", "tasks", "seconds"], bigints: ["earned"] };
 const REPLACE = `ON CONFLICT (seat, day) DO UPDATE SET name = excluded.name, tasks = excluded.tasks,
   seconds = excluded.seconds, earned = excluded.earned`;
@@ -33,12 +57,35 @@ const REPLACE = `ON CONFLICT (seat, day) DO UPDATE SET name = excluded.name, tas
 export class SeatBooks {
   readonly #database: DatabaseSync;
   readonly #days: Table<SeatDay>;
+  readonly #seats: Table<SeatRecord>;
   readonly #shares: Table<SeatShare>;
 
   constructor(database: DatabaseSync) {
     this.#database = database;
     this.#days = new Table(database, "seat_day", DAY);
+    this.#seats = new Table(database, "seat", SEAT);
     this.#shares = new Table(database, "seat_share", SHARE);
+  }
+
+  /** None in a journal that was only read since the worker was updated. */
+  seats(): readonly SeatRecord[] {
+    const table = this.#database.prepare("SELECT 1 FROM sqlite_schema WHERE name = 'seat'").get();
+    return table === undefined ? [] : this.#seats.select("");
+  }
+
+  put(seat: SeatRecord): void {
+    relaxed(this.#database, () => this.#seats.insert(seat, UPDATE));
+  }
+
+  /** Forgets seats that were not there since a time, unless they are out. */
+  forgetSeats(before: number): void {
+    const statement = this.#database.prepare("DELETE FROM seat WHERE seen_at < ? AND out_at IS NULL");
+    relaxed(this.#database, () => statement.run(before));
+  }
+
+  /** Seats on whose word alone some of a batch rests. */
+  uncheckedIn(job: Hex, batch: bigint): readonly string[] {
+    return this.#shares.select("WHERE job = ? AND batch = ? AND unchecked", job, String(batch)).map(({ seat }) => seat);
   }
 
   /** Days from one on, the last first. */
@@ -55,10 +102,10 @@ export class SeatBooks {
   }
 
   /** Notes who computed a batch, in place of what stood there of an earlier time. */
-  share(job: Hex, batch: bigint, steps: ReadonlyMap<string, bigint>): void {
+  share(job: Hex, batch: bigint, shares: readonly SeatShare[]): void {
     this.settle(job, batch);
     relaxed(this.#database, () => {
-      for (const [seat, done] of steps) this.#shares.insert({ job, batch, seat, steps: done });
+      for (const share of shares) this.#shares.insert(share);
     });
   }
 
@@ -69,11 +116,6 @@ export class SeatBooks {
       const earned = steps === 0n ? 0n : (amount * done) / steps;
       this.add({ seat, name: last?.name ?? seat, tasks: 0, seconds: 0, earned });
     }
-    this.settle(job, batch);
-  }
-
-  /** A result did not stand: nobody earned anything. */
-  refuted(job: Hex, batch: bigint): void {
     this.settle(job, batch);
   }
 

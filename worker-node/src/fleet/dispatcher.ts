@@ -1,5 +1,5 @@
 import { WorkerError } from "../errors.ts";
-import type { Computed, Run } from "../runtime/computer.ts";
+import type { Run } from "../runtime/computer.ts";
 import type { Outcome, Task } from "../runtime/execute.ts";
 
 /** An outcome, and the seconds of a core that it took. */
@@ -10,10 +10,18 @@ export interface Timed {
 
 /** A machine that runs tasks. */
 export interface Place {
+  /** Its id and its name in the books. */
+  readonly who: { readonly seat: string; readonly name: string };
   /** Those that are free for us now. */
   readonly cores: number;
   /** Fails with {@link HandedBack} if the task shall go elsewhere. */
   run(task: Task, signal: AbortSignal): Promise<Timed>;
+}
+
+/** What a machine made of a task. */
+export interface Done extends Timed {
+  readonly task: Task;
+  readonly place: Place;
 }
 
 /** A machine left, or its user came back: nothing is wrong with the task. */
@@ -25,7 +33,7 @@ interface Entry {
   readonly task: Task;
   readonly batch: Batch;
   readonly onStart: (() => void) | undefined;
-  readonly resolve: (timed: Timed & { readonly place: Place }) => void;
+  readonly resolve: (done: Done) => void;
   readonly reject: (error: unknown) => void;
   failures: number;
 }
@@ -68,11 +76,19 @@ export class Dispatcher {
     return cores;
   }
 
+  get places(): readonly Place[] {
+    return [...this.#places.keys()];
+  }
+
+  /** Whether a machine works, and will answer again. */
+  isBusy(place: Place): boolean {
+    return place.cores > 0 && (this.#places.get(place)?.taken ?? 0) > 0;
+  }
+
   /** A machine came, or has other free cores than before. */
   changed(place: Place): void {
     if (!this.#places.has(place)) this.#places.set(place, { taken: 0, tokens: 0, seconds: 1 });
-    this.#allow(place);
-    this.#pump();
+    this.#refill(place);
   }
 
   left(place: Place): void {
@@ -82,31 +98,28 @@ export class Dispatcher {
   /**
    * Runs all tasks of a batch.
    *
-   * @param onOutcome Hears which machine did what.
+   * @param judge Says what counts as the outcome of a task that a machine has answered.
    * @throws the reason of the run's signal, or what kept a task from being done; then the rest is dropped.
    */
   async run(
     { tasks, signal, onStart, onDone, idle = false }: Run,
-    onOutcome?: (place: Place, timed: Timed) => void,
-  ): Promise<Computed> {
+    judge: (done: Done, signal: AbortSignal) => Promise<Outcome> = async ({ outcome }) => outcome,
+  ): Promise<readonly Outcome[]> {
     signal.throwIfAborted();
     const failed = new AbortController();
     const batch: Batch = { signal: AbortSignal.any([signal, failed.signal]), idle };
     const onAbort = () => this.#drop(batch);
     batch.signal.addEventListener("abort", onAbort, { once: true });
-    let coreSeconds = 0;
     const one = async (task: Task): Promise<Outcome> => {
       const compute = async (): Promise<Outcome> => {
-        const done = await this.#submit(task, batch, onStart);
-        coreSeconds += done.seconds;
-        onOutcome?.(done.place, done);
+        const outcome = await judge(await this.#submit(task, batch, onStart), batch.signal);
         onDone?.();
-        return done.outcome;
+        return outcome;
       };
       return task.answer?.(compute) ?? compute();
     };
     try {
-      return { outcomes: await Promise.all(tasks.map(one)), coreSeconds };
+      return await Promise.all(tasks.map(one));
     } catch (error) {
       failed.abort(error);
       throw error;
@@ -115,8 +128,40 @@ export class Dispatcher {
     }
   }
 
-  #submit(task: Task, batch: Batch, onStart: (() => void) | undefined): Promise<Timed & { readonly place: Place }> {
-    const { promise, resolve, reject } = Promise.withResolvers<Timed & { readonly place: Place }>();
+  /**
+   * Has a task run before all that waits, on the machine that has least to do.
+   *
+   * @returns Undefined if none that fits is free, or can do it.
+   */
+  async ask(task: Task, signal: AbortSignal, fits: (place: Place) => boolean): Promise<Done | undefined> {
+    const failed = new Set<Place>();
+    while (failed.size < MOST_FAILURES) {
+      signal.throwIfAborted();
+      const place = this.#leastBusy((one) => !failed.has(one) && fits(one));
+      if (place === undefined) break;
+      try {
+        return await this.#runOn(place, task, signal);
+      } catch (error) {
+        if (isHostFailure(error)) failed.add(place);
+        else if (!(error instanceof HandedBack)) throw error;
+      } finally {
+        this.#refill(place);
+      }
+    }
+    return undefined;
+  }
+
+  #leastBusy(fits: (place: Place) => boolean): Place | undefined {
+    let [best, least]: [Place | undefined, number] = [undefined, Number.POSITIVE_INFINITY];
+    for (const [place, { taken }] of this.#places) {
+      const load = (taken + 1) / place.cores;
+      if (load < least && fits(place)) [best, least] = [place, load];
+    }
+    return best;
+  }
+
+  #submit(task: Task, batch: Batch, onStart: (() => void) | undefined): Promise<Done> {
+    const { promise, resolve, reject } = Promise.withResolvers<Done>();
     (batch.idle ? this.#idleQueue : this.#queue).push({ task, batch, onStart, resolve, reject, failures: 0 });
     this.#pump();
     return promise;
@@ -173,26 +218,38 @@ export class Dispatcher {
 
   async #hand(entry: Entry, place: Place): Promise<void> {
     const { task, batch, resolve, reject } = entry;
-    const standing = this.#places.get(place) as Standing;
-    standing.taken++;
-    this.#running++;
     if (entry.failures === 0) entry.onStart?.();
     try {
-      const timed = await place.run(task, batch.signal);
-      standing.seconds = 0.9 * standing.seconds + 0.1 * timed.seconds;
-      resolve({ ...timed, place });
+      resolve(await this.#runOn(place, task, batch.signal));
     } catch (error) {
-      const isHostFailure = error instanceof WorkerError && error.code === "HOST_FAILURE";
-      if (isHostFailure) entry.failures++;
-      const again = error instanceof HandedBack || (isHostFailure && entry.failures < MOST_FAILURES);
+      if (isHostFailure(error)) entry.failures++;
+      const again = error instanceof HandedBack || (isHostFailure(error) && entry.failures < MOST_FAILURES);
       if (batch.signal.aborted) reject(batch.signal.reason);
       else if (again) (batch.idle ? this.#idleQueue : this.#queue).unshift(entry);
       else reject(error);
     } finally {
-      standing.taken--;
-      this.#running--;
-      this.#allow(place);
-      this.#pump();
+      this.#refill(place);
     }
   }
+
+  async #runOn(place: Place, task: Task, signal: AbortSignal): Promise<Done> {
+    const standing = this.#places.get(place) as Standing;
+    standing.taken++;
+    this.#running++;
+    try {
+      const timed = await place.run(task, signal);
+      standing.seconds = 0.9 * standing.seconds + 0.1 * timed.seconds;
+      return { ...timed, task, place };
+    } finally {
+      standing.taken--;
+      this.#running--;
+    }
+  }
+
+  #refill(place: Place): void {
+    this.#allow(place);
+    this.#pump();
+  }
 }
+
+const isHostFailure = (error: unknown): boolean => error instanceof WorkerError && error.code === "HOST_FAILURE";

@@ -7,6 +7,7 @@ import { steadyNow } from "../steady-time.ts";
 import type { Dispatcher } from "./dispatcher.ts";
 import type { HubPlace } from "./join-code.ts";
 import { decodeMessage, type Hello, type SeatPolicy, seatSaysSchema } from "./messages.ts";
+import type { Roster } from "./roster.ts";
 import { type Programs, SeatLink } from "./seat-link.ts";
 import { hubSecurity } from "./secure.ts";
 
@@ -16,6 +17,8 @@ export interface HubOptions {
   readonly dispatcher: Dispatcher;
   /** What a group allows; undefined if there is no such group. */
   readonly policyOf: (group: string) => SeatPolicy | undefined;
+  /** Hears of seats that come and go, and knows which are out. */
+  readonly roster?: Pick<Roster, "isOut" | "seen">;
   /** Hubs that may take over. */
   readonly others: () => readonly HubPlace[];
   /** Largest message of a seat. */
@@ -35,7 +38,7 @@ const LOST = "It comes back by itself when it is on and reaches the hub.";
 /** What a client with another key looks like to TLS. */
 const OTHER_KEY = "ERR_SSL_DECRYPTION_FAILED_OR_BAD_RECORD_MAC";
 const REFUSED_MS = 60_000;
-const JOIN_AGAIN = "If it is one of yours, run there what `conun-worker fleet` shows.";
+const JOIN_AGAIN = "If it is one of yours, run there what `conun-worker fleet --code` shows.";
 
 /** Where seats come to. They need no key of the chain and no coins: the hub signs for all. */
 export class Hub {
@@ -88,6 +91,16 @@ export class Hub {
   /** Groups allow something else than before. */
   applyPolicies(): void {
     for (const seat of this.#seats.values()) this.#apply(seat);
+  }
+
+  /** A seat was put out, or let in again. */
+  reconsider(id: string): void {
+    const { dispatcher, onChange, roster } = this.#options;
+    const seat = this.#seats.get(id);
+    if (seat === undefined) return;
+    seat.keepOut(roster?.isOut(id) === true);
+    dispatcher.changed(seat);
+    onChange();
   }
 
   /** Has all seats rest, or go on. */
@@ -144,7 +157,7 @@ export class Hub {
   }
 
   #join(hello: Hello, socket: WebSocket): SeatLink | undefined {
-    const { log, policyOf, programs } = this.#options;
+    const { log, policyOf, programs, roster } = this.#options;
     if (policyOf(hello.group) === undefined) {
       socket.close(4002, `There is no group "${hello.group}": look at fleet.toml of the hub.`);
       return undefined;
@@ -154,6 +167,8 @@ export class Hub {
     const before = this.#seats.get(hello.seat);
     if (before !== undefined) this.#leave(before);
     this.#seats.set(hello.seat, seat);
+    roster?.seen(hello);
+    seat.keepOut(roster?.isOut(hello.seat) === true);
     if (this.#rests) seat.rest(true);
     this.#apply(seat);
     seat.tell(this.#options.others());
@@ -178,11 +193,12 @@ export class Hub {
   }
 
   #leave(seat: SeatLink, isLost = false): void {
-    const { dispatcher, log, onChange } = this.#options;
+    const { dispatcher, log, onChange, roster } = this.#options;
     dispatcher.left(seat);
     seat.close();
     if (this.#seats.get(seat.hello.seat) !== seat) return;
     this.#seats.delete(seat.hello.seat);
+    roster?.seen(seat.hello);
     const name = seat.hello.name;
     if (isLost) log.info({ seat: name, hint: LOST }, "a seat is gone without a word: others take over what it had");
     else log.info({ seat: name }, "a seat left");

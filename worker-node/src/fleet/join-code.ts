@@ -42,6 +42,14 @@ export function writeJoinCode({ key, others = [], ...hub }: JoinCode): string {
   return `${PROTOCOL}//${[hub, ...others].map(writePlace).join("/")}/${key.toString("base64url")}`;
 }
 
+/**
+ * What is typed on a seat, in any shell of Linux, macOS and Windows. The code goes to standard input: arguments of a program are
+ * read by whoever opens the task manager.
+ */
+export function joinLine(joinCode: string): string {
+  return `echo ${joinCode} | conun-worker join`;
+}
+
 /** Throws WorkerError `JOIN_CODE_WRONG`. */
 export function readJoinCode(text: string): JoinCode {
   const [protocol, , ...parts] = text.trim().split("/");

@@ -1,35 +1,64 @@
+import PQueue from "p-queue";
+import { Component } from "../component.ts";
 import type { RunGate } from "../idle/gate.ts";
 import type { Execute, Task } from "../runtime/execute.ts";
+import { MAX_REPLAYED_STEPS } from "../runtime/replay.ts";
 import type { Place, Timed } from "./dispatcher.ts";
+import { OWN } from "./status.ts";
+
+interface LocalPlaceParts {
+  readonly execute: Execute;
+  /** Runs a task on the interpreter. */
+  readonly interpret: Execute;
+  readonly cores: number;
+  readonly gate: Pick<RunGate, "hold" | "workingMs">;
+}
 
 /** The hub's own cores, one machine among the others. */
-export class LocalPlace implements Place {
-  readonly #execute: Execute;
-  readonly #cores: number;
+export class LocalPlace extends Component<LocalPlaceParts> implements Place {
+  readonly who = OWN;
+  readonly #checks = new PQueue({ concurrency: this.parts.cores });
   #running = 0;
-  readonly #gate: Pick<RunGate, "hold" | "workingMs">;
-
-  constructor(execute: Execute, cores: number, gate: Pick<RunGate, "hold" | "workingMs">) {
-    this.#execute = execute;
-    this.#cores = cores;
-    this.#gate = gate;
-  }
 
   /** Tasks that run now. */
   get running(): number {
     return this.#running;
   }
 
-  get cores(): number {
-    return this.#gate.hold === undefined ? this.#cores : 0;
+  /** Its cores, free or not. */
+  get size(): number {
+    return this.parts.cores;
   }
 
-  async run(task: Task, signal: AbortSignal): Promise<Timed> {
-    const began = this.#gate.workingMs();
+  get cores(): number {
+    return this.parts.gate.hold === undefined ? this.size : 0;
+  }
+
+  run(task: Task, signal: AbortSignal): Promise<Timed> {
+    return this.#time(this.parts.execute, task, signal, this.parts.gate.workingMs);
+  }
+
+  /** Runs a task whatever this machine's rules say: stake depends on it, and no other machine can. */
+  check(task: Task, signal: AbortSignal): Promise<Timed> {
+    return this.#urgently(this.parts.execute, task, signal);
+  }
+
+  /** The same in another way, where the task is short enough for the interpreter. */
+  replay(task: Task, signal: AbortSignal, steps: bigint): Promise<Timed> {
+    const { execute, interpret } = this.parts;
+    return this.#urgently(steps > MAX_REPLAYED_STEPS ? execute : interpret, task, signal);
+  }
+
+  #urgently(execute: Execute, task: Task, signal: AbortSignal): Promise<Timed> {
+    return this.#checks.add(() => this.#time(execute, { ...task, urgent: true }, signal, () => performance.now()));
+  }
+
+  async #time(execute: Execute, task: Task, signal: AbortSignal, clock: () => number): Promise<Timed> {
+    const began = clock();
     this.#running++;
     try {
-      const outcome = await this.#execute(task, signal);
-      return { outcome, seconds: Math.max(0, this.#gate.workingMs() - began) / 1000 };
+      const outcome = await execute(task, signal);
+      return { outcome, seconds: Math.max(0, clock() - began) / 1000 };
     } finally {
       this.#running--;
     }

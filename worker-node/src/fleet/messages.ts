@@ -14,7 +14,8 @@ export const seatSaysSchema = z.discriminatedUnion("type", [
     version: text,
     /** Stays the same over restarts of a machine, also where its disk does not. */
     seat: z.string().regex(/^[0-9a-f]{16}$/),
-    name: z.string().trim().min(1).max(60),
+    /** It is shown in terminals, which obey control characters. */
+    name: z.string().overwrite((name) => name.replace(/\p{Cc}/gu, " ")).trim().min(1).max(60),
     group: text,
     cores: count.max(4096),
   }),
@@ -64,6 +65,8 @@ export type HubSays =
       readonly seconds: number;
     }
   | { readonly type: "drop"; readonly task: number }
+  /** It computed wrongly, or was let in again. */
+  | { readonly type: "out"; readonly isOut: boolean }
   /** The fleet's owner paused it, or has it go on. */
   | { readonly type: "rest"; readonly rests: boolean };
 /** Where hubs are that may take over. */

@@ -5,7 +5,7 @@ import { defaultPaths } from "../config/paths.ts";
 import { workerError } from "../errors.ts";
 import type { RunGate } from "../idle/gate.ts";
 import { Payments } from "../phones/payments.ts";
-import type { Execute } from "../runtime/execute.ts";
+import { type Execute, poolReplay } from "../runtime/execute.ts";
 import type { Service, Shared } from "../services/service.ts";
 import { SeatBooks } from "./books.ts";
 import { Dispatcher } from "./dispatcher.ts";
@@ -15,13 +15,19 @@ import { Groups } from "./groups.ts";
 import { Hub } from "./hub.ts";
 import { newFleetKey, readPlace, writeJoinCode } from "./join-code.ts";
 import { LocalPlace } from "./local-place.ts";
-import { SeatLink } from "./seat-link.ts";
+import { admittedOf } from "./out.ts";
+import { Roster } from "./roster.ts";
+import { CrossCheck } from "./cross-check.ts";
+import { steadyNow } from "../steady-time.ts";
+import type { Hex } from "@conun/sdk";
 import { type FleetStatus, OWN, seatStatus } from "./status.ts";
 
-interface Given extends Pick<Shared, "config" | "log" | "notes"> {
+interface Given extends Pick<Shared, "config" | "dataDir" | "log" | "notes"> {
   readonly database: DatabaseSync;
   readonly execute: Execute;
   readonly gate: RunGate;
+  /** Hears that other machines have outvoted this one, and about what. */
+  readonly onHubWrong: (task: string) => void;
   readonly pool: Pool;
   /** Addresses of hubs that may take over. */
   readonly neighbours: () => readonly string[];
@@ -34,12 +40,17 @@ export const KEY = "fleet-key";
 /** What an answer has beside its output. */
 const SLACK_BYTES = 2 ** 20;
 
+/** A hub that is killed knows this well since when its seats are gone. */
+const SEEN_MS = 60_000;
+
 export type Fleet = ReturnType<typeof openFleet>;
 
 /** What a worker needs so that other machines compute for it. */
-export function openFleet({ config, database, execute, gate, log, neighbours, notes, pool, wake }: Given) {
+export function openFleet(given: Given) {
+  const { config, database, dataDir, execute, gate, log, neighbours, notes, onHubWrong, pool, wake } = given;
   const dispatcher = new Dispatcher();
   const books = new SeatBooks(database);
+  const roster: Roster = new Roster({ books, log, risk: config.fleet.risk, onChange: (seat) => hub.reconsider(seat) });
   const groups = new Groups(config.fleet.file ?? defaultPaths().fleet);
   const key = Buffer.from(notes.get<string>(KEY)?.value ?? newFleetKey().toString("base64url"), "base64url");
   notes.set(KEY, key.toString("base64url"));
@@ -49,7 +60,8 @@ export function openFleet({ config, database, execute, gate, log, neighbours, no
     () => dispatcher.cores,
     () => gate.hold,
   );
-  const own = new LocalPlace(execute, config.work.cores, gate);
+  const own = new LocalPlace({ execute, interpret: poolReplay(pool), cores: config.work.cores, gate });
+  const checks = new CrossCheck({ dispatcher, own, roster, onHubWrong });
   const look = () => {
     hub.rest(gate.hold?.reason === "paused");
     dispatcher.changed(own);
@@ -59,7 +71,7 @@ export function openFleet({ config, database, execute, gate, log, neighbours, no
   const others = () => neighbours().flatMap((address) => readPlace(address) ?? []);
   const hub = new Hub({
     others,
-    ...{ key, dispatcher, log, policyOf: (group) => groups.policyOf(group), onChange: look },
+    ...{ key, dispatcher, log, roster, policyOf: (group) => groups.policyOf(group), onChange: look },
     ...{ programs: { bytes: (id) => programs.get(id) }, maxBytes: config.work.maxOutputBytes + SLACK_BYTES },
   });
   const readGroups = () => {
@@ -68,14 +80,25 @@ export function openFleet({ config, database, execute, gate, log, neighbours, no
     else hub.applyPolicies();
   };
   readGroups();
-  const who = (place: unknown) =>
-    place instanceof SeatLink ? { seat: place.hello.seat, name: place.hello.name } : OWN;
 
-  /** Groups are read again where their file changed, and seats hear of other hubs. */
+  let seenAt = 0;
+  /** Groups are read again where their file changed, seats hear of other hubs, and the roster is kept. */
   const keepSeats: Service = {
     round() {
       hub.tellOthers();
       readGroups();
+      for (const seat of admittedOf(dataDir, roster.out)) roster.admit(seat);
+      if (steadyNow() < seenAt + SEEN_MS) return;
+      seenAt = steadyNow();
+      for (const { hello } of hub.seats) roster.seen(hello);
+    },
+  };
+  const crew = {
+    paid: books.paid.bind(books),
+    /** Nobody knows which of them was wrong, or whether any was: checks will tell. */
+    refuted(job: Hex, batch: bigint): void {
+      for (const seat of books.uncheckedIn(job, batch)) roster.distrust(seat);
+      books.settle(job, batch);
     },
   };
 
@@ -87,12 +110,16 @@ export function openFleet({ config, database, execute, gate, log, neighbours, no
     ...{ books, hub, look, standstill },
     status: (): FleetStatus => ({
       ...{ joinCode: joinCode(), problem: groups.problem, seats: [...hub.seats].map(seatStatus) },
+      out: roster.out,
       own: { ...OWN, group: "", cores: config.work.cores, running: own.running, hold: gate.hold, since: startedAt },
     }),
-    computer: new FleetComputer({ dispatcher, books, who }),
-    services: (given: Pick<Shared, "journal">): readonly Service[] => [
+    computer: new FleetComputer({ dispatcher, books, checks, own, roster }),
+    isDoubtful: (job: Hex, batch: bigint): boolean =>
+      roster.out.length > 0 && books.uncheckedIn(job, batch).some((seat) => roster.isOut(seat)),
+    services: ({ journal }: Pick<Shared, "journal">): readonly Service[] => [
       keepSeats,
-      new Payments({ ...given, books, crew: books }),
+      new Payments({ journal, books, crew }),
+      { round: () => roster.save() },
     ],
     /** The pool as those see it who load programs: seats get them too. */
     programs: {

@@ -1,5 +1,6 @@
 import type { WorkerStatus } from "../services/status/worker-status.ts";
 import type { SeatBooks } from "./books.ts";
+import { type OutSeat, outOf } from "./out.ts";
 import { OWN, type SeatStatus } from "./status.ts";
 
 /** A machine with what it did lately, connected or not. */
@@ -8,6 +9,12 @@ export interface SeatReport {
   readonly name: string;
   /** Undefined if it is not connected. */
   readonly now: SeatStatus | undefined;
+  /** Empty where it is not known, and for the hub's own machine. */
+  readonly group: string;
+  /** When it was connected last, in Unix milliseconds; undefined where that is not known. */
+  readonly seenAt?: number | undefined;
+  /** Undefined unless it computed wrongly. */
+  readonly out?: OutSeat | undefined;
   /** Sums of the days that were asked for. */
   readonly tasks: number;
   readonly seconds: number;
@@ -17,7 +24,7 @@ export interface SeatReport {
 }
 
 const DAY_MS = 86_400_000;
-const NOTHING = { tasks: 0, seconds: 0, earned: 0n, byDay: new Map<string, bigint>() } as const;
+const NOTHING = { group: "", tasks: 0, seconds: 0, earned: 0n, byDay: new Map<string, bigint>() } as const;
 
 /** The last days as the books name them, today last. */
 export function lastDays(count: number): readonly string[] {
@@ -34,7 +41,7 @@ function ownAlone({ cores, run, startedAt, updatedAt }: WorkerStatus): SeatStatu
 }
 
 /**
- * All machines that are there, or did something from a day on.
+ * All machines that are there, or were from a day on, or are out.
  *
  * @param status The worker's while it runs.
  */
@@ -46,8 +53,16 @@ export function reportSeats(
   const found = new Map<string, SeatReport>();
   const fleet = status?.fleet;
   for (const now of [...(fleet?.own === undefined ? [] : [fleet.own]), ...(fleet?.seats ?? [])])
-    found.set(now.seat, { ...NOTHING, seat: now.seat, name: now.name, now });
-  for (const { seat, name, day, tasks, seconds, earned } of books?.days(from) ?? []) {
+    found.set(now.seat, { ...NOTHING, seat: now.seat, name: now.name, group: now.group, now });
+  const active = books?.days(from) ?? [];
+  const busy = new Set(active.map(({ seat }) => seat));
+  for (const record of books?.seats() ?? []) {
+    const { seat, name, groupName: group, seenAt } = record;
+    const [known, out] = [found.get(seat), outOf(record)];
+    if (known === undefined && out === undefined && !busy.has(seat) && seenAt < Date.parse(from)) continue;
+    found.set(seat, { ...NOTHING, seat, name, group, now: undefined, ...known, seenAt, out });
+  }
+  for (const { seat, name, day, tasks, seconds, earned } of active) {
     const before = found.get(seat) ?? { ...NOTHING, seat, name, now: undefined };
     found.set(seat, {
       ...before,

@@ -33,6 +33,7 @@ export class SeatLink implements Place {
   readonly #waiting = new Map<number, Waiting>();
   #next = 0;
   #cores = 0;
+  #isOut = false;
   /** Why it does not compute; undefined while it does. */
   hold: SeatHold | undefined = { reason: "starting", text: "It has just joined" };
   /** When that began, in Unix milliseconds. */
@@ -44,8 +45,16 @@ export class SeatLink implements Place {
     this.#programs = programs;
   }
 
+  get who(): Place["who"] {
+    return { seat: this.hello.seat, name: this.hello.name };
+  }
+
+  get isOut(): boolean {
+    return this.#isOut;
+  }
+
   get cores(): number {
-    return this.hold === undefined ? this.#cores : 0;
+    return this.hold === undefined && !this.#isOut ? this.#cores : 0;
   }
 
   /** Cores that it may use when it is free. */
@@ -101,6 +110,17 @@ export class SeatLink implements Place {
 
   rest(rests: boolean): void {
     this.#say({ type: "rest", rests });
+  }
+
+  /** Keeps a seat that computed wrongly from all tasks, or lets it have some again. Others take over what it had. */
+  keepOut(isOut: boolean): void {
+    if (isOut === this.#isOut) return;
+    this.#isOut = isOut;
+    this.#say({ type: "out", isOut });
+    for (const [task, { reject }] of this.#waiting) {
+      this.#say({ type: "drop", task });
+      reject(new HandedBack("the seat is out"));
+    }
   }
 
   unload(id: ProgramId): void {

@@ -44,6 +44,11 @@ const RESTS: Hold = {
   ...{ todo: "On the hub: conun-worker resume", until: undefined },
 };
 
+const OUT: Hold = {
+  ...{ reason: "wrong", text: "It computed wrongly, and its hub gives it no tasks" },
+  ...{ todo: "On the hub: conun-worker fleet", until: undefined },
+};
+
 /** What a seat does for its hub: holds programs, runs tasks, and stops when its user comes back. */
 export class SeatTasks {
   readonly #parts: Parts;
@@ -56,6 +61,7 @@ export class SeatTasks {
   #gate: RunGate | undefined;
   #patience: NodeJS.Timeout | undefined;
   #rests = false;
+  #isOut = false;
   #changing: Promise<void> = Promise.resolve();
 
   constructor(parts: Parts) {
@@ -70,6 +76,7 @@ export class SeatTasks {
     else if (said.type === "unload") this.#unload(said.id);
     else if (said.type === "task") this.#take(said, payload);
     else if (said.type === "rest") this.#rests = said.rests;
+    else if (said.type === "out") this.#isOut = said.isOut;
     else this.#running.get(said.task)?.abort(new Error("not needed any more"));
   }
 
@@ -91,7 +98,7 @@ export class SeatTasks {
     this.#handBack();
     await this.#close();
     const pool = openPool({ size: cores ?? 1, memoryMiB: memoryMiB + 64, cache: pinnedCodeIn(stateDir) });
-    const ordered = () => (this.#rests ? RESTS : undefined);
+    const ordered = () => (this.#isOut ? OUT : this.#rests ? RESTS : undefined);
     const gate = new RunGate({ rules, stateDir, runner: pool, log, machine, ordered, onChange: () => this.#tell() });
     [this.#pool, this.#gate, this.#execute] = [pool, gate, poolExecute(pool)];
     this.#queue.concurrency = cores ?? 1;

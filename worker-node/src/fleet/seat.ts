@@ -27,7 +27,7 @@ const MAX_BYTES = 2 ** 30;
 function whyAbsent(error: unknown): string {
   const { message } = describeError(error);
   if (/bad record mac|decrypt/i.test(message)) {
-    return "This code is not the hub's, or not any more: run what `conun-worker fleet` shows there.";
+    return "This code is not the hub's, or not any more: run what `conun-worker fleet --code` shows there.";
   }
   return `There is no hub (${message}).`;
 }

@@ -1,4 +1,5 @@
 import type { SeatHold } from "./messages.ts";
+import type { OutSeat } from "./out.ts";
 import type { SeatLink } from "./seat-link.ts";
 
 /** The hub's own machine in the books. */
@@ -25,9 +26,14 @@ export interface FleetStatus {
   /** The hub's own machine. */
   readonly own?: SeatStatus | undefined;
   readonly seats: readonly SeatStatus[];
+  /** Those that computed wrongly, connected or not. */
+  readonly out?: readonly OutSeat[];
 }
 
+const WRONG: SeatHold = { reason: "wrong", text: "It computed wrongly" };
+
 export function seatStatus(seat: SeatLink): SeatStatus {
-  const { hello, hold, running, since } = seat;
+  const { hello, running, since } = seat;
+  const hold = seat.isOut ? WRONG : seat.hold;
   return { seat: hello.seat, name: hello.name, group: hello.group, cores: seat.allowed, running, hold, since };
 }

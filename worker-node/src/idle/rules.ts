@@ -24,7 +24,7 @@ export function rulesOf(run: Config["run"]): RunRules {
 
 export const HOLD_REASONS = [
   ...(["paused", "never", "hours", "unknown", "in-use"] as const),
-  ...(["full-screen", "battery", "other-load", "hot", "no-seat"] as const),
+  ...(["full-screen", "battery", "other-load", "hot", "no-seat", "wrong"] as const),
 ] as const;
 export type HoldReason = (typeof HOLD_REASONS)[number];
 

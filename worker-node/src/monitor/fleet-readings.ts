@@ -57,4 +57,9 @@ export const FLEET: readonly Reading<FleetStatus>[] = [
         .slice(0, MOST_SEATS)
         .map(({ seat, name, group, hold }) => [{ seat, name, group }, hold === undefined ? 1 : 0]),
   },
+  {
+    ...{ name: "conun_fleet_seat_out", type: "gauge", labels: ["seat", "name", "group"] },
+    help: "Seats that computed wrongly and get no tasks, connected or not",
+    read: ({ out = [] }) => out.slice(0, MOST_SEATS).map(({ seat, name, group }) => [{ seat, name, group }, 1]),
+  },
 ];

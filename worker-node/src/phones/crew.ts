@@ -4,11 +4,11 @@ import type { Logger } from "pino";
 import { Component } from "../component.ts";
 import { PHONE_SECONDS, phoneShare, phonesAhead } from "../strategy/capacity.ts";
 import type { PhoneBooks, PhoneRecord } from "./books.ts";
-import { type Judge, stakeOf, type Told } from "./judge.ts";
+import type { Judge, Told } from "./judge.ts";
 import { type Member, member, speedAfter } from "./member.ts";
 import type { PhoneReport, PhoneStatus, Pile } from "./messages.ts";
 import type { Lent, Offers } from "./offers.ts";
-import { checkedShare } from "./trust.ts";
+import { checkedShare, stakeOf } from "./trust.ts";
 
 interface CrewParts {
   readonly books: PhoneBooks;

@@ -1,13 +1,8 @@
-import { randomInt } from "node:crypto";
-import { batchRange, type JobSpec } from "@conun/sdk";
-import { isProvable } from "@conun/sdk/protocol";
 import PQueue from "p-queue";
 import { Component } from "../component.ts";
-import type { Execute, Outcome } from "../runtime/execute.ts";
-import { batchPay } from "../strategy/watch.ts";
+import { type Execute, isSame, type Outcome } from "../runtime/execute.ts";
 import type { Lent } from "./offers.ts";
-import { isSame } from "./slot.ts";
-import { checkedShare } from "./trust.ts";
+import { checkedShare, draw as drawFairly, stakeOf } from "./trust.ts";
 
 /** What a phone says a task's outcome is. */
 export interface Told extends Lent {
@@ -28,18 +23,6 @@ interface JudgeParts {
   readonly draw?: (() => number) | undefined;
 }
 
-const DRAW = 2 ** 32;
-
-/** Wei that a wrong answer can cost: by proofs the whole bond, by votes the price of the batch; and its pay. */
-export function stakeOf(spec: JobSpec): bigint {
-  const most = batchPay(
-    spec,
-    { batch: 0n, stepPrice: spec.maxStepPrice },
-    spec.limits.steps * BigInt(batchRange(spec, 0n).count),
-  );
-  return (isProvable(spec) ? spec.bond : most) + most;
-}
-
 /** Computes a sample of what phones say again. What is drawn nobody knows before the answers are there. */
 export class Judge extends Component<JudgeParts> {
   readonly #queue: PQueue;
@@ -56,7 +39,7 @@ export class Judge extends Component<JudgeParts> {
    * @returns The lie.
    */
   async judge(phone: string, credit: bigint, told: readonly Told[]): Promise<Lie | undefined> {
-    const { draw = () => randomInt(DRAW) / DRAW } = this.parts;
+    const { draw = drawFairly } = this.parts;
     const isChecked = ({ offer, slot }: Told) => slot.begun || draw() < checkedShare(stakeOf(offer.job.spec), credit);
     const { checked = [], rest = [] } = Object.groupBy(told, (one) => (isChecked(one) ? "checked" : "rest"));
     const verdicts = await Promise.all(checked.map(async (one) => [one, await this.#check(one)] as const));

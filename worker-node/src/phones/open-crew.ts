@@ -1,18 +1,15 @@
 import { randomBytes } from "node:crypto";
 import type { DatabaseSync } from "node:sqlite";
 import type { Execute } from "../runtime/execute.ts";
-import type { Service, Shared } from "../services/service.ts";
-import type { BatchRunner } from "../services/work/batch-runner.ts";
-import type { Preparer } from "../services/work/preparer.ts";
+import type { Shared } from "../services/service.ts";
 import { PhoneBooks } from "./books.ts";
 import { Crew } from "./crew.ts";
-import { DoubtCheck } from "./doubt-check.ts";
 import { HelpedComputer } from "./helped-computer.ts";
 import { Judge } from "./judge.ts";
 import { Offers } from "./offers.ts";
 import { Payments } from "./payments.ts";
 
-interface Given extends Pick<Shared, "computer" | "config" | "drafts" | "journal" | "log" | "notes"> {
+interface Given extends Pick<Shared, "computer" | "config" | "journal" | "log" | "notes"> {
   readonly database: DatabaseSync;
   readonly execute: Execute;
 }
@@ -36,13 +33,9 @@ export function openCrew(given: Given) {
     /** For those who choose batches and run them. */
     work: {
       computer: new HelpedComputer({ computer, offers, books }),
-      isDoubtful: books.isDoubtful.bind(books),
       helped: (taskSeconds: number) => crew.ahead(taskSeconds),
     },
-    /** Before anything is committed. */
-    services: (work: { readonly preparer: Preparer; readonly runner: BatchRunner }): readonly Service[] => [
-      new Payments({ ...given, books, crew }),
-      new DoubtCheck({ ...given, ...work, books }),
-    ],
+    isDoubtful: books.isDoubtful.bind(books),
+    payments: new Payments({ ...given, books, crew }),
   };
 }

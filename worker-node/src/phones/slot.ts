@@ -69,8 +69,3 @@ export class Slot {
     this.#credit = undefined;
   }
 }
-
-/** Whether two outcomes are one and the same result. */
-export function isSame(a: Outcome, b: Outcome): boolean {
-  return a.kind === b.kind && a.code === b.code && a.steps === b.steps && Buffer.compare(a.output, b.output) === 0;
-}

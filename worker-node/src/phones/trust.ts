@@ -1,3 +1,10 @@
+import { randomInt } from "node:crypto";
+import { batchRange, type JobSpec } from "@conun/sdk";
+import { isProvable } from "@conun/sdk/protocol";
+import { batchPay } from "../strategy/watch.ts";
+
+// How far a worker trusts whoever computes for it. The rule speaks of phones; seats of a fleet go by the same.
+
 /** Even of the most trusted phone so much is computed again: whoever changes is found. */
 export const LEAST_CHECKED = 0.05;
 
@@ -17,4 +24,21 @@ export const LEAST_CHECKED = 0.05;
 export function checkedShare(stake: bigint, credit: bigint): number {
   if (credit <= 0n) return 1;
   return Math.max(LEAST_CHECKED, Number(stake) / (Number(stake) + Number(credit)));
+}
+
+const DRAW = 2 ** 32;
+
+/** A number from 0 to 1 that nobody can foresee. */
+export function draw(): number {
+  return randomInt(DRAW) / DRAW;
+}
+
+/** Wei that a wrong answer can cost: by proofs the whole bond, by votes the price of the batch; and its pay. */
+export function stakeOf(spec: JobSpec): bigint {
+  const most = batchPay(
+    spec,
+    { batch: 0n, stepPrice: spec.maxStepPrice },
+    spec.limits.steps * BigInt(batchRange(spec, 0n).count),
+  );
+  return (isProvable(spec) ? spec.bond : most) + most;
 }

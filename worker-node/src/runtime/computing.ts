@@ -51,7 +51,10 @@ export function openComputing({ cacheDir, config, counts, dataDir, modules, wake
     ...{ share, replay, folder: join(dataDir, "reports"), log },
   });
   const fleet: Fleet | undefined = config.fleet.enabled
-    ? openFleet({ ...given, config, execute, gate: ownGate, neighbours: () => keeper.neighbours, pool, wake })
+    ? openFleet({
+        ...{ ...given, config, dataDir, execute, gate: ownGate, neighbours: () => keeper.neighbours, pool, wake },
+        onHubWrong: (task) => log.error({ task }, "this machine computed wrongly"),
+      })
     : undefined;
   // Looks at results of others leave the worker's own tasks cores.
   const concurrency = Math.min(cores, config.watch.cores ?? (works ? Math.max(1, Math.floor(cores / 2)) : cores));

@@ -1,5 +1,5 @@
 import type { JobSpec, TaskLimits } from "@conun/sdk";
-import { type ProgramId, VmError, type TaskLimits as VmLimits, type Outcome as VmOutcome } from "@conun/vm";
+import { type ProgramId, VmError, type TaskLimits as VmLimits } from "@conun/vm";
 import type { ExecutedTask, Pool, RunOptions } from "@conun/vm/pool";
 import { WorkerError, workerError } from "../errors.ts";
 import { Coalescer } from "./coalescer.ts";
@@ -32,6 +32,11 @@ export function taskOf(
   return { jobId: id, programId, limits: spec.limits, ...own };
 }
 
+/** A task in words. */
+export function taskText({ index, jobId }: Task): string {
+  return `task ${index} of job ${jobId.slice(0, 12)}..`;
+}
+
 /** A job's limits as the machine takes them. */
 export function vmLimits({ steps, pages, outputBytes }: TaskLimits): VmLimits {
   return { steps, pages: Number(pages), outputBytes: Number(outputBytes) };
@@ -43,6 +48,11 @@ export interface Outcome {
   readonly code: number;
   readonly output: Uint8Array;
   readonly steps: bigint;
+}
+
+/** Whether two outcomes are one and the same result. */
+export function isSame(a: Outcome, b: Outcome): boolean {
+  return a.kind === b.kind && a.code === b.code && a.steps === b.steps && Buffer.compare(a.output, b.output) === 0;
 }
 
 /**
@@ -92,7 +102,7 @@ async function runTogether(
  * process.
  */
 export function poolReplay(pool: Pool) {
-  return (task: Task, signal: AbortSignal): Promise<VmOutcome> =>
+  return (task: Task, signal: AbortSignal): Promise<ExecutedTask> =>
     onPool({ ...task, timeoutSeconds: REPLAY_SECONDS }, signal, (...rest) => pool.replay(task.programId, ...rest));
 }
 

@@ -120,4 +120,18 @@ export const MIGRATIONS: readonly string[] = [
     PRIMARY KEY (job, batch, seat)
   ) STRICT;
   `,
+  `
+  CREATE TABLE seat (
+    seat       TEXT PRIMARY KEY,
+    name       TEXT NOT NULL,
+    group_name TEXT NOT NULL,
+    seen_at    INTEGER NOT NULL,
+    agreed     INTEGER NOT NULL,
+    credit     TEXT NOT NULL,
+    out_at     INTEGER,
+    out_for    TEXT
+  ) STRICT;
+
+  ALTER TABLE seat_share ADD COLUMN unchecked INTEGER NOT NULL DEFAULT 1;
+  `,
 ];

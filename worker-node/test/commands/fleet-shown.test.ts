@@ -10,7 +10,7 @@ describe("what fleet says of the machines", () => {
   const day = (seat: string, name: string): SeatDay => ({
     ...{ seat, name, day: "2026-12-22", tasks: 3, seconds: 1, earned: 0n },
   });
-  const books = { days: () => [day("hub", OWN.name), day("1", "pc-1")] } as unknown as SeatBooks;
+  const books = { seats: () => [], days: () => [day("hub", OWN.name), day("1", "pc-1")] } as unknown as SeatBooks;
   const joinCode = writeJoinCode({ host: "192.168.0.10", port: 8557, key: newFleetKey() });
   const shown = { days: 7, joinCode, problem: undefined, isAlone: false };
   const unseen = (seat: string, group: string): SeatStatus => ({

@@ -16,6 +16,7 @@ function tasks(count: number): Task[] {
 
 /** A machine whose tasks take a moment, and that may leave or fail. */
 class TestPlace implements Place {
+  readonly who = { seat: "", name: "" };
   readonly size: number;
   cores: number;
   most = 0;
@@ -69,7 +70,7 @@ describe("fleet: dispatcher", () => {
               }),
           );
           for (const place of places) dispatcher.changed(place);
-          const { outcomes } = await dispatcher.run({ tasks: tasks(count), signal: never });
+          const outcomes = await dispatcher.run({ tasks: tasks(count), signal: never });
           expect(outcomes.map(({ steps }) => Number(steps))).to.deep.equal([...Array(count).keys()]);
           expect(dispatcher.running).to.equal(0);
         },
@@ -113,6 +114,6 @@ describe("fleet: dispatcher", () => {
     const run = dispatcher.run({ tasks: tasks(20), signal: stop.signal });
     stop.abort(new Error("enough"));
     expect(await run.catch((error: Error) => error.message)).to.equal("enough");
-    expect((await dispatcher.run({ tasks: tasks(2), signal: never })).outcomes).to.have.length(2);
+    expect((await dispatcher.run({ tasks: tasks(2), signal: never }))).to.have.length(2);
   });
 });

@@ -111,6 +111,7 @@ describe("batches", () => {
     const runner = new BatchRunner({
       ...{ signal, log: createLog("silent"), wake: () => undefined, journal: { newest: () => undefined } },
       config: { work: { maxBatchOutputBytes: 1 } },
+      doubts: { computed: () => undefined },
       computer: { run: () => expect.fail("its tasks are known") },
       bundles: {
         put: async () => {

@@ -10,6 +10,7 @@ import type { ReplayLoad } from "../disputes/replay-load.ts";
 import type { Duties } from "../duties/duties.ts";
 import type { Service, Shared } from "../service.ts";
 import type { Watcher } from "../watch/watcher.ts";
+import type { DoubtCheck } from "../work/doubt-check.ts";
 import type { Refutations } from "./refutations.ts";
 import { writeMetrics, writeStatus } from "./status-file.ts";
 import type { EndpointStatus, WorkerStatus } from "./worker-status.ts";
@@ -36,6 +37,7 @@ export class Reporter
       readonly crew?: Crew | undefined;
       readonly fleet?: Pick<Fleet, "status"> | undefined;
       readonly disputes: Disputes;
+      readonly doubtCheck: Pick<DoubtCheck, "wrong">;
       readonly duties: Duties;
       readonly metrics: Pick<Metrics, "text">;
       readonly refutations: Refutations;
@@ -118,6 +120,7 @@ export class Reporter
       pendingTransactions: pending.length,
       pendingSince: pending.length === 0 ? undefined : Math.min(...pending.map(({ createdAt }) => createdAt)),
       refusals: refusals.summary(),
+      wrong: this.parts.doubtCheck.wrong,
       refuted: refutations.last,
       late: refutations.late,
       slashed: String(refutations.slashed),

@@ -3,6 +3,7 @@ import type { FleetStatus } from "../../fleet/status.ts";
 import type { Hold, HoldReason } from "../../idle/rules.ts";
 import type { PhoneStatus } from "../../phones/messages.ts";
 import type { Exposure } from "../../strategy/exposure.ts";
+import type { WrongResult } from "../../strategy/wrong-result.ts";
 import type { DisputeStatus } from "../disputes/dispute-status.ts";
 import type { ReplayStatus } from "../disputes/replay-load.ts";
 import type { Undelivered } from "../duties/deliveries.ts";
@@ -75,6 +76,8 @@ export interface WorkerStatus {
   /** When the oldest of them was made, in Unix milliseconds. */
   readonly pendingSince?: number | undefined;
   readonly refusals: readonly RefusalSummary[];
+  /** Results that it committed to, and that it knows to be wrong. */
+  readonly wrong?: readonly WrongResult[];
   /** Results of this worker that were refuted or outvoted, the last ones. */
   readonly refuted: readonly Refutation[];
   /** Batches of this worker whose time ran out, the last ones. */

@@ -1,16 +1,17 @@
 import { setTimeout as sleep } from "node:timers/promises";
-import { batchRange, ContractError, describeError, type Hex } from "@conun/sdk";
+import { batchRange, ContractError, describeError } from "@conun/sdk";
 import { Component } from "../../component.ts";
 import { isOwnFailure, workerError } from "../../errors.ts";
 import type { Computes } from "../../runtime/computer.ts";
 import type { Outcome } from "../../runtime/execute.ts";
 import { MaterialError } from "../../runtime/library.ts";
-import { resultOf } from "../../runtime/result.ts";
+import { type Result, resultOf } from "../../runtime/result.ts";
 import type { Commitment } from "../../store/journal.ts";
 import { taskPay } from "../../strategy/policy.ts";
 import { refuse } from "../../strategy/refusal.ts";
 import type { JobView } from "../../strategy/view.ts";
 import type { Shared } from "../service.ts";
+import type { Doubts } from "./doubts.ts";
 import type { Draft, DraftResult } from "./draft.ts";
 import type { PreparedJob, Preparer } from "./preparer.ts";
 
@@ -22,8 +23,7 @@ export class BatchRunner extends Component<
   Pick<Shared, "bundles" | "clock" | "config" | "journal" | "log" | "signal" | "wake"> & {
     readonly computer: Pick<Computes, "run" | "crowding">;
     readonly preparer: Preparer;
-    /** Whether a result rests on somebody's word that is not to be trusted. */
-    readonly isDoubtful?: ((job: Hex, batch: bigint) => boolean) | undefined;
+    readonly doubts: Pick<Doubts, "computed" | "has">;
   }
 > {
   async run(draft: Draft, prepared: PreparedJob): Promise<void> {
@@ -60,16 +60,21 @@ export class BatchRunner extends Component<
 
   /** Runs a batch again whose outputs were lost; the result has to be what was committed to. */
   async rebuild(job: JobView, { batch, resultRoot, bundle }: Commitment): Promise<void> {
-    const { bundles, computer, preparer, signal } = this.parts;
-    const prepared = preparer.known(job) ?? preparer.get(job);
-    if ("reason" in prepared) throw new MaterialError(prepared, undefined);
-    const tasks = (await preparer.tasks(prepared, batch, signal)).map((task) => ({ ...task, urgent: true }));
-    const result = resultOf(batchRange(job.spec, batch).firstTask, (await computer.run({ tasks, signal })).outcomes);
+    const result = await this.again(job, batch);
     if (result.resultRoot !== resultRoot) {
       const message = `Batch ${batch} of job ${job.id} gave another result when it was run again.`;
       throw workerError("SECOND_COMMITMENT", message);
     }
-    await bundles.put(bundle, result.bundle);
+    await this.parts.bundles.put(bundle, result.bundle);
+  }
+
+  /** Runs a batch that was committed to once more, before all other work. */
+  async again(job: JobView, batch: bigint): Promise<Result> {
+    const { computer, preparer, signal } = this.parts;
+    const prepared = preparer.known(job) ?? preparer.get(job);
+    if ("reason" in prepared) throw new MaterialError(prepared, undefined);
+    const tasks = (await preparer.tasks(prepared, batch, signal)).map((task) => ({ ...task, urgent: true }));
+    return resultOf(batchRange(job.spec, batch).firstTask, (await computer.run({ tasks, signal })).outcomes);
   }
 
   /** Takes in that a batch could not be worked on: where it is the job or this machine, the job is put aside. */
@@ -87,13 +92,14 @@ export class BatchRunner extends Component<
 
   /** The result of a batch that was computed before: too few came for a quorum, and it is tried again. */
   async #kept({ job, batch }: Draft): Promise<DraftResult | undefined> {
-    const { bundles, isDoubtful, journal } = this.parts;
-    const entry = isDoubtful?.(job.id, batch) ? undefined : journal.newest(job.id, batch);
-    return entry !== undefined && (await bundles.has(entry.bundle)) ? entry : undefined;
+    const { bundles, doubts, journal } = this.parts;
+    const entry = journal.newest(job.id, batch);
+    if (entry === undefined || doubts.has(job.id, batch, entry.bundle)) return undefined;
+    return (await bundles.has(entry.bundle)) ? entry : undefined;
   }
 
   async #compute(draft: Draft, prepared: PreparedJob): Promise<DraftResult> {
-    const { computer, preparer } = this.parts;
+    const { computer, doubts, preparer } = this.parts;
     const { job, batch, abort } = draft;
     const { known, material, taskSeconds } = prepared;
     const tasks = await preparer.tasks(prepared, batch, abort.signal);
@@ -123,6 +129,7 @@ export class BatchRunner extends Component<
     const { resultRoot, totalSteps, bundle } = resultOf(batchRange(job.spec, batch).firstTask, all);
     const name = `${job.id.slice(2, 18)}-${batch}-${resultRoot.slice(2, 18)}`;
     await this.#keep(name, bundle, abort.signal);
+    doubts.computed(name);
     return { resultRoot, totalSteps, bundle: name };
   }
 

@@ -10,6 +10,7 @@ import { freeSlot, type Pick as Slot } from "../../strategy/pick.ts";
 import type { JobView, Self } from "../../strategy/view.ts";
 import { KeyedThrottle } from "../keyed-throttle.ts";
 import type { Service, Shared } from "../service.ts";
+import type { Doubts } from "./doubts.ts";
 import type { Draft, HeldSlot } from "./draft.ts";
 import type { Preparer } from "./preparer.ts";
 import type { Retries } from "./retries.ts";
@@ -21,6 +22,7 @@ const GROUP = 16;
 export class Committer
   extends Component<
     Pick<Shared, "account" | "drafts" | "draws" | "journal" | "outbox" | "results" | "wake"> & {
+      readonly doubts: Pick<Doubts, "has">;
       readonly preparer: Preparer;
       readonly retries: Retries;
     }
@@ -104,7 +106,7 @@ export class Committer
     const chances = { ...(await draws.chances(job, self)), worth };
     const chosen: Draft[] = [];
     const entries: Commitment[] = [];
-    for (const draft of group) {
+    for (const draft of this.#sound(group)) {
       const view = job.batches.get(draft.batch);
       draft.seen = view?.block ?? 0;
       const slot = freeSlot(job, view, draft.batch, self, chances);
@@ -138,7 +140,9 @@ export class Committer
     );
   }
 
-  async #commitHeld(job: JobView, group: readonly Draft[]): Promise<void> {
+  async #commitHeld(job: JobView, due: readonly Draft[]): Promise<void> {
+    const group = this.#sound(due);
+    if (group.length === 0) return;
     const { account, journal, outbox, retries } = this.parts;
     const self = account.for(job.spec)?.self;
     if (self === undefined) return retries.again(group);
@@ -148,6 +152,14 @@ export class Committer
     const facts = { job: job.id, batches: commits.length };
     await outbox.send(commit, { jobId: job.id as JobId, commits }, "committed", facts);
     for (const draft of group) draft.end();
+  }
+
+  /** Drafts without those that came into doubt a moment ago: they are computed again. */
+  #sound(group: readonly Draft[]): readonly Draft[] {
+    const { doubts, retries } = this.parts;
+    const doubted = group.filter(({ job, batch, result }) => result && doubts.has(job.id, batch, result.bundle));
+    retries.again(doubted, 0);
+    return group.filter((draft) => !doubted.includes(draft));
   }
 
   async #release(draft: Draft): Promise<void> {

@@ -1,0 +1,54 @@
+import { createPool, type ExecutedTask, type PoolOptions } from "@conun/vm/pool";
+import { readJoinCode } from "../../src/fleet/join-code.ts";
+import { Seat } from "../../src/fleet/seat.ts";
+import type { SeatPool } from "../../src/fleet/seat-tasks.ts";
+import { createLog } from "../../src/log.ts";
+
+/** An output as a machine with bad memory gives it. */
+export function spoiled<T extends { readonly output: Uint8Array }>(result: T): T {
+  return { ...result, output: Uint8Array.from(result.output, (byte, at) => (at === 0 ? byte ^ 1 : byte)) };
+}
+
+/** A real seat in this process, whose memory can be made to fail. */
+export class TestSeat {
+  readonly id: string;
+  /** Tasks that it has answered. */
+  answers = 0;
+  /** Whether it is wrong in its answer of this number; the first has 1. */
+  isWrong: (answer: number) => boolean = () => false;
+  /** What it last said of itself. */
+  state = "";
+  readonly #stop = new AbortController();
+  readonly #over: Promise<void>;
+
+  constructor(joinCode: string, name: string, stateDir: string) {
+    this.id = Buffer.from(name.padEnd(8)).toString("hex");
+    const seat = new Seat({
+      ...{ code: readJoinCode(joinCode), id: this.id, name, group: "default", version: "1", stateDir },
+      log: createLog("silent"),
+      machine: () => {
+        throw new Error("these seats always compute");
+      },
+      onState: (text) => {
+        this.state = text;
+      },
+      openPool: (options) => this.#pool(options),
+    });
+    this.#over = seat.run(this.#stop.signal);
+  }
+
+  async leave(): Promise<void> {
+    this.#stop.abort();
+    await this.#over;
+  }
+
+  #pool(options: PoolOptions): SeatPool {
+    const pool = createPool({ ...options, cache: undefined });
+    const run = pool.run.bind(pool);
+    pool.run = async (...asked): Promise<ExecutedTask> => {
+      const result = await run(...asked);
+      return this.isWrong(++this.answers) ? spoiled(result) : result;
+    };
+    return pool;
+  }
+}
