@@ -68,6 +68,7 @@ export const EXAMPLES: Readonly<Record<string, string>> = {
   "phones.host": "192.168.0.12",
   "phones.port": "9000",
   "phones.risk": "25",
+  "fleet.risk": "25",
   "phones.url": "https://worker.example",
   "store.postgres": "postgres://conun@db.example/conun",
   "store.takeover_seconds": "30",

@@ -1,11 +1,11 @@
 import { formatCon } from "@conun/sdk";
 import { count } from "../cli/amounts.ts";
 import { outText, outTodo } from "../fleet/out.ts";
-import { wrongText } from "../strategy/wrong-result.ts";
 import { leftOpen, ranOut } from "../services/status/left-open.ts";
 import { obstaclesIn } from "../services/status/obstacles.ts";
 import type { WorkerStatus } from "../services/status/worker-status.ts";
 import { lowGas, refillText } from "../strategy/gas-supply.ts";
+import { wrongText } from "../strategy/wrong-result.ts";
 import type { Matter } from "./book.ts";
 
 const MINUTE_MS = 60_000;

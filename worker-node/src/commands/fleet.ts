@@ -51,7 +51,8 @@ async function admitSeat({ loaded, out }: CommandContext, seats: readonly SeatRe
   const [one, ...more] = all.filter(({ seat, name }) => word === seat || word === name);
   if (one === undefined || more.length > 0) {
     const names = all.map(({ seat, name }) => `${name} (id ${seat})`).join(", ");
-    const what = one === undefined ? `No seat "${word}" is out.` : `Several seats "${word}" are out: name one by its id.`;
+    const what =
+      one === undefined ? `No seat "${word}" is out.` : `Several seats "${word}" are out: name one by its id.`;
     throw workerError("SEAT_NOT_OUT", all.length === 0 ? what : `${what} These are: ${names}.`);
   }
   await writeAdmitted(loaded.stateDir, [...admittedOf(loaded.stateDir, all), one]);

@@ -23,7 +23,10 @@ export async function givenCode(file: string | undefined, signal: AbortSignal): 
     process.env.CONUN_JOIN_CODE ||
     (await (hasTerminal() ? askHidden("The hub's code (conun://...):", { signal }) : firstLine(process.stdin, signal)));
   if (code.trim() !== "") return code;
-  throw workerError("JOIN_CODE_WRONG", "No code was given: not on standard input, by --code-file or in CONUN_JOIN_CODE.");
+  throw workerError(
+    "JOIN_CODE_WRONG",
+    "No code was given: not on standard input, by --code-file or in CONUN_JOIN_CODE.",
+  );
 }
 
 /** Does not wait for the stream's end: whoever starts a seat may leave it open. */

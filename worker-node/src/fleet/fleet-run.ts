@@ -47,7 +47,8 @@ export class FleetRun extends Component<FleetRunParts> {
     for (;;) {
       await this.#close();
       const again = this.lines.filter(({ answer, isChecked }) => !isChecked && checks.isVoid(answer));
-      if (again.length === 0) return run.tasks.map((task, i) => this.#lines.get(task)?.outcome ?? (first[i] as Outcome));
+      if (again.length === 0)
+        return run.tasks.map((task, i) => this.#lines.get(task)?.outcome ?? (first[i] as Outcome));
       await dispatcher.run({ tasks: again.map(({ answer }) => answer.task), signal: run.signal }, judge);
     }
   }

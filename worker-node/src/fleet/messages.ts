@@ -15,7 +15,12 @@ export const seatSaysSchema = z.discriminatedUnion("type", [
     /** Stays the same over restarts of a machine, also where its disk does not. */
     seat: z.string().regex(/^[0-9a-f]{16}$/),
     /** It is shown in terminals, which obey control characters. */
-    name: z.string().overwrite((name) => name.replace(/\p{Cc}/gu, " ")).trim().min(1).max(60),
+    name: z
+      .string()
+      .overwrite((name) => name.replace(/\p{Cc}/gu, " "))
+      .trim()
+      .min(1)
+      .max(60),
     group: text,
     cores: count.max(4096),
   }),

@@ -1,4 +1,5 @@
 import type { DatabaseSync } from "node:sqlite";
+import type { Hex } from "@conun/sdk";
 import type { ProgramId } from "@conun/vm";
 import type { LoadedProgram, Pool } from "@conun/vm/pool";
 import { defaultPaths } from "../config/paths.ts";
@@ -7,7 +8,9 @@ import type { RunGate } from "../idle/gate.ts";
 import { Payments } from "../phones/payments.ts";
 import { type Execute, poolReplay } from "../runtime/execute.ts";
 import type { Service, Shared } from "../services/service.ts";
+import { steadyNow } from "../steady-time.ts";
 import { SeatBooks } from "./books.ts";
+import { CrossCheck } from "./cross-check.ts";
 import { Dispatcher } from "./dispatcher.ts";
 import { FleetComputer } from "./fleet-computer.ts";
 import { FleetGate } from "./fleet-gate.ts";
@@ -17,9 +20,6 @@ import { newFleetKey, readPlace, writeJoinCode } from "./join-code.ts";
 import { LocalPlace } from "./local-place.ts";
 import { admittedOf } from "./out.ts";
 import { Roster } from "./roster.ts";
-import { CrossCheck } from "./cross-check.ts";
-import { steadyNow } from "../steady-time.ts";
-import type { Hex } from "@conun/sdk";
 import { type FleetStatus, OWN, seatStatus } from "./status.ts";
 
 interface Given extends Pick<Shared, "config" | "dataDir" | "log" | "notes"> {

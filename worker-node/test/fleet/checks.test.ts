@@ -78,7 +78,11 @@ describe("fleet: checks of seats", function () {
   async function wrongIn(count: number, pay = 0n): Promise<number> {
     const texts = Array.from({ length: count }, (_, i) => `task ${i}`);
     const tasks = texts.map((text, i) =>
-      taskOf(job, programId, { index: BigInt(i), input: inputRegion({ stdin: Buffer.from(text) }), timeoutSeconds: 60 }),
+      taskOf(job, programId, {
+        index: BigInt(i),
+        input: inputRegion({ stdin: Buffer.from(text) }),
+        timeoutSeconds: 60,
+      }),
     );
     const work = { job, batch: ++batch, program: echo, pay: () => pay };
     const { outcomes } = await fleet.computer.run({ tasks, signal, work });
@@ -128,10 +132,11 @@ describe("fleet: checks of seats", function () {
     await wrongIn(4, RICH);
     await stopHub();
     await startHub();
-    hub.answers = 0;
     const [, failing] = await seated("pc-1", "pc-2");
+    await wrongIn(4); // both have the program from here on
+    const warm = answers();
     await wrongIn(100);
-    expect(answers(), "little is checked later").to.be.within(101, 150);
+    expect(answers() - warm, "little is checked later").to.be.within(101, 150);
     const before = batch;
     expect(fleet.isDoubtful(job.id, before)).to.equal(false);
 

@@ -114,6 +114,6 @@ describe("fleet: dispatcher", () => {
     const run = dispatcher.run({ tasks: tasks(20), signal: stop.signal });
     stop.abort(new Error("enough"));
     expect(await run.catch((error: Error) => error.message)).to.equal("enough");
-    expect((await dispatcher.run({ tasks: tasks(2), signal: never }))).to.have.length(2);
+    expect(await dispatcher.run({ tasks: tasks(2), signal: never })).to.have.length(2);
   });
 });

@@ -11,6 +11,7 @@ import { TestSeat } from "../lib/seats.ts";
 import { Stage } from "../lib/stage.ts";
 import { until } from "../lib/wait.ts";
 
+const LIMITS = { steps: 1_000_000n, pages: 2n, outputBytes: 64n };
 const inputsOf = (count: number) => Array.from({ length: count }, (_, i) => ({ stdin: Buffer.from(`task ${i}`) }));
 
 describe("fleet: seats whose memory fails, on a market", function () {
@@ -54,16 +55,24 @@ describe("fleet: seats whose memory fails, on a market", function () {
 
   it("a seat that changes the first byte costs no bond, and is named everywhere", async () => {
     seats[1].isWrong = () => true;
-    const { jobId } = await stage.post({ program: echo, inputs: inputsOf(12), ...stage.provable({ batchSize: 4 }) });
-    await until("the challenger has looked at all", () => watcher.status().watch.looked >= 3 || undefined);
+    const { jobId } = await stage.post({
+      program: echo,
+      inputs: inputsOf(12),
+      ...stage.provable({ batchSize: 4, limits: LIMITS }),
+    });
+    const looks = () => watcher.status().watch.looks.map(({ verdict, looks }) => `${looks} ${verdict}`);
+    await until("the challenger finds all right", () => looks().join() === "3 right" || undefined, 100);
     await stage.pass(40);
     const isPaid = async () => (await batchesOf(jobId)).filter(({ status }) => status === "settled").length === 3;
     await until("all is paid", async () => (await isPaid()) || undefined);
-    expect(watcher.status().watch.wrong).to.equal(0);
     expect([hub.status().slashed, out()]).to.deep.equal(["0", ["pc-2"]]);
     expect(logged.filter((line) => line.includes("pc-2 computed wrongly"))).to.have.length(1);
     expect(logged.join()).to.not.contain(hub.joinCode?.split("/").at(-1));
-    expect(mattersOf(hub.status(), 0n).map(({ text }) => text).join()).to.match(/pc-2 .*computed wrongly.*--admit pc-2/);
+    expect(
+      mattersOf(hub.status(), 0n)
+        .map(({ text }) => text)
+        .join(),
+    ).to.match(/pc-2 .*computed wrongly.*--admit pc-2/);
     const metrics = () => readFileSync(join(dataDir, "metrics.prom"), "utf8");
     await until("metrics name it", () => /conun_fleet_seat_out\{.*name="pc-2".*\} 1/.test(metrics()) || undefined);
   });

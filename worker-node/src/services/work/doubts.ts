@@ -17,7 +17,9 @@ export class Doubts extends Component<Pick<Shared, "journal" | "notes"> & { read
   /** Whether a result has to be computed again before stake is put behind it. */
   has(job: Hex, batch: bigint, bundle: string): boolean {
     const finding = this.findingOf(bundle);
-    return finding === undefined ? this.parts.sources.some((isDoubtful) => isDoubtful(job, batch)) : finding !== "right";
+    return finding === undefined
+      ? this.parts.sources.some((isDoubtful) => isDoubtful(job, batch))
+      : finding !== "right";
   }
 
   findingOf(bundle: string): Finding | undefined {
