@@ -124,6 +124,9 @@ importers:
       fast-check:
         specifier: 4.10.2
         version: 4.10.2
+      fflate:
+        specifier: 0.8.4
+        version: 0.8.4
       hardhat:
         specifier: 3.18.0
         version: 3.18.0

@@ -9,10 +9,12 @@ import { archive, releaseTime } from "./archive.ts";
 import { type Bundle, bundle } from "./bundle.ts";
 import { type About, makePackage } from "./debian.ts";
 import { makeExecutable } from "./executable.ts";
+import { writeLauncher } from "./launchers.ts";
 import { licencesOf } from "./licences.ts";
 import { fetchParts, type Parts } from "./packages.ts";
 import { PLATFORMS, type Platform } from "./platforms.ts";
 import { writeSums } from "./sums.ts";
+import { zipForWindows } from "./zip.ts";
 
 const RELEASE = at("release");
 const WORK = at("cache", "release", "work");
@@ -27,7 +29,7 @@ function chosen(names: readonly string[]): readonly Platform[] {
   return names.length === 0 ? PLATFORMS : PLATFORMS.filter(({ name }) => names.includes(name));
 }
 
-/** Makes a folder with both commands and the licences. */
+/** Makes a folder with both commands, the launcher and the licences. */
 async function makeFolder(folder: string, { name, node, anvil, licensed }: Parts, code: Bundle): Promise<void> {
   mkdirSync(folder);
   const windows = name.startsWith("win");
@@ -36,6 +38,7 @@ async function makeFolder(folder: string, { name, node, anvil, licensed }: Parts
   // Both names are one file. Whoever unpacks on Windows may not make symbolic links.
   if (windows) linkSync(join(folder, conun), join(folder, worker));
   else symlinkSync(conun, join(folder, worker));
+  writeLauncher(folder, name);
   cpSync(at("LICENSE"), join(folder, "LICENSE"));
   writeFileSync(join(folder, "LICENSES-OTHERS"), licencesOf(code.inputs, licensed));
 }
@@ -47,6 +50,7 @@ async function pack(folder: string, name: Platform["name"], time: string): Promi
     packing.push(makePackage(folder, join(RELEASE, `conun_${ABOUT.version}_amd64.deb`), ABOUT, time));
     cpSync(at("scripts", "release", "Containerfile"), join(RELEASE, "Containerfile"));
   }
+  if (name === "win-x64") zipForWindows(folder, join(RELEASE, `conun-${ABOUT.version}-${name}.zip`), time);
   await Promise.all(packing);
 }
 

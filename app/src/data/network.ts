@@ -24,7 +24,9 @@ export interface Network {
   readonly members?: readonly NetworkMember[];
   /** Address of a page about a transaction; `{hash}` stands for its hash. */
   readonly explorer?: string;
-  /** Address of the repository, for `git clone`: "Earn" tells visitors to get the worker there. */
+  /** Address of a [release's folder](install.md#offer-the-files), whose files "Earn" offers: http or https, or `release/` beside the app. Another origin has to allow requests. */
+  readonly downloads?: string;
+  /** Address of the repository, for `git clone`: "Earn" names it to those for whose system there is no file. */
   readonly source?: string;
   /** Ids of jobs and programs, and addresses of requesters, whose outputs the front page shows beside those of the examples. */
   readonly showcase?: readonly string[];

@@ -20,7 +20,7 @@ const LINKS = [
   ["/workers", "workers"],
   ["/activity", "activity"],
   ["/economy", "economy"],
-  ["/compute", "compute"],
+  ["/earn", "earn"],
 ] as const;
 
 function Link({
@@ -63,6 +63,7 @@ function Header(): JSX.Element {
         <img src="./icon.svg" alt="" width="26" height="26" />
         CONUN
       </a>
+      <Link path="/earn" label={t.earn} kind="menu" />
       <button
         type="button"
         class="plain menu"

@@ -14,6 +14,7 @@ export const routes: readonly Route[] = [
   ["/about", () => import("./about/about.tsx")],
   ["/me", () => import("./me/me.tsx")],
   ["/new", () => import("./new/new.tsx")],
+  ["/earn", () => import("./earn/earn.tsx")],
   ["/compute", () => import("./compute/compute.tsx")],
   ["/economy", () => import("./economy/economy.tsx")],
   ["/economy/sale", () => import("./economy/sale.tsx")],

@@ -21,7 +21,7 @@ interface Priced {
 const ownRates = (): ReturnType<typeof ratesOf> => ratesOf(network().chainId, moneyOf(network()));
 
 /** What CON is worth in the reader's currency, at the rate that {@link PriceWorth} names. */
-export function worthText(wei: bigint): string {
+function worthText(wei: bigint): string {
   const { amount, currency } = worthOf(wei, ownRates(), language.value);
   return money(amount, currency, language.value);
 }

@@ -1,6 +1,6 @@
 import { texts } from "./language.ts";
 
-/** The page on which this device computes, and on which people read how to earn. */
+/** The page on which this device computes for a worker. */
 export const computeWords = texts({
   en: {
     title: "This device computes",
@@ -31,36 +31,6 @@ export const computeWords = texts({
       "This browser lets the screen go off, and then computing rests. Turn off the automatic lock in the settings.",
     flower: (count: string, jobs: string) => `${count} tasks of ${jobs} jobs done since this page is open`,
     flowerNote: "Each dot is a task that this device did. Its colour is the job.",
-
-    waysTitle: "Earn with idle computers",
-    picture: (count: string) => `The last ${count} results of the market`,
-    pictureNote: "Each dot is a result that a computer of this market has handed in. Its colour is the job.",
-    waysLead: "Computers do work that others pay for. Each is paid for exactly what it computed.",
-    computerTitle: "With a computer",
-    computerText:
-      "A worker takes work by itself while the machine is on. It puts up CON as a stake: who computes rightly keeps it.",
-    brings: (cores: string, con: string, worth: string) =>
-      `With work all day, the ${cores} cores of this device would bring ${con} CON a day, about ${worth}, before fees and electricity.`,
-    byLastPrice: "That is by the last price that was paid here.",
-    byReference: "That is by the network's reference price.",
-    demand: (time: string) => `In the last day or so all computers together were paid for ${time} of one core.`,
-    noDemand: "In the last day no work was paid for here.",
-    getIt: "Get the program. It takes Git and Node 20 or newer; its first command installs the rest.",
-    noSource: "ADDRESS is that of CONUN's repository: whoever runs this page has it.",
-    tellNetwork:
-      "Tell it of this network: save the description as networks.json in its folder, on Linux ~/.config/conun.",
-    copyNetwork: "Copy the description",
-    setUp: "Make your key and the worker's, and see what it would have earned last week. That costs nothing.",
-    stakeIt: "If it is worth it: send CON to your key and a few coins for fees to both, then stake and start.",
-    phonesTitle: "With your phones",
-    phonesText:
-      "Your own worker can share its work with your phones and laptops, in the browser, without a wallet. Start it like this and scan the code that it shows, with a phone in the same Wi-Fi.",
-    phonesNote:
-      "The worker answers for the results with its stake, so it computes some again before it trusts a phone.",
-    guestsTitle: "Without either",
-    guestsText:
-      "Any browser can check results: it computes a finished task again and compares. That earns nothing, and keeps everybody honest.",
-    guestsNote: "Paid work for visitors is not offered: somebody has to answer for a result with a stake.",
   },
   ko: {
     title: "이 기기가 계산합니다",
@@ -90,33 +60,5 @@ export const computeWords = texts({
     goesOff: "이 브라우저에서는 화면이 꺼질 수 있고, 꺼지면 계산도 쉽니다. 설정에서 자동 잠금을 끄세요.",
     flower: (count: string, jobs: string) => `이 페이지를 연 뒤 작업 ${jobs}개의 일감 ${count}개를 끝냈습니다`,
     flowerNote: "점 하나가 이 기기가 끝낸 일감 하나입니다. 색은 작업을 나타냅니다.",
-
-    waysTitle: "쉬는 컴퓨터로 벌기",
-    picture: (count: string) => `시장의 최근 결과 ${count}개`,
-    pictureNote: "점 하나가 이 시장의 컴퓨터가 낸 결과 하나입니다. 색은 작업을 나타냅니다.",
-    waysLead: "컴퓨터가 다른 사람이 맡긴 일을 계산하고, 계산한 만큼 정확히 돈을 받습니다.",
-    computerTitle: "컴퓨터로",
-    computerText:
-      "워커는 기계가 켜져 있는 동안 스스로 일을 찾습니다. CON을 보증금으로 맡기며, 바르게 계산하면 보증금은 그대로 남습니다.",
-    brings: (cores: string, con: string, worth: string) =>
-      `하루 종일 일이 있다면 이 기기의 코어 ${cores}개로 하루에 ${con} CON(약 ${worth})을 법니다. 수수료와 전기 요금을 빼기 전의 금액입니다.`,
-    byLastPrice: "여기서 마지막으로 지급된 가격 기준입니다.",
-    byReference: "네트워크의 기준 가격으로 계산했습니다.",
-    demand: (time: string) => `지난 하루쯤 동안 모든 컴퓨터가 돈을 받은 계산은 코어 하나로 ${time} 분량입니다.`,
-    noDemand: "지난 하루 동안 여기서 돈이 지급된 계산은 없습니다.",
-    getIt: "프로그램을 받으세요. Git과 Node 20 이상이 필요하고, 나머지는 첫 명령이 설치합니다.",
-    noSource: "ADDRESS는 CONUN 저장소의 주소입니다. 이 페이지의 운영자에게 물어보세요.",
-    tellNetwork: "이 네트워크의 정보를 설정 폴더(Linux에서는 ~/.config/conun)에 networks.json 파일로 저장하세요.",
-    copyNetwork: "네트워크 정보 복사",
-    setUp: "내 키와 워커의 키를 만들고, 지난주에 얼마를 벌었을지 확인하세요. 비용은 들지 않습니다.",
-    stakeIt: "할 만하다면 내 키로 CON을, 두 키 모두에 수수료용 코인을 조금 보낸 뒤 보증금을 맡기고 시작하세요.",
-    phonesTitle: "내 휴대폰으로",
-    phonesText:
-      "내 워커가 휴대폰과 노트북에 일을 나눠 줄 수 있습니다. 지갑 없이 브라우저만 있으면 됩니다. 이렇게 시작하고, 같은 Wi-Fi에 연결된 휴대폰으로 나타나는 코드를 스캔하세요.",
-    phonesNote: "결과는 워커가 보증금으로 책임집니다. 그래서 휴대폰을 믿기 전까지 일부를 다시 계산합니다.",
-    guestsTitle: "둘 다 없다면",
-    guestsText:
-      "어떤 브라우저든 결과를 검사할 수 있습니다. 확정된 일감을 다시 계산해 보고 비교합니다. 돈은 벌지 않지만, 모두를 정직하게 만듭니다.",
-    guestsNote: "방문자에게 돈을 주는 일은 제공하지 않습니다. 누군가는 보증금으로 결과를 책임져야 하기 때문입니다.",
   },
 });

@@ -65,8 +65,8 @@ describe("the front page, where things are not as they should be", function () {
 
   it("leads on to what a computer would earn, and how it gets the program", async () => {
     const { page, errors } = await stage.page("#/compute");
-    await page.getByText(/would bring [\d.,]+ CON a day, about \$[\d.]+.*by the last price/).waitFor();
-    expect(await page.locator(".commands pre").first().textContent()).to.match(/^git clone /);
+    await page.getByText(/all computers together were paid for .* was paid [\d.]+ CON/).waitFor();
+    expect(await page.locator(".from-source pre").textContent()).to.match(/^git clone /);
     expect(errors).to.deep.equal([]);
     await page.context().close();
   });

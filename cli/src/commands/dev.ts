@@ -6,6 +6,7 @@ import { primesPath } from "../installed.ts";
 import { COINS, GIFT } from "../local/gift.ts";
 import { takeLocalName } from "../local/name.ts";
 import { requireFreePorts } from "../local/ports.ts";
+import { releaseOffer } from "../local/release.ts";
 import type { ServeSubgraph } from "../local/subgraph.ts";
 import { startTogether } from "../local/together.ts";
 import { COMMAND } from "../name.ts";
@@ -20,6 +21,8 @@ export interface DevOptions {
   readonly fund?: readonly Address[];
   readonly graphPort?: number;
   readonly appPort?: number;
+  /** Folder of a release, whose files the web app offers. */
+  readonly release?: string;
 }
 
 /** Accounts that get CON to try things with, besides account 0, which holds the rest of it. */
@@ -37,7 +40,8 @@ export const devCommand =
   (serve?: ServeSubgraph) =>
   async (context: Context, options: DevOptions): Promise<void> => {
     const { signal } = context;
-    const { workers, forgers, port, storagePort, fund = [], graphPort = 0, appPort } = options;
+    const { workers, forgers, port, storagePort, fund = [], graphPort = 0, appPort, release } = options;
+    const downloads = releaseOffer(release);
     await using stage = new AsyncDisposableStack();
     stage.defer(() => {
       if (signal.aborted) context.out.note("stopped");
@@ -87,7 +91,7 @@ export const devCommand =
         async (signal) => void (await market.setUp(() => hireAll(signal))),
       ]);
       const subgraph = graph === undefined ? {} : { subgraph: graph.url };
-      const app = await startApp(market, { port: appPort, subgraph: graph?.url });
+      const app = await startApp(market, { port: appPort, subgraph: graph?.url, release });
       stage.defer(() => app?.stop());
       const name = await takeLocalName({ rpc: [chain.rpc], storage: [storage.url], deployment, ...subgraph });
       stage.defer(() => name.release());
@@ -115,7 +119,7 @@ export const devCommand =
         value,
         [
           pairs([
-            ...(app === undefined ? [] : [["web app", app.url] as const]),
+            ...(app === undefined ? [] : [["web app", app.url] as const, ["downloads", downloads] as const]),
             ["chain", `${chain.rpc}, chain id ${chain.chainId}`],
             ["storage", storage.url],
             ...Object.entries(subgraph),

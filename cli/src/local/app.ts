@@ -5,10 +5,17 @@ import type { LocalMarket } from "./market.ts";
 /** Port that the app has unless another is asked for or somebody else has it. */
 export const APP_PORT = 8555;
 
+interface AppOptions {
+  readonly port?: number | undefined;
+  readonly subgraph?: string | undefined;
+  /** Folder of a release, whose files "Earn" offers; that of the clone if left out. */
+  readonly release?: string | undefined;
+}
+
 /** Serves the web app for a local market; undefined in a checkout where it was not built. */
 export async function startApp(
   { chain, deployment, storage }: LocalMarket,
-  { port = APP_PORT, subgraph }: { readonly port?: number | undefined; readonly subgraph?: string | undefined } = {},
+  { port = APP_PORT, subgraph, release }: AppOptions = {},
 ): Promise<Serving | undefined> {
   const network = {
     id: "local",
@@ -23,9 +30,9 @@ export async function startApp(
   };
   const networks = () => ({ networks: [network] });
   try {
-    return await serveApp({ networks, port, route: serveEngine });
+    return await serveApp({ networks, release, port, route: serveEngine });
   } catch (error) {
     if (port !== APP_PORT || (error as NodeJS.ErrnoException).code !== "EADDRINUSE") throw error;
-    return serveApp({ networks, port: 0, route: serveEngine });
+    return serveApp({ networks, release, port: 0, route: serveEngine });
   }
 }

@@ -1,5 +1,6 @@
 import { createServer, type IncomingMessage, type ServerResponse } from "node:http";
-import { appFiles, listen, placeOf, readApp, type Serving } from "@conun/worker-node/cli";
+import { join } from "node:path";
+import { appFiles, cloneRelease, listen, placeOf, readApp, type Serving } from "@conun/worker-node/cli";
 import type { MemberFolder } from "../folder/folder.ts";
 import { portsOf } from "../folder/settings.ts";
 import type { Status } from "../health/status.ts";
@@ -33,14 +34,15 @@ const INDEX_POINTS = 25;
 /** A resting connection outlasts a worker's longest pause; an upload has as long as the storage service gives it. */
 const TIMES = { keepAliveTimeout: 65_000, headersTimeout: LIMITS.seconds * 1000, requestTimeout: 600_000 } as const;
 
-/** The one port by which people reach a member: `/rpc`, `/storage`, `/index`, `/status`, `/networks.json`, and the web app. */
+/** The one port by which people reach a member: `/rpc`, `/storage`, `/index`, `/status`, `/networks.json`, `/release`, and the web app. */
 export async function startGateway(options: GatewayOptions): Promise<Serving> {
   const { folder, roster, chain, index, appRoute } = options;
   const { settings } = folder;
   const ports = portsOf(settings);
   const allowances = new Allowances();
   const relay = new Relay(folder);
-  const sendFile = appFiles(await readApp(), () => descriptionOf(folder, roster.seats, index?.() !== undefined));
+  const described = () => descriptionOf(folder, roster.seats, index?.() !== undefined);
+  const sendFile = appFiles(await readApp(), described, [join(folder.path, "release"), cloneRelease()]);
 
   const route = async (request: IncomingMessage, response: ServerResponse): Promise<void> => {
     const place = placeOf(request);
@@ -70,7 +72,9 @@ export async function startGateway(options: GatewayOptions): Promise<Serving> {
     else if (path.startsWith(KEEPER_PATH)) {
       const sealed = sealKeeperKey(folder.keys, roster.seats, path.slice(KEEPER_PATH.length));
       sendJson(response, sealed === undefined ? 404 : 200, JSON.stringify(sealed ?? {}));
-    } else if (!appRoute?.(request, response)) sendFile(request, response, place);
+    } else if (!appRoute?.(request, response)) {
+      sendFile(request, response, place, (bytes) => spend(bytes / LIMITS.bytesPerPoint));
+    }
   };
   // Nothing that a stranger sends ends the process.
   const server = createServer(

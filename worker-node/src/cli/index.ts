@@ -3,6 +3,7 @@
 export { isAskedAsOwn, isNear, isOwn } from "../phones/address.ts";
 export { listen, type Serving } from "../serving.ts";
 export { readApp } from "../web/app-files.ts";
+export { cloneRelease, releasedIn } from "../web/release-files.ts";
 export { appFiles, placeOf, serveApp } from "../web/serve-app.ts";
 export { defaultTaskSeconds, refusedByDefault } from "./acceptance.ts";
 export { count, roughCon } from "./amounts.ts";

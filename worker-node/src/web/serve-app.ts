@@ -2,10 +2,15 @@ import { createServer, type IncomingMessage, type ServerResponse } from "node:ht
 import { gzipSync } from "node:zlib";
 import { listen, type Serving } from "../serving.ts";
 import { type AppFile, readApp } from "./app-files.ts";
+import { cloneRelease, RELEASE_PATH, releasedIn, sendReleased } from "./release-files.ts";
+
+/** Content of `networks.json`: what the app looks at. */
+type Networks = () => { readonly networks: readonly object[] };
 
 export interface ServeAppOptions {
-  /** Content of `networks.json`: what the app looks at. */
-  readonly networks: () => unknown;
+  readonly networks: Networks;
+  /** Folder of a release, whose files "Earn" offers; that of the clone if left out. */
+  readonly release?: string | undefined;
   readonly port: number;
   /** Interface to listen on; this machine's own if left out. */
   readonly host?: string;
@@ -47,13 +52,30 @@ export function placeOf({ url = "" }: IncomingMessage): URL | undefined {
   return url.startsWith("/") && URL.canParse(address) ? new URL(address) : undefined;
 }
 
-/** Answers with a file of the web app, or with its `networks.json`. */
-export function appFiles(files: ReadonlyMap<string, AppFile> | undefined, networks: () => unknown) {
-  return (request: IncomingMessage, response: ServerResponse, place: URL): void => {
+/**
+ * Answers with a file of the web app, with its `networks.json`, or with a file of a release.
+ *
+ * @param release Folders that may hold one, now or later: the first that does is offered.
+ */
+export function appFiles(
+  files: ReadonlyMap<string, AppFile> | undefined,
+  networks: Networks,
+  release: readonly (string | undefined)[],
+) {
+  const offered = (): string | undefined => release.find((folder) => releasedIn(folder).length > 0);
+  const described = (): ReturnType<Networks> => {
+    const downloads = offered() === undefined ? {} : { downloads: RELEASE_PATH };
+    return { networks: networks().networks.map((network) => ({ ...downloads, ...network })) };
+  };
+  return (request: IncomingMessage, response: ServerResponse, place: URL, onBytes?: (bytes: number) => void): void => {
     const path = place.pathname.slice(1) || "index.html";
+    const folder = path.startsWith(RELEASE_PATH) ? offered() : undefined;
+    if (folder !== undefined) {
+      return void sendReleased(request, response, { folder, name: path.slice(RELEASE_PATH.length) }, onBytes);
+    }
     const file =
       path === "networks.json"
-        ? { type: "application/json", body: new TextEncoder().encode(JSON.stringify(networks())) }
+        ? { type: "application/json", body: new TextEncoder().encode(JSON.stringify(described())) }
         : files?.get(path);
     if ((request.method ?? "GET") !== "GET" || file === undefined) return void response.writeHead(404).end();
     send(request, response, path, file);
@@ -62,10 +84,10 @@ export function appFiles(files: ReadonlyMap<string, AppFile> | undefined, networ
 
 /** Serves the web app; undefined where it was not built. Throws as Node does if the port is taken. */
 export async function serveApp(options: ServeAppOptions): Promise<Serving | undefined> {
-  const { networks, port, host = "127.0.0.1", route } = options;
+  const { networks, port, host = "127.0.0.1", route, release = cloneRelease() } = options;
   const files = await readApp();
   if (files === undefined) return undefined;
-  const sendFile = appFiles(files, networks);
+  const sendFile = appFiles(files, networks, [release]);
   const server = createServer((request, response) => {
     const place = placeOf(request);
     if (place === undefined) response.writeHead(400).end();

@@ -54,7 +54,7 @@ export function Device({ token }: { readonly token: string }): JSX.Element {
   };
   const forget = (): void => {
     remembered.set("join", "");
-    go("/compute", {}, true);
+    go("/earn", {}, true);
   };
   const { seeds, standing, state } = helper;
   const runs = state.value !== "off" && state.value !== "refused";

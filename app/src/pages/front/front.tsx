@@ -63,7 +63,7 @@ function Hero({ every, ...asked }: Asked & { readonly every: number }): JSX.Elem
           <a class="button" href={href("/new")}>
             {t.post}
           </a>
-          <a class="button quiet" href={href("/compute")}>
+          <a class="button quiet" href={href("/earn")}>
             {t.earn}
           </a>
         </p>
@@ -100,7 +100,7 @@ function Live({ now, prices }: { readonly now: Market; readonly prices: Query<Co
         <section>
           <h2>{t.who}</h2>
           <Earners market={now} pointed={pointed} />
-          <a href={href("/compute")}>{t.earn}</a>
+          <a href={href("/earn")}>{t.earn}</a>
         </section>
         <section>
           <h2>{t.price}</h2>

@@ -114,7 +114,7 @@ export function Deposit({ of, reload }: { readonly of: DepositOf; readonly reloa
         {whole > given ? (
           <Act kind="button quiet small" label={t.takeOut} run={() => takeOut(wait)} done={reload} />
         ) : null}
-        <a class="button quiet small" href={href("/compute")}>
+        <a class="button quiet small" href={href("/earn")}>
           {t.earnLink}
         </a>
       </p>

@@ -48,7 +48,7 @@ function Everybody({ workers }: { readonly workers: readonly Worker[] }): JSX.El
 export default function Workers(): JSX.Element {
   const workers = useQuery("workers", (signal) => ask(workersQuestion(), signal), { every: EVERY_MS });
   const join = (
-    <a class="button" href={href("/compute")}>
+    <a class="button" href={href("/earn")}>
       {t.join}
     </a>
   );

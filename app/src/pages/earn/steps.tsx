@@ -1,0 +1,97 @@
+import { ratesOf } from "@conun/sdk/protocol";
+import { useSignal } from "@preact/signals";
+import type { ComponentChildren, JSX } from "preact";
+import { LAUNCHERS, type System } from "../../core/earn/launchers.ts";
+import { isOwnNetwork } from "../../core/front/showcase.ts";
+import { moneyOf } from "../../core/money.ts";
+import { network } from "../../data/network.ts";
+import { href } from "../../frame/place.ts";
+import { Copy } from "../../parts/copy.tsx";
+import { common } from "../../text/common.ts";
+import { earnWords as t } from "../../text/earn.ts";
+import { Commands } from "./commands.tsx";
+import { Download } from "./download.tsx";
+
+const SYSTEMS = Object.keys(LAUNCHERS) as System[];
+
+function Step({ title, children }: { readonly title: string; readonly children: ComponentChildren }): JSX.Element {
+  return (
+    <li>
+      <h3>{title}</h3>
+      {children}
+    </li>
+  );
+}
+
+/** What the worker is told, so that it works on the network that is looked at. */
+function Address(): JSX.Element {
+  const { id, members, rpc, storage, subgraph, deployment } = network();
+  const isOwn = isOwnNetwork(network());
+  // The first endpoint is that of the nearest member, by the name that reaches it from here.
+  const member = members && rpc[0]?.replace(/\/rpc$/, "");
+  return (
+    <>
+      <p>{isOwn ? t.addressLocal : t.address}</p>
+      <Commands lines={[member ?? id]} />
+      {isOwn || member !== undefined ? null : (
+        <p>
+          {t.tellNetwork}{" "}
+          <Copy text={JSON.stringify({ [id]: { rpc, storage, subgraph, deployment } })} label={t.copyNetwork} />
+        </p>
+      )}
+    </>
+  );
+}
+
+/** From a computer that has nothing of CONUN to its first CON, without a terminal. @param own The reader's system. */
+export function Steps({ own }: { readonly own: System | undefined }): JSX.Element {
+  const chosen = useSignal(own ?? "win-x64");
+  const system = chosen.value;
+  const { playMoney } = ratesOf(network().chainId, moneyOf(network()));
+  return (
+    <section class="begin">
+      <h2>{t.stepsTitle}</h2>
+      <ol>
+        <Step title={t.getTitle}>
+          <Download system={system} />
+          <p class="note systems">
+            {t.otherSystems}
+            {SYSTEMS.filter((one) => one !== system).map((one) => (
+              <button
+                key={one}
+                type="button"
+                class="plain"
+                onClick={() => {
+                  chosen.value = one;
+                }}
+              >
+                {t[one]}
+              </button>
+            ))}
+          </p>
+        </Step>
+        <Step title={t.openTitle}>
+          <p>{t[`open ${system}`](LAUNCHERS[system])}</p>
+          <p class="note">{t[`warning ${system}`]}</p>
+        </Step>
+        <Step title={t.addressTitle}>
+          <Address />
+        </Step>
+        <Step title={t.stakeTitle}>
+          <p>
+            {t.keys} {playMoney ? t.playMoney : t.realMoney} {t.stake}
+          </p>
+          <p class="note">{t.cafe}</p>
+        </Step>
+        <Step title={t.firstTitle}>
+          <p>{t.first}</p>
+          {playMoney ? (
+            <p>
+              {t.postOne} <a href={href("/new")}>{common.post}</a>
+            </p>
+          ) : null}
+        </Step>
+      </ol>
+    </section>
+  );
+}

@@ -1,0 +1,135 @@
+import { texts } from "./language.ts";
+
+/** The page on which people begin to earn. */
+export const earnWords = texts({
+  en: {
+    title: "Earn with idle computers",
+    lead: "Computers do work that others pay for. Each is paid for exactly what it computed.",
+    phoneLead:
+      "The program that earns runs on a computer: open this page there. A phone can help it, or check results.",
+    joined: "To this device's work",
+    "win-x64": "Windows",
+    "darwin-arm64": "Mac (M1 or newer)",
+    "linux-x64": "Linux (x64)",
+
+    stepsTitle: "Begin on a computer",
+    getTitle: "Download the program",
+    download: (system: string) => `Download for ${system}`,
+    otherSystems: "Another system:",
+    plain:
+      "This comes without encryption. If your browser holds it back, choose “Keep”, but only in a network that you trust.",
+    noFiles: "There is no program to download here yet.",
+    noFile: (system: string) => `There is no program for ${system} here yet.`,
+    makeThem:
+      "Whoever started this network makes the files with this line, in CONUN's folder. It takes some minutes; then load this page again.",
+    askForThem:
+      "Ask whoever runs this page for it. They make the files with this line, and offer them as docs/install.md says.",
+    unread: "The list of files cannot be read from here. Look for your system's file at",
+    openTitle: "Unpack it and open it",
+    "open win-x64": (name: string) =>
+      `Right-click the file and choose “Extract All”. In the new folder double-click “${name}”. A black window opens, and then a page in your browser.`,
+    "open darwin-arm64": (name: string) =>
+      `Double-click the file to unpack it. In the new folder double-click “${name}”. A window with text opens, and then a page in your browser.`,
+    "open linux-x64": (name: string) =>
+      `Right-click the file and choose “Extract”. In the new folder right-click “${name}” and choose “Run as a Program”. A page opens in your browser.`,
+    "warning win-x64":
+      "The program is not signed, so Windows warns. At “Windows protected your PC” choose “More info”, then “Run anyway”; at “The publisher could not be verified”, “Run”. Do so only if you trust whoever runs this page. Where Smart App Control is on, it does not start.",
+    "warning darwin-arm64":
+      "Apple has not checked the program, so macOS refuses the first time. Choose “Done”, then “Open Anyway” in System Settings, Privacy & Security. Do so only if you trust whoever runs this page.",
+    "warning linux-x64": "Some desktops run it at a double-click. Run it only if you trust whoever runs this page.",
+    addressTitle: "Tell it the network",
+    address: "The new page asks for the network's address. Copy this, and paste it there:",
+    addressLocal: "This network runs on this computer alone, so the new page has its address filled in already:",
+    stakeTitle: "Put up a stake and start",
+    keys: "The page makes your keys, which hold your CON.",
+    playMoney: "On this network CON is play money, and costs you nothing.",
+    realMoney: "It shows where to send CON, and coins for fees.",
+    stake:
+      "Some CON become your stake: who computes rightly keeps it. Before you agree, the page says how much can be lost, and by what.",
+    cafe: "In a café, do this on one computer that is always on. Its page prints a sheet with the line that lets the seats join. If the firewall asks, allow private networks.",
+    firstTitle: "Get your first CON",
+    first: "The computer takes work by itself, and is paid once a result is final. Its page shows what it has earned.",
+    postOne: "No work here? Post an example yourself, with play money:",
+    sourceTitle: "For other systems: from the sources, in a terminal",
+    getIt: "Get the program. It takes Git and Node 20 or newer; its first command installs the rest.",
+    noSource: "ADDRESS is that of CONUN's repository: whoever runs this page has it.",
+    tellNetwork:
+      "Tell it of this network: save the description as networks.json in its folder, on Linux ~/.config/conun.",
+    copyNetwork: "Copy the description",
+    picture: (count: string) => `The last ${count} results of the market`,
+    pictureNote: "Each dot is a result that a computer of this market has handed in. Its colour is the job.",
+    phonesTitle: "With your phones",
+    phonesText:
+      "Your own worker can share its work with your phones and laptops, in the browser, without a wallet. Start it like this and scan the code that it shows, with a phone in the same Wi-Fi.",
+    phonesNote:
+      "The worker answers for the results with its stake, so it computes some again before it trusts a phone.",
+    guestsTitle: "Without either",
+    guestsText:
+      "Any browser can check results: it computes a finished task again and compares. That earns nothing, and keeps everybody honest.",
+    guestsNote: "Paid work for visitors is not offered: somebody has to answer for a result with a stake.",
+  },
+  ko: {
+    title: "쉬는 컴퓨터로 벌기",
+    lead: "컴퓨터가 다른 사람이 맡긴 일을 계산하고, 계산한 만큼 정확히 돈을 받습니다.",
+    phoneLead:
+      "돈을 버는 프로그램은 컴퓨터에서 돌아갑니다. 컴퓨터에서 이 페이지를 여세요. 휴대폰은 그 컴퓨터를 돕거나 결과를 검사할 수 있습니다.",
+    joined: "이 기기의 계산 화면으로",
+    "win-x64": "Windows",
+    "darwin-arm64": "Mac(M1 이상)",
+    "linux-x64": "Linux(x64)",
+
+    stepsTitle: "컴퓨터에서 시작하기",
+    getTitle: "프로그램 내려받기",
+    download: (system: string) => `${system}용 내려받기`,
+    otherSystems: "다른 운영체제:",
+    plain:
+      "암호화되지 않은 연결로 받습니다. 브라우저가 막으면 “계속” 또는 “유지”를 누르되, 믿을 수 있는 네트워크에서만 그렇게 하세요.",
+    noFiles: "여기에는 아직 내려받을 프로그램이 없습니다.",
+    noFile: (system: string) => `여기에는 아직 ${system}용 프로그램이 없습니다.`,
+    makeThem:
+      "이 네트워크를 켠 사람이 CONUN 폴더에서 아래 명령으로 파일을 만들면 됩니다. 몇 분 걸리며, 끝나면 이 페이지를 새로 고치세요.",
+    askForThem:
+      "이 페이지의 운영자에게 요청하세요. 운영자는 아래 명령으로 파일을 만들고 docs/install.md에 적힌 대로 올리면 됩니다.",
+    unread: "여기서는 파일 목록을 읽을 수 없습니다. 다음 주소에서 내 운영체제의 파일을 찾아보세요.",
+    openTitle: "압축을 풀고 열기",
+    "open win-x64": (name: string) =>
+      `받은 파일을 오른쪽 클릭해 “압축 풀기”를 누르세요. 새 폴더에서 “${name}” 파일을 더블 클릭하면 검은 창이 뜨고, 이어서 브라우저에 페이지가 열립니다.`,
+    "open darwin-arm64": (name: string) =>
+      `받은 파일을 더블 클릭해 압축을 푸세요. 새 폴더에서 “${name}” 파일을 더블 클릭하면 글자 창이 뜨고, 이어서 브라우저에 페이지가 열립니다.`,
+    "open linux-x64": (name: string) =>
+      `받은 파일을 오른쪽 클릭해 압축을 푸세요. 새 폴더에서 “${name}” 파일을 오른쪽 클릭해 “프로그램으로 실행”을 누르면 브라우저에 페이지가 열립니다.`,
+    "warning win-x64":
+      "서명이 없는 프로그램이라 Windows가 경고합니다. “Windows의 PC 보호”가 뜨면 “추가 정보”와 “실행”을, “게시자를 확인할 수 없습니다”가 뜨면 “실행”을 누르세요. 이 페이지의 운영자를 믿을 때만 그렇게 하세요. 스마트 앱 컨트롤이 켜져 있으면 실행되지 않습니다.",
+    "warning darwin-arm64":
+      "Apple이 확인하지 않은 프로그램이라 처음에는 macOS가 열어 주지 않습니다. “완료”를 누른 뒤, 시스템 설정의 “개인정보 보호 및 보안”에서 “그래도 열기”를 누르세요. 이 페이지의 운영자를 믿을 때만 그렇게 하세요.",
+    "warning linux-x64": "더블 클릭으로 실행되는 데스크톱도 있습니다. 이 페이지의 운영자를 믿을 때만 실행하세요.",
+    addressTitle: "네트워크 알려 주기",
+    address: "새로 열린 페이지가 네트워크 주소를 묻습니다. 이 주소를 복사해 붙여 넣으세요.",
+    addressLocal: "이 네트워크는 이 컴퓨터에서만 돌아가므로, 새로 열린 페이지에 주소가 이미 적혀 있습니다.",
+    stakeTitle: "보증금을 맡기고 시작하기",
+    keys: "그 페이지가 내 CON을 보관할 키를 만듭니다.",
+    playMoney: "이 네트워크의 CON은 연습용 돈이라 비용이 들지 않습니다.",
+    realMoney: "CON과 수수료용 코인을 보낼 주소도 알려 줍니다.",
+    stake:
+      "CON 일부를 보증금으로 맡기며, 바르게 계산하면 그대로 남습니다. 무엇 때문에 얼마까지 잃을 수 있는지는 동의하기 전에 알려 줍니다.",
+    cafe: "PC방이라면 늘 켜 두는 컴퓨터 한 대에서만 하세요. 그 페이지에서 좌석을 연결하는 안내문을 인쇄할 수 있습니다. 방화벽이 물으면 개인 네트워크를 허용하세요.",
+    firstTitle: "첫 CON 받기",
+    first: "컴퓨터가 스스로 일을 찾고, 결과가 확정되면 돈을 받습니다. 번 금액은 그 페이지에 나옵니다.",
+    postOne: "일이 없나요? 연습용 돈으로 예제를 직접 올려 보세요.",
+    sourceTitle: "그 밖의 운영체제: 터미널에서 소스로 시작하기",
+    getIt: "프로그램을 받으세요. Git과 Node 20 이상이 필요하고, 나머지는 첫 명령이 설치합니다.",
+    noSource: "ADDRESS는 CONUN 저장소의 주소입니다. 이 페이지의 운영자에게 물어보세요.",
+    tellNetwork: "이 네트워크의 정보를 설정 폴더(Linux에서는 ~/.config/conun)에 networks.json 파일로 저장하세요.",
+    copyNetwork: "네트워크 정보 복사",
+    picture: (count: string) => `시장의 최근 결과 ${count}개`,
+    pictureNote: "점 하나가 이 시장의 컴퓨터가 낸 결과 하나입니다. 색은 작업을 나타냅니다.",
+    phonesTitle: "내 휴대폰으로",
+    phonesText:
+      "내 워커가 휴대폰과 노트북에 일을 나눠 줄 수 있습니다. 지갑 없이 브라우저만 있으면 됩니다. 이렇게 시작하고, 같은 Wi-Fi에 연결된 휴대폰으로 나타나는 코드를 스캔하세요.",
+    phonesNote: "결과는 워커가 보증금으로 책임집니다. 그래서 휴대폰을 믿기 전까지 일부를 다시 계산합니다.",
+    guestsTitle: "둘 다 없다면",
+    guestsText:
+      "어떤 브라우저든 결과를 검사할 수 있습니다. 확정된 일감을 다시 계산해 보고 비교합니다. 돈은 벌지 않지만, 모두를 정직하게 만듭니다.",
+    guestsNote: "방문자에게 돈을 주는 일은 제공하지 않습니다. 누군가는 보증금으로 결과를 책임져야 하기 때문입니다.",
+  },
+});
