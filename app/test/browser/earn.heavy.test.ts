@@ -6,7 +6,7 @@ import { expect } from "chai";
 import { startApp } from "../../../cli/src/local/app.ts";
 import { writeSums } from "../../../scripts/release/sums.ts";
 import { barriers } from "../lib/axe.ts";
-import { hasBrowser, openStage, visit } from "../lib/stage.ts";
+import { changeNetwork, hasBrowser, openStage, visit } from "../lib/stage.ts";
 
 const ARCHIVE = "conun-0.1.0-win-x64.zip";
 const WINDOWS = "Mozilla/5.0 (Windows NT 10.0; Win64; x64)";
@@ -59,6 +59,12 @@ describe("earning, in a real browser", function () {
     expect(await page.locator(".months").count()).to.equal(0);
     expect(await page.evaluate(() => document.documentElement.scrollWidth - innerWidth)).to.be.at.most(0);
     expect(await barriers(page)).to.deep.equal([]);
+
+    // Another network than this machine's own is found by the app's address.
+    await changeNetwork(page, { faucet: undefined, downloads: "javascript:alert(1)" });
+    await page.reload();
+    await page.getByText("이 페이지의 운영자에게 요청하세요.").waitFor();
+    expect(await page.locator(".begin pre").last().textContent()).to.equal(app?.url);
     expect(errors).to.deep.equal([]);
   });
 });

@@ -4,9 +4,8 @@ import type { ComponentChildren, JSX } from "preact";
 import { LAUNCHERS, type System } from "../../core/earn/launchers.ts";
 import { isOwnNetwork } from "../../core/front/showcase.ts";
 import { moneyOf } from "../../core/money.ts";
-import { network } from "../../data/network.ts";
+import { network, networks } from "../../data/network.ts";
 import { href } from "../../frame/place.ts";
-import { Copy } from "../../parts/copy.tsx";
 import { common } from "../../text/common.ts";
 import { earnWords as t } from "../../text/earn.ts";
 import { Commands } from "./commands.tsx";
@@ -23,30 +22,19 @@ function Step({ title, children }: { readonly title: string; readonly children: 
   );
 }
 
-/** What the worker is told, so that it works on the network that is looked at. */
-function Address(): JSX.Element {
-  const { id, members, rpc, storage, subgraph, deployment } = network();
-  const isOwn = isOwnNetwork(network());
-  // The first endpoint is that of the nearest member, by the name that reaches it from here.
-  const member = members && rpc[0]?.replace(/\/rpc$/, "");
-  return (
-    <>
-      <p>{isOwn ? t.addressLocal : t.address}</p>
-      <Commands lines={[member ?? id]} />
-      {isOwn || member !== undefined ? null : (
-        <p>
-          {t.tellNetwork}{" "}
-          <Copy text={JSON.stringify({ [id]: { rpc, storage, subgraph, deployment } })} label={t.copyNetwork} />
-        </p>
-      )}
-    </>
-  );
+/** Where a worker reads all about the network that is looked at: at this app's own address. */
+function addressOf(id: string): string {
+  const known = networks.value;
+  const url = new URL(".", location.href);
+  if (known.state === "ready" && known.networks.length > 1) url.searchParams.set("network", id);
+  return url.href;
 }
 
 /** From a computer that has nothing of CONUN to its first CON, without a terminal. @param own The reader's system. */
 export function Steps({ own }: { readonly own: System | undefined }): JSX.Element {
   const chosen = useSignal(own ?? "win-x64");
   const system = chosen.value;
+  const isOwn = isOwnNetwork(network());
   const { playMoney } = ratesOf(network().chainId, moneyOf(network()));
   return (
     <section class="begin">
@@ -75,7 +63,8 @@ export function Steps({ own }: { readonly own: System | undefined }): JSX.Elemen
           <p class="note">{t[`warning ${system}`]}</p>
         </Step>
         <Step title={t.addressTitle}>
-          <Address />
+          <p>{isOwn ? t.addressLocal : t.address}</p>
+          <Commands lines={[isOwn ? "local" : addressOf(network().id)]} />
         </Step>
         <Step title={t.stakeTitle}>
           <p>
@@ -84,8 +73,10 @@ export function Steps({ own }: { readonly own: System | undefined }): JSX.Elemen
           <p class="note">{t.cafe}</p>
         </Step>
         <Step title={t.firstTitle}>
-          <p>{t.first}</p>
-          {playMoney ? (
+          <p>
+            {t.first} {isOwn ? t.practice : null}
+          </p>
+          {playMoney && !isOwn ? (
             <p>
               {t.postOne} <a href={href("/new")}>{common.post}</a>
             </p>
