@@ -113,3 +113,25 @@ tests:
           - exp_labels: { severity: warning, job: conun, instance: hub }
             exp_annotations:
               summary: "Only 60 seats of hub are left: more than a tenth of today's most are gone."
+
+  - name: machines that compute wrongly
+    interval: 1m
+    input_series:
+      - series: conun_fleet_seat_out{instance="a", name="pc-7"}
+        values: "_ _ 1x5"
+      - series: conun_worker_state{instance="b", reason="wrong"}
+        values: "0 0 1x5"
+    alert_rule_test:
+      - { eval_time: 1m, alertname: ConunMachineComputedWrongly }
+      - eval_time: 3m
+        alertname: ConunSeatComputedWrongly
+        exp_alerts:
+          - exp_labels: { severity: warning, instance: a, name: pc-7 }
+            exp_annotations:
+              summary: "The seat pc-7 computed wrongly and is out: conun-worker fleet says what to do."
+      - eval_time: 3m
+        alertname: ConunMachineComputedWrongly
+        exp_alerts:
+          - exp_labels: { severity: critical, instance: b, reason: wrong }
+            exp_annotations:
+              summary: "b computed wrongly and takes no work: conun-worker why says what to do."

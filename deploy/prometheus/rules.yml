@@ -67,3 +67,15 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "Only {{ $value }} seats of {{ $labels.instance }} are left: more than a tenth of today's most are gone."
+
+      - alert: ConunSeatComputedWrongly
+        expr: conun_fleet_seat_out == 1
+        labels: { severity: warning }
+        annotations:
+          summary: "The seat {{ $labels.name }} computed wrongly and is out: conun-worker fleet says what to do."
+
+      - alert: ConunMachineComputedWrongly
+        expr: conun_worker_state{reason="wrong"} == 1
+        labels: { severity: critical }
+        annotations:
+          summary: "{{ $labels.instance }} computed wrongly and takes no work: conun-worker why says what to do."

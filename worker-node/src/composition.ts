@@ -72,6 +72,7 @@ import { Preparer } from "./services/work/preparer.ts";
 import { Producer } from "./services/work/producer.ts";
 import { RefusalBook } from "./services/work/refusal-book.ts";
 import { Retries } from "./services/work/retries.ts";
+import { StandDown } from "./services/work/stand-down.ts";
 import type { Keeper } from "./store/keeper.ts";
 import { OwnResults } from "./store/own-results.ts";
 import { openStores, sweep } from "./store/stores.ts";
@@ -111,8 +112,8 @@ export function compose({
 
   const stores = openStores(database, dataDir);
   const { counts } = metrics;
-  const { execute, fleet, ownGate, programs, ...computing } = openComputing({
-    ...{ ...stores, cacheDir, config, counts, database, dataDir, keeper, log, modules, works },
+  const { execute, fleet, ownGate, programs, soundness, ...computing } = openComputing({
+    ...{ ...stores, cacheDir, config, counts, database, dataDir, keeper, log, modules, signal, works },
     wake: () => loop.wake(),
   });
   const { computer } = computing;
@@ -172,9 +173,10 @@ export function compose({
   });
   const preparer = new Preparer(shared);
   const phones = works && config.phones.enabled ? openCrew({ ...shared, database, execute }) : undefined;
-  const doubts = new Doubts({ ...shared, sources: [phones, fleet].flatMap((one) => one?.isDoubtful ?? []) });
+  const helpers = [phones, fleet].flatMap((one) => one?.isDoubtful ?? []);
+  const doubts = new Doubts({ ...shared, sources: [...helpers, () => soundness.hold !== undefined] });
   const runner = new BatchRunner({ ...shared, ...phones?.work, doubts, preparer });
-  const doubtCheck = new DoubtCheck({ ...shared, doubts, preparer, runner });
+  const doubtCheck = new DoubtCheck({ ...shared, doubts, preparer, runner, soundness });
   const retries = new Retries({ ...shared, preparer });
   const committer = new Committer({ ...shared, doubts, preparer, retries });
   const jobs = new JobChoice({
@@ -226,7 +228,8 @@ export function compose({
       new ClockWatch({ log }),
       new MemberWatch({ client, log, storages, members: network.members, onMembers: network.onMembers }),
       ...[accountKeeper, refutations, jobKeeper, producer, new ClaimCheck({ ...shared, preparer, stateCheck })],
-      ...[...(phones === undefined ? [] : [phones.payments]), doubtCheck, committer],
+      ...(phones === undefined ? [] : [phones.payments]),
+      ...[new StandDown({ ...shared, preparer, soundness }), doubtCheck, committer],
       ...[new LapsedClaims(shared), duties, watcher, disputes, rewards, bookmark, reporter, treasurer, rewardClaims],
       pledges,
       new Refunds(shared),
@@ -242,7 +245,7 @@ export function compose({
     ...shared,
     phones: phones?.crew,
     fleet,
-    ...{ ownGate, loop, rounds },
+    ...{ ownGate, loop, rounds, soundness },
     outlooks: new Outlooks({ ...shared, preparer }),
     producer,
     duties,

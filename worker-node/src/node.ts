@@ -79,6 +79,7 @@ export async function createWorker(options: WorkerOptions, modules: WorkerModule
     const { account, budget, disputes, fleet, follower, loop, notes, ownGate, pool, reporter, rounds } = parts;
     monitor.watched = { status: () => reporter.status(), touch: () => notes.set("touched", startedAt) };
     await Promise.all([pool.start(), follower.start(until), parts.sweep(), ownGate.start()]);
+    parts.soundness.start();
     const left = client.tx?.pending() ?? [];
     tellLeft(left, log);
     // What they claim or commit to is not taken on anew; all that is owed begins at once.

@@ -38,6 +38,8 @@ export interface WorkerOptions {
 export interface WorkerModules {
   /** Wraps how tasks are run; for tests and demonstrations. */
   readonly execute?: ((honest: Execute) => Execute) | undefined;
+  /** The same below the machine's tests of itself, which it is seen by: a machine that is broken. */
+  readonly hardware?: ((sound: Execute) => Execute) | undefined;
   /** Whether it plays games about results; yes if left out. For whoever plays them otherwise. */
   readonly disputes?: boolean | undefined;
   /** What the machine says of itself, where `run.mode` is `auto`. */

@@ -22,6 +22,8 @@ export function mattersOf(status: WorkerStatus, minGas: bigint): readonly Matter
   for (const { code, what, todo } of obstaclesIn(status, minGas)) {
     if (code === "no-coins") {
       found.push({ key: "gas", text: `${what} ${todo}`, over: "The operator has coins again.", patienceMs: 0 });
+    } else if (code === "wrong") {
+      found.push({ key: "fault", text: `${what} ${todo}`, over: "This machine computes again.", patienceMs: 0 });
     } else if (code === "endpoint-logs" && !found.some(({ key }) => key === "logs")) {
       found.push({
         key: "logs",

@@ -32,7 +32,7 @@ async function checksOf(context: CommandContext, watch: boolean): Promise<readon
   const { loaded, signal } = context;
   const local = [
     ...localChecks(loaded, watch),
-    poolCheck(loaded.config, signal),
+    poolCheck(loaded, signal),
     ...(watch ? [] : [idleCheck(loaded.config)]),
     hubsCheck(loaded.config),
     groupsCheck(loaded.config),

@@ -1,5 +1,6 @@
 import { workerError } from "../errors.ts";
 import { endPause, pauseEnd, setPause } from "../idle/pause.ts";
+import { clearFault, faultHold, REPAIR, readFault } from "../runtime/self-test/fault.ts";
 import type { CommandContext } from "./context.ts";
 import { seatText } from "./seat-shown.ts";
 import { localState } from "./status.ts";
@@ -21,11 +22,18 @@ export async function pauseCommand(context: CommandContext, words: readonly stri
   );
 }
 
-export async function resumeCommand({ loaded, out }: CommandContext): Promise<void> {
+export async function resumeCommand(
+  { loaded, out }: CommandContext,
+  { repaired = false }: { readonly repaired?: boolean } = {},
+): Promise<void> {
+  const wasFaulty = repaired && clearFault(loaded.stateDir);
   const ended = endPause(loaded.stateDir, Date.now());
   const { mode } = loaded.config.run;
   const rules = mode === "always" ? "" : ` as run.mode = "${mode}" allows; \`conun-worker why\` tells what holds them`;
-  out.result({ paused: false, ended, mode }, ended ? `Tasks go on${rules}.` : "There was no pause.");
+  const fault = readFault(loaded.stateDir);
+  const text = wasFaulty ? `If this machine passes its self-test, tasks go on${rules}.` : `Tasks go on${rules}.`;
+  const goesOn = ended || wasFaulty ? text : "There was no pause.";
+  out.result({ paused: false, ended, mode, fault }, fault ? `${faultHold(fault).text}. ${REPAIR}` : goesOn);
 }
 
 function secondsOf(time: string): number {

@@ -84,6 +84,7 @@ export function createProgram(signal: AbortSignal, exit: (code: number) => void)
   program
     .command("resume")
     .description("end a pause")
+    .option("--repaired", "this machine computed wrongly and was repaired: have it test itself, and work again")
     .action(act(async () => (await import("./pause.ts")).resumeCommand));
   program
     .command("status")

@@ -1,6 +1,7 @@
 import { exposureText } from "../cli/exposure.ts";
 import { conText, duration, pairs, stakeAmount } from "../cli/output.ts";
 import { readSeatNote, type SeatState } from "../fleet/seat-note.ts";
+import { withoutCode } from "../fleet/status.ts";
 import { phonesText } from "../phones/describe.ts";
 import { runText } from "../services/status/obstacles.ts";
 import { readStatus } from "../services/status/status-file.ts";
@@ -13,6 +14,7 @@ import { disputeRows, lateRows, refutedRows, replayRows, watchRows } from "./dis
 import { hasOperator, keyMissing, operatorAddress } from "./operator.ts";
 import { seatText } from "./seat-shown.ts";
 import { withheldRows } from "./withheld-rows.ts";
+import { wrongRows } from "./wrong-rows.ts";
 
 /** Seconds after which a running worker should have written its state again. */
 const STALE = 15;
@@ -52,7 +54,7 @@ export async function statusCommand(context: CommandContext): Promise<void> {
     ...(seat === undefined ? [] : [seatText(seat, loaded.stateDir)]),
     ...(operator === undefined ? [] : [statusText(state)]),
   ];
-  out.result(state, parts.join("\n\n"));
+  out.result({ ...state, status: withoutCode(state.status) }, parts.join("\n\n"));
 }
 
 function statusText({ running, pid, operator, status, stuck, active }: LocalState): string {
@@ -91,6 +93,7 @@ function statusText({ running, pid, operator, status, stuck, active }: LocalStat
     ...withheldRows(status),
     ["transactions", `${status.pendingTransactions} on their way`],
     ["phones", status.phones && phonesText(status.phones.crew)],
+    ...wrongRows(status),
     ...refutedRows(refuted),
     ...lateRows(status),
     ...replayRows(status),

@@ -1,43 +1,31 @@
-import { inputRegion } from "@conun/vm";
-import { createPool } from "@conun/vm/pool";
-import type { Config } from "../config/schema.ts";
+import { createPool, type Pool } from "@conun/vm/pool";
+import type { LoadedConfig } from "../config/load.ts";
+import { poolExecute } from "../runtime/execute.ts";
+import { type Fault, faultHold, readFault, SELF_TEST } from "../runtime/self-test/fault.ts";
+import { passesSelfTest } from "../runtime/self-test/known-answer.ts";
 import { type Check, type CheckResult, fail, ok, warn } from "./check.ts";
 
-/** `(module (memory (export "memory") 1) (func (export "_start")))` */
-const NOTHING = Uint8Array.from([
-  ...[0x00, 0x61, 0x73, 0x6d, 0x01, 0x00, 0x00, 0x00],
-  ...[0x01, 0x04, 0x01, 0x60, 0x00, 0x00],
-  ...[0x03, 0x02, 0x01, 0x00],
-  ...[0x05, 0x03, 0x01, 0x00, 0x01],
-  ...[0x07, 0x13, 0x02, 0x06, ...text("memory"), 0x02, 0x00, 0x06, ...text("_start"), 0x00, 0x00],
-  ...[0x0a, 0x04, 0x01, 0x02, 0x00, 0x0b],
-]);
-
-const TIMEOUT_MS = 30_000;
-
-/** Runs a program in a process of the kind that tasks run in, and says what keeps it apart. */
-export function poolCheck({ work }: Config, signal: AbortSignal): Check {
-  return { name: "sandbox", run: () => check(work.max_memory_mib, work.cores, signal) };
+/** Runs the self-test in a process of the kind that tasks run in, and says what keeps it apart. */
+export function poolCheck({ config: { work }, stateDir }: LoadedConfig, signal: AbortSignal): Check {
+  const run = async () => {
+    await using pool = createPool({ size: 1, memoryMiB: work.max_memory_mib + 64 });
+    const passes = await passesSelfTest(pool, poolExecute(pool), signal);
+    return [sandbox(pool, work.cores), selfTest(passes ? readFault(stateDir) : { at: Date.now(), task: SELF_TEST })];
+  };
+  return { name: "sandbox", run };
 }
 
-async function check(memoryMiB: number, cores: number, signal: AbortSignal): Promise<CheckResult[]> {
-  await using pool = createPool({ size: 1, memoryMiB, taskTimeoutMs: TIMEOUT_MS });
-  const { programId } = await pool.load(NOTHING, { signal });
-  const limits = { steps: 1_000_000n, pages: 16, outputBytes: 1024 };
-  const { kind, code } = await pool.run(programId, inputRegion({ stdin: new Uint8Array() }), limits, { signal });
-  if (kind !== "halted" || code !== 0) {
-    return [
-      fail("sandbox", `an empty program ended as ${kind} ${code}`, "Report it with your system and Node version."),
-    ];
-  }
+function selfTest(fault: Fault | undefined): CheckResult {
+  if (fault === undefined) return ok("self-test", "a known answer that takes memory, integers and floats is right");
+  const { text, todo } = faultHold(fault);
+  return fail("self-test", text, todo);
+}
+
+function sandbox(pool: Pool, cores: number): CheckResult {
   const { network, memory, files } = pool.isolation;
   const facts = `runs programs; files: ${files}, memory: ${memory}, network: ${network}; ${cores} at a time`;
-  if (network === "namespace") return [ok("sandbox", facts)];
+  if (network === "namespace") return ok("sandbox", facts);
   const todo =
     "Programs still cannot open sockets, for they can import nothing; on Linux, allow user namespaces for a second wall.";
-  return [warn("sandbox", facts, todo)];
-}
-
-function text(value: string): number[] {
-  return [...new TextEncoder().encode(value)];
+  return warn("sandbox", facts, todo);
 }

@@ -15,6 +15,9 @@ import type { WorkerModules } from "../worker.ts";
 import { Computer } from "./computer.ts";
 import { answering, poolExecute, poolReplay } from "./execute.ts";
 import { replaying } from "./replay.ts";
+import { passesSelfTest } from "./self-test/known-answer.ts";
+import { Soundness } from "./self-test/soundness.ts";
+import { TestedComputer } from "./self-test/tested-computer.ts";
 
 interface Given {
   readonly cacheDir: string;
@@ -26,6 +29,7 @@ interface Given {
   readonly log: Logger;
   readonly modules: WorkerModules;
   readonly notes: Notes;
+  readonly signal: AbortSignal;
   /** Has the worker look again. */
   readonly wake: () => void;
   readonly works: boolean;
@@ -37,30 +41,34 @@ export function snapshotBytes({ work }: Config): number {
 }
 
 /** Makes what runs tasks: this machine's processes, the gate that holds them, and other machines where there is a fleet. */
-export function openComputing({ cacheDir, config, counts, dataDir, modules, wake, works, ...given }: Given) {
+export function openComputing({ cacheDir, config, counts, dataDir, modules, signal, wake, works, ...given }: Given) {
   const { keeper, log } = given;
   const { cores, max_memory_mib: memoryMiB, replay_share: share } = config.work;
   const pool = createPool({ size: cores, memoryMiB: memoryMiB + 64, cache: cacheDir });
   const traces = new TracePool({ size: cores, memoryBytes: snapshotBytes(config) });
   const replay = poolReplay(pool);
+  const hardware = modules.hardware?.(poolExecute(pool)) ?? poolExecute(pool);
+  const soundness = new Soundness({ passes: () => passesSelfTest(pool, hardware, signal), dataDir, log, signal, wake });
   const ownGate = new RunGate({
-    ...{ rules: rulesOf(config.run), stateDir: dataDir, runner: pool, log },
+    ...{ rules: rulesOf(config.run), stateDir: dataDir, runner: pool, log, ordered: () => soundness.hold },
     ...{ onChange: () => (fleet === undefined ? wake() : fleet.look()), machine: modules.machine ?? thisMachine },
   });
-  const execute = replaying(modules.execute?.(poolExecute(pool)) ?? poolExecute(pool), {
+  const honest = soundness.repeating(hardware);
+  const execute = replaying(modules.execute?.(honest) ?? honest, {
     ...{ share, replay, folder: join(dataDir, "reports"), log },
   });
   const fleet: Fleet | undefined = config.fleet.enabled
     ? openFleet({
         ...{ ...given, config, dataDir, execute, gate: ownGate, neighbours: () => keeper.neighbours, pool, wake },
-        onHubWrong: (task) => log.error({ task }, "this machine computed wrongly"),
+        onHubWrong: (task) => soundness.fail(task),
       })
     : undefined;
   // Looks at results of others leave the worker's own tasks cores.
   const concurrency = Math.min(cores, config.watch.cores ?? (works ? Math.max(1, Math.floor(cores / 2)) : cores));
   const own = new Computer(answering(execute), cores + 1, ownGate.workingMs, concurrency, cores);
-  const computer = new MeteredComputer({ counts, computer: fleet?.computer ?? own });
-  const gate = fleet?.standstill ?? ownGate;
+  const tested = new TestedComputer({ soundness, computer: fleet?.computer ?? own });
+  const computer = new MeteredComputer({ counts, computer: tested });
+  const gate = soundness.before(fleet?.standstill ?? ownGate);
   return {
     computer,
     concurrency,
@@ -71,6 +79,7 @@ export function openComputing({ cacheDir, config, counts, dataDir, modules, wake
     pool,
     programs: fleet?.programs ?? pool,
     replay,
+    soundness,
     traces,
   };
 }

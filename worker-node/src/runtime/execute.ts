@@ -18,6 +18,8 @@ export interface Task {
   readonly timeoutSeconds: number;
   /** Runs also while tasks stand still for the sake of whoever uses this machine: stake depends on it. */
   readonly urgent?: boolean;
+  /** Where this machine runs it, it does so twice and compares. */
+  readonly twice?: boolean;
   /** Tasks of a batch that are executed at once with the same symbol are for one core, one after another. */
   readonly group?: symbol;
   /** Gives the outcome where it is known already, and has it computed otherwise. */

@@ -1,9 +1,16 @@
+import { mkdtempSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
 import { expect } from "chai";
+import { fleetCommand } from "../../src/commands/fleet.ts";
 import { fleetText } from "../../src/commands/fleet-shown.ts";
-import type { SeatBooks, SeatDay } from "../../src/fleet/books.ts";
+import { parseConfig } from "../../src/config/load.ts";
+import { SeatBooks, type SeatDay } from "../../src/fleet/books.ts";
 import { newFleetKey, writeJoinCode } from "../../src/fleet/join-code.ts";
+import { admittedOf, outOf } from "../../src/fleet/out.ts";
 import { reportSeats } from "../../src/fleet/report.ts";
 import { OWN, type SeatStatus } from "../../src/fleet/status.ts";
+import { openDatabase } from "../../src/store/database.ts";
 import { statusOf } from "../lib/status.ts";
 
 describe("what fleet says of the machines", () => {
@@ -34,6 +41,36 @@ describe("what fleet says of the machines", () => {
       .to.match(/\[groups\.default\] of the hub's fleet\.toml/)
       .and.match(/\[groups\.vip\]/)
       .and.match(/\[run\] of its worker\.toml/);
+  });
+
+  it("says since when a seat is gone, and its group; one that is out is named with what to do, and let in again", async () => {
+    const stateDir = mkdtempSync(join(tmpdir(), "conun-fleet-"));
+    const databaseFile = join(stateDir, "worker.db");
+    const database = await openDatabase(databaseFile);
+    const seat = { groupName: "vip", seenAt: Date.now() - 3 * 3_600_000, agreed: 0, credit: 0n };
+    const real = new SeatBooks(database);
+    real.put({ ...seat, seat: "1", name: "pc-1", outAt: undefined, outFor: undefined });
+    real.put({ ...seat, seat: "2", name: "pc; rm", seenAt: 0, outAt: 1000, outFor: "task 3" });
+    const out = real.seats().flatMap((record) => outOf(record) ?? []);
+    database.close();
+    const fleet = async (admit?: string) => {
+      const said: string[] = [];
+      const loaded = { config: parseConfig({}), stateDir, databaseFile, keyFile: join(stateDir, "none") };
+      const context = { loaded, out: { result: (_: unknown, text: string) => void said.push(text) } };
+      await fleetCommand(context as never, { days: 7, ...(admit && { admit }) });
+      return said.join();
+    };
+    try {
+      expect(await fleet())
+        .to.match(/pc-1 +vip +not connected since \S+Z \(3 h\)/)
+        .and.match(/pc; rm +vip +out: it computed wrongly/)
+        .and.match(/in task 3.*\n.*fleet --admit 2$/m);
+      expect(await fleet("pc-1").catch(({ code }) => code)).to.equal("SEAT_NOT_OUT");
+      await fleet("2");
+      expect(admittedOf(stateDir, out)).to.deep.equal(out);
+    } finally {
+      rmSync(stateDir, { recursive: true, force: true });
+    }
   });
 
   it("counts the worker's own machine where it runs without its fleet, and says so", () => {

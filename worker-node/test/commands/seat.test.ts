@@ -27,12 +27,17 @@ describe("commands on a seat", function () {
     policyOf: (group) => groups.policyOf(group),
   });
   let seat: ChildProcess;
+  let code: string;
 
   before(async () => {
     writeFileSync(join(folder, "fleet.toml"), '[groups.default]\nmode = "always"\ncores = 1\n');
     groups.read();
-    const code = writeJoinCode({ host: "127.0.0.1", port: await hub.start("127.0.0.1", 0), key });
-    seat = spawn(process.execPath, ["--conditions=conun-source", MAIN, "join", code], { env, stdio: "ignore" });
+    code = writeJoinCode({ host: "127.0.0.1", port: await hub.start("127.0.0.1", 0), key });
+    seat = spawn(process.execPath, ["--conditions=conun-source", MAIN, "join"], {
+      env,
+      stdio: ["pipe", "ignore", "ignore"],
+    });
+    seat.stdin?.write(`${code} \r\n`); // as `echo` of Windows has it
   });
   after(async () => {
     seat.kill("SIGKILL");
@@ -72,5 +77,25 @@ describe("commands on a seat", function () {
     expect(existsSync(join(folder, "worker", "seat.json"))).to.equal(true);
     expect(await run("status")).to.deep.include({ code: 10, out: "" });
     expect((await run("pause")).out).to.match(/The worker does not run/);
+  });
+
+  it("take the code from a file or a variable too, and warn where it is an argument", async () => {
+    const file = join(folder, "code");
+    writeFileSync(file, code);
+    /** What it says on standard error until it has joined. */
+    const joins = async (args: readonly string[], more = {}) => {
+      const child = spawn(process.execPath, ["--conditions=conun-source", MAIN, "join", ...args], {
+        env: { ...env, ...more },
+      });
+      const said = child.stderr.toArray();
+      const [line] = await Promise.race([once(child.stdout, "data"), once(child, "exit")]);
+      child.kill("SIGKILL");
+      expect(String(line)).to.contain("joins 127.0.0.1");
+      return (await said).join("");
+    };
+    expect(await joins(["--code-file", file])).to.not.contain("Warning");
+    expect(await joins([], { CONUN_JOIN_CODE: code })).to.not.contain("Warning");
+    expect(await joins([code])).to.match(/Warning: .* echo CODE \| conun-worker join/);
+    expect((await run("join")).err).to.match(/JOIN_CODE_WRONG: No code was given/);
   });
 });

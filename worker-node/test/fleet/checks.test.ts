@@ -103,7 +103,7 @@ describe("fleet: checks of seats", function () {
 
   it("a seat that is wrong is out, also after restarts, until its owner lets it in", async () => {
     const [, bad] = await seated("pc-1", "pc-2");
-    bad.isWrong = () => true;
+    bad.isWrong = true;
     expect(await wrongIn(10)).to.equal(0);
     expect(out()).to.deep.equal(["pc-2"]);
     expect(logged).to.have.length(1);
@@ -118,7 +118,7 @@ describe("fleet: checks of seats", function () {
     await writeAdmitted(folder, fleet.status().out ?? []);
     await round();
     await until("it is free", () => fleet.status().seats.every(({ hold }) => hold === undefined) || undefined);
-    mended.isWrong = () => true;
+    mended.isWrong = true;
     expect(await wrongIn(4)).to.equal(0);
     await round();
     expect([mended.answers > 0, out()]).to.deep.equal([true, ["pc-2"]]);
@@ -140,7 +140,7 @@ describe("fleet: checks of seats", function () {
     const before = batch;
     expect(fleet.isDoubtful(job.id, before)).to.equal(false);
 
-    failing.isWrong = () => true;
+    failing.isWrong = true;
     expect(await wrongIn(6)).to.equal(0);
     expect(out()).to.deep.equal(["pc-2"]);
     expect([before, batch].map((one) => fleet.isDoubtful(job.id, one))).to.deep.equal([true, false]);

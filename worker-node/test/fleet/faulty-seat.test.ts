@@ -7,12 +7,11 @@ import { echo } from "../../../vm/test/lib/programs.ts";
 import { mattersOf } from "../../src/alerts/matters.ts";
 import { createWorker } from "../../src/node.ts";
 import type { Worker } from "../../src/worker.ts";
-import { TestSeat } from "../lib/seats.ts";
+import { echoInputs, TestSeat } from "../lib/seats.ts";
 import { Stage } from "../lib/stage.ts";
 import { until } from "../lib/wait.ts";
 
 const LIMITS = { steps: 1_000_000n, pages: 2n, outputBytes: 64n };
-const inputsOf = (count: number) => Array.from({ length: count }, (_, i) => ({ stdin: Buffer.from(`task ${i}`) }));
 
 describe("fleet: seats whose memory fails, on a market", function () {
   this.timeout(180_000);
@@ -21,10 +20,10 @@ describe("fleet: seats whose memory fails, on a market", function () {
   let hub: Worker;
   let watcher: Worker;
   let dataDir: string;
-  let seats: readonly [TestSeat, TestSeat, TestSeat];
+  let seats: readonly TestSeat[];
 
   before(async () => {
-    stage = await Stage.open();
+    stage = await Stage.open({}, { fillTimeout: 3600 });
     await stage.staff(1, 2, con("1000"), con("1000"));
     dataDir = stage.folder();
     const file = join(dataDir, "fleet.toml");
@@ -33,7 +32,7 @@ describe("fleet: seats whose memory fails, on a market", function () {
     hub = await createWorker({
       ...{ ...network, operator: stage.wallet(2), dataDir },
       log: pino({ level: "info" }, { write: (line) => void logged.push(line) }),
-      config: { run: { mode: "never" }, work: { cores: 1 }, fleet: { enabled: true, port: 0, file } },
+      config: { run: { mode: "never" }, work: { cores: 1 }, fleet: { enabled: true, port: 0, file, risk: "1000000" } },
     });
     watcher = await createWorker({
       ...{ ...network, operator: stage.wallet(3), dataDir: stage.folder(), works: false },
@@ -53,27 +52,40 @@ describe("fleet: seats whose memory fails, on a market", function () {
   const out = () => hub.status().fleet?.out?.map(({ name }) => name);
   const batchesOf = async (jobId: JobId) => [...(await getJobState(stage.requester, { jobId })).batches.values()];
 
-  it("a seat that changes the first byte costs no bond, and is named everywhere", async () => {
-    seats[1].isWrong = () => true;
-    const { jobId } = await stage.post({
-      program: echo,
-      inputs: inputsOf(12),
-      ...stage.provable({ batchSize: 4, limits: LIMITS }),
-    });
-    const looks = () => watcher.status().watch.looks.map(({ verdict, looks }) => `${looks} ${verdict}`);
-    await until("the challenger finds all right", () => looks().join() === "3 right" || undefined, 100);
-    await stage.pass(40);
+  /** Has a job by proofs done before the eyes of a challenger. */
+  async function isPaidInFull(): Promise<void> {
+    const right = () => watcher.status().watch.looks.find(({ verdict }) => verdict === "right")?.looks ?? 0;
+    const before = right();
+    const terms = stage.provable({ batchSize: 4, limits: LIMITS, challengeWindow: 600 });
+    const { jobId } = await stage.post({ program: echo, inputs: echoInputs(12), ...terms });
+    await until("the challenger finds all right", () => right() === before + 3 || undefined);
+    await stage.pass(610);
     const isPaid = async () => (await batchesOf(jobId)).filter(({ status }) => status === "settled").length === 3;
     await until("all is paid", async () => (await isPaid()) || undefined);
-    expect([hub.status().slashed, out()]).to.deep.equal(["0", ["pc-2"]]);
-    expect(logged.filter((line) => line.includes("pc-2 computed wrongly"))).to.have.length(1);
+    expect(hub.status().slashed).to.equal("0");
+  }
+
+  it("a trusted seat that breaks down costs no bond, and what waits to be shown is computed again", async () => {
+    await stage.post({ program: echo, inputs: echoInputs(60), batchSize: 60, replicas: 2, limits: LIMITS });
+    await until("a result waits for others", () => hub.status().commitments[0]);
+    const [busiest] = seats.toSorted((a, b) => b.answers - a.answers) as [TestSeat];
+    busiest.isWrong = true;
+    await isPaidInFull();
+    expect(out()).to.deep.equal([busiest.name]);
+    await until("it was computed again", () => logged.find((line) => line.includes("computed again: it is right")));
+  });
+
+  it("nor does one that has earned no trust; it is named everywhere", async () => {
+    const second = seats.find(({ isWrong }) => !isWrong) as TestSeat;
+    const { name } = second;
+    second.isWrong = true;
+    await isPaidInFull();
+    expect(out()).to.have.length(2).and.include(name);
+    expect(logged.filter((line) => line.includes(`${name} computed wrongly`))).to.have.length(1);
     expect(logged.join()).to.not.contain(hub.joinCode?.split("/").at(-1));
-    expect(
-      mattersOf(hub.status(), 0n)
-        .map(({ text }) => text)
-        .join(),
-    ).to.match(/pc-2 .*computed wrongly.*--admit pc-2/);
-    const metrics = () => readFileSync(join(dataDir, "metrics.prom"), "utf8");
-    await until("metrics name it", () => /conun_fleet_seat_out\{.*name="pc-2".*\} 1/.test(metrics()) || undefined);
+    const alerts = mattersOf(hub.status(), 0n).map(({ text }) => text);
+    expect(alerts.join()).to.match(new RegExp(`${name} .*computed wrongly.*--admit ${name}`));
+    const named = new RegExp(`conun_fleet_seat_out\\{.*name="${name}".*\\} 1`);
+    await until("metrics name it", () => named.test(readFileSync(join(dataDir, "metrics.prom"), "utf8")) || undefined);
   });
 });

@@ -1,3 +1,4 @@
+import type { TaskInput } from "@conun/vm";
 import { createPool, type ExecutedTask, type PoolOptions } from "@conun/vm/pool";
 import { readJoinCode } from "../../src/fleet/join-code.ts";
 import { Seat } from "../../src/fleet/seat.ts";
@@ -9,22 +10,27 @@ export function spoiled<T extends { readonly output: Uint8Array }>(result: T): T
   return { ...result, output: Uint8Array.from(result.output, (byte, at) => (at === 0 ? byte ^ 1 : byte)) };
 }
 
+/** Inputs for the program `echo`. */
+export function echoInputs(count: number): TaskInput[] {
+  return Array.from({ length: count }, (_, i) => ({ stdin: Buffer.from(`task ${i}`) }));
+}
+
 /** A real seat in this process, whose memory can be made to fail. */
 export class TestSeat {
-  readonly id: string;
+  readonly name: string;
   /** Tasks that it has answered. */
   answers = 0;
-  /** Whether it is wrong in its answer of this number; the first has 1. */
-  isWrong: (answer: number) => boolean = () => false;
+  isWrong = false;
   /** What it last said of itself. */
   state = "";
   readonly #stop = new AbortController();
   readonly #over: Promise<void>;
 
   constructor(joinCode: string, name: string, stateDir: string) {
-    this.id = Buffer.from(name.padEnd(8)).toString("hex");
+    this.name = name;
+    const id = Buffer.from(name.padEnd(8)).toString("hex");
     const seat = new Seat({
-      ...{ code: readJoinCode(joinCode), id: this.id, name, group: "default", version: "1", stateDir },
+      ...{ code: readJoinCode(joinCode), id, name, group: "default", version: "1", stateDir },
       log: createLog("silent"),
       machine: () => {
         throw new Error("these seats always compute");
@@ -47,7 +53,8 @@ export class TestSeat {
     const run = pool.run.bind(pool);
     pool.run = async (...asked): Promise<ExecutedTask> => {
       const result = await run(...asked);
-      return this.isWrong(++this.answers) ? spoiled(result) : result;
+      this.answers++;
+      return this.isWrong ? spoiled(result) : result;
     };
     return pool;
   }

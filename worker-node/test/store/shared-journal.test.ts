@@ -1,3 +1,4 @@
+import { randomUUID } from "node:crypto";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { hostname, tmpdir } from "node:os";
 import { join } from "node:path";
@@ -5,15 +6,20 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { expect } from "chai";
 import type { Wire } from "../../../test/lib/proxy.ts";
 import { parseConfig } from "../../src/config/load.ts";
+import { SeatBooks } from "../../src/fleet/books.ts";
 import { untilItWorks } from "../../src/installation/service/proof.ts";
 import type { Service } from "../../src/installation/service/service.ts";
 import { createLog } from "../../src/log.ts";
+import { openDatabase } from "../../src/store/database.ts";
 import { Journal } from "../../src/store/journal.ts";
 import type { Keeper } from "../../src/store/keeper.ts";
+import { MIGRATIONS } from "../../src/store/migrations.ts";
 import { Notes } from "../../src/store/notes.ts";
 import { openKeeper } from "../../src/store/open-keeper.ts";
 import { readMembership } from "../../src/store/shared/membership.ts";
 import { openPostgres } from "../../src/store/shared/postgres.ts";
+import { Shelf } from "../../src/store/shared/shelf.ts";
+import { Tenure } from "../../src/store/shared/tenure.ts";
 import { TAKEOVER_SECONDS } from "../lib/journal-place.ts";
 import { testPostgres, wireToPostgres, withPostgres } from "../lib/postgres.ts";
 import { account, commitmentOf } from "../lib/samples.ts";
@@ -92,6 +98,29 @@ withPostgres("a journal that hubs share", () => {
     const other = await hub(newFolder(), url);
     expect(new Notes(await other.open(soon())).get("x")?.value).to.equal(2);
     expect(performance.now() - began).to.be.lessThan(TAKEOVER_SECONDS * 1000);
+  });
+
+  it("a journal from before seats were checked is brought up to date, and the next hub knows who is out", async () => {
+    const old = await openDatabase(join(newFolder(), "worker.db"), MIGRATIONS.slice(0, 5));
+    old.exec("INSERT INTO seat_share VALUES ('0x01', '0', 'a', '7')");
+    expect(new SeatBooks(old).seats(), "commands read it before the hub has started").to.deep.equal([]);
+    const postgres = openPostgres(url, 15_000);
+    const shelf = new Shelf(postgres.ask, operator(number), TAKEOVER_SECONDS);
+    await postgres.prepare(soon(), () => undefined);
+    const epoch = (await shelf.take({ id: randomUUID(), name: "old", address: undefined })) as bigint;
+    const tenure = new Tenure(shelf, epoch, TAKEOVER_SECONDS);
+    await tenure.keep(old, randomUUID(), 0n);
+    await tenure.end();
+    await postgres.close();
+    old.close();
+
+    const first = await hub(newFolder(), url);
+    const seat = { seat: "a", name: "pc", groupName: "vip", seenAt: 1, agreed: 2, credit: 3n, outAt: 4, outFor: "it" };
+    new SeatBooks(await first.open(soon())).put(seat);
+    await first.confirmed();
+    await close(first);
+    const books = new SeatBooks(await (await hub(newFolder(), url)).open(soon()));
+    expect([books.seats(), books.uncheckedIn("0x01", 0n)]).to.deep.equal([[seat], ["a"]]);
   });
 
   it("a hub that stands by says so: its service is in order, and an update of it too", async () => {

@@ -1,6 +1,7 @@
 import { type AssignmentState, describeError, type Hex } from "@conun/sdk";
 import { lastAttempt } from "@conun/sdk/protocol";
 import { Component } from "../../component.ts";
+import type { Soundness } from "../../runtime/self-test/soundness.ts";
 import { steadyNow } from "../../steady-time.ts";
 import type { Commitment } from "../../store/journal.ts";
 import type { JobView } from "../../strategy/view.ts";
@@ -14,6 +15,7 @@ interface DoubtCheckParts extends Pick<Shared, "drafts" | "journal" | "log" | "m
   readonly doubts: Doubts;
   readonly preparer: Preparer;
   readonly runner: BatchRunner;
+  readonly soundness: Pick<Soundness, "hold">;
 }
 
 const RETRY_MS = 2_000;
@@ -46,7 +48,7 @@ export class DoubtCheck extends Component<DoubtCheckParts> implements Service {
   }
 
   #lookAtJournal(): void {
-    const { doubts, journal, log, market } = this.parts;
+    const { doubts, journal, log, market, soundness } = this.parts;
     const wrong = new Map<Hex, WrongResult>();
     for (const entry of journal.all()) {
       const { assignment, batch, bundle } = entry;
@@ -59,7 +61,7 @@ export class DoubtCheck extends Component<DoubtCheckParts> implements Service {
       }
       if (status !== "committed" && status !== "revealed") continue;
       const finding = doubts.findingOf(bundle);
-      if (finding === "doubted") void this.#again(job, entry);
+      if (finding === "doubted" && soundness.hold === undefined) void this.#again(job, entry);
       if (finding !== "wrong") continue;
       const result = wrongResultOf(job, entry);
       if (!this.#wrong.has(assignment)) log.error({ ...result, hint: wrongText(result) }, "a result of ours is wrong");

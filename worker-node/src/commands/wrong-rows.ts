@@ -1,0 +1,12 @@
+import type { Row } from "../cli/output.ts";
+import type { WorkerStatus } from "../services/status/worker-status.ts";
+import { wrongText } from "../strategy/wrong-result.ts";
+
+/** What `status` says of seats that computed wrongly, and of what came of it. */
+export function wrongRows({ fleet, wrong = [] }: WorkerStatus): Row[] {
+  const names = (fleet?.out ?? []).map(({ name }) => name).join(", ");
+  return [
+    ["seats out", names === "" ? undefined : `${names} computed wrongly; see conun-worker fleet`],
+    ...wrong.map((result): Row => ["wrong result", wrongText(result)]),
+  ];
+}

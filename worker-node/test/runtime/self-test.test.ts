@@ -1,0 +1,82 @@
+import { mkdtempSync, readFileSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { con } from "@conun/sdk";
+import { createPool } from "@conun/vm/pool";
+import { expect } from "chai";
+import { wat } from "../../../vm/test/lib/programs.ts";
+import { createLog } from "../../src/log.ts";
+import { Computer } from "../../src/runtime/computer.ts";
+import { type Execute, poolExecute, type Task } from "../../src/runtime/execute.ts";
+import { clearFault } from "../../src/runtime/self-test/fault.ts";
+import { PROGRAM, passesSelfTest } from "../../src/runtime/self-test/known-answer.ts";
+import { Soundness } from "../../src/runtime/self-test/soundness.ts";
+import { TestedComputer } from "../../src/runtime/self-test/tested-computer.ts";
+import { jobOf } from "../lib/samples.ts";
+import { spoiled } from "../lib/seats.ts";
+
+const { signal } = new AbortController();
+
+describe("a machine's test of itself", function () {
+  this.timeout(60_000);
+  const dataDir = mkdtempSync(join(tmpdir(), "conun-self-test-"));
+  afterEach(() => void clearFault(dataDir));
+  after(() => rmSync(dataDir, { recursive: true, force: true }));
+
+  /** A machine whose tasks take no time. */
+  function machine() {
+    const state = { now: 0, tests: 0, runs: 0, isSound: true };
+    const passes = async () => ++state.tests > 0 && state.isSound;
+    const soundness = new Soundness({
+      ...{ passes, dataDir, signal, log: createLog("silent"), wake: () => undefined, clock: () => state.now },
+    });
+    const execute: Execute = async () => {
+      state.runs++;
+      return { kind: "halted", code: 0, output: Uint8Array.of(1), steps: 1n };
+    };
+    const computer = new TestedComputer({ soundness, computer: new Computer(soundness.repeating(execute), 1) });
+    soundness.start();
+    const run = (count: number, pay = 0n) => {
+      const work = { job: jobOf(), batch: 0n, program: new Uint8Array(), pay: () => pay };
+      return computer.run({ tasks: Array.from({ length: count }, () => ({}) as Task), signal, work }).then(
+        () => "done",
+        (error: Error) => error.message,
+      );
+    };
+    return { state, soundness, run };
+  }
+
+  it("is the program beside it, and tells a sound machine from one that changes a byte", async () => {
+    const source = readFileSync(new URL("../../src/runtime/self-test/program.wat", import.meta.url), "utf8");
+    expect(PROGRAM.toString("base64")).to.equal(Buffer.from(wat(source)).toString("base64"));
+    await using pool = createPool({ size: 1 });
+    const execute = poolExecute(pool);
+    expect(await passesSelfTest(pool, execute, signal)).to.equal(true);
+    expect(await passesSelfTest(pool, async (...asked) => spoiled(await execute(...asked)), signal)).to.equal(false);
+  });
+
+  it("comes at the start and then after work; a machine that failed is not believed until it is repaired", async () => {
+    const first = machine();
+    expect([await first.run(1), await first.run(1), first.state.tests]).to.deep.equal(["done", "done", 1]);
+    Object.assign(first.state, { now: 10_000, isSound: false });
+    expect(await first.run(1)).to.match(/computed wrongly .* in its self-test/);
+
+    const { state, soundness, run } = machine();
+    expect(await run(1)).to.match(/computed wrongly/);
+    for (const isSound of [false, true]) {
+      state.isSound = isSound;
+      clearFault(dataDir);
+      soundness.look();
+      expect((await run(1)) === "done").to.equal(isSound);
+    }
+    expect([state.runs, state.tests]).to.deep.equal([1, 2]);
+  });
+
+  it("runs a twentieth of the tasks twice, and fewer when much was earned", async () => {
+    const { state, run } = machine();
+    await run(810, con("1000000"));
+    expect(state.runs).to.equal(810 + 40);
+    await run(800);
+    expect(state.runs).to.equal(850 + 800 + 2);
+  });
+});
