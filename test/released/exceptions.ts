@@ -15,6 +15,10 @@ const WORDS =
 /** The only things that today's product does not keep. Each is needed, or the tests say so. */
 export const EXCEPTIONS: readonly Exception[] = [
   { what: new RegExp(`^@conun/contracts: ${PARTS}(__factory)? `), reason: PART },
+  {
+    what: /init --amount by default: was "1000"/,
+    reason: "It was a wrong proposal, a thousand times what most machines need, in a command that is only printed.",
+  },
   { what: /^@conun\/contracts: (after|ending|judging|proving|voting)Abi /, reason: PART },
   { what: new RegExp(`^@conun/contracts/abi/${PARTS}.json: `), reason: PART },
   { what: /^@conun\/contracts\/market\/annex\/\w+\.sol: /, reason: PART },

@@ -54,6 +54,7 @@ import type { Shared } from "./services/service.ts";
 import { StateCheck } from "./services/state-check.ts";
 import { Refutations } from "./services/status/refutations.ts";
 import { Reporter } from "./services/status/reporter.ts";
+import { Unopened } from "./services/status/unopened.ts";
 import { Inspector } from "./services/watch/inspector.ts";
 import { LookChoice } from "./services/watch/look-choice.ts";
 import { Recomputer } from "./services/watch/recomputer.ts";
@@ -75,6 +76,7 @@ import { Retries } from "./services/work/retries.ts";
 import { StandDown } from "./services/work/stand-down.ts";
 import type { Keeper } from "./store/keeper.ts";
 import { OwnResults } from "./store/own-results.ts";
+import { SpareJournals } from "./store/spare-journals.ts";
 import { openStores, sweep } from "./store/stores.ts";
 import type { WorkerModules, WorkerOptions } from "./worker.ts";
 
@@ -192,7 +194,7 @@ export function compose({
   const producer = new Producer({ ...shared, jobs, batches, runner, committer, claims, stateCheck });
   if (!works) producer.drain();
 
-  const commitments = new OpenCommitments({ ...shared, stateCheck });
+  const commitments = new OpenCommitments({ ...shared, stateCheck, spares: new SpareJournals(shared) });
   const publisher = new Publisher({ ...shared, runner });
   const clocks = new BatchClocks(shared);
   const deliveries = new Deliveries({ ...shared, publisher, onChain: new OutputsOnChain({ ...shared, publisher }) });
@@ -216,9 +218,10 @@ export function compose({
   const accountKeeper: AccountKeeper = new AccountKeeper({ ...shared, budget, disputes });
   const refutations = new Refutations({ ...shared, pledges });
   const jobKeeper = new JobKeeper({ ...shared, commitments, preparer });
+  const unopened = new Unopened({ ...shared, commitments, clocks });
   const reporter = new Reporter({
     ...{ ...shared, crew: phones?.crew, fleet, metrics },
-    ...{ disputes, doubtCheck, duties, refutations, replays, watcher },
+    ...{ disputes, doubtCheck, duties, refutations, replays, unopened, watcher },
   });
   const treasurer = new Treasurer(shared);
   const rewardClaims = new RewardClaims(shared);
@@ -230,7 +233,8 @@ export function compose({
       ...[accountKeeper, refutations, jobKeeper, producer, new ClaimCheck({ ...shared, preparer, stateCheck })],
       ...(phones === undefined ? [] : [phones.payments]),
       ...[new StandDown({ ...shared, preparer, soundness }), doubtCheck, committer],
-      ...[new LapsedClaims(shared), duties, watcher, disputes, rewards, bookmark, reporter, treasurer, rewardClaims],
+      ...[new LapsedClaims(shared), duties, unopened, watcher, disputes],
+      ...[rewards, bookmark, reporter, treasurer, rewardClaims],
       pledges,
       new Refunds(shared),
       new SeedKeeper(shared),

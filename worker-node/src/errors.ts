@@ -1,8 +1,12 @@
 import { ConunError, type ErrorTable, exitCode } from "@conun/sdk";
 import { commandErrors, configInvalid, errorsOf } from "./cli/errors.ts";
 
-/** What is behind errors that nothing on this machine explains, most of all after a disk image was copied. */
-export const OTHER_MACHINE = "Another machine may use this operator key: stop one of the two.";
+/** How a worker is ended without a loss. */
+export const WIND_DOWN =
+  "`conun-worker pause`, and let it run until `conun-worker status` shows nothing claimed or committed";
+
+/** How a worker gets at openings that its journal lacks. */
+const BESIDE = "worker.db.old, and its worker.db-wal, if there is one, worker.db.old-wal";
 
 /** The worker's own error codes: exit code, what each means, what to do about it. */
 export const workerErrors = {
@@ -23,10 +27,15 @@ export const workerErrors = {
     what: "The owner has less free stake than the operator shall work with.",
     hint: "Stake more with `conun-worker stake add`.",
   },
+  STAKE_NOT_ADVISED: {
+    exit: exitCode.budget,
+    what: "No amount was named, and `simulate` recommends none.",
+    hint: "`conun-worker simulate` says why. To stake all the same, name an amount: `conun-worker stake setup AMOUNT`.",
+  },
   OPERATOR_KNOWN: {
     exit: exitCode.usage,
     what: "The operator works for an owner already.",
-    hint: "Change its part with `conun-worker stake allocate`, or use another operator key.",
+    hint: "Change its part with `conun-worker stake allocate`.",
   },
   OPERATOR_UNKNOWN: {
     exit: exitCode.usage,
@@ -36,7 +45,7 @@ export const workerErrors = {
   WORKER_LOCKED: {
     exit: exitCode.usage,
     what: "Another worker runs with this operator key.",
-    hint: "Stop it first. Every machine needs an operator key of its own.",
+    hint: "Let it run: it answers for the open results. To start it anew, stop it, and start at once with the same state directory.",
   },
   PAUSE_WRONG: {
     exit: exitCode.usage,
@@ -61,27 +70,32 @@ export const workerErrors = {
   JOURNAL_NEWER: {
     exit: exitCode.usage,
     what: "The journal was written by a newer version of the worker.",
-    hint: "Install that version again, or start with another state directory.",
+    hint: "Install that version again, and keep the state directory: nothing else opens your commitments.",
   },
   JOURNAL_DAMAGED: {
     exit: exitCode.unexpected,
     what: "The journal cannot be read.",
-    hint: "Restore the newest backup beside it, or move it away: duties are read again from the chain.",
+    hint: `Do not delete it. Start the worker: it sets the file aside, saves what opens commitments, and goes on. Where it does not, first rename it in its folder to ${BESIDE}.`,
+  },
+  STATE_UNUSABLE: {
+    exit: exitCode.storage,
+    what: "The system does not let the worker read or write its journal, or another file of its own. Nothing is damaged.",
+    hint: "Let the worker's user read and write what is named, see that its disk has room, and start again. Move and delete nothing.",
   },
   JOURNAL_OF_OTHER_CHAIN: {
     exit: exitCode.usage,
     what: "The journal belongs to another chain than the one that answers; it may hold what is still owed there.",
-    hint: "Give each network a state directory of its own (--state-dir). If that chain is gone for good, move the journal away.",
+    hint: `Name the journal's network again. To leave it: ${WIND_DOWN}; then give the other one a state directory of its own (--state-dir).`,
   },
   JOURNAL_SHARED: {
     exit: exitCode.usage,
     what: "Hubs share this journal in PostgreSQL, and the worker was started without it: two could sign for one task.",
-    hint: "Set store.postgres. If this worker shall go on alone, stop all other hubs for good and remove hub.json beside the journal.",
+    hint: "Set store.postgres. To go on alone, stop all other hubs for good and let this one take over with it; only then stop it, remove hub.json beside the journal, and start without.",
   },
   JOURNAL_NOT_SHARED: {
     exit: exitCode.usage,
     what: "This worker made promises alone that the hubs' shared journal does not know.",
-    hint: "Start it without store.postgres until `conun-worker status` shows no commitments, with the other hubs stopped; then share.",
+    hint: `Stop the other hubs, rename its journal in its folder to ${BESIDE}, and start it: it brings what is open into the shared one. Then start the others.`,
   },
   SHARED_STORE_REFUSED: {
     exit: exitCode.usage,
@@ -101,7 +115,7 @@ export const workerErrors = {
   OPENING_MISSING: {
     exit: exitCode.verification,
     what: "A commitment stands on chain, and the journal does not hold its opening.",
-    hint: `${OTHER_MACHINE} Otherwise start with the state directory that made it; without the opening it cannot be revealed.`,
+    hint: `Copy the worker.db that made it into the state directory, not over the present one but as ${BESIDE}: the running worker finds it. If another machine uses this operator key, there: ${WIND_DOWN}.`,
   },
   PROGRAM_MISMATCH: {
     exit: exitCode.program,
@@ -156,7 +170,7 @@ export const workerErrors = {
   SERVICE_CHANGED: {
     exit: exitCode.usage,
     what: "Somebody changed the service's definition by hand, and the command would replace or remove it.",
-    hint: "Give --yes to let it. What would be written shows `conun-worker service install --dry-run`.",
+    hint: "See in `conun-worker service install --dry-run` that key and state directory stay the same; then give --yes.",
   },
   SERVICE_FAILED: {
     exit: exitCode.unexpected,

@@ -27,7 +27,7 @@ const KILLED = "It goes on with what it owes. If nobody did that, look at the sy
 /**
  * Puts a worker together. Everything it owes is in its journal and on chain: it may be killed at any moment.
  *
- * @throws WorkerError WORKER_LOCKED, CONFIG_INVALID, JOURNAL_NEWER, JOURNAL_DAMAGED, JOURNAL_SHARED; `start`: JOURNAL_OF_OTHER_CHAIN,
+ * @throws WorkerError WORKER_LOCKED, CONFIG_INVALID, STATE_UNUSABLE, JOURNAL_NEWER, JOURNAL_DAMAGED, JOURNAL_SHARED; `start`: JOURNAL_OF_OTHER_CHAIN,
  * and with `store.postgres` those of the journal, JOURNAL_NOT_SHARED and SHARED_STORE_REFUSED.
  *
  * @example
@@ -78,7 +78,7 @@ export async function createWorker(options: WorkerOptions, modules: WorkerModule
     parts = compose({ ...given, config: rated, cacheDir, network: options, log, signal });
     const { account, budget, disputes, fleet, follower, loop, notes, ownGate, pool, reporter, rounds } = parts;
     monitor.watched = { status: () => reporter.status(), touch: () => notes.set("touched", startedAt) };
-    await Promise.all([pool.start(), follower.start(until), parts.sweep(), ownGate.start()]);
+    await Promise.all([pool.start(), follower.start(until), keeper.isNew || parts.sweep(), ownGate.start()]);
     parts.soundness.start();
     const left = client.tx?.pending() ?? [];
     tellLeft(left, log);
@@ -111,8 +111,10 @@ export async function createWorker(options: WorkerOptions, modules: WorkerModule
     await Promise.all([pool.stop(), traces.stop()]);
     await storages.stop();
     await client.close();
+    // A start that did not get so far knows nothing of what is open: what the last run wrote stays.
+    const began = reporter.state !== "starting";
     reporter.state = "stopped";
-    await reporter.write();
+    if (began) await reporter.write();
   };
 
   /** @param why Undefined if somebody asked for it. */

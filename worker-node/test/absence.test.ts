@@ -123,7 +123,7 @@ describe("a worker that was away", function () {
     });
     await until("the game is booked", () => (first.status().disputes.defended.running === "0" ? undefined : true));
     await first.drain();
-    expect(lines.map(({ msg }) => msg).join()).to.match(/a game about a result of yours .* start again before .*Z/);
+    expect(lines.map(({ msg }) => msg).join()).to.match(/a game about a result of yours .*: start again before .*Z/);
 
     const segment = trail.segment as Segment;
     await pickPart(attacker, { game, segment, pick: pickOf(trail.midpoints as Hex[], segment, 0) });

@@ -14,3 +14,4 @@ export { paymentTurn } from "./payment-turn.ts";
 export { type EngineOptions, engineOf } from "./scripts/engines.ts";
 export { type BuildOptions, buildProgram } from "./scripts/program.ts";
 export { connectExternalSigner, type ExternalSigner, type ExternalSignerOptions } from "./signer/external.ts";
+export { thisUser } from "./user.ts";

@@ -7,6 +7,7 @@ import type { NetworkMoney } from "../protocol/rates.ts";
 import { decodeText } from "../scripts/text.ts";
 import { writePrivate } from "./atomic.ts";
 import { conunPaths, type Paths } from "./paths.ts";
+import { thisUser } from "./user.ts";
 
 /** A chain with CONUN on it, and how to reach it. */
 export interface NetworkDefinition {
@@ -79,8 +80,11 @@ export async function loadNetwork(name: string, options: NetworkOptions = {}): P
 /** What helps without a local chain. Services have a data folder of their own, to which nobody's `conun dev` writes. */
 async function localHint({ data, networks }: Paths): Promise<string> {
   if (data === conunPaths({ ...process.env, CONUN_DATA_DIR: "" }).data) return "Start a local chain with `conun dev`.";
-  const known = Object.keys((await readNetworks(networks).catch(() => undefined)) ?? {});
-  const other = `name a network that ${listed(networks, known)}`;
+  const known = await readNetworks(networks).then(
+    (all) => listed(networks, Object.keys(all ?? {})),
+    (error: Error) => `${networks} defines (${error.message.replace(`${networks}: `, "")})`,
+  );
+  const other = `name a network that ${known}`;
   return `For a service, ${other}; to develop, start a local chain with \`conun dev\` and the same data folder, ${data}.`;
 }
 
@@ -127,7 +131,14 @@ async function readJson(path: string, required: boolean): Promise<unknown> {
   try {
     return JSON.parse(decodeText(await readFile(path)));
   } catch (cause) {
-    if (!required && (cause as NodeJS.ErrnoException).code === "ENOENT") return undefined;
+    const { code } = cause as NodeJS.ErrnoException;
+    if (!required && code === "ENOENT") return undefined;
+    if (code === "EACCES") {
+      throw failure("CONFIG_INVALID", `${path}: the user ${thisUser()} has no permission to read it.`, {
+        cause,
+        hint: `If it was copied here for that user: \`sudo chown ${thisUser()} ${path}\`. Its folders have to be open to that user too.`,
+      });
+    }
     const why = cause instanceof SyntaxError ? "it is not JSON" : "it cannot be read";
     throw failure("CONFIG_INVALID", `${path}: ${why}.`, { cause });
   }

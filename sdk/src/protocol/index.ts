@@ -11,7 +11,7 @@ export { hasMembers, OWN_CHAIN } from "./own-chain.ts";
 export { BlockPace, type Moment } from "./pace.ts";
 export { type NetworkMoney, type Rates, ratesOf, type Worth, worthOf } from "./rates.ts";
 export { EXCHANGE_GAS, RELAY_METHOD, type RelayedPermit } from "./relay.ts";
-export { revealDeadline } from "./revealing.ts";
+export { replaySeconds, revealDeadline } from "./revealing.ts";
 export { firstSlots, isAuditSlot, isProvable, PROVABLE_STEPS, quorum } from "./slots.ts";
 export { ORDINARY_STEPS, pricePerHour, SLOWEST_STEPS, threadSeconds } from "./speeds.ts";
 export { fromUnits, PRICED_STEPS } from "./units.ts";

@@ -2,6 +2,7 @@ import { hostname } from "node:os";
 import { join } from "node:path";
 import { describeError } from "@conun/sdk";
 import type { Logger } from "pino";
+import { asTypedHere } from "../cli/system-service.ts";
 import { Component } from "../component.ts";
 import type { Config } from "../config/schema.ts";
 import { Loop } from "../services/loop.ts";
@@ -122,7 +123,7 @@ export class Alerts extends Component<AlertsParts> {
   }
 
   #tell(lines: readonly string[]): void {
-    if (lines.length > 0) this.#outbox.add(`CONUN on ${hostname()}: ${lines.join("\n")}`);
+    if (lines.length > 0) this.#outbox.add(`CONUN on ${hostname()}: ${asTypedHere(lines.join("\n"))}`);
   }
 
   /** A full disk is a reason to tell something, not to be silent. */

@@ -4,6 +4,7 @@ import { outText, outTodo } from "../fleet/out.ts";
 import { leftOpen, ranOut } from "../services/status/left-open.ts";
 import { obstaclesIn } from "../services/status/obstacles.ts";
 import type { WorkerStatus } from "../services/status/worker-status.ts";
+import { DAMAGED } from "../store/damage.ts";
 import { lowGas, refillText } from "../strategy/gas-supply.ts";
 import { wrongText } from "../strategy/wrong-result.ts";
 import type { Matter } from "./book.ts";
@@ -12,7 +13,9 @@ const MINUTE_MS = 60_000;
 
 /** The chain is away; also while a worker starts that has no state yet. */
 export function noChain(why: string, status?: WorkerStatus): Matter {
-  const text = [why, ...(status === undefined ? [] : leftOpen(status))].join(" ");
+  // The time to answer runs from when it last saw the chain.
+  const blind = status && { ...status, updatedAt: status.chain.seenAt };
+  const text = [why, ...(blind === undefined ? [] : leftOpen(blind, undefined, "have it reach the chain"))].join(" ");
   return { key: "chain", text, over: "The chain is read again.", patienceMs: 5 * MINUTE_MS };
 }
 
@@ -24,6 +27,8 @@ export function mattersOf(status: WorkerStatus, minGas: bigint): readonly Matter
       found.push({ key: "gas", text: `${what} ${todo}`, over: "The operator has coins again.", patienceMs: 0 });
     } else if (code === "wrong") {
       found.push({ key: "fault", text: `${what} ${todo}`, over: "This machine computes again.", patienceMs: 0 });
+    } else if (code === "unopened") {
+      found.push({ key: "unopened", text: `${what} ${todo}`, over: "No opening is missing any more.", patienceMs: 0 });
     } else if (code === "endpoint-logs" && !found.some(({ key }) => key === "logs")) {
       found.push({
         key: "logs",
@@ -34,6 +39,10 @@ export function mattersOf(status: WorkerStatus, minGas: bigint): readonly Matter
     } else if (code.startsWith("chain-") && !found.some(({ key }) => key === "chain")) {
       found.push(noChain(what, status));
     }
+  }
+  if (status.damagedJournal !== undefined) {
+    const text = `At its start ${DAMAGED.what}: ${status.damagedJournal}. ${DAMAGED.todo}`;
+    found.push({ key: `journal:${status.damagedJournal}`, text, over: undefined, patienceMs: 0 });
   }
   const gas = BigInt(status.account.gas);
   if (status.account.paysInCon && gas < lowGas(minGas)) {

@@ -1,5 +1,6 @@
 import { ConunError, describeError, formatCon, fromUnits } from "@conun/sdk";
 import { Farewell } from "./errors.ts";
+import { asTypedHere } from "./system-service.ts";
 
 /** How results are printed: for people, or as JSON for programs. */
 export type OutputFormat = "text" | "json";
@@ -26,17 +27,18 @@ export interface Output {
  * @param counts See {@link toJson}.
  */
 export function processOutput(format: OutputFormat, logFormat = format, counts?: ReadonlySet<string>): Output {
-  const print = (stream: NodeJS.WriteStream, value: unknown) => void stream.write(`${toJson(value, counts)}\n`);
+  const write = (stream: NodeJS.WriteStream, text: string) => void stream.write(asTypedHere(text));
+  const print = (stream: NodeJS.WriteStream, value: unknown) => write(stream, `${toJson(value, counts)}\n`);
   return {
     format,
     live: format === "text" && logFormat === "text" && process.stderr.isTTY === true,
     note: (line) => {
       if (logFormat === "json") print(process.stderr, { time: new Date().toISOString(), note: line });
-      else process.stderr.write(`${line}\n`);
+      else write(process.stderr, `${line}\n`);
     },
     result: (value, text) => {
       if (format === "json") print(process.stdout, value);
-      else if (text !== "") process.stdout.write(`${text}\n`);
+      else if (text !== "") write(process.stdout, `${text}\n`);
     },
     raw: (bytes) =>
       new Promise((resolve, reject) => process.stdout.write(bytes, (error) => (error ? reject(error) : resolve()))),
@@ -47,9 +49,9 @@ export function processOutput(format: OutputFormat, logFormat = format, counts?:
         print(process.stderr, { ok: false, code, message, hint, exitCode, causes, details });
         return;
       }
-      if (error instanceof Farewell) return void process.stderr.write(`${message} ${hint}\n`);
+      if (error instanceof Farewell) return write(process.stderr, `${message} ${hint}\n`);
       const because = causes.map((cause) => `  because: ${cause}\n`).join("");
-      process.stderr.write(`error ${code}: ${message}\n${because}${hint === "" ? "" : `  what to do: ${hint}\n`}`);
+      write(process.stderr, `error ${code}: ${message}\n${because}${hint === "" ? "" : `  what to do: ${hint}\n`}`);
     },
   };
 }

@@ -5,12 +5,14 @@ import { askHidden, hasTerminal } from "../cli/questions.ts";
 import { workerError } from "../errors.ts";
 import { type CommandContext, networkOf } from "./context.ts";
 import { initialise } from "./initialise.ts";
+import { systemWorkerNote } from "./key-advice.ts";
 import { operatorPassword, unlockOperator } from "./operator.ts";
 import { scopesOf } from "./stake-allocation.ts";
+import { proposedAmount } from "./stake-amount.ts";
 
 export interface InitOptions {
   readonly owner?: string;
-  readonly amount: string;
+  readonly amount?: string;
   readonly validDays: number;
 }
 
@@ -19,6 +21,8 @@ const DAY = 86_400;
 /** Makes configuration and operator key where they are missing, and the operator's consent to work for an owner. */
 export async function initCommand(context: CommandContext, options: InitOptions): Promise<void> {
   const { loaded, out } = context;
+  const other = systemWorkerNote();
+  if (other !== undefined) out.note(other);
   const { operator, configFile, madeConfig, madeKey } = await initialise(context, { password: newPassword(context) });
   const consent = options.owner === undefined ? undefined : await consentOf(context, options, options.owner);
   const made = (fresh: boolean) => (fresh ? "written" : "was there");
@@ -38,9 +42,12 @@ interface Consent {
   readonly proofSignature: string | undefined;
   readonly deadline: number;
   readonly command: string;
+  /** What comes before it, unless so much stake is free. */
+  readonly stakeCommand: string;
 }
 
-async function consentOf({ loaded, signal }: CommandContext, options: InitOptions, given: string): Promise<Consent> {
+async function consentOf(context: CommandContext, options: InitOptions, given: string): Promise<Consent> {
+  const { loaded, signal } = context;
   const owner = address(given, "--owner");
   const { deployment } = await networkOf(loaded);
   const signer = await unlockOperator(loaded, deployment.chainId, signal);
@@ -51,13 +58,22 @@ async function consentOf({ loaded, signal }: CommandContext, options: InitOption
     ),
   );
   const [signature = "", proofSignature] = consents;
+  const { all, votes } = options.amount === undefined ? await proposedAmount(context) : { all: options.amount };
   const command = [
     `conun-worker stake authorise --network ${loaded.config.network}`,
-    `--operator ${await signer.getAddress()} --amount ${options.amount}`,
+    `--operator ${await signer.getAddress()} --amount ${all}`,
+    ...(votes === undefined ? [] : [`--votes ${votes}`]),
     `--deadline ${deadline} --signature ${signature}`,
     ...(proofSignature === undefined ? [] : [`--proof-signature ${proofSignature}`]),
   ].join(" ");
-  return { owner, signature, proofSignature, deadline, command };
+  return {
+    owner,
+    signature,
+    proofSignature,
+    deadline,
+    command,
+    stakeCommand: `conun-worker stake add ${all} --network ${loaded.config.network}`,
+  };
 }
 
 function nextSteps(operator: string): string {
@@ -68,17 +84,18 @@ function nextSteps(operator: string): string {
     "2. Let the owner of the stake authorise it. Print the owner's command with",
     "     conun-worker init --owner ADDRESS",
     "   or, if the owner's wallet is on this machine, do all of it with",
-    "     conun-worker stake setup AMOUNT",
+    "     conun-worker stake setup",
     `3. conun-worker doctor, then conun-worker start. (Operator: ${operator})`,
     "To watch results of others only, no stake is needed: after 1., conun-worker doctor --watch, then conun-worker watch.",
   ].join("\n");
 }
 
-function consentText({ owner, deadline, command }: Consent): string {
+function consentText({ owner, deadline, command, stakeCommand }: Consent): string {
   return [
     `The operator agrees to work for ${owner}; the signature holds until ${timeText(deadline)}.`,
-    "The owner runs this, where its wallet is (never its key on this machine):",
+    "The owner runs this, where its wallet is (never its key on this machine); the first line unless so much stake is free:",
     "",
+    stakeCommand,
     command,
   ].join("\n");
 }

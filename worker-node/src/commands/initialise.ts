@@ -72,7 +72,7 @@ mode = "${modeFor(network)}"           # auto: only while nobody uses this machi
 # per_task = "0"
 
 [stake]
-# max_at_risk = "500"     # CON reserved for all batches together, at most
+# max_at_risk = "half"    # CON reserved for all batches together, at most
 
 [pay]
 # withdraw_above = "10"   # CON

@@ -13,6 +13,7 @@ import { terminalPassword } from "../cli/questions.ts";
 import type { LoadedConfig } from "../config/load.ts";
 import { workerError } from "../errors.ts";
 import { remembered } from "../remembered.ts";
+import { insteadOfNewKey } from "./key-advice.ts";
 
 /** Name of the systemd credential with the password of the operator's key. */
 const CREDENTIAL = "conun-worker";
@@ -24,9 +25,12 @@ export function operatorPassword({ config }: LoadedConfig): PasswordSource[] {
 }
 
 /** The error for a machine without an operator's key. `otherwise` is what helps without one. */
-export function keyMissing({ keyFile }: LoadedConfig, otherwise?: string): Error {
+export function keyMissing(loaded: LoadedConfig, otherwise?: string): Error {
+  const { keyFile } = loaded;
   return failure("KEYSTORE_MISSING", `There is no operator's key at ${keyFile}.`, {
-    hint: `Make one with \`conun-worker init\`, name the right file with --key${otherwise ? `, or ${otherwise}` : ""}.`,
+    hint:
+      insteadOfNewKey(loaded) ??
+      `Make one with \`conun-worker init\`, name the right file with --key${otherwise ? `, or ${otherwise}` : ""}.`,
   });
 }
 

@@ -28,7 +28,7 @@ export function createProgram(signal: AbortSignal, exit: (code: number) => void)
     .command("init")
     .description("make configuration and operator key, and print the operator's consent for its owner")
     .option("--owner <address>", "owner of the stake that the operator shall work with")
-    .option("--amount <con>", "stake to propose in the owner's command", "1000")
+    .option("--amount <con>", "stake to propose in the owner's command; default: what `simulate` recommends")
     .option("--valid-days <n>", "days for which the consent holds", whole(1, 3650), 7)
     .action(act(async () => (await import("./init.ts")).initCommand));
   program
@@ -152,7 +152,7 @@ function addStake(stake: Command, act: Actions<CommandContext>): void {
     .action(act(async () => (await stakes()).stakeShow));
   owner(stake.command("setup"))
     .description("stake and authorise this machine's operator in one go; needs wallet and operator key here")
-    .argument("<con>", "stake that the operator shall work with")
+    .argument("[con]", "stake that the operator shall work with; default: what `simulate` recommends")
     .option("--votes <con>", "how much of it is for jobs by votes, the rest for those that are judged (default: half)")
     .option("--gas <con>", GAS)
     .action(act(async () => (await stakes()).stakeSetup));

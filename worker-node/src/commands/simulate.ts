@@ -1,39 +1,65 @@
-import { getOwnerOf } from "@conun/sdk";
+import { ConunError, getOwnerOf, getTerms } from "@conun/sdk";
+import { unbondingSeconds } from "../chain/account.ts";
 import { resolversOf } from "../chain/resolvers.ts";
 import type { Output } from "../cli/output.ts";
 import { ask, hasTerminal } from "../cli/questions.ts";
 import { withCoinRate } from "../config/coin-rate.ts";
 import { rulesOf } from "../idle/rules.ts";
 import { type Advice, adviceOn } from "../simulate/advice.ts";
+import { pricesOf } from "../simulate/costs.ts";
 import { wholeText } from "../simulate/describe.ts";
 import { freeTime } from "../simulate/free-time.ts";
+import { type Recommendation, recommendationOf, withRisk } from "../simulate/recommendation.ts";
 import type { FreeTime } from "../simulate/share.ts";
-import { keepSpeed, speedOf } from "../simulate/speed.ts";
+import { keepSpeed, type Speed, speedOf } from "../simulate/speed.ts";
 import { readPastWeek, type SimulatedWeek, weekOf } from "../simulate/week.ts";
+import { dayWithoutMarket } from "../simulate/without-market.ts";
 import { readDatabase } from "../store/database.ts";
 import { Notes } from "../store/notes.ts";
-import { type CommandContext, reading } from "./context.ts";
+import { type CommandContext, networkOf, reading } from "./context.ts";
 import { hasOperator, operatorAddress } from "./operator.ts";
 
 /** What this machine would have earned in the last seven days, and whether to stake. */
 export async function simulateCommand(context: CommandContext): Promise<void> {
-  const { out } = context;
-  const { week, advice } = await simulate(context, (week) => askWatts(week, out));
-  out.result({ ...week, advice }, wholeText(week, advice));
+  const { loaded, out } = context;
+  if (await isWithoutNetwork(context)) {
+    const speed = await measured(context);
+    const { value, text } = dayWithoutMarket(speed, pricesOf(loaded.config, speed.watts));
+    return out.result(value, text);
+  }
+  const { week, advice, recommendation } = await simulate(context, (week) => askWatts(week, out));
+  out.result({ ...week, advice, recommendation }, wholeText(week, advice));
+}
+
+/** As on a new machine: nobody has named a network, and no local one ever ran. */
+async function isWithoutNetwork({ loaded }: CommandContext): Promise<boolean> {
+  if (loaded.values.network !== undefined || loaded.config.rpc.length > 0) return false;
+  return networkOf(loaded).then(
+    () => false,
+    (error: unknown) => error instanceof ConunError && error.code === "NETWORK_UNKNOWN",
+  );
+}
+
+function measured({ loaded, out, signal }: CommandContext): Promise<Speed> {
+  return speedOf(loaded.stateDir, loaded.config.work.cores, signal, () =>
+    out.note("Measuring how fast this machine is: some seconds, once."),
+  );
 }
 
 /** Reads and reckons. @param watts What the machine draws more while it works, where only somebody can say it. */
 export async function simulate(
   context: CommandContext,
   watts = async (_: SimulatedWeek): Promise<number | undefined> => undefined,
-): Promise<{ readonly week: SimulatedWeek; readonly advice: Advice }> {
-  const { loaded, out, signal } = context;
+): Promise<{
+  readonly week: SimulatedWeek;
+  readonly advice: Advice;
+  readonly recommendation: Recommendation | undefined;
+}> {
+  const { loaded, signal } = context;
   return reading(context, async (client) => {
     const { stateDir } = loaded;
     const config = withCoinRate(loaded.config, client.deployment);
-    const speed = await speedOf(stateDir, config.work.cores, signal, () =>
-      out.note("Measuring how fast this machine is: some seconds, once."),
-    );
+    const speed = await measured(context);
     const self = hasOperator(loaded) ? await operatorAddress(loaded) : undefined;
     const past = await readPastWeek(client, signal);
     const resolvers = resolversOf(config.accept.resolvers, client.deployment);
@@ -46,7 +72,18 @@ export async function simulate(
       week = weekOf(past, { ...options, speed: complete });
     }
     const isStaked = self !== undefined && (await getOwnerOf(client, { operator: self, signal })) !== undefined;
-    return { week, advice: adviceOn(week, { isStaked, hasKey: self !== undefined }) };
+    const [{ expiryFloor }, seconds] = await Promise.all([
+      getTerms(client, { signal }),
+      unbondingSeconds(client, signal),
+    ]);
+    const terms = { expiryFloor, limit: config.stake.max_at_risk, unbondingSeconds: seconds };
+    const recommendation = recommendationOf(week, terms);
+    const advice = adviceOn(week, { isStaked, hasKey: self !== undefined });
+    return {
+      week,
+      recommendation,
+      advice: isStaked || recommendation === undefined ? advice : withRisk(advice, recommendation),
+    };
   });
 }
 

@@ -15,15 +15,17 @@ import {
 } from "@conun/sdk";
 import { withHint } from "../cli/errors.ts";
 import { conText, stakeAmount } from "../cli/output.ts";
-import { workerError } from "../errors.ts";
+import { WIND_DOWN, workerError } from "../errors.ts";
 import type { ScopedStake } from "./stake-allocation.ts";
+
+const OTHER_KEY = `One operator key belongs to one owner. Before this machine gets another key or owner: ${WIND_DOWN}.`;
 
 /** What a person at the command line does about an error of the contracts. */
 const HINTS: Readonly<Record<string, string>> = {
   InsufficientFreeStake:
     "Stake more with `conun-worker stake add`, or lower an allocation with `stake allocate` first.",
   MarketCapExceeded: "Raise the cap with `conun-worker stake cap AMOUNT [--for proofs]`.",
-  OperatorTaken: "Use another operator key; one belongs to one owner. Its present owner may `stake revoke` it.",
+  OperatorTaken: `${OTHER_KEY} Then its present owner may \`stake revoke\` it.`,
   OperatorSignatureInvalid:
     "Run `conun-worker init --owner ADDRESS` where the operator is, with the address of this wallet, and copy the " +
     "command that it prints whole: the consent holds for one owner, one deadline and one network.",
@@ -79,7 +81,7 @@ export async function checkAuthorisation(
     throw workerError("OPERATOR_KNOWN", `The operator ${operator} works for ${ours ? "you" : holder} already.`, {
       hint: ours
         ? `Change its part with \`conun-worker stake allocate ${operator} AMOUNT --for ${known.name}\`.`
-        : "Use another operator key; one belongs to one owner.",
+        : OTHER_KEY,
     });
   }
   const units = parts.reduce((sum, part) => sum + part.units, 0n);

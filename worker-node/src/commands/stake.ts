@@ -26,6 +26,7 @@ import { type CommandContext, reading } from "./context.ts";
 import { operatorAddress, requireOwner, unlockOperator } from "./operator.ts";
 import { asOwner, type OwnerOptions } from "./owner.ts";
 import { divide, type Scope, type ScopedStake, scopedStakeText, scopeNamed, scopesOf } from "./stake-allocation.ts";
+import { recommendedAmount, tellRisk } from "./stake-amount.ts";
 import { capNote, checkAuthorisation, checkBalance, unitsOf } from "./stake-checks.ts";
 import { type GasOption, planGas } from "./stake-gas.ts";
 import { readStake, stakeText } from "./stake-shown.ts";
@@ -62,6 +63,7 @@ export function stakeAdd(context: CommandContext, given: string, options: OwnerO
   return asOwner(context, options, async ({ client, owner, signal, agree }) => {
     const wei = fromUnits(unitsOf(given));
     await checkBalance(client, owner, wei, signal);
+    await tellRisk(context, client, { units: toUnits(wei), lead: "Can be lost of it, once it is allocated" });
     await agree(`Stake ${conText(wei)}?`);
     await deposit(client, wei, signal);
   });
@@ -93,7 +95,8 @@ export function stakeAuthorise(context: CommandContext, options: AuthoriseOption
     await checkAuthorisation(client, { owner, operator, parts }, signal);
     const gas = await planGas(context, acting, { ...options, operator });
     const question = `Let ${operator} work with ${stakeAmount(units)} (${scopedStakeText(parts)})?`;
-    await agree(`${question} It can lose what it reserves, never more.${gas.told}`);
+    await tellRisk(context, client, { units });
+    await agree(`${question}${gas.told}`);
     for (const { name, address: market, units: part } of parts) {
       await raiseCap(client, market, part, signal);
       const signature = consents[name] as Hex;
@@ -159,18 +162,19 @@ export function stakeWithdraw(context: CommandContext, id: number | string, opti
   });
 }
 
-/** Stake, cap and authorisation in one go, where owner's wallet and operator's key are on one machine. */
-export function stakeSetup(
+/** Stake, cap and authorisation in one go, where owner's wallet and operator's key are on one machine. @param given Undefined: as `simulate` recommends. */
+export async function stakeSetup(
   context: CommandContext,
-  given: string,
+  given: string | undefined,
   options: OwnerOptions & Pick<AuthoriseOptions, "votes" | "gas">,
 ): Promise<void> {
+  const amount = given === undefined ? await recommendedAmount(context) : { all: given };
   return asOwner(context, options, async (acting) => {
     const { client, owner, signal, agree } = acting;
-    const units = unitsOf(given);
+    const units = unitsOf(amount.all);
     const signer = await unlockOperator(context.loaded, client.chainId, signal);
     const operator = (await signer.getAddress()) as Hex;
-    const parts = divide(units, scopesOf(client.deployment), options.votes);
+    const parts = divide(units, scopesOf(client.deployment), options.votes ?? amount.votes);
     const { free } = await getAccount(client, { owner, signal });
     const before = await Promise.all(parts.map((part) => heldBy(client, operator, part, signal)));
     const missing = units - before.reduce((sum, { held }) => sum + held, 0n) - free;
@@ -181,6 +185,7 @@ export function stakeSetup(
       staked: missing > 0n ? fromUnits(missing) : 0n,
     });
     const first = missing > 0n ? `, staking ${stakeAmount(missing)} first` : "";
+    await tellRisk(context, client, { units, limit: context.loaded.config.stake.max_at_risk });
     await agree(
       `Let ${operator} work with ${stakeAmount(units)} of ${owner} (${scopedStakeText(parts)})${first}?${gas.told}`,
     );

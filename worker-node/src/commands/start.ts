@@ -1,3 +1,4 @@
+import { ConunError } from "@conun/sdk";
 import { rememberMembers } from "@conun/sdk/node";
 import { resolversOf } from "../chain/resolvers.ts";
 import { untilAborted } from "../cli/run.ts";
@@ -6,6 +7,8 @@ import { createLog } from "../log.ts";
 import { createWorker } from "../node.ts";
 import { invitation } from "../phones/invitation.ts";
 import { servePhones } from "../phones/serve.ts";
+import { leftOpen } from "../services/status/left-open.ts";
+import { readStatus } from "../services/status/status-file.ts";
 import { type CommandContext, networkOf } from "./context.ts";
 import { poorWatcher } from "./dispute-rows.ts";
 import { CODE_HINT, joinText } from "./fleet-shown.ts";
@@ -20,12 +23,23 @@ export interface StartOptions {
 /** Runs the worker until it is asked to stop; then it finishes or gives back what it holds. */
 export async function startCommand(context: CommandContext, options: StartOptions): Promise<void> {
   if (!hasOperator(context.loaded) && context.out.live) await showNewcomer(context);
-  await runWorker(context, { works: true, watches: options.watch === true, drainSeconds: options.drainSeconds });
+  const role = { works: true, watches: options.watch === true, drainSeconds: options.drainSeconds };
+  await runWorker(context, role).catch((error) => failedWith(context, error));
 }
 
 /** Looks at results of others, takes on no work, and defends what this key answers for. */
 export async function watchCommand(context: CommandContext): Promise<void> {
-  await runWorker(context, { works: false, watches: true, drainSeconds: 0 });
+  await runWorker(context, { works: false, watches: true, drainSeconds: 0 }).catch((error) =>
+    failedWith(context, error),
+  );
+}
+
+/** Whatever keeps a worker from running, whoever mends it has to know how long there is for that. */
+function failedWith({ loaded, out }: CommandContext, error: unknown): never {
+  const goesOn = error instanceof ConunError && ["WORKER_LOCKED", "HUB_REPLACED"].includes(error.code);
+  const status = goesOn ? undefined : readStatus(loaded.stateDir);
+  for (const sentence of status === undefined ? [] : leftOpen(status)) out.note(`${sentence}.`);
+  throw error;
 }
 
 async function runWorker(

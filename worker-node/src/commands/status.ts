@@ -3,7 +3,8 @@ import { conText, duration, pairs, stakeAmount } from "../cli/output.ts";
 import { readSeatNote, type SeatState } from "../fleet/seat-note.ts";
 import { withoutCode } from "../fleet/status.ts";
 import { phonesText } from "../phones/describe.ts";
-import { runText } from "../services/status/obstacles.ts";
+import { leftOpen, unopenedText } from "../services/status/left-open.ts";
+import { type Obstacle, runText } from "../services/status/obstacles.ts";
 import { readStatus } from "../services/status/status-file.ts";
 import type { WorkerStatus } from "../services/status/worker-status.ts";
 import { isLocked, lockHolder } from "../store/lock.ts";
@@ -45,16 +46,27 @@ export async function localState({ loaded }: CommandContext): Promise<LocalState
   return { running, pid, operator, status, stuck, active, seat: readSeatNote(loaded.stateDir) };
 }
 
+/** That the worker of a key does not run, or is silent, with what can be lost by that and when; undefined while it reports. */
+export function absenceOf({ running, stuck, status }: LocalState): Obstacle | undefined {
+  if (running && !stuck) return undefined;
+  const [code, what, todo] = running
+    ? ["silent", "The worker has not reported lately", "Look at its log; start it again."]
+    : ["off", "The worker does not run", "conun-worker start"];
+  return { code, what: `${[what, ...(status === undefined ? [] : leftOpen(status))].join("; ")}.`, todo };
+}
+
 export async function statusCommand(context: CommandContext): Promise<void> {
   const { loaded, out } = context;
   const state = await localState(context);
   const { operator, seat } = state;
   if (operator === undefined && seat === undefined) throw keyMissing(loaded);
+  const absence = operator === undefined ? undefined : absenceOf(state);
   const parts = [
+    ...(absence === undefined ? [] : [`${absence.what}\n  -> ${absence.todo}`]),
     ...(seat === undefined ? [] : [seatText(seat, loaded.stateDir)]),
     ...(operator === undefined ? [] : [statusText(state)]),
   ];
-  out.result({ ...state, status: withoutCode(state.status) }, parts.join("\n\n"));
+  out.result({ ...state, absence, status: withoutCode(state.status) }, parts.join("\n\n"));
 }
 
 function statusText({ running, pid, operator, status, stuck, active }: LocalState): string {
@@ -71,23 +83,29 @@ function statusText({ running, pid, operator, status, stuck, active }: LocalStat
   const count = (name: string) => commitments.filter((one) => one.status === name).length;
   const lacking = chain.endpoints.filter(({ lacksLogs }) => lacksLogs !== undefined).map(({ origin }) => origin);
   const working = Object.entries(drafts).map(([stage, number]) => `${number} ${stage}`);
+  const unopened = unopenedText(status);
+  const ago = `${duration((Date.now() - status.updatedAt) / 1000)} ago`;
+  const ended = status.state === "stopped" ? `stopped ${ago}` : `ended without a word ${ago}`;
   return pairs([
     ...head,
     [
       "state",
-      `${run?.hold === undefined ? status.state : "resting"}, as of ${duration((Date.now() - status.updatedAt) / 1000)} ago`,
+      running
+        ? `${run?.hold === undefined ? status.state : "resting"}, as of ${ago}`
+        : `${ended}; all below is as of then`,
     ],
     ["owner", status.owner ?? "none: not authorised yet"],
     ["chain", `${chain.chainId}, block ${chain.block}${chain.error === undefined ? "" : `, ${chain.error}`}`],
     ["endpoints", lacking.length === 0 ? undefined : `${lacking.join(", ")}: logs are left out; see conun-worker why`],
-    ["tasks", run && runText(run)],
-    ["cores", `${cores.running} of ${cores.limit} at work`],
+    ["tasks", running ? run && runText(run) : undefined],
+    ["cores", running ? `${cores.running} of ${cores.limit} at work` : undefined],
     ["batches", working.length === 0 ? "none in hand" : working.join(", ")],
     ["committed", `${count("committed")} wait for reveal, ${count("revealed")} for payment`],
     [
       "stake",
       `${stakeAmount(BigInt(account.reservedUnits))} of ${stakeAmount(BigInt(account.allottedUnits))} reserved`,
     ],
+    ["not shown", unopened && `${unopened}; see conun-worker why`],
     ["can be lost", status.exposure && exposureText(mapExposure(status.exposure, BigInt))],
     ["credited", `${conText(BigInt(account.credit))}, not withdrawn`],
     ...withheldRows(status),

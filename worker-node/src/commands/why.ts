@@ -6,7 +6,7 @@ import { resolversOf } from "../chain/resolvers.ts";
 import { conText, duration, pairs } from "../cli/output.ts";
 import { policyOf } from "../config/policy.ts";
 import { withoutCode } from "../fleet/status.ts";
-import { leftOpen, ranOut } from "../services/status/left-open.ts";
+import { ranOut } from "../services/status/left-open.ts";
 import { accountObstacles, type Obstacle, obstaclesIn } from "../services/status/obstacles.ts";
 import { RefusalBook, type RefusalSummary } from "../services/work/refusal-book.ts";
 import { refillText } from "../strategy/gas-supply.ts";
@@ -14,8 +14,9 @@ import { pickBatches } from "../strategy/pick.ts";
 import { judgeJob } from "../strategy/policy.ts";
 import { type RefusalReason, refuse } from "../strategy/refusal.ts";
 import { type CommandContext, reading } from "./context.ts";
+import { insteadOfNewKey } from "./key-advice.ts";
 import { seatText } from "./seat-shown.ts";
-import { type LocalState, localState } from "./status.ts";
+import { absenceOf, type LocalState, localState } from "./status.ts";
 
 const WATCHES: Obstacle = {
   code: "watching",
@@ -53,7 +54,7 @@ export async function whyCommand(context: CommandContext): Promise<void> {
 
 /** What is in the way, as far as the worker's own state tells. */
 export function obstaclesOf(state: LocalState, context: CommandContext): Obstacle[] {
-  const { running, stuck, operator, seat, status } = state;
+  const { running, operator, seat, status } = state;
   const found: Obstacle[] = [];
   if (operator === undefined && seat !== undefined) {
     found.push({
@@ -62,15 +63,11 @@ export function obstaclesOf(state: LocalState, context: CommandContext): Obstacl
       todo: "The hub gets work and pay: run conun-worker why there.",
     });
   } else if (operator === undefined) {
-    found.push({ code: "no-key", what: "There is no operator key.", todo: "conun-worker init" });
-  } else if (!running) {
-    const left = status === undefined ? [] : leftOpen(status);
-    const what = `${["The worker does not run", ...left].join("; ")}.`;
-    found.push({ code: "off", what, todo: "conun-worker start" });
-  }
-  if (stuck) {
-    const todo = "Look at its log; start it again.";
-    found.push({ code: "silent", what: "The worker has not reported lately.", todo });
+    const todo = insteadOfNewKey(context.loaded) ?? "conun-worker init";
+    found.push({ code: "no-key", what: "There is no operator key.", todo });
+  } else {
+    const absence = absenceOf(state);
+    if (absence !== undefined) found.push(absence);
   }
   if (status === undefined || !running) return found;
   return [...found, ...obstaclesIn(status, context.loaded.config.gas.min_balance)];
@@ -156,7 +153,8 @@ function whyText(obstacles: readonly Obstacle[], refusals: readonly RefusalSumma
   if (refusals.length > 0)
     parts.push([`Jobs and batches that are not worked on (${from}):`, ...refusals.map(refusalText)].join("\n"));
   const waits = pay.waiting.map(({ what, batches, nextAt }): [string, string] => {
-    const when = nextAt === undefined ? "" : `, next in ${duration(nextAt - Date.now() / 1000)}`;
+    const left = (nextAt ?? 0) - Date.now() / 1000;
+    const when = nextAt === undefined ? "" : left < 1 ? ", due now" : `, next in ${duration(left)}`;
     return [`  ${what}`, `${batches} batches${when}`];
   });
   if (waits.length > 0) parts.push(`Pay that is on its way:\n${pairs(waits)}`);

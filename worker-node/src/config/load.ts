@@ -1,5 +1,6 @@
 import { join, resolve } from "node:path";
 import { type Environment, overlay, readConfigFile, readVariables, type Settings, variableOf } from "../cli/config.ts";
+import { SYSTEM_VARIABLE } from "../cli/system-service.ts";
 import { problemsOf } from "../cli/toml.ts";
 import { workerError } from "../errors.ts";
 import { defaultPaths } from "./paths.ts";
@@ -30,7 +31,7 @@ export interface LoadedConfig {
 
 /** Variables with the same prefix that are not keys of the file, or belong to other commands. */
 const OTHER_VARIABLES = new Set([
-  ...["CONUN_WORKER_CONFIG", "CONUN_PASSWORD_FILE", "CONUN_CONFIG_DIR", "CONUN_DATA_DIR"],
+  ...["CONUN_WORKER_CONFIG", "CONUN_PASSWORD_FILE", "CONUN_CONFIG_DIR", "CONUN_DATA_DIR", SYSTEM_VARIABLE],
   ...[
     "CONUN_CONFIG",
     "CONUN_JOIN_CODE",

@@ -147,7 +147,7 @@ async function allotted(
   const use = USES[name] ?? `for ${name}`;
   const allotmentId = await getAllotmentOf(client, { operator, market });
   if (allotmentId === 0) {
-    const todo = "conun-worker stake setup AMOUNT, or init --owner ADDRESS and what it prints.";
+    const todo = "conun-worker stake setup, or init --owner ADDRESS and what it prints.";
     return fail("stake", `none ${use}`, todo);
   }
   const { free, units } = await getAllotment(client, { allotmentId });
@@ -171,7 +171,11 @@ async function disputes(
   const disabled = await Promise.all(resolvers.map((one) => getResolverClosed(client, { resolver: one, signal })));
   const found = resolvers.filter((_, i) => disabled[i]);
   const gone = found.map((one) =>
-    warn("disputes", `the contract ${one} is disabled`, "Its jobs are not taken; take it off `accept.resolvers`."),
+    warn(
+      "disputes",
+      `the contract ${one} is disabled`,
+      "Its jobs are not taken. Leave it in `accept.resolvers` while results are open: only there are they defended.",
+    ),
   );
   const budget = new DisputeBudget(client, config, resolver);
   await budget.refresh(signal);
@@ -191,7 +195,7 @@ function challenges(state: DisputeFunds | undefined, operator: Hex, refill: stri
   const takes = `a challenge takes ${formatCon(state.perChallenge)} coins`;
   if (state.challenges > 0) return [ok("disputes", `${takes}; enough for ${state.challenges}`)];
   const kept = `beside ${formatCon(state.defence)} kept aside for defending`;
-  const todo = `Send coins to ${operator}, or set defend.games to 0: who only watches has nothing to defend.`;
+  const todo = `Send coins to ${operator}, or, if this key never worked, set defend.games to 0: it has nothing to defend.`;
   return [warn("disputes", `${takes}, ${kept}: not enough for one`, refill ?? todo)];
 }
 

@@ -1,11 +1,13 @@
 import { existsSync } from "node:fs";
-import { access, constants, mkdir, stat } from "node:fs/promises";
 import { requirePrivate } from "@conun/sdk/node";
+import { insteadOfNewKey } from "../commands/key-advice.ts";
 import { hasOperator, operatorAddress } from "../commands/operator.ts";
 import type { LoadedConfig } from "../config/load.ts";
-import { readDatabase, SCHEMA_VERSION } from "../store/database.ts";
+import { leftOpen } from "../services/status/left-open.ts";
+import { readStatus } from "../services/status/status-file.ts";
 import { isLocked, lockHolder } from "../store/lock.ts";
 import { type Check, type CheckResult, fail, ok, warn } from "./check.ts";
+import { stateChecks } from "./state.ts";
 
 /** Checks of files: nothing is asked over the network. */
 export function localChecks(loaded: LoadedConfig, watch: boolean): readonly Check[] {
@@ -13,8 +15,7 @@ export function localChecks(loaded: LoadedConfig, watch: boolean): readonly Chec
     { name: "config", run: async () => config(loaded) },
     { name: "key", run: () => key(loaded) },
     { name: "password", run: () => password(loaded) },
-    { name: "state", run: () => state(loaded) },
-    { name: "journal", run: async () => [journal(loaded)] },
+    ...stateChecks(loaded),
     { name: "worker", run: () => running(loaded, watch) },
   ];
 }
@@ -29,7 +30,11 @@ function config({ file, strangers }: LoadedConfig): CheckResult[] {
 
 async function key(loaded: LoadedConfig): Promise<CheckResult[]> {
   const { keyFile, config } = loaded;
-  if (!hasOperator(loaded)) return [fail("key", `there is none at ${keyFile}`, "Create it with `conun-worker init`.")];
+  if (!hasOperator(loaded)) {
+    return [
+      fail("key", `there is none at ${keyFile}`, insteadOfNewKey(loaded) ?? "Create it with `conun-worker init`."),
+    ];
+  }
   const operator = await operatorAddress(loaded);
   if (config.key.signer !== undefined) return [ok("key", `${operator}, with the signer at ${config.key.signer}`)];
   return [ok("key", `${operator} in ${keyFile}, readable by its owner alone`)];
@@ -48,42 +53,14 @@ async function password({ config }: LoadedConfig): Promise<CheckResult[]> {
   return [ok("password", `in ${file}, readable by its owner alone`)];
 }
 
-async function state({ stateDir }: LoadedConfig): Promise<CheckResult[]> {
-  await mkdir(stateDir, { recursive: true, mode: 0o700 });
-  await access(stateDir, constants.R_OK | constants.W_OK);
-  const { mode } = await stat(stateDir);
-  if (process.platform !== "win32" && (mode & 0o077) !== 0) {
-    return [
-      warn("state", `${stateDir} can be read by others`, `chmod 700 ${stateDir}: salts of open commitments are in it.`),
-    ];
-  }
-  return [ok("state", stateDir)];
-}
-
-function journal({ databaseFile }: LoadedConfig): CheckResult {
-  const database = existsSync(databaseFile) ? readDatabase(databaseFile) : undefined;
-  if (database === undefined) return ok("journal", "none yet");
-  try {
-    const version = Number(database.prepare("PRAGMA user_version").get()?.user_version);
-    if (version > SCHEMA_VERSION) {
-      return fail(
-        "journal",
-        `schema version ${version} is newer than this worker's ${SCHEMA_VERSION}`,
-        "Update the worker.",
-      );
-    }
-    const open = database.prepare("SELECT count(*) AS number FROM commitment").get()?.number ?? 0;
-    return ok("journal", `schema version ${version}, ${open} commitments kept`);
-  } finally {
-    database.close();
-  }
-}
-
 async function running(loaded: LoadedConfig, watch: boolean): Promise<CheckResult[]> {
   const { lockDir } = loaded;
   if (!hasOperator(loaded)) return [];
   const operator = await operatorAddress(loaded);
-  if (!isLocked(lockDir, operator))
-    return [warn("worker", "does not run", `conun-worker ${watch ? "watch" : "start"}`)];
+  if (!isLocked(lockDir, operator)) {
+    const status = readStatus(loaded.stateDir);
+    const detail = ["does not run", ...(status === undefined ? [] : leftOpen(status))].join("; ");
+    return [warn("worker", detail, `conun-worker ${watch ? "watch" : "start"}`)];
+  }
   return [ok("worker", `runs as process ${lockHolder(lockDir, operator) ?? "unknown"}`)];
 }

@@ -35,7 +35,7 @@ export function adviceOn(week: SimulatedWeek, { isStaked, hasKey }: { isStaked: 
   if (isStaked) return { text: "This machine has stake. What it really earned:", command: "conun-worker earnings" };
   if (kept <= 0n) return { text: "Do not stake now: the work would have cost more than it brought." };
   const all = stake.votes + stake.proofs;
-  const enough = `about ${roughCon(all * CON)} would have been enough. Wrong results and going offline with open ones cost stake.`;
+  const enough = `about ${roughCon(all * CON)} would have been enough.`;
   const unknown = unknownCosts(costs);
   const stakeIf = unknown === "" ? "To earn this, stake" : `If ${unknown} cost you less than this, stake`;
   if (!hasKey) {

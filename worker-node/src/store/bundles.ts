@@ -33,3 +33,8 @@ export class Bundles {
     await rm(join(this.#directory, name), { force: true });
   }
 }
+
+/** The name under which the outputs of a result are kept. */
+export function bundleName(job: string, batch: bigint, resultRoot: string): string {
+  return `${job.slice(2, 18)}-${batch}-${resultRoot.slice(2, 18)}`;
+}

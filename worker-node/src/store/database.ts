@@ -1,8 +1,9 @@
-import { mkdirSync } from "node:fs";
-import { dirname } from "node:path";
+import { existsSync } from "node:fs";
+import { basename, dirname } from "node:path";
 import { backup, DatabaseSync } from "node:sqlite";
-import { describeError } from "@conun/sdk";
 import { workerError } from "../errors.ts";
+import { requireAccess, requireFolder } from "./access.ts";
+import { journalError, keepLoneLog, requireSound } from "./damage.ts";
 import { MIGRATIONS } from "./migrations.ts";
 
 /** Version of the schema that this worker writes. */
@@ -15,25 +16,49 @@ export const SCHEMA_VERSION = MIGRATIONS.length;
  * Every commit is on disk before it returns (`synchronous = FULL`), but for those of {@link relaxed}: what is stored
  * before a transaction is sent stays.
  *
- * @throws WorkerError JOURNAL_NEWER if a newer worker wrote it, JOURNAL_DAMAGED if it is no database.
+ * @throws WorkerError JOURNAL_NEWER if a newer worker wrote it, JOURNAL_DAMAGED if it is no sound database, STATE_UNUSABLE.
  */
 export async function openDatabase(path: string, migrations: readonly string[] = MIGRATIONS): Promise<DatabaseSync> {
-  mkdirSync(dirname(path), { recursive: true, mode: 0o700 });
+  prepareFolder(path);
+  keepLoneLog(path);
   let database: DatabaseSync | undefined;
   try {
     database = new DatabaseSync(path);
     database.exec("PRAGMA busy_timeout = 5000; PRAGMA journal_mode = WAL; PRAGMA synchronous = FULL;");
     // macOS takes a write for done that its disk has not got yet; elsewhere this changes nothing.
     database.exec("PRAGMA fullfsync = ON; PRAGMA checkpoint_fullfsync = ON;");
+    requireSound(database);
     await migrate(database, path, migrations);
     return database;
   } catch (error) {
     database?.close();
-    // A full disk damages nothing; who moved the journal away would lose what opens its commitments.
-    if (error instanceof Error && "errcode" in error && describeError(error).code !== "DISK_FULL") {
-      throw workerError("JOURNAL_DAMAGED", `The journal ${path} cannot be read: ${error.message}.`, { cause: error });
-    }
-    throw error;
+    throw journalError(path, error);
+  }
+}
+
+/** What a worker has to write in its state directory: the journal's files, and the folders beside them. */
+const writtenBeside = (path: string): string[] => [
+  ...["", "-wal", "-shm"].map((end) => basename(path) + end),
+  ...["outputs", "jobs", "hub.json"],
+];
+
+/** Sees to it that the folder of a journal is there and can be used. Throws WorkerError STATE_UNUSABLE. */
+export function prepareFolder(path: string): void {
+  requireFolder(dirname(path), writtenBeside(path));
+}
+
+/** Looks at a journal without changing it, and throws what {@link openDatabase} would. Undefined if there is none. */
+export function inspectDatabase(path: string): { readonly version: number; readonly commitments: number } | undefined {
+  requireAccess(dirname(path), writtenBeside(path));
+  if (!existsSync(path)) return undefined;
+  try {
+    using database = new DatabaseSync(path, { readOnly: true });
+    requireSound(database);
+    const version = versionOf(database, path, MIGRATIONS);
+    if (version === 0) return undefined;
+    return { version, commitments: Number(database.prepare("SELECT count(*) AS n FROM commitment").get()?.n) };
+  } catch (error) {
+    throw journalError(path, error);
   }
 }
 
@@ -59,7 +84,7 @@ export function readDatabase(path: string): DatabaseSync | undefined {
   }
 }
 
-async function migrate(database: DatabaseSync, path: string, migrations: readonly string[]): Promise<void> {
+function versionOf(database: DatabaseSync, path: string, migrations: readonly string[]): number {
   const version = Number(database.prepare("PRAGMA user_version").get()?.user_version ?? 0);
   if (version > migrations.length) {
     throw workerError(
@@ -67,6 +92,11 @@ async function migrate(database: DatabaseSync, path: string, migrations: readonl
       `The journal ${path} has schema version ${version}; this worker knows versions up to ${migrations.length}.`,
     );
   }
+  return version;
+}
+
+async function migrate(database: DatabaseSync, path: string, migrations: readonly string[]): Promise<void> {
+  const version = versionOf(database, path, migrations);
   if (version === migrations.length) return;
   if (version > 0) await backup(database, `${path}.v${version}.backup`);
   database.exec("BEGIN IMMEDIATE");

@@ -13,6 +13,8 @@ export interface Keeper {
   readonly lost: AbortSignal;
   /** Where seats reach the other hubs. */
   readonly neighbours: readonly string[];
+  /** Whether the journal was begun just now: the files beside it may belong to one that is put back. */
+  readonly isNew?: boolean;
   close(): Promise<void>;
 }
 

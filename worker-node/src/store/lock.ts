@@ -1,8 +1,9 @@
-import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
-import { join } from "node:path";
+import { existsSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { basename, join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
 import type { Address } from "@conun/sdk";
 import { workerError } from "../errors.ts";
+import { requireFolder } from "./access.ts";
 
 /** Whose lock it is: an operator's, or that of a seat, which has no key. */
 export type Holder = Address | "seat";
@@ -19,11 +20,11 @@ export interface Lock {
  * The lock is SQLite's own on a file named after the operator: the system drops it when the process ends, however it
  * ends, so there is no stale lock to remove.
  *
- * @throws WorkerError WORKER_LOCKED if another worker holds it.
+ * @throws WorkerError WORKER_LOCKED if another worker holds it, STATE_UNUSABLE.
  */
 export function lockOperator(directory: string, operator: Holder): Lock {
-  mkdirSync(directory, { recursive: true, mode: 0o700 });
   const { file, holder } = lockFiles(directory, operator);
+  requireFolder(directory, [basename(file), basename(holder)]);
   const database = new DatabaseSync(file);
   try {
     database.exec("PRAGMA busy_timeout = 0; PRAGMA locking_mode = EXCLUSIVE; BEGIN EXCLUSIVE;");

@@ -1,10 +1,11 @@
-import { type AssignmentState, type ChainParameters, currentAssignments, type JobSpec } from "@conun/sdk";
+import { type AssignmentState, batchRange, type ChainParameters, currentAssignments, type JobSpec } from "@conun/sdk";
 import {
   auditEnd,
   fillEnd,
   hasQuorum,
   isFilling,
   quorum,
+  replaySeconds,
   revealDeadline,
   type BatchClock as Times,
 } from "@conun/sdk/protocol";
@@ -165,4 +166,19 @@ function waitOrSettle({ mine, batch, now, stagger }: DutyFacts, from: number, wh
   const late = (now - first) % round;
   if (all.length === 1 || 2 * late <= stagger) return { kind: "settle" };
   return { kind: "wait", why: "it is another worker's turn to settle", at: now - late + round };
+}
+
+/** What hangs on a result that is committed to and not shown. */
+export interface Unshown {
+  /** CON as decimal text in wei. */
+  readonly bond: string;
+  /** Unix seconds until which it can be shown in any case; undefined while the batch's clock is not known. */
+  readonly due: number | undefined;
+}
+
+/** Reckons with the worst: that others fill the batch in this moment, and the time to reveal begins. */
+export function unshownOf(facts: Pick<DutyFacts, "spec" | "batch" | "clock" | "parameters" | "now">): Unshown {
+  const { spec, batch, clock, parameters, now } = facts;
+  const replay = replaySeconds(spec.limits.steps * BigInt(batchRange(spec, batch.batch).count));
+  return { bond: String(spec.bond), due: clock && Math.min(clock.fillDeadline, now) + parameters.revealFloor + replay };
 }

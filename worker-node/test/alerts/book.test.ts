@@ -89,7 +89,7 @@ describe("what the owner is told", () => {
     const late = { job: word(1), batch: "1", status: "committed", why: "reveal", at: undefined, bond: undefined };
     expect(stopMatter(statusOf(), undefined)).to.equal(undefined);
     expect(stopMatter(statusOf({ commitments: [late] }), undefined)?.text).to.equal(
-      "The worker stopped. 1 result is committed and not shown: start again at once, or the bonds are lost.",
+      "The worker stopped. 1 result is committed and not shown: start again at once, or bonds can be lost.",
     );
     expect(stopMatter(statusOf({ fleet: { joinCode: "secret", seats: [] } }), undefined)?.text).to.equal(
       "The hub stopped.",

@@ -27,30 +27,47 @@ describe("what a worker leaves open", () => {
   });
 
   it("is told of results that are committed and not shown, by votes too", () => {
-    const hidden = { ...result, status: "committed" };
-    expect(leftOpen(statusOf([hidden]), NOON)).to.deep.equal([
-      "1 result is committed and not shown: start again at once, or the bonds are lost",
+    const hidden = { status: "committed", unshown: { bond: TENTH, due: NOON + 300 } };
+    expect(leftOpen(statusOf([hidden, hidden]), NOON)).to.deep.equal([
+      "2 results are committed and not shown: start again before 2026-01-01T12:05:00Z, or up to 0.2 CON can be lost",
     ]);
-    expect(leftOpen(statusOf([hidden, { ...hidden, bond: undefined }], [game]), NOON)).to.have.length(2);
+    expect(leftOpen(statusOf([{ status: "committed" }]), NOON)).to.deep.equal([
+      "1 result is committed and not shown: start again at once, or bonds can be lost",
+    ]);
   });
 
   it("is told of batches that are claimed", () => {
-    expect(leftOpen(statusOf([], [], { batches: 2, due: NOON + 60 }), NOON)).to.deep.equal([
-      "2 batches are claimed and not done: start again before 2026-01-01T12:01:00Z, or a part of the bonds is lost",
+    expect(leftOpen(statusOf([], [], { batches: 2, due: NOON + 60, bonds: TENTH }), NOON)).to.deep.equal([
+      "2 batches are claimed and not done: start again before 2026-01-01T12:01:00Z, or up to 0.1 CON can be lost",
     ]);
   });
 
-  it("is told with its end, the time to be back, and what can be lost", () => {
+  it("is told with its end, one time to be back, and what can be lost", () => {
     const results = [...Array(8).fill(result), { ...result, at: NOON + 7200 }];
-    const status = statusOf(results, [game]);
     const about = "a game about a result of yours (batch 1 of 0x0000000000..) goes on";
-    expect(leftOpen(status, NOON)).to.deep.equal([
+    expect(leftOpen(statusOf(results), NOON)).to.deep.equal([
       "9 results stay open until 2026-01-01T14:00:00Z: start again before 2026-01-01T12:30:00Z, or up to 0.9 CON can be lost",
-      `${about}: start again before 2026-01-01T12:01:00Z, or it can be lost`,
     ]);
-    expect(leftOpen(status, NOON + 5400)).to.deep.equal([
+    expect(leftOpen(statusOf(results, [game]), NOON)).to.deep.equal([
+      `9 results stay open until 2026-01-01T14:00:00Z, ${about}: start again before 2026-01-01T12:01:00Z, or up to 0.9 CON can be lost`,
+    ]);
+    expect(leftOpen(statusOf(results), NOON + 5400)).to.deep.equal([
       "1 result stays open until 2026-01-01T14:00:00Z: start again at once, or up to 0.1 CON can be lost",
-      `${about}: start again at once, or it can be lost`,
     ]);
+  });
+
+  it("names no end before the time to be back, and no time that is past", () => {
+    const soon = statusOf([{ ...result, at: NOON + 60 }]);
+    const told = "1 result stays open: start again before 2026-01-01T12:30:00Z, or up to 0.1 CON can be lost";
+    expect(leftOpen(soon, NOON)).to.deep.equal([told]);
+    expect(leftOpen(soon, NOON + 120), "it may have been challenged in its last second").to.deep.equal([told]);
+    const all = statusOf([result, { ...result, at: NOON + 60 }], [game], { batches: 1, due: NOON + 90 });
+    for (let now = NOON; now < NOON + 7200; now += 30) {
+      for (const [time] of leftOpen(all, now)
+        .join()
+        .matchAll(/\d{4}-\S+?Z/g)) {
+        expect(Date.parse(time) / 1000).to.be.greaterThan(now);
+      }
+    }
   });
 });

@@ -19,6 +19,7 @@ function lookAt(entries: readonly Commitment[], jobs: readonly JobView[], lines:
       journal,
       market: { jobs, job: () => jobs[0], isDeep: () => true },
       stateCheck: { confirms },
+      spares: { restore: () => undefined },
       results: { idOf: () => word(1) },
     },
     ...{ bundles: { remove: async () => {} }, log: { error: (facts: object) => void lines.push(facts) } },
@@ -45,7 +46,7 @@ describe("a commitment that this worker did not make", () => {
     for (let i = 0; i < 2; i++) expect(open()).to.deep.equal([]);
     expect(lines).to.have.length(1);
     expect(lines[0]).to.include({ code: "OPENING_MISSING" });
-    expect(lines[0]?.hint).to.match(/another machine may use this operator key: stop one of the two/i);
+    expect(lines[0]?.hint).to.match(/another machine uses this operator key/i);
     const [found] = obstaclesIn(statusOf({ unopened: commitments.unopened }), 0n);
     expect(found?.what).to.match(/^1 result .* cannot be shown/);
     expect(found?.todo).to.match(/another machine/i);

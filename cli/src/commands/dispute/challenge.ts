@@ -86,11 +86,12 @@ export async function playGames(
   }
 }
 
-/** What becomes of a game that nobody plays on. */
-function leftAlone({ id, clock }: PlayedGame): string {
-  const until = timeText(clock.movedAt + clock.challengerLeft);
+/** What becomes of a game that nobody plays on. @param now Unix seconds. */
+export function leftAlone({ id, clock }: PlayedGame, now = Date.now() / 1000): string {
+  const due = clock.movedAt + clock.challengerLeft;
+  const when = due > now ? `before ${timeText(due)}` : "at once";
   const bond = formatCon(clock.challengerBond);
-  return `game ${id} goes on: run the same command again before ${until}, or its bond of ${bond} may be lost`;
+  return `game ${id} goes on: run the same command again ${when}, or its bond of ${bond} may be lost`;
 }
 
 export function tellChallenge({ out }: Context, progress: VerifyProgress): void {

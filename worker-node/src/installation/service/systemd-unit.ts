@@ -1,3 +1,4 @@
+import { SYSTEM_VARIABLE } from "../../cli/system-service.ts";
 import { type Definition, GRACE_SECONDS, startArguments } from "./service.ts";
 
 /** Where the system's own worker keeps everything, and the password of its key. */
@@ -5,7 +6,7 @@ export const SYSTEM = {
   user: "conun",
   folder: "/var/lib/conun",
   password: "/etc/conun/operator-password",
-  environment: { CONUN_CONFIG_DIR: "/var/lib/conun", CONUN_DATA_DIR: "/var/lib/conun" },
+  environment: { CONUN_CONFIG_DIR: "/var/lib/conun", CONUN_DATA_DIR: "/var/lib/conun", [SYSTEM_VARIABLE]: "1" },
 } as const;
 
 /** The unit's text. */

@@ -15,7 +15,7 @@ import { batchOf } from "../../chain/outbox.ts";
 import { Component } from "../../component.ts";
 import { steadyNow } from "../../steady-time.ts";
 import type { Commitment } from "../../store/journal.ts";
-import { type Duty, dutyOf } from "../../strategy/duty.ts";
+import { type Duty, dutyOf, type Unshown, unshownOf } from "../../strategy/duty.ts";
 import { batchKey, type JobView } from "../../strategy/view.ts";
 import type { BlockMaker } from "../block-maker.ts";
 import { KeyedThrottle } from "../keyed-throttle.ts";
@@ -48,6 +48,8 @@ export interface Waiting {
   readonly at: number | undefined;
   /** What is lost if the result is refuted: CON as decimal text in wei. Undefined for jobs by votes. */
   readonly bond: string | undefined;
+  /** While it is not shown. */
+  readonly unshown?: Unshown | undefined;
 }
 
 /** A duty that failed, and is tried again. */
@@ -162,7 +164,9 @@ export class Duties extends Component<DutiesParts> implements Service {
         if (owed !== undefined) undelivered.push(owed);
         if (mine.status !== "paid") {
           const bond = isProvable(job.spec) ? String(job.spec.bond) : undefined;
-          waiting.push({ job: job.id, batch: `${batch.batch}`, status: mine.status, bond, ...describe(duty) });
+          const times = { clock: clocks.get(key, batch), parameters, now: clock.mined() };
+          const unshown = mine.status === "committed" ? unshownOf({ spec: job.spec, batch, ...times }) : undefined;
+          waiting.push({ job: job.id, batch: `${batch.batch}`, status: mine.status, bond, unshown, ...describe(duty) });
           const rests = mine.status === "revealed" && duty.kind === "wait";
           dueAt = Math.min(dueAt, rests ? (duty.at ?? NEVER) : 0);
         }

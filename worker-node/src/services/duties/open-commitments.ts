@@ -3,6 +3,7 @@ import { isHeld, lastAttempt } from "@conun/sdk/protocol";
 import { Component } from "../../component.ts";
 import { workerErrors } from "../../errors.ts";
 import type { Commitment } from "../../store/journal.ts";
+import type { SpareJournals } from "../../store/spare-journals.ts";
 import type { BatchView, JobView } from "../../strategy/view.ts";
 import type { Shared } from "../service.ts";
 import type { StateCheck } from "../state-check.ts";
@@ -23,14 +24,21 @@ export interface OpenCommitment {
   readonly entry: Commitment | undefined;
 }
 
+type Orphan = Pick<OpenCommitment, "job" | "batch">;
+
 /** Knows until when commitments are needed, and forgets them after that with all that was kept for them. */
 export class OpenCommitments extends Component<
   Pick<Shared, "bundles" | "jobData" | "journal" | "log" | "market" | "results"> & {
     readonly stateCheck: Pick<StateCheck, "confirms">;
+    readonly spares: Pick<SpareJournals, "restore">;
   }
 > {
   /** Commitments without an opening, as of the last look. */
-  #orphans: ReadonlySet<Hex> = new Set();
+  #orphans: ReadonlyMap<Hex, Orphan> = new Map();
+
+  get orphans(): readonly Orphan[] {
+    return [...this.#orphans.values()];
+  }
 
   /** How many results this operator committed to that cannot be revealed from here. */
   get unopened(): number {
@@ -41,7 +49,7 @@ export class OpenCommitments extends Component<
   *byJob(): Iterable<readonly [JobView, readonly OpenCommitment[]]> {
     const { journal, market } = this.parts;
     const entries = Map.groupBy(journal.all(), ({ job }) => job);
-    const orphans = new Set<Hex>();
+    const orphans = new Map<Hex, Orphan>();
     for (const job of market.jobs) yield [job, this.#of(job, entries.get(job.id) ?? [], orphans)];
     this.#orphans = orphans;
   }
@@ -68,7 +76,7 @@ export class OpenCommitments extends Component<
     return over;
   }
 
-  #of(job: JobView, entries: readonly Commitment[], orphans: Set<Hex>): readonly OpenCommitment[] {
+  #of(job: JobView, entries: readonly Commitment[], orphans: Map<Hex, Orphan>): readonly OpenCommitment[] {
     const open: OpenCommitment[] = [];
     const known = new Map(entries.map((entry) => [entry.assignment, entry]));
     for (const [index, slot] of job.mine) {
@@ -77,13 +85,20 @@ export class OpenCommitments extends Component<
       if (batch === undefined || (mine?.status !== "committed" && mine?.status !== "revealed")) continue;
       const id = this.parts.results.idOf({ jobId: job.id, batch: index, slot, turn: mine.turn });
       const made = known.get(id);
-      const entry = made && isAttemptOf(made, mine) ? made : undefined;
+      const entry = made && isAttemptOf(made, mine) ? made : this.#restore(id, job, index, mine);
       if (entry === undefined && mine.status === "committed") {
         if (!this.#orphans.has(id)) this.#tell(job, index, id);
-        orphans.add(id);
+        orphans.set(id, { job, batch });
       } else open.push({ job, batch, mine, entry });
     }
     return [...open, ...entries.flatMap((entry) => paidOf(job, entry) ?? [])];
+  }
+
+  #restore(assignment: Hex, job: JobView, batch: bigint, mine: AssignmentState): Commitment | undefined {
+    const { slot, turn, allotmentId: allotment, commitment } = mine;
+    return (
+      commitment && this.parts.spares.restore({ assignment, job: job.id, batch, slot, turn, allotment, commitment })
+    );
   }
 
   #tell(job: JobView, batch: bigint, id: Hex): void {

@@ -1,45 +1,77 @@
 import { formatCon } from "@conun/sdk";
+import { count } from "../../cli/amounts.ts";
 import { timeText } from "../../cli/output.ts";
 import type { WorkerStatus } from "./worker-status.ts";
 
+/** Something that is lost unless the worker acts. */
+interface Owed {
+  /** Wei of CON, as decimal text; undefined where it is not known, or no CON. */
+  readonly bond: string | undefined;
+  /** Unix seconds; undefined: at once. */
+  readonly due: number | undefined;
+}
+
 /**
- * What stays open while a worker does not run, and until when it has to be back: whoever challenges a result, or asks for
- * a part of it, wins by its silence, and who committed to a result has to show it. One sentence for the results that were shown, one for
- * the others, one for each game, one for what was only claimed; none if nothing can be lost.
+ * What stays open while a worker does not run: whoever challenges a result, or asks for a part of it, wins by its silence, and who
+ * committed to a result has to show it. One sentence with one time, the earliest, and all that can be lost; none if nothing can.
  *
  * @param status As it was when the worker stopped.
  * @param now Unix seconds.
+ * @param act What has to be done in time.
  */
-export function leftOpen(
-  { chain, claimed, commitments, disputes, updatedAt }: WorkerStatus,
-  now = Date.now() / 1000,
-): string[] {
+export function leftOpen(status: WorkerStatus, now = Date.now() / 1000, act = "start again"): string[] {
+  const { chain, claimed, commitments, disputes, orphans = [], updatedAt } = status;
   const left = Math.max(updatedAt / 1000, chain.blockTime);
   const today = Math.max(now, left);
-  const back = (before: number) => `start again ${before > today ? `before ${timeText(before)}` : "at once"}`;
-  const open = commitments.filter(
-    ({ status, bond, at }) => status === "revealed" && bond !== undefined && (at === undefined || at > today),
-  );
+  // A challenge from the last moment of a window is not seen from here, and runs on behind it.
+  const isOpen = (end: number | undefined) => end === undefined || (end > left && end + disputes.answerSeconds > today);
+  const open = commitments.filter(({ status, bond, at }) => status === "revealed" && bond !== undefined && isOpen(at));
+  const hidden = commitments.filter(({ status }) => status === "committed");
+  const owed: Owed[] = [
+    ...open.map(({ bond }) => ({ bond, due: left + disputes.answerSeconds })),
+    ...hidden.map(({ bond, unshown }) => unshown ?? { bond, due: undefined }),
+    ...orphans,
+    ...disputes.running.map(({ due }) => ({ bond: undefined, due })),
+    ...(claimed === undefined ? [] : [{ bond: claimed.bonds, due: claimed.due }]),
+  ];
+  if (owed.length === 0) return [];
+  const end = Math.max(...open.map(({ at = 0 }) => at));
+  const until = end > Math.max(today, firstDue(owed)) ? ` until ${timeText(end)}` : "";
+  const unseen = hidden.length + orphans.length;
   const games = disputes.running.map(
-    ({ side, job, batch, due }) =>
+    ({ side, job, batch }) =>
       `a game ${side === "defender" ? "about a result of yours" : "against another's"} (batch ${batch} of ` +
-      `${job.slice(0, 12)}..) goes on: ${back(due)}, or it can be lost`,
+      `${job.slice(0, 12)}..) goes on`,
   );
-  if (claimed !== undefined) {
-    const { batches, due } = claimed;
-    const begun = batches === 1 ? "1 batch is claimed and not done" : `${batches} batches are claimed and not done`;
-    games.push(`${begun}: ${back(due)}, or a part of the bonds is lost`);
-  }
-  const hidden = commitments.filter(({ status }) => status === "committed").length;
-  const unseen = hidden === 1 ? "1 result is committed and not shown" : `${hidden} results are committed and not shown`;
-  const told = hidden === 0 ? games : [`${unseen}: start again at once, or the bonds are lost`, ...games];
-  if (open.length === 0) return told;
-  const ends = open.flatMap(({ at }) => (at === undefined ? [] : [at]));
-  const until = ends.length === 0 ? "" : ` until ${timeText(Math.max(...ends))}`;
-  const bonds = open.reduce((sum, { bond }) => sum + BigInt(bond ?? 0), 0n);
-  const results = open.length === 1 ? "1 result stays" : `${open.length} results stay`;
-  const risk = `${back(left + disputes.answerSeconds)}, or up to ${formatCon(bonds)} CON can be lost`;
-  return [`${results} open${until}: ${risk}`, ...told];
+  const what = [
+    ...(open.length === 0 ? [] : [`${count(open.length, "result stays", "results stay")} open${until}`]),
+    ...(unseen === 0 ? [] : [`${count(unseen, "result is", "results are")} committed and not shown`]),
+    ...(claimed === undefined ? [] : [`${count(claimed.batches, "batch is", "batches are")} claimed and not done`]),
+    ...games,
+  ];
+  const challenges = disputes.running.some(({ side }) => side !== "defender");
+  return [`${what.join(", ")}: ${act} ${inTime(owed, today, challenges ? " and the coins of its challenges" : "")}`];
+}
+
+/** What cannot be shown for want of its opening, with deadline and amount; undefined if all can. @param now Unix seconds. */
+export function unopenedText(
+  { chain, orphans = [], unopened = 0 }: WorkerStatus,
+  now = Date.now() / 1000,
+): string | undefined {
+  if (unopened === 0) return undefined;
+  const what = `${count(unopened, "result")} that this operator committed to cannot be shown from here`;
+  return `${what}: bring the journal back ${inTime(orphans, Math.max(now, chain.blockTime))}`;
+}
+
+const firstDue = (owed: readonly Owed[]): number =>
+  owed.length === 0 ? 0 : Math.min(...owed.map(({ due = 0 }) => due));
+
+/** Never a time that is past. @param besides What can be lost beside CON. */
+function inTime(owed: readonly Owed[], today: number, besides = ""): string {
+  const due = Math.floor(firstDue(owed));
+  const bonds = owed.reduce((sum, { bond }) => sum + BigInt(bond ?? 0), 0n);
+  const loss = bonds === 0n ? "bonds" : `up to ${formatCon(bonds)} CON${besides}`;
+  return `${due > today ? `before ${timeText(due)}` : "at once"}, or ${loss} can be lost`;
 }
 
 /** What ran out of time lately, by number; undefined if nothing did. @param since Unix seconds. */

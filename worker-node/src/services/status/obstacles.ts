@@ -1,8 +1,8 @@
 import { LACKS_LOGS } from "../../chain/endpoint-log.ts";
-import { count } from "../../cli/amounts.ts";
 import { duration } from "../../cli/output.ts";
 import { workerErrors } from "../../errors.ts";
 import { refillText } from "../../strategy/gas-supply.ts";
+import { unopenedText } from "./left-open.ts";
 import type { WorkerStatus } from "./worker-status.ts";
 
 /** Something that keeps all work or all pay away. */
@@ -25,10 +25,8 @@ export function runText({ mode, hold }: NonNullable<WorkerStatus["run"]>): strin
 }
 
 /** What is in the way of a worker that runs. @param minGas Wei below which nothing is claimed. */
-export function obstaclesIn(
-  { account, chain, fleet, operator, owner, run, state, unopened = 0, works }: WorkerStatus,
-  minGas: bigint,
-): Obstacle[] {
+export function obstaclesIn(status: WorkerStatus, minGas: bigint): Obstacle[] {
+  const { account, chain, fleet, operator, owner, run, state, works } = status;
   const found: Obstacle[] = [];
   if (run?.hold !== undefined) {
     found.push({ code: run.hold.reason, what: `Tasks ${runText(run)}.`, todo: run.hold.todo });
@@ -51,9 +49,9 @@ export function obstaclesIn(
     });
   const refill = account.paysInCon ? refillText(operator) : undefined;
   found.push(...accountObstacles({ owner, works, gas: BigInt(account.gas), refill }, minGas));
-  if (unopened > 0) {
-    const what = `${count(unopened, "result")} that this operator committed to cannot be shown from here.`;
-    found.push({ code: "unopened", what, todo: workerErrors.OPENING_MISSING.hint });
+  const unopened = unopenedText(status);
+  if (unopened !== undefined) {
+    found.push({ code: "unopened", what: `${unopened}.`, todo: workerErrors.OPENING_MISSING.hint });
   }
   if (state === "draining")
     found.push({ code: "stopping", what: "The worker is stopping.", todo: "Start it again when it has stopped." });
@@ -76,7 +74,7 @@ export function accountObstacles({ owner, works, gas, refill }: Standing, minGas
     found.push({ code: "no-owner", what: "No owner has authorised this operator.", todo });
   }
   if (gas < minGas) {
-    const todo = refill ?? "Send it some of the chain's own coin, or lower gas.min_balance.";
+    const todo = refill ?? "Send it some of the chain's own coin: open results need it too.";
     found.push({ code: "no-coins", what: "The operator cannot pay for transactions.", todo });
   }
   return found;

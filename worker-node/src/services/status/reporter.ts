@@ -4,6 +4,7 @@ import type { Fleet } from "../../fleet/open-fleet.ts";
 import type { Metrics } from "../../monitor/metrics.ts";
 import type { Crew } from "../../phones/crew.ts";
 import { steadyNow } from "../../steady-time.ts";
+import { DAMAGED } from "../../store/damage.ts";
 import { exposureOf, mapExposure } from "../../strategy/exposure.ts";
 import type { Disputes } from "../disputes/disputes.ts";
 import type { ReplayLoad } from "../disputes/replay-load.ts";
@@ -13,6 +14,7 @@ import type { Watcher } from "../watch/watcher.ts";
 import type { DoubtCheck } from "../work/doubt-check.ts";
 import type { Refutations } from "./refutations.ts";
 import { writeMetrics, writeStatus } from "./status-file.ts";
+import type { Unopened } from "./unopened.ts";
 import type { EndpointStatus, WorkerStatus } from "./worker-status.ts";
 
 const REPORT_MS = 1_000;
@@ -30,6 +32,7 @@ export class Reporter
       | "follower"
       | "gate"
       | "market"
+      | "notes"
       | "refusals"
       | "startedAt"
       | "works"
@@ -42,12 +45,14 @@ export class Reporter
       readonly metrics: Pick<Metrics, "text">;
       readonly refutations: Refutations;
       readonly replays: Pick<ReplayLoad, "status">;
+      readonly unopened: Pick<Unopened, "all">;
       readonly watcher: Watcher;
     }
   >
   implements Service
 {
   #reportAt = 0;
+  readonly #damagedJournal = this.parts.notes.get<string>(DAMAGED.note)?.value;
   state: WorkerStatus["state"] = "starting";
 
   async round(): Promise<void> {
@@ -71,8 +76,10 @@ export class Reporter
     const stages: Record<string, number> = {};
     let waitingTasks = 0;
     const due: number[] = [];
-    for (const { stage, tasks, started, held } of drafts.all) {
+    let bonds = 0n;
+    for (const { job, stage, tasks, started, held } of drafts.all) {
       if (held !== undefined) due.push(held.deadline);
+      if (held !== undefined) bonds += job.spec.bond;
       stages[stage] = (stages[stage] ?? 0) + 1;
       if (stage === "running") waitingTasks += Math.max(0, tasks - started);
     }
@@ -112,10 +119,12 @@ export class Reporter
       cores: { limit: computer.cores, running: computer.running },
       jobs: [...market.jobs].length,
       drafts: stages,
-      claimed: due.length === 0 ? undefined : { batches: due.length, due: Math.min(...due) },
+      claimed: due.length === 0 ? undefined : { batches: due.length, due: Math.min(...due), bonds: String(bonds) },
       waitingTasks,
       commitments: duties.waiting,
       unopened: duties.unopened,
+      orphans: this.parts.unopened.all,
+      damagedJournal: this.#damagedJournal,
       undelivered: duties.undelivered,
       pendingTransactions: pending.length,
       pendingSince: pending.length === 0 ? undefined : Math.min(...pending.map(({ createdAt }) => createdAt)),

@@ -2,6 +2,7 @@ import type { ChainState } from "../../chain/follower.ts";
 import type { FleetStatus } from "../../fleet/status.ts";
 import type { Hold, HoldReason } from "../../idle/rules.ts";
 import type { PhoneStatus } from "../../phones/messages.ts";
+import type { Unshown } from "../../strategy/duty.ts";
 import type { Exposure } from "../../strategy/exposure.ts";
 import type { WrongResult } from "../../strategy/wrong-result.ts";
 import type { DisputeStatus } from "../disputes/dispute-status.ts";
@@ -63,13 +64,17 @@ export interface WorkerStatus {
   /** Jobs that can still be worked on. */
   readonly jobs: number;
   readonly drafts: Readonly<Record<string, number>>;
-  /** Batches that are claimed and have no result on chain yet, and when the first of them is due, in Unix seconds. */
-  readonly claimed?: { readonly batches: number; readonly due: number } | undefined;
+  /** Batches that are claimed and have no result on chain yet, when the first is due, in Unix seconds, and their bonds. */
+  readonly claimed?: { readonly batches: number; readonly due: number; readonly bonds?: string } | undefined;
   /** Tasks of batches in hand that have not begun. */
   readonly waitingTasks?: number;
   readonly commitments: readonly Waiting[];
   /** Results that this operator committed to and that cannot be revealed from here. */
   readonly unopened?: number;
+  /** What hangs on each of them. */
+  readonly orphans?: readonly Unshown[];
+  /** Where a journal was set aside that this one took the place of. */
+  readonly damagedJournal?: string | undefined;
   /** Results whose keepers owe a receipt, with the pay that is withheld for it. */
   readonly undelivered?: readonly Undelivered[];
   readonly pendingTransactions: number;

@@ -6,6 +6,7 @@ import type { Computes } from "../../runtime/computer.ts";
 import type { Outcome } from "../../runtime/execute.ts";
 import { MaterialError } from "../../runtime/library.ts";
 import { type Result, resultOf } from "../../runtime/result.ts";
+import { bundleName } from "../../store/bundles.ts";
 import type { Commitment } from "../../store/journal.ts";
 import { taskPay } from "../../strategy/policy.ts";
 import { refuse } from "../../strategy/refusal.ts";
@@ -127,7 +128,7 @@ export class BatchRunner extends Component<
       prepared.taskSeconds = 0.7 * measured + 0.3 * prepared.taskSeconds;
     }
     const { resultRoot, totalSteps, bundle } = resultOf(batchRange(job.spec, batch).firstTask, all);
-    const name = `${job.id.slice(2, 18)}-${batch}-${resultRoot.slice(2, 18)}`;
+    const name = bundleName(job.id, batch, resultRoot);
     await this.#keep(name, bundle, abort.signal);
     doubts.computed(name);
     return { resultRoot, totalSteps, bundle: name };

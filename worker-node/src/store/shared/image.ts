@@ -1,8 +1,8 @@
-import { rmSync } from "node:fs";
 import { backup, DatabaseSync, type Session } from "node:sqlite";
 import { promisify } from "node:util";
 import { deflate, inflate } from "node:zlib";
 import { workerError } from "../../errors.ts";
+import { setAside } from "../damage.ts";
 
 /** Bytes of a database file that say whether it has a log beside it. A copy in memory has none. */
 const [JOURNAL_MODE, WITHOUT_LOG] = [[18, 19], 1] as const;
@@ -55,7 +55,10 @@ export async function rebuild(whole: Uint8Array, changes: readonly Uint8Array[])
   } catch (cause) {
     database.close();
     const message = `The journal that hubs share cannot be put together: ${cause instanceof Error ? cause.message : cause}.`;
-    throw workerError("JOURNAL_DAMAGED", message, { cause });
+    throw workerError("JOURNAL_DAMAGED", message, {
+      cause,
+      hint: "Delete nothing on the hubs. Stop them; the one that was active last has the whole journal: remove hub.json there and start it without store.postgres.",
+    });
   }
 }
 
@@ -64,8 +67,8 @@ export async function replace(path: string, database: DatabaseSync): Promise<voi
   try {
     await backup(database, path);
   } catch {
-    // What is there is damaged, and worth nothing beside the shared one.
-    for (const file of [path, `${path}-wal`, `${path}-shm`]) rmSync(file, { force: true });
+    // What is there is damaged, and may hold what the shared one lacks.
+    setAside(path);
     await backup(database, path);
   }
 }

@@ -1,0 +1,22 @@
+import { existsSync } from "node:fs";
+import { SYSTEM_VARIABLE } from "../cli/system-service.ts";
+import type { LoadedConfig } from "../config/load.ts";
+import { leftOpen } from "../services/status/left-open.ts";
+import { readStatus } from "../services/status/status-file.ts";
+
+/** Of Debian's package, and of `service install --system`. */
+const CALLERS = ["/usr/sbin/conun-worker-service", "/usr/local/sbin/conun-worker-service"];
+
+/** That the system has a worker of its own, for whoever calls another; undefined if it has none. */
+export function systemWorkerNote(callers: readonly string[] = CALLERS): string | undefined {
+  if (process.env[SYSTEM_VARIABLE] || !callers.some((file) => existsSync(file))) return undefined;
+  return "This system has a worker of its own, with its own key: call `sudo conun-worker-service` in place of `conun-worker`.";
+}
+
+/** What to do without an operator's key, where a new one would be the wrong thing; undefined where it is right. */
+export function insteadOfNewKey({ stateDir }: Pick<LoadedConfig, "stateDir">): string | undefined {
+  const status = readStatus(stateDir);
+  const [open] = status === undefined ? [] : leftOpen(status);
+  if (open === undefined) return systemWorkerNote();
+  return `Put the key of ${status?.operator} back, or name it with --key: no new key can answer for its results. ${open}.`;
+}

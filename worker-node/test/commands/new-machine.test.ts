@@ -1,0 +1,63 @@
+import { spawnSync } from "node:child_process";
+import { mkdtempSync, readFileSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { parseEnv } from "node:util";
+import { expect } from "chai";
+import { at } from "../../../scripts/lib/workspace.ts";
+import { blocksOf, DOCUMENTS } from "../../../test/lib/documents.ts";
+import { asTypedHere, SYSTEM_VARIABLE } from "../../src/cli/system-service.ts";
+import { insteadOfNewKey, systemWorkerNote } from "../../src/commands/key-advice.ts";
+import { writeStatus } from "../../src/services/status/status-file.ts";
+import { word } from "../lib/samples.ts";
+import { statusOf } from "../lib/status.ts";
+
+describe("conun-worker on a new machine", function () {
+  this.timeout(240_000);
+  let folder: string;
+  before(() => {
+    folder = mkdtempSync(join(tmpdir(), "conun-new-"));
+  });
+  after(() => rmSync(folder, { recursive: true, force: true }));
+
+  function type(line: string, more: object = {}) {
+    const clean = Object.fromEntries(Object.entries(process.env).filter(([name]) => !name.startsWith("CONUN_")));
+    const env = { ...clean, ...more, CONUN_CONFIG_DIR: folder, CONUN_DATA_DIR: folder, CONUN_WORK_CORES: "1" };
+    const words = [...line.matchAll(/"([^"]*)"|\S+/g)].slice(1).map(([word, quoted]) => quoted ?? word);
+    const main = ["--conditions=conun-source", at("worker-node/src/main.ts")];
+    return spawnSync(process.execPath, [...main, ...words], { env, encoding: "utf8" });
+  }
+
+  it("does the first command of the page for homes", () => {
+    const [english = "", korean] = ["docs/home.md", "docs/ko/home.md"].map((page) => blocksOf(page)[0]?.code);
+    expect(korean?.replace(/".*"/, "")).to.equal(english.replace(/".*"/, ""));
+    const { status, stdout, stderr } = type(english);
+    expect(status, stderr).to.equal(0);
+    expect(stdout).to.match(/a day of work without a pause would bring about [\d.]+ CON.*--network ADDRESS/s);
+  });
+
+  it("stakes what simulate recommends in every example", () => {
+    const named = DOCUMENTS.filter((page) => /stake (setup|add) \d/.test(readFileSync(at(page), "utf8")));
+    expect(named).to.deep.equal([]);
+  });
+
+  it("advises the service's command where it is the Debian package's worker", () => {
+    const env = parseEnv(readFileSync(at("scripts/release/debian/files/usr/lib/conun/environment"), "utf8"));
+    const { stderr } = type("conun-worker status", { [SYSTEM_VARIABLE]: env[SYSTEM_VARIABLE] });
+    expect(stderr).to.include("`sudo conun-worker-service init`");
+    expect(asTypedHere("conun-worker doctor, then conun-worker start.", env)).to.equal(
+      "sudo conun-worker-service doctor, then sudo systemctl start conun-worker.",
+    );
+    const elsewhere = "conun-worker stake authorise; conun-worker join CODE; sudo conun-worker-service why";
+    expect(asTypedHere(elsewhere, env)).to.equal(elsewhere);
+  });
+
+  it("advises no new key beside the system's worker, or where results of another key are open", () => {
+    expect(systemWorkerNote([join(folder, "none")])).to.equal(undefined);
+    expect(systemWorkerNote([folder])).to.include("`sudo conun-worker-service`");
+    const hidden = { job: word(1), batch: "0", status: "committed", why: "reveal", at: undefined, bond: "1" };
+    const status = statusOf({ commitments: [hidden] });
+    writeStatus(folder, status);
+    expect(insteadOfNewKey({ stateDir: folder })).to.include(`Put the key of ${status.operator} back`);
+  });
+});
