@@ -161,6 +161,7 @@ export type { RpcSource } from "./rpc/provider.ts";
 export type { JobManifest } from "./storage/codec/manifest.ts";
 export type { InputsReader, StoredTask } from "./storage/read/inputs.ts";
 export type { StorageSource } from "./storage/storages.ts";
+export { getGasTariff } from "./transactions/gas-tariff.ts";
 export * from "./transactions/manager.ts";
 export {
   parseTxRecord,

@@ -217,12 +217,13 @@ describe("planning a job", () => {
         measured,
       };
       const chain = { ...CHAIN, resolver, parameters: { ...PARAMETERS, minWindow: 43_200 } };
-      const at = (batchGas: bigint) => {
-        const quote = { stepPrice: DEFAULT_PRICES.stepPrice, source: "reference", batchGas } as const;
+      const at = (gasPrice: bigint) => {
+        const gas = { gasPrice, wordGas: 22_100n, coinsPerCon: con("0.00001") };
+        const quote = { stepPrice: DEFAULT_PRICES.stepPrice, source: "reference", gas } as const;
         return planJob({}, work, { ...chain, quote }, IDENTITY);
       };
-      expect([at(0n).batchSize, at(con("0.12")).batchSize]).to.deep.equal([5, 345]);
-      expect(at(con("0.12")).challengeWindow).to.be.below(336 * 3_600);
+      expect([at(0n).batchSize, at(5_000_000n).batchSize]).to.deep.equal([5, 334]);
+      expect(at(5_000_000n).challengeWindow).to.be.below(336 * 3_600);
     });
 
     it("gives one long task its own steps, and three seconds more than the window that the market asks for", () => {

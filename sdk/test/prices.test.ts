@@ -1,7 +1,15 @@
 import { readFileSync } from "node:fs";
 import { expect } from "chai";
-import fc from "fast-check";
-import { type ConnectOptions, ConunError, con, DEFAULT_PRICES, type Estimate } from "../src/index.ts";
+import {
+  type ConnectOptions,
+  ConunError,
+  con,
+  DEFAULT_PRICES,
+  type Estimate,
+  type EstimateOptions,
+  NOBODY,
+  ZERO_HASH,
+} from "../src/index.ts";
 import { PRICED_STEPS } from "../src/protocol/amounts.ts";
 import { referencePriceOf } from "../src/protocol/network-prices.ts";
 import { ratesOf, worthOf } from "../src/protocol/rates.ts";
@@ -13,6 +21,7 @@ import { Bench } from "./support/bench.ts";
 
 const PROGRAM = readFileSync(new URL("../../examples/primes/primes.wasm", import.meta.url));
 const REFERENCE = DEFAULT_PRICES.stepPrice;
+const BASE = { gasPrice: 5_000_000n, wordGas: 22_100n, coinsPerCon: con("0.00001") };
 const PROJECT = `0x${"11".repeat(32)}` as const;
 
 describe("the price of a job", () => {
@@ -50,26 +59,19 @@ describe("the price of a job", () => {
   });
 
   describe("gas", () => {
-    const quote = (batchGas: bigint) => ({ stepPrice: REFERENCE, source: "reference", batchGas }) as const;
+    const quote = { stepPrice: REFERENCE, source: "reference", gas: BASE } as const;
+    const shape = { taskCount: 1n, batchSize: 1, resolver: NOBODY, replicas: 1, maxReplicas: 1, extension: ZERO_HASH };
+    const prices = (options: EstimateOptions) => planBatchPrices(options, shape, () => con("10"), 30_000, quote);
 
-    it("leaves a worker nine tenths of the fair pay, at any size of a batch and price of gas", () => {
-      const any = [fc.bigInt(1n, 1_000n), fc.bigInt(0n, 10n ** 12n), fc.bigInt(0n, con("50"))] as const;
-      fc.assert(
-        fc.property(...any, (tasks, steps, gas) => {
-          const paid = planBatchPrices({}, { tasks, steps }, 30_000, quote(gas));
-          const net = (taskFee: bigint) => (tasks * (taskFee + (steps * REFERENCE) / PRICED_STEPS) * 97n) / 100n;
-          const fair = net(DEFAULT_PRICES.taskFee);
-          expect(net(paid.taskFee) - gas >= (fair * 89n) / 100n).to.equal(true);
-          if (10n * gas <= fair) expect(paid).to.deep.equal(DEFAULT_PRICES);
-        }),
-      );
+    it("of a batch on Base is added to the fee, and is about a cent", () => {
+      expect(worthOf(prices({}).taskFee, ratesOf(8453), "en").amount).to.be.closeTo(0.01, 0.002);
+      expect(planBatchPrices({}, shape, () => con("10"), 30_000)).to.deep.equal(DEFAULT_PRICES);
     });
 
     it("is not added to a fee that was named, nor for a research project", () => {
-      const batch = { tasks: 1n, steps: 1n };
-      expect(planBatchPrices({ price: { taskFee: 7n } }, batch, 0, quote(con("1"))).taskFee).to.equal(7n);
-      expect(planBatchPrices({ project: PROJECT }, batch, 0, quote(con("1"))).taskFee).to.equal(0n);
-      expect(planPrices({ price: { stepPrice: 9n } }, quote(0n)).stepPrice).to.equal(9n);
+      expect(prices({ price: { taskFee: 7n } }).taskFee).to.equal(7n);
+      expect(prices({ project: PROJECT }).taskFee).to.equal(0n);
+      expect(planPrices({ price: { stepPrice: 9n } }, quote).stepPrice).to.equal(9n);
     });
   });
 

@@ -26,6 +26,7 @@ import { AccountKeeper } from "./services/account-keeper.ts";
 import { BlockMaker } from "./services/block-maker.ts";
 import { isBusy } from "./services/busy.ts";
 import { ClockWatch } from "./services/clock-watch.ts";
+import { Costs } from "./services/costs.ts";
 import { Answerer } from "./services/disputes/answerer.ts";
 import { Asker } from "./services/disputes/asker.ts";
 import { Defence } from "./services/disputes/defence.ts";
@@ -44,6 +45,7 @@ import { OutputsOnChain } from "./services/duties/outputs-on-chain.ts";
 import { Publisher } from "./services/duties/publisher.ts";
 import { Refunds } from "./services/duties/refunds.ts";
 import { RewardClaims } from "./services/duties/reward-claims.ts";
+import { SettleTiming } from "./services/duties/settle-timing.ts";
 import { Treasurer } from "./services/duties/treasurer.ts";
 import { JobKeeper } from "./services/job-keeper.ts";
 import { Loop } from "./services/loop.ts";
@@ -52,6 +54,7 @@ import { Rounds } from "./services/rounds.ts";
 import { SeedKeeper } from "./services/seed-keeper.ts";
 import type { Shared } from "./services/service.ts";
 import { StateCheck } from "./services/state-check.ts";
+import { ProfitLog } from "./services/status/profit-log.ts";
 import { Refutations } from "./services/status/refutations.ts";
 import { Reporter } from "./services/status/reporter.ts";
 import { Unopened } from "./services/status/unopened.ts";
@@ -71,6 +74,7 @@ import { LotteryOpener } from "./services/work/lottery-opener.ts";
 import { Outlooks } from "./services/work/outlook.ts";
 import { Preparer } from "./services/work/preparer.ts";
 import { Producer } from "./services/work/producer.ts";
+import { Profit } from "./services/work/profit.ts";
 import { RefusalBook } from "./services/work/refusal-book.ts";
 import { Retries } from "./services/work/retries.ts";
 import { StandDown } from "./services/work/stand-down.ts";
@@ -78,11 +82,13 @@ import type { Keeper } from "./store/keeper.ts";
 import { OwnResults } from "./store/own-results.ts";
 import { SpareJournals } from "./store/spare-journals.ts";
 import { openStores, sweep } from "./store/stores.ts";
+import type { CostBasis } from "./strategy/reckoning.ts";
 import type { WorkerModules, WorkerOptions } from "./worker.ts";
 
 export interface Ingredients
   extends Pick<Shared, "client" | "config" | "dataDir" | "log" | "signal" | "startedAt" | "works"> {
   readonly operator: Address;
+  readonly basis: CostBasis;
   readonly cacheDir: string;
   readonly database: DatabaseSync;
   readonly keeper: Pick<Keeper, "confirmed" | "neighbours">;
@@ -93,6 +99,7 @@ export interface Ingredients
 
 /** Makes all parts of a worker; each names what it needs of the others. */
 export function compose({
+  basis,
   cacheDir,
   client,
   config,
@@ -159,6 +166,7 @@ export function compose({
     ...{ ...given, ...chain, ...stores, wake: () => loop.wake() },
     ...{ ...computing, config, resolvers, timeoutMs, storages, library },
     ...{ policy: policyOf(config, resolvers), maxTaskSeconds: config.work.max_task_seconds },
+    costs: new Costs({ client, follower, basis }),
     draws: new Draws({ ...chain, signal }),
     outbox: new Outbox({ ...chain, confirmed: () => keeper.confirmed(), log, signal }),
     results: new OwnResults({ client, ...stores }),
@@ -180,17 +188,20 @@ export function compose({
   const runner = new BatchRunner({ ...shared, ...phones?.work, doubts, preparer });
   const doubtCheck = new DoubtCheck({ ...shared, doubts, preparer, runner, soundness });
   const retries = new Retries({ ...shared, preparer });
-  const committer = new Committer({ ...shared, doubts, preparer, retries });
+  const profit = new Profit({ ...shared, preparer });
+  const committer = new Committer({ ...shared, doubts, profit, retries });
   const jobs = new JobChoice({
     ...shared,
     preparer,
+    profit,
     undelivered: () => duties.undelivered,
     shortage: () => disputes.shortage,
   });
   const blocks = new BlockMaker(shared);
   const replays: ReplayLoad = new ReplayLoad({ ...shared, preparer, timeOf: (resolver) => disputes.timeOf(resolver) });
-  const lotteries = new LotteryOpener(shared);
-  const batches = new BatchChoice({ ...shared, preparer, blocks, lotteries, replays, helped: phones?.work.helped });
+  const lotteries = new LotteryOpener({ ...shared, profit });
+  const helped = phones?.work.helped;
+  const batches = new BatchChoice({ ...shared, preparer, profit, blocks, lotteries, replays, helped });
   const producer = new Producer({ ...shared, jobs, batches, runner, committer, claims, stateCheck });
   if (!works) producer.drain();
 
@@ -198,7 +209,8 @@ export function compose({
   const publisher = new Publisher({ ...shared, runner });
   const clocks = new BatchClocks(shared);
   const deliveries = new Deliveries({ ...shared, publisher, onChain: new OutputsOnChain({ ...shared, publisher }) });
-  const duties: Duties = new Duties({ ...shared, commitments, publisher, deliveries, clocks, blocks });
+  const timing = new SettleTiming({ ...shared, clocks });
+  const duties: Duties = new Duties({ ...shared, timing, commitments, publisher, deliveries, clocks, blocks });
 
   const recomputer = new Recomputer(shared);
   const inspector = new Inspector({ ...shared, recomputer });
@@ -237,7 +249,8 @@ export function compose({
       ...[rewards, bookmark, reporter, treasurer, rewardClaims],
       pledges,
       new Refunds(shared),
-      new SeedKeeper(shared),
+      new SeedKeeper({ ...shared, profit }),
+      new ProfitLog({ ...shared, status: () => reporter.profit() }),
       stateCheck,
       new FreeHours(shared),
       new Takings({ ...shared, counts }),

@@ -1,5 +1,6 @@
 import type { Address, ClientDeployment, Hex, RpcSource } from "@conun/sdk";
 import type { NetworkMember } from "@conun/sdk/members";
+import type { NetworkMoney } from "@conun/sdk/protocol";
 import type { Signer } from "ethers";
 import type { Logger } from "pino";
 import type { ConfigInput } from "./config/schema.ts";
@@ -15,6 +16,8 @@ export interface WorkerOptions {
   readonly rpc: RpcSource;
   /** Where the contracts are; known by itself for public networks. */
   readonly deployment?: ClientDeployment | undefined;
+  /** What the network says of its money: the worker tells a loss by it. */
+  readonly money?: NetworkMoney | undefined;
   /** The network's storage services: those of a group stand in for a job's own when that is gone. */
   readonly storage?: readonly string[] | undefined;
   /** Whose addresses `rpc` has, in a network of one's own: the worker follows as members come and go. */

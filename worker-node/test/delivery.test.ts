@@ -185,7 +185,7 @@ describe("pay on delivery", function () {
   it("a keeper that refuses gets no further work, and pays when it signs after all, a restart later", async () => {
     const [before, dataDir] = [await balanceOf(ADA), stage.folder()];
     const next = await conun.prepare(PRIMES, ["20"], JOB);
-    const dear = { watch: { coins_per_con: "0.000000000000000001" } };
+    const dear = { price: { at_a_loss: true }, watch: { coins_per_con: "0.000000000000000001" } };
     const refusing = atFirstTask(() => serve(false));
     const first = await hire(ADA, refusing, dear, dataDir);
     const job = await conun.map(PRIMES, ["10"], JOB);

@@ -6,7 +6,7 @@ export { termsFor } from "./fees.ts";
 export * from "./filling.ts";
 export { keeperExtension, keeperOf } from "./keeper.ts";
 export { type Drawn, drawLottery, type Lottery, lotteryEnd, OPEN_LOTTERY, ticketsOf } from "./lottery.ts";
-export { referencePriceOf } from "./network-prices.ts";
+export { coinsPerConOf, referencePriceOf } from "./network-prices.ts";
 export { hasMembers, OWN_CHAIN } from "./own-chain.ts";
 export { BlockPace, type Moment } from "./pace.ts";
 export { type NetworkMoney, type Rates, ratesOf, type Worth, worthOf } from "./rates.ts";
@@ -16,3 +16,4 @@ export { firstSlots, isAuditSlot, isProvable, PROVABLE_STEPS, quorum } from "./s
 export { ORDINARY_STEPS, pricePerHour, SLOWEST_STEPS, threadSeconds } from "./speeds.ts";
 export { fromUnits, PRICED_STEPS } from "./units.ts";
 export { hasQuorum } from "./votes.ts";
+export * from "./worker-costs.ts";

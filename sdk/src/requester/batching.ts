@@ -38,7 +38,7 @@ export interface Batching {
 /** Tasks of a batch with which a job is there and final soonest, and no fewer than are worth a batch's gas. */
 export function bestBatchSize(job: Batching): bigint {
   const { taskCount, limits, measured, provable, parameters, workers } = job;
-  const steps = max(1n, measured?.meanSteps ?? limits.steps);
+  const steps = stepsOf(job);
   const output = BigInt(Math.max(1, ...(measured?.results ?? []).map(({ output }) => output.length)));
   const saving = min(taskCount, min(job.worthGas, SAVING_STEPS) / steps);
   const bounds = [
@@ -50,6 +50,20 @@ export function bestBatchSize(job: Batching): bigint {
   ];
   return max(1n, bounds.reduce(min, MAX_BATCH));
 }
+
+/**
+ * The size from half of a size up to it with which the last batch is fullest, where its gas counts: all tasks have one fee,
+ * which has to pay for that batch too.
+ */
+export function evenBatchSize(size: number, job: Batching): number {
+  const last = (tasks: number): bigint => ((job.taskCount - 1n) % BigInt(tasks)) + 1n;
+  if (last(size) * stepsOf(job) >= job.worthGas) return size;
+  let best = size;
+  for (let tasks = size - 1; 2 * tasks > size; tasks--) if (last(tasks) > last(best)) best = tasks;
+  return best;
+}
+
+const stepsOf = ({ measured, limits }: Batching): bigint => max(1n, measured?.meanSteps ?? limits.steps);
 
 /**
  * With b tasks to a batch each worker spends `overhead / b` seconds on batches as such, and each of the b adds to the window

@@ -5,12 +5,12 @@ import type { ChainParameters, JobSpec, TaskLimits, Terms } from "../protocol/ma
 import { type Address, type Hex, NOBODY, ZERO_HASH } from "../protocol/primitives.ts";
 import { PROVABLE_STEPS } from "../protocol/slots.ts";
 import { MODEST_STEPS } from "../protocol/speeds.ts";
-import { bestBatchSize, LEAST_WORKERS } from "./batching.ts";
+import { bestBatchSize, evenBatchSize, LEAST_WORKERS } from "./batching.ts";
 import { BATCHES_AT_ONCE, type CostView, reservedBy } from "./cost.ts";
 import { mostPaid, planAuditRate, planProvableBond, planResolver, planWindow, stepsInWindow } from "./judge.ts";
 import type { Measurement } from "./measure.ts";
 import { DEFAULT_LIMITS, type EstimateOptions } from "./options.ts";
-import { planBatchPrices, planPrices, type Quote, stepsWorthGas } from "./prices.ts";
+import { type Prices, planBatchPrices, planPrices, type Quote, stepsWorthGas } from "./prices.ts";
 
 /** Bytes of a page of linear memory. */
 export const PAGE = 65_536;
@@ -71,31 +71,41 @@ export function planJob(
   const taskCount = BigInt(work.taskCount);
   const cost: CostView = { ...planPrices(options, chain.quote), replicas, maxReplicas, fee: chain.terms.requesterFee };
   const workers = Math.max(LEAST_WORKERS, chain.workers ?? 0);
-  const best = bestBatchSize({
+  const { asksInTurn } = chain;
+  const kind = {
     taskCount,
-    limits,
-    measured: work.measured,
-    provable,
-    parameters: chain.parameters,
-    workers,
-    worthGas: stepsWorthGas(chain.quote),
-  });
+    resolver,
+    replicas,
+    maxReplicas,
+    ...(asksInTurn && { asksInTurn: true as const }),
+    extension: keeperExtension(work.keeper),
+  };
+  const worthGas = stepsWorthGas({ ...kind, batchSize: 1 }, chain.quote);
+  const { measured } = work;
+  const batching = { taskCount, limits, measured, provable, parameters: chain.parameters, workers, worthGas };
   const atOnce = provable ? BATCHES_AT_ONCE.proofs : BATCHES_AT_ONCE.votes;
   const budget = isSponsored({ project, budget: options.budget }) ? undefined : options.budget;
   const holds = (size: bigint) => {
     return budget === undefined || reservedBy(min(taskCount, atOnce * size), size, limits, cost) <= budget;
   };
-  const batchSize = options.batchSize ?? heldBatchSize(best, holds);
+  const batchSize = options.batchSize ?? evenBatchSize(heldBatchSize(bestBatchSize(batching), holds), batching);
   if (!Number.isInteger(batchSize) || batchSize < 1)
     throw failure("ARGUMENT_INVALID", `batchSize: ${batchSize} is not a number from 1.`);
-  const batch = { tasks: min(taskCount, BigInt(batchSize)), steps: work.measured?.meanSteps };
-  const prices = planBatchPrices(options, batch, chain.terms.providerFee, chain.quote);
-  const shape = { taskCount, batchSize, limits, taskFee: prices.taskFee, maxStepPrice: prices.stepPrice };
-  const bond =
+  const shapeAt = ({ taskFee, stepPrice }: Prices) => ({
+    taskCount,
+    batchSize,
+    limits,
+    taskFee,
+    maxStepPrice: stepPrice,
+  });
+  const bondAt = (at: Prices) =>
     options.bond ??
     (provable
-      ? planProvableBond(mostPaid(shape), chain.terms)
-      : planBond(batchSize, limits, work.measured, prices, chain.terms));
+      ? planProvableBond(mostPaid(shapeAt(at)), chain.terms)
+      : planBond(batchSize, limits, measured, at, chain.terms));
+  const prices = planBatchPrices(options, { ...kind, batchSize }, bondAt, chain.terms.providerFee, chain.quote);
+  const shape = shapeAt(prices);
+  const bond = bondAt(prices);
   const spec: JobSpec = {
     version: 1,
     ...identity,
@@ -127,8 +137,8 @@ export function planJob(
     manifestDigest: work.manifestDigest,
     callback: options.callback ?? NOBODY,
     project,
-    extension: keeperExtension(work.keeper),
-    ...(chain.asksInTurn && { asksInTurn: true }),
+    extension: kind.extension,
+    ...(asksInTurn && { asksInTurn: true }),
   };
   return spec;
 }

@@ -12,7 +12,7 @@ export interface PriceEstimate {
   readonly source: "named" | Quote["source"];
   /** Wei that an hour of an ordinary thread is paid, without protocol fees and gas. */
   readonly perHour: bigint;
-  /** Wei of the expected cost that pay for workers' gas, because the work alone would not. */
+  /** Wei of the expected cost that pay for workers' gas, and for the risk of their bonds. */
   readonly workersGas: bigint;
   readonly rates: Rates;
   /** The expected cost of the job and the price of an hour, in each currency of the rates. */

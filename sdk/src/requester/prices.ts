@@ -1,13 +1,25 @@
-import { ceilDiv, MILLION, max, PRICED_STEPS } from "../protocol/amounts.ts";
+import { ceilDiv, MILLION, PRICED_STEPS } from "../protocol/amounts.ts";
 import { REFERENCE_PRICE } from "../protocol/network-prices.ts";
 import { ZERO_HASH } from "../protocol/primitives.ts";
+import { batchCount, batchRange } from "../protocol/spec.ts";
 import { ORDINARY_STEPS } from "../protocol/speeds.ts";
+import {
+  BOND_RISK,
+  GAS_RESERVE,
+  type GasShape,
+  type GasTariff,
+  gasInCon,
+  haulGas,
+  shareOf,
+} from "../protocol/worker-costs.ts";
 import type { EstimateOptions } from "./options.ts";
 
 /** Starting a task and keeping its result take a worker about 2 ms: the fee for a task pays for that time as for steps. */
 const TASK_STEPS = ORDINARY_STEPS / 500n;
-/** Of its pay a worker bears gas up to one in so many parts. */
+/** Gas is small where it is one in so many parts of the pay. */
 const GAS_PARTS = 10n;
+/** Share by which gas may rise after a posting, beside the reserve of workers, before they leave the job alone. */
+const GAS_ROOM = 0.25;
 
 /** What a job pays, in wei. */
 export interface Prices {
@@ -22,8 +34,8 @@ export interface Quote {
   /** Wei for 10^9 steps. */
   readonly stepPrice: bigint;
   readonly source: "median" | "reference";
-  /** Wei of CON that a batch costs its worker in gas; nothing where the chain's coin has no known worth. */
-  readonly batchGas: bigint;
+  /** Undefined where the chain's coin has no known worth. */
+  readonly gas?: GasTariff | undefined;
 }
 
 const taskFeeAt = (stepPrice: bigint): bigint => (stepPrice * TASK_STEPS) / PRICED_STEPS;
@@ -31,7 +43,7 @@ const taskFeeAt = (stepPrice: bigint): bigint => (stepPrice * TASK_STEPS) / PRIC
 /** Prices where the requester names none, and the network has neither a median nor a reference price of its own. */
 export const DEFAULT_PRICES: Prices = { taskFee: taskFeeAt(REFERENCE_PRICE), stepPrice: REFERENCE_PRICE };
 
-const DEFAULT_QUOTE: Quote = { stepPrice: REFERENCE_PRICE, source: "reference", batchGas: 0n };
+const DEFAULT_QUOTE: Quote = { stepPrice: REFERENCE_PRICE, source: "reference" };
 
 /** What a job pays for computing: what its requester names, else the network's price. A research project pays no task fee. */
 export function planPrices({ price = {}, project = ZERO_HASH }: EstimateOptions, quote = DEFAULT_QUOTE): Prices {
@@ -41,31 +53,46 @@ export function planPrices({ price = {}, project = ZERO_HASH }: EstimateOptions,
   };
 }
 
-/** Steps of a batch from which on nothing is added for its gas. */
-export const stepsWorthGas = ({ batchGas, stepPrice } = DEFAULT_QUOTE): bigint =>
-  (GAS_PARTS * batchGas * PRICED_STEPS) / stepPrice;
+/** Wei of CON that a job pays for the gas of a batch: enough for a worker that takes it alone, in the dearest way. */
+function batchGasOf(shape: GasShape, tariff: GasTariff): bigint {
+  const units = haulGas(shape, { batches: 1, claimsFirst: true }, tariff.wordGas);
+  const wished = tariff.gasPrice + shareOf(tariff.gasPrice, GAS_RESERVE + GAS_ROOM);
+  // Two binary digits: then the price seldom changes between an estimate and its job.
+  const step = 1n << BigInt(Math.max(0, wished.toString(2).length - 2));
+  return gasInCon(units, { ...tariff, gasPrice: ceilDiv(wished, step) * step });
+}
 
-/** Whether the plan chooses the fee for a task, and may add gas to it. */
-export const choosesTaskFee = ({ price, project = ZERO_HASH }: EstimateOptions): boolean =>
-  price?.taskFee === undefined && project === ZERO_HASH;
+/** Steps of a batch beside whose pay its gas is small; none where gas has no known worth. */
+export const stepsWorthGas = (shape: GasShape, { gas, stepPrice } = DEFAULT_QUOTE): bigint =>
+  gas === undefined ? 0n : (GAS_PARTS * batchGasOf(shape, gas) * PRICED_STEPS) / stepPrice;
 
 /**
- * {@link planPrices}, with the gas of a batch in the fees of its tasks as far as it would take more than a tenth of the pay:
- * no worker loses by a batch. A bond grows with the pay, and so does the reward for refuting a result.
+ * {@link planPrices}, with what a batch costs its worker in the fees of its tasks, however few steps these turn out to take.
+ * A bond grows with the pay, and so does the reward for refuting a result. A fee that was named stays, and a research
+ * project pays none.
  *
- * @param batch Its tasks, and the steps that each is expected to take: none if that is not known.
+ * @param bondAt The bond of the job at some prices, in wei.
  * @param providerFee Protocol fee off the worker's pay, parts of a million.
  */
 export function planBatchPrices(
   options: EstimateOptions,
-  batch: { readonly tasks: bigint; readonly steps: bigint | undefined },
+  shape: GasShape,
+  bondAt: (prices: Prices) => bigint,
   providerFee: number,
   quote = DEFAULT_QUOTE,
 ): Prices {
   const prices = planPrices(options, quote);
-  if (!choosesTaskFee(options)) return prices;
-  const { tasks, steps = 0n } = batch;
-  const pay = tasks * (prices.taskFee + (steps * prices.stepPrice) / PRICED_STEPS);
-  const lacking = max(0n, quote.batchGas - pay / GAS_PARTS);
-  return { ...prices, taskFee: prices.taskFee + ceilDiv(lacking * MILLION, tasks * (MILLION - BigInt(providerFee))) };
+  const { price, project = ZERO_HASH } = options;
+  if (quote.gas === undefined || price?.taskFee !== undefined || project !== ZERO_HASH) return prices;
+  const { count: full } = batchRange(shape, 0n);
+  const { count: last } = batchRange(shape, batchCount(shape) - 1n);
+  // A last batch that is less than half full is paid for by any other one of the same worker.
+  const tasks = BigInt(Math.max(last, Math.ceil(full / 2)));
+  const covering = (cost: bigint): Prices => ({
+    ...prices,
+    taskFee: prices.taskFee + ceilDiv(cost * MILLION, tasks * (MILLION - BigInt(providerFee))),
+  });
+  const gas = batchGasOf(shape, quote.gas);
+  // Twice, for the bond grows a little with what is added.
+  return covering(gas + 2n * shareOf(bondAt(covering(gas)), BOND_RISK));
 }

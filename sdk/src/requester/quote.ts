@@ -1,14 +1,11 @@
 import { abortable } from "../abort.ts";
 import type { Client } from "../client/client.ts";
 import { coinsPerConOf, referencePriceOf } from "../protocol/network-prices.ts";
-import { CON } from "../protocol/units.ts";
-import { getWordGas } from "../transactions/word-gas.ts";
+import type { GasTariff } from "../protocol/worker-costs.ts";
+import { getGasTariff } from "../transactions/gas-tariff.ts";
 import { getMedian } from "./median.ts";
 import type { EstimateOptions } from "./options.ts";
-import { choosesTaskFee, type Quote } from "./prices.ts";
-
-/** What a batch takes from its claim to its payment: new words of storage, and gas beside them. */
-const BATCH = { words: 2n, gas: 197_000n } as const;
+import type { Quote } from "./prices.ts";
 
 /**
  * What work costs on the client's network. Nothing is asked that the options leave no room for.
@@ -19,19 +16,14 @@ const BATCH = { words: 2n, gas: 197_000n } as const;
 export async function getQuote(client: Client, options: EstimateOptions, now: number): Promise<Quote> {
   const { price, signal } = options;
   const reference = referencePriceOf(client.money);
-  const [stepPrice, batchGas] = await Promise.all([
+  const [stepPrice, gas] = await Promise.all([
     price?.stepPrice === undefined ? getMedian(client, reference, now, signal) : reference,
-    choosesTaskFee(options) ? abortable(getBatchGas(client), signal) : 0n,
+    price?.taskFee === undefined ? abortable(getTariff(client), signal) : undefined,
   ]);
-  return { stepPrice, source: stepPrice === reference ? "reference" : "median", batchGas };
+  return { stepPrice, source: stepPrice === reference ? "reference" : "median", gas };
 }
 
-async function getBatchGas(client: Client): Promise<bigint> {
+async function getTariff(client: Client): Promise<GasTariff | undefined> {
   const coinsPerCon = coinsPerConOf(client.chainId, client.money);
-  if (coinsPerCon === undefined) return 0n;
-  const [{ gasPrice }, wordGas] = await Promise.all([client.provider.getFeeData(), getWordGas(client)]);
-  if (gasPrice === null || gasPrice === 0n) return 0n;
-  // The next power of two: room for the price to rise, and it seldom changes between an estimate and its job.
-  const rounded = 1n << BigInt(gasPrice.toString(2).length);
-  return ((BATCH.gas + BATCH.words * wordGas) * rounded * CON) / coinsPerCon;
+  return coinsPerCon === undefined ? undefined : getGasTariff(client, coinsPerCon);
 }

@@ -1,6 +1,7 @@
 import type { Provider, Signer } from "ethers";
 import pLimit from "p-limit";
 import { abortable, sleep } from "../abort.ts";
+import { max } from "../protocol/amounts.ts";
 import { failure } from "../errors/failure.ts";
 import { silenceOf } from "../errors/revert.ts";
 import { type Address, address } from "../protocol/primitives.ts";
@@ -495,9 +496,10 @@ class Manager implements TransactionManager {
     const market = await this.#chain.feeMarket();
     const full = record.attempts.length >= maxAttempts;
     const paid = { ...last, dynamic: market.baseFee !== undefined };
-    const fees = full ? undefined : raisedFees(paid, market, bumpPercent, record.feeCap);
+    const cap = this.#capOf(record);
+    const fees = full ? undefined : raisedFees(paid, market, bumpPercent, cap);
     if (fees === undefined) {
-      const reason = full ? `was raised ${maxAttempts - 1} times` : `is at the cap of ${record.feeCap} wei`;
+      const reason = full ? `was raised ${maxAttempts - 1} times` : `is at the cap of ${cap} wei`;
       const what = `Transaction ${record.kind} (${last.hash}) is not mined, and its fee ${reason}.`;
       tracked.fail(failure("TX_STUCK", what));
       if (now() - tracked.broadcastAt >= this.#settings.replaceAfterMs) await this.#rebroadcast(tracked);
@@ -508,6 +510,13 @@ class Manager implements TransactionManager {
     await store.put(tracked.record);
     this.#emit("replaced", tracked.record);
     await this.#rebroadcast(tracked);
+  }
+
+  /** A transaction without a cap of its own holds up none behind it that may pay more. */
+  #capOf({ feeCap, nonce }: TxRecord): bigint {
+    if (feeCap !== this.#settings.maxFeePerGas) return feeCap;
+    const later = this.#byNonce().filter(({ record }) => record.nonce > nonce);
+    return later.reduce((most, { record }) => max(most, record.feeCap), feeCap);
   }
 
   async #rebroadcast(tracked: Tracked): Promise<void> {

@@ -11,6 +11,7 @@ import {
   type TxStatusEvent,
 } from "@conun/sdk";
 import type { MemberNotice } from "@conun/sdk/members";
+import type { NetworkMoney } from "@conun/sdk/protocol";
 import type { Signer } from "ethers";
 import type { Logger } from "pino";
 import { beginChain } from "../store/chain-mark.ts";
@@ -21,6 +22,7 @@ import { untilAnswered } from "./until-answered.ts";
 export interface ConnectParts {
   readonly rpc: RpcSource;
   readonly deployment?: ClientDeployment | undefined;
+  readonly money?: NetworkMoney | undefined;
   readonly operator: Signer;
   readonly database: DatabaseSync;
   /** See {@link sqliteTxStore}. */
@@ -39,7 +41,7 @@ export interface ConnectParts {
  * @throws WorkerError JOURNAL_OF_OTHER_CHAIN, and what `createClient` throws but for silence.
  */
 export async function connect(parts: ConnectParts, signal: AbortSignal): Promise<Client> {
-  const { confirmed, database, deployment, log, maxFeePerGas, onTransaction, operator: signer, rpc } = parts;
+  const { confirmed, database, deployment, log, maxFeePerGas, money, onTransaction, operator: signer, rpc } = parts;
   const onStatus = (event: TxStatusEvent) => {
     onTransaction(event);
     tellTransaction(event, log);
@@ -50,7 +52,7 @@ export async function connect(parts: ConnectParts, signal: AbortSignal): Promise
       await checkChain(parts, signal);
       const onForgotten = (record: TxRecord) => tellTransaction({ type: "forgotten", record }, log);
       const tx = { store: sqliteTxStore(database, confirmed), maxFeePerGas, onStatus, onForgotten };
-      return createClient({ rpc, signer, deployment, tx, pool: { onNotice }, signal });
+      return createClient({ rpc, signer, deployment, money, tx, pool: { onNotice }, signal });
     },
     log,
     signal,

@@ -8,6 +8,7 @@ import { createWorker } from "../node.ts";
 import { invitation } from "../phones/invitation.ts";
 import { servePhones } from "../phones/serve.ts";
 import { leftOpen } from "../services/status/left-open.ts";
+import { cannotTell } from "../services/status/profit.ts";
 import { readStatus } from "../services/status/status-file.ts";
 import { type CommandContext, networkOf } from "./context.ts";
 import { poorWatcher } from "./dispute-rows.ts";
@@ -62,6 +63,7 @@ async function runWorker(
     operator,
     rpc,
     deployment,
+    money: network.money,
     storage: network.storage,
     members,
     onMembers: (members) => rememberMembers({ name, deployment, members }),
@@ -98,6 +100,8 @@ async function runWorker(
   );
   const poor = watches ? poorWatcher(worker.status()) : undefined;
   if (poor !== undefined) out.note(poor);
+  const blind = works ? cannotTell(worker.status().profit) : undefined;
+  if (blind !== undefined) out.note(`${blind.what} ${blind.todo}`);
   const hasStake = worker.status().account.allottedUnits !== "0";
   if (works && !hasStake && out.format === "text") void showNewcomer(context);
   await untilAborted(AbortSignal.any([signal, worker.lost]));

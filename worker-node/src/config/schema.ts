@@ -1,5 +1,6 @@
 import { availableParallelism } from "node:os";
 import { con } from "@conun/sdk";
+import { BOND_RISK, GAS_RESERVE } from "@conun/sdk/protocol";
 import { z } from "zod";
 import { listOf } from "../cli/config.ts";
 import { parseHours } from "../idle/hours.ts";
@@ -125,6 +126,8 @@ export const configSchema = z
         per_billion_steps: amount.default(0n),
         /** And CON for each task, on top. */
         per_task: amount.default(0n),
+        /** Work at a loss on purpose: also take what brings less than its gas, its electricity and its risk. */
+        at_a_loss: flag.default(false),
       })
       .prefault({}),
     stake: z
@@ -201,9 +204,10 @@ export const configSchema = z
           .transform((value) => (value.startsWith("-") ? -con(value.slice(1)) : con(value)))
           .default(0n),
         /**
-         * What a CON is worth in the chain's own coin. Set it: gas is paid in coins, rewards come in CON. Without it a CON
-         * counts as a coin, games pay no more than `gas.max_fee_gwei`, and outputs are not shown on the chain in place
-         * of a receipt. Default: 1; where CON pays for gas, it is always set so.
+         * What a CON is worth in the chain's own coin. Set it: gas is paid in coins, pay and rewards come in CON. Without
+         * it work is judged by the network's rate, if there is one; in games a CON counts as a coin, they pay no more than
+         * `gas.max_fee_gwei`, and outputs are not shown on the chain in place of a receipt. Default: 1; where CON pays for
+         * gas, it is always set so.
          */
         coins_per_con: amount.optional(),
         /** Coins that challenges may bind and spend at a time. Default: all but what `defend` keeps aside. */
@@ -260,20 +264,24 @@ export const configSchema = z
         /** Be paid with every settlement; otherwise earnings are credited and withdrawn together, which costs less gas. */
         direct: flag.default(false),
         /**
-         * Withdraw credited earnings to the owner, and claim a month's reward, when they reach this many CON. A reward that
-         * would lapse is claimed once it is worth more than its gas, if `watch.coins_per_con` is set.
+         * Withdraw credited earnings to the owner, and claim a month's reward, when they reach this many CON. A withdrawal
+         * waits while its gas is more than a hundredth of it. A reward that would lapse is claimed once it is worth more than its gas, if `watch.coins_per_con` is set.
          */
         withdraw_above: amount.default(con("10")),
       })
       .prefault({}),
     cost: z
       .strictObject({
-        /** What a kilowatt hour costs you, in a currency of your choice. */
+        /** What a kilowatt hour costs you, in a currency of your choice. Without it electricity is not counted. */
         per_kwh: money.optional(),
-        /** Watts that this machine draws more while it works. Default: as measured, where the system allows that. */
+        /** Watts that this machine draws more while it works. Default: as `simulate` measured it, else 10.5 for each core. */
         watts: positive.optional(),
-        /** What a CON is worth to you, in the same currency. */
+        /** What a CON is worth to you, in the same currency. Default: the network's rate. */
         con_price: money.optional(),
+        /** Share by which gas may become dearer between claim and pay, and a batch still pays. */
+        gas_reserve: z.coerce.number().min(0).max(100).default(GAS_RESERVE),
+        /** Chance, 0 to 1, of losing the bond of a batch because this machine fails or is away. */
+        risk: z.coerce.number().min(0).max(1).default(BOND_RISK),
       })
       .refine(
         ({ per_kwh, con_price }) =>
@@ -283,7 +291,7 @@ export const configSchema = z
       .prefault({}),
     gas: z
       .strictObject({
-        /** Never pay more for a unit of gas. Only games about results may, up to what is at stake, if `watch.coins_per_con` is set. */
+        /** Never pay more for a unit of gas. Only what was promised and games about results may, up to what is at stake, if `watch.coins_per_con` is set. */
         max_fee_gwei: positive.default(500),
         /** Below this balance of the chain's own coin nothing new is claimed. */
         min_balance: amount.default(con("0.005")),

@@ -4,6 +4,7 @@ import { steadyNow } from "../steady-time.ts";
 import { judgeJob } from "../strategy/policy.ts";
 import { batchKey, type JobView } from "../strategy/view.ts";
 import type { Service, Shared } from "./service.ts";
+import type { Profit } from "./work/profit.ts";
 
 const LOOK_MS = 2_000;
 const RETRY_MS = 30_000;
@@ -31,7 +32,7 @@ export class SeedKeeper
     Pick<
       Shared,
       "account" | "client" | "clock" | "draws" | "follower" | "log" | "market" | "outbox" | "policy" | "signal"
-    >
+    > & { readonly profit: Profit }
   >
   implements Service
 {
@@ -82,13 +83,13 @@ export class SeedKeeper
   }
 
   async #keep(job: JobView, batch: bigint, block: number): Promise<void> {
-    const { account, client, clock, draws, outbox, policy, signal } = this.parts;
+    const { account, client, clock, draws, outbox, policy, profit, signal } = this.parts;
     const { tx } = client;
     if (tx === undefined || (await draws.seeds.tick()) === undefined) return;
     // Else anybody could have workers pay for seeds, with jobs that pay nothing.
     const { providerFee } = await account.terms(job.spec);
     const offer = { now: clock.now(), stepPrice: job.spec.maxStepPrice, providerFee };
-    if (judgeJob(job, policy, offer) !== undefined) return;
+    if (judgeJob(job, policy, offer) !== undefined || !(await profit.paysForAudit(job, batch))) return;
     const { status } = await getAuditStatus(client, { jobId: job.id as JobId, batch, signal });
     // A node that lags may not know of the draw yet: a seed too many is cheaper than one that is lost.
     if (status === "spared") return;

@@ -17,6 +17,7 @@ import type { StorageClients } from "../runtime/storage.ts";
 import type { OwnResults } from "../store/own-results.ts";
 import type { Stores } from "../store/stores.ts";
 import type { Policy } from "../strategy/policy.ts";
+import type { Costs } from "./costs.ts";
 import type { Drafts } from "./work/drafts.ts";
 import type { RefusalBook } from "./work/refusal-book.ts";
 
@@ -56,6 +57,7 @@ export interface Shared extends Stores {
   /** Contracts that may judge results. */
   readonly resolvers: readonly Address[];
   readonly policy: Policy;
+  readonly costs: Costs;
 
   /** Says whether tasks may run now. */
   readonly gate: Standstill;

@@ -11,7 +11,7 @@ import {
 import { Account } from "../chain/account.ts";
 import { MarketView } from "../chain/market-view.ts";
 import { each, feesOf, timesOf } from "../chain/sample.ts";
-import { taskPay } from "../strategy/policy.ts";
+import { taskPay } from "../strategy/price.ts";
 import type { BatchView, JobView } from "../strategy/view.ts";
 
 /** A result that one worker was paid for, or will be. */

@@ -1,11 +1,11 @@
 import { formatCon, type JobSpec } from "@conun/sdk";
 import { begins, canBeJoined, isProvable, PROVABLE_STEPS } from "@conun/sdk/protocol";
+import { taskPay } from "./price.ts";
 import { type Refusal, refuse } from "./refusal.ts";
 import type { JobView } from "./view.ts";
 
 const PAGE = 65_536n;
 const BILLION = 10n ** 9n;
-const MILLION = 1_000_000n;
 
 /** What a worker takes. Amounts in wei, sizes in bytes, addresses and ids in lower case. */
 export interface Policy {
@@ -33,12 +33,6 @@ export interface Sample {
   readonly seconds: number;
   readonly steps: bigint;
   readonly outputBytes: number;
-}
-
-/** Wei that a task of `steps` steps brings its worker, rounded down, protocol fee taken off. */
-export function taskPay(spec: JobSpec, stepPrice: bigint, steps: bigint, providerFee: number): bigint {
-  const gross = spec.taskFee + (stepPrice * steps) / BILLION;
-  return gross - (gross * BigInt(providerFee)) / MILLION;
 }
 
 /**

@@ -1,3 +1,5 @@
+import type { Reckoning } from "./reckoning.ts";
+
 /** Why a job, or a batch of it, is not worked on; with what a person can do about it. */
 export const REFUSALS = {
   "job-closed": "The requester closed the job.",
@@ -16,8 +18,12 @@ export const REFUSALS = {
   "no-resolver-stake":
     "The operator has no allocation of stake for the contract that judges the job. The owner gives it one with " +
     "`conun-worker stake setup`, or `stake authorise`.",
-  "price-rising": "It pays less than your floor now, and more later: it is taken when its price gets there.",
+  "price-rising":
+    "It pays less than your floor or its costs now, and more later: it is taken when its price gets there.",
   "too-cheap": "It pays less than your floor (`price.per_billion_steps`, `price.per_task`).",
+  "at-a-loss":
+    "It brings less than its gas, its electricity and its risk. It is taken when gas is cheaper, or with " +
+    "`price.at_a_loss`.",
   "task-too-long": "A task would take longer than `work.max_task_seconds`.",
   "memory-too-large": "A task may use more memory than `work.max_memory_mib`.",
   "output-too-large": "The outputs may be larger than `work.max_output_mib` or `work.max_batch_output_mib`.",
@@ -64,6 +70,8 @@ export type RefusalReason = keyof typeof REFUSALS;
 export interface Refusal {
   readonly reason: RefusalReason;
   readonly detail: string;
+  /** Where it is refused because it does not pay. */
+  readonly reckoning?: Reckoning;
 }
 
 export function refuse(reason: RefusalReason, detail: string): Refusal {

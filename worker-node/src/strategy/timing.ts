@@ -26,6 +26,17 @@ export function chooseMode(seconds: number, shortBatchSeconds: number, recent: r
   return lost >= 3 && lost * 3 >= recent.length ? "claim-first" : "run-first";
 }
 
+/** How long a full batch of a job takes on all cores, and how it is taken. */
+export function paceOf(
+  { batchSize, taskCount }: { readonly batchSize: number; readonly taskCount: bigint },
+  { taskSeconds, recent }: { readonly taskSeconds: number; readonly recent: readonly ("won" | "lost")[] },
+  cores: number,
+  shortBatchSeconds: number,
+): { readonly seconds: number; readonly mode: Mode } {
+  const seconds = batchSeconds(Math.min(batchSize, Number(taskCount)), taskSeconds, cores);
+  return { seconds, mode: chooseMode(seconds, shortBatchSeconds, recent) };
+}
+
 /** Work ahead that keeps the cores busy until the next look, where nothing has to be claimed before. */
 const RUN_FIRST_LOOKAHEAD = 2;
 

@@ -3,8 +3,8 @@ import { expect } from "chai";
 import fc from "fast-check";
 import { parseConfig } from "../../src/config/load.ts";
 import { policyOf } from "../../src/config/policy.ts";
-import { judgeJob, judgeSample, type Policy, taskPay } from "../../src/strategy/policy.ts";
-import { stepPriceAt } from "../../src/strategy/price.ts";
+import { judgeJob, judgeSample, type Policy } from "../../src/strategy/policy.ts";
+import { stepPriceAt, taskPay } from "../../src/strategy/price.ts";
 import { account, jobOf, specOf, word } from "../lib/samples.ts";
 
 const OPEN: Policy = policyOf(parseConfig({}));

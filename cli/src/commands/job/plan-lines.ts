@@ -18,7 +18,7 @@ export function planLines(estimate: Estimate, reader: Reader): string {
 function describePrice({ expected, measured, price, spec }: Estimate, reader: Reader): string {
   const { perHour, rates, workersGas } = price;
   const how = measured === undefined ? "up to" : measured.cut ? "at least" : "about";
-  const gas = workersGas === 0n ? "" : `, of it ${aboutCon(workersGas)} for workers' gas, which the work would not pay`;
+  const gas = workersGas === 0n ? "" : `, of it ${aboutCon(workersGas)} for workers' gas`;
   // A job that pays by the task alone has no price by the hour.
   const hour = spec.maxStepPrice === 0n ? "" : `; a thread's hour ${withWorth(perHour, rates, reader)}`;
   return `${how} ${withWorth(expected, rates, reader)}${gas}${hour}; ${describeRates(rates, reader)}`;

@@ -13,6 +13,7 @@ import {
 import { hasMembers, isProvable, mayBeDrawn } from "@conun/sdk/protocol";
 import { batchOf } from "../../chain/outbox.ts";
 import { Component } from "../../component.ts";
+import { promiseCap } from "../../config/coin-rate.ts";
 import { steadyNow } from "../../steady-time.ts";
 import type { Commitment } from "../../store/journal.ts";
 import { type Duty, dutyOf, type Unshown, unshownOf } from "../../strategy/duty.ts";
@@ -24,6 +25,7 @@ import type { BatchClocks } from "./batch-clocks.ts";
 import type { Deliveries, Undelivered } from "./deliveries.ts";
 import type { OpenCommitment, OpenCommitments } from "./open-commitments.ts";
 import type { Publisher } from "./publisher.ts";
+import type { SettleTiming } from "./settle-timing.ts";
 
 /** Batches in one transaction, at most. */
 const GROUP = 20;
@@ -33,6 +35,8 @@ const LONGEST_WAIT_SECONDS = 60;
 /** Nothing is lost by being paid a little later, with more batches at once. */
 const SETTLE_PAUSE_MS = 5_000;
 const NEVER = Number.POSITIVE_INFINITY;
+/** Its window is over, so no bond is at stake. */
+const PUT_OFF = { why: "it is settled when gas is cheaper", at: undefined, bond: undefined } as const;
 
 /** Duties that need a job's keeper, if it names one. */
 const AT_KEEPER: readonly Duty["kind"][] = ["publish", "receipt", "deliver"];
@@ -72,6 +76,7 @@ interface DutiesParts
   readonly deliveries: Deliveries;
   readonly clocks: BatchClocks;
   readonly blocks: BlockMaker;
+  readonly timing: SettleTiming;
 }
 
 /**
@@ -95,6 +100,11 @@ export class Duties extends Component<DutiesParts> implements Service {
   /** Assignments that wait for their time, as of the last round. */
   get waiting(): readonly Waiting[] {
     return this.#waiting;
+  }
+
+  /** Batches whose settlement waits for cheaper gas, as of the last round. */
+  get putOff(): number {
+    return this.#waiting.filter(({ why }) => why === PUT_OFF.why).length;
   }
 
   /** Results whose keepers owe a receipt, as of the last round. */
@@ -136,7 +146,7 @@ export class Duties extends Component<DutiesParts> implements Service {
   }
 
   async round(): Promise<void> {
-    const { account, blocks, clock, clocks, client, commitments, deliveries, follower } = this.parts;
+    const { account, blocks, clock, clocks, client, commitments, deliveries, follower, timing } = this.parts;
     const parameters = await account.parameters();
     const stagger = Math.ceil(follower.pace.turnMs(client.pollingMs) / 1000);
     const waiting: Waiting[] = [];
@@ -162,7 +172,9 @@ export class Duties extends Component<DutiesParts> implements Service {
         if (AT_KEEPER.includes(duty.kind)) deliveries.awaits(item);
         const owed = deliveries.undelivered(item);
         if (owed !== undefined) undelivered.push(owed);
-        if (mine.status !== "paid") {
+        if (mine.status === "revealed" && duty.kind === "settle" && timing.isPutOff(key)) {
+          waiting.push({ job: job.id, batch: `${batch.batch}`, status: mine.status, ...PUT_OFF });
+        } else if (mine.status !== "paid") {
           const bond = isProvable(job.spec) ? String(job.spec.bond) : undefined;
           const times = { clock: clocks.get(key, batch), parameters, now: clock.mined() };
           const unshown = mine.status === "committed" ? unshownOf({ spec: job.spec, batch, ...times }) : undefined;
@@ -174,6 +186,7 @@ export class Duties extends Component<DutiesParts> implements Service {
         if (this.#busy.has(doing) || this.#rests(this.#setbacks.get(doing))) continue;
         due.set(duty.kind, [...(due.get(duty.kind) ?? []), item]);
       }
+      if (timing.rests(due.get("settle") ?? [])) due.delete("settle");
       this.#begin(job, due);
     }
     this.#waiting = waiting;
@@ -198,7 +211,9 @@ export class Duties extends Component<DutiesParts> implements Service {
     alone("show", (item) => deliveries.show(item));
     this.#together(job, "deliver", due.get("deliver") ?? [], (items) => deliveries.bring(job, items));
     this.#together(job, "reveal", due.get("reveal") ?? [], (items) => this.#reveal(job, items));
-    this.#together(job, "settle", due.get("settle") ?? [], (items) => this.#settle(job, items));
+    this.#together(job, "settle", due.get("settle") ?? [], (items) =>
+      this.#settle(job, items, due.get("settle") ?? []),
+    );
   }
 
   async #announce({ job, batch, slot, hint }: Commitment): Promise<void> {
@@ -213,7 +228,8 @@ export class Duties extends Component<DutiesParts> implements Service {
   }
 
   async #reveal(job: JobView, items: readonly OpenCommitment[]): Promise<void> {
-    const { deliveries, outbox } = this.parts;
+    const { config, deliveries, outbox } = this.parts;
+    const maxFeePerGas = promiseCap(config, job.spec.bond);
     const known = items.flatMap((item) => (item.entry === undefined ? [] : [{ ...item, entry: item.entry }]));
     const openings = known.map(({ entry: { batch, slot, resultRoot, totalSteps, salt, hint = "" } }) => {
       return { batch, slot, resultRoot: resultRoot as ResultRoot, totalSteps, salt, hint };
@@ -221,19 +237,23 @@ export class Duties extends Component<DutiesParts> implements Service {
     const signatures = known.map((item) => deliveries.receiptOf(item)?.signature ?? "0x");
     const facts = { job: job.id, batches: openings.length };
     if (signatures.every((signature) => signature === "0x")) {
-      await outbox.send(reveal, { jobId: job.id as JobId, openings }, "revealed", facts);
+      await outbox.send(reveal, { jobId: job.id as JobId, openings, maxFeePerGas }, "revealed", facts);
       return;
     }
-    await outbox.send(revealAndDeliver, { spec: job.spec, openings, signatures }, "revealed", facts).catch((error) => {
-      // Whatever a receipt had to do with it: the next try is without.
-      const isEarly = isContractError(error, "RevealNotOpen") || isContractError(error, "AuditNotDrawn");
-      if (!isEarly) for (const item of known) if (deliveries.receiptOf(item)) deliveries.failed(item, error);
-      throw error;
-    });
+    await outbox
+      .send(revealAndDeliver, { spec: job.spec, openings, signatures, maxFeePerGas }, "revealed", facts)
+      .catch((error) => {
+        // Whatever a receipt had to do with it: the next try is without.
+        const isEarly = isContractError(error, "RevealNotOpen") || isContractError(error, "AuditNotDrawn");
+        if (!isEarly) for (const item of known) if (deliveries.receiptOf(item)) deliveries.failed(item, error);
+        throw error;
+      });
   }
 
-  async #settle({ id, spec }: JobView, items: readonly OpenCommitment[]): Promise<void> {
-    const { config, outbox } = this.parts;
+  async #settle(job: JobView, items: readonly OpenCommitment[], due: readonly OpenCommitment[]): Promise<void> {
+    const { config, outbox, timing } = this.parts;
+    const { id, spec } = job;
+    if (!(await timing.isTime(job, items, due))) return;
     const batches = items.map(({ batch }) => batch.batch);
     await outbox.send(settle, { spec, batches, payOut: config.pay.direct }, "settled", {
       job: id,
@@ -310,6 +330,7 @@ export class Duties extends Component<DutiesParts> implements Service {
 
   #forget(key: string): void {
     this.parts.clocks.forget(key);
+    this.parts.timing.forget(key);
     this.#awaited.delete(key);
     for (const duty of DUTIES) this.#setbacks.delete(`${key}/${duty}`);
   }

@@ -1,13 +1,14 @@
 import { describeError, formatCon, getCredit, unlessDone, withdraw } from "@conun/sdk";
 import { Component } from "../../component.ts";
 import { steadyNow } from "../../steady-time.ts";
+import { isTimeToWithdraw } from "../../strategy/putting-off.ts";
 import type { Service, Shared } from "../service.ts";
 
 const WITHDRAW_MS = 30_000;
 
 /** Withdraws the owner's credited earnings when they are worth a transaction. The owner gets them, whoever sends it. */
 export class Treasurer
-  extends Component<Pick<Shared, "account" | "client" | "config" | "log" | "signal">>
+  extends Component<Pick<Shared, "account" | "client" | "config" | "costs" | "log" | "signal">>
   implements Service
 {
   #withdrawAt = steadyNow();
@@ -22,9 +23,10 @@ export class Treasurer
   }
 
   async #withdraw(): Promise<void> {
-    const { account, client, config, log, signal } = this.parts;
+    const { account, client, config, costs, log, signal } = this.parts;
     const { owner, credit } = account.state;
     if (owner === undefined || credit === 0n || credit < config.pay.withdraw_above) return;
+    if (!(await costs.allow((tariff) => isTimeToWithdraw(credit, tariff)))) return;
     // The owner, or another of its workers, may do the same.
     await unlessDone(client, signal, {
       send: async () => {

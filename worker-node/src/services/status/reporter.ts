@@ -12,6 +12,7 @@ import type { Duties } from "../duties/duties.ts";
 import type { Service, Shared } from "../service.ts";
 import type { Watcher } from "../watch/watcher.ts";
 import type { DoubtCheck } from "../work/doubt-check.ts";
+import { type ProfitStatus, profitOf } from "./profit.ts";
 import type { Refutations } from "./refutations.ts";
 import { writeMetrics, writeStatus } from "./status-file.ts";
 import type { Unopened } from "./unopened.ts";
@@ -27,6 +28,7 @@ export class Reporter
       | "client"
       | "computer"
       | "config"
+      | "costs"
       | "dataDir"
       | "drafts"
       | "follower"
@@ -66,6 +68,11 @@ export class Reporter
     const status = this.status();
     writeStatus(dataDir, status);
     writeMetrics(dataDir, await metrics.text(status));
+  }
+
+  profit(): ProfitStatus {
+    const { costs, drafts, duties, refusals } = this.parts;
+    return profitOf(costs.basis, drafts.size === 0 ? refusals.nearest : undefined, duties.putOff);
   }
 
   status(): WorkerStatus {
@@ -130,6 +137,7 @@ export class Reporter
       pendingSince: pending.length === 0 ? undefined : Math.min(...pending.map(({ createdAt }) => createdAt)),
       refusals: refusals.summary(),
       wrong: this.parts.doubtCheck.wrong,
+      profit: this.profit(),
       refuted: refutations.last,
       late: refutations.late,
       slashed: String(refutations.slashed),

@@ -11,6 +11,7 @@ import type { Undelivered } from "../duties/deliveries.ts";
 import type { Waiting } from "../duties/duties.ts";
 import type { WatchStatus } from "../watch/watcher.ts";
 import type { RefusalSummary } from "../work/refusal-book.ts";
+import type { ProfitStatus } from "./profit.ts";
 import type { Refutation } from "./refutations.ts";
 
 /** One endpoint of the chain. The address stands without path, which often holds an access key. */
@@ -83,6 +84,8 @@ export interface WorkerStatus {
   readonly refusals: readonly RefusalSummary[];
   /** Results that it committed to, and that it knows to be wrong. */
   readonly wrong?: readonly WrongResult[];
+  /** Whether it can tell a loss, and what it waits for. */
+  readonly profit?: ProfitStatus;
   /** Results of this worker that were refuted or outvoted, the last ones. */
   readonly refuted: readonly Refutation[];
   /** Batches of this worker whose time ran out, the last ones. */

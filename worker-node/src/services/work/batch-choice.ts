@@ -6,8 +6,9 @@ import { steadyNow } from "../../steady-time.ts";
 import { room } from "../../strategy/capacity.ts";
 import { riskLimit } from "../../strategy/exposure.ts";
 import { type Picked, pickBatches, pickReserved, type Search, type Pick as Slot } from "../../strategy/pick.ts";
+import { AT_ONCE } from "../../strategy/reckoning.ts";
 import { type Refusal, type RefusalReason, refuse } from "../../strategy/refusal.ts";
-import { batchSeconds, chooseMode, judgeTime, lookaheadFor, type Mode, margin } from "../../strategy/timing.ts";
+import { judgeTime, lookaheadFor, type Mode, margin, paceOf } from "../../strategy/timing.ts";
 import { lotteryTurnsOf, turnsOf } from "../../strategy/turns.ts";
 import { isReserved, type JobView, type Self } from "../../strategy/view.ts";
 import type { BlockMaker } from "../block-maker.ts";
@@ -16,9 +17,8 @@ import type { Shared } from "../service.ts";
 import type { Draft } from "./draft.ts";
 import type { LotteryOpener } from "./lottery-opener.ts";
 import type { PreparedJob, Preparer } from "./preparer.ts";
+import type { Profit } from "./profit.ts";
 
-/** Batches taken on of one job in one go, at most. */
-const AT_ONCE = 16;
 /** How much longer than expected a batch may take. */
 const SURPRISE = 2;
 /** Milliseconds after which a budget that was short is looked at again, where no event has told that some came back. */
@@ -53,6 +53,7 @@ export class BatchChoice extends Component<
     | "signal"
   > & {
     readonly preparer: Preparer;
+    readonly profit: Profit;
     readonly blocks: BlockMaker;
     readonly replays: Pick<ReplayLoad, "room">;
     readonly lotteries: LotteryOpener;
@@ -61,9 +62,10 @@ export class BatchChoice extends Component<
   }
 > {
   async choose(prepared: PreparedJob, held: Allocation): Promise<readonly Choice[]> {
-    const { blocks, drafts, draws, lotteries, preparer, refusals } = this.parts;
+    const { blocks, drafts, draws, lotteries, profit, refusals } = this.parts;
     const { job } = prepared;
-    const plan = this.#plan(prepared);
+    const least = profit.least(prepared, await profit.stepPrice(prepared));
+    const plan = this.#plan(prepared, least);
     const limit = "reason" in plan ? plan : this.#room(job, held, plan.batches);
     if ("reason" in plan || "reason" in limit) {
       refusals.refused(job.id, limit as Refusal);
@@ -72,11 +74,11 @@ export class BatchChoice extends Component<
     const { mode, seconds } = plan;
     const search: Search = {
       ...(await draws.chances(job, held.self)),
-      worth: (stepPrice: bigint) => preparer.isWorth(job, stepPrice),
+      worth: (stepPrice: bigint) => profit.isWorth(job, stepPrice),
       ...{ want: limit.count, cursor: prepared.cursor, busy: drafts.batches(job.id), aside: drafts.aside(job) },
     };
     lotteries.open(job);
-    const { picks, skipped, cursor } = this.#pick(prepared, held.self, search);
+    const { picks, skipped, cursor } = this.#pick(prepared, held.self, search, least);
     if (picks.length === 0) {
       if (skipped["not-drawn"] !== undefined) blocks.make();
       prepared.cursor = cursor;
@@ -90,13 +92,21 @@ export class BatchChoice extends Component<
     else prepared.cursor = cursor;
     refusals.accepted(job.id, counts);
     // What somebody has begun, or left, needs no money: and until it has ended none may come free.
-    const slots = affordable.length > 0 ? affordable : pickReserved(job, held.self, search);
-    if (slots.length === 0) {
+    const open = affordable.length > 0 ? affordable : pickReserved(job, held.self, search);
+    if (open.length === 0) {
       prepared.short = { changedAt: job.changedAt, until: steadyNow() + SHORT_MS };
+      return [];
+    }
+    const slots = await profit.paying(prepared, open);
+    if ("reason" in slots) {
+      prepared.cursor = cursor;
+      refusals.refused(job.id, slots);
       return [];
     }
     if (mode === "claim-first") return [{ mode, slots }];
     const hurried = await this.#hurried(job, slots, seconds);
+    // What pays only together is claimed together.
+    if (least > 1 && hurried.length > 0) return [{ mode: "claim-first", slots }];
     const rest = slots.filter((slot) => !hurried.includes(slot));
     return [
       { mode: "claim-first", slots: hurried },
@@ -104,13 +114,13 @@ export class BatchChoice extends Component<
     ];
   }
 
-  /** What is this worker's to begin. Where that is nothing it takes what others have left, the longer the more. */
-  #pick(prepared: PreparedJob, self: Self, search: Search): Picked {
+  /** What is this worker's to begin. Where that is too little to pay it takes what others have left, the longer the more. */
+  #pick(prepared: PreparedJob, self: Self, search: Search, least: number): Picked {
     const { client, follower } = this.parts;
     const { job } = prepared;
     const turns = this.#turns(job, self, search);
     const own = pickBatches(job, self, { ...search, isDue: (batch, slot) => turns(batch, slot) === 0 });
-    if (own.picks.length > 0 || own.skipped["others-first"] === undefined) {
+    if (own.picks.length >= least || own.skipped["others-first"] === undefined) {
       prepared.idleSince = undefined;
       return own;
     }
@@ -131,14 +141,13 @@ export class BatchChoice extends Component<
     return (batch) => (isReserved(job, batch) ? 0 : turns(batch));
   }
 
-  /** How many batches of a job can be done in time, beside what is in hand. */
-  #plan(prepared: PreparedJob): Plan | Refusal {
+  /** How many batches of a job can be done in time, beside what is in hand. @param least Fewer do not pay. */
+  #plan(prepared: PreparedJob, least: number): Plan | Refusal {
     const { clock, computer, config, helped, preparer } = this.parts;
     const { work } = config;
-    const { job, taskSeconds, recent } = prepared;
+    const { job, taskSeconds } = prepared;
     const { spec } = job;
-    const seconds = batchSeconds(Math.min(spec.batchSize, Number(spec.taskCount)), taskSeconds, computer.cores);
-    const mode = chooseMode(seconds, work.short_batch_seconds, recent);
+    const { mode, seconds } = paceOf(spec, prepared, computer.cores, work.short_batch_seconds);
     // What somebody has committed to can be filled whatever the time is.
     const canJoin = [...job.batches.values()].some(canBeJoined);
     const postingDeadline = canJoin ? Number.POSITIVE_INFINITY : spec.postingDeadline;
@@ -155,7 +164,12 @@ export class BatchChoice extends Component<
     // Of all cores' time: a batch may have fewer tasks than there are cores.
     const share = Math.min(seconds, (spec.batchSize * taskSeconds) / computer.cores);
     const wanted = Math.min(AT_ONCE, Math.ceil((lookahead - ahead.waiting) / Math.max(share, 1e-3)));
-    const inTime = Array.from({ length: wanted }, (_, i) => ahead.all + i * share).filter(
+    // Where one alone does not pay each further one leaves more, and what is left over may be too little for anybody.
+    const together =
+      least === 1
+        ? 1
+        : Math.max(least, Math.min(AT_ONCE, Math.floor(work.short_batch_seconds / Math.max(share, 1e-3))));
+    const inTime = Array.from({ length: Math.max(together, wanted) }, (_, i) => ahead.all + i * share).filter(
       (before) => judgeTime({ ...times, ahead: before }) === undefined,
     );
     if (inTime.length === 0) return refuse("waiting", "the cores are busy until too late for it");

@@ -8,7 +8,7 @@ import { MaterialError } from "../../runtime/library.ts";
 import { type Result, resultOf } from "../../runtime/result.ts";
 import { bundleName } from "../../store/bundles.ts";
 import type { Commitment } from "../../store/journal.ts";
-import { taskPay } from "../../strategy/policy.ts";
+import { taskPay } from "../../strategy/price.ts";
 import { refuse } from "../../strategy/refusal.ts";
 import type { JobView } from "../../strategy/view.ts";
 import type { Shared } from "../service.ts";

@@ -4,6 +4,7 @@ import { commitment as commitmentOf, toHex } from "@conun/vm";
 import { toBeHex } from "ethers";
 import { batchOf } from "../../chain/outbox.ts";
 import { Component } from "../../component.ts";
+import { promiseCap } from "../../config/coin-rate.ts";
 import { steadyNow } from "../../steady-time.ts";
 import type { Commitment } from "../../store/journal.ts";
 import { freeSlot, type Pick as Slot } from "../../strategy/pick.ts";
@@ -12,7 +13,7 @@ import { KeyedThrottle } from "../keyed-throttle.ts";
 import type { Service, Shared } from "../service.ts";
 import type { Doubts } from "./doubts.ts";
 import type { Draft, HeldSlot } from "./draft.ts";
-import type { Preparer } from "./preparer.ts";
+import type { Profit } from "./profit.ts";
 import type { Retries } from "./retries.ts";
 
 /** Slots in one transaction, at most. */
@@ -21,9 +22,9 @@ const GROUP = 16;
 /** Sends claims, commitments and releases; the journal knows every commitment before the chain does. */
 export class Committer
   extends Component<
-    Pick<Shared, "account" | "drafts" | "draws" | "journal" | "outbox" | "results" | "wake"> & {
+    Pick<Shared, "account" | "config" | "drafts" | "draws" | "journal" | "outbox" | "results" | "wake"> & {
       readonly doubts: Pick<Doubts, "has">;
-      readonly preparer: Preparer;
+      readonly profit: Profit;
       readonly retries: Retries;
     }
   >
@@ -39,7 +40,8 @@ export class Committer
       const [short, held] = [true, false].map((isShort) =>
         computed.filter((draft) => (draft.held === undefined) === isShort),
       ) as [Draft[], Draft[]];
-      this.#begin(job, "claimAndCommit", short, (some) => this.#commitShort(job, some));
+      if (!this.parts.profit.waitsForMore(job, short))
+        this.#begin(job, "claimAndCommit", short, (some) => this.#commitShort(job, some));
       this.#begin(job, "commit", held, (some) => this.#commitHeld(job, some));
       const failed = drafts.filter(({ stage }) => stage === "failed");
       for (const draft of failed) this.#begin(job, `release/${draft.batch}`, [draft], () => this.#release(draft));
@@ -99,10 +101,11 @@ export class Committer
 
   /** Slot and attempt are chosen now, from the newest view. */
   async #commitShort(job: JobView, group: readonly Draft[]): Promise<void> {
-    const { account, draws, drafts, journal, outbox, preparer, retries } = this.parts;
+    const { account, draws, drafts, journal, outbox, profit, retries } = this.parts;
     const self = account.for(job.spec)?.self;
     if (self === undefined) return retries.again(group);
-    const worth = (stepPrice: bigint) => preparer.isWorth(job, stepPrice);
+    const worth = (stepPrice: bigint) => profit.isWorth(job, stepPrice);
+    const paysFor = await profit.judgeOfResults(job);
     const chances = { ...(await draws.chances(job, self)), worth };
     const chosen: Draft[] = [];
     const entries: Commitment[] = [];
@@ -118,6 +121,7 @@ export class Committer
       }
     }
     if (entries.length === 0) return;
+    if (!paysFor(chosen)) return retries.unpaid(chosen, profit.waitsForMore(job, chosen));
     journal.commit(...entries);
     const claims = entries.map(({ batch, slot, turn, commitment }) => ({ batch, slot, turn, commitment }));
     const facts = { job: job.id, batches: claims.length };
@@ -143,14 +147,15 @@ export class Committer
   async #commitHeld(job: JobView, due: readonly Draft[]): Promise<void> {
     const group = this.#sound(due);
     if (group.length === 0) return;
-    const { account, journal, outbox, retries } = this.parts;
+    const { account, config, journal, outbox, retries } = this.parts;
     const self = account.for(job.spec)?.self;
     if (self === undefined) return retries.again(group);
     const entries = group.map((draft) => this.#entry(draft, draft.held as HeldSlot, self));
     journal.commit(...entries);
     const commits = entries.map(({ batch, slot, commitment }) => ({ batch, slot, commitment }));
     const facts = { job: job.id, batches: commits.length };
-    await outbox.send(commit, { jobId: job.id as JobId, commits }, "committed", facts);
+    const maxFeePerGas = promiseCap(config, job.spec.bond);
+    await outbox.send(commit, { jobId: job.id as JobId, commits, maxFeePerGas }, "committed", facts);
     for (const draft of group) draft.end();
   }
 

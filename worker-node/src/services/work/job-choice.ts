@@ -1,17 +1,22 @@
 import { canBeJoined, isProvable, keeperOf } from "@conun/sdk/protocol";
 import { Component } from "../../component.ts";
 import { pickBatches } from "../../strategy/pick.ts";
-import { judgeJob, judgeSample, taskPay } from "../../strategy/policy.ts";
-import { stepPriceAt } from "../../strategy/price.ts";
+import { judgeJob, judgeSample } from "../../strategy/policy.ts";
+import { netOf } from "../../strategy/reckoning.ts";
 import { type Refusal, type RefusalReason, refuse } from "../../strategy/refusal.ts";
 import type { JobView, Self } from "../../strategy/view.ts";
 import { owedBy, type Undelivered } from "../duties/deliveries.ts";
 import type { Shared } from "../service.ts";
 import type { PreparedJob, Preparer } from "./preparer.ts";
+import type { Profit } from "./profit.ts";
 
 interface JobChoiceParts
-  extends Pick<Shared, "account" | "clock" | "config" | "drafts" | "draws" | "market" | "policy" | "refusals"> {
+  extends Pick<
+    Shared,
+    "account" | "clock" | "config" | "costs" | "drafts" | "draws" | "market" | "policy" | "refusals"
+  > {
   readonly preparer: Preparer;
+  readonly profit: Profit;
   /** Why no result that can be challenged is to be taken on now; undefined if nothing is in the way. */
   readonly shortage: () => string | undefined;
   /** Results whose keepers owe a receipt. */
@@ -20,9 +25,9 @@ interface JobChoiceParts
 
 /** Knows which jobs are worth working on, and says of the others why they are not. */
 export class JobChoice extends Component<JobChoiceParts> {
-  /** Jobs that are worth it, the best pay for a second of a core first. */
+  /** Jobs that are worth it, what leaves most for a second of a core first. */
   async ranked(): Promise<readonly PreparedJob[]> {
-    const { account, clock, config, market, policy, preparer, refusals } = this.parts;
+    const { account, clock, config, costs, market, policy, preparer, profit, refusals } = this.parts;
     const now = clock.now();
     const ranked: { readonly prepared: PreparedJob; readonly rate: number }[] = [];
     for (const job of market.jobs) {
@@ -36,18 +41,19 @@ export class JobChoice extends Component<JobChoiceParts> {
         refusals.refused(job.id, prepared);
         continue;
       }
-      const stop = spec.minStepPrice === spec.maxStepPrice ? undefined : await account.stop();
-      const stepPrice = stepPriceAt(spec, prepared.postedAt, now, stop);
+      const stepPrice = await profit.stepPrice(prepared);
       const sample = { ...prepared.sample, seconds: prepared.taskSeconds };
-      const refusal = judgeSample(spec, policy, { sample, stepPrice, providerFee });
+      const judge = (stepPrice: bigint) =>
+        judgeSample(spec, policy, { sample, stepPrice, providerFee }) ?? profit.judge(prepared, stepPrice);
+      await costs.look();
+      const refusal = judge(stepPrice);
       if (refusal !== undefined) {
-        if (refusal.reason === "task-too-long") preparer.retime(prepared);
-        const later = judgeSample(spec, policy, { sample, stepPrice: spec.maxStepPrice, providerFee });
-        refusals.refused(job.id, later === undefined ? refuse("price-rising", refusal.detail) : refusal);
+        if (refusal.reason === "task-too-long" || isForElectricity(refusal)) preparer.retime(prepared);
+        const isRising = judge(spec.maxStepPrice) === undefined;
+        refusals.refused(job.id, isRising ? { ...refusal, reason: "price-rising" } : refusal);
         continue;
       }
-      const pay = taskPay(spec, stepPrice, sample.steps, providerFee);
-      ranked.push({ prepared, rate: Number(pay) / Math.max(1e-6, sample.seconds) });
+      ranked.push({ prepared, rate: profit.rate(prepared, stepPrice) });
     }
     return ranked.sort((a, b) => b.rate - a.rate).map(({ prepared }) => prepared);
   }
@@ -86,3 +92,7 @@ export class JobChoice extends Component<JobChoiceParts> {
     return preparer.get(job);
   }
 }
+
+/** Whether it would pay if its tasks were faster than they seemed. */
+const isForElectricity = ({ reckoning }: Refusal): boolean =>
+  reckoning !== undefined && netOf(reckoning) + reckoning.electricity >= 0n;

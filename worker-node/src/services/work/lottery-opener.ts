@@ -3,11 +3,14 @@ import { Component } from "../../component.ts";
 import { steadyNow } from "../../steady-time.ts";
 import { batchKey, type JobView } from "../../strategy/view.ts";
 import type { Shared } from "../service.ts";
+import type { Profit } from "./profit.ts";
 
 const RETRY_MS = 30_000;
 
 /** Begins the lotteries of audits beside empty slots, for jobs that the worker would work on now: until then nobody is drawn. */
-export class LotteryOpener extends Component<Pick<Shared, "draws" | "log" | "outbox" | "signal">> {
+export class LotteryOpener extends Component<
+  Pick<Shared, "draws" | "log" | "outbox" | "signal"> & { readonly profit: Profit }
+> {
   /** Steady milliseconds before which a batch is not tried again. */
   readonly #tried = new Map<string, number>();
 
@@ -19,16 +22,18 @@ export class LotteryOpener extends Component<Pick<Shared, "draws" | "log" | "out
       const key = batchKey(job.id, batch);
       if (this.#tried.has(key)) continue;
       this.#tried.set(key, now + RETRY_MS);
-      void this.#begin(job.id as JobId, batch);
+      void this.#begin(job, batch);
     }
   }
 
-  async #begin(jobId: JobId, batch: bigint): Promise<void> {
-    const { log, outbox, signal } = this.parts;
+  async #begin(job: JobView, batch: bigint): Promise<void> {
+    const { log, outbox, profit, signal } = this.parts;
+    const jobId = job.id as JobId;
     const begin = (client: Client, options: WriteOptions) =>
       writeContract(client, "market", "beginAuditLottery", [jobId, batch], options);
     const facts = { job: jobId, batch: `${batch}` };
     try {
+      if (!(await profit.paysForAudit(job, batch))) return;
       await outbox.send(begin, {}, "began the lottery of an audit", facts);
     } catch (error) {
       // The market refuses where another worker was first.

@@ -7,7 +7,7 @@ import { isOwnFailure } from "../../errors.ts";
 import { type Outcome, type Task, taskOf } from "../../runtime/execute.ts";
 import { type Material, MaterialError } from "../../runtime/library.ts";
 import { steadyNow } from "../../steady-time.ts";
-import { judgeSample, type Sample } from "../../strategy/policy.ts";
+import type { Sample } from "../../strategy/policy.ts";
 import { type Refusal, refuse } from "../../strategy/refusal.ts";
 import { firstBatchOf } from "../../strategy/turns.ts";
 import type { JobView } from "../../strategy/view.ts";
@@ -76,14 +76,6 @@ export class Preparer extends Component<
   known(job: JobView): PreparedJob | undefined {
     const entry = this.#jobs.get(job.id);
     return entry === "pending" ? undefined : entry;
-  }
-
-  /** Whether batches of a job are worth it at a price, as far as that is known: the market's floor is the operator's. */
-  isWorth(job: JobView, stepPrice: bigint): boolean {
-    const known = this.known(job);
-    if (known === undefined) return true;
-    const { sample, providerFee } = known;
-    return judgeSample(job.spec, this.parts.policy, { sample, stepPrice, providerFee }) === undefined;
   }
 
   /** Puts a job aside for a time after this machine failed on it. */

@@ -1,4 +1,5 @@
 import type { Hex } from "@conun/sdk";
+import { coverOf, type Reckoning } from "../../strategy/reckoning.ts";
 import { REFUSALS, type Refusal, type RefusalReason } from "../../strategy/refusal.ts";
 
 /** Why one job gets no work from us at the moment, or how many of its batches are passed over for which reason. */
@@ -6,6 +7,7 @@ export interface JobRefusals {
   readonly job: Hex;
   readonly reason: RefusalReason | undefined;
   readonly detail: string;
+  readonly reckoning?: Reckoning | undefined;
   readonly batches: Readonly<Partial<Record<RefusalReason, number>>>;
 }
 
@@ -24,8 +26,8 @@ const EXAMPLES = 3;
 export class RefusalBook {
   readonly #jobs = new Map<Hex, JobRefusals>();
 
-  refused(job: Hex, { reason, detail }: Refusal): void {
-    this.#jobs.set(job, { job, reason, detail, batches: {} });
+  refused(job: Hex, { reason, detail, reckoning }: Refusal): void {
+    this.#jobs.set(job, { job, reason, detail, ...(reckoning && { reckoning }), batches: {} });
   }
 
   /** The job is worked on, but for some of its batches. */
@@ -39,6 +41,12 @@ export class RefusalBook {
 
   get jobs(): readonly JobRefusals[] {
     return [...this.#jobs.values()];
+  }
+
+  /** Of the jobs that do not pay, the one that is nearest to it. */
+  get nearest(): { readonly job: Hex; readonly reckoning: Reckoning } | undefined {
+    const losing = this.jobs.flatMap(({ job, reckoning }) => (reckoning === undefined ? [] : [{ job, reckoning }]));
+    return losing.sort((a, b) => coverOf(b.reckoning) - coverOf(a.reckoning))[0];
   }
 
   summary(): readonly RefusalSummary[] {

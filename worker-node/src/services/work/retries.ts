@@ -60,6 +60,20 @@ export class Retries extends Component<
     draft.end();
   }
 
+  /** Computed batches do not pay for their gas. Nothing was promised: they wait for more of their job, or are let go. */
+  unpaid(group: readonly Draft[], isMoreComing: boolean): void {
+    if (isMoreComing) {
+      this.again(group, 0);
+      return;
+    }
+    const { drafts, log } = this.parts;
+    log.info({ job: group[0]?.job.id, batches: group.length }, "computed batches are not claimed: they would not pay");
+    for (const draft of group) {
+      drafts.setAside(draft);
+      draft.end();
+    }
+  }
+
   /** Keeps how a batch that was run before it was claimed ended. */
   remember(job: JobView, outcome: "won" | "lost"): void {
     const recent = this.parts.preparer.known(job)?.recent;
