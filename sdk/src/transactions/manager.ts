@@ -1,9 +1,9 @@
 import type { Provider, Signer } from "ethers";
 import pLimit from "p-limit";
 import { abortable, sleep } from "../abort.ts";
-import { max } from "../protocol/amounts.ts";
 import { failure } from "../errors/failure.ts";
 import { silenceOf } from "../errors/revert.ts";
+import { max } from "../protocol/amounts.ts";
 import { type Address, address } from "../protocol/primitives.ts";
 import { steadyNow } from "../steady-time.ts";
 import { GAS_JITTER, type Mined, TxChain } from "./chain.ts";
