@@ -17,13 +17,18 @@ export interface Busy {
 /**
  * In place of a machine's own processes: a task takes its time without computing, and its result is the true one. For
  * programs that give the same for every input.
+ *
+ * @param isFaulty While it says so, the first byte of each output is changed.
  */
-export function lightPool(taskSeconds: number, busy: Busy): SeatPool {
+export function lightPool(taskSeconds: number, busy: Busy, isFaulty: () => boolean): SeatPool {
   const run = async (id: ProgramId, region: Uint8Array, limits: TaskLimits, { signal }: RunOptions = {}) => {
     busy.firstAt ??= Date.now();
     await sleep(taskSeconds * 1000, undefined, { signal });
     busy.tasks++;
-    return results.get(id) ?? compute(id, region, limits);
+    const right = results.get(id) ?? compute(id, region, limits);
+    if (!isFaulty()) return right;
+    const output = right.output.map((byte, i) => (i === 0 ? byte ^ 1 : byte));
+    return { ...right, output, outputRoot: outputRoot(output) };
   };
   return {
     ...{ pids: [], run, pause: () => undefined, resume: () => undefined, unload: () => undefined },

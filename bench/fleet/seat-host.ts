@@ -19,9 +19,11 @@ export class SeatHost {
   readonly #child: ChildProcessByStdio<Writable, Readable, null>;
   readonly #lines: Interface;
 
-  constructor(joinCode: string, first: number, count: number, taskSeconds: number) {
-    const args = ["--conditions=conun-source", SEATS, joinCode, first, count, taskSeconds].map(String);
+  /** @param display Of an X server that the first seat watches; that one is in the group `desk`. */
+  constructor(joinCode: string, first: number, count: number, taskSeconds: number, display = "") {
+    const args = ["--conditions=conun-source", SEATS, joinCode, first, count, taskSeconds, display].map(String);
     this.#child = spawn(process.execPath, args, { stdio: ["pipe", "pipe", "inherit"] });
+    this.#child.stdin.on("error", () => undefined); // it was killed
     this.#lines = createInterface({ input: this.#child.stdout });
   }
 
@@ -29,6 +31,11 @@ export class SeatHost {
     const answer = once(this.#lines, "line");
     this.#child.stdin.write("\n");
     return JSON.parse((await answer)[0]) as Said;
+  }
+
+  /** From now on the seats with these numbers compute wrongly, and all others rightly. */
+  setFaulty(seats: readonly number[]): void {
+    this.#child.stdin.write(`${JSON.stringify(seats)}\n`);
   }
 
   stop(): void {

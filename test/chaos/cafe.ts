@@ -12,10 +12,13 @@ import { GasPrice } from "./fleet/gas-price.ts";
 import { Hub, type LogLine } from "./fleet/hub.ts";
 import { Owner } from "./fleet/owner.ts";
 import { PasserBy } from "./fleet/passer-by.ts";
-import { Seats } from "./fleet/seats.ts";
+import { nameOf, Seats } from "./fleet/seats.ts";
 import { Stream } from "./fleet/stream.ts";
+import { PRICE_TABLES } from "./prices.ts";
 
 const SEATS = 50;
+/** Computes wrongly from the start. */
+const FAULTY_SEAT = 1;
 const HOUR = 3600;
 /** Seconds of the chain in each second: a day in ten minutes. */
 export const PACE = 144;
@@ -29,6 +32,18 @@ const STAKE = con("5000");
 const COINS = 10n ** 20n;
 const START_SECONDS = 120;
 const FINISH_SECONDS = 240;
+/** Seats always compute, but for the one with a display, whose only rule is that nobody sits there. */
+const GROUPS = `[groups.default]
+mode = "always"
+cores = 1
+
+[groups.desk]
+idle_minutes = 0.02
+max_other_load = 1
+max_temperature = 1000
+on_battery = true
+cores = 1
+`;
 
 /** A café of fifty seats with its hub, on a market of its own where a day passes in ten minutes. */
 export class Cafe {
@@ -66,6 +81,7 @@ export class Cafe {
     const port = await freePort();
     const seats = await Seats.open(SEATS, port);
     market.defer(() => seats.stop());
+    seats.setFaulty([FAULTY_SEAT]);
     // A job counts as posted only when no fork undoes it any more.
     const requester = await market.requester(con("1000000"), market.storage.url, 200, DEEPEST_FORK + 1);
     const cafe = new Cafe(market, endpoint, await Owner.create(market), requester, seats, port);
@@ -93,13 +109,13 @@ export class Cafe {
     mkdirSync(state, { recursive: true });
     this.#disks.push(Disk.mount(state));
     const groups = join(folder, "fleet.toml");
-    writeFileSync(groups, '[groups.default]\nmode = "always"\ncores = 1\n');
+    writeFileSync(groups, GROUPS);
     const fleet = ["enabled = true", `port = ${this.#port}`, `file = ${JSON.stringify(groups)}`];
     const work = ["cores = 1", "short_batch_seconds = 4"];
     const operator = await this.market.account();
     await this.owner.employ(operator, STAKE);
     const settings = { name, owner: this.owner.wallet, operator, rpc: this.endpoint.url, deployment };
-    const config = { run: ['mode = "never"'], work, fleet };
+    const config = { run: ['mode = "never"'], work, fleet, ...PRICE_TABLES };
     const hub = new Hub(folder, await WorkerProcess.create(folder, { ...settings, config }, password));
     this.hubs.push(hub);
     await this.fund();
@@ -158,14 +174,25 @@ export class Cafe {
     await this.whole();
   }
 
-  /** Resolves when all seats compute for the hub. */
+  /** Resolves when all seats compute for the hub, but for those that are out. */
   async whole(): Promise<void> {
     const isWhole = () => {
       const seats = this.#statusOf(this.hub)?.fleet?.seats ?? [];
-      return seats.filter(({ hold }) => hold === undefined).length === this.seats.count;
+      return seats.filter(({ hold }) => hold === undefined || hold.reason === "wrong").length === this.seats.count;
     };
     const context = () => this.hub.log.slice(-3000);
     await until("all seats compute", isWhole, { seconds: START_SECONDS, context });
+  }
+
+  /** Resolves when the hub says that a seat computes. */
+  async computes(seat: number): Promise<void> {
+    const now = Date.now();
+    const does = () => {
+      const status = this.#statusOf(this.hub);
+      const found = status?.fleet?.seats.find(({ name }) => name === nameOf(seat));
+      return (status?.updatedAt ?? 0) > now && found !== undefined && found.hold === undefined;
+    };
+    await until(`seat ${seat} computes`, does, { seconds: START_SECONDS, context: () => this.hub.log.slice(-3000) });
   }
 
   async close(): Promise<void> {

@@ -5,6 +5,7 @@ import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";
 import { seeded } from "../../worker-node/test/lib/seeded.ts";
 import { Cafe } from "./cafe.ts";
+import { booksOf, describeBooks, profitOf } from "./profit.ts";
 import { reckon, waitForPay } from "./reckoning.ts";
 import { mute, table } from "./report.ts";
 import { play } from "./script.ts";
@@ -32,6 +33,7 @@ async function run(minutes: number, seed: number): Promise<number> {
   let ok = false;
   try {
     if (cafe.disk === undefined) process.stdout.write("SKIPPED: no disk can be mounted here, so none becomes full\n");
+    if (cafe.seats.display === undefined) process.stdout.write("SKIPPED: there is no Xvfb, so no X server ends\n");
     await cafe.work();
     cafe.stream.start();
     tell(`${cafe.seats.count} seats compute`);
@@ -44,7 +46,10 @@ async function run(minutes: number, seed: number): Promise<number> {
     await cafe.retired();
     const wrong = [...(await reckon(cafe, unpaid))];
     for (const name of mute(accounts)) wrong.push(`the log does not say what "${name}" is, and what to do`);
+    const books = await booksOf(cafe, minutes);
+    if (profitOf(books) <= 0n) wrong.push("the owner has paid to work");
     process.stdout.write(`${table(accounts)}\n${jobs.length} jobs, posting failed ${failures.length} times\n`);
+    process.stdout.write(`${describeBooks(books)}\n`);
     process.stdout.write(wrong.length === 0 ? "nothing was lost\n" : `WRONG:\n${wrong.join("\n")}\n`);
     ok = wrong.length === 0;
   } finally {

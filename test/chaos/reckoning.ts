@@ -4,6 +4,7 @@ import type { Job, JobState } from "@conun/sdk";
 import { Interface, type Transaction } from "ethers";
 import type { Cafe } from "./cafe.ts";
 import { callOf } from "./fleet/endpoint.ts";
+import { OUTPUT } from "./fleet/stream.ts";
 
 /** What must never be: with its bond, its work or its pay a worker would pay for each. */
 const LOSSES = ["AssignmentExpired", "AssignmentReleased", "AssignmentRefuted"] as const;
@@ -34,17 +35,29 @@ export async function reckon(cafe: Cafe, unpaid: readonly Job[]): Promise<readon
       if (LOSSES.some((name) => name === event.name)) wrong.push(`${event.name} in job ${job.id}`);
     }
     if (unpaid.includes(job)) wrong.push(`job ${job.id} is not paid: ${describe(state)}`);
-    else wrong.push(...(await unbalanced(job, state)));
+    else wrong.push(...(await miscomputed(job)), ...(await unbalanced(job, state)));
   }
   const lost = await owner.lost();
   if (lost !== 0n) wrong.push(`the owner lost ${lost} units of stake`);
   const { market, registry } = await requester.solvency();
   if (market.delta !== 0n || registry.delta !== 0n) wrong.push("the contracts hold something else than they owe");
-  return [...wrong, ...twiceCommitted(endpoint.signed.values())];
+  return [...wrong, ...wronglyOut(cafe), ...twiceCommitted(endpoint.signed.values())];
+}
+
+/** Seats that were put out though they have never computed wrongly. */
+function wronglyOut({ hubs, seats }: Cafe): readonly string[] {
+  const named = hubs.flatMap(({ log }) => [...log.matchAll(/the seat (\S+) computed wrongly/g)]);
+  return named.flatMap(([, name = ""]) => (seats.suspects.has(name) ? [] : [`${name} was right, and is out`]));
 }
 
 function describe({ batches }: JobState): string {
   return [...batches.values()].map(({ batch, status }) => `${batch} ${status}`).join(", ");
+}
+
+/** A wrong result that was shown is a bond for whoever looks, though nobody does here. */
+async function miscomputed(job: Job): Promise<readonly string[]> {
+  const { length } = (await job.gather()).filter(({ output }) => Buffer.from(output).toString() !== OUTPUT);
+  return length === 0 ? [] : [`job ${job.id}: ${length} wrong outputs were shown`];
 }
 
 /** Closes a job that is done: each result has to be paid, and the rest of its money to come back. */

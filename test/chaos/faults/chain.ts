@@ -2,7 +2,12 @@ import type { ServiceFaults } from "../../lib/rpc/service.ts";
 import { type Cafe, DEEPEST_FORK } from "../cafe.ts";
 import { type Fault, forAWhile } from "./fault.ts";
 
-async function misbehave({ endpoint }: Cafe, faults: ServiceFaults): Promise<void> {
+/** More blocks than are ever read again. */
+const NO_LOGS_SECONDS = 100;
+/** Two jobs come in this time. */
+const DEAR_SECONDS = 40;
+
+async function misbehave({ endpoint }: Cafe, faults: ServiceFaults, seconds?: number): Promise<void> {
   await forAWhile(
     () => {
       endpoint.service.faults = faults;
@@ -10,6 +15,19 @@ async function misbehave({ endpoint }: Cafe, faults: ServiceFaults): Promise<voi
     () => {
       endpoint.service.faults = {};
     },
+    seconds,
+  );
+}
+
+async function raiseGas({ gas }: Cafe, factor: number, seconds?: number): Promise<void> {
+  await forAWhile(
+    () => {
+      gas.factor = factor;
+    },
+    () => {
+      gas.factor = 1;
+    },
+    seconds,
   );
 }
 
@@ -41,6 +59,11 @@ export const chain: readonly Fault[] = [
     strike: (cafe) => misbehave(cafe, { errorEvery: 1 }),
   },
   {
+    name: "endpoint without logs",
+    said: /leaves out logs/,
+    strike: (cafe) => misbehave(cafe, { omitsLogs: "all" }, NO_LOGS_SECONDS),
+  },
+  {
     name: "endpoint lies",
     said: /does not know it any more/,
     mayPass: true,
@@ -65,16 +88,12 @@ export const chain: readonly Fault[] = [
   },
   {
     name: "gas a hundredfold",
+    strike: (cafe) => raiseGas(cafe, 100, DEAR_SECONDS),
+  },
+  {
+    name: "gas above the cap",
     said: /FEE_CAP_EXCEEDED|fee is raised/,
     mayPass: true,
-    strike: ({ gas }) =>
-      forAWhile(
-        () => {
-          gas.factor = 100;
-        },
-        () => {
-          gas.factor = 1;
-        },
-      ),
+    strike: (cafe) => raiseGas(cafe, 400),
   },
 ];

@@ -128,10 +128,18 @@ export class Hub {
   }
 
   /** Has it forget the code with which machines join, as `conun-worker fleet --new-code` does. */
-  async forgetCode(): Promise<void> {
-    const args = ["fleet", "--new-code", "--config", this.#config, "--output", "json"];
-    const program = start("worker-node/src/main.ts", args, { name: "new-code", folder: this.#folder });
-    await program.line();
+  forgetCode(): Promise<void> {
+    return this.#fleet("--new-code");
+  }
+
+  /** Lets a seat in again; where it is not out, that is said and nothing happens. */
+  admit(seat: string): Promise<void> {
+    return this.#fleet("--admit", seat);
+  }
+
+  async #fleet(...flags: readonly string[]): Promise<void> {
+    const args = ["fleet", ...flags, "--config", this.#config, "--output", "json"];
+    const program = start("worker-node/src/main.ts", args, { name: "fleet", folder: this.#folder });
     await program.ended;
   }
 }

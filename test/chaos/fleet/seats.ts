@@ -1,26 +1,35 @@
 import { SeatHost } from "../../../bench/fleet/seat-host.ts";
 import { readJoinCode, writeJoinCode } from "../../../worker-node/src/fleet/join-code.ts";
 import { openWire, type Wire } from "../../lib/proxy.ts";
+import { Display } from "./display.ts";
 
 /** Seats of one process, which can be killed together. */
 const TOGETHER = 10;
 const TASK_SECONDS = 3;
 
+export const nameOf = (seat: number): string => `seat-${seat}`;
+
 /** All seats of the café, at two switches between them and the hub. */
 export class Seats {
   readonly count: number;
   readonly switches: readonly [Wire, Wire];
+  /** That of the first seat; undefined where there is no X server. */
+  readonly display: Display | undefined;
+  /** Names of all that have ever been faulty. */
+  readonly suspects = new Set<string>();
+  #faulty: readonly number[] = [];
   #code = "";
   #hosts: SeatHost[] = [];
 
-  private constructor(count: number, switches: readonly [Wire, Wire]) {
+  private constructor(count: number, switches: readonly [Wire, Wire], display: Display | undefined) {
+    this.display = display;
     this.count = count;
     this.switches = switches;
   }
 
   static async open(count: number, hubPort: number): Promise<Seats> {
     const hub = `http://127.0.0.1:${hubPort}`;
-    return new Seats(count, [await openWire(hub), await openWire(hub)]);
+    return new Seats(count, [await openWire(hub), await openWire(hub)], await Display.open());
   }
 
   /** Starts all of them with what the hub shows. */
@@ -45,6 +54,17 @@ export class Seats {
     this.#hosts[group] = this.#host(group);
   }
 
+  get faulty(): readonly number[] {
+    return this.#faulty;
+  }
+
+  /** From now on the seats with these numbers compute wrongly, and all others rightly. */
+  setFaulty(seats: readonly number[]): void {
+    this.#faulty = seats;
+    for (const seat of seats) this.suspects.add(nameOf(seat));
+    for (const host of this.#hosts) host.setFaulty(seats);
+  }
+
   leave(): void {
     for (const host of this.#hosts.splice(0)) host.stop();
   }
@@ -52,6 +72,7 @@ export class Seats {
   async stop(): Promise<void> {
     this.leave();
     for (const wire of this.switches) await wire.stop();
+    await this.display?.stop();
   }
 
   #host(group: number): SeatHost {
@@ -59,6 +80,9 @@ export class Seats {
     const { key } = readJoinCode(this.#code);
     const code = writeJoinCode({ host: "127.0.0.1", port: Number(new URL(wire.url).port), key });
     const first = group * TOGETHER;
-    return new SeatHost(code, first, Math.min(TOGETHER, this.count - first), TASK_SECONDS);
+    const display = first === 0 ? this.display?.name : undefined;
+    const host = new SeatHost(code, first, Math.min(TOGETHER, this.count - first), TASK_SECONDS, display);
+    host.setFaulty(this.#faulty);
+    return host;
   }
 }

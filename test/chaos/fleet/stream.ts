@@ -15,6 +15,8 @@ const KINDS: readonly Partial<JobOptions>[] = [
   { resolver: "votes", batchSize: 60 },
 ];
 const TASKS = 120;
+/** What each task writes. */
+export const OUTPUT = "hi";
 
 /** Jobs, one after another, whatever happens. */
 export class Stream {
