@@ -1,7 +1,6 @@
 import { readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
-import { readStatus } from "../../../worker-node/src/services/status/status-file.ts";
 import { type Program, start } from "../../lib/process.ts";
 import type { WorkerProcess } from "../../lib/worker.ts";
 
@@ -17,8 +16,6 @@ export interface LogLine {
 const NOBODY = "0x000000000000000000000000000000000000dEaD";
 const MOST_TRIES = 5;
 const PAUSE_MS = 3000;
-const CODE_MS = 20_000;
-const LOOK_MS = 100;
 
 /** The hub as a process that ends and comes back, with one log for all its lives. */
 export class Hub {
@@ -79,23 +76,11 @@ export class Hub {
     const name = `${this.worker.name}-${++this.#lives}`;
     const program = start("test/chaos/fleet/hub-main.ts", args, { name, folder: this.#folder });
     this.#program = program;
-    await program.line();
-    await this.#readCode(program.pid);
+    const { joinCode = "" } = JSON.parse(await program.line()) as { joinCode?: string };
+    this.#joinCode = joinCode;
     void program.ended.then((how) => {
       if (how !== "SIGKILL" && !this.#stopping) this.accidents.push(`the hub ended by itself: ${how}\n${program.out}`);
     });
-  }
-
-  /** It is in the state that the hub writes, not in its log. On a full disk the one from before has to do. */
-  async #readCode(pid: number): Promise<void> {
-    for (let waited = 0; waited < CODE_MS; waited += LOOK_MS) {
-      const status = readStatus(join(this.#folder, this.worker.name, "state"));
-      if (status?.pid === pid) {
-        this.#joinCode = status.fleet?.joinCode ?? "";
-        return;
-      }
-      await sleep(LOOK_MS);
-    }
   }
 
   async stop(signal: NodeJS.Signals = "SIGTERM"): Promise<number | string | undefined> {

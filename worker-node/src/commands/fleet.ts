@@ -27,7 +27,7 @@ export async function fleetCommand(
   const { loaded, out } = context;
   const { running, status } = await localState(context);
   if (newCode) return forgetKey(context, running);
-  const joinCode = running && code ? status?.fleet?.joinCode : undefined;
+  const joinCode = running ? status?.fleet?.joinCode : undefined;
   if (code && joinCode === undefined) out.note(NO_CODE);
   const [from = ""] = lastDays(days);
   const database = readDatabase(loaded.databaseFile);
@@ -36,7 +36,7 @@ export async function fleetCommand(
     const seats = reportSeats(running ? status : undefined, books, from);
     if (admit !== undefined) return await admitSeat(context, seats, admit);
     const isAlone = running && status !== undefined && status.fleet === undefined;
-    const shown = { days, joinCode, problem: status?.fleet?.problem, isAlone };
+    const shown = { days, joinCode: code ? joinCode : undefined, problem: status?.fleet?.problem, isAlone };
     out.result(
       { running, joinCode, seats: seats.map(({ byDay, ...seat }) => ({ ...seat, days: Object.fromEntries(byDay) })) },
       fleetText(seats, shown),

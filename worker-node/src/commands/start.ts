@@ -87,11 +87,11 @@ async function runWorker(
       await worker.stop();
       throw error;
     }));
-  // What a service prints ends in a log.
-  const joinCode = process.stdout.isTTY ? worker.joinCode : undefined;
+  const { joinCode } = worker;
   const what = [
     `The ${works ? "worker" : "watcher"} ${worker.operator} runs.`,
-    ...(worker.joinCode === undefined ? [] : [joinCode === undefined ? CODE_HINT : joinText(joinCode)]),
+    // What a service prints ends in a log.
+    ...(joinCode === undefined ? [] : [process.stdout.isTTY ? joinText(joinCode) : CODE_HINT]),
     ...(phones?.address === undefined ? [] : [invitation(phones.address)]),
   ];
   out.result(

@@ -1,7 +1,6 @@
 import { exposureText } from "../cli/exposure.ts";
 import { conText, duration, pairs, stakeAmount } from "../cli/output.ts";
 import { readSeatNote, type SeatState } from "../fleet/seat-note.ts";
-import { withoutCode } from "../fleet/status.ts";
 import { phonesText } from "../phones/describe.ts";
 import { leftOpen, unopenedText } from "../services/status/left-open.ts";
 import { type Obstacle, runText } from "../services/status/obstacles.ts";
@@ -66,7 +65,7 @@ export async function statusCommand(context: CommandContext): Promise<void> {
     ...(seat === undefined ? [] : [seatText(seat, loaded.stateDir)]),
     ...(operator === undefined ? [] : [statusText(state)]),
   ];
-  out.result({ ...state, absence, status: withoutCode(state.status) }, parts.join("\n\n"));
+  out.result({ ...state, absence }, parts.join("\n\n"));
 }
 
 function statusText({ running, pid, operator, status, stuck, active }: LocalState): string {

@@ -5,7 +5,6 @@ import { MarketView } from "../chain/market-view.ts";
 import { resolversOf } from "../chain/resolvers.ts";
 import { conText, duration, pairs } from "../cli/output.ts";
 import { policyOf } from "../config/policy.ts";
-import { withoutCode } from "../fleet/status.ts";
 import { ranOut } from "../services/status/left-open.ts";
 import { accountObstacles, type Obstacle, obstaclesIn } from "../services/status/obstacles.ts";
 import { RefusalBook, type RefusalSummary } from "../services/work/refusal-book.ts";
@@ -46,7 +45,7 @@ export async function whyCommand(context: CommandContext): Promise<void> {
   }
   const pay = payOf(state);
   if (watches) obstacles.push(WATCHES);
-  const value = { running: state.running, live, obstacles, refusals, pay, status: withoutCode(state.status) };
+  const value = { running: state.running, live, obstacles, refusals, pay, status: state.status };
   const late = state.status && ranOut(state.status, Date.now() / 1000 - LATELY);
   const text = whyText(obstacles, refusals, pay, live);
   context.out.result(value, late === undefined ? text : `${late}.\n\n${text}`);

@@ -37,10 +37,3 @@ export function seatStatus(seat: SeatLink): SeatStatus {
   const hold = seat.isOut ? WRONG : seat.hold;
   return { seat: hello.seat, name: hello.name, group: hello.group, cores: seat.allowed, running, hold, since };
 }
-
-/** A worker's state for whoever has not asked for the code with which machines join. */
-export function withoutCode<T extends { readonly fleet?: FleetStatus | undefined }>(
-  status: T | undefined,
-): T | undefined {
-  return status?.fleet === undefined ? status : { ...status, fleet: { ...status.fleet, joinCode: undefined } };
-}
