@@ -1,6 +1,7 @@
 import { mkdirSync, writeFileSync } from "node:fs";
 import { createServer } from "node:net";
 import { join } from "node:path";
+import { setTimeout as sleep } from "node:timers/promises";
 import { type Conun, con } from "@conun/sdk";
 import { readStatus } from "../../worker-node/src/services/status/status-file.ts";
 import { Market } from "../lib/market.ts";
@@ -61,6 +62,7 @@ export class Cafe {
   readonly #port: number;
   /** Hubs that only finish what they began. */
   readonly #retiring: Promise<void>[] = [];
+  #turn: Promise<void> = Promise.resolve();
 
   private constructor(market: Market, endpoint: Endpoint, owner: Owner, requester: Conun, seats: Seats, port: number) {
     this.market = market;
@@ -113,7 +115,7 @@ export class Cafe {
     const fleet = ["enabled = true", `port = ${this.#port}`, `file = ${JSON.stringify(groups)}`];
     const work = ["cores = 1", "short_batch_seconds = 4"];
     const operator = await this.market.account();
-    await this.owner.employ(operator, STAKE);
+    await this.#byOwner(() => this.owner.employ(operator, STAKE));
     const settings = { name, owner: this.owner.wallet, operator, rpc: this.endpoint.url, deployment };
     const config = { run: ['mode = "never"'], work, fleet, ...PRICE_TABLES };
     const hub = new Hub(folder, await WorkerProcess.create(folder, { ...settings, config }, password));
@@ -149,7 +151,22 @@ export class Cafe {
       context: () => hub.log.slice(-3000),
     });
     await hub.stop();
-    await this.owner.dismiss(hub.worker.operator);
+    await this.#byOwner(() => this.owner.dismiss(hub.worker.operator));
+  }
+
+  /** One thing at a time of what changes the chain itself, and of what the owner does on it by hand. */
+  inTurn(act: () => Promise<void>): Promise<void> {
+    const done = this.#turn.then(act);
+    this.#turn = done.catch(() => undefined);
+    return done;
+  }
+
+  /** The owner is not what is tried here: its transactions meet no dear gas, and no fork undoes them. */
+  #byOwner(act: () => Promise<void>): Promise<void> {
+    return this.inTurn(async () => {
+      await act();
+      await sleep((DEEPEST_FORK + 1) * 1000);
+    });
   }
 
   #statusOf({ worker }: Hub) {

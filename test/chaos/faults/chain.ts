@@ -1,3 +1,4 @@
+import { setTimeout as sleep } from "node:timers/promises";
 import type { ServiceFaults } from "../../lib/rpc/service.ts";
 import { type Cafe, DEEPEST_FORK } from "../cafe.ts";
 import { type Fault, forAWhile } from "./fault.ts";
@@ -6,6 +7,7 @@ import { type Fault, forAWhile } from "./fault.ts";
 const NO_LOGS_SECONDS = 100;
 /** Two jobs come in this time. */
 const DEAR_SECONDS = 40;
+const CHEAP_AGAIN_MS = 3000;
 
 async function misbehave({ endpoint }: Cafe, faults: ServiceFaults, seconds?: number): Promise<void> {
   await forAWhile(
@@ -19,16 +21,15 @@ async function misbehave({ endpoint }: Cafe, faults: ServiceFaults, seconds?: nu
   );
 }
 
-async function raiseGas({ gas }: Cafe, factor: number, seconds?: number): Promise<void> {
-  await forAWhile(
-    () => {
-      gas.factor = factor;
-    },
-    () => {
-      gas.factor = 1;
-    },
-    seconds,
-  );
+function raiseGas(cafe: Cafe, factor: number, seconds?: number): Promise<void> {
+  const { gas } = cafe;
+  const set = (to: number) => () => {
+    gas.factor = to;
+  };
+  return cafe.inTurn(async () => {
+    await forAWhile(set(factor), set(1), seconds);
+    await sleep(CHEAP_AGAIN_MS);
+  });
 }
 
 /** What happens between the hub and the chain, and to the chain itself. */
@@ -81,10 +82,11 @@ export const chain: readonly Fault[] = [
     name: "chain forks",
     said: /reorganised/,
     mayPass: true, // while the hub is not running
-    strike: async (cafe, random) => {
-      await cafe.market.request("anvil_reorg", 2 + Math.floor(random() * (DEEPEST_FORK - 1)), []);
-      await cafe.fund();
-    },
+    strike: (cafe, random) =>
+      cafe.inTurn(async () => {
+        await cafe.market.request("anvil_reorg", 2 + Math.floor(random() * (DEEPEST_FORK - 1)), []);
+        await cafe.fund();
+      }),
   },
   {
     name: "gas a hundredfold",
