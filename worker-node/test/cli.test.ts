@@ -81,8 +81,9 @@ describe("conun-worker, the command", function () {
     const keyFile = String(first.keyFile);
     if (process.platform !== "win32") expect(statSync(keyFile).mode & 0o777).to.equal(0o600);
     const stored = readFileSync(keyFile, "utf8");
-    const again = await json("init", "--owner", OWNER);
+    const again = await json("init", "--owner", OWNER, "--con-price", "44 KRW");
     expect(again).to.include({ madeKey: false, operator: first.operator, owner: OWNER });
+    expect(readFileSync(String(again.configFile), "utf8")).to.contain('[cost]\ncon_price = "44 KRW"');
     expect(again.signature).to.match(/^0x[0-9a-f]{130}$/);
     expect(again.command)
       .to.contain(`--operator ${String(first.operator)}`)
@@ -103,7 +104,7 @@ describe("conun-worker, the command", function () {
       expect(levels(name)[0], name).to.be.oneOf(["ok", "warn"]);
     expect(levels("contracts")).to.deep.equal(["ok", "ok", "ok"]);
     expect(levels("storage")).to.deep.equal(["ok"]);
-    expect([...levels("logs"), ...levels("requests")]).to.deep.equal(["ok", "ok"]);
+    expect([...levels("logs"), ...levels("requests"), ...levels("prices")]).to.deep.equal(["ok", "ok", "ok"]);
     expect(report.checks.filter(({ level }) => level !== "ok").every(({ todo }) => todo !== undefined)).to.equal(true);
     const watching = (await json("doctor", "--watch")) as typeof report;
     expect(watching.checks.filter(({ level }) => level === "fail").map(({ name }) => name)).to.deep.equal(["gas"]);

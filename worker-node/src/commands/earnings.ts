@@ -2,7 +2,6 @@ import { address, type Client, describeError, failure, History, type PastEarning
 import { getRewards, type Rewards } from "@conun/sdk/economy";
 import { describePrices, describeSource, withoutCursor } from "../cli/history.ts";
 import { conText, pairs, type Row } from "../cli/output.ts";
-import { withCoinRate } from "../config/coin-rate.ts";
 import { recentText } from "../earnings/describe.ts";
 import { readOwnWork, type Whose } from "../earnings/own-work.ts";
 import { type RecentEarnings, recentOf, startOfDays } from "../earnings/recent.ts";
@@ -45,7 +44,7 @@ export async function recentEarnings(
   whose: Whose,
 ): Promise<{ readonly recent: (RecentEarnings & { readonly costPrices: Prices }) | undefined; readonly text: string }> {
   const speed = await knownSpeed(loaded.stateDir);
-  const prices = pricesOf(withCoinRate(loaded.config, client.deployment), speed?.watts);
+  const prices = pricesOf(loaded.config, speed?.watts, client);
   const who = whose.operator === undefined ? "This owner" : "This machine";
   try {
     const now = (await client.provider.getBlock("latest"))?.timestamp ?? Date.now() / 1000;

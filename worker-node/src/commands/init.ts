@@ -2,15 +2,17 @@ import { address, signOperator } from "@conun/sdk";
 import type { PasswordSource } from "@conun/sdk/node";
 import { pairs, timeText } from "../cli/output.ts";
 import { askHidden, hasTerminal } from "../cli/questions.ts";
+import { changeConfig } from "../config/edit.ts";
 import { workerError } from "../errors.ts";
 import { type CommandContext, networkOf } from "./context.ts";
+import { type PriceFlags, pricesToKeep, withPrices } from "./init-prices.ts";
 import { initialise } from "./initialise.ts";
 import { systemWorkerNote } from "./key-advice.ts";
 import { operatorPassword, unlockOperator } from "./operator.ts";
 import { scopesOf } from "./stake-allocation.ts";
 import { proposedAmount } from "./stake-amount.ts";
 
-export interface InitOptions {
+export interface InitOptions extends PriceFlags {
   readonly owner?: string;
   readonly amount?: string;
   readonly validDays: number;
@@ -23,14 +25,20 @@ export async function initCommand(context: CommandContext, options: InitOptions)
   const { loaded, out } = context;
   const other = systemWorkerNote();
   if (other !== undefined) out.note(other);
-  const { operator, configFile, madeConfig, madeKey } = await initialise(context, { password: newPassword(context) });
-  const consent = options.owner === undefined ? undefined : await consentOf(context, options, options.owner);
+  const settings = await pricesToKeep(context, options);
+  const answers = { password: newPassword(context), settings };
+  const { operator, configFile, madeConfig, madeKey } = await initialise(context, answers);
+  const keys = Object.keys(settings);
+  if (!madeConfig && keys.length > 0) await changeConfig(configFile, settings);
+  const consent =
+    options.owner === undefined ? undefined : await consentOf(withPrices(context, settings), options, options.owner);
   const made = (fresh: boolean) => (fresh ? "written" : "was there");
   const value = { operator, keyFile: loaded.keyFile, configFile, madeKey, madeConfig, ...consent };
   const rows = pairs([
     ["operator", operator],
     ["key", loaded.config.key.signer ?? `${loaded.keyFile} (${made(madeKey)})`],
     ["configuration", `${configFile} (${made(madeConfig)})`],
+    ["prices", keys.length === 0 ? undefined : `${keys.join(", ")} (written)`],
   ]);
   out.result(value, `${rows}\n\n${consent === undefined ? nextSteps(operator) : consentText(consent)}`);
 }

@@ -24,8 +24,7 @@ export function createProgram(signal: AbortSignal, exit: (code: number) => void)
 
   const act = actions((command) => contextOf(command, signal), exit);
 
-  program
-    .command("init")
+  withCosts(program.command("init"))
     .description("make configuration and operator key, and print the operator's consent for its owner")
     .option("--owner <address>", "owner of the stake that the operator shall work with")
     .option("--amount <con>", "stake to propose in the owner's command; default: what `simulate` recommends")

@@ -1,9 +1,9 @@
-import { ConunError, getOwnerOf, getTerms } from "@conun/sdk";
+import { ConunError, getGasTariff, getOwnerOf, getTerms } from "@conun/sdk";
 import { unbondingSeconds } from "../chain/account.ts";
 import { resolversOf } from "../chain/resolvers.ts";
 import type { Output } from "../cli/output.ts";
 import { ask, hasTerminal } from "../cli/questions.ts";
-import { withCoinRate } from "../config/coin-rate.ts";
+import { costBasisOf } from "../config/cost-basis.ts";
 import { rulesOf } from "../idle/rules.ts";
 import { type Advice, adviceOn } from "../simulate/advice.ts";
 import { pricesOf } from "../simulate/costs.ts";
@@ -57,13 +57,14 @@ export async function simulate(
 }> {
   const { loaded, signal } = context;
   return reading(context, async (client) => {
-    const { stateDir } = loaded;
-    const config = withCoinRate(loaded.config, client.deployment);
+    const { config, stateDir } = loaded;
     const speed = await measured(context);
     const self = hasOperator(loaded) ? await operatorAddress(loaded) : undefined;
     const past = await readPastWeek(client, signal);
     const resolvers = resolversOf(config.accept.resolvers, client.deployment);
-    const options = { config, free: readFreeTime(loaded), self, resolvers };
+    const { coinsPerCon } = costBasisOf(config, client);
+    const tariff = coinsPerCon === undefined ? undefined : await getGasTariff(client, coinsPerCon);
+    const options = { config, network: client, tariff, free: readFreeTime(loaded), self, resolvers };
     let week = weekOf(past, { ...options, speed });
     const said = await watts(week);
     if (said !== undefined) {

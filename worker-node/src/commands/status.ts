@@ -4,6 +4,7 @@ import { readSeatNote, type SeatState } from "../fleet/seat-note.ts";
 import { phonesText } from "../phones/describe.ts";
 import { leftOpen, unopenedText } from "../services/status/left-open.ts";
 import { type Obstacle, runText } from "../services/status/obstacles.ts";
+import { putOffText, takesText } from "../services/status/profit.ts";
 import { readStatus } from "../services/status/status-file.ts";
 import type { WorkerStatus } from "../services/status/worker-status.ts";
 import { isLocked, lockHolder } from "../store/lock.ts";
@@ -98,6 +99,7 @@ function statusText({ running, pid, operator, status, stuck, active }: LocalStat
     ["endpoints", lacking.length === 0 ? undefined : `${lacking.join(", ")}: logs are left out; see conun-worker why`],
     ["tasks", running ? run && runText(run) : undefined],
     ["cores", running ? `${cores.running} of ${cores.limit} at work` : undefined],
+    ["price", running && status.works ? status.profit && takesText(status.profit) : undefined],
     ["batches", working.length === 0 ? "none in hand" : working.join(", ")],
     ["committed", `${count("committed")} wait for reveal, ${count("revealed")} for payment`],
     [
@@ -106,6 +108,7 @@ function statusText({ running, pid, operator, status, stuck, active }: LocalStat
     ],
     ["not shown", unopened && `${unopened}; see conun-worker why`],
     ["can be lost", status.exposure && exposureText(mapExposure(status.exposure, BigInt))],
+    ["put off", status.profit?.putOff ? putOffText(status.profit.putOff) : undefined],
     ["credited", `${conText(BigInt(account.credit))}, not withdrawn`],
     ...withheldRows(status),
     ["transactions", `${status.pendingTransactions} on their way`],

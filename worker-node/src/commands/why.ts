@@ -1,16 +1,20 @@
-import { type Client, describeError, getMarketEvents, type Hex } from "@conun/sdk";
-import { isProvable } from "@conun/sdk/protocol";
+import { batchRange, type Client, describeError, getGasTariff, getMarketEvents, type Hex } from "@conun/sdk";
+import { isProvable, threadSeconds } from "@conun/sdk/protocol";
 import { Account } from "../chain/account.ts";
 import { MarketView } from "../chain/market-view.ts";
 import { resolversOf } from "../chain/resolvers.ts";
 import { conText, duration, pairs } from "../cli/output.ts";
+import { costBasisOf } from "../config/cost-basis.ts";
 import { policyOf } from "../config/policy.ts";
 import { ranOut } from "../services/status/left-open.ts";
 import { accountObstacles, type Obstacle, obstaclesIn } from "../services/status/obstacles.ts";
+import { cannotTell, type ProfitStatus, profitOf, waitsText } from "../services/status/profit.ts";
 import { RefusalBook, type RefusalSummary } from "../services/work/refusal-book.ts";
 import { refillText } from "../strategy/gas-supply.ts";
+import { judgeReckoning } from "../strategy/loss.ts";
 import { pickBatches } from "../strategy/pick.ts";
 import { judgeJob } from "../strategy/policy.ts";
+import { countsCosts, loadOf, reckonFewest } from "../strategy/reckoning.ts";
 import { type RefusalReason, refuse } from "../strategy/refusal.ts";
 import { type CommandContext, reading } from "./context.ts";
 import { insteadOfNewKey } from "./key-advice.ts";
@@ -33,21 +37,25 @@ export async function whyCommand(context: CommandContext): Promise<void> {
   const live = state.running && !state.stuck && state.status !== undefined;
   const watches = live && state.status?.works === false;
   let refusals: readonly RefusalSummary[] = live && !watches ? (state.status?.refusals ?? []) : [];
+  let profit = live && !watches ? state.status?.profit : undefined;
   if (!live && state.operator !== undefined) {
     try {
       const now = await judgeNow(context, state.operator as Hex);
-      refusals = now.refusals;
+      ({ profit, refusals } = now);
       obstacles.push(...accountObstacles({ ...now, works: true }, context.loaded.config.gas.min_balance));
     } catch (error) {
       const { message, hint } = describeError(error);
       obstacles.push({ code: "chain-error", what: `The chain cannot be read: ${message}`, todo: hint });
     }
   }
+  const blind = cannotTell(profit);
+  if (blind !== undefined) obstacles.push(blind);
   const pay = payOf(state);
   if (watches) obstacles.push(WATCHES);
-  const value = { running: state.running, live, obstacles, refusals, pay, status: state.status };
+  const value = { running: state.running, live, obstacles, refusals, pay, profit, status: state.status };
   const late = state.status && ranOut(state.status, Date.now() / 1000 - LATELY);
-  const text = whyText(obstacles, refusals, pay, live);
+  const waits = profit?.waits === undefined ? "" : `The worker ${waitsText(profit.waits)}.\n\n`;
+  const text = waits + whyText(obstacles, refusals, pay, live);
   context.out.result(value, late === undefined ? text : `${late}.\n\n${text}`);
 }
 
@@ -85,6 +93,7 @@ async function judgeNow(context: CommandContext, operator: Hex): Promise<Judged>
 }
 
 interface Judged {
+  readonly profit: ProfitStatus;
   readonly refusals: readonly RefusalSummary[];
   readonly owner: string | undefined;
   readonly gas: bigint;
@@ -102,6 +111,8 @@ async function summaryOf(
   const { owner, gas } = await account.refresh(signal);
   const policy = policyOf(loaded.config, resolvers);
   const now = (await client.provider.getBlock("latest"))?.timestamp ?? 0;
+  const basis = costBasisOf(loaded.config, client);
+  const tariff = basis.coinsPerCon === undefined ? undefined : await getGasTariff(client, basis.coinsPerCon);
   const book = new RefusalBook();
   for (const job of view.jobs) {
     const { providerFee } = await account.terms(job.spec);
@@ -115,11 +126,18 @@ async function summaryOf(
     }
     const { picks, skipped } = pickBatches(job, self, { want: 1, cursor: 0n, busy: new Set(), now });
     const [reason] = Object.keys(skipped) as RefusalReason[];
+    // At best: its tasks take all the steps that they may, on an ordinary core.
+    const { spec } = job;
+    const task = { steps: spec.limits.steps, seconds: threadSeconds(spec.limits.steps) };
+    const load = loadOf(batchRange(spec, 0n).count, task, spec.maxStepPrice);
+    const best = reckonFewest({ spec, providerFee, claimsFirst: false }, load, basis, tariff);
+    const loss = countsCosts(basis) ? judgeReckoning(best) : undefined;
     if (picks.length === 0 && reason !== undefined) book.refused(job.id, refuse(reason, `${skipped[reason]} batches`));
+    else if (loss !== undefined) book.refused(job.id, loss);
     else book.accepted(job.id, {});
   }
   const refill = client.deployment.exchange === undefined ? undefined : refillText(operator);
-  return { refusals: book.summary(), owner, gas, refill };
+  return { profit: profitOf(basis), refusals: book.summary(), owner, gas, refill };
 }
 
 interface Pay {
@@ -141,7 +159,7 @@ function payOf({ status }: LocalState): Pay {
 function whyText(obstacles: readonly Obstacle[], refusals: readonly RefusalSummary[], pay: Pay, live: boolean): string {
   const parts: string[] = [];
   const headed = Map.groupBy(obstacles, ({ code }) =>
-    code === "endpoint-logs" ? "To look at:" : "In the way of everything:",
+    code === "endpoint-logs" || code === "no-prices" ? "To look at:" : "In the way of everything:",
   );
   for (const [heading, some] of headed) {
     parts.push([heading, ...some.map(({ what, todo }) => `  ${what}\n    -> ${todo}`)].join("\n"));
@@ -158,7 +176,9 @@ function whyText(obstacles: readonly Obstacle[], refusals: readonly RefusalSumma
   });
   if (waits.length > 0) parts.push(`Pay that is on its way:\n${pairs(waits)}`);
   if (pay.credit > 0n) {
-    parts.push(`${conText(pay.credit)} are credited and are withdrawn when \`pay.withdraw_above\` is reached.`);
+    parts.push(
+      `${conText(pay.credit)} are credited and are withdrawn when \`pay.withdraw_above\` is reached and gas takes no more than a hundredth.`,
+    );
   }
   return parts.join("\n\n");
 }

@@ -28,6 +28,7 @@ import { DisputeBudget, type DisputeFunds } from "../services/disputes/dispute-b
 import { lowGas, refillText } from "../strategy/gas-supply.ts";
 import { type Check, type CheckResult, fail, ok, warn } from "./check.ts";
 import { endpointCheck, membersCheck } from "./endpoint.ts";
+import { prices } from "./prices.ts";
 import { requests } from "./requests.ts";
 
 /** Checks of endpoints, contracts, clock, gas and, unless the machine only watches, stake. */
@@ -47,7 +48,7 @@ export function chainChecks(
     { name: "logs", run: () => withClient({ ...network, signal }, (client) => logs(client, signal)) },
     { name: "requests", run: async () => [requests(network.deployment)] },
     withOwn("gas", (client, operator) => gas(loaded, client, operator)),
-    ...(watch ? [] : [withOwn("stake", stake)]),
+    ...(watch ? [] : [withOwn("stake", stake), { name: "prices", run: async () => [prices(loaded.config, network)] }]),
     withOwn("disputes", (client, operator) => disputes(loaded, client, operator, { watch, signal })),
   ];
 }

@@ -11,6 +11,7 @@ export interface Advice {
 }
 
 const AGAIN = "conun-worker simulate";
+const COSTS_MORE = "the work would have cost more than it brought.";
 
 /**
  * Whether to stake.
@@ -19,12 +20,15 @@ const AGAIN = "conun-worker simulate";
  * @param hasKey Whether there is an operator's key.
  */
 export function adviceOn(week: SimulatedWeek, { isStaked, hasKey }: { isStaked: boolean; hasKey: boolean }): Advice {
-  const { costs, earned, kept, market, stake } = week;
+  const { costs, earned, heldBack, kept, market, stake } = week;
   if (market.results === 0) {
     return {
       text: "Nobody was paid here in these days, so there is nothing to stake for yet. Look again later.",
       command: AGAIN,
     };
+  }
+  if (earned === 0n && heldBack[0]?.reason === "at-a-loss") {
+    return { text: isStaked ? `Your worker waits for better pay: ${COSTS_MORE}` : `Do not stake now: ${COSTS_MORE}` };
   }
   if (earned === 0n) {
     return {
@@ -33,7 +37,7 @@ export function adviceOn(week: SimulatedWeek, { isStaked, hasKey }: { isStaked: 
     };
   }
   if (isStaked) return { text: "This machine has stake. What it really earned:", command: "conun-worker earnings" };
-  if (kept <= 0n) return { text: "Do not stake now: the work would have cost more than it brought." };
+  if (kept <= 0n) return { text: `Do not stake now: ${COSTS_MORE}` };
   const all = stake.votes + stake.proofs;
   const enough = `about ${roughCon(all * CON)} would have been enough.`;
   const unknown = unknownCosts(costs);

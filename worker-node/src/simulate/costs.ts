@@ -1,4 +1,5 @@
 import { CON } from "@conun/sdk";
+import { costBasisOf, type PricedNetwork } from "../config/cost-basis.ts";
 import type { Config } from "../config/schema.ts";
 
 /** What costs are counted with, as far as the reader says it or the machine was measured. */
@@ -34,13 +35,19 @@ export interface Costs {
   readonly electricity: bigint | undefined;
 }
 
-/** @param measured Watts, for where the configuration names none. */
-export function pricesOf({ cost, watch }: Config, measured: number | undefined): Prices {
+/**
+ * @param measured Watts, for where the configuration names none.
+ * @param network Whose prices count where the owner names none.
+ */
+export function pricesOf(config: Config, measured: number | undefined, network?: PricedNetwork): Prices {
+  const { cost, watch } = config;
+  const basis = network && costBasisOf(config, network);
+  const money = basis?.money.currency === "CON" ? undefined : basis?.money;
   return {
-    coinsPerCon: watch.coins_per_con === 0n ? undefined : watch.coins_per_con,
+    coinsPerCon: basis?.coinsPerCon ?? (watch.coins_per_con || undefined),
     perKwh: cost.per_kwh?.amount,
-    conPrice: cost.con_price?.amount || undefined,
-    currency: cost.per_kwh?.currency || cost.con_price?.currency || "",
+    conPrice: cost.con_price?.amount || money?.perCon,
+    currency: cost.per_kwh?.currency || cost.con_price?.currency || money?.currency || "",
     watts: cost.watts ?? measured,
   };
 }

@@ -1,5 +1,8 @@
+import type { GasTariff } from "@conun/sdk/protocol";
 import type { Config } from "../config/schema.ts";
+import { judgeReckoning } from "../strategy/loss.ts";
 import { judgeSample, judgeSpec, type Policy } from "../strategy/policy.ts";
+import { type CostBasis, countsCosts, reckonFewest } from "../strategy/reckoning.ts";
 import type { Refusal } from "../strategy/refusal.ts";
 import { batchSeconds, chooseMode, judgeTime } from "../strategy/timing.ts";
 import type { PaidWork } from "./paid-work.ts";
@@ -14,6 +17,7 @@ export function judgeWork(
   policy: Policy,
   { short_batch_seconds: short }: Pick<Config["work"], "short_batch_seconds">,
   { cores, stepsPerSecond }: Pick<Speed, "cores" | "stepsPerSecond">,
+  { basis, tariff }: { readonly basis: CostBasis; readonly tariff: GasTariff | undefined },
 ): Refusal | undefined {
   const { spec } = job;
   const taskSteps = steps / BigInt(batch.count);
@@ -23,9 +27,13 @@ export function judgeWork(
   // Somebody was in time for it, so there was time until postings ended.
   const posting = { from: 0, to: Number.POSITIVE_INFINITY };
   const times = { ahead: 0, seconds, commitTimeout: spec.commitTimeout, posting };
+  const mode = chooseMode(seconds, short, []);
+  const deal = { spec, providerFee, claimsFirst: mode === "claim-first" };
+  const load = { tasks: batch.count, steps, seconds: taskSeconds * batch.count, stepPrice };
   return (
     judgeSpec(spec, policy) ??
     judgeSample(spec, policy, { sample, stepPrice, providerFee }) ??
-    judgeTime({ ...times, mode: chooseMode(seconds, short, []), now: 0 })
+    (countsCosts(basis) ? judgeReckoning(reckonFewest(deal, load, basis, tariff)) : undefined) ??
+    judgeTime({ ...times, mode, now: 0 })
   );
 }

@@ -1,4 +1,6 @@
 import type { Address, Client } from "@conun/sdk";
+import type { GasTariff } from "@conun/sdk/protocol";
+import { costBasisOf, type PricedNetwork } from "../config/cost-basis.ts";
 import { policyOf } from "../config/policy.ts";
 import type { Config } from "../config/schema.ts";
 import { type Costs, costsOf, keptOf, type Prices, pricesOf } from "./costs.ts";
@@ -53,6 +55,9 @@ export interface SimulatedWeek {
 
 export interface WeekOptions {
   readonly config: Config;
+  readonly network: PricedNetwork;
+  /** What gas costs now, by which work is chosen; undefined where it has no known worth. */
+  readonly tariff?: GasTariff | undefined;
   readonly speed: Speed;
   readonly free: FreeTime;
   /** The machine's own operator, which is no rival of itself; undefined if it has none. */
@@ -76,14 +81,15 @@ export async function readPastWeek(client: Client, signal: AbortSignal): Promise
 
 /** Works out what a machine would have earned in a week. */
 export function weekOf({ work, feePerResult, from, to }: PastWeek, options: WeekOptions): SimulatedWeek {
-  const { config, speed, free, self, resolvers } = options;
+  const { config, network, tariff, speed, free, self, resolvers } = options;
   const policy = policyOf(config, resolvers);
-  const judged = work.map((one) => ({ work: one, refusal: judgeWork(one, policy, config.work, speed) }));
+  const costing = { basis: costBasisOf(config, network, speed), tariff };
+  const judged = work.map((one) => ({ work: one, refusal: judgeWork(one, policy, config.work, speed, costing) }));
   const suited = judged.flatMap((one) => (one.refusal === undefined ? [one.work] : []));
   const refused = judged.flatMap(({ work, refusal }) => (refusal === undefined ? [] : [{ work, refusal }]));
   const stepsPerSecond = speed.stepsPerSecond * speed.cores;
   const shares = shareHours({ from, hours: HOURS, suited, stepsPerSecond, free, self });
-  const prices = pricesOf(config, speed.watts);
+  const prices = pricesOf(config, speed.watts, network);
   const coinsFor = (results: number) => BigInt(Math.round(Number(feePerResult) * results));
   const costsFor = (results: number, seconds: number) => costsOf({ coins: coinsFor(results), seconds }, prices);
   const hours = shares.map((hour) => ({ ...hour, kept: keptOf(hour.pay, costsFor(hour.results, hour.busySeconds)) }));

@@ -12,21 +12,22 @@ import { account, batchOf, jobOf, word } from "../lib/samples.ts";
 const HOUR = 3600;
 const FROM = 1_800_000_000 - (1_800_000_000 % HOUR);
 const BILLION = 10n ** 9n;
+const LOCAL = { chainId: 31_337, deployment: {} };
 /** A machine that takes 10^9 steps a second, 3.6 * 10^12 an hour. */
 const SPEED = { version: "1", cores: 1, stepsPerSecond: 1e9, measuredAt: 0 };
 
 /** Results of an hour by one operator, each of 10^12 steps in ten tasks that bring 1 CON. */
 function workIn(hour: number, operator: number, count = 1, changes: Partial<JobSpec> = {}): PaidWork[] {
-  const job = { ...jobOf({ replicas: 1, commitTimeout: 10_000, ...changes }), id: word(hour) };
+  const job = { ...jobOf({ replicas: 1, commitTimeout: 10_000, taskFee: 0n, ...changes }), id: word(hour) };
   const batch = { ...batchOf([]), count: 10 };
-  const paid = { job, batch, stepPrice: con("1"), providerFee: 0, pay: con("1"), steps: 1000n * BILLION };
+  const paid = { job, batch, stepPrice: con("0.001"), providerFee: 0, pay: con("1"), steps: 1000n * BILLION };
   return Array.from({ length: count }, () => ({ ...paid, operator: account(operator), at: FROM + hour * HOUR + 7 }));
 }
 
 function simulate(work: readonly PaidWork[], config: ConfigInput = {}, share = 1, self?: Address): SimulatedWeek {
   const free = { ...ALWAYS_FREE, shareOf: () => share };
   const past = { work, feePerResult: 10n ** 14n, from: FROM, to: FROM + 168 * HOUR };
-  return weekOf(past, { config: parseConfig(config), speed: SPEED, free, self, resolvers: [] });
+  return weekOf(past, { config: parseConfig(config), network: LOCAL, speed: SPEED, free, self, resolvers: [] });
 }
 const textOf = (week: SimulatedWeek, place = { isStaked: false, hasKey: true }) =>
   wholeText(week, adviceOn(week, place));
@@ -88,7 +89,11 @@ describe("simulation of a week", () => {
     expect(textOf(known)).to.match(
       /earned about 0\.49 CON here, after gas and electricity.*worth 0\.049 EUR.*To earn this, stake:/s,
     );
-    expect(textOf(simulate(work, { cost: { ...cost, watts: 3600 } }))).to.contain("Do not stake now");
+    const hungry = { cost: { ...cost, watts: 3600 } };
+    expect(simulate(work, hungry).earned).to.equal(0n);
+    expect(textOf(simulate(work, hungry))).to.match(/at-a-loss: 2 results.*Do not stake now/s);
+    const anyway = simulate(work, { ...hungry, price: { at_a_loss: true } });
+    expect([anyway.kept < 0n, textOf(anyway).includes("Do not stake now")]).to.deep.equal([true, true]);
   });
 
   it("says what to do next", () => {
