@@ -8,7 +8,6 @@ import {
   type Estimate,
   type EstimateOptions,
   NOBODY,
-  ZERO_HASH,
 } from "../src/index.ts";
 import { PRICED_STEPS } from "../src/protocol/amounts.ts";
 import { referencePriceOf } from "../src/protocol/network-prices.ts";
@@ -60,7 +59,7 @@ describe("the price of a job", () => {
 
   describe("gas", () => {
     const quote = { stepPrice: REFERENCE, source: "reference", gas: BASE } as const;
-    const shape = { taskCount: 1n, batchSize: 1, resolver: NOBODY, replicas: 1, maxReplicas: 1, extension: ZERO_HASH };
+    const shape = { taskCount: 1n, batchSize: 1, resolver: NOBODY, replicas: 1, maxReplicas: 1 };
     const prices = (options: EstimateOptions) => planBatchPrices(options, shape, () => con("10"), 30_000, quote);
 
     it("of a batch on Base is added to the fee, and is about a cent", () => {

@@ -189,6 +189,20 @@ function managing(hardfork: Hardfork): void {
     expect(await balance()).to.equal(1n);
   });
 
+  it("goes beyond its usual cap for a transaction that holds up one with a higher cap", async () => {
+    const cap = 2n * ((await provider.getFeeData()).maxFeePerGas ?? 0n);
+    const manager = await make({ maxFeePerGas: cap, replaceAfterMs: 20, maxAttempts: 1000 });
+    const stuck = await manager.send(CALL).catch((error: unknown) => error);
+    expect(stuck).to.be.instanceOf(ConunError).with.property("code", "TX_STUCK");
+    const offered = () => manager.pending()[0]?.attempts.at(-1)?.maxFeePerGas ?? 0n;
+    expect(offered() <= cap).to.equal(true);
+    void manager.send(CALL, { maxFeePerGas: 2n * cap }).catch(() => undefined);
+    while (offered() <= cap) await sleep(20);
+    const mining = setInterval(() => void mine(), 50);
+    await manager.idle().finally(() => clearInterval(mining));
+    expect(await balance()).to.equal(2n);
+  });
+
   it("raises no fee, and gives nothing up, while the chain stands still", async () => {
     const manager = await make({ maxAttempts: 2, replaceAfterMs: 1_000, stillAfterMs: 0 });
     const sent = manager.send(CALL);

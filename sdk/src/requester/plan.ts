@@ -78,7 +78,6 @@ export function planJob(
     replicas,
     maxReplicas,
     ...(asksInTurn && { asksInTurn: true as const }),
-    extension: keeperExtension(work.keeper),
   };
   const worthGas = stepsWorthGas({ ...kind, batchSize: 1 }, chain.quote);
   const { measured } = work;
@@ -137,7 +136,7 @@ export function planJob(
     manifestDigest: work.manifestDigest,
     callback: options.callback ?? NOBODY,
     project,
-    extension: kind.extension,
+    extension: keeperExtension(work.keeper),
     ...(asksInTurn && { asksInTurn: true }),
   };
   return spec;

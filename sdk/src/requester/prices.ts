@@ -1,4 +1,5 @@
 import { ceilDiv, MILLION, PRICED_STEPS } from "../protocol/amounts.ts";
+import { keeperExtension } from "../protocol/keeper.ts";
 import { REFERENCE_PRICE } from "../protocol/network-prices.ts";
 import { ZERO_HASH } from "../protocol/primitives.ts";
 import { batchCount, batchRange } from "../protocol/spec.ts";
@@ -20,6 +21,11 @@ const TASK_STEPS = ORDINARY_STEPS / 500n;
 const GAS_PARTS = 10n;
 /** Share by which gas may rise after a posting, beside the reserve of workers, before they leave the job alone. */
 const GAS_ROOM = 0.25;
+
+const SOME_KEEPER = keeperExtension(`0x${"1".repeat(40)}`);
+
+/** What of a job the gas that it pays for depends on. */
+type Shape = Omit<GasShape, "extension">;
 
 /** What a job pays, in wei. */
 export interface Prices {
@@ -54,8 +60,9 @@ export function planPrices({ price = {}, project = ZERO_HASH }: EstimateOptions,
 }
 
 /** Wei of CON that a job pays for the gas of a batch: enough for a worker that takes it alone, in the dearest way. */
-function batchGasOf(shape: GasShape, tariff: GasTariff): bigint {
-  const units = haulGas(shape, { batches: 1, claimsFirst: true }, tariff.wordGas);
+function batchGasOf(shape: Shape, tariff: GasTariff): bigint {
+  // With a keeper, whichever: an estimate does not know yet whether the job will have one.
+  const units = haulGas({ ...shape, extension: SOME_KEEPER }, { batches: 1, claimsFirst: true }, tariff.wordGas);
   const wished = tariff.gasPrice + shareOf(tariff.gasPrice, GAS_RESERVE + GAS_ROOM);
   // Two binary digits: then the price seldom changes between an estimate and its job.
   const step = 1n << BigInt(Math.max(0, wished.toString(2).length - 2));
@@ -63,7 +70,7 @@ function batchGasOf(shape: GasShape, tariff: GasTariff): bigint {
 }
 
 /** Steps of a batch beside whose pay its gas is small; none where gas has no known worth. */
-export const stepsWorthGas = (shape: GasShape, { gas, stepPrice } = DEFAULT_QUOTE): bigint =>
+export const stepsWorthGas = (shape: Shape, { gas, stepPrice } = DEFAULT_QUOTE): bigint =>
   gas === undefined ? 0n : (GAS_PARTS * batchGasOf(shape, gas) * PRICED_STEPS) / stepPrice;
 
 /**
@@ -76,7 +83,7 @@ export const stepsWorthGas = (shape: GasShape, { gas, stepPrice } = DEFAULT_QUOT
  */
 export function planBatchPrices(
   options: EstimateOptions,
-  shape: GasShape,
+  shape: Shape,
   bondAt: (prices: Prices) => bigint,
   providerFee: number,
   quote = DEFAULT_QUOTE,

@@ -7,6 +7,10 @@ import { getMedian } from "./median.ts";
 import type { EstimateOptions } from "./options.ts";
 import type { Quote } from "./prices.ts";
 
+/** Seconds for which a price of gas is kept unless it rises by a tenth: the budget that was shown holds the job that is posted. */
+const KEPT = 120;
+const quoted = new WeakMap<Client, { readonly at: number; readonly tariff: GasTariff }>();
+
 /**
  * What work costs on the client's network. Nothing is asked that the options leave no room for.
  *
@@ -18,12 +22,18 @@ export async function getQuote(client: Client, options: EstimateOptions, now: nu
   const reference = referencePriceOf(client.money);
   const [stepPrice, gas] = await Promise.all([
     price?.stepPrice === undefined ? getMedian(client, reference, now, signal) : reference,
-    price?.taskFee === undefined ? abortable(getTariff(client), signal) : undefined,
+    price?.taskFee === undefined ? abortable(getTariff(client, now), signal) : undefined,
   ]);
   return { stepPrice, source: stepPrice === reference ? "reference" : "median", gas };
 }
 
-async function getTariff(client: Client): Promise<GasTariff | undefined> {
+async function getTariff(client: Client, now: number): Promise<GasTariff | undefined> {
   const coinsPerCon = coinsPerConOf(client.chainId, client.money);
-  return coinsPerCon === undefined ? undefined : getGasTariff(client, coinsPerCon);
+  if (coinsPerCon === undefined) return undefined;
+  const tariff = await getGasTariff(client, coinsPerCon);
+  const kept = quoted.get(client);
+  const isNear = (then: bigint) => tariff.gasPrice <= then + then / 10n;
+  if (kept !== undefined && Math.abs(now - kept.at) < KEPT && isNear(kept.tariff.gasPrice)) return kept.tariff;
+  quoted.set(client, { at: now, tariff });
+  return tariff;
 }

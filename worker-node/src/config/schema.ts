@@ -280,7 +280,7 @@ export const configSchema = z
         con_price: money.optional(),
         /** Share by which gas may become dearer between claim and pay, and a batch still pays. */
         gas_reserve: z.coerce.number().min(0).max(100).default(GAS_RESERVE),
-        /** Chance, 0 to 1, of losing the bond of a batch because this machine fails or is away. */
+        /** Chance, 0 to 1, of losing the bond of a batch because this machine fails or is away. Counted where gas is. */
         risk: z.coerce.number().min(0).max(1).default(BOND_RISK),
       })
       .refine(

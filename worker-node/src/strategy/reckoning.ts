@@ -67,7 +67,7 @@ export const coverOf = (reckoning: Reckoning): number => Number(reckoning.pay) /
 /**
  * What batches that are taken together bring and cost, from their claim until their pay is with the owner.
  *
- * @param tariff Undefined: gas is not counted.
+ * @param tariff Undefined: gas is not counted, nor risk, for jobs pay for neither where gas has no known worth.
  */
 export function reckon(
   { spec, providerFee, claimsFirst }: Deal,
@@ -82,14 +82,15 @@ export function reckon(
     pay += taskPay({ ...spec, taskFee: spec.taskFee * BigInt(load.tasks) }, load.stepPrice, load.steps, providerFee);
     seconds += load.seconds;
   }
-  let gas = 0n;
+  let [gas, atRisk] = [0n, 0n];
   if (tariff !== undefined) {
     const now = gasInCon(haulGas(spec, { batches, claimsFirst }, tariff.wordGas), tariff);
     const [whole, part] = [gasInCon(withdrawalGas(tariff.wordGas), tariff), pay / WITHDRAWAL_PARTS];
     gas = now + shareOf(now, gasReserve) + (whole < part ? whole : part);
+    atRisk = shareOf(spec.bond * BigInt(batches), risk);
   }
   const electricity = shareOf(perCoreHour, seconds) / 3600n;
-  return { batches, seconds, pay, gas, electricity, risk: shareOf(spec.bond * BigInt(batches), risk) };
+  return { batches, seconds, pay, gas, electricity, risk: atRisk };
 }
 
 /** The fewest batches like one that pay together; where none do, the most that can be taken together. */

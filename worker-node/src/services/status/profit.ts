@@ -60,7 +60,7 @@ export function takesText({ atALoss, counts, playMoney, waits }: ProfitStatus): 
   if (atALoss) return "also takes work at a loss, as price.at_a_loss says";
   if (!counts.gas && !counts.electricity)
     return playMoney ? "takes any price: this is play money" : "cannot tell a loss";
-  if (!counts.gas) return "takes what pays its electricity and risk; gas is not counted without watch.coins_per_con";
+  if (!counts.gas) return "takes what pays its electricity; gas and risk are not counted without watch.coins_per_con";
   if (counts.electricity) return "takes what pays its gas, electricity and risk";
   return "takes what pays its gas and risk; electricity is not counted without cost.per_kwh and cost.con_price";
 }
