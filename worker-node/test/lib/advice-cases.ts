@@ -145,6 +145,8 @@ export const TRIALS: readonly Trial[] = [
       await scene.fails("CONFIG_INVALID", () => scene.restart({ "work.cores": "many" }));
       await scene.restart({
         ...{ "work.cores": 1, "fleet.port": 0, "phones.port": 0, "watch.coins_per_con": "1" },
+        // Else the result that pays next to nothing would be settled a day later.
+        "price.at_a_loss": true,
         "accept.resolvers": [scene.stage.deployment.disputeGame],
         "alerts.command": [process.execPath, "-e", "process.stdin.resume()"],
       });
