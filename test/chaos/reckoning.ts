@@ -4,7 +4,7 @@ import type { Job, JobState } from "@conun/sdk";
 import { Interface, type Transaction } from "ethers";
 import type { Cafe } from "./cafe.ts";
 import { callOf } from "./fleet/endpoint.ts";
-import { OUTPUT } from "./fleet/stream.ts";
+import { OUTPUT, unpaidOf } from "./fleet/stream.ts";
 
 /** What must never be: with its bond, its work or its pay a worker would pay for each. */
 const LOSSES = ["AssignmentExpired", "AssignmentReleased", "AssignmentRefuted"] as const;
@@ -14,15 +14,9 @@ const MARKET = new Interface(iJobMarketAbi);
 export async function waitForPay(jobs: readonly Job[], seconds: number): Promise<readonly Job[]> {
   const end = Date.now() + seconds * 1000;
   for (let open = jobs; ; await sleep(1000)) {
-    const paid = await Promise.all(open.map(async (job) => isPaid(await job.state())));
-    open = open.filter((_, i) => !paid[i]);
+    open = await unpaidOf(open);
     if (open.length === 0 || Date.now() > end) return open;
   }
-}
-
-function isPaid({ spec, batches }: JobState): boolean {
-  const count = Math.ceil(Number(spec.taskCount) / spec.batchSize);
-  return batches.size === count && [...batches.values()].every(({ status }) => status === "settled");
 }
 
 /** What the chain says after all. @param unpaid Jobs that are not done. @returns Everything that is wrong. */

@@ -4,7 +4,7 @@ import type { Moment } from "../fleet/endpoint.ts";
 import type { Fault } from "./fault.ts";
 
 /** A moment comes within this time, or the hub is killed at any other. */
-const PATIENCE_SECONDS = 25;
+const PATIENCE_SECONDS = 60;
 const COMMIT = ["commit", "claimFreeAndCommit"];
 const REVEAL = ["reveal", "revealAndDeliver"];
 

@@ -5,7 +5,8 @@ import { Display } from "./display.ts";
 
 /** Seats of one process, which can be killed together. */
 const TOGETHER = 10;
-const TASK_SECONDS = 3;
+/** It takes twice that until a seat is trusted. */
+const TASK_SECONDS = 1.5;
 
 export const nameOf = (seat: number): string => `seat-${seat}`;
 

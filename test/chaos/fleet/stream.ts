@@ -1,18 +1,20 @@
 import { setTimeout as sleep } from "node:timers/promises";
-import { type Conun, con, type Job, type JobOptions } from "@conun/sdk";
+import { type Conun, con, type Job, type JobOptions, type JobState } from "@conun/sdk";
 import { exits } from "../../../vm/test/lib/programs.ts";
 import { MIXER_JOB } from "../../lib/market.ts";
 
 const HOUR = 3600;
 /** Seconds between two jobs. */
 const PAUSE_SECONDS = 18;
+/** Nobody posts to a market that is so far behind. */
+const MOST_UNPAID = 5;
 
 /** What people ask for: short batches and long ones, judged by votes and by proofs. */
 const KINDS: readonly Partial<JobOptions>[] = [
   { resolver: "votes", batchSize: 20 },
   { resolver: "proofs", batchSize: 20, auditRate: 0 },
   { resolver: "proofs", batchSize: 60, auditRate: 0 },
-  { resolver: "votes", batchSize: 60 },
+  { resolver: "votes", batchSize: 120 },
 ];
 const TASKS = 120;
 /** What each task writes. */
@@ -43,9 +45,15 @@ export class Stream {
 
   async #run(): Promise<void> {
     const { signal } = this.#stopping;
+    let unpaid: readonly Job[] = [];
     while (!signal.aborted) {
       try {
-        this.jobs.push(await this.#post(this.jobs.length));
+        unpaid = await unpaidOf(unpaid);
+        if (unpaid.length < MOST_UNPAID) {
+          const job = await this.#post(this.jobs.length);
+          this.jobs.push(job);
+          unpaid = [...unpaid, job];
+        }
       } catch (error) {
         this.failures.push(String(error));
       }
@@ -64,4 +72,15 @@ export class Stream {
       ...KINDS[number % KINDS.length],
     });
   }
+}
+
+/** Those of which not all batches are paid. */
+export async function unpaidOf(jobs: readonly Job[]): Promise<readonly Job[]> {
+  const paid = await Promise.all(jobs.map(async (job) => isPaid(await job.state())));
+  return jobs.filter((_, i) => !paid[i]);
+}
+
+function isPaid({ spec, batches }: JobState): boolean {
+  const count = Math.ceil(Number(spec.taskCount) / spec.batchSize);
+  return batches.size === count && [...batches.values()].every(({ status }) => status === "settled");
 }
