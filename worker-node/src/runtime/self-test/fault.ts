@@ -16,7 +16,8 @@ export interface Fault {
 const FILE = "fault.json";
 
 export const SELF_TEST = "its self-test";
-export const REPAIR = "Test its memory and its cooling. When it is repaired: conun-worker resume --repaired";
+export const REPAIR =
+  "Leave it on until conun-worker status shows nothing committed, then test its memory and its cooling. When it is repaired: conun-worker resume --repaired";
 
 export function faultHold({ at, task }: Fault): Hold {
   const text = `This machine computed wrongly at ${timeText(at / 1000)}, in ${task}`;
