@@ -1,4 +1,5 @@
 import { randomUUID } from "node:crypto";
+import { existsSync } from "node:fs";
 import { hostname } from "node:os";
 import { dirname } from "node:path";
 import type { DatabaseSync } from "node:sqlite";
@@ -28,6 +29,7 @@ export class SharedKeeper extends Component<KeeperOptions & { readonly postgres:
   #database: DatabaseSync | undefined;
   #meeting: NodeJS.Timeout | undefined;
   neighbours: readonly string[] = [];
+  readonly isNew = !existsSync(this.parts.path);
 
   constructor(parts: KeeperOptions & { readonly postgres: string }) {
     super(parts);
