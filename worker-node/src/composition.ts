@@ -91,6 +91,7 @@ export interface Ingredients
   readonly basis: CostBasis;
   readonly cacheDir: string;
   readonly database: DatabaseSync;
+  readonly idleMs: number | undefined;
   readonly keeper: Pick<Keeper, "confirmed" | "neighbours">;
   readonly modules: WorkerModules;
   readonly metrics: Metrics;
@@ -104,6 +105,7 @@ export function compose({
   client,
   config,
   database,
+  idleMs,
   keeper,
   metrics,
   modules,
@@ -122,7 +124,7 @@ export function compose({
   const stores = openStores(database, dataDir);
   const { counts } = metrics;
   const { execute, fleet, ownGate, programs, soundness, ...computing } = openComputing({
-    ...{ ...stores, cacheDir, config, counts, database, dataDir, keeper, log, modules, signal, works },
+    ...{ ...stores, cacheDir, config, counts, database, dataDir, idleMs, keeper, log, modules, signal, works },
     wake: () => loop.wake(),
   });
   const { computer } = computing;

@@ -38,7 +38,7 @@ const KILLED = "It goes on with what it owes. If nobody did that, look at the sy
  * await worker.drain();
  */
 export async function createWorker(options: WorkerOptions, modules: WorkerModules = {}): Promise<Worker> {
-  const { dataDir, cacheDir = pinnedCodeIn(dataDir), works = true } = options;
+  const { dataDir, cacheDir = pinnedCodeIn(dataDir), idleMs, works = true } = options;
   const config = parseConfig(options.config ?? {});
   const log = options.log ?? createLog(config.log.level);
   const operator = (await options.operator.getAddress()) as Address;
@@ -78,7 +78,7 @@ export async function createWorker(options: WorkerOptions, modules: WorkerModule
     const given = { client, operator, config, database, keeper, dataDir, metrics, modules, works, startedAt };
     const rated = withCoinRate(config, client.deployment);
     const basis = costBasisOf(config, client, await knownSpeed(dataDir));
-    parts = compose({ ...given, basis, config: rated, cacheDir, network: options, log, signal });
+    parts = compose({ ...given, basis, config: rated, cacheDir, idleMs, network: options, log, signal });
     const { account, budget, disputes, fleet, follower, loop, notes, ownGate, pool, reporter, rounds } = parts;
     monitor.watched = { status: () => reporter.status(), touch: () => notes.set("touched", startedAt) };
     await Promise.all([pool.start(), follower.start(until), keeper.isNew || parts.sweep(), ownGate.start()]);

@@ -35,6 +35,8 @@ export interface WorkerOptions {
   readonly log?: Logger | undefined;
   /** Whether it takes on work; otherwise it keeps what was promised, and watches if the configuration says so. Yes. */
   readonly works?: boolean | undefined;
+  /** Milliseconds without work after which the processes that run programs end, until work comes; they stay if left out. */
+  readonly idleMs?: number | undefined;
 }
 
 /** Parts that can be replaced. */

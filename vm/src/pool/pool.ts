@@ -1,6 +1,4 @@
-import { mkdtemp, rm } from "node:fs/promises";
-import { availableParallelism, tmpdir } from "node:os";
-import { join } from "node:path";
+import { availableParallelism } from "node:os";
 import { VmError } from "../errors.ts";
 import { type ProgramId, toBytes, toHex } from "../formats/bytes.ts";
 import type { PinnedProgram } from "../pin.ts";
@@ -18,6 +16,7 @@ import {
   stopped,
 } from "./answers.ts";
 import { CodeCache } from "./code-cache.ts";
+import { EmptyFolder } from "./empty-folder.ts";
 import {
   type ExecutedTask,
   encodeLoad,
@@ -30,6 +29,7 @@ import {
   Kind,
   keep,
 } from "./frames.ts";
+import { IdleProcesses } from "./idle-processes.ts";
 import { type Command, executorCommand, type Isolation } from "./isolation.ts";
 import { PausableTimer } from "./pausable-timer.ts";
 import { decodeCode } from "./pinned-code.ts";
@@ -47,6 +47,11 @@ export interface PoolOptions {
   readonly lowPriority?: boolean;
   /** Folder of a {@link CodeCache}; without one all of each program is pinned each time. */
   readonly cache?: string | undefined;
+  /**
+   * Milliseconds without work after which a process ends; six times as many while it holds a program that is loaded. All
+   * start again when a program is loaded. They stay if this is left out.
+   */
+  readonly idleMs?: number | undefined;
 }
 
 export interface RunOptions {
@@ -127,9 +132,10 @@ export class Pool {
   readonly #queue: Job<unknown>[] = [];
   /** What processes work on. */
   readonly #running = new Set<Job<unknown>>();
-  readonly #idle: ExecutorProcess[] = [];
+  readonly #idle: IdleProcesses;
+  readonly #endsIdle: boolean;
   readonly #processes = new Set<ExecutorProcess>();
-  #directory: Promise<string> | undefined;
+  readonly #folder = new EmptyFolder();
   /** Processes that are there or about to be. */
   #live = 0;
   /** Those of them that cannot work yet. */
@@ -146,6 +152,8 @@ export class Pool {
     this.#memoryMiB = options.memoryMiB ?? DEFAULT_MEMORY_MIB;
     this.#command = executorCommand(this.#memoryMiB);
     this.#cache = options.cache === undefined ? undefined : new CodeCache(options.cache);
+    this.#idle = new IdleProcesses(options.idleMs, (id) => this.#pinned.has(id as ProgramId));
+    this.#endsIdle = options.idleMs !== undefined;
   }
 
   /** What is enforced on this system. */
@@ -202,6 +210,9 @@ export class Pool {
    * @throws ProgramRefused if it will not run, HostFailure if this machine cannot say.
    */
   async load(program: Uint8Array, options: RunOptions = {}): Promise<LoadedProgram> {
+    this.#makeRoom(program.length);
+    // Its tasks are to find them ready.
+    if (this.#endsIdle && !this.#paused) this.#grow(this.#size - this.#live);
     const code = this.#cache && (await this.#cache.codeOf(program, () => this.#pinCode(program, options)));
     const request = () => (code ? frameOfParts(Kind.pinWithCode, [program, code]) : frameOf(Kind.pin, program));
     const { programId: id, report, module } = await this.#pin(program, request, readPinned, options);
@@ -248,7 +259,7 @@ export class Pool {
     if (bytes < LARGE_BYTES || needed <= this.#programMiB) return;
     this.#programMiB = needed;
     this.#command = executorCommand(this.#memoryMiB, needed);
-    for (const process of this.#idle.splice(0)) process.kill();
+    this.#idle.endAll();
   }
 
   /** Forgets a program. */
@@ -329,10 +340,9 @@ export class Pool {
     for (const job of this.#queue.splice(0)) job.reject(stopped());
     const processes = [...this.#processes];
     for (const process of processes) process.kill(stopped());
+    this.#idle.endAll();
     await Promise.all([...processes.map(({ ended }) => ended), ...[...this.#pinning].map((apart) => apart.stop())]);
-    const directory = await this.#directory;
-    this.#directory = undefined;
-    if (directory !== undefined) await rm(directory, { recursive: true, force: true });
+    await this.#folder.remove();
   }
 
   async [Symbol.asyncDispose](): Promise<void> {
@@ -372,7 +382,7 @@ export class Pool {
 
   #schedule(): void {
     while (this.#waiting.length > 0) {
-      const process = this.#idle.pop();
+      const process = this.#idle.take();
       if (!process) break;
       if (process.gone) continue;
       const [job] = this.#waiting as [Job<unknown>];
@@ -380,7 +390,10 @@ export class Pool {
       void this.#work(process, job);
     }
     const room = this.#size + this.#suspended - this.#live;
-    const wanted = Math.min(this.#waiting.length - this.#starting, room);
+    this.#grow(Math.min(this.#waiting.length - this.#starting, room));
+  }
+
+  #grow(wanted: number): void {
     for (let i = 0; i < wanted && !this.#stopped; i++) {
       this.#startProcess().catch((error: unknown) => {
         for (const job of this.#queue.splice(0)) job.reject(error);
@@ -394,7 +407,7 @@ export class Pool {
     try {
       const process = await this.#spawn();
       await process.start();
-      this.#idle.push(process);
+      this.#idle.add(process);
     } finally {
       this.#starting--;
     }
@@ -403,8 +416,7 @@ export class Pool {
 
   async #spawn(): Promise<ExecutorProcess> {
     try {
-      this.#directory ??= mkdtemp(join(tmpdir(), "conun-executor-"));
-      const directory = await this.#directory;
+      const directory = await this.#folder.enter();
       if (this.#stopped) throw stopped();
       const process = new ExecutorProcess(this.#command, directory, this.#lowPriority);
       this.#processes.add(process);
@@ -412,9 +424,11 @@ export class Pool {
         this.#live--;
         this.#processes.delete(process);
         this.#schedule();
+        this.#folder.leave();
       });
       return process;
     } catch (error) {
+      this.#folder.leave();
       this.#live--;
       throw error;
     }
@@ -439,7 +453,7 @@ export class Pool {
       job.timer.pause();
     }
     if (process.command !== this.#command || this.#live > this.#size + this.#suspended) process.kill();
-    if (!process.gone) this.#idle.push(process);
+    if (!process.gone) this.#idle.add(process);
     this.#schedule();
   }
 

@@ -1,8 +1,7 @@
-import { mkdtemp, rm } from "node:fs/promises";
-import { availableParallelism, tmpdir } from "node:os";
-import { join } from "node:path";
+import { availableParallelism } from "node:os";
 import type { TaskTrace, TraceOptions } from "../machine/trace/task-trace.ts";
 import { stopped } from "./answers.ts";
+import { EmptyFolder } from "./empty-folder.ts";
 import { tracerCommand } from "./isolation.ts";
 import { ExecutorProcess } from "./process.ts";
 import { decodeBytes, decodeEnd, type TraceQuestion } from "./trace-frames.ts";
@@ -13,6 +12,8 @@ export interface TracePoolOptions {
   readonly size?: number;
   /** Bytes of snapshots that whoever asks lets all traces keep together; 1 GiB if left out. */
   readonly memoryBytes?: number;
+  /** Milliseconds after which a process that holds no trace ends; it stays if this is left out. */
+  readonly idleMs?: number | undefined;
 }
 
 /** A `TaskTrace` that another process holds. Its questions throw HostFailure where this machine cannot answer them. */
@@ -32,12 +33,12 @@ export class TracePool {
   readonly #tracers: readonly Tracer[];
   readonly #memoryBytes: number;
   readonly #processes = new Set<ExecutorProcess>();
-  #directory: Promise<string> | undefined;
+  readonly #folder = new EmptyFolder();
   #traces = 0;
   #stopped = false;
 
-  constructor({ size = availableParallelism(), memoryBytes = 2 ** 30 }: TracePoolOptions = {}) {
-    this.#tracers = Array.from({ length: Math.max(1, size) }, () => new Tracer(() => this.#spawn()));
+  constructor({ size = availableParallelism(), memoryBytes = 2 ** 30, idleMs }: TracePoolOptions = {}) {
+    this.#tracers = Array.from({ length: Math.max(1, size) }, () => new Tracer(() => this.#spawn(), idleMs));
     this.#memoryBytes = memoryBytes;
   }
 
@@ -96,8 +97,7 @@ export class TracePool {
     const processes = [...this.#processes];
     for (const process of processes) process.kill(stopped());
     await Promise.all(processes.map(({ ended }) => ended));
-    const directory = await this.#directory;
-    if (directory !== undefined) await rm(directory, { recursive: true, force: true });
+    await this.#folder.remove();
   }
 
   async [Symbol.asyncDispose](): Promise<void> {
@@ -106,12 +106,17 @@ export class TracePool {
 
   async #spawn(): Promise<ExecutorProcess> {
     if (this.#stopped) throw stopped();
-    this.#directory ??= mkdtemp(join(tmpdir(), "conun-executor-"));
-    const directory = await this.#directory;
+    const directory = await this.#folder.enter().catch((error: unknown) => {
+      this.#folder.leave();
+      throw error;
+    });
     if (this.#stopped) throw stopped();
     const process = new ExecutorProcess(tracerCommand(Math.ceil(this.#memoryBytes / 2 ** 20)), directory, false);
     this.#processes.add(process);
-    void process.ended.then(() => this.#processes.delete(process));
+    void process.ended.then(() => {
+      this.#processes.delete(process);
+      this.#folder.leave();
+    });
     await process.start();
     return process;
   }

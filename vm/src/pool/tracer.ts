@@ -28,9 +28,15 @@ export class Tracer {
   /** Numbers of the traces that the process holds. */
   readonly #held = new Set<number>();
   #last: Promise<unknown> = Promise.resolve();
+  readonly #idleMs: number | undefined;
+  #ending: NodeJS.Timeout | undefined;
 
-  /** @param spawn Gives a process that is ready. */
-  constructor(spawn: () => Promise<ExecutorProcess>) {
+  /**
+   * @param spawn Gives a process that is ready.
+   * @param idleMs After which it ends once it holds no trace; never if undefined.
+   */
+  constructor(spawn: () => Promise<ExecutorProcess>, idleMs: number | undefined) {
+    this.#idleMs = idleMs;
     this.#spawn = spawn;
   }
 
@@ -48,6 +54,7 @@ export class Tracer {
     }
     const needsNothing = request.ask === "rest" || request.ask === "close";
     if (needsNothing && !this.#held.has(request.trace)) return { given: [], replayed: 0, snapshotBytes: 0 };
+    clearTimeout(this.#ending);
     const process = this.#process ?? (await this.#spawn());
     this.#process = process;
     const late = () => process.kill(new HostFailure("host-timeout", "The process that replayed the task hung."));
@@ -59,6 +66,9 @@ export class Tracer {
       throw new HostFailure("host-killed", `The process that replayed the task ${error.message}`, { cause: error });
     } finally {
       clearTimeout(timer);
+      if (this.#held.size === 0 && this.#idleMs !== undefined) {
+        this.#ending = setTimeout(() => process.kill(), this.#idleMs).unref();
+      }
     }
   }
 

@@ -1,4 +1,5 @@
 import { hostname } from "node:os";
+import { createPool } from "@conun/vm/pool";
 import { DEFAULT_GROUP } from "../fleet/groups.ts";
 import { seatId } from "../fleet/identity.ts";
 import { joinLine, readJoinCode } from "../fleet/join-code.ts";
@@ -6,6 +7,7 @@ import { Seat } from "../fleet/seat.ts";
 import { SeatNote } from "../fleet/seat-note.ts";
 import { thisMachine } from "../idle/machine.ts";
 import { createLog } from "../log.ts";
+import { IDLE_MS, spareMemory } from "../runtime/spare-memory.ts";
 import { VERSION } from "../version.ts";
 import type { CommandContext } from "./context.ts";
 import { givenCode } from "./given-code.ts";
@@ -30,6 +32,7 @@ export async function joinCommand(
   const seat = new Seat({
     ...{ code, group, name, id: seatId(name), version: VERSION, machine: thisMachine },
     ...{ stateDir: loaded.stateDir, log: createLog(out.format === "json" ? loaded.config.log.level : "silent") },
+    openPool: (options) => createPool({ ...options, idleMs: IDLE_MS }),
     onState: (text) => {
       out.note(text);
       note.tell(text);
@@ -39,6 +42,7 @@ export async function joinCommand(
     { ready: true, hub: `${code.host}:${code.port}`, name, group, pid: process.pid },
     `${name} joins ${code.host}.`,
   );
+  spareMemory(signal);
   try {
     await seat.run(signal);
   } finally {

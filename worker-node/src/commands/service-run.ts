@@ -4,7 +4,6 @@ import { keepRunning } from "../installation/service/keeper.ts";
 import { readNote } from "../installation/service/note.ts";
 import { notesFolder, serviceFor } from "../installation/service/services.ts";
 import type { CommandContext } from "./context.ts";
-import { startCommand } from "./start.ts";
 
 /** Runs the worker as a service that was installed, and again when it fails. */
 export async function serviceRun(
@@ -18,6 +17,8 @@ export async function serviceRun(
     return keepRunning([program, ...first, "service", "run", "--until-closed"], notesFolder(), context.signal);
   }
   const signal = AbortSignal.any([context.signal, endOfInput()]);
+  // Not for the process above, which only waits.
+  const { startCommand } = await import("./start.ts");
   await startCommand({ ...context, signal }, { drainSeconds });
   process.stdin.destroy();
   return undefined;

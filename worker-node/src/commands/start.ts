@@ -7,6 +7,7 @@ import { createLog } from "../log.ts";
 import { createWorker } from "../node.ts";
 import { invitation } from "../phones/invitation.ts";
 import { servePhones } from "../phones/serve.ts";
+import { IDLE_MS, spareMemory } from "../runtime/spare-memory.ts";
 import { leftOpen } from "../services/status/left-open.ts";
 import { cannotTell } from "../services/status/profit.ts";
 import { readStatus } from "../services/status/status-file.ts";
@@ -72,7 +73,9 @@ async function runWorker(
     config: watches ? { ...values, watch: { ...values.watch, enabled: true } } : values,
     works,
     log,
+    idleMs: IDLE_MS,
   });
+  spareMemory(signal);
   try {
     await worker.start(signal);
   } catch (error) {

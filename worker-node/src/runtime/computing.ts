@@ -25,6 +25,7 @@ interface Given {
   readonly counts: Counts;
   readonly database: DatabaseSync;
   readonly dataDir: string;
+  readonly idleMs: number | undefined;
   readonly keeper: Pick<Keeper, "neighbours">;
   readonly log: Logger;
   readonly modules: WorkerModules;
@@ -42,10 +43,10 @@ export function snapshotBytes({ work }: Config): number {
 
 /** Makes what runs tasks: this machine's processes, the gate that holds them, and other machines where there is a fleet. */
 export function openComputing({ cacheDir, config, counts, dataDir, modules, signal, wake, works, ...given }: Given) {
-  const { keeper, log } = given;
+  const { idleMs, keeper, log } = given;
   const { cores, max_memory_mib: memoryMiB, replay_share: share } = config.work;
-  const pool = createPool({ size: cores, memoryMiB: memoryMiB + 64, cache: cacheDir });
-  const traces = new TracePool({ size: cores, memoryBytes: snapshotBytes(config) });
+  const pool = createPool({ size: cores, memoryMiB: memoryMiB + 64, cache: cacheDir, idleMs });
+  const traces = new TracePool({ size: cores, memoryBytes: snapshotBytes(config), idleMs });
   const replay = poolReplay(pool);
   const hardware = modules.hardware?.(poolExecute(pool)) ?? poolExecute(pool);
   const soundness = new Soundness({ passes: () => passesSelfTest(pool, hardware, signal), dataDir, log, signal, wake });

@@ -16,7 +16,7 @@ import {
   StorageError,
   type WantedReceipt,
 } from "@conun/sdk/storage";
-import { HeliaStorage } from "@conun/storage-node";
+import type { HeliaStorage } from "@conun/storage-node";
 import { workerError } from "../errors.ts";
 import { type Places, storagesAmong } from "./storage-groups.ts";
 
@@ -235,6 +235,8 @@ export class StorageClients {
 
   #dialler(): Promise<HeliaStorage> {
     this.#node ??= (async () => {
+      // Few workers ever need libp2p, and its code takes much memory.
+      const { HeliaStorage } = await import("@conun/storage-node");
       const node = new HeliaStorage({ dataDir: null, listen: [] });
       await node.start();
       return node;

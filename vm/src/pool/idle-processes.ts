@@ -1,0 +1,49 @@
+import type { ExecutorProcess } from "./process.ts";
+
+/** A process that would have to compile a program anew waits so many times as long. */
+const PATIENCE = 6;
+
+interface Waiting {
+  readonly process: ExecutorProcess;
+  timer?: NodeJS.Timeout;
+}
+
+/** Processes that wait for work. The one that worked last goes first, so those that are not needed get to end. */
+export class IdleProcesses {
+  readonly #waiting: Waiting[] = [];
+  readonly #idleMs: number | undefined;
+  readonly #isNeeded: (program: string) => boolean;
+
+  /**
+   * @param idleMs After which a process ends; never if undefined.
+   * @param isNeeded Whether tasks of a program may still come.
+   */
+  constructor(idleMs: number | undefined, isNeeded: (program: string) => boolean) {
+    this.#idleMs = idleMs;
+    this.#isNeeded = isNeeded;
+  }
+
+  add(process: ExecutorProcess): void {
+    const entry: Waiting = { process };
+    this.#waiting.push(entry);
+    if (this.#idleMs === undefined) return;
+    let waited = 0;
+    entry.timer = setInterval(() => {
+      const holds = Object.values(process.programs).some((held) => [...held.keys()].some(this.#isNeeded));
+      if (holds && ++waited < PATIENCE) return;
+      clearInterval(entry.timer);
+      this.#waiting.splice(this.#waiting.indexOf(entry), 1);
+      process.kill();
+    }, this.#idleMs).unref();
+  }
+
+  take(): ExecutorProcess | undefined {
+    const entry = this.#waiting.pop();
+    clearInterval(entry?.timer);
+    return entry?.process;
+  }
+
+  endAll(): void {
+    for (let process = this.take(); process !== undefined; process = this.take()) process.kill();
+  }
+}
