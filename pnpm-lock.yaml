@@ -9,19 +9,12 @@ overrides:
   '@bytecodealliance/jco-transpile>oxc-minify': '-'
   '@bytecodealliance/jco-transpile>@bytecodealliance/preview3-shim': '-'
 
+packageExtensionsChecksum: sha256-k9UQ2Fr0z7UT+f0A9n1mNTa0gJ4d9vtezQ7kv+K+iUs=
+
 importers:
 
   .:
-    devDependencies:
-      '@arethetypeswrong/cli':
-        specifier: 0.18.5
-        version: 0.18.5
-      '@biomejs/biome':
-        specifier: 2.6.8
-        version: 2.6.8
-      '@bytecodealliance/jco-transpile':
-        specifier: 0.11.0
-        version: 0.11.0
+    dependencies:
       '@conun/cli':
         specifier: workspace:*
         version: link:cli
@@ -43,6 +36,16 @@ importers:
       '@conun/worker-node':
         specifier: workspace:*
         version: link:worker-node
+    devDependencies:
+      '@arethetypeswrong/cli':
+        specifier: 0.18.5
+        version: 0.18.5
+      '@biomejs/biome':
+        specifier: 2.6.8
+        version: 2.6.8
+      '@bytecodealliance/jco-transpile':
+        specifier: 0.11.0
+        version: 0.11.0
       '@foundry-rs/anvil':
         specifier: 1.7.1
         version: 1.7.1
@@ -381,15 +384,6 @@ importers:
       ethers:
         specifier: 6.17.0
         version: 6.17.0
-      ipfs-unixfs-exporter:
-        specifier: 16.2.2
-        version: 16.2.2
-      ipfs-unixfs-importer:
-        specifier: 17.1.1
-        version: 17.1.1(encoding@0.1.14)(supports-color@10.2.2)
-      kubo-rpc-client:
-        specifier: 7.1.0
-        version: 7.1.0
       multiformats:
         specifier: 14.0.5
         version: 14.0.5
@@ -405,9 +399,6 @@ importers:
       quickjs-wasi:
         specifier: 3.7.1
         version: 3.7.1
-      sucrase:
-        specifier: 3.35.1
-        version: 3.35.1
       zod:
         specifier: 4.6.7
         version: 4.6.7
@@ -424,6 +415,18 @@ importers:
       esbuild:
         specifier: 0.28.2
         version: 0.28.2
+      ipfs-unixfs-exporter:
+        specifier: 16.2.2
+        version: 16.2.2
+      ipfs-unixfs-importer:
+        specifier: 17.1.1
+        version: 17.1.1(encoding@0.1.14)(supports-color@10.2.2)
+      kubo-rpc-client:
+        specifier: 7.1.0
+        version: 7.1.0
+      sucrase:
+        specifier: 3.35.1
+        version: 3.35.1
 
   storage-node:
     dependencies:
@@ -433,6 +436,16 @@ importers:
       '@conun/vm':
         specifier: workspace:*
         version: link:../vm
+      multiformats:
+        specifier: 14.0.5
+        version: 14.0.5
+      p-limit:
+        specifier: 7.3.3
+        version: 7.3.3
+      zod:
+        specifier: 4.6.7
+        version: 4.6.7
+    devDependencies:
       '@helia/bitswap':
         specifier: 3.2.3
         version: 3.2.3
@@ -484,15 +497,6 @@ importers:
       libp2p:
         specifier: 3.3.11
         version: 3.3.11
-      multiformats:
-        specifier: 14.0.5
-        version: 14.0.5
-      p-limit:
-        specifier: 7.3.3
-        version: 7.3.3
-      zod:
-        specifier: 4.6.7
-        version: 4.6.7
 
   subgraph:
     dependencies:

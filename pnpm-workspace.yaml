@@ -20,6 +20,18 @@ linkWorkspacePackages: true
 # The SDK names the storage node as an optional peer; `scripts/build.ts` knows the order, `lint` stops other cycles.
 ignoreWorkspaceCycles: true
 
+# Tests and scripts use our packages. Named in package.json, they would make npm fail before `preinstall` can say what to do.
+packageExtensions:
+  conun:
+    dependencies:
+      "@conun/cli": workspace:*
+      "@conun/contracts": workspace:*
+      "@conun/network-node": workspace:*
+      "@conun/sdk": workspace:*
+      "@conun/storage-node": workspace:*
+      "@conun/vm": workspace:*
+      "@conun/worker-node": workspace:*
+
 # Every package with a build script is named here: true runs it, false leaves it out.
 allowBuilds:
   "@foundry-rs/anvil": false # would download what its platform package already brings

@@ -1,8 +1,12 @@
 import { library } from "../scripts/lib/tsup.ts";
 
-export default library({
-  index: "src/index.ts",
-  factories: "src/factories.ts",
-  artifacts: "src/artifacts.ts",
-  deploy: "src/deploy/index.ts",
-});
+export default library(
+  {
+    index: "src/index.ts",
+    factories: "src/factories.ts",
+    artifacts: "src/artifacts.ts",
+    deploy: "src/deploy/index.ts",
+  },
+  // Nearly all of it is ABIs, and half of these would be indentation.
+  { minifyWhitespace: true },
+);

@@ -5,15 +5,12 @@ import { mustRun } from "./lib/run.ts";
 import { at, bin, PACKAGES } from "./lib/workspace.ts";
 import { prepareApp } from "./prepare.ts";
 
-/** Bundling the SDK's declarations, which are typed by the contracts' ABIs, takes more than Node's usual 4 GiB. */
-const env = { NODE_OPTIONS: `--max-old-space-size=8192 ${process.env.NODE_OPTIONS ?? ""}` };
-
 await main(async () => {
   await prepareApp();
   const chosen = process.argv.slice(2);
   for (const folder of PACKAGES) {
     if (chosen.length > 0 && !chosen.includes(folder)) continue;
-    await mustRun(bin("tsup"), [], { cwd: at(folder), env });
+    await mustRun(bin("tsup"), [], { cwd: at(folder) });
     process.stdout.write(`built   @conun/${folder}\n`);
   }
 });

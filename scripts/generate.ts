@@ -2,7 +2,7 @@
 // TypeChain types and factories, artifacts with bytecode for deployments without Hardhat, and the parameters of each
 // chain from ignition/parameters.
 import { globSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
-import { basename, dirname, join } from "node:path";
+import { basename, dirname, join, relative, sep } from "node:path";
 import json5 from "json5";
 import { runTypeChain } from "typechain";
 import type { AbiItem } from "../sdk/src/protocol/abi/types.ts";
@@ -68,7 +68,9 @@ function writeArtifacts(folder: string, artifacts: readonly Artifact[]): void {
       HEADER,
       `import { ${camel(contractName)}Abi } from "../abi/${contractName}.ts";\n\n`,
       `export const ${camel(contractName)}Artifact = {\n`,
-      `  _format: "hh3-artifact-1",\n  contractName: ${literal(contractName)},\n  abi: ${camel(contractName)}Abi,\n`,
+      `  _format: "hh3-artifact-1",\n  contractName: ${literal(contractName)},\n`,
+      // With its name, declarations do not write the ABI out again.
+      `  abi: ${camel(contractName)}Abi as typeof ${camel(contractName)}Abi,\n`,
       ...Object.entries(fields).map(([key, value]) => `  ${key}: ${literal(value)},\n`),
       "} as const;\n",
     ];
@@ -106,6 +108,19 @@ function useSourceExtensions(folder: string): void {
   }
 }
 
+/** TypeChain copies the ABI into each factory; ours take the one that is there, in code and in types. */
+function useOwnAbis(folder: string): void {
+  for (const file of globSync("factories/**/*__factory.ts", { cwd: folder })) {
+    const path = join(folder, file);
+    const name = basename(file, "__factory.ts");
+    const abi = relative(dirname(path), join(folder, "..", "abi", `${name}.ts`)).replaceAll(sep, "/");
+    const source = readFileSync(path, "utf8")
+      .replace(/const _abi = \[.*?\] as const;/s, `import { ${camel(name)}Abi as _abi } from "${abi}";`)
+      .replace("static readonly abi = _abi", "static readonly abi: typeof _abi = _abi");
+    writeFileSync(path, source);
+  }
+}
+
 async function writeTypeChain(folder: string, artifacts: readonly Artifact[]): Promise<void> {
   mkdirSync(join(folder, "factories"), { recursive: true });
   if (artifacts.length === 0) {
@@ -138,6 +153,7 @@ async function writeTypeChain(folder: string, artifacts: readonly Artifact[]): P
   });
   rmSync(sources, { recursive: true, force: true });
   useSourceExtensions(folder);
+  useOwnAbis(folder);
 }
 
 /** Replaces contracts/src/generated as a whole: readers see the old state or the new one. */

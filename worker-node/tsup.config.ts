@@ -1,3 +1,4 @@
+import { execFileSync } from "node:child_process";
 import { copyFile } from "node:fs/promises";
 import { library } from "../scripts/lib/tsup.ts";
 
@@ -9,6 +10,9 @@ export default library(
     main: "src/main.ts",
   },
   {},
-  // The web app lies beside the code that serves it.
-  () => copyFile("../app/app.tar.gz", "dist/app.tar.gz"),
+  async () => {
+    // The web app lies beside the code that serves it.
+    await copyFile("../app/app.tar.gz", "dist/app.tar.gz");
+    execFileSync(process.execPath, ["../scripts/bundle/installed.ts"], { stdio: "inherit" });
+  },
 );

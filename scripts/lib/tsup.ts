@@ -1,13 +1,14 @@
-import { globSync, rmSync, writeFileSync } from "node:fs";
+import { writeFileSync } from "node:fs";
 import { basename } from "node:path";
 import { defineConfig, type Options } from "tsup";
+import { writeDeclarations } from "../bundle/declarations.ts";
+import { vendorOf } from "../bundle/vendor.ts";
 
 /**
  * `require` gives the very modules that `import` gives, so classes exist once in a program that uses both, and
  * dependencies without an entry point for CommonJS do no harm: Node loads ES modules either way.
  */
 function requireTheModules(entries: readonly string[]): void {
-  for (const file of globSync("dist/**/*.{cjs,cjs.map}")) rmSync(file);
   for (const entry of entries) {
     writeFileSync(`dist/${entry}.cjs`, `module.exports = require("./${basename(entry)}.js");\n`);
   }
@@ -15,6 +16,7 @@ function requireTheModules(entries: readonly string[]): void {
 
 /**
  * The one build of all packages: ES modules, an entry for `require`, declarations for both; dependencies stay outside.
+ * Names and lines stay readable, so there are no maps, which would be larger than the code.
  *
  * @param afterwards Runs when all of it is written.
  */
@@ -23,21 +25,24 @@ export function library(
   extra: Omit<Options, "onSuccess"> = {},
   afterwards: () => Promise<void> = async () => undefined,
 ): ReturnType<typeof defineConfig> {
+  const folder = process.cwd();
+  const vendor = vendorOf(folder);
   return defineConfig({
     entry,
-    format: ["esm", "cjs"],
+    format: "esm",
     target: "es2024",
-    dts: true,
     splitting: true,
-    sourcemap: true,
     clean: true,
     silent: true,
     // `node:sqlite` exists under no other name.
     removeNodeProtocol: false,
     inject: ["../scripts/lib/with-resolvers.mjs"],
+    esbuildPlugins: [vendor.plugin],
     ...extra,
     onSuccess: async () => {
       requireTheModules(Object.keys(entry));
+      await vendor.write();
+      writeDeclarations(folder, entry);
       await afterwards();
     },
   });

@@ -1,7 +1,9 @@
 import { existsSync } from "node:fs";
 import { join, resolve } from "node:path";
+import { fileURLToPath } from "node:url";
 
-export const ROOT = resolve(import.meta.dirname, "../..");
+/** By `import.meta.url`, which stays true where tsup bundles this with its configuration. */
+export const ROOT = resolve(fileURLToPath(import.meta.url), "../../..");
 
 /** The packages, each depending only on those before it. */
 export const PACKAGES = ["contracts", "vm", "sdk", "storage-node", "worker-node", "network-node", "cli"] as const;

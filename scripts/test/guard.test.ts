@@ -33,8 +33,20 @@ describe("guard", () => {
   }
 
   it("starts every root script", () => {
-    for (const [name, script] of Object.entries(manifest.scripts)) {
+    const { preinstall: _beforeThereIsANode, ...scripts } = manifest.scripts;
+    for (const [name, script] of Object.entries(scripts)) {
       expect(script, name).to.match(/^node scripts\/guard\.mjs && node /);
     }
+  });
+});
+
+describe("an install of the repository itself", () => {
+  it("by npm, as from a git address, ends with what to do", function () {
+    this.timeout(60_000);
+    // With one of these npm would fail before it runs any script.
+    expect(JSON.stringify(manifest)).to.not.include("workspace:");
+    const { status, stderr } = spawnSync("npm run preinstall", { cwd: at(), encoding: "utf8", shell: true });
+    expect(status).to.equal(1);
+    expect(stderr).to.include("git clone").and.include("npx -y pnpm@12 pack:all");
   });
 });

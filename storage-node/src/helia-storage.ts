@@ -37,7 +37,7 @@ import { Pins, storeChecked } from "./pins.ts";
 import type { ReceiptBook } from "./receipt-book.ts";
 import { DEFAULT_QUOTA, silent } from "./settings.ts";
 
-/** The books and files of a running node. */
+/** @internal The books and files of a running node. */
 export interface Opened {
   readonly ledger: Ledger;
   readonly files: BlockFiles;
@@ -51,7 +51,7 @@ interface NodeParts extends Opened {
   readonly collector: Collector;
 }
 
-/** What a group is to the node of a member. */
+/** @internal What a group is to the node of a member. */
 export interface Surroundings {
   /** A block of another member. Nobody else is asked, whatever places are named. */
   block(cid: CID, named: readonly string[], signal: AbortSignal | undefined): Promise<Uint8Array>;
@@ -65,7 +65,9 @@ export class HeliaStorage implements StorageNode {
   readonly #group: Surroundings | undefined;
   #running: NodeParts | undefined;
 
-  /** @param group Given by a storage service that is a member of one. */
+  constructor(options: HeliaStorageOptions);
+  /** @internal For a storage service that is a member of a group. */
+  constructor(options: HeliaStorageOptions, group: Surroundings | undefined);
   constructor(options: HeliaStorageOptions, group?: Surroundings) {
     this.#group = group;
     this.#options = options;

@@ -54,6 +54,25 @@ export const parts = [deploymentOf, deployWith, jobIdOf, createStorageService, H
 export const id: Hex = "0x00";
 `;
 
+/** The newest of the major version before ours. */
+const TYPESCRIPT_5 = "typescript5@npm:typescript@5.9.3";
+
+/** Uses every entry of the SDK, and shows that its types are more than `any`. */
+const EVERY_ENTRY = `
+${Object.keys(JSON.parse(readFileSync(at("sdk/package.json"), "utf8")).exports)
+  .filter((path) => path !== "./package.json")
+  .map((path, n) => `export * as entry${n} from "@conun/sdk${path.slice(1)}";`)
+  .join("\n")}
+import type { JobMarket, market } from "@conun/contracts";
+import { con, createClient } from "@conun/sdk";
+import { Wallet } from "ethers";
+
+export const client = createClient({ rpc: "http://127.0.0.1:8545", signer: Wallet.createRandom() });
+export const same = (contract: market.JobMarket): JobMarket => contract;
+// @ts-expect-error
+export const amount: string = con("1");
+`;
+
 /** Runs a storage service by the name that releases had for it, or says why not. */
 const SERVICE = `
 import { createStorageService, httpStorage } from "@conun/sdk/storage";
@@ -118,6 +137,10 @@ describe("packages, installed by npm outside of the checkout", function () {
       ["npm install --no-audit --no-fund", ...tarballs.values(), ...TOOLS, TEST_RUNNER].join(" "),
       onOurNode(),
     );
+    // The SDK alone: beside the project, whose packages it must not find.
+    write("../dapp/package.json", JSON.stringify({ private: true }));
+    const own = ["contracts", "vm", "sdk"].map((folder) => tarballs.get(folder));
+    await command(["npm install --no-audit --no-fund --prefix ../dapp", ...own, TYPESCRIPT_5].join(" "));
   });
   after(async () => {
     for (const program of running.reverse()) await program.end("SIGINT");
@@ -161,15 +184,28 @@ describe("packages, installed by npm outside of the checkout", function () {
     );
   });
 
+  it("the SDK alone compiles with tsc's defaults: versions 5 and 6, import and require, each resolution", async () => {
+    for (const file of ["every.mts", "every.cts"]) write(`../dapp/${file}`, EVERY_ENTRY);
+    const compile = async (compiler: string, options: string): Promise<string> => {
+      const args = [join(compiler, "bin/tsc"), "--noEmit", ...options.split(" "), "every.mts", "every.cts"];
+      const { code, stdout } = await run(process.execPath, args, { cwd: join(home, "dapp") });
+      return code === 0 ? "" : `${compiler} ${options}\n${stdout}`;
+    };
+    const [five, six] = [join(home, "dapp/node_modules/typescript5"), at("node_modules/typescript")];
+    // Each takes long, so not every pair: the older version with the strictest resolution, the newer with the others.
+    const problems = await Promise.all([
+      compile(five, "--module node16"),
+      compile(six, "--module nodenext"),
+      compile(six, "--module preserve --moduleResolution bundler"),
+    ]);
+    expect(problems.join("")).to.equal("");
+  });
+
   it("the SDK runs a storage service where its package is, and alone it brings no libp2p", async () => {
     write("service.mjs", SERVICE);
     expect(await command("node service.mjs", onOurNode())).to.equal("3\n");
 
-    // Beside the project, whose packages it must not find.
-    write("../dapp/package.json", JSON.stringify({ private: true }));
     write("../dapp/service.mjs", SERVICE);
-    const own = ["contracts", "vm", "sdk"].map((folder) => tarballs.get(folder));
-    await command(["npm install --no-audit --no-fund --prefix ../dapp", ...own].join(" "));
     const installed = (name: string): boolean => existsSync(join(home, "dapp/node_modules", name));
     expect(["@conun/sdk", "libp2p", "@helia/bitswap"].filter(installed)).to.deep.equal(["@conun/sdk"]);
     expect(await command("node ../dapp/service.mjs")).to.equal("Install @conun/storage-node beside @conun/sdk.\n");

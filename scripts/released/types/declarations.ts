@@ -78,7 +78,7 @@ export function programWith(
  * Gives `{ market: jobMarketAbi } as const` the type `{ readonly market: typeof jobMarketAbi }`, which says the same:
  * by itself, the compiler would write out a copy of the whole ABI.
  */
-function withNamedParts(path: string, text: string): string {
+export function withNamedParts(path: string, text: string): string {
   const source = ts.createSourceFile(path, text, ts.ScriptTarget.Latest, true);
   let result = text;
   for (const statement of source.statements.filter(ts.isVariableStatement).reverse()) {

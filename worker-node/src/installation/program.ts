@@ -27,5 +27,5 @@ export function thisProgram(): Program {
   if (import.meta.url.endsWith(".ts")) {
     return { origin: "clone", command: [node, "--conditions=conun-source", beside("../main.ts")] };
   }
-  return { origin: "npm", command: [node, beside("./main.js")] };
+  return { origin: "npm", command: [node, beside("./bin.js")] };
 }
