@@ -50,7 +50,8 @@ export async function memoryRows(
   const call = async (command: string, ...args: string[]) =>
     JSON.parse(await mustRun(at("bin", command), [...args, ...secret]));
   const start = async (name: string, [file = "", ...args]: readonly string[]) => {
-    const env = { PATH: process.env.PATH, HOME: folder, ...places };
+    // With npm's settings, for an older Node has to fetch ours.
+    const env = { ...process.env, NODE_COMPILE_CACHE: undefined, XDG_CACHE_HOME: folder };
     const program = startCommand(file, [...args, ...secret], { name, folder, env });
     stage.defer(async () => void (await program.end("SIGINT")));
     await program.line();

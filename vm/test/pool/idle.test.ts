@@ -5,7 +5,7 @@ import { createPool, TracePool } from "@conun/vm/pool";
 import { expect } from "chai";
 import { echo, endless, exits } from "../lib/programs.ts";
 
-const limits: TaskLimits = { steps: 10n ** 9n, pages: 16, outputBytes: 1024 };
+const limits: TaskLimits = { steps: 2n * 10n ** 8n, pages: 16, outputBytes: 1024 };
 const region = inputRegion({ stdin: new Uint8Array(0) });
 
 async function until(holds: () => boolean): Promise<void> {

@@ -1,4 +1,4 @@
-import { spawn } from "node:child_process";
+import { spawn, spawnSync } from "node:child_process";
 
 /** The least version that CONUN's programs run on. */
 const LEAST = { major: 24, minor: 21 };
@@ -13,7 +13,12 @@ function fits(version: string): boolean {
 
 /** Runs a file on another Node, as if it were this process: same arguments, terminal, signals and end. */
 function become(node: string, file: string): void {
-  const child = spawn(node, [file, ...process.argv.slice(2)], { stdio: "inherit" });
+  const args = [file, ...process.argv.slice(2)];
+  // From Node 22.15 on no process has to wait beside it. A failure would abort this one without a word of ours.
+  if (process.execve !== undefined && process.platform !== "win32" && spawnSync(node, ["--version"]).status === 0) {
+    process.execve(node, [node, ...args], process.env);
+  }
+  const child = spawn(node, args, { stdio: "inherit" });
   const atTerminal = process.stdin.isTTY || process.stdout.isTTY || process.stderr.isTTY;
   for (const signal of SIGNALS) {
     // A terminal's ctrl-C reaches both processes; handed on, it would count as the second one, which ends all at once.
