@@ -1,4 +1,5 @@
-import { globSync, renameSync, writeFileSync } from "node:fs";
+import { globSync, mkdirSync, renameSync, writeFileSync } from "node:fs";
+import { dirname } from "node:path";
 import { stop } from "esbuild";
 import { withLock } from "../lib/lock.ts";
 import { ROOT } from "../lib/workspace.ts";
@@ -6,22 +7,41 @@ import { contractSources, prepareContracts } from "../prepare.ts";
 import { amongPackages, bundleOf } from "./bundle.ts";
 import { isUnchanged, type Stamp } from "./stamp.ts";
 
+/** Paths of what is made for a command. */
+interface Products {
+  readonly file: string;
+  readonly executor: string;
+  readonly stamp: string;
+}
+
+/**
+ * The pool looks for its executor beside this module, which is told that it lies in vm/cache/: there is one that starts in a
+ * tenth of the time that its sources take.
+ */
+const POOL_ENTRY = { source: "vm/src/pool/entry.ts", place: "vm/cache/entry.js" };
+
 /** Bundles a command from the sources into a file of cache/, whole or not at all, and stamps it. */
-export async function bundleCheckout(entry: string, file: string, stamp: string): Promise<void> {
+export async function bundleCheckout(entry: string, { file, executor, stamp }: Products): Promise<void> {
   await withLock(`${stamp}.lock.db`, async () => {
     if (isUnchanged(stamp, ROOT)) return;
     await prepareContracts();
     const began = Date.now();
     if (process.stderr.isTTY) process.stderr.write("Building the command line: some seconds, once.\n");
-    const places = amongPackages((path) => ["../package.json", path]);
-    const { inputs } = await bundleOf(entry, `${file}.new`, places);
+    const places = amongPackages((path) => ["../package.json", path === POOL_ENTRY.source ? POOL_ENTRY.place : path]);
+    const made = await Promise.all([
+      bundleOf(entry, `${file}.new`, places),
+      bundleOf("vm/src/pool/executor.ts", `${file}.executor`, { format: "esm" }),
+    ]);
+    const inputs = made.flatMap((bundle) => bundle.inputs);
     // Its process would stay as long as the command runs.
     await stop();
+    mkdirSync(dirname(executor), { recursive: true });
+    renameSync(`${file}.executor`, executor);
     renameSync(`${file}.new`, file);
     // The lock file stands for all dependencies.
     const own = inputs.filter((path) => !path.includes("node_modules/")).map((path) => path.replace(/ with \{.*/, ""));
     const makers = ["pnpm-lock.yaml", ...globSync("scripts/bundle/*.ts", { cwd: ROOT })];
-    const made: Stamp = { began, files: [...own, ...contractSources(), ...makers] };
-    writeFileSync(stamp, JSON.stringify(made));
+    const stamped: Stamp = { began, files: [...own, ...contractSources(), ...makers] };
+    writeFileSync(stamp, JSON.stringify(stamped));
   });
 }

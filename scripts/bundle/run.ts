@@ -5,14 +5,16 @@ import { isUnchanged } from "./stamp.ts";
 
 /** Becomes a command of this checkout, as one script, which is bundled again when one of its sources has changed. */
 export async function runBundled(name: string, entry: string, servesApp: boolean): Promise<void> {
-  const [bundle, stamp] = [at("cache", `${name}.cjs`), at("cache", `${name}.stamp`)];
+  const [file, stamp] = [at("cache", `${name}.cjs`), at("cache", `${name}.stamp`)];
+  const executor = at("vm", "cache", "executor.js");
   try {
-    if (!existsSync(bundle)) rmSync(stamp, { force: true });
-    if (!isUnchanged(stamp, ROOT)) await (await import("./checkout.ts")).bundleCheckout(entry, bundle, stamp);
+    if (!existsSync(file) || !existsSync(executor)) rmSync(stamp, { force: true });
+    if (!isUnchanged(stamp, ROOT))
+      await (await import("./checkout.ts")).bundleCheckout(entry, { file, executor, stamp });
     if (servesApp && !process.argv.includes("--help")) await (await import("../prepare.ts")).prepareApp();
   } catch (error) {
     process.stderr.write(`${error instanceof Error ? error.message : String(error)}\n`);
     process.exit(1);
   }
-  createRequire(import.meta.url)(bundle);
+  createRequire(import.meta.url)(file);
 }
