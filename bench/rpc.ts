@@ -1,6 +1,7 @@
 // How many requests a worker makes to its RPC address: with nothing to do, with one result that stands, in a market with
 // 1,000 open jobs, and while it defends a result. On a chain with blocks of 2 s that is not the development chain. The
-// market's contracts are used in each block of the last row.
+// market's contracts are used in each block of the last row. That is the part `public`; `local` has an idle worker on a
+// development chain and on a network of one's own. Arguments: parts to run, both if none is named.
 import { setTimeout as sleep } from "node:timers/promises";
 import { approve, type Conun, con, getGameClock, type Job, type JobSpec, post } from "@conun/sdk";
 import { accuseByHand, stranger } from "../test/lib/dispute/affair.ts";
@@ -11,6 +12,7 @@ import { RpcService } from "../test/lib/rpc/service.ts";
 import { until } from "../test/lib/until.ts";
 import type { WorkerProcess } from "../test/lib/worker.ts";
 import type { Bench, BenchContext, Row } from "./lib/report.ts";
+import { local } from "./rpc/local.ts";
 
 /** Base Sepolia's: one that is no development chain. */
 const CHAIN = { chainId: 84_532, blockSeconds: 2 };
@@ -24,6 +26,16 @@ const AT_ONCE = 50;
 const TIMEOUT = { seconds: 900 };
 
 export const run: Bench = async (context) => {
+  const { args } = context;
+  const parts = new Map(Object.entries({ public: onPublic, local }));
+  const unknown = args.find((name) => !parts.has(name));
+  if (unknown !== undefined) throw new Error(`no part "${unknown}"; there are ${[...parts.keys()].join(", ")}`);
+  const rows: Row[] = [];
+  for (const [name, part] of parts) if (args.length === 0 || args.includes(name)) rows.push(...(await part(context)));
+  return { rows };
+};
+
+async function onPublic(context: BenchContext): Promise<Row[]> {
   const market = await Market.open({ minWindow: 10, lotteryBlocks: 0 }, { answerFloor: 900, gameFloor: 1800 }, CHAIN);
   try {
     const service = await RpcService.open(market.node.url);
@@ -32,12 +44,12 @@ export const run: Bench = async (context) => {
     const config = { work: ["cores = 1"], price: ['per_task = "0.000000000001"'] };
     const worker = await market.hire({ ...forProofs("worker"), stake: STAKE, rpc: service.url, config });
     await worker.start();
-    return { rows: await measure(context, { market, requester, service, worker }) };
+    return await measure(context, { market, requester, service, worker });
   } finally {
     await market.stop();
     market.remove();
   }
-};
+}
 
 interface Parts {
   readonly market: Market;

@@ -1,7 +1,9 @@
+import { once } from "node:events";
 import { createServer } from "node:http";
 import { listen, type Serving } from "@conun/worker-node/cli";
 import { expect } from "chai";
 import { id, Wallet } from "ethers";
+import WebSocket from "ws";
 import { until } from "../../test/lib/until.ts";
 import { admit } from "../src/gateway/calls.ts";
 import { descriptionOf } from "../src/gateway/description.ts";
@@ -71,6 +73,27 @@ describeWithEngines("a member's gateway", () => {
       id: 1,
       result: "0xfb5",
     });
+  });
+
+  it("tells of new blocks by WebSocket, and of nothing else", async () => {
+    const listen = async (...params: string[]) => {
+      const socket = new WebSocket(`${member.url}/rpc`);
+      const heard: { result?: string; error?: { code: number }; params?: { result: { hash: string } } }[] = [];
+      socket.on("message", (data) => heard.push(JSON.parse(String(data))));
+      const closed = once(socket, "close");
+      await once(socket, "open");
+      socket.send(JSON.stringify(call("eth_subscribe", params)));
+      await until("it is answered", () => heard.length > 0);
+      return { socket, heard, closed };
+    };
+    const [heads, pool] = await Promise.all([listen("newHeads"), listen("newPendingTransactions")]);
+    await pool.closed;
+    expect(pool.heard.map(({ error }) => error?.code)).to.deep.equal([-32601]);
+    const sent = await network.wallet().sendTransaction({ to: Wallet.createRandom().address, value: 1 });
+    const hash = (await sent.wait())?.blockHash;
+    await until("the block is told of", () => heads.heard.some(({ params }) => params?.result.hash === hash));
+    heads.socket.send(JSON.stringify(call("eth_chainId")));
+    await heads.closed;
   });
 
   it("refuses the pool, filters and blobs, and answers the rest of a batch", async () => {

@@ -9,6 +9,7 @@ import {
   type Client,
   ConunError,
   con,
+  describeError,
   getAllowance,
   getBalance,
   getDisputeEvents,
@@ -53,6 +54,25 @@ describe("services that answer as real ones do", function () {
     service = await RpcService.open(bench.anvil.url);
   });
   afterEach(() => service.stop());
+
+  it("null where a value has to be is no answer: the next address is asked, and a wallet's node is named", async () => {
+    const questions: Readonly<Record<string, (client: Client) => Promise<unknown>>> = {
+      eth_blockNumber: ({ provider }) => provider.getBlockNumber(),
+      eth_estimateGas: ({ provider }) => provider.estimateGas({ to: TO }),
+      eth_getLogs: ({ provider }) => provider.getLogs({ address: TO }),
+      eth_getBalance: ({ provider }) => provider.getBalance(TO),
+    };
+    const said = (work: Promise<unknown>) => work.then(String, (error) => describeError(error).code);
+    for (const [method, ask] of Object.entries(questions)) {
+      const alone = await through({});
+      const beside = await bench.client(undefined, { rpc: [service.url, bench.anvil.url], pool: POOL });
+      service.faults = { hides: [method] };
+      expect(await said(ask(alone)), method).to.equal("CHAIN_UNAVAILABLE");
+      await ask(beside);
+    }
+    const provider = new JsonRpcProvider(service.url);
+    expect(await said(provider.getBalance(TO)).finally(() => provider.destroy())).to.equal("CHAIN_UNAVAILABLE");
+  });
 
   it("a transfer whose receipt comes late, or whose broadcast times out, is sent once", async () => {
     for (const faults of [{ receiptsAfterMs: 6_000 }, { timeoutEvery: 1 }, { lag: 3, timeoutEvery: 2 }]) {

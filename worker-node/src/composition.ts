@@ -6,6 +6,7 @@ import { Bookmark } from "./chain/bookmark.ts";
 import { ChainClock } from "./chain/clock.ts";
 import { Draws } from "./chain/draws.ts";
 import { Follower } from "./chain/follower.ts";
+import { HeadFeed } from "./chain/head-feed.ts";
 import { LogPoll } from "./chain/log-poll.ts";
 import { MarketView } from "./chain/market-view.ts";
 import { NotedClaims } from "./chain/noted-claims.ts";
@@ -146,7 +147,13 @@ export function compose({
     isBusy: () => signal.aborted || follower.awaited || !follower.ready || isBusy({ ...shared, duties }),
     isCalm: () => computer.running >= computer.cores && !duties.waitsForOthers && !disputes.running,
     isNews: () => logPoll.isNews(Math.min(market.unsureFrom || Infinity, follower.state.block)),
+    quietMs: () => (shared.drafts.size > 0 || disputes.running ? 0 : heads.quietMs(follower.state.block)),
     answerSeconds: () => disputes.answerSeconds,
+  });
+  const heads: HeadFeed = new HeadFeed({
+    ...{ pool: client.rpc, isOwn, signal },
+    passes: (head) => follower.passes(head),
+    onNews: polling.rouse,
   });
   const follower: Follower = new Follower({
     ...{ client, view: market, clock, log, polling },
@@ -243,7 +250,7 @@ export function compose({
     follower,
     services: [
       new ClockWatch({ log }),
-      new MemberWatch({ client, log, storages, members: network.members, onMembers: network.onMembers }),
+      new MemberWatch({ client, log, polling, storages, members: network.members, onMembers: network.onMembers }),
       ...[accountKeeper, refutations, jobKeeper, producer, new ClaimCheck({ ...shared, preparer, stateCheck })],
       ...(phones === undefined ? [] : [phones.payments]),
       ...[new StandDown({ ...shared, preparer, soundness }), doubtCheck, committer],

@@ -4,6 +4,7 @@ import WebSocket from "ws";
 interface Message {
   readonly id?: number;
   readonly result?: unknown;
+  readonly params?: { readonly result?: unknown };
   readonly error?: { readonly message: string };
 }
 
@@ -24,19 +25,23 @@ export class Rpc {
   readonly #waiting = new Map<number, PromiseWithResolvers<unknown>>();
   #asked = 0;
 
-  /** @param onNotice Hears that a subscription has brought something. */
-  static async connect(url: string, headers: Record<string, string> = {}, onNotice?: () => void): Promise<Rpc> {
+  /** @param onNotice Hears what a subscription has brought. */
+  static async connect(
+    url: string,
+    headers: Record<string, string> = {},
+    onNotice?: (result: unknown) => void,
+  ): Promise<Rpc> {
     const socket = new WebSocket(url, { headers, maxPayload: MAX_BYTES, perMessageDeflate: false });
     await once(socket, "open");
     return new Rpc(socket, onNotice);
   }
 
-  private constructor(socket: WebSocket, onNotice?: () => void) {
+  private constructor(socket: WebSocket, onNotice?: (result: unknown) => void) {
     this.#socket = socket;
     socket.on("error", () => undefined); // it is closed then
     socket.on("message", (data) => {
-      const { id, result, error } = JSON.parse(String(data)) as Message;
-      if (id === undefined) return onNotice?.();
+      const { id, result, error, params } = JSON.parse(String(data)) as Message;
+      if (id === undefined) return onNotice?.(params?.result);
       const asking = this.#waiting.get(id);
       this.#waiting.delete(id);
       if (error === undefined) asking?.resolve(result);

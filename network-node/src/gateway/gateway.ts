@@ -10,6 +10,7 @@ import { CODES } from "./calls.ts";
 import { descriptionOf } from "./description.ts";
 import { forward } from "./forward.ts";
 import { sendGenesis } from "./genesis.ts";
+import { Heads } from "./heads.ts";
 import { allowPages, sendJson } from "./http.ts";
 import { Allowances, clientOf, LIMITS } from "./limits.ts";
 import { Relay } from "./relay.ts";
@@ -31,6 +32,8 @@ export interface GatewayOptions {
 
 /** Points of a question to the index. */
 const INDEX_POINTS = 25;
+/** Points of a subscription to new blocks. */
+const LISTEN_POINTS = 100;
 /** A resting connection outlasts a worker's longest pause; an upload has as long as the storage service gives it. */
 const TIMES = { keepAliveTimeout: 65_000, headersTimeout: LIMITS.seconds * 1000, requestTimeout: 600_000 } as const;
 
@@ -78,12 +81,30 @@ export async function startGateway(options: GatewayOptions): Promise<Serving> {
   };
   // Nothing that a stranger sends ends the process.
   const server = createServer(
-    TIMES,
+    { ...TIMES, shouldUpgradeCallback: isForHeads },
     (request, response) => void route(request, response).catch(() => response.destroy()),
   );
   server.maxConnections = LIMITS.connections;
+  const heads = new Heads(ports.rpc);
+  server.on("upgrade", (request, socket, head) => {
+    socket.on("error", () => undefined); // it is closed then
+    const client = clientOf(request, settings.url !== undefined);
+    const isServed = allowances.wait(client) === 0 && chain.current !== undefined;
+    if (isServed) allowances.spend(client, LISTEN_POINTS);
+    if (isServed && heads.take(request, socket, head)) return;
+    socket.end("HTTP/1.1 503 Service Unavailable\r\nconnection: close\r\n\r\n", () => socket.destroy());
+  });
   const serving = await listen(server, ports.web, settings.listen);
-  return { ...serving, stop: () => relay.stop().then(() => serving.stop()) };
+  return {
+    ...serving,
+    stop: () => relay.stop().then(async () => void (await Promise.all([serving.stop(), heads.stop()]))),
+  };
+}
+
+/** Others ask for an upgrade too, to HTTP/2, and are answered without one. */
+function isForHeads(request: IncomingMessage): boolean {
+  const path = placeOf(request)?.pathname;
+  return request.headers.upgrade?.toLowerCase() === "websocket" && (path === "/rpc" || path === "/");
 }
 
 /** Whether a browser asks for the web app of a member, or for this one's by whatever name. */

@@ -19,6 +19,8 @@ export const LIMITS = {
   pointsAtOnce: 25_000,
   bytesPerPoint: 4_096,
   connections: 10_000,
+  /** Those of them that listen for new blocks; who finds no room asks for blocks instead. */
+  listeners: 5_000,
 } as const;
 
 /** Clients that are remembered; the oldest is forgotten for one more. */

@@ -1,3 +1,4 @@
+import { isUnreadable } from "../rpc/answers.ts";
 import { ConunError, type ExitCode, exitCode } from "./error.ts";
 import { sdkErrors } from "./registry.ts";
 
@@ -37,6 +38,7 @@ export function describeError(error: unknown): ErrorDescription {
 function codeOf(error: unknown): keyof typeof sdkErrors | undefined {
   if (isAbort(error)) return "DETACHED";
   if (isTimeout(error)) return "TIMED_OUT";
+  if (isUnreadable(error)) return "CHAIN_UNAVAILABLE";
   return isDiskFull(error) ? "DISK_FULL" : undefined;
 }
 

@@ -4,6 +4,7 @@ import { compiled, loadedContracts } from "../protocol/abi/contracts.ts";
 import { decodeFields } from "../protocol/abi/decode.ts";
 import {
   isSilence,
+  isUnreadable,
   type Meaning,
   meaningOf,
   meaningOfStatus,
@@ -92,6 +93,7 @@ export function silenceOf(error: unknown): Meaning | undefined {
     const otherwise = error.code === "CHAIN_UNAVAILABLE" ? "unanswered" : undefined;
     return (error.details.meaning as Meaning | undefined) ?? otherwise;
   }
+  if (isUnreadable(error)) return "unanswered";
   const said = rpcErrorIn(error);
   const status = statusIn(error);
   const unanswered = isError(error, "TIMEOUT") || isError(error, "NETWORK_ERROR") || isError(error, "SERVER_ERROR");
@@ -121,6 +123,7 @@ function isRevert(error: Error): boolean {
 
 function shortMessage(error: unknown): string {
   if (!(error instanceof Error)) return String(error);
+  if (isUnreadable(error)) return "what it sends lacks a value";
   const { shortMessage: short, error: inner, info } = error as Error & Record<string, unknown>;
   const rpc = (inner ?? (info as { error?: unknown } | undefined)?.error) as { message?: unknown } | undefined;
   if (typeof rpc?.message === "string") return rpc.message;

@@ -171,6 +171,13 @@ export function rpcErrorIn(error: unknown): RpcError | undefined {
   return undefined;
 }
 
+/** Whether ethers could not read what a node sent: null where a value has to be, or a block or receipt that lacks a field. */
+export function isUnreadable(error: unknown): boolean {
+  const { code, argument, message } = Object(error) as Record<string, unknown>;
+  if (code === "INVALID_ARGUMENT") return argument === "%response";
+  return code === "BAD_DATA" && /^invalid value for value\./.test(String(message));
+}
+
 /** The status of HTTP inside an error of ethers; undefined if there is none. */
 export function statusIn(error: unknown): number | undefined {
   const { info } = (typeof error === "object" && error !== null ? error : {}) as {

@@ -43,6 +43,10 @@ export interface Transport {
 export function requireAnswer(answer: RpcAnswer, payload: RpcPayload, waitMs = 0): RpcAnswer {
   const { error } = answer;
   if (isSilentlyBehind(answer, payload)) throw new EndpointError("it has not got the block", "behind");
+  if (lacksValue(answer, payload)) {
+    // A transaction may have been taken all the same.
+    throw new EndpointError("it answers null", payload.method === "eth_sendRawTransaction" ? "unanswered" : "down");
+  }
   if (isCutShort(answer)) return { id: answer.id, error: CUT_SHORT };
   if (error == null || isAnswer(error, payload.method)) return answer;
   throw new EndpointError(error.message, meaningOf(error, payload.method), { waitMs });
@@ -61,9 +65,18 @@ const OF_STATE = /^eth_(call|getBalance|getCode|getTransactionCount)$/;
 
 /** Besu does not say that it lacks a block: it has null for values there, and calls the parameters of a range invalid. */
 function isSilentlyBehind({ result, error }: RpcAnswer, { method, params }: RpcPayload): boolean {
-  if (error == null) return result === null && OF_STATE.test(method);
+  if (error == null) return result == null && OF_STATE.test(method);
   const [filter] = Array.isArray(params) ? params : [];
   return method === "eth_getLogs" && /^invalid params$/i.test(error.message) && filter?.toBlock !== undefined;
+}
+
+/** Other questions that always have one. For prices of gas ethers makes do without. */
+const ALWAYS = /^eth_(blockNumber|estimateGas|feeHistory|getLogs|getProof|getStorageAt|sendRawTransaction)$/;
+
+/** Only what may not exist can be null: a transaction, a receipt, a block other than the newest. */
+function lacksValue({ result, error }: RpcAnswer, { method, params }: RpcPayload): boolean {
+  const isNewest = method === "eth_getBlockByNumber" && Array.isArray(params) && params[0] === "latest";
+  return error == null && result == null && (isNewest || ALWAYS.test(method));
 }
 
 /** The answer in a text; undefined if there is none. */

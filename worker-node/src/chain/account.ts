@@ -144,6 +144,12 @@ export class Account {
     return this.#state;
   }
 
+  /** Reads the coins alone. */
+  async updateGas(signal: AbortSignal): Promise<void> {
+    const gas = await getGasFunds(this.#client, { address: this.operator, signal });
+    this.#state = { ...this.#state, gas };
+  }
+
   parameters(): Promise<ChainParameters> {
     return remembered(this.#parameters, "", () => getChainParameters(this.#client, {}));
   }

@@ -15,8 +15,10 @@ import {
 import { BlockPace, hasMembers } from "@conun/sdk/protocol";
 import type { Logger } from "pino";
 import { Component } from "../component.ts";
+import { steadyNow } from "../steady-time.ts";
 import type { Clock } from "./clock.ts";
 import { EndpointLog } from "./endpoint-log.ts";
+import type { Head } from "./head-line.ts";
 import type { MarketView } from "./market-view.ts";
 import type { PollingSchedule } from "./polling-schedule.ts";
 import { untilAnswered } from "./until-answered.ts";
@@ -47,9 +49,13 @@ export interface FollowerOptions {
 
 const RETRY_MS = 1_000;
 const REWOUND = "Chains do that; what was undone is sent again. If it happens often, look at the endpoints.";
+const SHORTER =
+  "It lags far behind, or a development chain was set back. What is missing is sent again. Look at the endpoints.";
 const MISSED = "A node lagged, or left logs out. If it happens often, look at the endpoints.";
 /** Times that the newest blocks are read again for the events of a transaction: it may have been undone. */
 const LOOKS = 3;
+/** Seconds by which the time of a block that is not read may differ from what has passed since one was. */
+const DRIFT = 25;
 
 /** Keeps the market view up with the chain; reads it anew where what has to be taken back is deep. */
 export class Follower extends Component<FollowerOptions> {
@@ -67,6 +73,10 @@ export class Follower extends Component<FollowerOptions> {
   readonly #told = new Map<string, { readonly block: number; readonly events: number }>();
   /** Times that the view has become whole. */
   #wholeAgain = 0;
+  /** Seconds from steady time to that of the last block that was read. */
+  #offset = Number.NaN;
+  /** The newest block that was not read, as it has no transactions. */
+  #passed = 0;
   readonly #endpoints: EndpointLog;
 
   constructor(options: FollowerOptions) {
@@ -77,6 +87,11 @@ export class Follower extends Component<FollowerOptions> {
 
   get state(): ChainState {
     return this.#state;
+  }
+
+  /** The newest block of which it is known what happened in it, for people. */
+  get newest(): number {
+    return Math.max(this.#state.block, this.#passed);
   }
 
   /** Whether the view is whole: false while it is read anew. */
@@ -99,6 +114,17 @@ export class Follower extends Component<FollowerOptions> {
   async stop(): Promise<void> {
     this.#stopping.abort();
     await this.#loop;
+  }
+
+  /** Takes the time of a block without transactions, which a node has told of; false where that is not to be believed unread. */
+  passes({ block, time }: Head): boolean {
+    if (!(Math.abs(time - steadyNow() / 1000 - this.#offset) <= DRIFT)) return false;
+    if (time < this.#state.blockTime || block <= this.#state.block) return true;
+    this.#passed = block;
+    this.parts.clock.see(time);
+    this.pace.see({ block, time });
+    this.#state = { ...this.#state, blockTime: time, seenAt: Date.now() };
+    return true;
   }
 
   async reached(block: number, signal: AbortSignal): Promise<void> {
@@ -182,9 +208,13 @@ export class Follower extends Component<FollowerOptions> {
     const pages = watchMarketEvents(client, { cursor: from, pause: polling.pause, onLook, signal });
     for await (const { events, cursor, rewoundTo, reorganised = false, time } of pages) {
       if (rewoundTo !== undefined) {
-        if (reorganised) log.warn({ rewoundTo, hint: REWOUND }, "blocks were reorganised; reading again");
+        // No chain that people use gets shorter.
+        const isShorter = reorganised && time !== undefined && cursor.block < this.#state.block;
+        if (isShorter)
+          log.warn({ rewoundTo, hint: SHORTER }, "the endpoint has fewer blocks than it had; reading again");
+        else if (reorganised) log.warn({ rewoundTo, hint: REWOUND }, "blocks were reorganised; reading again");
         else log.warn({ rewoundTo, hint: MISSED }, "events were missed; reading again");
-        this.#rewound = { reorganised: reorganised || this.#rewound?.reorganised === true };
+        this.#rewound = { reorganised: (reorganised && !isShorter) || this.#rewound?.reorganised === true };
         this.#ready = false;
         this.#head = reorganised ? Math.min(this.#head, rewoundTo) : Math.max(this.#head, view.block);
         this.#state = { ...this.#state, block: rewoundTo };
@@ -214,8 +244,12 @@ export class Follower extends Component<FollowerOptions> {
   async #arrived(cursor: Cursor, events: readonly MarketEvent[], told?: number): Promise<void> {
     const { client, view, clock, onPage, onRewound } = this.parts;
     const time = told ?? (await client.provider.getBlock(cursor.block))?.timestamp;
-    if (time !== undefined) clock.see(time);
-    if (time !== undefined) this.pace.see({ block: cursor.block, time });
+    if (time !== undefined) {
+      clock.see(time);
+      this.pace.see({ block: cursor.block, time });
+      this.#offset = time - steadyNow() / 1000;
+    }
+    this.#passed = 0;
     this.#state = {
       block: cursor.block,
       blockTime: time ?? this.#state.blockTime,

@@ -17,6 +17,11 @@ const SELDOM_MS = 60_000;
 /** Milliseconds after which the chain is read in any case. */
 const WHOLE_MS = 1_800_000;
 
+/** Milliseconds for which blocks are still asked for after one with a transaction: not every node has it at once. */
+const LIVELY_MS = 3_000;
+/** Milliseconds after which a chain is read in any case whose nodes tell that nothing happens. */
+const QUIET_MS = 300_000;
+
 export interface PollingOptions {
   readonly client: Pick<Client, "chainId" | "pollingMs">;
   /** Whether members make the chain. */
@@ -27,20 +32,24 @@ export interface PollingOptions {
   readonly isCalm: () => boolean;
   /** Polls for logs: whether anything happened since it was read. */
   readonly isNews: () => Promise<boolean>;
+  /** Milliseconds for which nodes have told of no transaction; zero where they tell nothing, or work is under way. */
+  readonly quietMs?: () => number;
   /** Seconds that others leave to answer them, at least; undefined: they do not matter. */
   readonly answerSeconds?: () => number | undefined;
 }
 
 /**
  * When the chain is looked at again: with each block while something of ours depends on it, less often while all cores have
- * work, and else when a poll for logs from time to time tells that anything happened at all. All who look wait together, so
- * that they can do with one look.
+ * work, and else when a poll for logs from time to time tells that anything happened at all. A development chain and that of
+ * members are not polled for logs: they are looked at all the time, unless their nodes tell of each block. All who look wait
+ * together, so that they can do with one look.
  */
 export class PollingSchedule extends Component<PollingOptions> {
-  /** A development chain costs nothing to ask, nor does that of members, and nobody wants to wait for them. */
+  /** Nobody wants to wait for a development chain, nor for that of members. */
   readonly #always: boolean;
   #hurry = new AbortController();
   #pause: Promise<void> | undefined;
+  #rests = false;
 
   constructor(options: PollingOptions) {
     super(options);
@@ -59,12 +68,18 @@ export class PollingSchedule extends Component<PollingOptions> {
    * @param localMs On a development chain, and on that of members.
    */
   every(localMs: number): number {
-    if (this.#always) return localMs;
+    // What a transaction has changed is read once more before the rest begins.
+    if (this.#always) return this.#isQuietFor(LIVELY_MS + 2 * localMs) ? QUIET_MS : localMs;
     return this.#isBusy() ? Math.max(SELDOM_MS, localMs) : WHOLE_MS;
   }
 
   /** Ends the pause that runs, or else the next one at once: something is known to have happened. */
   readonly hurry = (): void => this.#hurry.abort();
+
+  /** Ends a rest in which nothing had happened: a node has told of something. */
+  readonly rouse = (): void => {
+    if (this.#rests) this.hurry();
+  };
 
   /** Resolves when it is time for the next look. */
   readonly pause = (): Promise<void> => {
@@ -77,13 +92,18 @@ export class PollingSchedule extends Component<PollingOptions> {
     const { signal } = this.#hurry;
     const rest = (ms: number) => sleep(ms, undefined, { signal, ref: false }).catch(() => undefined);
     const began = steadyNow();
-    await rest(Math.max(client.pollingMs, isCalm() ? CALM_MS : isOwn && !isBusy() ? IDLE_MS : 0));
+    while (!signal.aborted && this.#isQuietFor(LIVELY_MS) && steadyNow() < began + QUIET_MS) {
+      this.#rests = true;
+      await rest(client.pollingMs);
+    }
+    if (!this.#rests) await rest(Math.max(client.pollingMs, isCalm() ? CALM_MS : isOwn && !isBusy() ? IDLE_MS : 0));
     for (let polledAt = began; !signal.aborted && !this.#isBusy() && steadyNow() < began + WHOLE_MS; ) {
       await rest(client.pollingMs);
       if (signal.aborted || steadyNow() < polledAt + this.#pollMs) continue;
       polledAt = steadyNow();
       if (await isNews()) break;
     }
+    this.#rests = false;
     this.#hurry = new AbortController();
     this.#pause = undefined;
   }
@@ -91,6 +111,12 @@ export class PollingSchedule extends Component<PollingOptions> {
   get #pollMs(): number {
     const answer = this.parts.answerSeconds?.() ?? Infinity;
     return Math.min(POLL_MS, answer * 1000 * SHARE);
+  }
+
+  /** Whether nothing has happened for so long, as the nodes tell, and nothing depends on the next block. */
+  #isQuietFor(ms: number): boolean {
+    const { isBusy, quietMs } = this.parts;
+    return this.#always && (quietMs?.() ?? 0) > ms && !isBusy();
   }
 
   #isBusy(): boolean {

@@ -9,7 +9,7 @@ const TEXTS: Partial<Record<Trouble, readonly [text: string, hint: string]>> = {
   reorged: ["the block of a transaction was undone: it is sent again", "Nothing is lost by it."],
   resynced: [
     "another transaction took the place of one of ours: it is sent again",
-    "Where that was no reorganisation, somebody else uses this key: each worker needs its own.",
+    "Where that was no reorganisation, somebody else uses this key: each worker needs its own. Pause one of them, and change its key only when its status shows no open result: they can be shown by this key alone.",
   ],
   forgotten: [
     "an endpoint took a transaction and does not know it any more: it is sent again",

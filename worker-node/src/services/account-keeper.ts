@@ -1,5 +1,5 @@
 import type { MarketEvent } from "@conun/sdk";
-import { sameAddress } from "@conun/sdk";
+import { LOCAL_CHAIN_ID, sameAddress } from "@conun/sdk";
 import type { AccountState } from "../chain/account.ts";
 import { Component } from "../component.ts";
 import { steadyNow } from "../steady-time.ts";
@@ -15,11 +15,15 @@ const DECISIONS = new Set<MarketEvent["name"]>(["ResolverClosed", "ResolverVoide
 /** Reads the operator's account again when something happened to it, and from time to time. */
 export class AccountKeeper
   extends Component<
-    Pick<Shared, "account" | "polling" | "signal"> & { readonly budget: DisputeBudget; readonly disputes: Disputes }
+    Pick<Shared, "account" | "client" | "polling" | "signal"> & {
+      readonly budget: DisputeBudget;
+      readonly disputes: Disputes;
+    }
   >
   implements Service
 {
   #readAt = 0;
+  #gasAt = 0;
   #changed = true;
 
   see(events: readonly MarketEvent[]): void {
@@ -34,13 +38,18 @@ export class AccountKeeper
   }
 
   async round(): Promise<void> {
-    const { account, budget, disputes, polling, signal } = this.parts;
+    const { account, budget, client, disputes, polling, signal } = this.parts;
     const now = steadyNow();
     // Coins arrive without a log, and games spend them.
     const changes = disputes.running || disputes.shortage !== undefined;
     const every = changes ? Math.min(SHORT_MS, polling.every(ACCOUNT_MS)) : polling.every(ACCOUNT_MS);
     const due = now >= this.#readAt + every;
-    if (!this.#changed && !due) return;
+    if (!this.#changed && !due) {
+      // On a development chain coins are set without any block.
+      if (client.chainId !== LOCAL_CHAIN_ID || now < Math.max(this.#readAt, this.#gasAt) + ACCOUNT_MS) return;
+      this.#gasAt = now;
+      return account.updateGas(signal);
+    }
     // Before the request: what happens during it has to be read again.
     this.#changed = false;
     if (due) this.#readAt = now;

@@ -10,19 +10,21 @@ const LOOK_MS = 30_000;
 
 /** Follows the members of a network of one's own as they come, go and move. */
 export class MemberWatch
-  extends Component<Pick<Shared, "client" | "log" | "storages"> & Pick<WorkerOptions, "members" | "onMembers">>
+  extends Component<
+    Pick<Shared, "client" | "log" | "polling" | "storages"> & Pick<WorkerOptions, "members" | "onMembers">
+  >
   implements Service
 {
   #members = this.parts.members;
-  #lookAt = 0;
+  #lookedAt = Number.NEGATIVE_INFINITY;
 
   round(): void {
-    if (steadyNow() < this.#lookAt) return;
-    this.#lookAt = Number.POSITIVE_INFINITY;
+    if (steadyNow() < this.#lookedAt + this.parts.polling.every(LOOK_MS)) return;
+    this.#lookedAt = Number.POSITIVE_INFINITY;
     void this.#look()
       .catch((error: unknown) => this.parts.log.debug({ error: describeError(error) }, "the members were not read"))
       .finally(() => {
-        this.#lookAt = steadyNow() + LOOK_MS;
+        this.#lookedAt = steadyNow();
       });
   }
 

@@ -40,6 +40,24 @@ describe("polling schedule", () => {
     expect([polling.strangersMs, polling.every(10_000)]).to.deep.equal([0, 10_000]);
   });
 
+  it("rests on a development chain while its node tells of no transaction, and nothing depends on the next block", async () => {
+    const state = { quietMs: 60_000, busy: false };
+    const polling = scheduleOf({ isBusy: () => state.busy, quietMs: () => state.quietMs }, 10, LOCAL_CHAIN_ID);
+    for (const end of [
+      polling.rouse,
+      () => Object.assign(state, { quietMs: 0 }),
+      () => Object.assign(state, { busy: true }),
+    ]) {
+      Object.assign(state, { quietMs: 60_000, busy: false });
+      const pause = polling.pause();
+      expect(await isOver(pause, 100)).to.equal(false);
+      expect(polling.every(10_000)).to.be.above(60_000);
+      end();
+      await pause;
+    }
+    expect(polling.every(10_000)).to.equal(10_000);
+  });
+
   it("ends for all at once, and early when something is known to have happened", async () => {
     const polling = scheduleOf({}, 60_000);
     const all = [polling.pause(), polling.pause()];

@@ -130,6 +130,7 @@ export function describeGaps(
         const found = obstaclesIn(hired.status(), 0n).filter(({ code }) => code === "endpoint-logs");
         expect(found.map(({ what }) => what.split(" ")[0])).to.deep.equal([service.url]);
         expect(lines.map(({ msg }) => msg).join()).to.not.match(/reorganised|not on chain any more/);
+        expect(JSON.stringify(lines)).to.not.include("AUDIT_NOT_DRAWN");
       });
     }
 

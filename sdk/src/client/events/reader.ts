@@ -198,8 +198,9 @@ export class EventReader<E extends Placed> {
       const differs = this.#recent.compare(logs, from, Math.min(toBlock, this.#next - 1));
       const told = isEnd ? (newest?.length ?? 0) : 0;
       const less = differs?.less ?? (atEnd.length < told ? { block: toBlock, told } : undefined);
-      if (less !== undefined && !(isLast && (await this.#isTrue(less, signal)))) return "less";
-      if (differs !== undefined) this.#goBack(differs.block - 1, differs.less !== undefined);
+      const truth = less && (isLast ? await this.#truthOf(less, signal) : "untrue");
+      if (truth === "untrue") return "less";
+      if (differs !== undefined) this.#goBack(differs.block - 1, differs.less !== undefined && truth === "proved");
       from = toBlock + 1;
       if (toBlock < this.#next && !isEnd) continue;
       const hash = isEnd ? head.hash : (await blockAt(client, toBlock, signal))?.hash;
@@ -221,18 +222,25 @@ export class EventReader<E extends Placed> {
     return undefined;
   }
 
-  /** Whether a block really has fewer logs than were told: these were of another chain then. Else the node is to blame. */
-  async #isTrue({ block, told }: NonNullable<Difference["less"]>, signal: AbortSignal | undefined): Promise<boolean> {
+  /**
+   * Whether a block really has fewer logs than were told: these were of another chain then. Else the node is to blame, and
+   * where neither header nor receipts tell, it has to be believed.
+   */
+  async #truthOf(
+    { block, told }: NonNullable<Difference["less"]>,
+    signal: AbortSignal | undefined,
+  ): Promise<"proved" | "believed" | "untrue"> {
     const client = this.#client;
     const doubts = doubtsOf(client).length;
     const header = await requireBlock(client, block, signal);
     const { queries } = this.#source;
     const proved = mayHold(header.bloom, queries) ? await provedLogs(client, header, signal) : [];
-    if (doubtsOf(client).length !== doubts) return false;
+    if (doubtsOf(client).length !== doubts) return "untrue";
     const all = proved ?? (await (await import("./receipts.ts")).receiptLogs(client, header).catch(() => undefined));
-    if (all === undefined || fitting(queries, all).length < told) return true;
+    if (all === undefined) return "believed";
+    if (fitting(queries, all).length < told) return "proved";
     distrustLogs(client, `left out logs of block ${block}`, { hash: header.hash, logs: all.length });
-    return false;
+    return "untrue";
   }
 
   /** Goes back to the last place that is still on the chain; where none is known, to where nothing can have changed. */

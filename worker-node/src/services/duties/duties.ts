@@ -244,8 +244,7 @@ export class Duties extends Component<DutiesParts> implements Service {
       .send(revealAndDeliver, { spec: job.spec, openings, signatures, maxFeePerGas }, "revealed", facts)
       .catch((error) => {
         // Whatever a receipt had to do with it: the next try is without.
-        const isEarly = isContractError(error, "RevealNotOpen") || isContractError(error, "AuditNotDrawn");
-        if (!isEarly) for (const item of known) if (deliveries.receiptOf(item)) deliveries.failed(item, error);
+        if (!isEarly(error)) for (const item of known) if (deliveries.receiptOf(item)) deliveries.failed(item, error);
         throw error;
       });
   }
@@ -319,13 +318,17 @@ export class Duties extends Component<DutiesParts> implements Service {
       roused: before?.roused || (refused && at <= clock.now() && blocks.make()),
     });
     clocks.forget(key);
+    const place = { job: item.job.id, batch: `${item.batch.batch}`, duty: kind };
+    if (isEarly(error)) {
+      log.debug({ ...place, why: told.message }, "a duty waits");
+      return;
+    }
     // Whoever settles first does it for all: the others lose nothing. What is refused again for the same reason was told.
     const { status } = item.job.batches.get(item.batch.batch) ?? item.batch;
     const isOver = status === "settled" || status === "refunded" || isContractError(error, "BatchEnded");
     const isKnown = isOver || (refused && before?.code === told.code);
     const level = refused ? "info" : "warn";
-    const facts = { job: item.job.id, batch: `${item.batch.batch}`, duty: kind, error: told };
-    log[isKnown ? "debug" : level](facts, "a duty is tried again");
+    log[isKnown ? "debug" : level]({ ...place, error: told }, "a duty is tried again");
   }
 
   #forget(key: string): void {
@@ -335,6 +338,9 @@ export class Duties extends Component<DutiesParts> implements Service {
     for (const duty of DUTIES) this.#setbacks.delete(`${key}/${duty}`);
   }
 }
+
+/** Whether the market only says "not yet": nearly each result waits a block for the draw of audits. */
+const isEarly = (error: unknown): boolean => isContractError(error, "RevealNotOpen", "AuditNotDrawn");
 
 const keyOf = ({ job, batch }: OpenCommitment): string => batchKey(job.id, batch.batch);
 

@@ -104,7 +104,7 @@ export class Reporter
       updatedAt: Date.now(),
       operator: account.operator,
       owner,
-      chain: { ...follower.state, chainId: client.chainId, endpoints: endpointsOf(client.rpc) },
+      chain: { ...follower.state, block: follower.newest, chainId: client.chainId, endpoints: endpointsOf(client.rpc) },
       account: {
         gas: String(gas),
         ...(client.deployment.exchange === undefined ? {} : { paysInCon: true }),
