@@ -47,6 +47,16 @@ export const workerErrors = {
     what: "Another worker runs with this operator key.",
     hint: "Let it run: it answers for the open results. To start it anew, stop it, and start at once with the same state directory.",
   },
+  OWNER_BUSY: {
+    exit: exitCode.usage,
+    what: "An earlier transaction of the owner is not mined yet; the machine's page sends nothing beside it.",
+    hint: "Wait a minute, and try again.",
+  },
+  STEP_PAST: {
+    exit: exitCode.usage,
+    what: "The machine's page was asked for something that it does not offer at this step; nothing was done.",
+    hint: "Go on with what the page shows now.",
+  },
   PAUSE_WRONG: {
     exit: exitCode.usage,
     what: "The length of a pause cannot be read.",

@@ -21,10 +21,16 @@ export const machineWords = texts({
     byDay: "By day",
     byHour: "By hour of the day",
     why: "Why it does not earn more",
-    gone: "The worker's page is closed. Start it again with conun-worker page.",
+    waits: (needs: string, pays: string) =>
+      `It waits for jobs above ${needs} an hour of a core; the best now pays ${pays}.`,
+    gone: "The worker's page is closed. A worker that runs goes on. To see it again, double-click the program, or run conun-worker page --open.",
+    readOnly:
+      "Here you can only look. To set up or change anything, double-click the program again, or run conun-worker page --open.",
     fleet: (computing: number, all: number) => `${computing}/${all} machines of the fleet compute`,
     machine: "Machine",
     now: "Now",
+    absentSince: (time: string) => `since ${time}`,
+    admit: "It is repaired: let it in again",
     earned: "Last 7 days",
     daysAgo: (days: number) => new Intl.RelativeTimeFormat("en", { numeric: "auto" }).format(-days, "day"),
     computes: (tasks: number) => `computes, ${tasks} tasks in hand`,
@@ -46,10 +52,15 @@ export const machineWords = texts({
     byDay: "날짜별",
     byHour: "시간대별",
     why: "더 벌지 못하는 이유",
-    gone: "페이지가 닫혔습니다. conun-worker page로 다시 여세요.",
+    waits: (needs: string, pays: string) =>
+      `손해를 보지 않으려고 코어 한 시간에 ${needs} 넘게 주는 작업을 기다립니다. 지금 가장 나은 작업의 보수: ${pays}.`,
+    gone: "페이지가 닫혔습니다. 켜 둔 작업 프로그램은 계속 일합니다. 다시 보려면 내려받은 프로그램을 두 번 클릭하세요.",
+    readOnly: "여기서는 보기만 할 수 있습니다. 설정하거나 바꾸려면 내려받은 프로그램을 다시 두 번 클릭하세요.",
     fleet: (computing: number, all: number) => `연결된 컴퓨터 ${computing}/${all} 대가 일하는 중`,
     machine: "컴퓨터",
     now: "지금",
+    absentSince: (time: string) => `${time}부터`,
+    admit: "고쳤습니다. 다시 일 주기",
     earned: "지난 7일",
     daysAgo: (days: number) => new Intl.RelativeTimeFormat("ko", { numeric: "auto" }).format(-days, "day"),
     computes: (tasks: number) => `일하는 중 (일감 ${tasks}개)`,
@@ -60,14 +71,16 @@ export const machineWords = texts({
 const OBSTACLES = {
   "no-key": "작업자 키가 없습니다. conun-worker init으로 만드세요.",
   off: "작업 프로그램이 꺼져 있습니다. conun-worker start로 켜세요.",
-  silent: "작업 프로그램이 한동안 소식이 없습니다. 기록을 확인하고 다시 시작하세요.",
-  "chain-error": "체인을 읽을 수 없습니다. conun-worker doctor로 확인하세요.",
+  silent: "작업 프로그램이 한동안 소식이 없습니다. 껐다가 다시 켜세요.",
+  "chain-error": "네트워크에 닿지 않습니다. 인터넷 연결을 확인하세요. 연결되면 저절로 이어집니다.",
   "fleet-file": "fleet.toml에 잘못된 곳이 있습니다. conun-worker why로 확인하세요.",
   "endpoint-logs": "연결한 노드가 기록을 빠뜨립니다. conun-worker why로 확인하고 다른 주소를 추가하세요.",
-  "chain-silent": "새 블록이 보이지 않습니다. conun-worker doctor로 연결을 확인하세요.",
+  "chain-silent": "네트워크에서 한동안 소식이 없습니다. 인터넷 연결을 확인하세요.",
   stopping: "작업 프로그램이 멈추는 중입니다.",
   watching: "다른 작업자의 결과를 검사하기만 합니다.",
   "no-owner": "아직 보증금을 맡긴 소유자가 없습니다. conun-worker simulate로 예상 수입을 먼저 볼 수 있습니다.",
+  "no-prices": "CON과 코인의 가격을 몰라서 손해인지 가릴 수 없습니다. 설정의 watch.coins_per_con에 적어 주세요.",
+  unopened: "이미 약속한 결과의 기록이 이 컴퓨터에 없습니다. 작업 기록(worker.db)을 옮겼다면 바로 되돌려 놓으세요.",
   "no-coins": "수수료로 낼 코인이 모자랍니다. 작업자 주소로 조금 보내세요.",
 };
 
@@ -102,6 +115,7 @@ const REFUSALS: Readonly<Record<RefusalReason, string>> = {
   "no-resolver-stake": "이런 작업에 배정된 보증금이 없습니다.",
   "price-rising": "아직 값이 낮습니다. 값이 오르면 맡습니다.",
   "too-cheap": "정해 둔 최저 가격보다 쌉니다.",
+  "at-a-loss": "보수가 수수료와 전기 요금, 위험을 합친 것보다 적습니다.",
   "task-too-long": "일감 하나가 너무 오래 걸립니다.",
   "memory-too-large": "메모리가 너무 많이 필요합니다.",
   "output-too-large": "결과가 너무 큽니다.",
@@ -137,7 +151,15 @@ const REFUSALS: Readonly<Record<RefusalReason, string>> = {
 };
 
 /** Why a machine of a fleet does not compute, beside the reasons that every machine has. */
-const SEATS = { "not-connected": "연결되어 있지 않습니다.", starting: "방금 연결되었습니다." };
+const SEATS = {
+  "not-connected": "연결되어 있지 않습니다.",
+  starting: "방금 연결되었습니다.",
+  computes: "연결되어 일할 수 있습니다.",
+  "seeks-hub": "카운터 컴퓨터를 찾는 중입니다.",
+  "no-hub":
+    "카운터 컴퓨터에 닿지 않습니다. 그곳의 작업 프로그램이 켜져 있는지, 방화벽이 막지 않는지 확인하세요. 저절로 다시 시도합니다.",
+  "wrong-code": "연결 코드가 맞지 않거나 바뀌었습니다. 카운터 컴퓨터에서 새 코드를 받아 넣으세요.",
+};
 
 const KOREAN_REASONS: ReadonlyMap<string, string> = new Map(
   Object.entries({ ...OBSTACLES, ...HOLDS, ...REFUSALS, ...SEATS }),

@@ -1,8 +1,16 @@
+import { mkdtempSync, readFileSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { type Address, con, getAccount, getBalance, getCredit, toUnits } from "@conun/sdk";
+import { keystoreAddress, saveNetwork } from "@conun/sdk/node";
 import { expect } from "chai";
+import type { Page } from "playwright-core";
+import { withClient } from "../../../worker-node/src/cli/network.ts";
 import type { MachineReport, SeatRow } from "../../../worker-node/src/page/machine-report.ts";
 import { type ServedPage, servePage } from "../../../worker-node/src/page/serve.ts";
+import { PageMachine } from "../../../worker-node/test/lib/page-process.ts";
 import { barriers } from "../lib/axe.ts";
-import { hasBrowser, visit } from "../lib/stage.ts";
+import { hasBrowser, openStage, visit } from "../lib/stage.ts";
 
 const DAY = 86_400;
 const machine: MachineReport = {
@@ -68,5 +76,135 @@ describe("the page of a worker", function () {
     } finally {
       await own.stop();
     }
+  });
+});
+
+describe("a café's owner who reads Korean and has no terminal", function () {
+  this.timeout(600_000);
+  this.bail(true);
+  const password = "우리 가게 비밀번호 1234";
+  let folder: string;
+  let [hub, seat] = [] as unknown as [PageMachine, PageMachine];
+  let page: Page;
+  let errors: readonly string[];
+  let network: Parameters<typeof saveNetwork>[0];
+
+  const press = (name: string | RegExp, on = page) => on.getByRole("button", { name, exact: true }).click();
+  /** Waits for a step, which everybody can use on a phone's width. */
+  async function see(text: string, on = page): Promise<void> {
+    await on.getByText(text).first().waitFor();
+    expect(await on.evaluate(() => document.documentElement.scrollWidth - innerWidth), text).to.be.at.most(0);
+  }
+
+  before(async function () {
+    if (!hasBrowser) this.skip();
+    // With the two workers that `conun dev` has.
+    const { chain, storage, deployment } = (await openStage()).market;
+    network = { name: "local", rpc: [chain.rpc], storage: [storage.url], deployment };
+    folder = mkdtempSync(join(tmpdir(), "conun-cafe-"));
+    // As on a machine with a display, of which this one cannot see whether somebody uses it.
+    hub = new PageMachine(join(folder, "hub"), { CONUN_RUN_MODE: "auto", CONUN_RUN_IDLE_MINUTES: "100000000" });
+    seat = new PageMachine(join(folder, "seat"));
+    await Promise.all([saveNetwork(network, { path: join(hub.home, "local-network.json") }), hub.knowSpeed()]);
+    ({ page, errors } = await visit((await hub.click()).ownerUrl, { language: "ko", width: 380 }));
+    // The first pay may take several jobs: the other workers can get all batches of one.
+    page.setDefaultTimeout(300_000);
+  });
+  after(async () => {
+    await Promise.all([hub?.switchOff(), seat?.switchOff()]);
+    if (folder !== undefined) rmSync(folder, { recursive: true, force: true });
+  });
+
+  it("gets from nothing to the first CON", async () => {
+    await page.getByLabel("PC방의 카운터 컴퓨터").check();
+    expect(await page.getByLabel("네트워크 주소").inputValue()).to.equal("local");
+    await see("어떤 컴퓨터인가요?");
+    expect(await barriers(page)).to.deep.equal([]);
+    await press("다음");
+    await page.getByLabel("새 비밀번호").fill(password);
+    await page.getByLabel("비밀번호 한 번 더").fill(password);
+    await see("번 돈을 받을 지갑");
+    await press("지갑 만들기");
+    const [backup] = await Promise.all([page.waitForEvent("download"), press("백업 파일 저장")]);
+    expect(readFileSync(await backup.path(), "utf8")).to.equal(readFileSync(join(hub.home, "wallet.json"), "utf8"));
+    await see("잘 보관했습니다");
+    await press("잘 보관했습니다");
+    await see("잃을 수 있는 돈은 최대");
+    await press("연습용 돈 받기");
+    await page.getByLabel("지갑 비밀번호").fill("틀린 비밀번호");
+    await press(/CON 맡기기/);
+    await see("비밀번호가 틀렸습니다");
+    await page.getByLabel("지갑 비밀번호").fill(password);
+    const { offer } = await hub.at("stake");
+    await Promise.all([page.waitForRequest(/owner\/act/), press(/CON 맡기기/)]);
+    await hub.until(({ doing, step }) => doing === "stake" || step.name === "run");
+    await page.reload();
+    await see("준비가 끝났습니다");
+    await press("시작하기");
+    await see("지금은 쉬고 있습니다");
+    await press("그래도 한 시간 동안 계산하기");
+    await see("첫 CON을 벌었습니다");
+
+    const owner: Address = await keystoreAddress(join(hub.home, "wallet.json"));
+    await withClient(network, async (client) => {
+      expect((await getAccount(client, { owner })).stake).to.equal(toUnits(con(offer.con)));
+      const all = (await getCredit(client, { owner })) + (await getBalance(client, { address: owner }));
+      expect(all > con("100"), "more than the gift").to.equal(true);
+    });
+    expect(await barriers(page)).to.deep.equal([]);
+    expect(errors).to.deep.equal([]);
+  });
+
+  it("joins a seat by the file from the sheet, makes a new line, and sees that the seat is gone", async () => {
+    const opening = seat.click();
+    await press("좌석 안내문 보기");
+    await see("좌석 연결하는 방법");
+    const [file] = await Promise.all([page.waitForEvent("download"), press("파일로 저장")]);
+    await press("닫기");
+    const { page: there } = await visit((await opening).ownerUrl, { language: "ko", width: 380 });
+    await there.getByLabel("PC방의 좌석").check();
+    await there.getByLabel("또는 conun-seat.txt 파일").setInputFiles(await file.path());
+    await see("좌석 연결 코드", there);
+    await press("연결하기", there);
+    await there.getByRole("button", { name: "끄기", disabled: false }).waitFor();
+    await see("의 좌석입니다", there);
+    expect(readFileSync(join(seat.home, ".config/systemd/user/conun-worker.service"), "utf8")).not.to.contain(
+      "conun://",
+    );
+    await see("/2 대가 일하는 중");
+    await page.getByText("손님이 연결 코드를 봤다면").click();
+    await press("새 코드 만들기");
+    const line = await page.locator(".sheet code").textContent();
+    expect(line?.split("/").pop())
+      .to.have.length(32)
+      .and.not.equal(
+        readFileSync(await file.path(), "utf8")
+          .trim()
+          .split("/")
+          .pop(),
+      );
+    await press("닫기");
+    await press("좌석에서 빼기", there);
+    await see("어떤 컴퓨터인가요?", there);
+    await see("연결되어 있지 않습니다");
+    await there.context().close();
+  });
+
+  it("finds the worker at work after the page was closed, pauses it and turns it off; a customer only looks", async () => {
+    await hub.close();
+    await see("페이지가 닫혔습니다");
+    const { url, ownerUrl } = await hub.click();
+    await page.goto(url);
+    await see("여기서는 보기만 할 수 있습니다");
+    expect(await page.locator("main button").count()).to.equal(0);
+    await page.goto(ownerUrl);
+    await press("잠시 멈추기");
+    await see("잠시 멈춰 있습니다");
+    await press("끄기");
+    await see("지금 끄기");
+    await press("지금 끄기");
+    await see("작업 프로그램이 꺼져 있습니다");
+    expect((await hub.report()).machines[0]?.state).to.equal("off");
+    await page.context().close();
   });
 });

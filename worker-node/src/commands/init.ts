@@ -54,7 +54,8 @@ interface Consent {
   readonly stakeCommand: string;
 }
 
-async function consentOf(context: CommandContext, options: InitOptions, given: string): Promise<Consent> {
+/** The operator's consent to work for an owner, and the commands with which that one stakes and authorises it. */
+export async function consentOf(context: CommandContext, options: InitOptions, given: string): Promise<Consent> {
   const { loaded, signal } = context;
   const owner = address(given, "--owner");
   const { deployment } = await networkOf(loaded);

@@ -49,7 +49,7 @@ async function writeConfig(path: string, text: string): Promise<boolean> {
 }
 
 /** People sit at machines with a display; but whoever tries things out on the local network wants to see them work. */
-function modeFor(network: string): "always" | "auto" {
+export function modeFor(network: string): "always" | "auto" {
   const { DISPLAY, WAYLAND_DISPLAY } = process.env;
   const hasDisplay = process.platform !== "linux" || Boolean(DISPLAY || WAYLAND_DISPLAY);
   return hasDisplay && network !== "local" ? "auto" : "always";

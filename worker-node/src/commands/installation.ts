@@ -34,6 +34,10 @@ export function addInstallation(program: Command, act: Actions<CommandContext>):
   service
     .command("run")
     .description("what the service runs on Windows: the worker, again when it fails, with its log in a file")
+    .option(
+      "--alone",
+      "as the machine's page runs it without a service: by this configuration, with its log in the state folder",
+    )
     .option("--until-closed", "run it once, until standard input is closed")
     .action(act(async () => (await import("./service-run.ts")).serviceRun));
   program

@@ -33,9 +33,9 @@ export async function joinCommand(
     ...{ code, group, name, id: seatId(name), version: VERSION, machine: thisMachine },
     ...{ stateDir: loaded.stateDir, log: createLog(out.format === "json" ? loaded.config.log.level : "silent") },
     openPool: (options) => createPool({ ...options, idleMs: IDLE_MS }),
-    onState: (text) => {
+    onState: (text, state) => {
       out.note(text);
-      note.tell(text);
+      note.tell(text, state);
     },
   });
   out.result(

@@ -15,6 +15,8 @@ import { readStake, stakeText } from "./stake-shown.ts";
 export interface OwnerOptions {
   readonly wallet?: string;
   readonly walletPasswordFile?: string;
+  /** As it was typed on the machine's page; no flag gives it. */
+  readonly walletPassword?: string;
   /** External signer that has the owner's key, in place of a file, and which of its accounts. */
   readonly walletSigner?: string;
   readonly walletAccount?: string;
@@ -66,7 +68,8 @@ async function ownerSigner(options: OwnerOptions, signal: AbortSignal): Promise<
     return connectExternalSigner(walletSigner, { account, signal });
   }
   const question = "Password of the owner's wallet";
-  return unlockKeystore(wallet, [...storedPasswords(walletPasswordFile), ...terminalPassword(question)]);
+  const typed = async () => options.walletPassword;
+  return unlockKeystore(wallet, [typed, ...storedPasswords(walletPasswordFile), ...terminalPassword(question)]);
 }
 
 async function agree({ signal, yes }: CommandContext, question: string): Promise<void> {

@@ -2,10 +2,15 @@ import { failure, getOwnerOf } from "@conun/sdk";
 import { untilAborted } from "../cli/run.ts";
 import { SeatBooks } from "../fleet/books.ts";
 import { lastDays, reportSeats } from "../fleet/report.ts";
+import { newTicket } from "../page/access.ts";
+import { Desk } from "../page/desk.ts";
+import { KeptEarnings } from "../page/kept-earnings.ts";
 import type { Earned, PageData } from "../page/machine-report.ts";
+import { openBrowser } from "../page/open-browser.ts";
+import { runningPage, takePresence } from "../page/presence.ts";
+import { readProgress } from "../page/progress.ts";
 import { earnedOf, reportOf, seatRows } from "../page/report.ts";
-import { servePage } from "../page/serve.ts";
-import { remembered } from "../remembered.ts";
+import { type ServedPage, servePage } from "../page/serve.ts";
 import { readDatabase } from "../store/database.ts";
 import { type CommandContext, reading } from "./context.ts";
 import { recentEarnings } from "./earnings.ts";
@@ -15,27 +20,53 @@ import { obstaclesOf } from "./why.ts";
 
 /** Days that the page shows of each machine of a fleet. */
 const SEAT_DAYS = 7;
-/** How long earnings are good for: they are read from the chain. */
-const EARNINGS_MS = 300_000;
+/** The port unless another is named. */
+const USUAL_PORT = 8559;
 
 /** Serves a page about this machine to its own browsers until it is asked to stop. */
-export async function pageCommand(context: CommandContext, { port }: { readonly port: number }): Promise<void> {
-  const { out, signal } = context;
-  const earnings = new Map<number, Promise<Earned | undefined>>();
+export async function pageCommand(
+  context: CommandContext,
+  { port, open = false }: { readonly port: number; readonly open?: boolean },
+): Promise<void> {
+  const { loaded, out, signal } = context;
+  const { stateDir } = loaded;
+  const tell = async (url: string, then: string, more = {}): Promise<void> => {
+    // Whoever may not write there can read the page all the same.
+    const ownerUrl = await newTicket(stateDir).then(
+      (ticket) => `${url}#${ticket}`,
+      () => url,
+    );
+    out.result({ ready: true, url, ownerUrl, ...more }, `Open ${ownerUrl} in a browser of this machine. ${then}`);
+    if (open) openBrowser(ownerUrl);
+  };
+  const presence = takePresence(stateDir);
+  try {
+    const running = open && presence === undefined ? await runningPage(stateDir, signal) : undefined;
+    if (running !== undefined) return await tell(running, "It was served already.", { already: true });
+    const page = await serve(new Desk(context), port, open);
+    presence?.tell(page.url);
+    await tell(page.url, "Ctrl-C closes it; a worker that it has started goes on.");
+    await untilAborted(signal);
+    await page.stop();
+  } finally {
+    presence?.end();
+  }
+}
+
+/** @param open Whether the browser is told where it is: then any port will do for the usual one. */
+async function serve(desk: Desk, port: number, open: boolean): Promise<ServedPage> {
+  const earnings = new KeptEarnings();
   const data = async (): Promise<PageData> => {
-    const period = Math.floor(Date.now() / EARNINGS_MS);
-    for (const old of earnings.keys()) if (old < period) earnings.delete(old);
+    const { context } = desk;
     const state = await localState(context);
-    const earned = await remembered(earnings, period, () => readEarned(context)).catch(() => undefined);
+    const earned = await earnings.of(state.status, () => readEarned(context));
     return { machines: [reportOf(state, obstaclesOf(state, context), earned)], seats: readSeats(context, state) };
   };
-  const page = await servePage(port, data).catch((cause: Error) => {
+  return servePage(port, data, desk).catch((cause: Error) => {
+    if (open && port === USUAL_PORT) return servePage(0, data, desk);
     const hint = "Name another port with --port, or 0 for any that is free.";
     throw failure("ARGUMENT_INVALID", `Nothing can be served at port ${port}: ${cause.message}.`, { cause, hint });
   });
-  out.result({ ready: true, url: page.url }, `Open ${page.url} in a browser of this machine. Ctrl-C closes it.`);
-  await untilAborted(signal);
-  await page.stop();
 }
 
 /** Machines that compute for this one, with what they earned lately. */
@@ -52,13 +83,13 @@ function readSeats({ loaded }: CommandContext, { running, status }: LocalState):
   }
 }
 
-/** Undefined for a machine that nobody has authorised. */
+/** Undefined for a machine without an owner. */
 async function readEarned(context: CommandContext): Promise<Earned | undefined> {
   const { loaded, signal } = context;
   if (!hasOperator(loaded)) return undefined;
   const operator = await operatorAddress(loaded);
   return reading(context, async (client) => {
-    const owner = await getOwnerOf(client, { operator, signal });
+    const owner = (await getOwnerOf(client, { operator, signal })) ?? readProgress(loaded.stateDir).owner;
     if (owner === undefined) return undefined;
     const { recent } = await recentEarnings(context, client, { owner, operator });
     return recent && earnedOf(recent, recent.costPrices);

@@ -3,9 +3,12 @@ import { costBasisOf, type PricedNetwork } from "../config/cost-basis.ts";
 import { parseConfig } from "../config/load.ts";
 import type { ConfigInput } from "../config/schema.ts";
 
+/** What a question is about: a CON, the chain's own coin, a kilowatt hour. */
+export type PriceKind = "con" | "coin" | "kwh";
+
 /** Somebody who answers. */
 export interface Asked {
-  readonly ask: (question: string) => Promise<string>;
+  readonly ask: (question: string, kind: PriceKind) => Promise<string>;
   readonly note: (text: string) => void;
 }
 
@@ -40,7 +43,7 @@ export async function askPrices(
   const conPrice = async (): Promise<Price | undefined> => {
     const { currency, perCon } = basis().money;
     if (currency !== "CON") return { amount: perCon, currency };
-    const price = await askPrice("What is a CON worth to you?", config().cost.per_kwh?.currency, asked);
+    const price = await askPrice("con", "What is a CON worth to you?", config().cost.per_kwh?.currency, asked);
     if (price !== undefined) settings["cost.con_price"] = textOf(price);
     return price;
   };
@@ -51,12 +54,13 @@ export async function askPrices(
     );
     const con = await conPrice();
     const coin =
-      con && (await askPrice("What is one of the chain's own coins worth, such as an ETH?", con.currency, asked));
+      con &&
+      (await askPrice("coin", "What is one of the chain's own coins worth, such as an ETH?", con.currency, asked));
     if (con === undefined || coin === undefined) return settings;
     settings["watch.coins_per_con"] = decimal(Number((con.amount / coin.amount).toPrecision(6)));
   }
   if (!isNew || config().cost.per_kwh !== undefined) return settings;
-  const kwh = await askPrice("What does a kilowatt hour cost you?", config().cost.con_price?.currency, asked);
+  const kwh = await askPrice("kwh", "What does a kilowatt hour cost you?", config().cost.con_price?.currency, asked);
   if (kwh === undefined) return settings;
   settings["cost.per_kwh"] = textOf(kwh);
   await conPrice();
@@ -65,13 +69,14 @@ export async function askPrices(
 
 /** @param wanted The currency that it has to be in; any that is named if left out. */
 async function askPrice(
+  kind: PriceKind,
   question: string,
   wanted: string | undefined,
   { ask, note }: Asked,
 ): Promise<Price | undefined> {
   const how = wanted === undefined ? "with a currency: 0.25 USD, 150 KRW" : `in ${wanted || "your currency"}`;
   for (;;) {
-    const answer = await ask(`${question} (${how}; Enter leaves it out)`);
+    const answer = await ask(`${question} (${how}; Enter leaves it out)`, kind);
     if (answer === "") return undefined;
     const [, digits = "", named] = PRICE.exec(answer) ?? [];
     const amount = Number(digits.replaceAll(",", ""));

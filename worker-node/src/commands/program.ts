@@ -107,7 +107,8 @@ export function createProgram(signal: AbortSignal, exit: (code: number) => void)
     .option("--from-block <n>", "first block to look at", whole(0, Number.MAX_SAFE_INTEGER))
     .action(act(async () => (await import("./earnings.ts")).earningsCommand));
   withCosts(program.command("page"))
-    .description("a page for this machine's own browser: state, what is in the way, and earnings by day and hour")
+    .description("a page for this machine's own browser: set it up, stake, start, pause and stop it, see what it earns")
+    .option("--open", "open it in the browser; where it is served already, open that one and end")
     .option("--port <n>", "port that it is served at", whole(0, 65_535), 8559)
     .action(act(async () => (await import("./page.ts")).pageCommand));
   program

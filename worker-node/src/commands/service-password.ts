@@ -17,7 +17,7 @@ export async function passwordFileFor(loaded: LoadedConfig): Promise<string | un
   if (!hasOperator(loaded)) throw keyMissing(loaded);
   const { key } = loaded.config;
   if (key.signer !== undefined) return undefined;
-  const beside = join(dirname(loaded.keyFile), "operator-password");
+  const beside = passwordBeside(loaded);
   const file = key.password_file ?? (existsSync(beside) ? beside : undefined);
   if (file !== undefined) {
     await unlockKeystore(loaded.keyFile, [filePassword(file)]);
@@ -29,7 +29,15 @@ export async function passwordFileFor(loaded: LoadedConfig): Promise<string | un
     });
   }
   const password = await askHidden(`Password of the operator's key, kept for the service in ${beside}`);
-  await unlockKeystore(loaded.keyFile, [async () => password]);
-  await writeWhole(beside, Buffer.from(`${password}\n`));
-  return beside;
+  return keepPassword(loaded, password);
+}
+
+/** Where the password of the operator's key is kept for a worker that nobody starts by hand. */
+export const passwordBeside = ({ keyFile }: LoadedConfig): string => join(dirname(keyFile), "operator-password");
+
+/** Writes a password beside the key, if it opens the key or there is none yet. @returns The file. */
+export async function keepPassword(loaded: LoadedConfig, password: string): Promise<string> {
+  if (hasOperator(loaded)) await unlockKeystore(loaded.keyFile, [async () => password]);
+  await writeWhole(passwordBeside(loaded), Buffer.from(`${password}\n`));
+  return passwordBeside(loaded);
 }

@@ -3,18 +3,23 @@ import { environmentOf } from "../installation/service/environment.ts";
 import { keepRunning } from "../installation/service/keeper.ts";
 import { readNote } from "../installation/service/note.ts";
 import { notesFolder, serviceFor } from "../installation/service/services.ts";
+import { lockOperator } from "../store/lock.ts";
 import type { CommandContext } from "./context.ts";
 
 /** Runs the worker as a service that was installed, and again when it fails. */
 export async function serviceRun(
   context: CommandContext,
-  { untilClosed = false }: { readonly untilClosed?: boolean },
+  { untilClosed = false, alone = false }: { readonly untilClosed?: boolean; readonly alone?: boolean },
 ): Promise<number | undefined> {
-  const { environment = {}, drainSeconds = 30 } = readNote(serviceFor({})) ?? {};
+  const { environment = {}, drainSeconds = 30 } = (alone ? undefined : readNote(serviceFor({}))) ?? {};
   if (!untilClosed) {
     Object.assign(process.env, environment, environmentOf(context.loaded));
     const [program, ...first] = thisProgram().command;
-    return keepRunning([program, ...first, "service", "run", "--until-closed"], notesFolder(), context.signal);
+    const worker = [program, ...first, "service", "run", "--until-closed"] as const;
+    if (!alone) return keepRunning(worker, notesFolder(), context.signal);
+    const { stateDir } = context.loaded;
+    const lock = lockOperator(stateDir, "keeper");
+    return keepRunning([...worker, "--alone"], stateDir, context.signal).finally(() => lock.release());
   }
   const signal = AbortSignal.any([context.signal, endOfInput()]);
   // Not for the process above, which only waits.

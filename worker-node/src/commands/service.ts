@@ -4,6 +4,7 @@ import { variableOf } from "../cli/config.ts";
 import { pairs } from "../cli/output.ts";
 import { confirm, hasTerminal } from "../cli/questions.ts";
 import { workerError } from "../errors.ts";
+import { isSavedSeat } from "../fleet/saved-code.ts";
 import { typed } from "../installation/commands.ts";
 import { DEBIAN_UNIT, thisProgram } from "../installation/program.ts";
 import { requireReachable } from "../installation/reach.ts";
@@ -60,7 +61,7 @@ export async function serviceInstall(context: CommandContext, options: InstallOp
 }
 
 async function environmentWithPassword({ loaded }: CommandContext): Promise<Record<string, string>> {
-  const file = await passwordFileFor(loaded);
+  const file = isSavedSeat(loaded) ? undefined : await passwordFileFor(loaded);
   const variable = variableOf(["key", "password_file"]);
   return { ...environmentOf(loaded), ...(file === undefined ? {} : { [variable]: resolve(file) }) };
 }
@@ -83,7 +84,7 @@ async function define(context: CommandContext, service: Service, definition: Def
 async function startIfReady(context: CommandContext, service: Service): Promise<string | undefined> {
   if ((await service.state()).running) return undefined;
   const loaded = configurationOf(service);
-  if (!hasOperator(loaded)) return "not started, it has no key yet";
+  if (!hasOperator(loaded) && !isSavedSeat(loaded)) return "not started, it has no key yet";
   const other = await localState({ ...context, loaded });
   if (other.running)
     return `not started, because a worker runs already as process ${other.pid ?? "unknown"}: end that first`;
@@ -164,7 +165,7 @@ async function installed(system: boolean | undefined): Promise<Service> {
 }
 
 /** Whether a service is as we left it, or not there. */
-async function isUntouched(service: Service): Promise<boolean> {
+export async function isUntouched(service: Service): Promise<boolean> {
   const held = await service.current();
   return held === undefined || readNote(service)?.held === digestOf(held);
 }

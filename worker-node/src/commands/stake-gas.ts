@@ -1,7 +1,7 @@
 import { address, con, failure, formatCon, getGasFunds, type Hex } from "@conun/sdk";
 import { conText } from "../cli/output.ts";
 import { workerError } from "../errors.ts";
-import { ampleGas, lowGas } from "../strategy/gas-supply.ts";
+import { ampleGas, usualGas } from "../strategy/gas-supply.ts";
 import type { CommandContext } from "./context.ts";
 import { operatorAddress } from "./operator.ts";
 import { asOwner, type Owner, type OwnerOptions } from "./owner.ts";
@@ -21,7 +21,7 @@ export interface GasGift {
 }
 
 /** What the owner keeps at least for its own gas, so that no later step of a command lacks it. */
-const OWN_GAS = con("0.001");
+export const OWN_GAS = con("0.001");
 
 /**
  * Plans the operator's gas: nothing is sent before it is known that the owner has it.
@@ -44,9 +44,7 @@ export async function planGas(
     getGasFunds(client, { address: operator, signal }),
     getGasFunds(client, { address: owner, signal }),
   ]);
-  const least = loaded.config.gas.min_balance;
-  const usual = has > 2n * lowGas(least) ? 0n : ampleGas(least);
-  const amount = gas === undefined ? usual : con(gas);
+  const amount = gas === undefined ? usualGas(has, loaded.config.gas.min_balance) : con(gas);
   if (funds < staked + amount + OWN_GAS) {
     const uses = `${staked === 0n ? "" : `${conText(staked)} are to be staked, `}${conText(amount)} are the operator's gas`;
     throw workerError(

@@ -3,6 +3,7 @@ import { rememberMembers } from "@conun/sdk/node";
 import { resolversOf } from "../chain/resolvers.ts";
 import { untilAborted } from "../cli/run.ts";
 import { workerError } from "../errors.ts";
+import { isSavedSeat, savedCodeFile } from "../fleet/saved-code.ts";
 import { createLog } from "../log.ts";
 import { createWorker } from "../node.ts";
 import { invitation } from "../phones/invitation.ts";
@@ -24,6 +25,9 @@ export interface StartOptions {
 
 /** Runs the worker until it is asked to stop; then it finishes or gives back what it holds. */
 export async function startCommand(context: CommandContext, options: StartOptions): Promise<void> {
+  if (isSavedSeat(context.loaded)) {
+    return (await import("./join.ts")).joinCommand(context, undefined, { codeFile: savedCodeFile() });
+  }
   if (!hasOperator(context.loaded) && context.out.live) await showNewcomer(context);
   const role = { works: true, watches: options.watch === true, drainSeconds: options.drainSeconds };
   await runWorker(context, role).catch((error) => failedWith(context, error));

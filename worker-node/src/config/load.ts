@@ -27,6 +27,8 @@ export interface LoadedConfig {
   readonly databaseFile: string;
   /** `CONUN_*` variables that mean nothing to the worker. */
   readonly strangers: readonly string[];
+  /** To read it again. */
+  readonly sources: ConfigSources;
 }
 
 /** Variables with the same prefix that are not keys of the file, or belong to other commands. */
@@ -69,7 +71,13 @@ export function loadConfig(sources: ConfigSources = {}): LoadedConfig {
     keyFile: resolve(config.key.file ?? paths.key),
     databaseFile: join(stateDir, "worker.db"),
     strangers: strangersIn(env),
+    sources,
   };
+}
+
+/** The same configuration as it is now. @param flags In place of those that it was read with. */
+export function loadAgain({ sources }: LoadedConfig, flags: Settings = {}): LoadedConfig {
+  return loadConfig({ ...sources, flags: { ...sources.flags, ...flags } });
 }
 
 function strangersIn(env: Environment): string[] {

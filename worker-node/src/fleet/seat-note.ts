@@ -8,6 +8,8 @@ export interface SeatState {
   readonly hub: string;
   /** What it does, as a sentence. */
   readonly state: string;
+  /** The same for translations: `computes`, `no-hub`, `wrong-code`, or the reason for which it stands still. */
+  readonly code?: string | undefined;
 }
 
 const FILE = "seat.json";
@@ -25,9 +27,9 @@ export class SeatNote {
     this.tell("It looks for its hub.");
   }
 
-  tell(state: string): void {
+  tell(state: string, code?: string): void {
     if (this.#lock === undefined) return;
-    const said: SeatState = { hub: this.#hub, state };
+    const said: SeatState = { hub: this.#hub, state, code };
     attempt(() => replace(this.#stateDir, FILE, JSON.stringify(said), 0o600));
   }
 

@@ -20,7 +20,7 @@ export interface Surroundings {
   readonly log: Logger;
   readonly machine: () => Machine;
   /** Hears whether it computes, and what holds it back. */
-  readonly onState?: (text: string) => void;
+  readonly onState?: (text: string, code: string) => void;
   /** Makes what runs programs; processes of their own if left out. */
   readonly openPool?: (options: PoolOptions) => SeatPool;
 }
@@ -112,7 +112,7 @@ export class SeatTasks {
     const { reason = "", text = "", until } = hold ?? {};
     say({ type: "state", ...(hold && { hold: { reason, text, ...(until !== undefined && { until }) } }) });
     const todo = reason === "unknown" ? ` ${unseenTodo(group)}` : "";
-    onState?.(hold === undefined ? "It computes." : `It stands still: ${text}.${todo}`);
+    onState?.(hold === undefined ? "It computes." : `It stands still: ${text}.${todo}`, hold?.reason ?? "computes");
     clearTimeout(this.#patience);
     if (hold !== undefined) this.#patience = setTimeout(() => this.#handBack(), PATIENCE_MS);
   }

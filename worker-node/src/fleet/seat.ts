@@ -23,12 +23,12 @@ const SILENCE_MS = 15_000;
 /** Largest program or input. */
 const MAX_BYTES = 2 ** 30;
 
+const WRONG_CODE = "This code is not the hub's, or not any more: run what `conun-worker fleet --code` shows there.";
+
 /** Why a hub could not be reached, as a sentence. */
 function whyAbsent(error: unknown): string {
   const { message } = describeError(error);
-  if (/bad record mac|decrypt/i.test(message)) {
-    return "This code is not the hub's, or not any more: run what `conun-worker fleet --code` shows there.";
-  }
+  if (/bad record mac|decrypt/i.test(message)) return WRONG_CODE;
   return `There is no hub (${message}).`;
 }
 
@@ -54,7 +54,7 @@ export class Seat {
       const why = await this.#serve(signal).catch((error: unknown) => whyAbsent(error));
       if (signal.aborted) return;
       log.warn({ hub, why }, "no hub; trying again");
-      onState?.(`${hub}: ${why} Trying again.`);
+      onState?.(`${hub}: ${why} Trying again.`, why === WRONG_CODE ? "wrong-code" : "no-hub");
       this.#hubs = [...this.#hubs.slice(1), ...this.#hubs.slice(0, 1)];
       if (Date.now() - began > PAUSE_MS.most) pauseMs = PAUSE_MS.first;
       else if (tries % this.#hubs.length === 0) pauseMs = Math.min(PAUSE_MS.most, pauseMs * 2);

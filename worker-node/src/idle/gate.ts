@@ -1,4 +1,5 @@
 import type { Logger } from "pino";
+import { anywayUntil } from "./anyway.ts";
 import { type Pause, readPause } from "./pause.ts";
 import type { Machine } from "./reading.ts";
 import { type Hold, type HoldReason, judgeMachine, judgeTimes, type RunRules } from "./rules.ts";
@@ -129,6 +130,7 @@ export class RunGate implements Standstill {
     if (order !== undefined) return order;
     const byTime = judgeTimes(rules, now);
     if (byTime !== undefined || rules.mode !== "auto") return byTime;
+    if (anywayUntil(stateDir, now) !== undefined) return undefined;
     this.#machine ??= machine();
     const reading = await this.#machine.read(runner.pids);
     // A reading that was under way at the end may have connected anew.

@@ -3,12 +3,15 @@ import { toNumber } from "../cli/amounts.ts";
 import type { LocalState } from "../commands/status.ts";
 import type { RecentEarnings } from "../earnings/recent.ts";
 import type { SeatReport } from "../fleet/report.ts";
+import { OWN } from "../fleet/status.ts";
 import type { Obstacle } from "../services/status/obstacles.ts";
+import { cannotTell } from "../services/status/profit.ts";
 import type { Prices } from "../simulate/costs.ts";
 import type { Earned, MachineReport, SeatRow } from "./machine-report.ts";
 
 /** Reasons against jobs that are told, the most frequent first. */
 const REFUSALS = 3;
+const WRONG: Obstacle = { code: "wrong", what: "It computed wrongly", todo: "Check its memory and its cooling." };
 
 /** This machine as the page shows it. @param obstacles What is in the way of everything. */
 export function reportOf(
@@ -17,6 +20,7 @@ export function reportOf(
   earned: Earned | undefined,
 ): MachineReport {
   const live = running && status !== undefined;
+  const blind = live ? cannotTell(status.profit) : undefined;
   const refusals = (live ? status.refusals : []).slice(0, REFUSALS).map(({ reason, meaning, jobs, batches }) => ({
     code: reason,
     what: meaning,
@@ -26,7 +30,8 @@ export function reportOf(
     name: hostname(),
     state: !running ? "off" : stuck ? "silent" : stateOf(status),
     cores: live ? status.cores : undefined,
-    reasons: obstacles.length > 0 ? obstacles : refusals,
+    reasons: [...(obstacles.length > 0 ? obstacles : refusals), ...(blind === undefined ? [] : [blind])],
+    waits: live ? status.profit?.waits : undefined,
     earned,
   };
 }
@@ -40,9 +45,12 @@ function stateOf(status: LocalState["status"]): MachineReport["state"] {
 
 /** Machines of a fleet as the page shows them. @param days From the first to today, as in the books. */
 export function seatRows(seats: readonly SeatReport[], days: readonly string[]): readonly SeatRow[] {
-  return seats.map(({ name, now, byDay }) => ({
-    ...{ name, group: now?.group ?? "", running: now?.running ?? 0 },
-    reason: reasonOf(now),
+  return seats.map(({ seat, name, group, now, seenAt, out, byDay }) => ({
+    ...(seat === OWN.seat && { isOwn: true }),
+    ...{ name, group, running: now?.running ?? 0 },
+    reason: out === undefined ? reasonOf(now) : WRONG,
+    ...(now === undefined && seenAt !== undefined && { absentSince: seenAt / 1000 }),
+    ...(out && { outAs: out.seat }),
     days: days.map((day) => toNumber(byDay.get(day) ?? 0n)),
   }));
 }
@@ -57,6 +65,7 @@ export function earnedOf({ week, days, hours }: RecentEarnings, { conPrice, curr
   const con = toNumber(week.kept);
   return {
     week: con,
+    paid: toNumber(week.earned),
     after: [
       ...(gas === undefined ? [] : ["gas" as const]),
       ...(electricity === undefined ? [] : ["electricity" as const]),

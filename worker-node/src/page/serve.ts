@@ -3,6 +3,7 @@ import { isAskedAsOwn } from "../phones/address.ts";
 import { listen, type Serving } from "../serving.ts";
 import { readApp } from "../web/app-files.ts";
 import type { PageData } from "./machine-report.ts";
+import { answerOwner, OWNER_ROUTES, type OwnerSide } from "./owner-routes.ts";
 
 /** Only this machine reaches it. */
 const HOST = "127.0.0.1";
@@ -32,13 +33,24 @@ const NOT_BUILT = "The web app was not built in this checkout: run `npx -y pnpm@
 /** The page about this machine, while it is served. */
 export type ServedPage = Serving;
 
-/** Serves the web app's page about this machine to this machine. Throws as Node does if the port is taken. */
-export async function servePage(port: number, data: () => Promise<PageData>): Promise<ServedPage> {
+/**
+ * Serves the web app's page about this machine to this machine. Throws as Node does if the port is taken.
+ *
+ * @param data What everybody at this machine may read.
+ * @param owner What only its owner may read and do.
+ */
+export async function servePage(port: number, data: () => Promise<PageData>, owner?: OwnerSide): Promise<ServedPage> {
   const files = await readApp();
   const server = createServer(async (request, response) => {
     const answer = (status: number, type: string, body: string | Uint8Array) =>
       void response.writeHead(status, { ...HEADERS, "content-type": type }).end(body);
     if (!isAskedAsOwn(request)) return answer(421, "text/plain", "Open this page as 127.0.0.1 or localhost.\n");
+    if (owner !== undefined && Object.hasOwn(OWNER_ROUTES, request.url ?? "")) {
+      const [status, body] = await answerOwner(request, owner).catch(() => [500, {}] as const);
+      // What is left of a refused body is not read.
+      if (status !== 200) response.setHeader("connection", "close");
+      return answer(status, "application/json", JSON.stringify(body));
+    }
     if (request.method !== "GET") return answer(405, "text/plain", "This page is only read.\n");
     const file = files?.get(`${FOLDER}${request.url === "/" ? "/index.html" : request.url}`);
     if (file !== undefined) return answer(200, file.type, file.body);

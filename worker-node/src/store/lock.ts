@@ -5,8 +5,8 @@ import type { Address } from "@conun/sdk";
 import { workerError } from "../errors.ts";
 import { requireFolder } from "./access.ts";
 
-/** Whose lock it is: an operator's, or that of a seat, which has no key. */
-export type Holder = Address | "seat";
+/** Whose lock it is: an operator's, or that of what has no key: a seat, the machine's page, the keeper of a worker that it started. */
+export type Holder = Address | "seat" | "page" | "keeper";
 
 export interface Lock {
   /** Whether the worker that had it before ended without giving it back: it was killed, or the machine stopped. */

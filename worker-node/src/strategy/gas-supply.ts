@@ -10,6 +10,10 @@ export const lowGas = (minBalance: bigint): bigint => LOW * minBalance;
 /** Wei that an operator is given: at the usual price, the gas of a million batches, or bonds for some hundred games. */
 export const ampleGas = (minBalance: bigint): bigint => (2n * lowGas(minBalance) > CON ? 2n * lowGas(minBalance) : CON);
 
+/** Wei that an operator gets with its stake, unless somebody names an amount. */
+export const usualGas = (has: bigint, minBalance: bigint): bigint =>
+  has > 2n * lowGas(minBalance) ? 0n : ampleGas(minBalance);
+
 /** What the owner does about an operator that has too little. */
 export const refillText = (operator: string): string =>
   `Its owner refills it from the wallet's CON: conun-worker stake gas --operator ${operator}`;

@@ -1,5 +1,5 @@
 import { expect } from "chai";
-import { leftOpen } from "../../src/services/status/left-open.ts";
+import { atRisk, leftOpen } from "../../src/services/status/left-open.ts";
 import type { WorkerStatus } from "../../src/services/status/worker-status.ts";
 import { word } from "../lib/samples.ts";
 
@@ -54,6 +54,14 @@ describe("what a worker leaves open", () => {
     expect(leftOpen(statusOf(results), NOON + 5400)).to.deep.equal([
       "1 result stays open until 2026-01-01T14:00:00Z: start again at once, or up to 0.1 CON can be lost",
     ]);
+  });
+
+  it("is told in numbers too", () => {
+    expect(atRisk(statusOf([result, result], [game]), NOON)).to.deep.equal({
+      bonds: 2n * BigInt(TENTH),
+      due: NOON + 60,
+    });
+    expect(atRisk(statusOf([]), NOON)).to.equal(undefined);
   });
 
   it("names no end before the time to be back, and no time that is past", () => {

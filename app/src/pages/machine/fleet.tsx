@@ -3,19 +3,34 @@ import type { SeatRow } from "../../../../worker-node/src/page/machine-report.ts
 import { Section } from "../../parts/page.tsx";
 import { machineWords as t } from "../../text/machine.ts";
 import { Bars, roughly } from "./bars.tsx";
+import { Do } from "./controls.tsx";
+import { owner } from "./owner.ts";
 import { Reason } from "./reason.tsx";
+import { timeText } from "./told.ts";
 
-function Seat({ of: { name, group, reason, running, days } }: { readonly of: SeatRow }): JSX.Element {
+function Seat({
+  of: { name, isOwn, group, reason, running, absentSince, outAs, days },
+}: {
+  readonly of: SeatRow;
+}): JSX.Element {
   return (
     <tr>
       <td data-name={t.machine}>
         <span>
-          <bdi>{name}</bdi>
+          <bdi>{isOwn ? t.title : name}</bdi>
           <span class="below">{group}</span>
         </span>
       </td>
       <td data-name={t.now}>
-        {reason === undefined ? <span class="computes">{t.computes(running)}</span> : <Reason of={reason} />}
+        <span class={outAs === undefined ? "" : "is-out"}>
+          {reason === undefined ? <span class="computes">{t.computes(running)}</span> : <Reason of={reason} />}
+          {absentSince === undefined ? null : <span class="below">{t.absentSince(timeText(absentSince))}</span>}
+          {outAs === undefined || owner.value === "reader" ? null : (
+            <span class="below">
+              <Do kind="plain" label={t.admit} request={{ act: "admit", seat: outAs }} />
+            </span>
+          )}
+        </span>
       </td>
       <td data-name={t.earned} class="figure">
         <div>

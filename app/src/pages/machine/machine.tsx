@@ -1,15 +1,23 @@
 import type { JSX } from "preact";
-import type { MachineReport } from "../../../../worker-node/src/page/machine-report.ts";
+import type { MachineReport, PageData } from "../../../../worker-node/src/page/machine-report.ts";
+import type { OwnerView } from "../../../../worker-node/src/page/owner-view.ts";
 import { Empty, Loading } from "../../parts/answer.tsx";
 import { Page, Section } from "../../parts/page.tsx";
 import { machineWords as t } from "../../text/machine.ts";
+import { roughly } from "./bars.tsx";
+import { Sheet, showsSheet } from "./cafe.tsx";
 import { Earnings } from "./earnings.tsx";
+import { Failed } from "./failed.tsx";
 import { Fleet } from "./fleet.tsx";
+import { doing, owner } from "./owner.ts";
 import { Reason } from "./reason.tsx";
+import { Run } from "./run.tsx";
+import { Seat } from "./seat.tsx";
+import { Setup } from "./setup.tsx";
 import { useReport } from "./use-report.ts";
 import "./machine.css";
 
-function Machine({ of: { name, state, cores, reasons, earned } }: { readonly of: MachineReport }): JSX.Element {
+function Machine({ of: { name, state, cores, reasons, waits, earned } }: { readonly of: MachineReport }): JSX.Element {
   const busy = cores === undefined || state === "off" ? "" : ` · ${t.cores(cores.running, cores.limit)}`;
   return (
     <section class="machine">
@@ -21,9 +29,17 @@ function Machine({ of: { name, state, cores, reasons, earned } }: { readonly of:
         </span>
       </h2>
       {earned === undefined ? null : <Earnings of={earned} />}
-      {reasons.length === 0 ? null : (
+      {reasons.length === 0 && waits === undefined ? null : (
         <Section title={t.why}>
           <ul class="reasons">
+            {waits === undefined ? null : (
+              <li>
+                {t.waits(
+                  `${roughly(waits.needsPerHour)} ${waits.currency}`,
+                  `${roughly(waits.paysPerHour)} ${waits.currency}`,
+                )}
+              </li>
+            )}
             {reasons.map((reason) => (
               <li key={`${reason.code} ${reason.what}`}>
                 <Reason of={reason} />
@@ -36,25 +52,76 @@ function Machine({ of: { name, state, cores, reasons, earned } }: { readonly of:
   );
 }
 
-function Report(): JSX.Element {
-  const report = useReport();
-  if (report === "loading") return <Loading lines={6} />;
-  if (report === "gone") return <Empty>{t.gone}</Empty>;
+/** Reasons whose advice is for a terminal: here the owner has a button for them, or the table of seats. */
+const USED = ["in-use", "unknown", "full-screen", "battery", "other-load", "no-seat"];
+/** Reasons that a step of the owner's tells. */
+const HANDLED = ["no-key", "no-owner", "off", "paused", "seat"];
+const forOwner = (machine: MachineReport): MachineReport => ({
+  ...machine,
+  reasons: machine.reasons
+    .filter(({ code }) => !HANDLED.includes(code))
+    .map((reason) => (USED.includes(reason.code) ? { ...reason, todo: "" } : reason)),
+});
+
+function Report({ machines, seats }: PageData): JSX.Element {
   return (
     <>
-      {report.machines.map((machine) => (
+      {machines.map((machine) => (
         <Machine key={machine.name} of={machine} />
       ))}
-      {report.seats.length === 0 ? null : <Fleet seats={report.seats} />}
+      {seats.length === 0 ? null : <Fleet seats={seats} />}
     </>
   );
 }
 
-/** The machine that the reader sits at: what it does, what it earned, and why not more. */
+function Owned({
+  view: { step, failure },
+  report,
+}: {
+  readonly view: OwnerView;
+  readonly report: PageData;
+}): JSX.Element {
+  const [machine] = report.machines;
+  const shown = <Report machines={report.machines.map(forOwner)} seats={report.seats} />;
+  if (step.name === "run" && step.cafe?.line !== undefined && showsSheet.value) return <Sheet line={step.cafe.line} />;
+  return (
+    <>
+      {failure === undefined ? null : <Failed of={failure} />}
+      {step.name === "run" ? (
+        <Run step={step} machine={machine}>
+          {shown}
+        </Run>
+      ) : step.name === "seat" ? (
+        <Seat step={step} />
+      ) : (
+        <>
+          <Setup step={step} />
+          {machine?.state === "off" && !machine.earned?.paid ? null : shown}
+        </>
+      )}
+    </>
+  );
+}
+
+function Content(): JSX.Element {
+  const view = owner.value;
+  const report = useReport(doing.value);
+  if (report === "gone" || view === "gone") return <Empty>{t.gone}</Empty>;
+  if (report === "loading" || view === "loading") return <Loading lines={6} />;
+  if (view !== "reader") return <Owned view={view} report={report} />;
+  return (
+    <>
+      <p class="note">{t.readOnly}</p>
+      <Report {...report} />
+    </>
+  );
+}
+
+/** The machine that the reader sits at: what it does, what it earned, and why not more. Its owner also sets it up here. */
 export function MachinePage(): JSX.Element {
   return (
     <Page title={t.title}>
-      <Report />
+      <Content />
     </Page>
   );
 }

@@ -6,6 +6,9 @@ import "../../style/parts.css";
 import icon from "../../../public/icon.svg";
 import { Preferences } from "../../frame/preferences.tsx";
 import { MachinePage } from "./machine.tsx";
+import { follow } from "./owner.ts";
+
+void follow();
 
 const root = document.getElementById("app");
 if (root !== null) {

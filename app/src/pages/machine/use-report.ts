@@ -3,8 +3,12 @@ import type { PageData } from "../../../../worker-node/src/page/machine-report.t
 
 const REFRESH_MS = 5_000;
 
-/** What the worker's command says, asked for again and again; `gone` while it does not answer. */
-export function useReport(): PageData | "loading" | "gone" {
+/**
+ * What the worker's command says, asked for again and again; `gone` while it does not answer.
+ *
+ * @param occasion When it changes, it is asked for at once.
+ */
+export function useReport(occasion: unknown): PageData | "loading" | "gone" {
   const [report, setReport] = useState<PageData | "loading" | "gone">("loading");
   useEffect(() => {
     const left = new AbortController();
@@ -13,12 +17,12 @@ export function useReport(): PageData | "loading" | "gone" {
         const answer = await fetch("./machines.json", { signal: left.signal });
         setReport(answer.ok ? ((await answer.json()) as PageData) : "gone");
       } catch {
-        setReport("gone");
+        if (!left.signal.aborted) setReport("gone");
       }
       if (!left.signal.aborted) setTimeout(ask, REFRESH_MS);
     };
     void ask();
     return () => left.abort();
-  }, []);
+  }, [occasion]);
   return report;
 }

@@ -3,13 +3,13 @@ import { type LoadedConfig, loadConfig } from "../../config/load.ts";
 import { workerError } from "../../errors.ts";
 import { perform } from "../step.ts";
 import { readNote } from "./note.ts";
-import { GRACE_SECONDS, type Service } from "./service.ts";
+import { GRACE_SECONDS, type Kept, type Service } from "./service.ts";
 import { SYSTEM } from "./systemd-unit.ts";
 
 const LOOK_MS = 250;
 
 /** Lets a service's worker finish or give back what it holds, and waits until it has ended. */
-export async function stopService(service: Service): Promise<void> {
+export async function stopService(service: Kept): Promise<void> {
   await perform(service.stop(), service.env);
   const seconds = (readNote(service)?.drainSeconds ?? GRACE_SECONDS) + GRACE_SECONDS;
   const until = Date.now() + seconds * 1000;

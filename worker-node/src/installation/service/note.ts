@@ -16,7 +16,7 @@ export interface Note {
 export const digestOf = (value: unknown): string => createHash("sha256").update(JSON.stringify(value)).digest("hex");
 
 /** Undefined if nothing was installed. */
-export function readNote({ noteFile }: Service): Note | undefined {
+export function readNote({ noteFile }: Pick<Service, "noteFile">): Note | undefined {
   try {
     return JSON.parse(readFileSync(noteFile, "utf8")) as Note;
   } catch {

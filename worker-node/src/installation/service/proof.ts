@@ -1,8 +1,9 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { workerError } from "../../errors.ts";
 import { readStatus } from "../../services/status/status-file.ts";
+import { isLocked, lockHolder } from "../../store/lock.ts";
 import { readMembership } from "../../store/shared/membership.ts";
-import type { Service } from "./service.ts";
+import type { Kept } from "./service.ts";
 
 const LOOK_MS = 500;
 /** Not every manager has started a program when it says so. */
@@ -23,7 +24,7 @@ export interface Patience {
  * @throws WorkerError SERVICE_FAILED if it ends, or takes too long.
  */
 export async function untilItWorks(
-  service: Service,
+  service: Kept,
   stateDir: string,
   { since, seconds, steadySeconds }: Patience,
   signal?: AbortSignal,
@@ -45,15 +46,16 @@ export async function untilItWorks(
   }
 }
 
-/** The process that has said since then that it works, or stands by for another hub. */
+/** The process that has said since then that it works, or stands by for another hub; or a seat, which says nothing. */
 async function workerSince(since: number, stateDir: string): Promise<number | undefined> {
   const status = readStatus(stateDir);
   if (status !== undefined && status.startedAt >= since && status.state === "working") return status.pid;
+  if (status === undefined && isLocked(stateDir, "seat")) return lockHolder(stateDir, "seat");
   const { standsBy } = await readMembership(stateDir);
   return standsBy !== undefined && standsBy.since >= since ? standsBy.pid : undefined;
 }
 
-async function failed(service: Service, message: string): Promise<Error> {
+async function failed(service: Kept, message: string): Promise<Error> {
   const error = await service.lastError();
   const cause = error === undefined ? {} : { cause: new Error(error) };
   return workerError("SERVICE_FAILED", message, { hint: `Look at its log: ${service.log}`, ...cause });

@@ -44,6 +44,9 @@ export interface Service {
   stop(): readonly Step[];
 }
 
+/** What it takes to watch a worker that somebody keeps running, and to end it. */
+export type Kept = Pick<Service, "noteFile" | "log" | "env" | "state" | "lastError" | "stop">;
+
 /** Seconds that a worker gets beyond its drain, before it is killed. */
 export const GRACE_SECONDS = 30;
 

@@ -20,20 +20,8 @@ interface Owed {
  * @param act What has to be done in time.
  */
 export function leftOpen(status: WorkerStatus, now = Date.now() / 1000, act = "start again"): string[] {
-  const { chain, claimed, commitments, disputes, orphans = [], updatedAt } = status;
-  const left = Math.max(updatedAt / 1000, chain.blockTime);
-  const today = Math.max(now, left);
-  // A challenge from the last moment of a window is not seen from here, and runs on behind it.
-  const isOpen = (end: number | undefined) => end === undefined || (end > left && end + disputes.answerSeconds > today);
-  const open = commitments.filter(({ status, bond, at }) => status === "revealed" && bond !== undefined && isOpen(at));
-  const hidden = commitments.filter(({ status }) => status === "committed");
-  const owed: Owed[] = [
-    ...open.map(({ bond }) => ({ bond, due: left + disputes.answerSeconds })),
-    ...hidden.map(({ bond, unshown }) => unshown ?? { bond, due: undefined }),
-    ...orphans,
-    ...disputes.running.map(({ due }) => ({ bond: undefined, due })),
-    ...(claimed === undefined ? [] : [{ bond: claimed.bonds, due: claimed.due }]),
-  ];
+  const { claimed, disputes, orphans = [] } = status;
+  const { open, hidden, owed, today } = owedIn(status, now);
   if (owed.length === 0) return [];
   const end = Math.max(...open.map(({ at = 0 }) => at));
   const until = end > Math.max(today, firstDue(owed)) ? ` until ${timeText(end)}` : "";
@@ -53,6 +41,30 @@ export function leftOpen(status: WorkerStatus, now = Date.now() / 1000, act = "s
   return [`${what.join(", ")}: ${act} ${inTime(owed, today, challenges ? " and the coins of its challenges" : "")}`];
 }
 
+/** The same in numbers: wei, and Unix seconds that may be past; undefined if nothing can be lost. */
+export function atRisk(status: WorkerStatus, now = Date.now() / 1000): { bonds: bigint; due: number } | undefined {
+  const { owed } = owedIn(status, now);
+  return owed.length === 0 ? undefined : { bonds: bondsOf(owed), due: firstDue(owed) };
+}
+
+function owedIn(status: WorkerStatus, now: number) {
+  const { chain, claimed, commitments, disputes, orphans = [], updatedAt } = status;
+  const left = Math.max(updatedAt / 1000, chain.blockTime);
+  const today = Math.max(now, left);
+  // A challenge from the last moment of a window is not seen from here, and runs on behind it.
+  const isOpen = (end: number | undefined) => end === undefined || (end > left && end + disputes.answerSeconds > today);
+  const open = commitments.filter(({ status, bond, at }) => status === "revealed" && bond !== undefined && isOpen(at));
+  const hidden = commitments.filter(({ status }) => status === "committed");
+  const owed: Owed[] = [
+    ...open.map(({ bond }) => ({ bond, due: left + disputes.answerSeconds })),
+    ...hidden.map(({ bond, unshown }) => unshown ?? { bond, due: undefined }),
+    ...orphans,
+    ...disputes.running.map(({ due }) => ({ bond: undefined, due })),
+    ...(claimed === undefined ? [] : [{ bond: claimed.bonds, due: claimed.due }]),
+  ];
+  return { open, hidden, owed, today };
+}
+
 /** What cannot be shown for want of its opening, with deadline and amount; undefined if all can. @param now Unix seconds. */
 export function unopenedText(
   { chain, orphans = [], unopened = 0 }: WorkerStatus,
@@ -63,13 +75,15 @@ export function unopenedText(
   return `${what}: bring the journal back ${inTime(orphans, Math.max(now, chain.blockTime))}`;
 }
 
+const bondsOf = (owed: readonly Owed[]): bigint => owed.reduce((sum, { bond }) => sum + BigInt(bond ?? 0), 0n);
+
 const firstDue = (owed: readonly Owed[]): number =>
   owed.length === 0 ? 0 : Math.min(...owed.map(({ due = 0 }) => due));
 
 /** Never a time that is past. @param besides What can be lost beside CON. */
 function inTime(owed: readonly Owed[], today: number, besides = ""): string {
   const due = Math.floor(firstDue(owed));
-  const bonds = owed.reduce((sum, { bond }) => sum + BigInt(bond ?? 0), 0n);
+  const bonds = bondsOf(owed);
   const loss = bonds === 0n ? "bonds" : `up to ${formatCon(bonds)} CON${besides}`;
   return `${due > today ? `before ${timeText(due)}` : "at once"}, or ${loss} can be lost`;
 }

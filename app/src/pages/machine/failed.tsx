@@ -1,0 +1,24 @@
+import type { JSX } from "preact";
+import { useEffect, useRef } from "preact/hooks";
+import type { Failure } from "../../../../worker-node/src/page/owner-view.ts";
+import { failureText } from "../../text/machine-failures.ts";
+import { setupWords as t } from "../../text/machine-setup.ts";
+
+/** What went wrong and what to do, in the reader's language; the worker's own words are for whoever is asked for help. */
+export function Failed({ of: { code, message, hint } }: { readonly of: Failure }): JSX.Element {
+  const box = useRef<HTMLDivElement>(null);
+  useEffect(() => {
+    box.current?.scrollIntoView({ block: "nearest" });
+  }, [code]);
+  return (
+    <div class="notice trouble" role="alert" ref={box}>
+      <p>{failureText(code)}</p>
+      <details>
+        <summary>{t.details}</summary>
+        <p lang="en">
+          {code}: {message} {hint}
+        </p>
+      </details>
+    </div>
+  );
+}

@@ -1,0 +1,79 @@
+import { texts } from "./language.ts";
+
+const words = texts({
+  en: {
+    network: "No network answers at this address. Copy it again from “Earn” in the web app, and check the connection.",
+    chain: "The network does not answer. Check the connection; nothing is lost, and you can try again.",
+    changed: "This address serves another network than before. Ask whoever runs it before you send any money.",
+    password: "The password is wrong. Check Caps Lock and the keyboard's language, and type it again.",
+    short: "The password is too short. Choose one of eight characters or more.",
+    file: "This is no backup of a wallet. Choose the file that ends in .json.",
+    exists: "This machine has another wallet already, and it is never written over. Use that one.",
+    input: "What was typed cannot be read. Check it and try again; an address begins with 0x.",
+    amount: "This is no amount. Type a number above zero, such as 10 or 2.5.",
+    config: "The worker's settings cannot be read. Show the details to whoever has changed them.",
+    key: "The machine's key is gone, and results wait for it. Put it back at once; the details say where it belongs.",
+    money: "The wallet has too little for this and its fees. Send it a little more, and try again.",
+    busy: "Something that was sent before is still on its way. Wait a minute, and try again.",
+    past: "This was done already, or is not due. Go on with what the page shows now.",
+    line: "This is not the whole line for the seats. Copy it again from the main machine; it begins with conun://",
+    locked: "A worker runs in another window. Close that window, and try again.",
+    service: "It runs now, but cannot start by itself on this machine. After each restart, start it on this page.",
+    start: "The worker did not start or stop as it should. Check the connection, restart the machine, and try again.",
+    port: "Seats cannot be served here. Check the cable to the router, restart the machine, and try again.",
+    journal: "The worker's records cannot be used. Delete nothing, and show the details to somebody who can help.",
+    other: "That did not work. Try again; if it stays so, show the details to somebody who can help.",
+  },
+  ko: {
+    network:
+      "이 주소에서 네트워크를 찾지 못했습니다. 웹 앱의 ‘벌기’에서 주소를 다시 복사하고, 인터넷 연결도 확인하세요.",
+    chain: "네트워크가 응답하지 않습니다. 인터넷 연결을 확인하고 다시 시도하세요. 잃은 것은 없습니다.",
+    changed: "이 주소가 전과 다른 네트워크로 이어집니다. 돈을 보내기 전에 운영자에게 물어보세요.",
+    password: "비밀번호가 틀렸습니다. Caps Lock과 한/영 키를 확인하고 다시 입력하세요.",
+    short: "비밀번호가 너무 짧습니다. 8자 이상으로 정하세요.",
+    file: "지갑의 백업 파일이 아닙니다. 이름이 .json으로 끝나는 파일을 고르세요.",
+    exists: "이 컴퓨터에 이미 다른 지갑이 있고, 덮어쓰지 않습니다. 그 지갑을 쓰세요.",
+    input: "입력한 내용을 읽을 수 없습니다. 확인하고 다시 시도하세요. 지갑 주소는 0x로 시작합니다.",
+    amount: "금액을 읽을 수 없습니다. 10이나 2.5처럼 0보다 큰 숫자를 입력하세요.",
+    config: "작업 프로그램의 설정을 읽을 수 없습니다. 설정을 바꾼 분께 아래 자세한 내용을 보여 주세요.",
+    key: "이 컴퓨터의 키가 사라졌는데 그 키가 필요한 결과가 남아 있습니다. 바로 되돌려 놓으세요. 위치는 자세한 내용에 있습니다.",
+    money: "지갑에 금액과 수수료를 낼 돈이 모자랍니다. 조금 더 보낸 뒤 다시 시도하세요.",
+    busy: "앞서 보낸 것이 아직 처리되고 있습니다. 1분 뒤에 다시 시도하세요.",
+    past: "이미 끝났거나 지금 할 일이 아닙니다. 화면에 보이는 대로 계속하세요.",
+    line: "좌석 연결 코드가 온전하지 않습니다. 카운터 컴퓨터에서 다시 복사하세요. conun://으로 시작합니다.",
+    locked: "다른 창에서 작업 프로그램이 돌고 있습니다. 그 창을 닫고 다시 시도하세요.",
+    service:
+      "지금은 켜졌지만 이 컴퓨터에서는 저절로 시작하게 할 수 없습니다. 컴퓨터를 켤 때마다 이 페이지에서 시작하세요.",
+    start: "작업 프로그램이 제대로 켜지거나 꺼지지 않았습니다. 인터넷 연결을 확인하고, 컴퓨터를 다시 켠 뒤 시도하세요.",
+    port: "좌석의 연결을 받을 수 없습니다. 공유기 연결을 확인하고, 컴퓨터를 다시 켠 뒤 시도하세요.",
+    journal: "작업 기록을 쓸 수 없습니다. 아무것도 지우지 말고, 아래 자세한 내용을 도와줄 분께 보여 주세요.",
+    other: "잘 되지 않았습니다. 다시 시도하고, 그래도 안 되면 아래 자세한 내용을 도와줄 분께 보여 주세요.",
+  },
+});
+
+/** Which of them is said for an error's code. */
+const SAID: readonly (readonly [RegExp, keyof typeof words])[] = [
+  [/^(NETWORK_(UNKNOWN|UNREACHABLE)|DEPLOYMENT_)/, "network"],
+  [/^NETWORK_(CHANGED|DISPUTED)$/, "changed"],
+  [/^(CHAIN_(UNAVAILABLE|REFUSED)|TIMED_OUT)$/, "chain"],
+  [/^PASSWORD_WRONG$/, "password"],
+  [/^PASSWORD_EMPTY$/, "short"],
+  [/^KEYSTORE_INVALID$/, "file"],
+  [/^KEYSTORE_EXISTS$/, "exists"],
+  [/^ARGUMENT_INVALID$/, "input"],
+  [/^AMOUNT_INVALID$/, "amount"],
+  [/^CONFIG_INVALID$/, "config"],
+  [/^KEYSTORE_MISSING$/, "key"],
+  [/^(BALANCE|GAS)_TOO_LOW$/, "money"],
+  [/^OWNER_BUSY$/, "busy"],
+  [/^STEP_PAST$/, "past"],
+  [/^JOIN_CODE_/, "line"],
+  [/^WORKER_LOCKED$/, "locked"],
+  [/^SERVICE_UNAVAILABLE$/, "service"],
+  [/^SERVICE_FAILED$/, "start"],
+  [/^FLEET_UNREACHABLE$/, "port"],
+  [/^JOURNAL_/, "journal"],
+];
+
+/** What went wrong on the page about a machine, and what its owner does about it without a terminal. */
+export const failureText = (code: string): string => words[SAID.find(([codes]) => codes.test(code))?.[1] ?? "other"];

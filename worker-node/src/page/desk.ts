@@ -1,0 +1,130 @@
+import { setTimeout as sleep } from "node:timers/promises";
+import { describeError } from "@conun/sdk";
+import type { Output } from "../cli/output.ts";
+import type { CommandContext } from "../commands/context.ts";
+import { passwordBeside } from "../commands/service-password.ts";
+import { loadAgain } from "../config/load.ts";
+import { workerError } from "../errors.ts";
+import { Access } from "./access.ts";
+import { ACTS, type Act } from "./acts/acts.ts";
+import type { OwnerSide } from "./owner-routes.ts";
+import type { Failure, Outcome, OwnerView, Step } from "./owner-view.ts";
+import type { ActName, OwnerRequest } from "./requests.ts";
+import { readStanding } from "./standing.ts";
+import { type Heard, stepOf } from "./step.ts";
+
+/** How long what the chain said is good for: while somebody waits for money, and later. */
+const GOOD_MS = { settingUp: 2_000, running: 8_000 } as const;
+/** How long a view waits for the chain, and the chain may take. */
+const CHAIN_MS = { view: 2_500, most: 30_000 } as const;
+
+/** The owner's side of the page: tells where the owner stands, and does one thing at a time. */
+export class Desk implements OwnerSide {
+  readonly access: Access;
+  #given: CommandContext;
+  #step: Step | undefined;
+  #doing: ActName | undefined;
+  #failure: Failure | undefined;
+  #heard: Heard = {};
+  #heardAt = 0;
+  #hearing: Promise<void> | undefined;
+
+  constructor(context: CommandContext) {
+    this.#given = context;
+    this.access = new Access(context.loaded.stateDir);
+  }
+
+  /** With the configuration as it is now. */
+  get context(): CommandContext {
+    return { ...this.#given, loaded: loadAgain(this.#given.loaded) };
+  }
+
+  async view(): Promise<OwnerView> {
+    // Halfway through an act, files and chain tell of steps that nobody should be led to.
+    if (this.#doing === undefined || this.#step === undefined) {
+      const step = await this.#stepNow(CHAIN_MS.view);
+      if (this.#doing === undefined || this.#step === undefined) this.#step = step;
+    }
+    return { step: this.#step, doing: this.#doing, failure: this.#failure };
+  }
+
+  act(request: OwnerRequest): Promise<Outcome> | undefined {
+    if (this.#doing !== undefined) return undefined;
+    this.#doing = request.act;
+    this.#failure = undefined;
+    return this.#run(request)
+      .catch((error: unknown) => {
+        this.#failure = failureOf(error);
+        return { done: false };
+      })
+      .finally(() => {
+        this.#doing = undefined;
+      });
+  }
+
+  async #run(request: OwnerRequest): Promise<Outcome> {
+    const { at, isLocal, run } = ACTS[request.act] as Act<ActName>;
+    const step = await this.#stepNow(isLocal && this.#step?.name === "run" ? 0 : CHAIN_MS.most);
+    if (!(typeof at === "function" ? at(step) : at.includes(step.name))) {
+      throw workerError("STEP_PAST", `"${request.act}" is not offered at "${step.name}".`);
+    }
+    this.#step = step;
+    try {
+      const file = await run(this.#acting(), request);
+      // From now on the file says which network it is.
+      if (request.act === "begin")
+        this.#given = { ...this.#given, loaded: loadAgain(this.#given.loaded, { network: undefined }) };
+      return { done: true, ...(file ? { file } : {}) };
+    } finally {
+      if (!isLocal) [this.#heard, this.#heardAt, this.#hearing] = [{}, 0, undefined];
+    }
+  }
+
+  /** Commands run with it ask nothing at the terminal behind the page: the owner has agreed, and passwords are given. */
+  #acting(): CommandContext {
+    const { loaded, out, signal } = this.context;
+    const { signer, password_file: file = passwordBeside(loaded) } = loaded.config.key;
+    const quiet: Output = { ...out, live: false, note: () => undefined, result: () => undefined };
+    return {
+      loaded: signer ? loaded : loadAgain(loaded, { "key.password_file": file }),
+      out: quiet,
+      yes: true,
+      signal,
+    };
+  }
+
+  async #stepNow(patienceMs: number): Promise<Step> {
+    try {
+      const context = this.#acting();
+      return await stepOf(context, () => this.#hear(context, patienceMs));
+    } catch (error) {
+      return { name: "connect", failure: failureOf(error) };
+    }
+  }
+
+  async #hear(context: CommandContext, patienceMs: number): Promise<Heard> {
+    const good = this.#step?.name === "run" ? GOOD_MS.running : GOOD_MS.settingUp;
+    if (this.#hearing === undefined && Date.now() - this.#heardAt > good) {
+      const signal = AbortSignal.any([context.signal, AbortSignal.timeout(CHAIN_MS.most)]);
+      const hearing: Promise<void> = readStanding({ ...context, signal })
+        .then(
+          (standing): Heard => ({ standing }),
+          (error: unknown): Heard => ({ failure: failureOf(error) }),
+        )
+        .then((heard) => {
+          // What was asked before an act ended is of no use.
+          if (this.#hearing === hearing) [this.#heard, this.#heardAt, this.#hearing] = [heard, Date.now(), undefined];
+        });
+      this.#hearing = hearing;
+    }
+    await Promise.race([this.#hearing, sleep(patienceMs, undefined, { ref: false })]);
+    return this.#heard;
+  }
+}
+
+function failureOf(error: unknown): Failure {
+  const { code, message, hint, causes } = describeError(error);
+  // A worker that did not start has said why in its log.
+  const said = code === "SERVICE_FAILED" ? /^error ([A-Z_]+):/.exec(causes[0] ?? "")?.[1] : undefined;
+  return { code: said ?? code, message: [message, ...causes].join(" "), hint };
+}

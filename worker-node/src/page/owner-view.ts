@@ -1,0 +1,135 @@
+// What the page shows to the machine's owner alone. Amounts in CON or coins, times in Unix seconds.
+import type { PriceKind } from "../commands/price-questions.ts";
+import type { Exposure } from "../strategy/exposure.ts";
+import type { ActName } from "./requests.ts";
+
+/** What the last week says of staking: it would have paid, there was no work for this machine, or it would have cost. */
+export type Verdict = "pays" | "no-work" | "costs";
+
+/** Stake that is about to be given to this machine. */
+export interface Offer {
+  readonly con: string;
+  readonly verdict: Verdict;
+  readonly exposure: Exposure<number>;
+  /** Whether it changes stake that is there. */
+  readonly changes: boolean;
+  readonly playMoney: boolean;
+}
+
+/** What has to be sent somewhere, to the digit. */
+export interface Wanted {
+  readonly to: string;
+  readonly con: string | undefined;
+  readonly coins: string | undefined;
+}
+
+/** Where the owner's CON are. */
+export interface Funds {
+  readonly owner: string;
+  /** Whether the owner's key is on this machine. */
+  readonly hasWallet: boolean;
+  readonly wallet: number;
+  /** Earned, and not in the wallet yet. */
+  readonly credit: number;
+  /** What this machine works with. */
+  readonly staked: number;
+  /** Taken from this machine, and still held by its results. */
+  readonly bound: number;
+  /** Staked, and given to no machine. */
+  readonly free: number;
+  readonly leaving: readonly { readonly con: number; readonly readyAt: number; readonly isReady: boolean }[];
+  readonly exposure: Exposure<number>;
+  readonly playMoney: boolean;
+  /** Where the operator needs more for gas: `wallet` if the owner's CON pay for that. */
+  readonly refill: Wanted | "wallet" | undefined;
+}
+
+/** What a worker that is off leaves unguarded. */
+export interface AtRisk {
+  readonly con: number;
+  /** A time that is past means at once. */
+  readonly backBy: number;
+}
+
+export interface RunStep {
+  readonly name: "run";
+  readonly running: boolean;
+  readonly withMachine: boolean;
+  /** Whether the network is this machine's own one to try things on. */
+  readonly isLocal: boolean;
+  /** Whether nothing keeps it from choosing another network. */
+  readonly mayChange: boolean;
+  /** Whether the page has staked for it within a day. */
+  readonly isNew: boolean;
+  /** Whether it was started since. */
+  readonly hasRun: boolean;
+  readonly paused: boolean;
+  /** Whether it rests while somebody uses the machine, and until when it computes all the same. */
+  readonly rests: { readonly isNow: boolean; readonly anywayUntil: number | undefined } | undefined;
+  /** If it stops now, or since it has. */
+  readonly atRisk: AtRisk | undefined;
+  /** Results that wait for their pay. */
+  readonly unpaid: number;
+  /** Whether the local network should be given something to do. */
+  readonly wantsPractice: boolean;
+  /** Undefined while the chain cannot be read. */
+  readonly funds: Funds | undefined;
+  /** The line with which seats join, and whether they can reach this machine. */
+  readonly cafe: { readonly line: string | undefined; readonly isReachable: boolean } | undefined;
+}
+
+export interface SeatStep {
+  readonly name: "seat";
+  readonly hub: string;
+  readonly running: boolean;
+  readonly withMachine: boolean;
+  readonly paused: boolean;
+  /** What it does, by a code and in the worker's own words. */
+  readonly state: { readonly code: string; readonly text: string } | undefined;
+}
+
+/** Where the owner stands, on the way from nothing to a machine that earns. */
+export type Step =
+  | { readonly name: "begin"; readonly network: string; readonly role: "machine" | "cafe"; readonly maySit: boolean }
+  | { readonly name: "unlock" | "backup" | "plan" }
+  | { readonly name: "connect"; readonly failure: Failure | undefined }
+  | PricesStep
+  | { readonly name: "wallet"; readonly found: string | undefined }
+  | { readonly name: "money"; readonly offer: Offer; readonly wanted: Wanted; readonly faucet: string | undefined }
+  | { readonly name: "stake"; readonly offer: Offer; readonly gas: number; readonly paysInCon: boolean }
+  | {
+      readonly name: "consent";
+      readonly offer: Offer;
+      readonly commands: readonly string[];
+    }
+  | RunStep
+  | SeatStep;
+
+export interface PricesStep {
+  readonly name: "prices";
+  readonly asks: readonly PriceKind[];
+  /** One of which the answers have to be in; any if there is none. */
+  readonly currencies: readonly string[];
+}
+
+/** An error, to be told by its code. */
+export interface Failure {
+  readonly code: string;
+  readonly message: string;
+  readonly hint: string;
+}
+
+export interface OwnerView {
+  readonly step: Step;
+  /** What is being done, whichever tab has asked for it. */
+  readonly doing: ActName | undefined;
+  /** Why the last thing that was asked for was not done. */
+  readonly failure: Failure | undefined;
+}
+
+/** How an act ended. */
+export interface Outcome {
+  readonly done: boolean;
+  /** Something to save. */
+  readonly file?: { readonly name: string; readonly text: string };
+}

@@ -1,0 +1,79 @@
+import { formatCon, fromUnits } from "@conun/sdk";
+import { toNumber } from "../cli/amounts.ts";
+import type { LocalState } from "../commands/status.ts";
+import type { LoadedConfig } from "../config/load.ts";
+import { anywayUntil } from "../idle/anyway.ts";
+import { readPause } from "../idle/pause.ts";
+import { isOwn } from "../phones/address.ts";
+import { atRisk } from "../services/status/left-open.ts";
+import { exposureOf, mapExposure } from "../strategy/exposure.ts";
+import { ownService } from "./acts/run.ts";
+import { gasToGive } from "./needs.ts";
+import type { Funds, RunStep } from "./owner-view.ts";
+import type { Progress } from "./progress.ts";
+import type { Holdings, Standing } from "./standing.ts";
+
+const DAY_MS = 86_400_000;
+
+/** A machine that was set up. @param standing Undefined while the chain cannot be read. */
+export function runStep(
+  loaded: LoadedConfig,
+  { running, status }: LocalState,
+  standing: Standing | undefined,
+  { stakedAt = 0 }: Progress,
+): RunStep {
+  const { config, stateDir } = loaded;
+  const now = Date.now();
+  const holdings = standing?.holdings;
+  const isLocal = standing?.isLocal ?? config.network === "local";
+  const isEmpty =
+    holdings !== undefined &&
+    holdings.allocated + holdings.bound + holdings.free === 0n &&
+    holdings.leaving.length === 0;
+  const isNew = now - stakedAt < DAY_MS;
+  const live = running ? status : undefined;
+  const isIdle =
+    live?.state === "working" && live.run?.hold === undefined && live.commitments.length + live.cores.running === 0;
+  const open = status && atRisk(status);
+  // A hub stands still only when all its seats do.
+  const isHeld = (live?.fleet?.own ?? live?.run)?.hold !== undefined;
+  const until = anywayUntil(stateDir, now);
+  return {
+    ...{ name: "run", running, isLocal, isNew, withMachine: ownService(loaded) !== undefined },
+    hasRun: (status?.updatedAt ?? 0) > stakedAt,
+    mayChange: !running && (isLocal || isEmpty),
+    paused: readPause(stateDir, now) !== undefined,
+    rests: config.run.mode === "auto" ? { isNow: isHeld, anywayUntil: until && until / 1000 } : undefined,
+    atRisk: open && {
+      con: toNumber(open.bonds || fromUnits(BigInt(status?.account.reservedUnits ?? 0))),
+      backBy: open.due,
+    },
+    unpaid: live?.commitments.length ?? 0,
+    wantsPractice: standing?.isLocal === true && isNew && isIdle && (holdings?.allocated ?? 0n) > 0n,
+    funds: standing && holdings && fundsOf(loaded, standing, holdings),
+    cafe:
+      config.fleet.enabled || live?.fleet !== undefined
+        ? { line: live?.fleet?.joinCode, isReachable: !config.fleet.enabled || !isOwn(config.fleet.host) }
+        : undefined,
+  };
+}
+
+function fundsOf({ config }: LoadedConfig, standing: Standing, holdings: Holdings): Funds {
+  const { now, operator, paysInCon, playMoney, unbondingSeconds } = standing;
+  const { owner, hasWallet, allocated, reserved, bound } = holdings;
+  const exposure = exposureOf({
+    allocated,
+    reserved: reserved + bound,
+    limit: config.stake.max_at_risk,
+    unbondingSeconds,
+  });
+  const gas = allocated === 0n ? 0n : gasToGive(standing, config.gas.min_balance);
+  const refill = paysInCon ? "wallet" : { to: operator, con: undefined, coins: formatCon(gas) };
+  return {
+    ...{ owner, hasWallet, playMoney, wallet: toNumber(holdings.con), credit: toNumber(holdings.credit) },
+    ...{ staked: toNumber(allocated), bound: toNumber(bound), free: toNumber(holdings.free) },
+    leaving: holdings.leaving.map(({ wei, readyAt }) => ({ con: toNumber(wei), readyAt, isReady: readyAt <= now })),
+    exposure: mapExposure(exposure, toNumber),
+    refill: gas === 0n ? undefined : refill,
+  };
+}

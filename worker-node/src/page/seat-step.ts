@@ -1,0 +1,27 @@
+import { readFileSync } from "node:fs";
+import type { LocalState } from "../commands/status.ts";
+import type { LoadedConfig } from "../config/load.ts";
+import { readJoinCode } from "../fleet/join-code.ts";
+import { isSavedSeat, savedCodeFile } from "../fleet/saved-code.ts";
+import { readPause } from "../idle/pause.ts";
+import { ownService } from "./acts/run.ts";
+import type { SeatStep } from "./owner-view.ts";
+
+/** A machine that computes for another; undefined if this is none. */
+export function seatStep(loaded: LoadedConfig, { seat }: LocalState): SeatStep | undefined {
+  const hub = seat?.hub ?? (isSavedSeat(loaded) ? savedHub() : undefined);
+  if (hub === undefined) return undefined;
+  return {
+    ...{ name: "seat", hub, running: seat !== undefined, withMachine: ownService(loaded) !== undefined },
+    paused: readPause(loaded.stateDir, Date.now()) !== undefined,
+    state: seat && { code: seat.code ?? "seeks-hub", text: seat.state },
+  };
+}
+
+function savedHub(): string | undefined {
+  try {
+    return readJoinCode(readFileSync(savedCodeFile(), "utf8")).host;
+  } catch {
+    return undefined; // The page asks for the line again.
+  }
+}
