@@ -18,7 +18,7 @@ interface Receipt {
 export async function booksOf({ endpoint, market, seats, stream }: Cafe, minutes: number): Promise<Books> {
   let [earned, coins] = [0n, 0n];
   for (const job of stream.jobs) {
-    for (const event of (await job.state()).timeline) if (event.name === "AssignmentPaid") earned += event.args.earned;
+    for (const event of (await job.state()).timeline) if (event.name === "AssignmentPaid") earned += event.earned;
   }
   for (const hash of endpoint.signed.keys()) {
     const receipt = (await market.request("eth_getTransactionReceipt", hash)) as Receipt | null;
