@@ -127,6 +127,25 @@ describe("batches", () => {
     expect([draft.stage, tries.length]).to.deep.equal(["computed", 0]);
   });
 
+  it("a batch is not given back because a fleet's books find the disk full while it runs", async () => {
+    const tries = [Object.assign(new Error("no space left on device"), { code: "ENOSPC" }), undefined];
+    const outcome = { kind: "halted", code: 0, output: new Uint8Array(0), steps: 1n };
+    const run = async () => {
+      const error = tries.shift();
+      if (error !== undefined) throw error;
+      return { outcomes: [outcome], coreSeconds: 1 };
+    };
+    const runner = new BatchRunner({
+      ...{ signal, log: createLog("silent"), wake: () => undefined, journal: { newest: () => undefined } },
+      ...{ config: { work: { maxBatchOutputBytes: 1 } }, doubts: { computed: () => undefined } },
+      ...{ computer: { run, crowding: 1 }, bundles: { put: async () => undefined } },
+      preparer: { succeeded: () => undefined, tasks: async () => [{ index: 0n }] },
+    } as never);
+    const draft = new Drafts().add({ job, batch: 0n, tasks: 1, mode: "claim-first" });
+    await runner.run(draft, { ...prepared, known: new Map() } as unknown as PreparedJob);
+    expect([draft.stage, tries.length]).to.deep.equal(["computed", 0]);
+  });
+
   it("a claim that cannot be sent, as gas is too dear, is not tried again at once", async () => {
     const ready = { ...prepared, notBefore: 0 };
     const producer = claiming(new Drafts(), ready, () => Promise.reject(failure("FEE_CAP_EXCEEDED", "800 gwei")));

@@ -16,8 +16,8 @@ import type { Doubts } from "./doubts.ts";
 import type { Draft, DraftResult } from "./draft.ts";
 import type { PreparedJob, Preparer } from "./preparer.ts";
 
-/** Milliseconds between two tries to write to a full disk. */
-const ROOM_MS = 2_000;
+/** Milliseconds between two tries on a full disk; where each try computes a batch anew they grow up to the second. */
+const ROOM_MS = { first: 2_000, computing: 300_000 } as const;
 
 /** Brings drafts to their results. */
 export class BatchRunner extends Component<
@@ -31,7 +31,10 @@ export class BatchRunner extends Component<
     const { log, preparer, wake } = this.parts;
     draft.run();
     try {
-      const result = (await this.#kept(draft)) ?? (await this.#compute(draft, prepared));
+      // Seats and phones have books, which are written while a batch runs.
+      const compute = () => this.#compute(draft, prepared);
+      const result =
+        (await this.#kept(draft)) ?? (await this.#withRoom(compute, ROOM_MS.computing, draft.abort.signal));
       draft.abort.signal.throwIfAborted();
       draft.finish(result);
       const { job, batch } = draft;
@@ -100,7 +103,7 @@ export class BatchRunner extends Component<
   }
 
   async #compute(draft: Draft, prepared: PreparedJob): Promise<DraftResult> {
-    const { computer, doubts, preparer } = this.parts;
+    const { bundles, computer, doubts, preparer } = this.parts;
     const { job, batch, abort } = draft;
     const { known, material, taskSeconds } = prepared;
     const tasks = await preparer.tasks(prepared, batch, abort.signal);
@@ -129,21 +132,21 @@ export class BatchRunner extends Component<
     }
     const { resultRoot, totalSteps, bundle } = resultOf(batchRange(job.spec, batch).firstTask, all);
     const name = bundleName(job.id, batch, resultRoot);
-    await this.#keep(name, bundle, abort.signal);
+    await this.#withRoom(() => bundles.put(name, bundle), ROOM_MS.first, abort.signal);
     doubts.computed(name);
     return { resultRoot, totalSteps, bundle: name };
   }
 
   /** A full disk may have room again before a claim's time is over: giving the batch back would cost money. */
-  async #keep(name: string, bundle: Uint8Array, signal: AbortSignal): Promise<void> {
-    for (;;) {
+  async #withRoom<T>(step: () => Promise<T>, mostMs: number, signal: AbortSignal): Promise<T> {
+    for (let pauseMs: number = ROOM_MS.first; ; pauseMs = Math.min(mostMs, 2 * pauseMs)) {
       try {
-        return await this.parts.bundles.put(name, bundle);
+        return await step();
       } catch (error) {
         const told = describeError(error);
         if (told.code !== "DISK_FULL") throw error;
         this.parts.log.warn({ error: told }, "the outputs of a batch wait for room on the disk");
-        await sleep(ROOM_MS, undefined, { signal });
+        await sleep(pauseMs, undefined, { signal });
       }
     }
   }
