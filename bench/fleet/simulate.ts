@@ -18,6 +18,7 @@ export async function simulate(machines: number, seconds: number, rounds: number
   const place = (): Place => {
     let queue = Promise.resolve();
     return {
+      who: { seat: "waiting", name: "waiting" },
       cores: 1,
       run: async () => {
         // What a machine has ahead waits for what it runs.
