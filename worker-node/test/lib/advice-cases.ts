@@ -38,6 +38,8 @@ export const NO_ACT: Partial<Record<WorkerErrorCode, string>> = {
   USAGE: "It asks to read the help.",
   JOIN_CODE_WRONG: "A code is copied to a seat, which has neither key nor journal.",
   SEAT_NOT_OUT: LOOK,
+  OWNER_BUSY: "It asks to wait; the worker goes on meanwhile.",
+  STEP_PAST: LOOK,
   PROGRAM_MISMATCH: "Nothing is to be done.",
   INPUTS_MISMATCH: "Nothing is to be done.",
   MATERIAL_UNAVAILABLE: LOOK,
