@@ -217,6 +217,7 @@ const EXPORTS: readonly string[] = [
   "getGameClock",
   "getGameParameters",
   "getGasFunds",
+  "getGasTariff",
   "getInitialState",
   "getJob",
   "getJobSpec",

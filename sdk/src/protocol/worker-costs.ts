@@ -10,6 +10,8 @@ import { CON } from "./units.ts";
 export const GAS_RESERVE = 0.25;
 /** Chance that an honest worker loses the bond of a batch, because its machine fails or is away. */
 export const BOND_RISK = 0.000_01;
+/** Watts that a core of an ordinary desktop draws more while it works. */
+export const CORE_WATTS = 10.5;
 
 /** What gas costs on a chain. */
 export interface GasTariff {

@@ -1,10 +1,7 @@
 import { type Client, CON } from "@conun/sdk";
-import { coinsPerConOf, ratesOf } from "@conun/sdk/protocol";
+import { CORE_WATTS, coinsPerConOf, ratesOf } from "@conun/sdk/protocol";
 import type { CostBasis } from "../strategy/reckoning.ts";
 import type { Config } from "./schema.ts";
-
-/** Watts that a core of an ordinary desktop draws more while it works. */
-const CORE_WATTS = 10.5;
 
 /** What of a network its prices follow from. */
 export type PricedNetwork = Pick<Client, "chainId" | "money"> & {

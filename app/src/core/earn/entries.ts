@@ -1,4 +1,4 @@
-import { type Rates, ratesOf } from "@conun/sdk/protocol";
+import { CORE_WATTS, type Rates, ratesOf } from "@conun/sdk/protocol";
 
 export const CURRENCIES = ["KRW", "USD"] as const;
 export type Currency = (typeof CURRENCIES)[number];
@@ -18,8 +18,8 @@ export type Entry = keyof typeof RANGES;
 
 /** A kilowatt hour in a Korean café, and in a home in the United States (2026). */
 const PER_KWH = { KRW: 140, USD: 0.187 } as const;
-/** Of a machine with a Ryzen 7 7700: what a busy core adds, and what all of it draws at rest. */
-const WATTS = { core: 10.5, idle: 97 } as const;
+/** What a machine with a Ryzen 7 7700 draws at rest. */
+const IDLE_WATTS = 97;
 
 /** What a CON is worth: as the network says, in the other currency if need be; else as the SDK assumes. */
 function worthOfCon({ perCon }: Rates, currency: Currency): number {
@@ -34,8 +34,8 @@ export const usualEntries = (cores: number, rates: Rates, currency: Currency): R
   count: 1,
   hours: 12,
   cores,
-  watts: Math.round(cores * WATTS.core),
-  idleWatts: WATTS.idle,
+  watts: Math.round(cores * CORE_WATTS),
+  idleWatts: IDLE_WATTS,
   perKwh: PER_KWH[currency],
   perCon: worthOfCon(rates, currency),
 });
