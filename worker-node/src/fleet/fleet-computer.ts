@@ -1,5 +1,6 @@
 import { Component } from "../component.ts";
 import type { BatchWork, Computed, Computes, Run } from "../runtime/computer.ts";
+import type { Outcome } from "../runtime/execute.ts";
 import type { SeatBooks } from "./books.ts";
 import type { Answer, CrossCheck } from "./cross-check.ts";
 import type { Dispatcher, Place } from "./dispatcher.ts";
@@ -19,6 +20,8 @@ interface FleetComputerParts {
 export class FleetComputer extends Component<FleetComputerParts> implements Computes {
   /** Checks for each answer of a seat, by the last batches. */
   #checked = 1;
+  /** Who computed a sample, for as long as its outcome is kept for a batch. */
+  readonly #samples = new WeakMap<Outcome, Line>();
 
   get running(): number {
     // Machines have some tasks in hand beyond what they run.
@@ -49,6 +52,7 @@ export class FleetComputer extends Component<FleetComputerParts> implements Comp
     }
     const ofSeats = lines.flatMap(({ answer }) => (answer.isHub ? [] : [answer]));
     if (run.work === undefined) {
+      for (const line of lines) this.#samples.set(line.outcome, line);
       // A sample tells what batches will take, and they are not checked all through.
       const seconds = secondsOf(lines.map(({ answer }) => answer)) + this.#checked * secondsOf(ofSeats);
       return { outcomes, coreSeconds: seconds };
@@ -60,7 +64,12 @@ export class FleetComputer extends Component<FleetComputerParts> implements Comp
     return { outcomes, coreSeconds: secondsOf(answers) };
   }
 
-  #share({ job, batch }: BatchWork, lines: readonly Line[]): void {
+  sampled(work: BatchWork): void {
+    this.#share(work, []);
+  }
+
+  #share({ job, batch, samples = [] }: BatchWork, fresh: readonly Line[]): void {
+    const lines = [...fresh, ...samples.flatMap((outcome) => this.#samples.get(outcome) ?? [])];
     const bySeat = Map.groupBy(lines, ({ answer }) => answer.place.who.seat);
     const shares = [...bySeat].map(([seat, own]) => ({
       ...{ job: job.id, batch, seat },

@@ -1,5 +1,5 @@
 import { Component } from "../component.ts";
-import type { Computed, Computes, Run } from "./computer.ts";
+import type { BatchWork, Computed, Computes, Run } from "./computer.ts";
 
 /** Runs batches on another computer, and does something of its own about it. */
 export abstract class ComputerAround<Parts extends { readonly computer: Computes }>
@@ -16,6 +16,10 @@ export abstract class ComputerAround<Parts extends { readonly computer: Computes
 
   get crowding(): number {
     return this.parts.computer.crowding;
+  }
+
+  sampled(work: BatchWork): void {
+    this.parts.computer.sampled?.(work);
   }
 
   abstract run(run: Run): Promise<Computed>;

@@ -9,6 +9,8 @@ export interface BatchWork {
   readonly program: Uint8Array;
   /** Wei that a task of so many steps brings. */
   readonly pay: (steps: bigint) => bigint;
+  /** Outcomes of those of its tasks that were run before, as the job's sample. */
+  readonly samples?: readonly Outcome[];
 }
 
 export interface Run {
@@ -46,6 +48,8 @@ export interface Computes {
    * @throws the reason of the run's signal, or what the executor threw; then the rest of the batch is dropped.
    */
   run(run: Run): Promise<Computed>;
+  /** Hears of a batch of which nothing is left to run: it is paid all the same, and belongs in the books. */
+  sampled?(work: BatchWork): void;
 }
 
 interface Entry {

@@ -80,6 +80,12 @@ describe("fleet", function () {
       },
       60,
     );
+  function booked() {
+    const database = readDatabase(join(dataDir, "worker.db")) ?? expect.fail();
+    const days = new SeatBooks(database).days("2000-01-01");
+    database.close();
+    return days;
+  }
   const states = () =>
     hub
       .status()
@@ -102,20 +108,19 @@ describe("fleet", function () {
     take("pc-3");
     await leave("pc-2");
     await settled(jobId, 3);
-    const database = readDatabase(join(dataDir, "worker.db")) ?? expect.fail();
-    const days = new SeatBooks(database).days("2000-01-01");
-    database.close();
+    const days = booked();
     expect(days.reduce((sum, { tasks }) => sum + tasks, 0)).to.be.at.least(24);
     expect(days.some(({ earned }) => earned > 0n)).to.equal(true);
   });
 
-  it("a group's rules change while machines compute", async () => {
+  it("a group's rules change while machines compute, and a job's sample is paid to who computed it", async () => {
     writeFileSync(groups, '[groups.default]\nmode = "never"\n[groups.vip]\nmode = "always"\n');
     await until("the group stands still", () => states()?.includes("pc-3 never") || undefined, 20);
     take("pc-4", "vip");
     await until("the other computes", () => states()?.includes("pc-4 free") || undefined, 30);
-    const { jobId } = await stage.post({ inputs: primesUpTo(10, 20) });
+    const { jobId } = await stage.post({ inputs: primesUpTo(10) });
     await settled(jobId, 1);
+    await until("it is booked", () => booked().find(({ name, earned }) => name === "pc-4" && earned > 0n), 30);
   });
 
   it("who has another code, or names no group, is told and kept out", async () => {

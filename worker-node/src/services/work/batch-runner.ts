@@ -22,7 +22,7 @@ const ROOM_MS = { first: 2_000, computing: 300_000 } as const;
 /** Brings drafts to their results. */
 export class BatchRunner extends Component<
   Pick<Shared, "bundles" | "clock" | "config" | "journal" | "log" | "signal" | "wake"> & {
-    readonly computer: Pick<Computes, "run" | "crowding">;
+    readonly computer: Pick<Computes, "run" | "crowding" | "sampled">;
     readonly preparer: Preparer;
     readonly doubts: Pick<Doubts, "computed" | "has">;
   }
@@ -119,7 +119,9 @@ export class BatchRunner extends Component<
     const { providerFee } = prepared;
     const stepPrice = job.batches.get(batch)?.stepPrice ?? job.spec.minStepPrice;
     const pay = (steps: bigint) => taskPay(job.spec, stepPrice, steps, providerFee);
-    const work = { job, batch, program: material.program, pay };
+    const samples = tasks.flatMap(({ index }) => known.get(index) ?? []);
+    const work = { job, batch, program: material.program, pay, samples };
+    if (fresh.length === 0) computer.sampled?.(work);
     const run = { tasks: fresh, taskSeconds, signal: abort.signal, onStart, onDone, work };
     const { outcomes, coreSeconds } = fresh.length === 0 ? { outcomes: [], coreSeconds: 0 } : await computer.run(run);
     let next = 0;
