@@ -100,9 +100,9 @@ function Footer(): JSX.Element {
         <label>
           {t.network}{" "}
           <select value={known.chosen.id} onChange={(event) => chooseNetwork(event.currentTarget.value)}>
-            {known.networks.map(({ id, name }) => (
-              <option key={id} value={id}>
-                {name}
+            {known.networks.map((one) => (
+              <option key={one.id} value={one.id}>
+                {one.id === "local" ? t.ownNetwork : one.name}
               </option>
             ))}
           </select>

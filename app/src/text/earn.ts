@@ -16,22 +16,25 @@ export const earnWords = texts({
     getTitle: "Download the program",
     download: (system: string) => `Download for ${system}`,
     otherSystems: "Another system:",
+    digest: "For experts: check the file",
+    forHost: "For whoever runs this page: the line",
     plain:
       "This comes without encryption. If your browser holds it back, choose “Keep”, but only in a network that you trust.",
     noFiles: "There is no program to download here yet.",
     noFile: (system: string) => `There is no program for ${system} here yet.`,
     makeThem:
-      "Whoever started this network makes the files with this line, in CONUN's folder. It takes some minutes; then load this page again.",
+      "Whoever started this network makes the files with a line in a terminal, in CONUN's folder. It takes some minutes; then load this page again.",
     askForThem:
-      "Ask whoever runs this page for it. They make the files with this line, and offer them as docs/install.md says.",
+      "Ask whoever runs this page for it. They make the files with a line in a terminal, and offer them as docs/install.md says.",
     unread: "The list of files cannot be read from here. Look for your system's file at",
     openTitle: "Unpack it and open it",
+    window: "Leave the window with text open while you use the page. You type nothing there.",
     "open win-x64": (name: string) =>
       `Right-click the file and choose “Extract All”. In the new folder double-click “${name}”. A black window opens, and then a page in your browser.`,
     "open darwin-arm64": (name: string) =>
       `Double-click the file to unpack it. In the new folder double-click “${name}”. A window with text opens, and then a page in your browser.`,
     "open linux-x64": (name: string) =>
-      `Right-click the file and choose “Extract”. In the new folder right-click “${name}” and choose “Run as a Program”. A page opens in your browser.`,
+      `Right-click the file and choose “Extract”. In the new folder right-click “${name}” and choose “Run as a Program”. A window with text opens, and then a page in your browser.`,
     "warning win-x64":
       "The program is not signed, so Windows warns. At “Windows protected your PC” choose “More info”, then “Run anyway”; at “The publisher could not be verified”, “Run”. Do so only if you trust whoever runs this page. Where Smart App Control is on, it does not start.",
     "warning darwin-arm64":
@@ -40,8 +43,7 @@ export const earnWords = texts({
     addressTitle: "Tell it the network",
     address:
       "The new page asks what this computer is (by itself, a café's main one, or a seat), and for the network's address. Copy this, and paste it there:",
-    addressLocal:
-      "The new page asks what this computer is: by itself, a café's main one, or a seat. This network runs on this computer alone, so its address is filled in already:",
+    addressLocal: "This network is for practice, and its address works on this computer alone, from any account.",
     stakeTitle: "Put up a stake and start",
     keys: "The page makes a wallet for your CON: choose a password, write it down, and save the backup file.",
     playMoney: "On this network CON is play money, and costs you nothing.",
@@ -60,8 +62,9 @@ export const earnWords = texts({
     picture: (count: string) => `The last ${count} results of the market`,
     pictureNote: "Each dot is a result that a computer of this market has handed in. Its colour is the job.",
     phonesTitle: "With your phones",
-    phonesText:
-      "Your own worker can share its work with your phones and laptops, in the browser, without a wallet. Start it like this and scan the code that it shows, with a phone in the same Wi-Fi.",
+    phonesHow: "How, in a terminal",
+    phonesText: "Your own worker can share its work with your phones and laptops, in the browser, without a wallet.",
+    phonesStart: "Start it like this and scan the code that it shows, with a phone in the same Wi-Fi.",
     phonesNote:
       "The worker answers for the results with its stake, so it computes some again before it trusts a phone.",
     guestsTitle: "Without either",
@@ -83,6 +86,8 @@ export const earnWords = texts({
     getTitle: "프로그램 내려받기",
     download: (system: string) => `${system}용 내려받기`,
     otherSystems: "다른 운영체제:",
+    digest: "전문가용: 받은 파일 확인하기",
+    forHost: "운영자용 명령 보기",
     plain:
       "암호화되지 않은 연결로 받습니다. 브라우저가 막으면 “계속” 또는 “유지”를 누르되, 믿을 수 있는 네트워크에서만 그렇게 하세요.",
     noFiles: "여기에는 아직 내려받을 프로그램이 없습니다.",
@@ -93,12 +98,13 @@ export const earnWords = texts({
       "이 페이지의 운영자에게 요청하세요. 운영자는 아래 명령으로 파일을 만들고 docs/install.md에 적힌 대로 올리면 됩니다.",
     unread: "여기서는 파일 목록을 읽을 수 없습니다. 다음 주소에서 내 운영체제의 파일을 찾아보세요.",
     openTitle: "압축을 풀고 열기",
+    window: "페이지를 쓰는 동안 함께 뜬 창을 닫지 마세요. 그 창에는 아무것도 입력하지 않아도 됩니다.",
     "open win-x64": (name: string) =>
       `받은 파일을 오른쪽 클릭해 “압축 풀기”를 누르세요. 새 폴더에서 “${name}” 파일을 더블 클릭하면 검은 창이 뜨고, 이어서 브라우저에 페이지가 열립니다.`,
     "open darwin-arm64": (name: string) =>
       `받은 파일을 더블 클릭해 압축을 푸세요. 새 폴더에서 “${name}” 파일을 더블 클릭하면 글자 창이 뜨고, 이어서 브라우저에 페이지가 열립니다.`,
     "open linux-x64": (name: string) =>
-      `받은 파일을 오른쪽 클릭해 압축을 푸세요. 새 폴더에서 “${name}” 파일을 오른쪽 클릭해 “프로그램으로 실행”을 누르면 브라우저에 페이지가 열립니다.`,
+      `받은 파일을 오른쪽 클릭해 압축을 푸세요. 새 폴더에서 “${name}” 파일을 오른쪽 클릭해 “프로그램으로 실행”을 누르면 글자 창이 뜨고, 이어서 브라우저에 페이지가 열립니다.`,
     "warning win-x64":
       "서명이 없는 프로그램이라 Windows가 경고합니다. “Windows의 PC 보호”가 뜨면 “추가 정보”와 “실행”을, “게시자를 확인할 수 없습니다”가 뜨면 “실행”을 누르세요. 이 페이지의 운영자를 믿을 때만 그렇게 하세요. 스마트 앱 컨트롤이 켜져 있으면 실행되지 않습니다.",
     "warning darwin-arm64":
@@ -107,8 +113,7 @@ export const earnWords = texts({
     addressTitle: "네트워크 알려 주기",
     address:
       "새로 열린 페이지가 어떤 컴퓨터인지(한 대, PC방 카운터, 좌석)와 네트워크 주소를 묻습니다. 이 주소를 복사해 붙여 넣으세요.",
-    addressLocal:
-      "새로 열린 페이지에서 어떤 컴퓨터인지(한 대, PC방 카운터, 좌석) 고르세요. 이 네트워크는 이 컴퓨터에서만 돌아가므로 주소는 이미 적혀 있습니다.",
+    addressLocal: "연습용 네트워크라서 이 주소는 이 컴퓨터에서만 통합니다. 어느 사용자 계정에서든 쓸 수 있습니다.",
     stakeTitle: "보증금을 맡기고 시작하기",
     keys: "CON을 받을 지갑을 만듭니다. 비밀번호를 정해 적어 두고, 백업 파일을 저장하세요.",
     playMoney: "이 네트워크의 CON은 연습용 돈이라 비용이 들지 않습니다.",
@@ -127,9 +132,11 @@ export const earnWords = texts({
     picture: (count: string) => `시장의 최근 결과 ${count}개`,
     pictureNote: "점 하나가 이 시장의 컴퓨터가 낸 결과 하나입니다. 색은 작업을 나타냅니다.",
     phonesTitle: "내 휴대폰으로",
+    phonesHow: "터미널에서 하는 방법",
     phonesText:
-      "내 워커가 휴대폰과 노트북에 일을 나눠 줄 수 있습니다. 지갑 없이 브라우저만 있으면 됩니다. 이렇게 시작하고, 같은 Wi-Fi에 연결된 휴대폰으로 나타나는 코드를 스캔하세요.",
-    phonesNote: "결과는 워커가 보증금으로 책임집니다. 그래서 휴대폰을 믿기 전까지 일부를 다시 계산합니다.",
+      "내 컴퓨터의 작업 프로그램이 휴대폰과 노트북에 일을 나눠 줄 수 있습니다. 지갑 없이 브라우저만 있으면 됩니다.",
+    phonesStart: "이렇게 시작하고, 화면에 나오는 코드를 같은 Wi-Fi에 연결된 휴대폰으로 스캔하세요.",
+    phonesNote: "결과는 작업 프로그램이 보증금으로 책임집니다. 그래서 휴대폰을 믿기 전까지 일부를 다시 계산합니다.",
     guestsTitle: "둘 다 없다면",
     guestsText:
       "어떤 브라우저든 결과를 검사할 수 있습니다. 확정된 일감을 다시 계산해 보고 비교합니다. 돈은 벌지 않지만, 모두를 정직하게 만듭니다.",

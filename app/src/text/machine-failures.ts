@@ -2,7 +2,8 @@ import { texts } from "./language.ts";
 
 const words = texts({
   en: {
-    network: "No network answers at this address. Copy it again from “Earn” in the web app, and check the connection.",
+    network:
+      "No network answers at this address. Paste the web app's own address, which begins with http: its page “Earn” has it in step 3, beside “Copy”. If that is what you pasted, check the connection.",
     chain: "The network does not answer. Check the connection; nothing is lost, and you can try again.",
     changed: "This address serves another network than before. Ask whoever runs it before you send any money.",
     password: "The password is wrong. Check Caps Lock and the keyboard's language, and type it again.",
@@ -26,7 +27,7 @@ const words = texts({
   },
   ko: {
     network:
-      "이 주소에서 네트워크를 찾지 못했습니다. 웹 앱의 ‘벌기’에서 주소를 다시 복사하고, 인터넷 연결도 확인하세요.",
+      "이 주소에서 네트워크를 찾지 못했습니다. http로 시작하는 웹 앱의 주소를 붙여 넣으세요. 웹 앱의 ‘벌기’ 3번에서 ‘복사’를 누르면 됩니다. 이미 그렇게 했다면 인터넷 연결을 확인하세요.",
     chain: "네트워크가 응답하지 않습니다. 인터넷 연결을 확인하고 다시 시도하세요. 잃은 것은 없습니다.",
     changed: "이 주소가 전과 다른 네트워크로 이어집니다. 돈을 보내기 전에 운영자에게 물어보세요.",
     password: "비밀번호가 틀렸습니다. Caps Lock과 한/영 키를 확인하고 다시 입력하세요.",

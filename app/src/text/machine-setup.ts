@@ -23,7 +23,7 @@ export const setupWords = texts({
     roleSeat: "A seat of a café",
     roleSeatMeans: "It computes for the main machine, and needs no wallet and no money.",
     network: "The network's address",
-    networkNote: "Copy it from the page “Earn” of the web app, and paste it here.",
+    networkNote: "It begins with http. Copy it from step 3 of the web app's page “Earn”, and paste it here.",
     networkLocal: "“local” is the network for practice that runs on this machine. For another, paste its address.",
     unlock: "This machine has a key already",
     unlockLead:
@@ -69,7 +69,7 @@ export const setupWords = texts({
     noWork: "Last week there was no paid work for this machine here. You may wait, and look again later.",
     wouldCost: "Better do not stake now: last week the work would have cost more than it brought.",
     exposure: (all: string, atOnce: string, wait: string) =>
-      `You can lose ${all} at most${atOnce}: by wrong or late results, by turning the machine off while results wait for their pay, or to a thief of its key. Taking the stake out takes ${wait} after the last pay.`,
+      `You can lose ${all} at most${atOnce}: by wrong or late results, by turning the machine off while results wait for their pay, or if somebody breaks into this machine and steals the worker's files. Taking the stake out takes ${wait} after the last pay.`,
     atOnce: (con: string) => ` (${con} at a time)`,
     otherAmount: "Another amount",
     amount: "Stake in CON",
@@ -109,7 +109,7 @@ export const setupWords = texts({
     roleSeat: "PC방의 좌석",
     roleSeatMeans: "카운터 컴퓨터가 주는 일을 합니다. 지갑도 돈도 필요 없습니다.",
     network: "네트워크 주소",
-    networkNote: "웹 앱의 ‘벌기’ 페이지에서 복사해 여기에 붙여 넣으세요.",
+    networkNote: "http로 시작합니다. 웹 앱의 ‘벌기’ 3번에서 복사해 여기에 붙여 넣으세요.",
     networkLocal:
       "‘local’은 이 컴퓨터에서 돌고 있는 연습용 네트워크입니다. 다른 곳에서 일하려면 그 주소를 붙여 넣으세요.",
     unlock: "이 컴퓨터에는 이미 키가 있습니다",
@@ -157,7 +157,7 @@ export const setupWords = texts({
     noWork: "지난주에는 이 컴퓨터가 보수를 받을 만한 일이 없었습니다. 기다렸다가 나중에 다시 보셔도 됩니다.",
     wouldCost: "지금은 맡기지 않는 편이 좋습니다. 지난주라면 번 돈보다 비용이 더 컸을 것입니다.",
     exposure: (all: string, atOnce: string, wait: string) =>
-      `잃을 수 있는 돈은 최대 ${all}${atOnce}입니다. 계산이 틀리거나 늦을 때, 보수를 기다리는 결과가 있는데 컴퓨터를 끌 때, 이 컴퓨터의 키를 도둑맞을 때 잃습니다. 보증금을 되찾는 데는 마지막 보수를 받은 뒤 ${wait}이 걸립니다.`,
+      `잃을 수 있는 돈은 최대 ${all}${atOnce}입니다. 계산이 틀리거나 늦을 때, 보수를 기다리는 결과가 있는데 컴퓨터를 끌 때, 누군가 이 컴퓨터에 침입해 작업 프로그램의 파일을 훔쳐 갈 때 잃습니다. 보증금을 되찾는 데는 마지막 보수를 받은 뒤 ${wait}이 걸립니다.`,
     atOnce: (con: string) => `(한 번에 ${con}까지)`,
     otherAmount: "다른 금액으로 하기",
     amount: "보증금 (CON)",

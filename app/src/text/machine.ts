@@ -11,12 +11,13 @@ export const machineWords = texts({
     stopping: "is stopping",
     watching: "checks others",
     working: "at work",
-    idle: "idle",
+    idle: "no task now",
     cores: (running: number, limit: number) => `${running}/${limit} cores`,
     week: "Earned in the last 7 days",
+    weekNote: "All pay of this worker, in the wallet or not. The newest can take some minutes to show here.",
     after: (costs: string) => `, after ${costs}`,
     and: " and ",
-    gas: "gas",
+    gas: "network fees",
     electricity: "electricity",
     byDay: "By day",
     byHour: "By hour of the day",
@@ -26,12 +27,14 @@ export const machineWords = texts({
     gone: "The worker's page is closed. A worker that runs goes on. To see it again, double-click the program, or run conun-worker page --open.",
     readOnly:
       "Here you can only look. To set up or change anything, double-click the program again, or run conun-worker page --open.",
-    fleet: (computing: number, all: number) => `${computing}/${all} machines of the fleet compute`,
+    fleet: (free: number, all: number) => `${free}/${all} machines can work`,
+    fleetNote: "The pay above, by the machine that computed for it, and before costs.",
+    waitsForWork: "waits for work",
     machine: "Machine",
     now: "Now",
     absentSince: (time: string) => `since ${time}`,
     admit: "It is repaired: let it in again",
-    earned: "Last 7 days",
+    earned: "Its part, last 7 days",
     daysAgo: (days: number) => new Intl.RelativeTimeFormat("en", { numeric: "auto" }).format(-days, "day"),
     computes: (tasks: number) => `computes, ${tasks} tasks in hand`,
   },
@@ -42,9 +45,11 @@ export const machineWords = texts({
     stopping: "멈추는 중",
     watching: "검사 중",
     working: "일하는 중",
-    idle: "쉬는 중",
+    idle: "지금 하는 일감 없음",
     cores: (running: number, limit: number) => `${running}/${limit} 코어`,
     week: "지난 7일 동안 번 금액",
+    weekNote:
+      "지갑으로 옮겼든 아니든 받은 보수를 모두 더한 금액입니다. 방금 받은 보수는 몇 분 늦게 반영될 수 있습니다.",
     after: (costs: string) => ` (${costs} 제외)`,
     and: "와 ",
     gas: "수수료",
@@ -56,12 +61,14 @@ export const machineWords = texts({
       `손해를 보지 않으려고 코어 한 시간에 ${needs} 넘게 주는 작업을 기다립니다. 지금 가장 나은 작업의 보수: ${pays}.`,
     gone: "페이지가 닫혔습니다. 켜 둔 작업 프로그램은 계속 일합니다. 다시 보려면 내려받은 프로그램을 두 번 클릭하세요.",
     readOnly: "여기서는 보기만 할 수 있습니다. 설정하거나 바꾸려면 내려받은 프로그램을 다시 두 번 클릭하세요.",
-    fleet: (computing: number, all: number) => `연결된 컴퓨터 ${computing}/${all} 대가 일하는 중`,
+    fleet: (free: number, all: number) => `컴퓨터 ${all}대 중 ${free}대가 일할 수 있음`,
+    fleetNote: "위의 번 금액을 계산한 컴퓨터별로 나눈 것입니다. 비용을 빼기 전 금액입니다.",
+    waitsForWork: "일감을 기다리는 중",
     machine: "컴퓨터",
     now: "지금",
     absentSince: (time: string) => `${time}부터`,
     admit: "고쳤습니다. 다시 일 주기",
-    earned: "지난 7일",
+    earned: "지난 7일 동안의 몫",
     daysAgo: (days: number) => new Intl.RelativeTimeFormat("ko", { numeric: "auto" }).format(-days, "day"),
     computes: (tasks: number) => `일하는 중 (일감 ${tasks}개)`,
   },
@@ -147,7 +154,7 @@ const REFUSALS: Readonly<Record<RefusalReason, string>> = {
   replaying: "이의에 답하려고 모든 코어가 일감을 다시 계산하고 있습니다.",
   waiting: "지금은 할 일이 충분히 쌓여 있습니다.",
   preparing: "프로그램과 입력을 준비하고 있습니다.",
-  "all-done": "모두 끝났거나 하고 있는 일입니다.",
+  "all-done": "올라온 작업에 더 맡을 일감이 남아 있지 않습니다. 고장이 아니며, 새 작업이 올라오면 저절로 맡습니다.",
 };
 
 /** Why a machine of a fleet does not compute, beside the reasons that every machine has. */
@@ -155,16 +162,17 @@ const SEATS = {
   "not-connected": "연결되어 있지 않습니다.",
   starting: "방금 연결되었습니다.",
   computes: "연결되어 일할 수 있습니다.",
-  "seeks-hub": "카운터 컴퓨터를 찾는 중입니다.",
-  "no-hub":
-    "카운터 컴퓨터에 닿지 않습니다. 그곳의 작업 프로그램이 켜져 있는지, 방화벽이 막지 않는지 확인하세요. 저절로 다시 시도합니다.",
-  "wrong-code": "연결 코드가 맞지 않거나 바뀌었습니다. 카운터 컴퓨터에서 새 코드를 받아 넣으세요.",
 };
 
 const KOREAN_REASONS: ReadonlyMap<string, string> = new Map(
   Object.entries({ ...OBSTACLES, ...HOLDS, ...REFUSALS, ...SEATS }),
 );
 
+/** Where the worker's own words are about one job, and say nothing without it. */
+const ENGLISH_REASONS: ReadonlyMap<string, string> = new Map([
+  ["all-done", "Posted jobs have no task left to take. Nothing is wrong: it takes new ones as they come."],
+]);
+
 /** A reason by its code, whole with what to do; undefined where the worker's own words stand, which are English. */
 export const translatedReason = (code: string): string | undefined =>
-  language.value === "ko" ? KOREAN_REASONS.get(code) : undefined;
+  (language.value === "ko" ? KOREAN_REASONS : ENGLISH_REASONS).get(code);

@@ -10,6 +10,9 @@ export const meWords = texts({
     tryIt: "Get CON to try things",
     tryNote: "This is a test network: the CON is play money, and an account is made for you.",
     choose: "Choose an account",
+    haveBackup: "I have a backup file",
+    haveBackupNote:
+      "Does a computer earn for you? Its wallet opens here by its backup file and password, and is then called a pocket.",
     change: "Use another account",
     leave: "Sign out",
     send: "Send",
@@ -104,6 +107,9 @@ export const meWords = texts({
     tryIt: "체험용 CON 받기",
     tryNote: "여기는 시험 네트워크입니다. CON은 연습용 돈이며 계정도 바로 만들어 드립니다.",
     choose: "계정 고르기",
+    haveBackup: "백업 파일이 있습니다",
+    haveBackupNote:
+      "컴퓨터로 CON을 벌고 있나요? 그 지갑을 백업 파일과 비밀번호로 여기서 열 수 있습니다. 여기서는 그 지갑을 ‘주머니’라고 부릅니다.",
     change: "다른 계정 사용",
     leave: "로그아웃",
     send: "보내기",

@@ -5,7 +5,9 @@ import { introduced, usedWallet } from "./browser.ts";
 import { choose } from "./choose.tsx";
 import { type Connection, connection, use } from "./connection.ts";
 import { isGone } from "./failure.ts";
+import { ask } from "./modal.tsx";
 import { lockPockets, openKey } from "./pocket.ts";
+import { RestorePocket } from "./restore-pocket.tsx";
 import { askPassphrase } from "./unlock-pocket.tsx";
 
 type Listener = (event: TxStatusEvent) => void;
@@ -38,6 +40,11 @@ addEventListener("storage", () => {
 /** Has the reader choose another account. */
 export async function change(): Promise<void> {
   await choose();
+}
+
+/** Has the reader open a backup, whose account is used then. */
+export async function restore(): Promise<void> {
+  await ask(RestorePocket);
 }
 
 /** Uses no account any more. Nothing is deleted: a pocket stays in the browser. */

@@ -27,6 +27,8 @@ describe("earning, in a real browser", function () {
     closing.defer(() => page.context().close());
     await page.getByRole("link", { name: "벌기", exact: true }).click();
     await page.getByText("여기에는 아직 내려받을 프로그램이 없습니다.").waitFor();
+    // A name such as "local" is known only to the account that started the network.
+    expect(await page.locator(".begin pre").last().textContent()).to.equal(app?.url);
 
     writeFileSync(join(release.path, ARCHIVE), Buffer.alloc(1_500_000, "program"));
     writeSums(release.path);
@@ -41,6 +43,9 @@ describe("earning, in a real browser", function () {
       ARCHIVE,
       digest,
     ]);
+    const jargon = page.getByText(/SHA-256|가스|conun-worker/).filter({ visible: true });
+    expect(await jargon.allTextContents()).to.deep.equal([]);
+    expect(await page.locator("footer").textContent()).to.contain("이 컴퓨터");
     await page.getByRole("button", { name: "Linux(x64)" }).click();
     await page.getByText("여기에는 아직 Linux(x64)용 프로그램이 없습니다.").waitFor();
     await page.getByText("시작-Start.sh").waitFor();

@@ -2,7 +2,7 @@ import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { type Address, con, getAccount, getBalance, getCredit, toUnits } from "@conun/sdk";
-import { keystoreAddress, saveNetwork } from "@conun/sdk/node";
+import { keystoreAddress, type NetworkDefinition } from "@conun/sdk/node";
 import { expect } from "chai";
 import type { Page } from "playwright-core";
 import { withClient } from "../../../worker-node/src/cli/network.ts";
@@ -49,12 +49,13 @@ describe("the page of a worker", function () {
   for (const language of ["en", "ko"] as const) {
     it(`shows earnings and reasons to everybody, and names as text (${language})`, async () => {
       const { page, errors } = await visit(served.url, { language, width: 360, dark: language === "ko" });
-      await page.getByText("12.3 CON").waitFor();
+      await page.getByText("12.345 CON").waitFor();
       const text = await page.locator("main").textContent();
       expect(text).to.contain("attic <b>").and.contain("0.6 EUR").and.contain("Something else.");
-      expect(text).to.contain(language === "en" ? "after gas and electricity" : "수수료와 전기 요금 제외");
+      expect(text).to.contain(language === "en" ? "after network fees and electricity" : "수수료와 전기 요금 제외");
       expect(text).to.contain(language === "en" ? "Others hold all open slots." : "다른 작업자들이 모두 맡았습니다.");
-      expect(text).to.contain("lab <i>2</i>").and.contain("1/2").and.contain("11 CON");
+      expect(text).to.contain("lab <i>2</i>").and.contain("11 CON");
+      expect(text).to.contain(language === "en" ? "1/2" : "2대 중 1대");
       expect(text).to.contain(language === "en" ? "Somebody uses it" : "누군가 이 컴퓨터를 쓰고 있습니다.");
       expect(await barriers(page)).to.deep.equal([]);
       expect(errors).to.deep.equal([]);
@@ -67,11 +68,13 @@ describe("the page of a worker", function () {
     let state: MachineReport["state"] = "off";
     const own = await servePage(0, async () => ({ machines: [{ ...machine, state, earned: undefined }], seats: [] }));
     try {
-      const { page } = await visit(own.url, {});
+      const { page } = await visit(own.url, { before: (blank) => blank.clock.install() });
       await page.getByText("off", { exact: true }).waitFor();
       state = "working";
+      await page.clock.fastForward(5_000);
       await page.getByText("at work · 0/4 cores").waitFor();
       await own.stop();
+      await page.clock.fastForward(5_000);
       await page.getByText("The worker's page is closed.").waitFor();
     } finally {
       await own.stop();
@@ -87,8 +90,10 @@ describe("a café's owner who reads Korean and has no terminal", function () {
   let [hub, seat] = [] as unknown as [PageMachine, PageMachine];
   let page: Page;
   let errors: readonly string[];
-  let network: Parameters<typeof saveNetwork>[0];
+  let network: NetworkDefinition;
+  let app: string;
 
+  const look = { language: "ko", width: 380 } as const;
   const press = (name: string | RegExp, on = page) => on.getByRole("button", { name, exact: true }).click();
   /** Waits for a step, which everybody can use on a phone's width. */
   async function see(text: string, on = page): Promise<void> {
@@ -99,14 +104,16 @@ describe("a café's owner who reads Korean and has no terminal", function () {
   before(async function () {
     if (!hasBrowser) this.skip();
     // With the two workers that `conun dev` has.
-    const { chain, storage, deployment } = (await openStage()).market;
+    const { market, url } = await openStage();
+    const { chain, storage, deployment } = market;
+    app = url;
     network = { name: "local", rpc: [chain.rpc], storage: [storage.url], deployment };
     folder = mkdtempSync(join(tmpdir(), "conun-cafe-"));
     // As on a machine with a display, of which this one cannot see whether somebody uses it.
     hub = new PageMachine(join(folder, "hub"), { CONUN_RUN_MODE: "auto", CONUN_RUN_IDLE_MINUTES: "100000000" });
     seat = new PageMachine(join(folder, "seat"));
-    await Promise.all([saveNetwork(network, { path: join(hub.home, "local-network.json") }), hub.knowSpeed()]);
-    ({ page, errors } = await visit((await hub.click()).ownerUrl, { language: "ko", width: 380 }));
+    await hub.knowSpeed();
+    ({ page, errors } = await visit((await hub.click()).ownerUrl, look));
     // The first pay may take several jobs: the other workers can get all batches of one.
     page.setDefaultTimeout(300_000);
   });
@@ -117,8 +124,11 @@ describe("a café's owner who reads Korean and has no terminal", function () {
 
   it("gets from nothing to the first CON", async () => {
     await page.getByLabel("PC방의 카운터 컴퓨터").check();
-    expect(await page.getByLabel("네트워크 주소").inputValue()).to.equal("local");
-    await see("어떤 컴퓨터인가요?");
+    // Another account has started the network.
+    await page.getByLabel("네트워크 주소").fill("local");
+    await press("다음");
+    await see("http로 시작하는 웹 앱의 주소를 붙여 넣으세요");
+    await page.getByLabel("네트워크 주소").fill(app);
     expect(await barriers(page)).to.deep.equal([]);
     await press("다음");
     await page.getByLabel("새 비밀번호").fill(password);
@@ -140,10 +150,14 @@ describe("a café's owner who reads Korean and has no terminal", function () {
     await hub.until(({ doing, step }) => doing === "stake" || step.name === "run");
     await page.reload();
     await see("준비가 끝났습니다");
+    expect(await page.getByLabel("저절로 시작").isChecked()).to.equal(true);
+    // A service takes longer to start, and the seat tries one.
+    await page.getByLabel("저절로 시작").uncheck();
     await press("시작하기");
-    await see("지금은 쉬고 있습니다");
-    await press("그래도 한 시간 동안 계산하기");
+    await see("첫 CON까지 한 단계 남았습니다");
+    await press("지금 바로 한 시간 동안 계산하기");
     await see("첫 CON을 벌었습니다");
+    expect(await page.getByRole("link", { name: "웹 앱 열기" }).getAttribute("href")).to.equal(`${app}#/me?backup`);
 
     const owner: Address = await keystoreAddress(join(hub.home, "wallet.json"));
     await withClient(network, async (client) => {
@@ -155,26 +169,40 @@ describe("a café's owner who reads Korean and has no terminal", function () {
     expect(errors).to.deep.equal([]);
   });
 
-  it("joins a seat by the file from the sheet, makes a new line, and sees that the seat is gone", async () => {
+  it("joins a seat after a slip of the finger, makes a new line, and sees that the seat is gone", async () => {
     const opening = seat.click();
     await press("좌석 안내문 보기");
-    await see("좌석 연결하는 방법");
+    await see("시작-Start.cmd");
+    await see("아직 좌석을 연결할 수 없습니다");
+    const slip = String(await page.locator(".sheet code").textContent()).replace(/.$/, (last) =>
+      last === "O" ? "0" : "O",
+    );
     const [file] = await Promise.all([page.waitForEvent("download"), press("파일로 저장")]);
     await press("닫기");
-    const { page: there } = await visit((await opening).ownerUrl, { language: "ko", width: 380 });
+    const { page: there } = await visit((await opening).ownerUrl, look);
     await there.getByLabel("PC방의 좌석").check();
-    await there.getByLabel("또는 conun-seat.txt 파일").setInputFiles(await file.path());
-    await see("좌석 연결 코드", there);
+    const typed = there.getByLabel("좌석 연결 코드");
+    await typed.fill(slip);
+    await there.getByLabel("저절로 시작").uncheck();
     await press("연결하기", there);
-    await there.getByRole("button", { name: "끄기", disabled: false }).waitFor();
-    await see("의 좌석입니다", there);
+    await see("연결 코드를 잘못 입력했거나", there);
+    expect([await there.locator("h2").textContent(), await typed.inputValue()]).to.deep.equal([
+      "연결되지 않았습니다",
+      slip,
+    ]);
+    await there.getByLabel("또는 conun-seat.txt 파일").setInputFiles(await file.path());
+    await there.waitForFunction((old) => document.querySelector<HTMLInputElement>(".ask input")?.value !== old, slip);
+    await press("연결하기", there);
+    await see("카운터 컴퓨터에 연결되었습니다", there);
     expect(readFileSync(join(seat.home, ".config/systemd/user/conun-worker.service"), "utf8")).not.to.contain(
       "conun://",
     );
-    await see("/2 대가 일하는 중");
+    await see("컴퓨터 2대 중");
+    expect(await page.locator(".table").textContent()).not.to.match(/default|일감 0개/);
     await page.getByText("손님이 연결 코드를 봤다면").click();
-    await press("새 코드 만들기");
+    await Promise.all([press("새 코드 만들기"), press("좌석에서 빼기", there)]);
     const line = await page.locator(".sheet code").textContent();
+    expect(await hub.refuses({ act: "listenAt", host: "none of its own" })).to.equal("ARGUMENT_INVALID");
     expect(line?.split("/").pop())
       .to.have.length(32)
       .and.not.equal(
@@ -184,7 +212,6 @@ describe("a café's owner who reads Korean and has no terminal", function () {
           .pop(),
       );
     await press("닫기");
-    await press("좌석에서 빼기", there);
     await see("어떤 컴퓨터인가요?", there);
     await see("연결되어 있지 않습니다");
     await there.context().close();

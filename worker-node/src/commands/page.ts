@@ -23,6 +23,16 @@ const SEAT_DAYS = 7;
 /** The port unless another is named. */
 const USUAL_PORT = 8559;
 
+/** What stands in the window of a double click, whose reader may know neither terminals nor English. */
+const windowText = (url: string): string =>
+  [
+    "페이지가 열리지 않으면 이 컴퓨터의 브라우저에 아래 주소를 넣으세요.",
+    "If no page opens, give this address to a browser of this machine.",
+    `\n  ${url}\n`,
+    "다 쓴 뒤에는 이 창을 닫아도 됩니다. 켜 둔 작업 프로그램은 계속 일합니다.",
+    "When you are done you may close this window. A worker that was started goes on.",
+  ].join("\n");
+
 /** Serves a page about this machine to its own browsers until it is asked to stop. */
 export async function pageCommand(
   context: CommandContext,
@@ -30,22 +40,23 @@ export async function pageCommand(
 ): Promise<void> {
   const { loaded, out, signal } = context;
   const { stateDir } = loaded;
-  const tell = async (url: string, then: string, more = {}): Promise<void> => {
+  const tell = async (url: string, more = {}): Promise<void> => {
     // Whoever may not write there can read the page all the same.
     const ownerUrl = await newTicket(stateDir).then(
       (ticket) => `${url}#${ticket}`,
       () => url,
     );
-    out.result({ ready: true, url, ownerUrl, ...more }, `Open ${ownerUrl} in a browser of this machine. ${then}`);
+    const plain = `Open ${ownerUrl} in a browser of this machine. Ctrl-C closes it; a worker that it has started goes on.`;
+    out.result({ ready: true, url, ownerUrl, ...more }, open ? windowText(ownerUrl) : plain);
     if (open) openBrowser(ownerUrl);
   };
   const presence = takePresence(stateDir);
   try {
     const running = open && presence === undefined ? await runningPage(stateDir, signal) : undefined;
-    if (running !== undefined) return await tell(running, "It was served already.", { already: true });
+    if (running !== undefined) return await tell(running, { already: true });
     const page = await serve(new Desk(context), port, open);
     presence?.tell(page.url);
-    await tell(page.url, "Ctrl-C closes it; a worker that it has started goes on.");
+    await tell(page.url);
     await untilAborted(signal);
     await page.stop();
   } finally {

@@ -31,6 +31,8 @@ export interface Found {
   readonly network: string;
   /** A page that gives away its CON. */
   readonly faucet?: string | undefined;
+  /** Its web app, if that is what was named. */
+  readonly app?: string;
 }
 
 /** What the first question is filled in with: the configured network, but `local` only where one runs. */
@@ -57,11 +59,12 @@ export async function findNetwork(given: string, stop: AbortSignal): Promise<Fou
   const listed = await networksAt(address, signal);
   const entry = listed.find(({ id }) => id === wanted) ?? listed[0];
   if (entry === undefined) return { network: (await openNetwork(address, { signal })).name };
-  if (entry.members === undefined) return adopt(entry, url.host, signal);
+  const app = `${address}/${listed.length > 1 ? `?network=${entry.id}` : ""}`;
+  if (entry.members === undefined) return { ...(await adopt(entry, url.host, signal)), app };
   const asked = [...new Set([address, ...entry.members.map((member) => member.url)])].slice(0, 4);
   for (const member of asked) {
     try {
-      return { network: (await openNetwork(member, { signal })).name };
+      return { network: (await openNetwork(member, { signal })).name, app };
     } catch (error) {
       if (!(error instanceof ConunError) || error.code !== "NETWORK_UNREACHABLE") throw error;
     }

@@ -74,8 +74,25 @@ export interface RunStep {
   readonly wantsPractice: boolean;
   /** Undefined while the chain cannot be read. */
   readonly funds: Funds | undefined;
-  /** The line with which seats join, and whether they can reach this machine. */
-  readonly cafe: { readonly line: string | undefined; readonly isReachable: boolean } | undefined;
+  readonly cafe: Cafe | undefined;
+  /** The web app by whose address the network was named. */
+  readonly app: string | undefined;
+}
+
+/** An address of this machine, and who gets at it: itself, a private network, or perhaps everybody. */
+export interface HubAddress {
+  readonly host: string;
+  readonly reach: "own" | "private" | "public";
+}
+
+/** A machine with seats. */
+export interface Cafe {
+  /** With this seats join; there is one while the worker runs. */
+  readonly line: string | undefined;
+  /** Where it listens for them. */
+  readonly address: HubAddress;
+  /** Where else it could. */
+  readonly others: readonly HubAddress[];
 }
 
 export interface SeatStep {

@@ -21,6 +21,8 @@ export interface Progress {
   readonly beginsAgain?: boolean | undefined;
   /** A page that gives away the network's CON. */
   readonly faucet?: string | undefined;
+  /** The web app by whose address the network was named. */
+  readonly app?: string | undefined;
   /** Whether prices were asked for: some may be left out. */
   readonly isPriced?: boolean | undefined;
   readonly owner?: Address | undefined;

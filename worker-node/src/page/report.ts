@@ -2,6 +2,7 @@ import { hostname } from "node:os";
 import { toNumber } from "../cli/amounts.ts";
 import type { LocalState } from "../commands/status.ts";
 import type { RecentEarnings } from "../earnings/recent.ts";
+import { DEFAULT_GROUP } from "../fleet/groups.ts";
 import type { SeatReport } from "../fleet/report.ts";
 import { OWN } from "../fleet/status.ts";
 import type { Obstacle } from "../services/status/obstacles.ts";
@@ -47,7 +48,7 @@ function stateOf(status: LocalState["status"]): MachineReport["state"] {
 export function seatRows(seats: readonly SeatReport[], days: readonly string[]): readonly SeatRow[] {
   return seats.map(({ seat, name, group, now, seenAt, out, byDay }) => ({
     ...(seat === OWN.seat && { isOwn: true }),
-    ...{ name, group, running: now?.running ?? 0 },
+    ...{ name, group: group === DEFAULT_GROUP ? "" : group, running: now?.running ?? 0 },
     reason: out === undefined ? reasonOf(now) : WRONG,
     ...(now === undefined && seenAt !== undefined && { absentSince: seenAt / 1000 }),
     ...(out && { outAs: out.seat }),

@@ -28,6 +28,7 @@ export const ownerRequest = z.discriminatedUnion("act", [
   plain("computeNow").extend({ on: z.boolean() }),
   plain("practise"),
   plain("newCode"),
+  plain("listenAt").extend({ host: line }),
   plain("admit").extend({ seat: line }),
   plain("join").extend({ line, withMachine: z.boolean() }),
   plain("leave"),

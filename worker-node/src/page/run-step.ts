@@ -2,14 +2,15 @@ import { formatCon, fromUnits } from "@conun/sdk";
 import { toNumber } from "../cli/amounts.ts";
 import type { LocalState } from "../commands/status.ts";
 import type { LoadedConfig } from "../config/load.ts";
+import { readJoinCode } from "../fleet/join-code.ts";
 import { anywayUntil } from "../idle/anyway.ts";
 import { readPause } from "../idle/pause.ts";
-import { isOwn } from "../phones/address.ts";
+import { isNear, isOwn } from "../phones/address.ts";
 import { atRisk } from "../services/status/left-open.ts";
 import { exposureOf, mapExposure } from "../strategy/exposure.ts";
-import { ownService } from "./acts/run.ts";
+import { hubAddresses, ownService } from "./acts/run.ts";
 import { gasToGive } from "./needs.ts";
-import type { Funds, RunStep } from "./owner-view.ts";
+import type { Cafe, Funds, HubAddress, RunStep } from "./owner-view.ts";
 import type { Progress } from "./progress.ts";
 import type { Holdings, Standing } from "./standing.ts";
 
@@ -20,7 +21,7 @@ export function runStep(
   loaded: LoadedConfig,
   { running, status }: LocalState,
   standing: Standing | undefined,
-  { stakedAt = 0 }: Progress,
+  { app, stakedAt = 0 }: Progress,
 ): RunStep {
   const { config, stateDir } = loaded;
   const now = Date.now();
@@ -39,7 +40,7 @@ export function runStep(
   const isHeld = (live?.fleet?.own ?? live?.run)?.hold !== undefined;
   const until = anywayUntil(stateDir, now);
   return {
-    ...{ name: "run", running, isLocal, isNew, withMachine: ownService(loaded) !== undefined },
+    ...{ name: "run", running, isLocal, isNew, app, withMachine: ownService(loaded) !== undefined },
     hasRun: (status?.updatedAt ?? 0) > stakedAt,
     mayChange: !running && (isLocal || isEmpty),
     paused: readPause(stateDir, now) !== undefined,
@@ -51,11 +52,18 @@ export function runStep(
     unpaid: live?.commitments.length ?? 0,
     wantsPractice: standing?.isLocal === true && isNew && isIdle && (holdings?.allocated ?? 0n) > 0n,
     funds: standing && holdings && fundsOf(loaded, standing, holdings),
-    cafe:
-      config.fleet.enabled || live?.fleet !== undefined
-        ? { line: live?.fleet?.joinCode, isReachable: !config.fleet.enabled || !isOwn(config.fleet.host) }
-        : undefined,
+    cafe: config.fleet.enabled || live?.fleet ? cafeOf(live?.fleet?.joinCode, config.fleet.host) : undefined,
   };
+}
+
+/** @param addresses Those that the owner can choose from. */
+export function cafeOf(line: string | undefined, configured: string, addresses = hubAddresses()): Cafe {
+  const used = line === undefined ? configured : readJoinCode(line).host;
+  const told = (host: string): HubAddress => ({
+    host,
+    reach: isOwn(host) ? "own" : isNear(host) ? "private" : "public",
+  });
+  return { line, address: told(used), others: addresses.filter((host) => host !== used).map(told) };
 }
 
 function fundsOf({ config }: LoadedConfig, standing: Standing, holdings: Holdings): Funds {

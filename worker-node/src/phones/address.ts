@@ -43,6 +43,13 @@ export function nearAddresses(interfaces = networkInterfaces()): readonly string
   );
 }
 
+/** All addresses of IPv4 at which other machines may reach this one, those of the internet too. */
+export function outerAddresses(interfaces = networkInterfaces()): readonly string[] {
+  return Object.values(interfaces).flatMap((list) =>
+    (list ?? []).filter(({ address, family }) => family === "IPv4" && !isOwn(address)).map(({ address }) => address),
+  );
+}
+
 /** What stands for this machine's address in its local network, whatever that is. */
 export const LAN = "lan";
 /** The likeliest first: routers of homes and shops give these, while containers and tunnels mostly take 172.16 and above. */

@@ -19,7 +19,10 @@ function Missing({ what }: { readonly what: string }): JSX.Element {
       <p>
         <strong>{what}</strong> {isOwnNetwork(network()) ? t.makeThem : t.askForThem}
       </p>
-      <Commands lines={["npx -y pnpm@12 release:build"]} />
+      <details class="for-experts">
+        <summary>{t.forHost}</summary>
+        <Commands lines={["npx -y pnpm@12 release:build"]} />
+      </details>
     </div>
   );
 }
@@ -59,9 +62,13 @@ export function Download({ system }: { readonly system: System }): JSX.Element {
       </p>
       <p class="note digest">
         {file.name} · {host}
-        <br />
-        SHA-256 <code>{file.digest}</code>
       </p>
+      <details class="for-experts digest">
+        <summary>{t.digest}</summary>
+        <p>
+          SHA-256 <code>{file.digest}</code>
+        </p>
+      </details>
       {isPlain ? <p class="note">{t.plain}</p> : null}
     </>
   );

@@ -59,12 +59,15 @@ export function Steps({ own }: { readonly own: System | undefined }): JSX.Elemen
           </p>
         </Step>
         <Step title={t.openTitle}>
-          <p>{t[`open ${system}`](LAUNCHERS[system])}</p>
+          <p>
+            {t[`open ${system}`](LAUNCHERS[system])} {t.window}
+          </p>
           <p class="note">{t[`warning ${system}`]}</p>
         </Step>
         <Step title={t.addressTitle}>
-          <p>{isOwn ? t.addressLocal : t.address}</p>
-          <Commands lines={[isOwn ? "local" : addressOf(network().id)]} />
+          <p>{t.address}</p>
+          <Commands lines={[addressOf(network().id)]} />
+          {isOwn ? <p class="note">{t.addressLocal}</p> : null}
         </Step>
         <Step title={t.stakeTitle}>
           <p>

@@ -39,7 +39,11 @@ export function Browsers(): JSX.Element {
         <section>
           <h2>{t.phonesTitle}</h2>
           <p>{t.phonesText}</p>
-          <Commands lines={["conun-worker start --phones lan"]} />
+          <details class="for-experts">
+            <summary>{t.phonesHow}</summary>
+            <p>{t.phonesStart}</p>
+            <Commands lines={["conun-worker start --phones lan"]} />
+          </details>
           <p class="note">{t.phonesNote}</p>
         </section>
         <section>
@@ -58,7 +62,7 @@ export function Browsers(): JSX.Element {
 export function FromSource(): JSX.Element {
   const { source } = network();
   return (
-    <details class="from-source">
+    <details class="for-experts from-source">
       <summary>{t.sourceTitle}</summary>
       <p>
         {t.getIt} {source === undefined ? t.noSource : null}

@@ -4,6 +4,7 @@ import { Facts } from "../../parts/page.tsx";
 import { language } from "../../text/language.ts";
 import { machineWords as t } from "../../text/machine.ts";
 import { type Bar, Bars, roughly } from "./bars.tsx";
+import { conText } from "./told.ts";
 
 const DAY: Intl.DateTimeFormatOptions = { weekday: "short", day: "numeric", month: "short" };
 
@@ -27,7 +28,8 @@ export function Earnings({ of: { week, after, worth, days, hours } }: { readonly
   const dayOf = (start: number): string => new Date(start * 1000).toLocaleDateString(language.value, DAY);
   return (
     <>
-      <Facts of={[[`${t.week}${costs}`, `${roughly(week)} CON${money}`]]} />
+      <Facts of={[[`${t.week}${costs}`, `${conText(week)}${money}`]]} />
+      <p class="note">{t.weekNote}</p>
       <div class="pictures">
         <Picture title={t.byDay} bars={days.map(({ start, con }) => ({ name: dayOf(start), con }))} />
         <Picture title={t.byHour} bars={hours.map((con, hour) => ({ name: `${hour}:00`, con }))} />

@@ -2,11 +2,11 @@ import type { JSX } from "preact";
 import type { SeatRow } from "../../../../worker-node/src/page/machine-report.ts";
 import { Section } from "../../parts/page.tsx";
 import { machineWords as t } from "../../text/machine.ts";
-import { Bars, roughly } from "./bars.tsx";
+import { Bars } from "./bars.tsx";
 import { Do } from "./controls.tsx";
 import { owner } from "./owner.ts";
 import { Reason } from "./reason.tsx";
-import { timeText } from "./told.ts";
+import { conText, timeText } from "./told.ts";
 
 function Seat({
   of: { name, isOwn, group, reason, running, absentSince, outAs, days },
@@ -23,7 +23,11 @@ function Seat({
       </td>
       <td data-name={t.now}>
         <span class={outAs === undefined ? "" : "is-out"}>
-          {reason === undefined ? <span class="computes">{t.computes(running)}</span> : <Reason of={reason} />}
+          {reason === undefined ? (
+            <span class="computes">{running === 0 ? t.waitsForWork : t.computes(running)}</span>
+          ) : (
+            <Reason of={reason} />
+          )}
           {absentSince === undefined ? null : <span class="below">{t.absentSince(timeText(absentSince))}</span>}
           {outAs === undefined || owner.value === "reader" ? null : (
             <span class="below">
@@ -34,7 +38,7 @@ function Seat({
       </td>
       <td data-name={t.earned} class="figure">
         <div>
-          <span class="amount">{roughly(days.reduce((sum, con) => sum + con, 0))} CON</span>
+          <span class="amount">{conText(days.reduce((sum, con) => sum + con, 0))}</span>
           <Bars of={days.map((con, at) => ({ name: t.daysAgo(days.length - 1 - at), con }))} />
         </div>
       </td>
@@ -45,7 +49,10 @@ function Seat({
 /** The machines that compute for this one. */
 export function Fleet({ seats }: { readonly seats: readonly SeatRow[] }): JSX.Element {
   return (
-    <Section title={t.fleet(seats.filter(({ reason }) => reason === undefined).length, seats.length)}>
+    <Section
+      title={t.fleet(seats.filter(({ reason }) => reason === undefined).length, seats.length)}
+      note={t.fleetNote}
+    >
       <table class="table">
         <thead>
           <tr>

@@ -38,9 +38,11 @@ function TakeOut({ of: funds, running }: { readonly of: Held; readonly running: 
 /** The owner's money: where it is, what of it can be lost, and the way out. */
 export function Funds({
   of: funds,
+  app,
   running,
 }: {
   readonly of: Held | undefined;
+  readonly app: string | undefined;
   readonly running: boolean;
 }): JSX.Element {
   if (funds === undefined) {
@@ -77,7 +79,14 @@ export function Funds({
         </p>
         {hasWallet ? (
           <>
-            <p class="note">{t.spend}</p>
+            <p class="note">
+              {t.spend}{" "}
+              {app === undefined ? null : (
+                <a href={`${app}#/me?backup`} target="_blank" rel="noreferrer">
+                  {t.toApp(new URL(app).host)}
+                </a>
+              )}
+            </p>
             <p class="actions">
               <Do kind="plain" label={setupWords.saveBackup} request={{ act: "backup" }} />
               <Do kind="plain" label={staked === 0 ? t.stakeAgain : t.changeStake} request={{ act: "plan" }} />

@@ -83,11 +83,12 @@ function Owned({
 }): JSX.Element {
   const [machine] = report.machines;
   const shown = <Report machines={report.machines.map(forOwner)} seats={report.seats} />;
-  if (step.name === "run" && step.cafe?.line !== undefined && showsSheet.value) return <Sheet line={step.cafe.line} />;
   return (
     <>
       {failure === undefined ? null : <Failed of={failure} />}
-      {step.name === "run" ? (
+      {step.name === "run" && step.cafe?.line !== undefined && showsSheet.value ? (
+        <Sheet cafe={step.cafe} line={step.cafe.line} />
+      ) : step.name === "run" ? (
         <Run step={step} machine={machine}>
           {shown}
         </Run>

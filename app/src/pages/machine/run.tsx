@@ -36,7 +36,7 @@ export function PauseOrResume({ paused }: { readonly paused: boolean }): JSX.Ele
 }
 
 function Off({ step, isFirst }: { readonly step: RunStep; readonly isFirst: boolean }): JSX.Element {
-  const { atRisk, funds, isLocal, withMachine } = step;
+  const { atRisk, cafe, funds, isLocal, withMachine } = step;
   if (funds?.staked === 0 && funds.bound === 0) return <p>{t.noStake}</p>;
   return (
     <>
@@ -46,12 +46,13 @@ function Off({ step, isFirst }: { readonly step: RunStep; readonly isFirst: bool
       <p>
         {t.startLead} {step.rests === undefined ? "" : t.rests}
       </p>
-      <Start withMachine={withMachine || (isFirst && !isLocal)} />
+      <Start withMachine={withMachine || (isFirst && (cafe !== undefined || !isLocal))} />
     </>
   );
 }
 
-function On({ step }: { readonly step: RunStep }): JSX.Element {
+/** @param isNewcomer Who waits at the machine for its first pay, and so keeps it from working. */
+function On({ step, isNewcomer }: { readonly step: RunStep; readonly isNewcomer: boolean }): JSX.Element {
   const { atRisk, paused, rests, unpaid, withMachine } = step;
   const asks = useSignal(false);
   const toggle = (): void => {
@@ -65,7 +66,14 @@ function On({ step }: { readonly step: RunStep }): JSX.Element {
         {paused ? t.pausedLead : t.onLead} {withMachine ? t.startsWithMachine : t.endsWithMachine}{" "}
         {unpaid === 0 ? "" : t.unpaid(unpaid)}
       </p>
-      {rests === undefined || paused ? null : (
+      {rests === undefined || paused ? null : isNewcomer && rests.isNow && until === undefined ? (
+        <div class="notice next">
+          <p>
+            <strong>{t.oneMoreStep}</strong> {t.restsNow} {t.computeNowLead}
+          </p>
+          <Do label={t.computeNow} request={{ act: "computeNow", on: true }} />
+        </div>
+      ) : (
         <p>
           {until === undefined ? (rests.isNow ? t.restsNow : t.rests) : t.computesUntil(timeText(until))}{" "}
           <Do
@@ -138,10 +146,10 @@ export function Run({
       <section class="setup">
         {isNew && paid ? (
           <p class="notice first" role="status">
-            <strong>{t.first}</strong> {t.firstAmount(conText(paid))}
+            <strong>{t.first}</strong>
           </p>
         ) : null}
-        {running ? <On step={step} /> : <Off step={step} isFirst={isFirst} />}
+        {running ? <On step={step} isNewcomer={isNew && !paid} /> : <Off step={step} isFirst={isFirst} />}
         {running && isLocal && funds?.staked ? <Practice isDue={wantsPractice && paid === 0} /> : null}
         {mayChange && !isFirst ? (
           <p class="way-back">
@@ -151,7 +159,7 @@ export function Run({
       </section>
       {cafe === undefined || isFirst ? null : <Cafe cafe={cafe} />}
       {isFirst ? null : children}
-      <Funds of={funds} running={running} />
+      <Funds of={funds} app={step.app} running={running} />
     </>
   );
 }

@@ -40,7 +40,11 @@ function Begin({ step }: { readonly step: Extract<Step, { name: "begin" }> }): J
           isReady={network.value.trim() !== ""}
           busy={t.connecting}
         >
-          <Typed label={t.network} note={network.value === "local" ? t.networkLocal : t.networkNote} into={network} />
+          <Typed
+            label={t.network}
+            note={step.network === "local" && network.value === "local" ? t.networkLocal : t.networkNote}
+            into={network}
+          />
         </Ask>
       )}
     </>

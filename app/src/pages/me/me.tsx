@@ -1,6 +1,7 @@
 import type { JSX } from "preact";
 import { readHoldings } from "../../data/holdings.ts";
 import { useQuery } from "../../data/query.ts";
+import { place } from "../../frame/place.ts";
 import { Account } from "../../parts/account.tsx";
 import { Act } from "../../parts/act.tsx";
 import { again } from "../../parts/again.ts";
@@ -13,6 +14,7 @@ import { connection } from "../../wallet/connection.ts";
 import { Deposit } from "./deposit.tsx";
 import { Due } from "./due.tsx";
 import { Fees } from "./fees.tsx";
+import { FromBackup } from "./from-backup.tsx";
 import { Jobs } from "./jobs.tsx";
 import { Pocket } from "./pocket.tsx";
 import { Say } from "./say.tsx";
@@ -27,6 +29,8 @@ const wallet = () => import("../../wallet/connected.ts");
 export default function Me(): JSX.Element {
   const used = connection.value;
   const address = used?.address;
+  // The page of a machine leads here.
+  const hasBackup = place.value.query.has("backup");
   const holdings = useQuery(
     address === undefined ? undefined : `holdings ${address}`,
     (signal) => readHoldings(address ?? "0x", signal),
@@ -35,7 +39,8 @@ export default function Me(): JSX.Element {
   if (used === undefined || address === undefined) {
     return (
       <Page title={t.title} lead={t.lead}>
-        <Start />
+        {hasBackup ? null : <Start />}
+        <FromBackup />
       </Page>
     );
   }
@@ -53,6 +58,7 @@ export default function Me(): JSX.Element {
   );
   return (
     <Page title={t.title} actions={actions}>
+      {hasBackup ? <FromBackup /> : null}
       <p class="who">
         <Account address={address} /> <Copy text={address} /> <span class="note">{used.name}</span>
         <Act kind="plain" label={t.change} run={async () => (await wallet()).change()} />

@@ -10,7 +10,7 @@ import type { ActName, Asked } from "../requests.ts";
 import { begin } from "./begin.ts";
 import { plan } from "./plan.ts";
 import { prices } from "./prices.ts";
-import { newCode, start, stop } from "./run.ts";
+import { listenAt, newCode, start, stop } from "./run.ts";
 import { join, leave } from "./seat.ts";
 import { faucet, stake, takeOut } from "./stake.ts";
 import { backup, importWallet, nameWallet, newWallet } from "./wallet.ts";
@@ -68,6 +68,7 @@ export const ACTS: { readonly [Name in ActName]: Act<Name> } = {
   // Posting takes much of the SDK that nothing else here does.
   practise: { at: ["run"], isLocal: true, run: async (context) => (await import("./practise.ts")).practise(context) },
   newCode: { at: (step) => step.name === "run" && step.cafe?.line !== undefined, isLocal: true, run: newCode },
+  listenAt: { at: (step) => step.name === "run" && step.cafe !== undefined, isLocal: true, run: listenAt },
   admit: { at: ["run"], isLocal: true, run: (context, { seat }) => fleetCommand(context, { days: 1, admit: seat }) },
   join: { at: (step) => step.name === "seat" || (step.name === "begin" && step.maySit), run: join },
   leave: { at: ["seat"], run: leave },

@@ -17,7 +17,7 @@ import type { Asked } from "../requests.ts";
 export async function begin(context: CommandContext, { role, network: given }: Asked<"begin">): Promise<void> {
   const status = hasOperator(context.loaded) ? undefined : readStatus(context.loaded.stateDir);
   if (status !== undefined && atRisk(status) !== undefined) throw keyMissing(context.loaded);
-  const { network, faucet } = await findNetwork(given, context.signal);
+  const { network, faucet, app } = await findNetwork(given, context.signal);
   const before = context.loaded.config;
   const loaded = loadAgain(context.loaded, { network });
   const file = before.key.password_file ?? passwordBeside(loaded);
@@ -32,5 +32,5 @@ export async function begin(context: CommandContext, { role, network: given }: A
     await changeConfig(loaded.file, { ...settings, network, "run.mode": changes ? modeFor(network) : undefined });
   }
   await initialise({ ...context, loaded }, { password: [filePassword(file)], settings });
-  await noteProgress(loaded.stateDir, { beginsAgain: undefined, plan: undefined, isPriced: undefined, faucet });
+  await noteProgress(loaded.stateDir, { beginsAgain: undefined, plan: undefined, isPriced: undefined, faucet, app });
 }

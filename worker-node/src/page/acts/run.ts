@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from "node:timers/promises";
-import { ConunError } from "@conun/sdk";
+import { ConunError, failure } from "@conun/sdk";
 import type { CommandContext } from "../../commands/context.ts";
 import { fleetCommand } from "../../commands/fleet.ts";
 import { isUntouched, serviceInstall, serviceUninstall } from "../../commands/service.ts";
@@ -13,7 +13,7 @@ import { readNote } from "../../installation/service/note.ts";
 import { untilItWorks } from "../../installation/service/proof.ts";
 import type { Service } from "../../installation/service/service.ts";
 import { serviceFor } from "../../installation/service/services.ts";
-import { isOwn, lanAddress, nearAddresses } from "../../phones/address.ts";
+import { isOwn, lanAddress, outerAddresses } from "../../phones/address.ts";
 import { lockHolder } from "../../store/lock.ts";
 
 const DRAIN_SECONDS = 30;
@@ -84,7 +84,7 @@ async function withOwnAddress(loaded: LoadedConfig): Promise<LoadedConfig> {
   const named = loaded.values.fleet?.host;
   const isGood =
     named !== undefined &&
-    (isOwn(named) || !/^[\d.]+$/.test(named) || named === "0.0.0.0" || nearAddresses().includes(named));
+    (isOwn(named) || !/^[\d.]+$/.test(named) || named === "0.0.0.0" || outerAddresses().includes(named));
   const host = lanAddress();
   if (!loaded.config.fleet.enabled || isGood || host === undefined || loaded.file === undefined) return loaded;
   await changeConfig(loaded.file, { "fleet.host": host });
@@ -113,12 +113,28 @@ const elsewhere = (pid: number | undefined): Error =>
   workerError("WORKER_LOCKED", `Process ${pid ?? "unknown"} runs the worker, and the page did not start it.`);
 
 /** `fleet --new-code`, between a stop and a start. */
-export async function newCode(context: CommandContext): Promise<void> {
+export function newCode(context: CommandContext): Promise<void> {
+  return whileStopped(context, () => fleetCommand(context, { days: 1, newCode: true }));
+}
+
+/** Where a hub can be told to listen. By itself it takes none that the internet may reach. */
+export const hubAddresses = (): readonly string[] => [...outerAddresses(), "127.0.0.1"];
+
+/** Has the hub listen at the address that its owner chose. */
+export async function listenAt(context: CommandContext, { host }: { readonly host: string }): Promise<void> {
+  const { file } = context.loaded;
+  if (file === undefined) throw workerError("USAGE", "There is no configuration file to keep the address in.");
+  if (!hubAddresses().includes(host)) throw failure("ARGUMENT_INVALID", `This machine has no address ${host}.`);
+  const change = () => changeConfig(file, { "fleet.host": host });
+  await ((await runs(context)) ? whileStopped(context, change) : change());
+}
+
+async function whileStopped(context: CommandContext, change: () => Promise<unknown>): Promise<void> {
   const withMachine = ownService(context.loaded) !== undefined;
   await stop(context);
   try {
-    await fleetCommand(context, { days: 1, newCode: true });
+    await change();
   } finally {
-    await start(context, { withMachine });
+    await start({ ...context, loaded: loadAgain(context.loaded) }, { withMachine });
   }
 }

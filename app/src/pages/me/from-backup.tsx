@@ -1,0 +1,15 @@
+import type { JSX } from "preact";
+import { go } from "../../frame/place.ts";
+import { Act } from "../../parts/act.tsx";
+import { meWords as t } from "../../text/me.ts";
+
+/** For the owner of a machine, whose page calls it a wallet. */
+export function FromBackup(): JSX.Element {
+  const open = async (): Promise<void> => (await import("../../wallet/connected.ts")).restore();
+  return (
+    <div class="notice">
+      <p>{t.haveBackupNote}</p>
+      <Act kind="button quiet" label={t.haveBackup} run={open} done={() => go("/me", {}, true)} />
+    </div>
+  );
+}
