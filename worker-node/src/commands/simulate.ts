@@ -77,7 +77,7 @@ export async function simulate(
       getTerms(client, { signal }),
       unbondingSeconds(client, signal),
     ]);
-    const terms = { expiryFloor, limit: config.stake.max_at_risk, unbondingSeconds: seconds };
+    const terms = { expiryFloor, limit: config.stake.riskLimit, unbondingSeconds: seconds };
     const recommendation = recommendationOf(week, terms);
     const advice = adviceOn(week, { isStaked, hasKey: self !== undefined });
     return {

@@ -185,7 +185,7 @@ export async function stakeSetup(
       staked: missing > 0n ? fromUnits(missing) : 0n,
     });
     const first = missing > 0n ? `, staking ${stakeAmount(missing)} first` : "";
-    await tellRisk(context, client, { units, limit: context.loaded.config.stake.max_at_risk });
+    await tellRisk(context, client, { units, limit: context.loaded.config.stake.riskLimit });
     await agree(
       `Let ${operator} work with ${stakeAmount(units)} of ${owner} (${scopedStakeText(parts)})${first}?${gas.told}`,
     );

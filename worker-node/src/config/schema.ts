@@ -340,6 +340,12 @@ export const configSchema = z
       maxOutputBytes: config.work.max_output_mib * MIB,
       maxBatchOutputBytes: config.work.max_batch_output_mib * MIB,
     },
+    stake: {
+      ...config.stake,
+      // Programs read an amount there, or none.
+      max_at_risk: config.stake.max_at_risk === "half" ? undefined : config.stake.max_at_risk,
+      riskLimit: config.stake.max_at_risk,
+    },
   }));
 
 /** A whole configuration: amounts in wei, all defaults filled in. */

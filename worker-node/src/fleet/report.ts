@@ -1,3 +1,4 @@
+import { reasonOf } from "../services/status/told-hold.ts";
 import type { WorkerStatus } from "../services/status/worker-status.ts";
 import type { SeatBooks } from "./books.ts";
 import { type OutSeat, outOf } from "./out.ts";
@@ -35,7 +36,7 @@ export function lastDays(count: number): readonly string[] {
 
 /** The hub's own machine while its worker runs without the fleet. */
 function ownAlone({ cores, run, startedAt, updatedAt }: WorkerStatus): SeatStatus {
-  const hold = run?.hold;
+  const hold = run?.hold && { ...run.hold, reason: reasonOf(run.hold) };
   const since = hold === undefined ? startedAt : updatedAt - hold.seconds * 1000;
   return { ...OWN, group: "", cores: cores.limit, running: cores.running, hold, since };
 }

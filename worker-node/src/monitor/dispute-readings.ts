@@ -1,5 +1,6 @@
 import { toNumber } from "../cli/amounts.ts";
 import type { SideStatus } from "../services/disputes/dispute-status.ts";
+import { reasonOf } from "../services/status/told-hold.ts";
 import type { WorkerStatus } from "../services/status/worker-status.ts";
 import type { Reading, Sample } from "./gauges.ts";
 
@@ -24,7 +25,7 @@ function bySide(
 export const DISPUTES: readonly Reading<WorkerStatus>[] = [
   {
     ...{ name: "conun_worker_held", type: "gauge", help: "Whether tasks stand still", labels: ["reason"] },
-    read: ({ run }) => [[{ reason: run?.hold?.reason ?? "" }, run?.hold ? 1 : 0]],
+    read: ({ run }) => [[{ reason: run?.hold ? reasonOf(run.hold) : "" }, run?.hold ? 1 : 0]],
   },
   {
     ...{ name: "conun_worker_held_seconds_total", type: "counter", labels: ["reason"] },

@@ -1,6 +1,7 @@
 import { describeError } from "@conun/sdk";
 import { stakeAmount } from "../cli/output.ts";
 import { type Obstacle, obstaclesIn } from "../services/status/obstacles.ts";
+import { reasonOf } from "../services/status/told-hold.ts";
 import type { WorkerStatus } from "../services/status/worker-status.ts";
 
 /** One thing that a worker needs, and why it is as it is. */
@@ -34,7 +35,7 @@ export function checksOf({ status: ask, touch }: Watched, minGas: bigint): reado
     check("chain", (code) => code.startsWith("chain-"), `Block ${chain.block} was read.`),
     journalCheck(touch),
     check("gas", (code) => code === "no-coins", "The operator can pay for transactions."),
-    check("tasks", (code) => code === run?.hold?.reason, "They may run."),
+    check("tasks", (code) => code === (run?.hold && reasonOf(run.hold)), "They may run."),
   ];
   if (works)
     checks.push(

@@ -1,5 +1,6 @@
 import { toNumber } from "../cli/amounts.ts";
 import { HOLD_REASONS } from "../idle/rules.ts";
+import { reasonOf } from "../services/status/told-hold.ts";
 import type { WorkerStatus } from "../services/status/worker-status.ts";
 import type { Reading, Sample } from "./gauges.ts";
 
@@ -8,7 +9,8 @@ const STATES = ["starting", "draining", "stopped", "watches", "works", ...HOLD_R
 
 function stateOf({ run, state, works }: WorkerStatus): (typeof STATES)[number] {
   if (state !== "working") return state;
-  return run?.hold?.reason ?? (works ? "works" : "watches");
+  if (run?.hold !== undefined) return reasonOf(run.hold);
+  return works ? "works" : "watches";
 }
 
 /** Results of a worker's own that are on chain and not paid yet. */

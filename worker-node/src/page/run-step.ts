@@ -72,7 +72,7 @@ function fundsOf({ config }: LoadedConfig, standing: Standing, holdings: Holding
   const exposure = exposureOf({
     allocated,
     reserved: reserved + bound,
-    limit: config.stake.max_at_risk,
+    limit: config.stake.riskLimit,
     unbondingSeconds,
   });
   const gas = allocated === 0n ? 0n : gasToGive(standing, config.gas.min_balance);

@@ -67,7 +67,7 @@ function keepsPassword({ config: { key } }: LoadedConfig): boolean {
 
 function offerOf(plan: Plan, { config }: LoadedConfig, standing: Standing, { allocated }: Holdings): Offer {
   const { unbondingSeconds, playMoney } = standing;
-  const exposure = exposureOf({ allocated: con(plan.con), limit: config.stake.max_at_risk, unbondingSeconds });
+  const exposure = exposureOf({ allocated: con(plan.con), limit: config.stake.riskLimit, unbondingSeconds });
   return {
     con: plan.con,
     verdict: plan.verdict,

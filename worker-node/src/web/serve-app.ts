@@ -5,7 +5,7 @@ import { type AppFile, readApp } from "./app-files.ts";
 import { cloneRelease, RELEASE_PATH, releasedIn, sendReleased } from "./release-files.ts";
 
 /** Content of `networks.json`: what the app looks at. */
-type Networks = () => { readonly networks: readonly object[] };
+type Networks = () => unknown;
 
 export interface ServeAppOptions {
   readonly networks: Networks;
@@ -63,9 +63,10 @@ export function appFiles(
   release: readonly (string | undefined)[],
 ) {
   const offered = (): string | undefined => release.find((folder) => releasedIn(folder).length > 0);
-  const described = (): ReturnType<Networks> => {
-    const downloads = offered() === undefined ? {} : { downloads: RELEASE_PATH };
-    return { networks: networks().networks.map((network) => ({ ...downloads, ...network })) };
+  const described = (): unknown => {
+    const content = networks() as { readonly networks?: unknown } | undefined;
+    if (!Array.isArray(content?.networks) || offered() === undefined) return content;
+    return { ...content, networks: content.networks.map((network) => ({ downloads: RELEASE_PATH, ...network })) };
   };
   return (request: IncomingMessage, response: ServerResponse, place: URL, onBytes?: (bytes: number) => void): void => {
     const path = place.pathname.slice(1) || "index.html";

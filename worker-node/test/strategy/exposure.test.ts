@@ -10,7 +10,7 @@ describe("what can be lost", () => {
   const of = (allocated: number, max_at_risk?: string, reserved = 0) =>
     exposureOf({
       ...{ allocated: con(allocated), reserved: con(reserved), unbondingSeconds: WEEK },
-      limit: parseConfig(max_at_risk === undefined ? {} : { stake: { max_at_risk } }).stake.max_at_risk,
+      limit: parseConfig(max_at_risk === undefined ? {} : { stake: { max_at_risk } }).stake.riskLimit,
     });
 
   it("at a time is half of the stake unless it is small, or as the owner says", () => {

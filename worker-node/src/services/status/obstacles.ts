@@ -3,6 +3,7 @@ import { duration } from "../../cli/output.ts";
 import { workerErrors } from "../../errors.ts";
 import { refillText } from "../../strategy/gas-supply.ts";
 import { unopenedText } from "./left-open.ts";
+import { reasonOf } from "./told-hold.ts";
 import type { WorkerStatus } from "./worker-status.ts";
 
 /** Something that keeps all work or all pay away. */
@@ -29,7 +30,7 @@ export function obstaclesIn(status: WorkerStatus, minGas: bigint): Obstacle[] {
   const { account, chain, fleet, operator, owner, run, state, works } = status;
   const found: Obstacle[] = [];
   if (run?.hold !== undefined) {
-    found.push({ code: run.hold.reason, what: `Tasks ${runText(run)}.`, todo: run.hold.todo });
+    found.push({ code: reasonOf(run.hold), what: `Tasks ${runText(run)}.`, todo: run.hold.todo });
   }
   if (fleet?.problem !== undefined) {
     found.push({ code: "fleet-file", what: fleet.problem, todo: "Correct the file; it is read again at once." });

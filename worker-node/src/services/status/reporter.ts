@@ -15,6 +15,7 @@ import type { DoubtCheck } from "../work/doubt-check.ts";
 import { type ProfitStatus, profitOf } from "./profit.ts";
 import type { Refutations } from "./refutations.ts";
 import { writeMetrics, writeStatus } from "./status-file.ts";
+import { toldHold } from "./told-hold.ts";
 import type { Unopened } from "./unopened.ts";
 import type { EndpointStatus, WorkerStatus } from "./worker-status.ts";
 
@@ -92,7 +93,7 @@ export class Reporter
     }
     const exposure = exposureOf({
       ...{ allocated: fromUnits(units), reserved: fromUnits(reservedUnits) },
-      ...{ limit: config.stake.max_at_risk, unbondingSeconds: account.unbondingSeconds },
+      ...{ limit: config.stake.riskLimit, unbondingSeconds: account.unbondingSeconds },
     });
     const pending = client.tx?.pending() ?? [];
     return {
@@ -120,7 +121,7 @@ export class Reporter
       exposure: mapExposure(exposure, String),
       run: {
         mode: config.run.mode,
-        hold: gate.hold && { ...gate.hold, seconds: Math.round(gate.standsMs / 1000) },
+        hold: gate.hold && toldHold(gate.hold, Math.round(gate.standsMs / 1000)),
         heldSeconds: Object.fromEntries([...gate.heldMs].map(([reason, ms]) => [reason, Math.round(ms / 1000)])),
       },
       cores: { limit: computer.cores, running: computer.running },

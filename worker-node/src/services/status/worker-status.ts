@@ -1,6 +1,6 @@
 import type { ChainState } from "../../chain/follower.ts";
 import type { FleetStatus } from "../../fleet/status.ts";
-import type { Hold, HoldReason } from "../../idle/rules.ts";
+import type { HoldReason } from "../../idle/rules.ts";
 import type { PhoneStatus } from "../../phones/messages.ts";
 import type { Unshown } from "../../strategy/duty.ts";
 import type { Exposure } from "../../strategy/exposure.ts";
@@ -13,6 +13,7 @@ import type { WatchStatus } from "../watch/watcher.ts";
 import type { RefusalSummary } from "../work/refusal-book.ts";
 import type { ProfitStatus } from "./profit.ts";
 import type { Refutation } from "./refutations.ts";
+import type { ToldHold } from "./told-hold.ts";
 
 /** One endpoint of the chain. The address stands without path, which often holds an access key. */
 export interface EndpointStatus {
@@ -58,7 +59,7 @@ export interface WorkerStatus {
   /** Whether this machine computes now, and if not, why. Unix milliseconds, and seconds since the start. */
   readonly run?: {
     readonly mode: "always" | "auto" | "never";
-    readonly hold?: (Hold & { readonly seconds: number }) | undefined;
+    readonly hold?: ToldHold | undefined;
     readonly heldSeconds: Readonly<Partial<Record<HoldReason, number>>>;
   };
   readonly cores: { readonly limit: number; readonly running: number };

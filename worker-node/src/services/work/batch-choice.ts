@@ -197,7 +197,7 @@ export class BatchChoice extends Component<
     const rivals = planned.filter((one) => account.for(one.job.spec)?.self.allotmentId === self.allotmentId);
     const staked = room({
       ...{ want, bondUnits: toUnits(job.spec.bond) },
-      maxAtRisk: riskLimit(config.stake.max_at_risk, account.total.units * UNIT),
+      maxAtRisk: riskLimit(config.stake.riskLimit, account.total.units * UNIT),
       freeUnits: units - reservedUnits - bondsOf(rivals) / UNIT,
       atRisk: account.total.reservedUnits * UNIT + bondsOf(planned),
     });
