@@ -61,6 +61,26 @@ describeScenarios("a service of the chain that misbehaves", con("1000"), (stage)
     for (const account of [signer.address, worker.operator]) await expectSentOnce(market, account);
     expect(await worker.stop(), worker.log).to.equal(0);
   });
+
+  it("a job that was just posted is known, though the first answers lack it and no block follows", async () => {
+    const { market } = stage();
+    const service = await RpcService.open(market.node.url, {});
+    market.defer(() => service.stop());
+    const signer = await market.account();
+    await market.give(signer.address, con("100"));
+    const { deployment, storage } = market;
+    await using conun = await Conun.connect({ rpc: service.url, deployment, signer, storage: storage.url });
+    const job = await post(conun, [mixerInput(1000, 8)], { batchSize: 1 });
+    const asked = () => service.asked.get("eth_getLogs") ?? 0;
+    const from = asked();
+    service.faults = {
+      noBlooms: true,
+      get omitsLogs() {
+        return asked() <= from + 3 ? "all" : (undefined as never);
+      },
+    };
+    expect((await job.state()).spec).to.deep.equal(job.spec);
+  });
 });
 
 describeScenarios("an operator without coins for gas", con("1000"), (stage) => {

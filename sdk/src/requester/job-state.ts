@@ -1,5 +1,6 @@
 import type { Client } from "../client/client.ts";
 import { anyOf } from "../client/events/decode.ts";
+import { SHALLOW } from "../client/events/depth.ts";
 import { marketTopics } from "../client/events/get.ts";
 import { postedJob } from "../client/events/jobs.ts";
 import { EventReader } from "../client/events/reader.ts";
@@ -44,10 +45,10 @@ const readers = new WeakMap<JobState, { readonly client: Client; readonly reader
 export async function getJobState(client: Client, parameters: GetJobStateParameters): Promise<JobState> {
   const { jobId, from, fromBlock, batch, signal } = parameters;
   const kept = from && readers.get(from);
-  const reader = kept?.client === client ? kept.reader.fork() : readerOf(client, parameters);
+  let reader = kept?.client === client ? kept.reader.fork() : readerOf(client, parameters);
   let known = from;
-  const look = async (): Promise<JobState | undefined> => {
-    for await (const { events, cursor, rewoundTo } of reader.read(signal)) {
+  const readOn = async (source: EventReader<MarketEvent>): Promise<JobState | undefined> => {
+    for await (const { events, cursor, rewoundTo } of source.read(signal)) {
       if (known !== undefined && events.length === 0 && rewoundTo === undefined) {
         known = { ...known, block: cursor.block, blockHash: cursor.hash };
         continue;
@@ -57,6 +58,14 @@ export async function getJobState(client: Client, parameters: GetJobStateParamet
       for (const event of [...(stays ?? []), ...events]) builder.add(event);
       known = builder.state(cursor.block, cursor.hash);
     }
+    return known;
+  };
+  const look = async (): Promise<JobState | undefined> => {
+    if ((await readOn(reader)) !== undefined || reader.cursor === undefined) return known;
+    // A node that lags may have said nothing of the newest blocks, and a reader looks back only when more have come.
+    const newest = Math.max(fromBlock ?? client.deployment.block, reader.cursor.block - SHALLOW);
+    const again = readerOf(client, { jobId, batch, fromBlock: newest });
+    if ((await readOn(again)) !== undefined) reader = again;
     return known;
   };
   const state = await pollUntilFound(look, client.pollingMs, signal).catch((error: unknown) => {
