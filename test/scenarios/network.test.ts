@@ -1,8 +1,8 @@
 import { setTimeout as sleep } from "node:timers/promises";
-import { Conun, con } from "@conun/sdk";
+import { Conun, con, Job, jobIdOf } from "@conun/sdk";
 import { expect } from "chai";
-import { eventsOf, post, whenEvents } from "../lib/market.ts";
-import { mixed, mixerInput, readMixed, TURNS_A_SECOND } from "../lib/programs.ts";
+import { eventsOf, MIXER_JOB, post, whenEvents } from "../lib/market.ts";
+import { mixed, mixer, mixerInput, readMixed, TURNS_A_SECOND } from "../lib/programs.ts";
 import { openWire } from "../lib/proxy.ts";
 import { expectSentOnce } from "../lib/rpc/sent.ts";
 import { RpcService } from "../lib/rpc/service.ts";
@@ -80,6 +80,23 @@ describeScenarios("a service of the chain that misbehaves", con("1000"), (stage)
       },
     };
     expect((await job.state()).spec).to.deep.equal(job.spec);
+  });
+
+  it("among members, a job is waited for while the one that is asked lacks its block", async () => {
+    const { market, requester } = stage();
+    const prepared = await requester.prepare(mixer, [mixerInput(1000, 9)], MIXER_JOB);
+    const { client } = requester;
+    const { spec, hint } = prepared;
+    const jobId = jobIdOf({ chainId: client.chainId, market: market.deployment.market, spec });
+    const members = {
+      ...client,
+      pollingMs: 10,
+      deployment: { ...client.deployment, members: market.deployment.market },
+    };
+    const first = new Job(members, undefined, { jobId, spec, hint }).progress().next();
+    await Promise.race([first, sleep(2_000)]);
+    await requester.submit(prepared);
+    expect((await first).value).to.include({ done: false });
   });
 });
 

@@ -7,10 +7,11 @@ import { chainTime } from "../client/time.ts";
 import { signing, type WriteOptions, type Written } from "../client/write.ts";
 import type { PlayedGame } from "../dispute/player/player-types.ts";
 import { type DisputeSource, storageSource } from "../dispute/source.ts";
-import type { ConunError } from "../errors/error.ts";
+import { ConunError } from "../errors/error.ts";
 import { failure } from "../errors/failure.ts";
 import type { AssignmentRef } from "../protocol/dispute.ts";
 import type { JobSpec } from "../protocol/market.ts";
+import { hasMembers } from "../protocol/own-chain.ts";
 import { type JobId, ZERO_HASH } from "../protocol/primitives.ts";
 import { batchOf } from "../protocol/spec.ts";
 import type { JobState } from "../protocol/state.ts";
@@ -597,8 +598,14 @@ export class Job {
     const { signal, timeouts = {} } = options;
     const stalls = new StallTimeouts(timeouts, clock());
     const silence = new Silence(timeouts.chain);
+    const end = clock() + (timeouts.total ?? Infinity);
     for (; ; await nextLook(this.#client.pollingMs, signal)) {
-      const look = await silence.bear(this.#lookTogether(signal), clock);
+      const look = await silence.bear(this.#lookTogether(signal), clock).catch((error: unknown) => {
+        // Members undo no block. One that lacks the job's is behind, and stays so while their network stands still.
+        const isBehind =
+          error instanceof ConunError && error.code === "JOB_UNKNOWN" && hasMembers(this.#client.deployment);
+        if (!isBehind || clock() > end) throw error;
+      });
       if (look === undefined) continue;
       options.onAnswer?.();
       yield look;
