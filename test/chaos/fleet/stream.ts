@@ -68,7 +68,8 @@ export class Stream {
       bond: con("1"),
       key: `chaos-${number}`,
       limits: { steps: 10n ** 6n, memoryBytes: 2 ** 17, outputBytes: 64 },
-      timeouts: { execute: 12 * HOUR, verify: HOUR },
+      // A hub that is killed all the time does the best-paid jobs first: the others may have to wait for days.
+      timeouts: { match: 7 * 24 * HOUR, execute: 12 * HOUR, verify: HOUR },
       ...KINDS[number % KINDS.length],
     });
   }
