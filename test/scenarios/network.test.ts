@@ -76,7 +76,7 @@ describeScenarios("a service of the chain that misbehaves", con("1000"), (stage)
     service.faults = {
       noBlooms: true,
       get omitsLogs() {
-        return asked() <= from + 3 ? "all" : (undefined as never);
+        return asked() <= from + 3 ? ("all" as const) : (undefined as never);
       },
     };
     expect((await job.state()).spec).to.deep.equal(job.spec);
