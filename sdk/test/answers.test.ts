@@ -56,6 +56,7 @@ const SAID: Readonly<Record<Exclude<Meaning, "logless">, readonly Said[]>> = {
     [-32001, "0x5af1 could not be found"],
     [-32000, "pending state is not available"],
     [-39001, "Unknown block"],
+    [-32602, "BlockOutOfRangeError: block height is 178 but requested was 180"],
     [-32019, "block is out of range"],
   ],
   pruned: [

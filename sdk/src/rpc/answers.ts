@@ -45,7 +45,7 @@ const TEXTS: readonly (readonly [RegExp, Meaning])[] = [
     "pruned",
   ],
   [
-    /beyond (the )?(current )?head|(header|block)( (#|number )?\S+)? not found|header for hash not found|unknown block|blocks? (specified|is out of range)|block is out of range|unfinalized data|not currently canonical|range is in the future|is not executed|could not be found|pending (state|block) is not available|indexing is not yet complete|beyond latest|initializing/i,
+    /beyond (the )?(current )?head|(header|block)( (#|number )?\S+)? not found|header for hash not found|unknown block|blocks? (specified|is out of range)|block is out of range|BlockOutOfRangeError|unfinalized data|not currently canonical|range is in the future|is not executed|could not be found|pending (state|block) is not available|indexing is not yet complete|beyond latest|initializing/i,
     "behind",
   ],
   [
