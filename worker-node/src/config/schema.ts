@@ -136,7 +136,7 @@ export const configSchema = z
         max_per_batch: limit,
         /**
          * CON reserved for all batches together, at most: what one outage or one broken machine can cost. Or `unlimited`,
-         * or `half` of what is allocated to the operator, which allows 100 CON in any case.
+         * or `half` of what is allocated to the operator, which allows 100 CON in any case. Default: `half`.
          */
         max_at_risk: z
           .union([z.literal(["half", UNLIMITED]), amount])
