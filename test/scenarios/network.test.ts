@@ -19,8 +19,9 @@ describeScenarios("a connection to the chain that fails", con("1000"), (stage) =
     const config = { work: ["cores = 1", "short_batch_seconds = 0"] };
     const [worker] = await market.staff({ name: "remote", rpc: wire.url.replace("http", "ws"), config });
     if (worker === undefined) throw new Error("nobody was hired");
-    const inputs = [1, 2, 3].map((value) => mixerInput(TURNS_A_SECOND, value));
-    const job = await post(requester, inputs, { batchSize: 1, timeouts: { execute: 120, verify: 3 } });
+    // A worker tries a job with the first task of a batch: that result is there before the claim.
+    const inputs = [1, 2, 3].flatMap((value) => [mixerInput(1000, value), mixerInput(TURNS_A_SECOND, value)]);
+    const job = await post(requester, inputs, { batchSize: 2, timeouts: { execute: 120, verify: 3 } });
     await whenEvents(job, "BatchClaimed", 1, market);
     wire.cut();
     await sleep(CUT_MS);
@@ -128,8 +129,8 @@ describeScenarios("an operator without coins for gas", con("1000"), (stage) => {
     const config = { work: ["cores = 1", "short_batch_seconds = 0"] };
     const [worker] = await market.staff({ name: "spender", config });
     if (worker === undefined) throw new Error("nobody was hired");
-    // Long enough to take its coins away before it has the result.
-    const job = await post(requester, [mixerInput(5 * TURNS_A_SECOND, 6)], { batchSize: 1 });
+    // The second task is long enough to take its coins away meanwhile; the first is tried before the claim.
+    const job = await post(requester, [mixerInput(1000, 5), mixerInput(5 * TURNS_A_SECOND, 6)], { batchSize: 2 });
     await whenEvents(job, "BatchClaimed", 1, market);
     await market.setCoins(worker.operator, 0n);
     await until("the log names the gas", () => /GAS_TOO_LOW/.test(worker.log), { context: () => worker.log });

@@ -67,7 +67,9 @@ describeScenarios("storage that fails", con("1000"), (stage) => {
 
   it("a storage that is gone during a job without a keeper: the worker waits, and the job ends when it is back", async () => {
     const { market, requester } = stage();
-    const job = await post(requester, [mixerInput(TURNS_A_SECOND, 9)], { batchSize: 1, keeper: false });
+    // The second task runs while the storage goes; the first is tried before the claim.
+    const inputs = [mixerInput(1000, 8), mixerInput(2 * TURNS_A_SECOND, 9)];
+    const job = await post(requester, inputs, { batchSize: 2, keeper: false });
     await whenEvents(job, "BatchClaimed", 1, market);
     await market.storage.stop("SIGKILL");
     await whenEvents(job, "ResultCommitted", 1, market);
