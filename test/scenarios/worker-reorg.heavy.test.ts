@@ -32,11 +32,16 @@ describeScenarios(
       await worker.stop();
     });
 
-    it("undoes a few blocks again and again, while two work and one of them is killed: all is paid, nothing is lost", async () => {
+    it("undoes a few blocks again and again, while three work and one of them is killed: all is paid, nothing is lost", async () => {
       const { market, requester } = stage();
       const quick = { work: ["cores = 1"] };
       const slow = { work: ["cores = 1", "short_batch_seconds = 0"] };
-      const workers = await market.staff({ name: "ada", config: quick }, { name: "grace", config: slow });
+      // One for each slot: an empty one is waited for until the time to fill it is over.
+      const workers = await market.staff(
+        { name: "ada", config: quick },
+        { name: "grace", config: slow },
+        { name: "emmy", config: quick },
+      );
       const values = Array.from({ length: 16 }, (_, i) => i + 1);
       const inputs = values.map((value) => mixerInput(100_000, value));
       const timeouts = { execute: 120, verify: 20 };
