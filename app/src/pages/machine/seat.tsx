@@ -38,7 +38,7 @@ function Linked({ step }: { readonly step: SeatStep }): JSX.Element {
   const link = linkOf(step);
   if (state === undefined || link === "seeks") {
     return (
-      <div class="notice stale">
+      <div class="notice stale unjoined">
         <h2>{link === "seeks" ? t.seeksHub : t.notJoined}</h2>
         <p>{link === "seeks" ? t.hubAt(hub) : t.isOff}</p>
       </div>
@@ -56,7 +56,7 @@ function Linked({ step }: { readonly step: SeatStep }): JSX.Element {
     );
   }
   return (
-    <div class="notice trouble">
+    <div class="notice trouble unjoined">
       <h2>{t.notJoined}</h2>
       <p>{state.code === "wrong-code" ? t.wrongLine : t.noHub(hub)}</p>
       <details>
