@@ -37,6 +37,10 @@ export interface ConunAddresses {
   readonly exchange?: Address;
   /** Gave out the CON of a network that took over another chain's token, and keeps what of it is locked. */
   readonly takeover?: Address;
+  /** Holds what stands behind the promises of payment hubs; named on public chains alone, as the next one. */
+  readonly payLines?: Address;
+  /** Pays tables of addresses and amounts. */
+  readonly payLists?: Address;
 }
 
 /** The locked allocations of CON, by what they are for. */
@@ -79,8 +83,15 @@ export const ECONOMY_KEYS = ["sale", "votes", "governor", "veto"] as const satis
 /** What a network of one's own brings along. */
 const NETWORK_KEYS = ["members", "exchange", "takeover"] as const satisfies (keyof ConunAddresses)[];
 
+const PAY_KEYS = ["payLines", "payLists"] as const satisfies (keyof ConunAddresses)[];
+
 /** Those that a deployment may be without. */
-const OPTIONAL_KEYS = [...CONTRACT_KEYS.slice(CONTRACT_KEYS.indexOf("machine")), ...ECONOMY_KEYS, ...NETWORK_KEYS];
+const OPTIONAL_KEYS = [
+  ...CONTRACT_KEYS.slice(CONTRACT_KEYS.indexOf("machine")),
+  ...ECONOMY_KEYS,
+  ...NETWORK_KEYS,
+  ...PAY_KEYS,
+];
 
 /** A deployment file that cannot be used. */
 export class DeploymentInvalidError extends Error {

@@ -2,3 +2,4 @@ export * from "./deployment.ts";
 export { eventTopics } from "./events.ts";
 export * from "./generated/abi/index.ts";
 export type * from "./generated/typechain/index.ts";
+export { type PayAddresses, payAddressesOf, X402_ADDRESSES } from "./pay.ts";

@@ -1,3 +1,4 @@
+import { payCode } from "@conun/contracts/deploy";
 import { concat, getBytes, keccak256, toQuantity } from "ethers";
 import { SEAT_POWER } from "../consensus/abci.ts";
 import type { Genesis } from "../folder/genesis.ts";
@@ -27,7 +28,10 @@ const SYSTEM: Readonly<Record<string, string>> = {
 
 /** geth's block 0. Its hash stands for the first transactions too, so members that differ in them do not agree. */
 export function executionGenesis({ deployment, transactions, founder, funds }: Rehearsed): Genesis["execution"] {
-  const system = Object.entries(SYSTEM).map(([address, code]) => [address, { code, nonce: "0x1", balance: "0x0" }]);
+  const system = Object.entries({ ...SYSTEM, ...payCode() }).map(([address, code]) => [
+    address,
+    { code, nonce: "0x1", balance: "0x0" },
+  ]);
   return {
     config: {
       chainId: deployment.chainId,

@@ -34,9 +34,9 @@ export async function codeOf(commit?: string): Promise<Code> {
   if (commit === undefined) {
     const code = deployed(today, today.parametersOf[NETWORK]);
     const hash = createHash("sha256").update(JSON.stringify(code.parameters));
-    // Who makes the blocks of a network of one's own is no part of the market.
+    // Who makes the blocks of a network of one's own is no part of the market, and neither are payments.
     const all = (Object.values(artifacts) as unknown as Artifact[]).filter(
-      (one) => !one.sourceName.includes("/network/"),
+      (one) => !/\/(network|pay)\//.test(one.sourceName),
     );
     for (const { bytecode } of all) hash.update(bytecode);
     const name = `tree-${hash.digest("hex").slice(0, 8)}`;
