@@ -5,6 +5,7 @@ packages:
   - storage-node
   - worker-node
   - network-node
+  - pay-node
   - cli
   - subgraph
   - examples
@@ -27,6 +28,7 @@ packageExtensions:
       "@conun/cli": workspace:*
       "@conun/contracts": workspace:*
       "@conun/network-node": workspace:*
+      "@conun/pay-node": workspace:*
       "@conun/sdk": workspace:*
       "@conun/storage-node": workspace:*
       "@conun/vm": workspace:*
@@ -59,6 +61,7 @@ versioning:
       - "@conun/storage-node"
       - "@conun/worker-node"
       - "@conun/network-node"
+      - "@conun/pay-node"
       - "@conun/cli"
       - "@conun/subgraph"
       - "@conun/examples"

@@ -28,7 +28,7 @@ const WITH_ARTIFACTS = new Set(["solidity", "scenarios"]);
 const ROUNDS: readonly (readonly (readonly string[])[])[] = [
   [
     ["solidity", "contracts", "subgraph", "network-node"],
-    ["scripts", "vm", "onchain", "released", "examples", "app"],
+    ["scripts", "vm", "onchain", "released", "examples", "app", "pay-node"],
   ],
   [["scenarios", "hosts"], ["worker-node"], ["sdk", "storage-node", "cli"]],
 ];

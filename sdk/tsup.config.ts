@@ -7,6 +7,7 @@ export default library({
   "history/index": "src/history/index.ts",
   "members/index": "src/members/index.ts",
   "node/index": "src/node/index.ts",
+  "pay/index": "src/pay/index.ts",
   "protocol/index": "src/protocol/index.ts",
   "scripts/index": "src/scripts/index.ts",
   "storage/index": "src/storage/index.ts",

@@ -4,6 +4,7 @@ import { addDisputeCommands } from "./commands/dispute/commands.ts";
 import { addEconomyCommands } from "./commands/economy/commands.ts";
 import { addJobOptions, addresses, addWaitingOptions, amount, JOB, whole } from "./commands/job/options.ts";
 import { addNetworkCommands } from "./commands/network/commands.ts";
+import { addPayCommands } from "./commands/pay/commands.ts";
 import { addPipelineCommands } from "./commands/pipeline/commands.ts";
 import { addProgramCommands } from "./commands/program/commands.ts";
 import { addSourceOptions, PROGRAM } from "./commands/program/source.ts";
@@ -200,6 +201,7 @@ export function createProgram(signal: AbortSignal, serve?: ServeSubgraph, exit?:
     .action(act(async () => (await prepaying()).prepaidShow));
 
   addEconomyCommands(program, act);
+  addPayCommands(program, act);
 
   return program;
 }

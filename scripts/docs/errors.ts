@@ -1,7 +1,9 @@
 import { cliErrors } from "@conun/cli";
 import { networkErrors } from "@conun/network-node";
+import { payNodeErrors } from "@conun/pay-node";
 import { contractErrorCode, contractErrors, type ErrorTable, exitCode, sdkErrors } from "@conun/sdk";
 import { economyErrors } from "@conun/sdk/economy";
+import { payErrors } from "@conun/sdk/pay";
 import { storageErrors } from "@conun/sdk/storage";
 import { TrapReason } from "@conun/vm";
 import { workerErrors } from "@conun/worker-node";
@@ -74,6 +76,10 @@ export const errorsPage: Page = {
       section("Worker", "Thrown by `conun-worker`.", workerErrors),
       section("Command line", "Thrown by `conun`.", cliErrors),
       section("Network", "Thrown by `conun network`.", networkErrors),
+      section("Payments", "Thrown by `@conun/sdk/pay`, `conun pay` and `conun gateway`.", {
+        ...payErrors,
+        ...payNodeErrors,
+      }),
       section("Subgraph", "Thrown by what runs the subgraph in a checkout (`dev:graph`).", subgraphErrors),
     ].join("\n");
   },

@@ -6,7 +6,16 @@ import { fileURLToPath } from "node:url";
 export const ROOT = resolve(fileURLToPath(import.meta.url), "../../..");
 
 /** The packages, each depending only on those before it. */
-export const PACKAGES = ["contracts", "vm", "sdk", "storage-node", "worker-node", "network-node", "cli"] as const;
+export const PACKAGES = [
+  "contracts",
+  "vm",
+  "sdk",
+  "storage-node",
+  "worker-node",
+  "network-node",
+  "pay-node",
+  "cli",
+] as const;
 export type PackageFolder = (typeof PACKAGES)[number];
 
 /** Folders whose TypeScript is checked and tested: the packages, and what is not published. */

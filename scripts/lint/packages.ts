@@ -10,7 +10,8 @@ const MAY_USE: ReadonlyMap<string, readonly string[]> = new Map([
   ["storage-node", ["contracts", "vm", "sdk"]],
   ["worker-node", ["contracts", "vm", "sdk", "storage-node"]],
   ["network-node", ["contracts", "sdk", "storage-node", "worker-node"]],
-  ["cli", ["contracts", "vm", "sdk", "storage-node", "worker-node", "network-node", "examples"]],
+  ["pay-node", ["contracts", "vm", "sdk", "worker-node"]],
+  ["cli", ["contracts", "vm", "sdk", "storage-node", "worker-node", "network-node", "pay-node", "examples"]],
   ["subgraph", ["contracts", "vm", "sdk", "worker-node", "cli"]],
 ]);
 
@@ -33,7 +34,7 @@ export function wrongImport(folder: string, file: string, target: string): strin
   }
   const used = /^@conun\/([^/]+)/.exec(target)?.[1];
   if (used === undefined || used === folder || MAY_USE.get(folder)?.includes(used)) return undefined;
-  return `imports @conun/${used}, but ${folder} comes before it (contracts, vm -> sdk -> storage-node -> worker-node -> network-node -> cli -> subgraph)`;
+  return `imports @conun/${used}, but ${folder} comes before it (contracts, vm -> sdk -> storage-node -> worker-node -> network-node, pay-node -> cli -> subgraph)`;
 }
 
 /** TypeScript of a package, without what is made from other things. */

@@ -72,7 +72,7 @@ export function sourcesIn(
 /** Who uses a source, by path from the root. */
 function users(): Map<string, string[]> {
   const files = globSync(
-    "{contracts,vm,sdk,storage-node,worker-node,network-node,cli,subgraph,examples,scripts,test,bench}/**/*.{ts,sol}",
+    "{contracts,vm,sdk,storage-node,worker-node,network-node,pay-node,cli,subgraph,examples,scripts,test,bench}/**/*.{ts,sol}",
     {
       cwd: ROOT,
       exclude: (path) => /node_modules|generated|artifacts|(^|\/)dist$/.test(path),

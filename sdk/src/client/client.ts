@@ -23,6 +23,9 @@ export interface ClientDeployment extends Readonly<Partial<Record<ContractName, 
   readonly members?: Address | undefined;
   /** Gives the coins that pay for gas for CON, and back; only a network of one's own has it. */
   readonly exchange?: Address | undefined;
+  /** CONPAY's own contracts, where a public chain has them. */
+  readonly payLines?: Address | undefined;
+  readonly payLists?: Address | undefined;
   /** Who holds the locked allocations of CON, by what they are for. */
   readonly vaults?: Readonly<Partial<Record<string, Address>>> | undefined;
   /** Whether the market asks for votes one after the other, as those without prepaid balances do; a client finds it out. */

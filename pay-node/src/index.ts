@@ -1,0 +1,1 @@
+export { PayNodeError, payNodeErrors } from "./errors.ts";

@@ -1,0 +1,26 @@
+import { ConunError, errorTable, exitCode } from "../errors/error.ts";
+import type { FailureOptions } from "../errors/failure.ts";
+
+/** Every code that payments throw, with when it happens and what to do. */
+export const payErrors = {
+  ...errorTable(exitCode.usage, {
+    PAY_CONTRACTS_MISSING: [
+      "This chain lacks a contract that payments need.",
+      "Use a network that has them, or deploy them: docs/deployment.md.",
+    ],
+  }),
+  ...errorTable(exitCode.chain, {
+    PAY_REVERTED: [
+      "A contract for payments refused, with the error that is named.",
+      "Read the state again: somebody may have been quicker.",
+    ],
+  }),
+} as const;
+
+/** A code of {@link payErrors}. */
+export type PayErrorCode = keyof typeof payErrors;
+
+export function payError(code: PayErrorCode, message: string, options: FailureOptions = {}): ConunError {
+  const { hint, exit } = payErrors[code];
+  return new ConunError({ code, message, hint, exitCode: exit, ...options });
+}

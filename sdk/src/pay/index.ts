@@ -1,0 +1,3 @@
+export { PayContract, payAddresses } from "./contract.ts";
+export { type PayErrorCode, payError, payErrors } from "./errors.ts";
+export { formatAmount, getPayToken, type PayToken, parseAmount, signTokenPermit, tokenContract } from "./token.ts";
