@@ -3,11 +3,12 @@ pragma solidity 0.8.37;
 
 import {Funds} from "../Funds.sol";
 import {Permit2Transfers} from "./Permit2Transfers.sol";
-import {PERMIT2} from "./Places.sol";
+import {PERMIT2 as PLACE} from "./Places.sol";
+import {ReentrancyGuardTransient} from "@openzeppelin/contracts/utils/ReentrancyGuardTransient.sol";
 
 /// @title x402's scheme `exact` for tokens without EIP-3009, such as CON
 /// @notice The payer's signature names the receiver, so whoever brings it cannot send the money elsewhere.
-contract ExactPermit2Proxy {
+contract ExactPermit2Proxy is ReentrancyGuardTransient {
     struct Witness {
         address to;
         uint256 validAfter;
@@ -21,6 +22,8 @@ contract ExactPermit2Proxy {
         uint8 v;
     }
 
+    /// @notice Facilitators ask for it to learn whether this contract is there.
+    address public constant PERMIT2 = PLACE;
     bytes32 public constant WITNESS_TYPEHASH = keccak256("Witness(address to,uint256 validAfter)");
     string public constant WITNESS_TYPE_STRING =
         "Witness witness)TokenPermissions(address token,uint256 amount)Witness(address to,uint256 validAfter)";
@@ -31,6 +34,8 @@ contract ExactPermit2Proxy {
     error InvalidAmount();
     error InvalidDestination();
     error InvalidOwner();
+    /// @notice Never raised: the canonical contract has it for its constructor.
+    error InvalidPermit2Address();
     error PaymentTooEarly();
     error Permit2612AmountMismatch();
 
@@ -39,7 +44,7 @@ contract ExactPermit2Proxy {
         address owner,
         Witness calldata witness,
         bytes calldata signature
-    ) external {
+    ) external nonReentrant {
         _transfer(permit, owner, witness, signature);
         emit Settled();
     }
@@ -51,7 +56,7 @@ contract ExactPermit2Proxy {
         address owner,
         Witness calldata witness,
         bytes calldata signature
-    ) external {
+    ) external nonReentrant {
         require(approval.value == permit.permitted.amount, Permit2612AmountMismatch());
         Funds.Permit memory given = Funds.Permit(approval.value, approval.deadline, approval.v, approval.r, approval.s);
         Funds.tryPermit(permit.permitted.token, owner, PERMIT2, given);

@@ -54,6 +54,8 @@ interface IAuthCaptureEscrow {
     error BeforeAuthorizationExpiry(uint48 timestamp, uint48 expiry);
     error ExceedsMaxAmount(uint256 amount, uint256 maxAmount);
     error FeeAmountOutOfRange(uint256 feeAmount, uint256 minFee, uint256 maxFee);
+    /// @notice Never raised: it is of v1.0, and x402 has one list of errors for both.
+    error FeeBpsOutOfRange(uint16 feeBps, uint16 minFeeBps, uint16 maxFeeBps);
     error FeeBpsOverflow(uint16 feeBps);
     error InsufficientAuthorization(bytes32 paymentInfoHash, uint256 authorizedAmount, uint256 requestedAmount);
     error InvalidCollectorForOperation();
