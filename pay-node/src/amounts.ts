@@ -1,0 +1,2 @@
+export const max = (...amounts: bigint[]): bigint => amounts.reduce((a: bigint, b: bigint) => (a > b ? a : b));
+export const min = (a: bigint, b: bigint): bigint => (a < b ? a : b);

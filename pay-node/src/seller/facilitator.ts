@@ -1,0 +1,101 @@
+import { AsyncLocalStorage } from "node:async_hooks";
+import {
+  type Client,
+  ContractError,
+  ConunError,
+  chainError,
+  failure,
+  type Hex,
+  silenceOf,
+  type TxReceipt,
+} from "@conun/sdk";
+import { x402Facilitator } from "@x402/core/facilitator";
+import type { FacilitatorClient } from "@x402/core/server";
+import type { Network, SupportedResponse } from "@x402/core/types";
+import type { FacilitatorEvmSigner } from "@x402/evm";
+import { AuthCaptureEvmScheme } from "@x402/evm/auth-capture/facilitator";
+import { BatchSettlementEvmScheme } from "@x402/evm/batch-settlement/facilitator";
+import { ExactEvmScheme } from "@x402/evm/exact/facilitator";
+import type { Log } from "viem";
+import { encodeCall, x402Signer } from "../signer.ts";
+
+/** A payment that takes more is refused: its payer may be a contract that burns gas when it is asked for its signature. */
+const MOST_GAS = 1_500_000n;
+
+/** What the facilitator did on the chain for one payment. x402's schemes tell neither, and take every failure for the payer's. */
+export interface Errand {
+  /** Under which its transaction is kept. */
+  readonly ref?: string;
+  receipt?: TxReceipt;
+  /** Whether its transaction was mined and failed: gas was spent for nothing. */
+  wasReverted?: boolean;
+  /** What went wrong on the seller's side. */
+  trouble?: unknown;
+}
+
+const errands = new AsyncLocalStorage<Errand>();
+
+/** Runs something that asks the facilitator. Throws the seller's own trouble, if there was any. */
+export async function onErrand<T>(errand: Errand, run: () => Promise<T>): Promise<T> {
+  const [ended] = await Promise.allSettled([errands.run(errand, run)]);
+  if (errand.trouble !== undefined && errand.receipt === undefined) throw errand.trouble;
+  if (ended.status === "rejected") throw ended.reason;
+  return ended.value;
+}
+
+export const networkOf = ({ chainId }: Pick<Client, "chainId">): Network => `eip155:${chainId}`;
+
+/** x402's facilitator, in this process. Its transactions go through the client's manager, as all others of the account. */
+export function facilitatorOf(client: Client): FacilitatorClient {
+  const signer = facilitatorSigner(client);
+  const network = networkOf(client);
+  const facilitator = new x402Facilitator()
+    .register(network, new BatchSettlementEvmScheme(signer))
+    .register(network, new AuthCaptureEvmScheme(signer))
+    .register(network, new ExactEvmScheme(signer));
+  return {
+    verify: (payment, requirements) => facilitator.verify(payment, requirements),
+    settle: (payment, requirements) => facilitator.settle(payment, requirements),
+    getSupported: async () => facilitator.getSupported() as SupportedResponse,
+  };
+}
+
+function facilitatorSigner(client: Client): FacilitatorEvmSigner {
+  const { address, readContract } = x402Signer(client, MOST_GAS);
+  const errand = (): Errand => errands.getStore() ?? {};
+  /** The schemes hand messages on to the payer, and those of a node may hold its address with a key. */
+  const fail = (error: unknown, isOwn: boolean): never => {
+    if (isOwn) errand().trouble ??= error;
+    throw new Error(isOwn ? "unexpected_settle_error" : "transaction_reverted");
+  };
+  const failedRead = (error: unknown): never => {
+    const known = chainError(error, "Checking a payment");
+    return fail(known, silenceOf(known) !== undefined);
+  };
+  const unused = async (): Promise<never> => {
+    throw failure("UNEXPECTED", "No scheme that is offered needs this of its facilitator.");
+  };
+  return {
+    getAddresses: () => [address],
+    readContract: (call) => readContract(call).catch(failedRead),
+    getCode: ({ address: of }) => client.provider.getCode(of).then((code) => code as Hex, failedRead),
+    writeContract: async (call) => {
+      const { ref = crypto.randomUUID() } = errand();
+      try {
+        const sent = { to: call.address, data: encodeCall(call), kind: call.functionName };
+        errand().receipt = (await client.tx?.send(sent, { ref })) as TxReceipt;
+        return errand().receipt?.hash as Hex;
+      } catch (error) {
+        errand().wasReverted = (await client.tx?.record(ref))?.status === "reverted";
+        return fail(error, errand().wasReverted !== true && !isRevert(error));
+      }
+    },
+    waitForTransactionReceipt: async () => ({ status: "success", logs: errand().receipt?.logs as unknown as Log[] }),
+    verifyTypedData: unused,
+    sendTransaction: unused,
+  };
+}
+
+/** Whether a contract has said no. A token's errors may have the names, and so the codes, of CON's. */
+const isRevert = (error: unknown): boolean =>
+  error instanceof ContractError || (error instanceof ConunError && error.code === "CONTRACT_REVERTED");

@@ -1,0 +1,79 @@
+import type { Address } from "@conun/sdk";
+import type { PayToken } from "@conun/sdk/pay";
+
+/** The schemes of x402 that are offered, in this order: clients take the first that they know. */
+export const SCHEMES = ["batch-settlement", "auth-capture", "exact"] as const;
+export type Scheme = (typeof SCHEMES)[number];
+
+/** A token that a seller takes. */
+export interface SellerToken extends PayToken {
+  /** Its smallest units that a whole CON is worth. */
+  readonly perCon: bigint;
+}
+
+/** What a request costs. */
+export interface Terms {
+  /** The most, in each token that it may be paid in; one of the seller's, in its smallest units. */
+  readonly prices: readonly { readonly token: Address; readonly amount: bigint }[];
+  /** Names what is bought, and all that its price depends on: a price that was told for it holds for five minutes. */
+  readonly subject: string;
+  /** For whoever is asked to pay. */
+  readonly description: string;
+  /** Whether the gas of a scheme is added to the price. If not, it is only the least that the scheme costs. */
+  readonly addsGas?: boolean | undefined;
+}
+
+/** What tells the payer's client how its payment ended. The answer has to carry it, whatever its status. */
+export type PaymentHeaders = Readonly<Record<string, string>>;
+
+/** A payment that was taken. */
+export interface Sold {
+  readonly id: string;
+  /** Milliseconds since 1970. */
+  readonly at: number;
+  readonly subject: string;
+  readonly scheme: Scheme;
+  readonly token: Address;
+  readonly payer: Address;
+  readonly amount: bigint;
+  readonly headers: PaymentHeaders;
+}
+
+/**
+ * A payment that its payer cannot take away any more. End it within ten minutes, by one of its functions; `await using`
+ * gives back what was not taken, and so does the next start after a crash.
+ */
+export interface Held extends AsyncDisposable {
+  /** That of the sale, if it comes to one. */
+  readonly id: string;
+  readonly token: SellerToken;
+  readonly payer: Address;
+  /**
+   * Takes it; that is on disk when this resolves. `exact` knows no less than its whole amount.
+   *
+   * @param used What the work came to, in the token's smallest units; the whole price if left out.
+   */
+  take(used?: bigint): Promise<Sold>;
+  /** Takes nothing. What cannot be sent back at once is sent later. */
+  giveBack(): Promise<PaymentHeaders>;
+}
+
+/** How a scheme ends a payment that it holds. */
+export interface Holding {
+  /** @param book Writes the sale down: it is called in the same commit that takes the money. */
+  take(amount: bigint, book: () => void): Promise<PaymentHeaders>;
+  giveBack(): Promise<PaymentHeaders>;
+}
+
+/** A payment that is not good, by x402's word for the reason: it is answered with 402. */
+export class Refusal extends Error {
+  readonly reason: string;
+
+  constructor(reason: string | undefined, advice = "") {
+    super(advice);
+    this.reason = reason ?? "invalid_payload";
+  }
+}
+
+/** No gas is spent on a payment for now: it is answered with 503. */
+export class NoGasForNow extends Error {}
