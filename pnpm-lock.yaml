@@ -433,6 +433,12 @@ importers:
       '@jridgewell/sourcemap-codec':
         specifier: 1.6.0
         version: 1.6.0
+      '@noble/ciphers':
+        specifier: 2.4.0
+        version: 2.4.0
+      '@noble/curves':
+        specifier: 2.4.0
+        version: 2.4.0
       '@noble/hashes':
         specifier: 2.4.0
         version: 2.4.0

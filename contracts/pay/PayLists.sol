@@ -12,10 +12,12 @@ import {BitMaps} from "@openzeppelin/contracts/utils/structs/BitMaps.sol";
 contract PayLists is Multicall, ReentrancyGuardTransient {
     using BitMaps for BitMaps.BitMap;
 
+    /// @param key A payer posts one list under it. Sent again, a table has another root and another end.
     /// @param depth Levels below the root. All rows are that deep, so no two can have one index.
     /// @param until From this second on the payer may take back what nobody has claimed.
     struct List {
         address payer;
+        bytes32 key;
         address token;
         bytes32 root;
         uint128 total;
@@ -37,12 +39,14 @@ contract PayLists is Multicall, ReentrancyGuardTransient {
         uint128 sum;
     }
 
+    /// @param postedAt By this second its event is found; zero if it was never posted.
     struct Account {
-        bool posted;
+        uint40 postedAt;
         uint128 left;
     }
 
     mapping(bytes32 list => Account) public accounts;
+    mapping(address payer => mapping(bytes32 key => bytes32 list)) public listOf;
     mapping(bytes32 list => BitMaps.BitMap) private _claimed;
 
     /// @param locator Where the rows can be had.
@@ -69,9 +73,11 @@ contract PayLists is Multicall, ReentrancyGuardTransient {
         bytes calldata permit
     ) external nonReentrant onlyPayer(list) {
         require(list.total != 0 && list.depth <= 32 && list.until > block.timestamp, ListInvalid());
-        bytes32 id = listId(list);
-        require(!accounts[id].posted, ListRepeated(id));
-        accounts[id] = Account({posted: true, left: list.total});
+        bytes32 id = listOf[msg.sender][list.key];
+        require(id == 0, ListRepeated(id));
+        id = listId(list);
+        listOf[msg.sender][list.key] = id;
+        accounts[id] = Account({postedAt: uint40(block.timestamp), left: list.total});
         emit ListPosted(id, msg.sender, list, locator);
         Funds.usePermit(list.token, msg.sender, permit);
         Funds.take(list.token, msg.sender, list.total);
@@ -84,7 +90,7 @@ contract PayLists is Multicall, ReentrancyGuardTransient {
         bytes32 id = listId(list);
         if (_claimed[id].get(row.index)) return;
         Account storage account = accounts[id];
-        require(account.posted && account.left >= row.amount, ListEmpty(id));
+        require(account.postedAt != 0 && account.left >= row.amount, ListEmpty(id));
         _claimed[id].set(row.index);
         account.left -= row.amount;
         emit ListClaimed(id, row.index, row.to, row.amount);
@@ -103,6 +109,12 @@ contract PayLists is Multicall, ReentrancyGuardTransient {
 
     function isClaimed(bytes32 list, uint32 index) external view returns (bool) {
         return _claimed[list].get(index);
+    }
+
+    /// @notice The same for all rows at once: row `i` is bit `i % 256` of word `i / 256`.
+    function claimedWords(bytes32 list, uint256 count) external view returns (uint256[] memory words) {
+        words = new uint256[](count);
+        for (uint256 i = 0; i < count; ++i) words[i] = _claimed[list]._data[i];
     }
 
     function listId(List calldata list) public pure returns (bytes32) {
