@@ -139,6 +139,12 @@ describe("Node entry", function () {
       name: "third",
       subgraph: "http://g/subgraph",
     });
+    const pay = { hub: "https://hub.example", getCon: "https://pool.example/#/swap?to=CON" };
+    await saveNetwork({ ...mine, name: "other", pay }, { paths });
+    expect(await loadNetwork("other", { paths })).to.deep.equal({ ...mine, name: "other", pay });
+    const path = place("no-address.json");
+    await saveNetwork({ ...mine, pay: { getCon: "javascript:alert(1)" } }, { path });
+    expect(await code(loadNetwork("mine", { path }))).to.equal("CONFIG_INVALID");
     // Folders of its own, as a service has.
     const service = await loadNetwork("local", { paths }).catch((e: unknown) => e);
     expect((service as ConunError).hint).to.match(/networks\.json defines \(there: mine, other, third\).*conun dev/);

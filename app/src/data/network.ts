@@ -42,6 +42,8 @@ export interface Network {
   readonly coinsPerCon?: number;
   /** Whether its CON is worth nothing; if left out, so it is on test chains and where there is a `faucet`. */
   readonly playMoney?: boolean;
+  /** For payments, each an http(s) address that may be left out: `hub` of purses and tills, `gateway` that sells computing, `getCon` the page of a pool or an exchange that has its CON. */
+  readonly pay?: { readonly hub?: string; readonly gateway?: string; readonly getCon?: string };
 }
 
 export type NetworksState =

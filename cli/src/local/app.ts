@@ -1,3 +1,4 @@
+import type { NetworkDefinition } from "@conun/sdk/node";
 import { type Serving, serveApp } from "@conun/worker-node/cli";
 import { serveEngine } from "./engines.ts";
 import type { LocalMarket } from "./market.ts";
@@ -8,6 +9,7 @@ export const APP_PORT = 8555;
 interface AppOptions {
   readonly port?: number | undefined;
   readonly subgraph?: string | undefined;
+  readonly pay?: NetworkDefinition["pay"];
   /** Folder of a release, whose files "Earn" offers; that of the clone if left out. */
   readonly release?: string | undefined;
 }
@@ -15,7 +17,7 @@ interface AppOptions {
 /** Serves the web app for a local market; undefined in a checkout where it was not built. */
 export async function startApp(
   { chain, deployment, storage }: LocalMarket,
-  { port = APP_PORT, subgraph, release }: AppOptions = {},
+  { port = APP_PORT, subgraph, pay, release }: AppOptions = {},
 ): Promise<Serving | undefined> {
   const network = {
     id: "local",
@@ -24,6 +26,7 @@ export async function startApp(
     rpc: [chain.rpc],
     storage: [storage.url],
     ...(subgraph === undefined ? {} : { subgraph }),
+    ...(pay === undefined ? {} : { pay }),
     deployment,
     coin: "ETH",
     faucet: "local",

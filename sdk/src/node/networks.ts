@@ -9,6 +9,16 @@ import { writePrivate } from "./atomic.ts";
 import { conunPaths, type Paths } from "./paths.ts";
 import { thisUser } from "./user.ts";
 
+/** Where a network's payments are made: http(s) addresses. */
+interface NetworkPay {
+  /** The hub of purses and tills, unless they name another. */
+  readonly hub?: string | undefined;
+  /** Sells computing by one HTTP call. */
+  readonly gateway?: string | undefined;
+  /** The page of a pool or an exchange that has its CON. */
+  readonly getCon?: string | undefined;
+}
+
 /** A chain with CONUN on it, and how to reach it. */
 export interface NetworkDefinition {
   readonly name: string;
@@ -20,6 +30,8 @@ export interface NetworkDefinition {
   readonly subgraph?: string;
   /** Its reference price, and what its CON is worth. */
   readonly money?: NetworkMoney;
+  /** Its hub, its gateway, and where its CON can be had. */
+  readonly pay?: NetworkPay;
   /** Those of a network of one's own, as `openNetwork` has found them. */
   readonly members?: readonly NetworkMember[];
 }
@@ -38,6 +50,7 @@ const entry = z.strictObject({
   price: z.optional(z.record(currency, amount)),
   coinsPerCon: z.optional(amount),
   playMoney: z.optional(z.boolean()),
+  pay: z.optional(z.strictObject({ hub: z.optional(http), gateway: z.optional(http), getCon: z.optional(http) })),
 });
 const file = z.record(z.string(), entry);
 
@@ -69,10 +82,11 @@ export async function loadNetwork(name: string, options: NetworkOptions = {}): P
         : `Name local, a member's address with http:// or https://, or one that ${listed(path, known)}.`;
     throw failure("NETWORK_UNKNOWN", `There is no network "${name}".`, { hint, details: { name, known, path } });
   }
-  const { rpc, storage = [], deployment, subgraph, ...money } = found;
+  const { rpc, storage = [], deployment, subgraph, pay, ...money } = found;
   return {
     ...{ name, rpc, storage, deployment: deploymentIn(deployment, path) },
     ...(subgraph === undefined ? {} : { subgraph }),
+    ...(pay === undefined ? {} : { pay }),
     ...(Object.keys(money).length === 0 ? {} : { money }),
   };
 }
@@ -94,9 +108,9 @@ const listed = (path: string, names: readonly string[]): string =>
 /** Writes a definition, beside those that the file holds already. */
 export async function saveNetwork(network: NetworkDefinition, options: NetworkOptions = {}): Promise<void> {
   const paths = options.paths ?? conunPaths();
-  const { name, rpc, storage, deployment, subgraph, money } = network;
+  const { name, rpc, storage, deployment, subgraph, pay, money } = network;
   const path = options.path ?? (name === "local" ? paths.localNetwork : paths.networks);
-  const networks = { ...(await readNetworks(path)), [name]: { rpc, storage, deployment, subgraph, ...money } };
+  const networks = { ...(await readNetworks(path)), [name]: { rpc, storage, deployment, subgraph, pay, ...money } };
   await writePrivate(path, `${JSON.stringify(networks, undefined, 2)}\n`, true);
 }
 

@@ -23,6 +23,8 @@ const offered = z.object({
   price: z.record(z.string().regex(/^[A-Z]{3}$/), amount).optional(),
   coinsPerCon: amount.optional(),
   playMoney: z.boolean().optional(),
+  // A worker does without it.
+  pay: z.object({ hub: web, gateway: web, getCon: web }).partial().optional().catch(undefined),
 });
 
 /** A network that answers. */
@@ -74,7 +76,7 @@ export async function findNetwork(given: string, stop: AbortSignal): Promise<Fou
 
 /** Keeps a web app's network under a name of its own, once its chain has answered. */
 async function adopt(entry: z.infer<typeof offered>, host: string, signal: AbortSignal): Promise<Found> {
-  const { id, rpc, storage, subgraph, deployment: given, members: _, faucet, ...money } = entry;
+  const { id, rpc, storage, subgraph, deployment: given, members: _, faucet, pay, ...money } = entry;
   const local = await loadNetwork("local").catch(() => undefined);
   if (local !== undefined && local.rpc[0] === rpc[0]) return findNetwork("local", signal);
   const network = {
@@ -83,6 +85,7 @@ async function adopt(entry: z.infer<typeof offered>, host: string, signal: Abort
     storage,
     deployment: parseDeployment(given),
     ...(subgraph && { subgraph }),
+    ...(pay && { pay }),
   };
   await withClient({ ...network, signal }, async () => undefined);
   await saveNetwork({ ...network, money: { ...money, playMoney: money.playMoney ?? (faucet ? true : undefined) } });

@@ -43,10 +43,11 @@ export async function servePhones(
 }
 
 /** The network as the web app gets it. What the worker itself asks may have a key in its address. */
-function shown({ name, rpc, storage, subgraph, deployment, members }: NetworkDefinition) {
+function shown({ name, rpc, storage, subgraph, deployment, members, pay }: NetworkDefinition) {
   return {
     ...{ id: name, name, chainId: deployment.chainId, deployment },
     ...(members ? { members, ...servicesOf(members) } : { rpc: withoutSecrets(rpc), storage: withoutSecrets(storage) }),
     ...(subgraph === undefined ? {} : { subgraph }),
+    ...(pay === undefined ? {} : { pay }),
   };
 }
