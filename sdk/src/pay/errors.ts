@@ -1,8 +1,10 @@
 import { ConunError, errorTable, exitCode } from "../errors/error.ts";
 import type { FailureOptions } from "../errors/failure.ts";
+import { listErrors } from "./lists/errors.ts";
 
 /** Every code that payments throw, with when it happens and what to do. */
 export const payErrors = {
+  ...listErrors,
   ...errorTable(exitCode.usage, {
     PAY_CONTRACTS_MISSING: [
       "This chain lacks a contract that payments need.",

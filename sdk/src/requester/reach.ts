@@ -30,7 +30,7 @@ export async function requireReachable(
       details,
     });
   }
-  if (!isLocal(client) && providers.every((place) => LOOPBACK.test(hostOf(place)))) {
+  if (isOutOfReach(client, providers)) {
     const message = `Nobody but this machine reaches ${providers.join(", ")}.`;
     const todo = "Give the storage service a public address (--host, --public-url), or use one that has it.";
     throw failure("HINT_UNREACHABLE", message, { hint: todo, details });
@@ -53,6 +53,10 @@ export async function requireReachable(
     });
   });
 }
+
+/** Whether only this machine reaches some places, while others reach the chain. */
+export const isOutOfReach = (client: Pick<Client, "chainId" | "rpc">, places: readonly string[]): boolean =>
+  !isLocal(client) && places.every((place) => LOOPBACK.test(hostOf(place)));
 
 /** Whether the chain is on this machine too: then storage may be. */
 function isLocal({ chainId, rpc }: Pick<Client, "chainId" | "rpc">): boolean {

@@ -1,0 +1,11 @@
+export type { ListAccount, ListTerms, PostedList } from "./chain.ts";
+export type { ClaimedRows, ClaimOptions } from "./claim.ts";
+export type { KeptList } from "./keep.ts";
+export type { ListRow, ListStatus, PayList } from "./list.ts";
+export { type FindListsOptions, type ListInbox, PayLists, parseListCode } from "./lists.ts";
+export { getPayCode } from "./pay-code.ts";
+export type { ListPayment, RowProblem } from "./payment.ts";
+export type { ListOptions, ListPlan } from "./plan.ts";
+export type { Reclaimed } from "./reclaim.ts";
+export type { SendListOptions, SentList } from "./send.ts";
+export { type PayTable, type PayTableOptions, readPayTable } from "./table/table.ts";

@@ -1,0 +1,138 @@
+import { deepEqual, equal, match, ok, rejects } from "node:assert/strict";
+import { getAddress, Wallet } from "ethers";
+import { somebody } from "../../../../test/lib/pay-lists.ts";
+import type { Client, ConunError } from "../../../src/index.ts";
+import { getPayCode, type PayTableOptions, type RowProblem, readPayTable } from "../../../src/pay/index.ts";
+
+const token = { address: somebody("token"), name: "Play", symbol: "PLAY", decimals: 6, authorizes: false };
+const client = { deployment: { token: somebody("con") } } as Client;
+const [A, B, C] = ["a", "b", "c"].map((name) => getAddress(somebody(name))) as [string, string, string];
+
+const read = (text: string, options: Partial<PayTableOptions> = {}) =>
+  readPayTable(
+    client,
+    async function* () {
+      yield* text.split("\n");
+    },
+    { token, ...options },
+  );
+
+const paid = async (text: string, options?: Partial<PayTableOptions>) =>
+  (await read(text, options)).payments.map(({ to, amount }) => [getAddress(to), Number(amount) / 1e6]);
+
+const problems = (text: string, options?: Partial<PayTableOptions>): Promise<string[]> =>
+  read(text, options).then(
+    () => [],
+    (error: ConunError) => (error.details.problems as RowProblem[]).map(({ line, text }) => `${line}: ${text}`),
+  );
+
+const column = (...cells: string[]): string =>
+  `address;amount\n${cells.map((cell, i) => `${somebody(i)};${cell}`).join("\n")}`;
+
+describe("a table of payments", () => {
+  const forms = {
+    plain: `address,amount\n${A},1250.5\n${B},2`,
+    "with other columns": `No,E-mail address,Net Amount (PLAY),Note,walletAddress\n1,a@b,"1,250.50",x,${A}\n2,c@d,2,,${B}`,
+    "from a German Excel": `sep=;\nAdresse;Betrag\n${A};1.250,50\n${B};2,00\n;`,
+    "with a title and a total": `12월 급여\n\n지갑 주소,금액\n${A},1250.5\n${B},2\n합계,1252.5`,
+    "without names": `${A},1250.5\n${B},2`,
+    "as it was pasted": `Pay to\tPayout\n'${A.toLowerCase()}\u200b\t1\u00a0250,5 PLAY\n"=""${B}"""\t2`,
+    "with a row that gets nothing": `to,amount,currency\n${A},1250.500000000,play\n${C},0.00,PLAY\n${B},2,`,
+  };
+  for (const [name, text] of Object.entries(forms)) {
+    it(`is read ${name}`, async () => {
+      deepEqual(await paid(text), [
+        [A, 1250.5],
+        [B, 2],
+      ]);
+    });
+  }
+
+  it("has all its wrong rows named by line", async () => {
+    const mistyped = A.replace(/[a-f]/, (letter) => letter.toUpperCase());
+    const rows = [
+      [mistyped, "1", /wrong checksum/],
+      [A.slice(0, -1), "1", /neither an address/],
+      ["", "1", /no address/],
+      [B, "", /no amount/],
+      [B.toLowerCase(), "1", /in line 5, too/],
+      [somebody(1), "-1", /below zero/],
+      [somebody(2), "1.2E+11", /rounded by a spreadsheet/],
+      [somebody(3), "$5", /no amount of "PLAY"/],
+      [somebody(4), "0.0000001", /6 decimals/],
+      [token.address, "1", /is lost/],
+      [`0x${"0".repeat(40)}`, "1", /is lost/],
+      [`0x${"ab".repeat(32)}`, "1", /"0xabab\.\.\." is neither/],
+      ["\x1b[2J", "1", /" \[2J" is neither/],
+      ["Total", "7", /"Total" is neither/],
+    ] as const;
+    const found = await problems(`address,amount\n${rows.map(([to, amount]) => `${to},${amount}`).join("\n")}`);
+    equal(found.length, rows.length);
+    for (const [i, [, , why]] of rows.entries()) match(found[i] ?? "", new RegExp(`^${i + 2}: .*${why.source}`));
+  });
+
+  it("pays an address twice only if that is asked for", async () => {
+    const { payments, notes } = await read(`address,amount\n${A},1\n${A},2`, { allowRepeats: true });
+    deepEqual([payments.length, notes], [2, ["paid although the address has a row above: line 3"]]);
+  });
+
+  it("has no number guessed that may be a thousand times another", async () => {
+    deepEqual(await problems(column("1,250", "7")), ['2: "1,250" may be 1250 or 1.25']);
+    equal((await problems(column("1.000", "2.000", "2,5"))).length, 2);
+    deepEqual(await problems(column("2.5", "3.5", "2,50")), [
+      '4: "2,50" is no number with a decimal point, as line 2 has one',
+    ]);
+    const amounts = async (text: string, options?: Partial<PayTableOptions>) =>
+      (await paid(text, options)).map(([, n]) => n);
+    deepEqual(await amounts(column("1,250", "100"), { decimal: "point" }), [1250, 100]);
+    deepEqual(await amounts(column("1,250", "100"), { decimal: "comma" }), [1.25, 100]);
+    deepEqual(await amounts(column("0.125", "1234.567", ".5")), [0.125, 1234.567, 0.5]);
+    deepEqual((await read(column("1.250", "0,5"))).notes, [
+      '"1.250" in line 2 is read as 1250, by the decimal comma of line 3',
+    ]);
+  });
+
+  it("is not paid where its columns leave a doubt", async () => {
+    for (const text of [
+      `address,gross amount,net amount\n${A},3,2`,
+      `address,payment id\n${A},7`,
+      `address,Amount (USD)\n${A},7`,
+      `old wallet,new wallet,amount\n${A},${B},7`,
+      `${A},1,5`,
+    ]) {
+      await rejects(read(text), { code: "LIST_COLUMNS_UNCLEAR" }, text);
+    }
+    deepEqual(await paid(`from,to,gross amount,net amount\n${B},${A},3,2`, { amountColumn: "Net Amount" }), [[A, 2]]);
+    deepEqual(await problems(`address,amount,token\n${A},7,USDC`), ['2: it is in "USDC", not in "PLAY"']);
+    deepEqual(await problems(`address,amount\n,(EUR)\n${A},7`), ['2: amounts are in "(EUR)", not in "PLAY"']);
+  });
+
+  it("has messages only for pay codes that are right", async () => {
+    const signer = Wallet.createRandom();
+    const code = await getPayCode({ signer, address: signer.address, tx: {} } as unknown as Client);
+    const { payments } = await read(
+      `address,pay code,amount,message,memo\n${signer.address},${code},1,"Hi,\nyou",lazy\n${A},,1,,`,
+    );
+    deepEqual(
+      payments.map(({ to, message, line }) => [to, message, line]),
+      [
+        [code.toLowerCase(), "Hi,\nyou", 2],
+        [A.toLowerCase(), undefined, 4],
+      ],
+    );
+    const rows = [
+      `${A},,1,hi`,
+      `${B},${code},1,`,
+      `,${C}${code.slice(42)},1,`,
+      `,${code.slice(0, -1)},1,`,
+      `,${code},1,${"가".repeat(334)}`,
+    ];
+    const found = await problems(`address,pay code,amount,message\n${rows.join("\n")}`);
+    const why = [/cannot be encrypted/, /of another address/, /mistyped/, /cut off/, /1002 bytes/];
+    ok(
+      why.every((pattern, i) => pattern.test(found[i] ?? "")),
+      found.join("\n"),
+    );
+    deepEqual(await paid(`address,amount,message\n${A},1,hi`, { messageColumn: false }), [[A, 1]]);
+  });
+});
