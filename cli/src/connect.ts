@@ -5,6 +5,7 @@ import {
   developmentAddress,
   developmentSigner,
   type NetworkDefinition,
+  type NodeConnectOptions,
   unlockKeystore,
 } from "@conun/sdk/node";
 import type { NetworkMoney } from "@conun/sdk/protocol";
@@ -38,10 +39,15 @@ export interface ConnectOptions {
  *
  * @throws ConunError `NETWORK_UNKNOWN`, `CHAIN_UNAVAILABLE`, `DEPLOYMENT_*`, `KEYSTORE_*`, `PASSWORD_*`, `KEY_PUBLIC`.
  */
-export async function connect(context: Context, { signer }: ConnectOptions): Promise<Conun> {
+export async function connect(context: Context, options: ConnectOptions): Promise<Conun> {
+  return Conun.connect(await connectionOf(context, options));
+}
+
+/** What {@link connect} connects with, for servers that do so themselves. */
+export async function connectionOf(context: Context, { signer }: ConnectOptions): Promise<NodeConnectOptions> {
   const { config, signal } = context;
   const network = await networkOf(context);
-  return Conun.connect({
+  return {
     network,
     signer: await signerOf(context, network, signer),
     storageToken: config.storage_token_file === undefined ? undefined : await readToken(config.storage_token_file),
@@ -50,7 +56,7 @@ export async function connect(context: Context, { signer }: ConnectOptions): Pro
     pool: noticesTo(context.out),
     onTopUp: (exchanged) => context.out.note(topUpText(exchanged)),
     signal,
-  });
+  };
 }
 
 const found = new WeakMap<Context["config"], NetworkDefinition>();

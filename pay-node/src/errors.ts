@@ -8,6 +8,36 @@ export const payNodeErrors = {
     what: "The books of a gateway or a shop cannot be opened.",
     hint: "End the other one, or give each an account of its own; else look at the folder that the message names.",
   },
+  GATEWAY_JOB_FAILED: {
+    exit: exitCode.unexpected,
+    what: "A gateway's job brought no result, and its buyers have their payments back.",
+    hint: "Look whether workers are at work: `conun job explain JOB 0` says what keeps them away.",
+  },
+  GATEWAY_FUNDS_LOW: {
+    exit: exitCode.usage,
+    what: "A gateway refuses requests, since its account has too little CON to post their jobs.",
+    hint: "Send it CON. What it is paid in stablecoins does not become CON by itself.",
+  },
+  GATEWAY_RESULT_WRONG: {
+    exit: exitCode.verification,
+    what: "A worker has lied to a gateway, which computed the right results itself.",
+    hint: "`conun audit-job JOB --challenge`, with another account, takes a part of the liar's stake.",
+  },
+  X402_UNREACHABLE: {
+    exit: exitCode.unexpected,
+    what: "An address that was to be fetched, or paid, did not answer.",
+    hint: "Check the address and try again. If a payment was on its way, it may have been taken.",
+  },
+  X402_NOT_PAYABLE: {
+    exit: exitCode.usage,
+    what: "A seller asks for a payment that cannot be made: on another chain, in another token, or above the limit.",
+    hint: "Choose what the message names with --network, --token, --scheme or --max.",
+  },
+  X402_REFUSED: {
+    exit: exitCode.unexpected,
+    what: "A seller refused a payment or a refund, or answered with an error.",
+    hint: "Read its reason. Where it is busy, try again after the time that it names.",
+  },
   SELLER_TOKEN_UNFIT: {
     exit: exitCode.usage,
     what: "A gateway or a shop cannot take a token: it does not move by signatures, or has no rate.",

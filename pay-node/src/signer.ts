@@ -1,4 +1,5 @@
 import { type Address, type Client, failure, type Hex } from "@conun/sdk";
+import type { Network } from "@x402/core/types";
 import type { TypedDataField } from "ethers";
 import { type Abi, decodeFunctionResult, encodeFunctionData } from "viem";
 
@@ -16,6 +17,8 @@ interface TypedData {
   readonly types: object;
   readonly message: Record<string, unknown>;
 }
+
+export const networkOf = ({ chainId }: Pick<Client, "chainId">): Network => `eip155:${chainId}`;
 
 export const encodeCall = ({ abi, functionName, args = [] }: ContractCall): Hex =>
   encodeFunctionData({ abi: abi as Abi, functionName, args });

@@ -16,7 +16,7 @@ import { type Held, type Holding, NoGasForNow, Refusal, type Sold, type Terms } 
 const GASLESS = { eip2612GasSponsoring: { info: { version: "1" }, schema: { type: "object" } } };
 
 /** An answer that says when to come back; nothing of a payment is kept. */
-export const comeBack = (seconds: number, code: string, message: string): Response =>
+const comeBack = (seconds: number, code: string, message: string): Response =>
   Response.json({ error: { code, message } }, { status: 503, headers: { "retry-after": String(seconds) } });
 
 /** Asks requests for x402 payments, and holds these. */
@@ -93,9 +93,9 @@ export class Cashier {
       end();
       return holding.giveBack();
     };
-    const take = async (used?: bigint): Promise<Sold> => {
+    const take = async (used?: bigint, isPart = false): Promise<Sold> => {
       end();
-      const isWhole = used === undefined || scheme === "exact";
+      const isWhole = used === undefined || (scheme === "exact" && !isPart);
       const amount = isWhole ? offer.amount : min(offer.amount, offers.withGas({ ...offer, amount: used }, terms));
       const sale = { id, at: Date.now(), subject: terms.subject, scheme, token: token.address, payer, amount };
       const headers = await holding.take(amount, () => books.addSale(sale));

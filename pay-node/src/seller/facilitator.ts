@@ -11,13 +11,13 @@ import {
 } from "@conun/sdk";
 import { x402Facilitator } from "@x402/core/facilitator";
 import type { FacilitatorClient } from "@x402/core/server";
-import type { Network, SupportedResponse } from "@x402/core/types";
+import type { SupportedResponse } from "@x402/core/types";
 import type { FacilitatorEvmSigner } from "@x402/evm";
 import { AuthCaptureEvmScheme } from "@x402/evm/auth-capture/facilitator";
 import { BatchSettlementEvmScheme } from "@x402/evm/batch-settlement/facilitator";
 import { ExactEvmScheme } from "@x402/evm/exact/facilitator";
 import type { Log } from "viem";
-import { encodeCall, x402Signer } from "../signer.ts";
+import { encodeCall, networkOf, x402Signer } from "../signer.ts";
 
 /** A payment that takes more is refused: its payer may be a contract that burns gas when it is asked for its signature. */
 const MOST_GAS = 1_500_000n;
@@ -42,8 +42,6 @@ export async function onErrand<T>(errand: Errand, run: () => Promise<T>): Promis
   if (ended.status === "rejected") throw ended.reason;
   return ended.value;
 }
-
-export const networkOf = ({ chainId }: Pick<Client, "chainId">): Network => `eip155:${chainId}`;
 
 /** x402's facilitator, in this process. Its transactions go through the client's manager, as all others of the account. */
 export function facilitatorOf(client: Client): FacilitatorClient {

@@ -47,7 +47,7 @@ export class Offers {
   }
 
   of(terms: Terms): Offer[] {
-    return SCHEMES.flatMap((scheme) =>
+    return (terms.schemes ?? SCHEMES).flatMap((scheme) =>
       terms.prices.map(({ token: at, amount }) => {
         const token = this.#tokens.find(({ address }) => sameAddress(address, at));
         if (token === undefined) throw failure("ARGUMENT_INVALID", `prices: ${at} is no token of this seller.`);

@@ -28,7 +28,7 @@ export async function release(client: Client, { id, scheme, token, payer, amount
       if (!(error instanceof ConunError && OVER.includes(String(error.details.errorName)))) throw error;
     });
   };
-  if (scheme === "exact") return once(new PayContract(client, token, TRANSFER), "transfer", [payer, amount]);
+  if (scheme === "exact") return once(new PayContract(client, token, TRANSFER), "transfer", [payer, amount - due]);
   const escrow = new PayContract(client, X402_ADDRESSES.escrow, authCaptureEscrowAbi);
   const [terms] = escrow.codec.decodeFunctionData("authorize", brought.data);
   if (due > 0n) await once(escrow, "capture", [terms, due, 0n, NOBODY]);

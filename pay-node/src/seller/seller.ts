@@ -1,10 +1,10 @@
 import { join } from "node:path";
 import { X402_ADDRESSES } from "@conun/contracts";
-import { type Address, type Client, LOCAL_CHAIN_ID } from "@conun/sdk";
+import type { Address, Client } from "@conun/sdk";
 import { Conun, type NodeConnectOptions } from "@conun/sdk/node";
 import { payError } from "@conun/sdk/pay";
+import { folderOf } from "../folder.ts";
 import { repeat, within } from "../repeat.ts";
-import { x402Signer } from "../signer.ts";
 import { Books } from "./books.ts";
 import { Cashier } from "./cashier.ts";
 import { Claims } from "./claims.ts";
@@ -136,14 +136,12 @@ export async function startSeller(options: SellerOptions): Promise<Seller> {
   };
 }
 
-/** Name of the folder of a chain and an account. The books have to be open before the connection that sends is made. */
+/** The books have to be open before the connection that sends is made. */
 async function placeOf(connection: NodeConnectOptions): Promise<string> {
   await using conun = await Conun.connect(connection);
   const { client } = conun;
   await requireContracts(client);
-  // The local chain is another one after each start.
-  const first = client.chainId === LOCAL_CHAIN_ID ? await client.provider.getBlock(client.deployment.block) : null;
-  return [client.chainId, ...(first?.hash ? [first.hash.slice(2, 10)] : []), x402Signer(client).address].join("-");
+  return await folderOf(client);
 }
 
 async function requireContracts({ provider, chainId }: Client): Promise<void> {

@@ -35,7 +35,7 @@ export class Transfers {
     return {
       giveBack: () => this.#release(hold).then(() => ({})),
       take: async (due, book) => {
-        const isOver = hold.scheme === "exact";
+        const isOver = hold.scheme === "exact" && due === hold.amount;
         try {
           atomically(books.database, () => {
             book();

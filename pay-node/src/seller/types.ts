@@ -21,6 +21,8 @@ export interface Terms {
   readonly description: string;
   /** Whether the gas of a scheme is added to the price. If not, it is only the least that the scheme costs. */
   readonly addsGas?: boolean | undefined;
+  /** All if left out. */
+  readonly schemes?: readonly Scheme[] | undefined;
 }
 
 /** What tells the payer's client how its payment ended. The answer has to carry it, whatever its status. */
@@ -49,11 +51,12 @@ export interface Held extends AsyncDisposable {
   readonly token: SellerToken;
   readonly payer: Address;
   /**
-   * Takes it; that is on disk when this resolves. `exact` knows no less than its whole amount.
+   * Takes it; that is on disk when this resolves.
    *
    * @param used What the work came to, in the token's smallest units; the whole price if left out.
+   * @param isPart Whether some of the work was not done. Only then `exact` costs less than its price: a transfer sends the rest back.
    */
-  take(used?: bigint): Promise<Sold>;
+  take(used?: bigint, isPart?: boolean): Promise<Sold>;
   /** Takes nothing. What cannot be sent back at once is sent later. */
   giveBack(): Promise<PaymentHeaders>;
 }

@@ -106,6 +106,13 @@ describe("a seller", function () {
     });
   }
 
+  it("sends the rest of an exact payment back where only a part of the work was done", async () => {
+    const payer = await buyer("exact");
+    equal((await ((await hold(await payer.sign())) as Held).take(USED, true)).amount, USED);
+    await seller.collect();
+    equal(await payer.balance(), MEANS - USED);
+  });
+
   it("takes CON from payers without coins, but for an escrow, which needs Permit2 approved", async () => {
     const con = chain.deployment.token;
     for (const scheme of SCHEMES) {

@@ -1,10 +1,12 @@
 import type { Actions } from "@conun/worker-node/cli";
 import type { Command } from "commander";
 import type { Context } from "../../globals.ts";
+import { addGatewayCommands } from "./gateway/commands.ts";
 import { addListCommands } from "./list/commands.ts";
 
 /** Adds `conun pay`. */
 export function addPayCommands(program: Command, act: Actions<Context>): void {
   const pay = program.command("pay").description("pay and be paid at once: in shops, on the web, by lists");
   addListCommands(pay, act);
+  addGatewayCommands(program, pay, act);
 }

@@ -1,0 +1,129 @@
+import { createHash } from "node:crypto";
+import type { TaskInput } from "@conun/sdk";
+import { taskSeed } from "@conun/vm";
+import { z } from "zod";
+import { DEFAULTS, LIMITS, STEPS_A_SECOND } from "./limits.ts";
+import { Problem } from "./problem.ts";
+import type { Programs, Source } from "./programs.ts";
+
+export const LANGUAGES = ["javascript", "python", "ruby"] as const;
+
+/** What a request asks to have computed. */
+export interface Order {
+  readonly route: "run" | "map";
+  readonly source: Source;
+  readonly tasks: readonly TaskInput[];
+  /** Limits of each task. */
+  readonly steps: number;
+  readonly outputBytes: number;
+  /** Orders of one kind can share a job. */
+  readonly kind: string;
+  /** Stands for the whole request. */
+  readonly subject: string;
+  /** Memory that it may take. */
+  readonly bytes: number;
+}
+
+const base64 = z.base64().transform((text) => new Uint8Array(Buffer.from(text, "base64")));
+const WASM = Buffer.from("\0asm");
+
+const program = z.union(
+  [
+    z.string().max(100),
+    z.strictObject({ wasm: base64 }),
+    z.strictObject({ language: z.enum(LANGUAGES), source: z.string() }),
+  ],
+  `is a name that GET / lists, {"wasm": BASE64}, or {"language": "${LANGUAGES.join('" or "')}", "source": TEXT}`,
+);
+const common = {
+  program,
+  seconds: z.number().positive().max(LIMITS.seconds).optional(),
+  steps: z
+    .int()
+    .positive()
+    .max(LIMITS.seconds * STEPS_A_SECOND)
+    .optional(),
+  outputBytes: z.int().positive().max(LIMITS.outputBytes).default(DEFAULTS.outputBytes),
+};
+const BODIES = {
+  run: z.strictObject({ ...common, input: z.unknown().default("") }),
+  map: z.strictObject({ ...common, inputs: z.array(z.unknown()).min(1).max(LIMITS.tasks) }),
+};
+
+/** What the machine would refuse must not get into a job that others share. */
+const argument = z
+  .union([z.string(), z.number().transform(String)])
+  .refine((text) => text.isWellFormed() && !text.includes("\0"), "is no text without the character 0");
+const task = z.object({
+  stdin: z.string().optional(),
+  stdinBase64: base64.optional(),
+  args: z.array(argument).max(256).default([]),
+  seed: z.int().nonnegative().optional(),
+});
+
+/** Reads a request's body. Nothing of a program is run, checked or pinned for it. @throws Problem */
+export function orderOf(route: Order["route"], body: Uint8Array, programs: Programs): Order {
+  const asked = checked(BODIES[route], jsonOf(body), []);
+  const { seconds = DEFAULTS.seconds, steps = Math.ceil(seconds * STEPS_A_SECOND), outputBytes } = asked;
+  if (asked.seconds !== undefined && asked.steps !== undefined) throw invalid("Name seconds or steps, not both.");
+  const source = programs.sourceOf(bounded(asked.program));
+  const tasks =
+    "inputs" in asked
+      ? asked.inputs.map((input, index) => taskOf(input, index, source.name, ["inputs", index]))
+      : [taskOf(asked.input, 0, source.name, ["input"])];
+  if (tasks.length * steps > LIMITS.totalSeconds * STEPS_A_SECOND) {
+    throw invalid(`All tasks together may have ${LIMITS.totalSeconds} seconds: name fewer, or send fewer inputs.`);
+  }
+  if (tasks.length * outputBytes > LIMITS.totalOutputBytes) {
+    throw invalid(`All tasks together may have ${LIMITS.totalOutputBytes} outputBytes: name fewer.`);
+  }
+  const subject = `${route} ${createHash("sha256").update(body).digest("hex")}`;
+  const bytes = body.length + tasks.length * outputBytes;
+  return { route, source, tasks, steps, outputBytes, kind: `${source.key} ${steps} ${outputBytes}`, subject, bytes };
+}
+
+function bounded(asked: z.infer<typeof program>): z.infer<typeof program> {
+  if (typeof asked === "string") return asked;
+  const [bytes, most] =
+    "wasm" in asked ? [asked.wasm.length, LIMITS.wasmBytes] : [Buffer.byteLength(asked.source), LIMITS.scriptBytes];
+  if (bytes > most) throw new Problem(413, "TOO_LARGE", `program: has ${bytes} bytes, and may have ${most}.`);
+  if ("wasm" in asked && !WASM.equals(asked.wasm.subarray(0, WASM.length)))
+    throw invalid("program: is no WebAssembly.");
+  return asked;
+}
+
+/** As a value of a job's JSON. Its seed is its place in the request, whatever its place in a job will be. */
+function taskOf(input: unknown, index: number, name: string, place: readonly PropertyKey[]): TaskInput {
+  const keys = typeof input === "object" && input !== null ? Object.keys(input) : [];
+  if (keys.length === 0 || !keys.every((key) => Object.hasOwn(task.shape, key))) {
+    return { stdin: typeof input === "string" ? input : textOf(input), seed: taskSeed(index) };
+  }
+  const { stdin, stdinBase64, args, seed = index } = checked(task, input, place);
+  if (stdin !== undefined && stdinBase64 !== undefined) throw invalid("A task has stdin or stdinBase64, not both.");
+  return { stdin: stdinBase64 ?? stdin, args: [name, ...args], seed: taskSeed(seed) };
+}
+
+const invalid = (message: string): Problem => new Problem(400, "REQUEST_INVALID", message);
+
+function textOf(value: unknown): string {
+  try {
+    return JSON.stringify(value);
+  } catch {
+    throw invalid("An input is nested too deeply: send it as a text.");
+  }
+}
+
+function jsonOf(body: Uint8Array): unknown {
+  try {
+    return JSON.parse(new TextDecoder("utf-8", { fatal: true }).decode(body));
+  } catch {
+    throw invalid('The body is no JSON. Send one like {"program": "primes", "input": "1000"}; GET / tells more.');
+  }
+}
+
+function checked<S extends z.ZodType>(schema: S, value: unknown, place: readonly PropertyKey[]): z.output<S> {
+  const { data, error } = schema.safeParse(value);
+  if (error === undefined) return data;
+  const [{ path, message }] = error.issues as [z.core.$ZodIssue];
+  throw invalid(`${[...place, ...path].join(".") || "body"}: ${message.slice(0, 200)}`);
+}

@@ -1,0 +1,95 @@
+import { join } from "node:path";
+import type { DatabaseSync } from "node:sqlite";
+import type { JobId } from "@conun/sdk";
+import { atomically, openDatabase } from "../seller/database.ts";
+
+const MIGRATIONS = [
+  `
+  CREATE TABLE job (id TEXT PRIMARY KEY, block INTEGER NOT NULL, budget TEXT NOT NULL, ends INTEGER NOT NULL, due INTEGER NOT NULL) STRICT;
+  CREATE TABLE settled (jobs INTEGER NOT NULL, spent TEXT NOT NULL) STRICT;
+  INSERT INTO settled VALUES (0, '0');
+  CREATE TABLE answer (sale TEXT PRIMARY KEY, key TEXT, at INTEGER NOT NULL, bytes INTEGER NOT NULL, body TEXT NOT NULL) STRICT;
+  CREATE INDEX answer_by_key ON answer (key);
+  CREATE INDEX answer_by_age ON answer (at, bytes);
+  `,
+];
+
+export const ANSWERS_KEPT = { ms: 86_400_000, bytes: 2 ** 30 } as const;
+
+/** A job that may stand on the chain, and is not settled. */
+export interface OpenJob {
+  readonly id: JobId;
+  /** One before its posting. */
+  readonly block: number;
+  readonly budget: bigint;
+  /** Milliseconds since 1970 after which it cannot be posted any more. */
+  readonly ends: number;
+}
+
+/** What a gateway must not forget beside its payments: jobs to settle, and answers that were paid for. */
+export class Records {
+  readonly #database: DatabaseSync;
+
+  constructor(folder: string) {
+    this.#database = openDatabase(join(folder, "gateway.sqlite"), MIGRATIONS);
+  }
+
+  close(): void {
+    this.#database.close();
+  }
+
+  addJob({ id, block, budget, ends }: OpenJob): void {
+    this.#database.prepare("INSERT INTO job VALUES (?, ?, ?, ?, 0)").run(id, block, String(budget), ends);
+  }
+
+  /** Leaves a job alone for so many seconds. */
+  postpone(id: JobId, seconds: number): void {
+    this.#database.prepare("UPDATE job SET due = ? WHERE id = ?").run(Date.now() + Math.ceil(seconds * 1000), id);
+  }
+
+  jobs(dueBy = Number.MAX_SAFE_INTEGER): OpenJob[] {
+    const rows = this.#database.prepare("SELECT * FROM job WHERE due <= ? ORDER BY due").all(dueBy);
+    return rows.map((row) => ({ ...row, budget: BigInt(row.budget as string) }) as OpenJob);
+  }
+
+  /** @param spent Undefined for one that was never posted. */
+  endJob(id: JobId, spent?: bigint): void {
+    atomically(this.#database, () => {
+      this.#database.prepare("DELETE FROM job WHERE id = ?").run(id);
+      if (spent === undefined) return;
+      this.#database.prepare("UPDATE settled SET jobs = jobs + 1, spent = ?").run(String(this.settled().spent + spent));
+    });
+  }
+
+  settled(): { readonly jobs: number; readonly spent: bigint } {
+    const row = this.#database.prepare("SELECT * FROM settled").get();
+    return { jobs: Number(row?.jobs), spent: BigInt(String(row?.spent)) };
+  }
+
+  /** Keeps an answer before its payment is taken; it counts once the seller has that sale. */
+  addAnswer(sale: string, key: string | undefined, body: string): void {
+    this.#database
+      .prepare("INSERT OR REPLACE INTO answer VALUES (?, ?, ?, ?, ?)")
+      .run(sale, key ?? null, Date.now(), Buffer.byteLength(body), body);
+  }
+
+  saleOf(key: string): string | undefined {
+    const row = this.#database.prepare("SELECT sale FROM answer WHERE key = ? ORDER BY at DESC").get(key);
+    return row?.sale as string | undefined;
+  }
+
+  answerOf(sale: string): string | undefined {
+    return this.#database.prepare("SELECT body FROM answer WHERE sale = ?").get(sale)?.body as string | undefined;
+  }
+
+  /** Forgets answers that are old, and the oldest of too many. */
+  prune(): void {
+    this.#database
+      .prepare(
+        `DELETE FROM answer WHERE rowid IN (
+           SELECT id FROM (SELECT rowid AS id, at, sum(bytes) OVER (ORDER BY at DESC) AS newer FROM answer)
+           WHERE at < ? OR newer > ?)`,
+      )
+      .run(Date.now() - ANSWERS_KEPT.ms, ANSWERS_KEPT.bytes);
+  }
+}

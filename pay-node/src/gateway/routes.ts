@@ -1,0 +1,60 @@
+import { sameAddress } from "@conun/sdk";
+import { Hono } from "hono";
+import { cors } from "hono/cors";
+import { about } from "./about.ts";
+import { Bodies } from "./body.ts";
+import { Counter, type CounterParts } from "./counter.ts";
+import { orderOf } from "./order.ts";
+import { Problem } from "./problem.ts";
+import type { Programs } from "./programs.ts";
+
+export function routesOf(parts: CounterParts, programs: Programs): Hono {
+  const { seller, standing, onError } = parts;
+  const counter = new Counter(parts);
+  const bodies = new Bodies();
+  const app = new Hono();
+  app.use(cors({ exposeHeaders: ["payment-required", "payment-response", "retry-after"] }));
+
+  app.get("/", (c) =>
+    c.body(JSON.stringify(about(seller, programs, standing.tariff), null, 2), 200, {
+      "content-type": "application/json",
+    }),
+  );
+  for (const route of ["run", "map"] as const) {
+    app.post(`/${route}`, async ({ req }) =>
+      counter.sell(req.raw, orderOf(route, await bodies.read(req.raw), programs)),
+    );
+    app.all(`/${route}`, () =>
+      new Problem(405, "METHOD_INVALID", "POST a request; GET / tells how.", { allow: "POST" }).answer(),
+    );
+  }
+  app.get("/refund", async ({ req }) => {
+    const named = req.query("token");
+    const token = seller.tokens.find(({ address }) => named === undefined || sameAddress(address, named));
+    if (token === undefined)
+      throw new Problem(404, "TOKEN_UNKNOWN", "This token is not taken; GET / lists those that are.");
+    const prices = [{ token: token.address, amount: 1n }];
+    const terms = {
+      prices,
+      subject: "refund",
+      description: "Refund of a channel",
+      schemes: ["batch-settlement"] as const,
+    };
+    const held = await seller.hold(req.raw, terms);
+    if (held instanceof Response) return held;
+    throw new Problem(
+      400,
+      "REQUEST_INVALID",
+      "Nothing is sold here: call the client's refund().",
+      await held.giveBack(),
+    );
+  });
+
+  app.notFound(() => new Problem(404, "ROUTE_UNKNOWN", "There is no such route; GET / lists them.").answer());
+  app.onError((error) => {
+    if (error instanceof Problem) return error.answer();
+    onError(error);
+    return new Problem(500, "UNEXPECTED", "The gateway has failed; ask again with the same Idempotency-Key.").answer();
+  });
+  return app;
+}

@@ -1,0 +1,245 @@
+import { deepEqual, equal, match, ok, rejects } from "node:assert/strict";
+import { randomUUID } from "node:crypto";
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { X402_ADDRESSES } from "@conun/contracts";
+import { type Address, CON, type ConunError, createClient } from "@conun/sdk";
+import { tokenContract } from "@conun/sdk/pay";
+import { wrapAxiosWithPayment } from "@x402/axios";
+import { decodePaymentSignatureHeader } from "@x402/core/http";
+import { wrapFetchWithPayment, x402HTTPClient } from "@x402/fetch";
+import axios from "axios";
+import { at } from "../../../scripts/lib/workspace.ts";
+import { openPayMarket, type PayMarket } from "../../../test/lib/pay-market.ts";
+import { until } from "../../../test/lib/until.ts";
+import { createPayer, type Gateway, type GatewayOptions, type Quote, startGateway } from "../../src/index.ts";
+import { SCHEMES, type Scheme } from "../../src/seller/types.ts";
+import { balanceOf, signedPost, x402Buyer } from "../lib/buyer.ts";
+import { gatewayOptions, post } from "../lib/gateway.ts";
+
+const DOLLARS = 1_000_000n;
+/** Few steps make a short window. */
+const PRIMES = { program: "primes", steps: 1_000_000 };
+const RUN = { ...PRIMES, input: "1000" };
+
+describe("a gateway", function () {
+  this.timeout(180_000);
+  const errors: string[] = [];
+  let pay: PayMarket;
+  let options: GatewayOptions;
+  let gateway: Gateway;
+
+  before(async () => {
+    pay = await openPayMarket();
+    const onError = (error: unknown) => errors.push((error as ConunError).code ?? String(error));
+    options = { ...(await gatewayOptions(pay)), onError };
+  });
+  afterEach(() => deepEqual(errors.splice(0), []));
+  after(async () => {
+    await gateway?.stop();
+    await pay?.close();
+  });
+
+  async function restart(changes: Partial<GatewayOptions> = {}): Promise<void> {
+    await gateway?.stop();
+    gateway = await startGateway({ ...options, ...changes });
+  }
+  async function buyer(scheme: Scheme, token: Address = pay.dollar) {
+    const wallet = await pay.account(token === pay.dollar ? { dollars: DOLLARS } : { con: 10n * CON });
+    const x402 = x402Buyer(wallet.privateKey, pay.market.node.url, scheme, token);
+    return {
+      ...x402,
+      wallet,
+      ask: (route: string, body: unknown, headers = {}) => x402.fetch(`${gateway.url}/${route}`, post(body, headers)),
+      balance: () => balanceOf(pay.client, token, wallet.address as Address),
+    };
+  }
+  const unpaid = (body: unknown, route = "run") => fetch(`${gateway.url}/${route}`, post(body));
+
+  describe("without workers", () => {
+    before(() => restart({ waitSeconds: 0, capacity: 3 }));
+
+    it("tells what it sells, and what a request costs by its limit", async () => {
+      const { programs, prices, limits } = await (await fetch(gateway.url)).json();
+      deepEqual([Object.keys(programs), limits.tasks], [["primes"], 1000]);
+      const priceOf = async (body: object) => {
+        const answer = await unpaid(body);
+        equal(answer.status, 402);
+        return (await answer.json()).prices[1].amount;
+      };
+      equal(await priceOf({ program: "primes" }), prices[1].oneRunAtMost);
+      const more = Number(await priceOf({ program: "primes", seconds: 15 })) - Number(prices[1].oneRunAtMost);
+      ok(Math.abs(more - Number(prices[1].perBillionSteps)) < 1e-12);
+      // The reference price, the margin, and a little for fees and audits.
+      ok(more > 1.2 * 0.00003 && more < 1.4 * 0.00003, String(more));
+    });
+
+    it("says what is wrong with a request before it asks for money", async () => {
+      const wrong: [object, number, RegExp][] = [
+        [{ program: "/etc/passwd" }, 404, /There are: primes/],
+        [{ program: { url: "file:///etc/passwd" } }, 400, /^program: /],
+        [{ program: { wasm: "AAAA" } }, 400, /no WebAssembly/],
+        [{ program: { language: "python", source: "#".repeat(300_000) } }, 413, /may have 262144/],
+        [{ ...RUN, seconds: 1 }, 400, /not both/],
+        [{ ...RUN, steps: 1e12 }, 400, /^steps: /],
+        [{ ...RUN, input: { args: ["\ud800"] } }, 400, /^input.args.0: /],
+        [{ ...RUN, input: "1".repeat(5_000_000) }, 413, /body/],
+      ];
+      for (const [body, status, message] of wrong) {
+        const answer = await unpaid(body);
+        equal(answer.status, status);
+        match((await answer.json()).error.message, message);
+      }
+      equal((await unpaid({ ...PRIMES, inputs: [] }, "map")).status, 400);
+      equal((await fetch(`${gateway.url}/run`, { method: "POST", body: "{" })).status, 400);
+    });
+
+    it("gives payments back whose job failed, and tells those to come back for whom it has no room", async () => {
+      const buyers = await Promise.all([...SCHEMES, "exact" as const].map((scheme) => buyer(scheme)));
+      const signed = await Promise.all(buyers.map(({ client }) => signedPost(client, `${gateway.url}/run`, post(RUN))));
+      const answers = await Promise.all(signed.map((init) => fetch(`${gateway.url}/run`, init)));
+      deepEqual(answers.map(({ status }) => status).sort(), [502, 502, 502, 503]);
+      ok(answers.every(({ headers }) => Number(headers.get("retry-after")) > 0));
+      ok(errors.length > 0 && errors.splice(0).every((code) => code === "GATEWAY_JOB_FAILED"));
+      if (answers[0]?.status === 502) {
+        const asking = x402Buyer(buyers[0]?.wallet.privateKey ?? "", pay.market.node.url, SCHEMES[0], pay.dollar);
+        await asking.channel.refund(`${gateway.url}/refund`);
+      }
+      deepEqual(await Promise.all(buyers.map(({ balance }) => balance())), Array(4).fill(DOLLARS));
+      await until("the budget", () => gateway.earnings().open.jobs === 0);
+      equal(await balanceOf(pay.client, pay.market.deployment.token, gateway.address), 100n * CON);
+    });
+
+    it("takes nothing where it could not pay for the job", async () => {
+      await restart(await gatewayOptions(pay, 0n));
+      equal((await (await unpaid(RUN)).json()).error.code, "FUNDS_LOW");
+      deepEqual(errors.splice(0), ["GATEWAY_FUNDS_LOW"]);
+    });
+  });
+
+  describe("with a worker", () => {
+    before(() => Promise.all([restart(), pay.hire()]));
+
+    it("sells to @x402/fetch and @x402/axios, by each scheme and in both tokens", async () => {
+      const con = pay.market.deployment.token;
+      const cases = SCHEMES.flatMap((scheme) => [pay.dollar, con].map((token) => ({ scheme, token })));
+      const buy = async ({ scheme, token }: (typeof cases)[number]) => {
+        const { client, wallet, ask, balance, channel } = await buyer(scheme, token);
+        if (scheme === "auth-capture" && token === con) {
+          // x402 has no approval by signature for its escrow.
+          await pay.market.node.fund(wallet.address, CON);
+          const own = await createClient({
+            rpc: pay.market.node.url,
+            deployment: pay.market.deployment,
+            signer: wallet,
+          });
+          await tokenContract(own, con).write("approve", [X402_ADDRESSES.permit2, CON]);
+          await own.close();
+        }
+        const before = await balance();
+        const http = wrapAxiosWithPayment(axios.create({ proxy: false }), client as never);
+        const { data: first, config, headers, status } = await http.post(`${gateway.url}/run`, RUN);
+        // What @x402/fetch does by itself, and this version of @x402/axios does not: a channel has to hear what it paid.
+        const payment = decodePaymentSignatureHeader(config.headers["PAYMENT-SIGNATURE"]);
+        await new x402HTTPClient(client).processPaymentResult(payment, (name) => headers[name.toLowerCase()], status);
+        const second = await (await ask("run", { ...RUN, input: "100" })).json();
+        deepEqual([first.result.output, second.result.output], ["168\n", "25\n"]);
+        deepEqual([first.payment.scheme, first.payment.asset, first.receipt.chainId], [scheme, token, 31_337]);
+        if (scheme === "batch-settlement") await channel.refund(`${gateway.url}/refund?token=${token}`);
+        const paid = BigInt(first.payment.units) + BigInt(second.payment.units);
+        await until("the rest", async () => (await balance()) === before - paid);
+      };
+      await Promise.all(cases.map(buy));
+    });
+
+    it("puts requests that wait together into one job, and charges each for what it used", async () => {
+      const buyers = await Promise.all([0, 1, 2].map(() => buyer("batch-settlement")));
+      const inputs = [["10", "x", "200000000"], Array.from({ length: 100 }, (_, i) => `${i}`), [{ stdin: "100" }]];
+      const url = `${gateway.url}/map`;
+      const signed = await Promise.all(
+        buyers.map(({ client }, i) => signedPost(client, url, post({ ...PRIMES, inputs: inputs[i] }))),
+      );
+      const [few, many, one] = await Promise.all(signed.map(async (init) => (await fetch(url, init)).json()));
+      equal(new Set([few, many, one].map(({ receipt }) => receipt.jobId)).size, 1);
+      deepEqual(
+        few.results.map(({ status, output, exitCode, trap }: Record<string, unknown>) => [
+          status,
+          output,
+          trap ?? exitCode,
+        ]),
+        [
+          ["ok", "4\n", 0],
+          ["failed", "", 2],
+          ["trapped", "", "outOfSteps"],
+        ],
+      );
+      deepEqual([many.results[99].output, one.results[0].output], ["25\n", "25\n"]);
+      const alone = (await (await unpaid({ ...PRIMES, inputs: ["100"] }, "map")).json()).accepts[0].amount;
+      ok(BigInt(one.payment.units) < BigInt(alone) && BigInt(many.payment.units) > BigInt(one.payment.units));
+    });
+
+    it("runs a program that is sent along, and charges for one that the machine refuses", async () => {
+      const wasm = readFileSync(at("examples/primes/primes.wasm"));
+      const before = gateway.earnings().tokens[0]?.sales ?? 0;
+      const [sent, broken] = await Promise.all(
+        [wasm, wasm.subarray(0, 100)].map(async (bytes) => {
+          const answer = await (await buyer("exact")).ask("run", {
+            ...RUN,
+            program: { wasm: bytes.toString("base64") },
+          });
+          return answer.json();
+        }),
+      );
+      deepEqual([sent.result.output, broken.error.code], ["168\n", "PROGRAM_REFUSED"]);
+      equal(gateway.earnings().tokens[0]?.sales, before + 2);
+    });
+
+    it("is paid by a payer of ours, within its limit, out of a channel that it keeps", async () => {
+      const { node, deployment, folder } = pay.market;
+      const wallet = await pay.account({ con: 10n * CON });
+      const client = await createClient({ rpc: node.url, deployment, signer: wallet });
+      const quotes: Quote[] = [];
+      const payer = (name: string, max = CON) =>
+        createPayer({ client, dataDir: join(folder, name), max, confirm: (quote) => void quotes.push(quote) });
+      const [url, init] = [`${gateway.url}/run`, post(RUN)];
+      await rejects((await payer("a", 1n)).fetch(url, init), { code: "X402_NOT_PAYABLE", message: /above the limit/ });
+      const first = await (await (await payer("a")).fetch(url, init)).json();
+      // One that has lost its folder is told by the seller where the channel stands.
+      const second = await (await (await payer("b")).fetch(url, post({ ...RUN, input: "10" }))).json();
+      deepEqual([first.result.output, second.result.output], ["168\n", "4\n"]);
+      deepEqual(
+        quotes.map(({ deposit }) => deposit),
+        [CON, 0n],
+      );
+      const paid = BigInt(first.payment.units) + BigInt(second.payment.units);
+      equal(await (await payer("b")).refund(url, init), CON - paid);
+      equal(await balanceOf(client, deployment.token), 10n * CON - paid);
+      await client.close();
+    });
+
+    it("gives a paid answer again and settles its jobs, after a restart too, and has earned", async () => {
+      const { client, balance } = await buyer("exact");
+      let sent = new Headers();
+      const noting: typeof fetch = (request) => {
+        sent = (request as Request).headers;
+        return fetch(request);
+      };
+      const key = { "idempotency-key": randomUUID() };
+      const first = await (await wrapFetchWithPayment(noting, client)(`${gateway.url}/run`, post(RUN, key))).json();
+      await restart();
+      const again = (headers: Record<string, string>, body = RUN) => fetch(`${gateway.url}/run`, post(body, headers));
+      deepEqual(await (await again(key)).json(), first);
+      deepEqual(await (await again({ "payment-signature": sent.get("payment-signature") ?? "" })).json(), first);
+      equal((await again(key, { ...RUN, input: "7" })).status, 402);
+      equal(await balance(), DOLLARS - BigInt(first.payment.units));
+      await until("all jobs", () => gateway.earnings().open.jobs === 0);
+      await gateway.stop();
+      const { tokens, settled, earned } = gateway.earnings();
+      const holds = await Promise.all(tokens.map(({ token }) => balanceOf(pay.client, token.address, gateway.address)));
+      ok(earned > 0n && settled.spent > 0n);
+      // What is not worth a claim yet is still in channels.
+      const owed = 100n * CON + (tokens[1]?.amount ?? 0n) - settled.spent - (holds[1] ?? 0n);
+      ok(owed >= 0n && owed < CON / 1000n && (holds[0] ?? 0n) > 0n, String(owed));
+    });
+  });
+});
