@@ -8,6 +8,7 @@ export default library({
   "members/index": "src/members/index.ts",
   "node/index": "src/node/index.ts",
   "pay/index": "src/pay/index.ts",
+  "pay/parts": "src/pay/parts.ts",
   "protocol/index": "src/protocol/index.ts",
   "scripts/index": "src/scripts/index.ts",
   "storage/index": "src/storage/index.ts",

@@ -48,6 +48,11 @@ export const payNodeErrors = {
     what: "A hub, gateway or shop cannot listen at its address and port.",
     hint: "Perhaps it runs already. If not, choose another with --port or --host.",
   },
+  HUB_JOURNAL_UNUSABLE: {
+    exit: exitCode.usage,
+    what: "A hub's journal is in use, is another hub's, or cannot be written.",
+    hint: "End the other hub, use this one's key and network, or make room on the disk. Never delete a journal.",
+  },
 } as const satisfies ErrorTable;
 
 export class PayNodeError extends ConunError {}

@@ -10,6 +10,7 @@ export { forgetAddress, isMemberAddress, type OpenOptions, openNetwork, remember
 export { loadDeployment, loadNetwork, type NetworkDefinition, type NetworkOptions, saveNetwork } from "./networks.ts";
 export { askPassword, credentialPassword, filePassword, type PasswordSource, promptPassword } from "./passwords.ts";
 export { conunPaths, type Paths, type UsualPaths } from "./paths.ts";
+export { openPayStore, type PayFile } from "./pay-store.ts";
 export { paymentTurn } from "./payment-turn.ts";
 export { type EngineOptions, engineOf } from "./scripts/engines.ts";
 export { type BuildOptions, buildProgram } from "./scripts/program.ts";

@@ -1,10 +1,12 @@
 import { ConunError, errorTable, exitCode } from "../errors/error.ts";
 import type { FailureOptions } from "../errors/failure.ts";
 import { listErrors } from "./lists/errors.ts";
+import { shopErrors } from "./shop-errors.ts";
 
 /** Every code that payments throw, with when it happens and what to do. */
 export const payErrors = {
   ...listErrors,
+  ...shopErrors,
   ...errorTable(exitCode.usage, {
     PAY_CONTRACTS_MISSING: [
       "This chain lacks a contract that payments need.",

@@ -1,0 +1,46 @@
+/** Who may ask what: a device by the secret that it shares with the hub, a wallet by a signature that holds for a while. */
+import { type Address, type Hex, sameAddress, silenceOf } from "@conun/sdk";
+import { PayContract, payError } from "@conun/sdk/pay";
+import { accessMessage, isSignedBy, type Message, proofOf } from "@conun/sdk/pay/parts";
+import { isSameTag } from "./key.ts";
+import { type Asker, type HubParts, secretWith } from "./parts.ts";
+import type { PurseRow, TillRow } from "./rows.ts";
+import { isPurse } from "./watcher.ts";
+
+const WALLET = /^Wallet (0x[0-9a-f]{40}) (\d{1,12}) (0x(?:[0-9a-f]{2})+)$/i;
+/** Seconds ahead that a wallet's signature may hold. */
+const LONGEST_SECONDS = 3_600;
+const ERC1271 = ["function isValidSignature(bytes32, bytes) view returns (bytes4)"];
+
+/** By its key, or as a contract (ERC-1271). */
+export async function hasSigned({ client, signal }: HubParts, account: Address, message: Message, signature: Hex) {
+  if (signature.length === 132 && isSignedBy(account, message, signature)) return true;
+  const asked = new PayContract(client, account, ERC1271).read("isValidSignature", [message.digest, signature], {
+    signal,
+  });
+  return asked.then(
+    ([answer]) => answer === "0x1626ba7e",
+    (error: unknown) => {
+      if (silenceOf(error) !== undefined) throw error;
+      return false;
+    },
+  );
+}
+
+/** @throws ConunError `PAY_DENIED`. */
+export async function requireWallet(hub: HubParts, account: Address, { authorization }: Asker): Promise<void> {
+  const [, named, time, signature = "0x"] = WALLET.exec(authorization) ?? [];
+  const left = Number(time) - hub.settings.now() / 1000;
+  if (sameAddress(named, account) && left > 0 && left <= LONGEST_SECONDS) {
+    const message = accessMessage(hub.venue, hub.address, account, Number(time));
+    if (await hasSigned(hub, account, message, signature as Hex)) return;
+  }
+  throw payError("PAY_DENIED", "The request lacks a signature, still valid, of whom this is for.");
+}
+
+/** The purse or till itself, or its payer or merchant. @throws ConunError `PAY_DENIED`. */
+export async function requireOwner(hub: HubParts, row: PurseRow | TillRow, asker: Asker): Promise<void> {
+  const proof = proofOf(secretWith(hub, row), asker.path, asker.body);
+  if (isSameTag(asker.authorization.replace(/^Device /, ""), proof)) return;
+  await requireWallet(hub, isPurse(row) ? row.channel.payer : row.line.merchant, asker);
+}

@@ -1,0 +1,92 @@
+import { ConunError } from "@conun/sdk";
+import { payError } from "@conun/sdk/pay";
+import { hubRefusals, type Path, ROUTES, toWire } from "@conun/sdk/pay/parts";
+import { type Context, Hono } from "hono";
+import { bodyLimit } from "hono/body-limit";
+import { ownerRoutes } from "./owner.ts";
+import type { Asker, Handlers, HubParts } from "./parts.ts";
+import { takePayment } from "./payments.ts";
+import { purseRoutes } from "./purses.ts";
+import { tillRoutes } from "./tills.ts";
+
+const HANDLERS: Handlers<Path> = { "/payments": takePayment, ...purseRoutes, ...tillRoutes, ...ownerRoutes };
+/** Routes that never ask the chain for a device. */
+const QUICK: readonly Path[] = ["/info", "/payments", "/purse/sync", "/till/sync"];
+/** Other requests at the same time. */
+const MOST_SLOW = 128;
+const MOST_BYTES = 16_384;
+const STATUS: Readonly<Record<string, number>> = {
+  PAY_CODE_INVALID: 400,
+  PAY_REQUEST_INVALID: 400,
+  PAY_FUNDS_SHORT: 402,
+  PAY_DENIED: 403,
+  PAY_UNKNOWN: 404,
+  PAY_HUB_BUSY: 503,
+};
+const PREFLIGHT = { "access-control-allow-headers": "authorization, content-type", "access-control-max-age": "86400" };
+
+function requestOf(path: Path, body: string): never {
+  let json: unknown;
+  try {
+    json = JSON.parse(body);
+  } catch {
+    throw payError("PAY_REQUEST_INVALID", "The request is not JSON.");
+  }
+  const { data, error } = ROUTES[path].request.safeParse(json);
+  if (error === undefined) return data as never;
+  throw payError("PAY_REQUEST_INVALID", `${error.issues[0]?.path.join(".") || "The request"} is missing or malformed.`);
+}
+
+/** A hub's routes. @param origins Of web pages that may ask; all if left out. */
+export function hubApp(hub: HubParts, origins: readonly string[] | undefined): Hono {
+  let slow = 0;
+  // By hand: hono's middleware makes a second response for each request, which is a tenth of a payment's time.
+  const cors = (c: Context): Record<string, string> => {
+    if (origins === undefined) return { "access-control-allow-origin": "*" };
+    const origin = c.req.header("origin") ?? "";
+    return { vary: "origin", ...(origins.includes(origin) && { "access-control-allow-origin": origin }) };
+  };
+  const json = (c: Context, status: number, value: unknown): Response =>
+    new Response(toWire(value), { status, headers: { "content-type": "application/json", ...cors(c) } });
+
+  const refuse = (c: Context, error: unknown): Response => {
+    const isRefusal = error instanceof ConunError && error.code in hubRefusals;
+    if (!isRefusal && !hub.signal.aborted) hub.onEvent({ type: "problem", what: c.req.path, error });
+    // What else has failed is the owner's to know: it may name a node's address with its key.
+    const { code, message } = isRefusal ? error : payError("PAY_HUB_BUSY", "It cannot do this now.");
+    return json(c, STATUS[code] ?? 409, { code, message });
+  };
+
+  const serve = async (c: Context, path: Path, body: string): Promise<Response> => {
+    const authorization = c.req.header("authorization") ?? "";
+    const isSlow = !QUICK.includes(path) || authorization.startsWith("Wallet");
+    try {
+      if (isSlow) slow++;
+      hub.signal.throwIfAborted();
+      if (isSlow && slow > MOST_SLOW) throw payError("PAY_HUB_BUSY", "Too many ask it at once.");
+      const asker: Asker = { authorization, path, body, gone: () => c.req.raw.signal };
+      const answer = await HANDLERS[path](hub, requestOf(path, body), asker);
+      await hub.journal.durable();
+      return json(c, 200, answer);
+    } catch (error) {
+      return refuse(c, error);
+    } finally {
+      if (isSlow) slow--;
+    }
+  };
+
+  const tooLong = (c: Context): Response =>
+    json(c, 413, { code: "PAY_REQUEST_INVALID", message: `A request has ${MOST_BYTES} bytes at most.` });
+  const limit = bodyLimit({ maxSize: MOST_BYTES, onError: tooLong });
+  const app = new Hono().get("/info", (c) => serve(c, "/info", "{}"));
+  for (const path of Object.keys(ROUTES) as Path[]) {
+    app.options(path, (c) => new Response(null, { status: 204, headers: { ...PREFLIGHT, ...cors(c) } }));
+    app.post(
+      path,
+      // The middleware makes a stream of the body even where its length is told.
+      (c, next) => (Number(c.req.header("content-length") ?? Infinity) <= MOST_BYTES ? next() : limit(c, next)),
+      async (c) => serve(c, path, await c.req.text().catch(() => "")),
+    );
+  }
+  return app;
+}

@@ -1,0 +1,234 @@
+import { type Address, type Client, CON, chainError, sameAddress } from "@conun/sdk";
+import { type PayContract, tokenContract } from "@conun/sdk/pay";
+import { abortable, channelsContract, linesContract, sleep } from "@conun/sdk/pay/parts";
+import { MaxUint256 } from "ethers";
+import { max, min, sum } from "../amounts.ts";
+import { Batches } from "./batches.ts";
+import type { Journal } from "./journal.ts";
+import { actsOn, claimableOf, coversFor, type Due, type LineAct, mustClaim, mustGiveBack } from "./plan.ts";
+import { type PurseRow, restOf, spareOf, type TillRow, totalOf } from "./rows.ts";
+import type { HubEvent, Settings } from "./settings.ts";
+import type { Row, Watcher } from "./watcher.ts";
+
+export interface KeeperParts {
+  readonly client: Client;
+  readonly address: Address;
+  readonly journal: Journal;
+  readonly watcher: Watcher;
+  readonly settings: Settings;
+  readonly onEvent: (event: HubEvent) => void;
+  readonly signal: AbortSignal;
+}
+
+/** One in so many settlements takes crumbs too. */
+const CRUMBS_EVERY = 7;
+/** Milliseconds before what failed for the sake of the node, of coins or of money is tried again. */
+const AGAIN_MS = 3_000;
+/** Looks for the block of a transaction that a lagging node does not have yet. */
+const LOOKS = 10;
+/** Where CON pays for gas, so much of it never becomes cover. */
+const FOR_GAS = CON / 100n;
+/** Milliseconds for which transactions of an earlier process are waited for. */
+const INHERITED_MS = 300_000;
+
+/** Sends what the plan has, one round after the other. */
+export class Keeper {
+  readonly batches: Batches;
+  readonly #hub: KeeperParts;
+  readonly #channels: PayContract;
+  readonly #lines: PayContract;
+  #running: Promise<unknown> = Promise.resolve();
+  #next: { due: Due; readonly done: Promise<void> } | undefined;
+  /** Tokens of which something may be claimed that has not been fetched. */
+  readonly #unfetched = new Set<Address>();
+  #inheritedUntil = performance.now() + INHERITED_MS;
+
+  constructor(hub: KeeperParts) {
+    this.#hub = hub;
+    this.#channels = channelsContract(hub.client);
+    this.#lines = linesContract(hub.client);
+    this.batches = new Batches(hub.onEvent, hub.signal);
+  }
+
+  /** Unix seconds of the next settlement. */
+  get settlesAt(): number {
+    return Number(this.#hub.journal.note("settledAt")) + this.#hub.settings.settleSeconds;
+  }
+
+  /** A round that begins from now on; those who ask meanwhile share it. What fails in it is among the problems. */
+  run(due: Due = "none"): Promise<void> {
+    if (this.#next === undefined) {
+      const done = this.#running.then(() => {
+        const asked = this.#next?.due ?? "none";
+        this.#next = undefined;
+        return this.#round(asked);
+      });
+      this.#next = { due, done };
+      this.#running = done.catch(() => undefined);
+    }
+    if (due !== "none") this.#next.due = due;
+    return this.#next.done;
+  }
+
+  /** The tokens in the hub's account. */
+  async held(token: Address): Promise<bigint> {
+    const { client, address, signal } = this.#hub;
+    return (await tokenContract(client, token).read("balanceOf", [address], { signal }))[0];
+  }
+
+  /** As much of them as may become cover. */
+  async free(token: Address): Promise<bigint> {
+    const { deployment } = this.#hub.client;
+    const paysGas = deployment.exchange !== undefined && sameAddress(token, deployment.token);
+    return max(0n, (await this.held(token)) - (paysGas ? FOR_GAS : 0n));
+  }
+
+  async #round(asked: Due): Promise<void> {
+    const { journal, watcher, settings, signal } = this.#hub;
+    signal.throwIfAborted();
+    if (asked !== "none") this.batches.forget();
+    const now = Math.floor(settings.now() / 1000);
+    const count = Number(journal.note("settlements") ?? 0) + 1;
+    // Or the clock was set back.
+    const isTime = now >= this.settlesAt || now < this.settlesAt - 2 * settings.settleSeconds;
+    const due = asked !== "none" || !isTime ? asked : count % CRUMBS_EVERY === 0 ? "all" : "worthwhile";
+    const stage = async (what: string, id: string, act: () => Promise<unknown>): Promise<boolean> =>
+      !this.batches.isResting(what, id) && this.batches.attempt(what, id, act, AGAIN_MS);
+    if (due !== "none" && !(await stage("reading", "", () => watcher.look(watcher.all())))) return;
+    const purses = await stage("purses", "", () => this.#keepPurses(due));
+    const tokens = Map.groupBy(journal.tills.values(), ({ line }) => line.token);
+    if (due !== "none") for (const { channel } of journal.purses.values()) this.#unfetched.add(channel.token);
+    for (const token of this.#unfetched) await stage("fetching", token, () => this.#fetch(token));
+    for (const [token, tills] of tokens) await stage("cover in", token, () => this.#cover(token, tills));
+    const lines = await stage("lines", "", () => this.#keepLines(due));
+    if (due === "none" || !purses || !lines) return;
+    journal.putNote("settledAt", now);
+    journal.putNote("settlements", count);
+  }
+
+  /** Rows for which something is to be done, as the chain is now. */
+  async #chosen<R extends Row>(what: string, rows: Iterable<R>, must: (row: R) => boolean): Promise<R[]> {
+    const likely = [...rows].filter((row) => must(row) && !this.batches.isResting(what, row.id));
+    if (likely.length > 0) await this.#hub.watcher.look(likely);
+    return likely.filter(must);
+  }
+
+  /** Sends calls for rows, and reads what they did. */
+  async #send<R extends Row>(what: string, contract: PayContract, rows: R[], calls: (row: R) => Call[]): Promise<void> {
+    if (rows.length === 0) return;
+    const { journal, watcher, client, signal } = this.#hub;
+    const planned = new Map(rows.map((row) => [row, calls(row)]));
+    // After the calls are made: what they say must outlive a kill.
+    await journal.durable();
+    try {
+      await this.batches.send(what, contract, rows, (some) =>
+        joinClaims(some.flatMap((row) => planned.get(row) ?? [])).map(([name, ...args]) => contract.encode(name, args)),
+      );
+    } finally {
+      for (let look = 1; (await watcher.look(rows)).head.number < this.batches.block && look < LOOKS; look++) {
+        await sleep(client.pollingMs, signal);
+      }
+    }
+  }
+
+  async #keepPurses(due: Due, token?: Address): Promise<void> {
+    const { journal, settings } = this.#hub;
+    const must = (purse: PurseRow): boolean =>
+      (token ?? purse.channel.token) === purse.channel.token &&
+      (mustGiveBack(purse) || mustClaim(purse, due, settings.tokens.get(purse.channel.token)));
+    const purses = await this.#chosen("claim", journal.purses.values(), must);
+    await this.#send("claim", this.#channels, purses, (purse) => {
+      const { channel, ceiling: maxClaimableAmount, signature, seen } = purse;
+      const totalClaimed = (seen?.claimed ?? 0n) + claimableOf(purse);
+      const claim: Call = ["claim", [{ voucher: { channel, maxClaimableAmount }, signature, totalClaimed }]];
+      const refund: Call = ["refund", channel, restOf(purse)];
+      purse.claimedAt = seen?.withdrawingSince ?? 0;
+      if (claimableOf(purse) > 0n) this.#unfetched.add(channel.token);
+      return [...(claimableOf(purse) > 0n ? [claim] : []), ...(mustGiveBack(purse) ? [refund] : [])];
+    });
+  }
+
+  /** Has what is claimed sent to the hub's account. */
+  async #fetch(token: Address): Promise<void> {
+    const { address, signal } = this.#hub;
+    const [claimed, settled] = await this.#channels.read("receivers", [address, token], { signal });
+    if (claimed > settled) await this.batches.write("settle", 1, this.#channels, "settle", [address, token]);
+    this.#unfetched.delete(token);
+  }
+
+  async #cover(token: Address, all: readonly TillRow[]): Promise<void> {
+    const { journal, settings, watcher } = this.#hub;
+    const limits = settings.tokens.get(token);
+    const plan = () => [...coversFor(all, limits)].filter(([{ id }]) => !this.batches.isResting("cover", id));
+    if (plan().length === 0 || (await this.#hasInherited())) return;
+    await watcher.look(plan().map(([till]) => till));
+    const wanted = sum(plan().map(([, amount]) => amount));
+    // Less is not worth a transaction, while money is short.
+    const least = min(wanted, (limits?.cover ?? 0n) / 10n);
+    let free = await this.free(token);
+    if (free < wanted) {
+      const purses = [...journal.purses.values()].filter(({ channel }) => channel.token === token);
+      const due = sum(purses.filter((purse) => mustClaim(purse, "worthwhile", limits)).map(claimableOf));
+      if (due >= least) await this.#keepPurses("worthwhile", token);
+      await this.#fetch(token);
+      free = await this.free(token);
+    }
+    const isShort = free < wanted;
+    const covers = new Map<TillRow, bigint>();
+    for (const [till, amount] of plan()) {
+      const given = min(amount, free);
+      if (given === 0n || (given < amount && given < least && spareOf(till) >= 0n)) continue;
+      covers.set(till, given);
+      free -= given;
+      till.need = 0n;
+    }
+    if (covers.size > 0) await this.#approve(token, sum(covers.values()));
+    await this.#send("cover", this.#lines, [...covers.keys()], (till) => [
+      ["cover", till.line, covers.get(till), "0x"],
+    ]);
+    if (isShort && covers.size === 0)
+      throw new Error("The hub's account holds too little for the cover that tills need.");
+  }
+
+  /** Whether a transaction of an earlier process is on its way: all else may be sent twice, but not cover. */
+  async #hasInherited(): Promise<boolean> {
+    if (performance.now() >= this.#inheritedUntil) return false;
+    const { client, address, signal } = this.#hub;
+    const counts = Promise.all(["latest", "pending"].map((tag) => client.provider.getTransactionCount(address, tag)));
+    const [mined = 0, sent = 0] = await abortable(counts, signal).catch((error: unknown) => {
+      throw chainError(error, "Counting the hub's transactions");
+    });
+    if (mined >= sent || mined >= (client.tx?.pending()[0]?.nonce ?? Infinity)) this.#inheritedUntil = 0;
+    return this.#inheritedUntil !== 0;
+  }
+
+  /** For good: the lines take tokens only from who calls them, or has signed for it. */
+  async #approve(token: Address, amount: bigint): Promise<void> {
+    const { client, address, signal } = this.#hub;
+    const contract = tokenContract(client, token);
+    const [allowed] = await contract.read("allowance", [address, this.#lines.address], { signal });
+    if (allowed < amount)
+      await this.batches.write("approve", 1, contract, "approve", [this.#lines.address, MaxUint256]);
+  }
+
+  async #keepLines(due: Due): Promise<void> {
+    const { journal, settings, watcher } = this.#hub;
+    const acts = (till: TillRow): LineAct[] =>
+      actsOn(till, due, settings.tokens.get(till.line.token), watcher.at?.head.timestamp ?? 0);
+    const tills = await this.#chosen("collect", journal.tills.values(), (till) => acts(till).length > 0);
+    await this.#send("collect", this.#lines, tills, (till) => {
+      const more = { collect: [till.best], close: [totalOf(till), till.consent], giveNotice: [], withdraw: [] };
+      return acts(till).map((act) => [act, till.line, ...more[act]]);
+    });
+  }
+}
+
+/** A function's name and its arguments. */
+type Call = readonly [string, ...unknown[]];
+
+/** Claims as one call, which costs less gas, and before the refunds that count on them. */
+function joinClaims(calls: readonly Call[]): Call[] {
+  const rows = calls.flatMap(([name, claims]) => (name === "claim" ? (claims as unknown[]) : []));
+  const others = calls.filter(([name]) => name !== "claim");
+  return rows.length === 0 ? others : [["claim", rows], ...others];
+}

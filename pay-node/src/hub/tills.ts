@@ -1,0 +1,164 @@
+import { once } from "node:events";
+import type { Line } from "@conun/sdk/pay";
+import { payError } from "@conun/sdk/pay";
+import {
+  type AnswerOf,
+  closeMessage,
+  decodeGuarantee,
+  decodeOrder,
+  encodeTakings,
+  heightsOf,
+  isKeyOf,
+  isSignedBy,
+  lineMessage,
+  linesContract,
+  PAGE,
+  readLines,
+  WAIT_SECONDS,
+} from "@conun/sdk/pay/parts";
+import { sum } from "../amounts.ts";
+import { hasSigned, requireOwner } from "./access.ts";
+import { type Handlers, type HubParts, limitsOf, requireOpen, tillOf } from "./parts.ts";
+import { boundBy, claimableOf, coversFor } from "./plan.ts";
+import { hasEnded, isTillOpen, roomOf, spareOf, type TillRow, totalOf } from "./rows.ts";
+import { DAY_SECONDS } from "./settings.ts";
+
+/** Requests of one till that wait for a payment at the same time. */
+const MOST_WAITING = 32;
+
+export function stateOf({ venue }: HubParts, till: TillRow): AnswerOf<"/till/stop"> {
+  const takings = till.best && encodeTakings({ ...till.line, chainId: venue.chainId, ...till.best });
+  return { total: totalOf(till), room: roomOf(till), takings, stopped: !isTillOpen(till) };
+}
+
+export function stopTill({ journal }: HubParts, till: TillRow): void {
+  till.stopped = true;
+  journal.putTill(till);
+}
+
+/** Throws unless the owner's limits, and so much free money, allow one more. */
+function admit(hub: HubParts, line: Line, free: bigint): void {
+  const { journal, settings } = hub;
+  requireOpen(hub);
+  const limits = limitsOf(hub, line.token);
+  const all = [...journal.tills.values()];
+  if (all.filter(({ openedAt }) => openedAt > settings.now() - DAY_SECONDS * 1000).length >= settings.tillsPerDay) {
+    throw payError("PAY_HUB_REFUSED", `It opens ${settings.tillsPerDay} tills in a day, and has done so.`);
+  }
+  const tills = all.filter((till) => till.line.token === line.token);
+  const due = sum([...journal.purses.values()].filter(({ channel }) => channel.token === line.token).map(claimableOf));
+  const promised =
+    sum(coversFor(tills, limits).values()) + limits.cover * BigInt(tills.filter(({ seen }) => !seen).length);
+  if (boundBy(tills, limits) + limits.cover > limits.totalCover || free + due < promised + limits.cover) {
+    throw payError("PAY_HUB_REFUSED", "It has no money left to cover another till.");
+  }
+}
+
+/** Adds cover for one order, as far as the till may have it for the asking. */
+async function makeRoom(hub: HubParts, till: TillRow, need: bigint): Promise<void> {
+  const { cover, mostCover } = limitsOf(hub, till.line.token);
+  const { merchant } = till.line;
+  const most = hub.settings.merchants?.has(merchant) ? mostCover : cover;
+  if (need > spareOf(till) && need <= most && hub.allowances.merchants.allows(merchant)) {
+    hub.allowances.merchants.use(merchant);
+    till.need = need;
+  }
+  await hub.keeper.run();
+}
+
+export const tillRoutes: Handlers<"/till/open" | "/till/sync" | "/till/refund" | "/till/stop" | "/till/close"> = {
+  async "/till/open"(hub, { line, publicKey, approval }) {
+    const { journal, settings, client, signal } = hub;
+    const message = lineMessage(hub.venue, line);
+    const id = message.digest;
+    if (!journal.tills.has(id)) {
+      if (line.hub !== hub.address || line.feeBps !== settings.feeBps || !isKeyOf(publicKey, line.till)) {
+        throw payError("PAY_HUB_REFUSED", `A line names this hub, its fee of ${settings.feeBps}, and the till's key.`);
+      }
+      if (settings.merchants?.has(line.merchant) === false) {
+        throw payError("PAY_HUB_REFUSED", "It serves the merchants on its owner's list, and this is none of them.");
+      }
+      limitsOf(hub, line.token);
+      if (!(await hasSigned(hub, line.merchant, message, approval))) {
+        throw payError("PAY_DENIED", "The merchant has not approved this till.");
+      }
+      const [seen] = await readLines(client, [id], await heightsOf(client, 0, signal), signal);
+      const free = await hub.keeper.free(line.token);
+      if (!journal.tills.has(id)) {
+        // Its totals would begin anew, below those that were signed.
+        if (seen?.covered !== 0n || seen.endsAt !== 0) throw payError("PAY_CLOSED", "It has lost this line's books.");
+        admit(hub, line, free);
+        const empty = { payments: 0, best: undefined, stopped: false, consent: undefined };
+        journal.putTill({ id, line, publicKey, openedAt: Math.floor(settings.now()), ...empty });
+      }
+    }
+    const till = tillOf(hub, id);
+    await hub.watcher.look([till]);
+    await hub.keeper.run();
+    if (till.seen?.covered === 0n) throw payError("PAY_HUB_BUSY", "It has taken the till, and cannot cover it yet.");
+    return {};
+  },
+
+  async "/till/sync"(hub, { line: id, after, wait, need }, asker) {
+    const till = tillOf(hub, id);
+    await requireOwner(hub, till, asker);
+    if (need !== undefined && isTillOpen(till)) await makeRoom(hub, till, need);
+    if (wait && till.payments <= after) {
+      if (hub.paid.listenerCount(id) >= MOST_WAITING) throw payError("PAY_HUB_BUSY", "Too many wait for this till.");
+      const signal = AbortSignal.any([hub.signal, asker.gone()]);
+      const timer = setTimeout(() => hub.paid.emit(id), WAIT_SECONDS * 1000);
+      await once(hub.paid, id, { signal }).catch(() => undefined);
+      clearTimeout(timer);
+    }
+    return { ...stateOf(hub, till), payments: hub.journal.paymentsOf(id, after, PAGE) };
+  },
+
+  async "/till/refund"(hub, { line: id, payment, refund, signature, permit }, asker) {
+    const till = tillOf(hub, id);
+    await requireOwner(hub, till, asker);
+    const paid = hub.journal.payment(payment);
+    const isBack = paid?.till === id && decodeGuarantee(paid.guarantee).payer === refund.to;
+    if (!isBack || refund.amount > decodeOrder(paid.order).amount) {
+      throw payError("PAY_HUB_REFUSED", "It sends refunds of this till's payments, to their payers.");
+    }
+    const { line, best } = till;
+    await hub.journal.durable();
+    await hub.relay.send({
+      contract: linesContract(hub.client),
+      ...(permit === undefined
+        ? { name: "refund", args: [line, best, refund, signature] }
+        : { name: "refundFromMerchant", args: [line, refund, signature, permit] }),
+      account: line.merchant,
+      allowance: hub.allowances.merchants,
+    });
+    return {};
+  },
+
+  async "/till/stop"(hub, { line: id }, asker) {
+    const till = tillOf(hub, id);
+    await requireOwner(hub, till, asker);
+    stopTill(hub, till);
+    return stateOf(hub, till);
+  },
+
+  async "/till/close"(hub, { line: id, total, consent }, asker) {
+    const till = tillOf(hub, id);
+    await requireOwner(hub, till, asker);
+    if (!till.stopped || total !== totalOf(till)) {
+      throw payError("PAY_HUB_REFUSED", `A till is stopped first, and closed at its total of ${totalOf(till)}.`);
+    }
+    const message = closeMessage(hub.venue, id, total);
+    if (
+      !isSignedBy(till.line.till, message, consent) &&
+      !(await hasSigned(hub, till.line.merchant, message, consent))
+    ) {
+      throw payError("PAY_DENIED", "Neither the till nor its merchant has signed this.");
+    }
+    till.consent = consent;
+    hub.journal.putTill(till);
+    await hub.keeper.run();
+    if (!hasEnded(till))
+      throw payError("PAY_HUB_BUSY", "The till is stopped. Its line is closed as soon as the hub can.");
+    return {};
+  },
+};

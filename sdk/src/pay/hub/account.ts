@@ -1,0 +1,80 @@
+import type { Client } from "../../client/client.ts";
+import { signing } from "../../client/write.ts";
+import type { Address, Hex } from "../../protocol/primitives.ts";
+import { readLine, venueOf } from "../chain.ts";
+import { decodeGuarantee, decodeOrder, type Order } from "../codes/codes.ts";
+import { payError } from "../errors.ts";
+import { accessMessage, closeMessage, typedData } from "../messages.ts";
+import { type Abortable, type HubAccess, HubClient, meetHub } from "./client.ts";
+import type { AnswerOf, HubStatus, RequestOf } from "./routes.ts";
+import { signWith } from "./wallet.ts";
+
+/** Seconds for which a wallet's signature lets it in. */
+const ACCESS_SECONDS = 900;
+
+/**
+ * What a wallet can do at a hub without the device of a purse or till: a lost one, say. It signs once for a quarter of an
+ * hour and needs no coins. What is told here is the hub's word.
+ */
+export class HubAccount {
+  readonly #wallet: Client;
+  readonly #hub: HubClient;
+
+  /** @throws ConunError `PAY_HUB_UNREACHABLE`, `PAY_HUB_REFUSED`, `SIGNER_MISSING`. */
+  static async open(wallet: Client, options: HubAccess & Abortable): Promise<HubAccount> {
+    signing(wallet);
+    return new HubAccount(wallet, (await meetHub(wallet, options)).hub.address, options);
+  }
+
+  private constructor(wallet: Client, hub: Address, access: HubAccess) {
+    let pass = { until: 0, header: "" };
+    this.#wallet = wallet;
+    this.#hub = new HubClient(access, async () => {
+      const now = Math.floor(Date.now() / 1000);
+      if (pass.until > now + 60) return pass.header;
+      const [account, until] = [signing(wallet).address, now + ACCESS_SECONDS];
+      const signature = await signWith(wallet, typedData(accessMessage(venueOf(wallet), hub, account, until)));
+      pass = { until, header: `Wallet ${account} ${until} ${signature}` };
+      return pass.header;
+    });
+  }
+
+  /** The wallet's purses, and the tills of which it is the merchant. */
+  list({ signal }: Abortable = {}): Promise<AnswerOf<"/account">> {
+    return this.#hub.ask("/account", { account: signing(this.#wallet).address }, signal);
+  }
+
+  /** Has the hub take no more payments of a purse, and give the rest back. @returns That rest. */
+  async closePurse(id: Hex, { signal }: Abortable = {}): Promise<bigint> {
+    return (await this.#hub.ask("/purse/close", { channel: id }, signal)).returned;
+  }
+
+  /** Up to 100 of a till's payments, after the first so many. `at`: milliseconds since 1970. */
+  async payments(till: Hex, { after = 0, signal }: Abortable & { readonly after?: number } = {}) {
+    const { payments } = await this.#hub.ask("/till/sync", { line: till, after }, signal);
+    return payments.map(({ order, guarantee, at }): { order: Order; payer: Address; at: number } => ({
+      order: decodeOrder(order),
+      payer: decodeGuarantee(guarantee).payer,
+      at,
+    }));
+  }
+
+  /**
+   * Ends a till that is lost, and has its takings paid. Their total is the hub's word: close one that is at hand by itself.
+   *
+   * @returns All that its line has ever paid.
+   */
+  async closeTill(id: Hex, { signal }: Abortable = {}): Promise<bigint> {
+    const { total } = await this.#hub.ask("/till/stop", { line: id }, signal);
+    const consent = await signWith(this.#wallet, typedData(closeMessage(venueOf(this.#wallet), id, total)), signal);
+    await this.#hub.ask("/till/close", { line: id, total, consent }, signal);
+    const { paid } = await readLine(this.#wallet, id, 0, signal);
+    if (paid < total) throw payError("PAY_HUB_BUSY", "The till is stopped, and its takings have not arrived yet.");
+    return paid;
+  }
+
+  /** For the hub's own key: its status, after settling, giving notice on a `line`, or winding down if that is asked. */
+  control(request: RequestOf<"/owner">, { signal }: Abortable = {}): Promise<HubStatus> {
+    return this.#hub.ask("/owner", request, signal);
+  }
+}

@@ -1,0 +1,48 @@
+/** What a hub shares with purses and tills: codes, signed messages, routes, and readings of the chain. */
+export { abortable, sleep } from "../abort.ts";
+export {
+  type ChannelView,
+  channelsContract,
+  checkConfirmations,
+  type Heights,
+  heightsOf,
+  type LineView,
+  linesContract,
+  readChannels,
+  readLines,
+  venueOf,
+} from "./chain.ts";
+export {
+  decodeGuarantee,
+  decodeOrder,
+  decodePayment,
+  encodeGuarantee,
+  encodePayment,
+  encodeTakings,
+  type Guarantee,
+  type SignedPayment,
+} from "./codes/codes.ts";
+export { isKeyOf } from "./hub/client.ts";
+export { type AnswerOf, PAGE, type Path, type RequestOf, ROUTES, toWire, WAIT_SECONDS } from "./hub/routes.ts";
+export {
+  accessMessage,
+  channelId,
+  closeMessage,
+  guaranteeMessage,
+  isSignedBy,
+  type LineTotal,
+  lessFee,
+  lineId,
+  lineMessage,
+  type Message,
+  MOST_AMOUNT,
+  paymentId,
+  proofOf,
+  sealOf,
+  secretOf,
+  stampOf,
+  type Venue,
+  voucherMessage,
+  WITHDRAW_DELAY,
+} from "./messages.ts";
+export { hubRefusals } from "./shop-errors.ts";
