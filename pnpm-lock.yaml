@@ -399,6 +399,9 @@ importers:
       hono:
         specifier: 5.0.5
         version: 5.0.5
+      qr:
+        specifier: 0.7.2
+        version: 0.7.2
       tiny-secp256k1:
         specifier: 2.2.5
         version: 2.2.5

@@ -38,6 +38,21 @@ export const payNodeErrors = {
     what: "A seller refused a payment or a refund, or answered with an error.",
     hint: "Read its reason. Where it is busy, try again after the time that it names.",
   },
+  SHOP_FILE_INVALID: {
+    exit: exitCode.usage,
+    what: "The file that says what a shop sells cannot be read, or something in it is wrong.",
+    hint: "Correct what the message names; `conun pay shop NEW_FILE --example` writes one that works.",
+  },
+  SHOP_NOT_RUNNING: {
+    exit: exitCode.usage,
+    what: "Orders are seen to by their shop, and that does not run.",
+    hint: "Start `conun pay shop FILE` as the same user, and name that file with --shop.",
+  },
+  SHOP_ORDER_REFUSED: {
+    exit: exitCode.usage,
+    what: "A shop has no such order, or this cannot be done with it as it stands.",
+    hint: "`conun pay orders list --all` says how each order stands.",
+  },
   SELLER_TOKEN_UNFIT: {
     exit: exitCode.usage,
     what: "A gateway or a shop cannot take a token: it does not move by signatures, or has no rate.",

@@ -4,3 +4,8 @@ export { PayNodeError, payNodeErrors } from "./errors.ts";
 export { type Earnings, type Gateway, type GatewayOptions, startGateway } from "./gateway/gateway.ts";
 export { type Hub, startHub } from "./hub/hub.ts";
 export type { HubEvent, HubOptions, HubToken } from "./hub/settings.ts";
+export type { Catalogue } from "./shop/catalogue.ts";
+export { type Office, reachShop } from "./shop/office.ts";
+export type { Orders } from "./shop/orders.ts";
+export type { ShopOrder } from "./shop/purchases.ts";
+export { type Shop, type ShopOptions, startShop } from "./shop/shop.ts";

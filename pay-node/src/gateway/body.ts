@@ -1,5 +1,5 @@
+import { comeBack, Problem } from "../problem.ts";
 import { LIMITS, READING_BYTES } from "./limits.ts";
-import { comeBack, Problem } from "./problem.ts";
 
 /** In which a body has to arrive. */
 const READ_MS = 30_000;

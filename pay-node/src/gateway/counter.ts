@@ -1,6 +1,7 @@
 import { createHash } from "node:crypto";
 import { ConunError, formatCon } from "@conun/sdk";
 import { payNodeError } from "../errors.ts";
+import { comeBack, Problem } from "../problem.ts";
 import type { Allowance } from "../seller/allowance.ts";
 import { isPaying } from "../seller/payment.ts";
 import type { Seller } from "../seller/seller.ts";
@@ -8,7 +9,6 @@ import { inToken } from "../seller/tokens.ts";
 import type { Held, Sold, Terms } from "../seller/types.ts";
 import { bodyOf, paidAnswer } from "./answer.ts";
 import type { Order } from "./order.ts";
-import { comeBack, Problem } from "./problem.ts";
 import type { Part, Place, Queue } from "./queue.ts";
 import type { Records } from "./records.ts";
 import { mostOf, priceOf, type Tariff } from "./tariff.ts";

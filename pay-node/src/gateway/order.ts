@@ -2,8 +2,8 @@ import { createHash } from "node:crypto";
 import type { TaskInput } from "@conun/sdk";
 import { taskSeed } from "@conun/vm";
 import { z } from "zod";
+import { Problem } from "../problem.ts";
 import { DEFAULTS, LIMITS, STEPS_A_SECOND } from "./limits.ts";
-import { Problem } from "./problem.ts";
 import type { Programs, Source } from "./programs.ts";
 
 export const LANGUAGES = ["javascript", "python", "ruby"] as const;

@@ -3,7 +3,7 @@ import { type Conun, failure, type LoadedProgram, type Program } from "@conun/sd
 import { engineOf } from "@conun/sdk/node";
 import { programOf } from "@conun/sdk/scripts";
 import type { ScriptLanguage } from "@conun/vm/pack";
-import { Problem } from "./problem.ts";
+import { Problem } from "../problem.ts";
 
 /** A request's program, of which nothing has been made yet. */
 export interface Source {

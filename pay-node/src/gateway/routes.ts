@@ -1,11 +1,12 @@
 import { sameAddress } from "@conun/sdk";
 import { Hono } from "hono";
 import { cors } from "hono/cors";
+import { Problem } from "../problem.ts";
+import { refundRoute } from "../seller/refund-route.ts";
 import { about } from "./about.ts";
 import { Bodies } from "./body.ts";
 import { Counter, type CounterParts } from "./counter.ts";
 import { orderOf } from "./order.ts";
-import { Problem } from "./problem.ts";
 import type { Programs } from "./programs.ts";
 
 export function routesOf(parts: CounterParts, programs: Programs): Hono {
@@ -33,21 +34,7 @@ export function routesOf(parts: CounterParts, programs: Programs): Hono {
     const token = seller.tokens.find(({ address }) => named === undefined || sameAddress(address, named));
     if (token === undefined)
       throw new Problem(404, "TOKEN_UNKNOWN", "This token is not taken; GET / lists those that are.");
-    const prices = [{ token: token.address, amount: 1n }];
-    const terms = {
-      prices,
-      subject: "refund",
-      description: "Refund of a channel",
-      schemes: ["batch-settlement"] as const,
-    };
-    const held = await seller.hold(req.raw, terms);
-    if (held instanceof Response) return held;
-    throw new Problem(
-      400,
-      "REQUEST_INVALID",
-      "Nothing is sold here: call the client's refund().",
-      await held.giveBack(),
-    );
+    return refundRoute(seller, req.raw, token);
   });
 
   app.notFound(() => new Problem(404, "ROUTE_UNKNOWN", "There is no such route; GET / lists them.").answer());

@@ -42,7 +42,7 @@ export class Cashier {
       const accepted = await offers.requirements(offer, terms, payment);
       const rest = { x402Version: 2, accepted, extensions: payment.extensions ?? {} };
       if (!("voucher" in payload)) {
-        const holding = await this.#transfers.hold({ ...rest, payload }, offer);
+        const holding = await this.#transfers.hold({ ...rest, payload }, offer, terms);
         return this.#held(holding, offer, terms, idOf(payment, terms.subject), authorizationOf(payload).from);
       }
       const paying = { ...rest, payload };
@@ -102,7 +102,15 @@ export class Cashier {
       books.addResponse(id, headers);
       return { ...sale, headers };
     };
-    return { id, token, payer, take, giveBack, [Symbol.asyncDispose]: async () => void (isOpen && (await giveBack())) };
+    return {
+      id,
+      token,
+      payer,
+      escrow: holding.escrow,
+      take,
+      giveBack,
+      [Symbol.asyncDispose]: async () => void (isOpen && (await giveBack())),
+    };
   }
 
   /** @param sent A channel's payment that was refused: its client may be told where the channel stands. */

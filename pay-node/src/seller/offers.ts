@@ -90,14 +90,16 @@ export class Offers {
       version: token.version,
       assetTransferMethod: token.authorizes ? "eip3009" : "permit2",
       quote: this.#quote(offer, terms, Date.now() + QUOTE_MS),
-      ...this.#extraOf(offer, answer),
+      // Comes back with the payment, and never goes on the chain: it tells the payer from who reads its signature there.
+      asker: randomBytes(12).toString("base64url"),
+      ...this.#extraOf(offer, terms, answer),
     };
     const price = { asset: token.address, amount: String(amount) };
     const asked = { ...this.#to, scheme, price, extra, maxTimeoutSeconds: PAYMENT_SECONDS };
     return (await this.#server.buildPaymentRequirements(asked))[0] as PaymentRequirements;
   }
 
-  #extraOf({ scheme, token, amount }: Offer, answer: Payment | undefined): object {
+  #extraOf({ scheme, token, amount }: Offer, { escrow }: Terms, answer: Payment | undefined): object {
     // Outputs of jobs are public: whoever could pay afterwards would move the money away, and read them.
     if (scheme === "exact") return { paymentFlow: "upfront" };
     if (scheme === "batch-settlement") {
@@ -105,8 +107,9 @@ export class Offers {
       const wished = max(2n * this.leastDeposit(token), inToken(CON, token), DEPOSIT_TIMES_PRICE * amount);
       return { minDeposit: String(wished) };
     }
-    const deadline = Math.floor(Date.now() / 1000) + ESCROW_SECONDS;
-    const { captureDeadline = deadline, refundDeadline = deadline } = answer?.accepted.extra ?? {};
+    const { seconds = ESCROW_SECONDS, refundSeconds = 0 } = escrow ?? {};
+    const deadline = Math.floor(Date.now() / 1000) + seconds;
+    const { captureDeadline = deadline, refundDeadline = deadline + refundSeconds } = answer?.accepted.extra ?? {};
     if (captureDeadline < deadline - ESCROW_SECONDS / 2) {
       throw new Refusal("invalid_payment_requirements", "The escrow would end too soon.");
     }

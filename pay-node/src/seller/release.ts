@@ -7,7 +7,7 @@ import { refOf } from "./outbox.ts";
 /** The step that brings a payment in. */
 export const BRING = "bring";
 
-const TRANSFER = ["function transfer(address, uint256) returns (bool)"];
+export const TRANSFER = ["function transfer(address, uint256) returns (bool)"];
 /** The escrow's words for a payment that has gone back to its payer, or has to. */
 const OVER = ["AfterAuthorizationExpiry", "InsufficientAuthorization", "ZeroAuthorization"];
 
@@ -21,16 +21,30 @@ export async function release(client: Client, { id, scheme, token, payer, amount
   const brought = await tx.record(ref);
   if (brought === undefined || brought.status === "dropped" || brought.status === "reverted") return;
   await tx.send(brought, { ref }); // waits for the one that was sent
-  const once = async (contract: PayContract, name: string, args: readonly unknown[]): Promise<void> => {
-    let attempt = 0;
-    while ((await tx.record(refOf(id, name + attempt)))?.status === "reverted") attempt++;
-    await contract.write(name, args, { ref: refOf(id, name + attempt) }).catch((error: unknown) => {
-      if (!(error instanceof ConunError && OVER.includes(String(error.details.errorName)))) throw error;
-    });
-  };
+  const once = async (contract: PayContract, name: string, args: readonly unknown[]): Promise<void> =>
+    void (await sendOnce(client, id, contract, name, args));
   if (scheme === "exact") return once(new PayContract(client, token, TRANSFER), "transfer", [payer, amount - due]);
   const escrow = new PayContract(client, X402_ADDRESSES.escrow, authCaptureEscrowAbi);
   const [terms] = escrow.codec.decodeFunctionData("authorize", brought.data);
   if (due > 0n) await once(escrow, "capture", [terms, due, 0n, NOBODY]);
   if (due < amount) await once(escrow, "void", [terms]);
+}
+
+/** Calls a function once under an id, and again where that was reverted. @returns False if the escrow says that it is over. */
+export async function sendOnce(
+  client: Client,
+  id: string,
+  contract: PayContract,
+  name: string,
+  args: readonly unknown[],
+): Promise<boolean> {
+  let attempt = 0;
+  while ((await client.tx?.record(refOf(id, name + attempt)))?.status === "reverted") attempt++;
+  try {
+    await contract.write(name, args, { ref: refOf(id, name + attempt) });
+    return true;
+  } catch (error) {
+    if (error instanceof ConunError && OVER.includes(String(error.details.errorName))) return false;
+    throw error;
+  }
 }

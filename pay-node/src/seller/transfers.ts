@@ -8,7 +8,7 @@ import type { Offer } from "./offers.ts";
 import { refOf } from "./outbox.ts";
 import { authorizationOf, type TransferPayload } from "./payment.ts";
 import { BRING, release } from "./release.ts";
-import { type Holding, NoGasForNow, Refusal } from "./types.ts";
+import { type Holding, NoGasForNow, Refusal, type Terms } from "./types.ts";
 
 /** Payments by x402's `exact` and `auth-capture`: a transaction brings each in before the work. */
 export class Transfers {
@@ -23,7 +23,7 @@ export class Transfers {
   }
 
   /** @throws Refusal, NoGasForNow */
-  async hold(payment: PaymentPayload & { payload: TransferPayload }, offer: Offer): Promise<Holding> {
+  async hold(payment: PaymentPayload & { payload: TransferPayload }, offer: Offer, terms: Terms): Promise<Holding> {
     const { from: payer, nonce } = authorizationOf(payment.payload);
     if (!this.#desk.failed.allows(payer)) throw new NoGasForNow("Too many payments have failed on the chain.");
     const key = `${payer} ${nonce}`;
@@ -31,11 +31,14 @@ export class Transfers {
     this.#bringing.add(key);
     const hold = { id: randomUUID(), scheme: offer.scheme, token: offer.token.address, payer, amount: offer.amount };
     const brought = await this.#bring(payment, hold).finally(() => this.#bringing.delete(key));
-    const { books } = this.#desk;
+    const { books, client } = this.#desk;
+    const stays = terms.escrow !== undefined && hold.scheme === "auth-capture";
+    const call = stays ? (await client.tx?.record(refOf(hold.id, BRING)))?.data : undefined;
     return {
+      escrow: call && { call, until: Number(payment.accepted.extra.captureDeadline) },
       giveBack: () => this.#release(hold).then(() => ({})),
       take: async (due, book) => {
-        const isOver = hold.scheme === "exact" && due === hold.amount;
+        const isOver = stays || (hold.scheme === "exact" && due === hold.amount);
         try {
           atomically(books.database, () => {
             book();

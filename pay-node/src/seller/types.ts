@@ -1,4 +1,4 @@
-import type { Address } from "@conun/sdk";
+import type { Address, Hex } from "@conun/sdk";
 import type { PayToken } from "@conun/sdk/pay";
 
 /** The schemes of x402 that are offered, in this order: clients take the first that they know. */
@@ -23,6 +23,11 @@ export interface Terms {
   readonly addsGas?: boolean | undefined;
   /** All if left out. */
   readonly schemes?: readonly Scheme[] | undefined;
+  /**
+   * What is taken by `auth-capture` stays in the escrow, for the caller to capture or void within `seconds`, and to refund
+   * within `refundSeconds` after those.
+   */
+  readonly escrow?: { readonly seconds: number; readonly refundSeconds: number } | undefined;
 }
 
 /** What tells the payer's client how its payment ended. The answer has to carry it, whatever its status. */
@@ -50,6 +55,8 @@ export interface Held extends AsyncDisposable {
   readonly id: string;
   readonly token: SellerToken;
   readonly payer: Address;
+  /** Where it stays in the escrow: the call of `authorize`, and the unix seconds until which it can be captured. */
+  readonly escrow?: { readonly call: Hex; readonly until: number } | undefined;
   /**
    * Takes it; that is on disk when this resolves.
    *
@@ -62,7 +69,7 @@ export interface Held extends AsyncDisposable {
 }
 
 /** How a scheme ends a payment that it holds. */
-export interface Holding {
+export interface Holding extends Pick<Held, "escrow"> {
   /** @param book Writes the sale down: it is called in the same commit that takes the money. */
   take(amount: bigint, book: () => void): Promise<PaymentHeaders>;
   giveBack(): Promise<PaymentHeaders>;

@@ -1,4 +1,4 @@
-import type { PaymentHeaders } from "../seller/types.ts";
+import type { PaymentHeaders } from "./seller/types.ts";
 
 /** Why a request gets no result, as its caller is told. */
 export class Problem extends Error {

@@ -1,0 +1,119 @@
+import { deepEqual, doesNotMatch, equal, match, ok } from "node:assert/strict";
+import { type Purse, readTicket } from "@conun/sdk/pay";
+import { openPayHub, type PayHub } from "../../../test/lib/pay-hub.ts";
+import { until } from "../../../test/lib/until.ts";
+import type { Shop } from "../../src/index.ts";
+import { x402Buyer } from "../lib/buyer.ts";
+import { DOLLAR, FILM, openStage, type Stage } from "./stage.ts";
+
+const APP = "https://app.example/";
+
+describe("a shop, to a person with a browser and a purse", function () {
+  this.timeout(120_000);
+  let stage: Stage;
+  let hub: PayHub;
+  let shop: Shop;
+  let purse: Purse;
+  let refunded: () => Promise<bigint>;
+  const start = (seconds?: number) => stage.start({ purses: { hub: hub.hub.url, app: APP, seconds } });
+
+  before(async () => {
+    stage = await openStage();
+    hub = await openPayHub({}, stage.chain);
+    const token = stage.chain.dollar;
+    const [customer] = await Promise.all([hub.customer({ token }), start().then((one) => (shop = one))]);
+    const rest = await hub.balance(customer.address, token);
+    purse = customer.purse;
+    refunded = async () => (await hub.balance(customer.address, token)) - rest;
+  });
+  afterEach(() => stage.noErrors());
+  after(async () => {
+    await shop?.stop();
+    await hub?.close();
+    await stage?.close();
+  });
+
+  const browse = (path: string, init: RequestInit = {}) =>
+    fetch(shop.url + path, { ...init, headers: { accept: "text/html", ...init.headers } });
+  const press = (id: string, note = "") =>
+    browse(`/buy/${id}`, { method: "POST", body: new URLSearchParams({ note }) });
+  /** Where the button of a page leads, and where the page goes on to. */
+  async function linksOf(answer: Response) {
+    const page = await answer.text();
+    const href = (which: string) => new RegExp(`${which} href="([^"]+)"`).exec(page)?.[1]?.replaceAll("&amp;", "&");
+    const [pay, next] = [href('class="button"'), href('id="next"')];
+    ok(pay && next, page);
+    return { page, pay, next };
+  }
+  const becomes = (next: string, state: string) =>
+    until(state, async () => (await (await fetch(`${shop.url}${next}/state`)).json()).state === state);
+
+  it("shows a film's price, a button and a code, and then the film", async () => {
+    const asked = await browse("/buy/film");
+    const cookie = `${asked.headers.get("set-cookie")}`;
+    const { page, pay, next } = await linksOf(asked);
+    match(page, /A &lt;b&gt;film.*<strong>1 \w+<\/strong>/s);
+    ok(pay.startsWith(`${APP}#/pay?`));
+    equal((await browse(`${next}/qr.gif`)).headers.get("content-type"), "image/gif");
+    equal((await linksOf(await browse("/buy/film", { headers: { cookie } }))).pay, pay);
+    equal((await (await fetch(shop.url + next)).json()).state, "waiting");
+    await purse.pay(pay);
+    await becomes(next, "paid");
+    const film = await browse("/buy/film", { headers: { cookie, range: "bytes=5-" } });
+    deepEqual(Buffer.from(await film.arrayBuffer()), FILM.subarray(5));
+  });
+
+  it("keeps a note as text, and refunds goods that are voided", async () => {
+    const { pay, next } = await linksOf(await press("mug", "<script>alert(1)</script>"));
+    equal((await press("mug", "x".repeat(501))).status, 413);
+    await purse.pay(pay);
+    await becomes(next, "paid");
+    const page = await (await browse(next)).text();
+    match(page, /&lt;script&gt;alert/);
+    doesNotMatch(page, /<script|<Co>/);
+    const [{ number } = { number: 0 }, ...others] = await shop.orders.list();
+    for (const _ of [1, 2]) equal((await shop.orders.void(number)).state, "refunded");
+    deepEqual([others, await refunded()], [[], DOLLAR]);
+  });
+
+  it("has the ticket that was paid while it was off", async () => {
+    const { pay, next } = await linksOf(await press("gig"));
+    stage.freeze();
+    await shop.stop();
+    await purse.pay(pay);
+    shop = await start();
+    await becomes(next, "paid");
+    const [, code = ""] = /<code>(\w+)/.exec(await (await browse(next)).text()) ?? [];
+    deepEqual(readTicket(code, shop.ticketKey), { event: "gig", seat: 1, door: "north" });
+  });
+
+  it("keeps the last seat for one, and refunds a payment that it hears of when that seat is gone", async () => {
+    match(await (await browse("/buy/solo")).text(), /1 left/);
+    const answers = await Promise.all([press("solo"), press("solo"), press("solo")]);
+    deepEqual(answers.map(({ status }) => status).sort(), [200, 503, 503]);
+    equal((await fetch(`${shop.url}/buy/solo`)).status, 503);
+    const { pay, next } = await linksOf(answers.find((one) => one.ok) as Response);
+    await shop.stop();
+    await purse.pay(pay);
+    // Without its hub it waits for no purse.
+    shop = await stage.start();
+    const { chain } = stage;
+    const { wallet } = await chain.account({ dollars: DOLLAR });
+    ok((await x402Buyer(wallet.privateKey, chain.node.url, "exact", chain.dollar).fetch(`${shop.url}/buy/solo`)).ok);
+    await shop.stop();
+    const before = await refunded();
+    shop = await start(1);
+    await becomes(next, "refunded");
+    equal(await refunded(), before + DOLLAR);
+  });
+
+  it("frees a seat that nobody pays for, and limits what one visitor leaves unpaid", async () => {
+    const { headers } = await browse("/buy/gig", { method: "POST", redirect: "manual" });
+    await becomes(`${headers.get("location")}`, "lapsed");
+    match(await (await browse("/buy/gig")).text(), /2 left/);
+    await shop.stop();
+    shop = await start();
+    const answers = await Promise.all(Array.from({ length: 22 }, () => browse("/buy/article")));
+    equal(answers.filter(({ status }) => status === 503).length, 2);
+  });
+});
