@@ -21,7 +21,7 @@ const oldest = ["chrome111", "firefox115", "safari16.4"];
  * What so many pages need comes in one file: compressed together it is smaller than by itself, for each of them. The front
  * page has no use for the wallet's words.
  */
-const shared = { name: "shared", test: /[\\/]app[\\/]src[\\/](?!text[\\/]wallet)/, minShareCount: 14 };
+const shared = { name: "shared", test: /[\\/]app[\\/]src[\\/](?!text[\\/]wallet)/, minShareCount: 16 };
 
 /** The same of small things that the front page has from others. */
 const small = {
@@ -32,7 +32,7 @@ const small = {
 /** What reads the chain and jobs' manifests, with all that it needs. Left alone, parts of it end up beside the machine. */
 const chain = {
   name: "chain",
-  test: /sdk[\\/]src[\\/].*[\\/](client|create|getJobSpec|http-storage|read[\\/]objects|chain[\\/]source)\.ts$/,
+  test: /sdk[\\/]src[\\/](?!pay[\\/]).*[\\/](client|create|getJobSpec|http-storage|read[\\/]objects|chain[\\/]source)\.ts$/,
 };
 
 /** A group takes what earlier ones have left: these keep out of `chain` what pages need before the chain, and the machine without it. */

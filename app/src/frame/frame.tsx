@@ -81,6 +81,7 @@ function Header(): JSX.Element {
         ))}
         {known.state === "ready" && known.chosen.members ? <Link path="/members" label={t.members} /> : null}
         <span class="grow" />
+        <Link path="/pay" label={t.pay} />
         <Link path="/me" label={<Me />} />
         <Link path="/new" label={t.post} kind="button small" />
       </nav>

@@ -8,8 +8,13 @@ export interface FetchEvent extends Event {
   respondWith(response: Promise<Response>): void;
 }
 
+export interface MessageEvent extends LifeEvent {
+  readonly ports: readonly MessagePort[];
+}
+
 export interface WorkerScope {
   readonly location: Location;
   addEventListener(name: "install" | "activate", listen: (event: LifeEvent) => void): void;
+  addEventListener(name: "message", listen: (event: MessageEvent) => void): void;
   addEventListener(name: "fetch", listen: (event: FetchEvent) => void): void;
 }

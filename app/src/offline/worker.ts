@@ -1,4 +1,4 @@
-import type { FetchEvent, LifeEvent, WorkerScope } from "./scope.ts";
+import type { FetchEvent, LifeEvent, MessageEvent, WorkerScope } from "./scope.ts";
 
 /** What the build says of itself: all files of this version, those of them that are large, and those that its page names. */
 declare const VERSION: string;
@@ -11,6 +11,8 @@ const OWN = PREFIX + VERSION;
 /** The list of networks outlives versions: a start without a connection takes the last one that was seen. */
 const NETWORKS = "networks.json";
 const SEEN = `${PREFIX}seen`;
+/** Stands beside that list once a page has asked that large files be kept, too: those of every later version then are. */
+const WHOLE = "whole";
 /** Milliseconds that a server may take before what is kept is shown instead. */
 const PATIENCE_MS = 4_000;
 
@@ -36,6 +38,7 @@ async function install(): Promise<void> {
     await caches.delete(OWN);
     throw new Error("The page is not of this version.");
   }
+  if (await (await caches.open(SEEN)).match(new URL(WHOLE, root))) await keepWhole();
   // The first visit asked for it before this worker was there.
   await networks(new URL(NETWORKS, root));
 }
@@ -82,6 +85,17 @@ async function file(url: URL): Promise<Response> {
   return response;
 }
 
+/** For a purse or a till, which has to work without a connection also in what it has never done before. */
+async function keepWhole(): Promise<void> {
+  await (await caches.open(SEEN)).put(new URL(WHOLE, root), new Response());
+  for (const name of LARGE) {
+    if (!(await file(new URL(name, root))).ok) throw new Error(`${name} is not to be had.`);
+  }
+}
+
+worker.addEventListener("message", (event: MessageEvent) =>
+  event.waitUntil(keepWhole().then(() => event.ports[0]?.postMessage("kept"))),
+);
 worker.addEventListener("install", (event: LifeEvent) => event.waitUntil(install()));
 // It begins when no window shows the version before any more: two versions never mix.
 worker.addEventListener("activate", (event: LifeEvent) => event.waitUntil(forgetOthers()));

@@ -1,5 +1,5 @@
 import type { JSX } from "preact";
-import { useId } from "preact/hooks";
+import { useMemo } from "preact/hooks";
 
 export interface FieldProps {
   readonly label: string;
@@ -13,6 +13,9 @@ export interface FieldProps {
   readonly onInput: (value: string) => void;
 }
 
+/** Preact's own ids begin anew in a dialog, where a label would then lead to a field of the page below. */
+let fields = 0;
+
 /** A line to type into, with what it is, what to know of it, and what is wrong with it. */
 export function Field({
   label,
@@ -23,7 +26,7 @@ export function Field({
   autocomplete = "off",
   ...input
 }: FieldProps): JSX.Element {
-  const id = useId();
+  const id = useMemo(() => `field-${++fields}`, []);
   const told = [note === undefined ? "" : `${id}-note`, wrong === undefined ? "" : `${id}-wrong`].join(" ").trim();
   const attributes = {
     id,

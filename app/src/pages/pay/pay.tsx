@@ -1,0 +1,61 @@
+import { useSignal } from "@preact/signals";
+import type { JSX } from "preact";
+import { payQuery } from "../../core/pay.ts";
+import { readPurses } from "../../data/pay/purses.ts";
+import { useBooks, useSync } from "../../data/pay/use-books.ts";
+import { go, href, place } from "../../frame/place.ts";
+import { Loading } from "../../parts/answer.tsx";
+import { Page } from "../../parts/page.tsx";
+import { Kept } from "../../parts/pay/kept.tsx";
+import { Scanner } from "../../parts/pay/scanner.tsx";
+import { Problem } from "../../parts/pay/task.tsx";
+import { purseWords as t } from "../../text/pay/purse.ts";
+import { History } from "./history.tsx";
+import { ListRows } from "./list.tsx";
+import { More } from "./more.tsx";
+import { OrderToPay } from "./order.tsx";
+import { Purses } from "./purses.tsx";
+import "../../parts/pay/pay.css";
+
+/** Payments that are read at once; a purse has no more open. */
+const PAGE = 100;
+const OPEN_MS = 3_000;
+const QUIET_MS = 60_000;
+
+/** A customer's purses, and the order or list that a link or a code has brought. */
+export default function Pay(): JSX.Element {
+  const { query } = place.value;
+  const [order, list] = [query.get("order"), query.get("list")];
+  const limit = useSignal(PAGE);
+  const { data: all, error } = useBooks(() => readPurses(limit.value), [limit.value]);
+  const sync = async (signal: AbortSignal): Promise<unknown> => {
+    const used = (await readPurses(1)).filter(({ status }) => status.state !== "closed");
+    return Promise.allSettled(used.map(({ purse }) => purse.sync({ signal })));
+  };
+  useSync(sync, all?.some(({ status }) => status.reserved > 0n) ? OPEN_MS : QUIET_MS);
+  const hasPurse = all?.some(({ status }) => status.state !== "closed") === true;
+  const isHome = order === null && list === null;
+  return (
+    <Page title={t.title} actions={isHome ? undefined : <a href={href("/pay")}>{t.toPurse}</a>}>
+      <div class="pay-column">
+        <Problem error={error} />
+        {all === undefined && error === undefined ? <Loading /> : null}
+        {all !== undefined && order !== null ? <OrderToPay key={order} query={query} all={all} /> : null}
+        {order === null && list !== null ? <ListRows key={list} code={list} /> : null}
+        {all !== undefined && isHome ? (
+          <>
+            <Purses all={all} />
+            <Scanner label={t.scanOrder} isMain={hasPurse} onCode={(text) => go("/pay", payQuery(text))} />
+            <History all={all} limit={limit.value} onMore={() => (limit.value += PAGE)} />
+            <More all={all} />
+          </>
+        ) : null}
+        {hasPurse ? (
+          <div hidden={!isHome}>
+            <Kept ifCleared={t.ifCleared} />
+          </div>
+        ) : null}
+      </div>
+    </Page>
+  );
+}

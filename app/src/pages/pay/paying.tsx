@@ -1,0 +1,120 @@
+import type { Order, Payment } from "@conun/sdk/pay";
+import { useSignal } from "@preact/signals";
+import type { JSX } from "preact";
+import { type Held, isFor } from "../../data/pay/purses.ts";
+import { Act } from "../../parts/act.tsx";
+import { Code } from "../../parts/pay/code.tsx";
+import { offerFor } from "../../parts/pay/hub.tsx";
+import { moneyText } from "../../parts/pay/money.tsx";
+import { Paid } from "../../parts/pay/paid.tsx";
+import { Scanner } from "../../parts/pay/scanner.tsx";
+import { codeOf, Problem, useTask } from "../../parts/pay/task.tsx";
+import { purseWords as t } from "../../text/pay/purse.ts";
+import { payWords } from "../../text/pay/shared.ts";
+import { Bill } from "./bill.tsx";
+import { fill } from "./fill.tsx";
+
+/** Milliseconds that the hub has before the payment's code is shown for the till, too. */
+const PATIENCE_MS = 1_500;
+/** After these the payment is signed and open, and the till can bring it. */
+const UNANSWERED: readonly unknown[] = ["PAY_HUB_UNREACHABLE", "PAY_HUB_BUSY"];
+
+export interface PayingProps {
+  readonly order: Order;
+  readonly held: Held;
+  readonly back: URL | undefined;
+}
+
+/** An order and what became of it: to be paid, signed and open, or paid. */
+export function Paying({ order, held: { purse, status, payments }, back }: PayingProps): JSX.Element {
+  const { token } = purse;
+  const [paying, other] = [useTask(), useTask()];
+  const isSlow = useSignal(false);
+  /** The hub's answer, which is shown before the books are read again. */
+  const answered = useSignal<Payment | undefined>(undefined);
+  /** Of a standing order that is to be paid once more: the payment that is behind. */
+  const behind = useSignal<string | undefined>(undefined);
+  const last = answered.value ?? payments.find((one) => isFor(one, order));
+  const payment = last?.id === behind.value ? undefined : last;
+  const pay = (): void =>
+    paying.run(async () => {
+      isSlow.value = payment !== undefined;
+      const timer = setTimeout(() => (isSlow.value = true), PATIENCE_MS);
+      try {
+        answered.value = await purse.pay(order, { again: payment === undefined && last !== undefined });
+      } catch (error) {
+        if (!UNANSWERED.includes(codeOf(error))) throw error;
+      } finally {
+        clearTimeout(timer);
+      }
+    });
+  const again = (): void => {
+    behind.value = last?.id;
+    answered.value = undefined;
+  };
+
+  if (payment?.state === "paid") {
+    return (
+      <>
+        <Paid order={order} token={token} at={payment.at} />
+        {back === undefined ? null : (
+          <a class="button" href={back.href} rel="noreferrer">
+            {t.backTo(back.host)}
+          </a>
+        )}
+        <Code text={payment.guarantee ?? ""} label={payWords.guaranteeCode}>
+          {t.showGuarantee}
+        </Code>
+        {order.standing ? (
+          <button type="button" class="plain" onClick={again}>
+            {t.payAgain}
+          </button>
+        ) : null}
+      </>
+    );
+  }
+  if (payment !== undefined && (!paying.busy || isSlow.value)) {
+    return (
+      <>
+        <p class="notice stale" role="status">
+          <strong>{t.notYet}</strong> {t.showPayment}
+        </p>
+        <Code text={payment.code} label={t.paymentCode}>
+          <strong>{moneyText(order.amount, token)}</strong> <bdi>{order.text}</bdi>
+        </Code>
+        <Problem error={other.failed ?? paying.failed} />
+        <Scanner label={t.scanTill} onCode={(text) => other.run(() => purse.confirm(text))} />
+        <div class="actions">
+          <button type="button" class="plain" disabled={paying.busy} onClick={pay}>
+            {t.askAgain}
+          </button>
+          <button
+            type="button"
+            class="plain"
+            disabled={other.busy}
+            onClick={() => other.run(() => purse.cancel(payment.id))}
+          >
+            {t.cancelPayment}
+          </button>
+        </div>
+      </>
+    );
+  }
+  const missing = paying.busy ? 0n : order.amount - status.balance;
+  const topUp = async (): Promise<void> => fill([await offerFor(order.hub, order.token, purse.hubUrl)], missing);
+  return (
+    <>
+      <Bill order={order} token={token} />
+      {back === undefined ? null : <p class="note">{t.thenBack(back.host)}</p>}
+      <Problem error={paying.failed} />
+      {missing > 0n ? (
+        <Act label={t.topUp} run={topUp} />
+      ) : (
+        <button type="button" class="button" aria-disabled={paying.busy} onClick={pay}>
+          {paying.busy ? t.paying : t.pay(moneyText(order.amount, token))}
+        </button>
+      )}
+      <p class="note">{t.holds(moneyText(status.balance, token))}</p>
+    </>
+  );
+}

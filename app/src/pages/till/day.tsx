@@ -1,0 +1,82 @@
+import type { Sale, Till } from "@conun/sdk/pay";
+import { useSignal } from "@preact/signals";
+import { Fragment, type JSX } from "preact";
+import { shortHex } from "../../core/format.ts";
+import { dayOf } from "../../core/pay.ts";
+import { salesOn } from "../../data/pay/tills.ts";
+import { useBooks } from "../../data/pay/use-books.ts";
+import { Act } from "../../parts/act.tsx";
+import { Money, moneyText } from "../../parts/pay/money.tsx";
+import { Problem } from "../../parts/pay/task.tsx";
+import { save } from "../../parts/save.ts";
+import { common } from "../../text/common.ts";
+import { language } from "../../text/language.ts";
+import { tillWords as t } from "../../text/pay/till.ts";
+import { askRefund, refundable, sendRefund } from "./refund.tsx";
+import "../../parts/pay/pay.css";
+import "./till.css";
+
+const SHOWN = 10;
+
+function Row({ till, sale }: { readonly till: Till; readonly sale: Sale }): JSX.Element {
+  const { order, at, payer, refunds, number } = sale;
+  return (
+    <li>
+      <span>{order.text || t.sale(number)}</span>
+      <Money amount={order.amount} token={till.token} />
+      <small>
+        {new Date(at).toLocaleTimeString(language.value)} · {shortHex(payer)}
+      </small>
+      <div>
+        {refundable(sale) === 0n ? null : <Act kind="plain" label={t.refund} run={() => askRefund(till, sale)} />}
+      </div>
+      {refunds.map(({ id, amount, state }, place) => (
+        <Fragment key={id}>
+          <small>{(state === "paid" ? t.refunded : t.refundOpen)(moneyText(amount, till.token))}</small>
+          <div>
+            {state === "paid" ? null : (
+              <Act kind="plain" label={common.retry} run={() => sendRefund(till, sale, place, amount)} />
+            )}
+          </div>
+        </Fragment>
+      ))}
+    </li>
+  );
+}
+
+/** A day's sales with their refunds. */
+export function Day({ till }: { readonly till: Till }): JSX.Element {
+  /** Today, whichever that is, until another one is chosen. */
+  const chosen = useSignal("");
+  const shown = useSignal(SHOWN);
+  const day = chosen.value || dayOf(Date.now());
+  const { data: sales = [], error } = useBooks(() => salesOn(till, day), [day]);
+  const total = sales.reduce((sum, { order }) => sum + order.amount, 0n);
+  const download = async (): Promise<void> => save([new Blob([await till.csv({ day })])], `sales-${day}.csv`);
+  return (
+    <section class="sales">
+      <header>
+        <h2>{t.sales}</h2>
+        <input
+          type="date"
+          aria-label={t.day}
+          value={day}
+          onChange={(event) => (chosen.value = event.currentTarget.value)}
+        />
+        <Act kind="button quiet" label="CSV" run={download} />
+      </header>
+      <Problem error={error} />
+      <p class="note">{t.daySum(sales.length, moneyText(total, till.token))}</p>
+      <ul class="pay-rows">
+        {sales.slice(0, shown.value).map((sale) => (
+          <Row key={sale.id} till={till} sale={sale} />
+        ))}
+      </ul>
+      {sales.length <= shown.value ? null : (
+        <button type="button" class="plain" onClick={() => (shown.value *= 4)}>
+          {common.more}
+        </button>
+      )}
+    </section>
+  );
+}
