@@ -55,7 +55,8 @@ export class Checkout {
 
   /** Books the till's sales as they come, until the shop stops. */
   async follow(): Promise<void> {
-    for await (const sale of this.#till.watch({ after: this.#booked(), signal: this.#shop.signal })) this.#book(sale);
+    for await (const sale of this.#till.watch({ after: this.#booked(), signal: this.#shop.signal }))
+      await this.#book(sale);
   }
 
   /** Frees the seats of orders that nobody has paid in time. */
@@ -77,7 +78,8 @@ export class Checkout {
       free(past("waiting", AFTER.silence));
       throw error;
     }
-    for (const sale of await this.#till.sales({ after: this.#booked(), limit: MOST_WAITING.all })) this.#book(sale);
+    for (const sale of await this.#till.sales({ after: this.#booked(), limit: MOST_WAITING.all }))
+      await this.#book(sale);
     free(past("waiting", AFTER.grace));
   }
 
@@ -85,19 +87,21 @@ export class Checkout {
     return Number(this.#shop.purchases.setting(`booked ${this.#till.id}`, "0"));
   }
 
-  /** A payment that comes when its seat is gone, or that no purchase waits for, goes back. */
-  #book({ id: payment, number, order, payer }: Sale): void {
-    if (number <= this.#booked()) return;
+  /** A payment goes back if its seat or file is gone when it comes, or no purchase waits for it. */
+  async #book({ id: payment, number, order, payer }: Sale): Promise<void> {
     const { purchases, stock } = this.#shop;
+    const item = stock.items.get(purchases.by("claim", order.id)?.item ?? "");
+    const isThere =
+      item !== undefined && (item.kind !== "files" || (await stock.file(item.id).then(Boolean, () => false)));
+    if (number <= this.#booked()) return;
     const paid = { way: "purse", payment, payer, until: undefined, visitor: undefined, link: undefined } as const;
     const owed = { ...paid, state: "refunding", takes: 0, refund: order.amount } as const;
     const purchase = purchases.by("claim", order.id);
-    const item = purchase && stock.items.get(purchase.item);
-    const isLate = purchase?.state === "lapsed";
-    const isServed = purchase?.state === "waiting" || (isLate && item !== undefined && stock.left(item) !== 0);
+    const isOpen = purchase?.state === "waiting" || purchase?.state === "lapsed";
+    const isServed = isOpen && isThere && (purchase.state === "waiting" || stock.left(item) !== 0);
     purchases.atomically(() => {
       if (isServed) purchases.change(purchase, { ...paid, state: "paid", takes: 1, ...stock.placeOf(purchase) });
-      else if (isLate) purchases.change(purchase, owed);
+      else if (isOpen) purchases.change(purchase, owed);
       else purchases.add({ item: "", kind: "goods", title: order.text, note: "", amount: order.amount, ...owed });
       purchases.set(`booked ${this.#till.id}`, String(number));
     });

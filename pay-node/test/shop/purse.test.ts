@@ -1,4 +1,6 @@
 import { deepEqual, doesNotMatch, equal, match, ok } from "node:assert/strict";
+import { rmSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
 import { type Purse, readTicket } from "@conun/sdk/pay";
 import { openPayHub, type PayHub } from "../../../test/lib/pay-hub.ts";
 import { until } from "../../../test/lib/until.ts";
@@ -74,6 +76,16 @@ describe("a shop, to a person with a browser and a purse", function () {
     const [{ number } = { number: 0 }, ...others] = await shop.orders.list();
     for (const _ of [1, 2]) equal((await shop.orders.void(number)).state, "refunded");
     deepEqual([others, await refunded()], [[], DOLLAR]);
+  });
+
+  it("refunds a file that went while its buyer paid", async () => {
+    const [{ pay, next }, before] = [await linksOf(await browse("/buy/film")), await refunded()];
+    rmSync(join(stage.folder, "film.mp4"));
+    await purse.pay(pay);
+    await becomes(next, "refunded");
+    equal(await refunded(), before + DOLLAR);
+    equal((await browse("/buy/film")).status, 404);
+    writeFileSync(join(stage.folder, "film.mp4"), FILM);
   });
 
   it("has the ticket that was paid while it was off", async () => {
