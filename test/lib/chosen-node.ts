@@ -26,9 +26,12 @@ function anvilMining({ atOnce = true, everySeconds }: Mining): string[] {
   return ["--block-time", String(everySeconds), ...(atOnce ? ["--mixed-mining"] : [])];
 }
 
-/** @param options How the development chain is set; geth is always the same. */
-export function startChosenNode(options: NodeOptions = {}): Promise<ChainNode> {
-  return isOnGeth ? startGeth(findGeth() ?? "geth") : startDevelopmentNode(options);
+/**
+ * @param options How the development chain is set; geth is always the same.
+ * @param gethCode By address, for geth's first block; a development chain can be given code at any time.
+ */
+export function startChosenNode(options: NodeOptions = {}, gethCode?: Record<string, string>): Promise<ChainNode> {
+  return isOnGeth ? startGeth(findGeth() ?? "geth", gethCode) : startDevelopmentNode(options);
 }
 
 /** A test that has the chain set its time forward, undo blocks, or sign for anybody: other nodes are not asked to, and run the others of its file. */

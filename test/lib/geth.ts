@@ -1,7 +1,8 @@
-import { type ChildProcess, spawn } from "node:child_process";
+import { type ChildProcess, execFile, spawn } from "node:child_process";
 import { accessSync, constants, mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { homedir, tmpdir } from "node:os";
 import { delimiter, join } from "node:path";
+import { promisify } from "node:util";
 import { developmentAddress, developmentSigner } from "@conun/sdk/node";
 import { encryptKeystoreJsonSync, toQuantity, Wallet } from "ethers";
 import { type ChainNode, MNEMONIC, request } from "./node.ts";
@@ -42,10 +43,13 @@ function isProgram(path: string): boolean {
 
 /**
  * Starts geth with a chain of its own, which makes a block a second. Nobody can set its time forward.
+ *
+ * @param code What addresses have from the first block on: nobody can put it there later.
  */
-export async function startGeth(program: string): Promise<ChainNode> {
+export async function startGeth(program: string, code?: Readonly<Record<string, string>>): Promise<ChainNode> {
   const folder = mkdtempSync(join(tmpdir(), "conun-geth-"));
   leaveKey(folder);
+  if (code !== undefined) await leaveGenesis(program, folder, code);
   const child = spawn(
     program,
     [
@@ -85,6 +89,18 @@ function leaveKey(folder: string): void {
   const keys = join(folder, "keystore");
   mkdirSync(keys);
   writeFileSync(join(keys, "first.json"), encryptKeystoreJsonSync(developmentSigner(0), "", { scrypt: { N: 2 } }));
+}
+
+/** The first block that geth would make itself, with this code in it. */
+async function leaveGenesis(program: string, folder: string, code: Readonly<Record<string, string>>): Promise<void> {
+  const geth = (...args: string[]) => promisify(execFile)(program, args);
+  const usual = JSON.parse((await geth("--dev", "dumpgenesis")).stdout) as { alloc: object };
+  const placed = Object.entries(code).map(([address, one]) => [address, { code: one, balance: "0x0" }]);
+  const first = { [developmentAddress(0)]: { balance: toQuantity(2n ** 255n) } };
+  const alloc = { ...usual.alloc, ...Object.fromEntries(placed), ...first };
+  const file = join(folder, "genesis.json");
+  writeFileSync(file, JSON.stringify({ ...usual, gasLimit: toQuantity(GAS_LIMIT), alloc }));
+  await geth("--datadir", folder, "init", file);
 }
 
 /** Gives coins from an account of its own: the first one is the tests' to use, with all its numbers. */

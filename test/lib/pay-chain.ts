@@ -1,5 +1,5 @@
 import type { Deployment } from "@conun/contracts";
-import { deployLocal, deployLocalPay } from "@conun/contracts/deploy";
+import { deployLocal, deployLocalPay, payCode } from "@conun/contracts/deploy";
 import { type Address, type Client, createClient, transfer } from "@conun/sdk";
 import { developmentSigner } from "@conun/sdk/node";
 import { PayContract } from "@conun/sdk/pay";
@@ -27,7 +27,7 @@ export interface PayChain {
 
 export async function openPayChain(options: NodeOptions = {}): Promise<PayChain> {
   await using all = new AsyncDisposableStack();
-  const node = await startChosenNode(options);
+  const node = await startChosenNode(options, payCode());
   all.defer(() => node.stop());
   const deployment = await deployLocal(node.url);
   const { dollar } = await deployLocalPay(node.url);
