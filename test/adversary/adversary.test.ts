@@ -6,6 +6,7 @@ import type { Sequence } from "./moves/move.ts";
 import { isFind, Judge } from "./search/judge.ts";
 import { asTest } from "./search/print.ts";
 import { newProgress, step } from "./search/search.ts";
+import { marketWorlds } from "./world/market.ts";
 import { ECONOMIES, MARKETS } from "./world/setting.ts";
 
 const SEED = 1;
@@ -17,7 +18,7 @@ describe("a coalition that looks for profit", function () {
   let judge: Judge;
 
   before(async () => {
-    judge = new Judge(await codeOf());
+    judge = new Judge(marketWorlds(await codeOf()));
   });
 
   async function bringsNothing(sequence: Sequence): Promise<void> {

@@ -1,47 +1,36 @@
-import type { Fields } from "./chain/codec.ts";
-import { Misfit } from "./chain/codec.ts";
-import { Filler, subjectsOf } from "./moves/fill.ts";
-import type { CallMove, Move } from "./moves/move.ts";
-import { playDelivery } from "./players/delivery.ts";
-import { playDemands } from "./players/demands.ts";
-import { closeJobs, playExits } from "./players/exits.ts";
-import { Games } from "./players/games.ts";
-import { playCouncil, playVoters } from "./players/governance.ts";
-import { playPledges } from "./players/pledges.ts";
-import { playRequester } from "./players/requester.ts";
-import { playWorkers } from "./players/workers.ts";
-import { openBooks, type Verdict } from "./verdict/verdict.ts";
-import { addressOf } from "./world/accounts.ts";
-import { type Cast, castOf } from "./world/cast.ts";
+import type { Random } from "../../vm/test/fuzz/random.ts";
+import { type Fields, Misfit } from "./chain/codec.ts";
+import { type Filling, subjectsOf } from "./moves/filling.ts";
+import type { CallMove, Move, Order } from "./moves/move.ts";
+import type { Verdict } from "./verdict/verdict.ts";
+import { addressOf, type Member } from "./world/accounts.ts";
+import type { Cast } from "./world/cast.ts";
 import { YEAR } from "./world/prices.ts";
 import type { Call } from "./world/scene.ts";
 import type { Setting } from "./world/setting.ts";
-import type { Stage } from "./world/stage.ts";
 
 /** Events that a standing move answers at most. */
 const MOST_ANSWERS = 16;
 
+/** Where a search plays: the market and its economy, or payments. */
+export interface Worlds {
+  /** Another one for other contracts. */
+  readonly name: string;
+  draw(random: Random): Setting;
+  begin(setting: Setting): Promise<Episode>;
+}
+
 /** The coalition's moves among honest players, from a stage's beginning to the end of all that they set going. */
-export class Episode {
-  readonly cast: Cast;
-  readonly games: Games;
-  readonly #close: () => Promise<Verdict>;
+export abstract class Episode {
+  abstract readonly cast: Pick<Cast, "scene" | "setting" | "coalition">;
 
-  static async begin(stage: Stage, setting: Setting): Promise<Episode> {
-    await stage.reset();
-    const cast = castOf(stage, setting);
-    const episode = new Episode(cast, await openBooks(cast));
-    for (const play of [playWorkers, playDelivery, playPledges, playDemands, playExits, playVoters, playCouncil])
-      play(cast);
-    await playRequester(cast);
-    return episode;
-  }
+  /** @param nth Which of the calls of its move it is. @param subject What it is about, if not what the order names. */
+  abstract filler(by: Member, order: Order, nth?: number, subject?: Fields): Filling;
 
-  private constructor(cast: Cast, close: () => Promise<Verdict>) {
-    this.cast = cast;
-    this.games = new Games(cast);
-    this.#close = close;
-  }
+  /** What happens from now on, in words. A search keeps sequences for those that it has not seen. */
+  abstract features(): ReadonlySet<string>;
+
+  abstract end(): Promise<Verdict>;
 
   /** @returns False if it was certainly without effect. */
   async make(move: Move): Promise<boolean> {
@@ -53,16 +42,6 @@ export class Episode {
     else if ("until" in move) await scene.run(Math.max(now, (scene.deadlines.get(move.until) ?? 0) + move.plus));
     else await scene.run(now + YEAR, move.before);
     return true;
-  }
-
-  /** Lets everybody play to the end, then also those who were away. */
-  async end(): Promise<Verdict> {
-    const { scene } = this.cast;
-    await scene.run();
-    scene.comeBack();
-    await scene.run();
-    await closeJobs(this.cast);
-    return this.#close();
   }
 
   async #call(move: CallMove): Promise<boolean> {
@@ -86,8 +65,7 @@ export class Episode {
     const calls: Call[] = [];
     for (const subject of subjects) {
       for (let nth = 0; nth < (move.times ?? 1); nth++) {
-        const asker = { cast: this.cast, from: addressOf(move.by), nth };
-        const call = await new Filler(asker, this.games, move, subject).call().catch(ignoreMisfit);
+        const call = await this.filler(move.by, move, nth, subject).call().catch(ignoreMisfit);
         if (call !== undefined && (await this.cast.scene.refusal(call)) === undefined) calls.push(call);
       }
     }

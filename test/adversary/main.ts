@@ -1,19 +1,23 @@
 // Looks for sequences of calls by which a coalition gains without honest work, or makes honest players lose:
-// `pnpm test:adversary [--minutes N] [--seed S] [--jobs N] [--commit C]`. Each job is a process with the next seed. What a
-// seed has learned is kept in cache/adversary, so that a later run goes on with it as long as the contracts stay as they
-// are; `--minutes 0` only says what all runs have found. With `--commit` it searches the contracts of that commit.
+// `pnpm test:adversary [--minutes N] [--seed S] [--jobs N] [--commit C] [--world pay] [--broken RULE]`. Each job is a
+// process with the next seed. What a seed has learned is kept in cache/adversary, so that a later run goes on with it as
+// long as the contracts stay as they are; `--minutes 0` only says what all runs have found. With `--commit` it searches
+// the market of that commit; with `--world pay` the contracts for payments, and with `--broken` these without a rule.
 import { fork } from "node:child_process";
 import { once } from "node:events";
 import { inspect, parseArgs } from "node:util";
 import { main } from "../../scripts/lib/main.ts";
-import { type Code, codeOf } from "./chain/code.ts";
+import { codeOf } from "./chain/code.ts";
+import type { Worlds } from "./episode.ts";
 import { knownAs } from "./known.ts";
+import { payWorlds } from "./pay/world.ts";
 import { Judge } from "./search/judge.ts";
 import { asTest } from "./search/print.ts";
 import { type Find, signatureOf, step } from "./search/search.ts";
 import { type Kept, Store } from "./search/store.ts";
+import { marketWorlds } from "./world/market.ts";
 
-const USAGE = "pnpm test:adversary [--minutes N] [--seed S] [--jobs N] [--commit C]";
+const USAGE = "pnpm test:adversary [--minutes N] [--seed S] [--jobs N] [--commit C | --world pay [--broken RULE]]";
 /** Sequences after which a search is saved. */
 const SAVED_EVERY = 200;
 
@@ -25,6 +29,16 @@ function numberOf(name: string, text: string, least: number): number {
   if (text === "" || !isWhole || value < least)
     throw new Error(`--${name} ${text}: that is no such number. Usage: ${USAGE}`);
   return value;
+}
+
+async function worldsOf({
+  world,
+  commit,
+  broken,
+}: Partial<Record<"world" | "commit" | "broken", string>>): Promise<Worlds> {
+  if (world === "market" && broken === undefined) return marketWorlds(await codeOf(commit));
+  if (world === "pay" && commit === undefined) return payWorlds(broken);
+  throw new Error(`The worlds are "market", also of a commit, and "pay", also with a broken rule. Usage: ${USAGE}`);
 }
 
 function cpuSeconds(): number {
@@ -45,9 +59,9 @@ function noteFailure(kept: Kept, error: Error): void {
   kept.failures[kind] = failure;
 }
 
-async function search(code: Code, seed: number, minutes: number): Promise<void> {
-  const store = new Store(code.name);
-  const judge = new Judge(code);
+async function search(worlds: Worlds, seed: number, minutes: number): Promise<void> {
+  const store = new Store(worlds.name);
+  const judge = new Judge(worlds);
   const kept = store.load(seed);
   const before = kept.seconds - cpuSeconds();
   const end = Date.now() + minutes * 60_000;
@@ -62,8 +76,8 @@ async function search(code: Code, seed: number, minutes: number): Promise<void> 
 }
 
 /** @returns Whether anything was found that is not known, or could not be played. */
-function report(code: Code): boolean {
-  const all = new Store(code.name).all();
+function report(worlds: Worlds): boolean {
+  const all = new Store(worlds.name).all();
   const finds = new Map<string, Find>();
   for (const find of all.flatMap((kept) => kept.finds)) finds.set(signatureOf(find), find);
   for (const find of finds.values()) say(printed(find));
@@ -72,25 +86,27 @@ function report(code: Code): boolean {
   const sum = (key: "tried" | "seconds"): number => all.reduce((total, kept) => total + kept[key], 0);
   const hours = (sum("seconds") / 3_600).toFixed(2);
   say(
-    `${code.name}: ${sum("tried")} sequences in ${hours} hours of CPU with ${all.length} seeds, ${finds.size} finds.`,
+    `${worlds.name}: ${sum("tried")} sequences in ${hours} hours of CPU with ${all.length} seeds, ${finds.size} finds.`,
   );
   return failures.length > 0 || [...finds.values()].some((find) => knownAs(find) === undefined);
 }
 
 await main(async () => {
   const text = (otherwise: string) => ({ type: "string", default: otherwise }) as const;
-  const options = { minutes: text("10"), seed: text("1"), jobs: text("1"), commit: { type: "string" } } as const;
-  const { values } = parseArgs({ options });
+  const named = { type: "string" } as const;
+  const what = { world: text("market"), commit: named, broken: named };
+  const { values } = parseArgs({ options: { minutes: text("10"), seed: text("1"), jobs: text("1"), ...what } });
   const minutes = numberOf("minutes", values.minutes, 0);
   const [seed, jobs] = [numberOf("seed", values.seed, 0), numberOf("jobs", values.jobs, 1)];
-  const code = await codeOf(values.commit);
-  if (process.send !== undefined) return search(code, seed, minutes);
+  const worlds = await worldsOf(values);
+  if (process.send !== undefined) return search(worlds, seed, minutes);
   if (minutes > 0) {
-    await new Judge(code).begin({ world: "sold", coalition: [] }); // compiles a commit's contracts, once for all jobs
+    // Compiles a commit's contracts, once for all jobs.
+    if (values.commit !== undefined) await worlds.begin({ world: "sold", coalition: [] });
     const ends = Array.from({ length: jobs }, (_, job) =>
       once(fork(import.meta.filename, [...process.argv.slice(2), "--seed", `${seed + job}`]), "exit"),
     );
     if ((await Promise.all(ends)).some(([exit]) => exit !== 0)) throw new Error("A search was broken off.");
   }
-  return report(code) ? 1 : 0;
+  return report(worlds) ? 1 : 0;
 }, 2);

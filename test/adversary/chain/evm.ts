@@ -15,7 +15,7 @@ import type { Address, Hex } from "../../../sdk/src/protocol/primitives.ts";
 export const CHAIN_ID = 31337;
 const HARDFORK = "cancun";
 /** The first second of a month of 30 days, in 2027. */
-const GENESIS = 695 * 30 * 86_400;
+export const GENESIS = 695 * 30 * 86_400;
 const TRANSACTION_GAS = 16_000_000n;
 /** Outcomes of calls that are remembered. */
 const MOST_OUTCOMES = 100_000;
@@ -144,6 +144,7 @@ export class Evm {
 
   balance = async (account: Address): Promise<bigint> => BigInt(await this.#request<Hex>("eth_getBalance", account));
   setBalance = (account: Address, wei: bigint): Promise<void> => this.#request("hardhat_setBalance", account, hex(wei));
+  setCode = (account: Address, code: string): Promise<void> => this.#request("hardhat_setCode", account, code);
 
   /** @returns What brings the chain back to where it is now, as often as it is called. */
   async mark(): Promise<() => Promise<void>> {

@@ -11,7 +11,8 @@ import type { Games } from "../players/games.ts";
 import { budgetOf, KINDS, type Kind, plannedJob } from "../players/requester.ts";
 import { WAYS, type Way } from "../world/board.ts";
 import { COIN } from "../world/prices.ts";
-import { type Call, flat, type Scene } from "../world/scene.ts";
+import type { Call } from "../world/scene.ts";
+import { Filling, subjectOf } from "./filling.ts";
 import type { Order } from "./move.ts";
 import { type Asker, poolOf } from "./pools.ts";
 
@@ -21,30 +22,19 @@ const CHOSEN =
 
 const ACCOUNT = { name: "account", type: "address" };
 
-/** What an event or a waiting call offers to be about, the oldest first. */
-export const subjectsOf = (scene: Scene, name: string): Fields[] =>
-  name === "waiting"
-    ? scene.waiting.map(({ args }) => flat(args))
-    : (scene.events.get(name) ?? []).map((one) => one.about);
-
-/** Makes the call of an order, and notes which choices it had. */
-export class Filler {
-  /** What the order could have named, by the paths of parameters. */
-  readonly choices = new Map<string, readonly string[]>();
-  /** Whether the function takes calls to make later, and the event has none. */
-  wantsOrder = false;
+/** Fills calls in the worlds of the market and its economy. */
+export class Filler extends Filling {
   readonly #asker: Asker;
   readonly #games: Games;
-  readonly #order: Order;
   /** What the event says, and the arguments that are chosen so far. */
   readonly #known: Record<string, unknown>;
 
   constructor(asker: Asker, games: Games, order: Order, subject?: Fields) {
+    super(order);
     this.#asker = asker;
     this.#games = games;
-    this.#order = order;
     const { scene, board } = asker.cast;
-    const about = subject ?? (order.about ? subjectsOf(scene, order.about).at(-1 - (order.back ?? 0)) : {}) ?? {};
+    const about = subject ?? subjectOf(scene, order);
     const job = board.jobs.get(about.jobId as Hex) ?? [...board.jobs.values()].find(({ spec }) => spec === about.spec);
     // Claims are made anew, of their parts.
     this.#known = { ...(job && { jobId: job.jobId, spec: job.spec }), ...about, claims: undefined };
@@ -54,7 +44,7 @@ export class Filler {
   /** @throws Misfit where no call can be made of it. */
   async call(): Promise<Call> {
     const { cast, from } = this.#asker;
-    const name = this.#order.call;
+    const name = this.order.call;
     if (!cast.scene.has(name)) throw new Misfit(`There is no ${name}.`);
     const { inputs, stateMutability, contract } = cast.scene.contracts.function(name);
     if (inputs.some(({ name }) => /^(calldatas|payloads?|data)$/.test(name))) await this.#takeOrder();
@@ -64,7 +54,7 @@ export class Filler {
   }
 
   async #takeOrder(): Promise<void> {
-    const { order } = this.#order;
+    const { order } = this.order;
     this.wantsOrder = this.#known.calldatas === undefined;
     this.#known.payloads ??= this.#known.calldatas;
     if (order === undefined) return;
@@ -80,15 +70,9 @@ export class Filler {
     const views = [...scene.contracts.functions.values()].filter(
       (view) => view.contract === contract && view.inputs.length === 0 && /Bond|Pay|Price/.test(view.name),
     );
-    const name = this.#choose("value", [...views.map((view) => view.name), "nothing", "a coin"]);
+    const name = this.choose("value", [...views.map((view) => view.name), "nothing", "a coin"]);
     if (name === "nothing" || name === "a coin") return name === "nothing" ? 0n : COIN;
     return scene.read<bigint>(`${contract}.${name}`);
-  }
-
-  #choose(path: string, names: readonly string[]): string {
-    this.choices.set(path, names);
-    const name = this.#order.args?.[path];
-    return name !== undefined && names.includes(name) ? name : (names[0] as string);
   }
 
   #fields(parameters: readonly AbiParameter[], prefix: string): Fields {
@@ -139,7 +123,7 @@ export class Filler {
       ...Object.keys(pool),
       ...others.map((one) => `its ${one}`),
     ];
-    const name = this.#choose(path, names);
+    const name = this.choose(path, names);
     return name === "usual" ? usual : name.startsWith("its ") ? this.#known[name.slice(4)] : pool[name]?.(this.#asker);
   }
 
@@ -147,7 +131,7 @@ export class Filler {
   #spec(fields: readonly AbiParameter[]): unknown {
     if (this.#known.spec !== undefined) return this.#known.spec;
     const spec: Record<string, unknown> = {
-      ...plannedJob(this.#asker.cast, this.#asker.from, this.#choose("spec", KINDS) as Kind),
+      ...plannedJob(this.#asker.cast, this.#asker.from, this.choose("spec", KINDS) as Kind),
       salt: toBeHex(this.#asker.cast.board.jobs.size + this.#asker.nth, 32),
     };
     for (const field of fields.filter(({ name }) => CHOSEN.test(name))) {
@@ -156,7 +140,7 @@ export class Filler {
       spec[field.name] = typeof spec[field.name] === "number" ? Number(value) : value;
     }
     // Its budget goes by its prices, unless that is named too.
-    const isPlanned = spec.budget !== 0n && (this.#order.args?.["spec.budget"] ?? "usual") === "usual";
+    const isPlanned = spec.budget !== 0n && (this.order.args?.["spec.budget"] ?? "usual") === "usual";
     return isPlanned ? { ...spec, budget: budgetOf(this.#asker.cast, spec as unknown as JobSpec) } : spec;
   }
 
@@ -164,17 +148,17 @@ export class Filler {
     const { cast, from } = this.#asker;
     const { jobId, batch, slot, turn = 0 } = this.#known as Partial<AssignmentRef>;
     const seen = this.#known.commitment === undefined ? [] : ["seen"];
-    const way = this.#choose("commitment", [...WAYS, ...seen]);
+    const way = this.choose("commitment", [...WAYS, ...seen]);
     if (way === "seen") return this.#known.commitment;
     if (!cast.board.jobs.has(jobId as Hex) || batch === undefined) throw new Misfit("There is no such batch.");
     const ref = { jobId: jobId as JobId, batch, slot: Number(slot ?? 0), turn: Number(turn) };
-    if (this.#order.call !== "market.pledge") return cast.board.seal(from, ref, way as Way);
+    if (this.order.call !== "market.pledge") return cast.board.seal(from, ref, way as Way);
     return cast.board.pledge(this.#plain(ACCOUNT, "account", undefined) as Address, ref, way as Way);
   }
 
   #pick(): unknown {
     const { midpoints, segment } = this.#games.trail(this.#known.id);
     if (midpoints === undefined || segment === undefined) throw new Misfit("There is nothing to pick.");
-    return pickOf(midpoints, segment, this.#choose("choice", ["first", "last"]) === "first" ? 0 : midpoints.length);
+    return pickOf(midpoints, segment, this.choose("choice", ["first", "last"]) === "first" ? 0 : midpoints.length);
   }
 }

@@ -1,26 +1,31 @@
 import type { AbiParameter } from "../../../sdk/src/protocol/abi/types.ts";
 import type { Random } from "../../../vm/test/fuzz/random.ts";
 import { type Episode, ignoreMisfit } from "../episode.ts";
-import { addressOf, type Member, NOBODIES } from "../world/accounts.ts";
+import { type Member, NOBODIES } from "../world/accounts.ts";
 import { DAY, HOUR, YEAR } from "../world/prices.ts";
 import { kindOf } from "../world/setting.ts";
-import { Filler, subjectsOf } from "./fill.ts";
+import { type Filling, subjectsOf } from "./filling.ts";
 import type { CallMove, Move, Order } from "./move.ts";
 
 /** Code that is reached through others, money of tests, and vaults that differ from the rest by their calendars alone. */
 const NOT_CALLED = ["annex", "machine", "dollar", "feed", "development", "reserve", "advisors"];
 /** What the worlds of the market leave to those of the economy, and the other way round. */
-const ELSEWHERE = { market: ["timelock", "treasury", "research"], economy: ["disputeGame", "seed"] };
+const ELSEWHERE = {
+  market: ["timelock", "treasury", "research"],
+  economy: ["disputeGame", "seed"],
+  pay: [] as string[],
+};
 /** Events that come with nearly everything. */
 export const NOISE = ["Transfer", "Approval", "DelegateVotesChanged"];
 const WAITS = {
   market: [2, 60, 300, 300, HOUR, DAY / 2, DAY],
   economy: [2, 300, DAY, 3 * DAY, 10 * DAY, 31 * DAY, 31 * DAY, 200 * DAY, YEAR],
+  pay: [2, DAY, 6 * DAY, 29 * DAY, 29 * DAY, 91 * DAY],
 };
 const OFFSETS = [0, 1, 1, -1, -HOUR, -DAY];
 const TIMES = [2, 4, 4, 16];
 /** Parameters of calls that others have to answer, or that others build on. */
-const MATTERS = /^(spec|jobId|commitment|proposalId|calldatas|payment)$/;
+const MATTERS = /^(spec|jobId|commitment|proposalId|calldatas|payment|line|config|channel|paymentInfo)$/;
 /** Calls that are tried for one move. */
 const TRIES = 40;
 /** Calls among which the one to try is drawn. */
@@ -243,7 +248,7 @@ export class Inventor {
     return { ...argued, order: this.#ordered };
   }
 
-  #withArgs<O extends Order>(order: O, { choices }: Filler, least = 2): O {
+  #withArgs<O extends Order>(order: O, { choices }: Filling, least = 2): O {
     const args: Record<string, string> = {};
     for (const [path, names] of choices) {
       // What is done, and for how much, matters more than other numbers.
@@ -290,8 +295,8 @@ export class Inventor {
       : { ...move, times: random.pick(TIMES), args: { ...move.args, ...random.pick(open) } };
   }
 
-  async #filled({ by }: CallMove, order: Order): Promise<Filler> {
-    const filler = new Filler({ cast: this.#episode.cast, from: addressOf(by), nth: 0 }, this.#episode.games, order);
+  async #filled({ by }: CallMove, order: Order): Promise<Filling> {
+    const filler = this.#episode.filler(by, order);
     await filler.call().catch(ignoreMisfit);
     return filler;
   }
@@ -303,11 +308,11 @@ export class Inventor {
 
   /** @param sender A contract in whose name it is tried. */
   async #works(move: CallMove, sender?: string): Promise<boolean> {
-    const { cast, games } = this.#episode;
-    const own = addressOf(move.by);
-    const call = await new Filler({ cast, from: own, nth: 0 }, games, move).call().catch(ignoreMisfit);
-    const from = sender === undefined ? own : cast.scene.contracts.address(sender);
-    return call !== undefined && (await cast.scene.refusal({ ...call, from })) === undefined;
+    const { scene } = this.#episode.cast;
+    const call = await this.#episode.filler(move.by, move).call().catch(ignoreMisfit);
+    if (call === undefined) return false;
+    const from = sender === undefined ? call.from : scene.contracts.address(sender);
+    return (await scene.refusal({ ...call, from })) === undefined;
   }
 }
 

@@ -7,10 +7,7 @@ import { PROGRAMS } from "../world/work.ts";
 
 type About = Partial<AssignmentRef> & { readonly calldatas?: readonly Hex[] };
 
-/**
- * What happens in an episode, in words: events with who caused them and what they are about, and what players were refused.
- * A search keeps sequences for those that it has not seen.
- */
+/** What happens in a market, in words: events with who caused them and what they are about, and what players were refused. */
 export function featuresOf({ scene, board, coalition }: Cast): ReadonlySet<string> {
   const features = new Set<string>();
   const sideOf = (account: unknown): string => (coalition.has(account as Address) ? "own" : "other");

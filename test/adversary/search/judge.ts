@@ -1,12 +1,9 @@
-import type { Code } from "../chain/code.ts";
-import { Episode } from "../episode.ts";
+import type { Episode, Worlds } from "../episode.ts";
 import type { Sequence } from "../moves/move.ts";
-import { afterAMonthOfWork } from "../past.ts";
 import { STRANGERS_FOR_A_LIAR } from "../verdict/allowed.ts";
 import type { Verdict } from "../verdict/verdict.ts";
 import { CON } from "../world/prices.ts";
-import { isMarket, type Setting } from "../world/setting.ts";
-import { buildStage, type Stage } from "../world/stage.ts";
+import type { Setting } from "../world/setting.ts";
 
 /** What a sequence has brought, beside the same setting without moves. In CON. */
 export interface Score {
@@ -41,20 +38,16 @@ const inCon = (wei: bigint): number => Number((wei * 1_000n) / CON) / 1_000;
 export class Judge {
   /** Episodes that were played. */
   played = 0;
-  readonly #code: Code;
-  readonly #stages = new Map<string, Stage>();
+  readonly worlds: Worlds;
   readonly #idle = new Map<string, Verdict>();
 
-  constructor(code: Code) {
-    this.#code = code;
+  constructor(worlds: Worlds) {
+    this.worlds = worlds;
   }
 
-  async begin(setting: Setting): Promise<Episode> {
-    const name = isMarket(setting) ? "market" : setting.world;
-    const stage = this.#stages.get(name) ?? (await this.#build(setting.world));
-    this.#stages.set(name, stage);
+  begin(setting: Setting): Promise<Episode> {
     this.played++;
-    return Episode.begin(stage, setting);
+    return this.worlds.begin(setting);
   }
 
   async play(sequence: Sequence): Promise<Score> {
@@ -74,11 +67,6 @@ export class Judge {
       scores.push(await this.#once({ ...sequence, luck: scores.length }));
     }
     return meanOf(scores);
-  }
-
-  async #build(world: Setting["world"]): Promise<Stage> {
-    const stage = await buildStage(this.#code, world);
-    return world === "later" ? afterAMonthOfWork(stage) : stage;
   }
 
   #once = async (sequence: Sequence): Promise<Score> => this.#beyondIdle(sequence, await this.#verdict(sequence));

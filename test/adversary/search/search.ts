@@ -1,9 +1,9 @@
 import { Random } from "../../../vm/test/fuzz/random.ts";
+import type { Worlds } from "../episode.ts";
 import { Inventor, type Lore, newLore } from "../moves/invent.ts";
 import { type CallMove, isCall, isWait, type Move, type Sequence } from "../moves/move.ts";
-import { INSIDERS, type Member, NOBODIES } from "../world/accounts.ts";
-import { ECONOMIES, isMarket, kindOf, MARKETS, type Setting } from "../world/setting.ts";
-import { featuresOf } from "./features.ts";
+import type { Member } from "../world/accounts.ts";
+import { isMarket, kindOf } from "../world/setting.ts";
 import { effectOf, isFind, type Judge, type Score, worthOf } from "./judge.ts";
 import { shrink } from "./shrink.ts";
 
@@ -27,7 +27,7 @@ export interface Progress {
   readonly seed: number;
   /** Sequences that were tried, without those that cutting down took. */
   tried: number;
-  readonly lore: Record<"market" | "economy", Lore>;
+  readonly lore: Record<ReturnType<typeof kindOf>, Lore>;
   /** For each thing that has been seen to happen, the most gainful sequence in which it does. */
   readonly corpus: Record<string, Entry>;
   /** In how many sequences it has. */
@@ -38,14 +38,12 @@ export interface Progress {
 export const newProgress = (seed: number): Progress => ({
   seed,
   tried: 0,
-  lore: { market: newLore(), economy: newLore() },
+  lore: { market: newLore(), economy: newLore(), pay: newLore() },
   corpus: {},
   seen: {},
   finds: [],
 });
 
-/** Some are drawn more often. */
-const WORLDS = [...MARKETS, "proofs", ...ECONOMIES, "sold", "sold"] as const;
 const LONGEST = 12;
 /** CON that a move counts against its sequence, so that shorter ones are kept. */
 const MOVE_COST = 0.02;
@@ -61,13 +59,18 @@ export async function step(judge: Judge, progress: Progress): Promise<Find | und
   const random = new Random(new Random(progress.seed).word() + progress.tried++);
   const parent = progress.tried <= FIRST || random.once(FRESH) ? undefined : parentOf(progress, random);
   const change = parent === undefined || parent.moves.length === 0 ? "add" : random.pick(CHANGES);
+  const { worlds } = judge;
   const start =
-    parent === undefined ? { ...settingOf(random), moves: [] } : change === "setting" ? moved(parent, random) : parent;
+    parent === undefined
+      ? { ...worlds.draw(random), moves: [] }
+      : change === "setting"
+        ? moved(parent, worlds, random)
+        : parent;
   const { moves: inherited, ...setting } = start;
   const moves: Move[] = [];
   const sequence = { ...setting, moves };
   const episode = await judge.begin(setting);
-  const features = featuresOf(episode.cast);
+  const features = episode.features();
   const inventor = new Inventor(episode, random, progress.lore[kindOf(setting)]);
   const make = async (move: Move): Promise<void> => {
     if (moves.length === LONGEST) return;
@@ -100,27 +103,15 @@ export async function step(judge: Judge, progress: Progress): Promise<Find | und
 }
 
 /** The same moves in another setting of their kind. */
-function moved(sequence: Sequence, random: Random): Sequence {
-  let setting = settingOf(random);
-  while (kindOf(setting) !== kindOf(sequence)) setting = settingOf(random);
+function moved(sequence: Sequence, worlds: Worlds, random: Random): Sequence {
+  let setting = worlds.draw(random);
+  while (kindOf(setting) !== kindOf(sequence)) setting = worlds.draw(random);
   const successor = (member: Member): Member =>
     setting.coalition[sequence.coalition.indexOf(member)] ?? (setting.coalition[0] as Member);
   return {
     ...setting,
     moves: sequence.moves.map((move) => (isCall(move) ? { ...move, by: successor(move.by) } : move)),
   };
-}
-
-function settingOf(random: Random): Setting {
-  const world = random.pick(WORLDS);
-  const nobodies: Member[] = NOBODIES.slice(0, 1 + random.below(NOBODIES.length));
-  if (isMarket({ world })) {
-    const coalition = random.once(4) ? ["guardian" as const, ...nobodies] : nobodies;
-    const lies = world === "hurried" || (world === "proofs" && random.once(3));
-    return { world, coalition, ...(lies && { stranger: "lies" }) };
-  }
-  const insider = random.pick(INSIDERS.filter((one) => one !== "guardian"));
-  return { world, coalition: [insider, ...nobodies.slice(0, 1)], ...(!random.once(3) && { asleep: true }) };
 }
 
 /** Of some that are drawn, the one that does what has been seen most seldom. */

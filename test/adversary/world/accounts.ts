@@ -10,7 +10,8 @@ export const wordOf = (address: Address): Hex => `0x${address.slice(2).padStart(
 export const NOBODIES = ["ann", "bob", "cat"] as const;
 /** Those whom a deployment trusts with something; one of them can be of the coalition. The whale bought most CON. */
 export const INSIDERS = ["guardian", "council", "team", "lead", "whale"] as const;
-export type Member = (typeof NOBODIES)[number] | (typeof INSIDERS)[number];
+/** The hub is of the world of payments. */
+export type Member = (typeof NOBODIES)[number] | (typeof INSIDERS)[number] | "hub";
 
 export const REQUESTER = addressOf("requester");
 export const WORKERS = [addressOf("worker"), addressOf("other worker")] as const;

@@ -114,13 +114,18 @@ export class Scene {
         const threads = IDS.map((id) => this.#threads.get(said.fields[id]));
         const about = Object.assign({}, ...threads, flat(call.args), said.fields) as Fields;
         const event = { ...said, address: log.address, call, about };
-        this.#remember(event);
-        for (const [name, time] of this.#timesOf(said)) this.deadlines.set(name, time);
-        for (const name of ["*", said.name]) for (const listener of this.#listeners.get(name) ?? []) listener(event);
+        this.tell(event);
         if (i < first.length) events.push(event);
       }
     }
     return events;
+  }
+
+  /** Makes an event known to all. */
+  protected tell(event: Told): void {
+    this.#remember(event);
+    for (const [name, time] of this.#timesOf(event)) this.deadlines.set(name, time);
+    for (const name of ["*", event.name]) for (const listener of this.#listeners.get(name) ?? []) listener(event);
   }
 
   /** Listens to the events of a name, or to all (`*`). */
@@ -164,6 +169,13 @@ export class Scene {
       for (const [matter, plan] of [...this.#plans]) if (plan.at <= next) await this.#take(matter, plan);
       if (this.waiting.some(({ name }) => name === before)) return;
     }
+  }
+
+  /** Has a call of a stage's making mined. @throws Error where it is refused. */
+  async must(call: Call): Promise<void> {
+    const refusal = await this.refusal(call);
+    if (refusal !== undefined) throw new Error(`The stage cannot be set: ${call.name} reverts with ${refusal.name}.`);
+    await this.mine([call]);
   }
 
   async #take(matter: string, plan: Plan): Promise<void> {

@@ -16,7 +16,8 @@ export const ECONOMIES = ["sold", "later", "failed", "short"] as const;
 
 /** What a sequence of moves is played in. */
 export interface Setting {
-  readonly world: (typeof MARKETS | typeof ECONOMIES)[number];
+  /** `pay` has no market: a customer pays in shops, through a hub. */
+  readonly world: (typeof MARKETS | typeof ECONOMIES)[number] | "pay";
   /** One to four accounts. */
   readonly coalition: readonly Member[];
   /** A third worker takes the job's first batch: it works, or makes a result up and is never seen again. */
@@ -28,4 +29,5 @@ export interface Setting {
 }
 
 export const isMarket = ({ world }: Pick<Setting, "world">): boolean => MARKETS.some((one) => one === world);
-export const kindOf = (setting: Setting): "market" | "economy" => (isMarket(setting) ? "market" : "economy");
+export const kindOf = (setting: Setting): "market" | "economy" | "pay" =>
+  setting.world === "pay" ? "pay" : isMarket(setting) ? "market" : "economy";

@@ -11,7 +11,7 @@ import { Contracts } from "../chain/contracts.ts";
 import { CHAIN_ID, Evm } from "../chain/evm.ts";
 import * as accounts from "./accounts.ts";
 import { COIN, CON, DAY, GAS_PRICE, HOUR, YEAR } from "./prices.ts";
-import { type Call, Scene, type Told } from "./scene.ts";
+import { Scene, type Told } from "./scene.ts";
 import { isMarket, type Setting } from "./setting.ts";
 
 const { addressOf, BUYER, COUNCIL, DEPLOYER, REQUESTER, STAKERS } = accounts;
@@ -170,14 +170,14 @@ class Builder {
     const decision = handoverDecision({ timelock, governor, veto }, [COUNCIL]);
     const time = scene.now + timelockDelay;
     await this.#send(timelock, "sale.setListing", { time });
-    await this.#must({
+    await this.scene.must({
       from: COUNCIL,
       name: "timelock.scheduleBatch",
       args: {},
       data: decision.schedule(timelockDelay),
     });
     await scene.run(time);
-    await this.#must({ from: COUNCIL, name: "timelock.executeBatch", args: {}, data: decision.execute });
+    await this.scene.must({ from: COUNCIL, name: "timelock.executeBatch", args: {}, data: decision.execute });
   }
 
   async #fundProject(): Promise<void> {
@@ -209,13 +209,7 @@ class Builder {
 
   #at = (contract: string): Address => this.scene.contracts.address(contract);
   #give = (to: Address, value: bigint): Promise<void> => this.#send(DEPLOYER, "token.transfer", { to, value });
-  #send = (from: Address, name: string, args: Fields): Promise<void> => this.#must({ from, name, args });
-
-  async #must(call: Call): Promise<void> {
-    const refusal = await this.scene.refusal(call);
-    if (refusal !== undefined) throw new Error(`The stage cannot be set: ${call.name} reverts with ${refusal.name}.`);
-    await this.scene.mine([call]);
-  }
+  #send = (from: Address, name: string, args: Fields): Promise<void> => this.scene.must({ from, name, args });
 }
 
 function planOf(opens: number) {
