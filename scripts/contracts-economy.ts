@@ -8,7 +8,7 @@ import { ECONOMY_KEYS, parseDeployment, VAULT_NAMES } from "@conun/contracts";
 import { ALLOCATIONS, economyModule, FOUNDATION_CON, SALE_CON } from "@conun/contracts/deploy";
 import json5 from "json5";
 import { readDeployment } from "./contracts/files.ts";
-import { chainOf, ignite, publish } from "./contracts/ignite.ts";
+import { chainOf, deployedUnder, ignite, publish } from "./contracts/ignite.ts";
 import { main } from "./lib/main.ts";
 import { at } from "./lib/workspace.ts";
 
@@ -43,8 +43,7 @@ await main(async () => {
   const code = await ignite(values.network, "ConunEconomy", { parameters, id });
   if (code !== 0) return 1;
 
-  const path = at("ignition", "deployments", id, "deployed_addresses.json");
-  const addresses = JSON.parse(readFileSync(path, "utf8")) as Record<string, string>;
+  const addresses = deployedUnder(id);
   const of = (name: keyof typeof economyModule.results): string | undefined =>
     addresses[economyModule.results[name].id];
   const next = parseDeployment({

@@ -3,6 +3,7 @@ import { CANCUN_GAS, CHAIN_NAMES, type FullParameters } from "@conun/contracts/d
 import { Contract, type InterfaceAbi, type JsonRpcApiProvider, type Provider, ZeroAddress } from "ethers";
 import { checkChain, deployedGas } from "./check-chain.ts";
 import { checkCode, checkEconomy } from "./check-code.ts";
+import { checkPay } from "./check-pay.ts";
 import { checkResolver } from "./check-resolver.ts";
 import { checkRoles } from "./check-roles.ts";
 import { Comparison, reader } from "./differences.ts";
@@ -66,6 +67,7 @@ export async function checkDeployment(
   await checkChain(compare, provider, parameters, gas);
   await checkCode(compare, provider, deployment, { gasParameters: gas ?? CANCUN_GAS, ...parameters });
   await checkEconomy(compare, provider, deployment);
+  await checkPay(compare, provider, deployment);
   // Without the right code the getters have no meaning, or are not there.
   if (compare.differences.some(({ what }) => / code( hash)?$/.test(what))) return compare;
   await checkToken(compare, provider, deployment, parameters);

@@ -23,18 +23,23 @@ export const chainOf = async (network: string): Promise<number> =>
 export async function ignite(
   network: string,
   module: string,
-  { parameters, id }: { readonly parameters: string; readonly id: string },
+  { parameters, id }: { readonly parameters?: string; readonly id: string },
 ): Promise<number> {
   await prepareArtifacts(); // Ignition would compile without a word
   // The profile that everything else is built and tested with.
   const where = ["--network", network, "--build-profile", "default"];
-  const what = [`ignition/modules/${module}.ts`, "--parameters", relative(ROOT, parameters), "--deployment-id", id];
+  const given = parameters === undefined ? [] : ["--parameters", relative(ROOT, parameters)];
+  const what = [`ignition/modules/${module}.ts`, ...given, "--deployment-id", id];
   const child = spawn(bin("hardhat"), [...where, "ignition", "deploy", ...what], { cwd: ROOT, stdio: "inherit" });
   return new Promise((resolve, reject) => {
     child.on("error", reject);
     child.on("close", (code) => resolve(code ?? 1));
   });
 }
+
+/** What Ignition has deployed under an id: addresses by the ids that its module gives the contracts. */
+export const deployedUnder = (id: string): Readonly<Record<string, string>> =>
+  JSON.parse(readFileSync(at("ignition", "deployments", id, "deployed_addresses.json"), "utf8"));
 
 /** Writes a deployment down: to a file, or among those that @conun/contracts publishes. Returns where. */
 export function publish(deployment: Deployment, out?: string): string {

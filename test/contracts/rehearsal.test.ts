@@ -9,6 +9,7 @@ import {
   jobMarketAbi,
   parseDeployment,
   tokenSaleAbi,
+  X402_ADDRESSES,
 } from "@conun/contracts";
 import { artifactOf } from "@conun/contracts/deploy";
 import { expect } from "chai";
@@ -280,6 +281,32 @@ describe("deployment to a public network, rehearsed under its chain id", functio
     } finally {
       provider.destroy();
       rmSync(at("ignition", "deployments", `${ID}-sale`), { recursive: true, force: true });
+      await rpc("evm_revert", snapshot);
+    }
+  });
+
+  it("has the contracts for payments beside it, and is told which of x402's the chain lacks", async () => {
+    const snapshot = await rpc("evm_snapshot");
+    const out = join(folder, "with-pay.json");
+    const pay = (from: string) =>
+      script("contracts-pay.ts", "--network", "public", "--deployment", from, "--id", `${ID}-pay`, "--out", out);
+    try {
+      const { escrow, ...others } = X402_ADDRESSES;
+      for (const address of Object.values(others)) await rpc("anvil_setCode", address, "0x00");
+      const made = await pay(join(folder, "deployment.json"));
+      expect(made.code, made.stdout + made.stderr).to.equal(0);
+      expect(made.stdout.match(/^this chain lacks .*/gm)).to.have.length(1);
+      expect(made.stdout).to.include(escrow).and.include("github.com/base/commerce-payments");
+      const { payLines, payLists, ...rest } = parseDeployment(JSON.parse(readFileSync(out, "utf8")));
+      expect(rest).to.deep.equal(deployment);
+      expect(await rpc("eth_getCode", payLists, "latest")).to.equal(artifactOf("PayLists").deployedBytecode);
+      expect((await pay(out)).stdout).to.include("nothing to deploy");
+
+      await rpc("anvil_setCode", payLines, "0x00");
+      const checked = await script("contracts-check.ts", "--rpc", anvil.url, "--deployment", out);
+      expect(checked.stdout).to.include(escrow).and.match(/^payLines code hash: .*\n.*, 1 differences\n$/m);
+    } finally {
+      rmSync(at("ignition", "deployments", `${ID}-pay`), { recursive: true, force: true });
       await rpc("evm_revert", snapshot);
     }
   });

@@ -35,6 +35,8 @@ describe("contract sizes", () => {
     "ConunGovernor",
     "Veto",
     "Members",
+    "PayLines",
+    "PayLists",
   ]) {
     it(`${name} is below ${LIMIT} bytes`, () => {
       expect(dataLength(artifactOf(name).deployedBytecode)).to.be.within(1, LIMIT - 1);

@@ -24,7 +24,7 @@ export {
 export { deployNetwork, type Grant, type NetworkPlan, SUPPLY } from "./network.ts";
 export { DeploymentFailedError, withInstantBlocks } from "./node.ts";
 export * from "./parameters.ts";
-export { deployLocalPay, payCode } from "./pay.ts";
+export { deployLocalPay, payCode, payModule } from "./pay.ts";
 export { httpProvider, RpcRequestError } from "./provider.ts";
 export { artifactOf, packageArtifacts } from "./resolver.ts";
 export { type FoundingCall, type Lock, listOf, type Share, type TakeoverPlan, takeoverCalls } from "./takeover.ts";

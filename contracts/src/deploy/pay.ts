@@ -31,6 +31,12 @@ export function payCode(): Readonly<Record<Address, string>> {
   return Object.fromEntries(keys.map((key) => [PLACES[key], codeOf(PLACED[key])]));
 }
 
+/** CONPAY's own contracts, for a chain that has x402's canonical ones. They know nothing of the market. */
+export const payModule = buildModule("ConunPay", (m) => ({
+  payLines: m.contract(PLACED.lines, []),
+  payLists: m.contract(PLACED.lists, []),
+}));
+
 const dollarModule = buildModule("LocalPay", (m) => ({ dollar: m.contract("SigningDollar", []) }));
 
 /**
