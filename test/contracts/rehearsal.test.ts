@@ -304,7 +304,9 @@ describe("deployment to a public network, rehearsed under its chain id", functio
 
       await rpc("anvil_setCode", payLines, "0x00");
       const checked = await script("contracts-check.ts", "--rpc", anvil.url, "--deployment", out);
-      expect(checked.stdout).to.include(escrow).and.match(/^payLines code hash: .*\n.*, 1 differences\n$/m);
+      expect(checked.stdout)
+        .to.include(escrow)
+        .and.match(/^payLines code hash: .*\n.*, 1 differences\n$/m);
     } finally {
       rmSync(at("ignition", "deployments", `${ID}-pay`), { recursive: true, force: true });
       await rpc("evm_revert", snapshot);
