@@ -54,8 +54,10 @@ export function createProgram(signal: AbortSignal, serve?: ServeSubgraph, exit?:
     .option("--port <n>", "port of the chain", whole(0, 65535), 8545)
     .option("--storage-port <n>", "HTTP port of the storage service", whole(0, 65535), 8550)
     .option("--app-port <n>", "port of the web app; 8555, or a free one if that is taken", whole(0, 65535))
+    .option("--hub-port <n>", "port of the hub for payments; 8403, or a free one if that is taken", whole(0, 65535))
+    .option("--gateway-port <n>", "port of the gateway; 8402, or a free one if that is taken", whole(0, 65535))
     .option("--release <folder>", "files that the web app offers to those who want to earn; release/ of the clone")
-    .option("--fund <address>", "gives it 10,000 CON and coins for gas; repeat it for several", addresses)
+    .option("--fund <address>", "gives it 10,000 CON, play dollars and coins for gas; repeat it for several", addresses)
     .action(act(async () => (await import("./commands/dev.ts")).devCommand(serve)));
   if (serve !== undefined) dev.option("--graph-port <n>", "port of the subgraph", whole(0, 65535), 8000);
 

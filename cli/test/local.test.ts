@@ -6,6 +6,7 @@ import { dirname, join } from "node:path";
 import { createInterface } from "node:readline";
 import { con, formatCon } from "@conun/sdk";
 import { Conun } from "@conun/sdk/node";
+import { getHubInfo, tokenContract } from "@conun/sdk/pay";
 import { expect } from "chai";
 import { mixer, picky } from "../../test/lib/programs.ts";
 import { until } from "../../test/lib/until.ts";
@@ -23,7 +24,7 @@ describe("job commands on a local network", function () {
   this.timeout(120_000);
   let folder = "";
   let dev: ChildProcess;
-  let network: { rpc: string; storage: string };
+  let network: { rpc: string; storage: string; hub: string; gateway: string; app?: string; dollar: `0x${string}` };
   const path = (...parts: string[]) => join(folder, ...parts);
   const env = () => ({ CONUN_CONFIG_DIR: path("config"), CONUN_DATA_DIR: path("data"), TMPDIR: path("tmp") });
   const start = (...argv: string[]) =>
@@ -75,7 +76,17 @@ describe("job commands on a local network", function () {
     for (const account of FUNDED) {
       expect(await found.balance(account)).to.equal(con("10000"));
       expect(await found.client.provider.getBalance(account)).to.equal(con("10"));
+      expect((await tokenContract(found.client, network.dollar).read("balanceOf", [account]))[0]).to.equal(10n ** 10n);
     }
+  });
+
+  it("dev runs a hub and a gateway, and names them to commands and to the web app", async () => {
+    const { hub, gateway, app } = network;
+    const named = JSON.parse(await readFile(path("data", "local-network.json"), "utf8")).local.pay;
+    expect(named).to.deep.equal({ hub, gateway });
+    expect((await getHubInfo({ hub })).tokens.map(({ address }) => address)).to.include(network.dollar);
+    expect(await (await fetch(gateway)).text()).to.include("primes");
+    if (app !== undefined) expect(await (await fetch(`${app}networks.json`)).text()).to.include(JSON.stringify(named));
   });
 
   it("a new wallet gets CON and coins at once, and wallet fund gives them to anybody", async () => {

@@ -21,6 +21,8 @@ export interface DevOptions {
   readonly fund?: readonly Address[];
   readonly graphPort?: number;
   readonly appPort?: number;
+  readonly hubPort?: number;
+  readonly gatewayPort?: number;
   /** Folder of a release, whose files the web app offers. */
   readonly release?: string;
 }
@@ -40,7 +42,18 @@ export const devCommand =
   (serve?: ServeSubgraph) =>
   async (context: Context, options: DevOptions): Promise<void> => {
     const { signal } = context;
-    const { workers, forgers, port, storagePort, fund = [], graphPort = 0, appPort, release } = options;
+    const {
+      workers,
+      forgers,
+      port,
+      storagePort,
+      fund = [],
+      graphPort = 0,
+      appPort,
+      hubPort,
+      gatewayPort,
+      release,
+    } = options;
     const downloads = releaseOffer(release);
     await using stage = new AsyncDisposableStack();
     stage.defer(() => {
@@ -51,21 +64,28 @@ export const devCommand =
         { port, purpose: "chain", option: "--port", code: "CHAIN_NOT_STARTED" },
         { port: storagePort, purpose: "storage service", option: "--storage-port", code: "STORAGE_NOT_STARTED" },
         { port: appPort ?? 0, purpose: "web app", option: "--app-port", code: "USAGE" },
+        { port: hubPort ?? 0, purpose: "hub", option: "--hub-port", code: "USAGE" },
+        { port: gatewayPort ?? 0, purpose: "gateway", option: "--gateway-port", code: "USAGE" },
         { port: graphPort, purpose: "subgraph", option: "--graph-port", code: "USAGE" },
       ]);
       context.out.note("starting a local network: a chain, its contracts, storage");
       // Loading these takes seconds, and nobody should wait for them without a word.
-      const [{ startLocalMarket }, { hireCrew }, { startForgers }, { startApp }] = await Promise.all([
-        import("../local/market.ts"),
-        import("../local/crew.ts"),
-        import("../local/forgers.ts"),
-        import("../local/app.ts"),
-      ]);
+      const [{ startLocalMarket }, { hireCrew }, { startForgers }, { startApp }, { setUpLocalPay }] = await Promise.all(
+        [
+          import("../local/market.ts"),
+          import("../local/crew.ts"),
+          import("../local/forgers.ts"),
+          import("../local/app.ts"),
+          import("../local/pay.ts"),
+        ],
+      );
       const market = await startLocalMarket({ port, storagePort, sale: {}, signal });
       stage.defer(() => market.stop());
       const { chain, deployment, storage } = market;
+      const accounts = Array.from({ length: GIFTED }, (_, index) => developmentAddress(index));
+      const payments = await setUpLocalPay(market, { dollarsFor: [...accounts, ...fund], signal });
       await market.setUp(async () => {
-        for (let index = 1; index < GIFTED; index++) await market.give(developmentAddress(index), GIFT);
+        for (const address of accounts.slice(1)) await market.give(address, GIFT);
         for (const address of fund) {
           await market.giveCoins(address, COINS);
           await market.give(address, GIFT);
@@ -86,21 +106,23 @@ export const devCommand =
       if (workers + forgers > 0)
         context.out.note(`the contracts are there; starting ${count(workers + forgers, "worker")}`);
       if (serve !== undefined) context.out.note("starting the subgraph");
-      const [graph] = await startTogether(stage, signal, [
+      const onPayError = (error: unknown) => context.out.note(`payments: ${describeError(error).message}`);
+      const [graph, , { hub, gateway, dollar }] = await startTogether(stage, signal, [
         async (signal) => serve?.(market, { port: graphPort, signal }),
         async (signal) => void (await market.setUp(() => hireAll(signal))),
+        (signal) => payments.start({ hubPort, gatewayPort, onError: onPayError, signal }),
       ]);
+      const pay = { hub: hub.url, gateway: gateway.url };
       const subgraph = graph === undefined ? {} : { subgraph: graph.url };
-      const app = await startApp(market, { port: appPort, subgraph: graph?.url, release });
+      const app = await startApp(market, { port: appPort, subgraph: graph?.url, pay, release });
       stage.defer(() => app?.stop());
-      const name = await takeLocalName({ rpc: [chain.rpc], storage: [storage.url], deployment, ...subgraph });
+      const name = await takeLocalName({ rpc: [chain.rpc], storage: [storage.url], deployment, pay, ...subgraph });
       stage.defer(() => name.release());
       if (name.taken !== undefined) {
         context.out.note(`"local" means this network now, and the one at ${name.taken} again once this one has ended`);
       }
 
       const { token, registry, market: jobs } = deployment;
-      const accounts = Array.from({ length: GIFTED }, (_, index) => developmentAddress(index));
       const value = {
         ok: true,
         chainId: chain.chainId,
@@ -108,6 +130,8 @@ export const devCommand =
         storage: storage.url,
         ...subgraph,
         ...(app === undefined ? {} : { app: app.url }),
+        ...pay,
+        dollar,
         workers,
         owners: applicants.map(({ owner }) => owner.address),
         forgers: liars.map(({ address }) => address),
@@ -123,14 +147,18 @@ export const devCommand =
             ["chain", `${chain.rpc}, chain id ${chain.chainId}`],
             ["storage", storage.url],
             ...Object.entries(subgraph),
+            ...Object.entries(pay),
             ["token", token],
+            ["play dollar", dollar],
             ["registry", registry],
             ["market", jobs],
             ["workers", String(workers)],
             ...applicants.map(({ owner }) => ["", `owner ${owner.address}`] as const),
             ...liars.map(({ address }) => ["forger", `owner ${address}`] as const),
             ...accounts.map((address, index) => [`account ${index}`, address] as const),
-            ...fund.map((address) => ["funded", `${address}, ${conText(GIFT)} and coins for gas`] as const),
+            ...fund.map(
+              (address) => ["funded", `${address}, ${conText(GIFT)}, play dollars and coins for gas`] as const,
+            ),
             ["keys", `the accounts' keys are public: mnemonic "${chain.mnemonic}"`],
           ]),
           "",
@@ -138,6 +166,7 @@ export const devCommand =
           `  ${COMMAND} validate ${primesPath()}`,
           `  echo 1000000 | ${COMMAND} job run ${primesPath()} --input - --yes`,
           `  ${COMMAND} job list`,
+          `  ${COMMAND} pay fetch ${gateway.url}/run --data '{"program":"primes","input":"1000"}'    # and pay deposit, pay till`,
           `  ${COMMAND} sale show    # and vesting, fees, research, treasury, vote`,
           ...(forgers === 0 ? [] : practice()),
           ...(graph === undefined ? [] : [`  ${graph.example}`]),

@@ -31,6 +31,17 @@ export async function requireFreePorts(wanted: readonly WantedPort[], host = "12
   });
 }
 
+/** Starts a server at the port that was named; else at its usual one, or at a free one if that is taken. */
+export async function atUsualPort<T>(named: number | undefined, usual: number, start: (port: number) => Promise<T>) {
+  if (named !== undefined) return start(named);
+  if (await isTaken(usual, "127.0.0.1")) return start(0);
+  // Another network that starts just now may have been quicker.
+  return start(usual).catch((error: unknown) => {
+    if ((error as { code?: string }).code !== "PAY_PORT_UNUSABLE") throw error;
+    return start(0);
+  });
+}
+
 async function isTaken(port: number, host: string): Promise<boolean> {
   const server = createServer().listen(port, host);
   try {

@@ -16,6 +16,7 @@ export {
   decodeGuarantee,
   decodeOrder,
   decodePayment,
+  decodeTakings,
   encodeGuarantee,
   encodePayment,
   encodeTakings,

@@ -15,6 +15,7 @@ export { describePrices, describeSource, describeStanding, withoutCursor } from 
 export { configuredNetwork, noticesTo, withClient } from "./network.ts";
 export { conText, duration, type Output, pairs, processOutput, type Row, timeText, toJson } from "./output.ts";
 export { storedPasswords } from "./passwords.ts";
+export { qrText } from "./qr.ts";
 export { ask, askHidden, confirm, hasTerminal } from "./questions.ts";
 export {
   type Actions,

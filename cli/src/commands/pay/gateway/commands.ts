@@ -1,6 +1,7 @@
 import { type Actions, collect, whole } from "@conun/worker-node/cli";
 import { type Command, InvalidArgumentError, Option } from "commander";
 import type { Context } from "../../../globals.ts";
+import { GATEWAY_PORT } from "../defaults.ts";
 
 function upTo(most: number): (text: string) => number {
   return (text) => {
@@ -25,7 +26,7 @@ export function addGatewayCommands(program: Command, pay: Command, act: Actions<
     .option("--check <share>", "share of the tasks that is computed again here, 0 to 1 (default: 0.02)", upTo(1))
     .option("--capacity <n>", "paid requests at once; further ones are told to come back", whole(1, 10_000), 256)
     .option("--host <address>", "address to listen on", "127.0.0.1")
-    .option("--port <n>", "HTTP port", whole(0, 65535), 8402)
+    .option("--port <n>", "HTTP port", whole(0, 65535), GATEWAY_PORT)
     .option("--data-dir <folder>", "where its books are kept")
     .action(act(async () => (await import("./gateway.ts")).gatewayCommand));
 

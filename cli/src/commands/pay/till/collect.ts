@@ -1,0 +1,56 @@
+import { collectTakings, getPayToken, payError, type Till } from "@conun/sdk/pay";
+import { decodeTakings } from "@conun/sdk/pay/parts";
+import { withHint } from "@conun/worker-node/cli";
+import type { Context } from "../../../globals.ts";
+import { timeText } from "../../../output/output.ts";
+import { Device, isAway } from "../device.ts";
+import { amountText, codeText, goesAhead } from "../shown.ts";
+import { findTill, type TillChoice } from "./find.ts";
+
+/** `conun pay till export` */
+export async function exportCommand(context: Context, options: TillChoice): Promise<void> {
+  await using device = new Device(context, options);
+  const till = await findTill(device, options);
+  await device.refresh(till);
+  const code = await takingsOf(till);
+  const { takings, collectBy } = await till.status();
+  const due = `${amountText(takings, till.token)} are not paid out yet, and safe until ${timeText(collectBy)}`;
+  context.out.note(`${due}. \`conun pay till collect CODE\` pays nobody but the merchant.`);
+  context.out.result({ ok: true, code, takings, collectBy, token: till.token }, codeText(context, code));
+}
+
+/** `conun pay till collect [CODE]` */
+export async function collectCommand(context: Context, given: string | undefined, options: TillChoice): Promise<void> {
+  await using device = new Device(context);
+  const { signal } = device;
+  const till = given === undefined ? await findTill(device, options) : undefined;
+  if (till !== undefined) await device.refresh(till);
+  const code = given ?? (await takingsOf(till as Till));
+  const { merchant, token: at } = decodeTakings(code);
+  if (!(await goesAhead(context, `pay the gas that brings the takings to ${merchant}`, { merchant }, true))) return;
+  const sender = await device.wallet();
+  const collected = await (till?.collect(sender, { signal }) ?? collectTakings(sender, code, { signal }));
+  const token = till?.token ?? (await getPayToken(sender, at, { signal }));
+  const text = collected === 0n ? `${merchant} has had it all` : `${amountText(collected, token)} went to ${merchant}`;
+  context.out.result({ ok: true, merchant, collected, token }, text);
+}
+
+/** `conun pay till close` */
+export async function closeCommand(context: Context, options: TillChoice): Promise<void> {
+  await using device = new Device(context);
+  const till = await findTill(device, options);
+  const { id, token, line } = till;
+  if (!(await goesAhead(context, "close the till for good, with all its links", { till: id }))) return;
+  const status = await till.close({ signal: device.signal }).catch((error: unknown) => {
+    if (!isAway(error)) throw error;
+    throw withHint(error, "Ask again; `conun pay till collect` brings the takings without the hub.");
+  });
+  const text = `the till is closed; all that it took, ${amountText(status.total, token)}, is paid out for ${line.merchant}`;
+  context.out.result({ ok: true, till: id, token, ...status }, text);
+}
+
+async function takingsOf(till: Till): Promise<string> {
+  const code = await till.exportTakings();
+  if (code !== undefined) return code;
+  throw payError("PAY_UNKNOWN", "The till has taken nothing yet.", { hint: "There is nothing to collect." });
+}

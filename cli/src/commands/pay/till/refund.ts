@@ -1,0 +1,54 @@
+import type { Hex } from "@conun/sdk";
+import { payError, type Sale, type Till } from "@conun/sdk/pay";
+import { withHint } from "@conun/worker-node/cli";
+import type { Context } from "../../../globals.ts";
+import { confirmSpending } from "../../job/confirm.ts";
+import { Device, hasCode, isAway } from "../device.ts";
+import { amountOf, amountText, goesAhead } from "../shown.ts";
+import { findTill, saleText, type TillChoice } from "./find.ts";
+
+interface Options extends TillChoice {
+  readonly amount?: string;
+  readonly ref?: string;
+  readonly withoutHub?: boolean;
+}
+
+/** `conun pay till refund SALE` */
+export async function refundCommand(context: Context, named: string, options: Options): Promise<void> {
+  await using device = new Device(context);
+  const till = await findTill(device, options);
+  const { token } = till;
+  if (!options.withoutHub) await device.refresh(till);
+  const sale = await saleOf(till, named);
+  const amount = options.amount === undefined ? undefined : amountOf(options.amount, token);
+  const part = amount === undefined ? (sale.refunds.length === 0 ? "all" : "the rest") : amountText(amount, token);
+  if (!(await goesAhead(context, `refund ${part} of ${saleText(till, sale)}`, { sale, amount, token }))) return;
+
+  const sender = options.withoutHub ? await device.wallet() : undefined;
+  const terms = { amount, ref: options.ref, sender, signal: device.signal };
+  const { repeated, ...refund } = await till
+    .refund(sale.id, terms)
+    .catch(async (error: unknown) => {
+      if (!hasCode(error, "PAY_TAKINGS_SHORT")) throw error;
+      await confirmSpending(context, "What the till has not paid out yet does not reach. Take it from the wallet?");
+      return till.refund(sale.id, { ...terms, wallet: await device.wallet() });
+    })
+    .catch((error: unknown) => {
+      if (!isAway(error) && !hasCode(error, "INTERRUPTED")) throw error;
+      const hint = "It may be on its way: do not pay it in cash. Run the same again, with --without-hub if need be.";
+      throw withHint(error, hint);
+    });
+  const what = `${amountText(refund.amount, token)} to ${refund.to}`;
+  const text = repeated ? `refunded before: ${what}; another refund of this amount needs --ref` : `refunded ${what}`;
+  context.out.result({ ok: true, sale: sale.id, refund, repeated, token }, text);
+}
+
+async function saleOf(till: Till, named: string): Promise<Sale> {
+  const [sale] = /^[1-9]\d{0,14}$/.test(named)
+    ? await till.sales({ after: Number(named) - 1, limit: 1 })
+    : [await till.sale(named.toLowerCase() as Hex)];
+  if (sale !== undefined) return sale;
+  throw payError("PAY_UNKNOWN", "The till has no such sale.", {
+    hint: "`conun pay till status` lists their numbers, `conun pay till day` their ids.",
+  });
+}
