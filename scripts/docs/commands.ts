@@ -25,8 +25,9 @@ interface Leaf {
 
 /** Commands that do something, not those that only hold others. */
 function leavesOf(command: Command, names: readonly string[]): Leaf[] {
-  if (command.commands.length === 0) return [{ call: names.join(" "), command }];
-  return command.commands.flatMap((child) => leavesOf(child as Command, [...names, child.name()]));
+  const acts = command.commands.length === 0 || (command.parent !== null && command.options.length > 0);
+  const below = command.commands.flatMap((child) => leavesOf(child as Command, [...names, child.name()]));
+  return acts ? [{ call: names.join(" "), command }, ...below] : below;
 }
 
 function commandSection(call: string, command: Command): string {
