@@ -7,7 +7,7 @@ import { type EventNamed, eventsOf, type Market } from "./market.ts";
 const SEEN_MS = 400;
 
 /** Undoes the newest blocks, from this one on. Their transactions are lost: nobody sends them again but who sent them. */
-export async function undo(market: Market, from: number): Promise<void> {
+export async function undo(market: Pick<Market, "request">, from: number): Promise<void> {
   await sleep(SEEN_MS);
   const head = Number(await market.request("eth_blockNumber"));
   await market.request("anvil_reorg", head - from + 1, []);
