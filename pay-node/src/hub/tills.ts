@@ -102,6 +102,8 @@ export const tillRoutes: Handlers<"/till/open" | "/till/sync" | "/till/refund" |
   async "/till/sync"(hub, { line: id, after, wait, need }, asker) {
     const till = tillOf(hub, id);
     await requireOwner(hub, till, asker);
+    // The till has heard of more than the journal holds: that is an old copy, and the till would refuse its totals.
+    if (after > till.payments && asker.authorization.startsWith("Device ")) stopTill(hub, till);
     if (need !== undefined && isTillOpen(till)) await makeRoom(hub, till, need);
     if (wait && till.payments <= after) {
       if (hub.paid.listenerCount(id) >= MOST_WAITING) throw payError("PAY_HUB_BUSY", "Too many wait for this till.");

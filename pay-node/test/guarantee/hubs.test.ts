@@ -57,6 +57,35 @@ describe("what a till has called paid arrives, whatever its hub does", function 
     equal(await scene.balanceOf(shop.merchant), net("8"));
   });
 
+  it("the hub's owner puts an old journal back: nobody is charged for what the till would refuse", async () => {
+    const [{ purse }, next, shop] = await Promise.all([scene.customer("20"), scene.customer("20"), scene.shop()]);
+    const putBack = await scene.backUp();
+    await scene.buy(purse, shop.till, "15");
+    await shop.till.sync();
+    const order = await shop.till.order({ amount: con("5") });
+
+    await putBack();
+    equal((await shop.till.sync()).state, "ending");
+    await rejects(next.purse.pay(order), { code: "PAY_CLOSED" });
+    equal(await next.purse.close(), con("20"));
+    await shop.till.collect(scene.stranger);
+    await scene.expectPaid(shop, net("15"));
+  });
+
+  it("the hub pays the takings out while a refund is on its way", async () => {
+    const [{ purse, address }, shop] = await Promise.all([scene.customer("20"), scene.shop()]);
+    const { id } = await scene.buy(purse, shop.till, "15");
+    const till = await shop.through(async (url, request) => {
+      if (String(url).endsWith("/till/refund")) await scene.hub.settle();
+      return fetch(url, request);
+    });
+    equal((await till.refund(id, { amount: con("5"), wallet: shop.wallet })).state, "paid");
+
+    await till.close();
+    equal(await scene.balanceOf(address), con("5"));
+    equal(await scene.balanceOf(shop.merchant), net("15") - con("5"));
+  });
+
   it("the hub signs totals that do not rise, or by too little", async () => {
     const shop = await scene.shop();
     await scene.hub.stop();

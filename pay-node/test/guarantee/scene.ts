@@ -19,7 +19,10 @@ export const net = (amount: string): bigint => (con(amount) * 995n) / 1000n;
 
 interface Shop {
   readonly merchant: Address;
+  readonly wallet: Client;
   readonly till: Till;
+  /** The same till with another way to the hub. */
+  through(way: typeof fetch): Promise<Till>;
   /** The same till with neither hub nor chain. */
   offline(): Promise<Till>;
 }
@@ -65,6 +68,18 @@ class Scene {
     await this.#town.restart();
   }
 
+  /** Copies the hub's journal. @returns What puts that copy back. */
+  async backUp(): Promise<() => Promise<void>> {
+    const [journal, copy] = [join(this.#town.folder, "hub.sqlite"), this.#newPath()];
+    const replace = async (from: string, to: string): Promise<void> => {
+      await this.hub.stop();
+      cpSync(from, to);
+      await this.restartHub();
+    };
+    await replace(journal, copy);
+    return () => replace(copy, journal);
+  }
+
   accountOf(wallet: Client): Promise<HubAccount> {
     return HubAccount.open(wallet, { hub: this.hub.url });
   }
@@ -93,9 +108,10 @@ class Scene {
 
   async shop(): Promise<Shop> {
     const options = { now: this.#now, confirmations: this.#confirmations };
-    const { address: merchant, till, store } = await this.whileMining(this.#town.merchant(options));
+    const { address: merchant, client, till, store } = await this.whileMining(this.#town.merchant(options));
     const offline = async () => (await Till.load({ ...options, store, client: away, fetch: away })) as Till;
-    return { merchant, till, offline };
+    const through = async (way: typeof fetch) => (await Till.load({ ...options, store, client, fetch: way })) as Till;
+    return { merchant, wallet: client, till, through, offline };
   }
 
   /** The phone pays, and shows the till its guarantee. */
@@ -143,7 +159,7 @@ class Scene {
   }
 
   #newPath(): string {
-    return join(this.#town.folder, `purse-${this.#files++}`);
+    return join(this.#town.folder, `file-${this.#files++}`);
   }
 
   async #open(path: string) {

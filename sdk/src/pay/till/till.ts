@@ -274,7 +274,11 @@ export class Till {
    * @throws ConunError `PAY_REFUND_EXCEEDS`, `PAY_TAKINGS_SHORT`, `PAY_UNKNOWN`, `PAY_HUB_UNREACHABLE`, `BALANCE_TOO_LOW`.
    */
   refund(sale: Hex, options: RefundOptions = {}): Promise<Refund & { readonly repeated: boolean }> {
-    return refundSale(this.#parts, sale, options);
+    const ask = () => refundSale(this.#parts, sale, options);
+    // The chain refuses where the takings were paid out meanwhile: the second try sees that, and turns to the wallet.
+    return ask().catch((error) =>
+      ["PAY_HUB_REFUSED", "PAY_REVERTED"].includes(error?.code) ? ask() : Promise.reject(error),
+    );
   }
 
   /** A code by which anybody has the takings paid to the merchant, with {@link collectTakings}; undefined before any. */
