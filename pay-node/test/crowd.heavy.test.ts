@@ -14,7 +14,7 @@ import { until } from "../../test/lib/until.ts";
 import { seeded } from "../../worker-node/test/lib/seeded.ts";
 import { withQuickCurve } from "./crowd/curve.ts";
 import { HUB_URL, HubProcess } from "./crowd/hub.ts";
-import { buy, type Customer, insist, openCustomer, openShop, type Shop, type Town } from "./crowd/people.ts";
+import { buy, type Customer, insist, openCustomer, openShop, refund, type Shop, type Town } from "./crowd/people.ts";
 
 const [CUSTOMERS, TILLS, EACH] = [50, 5, 200];
 /** While people pay; one more comes while they open, and two while they close. */
@@ -38,13 +38,7 @@ async function goShopping(town: Town, customer: Customer, shops: Shop[], random:
     const shop = shops[Math.floor(random() * TILLS)] as Shop;
     const price = CON + BigInt(Math.floor(random() * 1e9)) * 999_999_937n;
     const id = await buy(town, customer, shop, price, random() < 0.8);
-    if (i !== regretted) continue;
-    const amount = price / 3n;
-    // One after the other, as at a counter: a wallet has one permit at a time.
-    shop.counter = shop.counter.then(() => insist(town, () => shop.till.refund(id, { amount, wallet: shop.wallet, signal })));
-    await shop.counter;
-    customer.refunded += amount;
-    shop.refunded += amount;
+    if (i === regretted) await refund(town, customer, shop, id, price / 3n);
   }
 }
 

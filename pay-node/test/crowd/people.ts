@@ -8,6 +8,7 @@ import { HUB_URL, type HubProcess } from "./hub.ts";
 
 /** What passes by itself. Anything else ends the test. */
 const PASSING = ["PAY_HUB_UNREACHABLE", "PAY_HUB_BUSY", "PAY_COVER_SHORT"];
+const PATIENCE_MS = 300_000;
 
 export interface Town {
   readonly chain: PayChain;
@@ -39,12 +40,13 @@ export interface Shop {
   refunded: bigint;
 }
 
-export async function insist<T>({ signal, met }: Town, act: () => Promise<T>): Promise<T> {
+export async function insist<T>({ signal, met }: Town, act: () => Promise<T>, passing = PASSING): Promise<T> {
+  const end = performance.now() + PATIENCE_MS;
   for (let pause = 100; ; pause = Math.min(2 * pause, 800)) {
     try {
       return await act();
     } catch (error) {
-      if (!(error instanceof ConunError && PASSING.includes(error.code))) throw error;
+      if (!(error instanceof ConunError && passing.includes(error.code)) || performance.now() > end) throw error;
       met.set(error.code, (met.get(error.code) ?? 0) + 1);
       await sleep(pause, undefined, { signal });
     }
@@ -80,6 +82,16 @@ export async function buy(town: Town, customer: Customer, shop: Shop, amount: bi
   customer.bought.set(sale.id, amount);
   shop.sold.set(sale.id, amount);
   return sale.id;
+}
+
+/** Refunds of a shop go one after the other, as at a counter: its wallet has one permit at a time. */
+export async function refund(town: Town, customer: Customer, shop: Shop, sale: Hex, amount: bigint): Promise<void> {
+  const ask = () => shop.till.refund(sale, { amount, wallet: shop.wallet, signal: town.signal });
+  // This hub pays takings out every few seconds, and may do so under one try after the other.
+  shop.counter = shop.counter.then(() => insist(town, ask, [...PASSING, "PAY_HUB_REFUSED"]));
+  await shop.counter;
+  customer.refunded += amount;
+  shop.refunded += amount;
 }
 
 /** By the way that is open now, which may be another than at the last try. */
