@@ -74,7 +74,9 @@ describe("a purse and a till, in a real browser", function () {
       ...{ rpc: [chain.node.url], storage: [chain.storage.url] },
       pay: { hub: shop.hub.url, getCon: "https://pool.example/con" },
     };
-    app = all.adopt(await serveApp({ networks: () => ({ networks: [network] }), port: 0 }), (one) => one.stop());
+    const served = await serveApp({ networks: () => ({ networks: [network] }), port: 0 });
+    if (served === undefined) throw new Error("The web app is not built: node scripts/prepare.ts app");
+    app = all.adopt(served, (one) => one.stop());
     [phone, till] = await Promise.all([open("#/pay", 360, CUSTOMER), open("#/till", 1024, CLERK)]);
   });
 
