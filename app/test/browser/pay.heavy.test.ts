@@ -127,6 +127,7 @@ describe("a purse and a till, in a real browser", function () {
     await phone.reload();
     // From here on both have only the files that they have kept.
     await app.stop();
+    await (await till.context().newCDPSession(till)).send("Network.clearBrowserCache");
     await till.context().setOffline(true);
     await till.reload();
     await charge("2", "Cake");
