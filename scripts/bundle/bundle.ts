@@ -1,7 +1,7 @@
 import { readFile } from "node:fs/promises";
 import { createRequire } from "node:module";
-import { relative, sep } from "node:path";
-import { type BuildOptions, build } from "esbuild";
+import { dirname, join, relative, sep } from "node:path";
+import { type BuildOptions, build, type Plugin } from "esbuild";
 import { at, ROOT } from "../lib/workspace.ts";
 
 /** A program with all that it imports, as one script. */
@@ -10,6 +10,19 @@ export interface Bundle {
   /** Paths of the files that are in it. */
   readonly inputs: readonly string[];
 }
+
+/** The hub's curve reads its WebAssembly from a file beside itself, which a bundle has to carry. */
+const WITH_CURVE: Plugin = {
+  name: "curve",
+  setup: (bundler) => {
+    bundler.onLoad({ filter: /tiny-secp256k1[\\/]lib[\\/]wasm_loader\.js$/ }, async ({ path }) => {
+      const [text, reading] = [await readFile(path, "utf8"), 'readFileSync(path("secp256k1.wasm"))'];
+      if (!text.includes(reading)) throw new Error(`${path} no longer has ${reading}.`);
+      const wasm = await readFile(join(dirname(path), "secp256k1.wasm"), "base64");
+      return { contents: text.replace(reading, `Buffer.from("${wasm}", "base64")`) };
+    });
+  },
+};
 
 /** Bundles a program; our packages from their sources, unless `more` names other conditions. */
 export async function bundleOf(entry: string, file: string, more: BuildOptions = {}): Promise<Bundle> {
@@ -31,6 +44,7 @@ export async function bundleOf(entry: string, file: string, more: BuildOptions =
     define: { "import.meta.url": '"file:///conun.js"' },
     logLevel: "error",
     ...more,
+    plugins: [WITH_CURVE, ...(more.plugins ?? [])],
     metafile: true,
   });
   return { file, inputs: Object.keys(metafile.inputs) };
