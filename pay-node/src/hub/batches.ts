@@ -1,6 +1,17 @@
-import { ContractError, ConunError, describeError, type Hex, type TxReceipt } from "@conun/sdk";
+import {
+  type Client,
+  ContractError,
+  ConunError,
+  describeError,
+  failure,
+  type Hex,
+  sameAddress,
+  type TxReceipt,
+  type TxRecord,
+} from "@conun/sdk";
 import type { PayContract } from "@conun/sdk/pay";
 import type { HubEvent } from "./settings.ts";
+import type { Watcher } from "./watcher.ts";
 
 /** Milliseconds for which what has failed is left alone. */
 const REST_MS = 60_000;
@@ -11,17 +22,20 @@ export const isRevert = (error: unknown): boolean =>
   error instanceof ContractError ||
   (error instanceof ConunError && ["PAY_REVERTED", "CONTRACT_REVERTED"].includes(error.code));
 
+interface Sending {
+  readonly client: Client;
+  readonly watcher: Pick<Watcher, "expect">;
+  readonly onEvent: (event: HubEvent) => void;
+  readonly signal: AbortSignal;
+}
+
 /** Sends many rows in one transaction, and keeps those that fail from holding up the others. */
 export class Batches {
-  /** Of the newest transaction. */
-  block = 0;
   readonly #failed = new Map<string, { readonly message: string; readonly until: number }>();
-  readonly #onEvent: (event: HubEvent) => void;
-  readonly #signal: AbortSignal;
+  readonly #hub: Sending;
 
-  constructor(onEvent: (event: HubEvent) => void, signal: AbortSignal) {
-    this.#onEvent = onEvent;
-    this.#signal = signal;
+  constructor(hub: Sending) {
+    this.#hub = hub;
   }
 
   /** What has failed lately, and not succeeded since. */
@@ -47,18 +61,22 @@ export class Batches {
       this.#failed.delete(key);
       return true;
     } catch (error) {
-      this.#signal.throwIfAborted();
+      this.#hub.signal.throwIfAborted();
       const { message } = describeError(error);
-      if (this.#failed.get(key)?.message !== message) this.#onEvent({ type: "problem", what: key, error });
+      if (this.#failed.get(key)?.message !== message) this.#hub.onEvent({ type: "problem", what: key, error });
       this.#failed.set(key, { message, until: performance.now() + restMs });
       return false;
     }
   }
 
   async write(what: string, count: number, contract: PayContract, name: string, args: unknown[]): Promise<TxReceipt> {
-    const receipt = await contract.write(name, args, { signal: this.#signal });
-    this.block = receipt.blockNumber;
-    this.#onEvent({ type: "sent", what, count, hash: receipt.hash, gas: receipt.gasUsed });
+    // One that is stuck is still mined some time: the same work must not pile up behind it.
+    const isEarlier = ({ to, kind }: TxRecord): boolean => sameAddress(to, contract.address) && kind === name;
+    if (this.#hub.client.tx?.pending().some(isEarlier))
+      throw failure("TX_STUCK", "An earlier transaction is not mined yet.");
+    const receipt = await contract.write(name, args, { signal: this.#hub.signal });
+    this.#hub.watcher.expect(receipt.blockNumber);
+    this.#hub.onEvent({ type: "sent", what, count, hash: receipt.hash, gas: receipt.gasUsed });
     return receipt;
   }
 
@@ -83,7 +101,8 @@ export class Batches {
         for (const { id } of rows) this.#failed.delete(`${what} ${id}`);
         return;
       } catch (error) {
-        if (!isRevert(error)) throw error;
+        // Nodes refuse what takes more gas than a transaction has.
+        if (!isRevert(error) && describeError(error).code !== "CHAIN_REFUSED") throw error;
         if (rows.length === 1) return void (await this.attempt(what, first.id, () => Promise.reject(error)));
       }
     }

@@ -1,6 +1,6 @@
 import { type Address, type Client, CON, chainError, sameAddress } from "@conun/sdk";
 import { type PayContract, tokenContract } from "@conun/sdk/pay";
-import { abortable, channelsContract, linesContract, sleep } from "@conun/sdk/pay/parts";
+import { abortable, channelsContract, linesContract } from "@conun/sdk/pay/parts";
 import { MaxUint256 } from "ethers";
 import { max, min, sum } from "../amounts.ts";
 import { Batches } from "./batches.ts";
@@ -24,8 +24,8 @@ export interface KeeperParts {
 const CRUMBS_EVERY = 7;
 /** Milliseconds before what failed for the sake of the node, of coins or of money is tried again. */
 const AGAIN_MS = 3_000;
-/** Looks for the block of a transaction that a lagging node does not have yet. */
-const LOOKS = 10;
+/** And before a settlement that failed, which reads all rows. */
+const RESETTLE_MS = 60_000;
 /** Where CON pays for gas, so much of it never becomes cover. */
 const FOR_GAS = CON / 100n;
 /** Milliseconds for which transactions of an earlier process are waited for. */
@@ -41,13 +41,14 @@ export class Keeper {
   #next: { due: Due; readonly done: Promise<void> } | undefined;
   /** Tokens of which something may be claimed that has not been fetched. */
   readonly #unfetched = new Set<Address>();
+  #settlesAfter = 0;
   #inheritedUntil = performance.now() + INHERITED_MS;
 
   constructor(hub: KeeperParts) {
     this.#hub = hub;
     this.#channels = channelsContract(hub.client);
     this.#lines = linesContract(hub.client);
-    this.batches = new Batches(hub.onEvent, hub.signal);
+    this.batches = new Batches(hub);
   }
 
   /** Unix seconds of the next settlement. */
@@ -89,9 +90,8 @@ export class Keeper {
     if (asked !== "none") this.batches.forget();
     const now = Math.floor(settings.now() / 1000);
     const count = Number(journal.note("settlements") ?? 0) + 1;
-    // Or the clock was set back.
-    const isTime = now >= this.settlesAt || now < this.settlesAt - 2 * settings.settleSeconds;
-    const due = asked !== "none" || !isTime ? asked : count % CRUMBS_EVERY === 0 ? "all" : "worthwhile";
+    const due = asked !== "none" || !this.#isTime(now) ? asked : count % CRUMBS_EVERY === 0 ? "all" : "worthwhile";
+    if (due !== "none") this.#settlesAfter = performance.now() + RESETTLE_MS;
     const stage = async (what: string, id: string, act: () => Promise<unknown>): Promise<boolean> =>
       !this.batches.isResting(what, id) && this.batches.attempt(what, id, act, AGAIN_MS);
     if (due !== "none" && !(await stage("reading", "", () => watcher.look(watcher.all())))) return;
@@ -104,6 +104,12 @@ export class Keeper {
     if (due === "none" || !purses || !lines) return;
     journal.putNote("settledAt", now);
     journal.putNote("settlements", count);
+    this.#settlesAfter = 0;
+  }
+
+  #isTime(now: number): boolean {
+    const isSetBack = now < this.settlesAt - 2 * this.#hub.settings.settleSeconds;
+    return (now >= this.settlesAt || isSetBack) && performance.now() >= this.#settlesAfter;
   }
 
   /** Rows for which something is to be done, as the chain is now. */
@@ -116,7 +122,7 @@ export class Keeper {
   /** Sends calls for rows, and reads what they did. */
   async #send<R extends Row>(what: string, contract: PayContract, rows: R[], calls: (row: R) => Call[]): Promise<void> {
     if (rows.length === 0) return;
-    const { journal, watcher, client, signal } = this.#hub;
+    const { journal, watcher } = this.#hub;
     const planned = new Map(rows.map((row) => [row, calls(row)]));
     // After the calls are made: what they say must outlive a kill.
     await journal.durable();
@@ -125,27 +131,33 @@ export class Keeper {
         joinClaims(some.flatMap((row) => planned.get(row) ?? [])).map(([name, ...args]) => contract.encode(name, args)),
       );
     } finally {
-      for (let look = 1; (await watcher.look(rows)).head.number < this.batches.block && look < LOOKS; look++) {
-        await sleep(client.pollingMs, signal);
-      }
+      await watcher.look(rows);
     }
   }
 
-  async #keepPurses(due: Due, token?: Address): Promise<void> {
-    const { journal, settings } = this.#hub;
-    const must = (purse: PurseRow): boolean =>
-      (token ?? purse.channel.token) === purse.channel.token &&
-      (mustGiveBack(purse) || mustClaim(purse, due, settings.tokens.get(purse.channel.token)));
-    const purses = await this.#chosen("claim", journal.purses.values(), must);
-    await this.#send("claim", this.#channels, purses, (purse) => {
-      const { channel, ceiling: maxClaimableAmount, signature, seen } = purse;
-      const totalClaimed = (seen?.claimed ?? 0n) + claimableOf(purse);
-      const claim: Call = ["claim", [{ voucher: { channel, maxClaimableAmount }, signature, totalClaimed }]];
-      const refund: Call = ["refund", channel, restOf(purse)];
-      purse.claimedAt = seen?.withdrawingSince ?? 0;
-      if (claimableOf(purse) > 0n) this.#unfetched.add(channel.token);
-      return [...(claimableOf(purse) > 0n ? [claim] : []), ...(mustGiveBack(purse) ? [refund] : [])];
-    });
+  async #keepPurses(due: Due): Promise<void> {
+    const leaving = await this.#chosen("return", this.#hub.journal.purses.values(), mustGiveBack);
+    await this.#send("return", this.#channels, leaving, (purse) => [
+      ...this.#claimOf(purse),
+      ["refund", purse.channel, restOf(purse)],
+    ]);
+    // By themselves too: a token may refuse to pay a payer, which must not keep the hub from claiming.
+    await this.#claim([...this.#hub.journal.purses.values()], due);
+  }
+
+  async #claim(all: readonly PurseRow[], due: Due): Promise<void> {
+    const { tokens } = this.#hub.settings;
+    const purses = await this.#chosen("claim", all, (purse) => mustClaim(purse, due, tokens.get(purse.channel.token)));
+    await this.#send("claim", this.#channels, purses, (purse) => this.#claimOf(purse));
+    for (const purse of purses) purse.claimedAt = purse.seen?.withdrawingSince ?? 0;
+  }
+
+  #claimOf(purse: PurseRow): Call[] {
+    if (claimableOf(purse) === 0n) return [];
+    const { channel, ceiling: maxClaimableAmount, signature, seen } = purse;
+    const totalClaimed = (seen?.claimed ?? 0n) + claimableOf(purse);
+    this.#unfetched.add(channel.token);
+    return [["claim", [{ voucher: { channel, maxClaimableAmount }, signature, totalClaimed }]]];
   }
 
   /** Has what is claimed sent to the hub's account. */
@@ -169,7 +181,7 @@ export class Keeper {
     if (free < wanted) {
       const purses = [...journal.purses.values()].filter(({ channel }) => channel.token === token);
       const due = sum(purses.filter((purse) => mustClaim(purse, "worthwhile", limits)).map(claimableOf));
-      if (due >= least) await this.#keepPurses("worthwhile", token);
+      if (due >= least) await this.#claim(purses, "worthwhile");
       await this.#fetch(token);
       free = await this.free(token);
     }
@@ -220,6 +232,11 @@ export class Keeper {
       const more = { collect: [till.best], close: [totalOf(till), till.consent], giveNotice: [], withdraw: [] };
       return acts(till).map((act) => [act, till.line, ...more[act]]);
     });
+    // A wallet that is a contract can take its consent back. Then the line is collected, and ends by notice.
+    for (const till of tills.filter(({ id, consent }) => consent && this.batches.isResting("collect", id))) {
+      till.consent = undefined;
+      journal.putTill(till);
+    }
   }
 }
 

@@ -4,7 +4,7 @@ import { max, sum } from "../amounts.ts";
 import { requireWallet } from "./access.ts";
 import { type Handlers, type HubParts, isWindingDown, tillOf } from "./parts.ts";
 import { claimableOf, takingsOf } from "./plan.ts";
-import { hasEnded, isPurseOpen, isTillOpen, restOf, roomOf, spareOf, totalOf } from "./rows.ts";
+import { isPurseOpen, isTillOpen, restOf, roomOf, spareOf, totalOf } from "./rows.ts";
 import { stateOf, stopTill } from "./tills.ts";
 
 export async function statusOf(hub: HubParts): Promise<HubStatus> {
@@ -35,7 +35,7 @@ export async function statusOf(hub: HubParts): Promise<HubStatus> {
     }),
     problems: keeper.batches.problems(),
     tills: tills
-      .filter((till) => !hasEnded(till))
+      .filter((till) => isTillOpen(till) || till.seen?.covered !== till.seen?.paid)
       .map((till) => {
         const [{ id, line }, endsAt] = [till, till.seen?.endsAt ?? 0];
         return { id, line, total: totalOf(till), room: roomOf(till), stopped: !isTillOpen(till), endsAt };

@@ -16,6 +16,7 @@ import { isSameTag, isSignedWith } from "./key.ts";
 import { type Handlers, limitsOf, purseOf, secretWith, tillOf } from "./parts.ts";
 import { fundsOf, isPurseOpen, isTillOpen, roomOf, totalOf } from "./rows.ts";
 import { DAY_SECONDS } from "./settings.ts";
+import { askRoom } from "./tills.ts";
 
 /** How long it goes on without the chain. A withdrawal that it has not seen takes 30 days. */
 const BLIND_SECONDS = 7 * DAY_SECONDS;
@@ -61,10 +62,13 @@ export const takePayment: Handlers<"/payments">["/payments"] = (hub, request) =>
   if (charged > max(payment.ceiling, purse.ceiling)) {
     throw payError("PAY_TOTAL_STALE", "The purse has signed for less than its payments add up to.");
   }
-  const net = lessFee(order.amount, order.feeBps);
-  if (net > roomOf(till)) throw payError("PAY_COVER_SHORT", "Its cover for this till does not reach yet.");
   if (!isSignedWith(purse.publicKey, voucherMessage(venue.chainId, purse.id, payment.ceiling), payment.signature)) {
     throw payError("PAY_DENIED", "The voucher is not signed by this purse.");
+  }
+  const net = lessFee(order.amount, order.feeBps);
+  if (net > roomOf(till)) {
+    askRoom(hub, till, net);
+    throw payError("PAY_COVER_SHORT", "Its cover for this till does not reach yet.");
   }
 
   const total = totalOf(till) + net;

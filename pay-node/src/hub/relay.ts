@@ -55,7 +55,10 @@ export class Relay {
     allowance.use(account);
     await before?.();
     // With room for what others change meanwhile.
-    const { hash, gasUsed } = await contract.write(name, args, { gasLimit: 2n * gas, signal }).catch(refused);
+    const { hash, gasUsed, blockNumber } = await contract
+      .write(name, args, { gasLimit: 2n * gas, signal })
+      .catch(refused);
+    this.#hub.watcher.expect(blockNumber);
     onEvent({ type: "sent", what: name, count: 1, hash, gas: gasUsed });
   }
 }

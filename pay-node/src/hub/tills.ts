@@ -16,7 +16,7 @@ import {
   readLines,
   WAIT_SECONDS,
 } from "@conun/sdk/pay/parts";
-import { sum } from "../amounts.ts";
+import { max, sum } from "../amounts.ts";
 import { hasSigned, requireOwner } from "./access.ts";
 import { type Handlers, type HubParts, limitsOf, requireOpen, tillOf } from "./parts.ts";
 import { boundBy, claimableOf, coversFor } from "./plan.ts";
@@ -54,16 +54,15 @@ function admit(hub: HubParts, line: Line, free: bigint): void {
   }
 }
 
-/** Adds cover for one order, as far as the till may have it for the asking. */
-async function makeRoom(hub: HubParts, till: TillRow, need: bigint): Promise<void> {
+/** Has the next round add cover for one order, as far as the till may have it for the asking. */
+export function askRoom(hub: HubParts, till: TillRow, need: bigint): void {
   const { cover, mostCover } = limitsOf(hub, till.line.token);
   const { merchant } = till.line;
   const most = hub.settings.merchants?.has(merchant) ? mostCover : cover;
-  if (need > spareOf(till) && need <= most && hub.allowances.merchants.allows(merchant)) {
+  if (need > max(spareOf(till), till.need ?? 0n) && need <= most && hub.allowances.merchants.allows(merchant)) {
     hub.allowances.merchants.use(merchant);
     till.need = need;
   }
-  await hub.keeper.run();
 }
 
 export const tillRoutes: Handlers<"/till/open" | "/till/sync" | "/till/refund" | "/till/stop" | "/till/close"> = {
@@ -104,7 +103,10 @@ export const tillRoutes: Handlers<"/till/open" | "/till/sync" | "/till/refund" |
     await requireOwner(hub, till, asker);
     // The till has heard of more than the journal holds: that is an old copy, and the till would refuse its totals.
     if (after > till.payments && asker.authorization.startsWith("Device ")) stopTill(hub, till);
-    if (need !== undefined && isTillOpen(till)) await makeRoom(hub, till, need);
+    if (need !== undefined && isTillOpen(till)) {
+      askRoom(hub, till, need);
+      await hub.keeper.run();
+    }
     if (wait && till.payments <= after) {
       if (hub.paid.listenerCount(id) >= MOST_WAITING) throw payError("PAY_HUB_BUSY", "Too many wait for this till.");
       const signal = AbortSignal.any([hub.signal, asker.gone()]);

@@ -7,6 +7,7 @@ import {
   heightsOf,
   readChannels,
   readLines,
+  sleep,
   venueOf,
 } from "@conun/sdk/pay/parts";
 import type { Journal } from "./journal.ts";
@@ -21,6 +22,8 @@ const AT_ONCE = 50;
 const TURN_MS = 5_000;
 /** Beyond so many blocks or seconds since the last look, all is read. */
 const GAP = { blocks: 1_000, seconds: 3_600 };
+/** Looks that find fewer blocks than there were, before that is believed. */
+const LOOKS = 10;
 const CHANNEL_EVENTS = ["Deposited", "WithdrawInitiated", "WithdrawFinalized"];
 
 export const isPurse = (row: Row): row is PurseRow => "channel" in row;
@@ -37,6 +40,7 @@ export class Watcher {
   readonly #settings: Settings;
   readonly #signal: AbortSignal;
   #looking: Promise<unknown> = Promise.resolve();
+  #sentIn = 0;
   #turn = { next: 0, at: performance.now() };
 
   constructor(client: Client, journal: Journal, settings: Settings, signal: AbortSignal) {
@@ -50,6 +54,11 @@ export class Watcher {
     return [...this.#journal.purses.values(), ...this.#journal.tills.values()];
   }
 
+  /** Takes in that the hub has a transaction in this block. */
+  expect(block: number): void {
+    this.#sentIn = block;
+  }
+
   /** Reads these rows, and all that may have changed. One look after the other, so that none writes over a newer one. */
   look(rows: readonly Row[] = []): Promise<Heights> {
     const looked = this.#looking.then(() => this.#look(rows));
@@ -59,7 +68,7 @@ export class Watcher {
 
   async #look(asked: readonly Row[]): Promise<Heights> {
     const [client, signal] = [this.#client, this.#signal];
-    const at = await heightsOf(client, this.#settings.confirmations, signal);
+    const at = await this.#heights();
     const rows = [...new Set([...asked, ...this.#inTurn(), ...(await this.#changed(at))])];
     const seenAt = Math.min(this.#settings.now() / 1000, at.head.timestamp);
     const read = async <R extends Row>(some: R[], views: (ids: Hex[]) => Promise<NonNullable<R["seen"]>[]>) => {
@@ -74,6 +83,17 @@ export class Watcher {
     await read(tills, (ids) => readLines(client, ids, at, signal));
     this.at = at;
     return at;
+  }
+
+  /** A chain that seems shorter than it was is mostly a node that lags, by whose state cover would be sent twice. */
+  async #heights(): Promise<Heights> {
+    const least = Math.max(this.at?.head.number ?? 0, this.#sentIn);
+    this.#sentIn = 0;
+    for (let asked = 1; ; asked++) {
+      const at = await heightsOf(this.#client, this.#settings.confirmations, this.#signal);
+      if (at.head.number >= least || asked === LOOKS) return at;
+      await sleep(this.#client.pollingMs, this.#signal);
+    }
   }
 
   #inTurn(): Row[] {

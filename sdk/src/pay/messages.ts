@@ -1,15 +1,10 @@
 /** What is signed and sealed between purses, tills and hubs. EIP-712 is hashed by hand: ethers' encoder takes a hub's whole time. */
 import { X402_ADDRESSES } from "@conun/contracts";
-import {
-  computeHmac,
-  hexlify,
-  id,
-  keccak256,
-  randomBytes,
-  recoverAddress,
-  TypedDataEncoder,
-  toUtf8Bytes,
-} from "ethers";
+import { hmac } from "@noble/hashes/hmac.js";
+import { sha256 } from "@noble/hashes/sha2.js";
+import { keccak_256 } from "@noble/hashes/sha3.js";
+import { bytesToHex, hexToBytes, utf8ToBytes } from "@noble/hashes/utils.js";
+import { hexlify, id, keccak256, randomBytes, recoverAddress, TypedDataEncoder } from "ethers";
 import { type Address, type Hex, sameAddress } from "../protocol/primitives.ts";
 
 /** Contracts count in 128 bits. */
@@ -94,13 +89,15 @@ function remembered(key: string, hash: () => string): Hex {
 
 const word = (value: Word): string =>
   (typeof value === "string" ? value.slice(2) : value.toString(16)).padStart(64, "0");
-const hashOf = (values: readonly Word[]): Hex => keccak256(`0x${values.map(word).join("")}`) as Hex;
+/** Of hexadecimal digits, which ethers reads more slowly than they are hashed. */
+export const keccakOf = (digits: string): Hex => `0x${bytesToHex(keccak_256(hexToBytes(digits)))}`;
+const hashOf = (values: readonly Word[]): Hex => keccakOf(values.map(word).join(""));
 
 function message(name: string, chainId: number, at: Address, type: Message["type"], values: Word[]): Message {
   const domain = { name, version: "1", chainId, verifyingContract: at };
   const separator = remembered(`${name} ${chainId} ${at}`, () => TypedDataEncoder.hashDomain(domain));
   const struct = hashOf([remembered(type, () => id(`${type}(${TYPES[type]})`)), ...values]);
-  return { domain, type, values, digest: keccak256(`0x1901${word(separator)}${word(struct)}`) as Hex };
+  return { domain, type, values, digest: keccakOf(`1901${word(separator)}${word(struct)}`) };
 }
 
 const ofChannels = (chainId: number, type: Message["type"], values: Word[]): Message =>
@@ -164,7 +161,7 @@ export const randomHex = (bytes: number): Hex => hexlify(randomBytes(bytes)) as 
 export const secretOf = (point: Uint8Array | string): Hex => keccak256(point) as Hex;
 
 const tag = (secret: Hex, text: string, bytes: number): Hex =>
-  computeHmac("sha256", secret, toUtf8Bytes(text)).slice(0, 2 + 2 * bytes) as Hex;
+  `0x${bytesToHex(hmac(sha256, hexToBytes(secret.slice(2)), utf8ToBytes(text)).subarray(0, bytes))}`;
 
 /** A till's mark on its order. */
 export const stampOf = (secret: Hex, order: Hex): Hex => tag(secret, `order ${order}`, 8);

@@ -1,7 +1,6 @@
 /** What phones and tills show each other: docs/design/pay.md. Reading throws `PAY_CODE_INVALID`. */
-import { keccak256 } from "ethers";
 import type { Address, Hex } from "../../protocol/primitives.ts";
-import { type Line, type LineTotal, MOST_AMOUNT, stampOf } from "../messages.ts";
+import { keccakOf, type Line, type LineTotal, MOST_AMOUNT, stampOf } from "../messages.ts";
 import { account, bytes, codeOf, count, flag, type Layout, line, pack, signature, unpack, whole } from "./layout.ts";
 
 /** A line, and the chain that it is on. */
@@ -86,7 +85,7 @@ const PAYMENT: Layout<SignedPayment> = {
 const GUARANTEE: Layout<Guarantee> = { order: bytes(16), payer: account, nonce: bytes(8), total: amount, signature };
 const TAKINGS: Layout<PlacedLine & LineTotal> = { ...LINE, total: amount, payment: bytes(32), signature };
 
-const idOf = (terms: string): Hex => keccak256(terms).slice(0, 34) as Hex;
+const idOf = (terms: string): Hex => keccakOf(terms.slice(2)).slice(0, 34) as Hex;
 
 /** @param secret What the till shares with its hub. */
 export function makeOrder(terms: OrderTerms, secret: Hex): Order {

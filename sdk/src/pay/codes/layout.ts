@@ -35,7 +35,20 @@ export const bytes = (length: number): Field<Hex> => ({
   read: (take) => `0x${take(length)}`,
 });
 
-export const account: Field<Address> = { write: bytes(20).write, read: (take) => getAddress(take(20)) as Address };
+/** Addresses with their checksums, each of which is a hash: a hub reads the same ones again and again. */
+const spelt = new Map<string, Address>();
+const MOST_SPELT = 10_000;
+
+export const account: Field<Address> = {
+  write: bytes(20).write,
+  read(take) {
+    const digits = take(20);
+    if (spelt.size >= MOST_SPELT) spelt.clear();
+    const address = spelt.get(digits) ?? (getAddress(digits) as Address);
+    spelt.set(digits, address);
+    return address;
+  },
+};
 
 /** As contracts take it: a till must not be content with one that ethers would mend. */
 export const signature: Field<Hex> = {

@@ -36,7 +36,7 @@ const ANSWER_SECONDS = 20;
 const CHAIN_SECONDS = 180;
 
 function patience(path: Path, request: object): number {
-  if (path === "/till/sync") return "need" in request ? CHAIN_SECONDS : WAIT_SECONDS + ANSWER_SECONDS;
+  if (path === "/till/sync") return ("need" in request || "wait" in request ? WAIT_SECONDS : 0) + ANSWER_SECONDS;
   return ["/info", "/payments", "/purse/sync", "/till/stop"].includes(path) ? ANSWER_SECONDS : CHAIN_SECONDS;
 }
 

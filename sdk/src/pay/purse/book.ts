@@ -1,7 +1,7 @@
 /** What a purse stores, and the steps by which it changes. */
 import { max, min, sum } from "../../protocol/amounts.ts";
 import type { Hex } from "../../protocol/primitives.ts";
-import { decodeGuarantee, decodeOrder, encodePayment, type Order } from "../codes/codes.ts";
+import { decodeGuarantee, decodeOrder, decodePayment, encodePayment, type Order } from "../codes/codes.ts";
 import { payError } from "../errors.ts";
 import type { Device, KnownHub } from "../hub/client.ts";
 import { PAGE, type RequestOf } from "../hub/routes.ts";
@@ -140,7 +140,9 @@ export function endPayment(change: Change, { id, order }: Payment, guarantee: st
   const [head, was] = [change.get(HEAD) as PurseHead, change.get(paymentKey(id)) as StoredPayment];
   if (was.state === "paid" || (was.state === "cancelled" && guarantee === undefined)) return was;
   const payment: StoredPayment = { ...was, state: guarantee === undefined ? "cancelled" : "paid", guarantee };
-  const spent = guarantee === undefined ? head.spent : head.spent + order.amount;
+  // The store may have held another purse when it was signed.
+  const counts = guarantee !== undefined && decodePayment(was.code).channel === head.id;
+  const spent = counts ? head.spent + order.amount : head.spent;
   change.put(HEAD, { ...head, spent, open: head.open.filter((one) => one.id !== id) });
   change.put(paymentKey(id), payment);
   return payment;

@@ -47,7 +47,7 @@ export async function prepareTill(terms: TillTerms): Promise<TillHead> {
     const was = one.get(HEAD);
     const key = was === undefined ? fresh : ofThisFormat(was).key;
     // Until the merchant has approved, nobody else knows the line.
-    const kept = was?.approval === undefined ? undefined : was;
+    const kept = (was?.approval ?? was?.best) === undefined ? undefined : was;
     const feeBps = kept?.line.feeBps ?? info.feeBps;
     const till = computeAddress(key) as Address;
     const line: Line = { hub: hub.address, merchant: owner, till, token: token.address, feeBps };

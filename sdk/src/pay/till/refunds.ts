@@ -68,10 +68,11 @@ async function isPaid(till: TillParts, { id }: RefundTerms, signal?: AbortSignal
   return (await linesContract(await till.client()).read("refunded", [till.first.id, id], { signal, block }))[0];
 }
 
-/** Signs a refund and has it sent, out of takings or else the wallet. */
-async function send(till: TillParts, sale: Sale, { id, to, amount }: Refund, options: RefundOptions): Promise<void> {
+/** Signs a refund out of takings, or else the wallet. @returns What sends it. */
+async function sign(till: TillParts, sale: Sale, { id, to, amount }: Refund, options: RefundOptions) {
   const { wallet, sender, signal } = options;
   const head = await headOf(till);
+  const lines = sender && linesContract(onChain(sender, head.chainId));
   const refund = { id, to, amount };
   const message = refundMessage(head, head.id, refund);
   const byMerchant = wallet !== undefined && amount > takingsOf(head);
@@ -81,11 +82,18 @@ async function send(till: TillParts, sale: Sale, { id, to, amount }: Refund, opt
   const signature = byMerchant
     ? await signWith(wallet, typedData(message), signal)
     : (till.device.key.sign(message.digest).serialized as Hex);
-  const lines = sender && linesContract(onChain(sender, head.chainId));
-  if (lines === undefined) {
-    await till.device.hub.ask("/till/refund", { line: head.id, payment: sale.id, refund, signature, permit }, signal);
-  } else if (byMerchant) await lines.write("refundFromMerchant", [head.line, refund, signature, permit], { signal });
-  else await lines.write("refund", [head.line, head.best, refund, signature], { signal });
+  return (): Promise<unknown> => {
+    if (lines === undefined) {
+      return till.device.hub.ask(
+        "/till/refund",
+        { line: head.id, payment: sale.id, refund, signature, permit },
+        signal,
+      );
+    }
+    return byMerchant
+      ? lines.write("refundFromMerchant", [head.line, refund, signature, permit], { signal })
+      : lines.write("refund", [head.line, head.best, refund, signature], { signal });
+  };
 }
 
 /** Throws unless takings or the wallet reach. */
@@ -99,7 +107,7 @@ async function requireMeans(till: TillParts, amount: bigint, { wallet, sender, s
   throw payError("PAY_TAKINGS_SHORT", "The till's takings do not reach for this refund.", { details: { takings } });
 }
 
-/** Gives a customer money back. It is in the books before it is signed, and the contract pays its id once. */
+/** Gives a customer money back. It is in the books before anybody sees a signature, and the contract pays its id once. */
 export async function refundSale(till: TillParts, saleId: Hex, options: RefundOptions) {
   const { amount, ref = `amount ${amount ?? "left"}`, wallet, signal } = options;
   if (wallet !== undefined) walletOf(wallet, till.first.chainId, till.first.line.merchant);
@@ -109,8 +117,10 @@ export async function refundSale(till: TillParts, saleId: Hex, options: RefundOp
   const repeated = await isPaid(till, refund, signal);
   if (!repeated) {
     await requireMeans(till, refund.amount, options);
+    // First, since a wallet that declines wants no refund.
+    const send = await sign(till, sale, refund, options);
     refund = await record(till, sale, (now) => planned(now, id, refund.amount, refund.at));
-    await send(till, sale, refund, options).catch(async (error: unknown) => {
+    await send().catch(async (error: unknown) => {
       // Another tab may have been quicker, or the answer was lost.
       if (signal?.aborted || !(await isPaid(till, refund, signal))) throw error;
     });
@@ -131,8 +141,9 @@ export async function followRefunds(till: TillParts, signal?: AbortSignal): Prom
     let isOver = true;
     for (const refund of sale.refunds) {
       if (!(await isPaid(till, refund, signal)) && refund.amount <= takingsOf(await look(till, signal))) {
+        const send = await sign(till, sale, refund, { signal });
         // It stays open, and is sent again the next time.
-        await send(till, sale, refund, { signal }).catch(() => signal?.throwIfAborted());
+        await send().catch(() => signal?.throwIfAborted());
       }
       const state = (await isPaid(till, refund, signal)) ? "paid" : "open";
       if (state !== refund.state) await record(till, sale, () => ({ ...refund, state }));

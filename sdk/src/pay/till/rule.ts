@@ -8,7 +8,7 @@ const DAY = 86_400;
 export const LOOK_LASTS = 30 * DAY;
 export const NOTICE = 90 * DAY;
 
-export type Books = Pick<TillHead, "shown" | "best" | "seen" | "last">;
+export type Books = Pick<TillHead, "shown" | "best" | "seen" | "last" | "stopped">;
 
 export const isEnding = ({ seen, last }: Books): boolean => last !== undefined || (seen?.endsAt ?? 0) !== 0;
 
@@ -33,7 +33,7 @@ export const takingsOf = ({ best, seen }: Books): bigint =>
 
 /** Why there is too little room. */
 export function whyShort(books: Books, now: number): Error {
-  if (isEnding(books)) return payError("PAY_CLOSED", "The till's line is ending, or has ended.");
+  if (isEnding(books) || books.stopped) return payError("PAY_CLOSED", "The till's line is ending, or has ended.");
   if (!isFresh(books, now)) return payError("PAY_TILL_STALE", "The till has not seen the chain for too long.");
   const details = { room: roomOf(books, now) };
   return payError("PAY_COVER_SHORT", "The cover that the till has seen does not reach for this.", { details });

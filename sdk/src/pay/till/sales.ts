@@ -1,4 +1,5 @@
 /** How guarantees become sales. */
+import { abortable } from "../../abort.ts";
 import type { Hex } from "../../protocol/primitives.ts";
 import { readLine } from "../chain.ts";
 import { decodeGuarantee, decodeOrder, decodeTakings } from "../codes/codes.ts";
@@ -20,7 +21,7 @@ import {
   type TillParts,
   timeKey,
 } from "./book.ts";
-import { whyUnpaid } from "./rule.ts";
+import { isEnding, whyShort, whyUnpaid } from "./rule.ts";
 
 /** A sale; `repeated` if the till had it before, so that nothing is handed over twice. */
 export type Taken = Sale & { readonly repeated: boolean };
@@ -33,7 +34,12 @@ export const secondsOf = ({ now }: TillParts): number => Math.floor(now() / 1000
 /** Looks at the line on the chain. */
 export async function look(till: TillParts, signal?: AbortSignal): Promise<TillHead> {
   const before = secondsOf(till);
-  const { time, ...view } = await readLine(await till.client(), till.first.id, till.confirmations, signal);
+  const { time, ...view } = await readLine(
+    await abortable(till.client(), signal),
+    till.first.id,
+    till.confirmations,
+    signal,
+  );
   return amend(till, () => ({ seen: { ...view, at: Math.min(before, time) } }));
 }
 
@@ -139,6 +145,29 @@ export async function hearHub(
     await hearState(till, said);
   }
   return said.payments.length < PAGE ? said.room : hearHub(till, { after: heard }, signal);
+}
+
+/**
+ * Sees to it that there is room for so much more, less the fee: by the chain, else by asking the hub for cover.
+ *
+ * @param room What of it the till has.
+ * @throws ConunError `PAY_COVER_SHORT`, `PAY_TILL_STALE`, `PAY_CLOSED`.
+ */
+export async function requireRoom(
+  till: TillParts,
+  need: bigint,
+  room: (head: TillHead, now: number) => bigint,
+  signal?: AbortSignal,
+): Promise<TillHead> {
+  const isShort = (head: TillHead): boolean => need > room(head, secondsOf(till));
+  let head = await headOf(till);
+  if (isShort(head)) head = await glance(till, signal);
+  if (isShort(head) && !isEnding(head)) {
+    await hearHub(till, { after: head.heard, need }, signal).catch(() => signal?.throwIfAborted());
+    head = await glance(till, signal);
+  }
+  if (isShort(head)) throw whyShort(head, secondsOf(till));
+  return head;
 }
 
 /** Takes all that the hub has and the till has not had. */

@@ -32,8 +32,18 @@ import { Follower } from "./follower.ts";
 import { collectTakings } from "./merchant.ts";
 import { openLine, prepareTill, type TillTerms } from "./open.ts";
 import { followRefunds, type RefundOptions, refundSale } from "./refunds.ts";
-import { isEnding, LOOK_LASTS, NOTICE, roomOf, sureUpTo, takingsOf, whyShort } from "./rule.ts";
-import { catchUp, glance, hearHub, hearState, look, ownOrder, secondsOf, type Taken, takeGuarantee } from "./sales.ts";
+import { isEnding, LOOK_LASTS, NOTICE, roomOf, sureUpTo, takingsOf } from "./rule.ts";
+import {
+  catchUp,
+  glance,
+  hearState,
+  look,
+  ownOrder,
+  requireRoom,
+  secondsOf,
+  type Taken,
+  takeGuarantee,
+} from "./sales.ts";
 
 export interface TillOptions {
   readonly store: PayStore;
@@ -165,16 +175,8 @@ export class Till {
     if (!Number.isSafeInteger(lasts) || lasts < 1) throw failure("ARGUMENT_INVALID", `seconds: ${lasts} is no time.`);
     const terms = { ...this.line, chainId: this.chainId, amount, standing, name: this.name, text };
     const order = makeOrder({ ...terms, expires: secondsOf(till) + lasts, nonce: randomHex(8) }, till.device.secret);
-    const need = lessFee(amount, this.line.feeBps);
-    const isShort = (head: TillHead): boolean => need > roomOf(head, secondsOf(till));
-    let head = await headOf(till);
-    if (isShort(head)) head = await glance(till, signal);
-    if (isShort(head) && !isEnding(head)) {
-      await hearHub(till, { after: head.heard, need }, signal).catch(() => signal?.throwIfAborted());
-      head = await glance(till, signal);
-    }
+    const head = await requireRoom(till, lessFee(amount, this.line.feeBps), roomOf, signal);
     if (head.stopped) throw payError("PAY_CLOSED", "The hub takes no more payments for this till.");
-    if (isShort(head)) throw whyShort(head, secondsOf(till));
     await change(till.store, [], (one) => one.put(orderKey(order.id), { code: order.code, at: till.now() }));
     return order;
   }
@@ -320,11 +322,9 @@ export class Till {
     const till = this.#parts;
     const { code, sale } = await ownOrder(till, id);
     const { amount, feeBps, standing } = decodeOrder(code);
-    const isShort = (head: TillHead) => head.shown + lessFee(amount, feeBps) > sureUpTo(head, secondsOf(till));
-    if ((standing || sale === undefined) && isShort(await headOf(till))) {
-      const head = await glance(till, signal);
-      if (isShort(head)) throw whyShort(head, secondsOf(till));
-    }
+    // Not less the hub's total: that may have this very payment in it.
+    const room = (head: TillHead, now: number): bigint => sureUpTo(head, now) - head.shown;
+    if (standing || sale === undefined) await requireRoom(till, lessFee(amount, feeBps), room, signal);
     return (await till.device.hub.ask("/payments", { order: code, payment }, signal)).guarantee;
   }
 }
