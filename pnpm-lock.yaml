@@ -112,6 +112,12 @@ importers:
       '@types/ws':
         specifier: 8.18.1
         version: 8.18.1
+      '@x402/evm':
+        specifier: 2.29.0
+        version: 2.29.0(typescript@6.0.3)
+      '@x402/fetch':
+        specifier: 2.29.0
+        version: 2.29.0
       c8:
         specifier: 12.0.0
         version: 12.0.0
@@ -181,6 +187,12 @@ importers:
       typescript:
         specifier: 6.0.3
         version: 6.0.3
+      viem:
+        specifier: 2.58.13
+        version: 2.58.13(typescript@6.0.3)(zod@4.6.7)
+      zod:
+        specifier: 4.6.7
+        version: 4.6.7
 
   app:
     devDependencies:

@@ -3,6 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { createProgram as createConun } from "@conun/cli";
 import { expect } from "chai";
+import { GATEWAY_PORT } from "../cli/src/commands/pay/defaults.ts";
 import { at } from "../scripts/lib/workspace.ts";
 import { createProgram as createWorkerProgram } from "../worker-node/src/commands/program.ts";
 import { blocksOf, type CommandLine, commandLinesOf, DOCUMENTS } from "./lib/documents.ts";
@@ -13,19 +14,22 @@ type Command = ReturnType<typeof createConun>;
 /** In the tree, so that packages resolve as in any project of this workspace. */
 const SCRATCH = at("test", ".tmp");
 const MUST_RUN = ["README.md", "docs/sdk.md"];
+/** Where documents find the gateway. Another network may have that port. */
+const USUAL_GATEWAY = `http://127.0.0.1:${GATEWAY_PORT}`;
 
 describe("code in the documents", function () {
   this.timeout(180_000);
   const blocks = DOCUMENTS.flatMap(blocksOf).filter(({ info }) => info === "ts run");
   let home: string;
   let network: Program;
+  let gateway: string;
 
   before(async () => {
     home = mkdtempSync(join(tmpdir(), "conun-docs-"));
     mkdirSync(SCRATCH, { recursive: true });
     const args = ["dev", "--port", "0", "--storage-port", "0", "--workers", "2", "--output", "json"];
     network = start("cli/src/main.ts", args, { name: "dev", folder: home });
-    await network.line();
+    ({ gateway } = JSON.parse(await network.line()));
   });
   after(async () => {
     await network?.end("SIGINT");
@@ -40,11 +44,12 @@ describe("code in the documents", function () {
   for (const { file, line, code } of blocks) {
     it(`${file}:${line} runs against a local network`, async () => {
       const name = `${file.replaceAll("/", "-")}-${line}`;
-      writeFileSync(join(SCRATCH, `${name}.ts`), code);
+      writeFileSync(join(SCRATCH, `${name}.ts`), code.replaceAll(USUAL_GATEWAY, gateway));
       const program = start(`test/.tmp/${name}.ts`, [], { name, folder: home, cwd: at() });
       expect(await program.ended, program.log).to.equal(0);
       // The primes up to 1,000 where a job is posted, else whatever it tells.
       expect(program.out).to.match(code.includes(".map(") ? /^0 168$/m : /\n/);
+      if (code.includes(USUAL_GATEWAY)) expect(program.out).to.match(/^168 primes, for 0\.\d+ \w+$/m);
       expect(program.out).not.to.include("false");
     });
   }

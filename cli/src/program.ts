@@ -45,6 +45,10 @@ export function createProgram(signal: AbortSignal, serve?: ServeSubgraph, exit?:
     .command("economy")
     .description("a sale that fails and one that succeeds, a vote, a month of fees and rewards, a job for research")
     .action(act(async () => (await import("./commands/economy/demo.ts")).demoEconomyCommand));
+  demo
+    .command("pay")
+    .description("tickets, a shop without a connection, a survey, a film, and an agent that buys 100 computations")
+    .action(act(async () => (await import("./commands/pay/demo/demo.ts")).demoPayCommand));
 
   const dev = program
     .command("dev")

@@ -27,6 +27,7 @@ import {
 } from "@conun/sdk/economy";
 import type { Conun } from "@conun/sdk/node";
 import { formatEther, parseEther } from "ethers";
+import type { Check } from "../../demo/checks.ts";
 import type { LocalMarket } from "../../local/market.ts";
 import { conText } from "../../output/output.ts";
 
@@ -44,12 +45,6 @@ export interface Cast {
   readonly signal: AbortSignal;
   /** Says what happened. */
   say(text: string): void;
-}
-
-/** Something that has to be so, and whether it is. */
-export interface Check {
-  readonly what: string;
-  readonly holds: boolean;
 }
 
 const DAY = 86_400;

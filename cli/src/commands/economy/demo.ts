@@ -1,7 +1,7 @@
 import { readFile } from "node:fs/promises";
 import { type Address, con, createClient } from "@conun/sdk";
 import { Conun } from "@conun/sdk/node";
-import { cliError } from "../../errors.ts";
+import { conclude } from "../../demo/checks.ts";
 import type { Context } from "../../globals.ts";
 import { primesPath } from "../../installed.ts";
 import { hireCrew } from "../../local/crew.ts";
@@ -65,15 +65,6 @@ export async function demoEconomyCommand(context: Context): Promise<void> {
   const computed = await researchJob(next, project);
 
   const checks = [failed, voted, settled, shared, computed].flat();
-  const wrong = checks.filter(({ holds }) => !holds).map(({ what }) => what);
   await stage.disposeAsync();
-  const text = [
-    ...checks.map(({ what, holds }) => `${holds ? "yes" : "NO "}  ${what}`),
-    "",
-    "Try next, while `dev` runs:",
-    `  ${COMMAND} sale show`,
-    `  ${COMMAND} vesting show`,
-  ].join("\n");
-  out.result({ ok: wrong.length === 0, seconds: seconds(), checks }, text);
-  if (wrong.length > 0) throw cliError("DEMO_FAILED", `It did not come out that ${wrong.join("; that ")}.`);
+  conclude(context, checks, seconds(), [`${COMMAND} sale show`, `${COMMAND} vesting show`]);
 }
