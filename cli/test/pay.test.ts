@@ -187,7 +187,7 @@ describe("conun pay", function () {
     const approve = async (request: string) => (await json("till", "approve", request)).approval as string;
     const terms = { store: new MemoryPayStore(), client: chain.client, hub: local.hub.url };
     const { id } = await Till.open({ ...terms, merchant: { address: WALLET, approve } });
-    expect((await pay("lost", id, "--yes")).stdout).to.contain("the till is closed");
+    expect((await pay("lost", id, "--yes")).stdout).to.contain("the till takes no more");
   });
 
   it("brings rests back: of this purse, and of a lost phone", async () => {

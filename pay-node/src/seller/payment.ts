@@ -85,7 +85,7 @@ export function paymentOf(request: Request): Payment {
 export const authorizationOf = (payload: TransferPayload) =>
   "authorization" in payload ? payload.authorization : payload.permit2Authorization;
 
-/** The same for a payment that is sent again, also where a client signs its voucher anew. Only its payer can make it. */
+/** The same for a payment that is sent again, also where a client signs its voucher anew. It proves no payer: the chain shows signatures. */
 export function idOf({ payload }: Payment, subject: string): string {
   const { signature } = "voucher" in payload ? payload.voucher : payload;
   return createHash("sha256").update(`${signature} ${subject}`).digest("hex");

@@ -74,8 +74,11 @@ describe("a hub and the chain", function () {
     const next = await Purse.open({ store: phone.store, client: phone.client, hub });
     deepEqual([next.id === phone.purse.id, (await next.history()).length, await next.close()], [false, 2, 0n]);
 
-    equal(await merchant.closeTill((await merchant.list()).tills[0]?.id as Hex), con("9.95"));
-    deepEqual(await seller.till.sync().then(({ state, sales }) => [state, sales]), ["closed", 1]);
+    equal(await merchant.stopTill((await merchant.list()).tills[0]?.id as Hex), con("9.95"));
+    deepEqual(await seller.till.sync().then(({ state, sales }) => [state, sales]), ["ending", 1]);
+    // The hub has named the total, so the cover stays for what the till itself may hold.
+    const { covered, paid: out } = await linesContract(seller.client).read("accounts", [seller.till.id]);
+    equal(covered > out, true);
   });
 
   it("sends the other rows where the chain refuses one", async () => {

@@ -1,16 +1,18 @@
+import { sleep } from "../../abort.ts";
 import type { Client } from "../../client/client.ts";
 import { signing } from "../../client/write.ts";
 import type { Address, Hex } from "../../protocol/primitives.ts";
 import { readLine, venueOf } from "../chain.ts";
 import { decodeGuarantee, decodeOrder, type Order } from "../codes/codes.ts";
 import { payError } from "../errors.ts";
-import { accessMessage, closeMessage, typedData } from "../messages.ts";
+import { accessMessage, typedData } from "../messages.ts";
 import { type Abortable, type HubAccess, HubClient, meetHub } from "./client.ts";
 import type { AnswerOf, HubStatus, RequestOf } from "./routes.ts";
 import { signWith } from "./wallet.ts";
 
 /** Seconds for which a wallet's signature lets it in. */
 const ACCESS_SECONDS = 900;
+const PAYOUT_MS = 120_000;
 
 /**
  * What a wallet can do at a hub without the device of a purse or till: a lost one, say. It signs once for a quarter of an
@@ -60,17 +62,20 @@ export class HubAccount {
   }
 
   /**
-   * Ends a till that is lost, and has its takings paid. Their total is the hub's word: close one that is at hand by itself.
+   * Has the hub take no more payments for a till that is lost, and pay its takings. The merchant signs no total, since it has
+   * only the hub's word for one: if the till turns up, it can still collect all that it has called paid.
    *
    * @returns All that its line has ever paid.
+   * @throws ConunError `PAY_HUB_BUSY` if the takings have not arrived after two minutes.
    */
-  async closeTill(id: Hex, { signal }: Abortable = {}): Promise<bigint> {
+  async stopTill(id: Hex, { signal }: Abortable = {}): Promise<bigint> {
     const { total } = await this.#hub.ask("/till/stop", { line: id }, signal);
-    const consent = await signWith(this.#wallet, typedData(closeMessage(venueOf(this.#wallet), id, total)), signal);
-    await this.#hub.ask("/till/close", { line: id, total, consent }, signal);
-    const { paid } = await readLine(this.#wallet, id, 0, signal);
-    if (paid < total) throw payError("PAY_HUB_BUSY", "The till is stopped, and its takings have not arrived yet.");
-    return paid;
+    for (const until = performance.now() + PAYOUT_MS; performance.now() < until; ) {
+      const { paid } = await readLine(this.#wallet, id, 0, signal);
+      if (paid >= total) return paid;
+      await sleep(this.#wallet.pollingMs, signal);
+    }
+    throw payError("PAY_HUB_BUSY", "The till is stopped, and its takings have not arrived yet.");
   }
 
   /** For the hub's own key: its status, after settling, giving notice on a `line`, or winding down if that is asked. */

@@ -73,11 +73,10 @@ async function atHub(wallet: Client, hub: string, signal: AbortSignal): Promise<
     }),
     ...tills.map(({ id, line, total }): Owned => {
       const close: Owned["close"] = async (token) => {
-        const paid = await account.closeTill(id, { signal });
-        return [{ paid }, `the till is closed; it has paid ${amountText(paid, token)} in all`];
+        const paid = await account.stopTill(id, { signal });
+        return [{ paid }, `the till takes no more; it has paid ${amountText(paid, token)} in all`];
       };
-      const terms = ", at the total that the hub names";
-      return { kind: "till", id, token: line.token, amount: total, terms, close };
+      return { kind: "till", id, token: line.token, amount: total, terms: "", close };
     }),
   ];
 }
