@@ -87,6 +87,20 @@ describe("conun pay list", function () {
     ok((await json("keep", file)).keptUntil >= Date.now() / 1000 + WEEK - 600);
   });
 
+  it("refuses a corrected table that was paid, until a key calls it a new payment", async () => {
+    const wages = (amount: number) => table(`address,amount\n${somebody("same")},1\n${somebody("more")},${amount}\n`);
+    await json("send", await wages(2), "--yes");
+    const [path, before] = [await wages(3), await held(me)];
+    for (const flag of ["--yes", "--dry-run"]) {
+      const { code, stderr } = await run("send", path, flag);
+      equal(code, 2);
+      match(stderr, /was paid on .*: 3 CON to 2 rows.*every row in full.*new payment.*--key/s);
+    }
+    equal(await held(me), before);
+    await json("send", path, "--yes", "--key", "March");
+    equal(before - (await held(me)), 4n * CON);
+  });
+
   it("names wrong rows, and pays none", async () => {
     const path = await table(
       `address,amount\n${somebody(1)},"1,250"\n${stage.deployment.market},1\n${somebody(1)},1\n`,

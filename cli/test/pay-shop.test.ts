@@ -53,7 +53,17 @@ describe("conun pay shop, orders and door", function () {
     match((await orders("list")).stdout, /^1 .* mug +5 CON +held until .* Kim \[2J\n$/m);
     match((await orders("capture", `${mug.number}`)).stdout, /captured/);
     match((await orders("void", `${mug.number}`)).stderr, /SHOP_ORDER_REFUSED: Order 1 is captured/);
-    match((await orders("refund", `${refunded.number}`, "--amount", "1.5")).stdout, /refunded 1.5 CON/);
+    const refund = (...args: string[]) => orders("refund", `${refunded.number}`, ...args);
+    match((await refund("--amount", "1")).stderr, /also of a part, ends the ticket.*CONFIRMATION_MISSING/s);
+    match((await refund("--amount", "1.5", "--yes")).stdout, /refunded 1.5 CON/);
+    match((await refund("--amount", "1.5")).stdout, /refunded 1.5 CON/);
+    for (const other of [[], ["--amount", "0.5"]]) {
+      const { code, stderr } = await refund(...other);
+      equal(code, 2);
+      match(stderr, /SHOP_ORDER_REFUSED.*refunded once.* 1\.5 CON/);
+    }
+    const page = await fetch(refunded.link, { headers: { accept: "text/html" } });
+    match(await page.text(), /A refund of 1\.5 CON was sent to your wallet\. The ticket is no longer valid/);
     await writeFile(folder.path("refunded.json"), (await orders("refunded")).stdout);
     shop.kill("SIGKILL");
     await ended;

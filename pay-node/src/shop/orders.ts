@@ -68,9 +68,12 @@ export class OrderDesk implements Orders {
     const { token } = this.#shop;
     return this.#act(number, async (purchase) => {
       const { state, amount, way } = purchase;
-      const refund = text === undefined ? (purchase.refund ?? amount) : parseAmount(text, token);
+      const refund = text === undefined ? amount : parseAmount(text, token);
       if (purchase.refund === refund) return { state };
-      if (purchase.refund !== undefined) throw refused(purchase, "an order is refunded once");
+      if (purchase.refund !== undefined) {
+        const given = `${formatAmount(purchase.refund, token)} ${token.symbol}`;
+        throw refused(purchase, `an order is refunded once, and this one's refund is ${given}`);
+      }
       if (state !== "paid" && state !== "captured")
         throw refused(purchase, "only what was taken is refunded; what is held is voided");
       if (refund === 0n || refund > amount)

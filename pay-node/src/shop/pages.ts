@@ -26,8 +26,6 @@ const STANDING: Partial<Record<State, string>> = {
   captured: "The merchant has taken this order for shipping.",
   voiding: "This order is cancelled, and your money is on its way back.",
   voided: "This order is cancelled, and your money was given back.",
-  refunding: "A refund is on its way to your wallet.",
-  refunded: "This was refunded to your wallet.",
 };
 
 type Html = ReturnType<typeof html>;
@@ -77,13 +75,14 @@ export class Pages {
     );
   }
 
-  bought({ title, number, state, amount, note, item, seat, door, pass }: Purchase, code?: string): Promise<Response> {
+  bought(purchase: Purchase, code?: string): Promise<Response> {
+    const { title, number, state, amount, note, item, seat, door, pass } = purchase;
     const ticket = html`<p><strong>Seat ${seat}, door ${door}.</strong> It lets one person in, once: show it to nobody else.</p>
       <img src="${this.root}/bought/${pass}/qr.gif" alt="The ticket, as a QR code"><p><code>${code}</code></p>`;
     const again = html`<p><a href="${this.root}/buy/${item}">Begin again</a></p>`;
     return this.#page(
       title,
-      html`<p>Order ${number}, ${this.#price(amount)}. ${STANDING[state]}</p>
+      html`<p>Order ${number}, ${this.#price(amount)}. ${this.#standing(purchase)}</p>
         ${code !== undefined && ticket}${note !== "" && html`<p>${note}</p>`}${state === "lapsed" && again}`,
     );
   }
@@ -91,6 +90,13 @@ export class Pages {
   /** The same answer for a person. */
   problem(message: string, { status, headers }: Response): Promise<Response> {
     return this.#page("Sorry", html`<p>${message}</p>`, status, Object.fromEntries(headers));
+  }
+
+  #standing({ state, amount, refund = amount, seat }: Purchase): string | undefined {
+    if (state !== "refunding" && state !== "refunded") return STANDING[state];
+    const where = state === "refunding" ? "is on its way" : "was sent";
+    const ticket = seat === undefined ? "" : " The ticket is no longer valid.";
+    return `A refund of ${this.#price(refund)} ${where} to your wallet.${ticket}`;
   }
 
   #price(amount: bigint): string {

@@ -23,6 +23,8 @@ export interface SendOptions extends TableOptions {
 
 const STEPS = { building: "encrypting and hashing the rows", storing: "storing the rows", paying: "paying" };
 const AGAIN = "To pay this table once more, give it a --key that it has not had, such as the month.";
+const NEW_PAYMENT =
+  "If this is a new payment to everybody, say so by a new --key, such as the month. To correct an amount, pay only what is missing, from a table of another name.";
 
 /** `conun pay list send`. */
 export async function listSend(context: Context, name: string, options: SendOptions): Promise<void> {
@@ -43,7 +45,12 @@ export async function listSend(context: Context, name: string, options: SendOpti
   const facts = { rows: plan.rows.length, total: plan.total, token: token.address, payer: plan.payer };
 
   if (plan.paid === undefined) {
-    const summary = await summaryOf(session, { table, plan, days, files }, signal);
+    const earlier = await earlierPayment(session, files, signal);
+    if (earlier !== undefined && key === undefined) {
+      const message = `Nothing was sent: ${earlier}. This would pay every row in full, not only what has changed.`;
+      throw cliError("USAGE", message, { hint: NEW_PAYMENT });
+    }
+    const summary = await summaryOf(session, { table, plan, days, earlier });
     if (dryRun) {
       const value = { ok: true, dryRun, ...facts, balance: plan.balance, notes: table.notes };
       return out.result(value, `${summary}\nnothing was sent (--dry-run)`);
@@ -88,18 +95,23 @@ function appOf(text: string): string {
   throw cliError("USAGE", `--app: "${text}" is not an http(s) address.`);
 }
 
+/** In words, the last payment from a table of this name. */
+async function earlierPayment(session: Session, files: ListFiles, signal: AbortSignal): Promise<string | undefined> {
+  const last = await files.lastPaid(session.lists, signal);
+  if (last === undefined) return undefined;
+  const { list, postedAt } = last;
+  const money = await session.money(list.terms.token);
+  return `a table of this name was paid on ${timeText(postedAt)}: ${money(list.terms.total)} to ${count(list.rows, "row")}`;
+}
+
 interface Planned {
   readonly table: PayTable;
   readonly plan: ListPlan;
   readonly days: number;
-  readonly files: ListFiles;
+  readonly earlier: string | undefined;
 }
 
-async function summaryOf(
-  session: Session,
-  { table, plan, days, files }: Planned,
-  signal: AbortSignal,
-): Promise<string> {
+async function summaryOf(session: Session, { table, plan, days, earlier }: Planned): Promise<string> {
   const { payments, names, columns } = table;
   const money = await session.money(plan.token.address);
   const byAmount = payments.toSorted((a, b) => Number(a.amount - b.amount));
@@ -107,9 +119,6 @@ async function summaryOf(
   const called = (at: number | undefined): string => `"${lineOf(names[at ?? -1] ?? "", 40)}"`;
   const unread = [...names.keys()].filter((at) => !Object.values(columns).includes(at));
   const messages = payments.filter(({ message }) => message !== undefined).length;
-  const last = await files.lastPaid(session.lists, signal);
-  const lastText = async ({ list, postedAt }: NonNullable<typeof last>) =>
-    `a table of this name was paid on ${timeText(postedAt)}: ${(await session.money(list.terms.token))(list.terms.total)} to ${count(list.rows, "row")}`;
   return pairs([
     ["pays", `${money(plan.total)} to ${count(payments.length, "row")}`],
     ["from", `${plan.payer}, which holds ${plan.balance < plan.total ? "only " : ""}${money(plan.balance)}`],
@@ -124,6 +133,6 @@ async function summaryOf(
     ["public", "all addresses and amounts, and which rows have a message"],
     ["to claim", `${count(days, "day")}; only then can you take back what is left`],
     ...table.notes.map((note) => ["note", note] as const),
-    ["note", last && (await lastText(last))],
+    ["note", earlier],
   ]);
 }

@@ -33,7 +33,7 @@ export function addShopCommands(pay: Command, act: Actions<Context>): void {
   add("void", "cancel goods that are not captured, and give all their money back")
     .argument(...number)
     .action(act(async () => (await import("./orders.ts")).voidOrder));
-  add("refund", "pay an order back, once; its file or ticket is good no more")
+  add("refund", "pay an order back, once; any refund, also of a part, ends its file or ticket")
     .argument(...number)
     .option("--amount <amount>", "a part of the price; default: all")
     .action(act(async () => (await import("./orders.ts")).refundOrder));

@@ -3,6 +3,7 @@ import { formatAmount } from "@conun/sdk/pay";
 import { table, timeText } from "@conun/worker-node/cli";
 import { cliError } from "../../../errors.ts";
 import type { Context } from "../../../globals.ts";
+import { confirmSpending } from "../../job/confirm.ts";
 import { officeOf } from "./office.ts";
 
 interface Options {
@@ -36,11 +37,20 @@ export async function listOrders(context: Context, options: Options): Promise<vo
   context.out.result({ ok: true, orders }, orders.length === 0 ? none : tableOf(orders, office));
 }
 
+/** A seller who gives a part back may well think that the buyer still gets in. */
+async function confirmEndOfTicket(context: Context, office: Office, number: number): Promise<void> {
+  const order = (await office.orders.list(true)).find((one) => one.number === number);
+  if (order?.seat === undefined || order.refund !== undefined) return;
+  context.out.note("Any refund, also of a part, ends the ticket: the door refuses it. An order is refunded only once.");
+  await confirmSpending(context, `Refund order ${number}, and end the ticket for seat ${order.seat}?`, false);
+}
+
 const acting =
   (act: "capture" | "void" | "refund") =>
   async (context: Context, number: number, options: Options): Promise<void> => {
     if (context.dryRun) throw cliError("USAGE", "This has no dry run: `conun pay orders list --all` shows the order.");
     const office = await reach(context, options);
+    if (act === "refund") await confirmEndOfTicket(context, office, number);
     const order = await office.orders[act](number, options.amount);
     context.out.result({ ok: true, order }, tableOf([order], office));
   };
