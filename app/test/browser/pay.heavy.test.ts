@@ -30,6 +30,13 @@ async function copied(page: Page): Promise<string> {
   return page.evaluate(() => navigator.clipboard.readText());
 }
 
+/** A phone's guarantee, which is out of sight until it is asked for. */
+async function guaranteeOf(phone: Page): Promise<string> {
+  expect(await code(phone, "guarantee").isVisible()).to.equal(false);
+  await phone.getByText("At a till without a connection?").click();
+  return copied(phone);
+}
+
 /** Nothing sticks out of the screen, and axe finds nothing. */
 async function isWhole(page: Page): Promise<void> {
   expect(await page.evaluate(() => document.documentElement.scrollWidth - innerWidth)).to.be.at.most(0);
@@ -84,6 +91,7 @@ describe("a purse and a till, in a real browser", function () {
 
   it("opens a till that never has the merchant's wallet", async () => {
     await till.getByLabel("Name of the shop").fill("Café 다온");
+    await till.getByRole("button", { name: "Make or connect an account" }).waitFor();
     await till.getByLabel("Merchant's account").fill(MERCHANT);
     await isWhole(till);
     await press(till, "Open the till");
@@ -120,7 +128,7 @@ describe("a purse and a till, in a real browser", function () {
   });
 
   it("pays at a till that opens without a connection, and by the code of this order alone", async () => {
-    const earlier = await copied(phone);
+    const earlier = await guaranteeOf(phone);
     await till.getByText("opens without a connection").waitFor();
     await phone.goto(`${app.url}#/pay`);
     await phone.getByText("opens without a connection").waitFor();
@@ -136,7 +144,7 @@ describe("a purse and a till, in a real browser", function () {
     await paid(phone);
     await till.keyboard.type(`${earlier}\n`);
     await till.getByText("This code belongs to another order.").waitFor();
-    await till.keyboard.type(`${await copied(phone)}\n`);
+    await till.keyboard.type(`${await guaranteeOf(phone)}\n`);
     await paid(till);
     await isWhole(till);
     await press(till, "Next customer");
@@ -184,6 +192,9 @@ describe("a purse and a till, in a real browser", function () {
   it("refunds a part and the rest, and lists the day as CSV", async () => {
     const sale = till.getByRole("listitem").filter({ hasText: MARKUP });
     await press(sale, "Refund");
+    await till.locator("dialog").getByLabel("Amount").fill("3,5");
+    await press(till.locator("dialog"), "Refund");
+    await till.getByText("Write the amount with a point").waitFor();
     await till.locator("dialog").getByLabel("Amount").fill("4");
     await press(till.locator("dialog"), "Refund");
     await till.getByText("So much of this sale cannot be refunded.").waitFor();
@@ -259,7 +270,10 @@ describe("a purse and a till, in a real browser", function () {
     await press(till, "Close the till for good");
     await press(till.locator("dialog"), "Close the till for good");
     await till.getByRole("link", { name: "Set up a new till" }).click();
-    await till.getByLabel("Name of the shop").waitFor();
+    await till.getByLabel("Merchant's account").fill("");
+    await press(till, "Make or connect an account");
+    await till.getByRole("button", { name: "Make or connect an account" }).waitFor({ state: "detached" });
+    expect(await till.getByLabel("Merchant's account").inputValue()).to.equal(CLERK);
     // Browsers complain of each request that fails for want of a connection.
     expect(complaints.flat().filter((text) => !text.startsWith("Failed to load resource"))).to.deep.equal([]);
   });

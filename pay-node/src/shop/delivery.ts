@@ -3,15 +3,11 @@ import encodeQR from "qr";
 import { Problem } from "../problem.ts";
 import { fileAnswer } from "./files.ts";
 import type { Pages } from "./pages.ts";
-import type { ShopParts } from "./parts.ts";
+import { linkTo, type ShopParts } from "./parts.ts";
 import type { Purchase } from "./purchases.ts";
 
 export const isBrowser = ({ headers }: Request): boolean =>
   !headers.has("payment-signature") && (headers.get("accept") ?? "").includes("text/html");
-
-/** An address of the shop, as the public has it. */
-export const linkTo = ({ url }: ShopParts, request: Request, path: string): string =>
-  (url ?? new URL(request.url).origin) + path;
 
 function codeOf({ ticketSecret }: ShopParts, { item: event, seat, door, state }: Purchase): string | undefined {
   const isTicket = state === "paid" && seat !== undefined && door !== undefined;
@@ -23,7 +19,8 @@ export async function deliver(shop: ShopParts, pages: Pages, request: Request, p
   const { number, item, kind, title, state, amount, seat, door, pass } = purchase;
   if (kind === "files" && state === "paid") return fileAnswer(request, await shop.stock.file(item));
   const ticket = codeOf(shop, purchase);
-  if (isBrowser(request)) return state === "waiting" ? pages.waiting(purchase) : pages.bought(purchase, ticket);
+  if (isBrowser(request))
+    return state === "waiting" ? pages.waiting(request, purchase) : pages.bought(purchase, ticket);
   if (kind === "files" && state !== "waiting") {
     throw new Problem(410, "SHOP_ORDER_ENDED", `Order ${number} is ${state}: its file is not open.`);
   }

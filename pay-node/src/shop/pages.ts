@@ -3,7 +3,7 @@ import { createHash } from "node:crypto";
 import { formatAmount } from "@conun/sdk/pay";
 import { html, raw } from "hono/html";
 import type { Item } from "./catalogue.ts";
-import type { ShopParts } from "./parts.ts";
+import { linkTo, type ShopParts } from "./parts.ts";
 import type { Purchase, State } from "./purchases.ts";
 
 export const NOTE_LENGTH = 500;
@@ -62,13 +62,15 @@ export class Pages {
     );
   }
 
-  waiting({ title, amount, link, pass, until = 0 }: Purchase): Promise<Response> {
+  waiting(request: Request, { title, amount, link, pass, until = 0 }: Purchase): Promise<Response> {
     const here = `${this.root}/bought/${pass}`;
+    // The way back opens the purchase: it stands behind `#`, which no server is sent, and not in the QR code, which others see.
+    const pay = `${link}&back=${encodeURIComponent(linkTo(this.#shop, request, `/bought/${pass}`))}`;
     const minutes = Math.max(1, Math.round((until - Date.now() / 1000) / 60));
     return this.#page(
       title,
       html`<p><strong>${this.#price(amount)}</strong>, to be paid within ${minutes} min.</p>
-        <p><a class="button" href="${link}" target="_blank" rel="noopener">Pay</a> or scan this with your phone:</p>
+        <p><a class="button" href="${pay}" target="_blank" rel="noopener">Pay</a> or scan this with your phone:</p>
         <img src="${here}/qr.gif" alt="The link to pay, as a QR code">
         <p>Once you have paid, this page goes on to <a id="next" href="${here}">what you bought</a>.</p>
         <script>${raw(SCRIPT)}</script>`,

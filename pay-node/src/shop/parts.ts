@@ -19,3 +19,7 @@ export interface ShopParts {
   readonly signal: AbortSignal;
   readonly onError: (error: unknown) => void;
 }
+
+/** An address of the shop, as the public has it. */
+export const linkTo = ({ url }: ShopParts, request: Request, path: string): string =>
+  (url ?? new URL(request.url).origin) + path;

@@ -8,9 +8,9 @@ import { refundRoute } from "../seller/refund-route.ts";
 import { type Item, showable } from "./catalogue.ts";
 import type { Checkout } from "./checkout.ts";
 import type { Counter } from "./counter.ts";
-import { deliver, isBrowser, linkTo, picture } from "./delivery.ts";
+import { deliver, isBrowser, picture } from "./delivery.ts";
 import { NOTE_LENGTH, Pages } from "./pages.ts";
-import type { ShopParts } from "./parts.ts";
+import { linkTo, type ShopParts } from "./parts.ts";
 import type { Purchase } from "./purchases.ts";
 
 const COOKIE = "bought";
@@ -92,12 +92,12 @@ export function routesOf(shop: ShopParts, counter: Counter, checkout: Checkout |
       const answer = await deliver(shop, pages, request, bought.purchase).catch(answerOf);
       return remember(request, answer, bought.purchase, bought.headers);
     }
-    if (last?.state === "waiting") return pages.waiting(last);
+    if (last?.state === "waiting") return pages.waiting(request, last);
     // A look at a page keeps no seat from others: that takes the button.
     if (!isFile || checkout === undefined) return pages.item(item, checkout !== undefined, last);
     await stock.file(item.id);
     const purchase = await checkout.open(item, "", visitorOf(c));
-    return remember(request, await pages.waiting(purchase), purchase);
+    return remember(request, await pages.waiting(request, purchase), purchase);
   });
   app.post("/buy/:id", bodyLimit({ maxSize: FORM_BYTES, onError: () => tooLong().answer() }), async (c) => {
     const item = itemOf(c);

@@ -58,7 +58,10 @@ describe("a shop, to a person with a browser and a purse", function () {
     ok(pay.startsWith(`${APP}#/pay?`));
     equal((await browse(`${next}/qr.gif`)).headers.get("content-type"), "image/gif");
     equal((await linksOf(await browse("/buy/film", { headers: { cookie } }))).pay, pay);
-    equal((await (await fetch(shop.url + next)).json()).state, "waiting");
+    const { state, pay: scanned } = await (await fetch(shop.url + next)).json();
+    equal(state, "waiting");
+    equal(pay, `${scanned}&back=${encodeURIComponent(shop.url + next)}`);
+    doesNotMatch(scanned, /bought/);
     await purse.pay(pay);
     await becomes(next, "paid");
     const film = await browse("/buy/film", { headers: { cookie, range: "bytes=5-" } });

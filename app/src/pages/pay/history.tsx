@@ -44,6 +44,7 @@ export function History({ all, limit, onMore }: HistoryProps): JSX.Element | nul
             </li>
           ))}
       </ul>
+      <p class="note">{t.refundsElsewhere}</p>
       {rows.length < limit ? null : (
         <button type="button" class="plain" onClick={onMore}>
           {common.more}

@@ -57,14 +57,20 @@ export function Paying({ order, held: { purse, status, payments }, back }: Payin
     return (
       <>
         <Paid order={order} token={token} at={payment.at} />
-        {back === undefined ? null : (
+        {back === undefined ? (
+          <p class="note">{t.boughtOnWeb}</p>
+        ) : (
           <a class="button" href={back.href} rel="noreferrer">
             {t.backTo(back.host)}
           </a>
         )}
-        <Code text={payment.guarantee ?? ""} label={payWords.guaranteeCode}>
-          {t.showGuarantee}
-        </Code>
+        {/* Folded, or it is taken for the ticket that was bought. */}
+        <details>
+          <summary>{t.tillCutOff}</summary>
+          <Code text={payment.guarantee ?? ""} label={payWords.guaranteeCode}>
+            {t.showGuarantee}
+          </Code>
+        </details>
         {order.standing ? (
           <button type="button" class="plain" onClick={again}>
             {t.payAgain}

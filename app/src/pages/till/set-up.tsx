@@ -11,6 +11,7 @@ import type { HubChoice } from "../../data/pay/hub.ts";
 import { shelve } from "../../data/pay/store.ts";
 import { askForPersistence } from "../../data/persistence.ts";
 import { go, href } from "../../frame/place.ts";
+import { Act } from "../../parts/act.tsx";
 import { Page } from "../../parts/page.tsx";
 import { Code } from "../../parts/pay/code.tsx";
 import { askHub, TokenField, usualOffers } from "../../parts/pay/hub.tsx";
@@ -80,6 +81,9 @@ export function SetUp({ earlier }: { readonly earlier: number }): JSX.Element {
     });
     if (location.hash.startsWith("#/till")) go("/till", {}, true);
   };
+  const takeOwn = async (): Promise<void> => {
+    merchant.value = (await signer()).address ?? "";
+  };
   const offer = chosen.value;
   return (
     <Page title={t.title} lead={t.lead}>
@@ -93,6 +97,11 @@ export function SetUp({ earlier }: { readonly earlier: number }): JSX.Element {
               value={merchant.value}
               onInput={(text) => (merchant.value = text)}
             />
+            {merchant.value.trim() === "" ? (
+              <p>
+                <Act kind="button quiet small" label={t.ownAccount} run={takeOwn} />
+              </p>
+            ) : null}
             <TokenField offers={offers.value} chosen={offer} onChoice={(one) => (chosen.value = one)} />
             <Lines
               of={[

@@ -4,6 +4,7 @@ import { parseAmount } from "../../core/amounts.ts";
 import { shortHex } from "../../core/format.ts";
 import { network } from "../../data/network.ts";
 import { meWords } from "../../text/me.ts";
+import { payWords } from "../../text/pay/shared.ts";
 import { worth } from "../amount.tsx";
 import "./pay.css";
 
@@ -31,6 +32,6 @@ export function Money({ amount, token }: { readonly amount: bigint; readonly tok
 /** The amount that was typed. Throws what is wrong with it. */
 export function typedAmount(text: string, { decimals }: PayToken): bigint {
   const amount = parseAmount(text, decimals) ?? 0n;
-  if (amount === 0n) throw Object.assign(new Error(meWords.amountWrong), { hint: "" });
-  return amount;
+  if (amount !== 0n) return amount;
+  throw Object.assign(new Error(text.includes(",") ? payWords.noComma : meWords.amountWrong), { hint: "" });
 }

@@ -37,7 +37,8 @@ export const payFailures = texts({
     PAY_TILL_STALE: "The till has not seen the network for 30 days.",
     PAY_TILL_STALE_hint: "Connect it, and see that its clock is right.",
     PAY_REFUND_EXCEEDS: "So much of this sale cannot be refunded.",
-    PAY_REFUND_EXCEEDS_hint: "Together, its refunds are at most what was paid, and at most 20.",
+    PAY_REFUND_EXCEEDS_hint:
+      "Together, its refunds are at most what was paid. A sale can be refunded in up to 20 parts.",
     PAY_STORE_UNUSABLE: "What this browser keeps cannot be used. Do not delete it.",
     PAY_CONTRACTS_MISSING: "This network has no contracts for payments.",
     LIST_UNKNOWN: "This network has no such list or row.",
@@ -82,7 +83,8 @@ export const payFailures = texts({
     PAY_TILL_STALE: "계산대가 30일 동안 네트워크를 확인하지 못했습니다.",
     PAY_TILL_STALE_hint: "인터넷에 연결하고 시계를 확인하세요.",
     PAY_REFUND_EXCEEDS: "이 판매에서 그만큼은 환불할 수 없습니다.",
-    PAY_REFUND_EXCEEDS_hint: "환불은 결제 금액까지, 20번까지 할 수 있습니다.",
+    PAY_REFUND_EXCEEDS_hint:
+      "환불 합계는 결제 금액을 넘을 수 없습니다. 판매 한 건은 20번까지 나누어 환불할 수 있습니다.",
     PAY_STORE_UNUSABLE: "이 브라우저에 저장된 내용을 쓸 수 없습니다. 지우지 마세요.",
     PAY_CONTRACTS_MISSING: "이 네트워크에는 결제용 컨트랙트가 없습니다.",
     LIST_UNKNOWN: "이 네트워크에 그런 명단이나 항목이 없습니다.",

@@ -5,6 +5,7 @@ export const payWords = texts({
   en: {
     paid: "Paid",
     amount: "Amount",
+    noComma: "Write the amount with a point and without commas, like 3.5.",
     token: "Token",
     hub: "Hub",
     next: "Next",
@@ -30,6 +31,7 @@ export const payWords = texts({
   ko: {
     paid: "결제 완료",
     amount: "금액",
+    noComma: "금액은 3.5처럼 쉼표 없이 소수점으로 입력하세요.",
     token: "토큰",
     hub: "허브",
     next: "다음",
