@@ -50,7 +50,7 @@ export interface HubOptions extends ListenOptions {
   readonly listClaimsPerDay?: number | undefined;
   /** Seconds between the times at which it claims all and pays all merchants; a day, at most a week. */
   readonly settleSeconds?: number | undefined;
-  /** Blocks on top of what it believes. If left out: none on a local chain and one of members, else 64 and 128 seconds. */
+  /** Blocks on top of what it believes. If left out: none on a local chain and one of members, else 64 to 96. */
   readonly confirmations?: number | undefined;
   /** Web pages that may ask it, like "https://app.example"; all if left out, since nothing goes by cookies. */
   readonly origins?: readonly string[] | undefined;

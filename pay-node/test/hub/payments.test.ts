@@ -4,7 +4,7 @@ import { Purse, readOrder, Till } from "@conun/sdk/pay";
 import { DOLLAR, openPayHub, type PayHub } from "../../../test/lib/pay-hub.ts";
 
 describe("paying in a shop", function () {
-  this.timeout(600_000); // on geth a deposit and a cover count after 128 seconds
+  this.timeout(600_000); // on geth a deposit and a cover count after 96 blocks
   let shop: PayHub;
   let buyer: Awaited<ReturnType<PayHub["customer"]>>;
   let seller: Awaited<ReturnType<PayHub["merchant"]>>;

@@ -83,14 +83,18 @@ export function checkConfirmations(confirmations = 0): void {
   throw failure("ARGUMENT_INVALID", `confirmations: ${confirmations} is no number of blocks.`);
 }
 
+/** A node keeps the states of its last 128 blocks, and makes more of them while it is asked. */
+const DEEPEST = 96;
+
 /**
  * @param confirmations Blocks on top of a safe one. If left out: none on the local chain and where members make blocks
- * final at once, elsewhere 64 blocks and 128 seconds.
+ * final at once, elsewhere 64 blocks and 128 seconds, but 96 blocks at most.
  */
 export async function heightsOf(client: Client, confirmations?: number, signal?: AbortSignal): Promise<Heights> {
   const head = await newestBlock(client, 0, signal);
   const depth = confirmations ?? (client.chainId === LOCAL_CHAIN_ID || hasMembers(client.deployment) ? 0 : undefined);
-  return { head, safe: Math.max(0, depth === undefined ? await deepBlock(client, head, signal) : head.number - depth) };
+  if (depth !== undefined) return { head, safe: Math.max(0, head.number - depth) };
+  return { head, safe: Math.max(0, head.number - DEEPEST, await deepBlock(client, head, signal)) };
 }
 
 /** The words that a getter gives for each id, in one request. */

@@ -49,7 +49,7 @@ export interface TillOptions {
   readonly store: PayStore;
   /** The till reads the chain by itself. It needs no signer. */
   readonly client: ChainAccess;
-  /** Blocks on top of what it believes. If left out: none on a local chain and one of members, else 64 and 128 seconds. */
+  /** Blocks on top of what it believes. If left out: none on a local chain and one of members, else 64 to 96. */
   readonly confirmations?: number | undefined;
   /** Where the hub is now, if it has moved. */
   readonly hub?: string | undefined;
