@@ -48,7 +48,10 @@ describe("an open page, while the chain is not as it should be", function () {
 
     const { page } = await visit(`${app?.url}#/job/${job.id}`, {});
     await page.getByRole("heading", { name: "Now you see me" }).waitFor();
-    await ask("anvil_reorg", Number(await ask("eth_blockNumber")) - Number(posted?.blockNumber) + 1, []);
+    // A block that comes between the two requests leaves the job's own standing.
+    while ((await ask("eth_getTransactionReceipt", posted?.transactionHash)) !== null) {
+      await ask("anvil_reorg", Number(await ask("eth_blockNumber")) - Number(posted?.blockNumber) + 1, []);
+    }
     await page.getByRole("heading", { name: "The network does not know this job yet." }).waitFor();
     expect(await ask("eth_sendRawTransaction", raw)).to.equal(posted?.transactionHash);
     await page.getByRole("heading", { name: "Now you see me" }).waitFor();
