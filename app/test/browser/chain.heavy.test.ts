@@ -8,7 +8,7 @@ import { hasBrowser, visit } from "../lib/stage.ts";
 const PRIMES = readFileSync(new URL("../../../examples/primes/primes.wasm", import.meta.url));
 
 describe("an open page, while the chain is not as it should be", function () {
-  this.timeout(240_000);
+  this.timeout(360_000);
   const stage = new AsyncDisposableStack();
 
   before(function () {
@@ -52,7 +52,8 @@ describe("an open page, while the chain is not as it should be", function () {
     while ((await ask("eth_getTransactionReceipt", posted?.transactionHash)) !== null) {
       await ask("anvil_reorg", Number(await ask("eth_blockNumber")) - Number(posted?.blockNumber) + 1, []);
     }
-    await page.getByRole("heading", { name: "The network does not know this job yet." }).waitFor();
+    // The page takes the node for one that lags first, which lasts 40 seconds.
+    await page.getByRole("heading", { name: "The network does not know this job yet." }).waitFor({ timeout: 200_000 });
     expect(await ask("eth_sendRawTransaction", raw)).to.equal(posted?.transactionHash);
     await page.getByRole("heading", { name: "Now you see me" }).waitFor();
 
