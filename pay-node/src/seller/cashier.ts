@@ -4,6 +4,7 @@ import { formatAmount } from "@conun/sdk/pay";
 import { encodePaymentRequiredHeader } from "@x402/core/http";
 import type { PaymentPayload } from "@x402/core/types";
 import { min } from "../amounts.ts";
+import { comeBack } from "../problem.ts";
 import { Channels } from "./channels.ts";
 import { isOfDatabase } from "./database.ts";
 import type { Desk } from "./desk.ts";
@@ -14,10 +15,6 @@ import { type Held, type Holding, NoGasForNow, Refusal, type Sold, type Terms } 
 
 /** Lets a payer without coins approve Permit2 by a signature. */
 const GASLESS = { eip2612GasSponsoring: { info: { version: "1" }, schema: { type: "object" } } };
-
-/** An answer that says when to come back; nothing of a payment is kept. */
-const comeBack = (seconds: number, code: string, message: string): Response =>
-  Response.json({ error: { code, message } }, { status: 503, headers: { "retry-after": String(seconds) } });
 
 /** Asks requests for x402 payments, and holds these. */
 export class Cashier {
@@ -54,13 +51,13 @@ export class Cashier {
       return this.#held(holding, offer, terms, this.#freeId(payment, terms), payload.channelConfig.payer);
     } catch (error) {
       if (error instanceof Refusal) return this.#ask(request, terms, error, sent);
-      if (error instanceof NoGasForNow) return comeBack(600, "SELLER_OUT_OF_GAS", error.message);
+      if (error instanceof NoGasForNow) return comeBack(600, "SELLER_OUT_OF_GAS", error.message).answer();
       // x402's schemes throw plain errors at fields that they cannot read.
       if (!(error instanceof ConunError || isOfDatabase(error))) {
         return this.#ask(request, terms, new Refusal("invalid_payload"));
       }
       onError(error);
-      return comeBack(30, "SELLER_UNAVAILABLE", "Payments cannot be taken now. Nothing of this one is kept.");
+      return comeBack(30, "SELLER_UNAVAILABLE", "Payments cannot be taken now. Nothing of this one is kept.").answer();
     }
   }
 
