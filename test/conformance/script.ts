@@ -170,6 +170,8 @@ function command(source: string, node: List): Command {
   if (!found) return unknown;
   if (head === "assert_return") return { line, kind: "return", action: found, expected: items.slice(2).map(expected) };
   if (head === "assert_trap") return { line, kind: "trap", action: found, message: text(items[2]) };
+  // An exception that leaves a program ends it as `unreachable` does.
+  if (head === "assert_exception") return { line, kind: "trap", action: found, message: "unreachable" };
   if (head === "assert_exhaustion") return { line, kind: "exhaustion", action: found, message: text(items[2]) };
   return unknown;
 }

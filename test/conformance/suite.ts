@@ -41,9 +41,13 @@ export function findSuite(named: string | undefined): Suite {
   return { folder, bundled: folder === BUNDLED, files };
 }
 
-/** Reads a script and translates its text modules and numbers. */
-export async function loadScript(suite: Suite, file: string): Promise<Script> {
-  const commands = parseScript(readFileSync(join(suite.folder, file), "utf8"));
+/** Reads a script, or what `choose` leaves of it, and translates its text modules and numbers. */
+export async function loadScript(
+  suite: Suite,
+  file: string,
+  choose = (script: string): string => script,
+): Promise<Script> {
+  const commands = parseScript(choose(readFileSync(join(suite.folder, file), "utf8")));
   const modules = new Map<ModuleSource, Uint8Array | SyntaxError>();
   for (const command of commands) {
     if ("module" in command && typeof command.module === "object") {

@@ -1,4 +1,5 @@
 import { parse } from "@bytecodealliance/jco-transpile/wasm-tools";
+import { wat } from "../../vm/test/lib/programs.ts";
 
 const utf8 = new TextEncoder();
 
@@ -17,6 +18,8 @@ function escaped(text: string): string {
 export async function assemble(text: string): Promise<Uint8Array> {
   const wrapped = /^\s*\(\s*module\b/.test(text) ? text : `(module ${text}\n)`;
   try {
+    // Only this parser reads the older form of exceptions.
+    if (/\(try\b(?!_)|\(rethrow\b/.test(text)) return wat(wrapped, { exceptions: true });
     return await parse(escaped(wrapped));
   } catch (error) {
     throw new SyntaxError(`malformed text: ${String(error)}`, { cause: error });

@@ -3,6 +3,7 @@ import type { ProgramId } from "./formats/bytes.ts";
 import { idOfImage, programId } from "./formats/program.ts";
 import { type BodyFacts, bodyFacts, calleesOf } from "./instrument/analyse.ts";
 import { type Instrumented, type InstrumentOptions, instrument } from "./instrument/instrument.ts";
+import { nativePatch } from "./instrument/native.ts";
 import { type Origins, OriginsRecorder } from "./instrument/origins.ts";
 import type { Image } from "./machine/image.ts";
 import { lower } from "./machine/lower/lower.ts";
@@ -10,9 +11,11 @@ import type { Forms } from "./run/forms.ts";
 import { link } from "./shim/link.ts";
 import { type CheckedProgram, inspect, type ProgramInfo, type ValidationReport } from "./validate.ts";
 import { explain } from "./validate-hints.ts";
-import { hasVectors, lowerVectors, sourceOffsets } from "./vectors/lower.ts";
+import { hasVectors, lowerVectors } from "./vectors/lower.ts";
 import { WITH_VECTORS } from "./vectors/section.ts";
 import { WasmError } from "./wasm/error.ts";
+import { encodePatch } from "./wasm/patch.ts";
+import { sourceOffsets } from "./wasm/places.ts";
 import { withCustomSection } from "./wasm/sections.ts";
 
 /** A program that will not run; `report` tells why and how to build it so that it does. */
@@ -92,28 +95,26 @@ interface Built {
 }
 
 function build(bytes: Uint8Array, options: InstrumentOptions = {}): Built {
-  const { report, program } = inspect(bytes);
+  const { report, program } = inspect(bytes, { places: options.origins !== undefined });
   if (!report.ok || program === undefined || report.info === undefined) throw new ProgramRefused(report);
   const { info } = report;
-  if (options.metered === false || !hasVectors(program.context)) {
-    return { ...orRefused(info, () => assemble(program, options)), info };
-  }
-  return { ...orRefused(info, () => withoutVectors(program, options)), info };
+  const isPlain = options.metered === false || !hasVectors(program.context);
+  const { module, origins } = orRefused(info, () => (isPlain ? assemble : withoutVectors)(program, options));
+  return { module, info, origins: program.written ? origins?.from(program.written) : origins };
 }
 
 /**
- * The pinned module of a program with vectors has none: it is what proofs are about. The same program with its vectors,
- * metered like it, goes with it for engines.
+ * The pinned module of a program with vectors has none: it is what proofs are about. Its functions with their vectors,
+ * metered alike, go with it for engines.
  */
-function withoutVectors(program: CheckedProgram, options: InstrumentOptions): Omit<Built, "info"> {
-  const lowered = lowerVectors(program.context);
+function withoutVectors({ context }: CheckedProgram, options: InstrumentOptions): Omit<Built, "info"> {
+  const lowered = lowerVectors(context, options.origins !== undefined);
   const { report, program: plain } = inspect(lowered.bytes);
   if (plain === undefined) throw new ProgramRefused(report);
-  const prepaidFrom = program.context.module.funcs.length;
-  const proved = assemble(plain, { ...options, prepaidFrom });
-  const { module } = assemble(program, { like: proved });
+  const proved = assemble(plain, { ...options, prepaidFrom: context.module.funcs.length });
+  const patch = nativePatch(proved, link(context, calleesOf), lowered.changed);
   return {
-    module: withCustomSection(proved.module, WITH_VECTORS, module),
+    module: withCustomSection(proved.module, WITH_VECTORS, encodePatch(patch)),
     origins: proved.origins?.from(sourceOffsets(lowered, plain.context.module)),
   };
 }

@@ -22,7 +22,7 @@ const FEATURE_HINT: Readonly<Record<Feature, string>> = {
     "Build without threads: target wasm32-wasip1 (not wasm32-wasip1-threads), no -pthread, no shared memory, no atomics; " +
     "a job runs many tasks at once instead.",
   exceptions:
-    "Build without WebAssembly exceptions: clang -fno-exceptions (drop -fwasm-exceptions, setjmp/longjmp), Rust panic=abort.",
+    "Exceptions as C, C++ and Rust throw them run. Link statically, keep no exceptions in tables, and let those that are thrown again carry 12 bytes of numbers at most.",
   gc: "Garbage-collected languages must bring their own collector in linear memory; build for wasm32-wasip1 (for example TinyGo, AssemblyScript).",
   "typed-references": `${WITHOUT}: typed function references are not supported; clang and Rust do not need them.`,
   "tail-calls": "Build without tail calls: clang -mno-tail-call, Rust RUSTFLAGS=-Ctarget-feature=-tail-call.",

@@ -59,7 +59,7 @@ function importHint(module: string, name: string): string {
     module === "env" &&
     (name.startsWith("emscripten_") || name.startsWith("invoke_") || name.startsWith("__syscall"))
   ) {
-    return "Emscripten: build with -sSTANDALONE_WASM, without file system and exceptions; or with clang --target=wasm32-wasi.";
+    return "Emscripten: build with -sSTANDALONE_WASM, without file system, and exceptions only by -fwasm-exceptions; or with clang --target=wasm32-wasi.";
   }
   if (module === "env" && name.startsWith("__")) {
     return `Nothing gives \`${name}\`: a library is missing at link time, or the module was built as a shared library (drop -shared, -fPIC).`;
@@ -118,16 +118,16 @@ export function importProblems(module: Module): Problem[] {
 }
 
 /** Whether there is a `_start` to run. @returns Its function index, or undefined with the problem added. */
-export function entryProblems(module: Module, problems: Problem[]): number | undefined {
-  const found = module.exports.find(({ name }) => name === "_start");
+export function entryProblems(module: Module, problems: Problem[], entry = "_start"): number | undefined {
+  const found = module.exports.find(({ name }) => name === entry);
   if (found === undefined) {
     const reactor = module.exports.some(({ name }) => name === "_initialize");
     problems.push({
       code: "no-start",
-      what: "The program exports no function `_start`, so there is nothing to run.",
+      what: `The program exports no function \`${entry}\`, so there is nothing to run.`,
       where: "exports",
       hint: reactor
-        ? "This is a reactor (a library); build a command: clang without -mexec-model=reactor, Rust a binary crate with fn main."
+        ? "This is a reactor (a library); build a command: clang without -mexec-model=reactor, Rust a binary crate with fn main. Or make one of it: conun program snapshot."
         : "Build a command: C and Rust with main for wasm32-wasip1; AssemblyScript with @assemblyscript/wasi-shim, or --exportStart _start.",
     });
     return undefined;
@@ -136,8 +136,8 @@ export function entryProblems(module: Module, problems: Problem[]): number | und
   if (type === undefined || type.params.length + type.results.length > 0) {
     problems.push({
       code: "start-signature",
-      what: "The export `_start` is no function without parameters and results.",
-      where: "export _start",
+      what: `The export \`${entry}\` is no function without parameters and results.`,
+      where: `export ${entry}`,
       hint: "Export the program's entry as `_start`, taking and returning nothing; exit codes go through proc_exit.",
     });
     return undefined;

@@ -1,3 +1,4 @@
+import { hasExceptions, lowerExceptions } from "./exceptions/lower.ts";
 import { type BodyFacts, bodyFacts } from "./instrument/analyse.ts";
 import { explain, type Problem } from "./validate-hints.ts";
 import { entryProblems, importProblems, segmentProblems } from "./validate-module.ts";
@@ -5,6 +6,7 @@ import { checkModule } from "./wasm/check.ts";
 import type { CheckContext } from "./wasm/checker.ts";
 import { decode } from "./wasm/decode.ts";
 import { WasmError } from "./wasm/error.ts";
+import { sourceOffsets } from "./wasm/places.ts";
 import { dataBytes, type Module } from "./wasm/types.ts";
 
 export interface ProgramInfo {
@@ -32,13 +34,22 @@ export interface Inspection {
   readonly program: CheckedProgram | undefined;
 }
 
-/** A program without problems. */
+/** A program without problems, and without exceptions: where it had some, they are lowered. */
 export interface CheckedProgram {
   readonly context: CheckContext;
   /** Of each function with a body. */
   readonly facts: readonly BodyFacts[];
   /** Index of `_start`. */
   readonly entry: number;
+  /** Where a place of it lies in the program as it was written, if that differs and was asked for. */
+  readonly written?: ((offset: number) => number) | undefined;
+}
+
+export interface InspectOptions {
+  /** Whether to take down where lowered code comes from. */
+  readonly places?: boolean;
+  /** The export that it begins with; `_start` if left out. */
+  readonly entry?: string;
 }
 
 /** Problems after which the search in function bodies stops. */
@@ -72,7 +83,20 @@ function attempt<T>(problems: Problem[], where: string, step: () => T): T | unde
 }
 
 /** Decodes and checks a program completely. Never throws on bad input. */
-export function inspect(bytes: Uint8Array): Inspection {
+export function inspect(bytes: Uint8Array, options: InspectOptions = {}): Inspection {
+  const asWritten = check(bytes, options);
+  const { report, program } = asWritten;
+  if (program === undefined || !hasExceptions(program.context.module, program.facts)) return asWritten;
+  const problems: Problem[] = [];
+  const lowered = attempt(problems, "module", () => lowerExceptions(program.context, program.facts, options.places));
+  if (lowered === undefined) return failed(problems, report.info);
+  const { report: after, program: plain } = check(lowered.bytes, options);
+  if (plain === undefined) return failed(after.problems, report.info);
+  const written = options.places ? sourceOffsets(lowered, plain.context.module) : undefined;
+  return { report, program: { ...plain, written } };
+}
+
+function check(bytes: Uint8Array, options: InspectOptions): Inspection {
   const problems: Problem[] = [];
   const module = attempt(problems, "module", () => decode(bytes));
   if (module === undefined) return failed(problems);
@@ -80,7 +104,7 @@ export function inspect(bytes: Uint8Array): Inspection {
   const context = attempt(problems, "module", () => checkModule(module));
   if (context === undefined) return failed(problems, info);
   problems.push(...importProblems(module), ...segmentProblems(module));
-  const entry = entryProblems(module, problems);
+  const entry = entryProblems(module, problems, options.entry);
   const facts: BodyFacts[] = [];
   for (let func = module.importedFuncs; func < module.funcs.length && problems.length < ENOUGH; func++) {
     const name = module.names.get(func);

@@ -2,12 +2,12 @@ import { halved } from "../../../vm/src/vectors/halves.ts";
 import { hasVectors, lowerVectors } from "../../../vm/src/vectors/lower.ts";
 import { checkModule } from "../../../vm/src/wasm/check.ts";
 import type { CheckContext } from "../../../vm/src/wasm/checker.ts";
-import { decode } from "../../../vm/src/wasm/decode.ts";
 import { WasmError } from "../../../vm/src/wasm/error.ts";
 import { type FuncType, type Module, V128 } from "../../../vm/src/wasm/types.ts";
 import type { Engine, Instance } from "../engine.ts";
 import { Skip } from "../outcome.ts";
 import type { Pattern, Value } from "../values.ts";
+import { checkedModule } from "./pin-module.ts";
 
 /** An instance whose functions take vectors as two words, for scripts that give them in one piece. */
 class HalvedInstance<I extends Instance> implements Instance {
@@ -67,7 +67,7 @@ export function halving<M, I extends Instance>(engine: Engine<M, I>): Engine<Hal
       const inner = engine.compile(bytes);
       let context: CheckContext;
       try {
-        const module = decode(bytes);
+        const module = checkedModule(bytes);
         if (module.imports.some(({ desc }) => desc.kind === "global" && desc.global.type === V128)) {
           throw new Skip("cross-module imports of mutable state");
         }

@@ -1,3 +1,4 @@
+import { hasExceptions, lowerExceptions } from "../../../vm/src/exceptions/lower.ts";
 import { type BodyFacts, bodyFacts, calleesOf } from "../../../vm/src/instrument/analyse.ts";
 import { type Instrumented, type InstrumentOptions, instrument } from "../../../vm/src/instrument/instrument.ts";
 import { link, openShim } from "../../../vm/src/shim/link.ts";
@@ -15,9 +16,12 @@ import { stubShim } from "./stubs.ts";
 /** Decodes and checks a module as programs are. @throws Refusal, Skip */
 export function checkedModule(bytes: Uint8Array): Module {
   try {
-    const module = decode(bytes);
-    allFacts(checkModule(module));
-    return module;
+    const context = checkModule(decode(bytes));
+    const facts = allFacts(context);
+    if (!hasExceptions(context.module, facts)) return context.module;
+    const { globalTypes, globals } = context.module;
+    if (globalTypes.length > globals.length) throw new Skip("cross-module imports of mutable state");
+    return checkedModule(lowerExceptions(context, facts).bytes);
   } catch (error) {
     if (!(error instanceof WasmError)) throw error;
     const reason = reasonOf(error.feature);
@@ -51,7 +55,7 @@ export interface PinnedModule {
 export function pinModule(
   source: Module,
   registry: Registry<Linkable>,
-  options: Pick<InstrumentOptions, "prepaidFrom" | "like"> = {},
+  options: Pick<InstrumentOptions, "prepaidFrom"> = {},
 ): PinnedModule {
   const linked = linkImports(source, registry);
   const { module } = linked;

@@ -1,8 +1,10 @@
 import { STACK_SLOTS } from "../../../vm/src/instrument/limits.ts";
+import { nativePatch } from "../../../vm/src/instrument/native.ts";
 import { EXPORTS, HOST_MODULE } from "../../../vm/src/shim/host.ts";
 import { Status, TrapReason } from "../../../vm/src/trap.ts";
 import { hasVectors, lowerVectors } from "../../../vm/src/vectors/lower.ts";
 import { checkModule, typeOf } from "../../../vm/src/wasm/check.ts";
+import { applyPatch } from "../../../vm/src/wasm/patch.ts";
 import type { Export, FuncType, Module } from "../../../vm/src/wasm/types.ts";
 import type { Engine, Extern, Registry } from "../engine.ts";
 import { Trap } from "../outcome.ts";
@@ -133,9 +135,11 @@ class PinnedInstance extends Linkable {
 function pinnedWithVectors(module: Module, registry: Registry<Linkable>): PinnedModule {
   const context = checkModule(module);
   if (!hasVectors(context)) return pinModule(module, registry);
-  const lowered = checkedModule(lowerVectors(context).bytes);
-  const { instrumented } = pinModule(lowered, registry, { prepaidFrom: module.funcs.length });
-  return pinModule(module, registry, { like: instrumented });
+  const { bytes, changed } = lowerVectors(context);
+  const { instrumented } = pinModule(checkedModule(bytes), registry, { prepaidFrom: module.funcs.length });
+  const own = pinModule(module, registry);
+  const patch = nativePatch(instrumented, own.instrumented.layout.program, changed);
+  return { ...own, bytes: applyPatch(instrumented.module, patch) };
 }
 
 export const vectors: Engine<Module, PinnedInstance> = {

@@ -80,6 +80,7 @@ export function trapping<T>(run: () => T): T {
     return run();
   } catch (error) {
     if (error instanceof RangeError) throw new Trap("exhaustion", error);
+    if (String(error) === "[object WebAssembly.Exception]") throw new Trap("unreachable", error);
     if (error instanceof WebAssembly.RuntimeError) {
       throw new Trap(error.message === "unreachable" ? "unreachable" : "fault", error);
     }

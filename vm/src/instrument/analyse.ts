@@ -2,7 +2,7 @@ import { Builtin, type LinkedFunction, type Program, type Source } from "../shim
 import { openFunction, referencedFunctions } from "../wasm/check.ts";
 import type { CheckContext } from "../wasm/checker.ts";
 import { Op } from "../wasm/opcodes.ts";
-import type { FuncType } from "../wasm/types.ts";
+import { EXNREF, type FuncType } from "../wasm/types.ts";
 import { planCharges } from "./charge.ts";
 import { type Callee, costsOf } from "./costs.ts";
 import { frameSlots, PREPAID, UNTESTED } from "./limits.ts";
@@ -23,6 +23,9 @@ export interface BodyFacts {
   /** Neither loops, nor anything but plain code and calls: its cost is bounded by one path. */
   readonly straight: boolean;
   readonly slots: number;
+  /** Whether it has anything of exceptions, and whether it throws one itself. */
+  readonly exceptions: boolean;
+  readonly throws: boolean;
 }
 
 /** Validates a body and reports what it uses. */
@@ -35,6 +38,8 @@ export function bodyFacts(context: CheckContext, func: number): BodyFacts {
   const refs = new Set<number>();
   let straight = true;
   let callSites = 0;
+  let throws = false;
+  let exceptions = checker.locals.includes(EXNREF);
   for (let index = 0; index < length; index++) {
     switch (op[index]) {
       case Op.call:
@@ -49,7 +54,28 @@ export function bodyFacts(context: CheckContext, func: number): BodyFacts {
       case Op.refFunc:
         refs.add(a[index] as number);
         break;
+      case Op.throw:
+      case Op.throwRef:
+      case Op.rethrow:
+        throws = true;
+        exceptions = true;
+        break;
+      case Op.try:
+      case Op.tryTable:
+        exceptions = true;
+        break;
+      case Op.refNull:
+      case Op.selectTyped:
+        exceptions ||= a[index] === EXNREF;
+        break;
+      case Op.block:
+      case Op.if:
+        exceptions ||= a[index] === EXNREF - 128;
+        break;
       case Op.loop:
+        exceptions ||= a[index] === EXNREF - 128;
+        straight = false;
+        break;
       case Op.unreachable:
       case Op.memoryGrow:
       case Op.memoryCopy:
@@ -63,7 +89,8 @@ export function bodyFacts(context: CheckContext, func: number): BodyFacts {
     }
   }
   const slots = frameSlots(checker.locals.length, checker.maxHeight, context.module.deepStack ? 0 : length);
-  return { calls: [...calls], callSites, length, indirect: [...indirect], refs: [...refs], straight, slots };
+  const named = { calls: [...calls], indirect: [...indirect], refs: [...refs] };
+  return { ...named, callSites, length, straight, slots, exceptions, throws };
 }
 
 /** The functions that a function of the shim calls or names. */

@@ -1,22 +1,23 @@
+import { concat } from "../formats/bytes.ts";
 import { EXPORTS, HOST_MODULE, HOST_WORDS } from "../shim/host.ts";
-import type { LinkedFunction, Program } from "../shim/link.ts";
+import type { Program } from "../shim/link.ts";
 import {
+  dataPieces,
   EXTERN_KIND,
   encodeElements,
   encodeGlobals,
   encodeNames,
   encodeTypes,
   MODULE_HEADER,
-  writeDataSection,
 } from "../wasm/encode.ts";
 import { MAX_TABLE_ENTRIES } from "../wasm/limits.ts";
-import { codeBytes, dataBytes, type FuncType, type Global, I32, I64, type Module } from "../wasm/types.ts";
-import { Writer } from "../wasm/writer.ts";
-import { type BodyFacts, type FunctionPlan, type Plan, plan as planFunctions, unmeteredPlan } from "./analyse.ts";
+import { DATA_SECTION, sectionPieces } from "../wasm/sections.ts";
+import { codeBytes, type FuncType, type Global, I32, I64, type Module } from "../wasm/types.ts";
+import { Writer, written } from "../wasm/writer.ts";
+import { type BodyFacts, type FunctionPlan, plan as planFunctions, unmeteredPlan } from "./analyse.ts";
 import { emitFunction, pinnedType } from "./emit.ts";
 import { buildHelpers, buildRun, type Helper } from "./helpers.ts";
 import { type Layout, TypeTable } from "./layout.ts";
-import { type Body, bodyOf, type Meter, meterLike, meterOf } from "./meter.ts";
 import type { OriginFunction, Origins, OriginsRecorder } from "./origins.ts";
 
 const HOST_TYPES: readonly FuncType[] = [
@@ -38,8 +39,6 @@ export interface InstrumentOptions {
   readonly origins?: OriginsRecorder | undefined;
   /** Functions of the program from this index on are paid by their callers, whatever they cost. */
   readonly prepaidFrom?: number | undefined;
-  /** The same program without vectors, as it was instrumented: this one is metered like it. */
-  readonly like?: Instrumented | undefined;
 }
 
 /** A pinned module, and where its code comes from if that was asked for. */
@@ -47,8 +46,7 @@ export interface Instrumented {
   /** A function of the program's bytes alone. */
   readonly module: Uint8Array;
   readonly origins: Origins | undefined;
-  readonly program: Program;
-  readonly plan: Plan;
+  readonly layout: Layout;
 }
 
 /**
@@ -61,7 +59,7 @@ export function instrument(
   program: Program,
   facts: readonly BodyFacts[],
   entry: number | undefined,
-  { metered = true, exportAll = false, origins, prepaidFrom, like }: InstrumentOptions = {},
+  { metered = true, exportAll = false, origins, prepaidFrom }: InstrumentOptions = {},
 ): Instrumented {
   const { module } = program.user.context;
   const target = (func: number): number => program.user.target[func] as number;
@@ -70,9 +68,7 @@ export function instrument(
   const exported = exportAll ? module.exports : [];
   const called = exported.filter(({ kind }) => kind === "func").map(({ index }) => target(index));
   const types = new TypeTable();
-  const own = (): Plan =>
-    metered ? planFunctions(program, facts, [...entries, ...called], prepaidFrom) : unmeteredPlan(program);
-  const plan = like ? planLike(like, program) : own();
+  const plan = metered ? planFunctions(program, facts, [...entries, ...called], prepaidFrom) : unmeteredPlan(program);
   const firstFunc = HOST_WORDS.length;
   const firstHelper = firstFunc + program.funcs.length;
   const firstGlobal = module.globals.length + program.shim.context.module.globals.length;
@@ -96,7 +92,6 @@ export function instrument(
       pageLimit: firstGlobal + 3,
     },
     funcIndex: (index) => firstFunc + index,
-    meter: like && ((index, body) => meterFrom(like, program, index, body)),
     origins,
   };
   const hasMemory = module.memories.length > 0;
@@ -121,7 +116,7 @@ export function instrument(
   });
   for (const helper of helpers) write(helper.body);
 
-  const out = new Writer(code.length + dataBytes(module) + 65_536);
+  const out = new Writer(65_536);
   out.raw(MODULE_HEADER);
   const section = (id: number, fill: (inner: Writer) => void) => {
     out.byte(id);
@@ -184,31 +179,9 @@ export function instrument(
   out.u32(code.length);
   const names = functionNames(layout, helpers);
   const found = origins?.finish(out.length, originFunctions(layout, names));
-  out.raw(code.view());
-  if (module.data.length > 0) writeDataSection(out, module.data, pinnedIndex(layout));
-  encodeNames(out, names);
-  return { module: out.bytes(), origins: found, program, plan };
-}
-
-/** Functions that only the program without vectors has stand behind its own, before those of the shim. */
-const lowered = (like: Instrumented, program: Program, index: number): number => {
-  const own = program.user.context.module.bodies.length;
-  return index < own ? index : index + like.program.funcs.length - program.funcs.length;
-};
-
-function planLike(like: Instrumented, program: Program): Plan {
-  const { funcs, indirectDepth } = like.plan;
-  return {
-    funcs: program.funcs.map((_, index) => funcs[lowered(like, program, index)] as FunctionPlan),
-    indirectDepth,
-  };
-}
-
-function meterFrom(like: Instrumented, program: Program, index: number, body: Body): Meter {
-  const at = lowered(like, program, index);
-  const func = like.program.funcs[at] as LinkedFunction;
-  const other = bodyOf(func, true);
-  return meterLike(meterOf(func, other, like.plan.funcs[at] as FunctionPlan, like.plan), other, body);
+  const data = module.data.length > 0 ? sectionPieces(DATA_SECTION, dataPieces(module.data)) : [];
+  const pieces = [out.view(), code.view(), ...data, written((inner) => encodeNames(inner, names))];
+  return { module: concat(pieces), origins: found, layout };
 }
 
 function writeGlobals(out: Writer, layout: Layout, module: Module): void {

@@ -43,7 +43,8 @@ export class Origins {
 
   /** The same, for a program that was written anew before it was instrumented. */
   from(written: (offset: number) => number): Origins {
-    return new Origins(this.functions, this.places, this.sources, written);
+    const before = (offset: number): number => (offset < 0 ? offset : written(offset));
+    return new Origins(this.functions, this.places, this.sources, (offset) => before(this.written(offset)));
   }
 
   /**

@@ -1,18 +1,21 @@
+import { concat } from "../formats/bytes.ts";
 import { calleesOf } from "../instrument/analyse.ts";
 import { typeOf } from "../wasm/check.ts";
 import type { CheckContext } from "../wasm/checker.ts";
 import { type Code, readCode } from "../wasm/code.ts";
 import { DEEP_STACK, GO_BUILD_ID } from "../wasm/decode.ts";
 import {
+  dataPieces,
   EXTERN_KIND,
   encodeElements,
   encodeGlobals,
+  encodeLimits,
   encodeNames,
   encodeTypes,
   MODULE_HEADER,
-  writeDataSection,
 } from "../wasm/encode.ts";
 import { Op } from "../wasm/opcodes.ts";
+import { bodyPieces, CODE_SECTION, DATA_SECTION, sectionPieces } from "../wasm/sections.ts";
 import { type Body, type FuncType, I32, type Import, type Module } from "../wasm/types.ts";
 import { Writer } from "../wasm/writer.ts";
 
@@ -101,7 +104,7 @@ class Joiner {
     const { data } = this.options;
     const index = (func: number): number => this.ofBase[func] as number;
     const types = [...module.types, ...this.addition.module.types, ...this.builtins.map(({ type }) => type)];
-    const out = new Writer(module.bytes.length + (data?.length ?? 0) + 65_536);
+    const out = new Writer(65_536);
     out.raw(MODULE_HEADER);
     const section = (id: number, fill: (inner: Writer) => void): void => {
       out.byte(id);
@@ -113,16 +116,13 @@ class Joiner {
     if (module.tables.length > 0) {
       section(4, (inner) => {
         inner.u32(module.tables.length);
-        for (const { element, min, max } of module.tables) {
-          inner.byte(element);
-          writeLimits(inner, min, max);
-        }
+        for (const table of module.tables) encodeLimits(inner.op(table.element), table);
       });
     }
     const [memory = { min: 0, max: undefined }] = module.memories;
     section(5, (inner) => {
       inner.u32(1);
-      writeLimits(inner, memory.min, this.options.maximumPages ?? memory.max);
+      encodeLimits(inner, { min: memory.min, max: this.options.maximumPages ?? memory.max });
     });
     const globals = [...module.globals, ...this.addition.module.globals];
     section(6, (inner) => encodeGlobals(inner, globals, index));
@@ -131,8 +131,9 @@ class Joiner {
     if (module.elements.length > 0) section(9, (inner) => encodeElements(inner, module.elements, index));
     const segments = data ? [...module.data, { offset: undefined, bytes: data }] : module.data;
     section(12, (inner) => inner.u32(segments.length));
-    section(10, (inner) => this.writeBodies(inner));
-    if (segments.length > 0) writeDataSection(out, segments, index);
+    const pieces = [out.bytes(), ...sectionPieces(CODE_SECTION, bodyPieces(this.bodies()))];
+    const stored = segments.length > 0 ? sectionPieces(DATA_SECTION, dataPieces(segments)) : [];
+    out.length = 0;
     encodeNames(out, this.names());
     const mark = (name: string): void => {
       out.byte(0);
@@ -140,7 +141,7 @@ class Joiner {
     };
     if (module.deepStack || this.options.deepStack) mark(DEEP_STACK);
     if (module.isGo) mark(GO_BUILD_ID);
-    return out.bytes();
+    return concat([...pieces, ...stored, out.view()]);
   }
 
   /** Gives every function its place: imports that stay, the base's functions, those of the addition that are needed. */
@@ -250,8 +251,7 @@ class Joiner {
     return own === undefined ? undefined : this.ofBase[own];
   }
 
-  private writeBodies(out: Writer): void {
-    out.u32(this.placed.length + this.builtins.length);
+  private bodies(): Uint8Array[] {
     const instead = new Map(
       Object.entries(INSTEAD).flatMap(([op, name]) => {
         const func = this.exportOf(name);
@@ -259,7 +259,7 @@ class Joiner {
       }),
     );
     const { types, globals } = this.base.module;
-    for (const { context, func } of this.placed) {
+    const placed = this.placed.map(({ context, func }) => {
       const { module } = context;
       const body = module.bodies[func - module.importedFuncs] as Body;
       const isBase = context === this.base;
@@ -269,15 +269,16 @@ class Joiner {
         globals: isBase ? 0 : globals.length,
         instead: isBase ? instead : new Map(),
       };
-      out.sized((inner) => writeBody(inner, module, body, readCode(module, body), moved));
-    }
-    for (const { write } of this.builtins) {
-      out.sized((inner) => {
-        inner.locals([]);
-        write(inner);
-        inner.byte(Op.end);
-      });
-    }
+      const out = new Writer(body.end - body.start + 64);
+      writeBody(out, module, body, readCode(module, body), moved);
+      return out.view();
+    });
+    const builtins = this.builtins.map(({ write }) => {
+      const out = new Writer().locals([]);
+      write(out);
+      return out.op(Op.end).view();
+    });
+    return [...placed, ...builtins];
   }
 
   private names(): Map<number, string> {
@@ -288,12 +289,6 @@ class Joiner {
     });
     return names;
   }
-}
-
-function writeLimits(out: Writer, min: number, max: number | undefined): void {
-  out.byte(max === undefined ? 0 : 1);
-  out.u32(min);
-  if (max !== undefined) out.u32(max);
 }
 
 /** Where what a body names has moved to. */

@@ -3,10 +3,12 @@ import { mkdir, readdir, readFile, rename, rm, stat, utimes, writeFile } from "n
 import { join } from "node:path";
 import { PLACES } from "../pack/places.ts";
 import { type PinnedProgram, pin } from "../pin.ts";
+import { decodeGlobals, decodeMemories } from "../wasm/decode.ts";
 import { WasmError } from "../wasm/error.ts";
+import { isVariable } from "../wasm/initial.ts";
 import { Reader } from "../wasm/reader.ts";
-import { DATA_SECTION, sectionsOf } from "../wasm/sections.ts";
-import { pinCode, pinWithCode } from "./pinned-code.ts";
+import { DATA_SECTION, GLOBAL_SECTION, MEMORY_SECTION, sectionsOf } from "../wasm/sections.ts";
+import { pinCode, pinWithCode, withoutData } from "./pinned-code.ts";
 
 /**
  * Stands for how code is pinned: what other versions have kept is not found. It is the digest of what some programs become,
@@ -15,8 +17,8 @@ import { pinCode, pinWithCode } from "./pinned-code.ts";
 export const CODE_VERSION = "6c36c486934e8ba3";
 
 /** Programs whose code is kept. Less is pinned in no time; more, or more sections, would hold up the thread that looks. */
-const WORTH = { leastBytes: 256 * 1024, mostBytes: 32 * 2 ** 20, sections: 100 } as const;
-const MOST_BYTES = 256 * 2 ** 20;
+const WORTH = { leastBytes: 256 * 1024, mostBytes: 128 * 2 ** 20, sections: 100 } as const;
+const MOST_BYTES = 512 * 2 ** 20;
 const DIGEST_BYTES = 32;
 /** Our files, and those that a process has left half written. */
 const OURS = /^[0-9a-f]{64}\.code(\.[0-9a-f]+)?$/;
@@ -29,7 +31,7 @@ export class CodeCache {
   readonly #folder: string;
   readonly #mostBytes: number;
 
-  /** @param mostBytes Beyond these, what was not used for longest is deleted; 256 MiB if left out. */
+  /** @param mostBytes Beyond these, what was not used for longest is deleted; 512 MiB if left out. */
   constructor(folder: string, mostBytes: number = MOST_BYTES) {
     this.#folder = folder;
     this.#mostBytes = mostBytes;
@@ -37,7 +39,7 @@ export class CodeCache {
 
   /** What `pin` gives, made in this thread. Throws ProgramRefused. */
   async pin(program: Uint8Array): Promise<PinnedProgram> {
-    const code = await this.codeOf(program, () => pinCode(program));
+    const code = await this.codeOf(program, () => pinCode(withoutData(program)));
     return code === undefined ? pin(program) : pinWithCode(program, code);
   }
 
@@ -100,7 +102,7 @@ async function read(path: string, key: string): Promise<Uint8Array | undefined> 
   return code;
 }
 
-/** The digest of all sections but the data, and the places of a script's lines, which pinning does not read. */
+/** The digest of all but what a program begins with, and the places of a script's lines, which pinning does not read. */
 function keyOf(program: Uint8Array): string | undefined {
   const hash = createHash("sha256").update(CODE_VERSION);
   let [bytes, sections] = [0, 0];
@@ -111,13 +113,20 @@ function keyOf(program: Uint8Array): string | undefined {
       if (id === 0 && isPlaces(new Reader(program, contents, end))) continue;
       bytes += end - start;
       if (bytes > WORTH.mostBytes) return undefined;
-      hash.update(program.subarray(start, end));
+      hash.update(constantOf(id, program.subarray(contents, end)) ?? program.subarray(start, end));
     }
   } catch (error) {
     if (error instanceof WasmError) return undefined;
     throw error;
   }
   return bytes < WORTH.leastBytes ? undefined : hash.digest("hex");
+}
+
+/** What is left of the sections of memory and globals without the first size and the variables' first values. */
+function constantOf(id: number, contents: Uint8Array): string | undefined {
+  if (id === MEMORY_SECTION) return `memories ${JSON.stringify(decodeMemories(contents).map(({ max }) => max))}`;
+  if (id !== GLOBAL_SECTION) return undefined;
+  return `globals ${JSON.stringify(decodeGlobals(contents).map((global) => (isVariable(global) ? global.type : global)))}`;
 }
 
 /** A name of another length is not read: it may be as long as the program. */

@@ -45,7 +45,7 @@ async function answer({ kind, payload }: Frame): Promise<Uint8Array> {
   if (kind === Kind.run) return run(decodeRun(payload));
   if (kind === Kind.runMany) return runMany(decodeRun(payload));
   if (kind === Kind.load) return load(decodeLoad(payload));
-  if (kind === Kind.pin || kind === Kind.pinWithCode || kind === Kind.pinCode) {
+  if (kind === Kind.pin || kind === Kind.identify || kind === Kind.pinCode) {
     const { answerPin } = await import("./pinning.ts");
     return answerPin({ kind, payload });
   }

@@ -27,8 +27,11 @@ export const Kind = {
    * or `failure`.
    */
   trace: 7,
-  /** As `pin`, with the program's pinned code behind it, each after its `u32 length`. */
-  pinWithCode: 8,
+  /**
+   * Request: a program and the outline of its pinned code, each after its `u32 length`. Answer: as for `pin`; without a module
+   * where the outline has sufficed.
+   */
+  identify: 8,
   /** Request: as `pin`. Answer: `code`, `refused` or `failure`. */
   pinCode: 9,
   ready: 128,
@@ -96,9 +99,11 @@ export function frameOf(kind: number, ...parts: readonly Uint8Array[]): Uint8Arr
   return frame;
 }
 
-/** A frame of parts, each after its length; they are copied only once. */
-export function frameOfParts(kind: number, parts: readonly Uint8Array[]): Uint8Array {
-  return frameOf(kind, ...parts.flatMap((part) => [lengthOf(part), part]));
+/** A frame of parts, each after its length, in pieces: none is copied. */
+export function frameOfParts(kind: number, parts: readonly Uint8Array[]): Uint8Array[] {
+  const pieces = parts.flatMap((part) => [lengthOf(part), part]);
+  const length = pieces.reduce((sum, piece) => sum + piece.length, 0);
+  return [Uint8Array.of(...lengthOf({ length }), kind), ...pieces];
 }
 
 export interface LoadRequest {
@@ -109,9 +114,9 @@ export interface LoadRequest {
   readonly isQuick: boolean;
 }
 
-export function encodeLoad({ programId, module, forms, isQuick }: LoadRequest): Uint8Array {
-  const heads = [forms?.exact, forms?.speculative].filter((head) => head !== undefined);
-  return frameOfParts(Kind.load, [programId, Uint8Array.of(Number(isQuick)), module, ...heads]);
+export function encodeLoad({ programId, module, forms, isQuick }: LoadRequest): Uint8Array[] {
+  const patches = [forms?.exact, forms?.speculative].filter((patch) => patch !== undefined);
+  return frameOfParts(Kind.load, [programId, Uint8Array.of(Number(isQuick)), module, ...patches]);
 }
 
 export function decodeLoad(payload: Uint8Array): LoadRequest {
@@ -295,7 +300,7 @@ export class FrameParser {
   #makeRoom(bytes: number): void {
     const held = this.#end - this.#start;
     if (this.#end + bytes <= this.#buffer.length) return;
-    const needed = Math.max(held + bytes, this.expected);
+    const needed = Math.max(held, this.expected) + bytes;
     const target = needed > this.#buffer.length ? new Uint8Array(Math.max(needed, 2 * held)) : this.#buffer;
     target.set(this.#buffer.subarray(this.#start, this.#end));
     this.#buffer = target;
@@ -304,7 +309,7 @@ export class FrameParser {
   }
 }
 
-function lengthOf({ length }: Uint8Array): Uint8Array {
+function lengthOf({ length }: { readonly length: number }): Uint8Array {
   const bytes = new Uint8Array(4);
   viewOf(bytes).setUint32(0, length, true);
   return bytes;

@@ -2,13 +2,15 @@
 import { toBytes } from "../formats/bytes.ts";
 import { type PinnedProgram, ProgramRefused, pin } from "../pin.ts";
 import { encodeJson, encodePinned, type Frame, frameOf, Kind, splitParts } from "./frames.ts";
-import { pinCode, pinWithCode } from "./pinned-code.ts";
+import { identify, pinCode } from "./pinned-code.ts";
 
 export function answerPin({ kind, payload }: Frame): Uint8Array {
   try {
     if (kind === Kind.pinCode) return frameOf(Kind.code, pinCode(payload) ?? new Uint8Array(0));
     if (kind === Kind.pin) return answerOf(pin(payload));
-    return answerOf(pinWithCode(...(splitParts(payload) as [Uint8Array, Uint8Array])));
+    const [program, outline] = splitParts(payload) as [Uint8Array, Uint8Array];
+    const known = identify(program, outline);
+    return answerOf(known ? { ...known, module: new Uint8Array(0) } : pin(program));
   } catch (error) {
     if (error instanceof ProgramRefused) return frameOf(Kind.refused, encodeJson(error.report));
     throw error;

@@ -32,7 +32,7 @@ import {
 import { IdleProcesses } from "./idle-processes.ts";
 import { type Command, executorCommand, type Isolation } from "./isolation.ts";
 import { PausableTimer } from "./pausable-timer.ts";
-import { decodeCode } from "./pinned-code.ts";
+import { assemble, decodeCode, withoutData } from "./pinned-code.ts";
 import { ExecutorProcess, type Held, ProcessGone } from "./process.ts";
 import { startsQuickly, staysQuick } from "./quick-start.ts";
 
@@ -88,7 +88,7 @@ interface Needed {
 /** One thing to ask of any process. */
 interface Job<T> {
   readonly program: Needed | undefined;
-  readonly request: () => Uint8Array;
+  readonly request: () => Uint8Array | readonly Uint8Array[];
   readonly maxPayload: number;
   readonly read: (frame: Frame) => T;
   readonly timeoutMs: number;
@@ -213,13 +213,15 @@ export class Pool {
     this.#makeRoom(program.length);
     // Its tasks are to find them ready.
     if (this.#endsIdle && !this.#paused) this.#grow(this.#size - this.#live);
-    const code = this.#cache && (await this.#cache.codeOf(program, () => this.#pinCode(program, options)));
-    const request = () => (code ? frameOfParts(Kind.pinWithCode, [program, code]) : frameOf(Kind.pin, program));
+    const kept = this.#cache && (await this.#cache.codeOf(program, () => this.#pinCode(program, options)));
+    const code = kept && decodeCode(kept);
+    const request = () => (code ? frameOfParts(Kind.identify, [program, code.outline]) : frameOf(Kind.pin, program));
     const { programId: id, report, module } = await this.#pin(program, request, readPinned, options);
     if (report.info === undefined) throw broken("said nothing about the program");
     const programId = toHex(id) as ProgramId;
-    this.#pinned.set(programId, { module, forms: code && decodeCode(code).forms });
-    return { programId, module, info: report.info };
+    const ready: Ready = code && module.length === 0 ? assemble(program, code) : { module };
+    this.#pinned.set(programId, ready);
+    return { programId, module: ready.module, info: report.info };
   }
 
   /** What is kept outlasts a process that a stranger's program has broken: so it comes from one that never runs any. */
@@ -229,7 +231,7 @@ export class Pool {
     const apart = new Pool({ ...alike, size: 1 });
     this.#pinning.add(apart);
     try {
-      return await apart.#pin(program, () => frameOf(Kind.pinCode, program), readCode, options);
+      return await apart.#pin(program, () => frameOf(Kind.pinCode, withoutData(program)), readCode, options);
     } finally {
       await apart.stop();
       this.#pinning.delete(apart);

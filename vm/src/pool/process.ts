@@ -109,9 +109,9 @@ export class ExecutorProcess {
   }
 
   /** Sends one request and waits for its answer. Rejects with ProcessGone, or with what `kill` was told. */
-  ask(frame: Uint8Array, maxPayload: number): Promise<Frame> {
+  ask(frame: Uint8Array | readonly Uint8Array[], maxPayload: number): Promise<Frame> {
     const answer = this.#answer(maxPayload + ANSWER_SLACK_BYTES);
-    this.#stream.write(frame);
+    for (const piece of frame instanceof Uint8Array ? [frame] : frame) this.#stream.write(piece);
     return answer;
   }
 

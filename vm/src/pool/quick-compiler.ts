@@ -3,8 +3,8 @@ import { setFlagsFromString } from "node:v8";
 import type { ProgramId } from "../formats/bytes.ts";
 import type { Forms } from "../run/forms.ts";
 import { type CompiledProgram, compileProgram } from "../run/runner.ts";
-import { WITH_VECTORS } from "../vectors/section.ts";
-import { lastCustomSection, withCustomSection } from "../wasm/sections.ts";
+import { nativeForm } from "../vectors/section.ts";
+import { withCustomSection } from "../wasm/sections.ts";
 
 /** What is hot is optimised in this thread: so an interpreter's loop is by the time that its script begins. */
 const TIERS = ["liftoff", "wasm-tier-up", "wasm-dynamic-tiering", "wasm-sync-tier-up"];
@@ -23,9 +23,6 @@ export function quickly<T>(work: () => T): T {
 
 /** As `compileProgram`. The bytes get a mark, or the engine would give the same code when they are compiled as usual. */
 export function compileQuickly(pinned: Uint8Array, id: ProgramId, forms?: Forms): CompiledProgram {
-  return quickly(() => compileProgram(marked(pinned), id, forms));
-}
-
-function marked(pinned: Uint8Array): Uint8Array {
-  return withCustomSection(lastCustomSection(pinned, WITH_VECTORS) ?? pinned, "conun.quick", new Uint8Array(0));
+  const marked = withCustomSection(forms ? pinned : nativeForm(pinned), "conun.quick", new Uint8Array(0));
+  return quickly(() => compileProgram(marked, id, forms));
 }

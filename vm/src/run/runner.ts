@@ -39,19 +39,32 @@ export interface CompiledProgram {
   readonly speculative: WasmModule | undefined;
 }
 
+/** From this size on the exact form is compiled when a task first needs it: the engine keeps a copy of each form. */
+const LARGE_BYTES = 64 * 2 ** 20;
+
 /**
  * Compiles a pinned module (`pin`). In Node this is synchronous; a browser's main thread refuses large modules here, use
  * {@link compileProgramAsync} or a worker.
  *
  * @param id What `pin` gave for it, if known; else it is computed.
- * @param forms Likewise.
+ * @param forms Likewise. Neither they nor the module may be changed afterwards.
  * @throws VmError `not-pinned` if the bytes are no pinned module.
  */
 export function compileProgram(pinned: Uint8Array, id?: ProgramId, forms?: Forms): CompiledProgram {
   try {
     const { exact, speculative } = formsOf(pinned, forms);
-    const module = checked(new engine.Module(exact));
-    return { id: id ?? programId(pinned), module, speculative: speculative && new engine.Module(speculative) };
+    const first = checked(new engine.Module((speculative ?? exact)()));
+    const compiled = { id: id ?? programId(pinned), speculative: speculative && first };
+    if (speculative === undefined) return { ...compiled, module: first };
+    if (pinned.length < LARGE_BYTES) return { ...compiled, module: new engine.Module(exact()) };
+    let module: WasmModule | undefined;
+    return {
+      ...compiled,
+      get module(): WasmModule {
+        module ??= new engine.Module(exact());
+        return module;
+      },
+    };
   } catch (error) {
     throw error instanceof engine.CompileError ? notPinned(error) : error;
   }
@@ -61,8 +74,8 @@ export function compileProgram(pinned: Uint8Array, id?: ProgramId, forms?: Forms
 export async function compileProgramAsync(pinned: Uint8Array, id?: ProgramId, forms?: Forms): Promise<CompiledProgram> {
   try {
     const { exact, speculative } = formsOf(pinned, forms);
-    const module = checked(await engine.compile(exact));
-    const form = speculative && (await engine.compile(speculative));
+    const module = checked(await engine.compile(exact()));
+    const form = speculative && (await engine.compile(speculative()));
     return { id: id ?? programId(pinned), module, speculative: form };
   } catch (error) {
     throw error instanceof engine.CompileError ? notPinned(error) : error;

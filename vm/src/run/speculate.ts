@@ -7,7 +7,7 @@ import type { Code } from "../wasm/code.ts";
 import { decode } from "../wasm/decode.ts";
 import { PINNED_SCALE } from "../wasm/limits.ts";
 import { Op } from "../wasm/opcodes.ts";
-import { CODE_SECTION, replaceSections, writeBodies } from "../wasm/sections.ts";
+import { bodiesOf, bodyPieces, CODE_SECTION, replaceSections } from "../wasm/sections.ts";
 import { type Body, countLocals, F32, F64, type Module, V128, type ValType, VOID } from "../wasm/types.ts";
 import { vectorNumber } from "../wasm/vectors.ts";
 import { Writer } from "../wasm/writer.ts";
@@ -77,19 +77,23 @@ export function speculate(pinned: Uint8Array): Uint8Array | undefined {
   const status = module.exports.find(({ name }) => name === EXPORTS.status)?.index;
   if (status === undefined) return undefined;
   const context = checkModule(module);
-  const codes = module.bodies.map((body) => codeOf(context, body));
-  const chosen = codes.map((code) => worthwhile(module, code));
-  if (!chosen.includes(true)) return undefined;
-  const halts = mayHalt(module, codes, status);
-  const bodies = module.bodies.map((body, index) => {
-    const func = module.importedFuncs + index;
-    const code = codes[index] as Code;
-    const covered = chosen[index]
-      ? coveredTests(openFunction(context, func), (at) => canonicalised(module, code, at))
-      : undefined;
-    return new Rewriter(module, body, code, func, status, halts).body(covered);
+  const halting = new Halting(module, status);
+  const chosen = module.bodies.map((body, index) => {
+    const code = codeOf(context, body);
+    halting.read(module.importedFuncs + index, code);
+    return worthwhile(module, code);
   });
-  return replaceSections(pinned, new Map([[CODE_SECTION, (out: Writer) => writeBodies(out, bodies)]]));
+  if (!chosen.includes(true)) return undefined;
+  const halts = halting.result();
+  const bodies = bodiesOf(pinned).map((before, index) => {
+    if (!chosen[index]) return before;
+    const func = module.importedFuncs + index;
+    const checker = openFunction(context, func);
+    const { code } = checker;
+    const covered = coveredTests(checker, (at) => canonicalised(module, code, at));
+    return new Rewriter(module, module.bodies[index] as Body, code, func, status, halts).body(covered);
+  });
+  return replaceSections(pinned, new Map([[CODE_SECTION, bodyPieces(bodies)]]));
 }
 
 /** Whether a function makes NaNs canonical inside a loop, and is left by `return` or at its end only. */
@@ -126,42 +130,57 @@ function worthwhile(module: Module, code: Code): boolean {
   return found;
 }
 
-/** By function index: whether calling it could end the task as halted. Indirect calls: the entry behind the last. */
-function mayHalt(module: Module, codes: readonly Code[], status: number): Uint8Array {
-  const indirect = module.funcs.length;
-  const halts = new Uint8Array(indirect + 1);
-  const callers: number[][] = Array.from({ length: indirect + 1 }, () => []);
-  const queue: number[] = [];
-  const refer = (func: number): void => {
-    (callers[func] as number[]).push(indirect);
-  };
-  for (const func of referencedFunctions(module)) refer(func);
-  codes.forEach((code, body) => {
-    const func = module.importedFuncs + body;
+/** Finds the functions whose call could end the task as halted. */
+class Halting {
+  /** The node that stands for indirect calls, behind those of functions. */
+  private readonly indirect: number;
+  private readonly status: number;
+  private readonly callers: number[][];
+  private readonly queue: number[] = [];
+
+  constructor(module: Module, status: number) {
+    this.indirect = module.funcs.length;
+    this.status = status;
+    this.callers = Array.from({ length: this.indirect + 1 }, () => []);
+    for (const func of referencedFunctions(module)) this.calls(this.indirect, func);
+  }
+
+  private calls(caller: number, callee: number): void {
+    const callers = this.callers[callee] as number[];
+    if (callers.at(-1) !== caller) callers.push(caller);
+  }
+
+  read(func: number, code: Code): void {
     for (let index = 0; index < code.length; index++) {
       const a = code.a[index] as number;
       switch (code.op[index]) {
         case Op.globalSet:
-          if (a === status && !(code.op[index - 1] === Op.i32Const && code.a[index - 1] !== Status.halted))
-            queue.push(func);
+          if (a === this.status && !(code.op[index - 1] === Op.i32Const && code.a[index - 1] !== Status.halted))
+            this.queue.push(func);
           break;
         case Op.refFunc:
-          refer(a);
+          this.calls(this.indirect, a);
           break;
         case Op.call:
-          (callers[a] as number[]).push(func);
+          this.calls(func, a);
           break;
         case Op.callIndirect:
-          (callers[indirect] as number[]).push(func);
+          this.calls(func, this.indirect);
       }
     }
-  });
-  for (let func = queue.pop(); func !== undefined; func = queue.pop()) {
-    if (halts[func]) continue;
-    halts[func] = 1;
-    queue.push(...(callers[func] as number[]));
   }
-  return halts;
+
+  /** By function index, once all are read. Indirect calls: the entry behind the last. */
+  result(): Uint8Array {
+    const { queue } = this;
+    const halts = new Uint8Array(this.indirect + 1);
+    for (let func = queue.pop(); func !== undefined; func = queue.pop()) {
+      if (halts[func]) continue;
+      halts[func] = 1;
+      for (const caller of this.callers[func] as number[]) queue.push(caller);
+    }
+    return halts;
+  }
 }
 
 class Rewriter {
@@ -190,11 +209,11 @@ class Rewriter {
   /**
    * The body with its locals, in the speculative form or as it was.
    *
-   * @param covered Where floats are made canonical that need not be added up; undefined to leave the body as it is.
+   * @param covered Where floats are made canonical that need not be added up.
    */
-  body(covered: ReadonlySet<number> | undefined): Uint8Array {
+  body(covered: ReadonlySet<number>): Uint8Array {
     const { code, out, source, accumulators } = this;
-    if (covered && this.firstLocal + KINDS * ACCUMULATORS <= MAX_LOCALS) this.plan(covered);
+    if (this.firstLocal + KINDS * ACCUMULATORS <= MAX_LOCALS) this.plan(covered);
     out.locals([...source.locals, ...accumulators.map(({ type }) => ({ count: 1, type }))]);
     if (accumulators.length === 0) {
       out.raw(this.module.bytes.subarray(source.start, source.end));

@@ -5,7 +5,14 @@ import { decode } from "../wasm/decode.ts";
 import { MAX_NESTING, PINNED_SCALE } from "../wasm/limits.ts";
 import { Op } from "../wasm/opcodes.ts";
 import { Reader } from "../wasm/reader.ts";
-import { CODE_SECTION, GLOBAL_SECTION, replaceSections, writeBodies } from "../wasm/sections.ts";
+import {
+  bodiesOf,
+  bodyPieces,
+  CODE_SECTION,
+  GLOBAL_SECTION,
+  type NewSection,
+  replaceSections,
+} from "../wasm/sections.ts";
 import { type Body, I32, type Module } from "../wasm/types.ts";
 import { Writer } from "../wasm/writer.ts";
 
@@ -30,19 +37,21 @@ export function steady(bytes: Uint8Array): Uint8Array | undefined {
   const context = checkModule(module);
   const zero = module.globalTypes.length;
   let found = false;
-  const bodies = module.bodies.map((body, index) => {
+  const bodies = bodiesOf(bytes).map((before, index) => {
+    const body = module.bodies[index] as Body;
     // Every body is needed once: its code is not kept.
     const checker = openFunction({ ...context, codes: new Map() }, module.importedFuncs + index);
     const nests = isWorthwhile(body, checker.code) ? findSummands(checker) : NO_NESTS;
-    if (nests.size > 0) found = true;
+    if (nests.size === 0) return before;
+    found = true;
     return rewrite(module, body, checker.code, nests, zero);
   });
   if (!found) return undefined;
   return replaceSections(
     bytes,
-    new Map([
+    new Map<number, NewSection>([
       [GLOBAL_SECTION, addZero],
-      [CODE_SECTION, (out: Writer) => writeBodies(out, bodies)],
+      [CODE_SECTION, bodyPieces(bodies)],
     ]),
   );
 }

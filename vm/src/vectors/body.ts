@@ -3,11 +3,11 @@ import { typeOf } from "../wasm/check.ts";
 import type { Checker } from "../wasm/checker.ts";
 import type { Code } from "../wasm/code.ts";
 import { Op } from "../wasm/opcodes.ts";
-import { F32, F64, I32, I64, type Module, V128, VECTOR_BLOCK, type ValType } from "../wasm/types.ts";
+import { F32, F64, type FuncType, I32, I64, type Module, V128, VECTOR_BLOCK, type ValType } from "../wasm/types.ts";
 import { isVector, type VectorOp, vectorOp } from "../wasm/vectors.ts";
 import { Writer } from "../wasm/writer.ts";
 import { formOf, helperName } from "./forms.ts";
-import { type HalvedLocals, halved, halvedLocals } from "./halves.ts";
+import { type HalvedLocals, halved, halvedLocals, takesVectors } from "./halves.ts";
 
 /** What bodies share. */
 export interface Surroundings {
@@ -15,6 +15,7 @@ export interface Surroundings {
   readonly pair: number;
   /** Index of the function of an instruction. */
   readonly helper: (name: string) => number;
+  readonly withPlaces: boolean;
 }
 
 /** i64 instructions that no other pass writes. */
@@ -35,7 +36,9 @@ const WORDS = 6;
 export interface LoweredBody {
   readonly bytes: Uint8Array;
   /** Pairs: an offset behind the locals, and the offset in the module that the code there comes from. */
-  readonly places: Int32Array;
+  readonly places: readonly number[];
+  /** Whether it had a vector anywhere, or calls what takes or gives one. */
+  readonly hasVectors: boolean;
 }
 
 /** Writes a function's body, locals included, without vectors. Dead code is left out. */
@@ -45,6 +48,7 @@ export function lowerBody(module: Module, func: number, checker: Checker, around
 
 class BodyLowering {
   private readonly module: Module;
+  private readonly type: FuncType;
   private readonly checker: Checker;
   private readonly code: Code;
   private readonly shape: Shape;
@@ -66,7 +70,8 @@ class BodyLowering {
     this.end = module.bodies[func - module.importedFuncs]?.end ?? 0;
     this.around = around;
     this.locals = halvedLocals(checker.locals);
-    this.params = halved(typeOf(module, func).params).length;
+    this.type = typeOf(module, func);
+    this.params = halved(this.type.params).length;
     module.globalTypes.forEach(({ type }, index) => {
       if (type === V128) this.highGlobals.set(index, module.globalTypes.length + this.highGlobals.size);
     });
@@ -75,9 +80,14 @@ class BodyLowering {
   run(): LoweredBody {
     const { code, checker, shape } = this;
     const places: number[] = [];
+    let hasVectors = checker.locals.includes(V128) || takesVectors(this.type);
     for (let index = 0; index < code.length; index++) {
-      if (shape.live[index] !== 0) places.push(this.out.length, code.at[index] as number);
-      if (shape.live[index] !== 0) this.instruction(index, code.op[index] as number, code.a[index] as number);
+      if (shape.live[index] !== 0) {
+        const [op, a] = [code.op[index] as number, code.a[index] as number];
+        if (this.around.withPlaces) places.push(this.out.length, code.at[index] as number);
+        hasVectors ||= this.meetsVector(op, a);
+        this.instruction(index, op, a);
+      }
       checker.step(index);
     }
     const own = this.locals.types.slice(this.params);
@@ -85,7 +95,25 @@ class BodyLowering {
     const temporaries = [...Array.from({ length: WORDS }, () => I64), I32];
     body.locals([...own, ...temporaries].map((type) => ({ count: 1, type })));
     body.raw(this.out.view());
-    return { bytes: body.bytes(), places: Int32Array.from(places) };
+    return { bytes: body.bytes(), places, hasVectors };
+  }
+
+  private meetsVector(op: number, a: number): boolean {
+    const { module } = this;
+    switch (op) {
+      case Op.call:
+        return takesVectors(typeOf(module, a));
+      case Op.callIndirect:
+      case Op.block:
+      case Op.loop:
+      case Op.if:
+        return a === VECTOR_BLOCK || (a >= 0 && takesVectors(module.types[a] as FuncType));
+      case Op.globalGet:
+      case Op.globalSet:
+        return this.highGlobals.has(a);
+      default:
+        return isVector(op);
+    }
   }
 
   /** A temporary local: 64 bits each, but for the last, which holds an address or a condition. */

@@ -4,9 +4,11 @@ import { type FuncType, I64, V128, type ValType } from "../wasm/types.ts";
 export const halved = (types: readonly ValType[]): ValType[] =>
   types.flatMap((type) => (type === V128 ? [I64, I64] : [type]));
 
+export const takesVectors = ({ params, results }: FuncType): boolean => params.includes(V128) || results.includes(V128);
+
 export function halvedType(type: FuncType): FuncType {
   const { params, results } = type;
-  return params.includes(V128) || results.includes(V128) ? { params: halved(params), results: halved(results) } : type;
+  return takesVectors(type) ? { params: halved(params), results: halved(results) } : type;
 }
 
 /** Where a function's locals stand once vectors are two words each. */

@@ -7,7 +7,16 @@ import { decode } from "../wasm/decode.ts";
 import { encodeGlobals, encodeTypes } from "../wasm/encode.ts";
 import { WasmError } from "../wasm/error.ts";
 import { Op } from "../wasm/opcodes.ts";
-import { CODE_SECTION, GLOBAL_SECTION, replaceSections, writeBodies } from "../wasm/sections.ts";
+import type { Rewritten } from "../wasm/places.ts";
+import {
+  CODE_SECTION,
+  FUNCTION_SECTION,
+  GLOBAL_SECTION,
+  type NewSection, replaceSections,
+  TYPE_SECTION,
+  bodyPieces,
+  writeList,
+} from "../wasm/sections.ts";
 import {
   type Body,
   type ConstExpr,
@@ -16,23 +25,18 @@ import {
   I64,
   type Module,
   V128,
-  type ValType,
 } from "../wasm/types.ts";
 import { isVector } from "../wasm/vectors.ts";
 import { Writer } from "../wasm/writer.ts";
 import { lowerBody } from "./body.ts";
-import { halvedType } from "./halves.ts";
+import { halvedType, takesVectors } from "./halves.ts";
 import { vectorHelpersWasm } from "./helpers-wasm.ts";
-
-const TYPE_SECTION = 1;
-const FUNCTION_SECTION = 3;
 
 /** Whether a module has vectors at all. */
 export function hasVectors(context: CheckContext): boolean {
   const { module } = context;
-  const isIn = (types: readonly ValType[]): boolean => types.includes(V128);
   return (
-    module.types.some(({ params, results }) => isIn(params) || isIn(results)) ||
+    module.types.some(takesVectors) ||
     module.globalTypes.some(({ type }) => type === V128) ||
     module.bodies.some((body) => {
       if (body.locals.some(({ type }) => type === V128)) return true;
@@ -44,33 +48,9 @@ export function hasVectors(context: CheckContext): boolean {
 }
 
 /** A module without vectors. */
-export interface LoweredVectors {
-  readonly bytes: Uint8Array;
-  /** For each function where its code comes from: pairs of an offset behind its locals and one in the old module. */
-  readonly places: readonly Int32Array[];
-}
-
-/** Finds the offset in the old module that an offset in the new one comes from. */
-export function sourceOffsets({ places }: LoweredVectors, lowered: Module): (offset: number) => number {
-  const starts = lowered.bodies.map(({ start }) => start);
-  return (offset) => {
-    const body = lastAtMost(starts.length, (index) => starts[index] as number, offset);
-    const pairs = places[body];
-    if (pairs === undefined) return -1;
-    const at = offset - (starts[body] as number);
-    return pairs[2 * lastAtMost(pairs.length / 2, (index) => pairs[2 * index] as number, at) + 1] ?? -1;
-  };
-}
-
-/** Index of the last of `count` ascending values that is at most `most`; -1 if there is none. */
-function lastAtMost(count: number, value: (index: number) => number, most: number): number {
-  let [from, to] = [0, count];
-  while (from < to) {
-    const middle = (from + to) >>> 1;
-    if (value(middle) <= most) from = middle + 1;
-    else to = middle;
-  }
-  return from - 1;
+export interface LoweredVectors extends Rewritten {
+  /** Indices of the bodies that had something of vectors. */
+  readonly changed: readonly number[];
 }
 
 /**
@@ -78,35 +58,33 @@ function lastAtMost(count: number, value: (index: number) => number, most: numbe
  * stands for, most of it in functions behind the module's own. Control and calls stay as they were, so that both modules
  * can be metered alike.
  *
+ * @param withPlaces Whether to take down where its code comes from.
  * @throws WasmError If two function types cannot be told apart any more.
  */
-export function lowerVectors(context: CheckContext): LoweredVectors {
+export function lowerVectors(context: CheckContext, withPlaces = false): LoweredVectors {
   const { module } = context;
   requireDistinct(context);
   const helpers = new Helpers(module);
   const pair = module.types.length;
+  const around = { pair, withPlaces, helper: (name: string) => helpers.indexOf(name) };
   const lowered = module.bodies.map((_, index) => {
     const func = module.importedFuncs + index;
-    return lowerBody(module, func, openFunction(context, func), { pair, helper: (name) => helpers.indexOf(name) });
+    return lowerBody(module, func, openFunction(context, func), around);
   });
   const bodies = lowered.map(({ bytes }) => bytes);
   const { types, funcs, code } = helpers.placed(pair + 1);
   const pairType: FuncType = { params: [], results: [I64, I64] };
   const bytes = replaceSections(
     module.bytes,
-    new Map([
+    new Map<number, NewSection>([
       [TYPE_SECTION, (out: Writer) => encodeTypes(out, [...module.types.map(halvedType), pairType, ...types])],
       [FUNCTION_SECTION, (out: Writer) => writeList(out, [...module.funcs.slice(module.importedFuncs), ...funcs])],
       [GLOBAL_SECTION, (out: Writer) => encodeGlobals(out, halvedGlobals(module), (func) => func)],
-      [CODE_SECTION, (out: Writer) => writeBodies(out, [...bodies, ...code])],
+      [CODE_SECTION, bodyPieces([...bodies, ...code])],
     ]),
   );
-  return { bytes, places: lowered.map(({ places }) => places) };
-}
-
-function writeList(out: Writer, numbers: readonly number[]): void {
-  out.u32(numbers.length);
-  for (const number of numbers) out.u32(number);
+  const changed = lowered.flatMap(({ hasVectors }, index) => (hasVectors ? [index] : []));
+  return { bytes, changed, places: withPlaces ? lowered.map(({ places }) => Int32Array.from(places)) : [] };
 }
 
 /** Vectors' low halves in their place, the high ones behind all globals, in their order. */

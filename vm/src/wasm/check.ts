@@ -59,6 +59,9 @@ function declaredFunctions(module: Module): Set<number> {
 export function checkModule(module: Module): CheckContext {
   const types = module.types.length;
   for (const type of module.funcs) if (type >= types) invalid(`unknown type ${type}`);
+  for (const tag of module.tags) {
+    if ((module.types[tag] ?? invalid(`unknown type ${tag}`)).results.length > 0) invalid("non-empty tag result type");
+  }
   if (module.memories.length > 1) {
     throw new WasmError("unsupported", "more than one memory", 0, "multi-memory");
   }
@@ -101,12 +104,15 @@ export function typeOf(module: Module, func: number): FuncType {
   return module.types[module.funcs[func] as number] as FuncType;
 }
 
-/** The instructions of a body, which are decoded once. */
+/** Bytes of a module up to which its bodies stay decoded: that takes six times their size. */
+const KEPT_CODE_BYTES = 16 * 2 ** 20;
+
+/** The instructions of a body; those of all but the largest programs are decoded once. */
 export function codeOf({ module, codes }: CheckContext, body: Body): Code {
   let code = codes.get(body);
   if (code === undefined) {
     code = readCode(module, body);
-    codes.set(body, code);
+    if ((module.bodies.at(-1) as Body).end <= KEPT_CODE_BYTES) codes.set(body, code);
   }
   return code;
 }

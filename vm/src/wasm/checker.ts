@@ -1,4 +1,4 @@
-import type { Code } from "./code.ts";
+import { CLAUSE, type Code } from "./code.ts";
 import { WasmError } from "./error.ts";
 import { MAX_NESTING } from "./limits.ts";
 import {
@@ -16,6 +16,8 @@ import {
 import {
   type Body,
   countLocals,
+  EXNREF,
+  EXTERNREF,
   F32,
   F64,
   FUNCREF,
@@ -53,7 +55,7 @@ const CONSTANTS: Readonly<Record<number, ValType>> = {
 const RANGE: readonly ValType[] = [I32, I32, I32];
 const NONE: FuncType = { params: [], results: [] };
 const SINGLE = new Map<number, FuncType>(
-  [I32, I64, F32, F64, V128, FUNCREF, 0x6f].map((type) => [type - 128, { params: [], results: [type] }]),
+  [I32, I64, F32, F64, V128, FUNCREF, EXTERNREF, EXNREF].map((type) => [type - 128, { params: [], results: [type] }]),
 );
 
 /** Types of a block; `undefined` if the type index does not exist. */
@@ -285,7 +287,8 @@ export class Checker {
         this.setUnreachable();
         return;
       case Op.block:
-      case Op.loop: {
+      case Op.loop:
+      case Op.try: {
         const type = this.block(a);
         this.expectAll(type.params);
         this.pushFrame(op, type);
@@ -312,6 +315,15 @@ export class Checker {
         this.pushAll(frame.type.results);
         return;
       }
+      case Op.tryTable:
+      case Op.catch:
+      case Op.catchAll:
+      case Op.delegate:
+      case Op.throw:
+      case Op.throwRef:
+      case Op.rethrow:
+        this.exception(op, a, code.b[index] as number);
+        return;
       case Op.br:
         this.expectAll(this.labelTypes(this.label(a)));
         this.setUnreachable();
@@ -471,6 +483,40 @@ export class Checker {
       this.expect(I32);
       this.push(type);
     } else this.invalid(`unexpected ${opName(op)}`);
+  }
+
+  /** What an exception of this kind carries. */
+  private payload(tag: number): readonly ValType[] {
+    const type = this.context.module.tags[tag >>> 0];
+    if (type === undefined) this.invalid(`unknown tag ${tag >>> 0}`);
+    return this.funcType(type).params;
+  }
+
+  private exception(op: number, a: number, b: number): void {
+    if (op === Op.tryTable) {
+      const clauses = this.code.tables[b] as Int32Array;
+      for (let at = 0; at < clauses.length; at += 3) {
+        const [kind = 0, tag = 0, label = 0] = clauses.subarray(at, at + 3);
+        const given = [...(kind & CLAUSE.all ? [] : this.payload(tag)), ...(kind & CLAUSE.ref ? [EXNREF] : [])];
+        if (!sameTypes(given, this.labelTypes(this.label(label)))) this.invalid("type mismatch: catch and its label");
+      }
+      const type = this.block(a);
+      this.expectAll(type.params);
+      this.pushFrame(op, type);
+    } else if (op === Op.catch || op === Op.catchAll) {
+      const { op: before, type } = this.popFrame();
+      if (before !== Op.try && before !== Op.catch) throw new WasmError("malformed", "catch without try", this.at);
+      this.pushFrame(op, { params: op === Op.catch ? this.payload(a) : [], results: type.results });
+    } else if (op === Op.delegate) {
+      const { op: before, type } = this.popFrame();
+      if (before !== Op.try) throw new WasmError("malformed", "delegate without try", this.at);
+      this.label(a);
+      this.pushAll(type.results);
+    } else {
+      if (op !== Op.rethrow) this.expectAll(op === Op.throw ? this.payload(a) : [EXNREF]);
+      else if (this.label(a).op !== Op.catch && this.label(a).op !== Op.catchAll) this.invalid("invalid rethrow label");
+      this.setUnreachable();
+    }
   }
 
   private vector({ pops, push, immediate, lanes, width }: VectorOp, a: number, b: number): void {

@@ -11,8 +11,10 @@ import { isVector, RELAXED, VECTOR, type VectorOp, vectorOp } from "./vectors.ts
  *
  * | instruction | a | b |
  * |---|---|---|
- * | block, loop, if | block type (s33: type index, or a value type minus 128, or EMPTY_BLOCK) | |
- * | br, br_if | label depth | |
+ * | block, loop, if, try | block type (s33: type index, or a value type minus 128, or EMPTY_BLOCK) | |
+ * | try_table | block type | index into `tables`: kind, tag and label depth of each clause |
+ * | br, br_if, rethrow, delegate | label depth | |
+ * | throw, catch | tag index | |
  * | br_table | index into `tables`: label depths, the default last | |
  * | call, ref.func | function index | |
  * | call_indirect | type index | table index |
@@ -41,7 +43,6 @@ export interface Code {
 
 /** Instructions that are known but not supported, by their first byte. */
 const UNSUPPORTED: readonly (readonly [what: string, feature: Feature, bytes: readonly number[]])[] = [
-  ["exception-handling instruction", "exceptions", [0x06, 0x07, 0x08, 0x09, 0x0a, 0x18, 0x19, 0x1f]],
   ["tail call", "tail-calls", [0x12, 0x13, 0x15]],
   ["typed function reference instruction", "typed-references", [0x14, 0xd4, 0xd5, 0xd6]],
   ["garbage-collection instruction", "gc", [0xd3, 0xfb]],
@@ -145,6 +146,10 @@ export function readCode(module: Module, body: Body): Code {
       case Op.tableGrow:
       case Op.tableSize:
       case Op.tableFill:
+      case Op.throw:
+      case Op.catch:
+      case Op.rethrow:
+      case Op.delegate:
         a[length] = reader.u32();
         break;
       case Op.i32Const:
@@ -163,7 +168,9 @@ export function readCode(module: Module, body: Body): Code {
         break;
       case Op.block:
       case Op.loop:
-      case Op.if: {
+      case Op.if:
+      case Op.try:
+      case Op.tryTable: {
         const type = reader.s33();
         if (type < 0 && type !== -64) {
           reader.pos = start + 1;
@@ -171,6 +178,7 @@ export function readCode(module: Module, body: Body): Code {
         } else {
           a[length] = type;
         }
+        if (code === Op.tryTable) b[length] = tables.push(readClauses(reader)) - 1;
         break;
       }
       case Op.brTable: {
@@ -220,6 +228,8 @@ export function readCode(module: Module, body: Body): Code {
       case Op.drop:
       case Op.select:
       case Op.refIsNull:
+      case Op.throwRef:
+      case Op.catchAll:
         break;
       default:
         if (!isLoad(code) && !isStore(code)) unsupported(code, start);
@@ -236,6 +246,19 @@ export function readCode(module: Module, body: Body): Code {
     at: at.slice(0, length),
     tables,
   };
+}
+
+/** Bits of the kind of a clause of `try_table`: it hands on the exception itself; it catches whatever comes. */
+export const CLAUSE = { ref: 1, all: 2 } as const;
+
+function readClauses(reader: Reader): Int32Array {
+  const clauses = new Int32Array(3 * reader.count("catch clauses", MAX_BR_TABLE));
+  for (let at = 0; at < clauses.length; at += 3) {
+    const kind = reader.byte();
+    if (kind > (CLAUSE.ref | CLAUSE.all)) reader.fail("malformed catch clause", reader.pos - 1);
+    clauses.set([kind, kind & CLAUSE.all ? 0 : reader.u32(), reader.u32()], at);
+  }
+  return clauses;
 }
 
 function alignment(reader: Reader): number {

@@ -29,8 +29,10 @@ export const DEEP_STACK = "conun.deep-stack";
 /** The custom section that Go's linker writes. */
 export const GO_BUILD_ID = "go:buildid";
 const CODE = 10;
-/** Rank of a section by id: the order in which they must stand (data count, 12, stands before code). */
-const RANK: readonly number[] = [0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 11, 12, 10];
+/** Rank of a section by id: the order in which they must stand (data count, 12, before code; tags, 13, before globals). */
+export const RANK: readonly number[] = [0, 1, 2, 3, 4, 5, 7, 8, 9, 10, 12, 13, 11, 6];
+/** What an import or an export of a tag is called. */
+const TAG = 4;
 
 function readLimits(reader: Reader, what: "table" | "memory"): Limits {
   const at = reader.pos;
@@ -188,7 +190,6 @@ export function decode(bytes: Uint8Array, scale = 1): Module {
       if (name === GO_BUILD_ID) isGo = true;
       reader.pos = end;
     } else {
-      if (id === 13) throw new WasmError("unsupported", "tag section", at, "exceptions");
       const next = RANK[id];
       if (next === undefined) return reader.fail("malformed section id", at);
       if (next <= rank) reader.fail("unexpected content after last section", at);
@@ -240,6 +241,7 @@ const NOTHING: Sections = {
   tables: [],
   memories: [],
   globals: [],
+  tags: [],
   exports: [],
   start: undefined,
   elements: [],
@@ -253,15 +255,30 @@ const SECTIONS: Readonly<Record<number, (reader: Reader) => Partial<Sections>>> 
   2: (reader) => ({ imports: items(reader, "imports", limit.MAX_IMPORTS, readImport) }),
   3: (reader) => ({ declared: items(reader, "functions", limit.MAX_FUNCS, (inner) => inner.u32()) }),
   4: (reader) => ({ tables: items(reader, "tables", limit.MAX_TABLES, readTableType) }),
-  5: (reader) => ({ memories: items(reader, "memories", 100, (inner) => readLimits(inner, "memory")) }),
-  6: (reader) => ({ globals: items(reader, "globals", limit.MAX_GLOBALS, readGlobal) }),
-  7: (reader) => ({ exports: items(reader, "exports", limit.MAX_EXPORTS, readExport) }),
+  5: (reader) => ({ memories: readMemories(reader) }),
+  6: (reader) => ({ globals: readGlobals(reader) }),
+  7: (reader) => ({ exports: items(reader, "exports", limit.MAX_EXPORTS, readExport).flat() }),
   8: (reader) => ({ start: reader.u32() }),
   9: (reader) => ({ elements: items(reader, "element segments", limit.MAX_SEGMENTS, readElement) }),
   10: (reader) => ({ bodies: items(reader, "function bodies", limit.MAX_FUNCS, readBody) }),
   11: (reader) => ({ data: items(reader, "data segments", limit.MAX_SEGMENTS, readData) }),
   12: (reader) => ({ dataCount: reader.u32() }),
+  13: (reader) => ({ tags: items(reader, "tags", limit.MAX_TAGS, readTag) }),
 };
+
+function readTag(reader: Reader): number {
+  if (reader.byte() !== 0) reader.fail("malformed tag attribute", reader.pos - 1);
+  return reader.u32();
+}
+
+const readGlobals = (reader: Reader): Global[] => items(reader, "globals", limit.MAX_GLOBALS, readGlobal);
+const readMemories = (reader: Reader): Limits[] =>
+  items(reader, "memories", 100, (inner) => readLimits(inner, "memory"));
+
+/** The contents of a global section, and of a memory section; of a program or of a pinned module. */
+export const decodeGlobals = (section: Uint8Array): Global[] =>
+  readGlobals(new Reader(section, 0, section.length, limit.PINNED_SCALE));
+export const decodeMemories = (section: Uint8Array): Limits[] => readMemories(new Reader(section));
 
 const readGlobal = (reader: Reader): Global => ({ type: readGlobalType(reader), init: readConst(reader) });
 
@@ -279,19 +296,19 @@ function readImport(reader: Reader): Import {
       return { module, name, desc: { kind: "memory", memory: readLimits(reader, "memory") } };
     case 3:
       return { module, name, desc: { kind: "global", global: readGlobalType(reader) } };
-    case 4:
+    case TAG:
       throw new WasmError("unsupported", "imported tag", at, "exceptions");
     default:
       return reader.fail("malformed import kind", at);
   }
 }
 
-function readExport(reader: Reader): Export {
+function readExport(reader: Reader): Export[] {
   const name = reader.name();
   const at = reader.pos;
   const byte = reader.byte();
   const kind = KINDS[byte];
-  if (byte === 4) throw new WasmError("unsupported", "exported tag", at, "exceptions");
-  if (kind === undefined) return reader.fail("malformed export kind", at);
-  return { name, kind, index: reader.u32() };
+  if (kind === undefined && byte !== TAG) return reader.fail("malformed export kind", at);
+  const index = reader.u32();
+  return kind === undefined ? [] : [{ name, kind, index }];
 }

@@ -3,6 +3,7 @@ import {
   type ConstExpr,
   type DataSegment,
   type ElementSegment,
+  type Export,
   type ExternKind,
   F32,
   F64,
@@ -10,6 +11,7 @@ import {
   type Global,
   I32,
   I64,
+  type Limits,
 } from "./types.ts";
 import { Writer } from "./writer.ts";
 
@@ -43,6 +45,14 @@ export function encodeGlobals(out: Writer, globals: readonly Global[], index: Fu
   }
 }
 
+export function encodeExports(out: Writer, exports: readonly Export[]): void {
+  out.u32(exports.length);
+  for (const { name, kind, index } of exports) {
+    out.name(name);
+    out.indexed(EXTERN_KIND[kind], index);
+  }
+}
+
 export function encodeElements(out: Writer, elements: readonly ElementSegment[], index: FunctionIndex): void {
   out.u32(elements.length);
   for (const { mode, table, offset, type, items } of elements) {
@@ -58,28 +68,23 @@ export function encodeElements(out: Writer, elements: readonly ElementSegment[],
   }
 }
 
-/** The data section as a whole. It may be most of a module, so that its bytes are copied only once. */
-export function writeDataSection(
-  out: Writer,
-  data: readonly Pick<DataSegment, "offset" | "bytes">[],
-  index: FunctionIndex,
-): void {
+export function encodeLimits(out: Writer, { min, max }: Limits): void {
+  out.indexed(max === undefined ? 0 : 1, min);
+  if (max !== undefined) out.u32(max);
+}
+
+/** The contents of the data section. It may be most of a module, so that its bytes are not copied. */
+export function dataPieces(data: readonly Pick<DataSegment, "offset" | "bytes">[]): Uint8Array[] {
   const heads = data.map(({ offset, bytes }) => {
     const head = new Writer(16);
     head.u32(offset ? 0 : 1);
-    if (offset) encodeConst(head, offset, index);
+    if (offset) encodeConst(head, offset, (func) => func); // offsets name no functions
     head.u32(bytes.length);
     return head.view();
   });
   const count = new Writer(8);
   count.u32(data.length);
-  out.byte(11);
-  out.u32(data.reduce((sum, { bytes }, at) => sum + bytes.length + (heads[at] as Uint8Array).length, count.length));
-  out.raw(count.view());
-  data.forEach(({ bytes }, at) => {
-    out.raw(heads[at] as Uint8Array);
-    out.raw(bytes);
-  });
+  return [count.view(), ...data.flatMap(({ bytes }, at) => [heads[at] as Uint8Array, bytes])];
 }
 
 /** The section with the functions' names, for people who read traces. */
@@ -99,6 +104,12 @@ export function encodeNames(out: Writer, names: ReadonlyMap<number, string>): vo
 }
 
 function encodeConst(out: Writer, expr: ConstExpr, index: FunctionIndex): void {
+  encodeValue(out, expr, index);
+  out.byte(Op.end);
+}
+
+/** The instruction that pushes a constant. */
+export function encodeValue(out: Writer, expr: ConstExpr, index: FunctionIndex = (func) => func): void {
   if (expr.kind === "arithmetic") {
     throw new RangeError("a constant expression is not folded: the module imports globals");
   }
@@ -113,5 +124,4 @@ function encodeConst(out: Writer, expr: ConstExpr, index: FunctionIndex): void {
     out.op(expr.type === F32 ? Op.f32Const : Op.f64Const).fixed32(expr.low);
     if (expr.type === F64) out.fixed32(expr.high);
   }
-  out.byte(Op.end);
 }

@@ -6,7 +6,7 @@ import { MACHINE_LIMITS } from "../formats/limits.ts";
  */
 export const MAX_MODULE_BYTES = 640 * 1024 * 1024;
 /** All function bodies together; the rest of a module is data. */
-export const MAX_CODE_BYTES = 64 * 1024 * 1024;
+export const MAX_CODE_BYTES = 96 * 1024 * 1024;
 /** An instrumented body grows to at most six times its size; engines take 7,654,321 bytes. */
 export const MAX_BODY_BYTES = 1024 * 1024;
 export const MAX_TYPES = 50_000;
@@ -14,6 +14,7 @@ export const MAX_FUNCS = 200_000;
 export const MAX_IMPORTS = 10_000;
 export const MAX_EXPORTS = 50_000;
 export const MAX_GLOBALS = 50_000;
+export const MAX_TAGS = 1_000;
 export const MAX_TABLES = 100;
 /** Entries of one table; `table.grow` never exceeds it. */
 export const MAX_TABLE_ENTRIES = MACHINE_LIMITS.maxTableEntries;

@@ -6,6 +6,8 @@ export const F64 = 0x7c;
 export const V128 = 0x7b;
 export const FUNCREF = 0x70;
 export const EXTERNREF = 0x6f;
+/** A caught exception. Only programs as they are written have it: `exceptions/` lowers it before all else. */
+export const EXNREF = 0x69;
 /** Block type of a block without parameters and results. */
 export const EMPTY_BLOCK = -64;
 /** The same as the byte that stands behind `block`, `loop` and `if`. */
@@ -114,6 +116,9 @@ export interface Module {
   readonly globalTypes: readonly GlobalType[];
   /** Defined globals only. */
   readonly globals: readonly Global[];
+  /** Type index of each kind of exception. */
+  readonly tags: readonly number[];
+  /** All but those of tags, which nobody could import. */
   readonly exports: readonly Export[];
   readonly start: number | undefined;
   readonly elements: readonly ElementSegment[];
@@ -136,6 +141,7 @@ const NAMES: Readonly<Record<ValType, string>> = {
   [V128]: "v128",
   [FUNCREF]: "funcref",
   [EXTERNREF]: "externref",
+  [EXNREF]: "exnref",
 };
 
 /** Name of a value type as in the text format. */

@@ -1,13 +1,16 @@
 import { WasmError } from "./error.ts";
 import type { Reader } from "./reader.ts";
-import { EXTERNREF, FUNCREF, I32, V128, type ValType } from "./types.ts";
+import { EXNREF, EXTERNREF, FUNCREF, I32, V128, type ValType } from "./types.ts";
+
+/** The type that has only the null of exceptions. */
+const NULL_EXNREF = 0x74;
 
 /** Reads a value type; names the feature if it is one that is not supported. */
 export function readValType(reader: Reader): ValType {
   const at = reader.pos;
   const byte = reader.byte();
   if ((byte >= V128 && byte <= I32) || byte === FUNCREF || byte === EXTERNREF) return byte;
-  if (byte === 0x69 || byte === 0x74) throw new WasmError("unsupported", "value type exnref", at, "exceptions");
+  if (byte === EXNREF || byte === NULL_EXNREF) return EXNREF;
   if (byte === 0x63 || byte === 0x64) throw new WasmError("unsupported", "typed reference", at, "typed-references");
   if (byte >= 0x6a && byte <= 0x73) throw new WasmError("unsupported", "reference type", at, "gc");
   return reader.fail("malformed value type", at);
@@ -17,6 +20,7 @@ export function readValType(reader: Reader): ValType {
 export function readRefType(reader: Reader): ValType {
   const at = reader.pos;
   const type = readValType(reader);
+  if (type === EXNREF) throw new WasmError("unsupported", "table of exceptions", at, "exceptions");
   if (type !== FUNCREF && type !== EXTERNREF) reader.fail("malformed reference type", at);
   return type;
 }
@@ -26,5 +30,5 @@ export function readHeapType(reader: Reader): ValType {
   const at = reader.pos;
   const byte = reader.bytes[at] ?? 0x7f;
   if (byte < 0x40 || byte >= 0x80) throw new WasmError("unsupported", "null of a defined type", at, "typed-references");
-  return readRefType(reader);
+  return byte === EXNREF || byte === NULL_EXNREF ? readValType(reader) : readRefType(reader);
 }

@@ -171,3 +171,10 @@ export class Writer {
     return this.buffer.slice(0, this.length);
   }
 }
+
+/** What `write` writes. */
+export function written(write: (out: Writer) => void): Uint8Array {
+  const out = new Writer();
+  write(out);
+  return out.view();
+}

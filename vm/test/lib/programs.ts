@@ -3,8 +3,8 @@ import wabtFactory from "wabt";
 const wabt = await wabtFactory();
 
 /** Compiles WebAssembly text. */
-export function wat(text: string): Uint8Array {
-  const module = wabt.parseWat("program.wat", text);
+export function wat(text: string, features: { readonly exceptions?: boolean } = {}): Uint8Array {
+  const module = wabt.parseWat("program.wat", text, features);
   try {
     return module.toBinary({}).buffer.slice();
   } finally {

@@ -7,9 +7,11 @@ import { CodeCache, createPool } from "@conun/vm/pool";
 import { expect } from "chai";
 import { withPlaces } from "../../src/pack/places.ts";
 import { CODE_VERSION } from "../../src/pool/code-cache.ts";
-import { pinCode, pinWithCode } from "../../src/pool/pinned-code.ts";
-import { formsOf } from "../../src/run/forms.ts";
-import { withCustomSection } from "../../src/wasm/sections.ts";
+import { pinCode, pinWithCode, withoutData } from "../../src/pool/pinned-code.ts";
+import { formsOf, type WholeForms } from "../../src/run/forms.ts";
+import { decode } from "../../src/wasm/decode.ts";
+import { isVariable, withInitial } from "../../src/wasm/initial.ts";
+import { headOf, withCustomSection } from "../../src/wasm/sections.ts";
 import { echo, floats, program } from "../lib/programs.ts";
 import { javascriptProgram, text } from "../lib/scripts.ts";
 
@@ -25,7 +27,8 @@ function expectAsPinned(bytes: Uint8Array, code: Uint8Array | undefined): void {
   const [whole, found] = [pin(bytes), pinWithCode(bytes, code as Uint8Array)];
   expect([found.id, digestOf(found.module), found.info]).to.deep.equal([whole.id, digestOf(whole.module), whole.info]);
   const [known, made] = [formsOf(found.module, found.forms), formsOf(whole.module)];
-  expect(Object.values(known).map(digestOf)).to.deep.equal(Object.values(made).map(digestOf));
+  const digests = (forms: WholeForms) => [forms.exact, forms.speculative].map((form) => form && digestOf(headOf(form())));
+  expect(digests(known)).to.deep.equal(digests(made));
 }
 
 describe("pinned code", function () {
@@ -46,6 +49,19 @@ describe("pinned code", function () {
     expectAsPinned(withData(`(data (i32.const 0) "a") (data "${"b".repeat(99)}") (data "c")`), code);
     expectAsPinned(withData(`(data "a") (data (i32.const 0) "b") (data "c")`), code);
     expectAsPinned(floats, pinCode(floats));
+  });
+
+  it("holds where memory and variables begin otherwise, with vectors and exceptions too", async () => {
+    for (const name of ["kernels.wasm", "c-programs/matrix.wasm", "exceptions/throws.wasm"]) {
+      const bytes = await readFile(new URL(`../fixtures/${name}`, import.meta.url));
+      const { memories, globals, data } = decode(bytes);
+      const other = withInitial(bytes, {
+        memories: memories.map(({ min, max }) => ({ min: min + 200, max })),
+        globals: globals.map((one) => (isVariable(one) ? { ...one, init: { ...one.init, low: 1 << 20 } } : one)),
+        data: data.map((one) => ({ ...one, bytes: one.bytes.subarray(1) })),
+      });
+      expectAsPinned(other, pinCode(withoutData(bytes)));
+    }
   });
 
   it("lets no program through whose data is wrong", () => {

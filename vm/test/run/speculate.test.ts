@@ -1,8 +1,8 @@
 import { compileProgram, inputRegion, pin, Runner, type TaskResult, TrapReason } from "@conun/vm";
 import { expect } from "chai";
 import { speculate } from "../../src/run/speculate.ts";
-import { WITH_VECTORS } from "../../src/vectors/section.ts";
-import { lastCustomSection } from "../../src/wasm/sections.ts";
+import { nativeForm } from "../../src/vectors/section.ts";
+
 import { wat } from "../lib/programs.ts";
 
 const region = (value: number) => inputRegion({ stdin: new Uint8Array(Float64Array.of(value).buffer) });
@@ -49,9 +49,7 @@ interface Outcome {
 /** Runs a program both ways, checks that they agree, and tells which form gave the result. */
 function both(program: Uint8Array, value: number, changed: Partial<typeof limits> = {}): Outcome {
   const { module } = pin(program);
-  expect(speculate(lastCustomSection(module, WITH_VECTORS) ?? module), "has a speculative form").to.be.instanceOf(
-    Uint8Array,
-  );
+  expect(speculate(nativeForm(module)), "has a speculative form").to.be.instanceOf(Uint8Array);
   const compiled = compileProgram(module);
   const at = { ...limits, ...changed };
   let runs = 0;

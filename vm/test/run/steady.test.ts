@@ -6,9 +6,8 @@ import { checkModule, openFunction } from "../../src/wasm/check.ts";
 import { decode } from "../../src/wasm/decode.ts";
 import { MAX_NESTING } from "../../src/wasm/limits.ts";
 import { Op } from "../../src/wasm/opcodes.ts";
-import { CODE_SECTION, replaceSections, writeBodies } from "../../src/wasm/sections.ts";
+import { bodyPieces, CODE_SECTION, replaceSections } from "../../src/wasm/sections.ts";
 import { I32 } from "../../src/wasm/types.ts";
-import type { Writer } from "../../src/wasm/writer.ts";
 import { wat } from "../lib/programs.ts";
 
 /** The locals that pass through the global that is 0, in the order of the program. */
@@ -129,7 +128,7 @@ describe("run: form with steady addresses", () => {
       ...blocks.map(() => Op.end),
       Op.end,
     );
-    const deep = replaceSections(shallow, new Map([[CODE_SECTION, (out: Writer) => writeBodies(out, [nested])]]));
+    const deep = replaceSections(shallow, new Map([[CODE_SECTION, bodyPieces([nested])]]));
     const large = program(`${inner}${"(i32.store (i32.const 8) (i32.const 1000000))".repeat(20_000)}`);
     for (const bytes of [deep, large]) {
       const { kind } = new Runner().run(

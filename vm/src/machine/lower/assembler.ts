@@ -10,11 +10,19 @@ export class Assembler {
   length = 0;
   /** What the next instructions come from. */
   source = -1;
-  private bytes = new Uint8Array(INSTRUCTION_BYTES * 1024);
-  private view = new DataView(this.bytes.buffer);
-  private origins = new Int32Array(1024);
+  private bytes: Uint8Array;
+  private view: DataView;
+  private origins: Int32Array;
   /** Where the latest label stands. What is before it must not be changed: control may arrive behind it. */
   private barrier = 0;
+
+  /** @param expected Instructions to have room for. What is never written takes no memory. */
+  constructor(expected: number) {
+    const room = Math.min(Math.max(Math.ceil(expected), 1024), MAX_INSTRUCTIONS);
+    this.bytes = new Uint8Array(INSTRUCTION_BYTES * room);
+    this.view = new DataView(this.bytes.buffer);
+    this.origins = new Int32Array(room);
+  }
 
   /** Appends an instruction; the immediate in two halves. Returns its number. */
   emit(op: number, flags: number, a: number, b: number, c: number, high: number, low: number): number {
@@ -88,11 +96,11 @@ export class Assembler {
   }
 
   code(): Uint8Array {
-    return this.bytes.slice(0, INSTRUCTION_BYTES * this.length);
+    return this.bytes.subarray(0, INSTRUCTION_BYTES * this.length);
   }
   /** The `source` of each instruction. */
   sources(): Int32Array {
-    return this.origins.slice(0, this.length);
+    return this.origins.subarray(0, this.length);
   }
 
   private grow(): void {
@@ -103,9 +111,10 @@ export class Assembler {
         Math.max(0, this.source),
       );
     }
-    const bytes = new Uint8Array(2 * this.bytes.length);
+    const room = Math.min(2 * this.origins.length, MAX_INSTRUCTIONS);
+    const bytes = new Uint8Array(INSTRUCTION_BYTES * room);
     bytes.set(this.bytes);
-    const origins = new Int32Array(2 * this.origins.length);
+    const origins = new Int32Array(room);
     origins.set(this.origins);
     this.bytes = bytes;
     this.view = new DataView(bytes.buffer);

@@ -3,13 +3,16 @@ import type { Piece } from "../../trees/sparse.ts";
 import { readCode } from "../../wasm/code.ts";
 import { decode } from "../../wasm/decode.ts";
 import { MAX_PAGES, PINNED_SCALE } from "../../wasm/limits.ts";
-import { type Body, type ConstExpr, countLocals, type FuncType, type Module } from "../../wasm/types.ts";
+import { type Body, type ConstExpr, codeBytes, countLocals, type FuncType, type Module } from "../../wasm/types.ts";
 import { TABLE_WORDS } from "../encoding.ts";
 import type { Image, ImageState, LoweredFunction } from "../image.ts";
 import { MachineOp } from "../opcodes.ts";
 import { Assembler } from "./assembler.ts";
 import { lowerFunction } from "./function.ts";
 import { type Layout, layOut, type Target, tableSizeWord } from "./layout.ts";
+
+/** Of a pinned module, for each instruction of the machine: compilers take more. */
+const BYTES_AN_INSTRUCTION = 3;
 
 /**
  * Lowers a pinned module to code and first regions of the machine (docs/design/machine.md, section 5).
@@ -24,7 +27,7 @@ export function lower(pinned: Uint8Array): Image {
   const module = decode(pinned, PINNED_SCALE);
   const layout = layoutOf(module);
   const [memory] = module.memories;
-  const asm = new Assembler();
+  const asm = new Assembler(codeBytes(module) / BYTES_AN_INSTRUCTION);
   const references: number[] = [];
   const maxPages = Math.min(memory?.max ?? MAX_PAGES, MAX_PAGES);
   const refer = (pc: number, func: number) => references.push(pc, func);

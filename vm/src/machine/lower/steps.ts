@@ -32,7 +32,7 @@ export interface Uninstrumented {
 /** What a module's functions are lowered to, one after another; every imported function is to be called. */
 const targetOf = remembering((module: Module): Target => {
   const layout = { ...layOut(module, undefined), hostWords: [] };
-  return { asm: new Assembler(), layout, refer: () => {}, maxPages: 0 };
+  return { asm: new Assembler(0), layout, refer: () => {}, maxPages: 0 };
 });
 
 /**
