@@ -149,6 +149,11 @@ export function _start(): void {
   readPrelude(text, 0, size);
   if (qjs_is_exception(qjs_eval(text, size, name, 0))) unreachable();
   free(text);
+  run();
+}
+
+/** Runs until nothing is left to do: a preparation, or the script. */
+export function run(): void {
   while (true) {
     while (qjs_is_job_pending()) qjs_execute_pending_job();
     const left = qjs_call(goOn, qjs_get_undefined(), 0, 0);

@@ -62,3 +62,6 @@ export declare function random_get(at: u32, length: u32): u32;
 // @ts-expect-error: a decorator of AssemblyScript
 @external("wasi_snapshot_preview1", "poll_oneoff")
 export declare function poll_oneoff(subscriptions: u32, events: u32, count: u32, ready: u32): u32;
+// @ts-expect-error: a decorator of AssemblyScript
+@external("wasi_snapshot_preview1", "clock_time_get")
+export declare function clock_time_get(clock: u32, precision: u64, at: u32): u32;

@@ -8,7 +8,7 @@ import { errorText, format, inspect } from "./inspect.ts";
 import * as path from "./path.ts";
 import { process } from "./process.ts";
 import * as readline from "./readline.ts";
-import { encode, evaluate, exit, listen, random, write } from "./system.ts";
+import { argumentsOf, encode, evaluate, exit, listen, random, world, write } from "./system.ts";
 import { clearTimeout, runNext, setImmediate, setInterval, setTimeout } from "./timers.ts";
 
 const print =
@@ -117,12 +117,27 @@ function moduleOf(name: string, from?: string): string {
     require(own);
     return own;
   }
-  if (name.startsWith("/")) return fs.readFileSync(name, "utf8") as string;
+  if (name.startsWith("/")) {
+    const { calls } = world;
+    const text = fs.readFileSync(name, "utf8") as string;
+    world.calls = calls;
+    return text;
+  }
   const names = Object.keys(require(own)).filter((key) => key !== "default");
   return `const it = require("${own}"); export default it; export const { ${names.join(", ")} } = it;`;
 }
 
-let begun = false;
+let phase: "new" | "preparing" | "running" = "new";
+
+/** Runs the script; or, as `node --prepare MODULE ...`, imports modules for the scripts to come. */
+function begin(): void {
+  const [, name = "", ...paths] = argumentsOf();
+  phase = name === "--prepare" ? "preparing" : "running";
+  world.calls = 0;
+  if (phase === "running") evaluate(fs.readFileSync(name, "utf8") as string, name);
+  else if (paths.length > 0) evaluate(paths.map((path) => `import ${JSON.stringify(path)};`).join(""), "/prepare");
+}
+
 function idle(promise?: unknown, reason?: unknown, handled?: number): number {
   if (promise !== undefined) {
     if (handled) rejected.delete(promise);
@@ -130,13 +145,16 @@ function idle(promise?: unknown, reason?: unknown, handled?: number): number {
     return 1;
   }
   try {
-    if (!begun) {
-      begun = true;
-      const name = process.argv[1] as string;
-      evaluate(fs.readFileSync(name, "utf8") as string, name);
+    if (phase === "new") {
+      begin();
       return 1;
     }
     for (const unheard of rejected.values()) fail(unheard);
+    if (phase === "preparing") {
+      if (world.calls > 0 || runNext()) exit(1);
+      phase = "new";
+      return 0;
+    }
     if (runNext()) return 1;
   } catch (reason) {
     fail(reason);

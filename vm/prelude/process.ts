@@ -61,9 +61,17 @@ const stdin = {
 };
 
 const nothing = (): void => {};
+/** Read when they are first asked for: a snapshot has none yet. */
+let argv: string[] | undefined;
 
 export const process = {
-  argv: system.argumentsOf(),
+  get argv(): string[] {
+    argv ??= system.argumentsOf();
+    return argv;
+  },
+  set argv(others: string[]) {
+    argv = others;
+  },
   env: Object.fromEntries(
     system.variables().map((text) => [text.slice(0, text.indexOf("=")), text.slice(text.indexOf("=") + 1)]),
   ),

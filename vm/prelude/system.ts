@@ -1,6 +1,35 @@
 /** The one function that the engine gives to scripts (`assembly/javascript.ts`): WASI's functions and a few more. */
 declare const $: (what: number, ...values: unknown[]) => unknown;
-const system = $;
+const engine = $;
+
+const CALL = {
+  read: 10,
+  write: 11,
+  close: 12,
+  seek: 13,
+  setSize: 14,
+  readFolder: 15,
+  open: 16,
+  stat: 17,
+  makeFolder: 18,
+  removeFolder: 19,
+  unlink: 20,
+  rename: 21,
+  argumentSizes: 22,
+  arguments: 23,
+  variableSizes: 24,
+  variables: 25,
+  random: 26,
+  poll: 27,
+  exit: 28,
+} as const;
+
+/** How often the world was asked, or changed: what does that cannot be done once for all tasks. */
+export const world = { calls: 0 };
+function system(what: number, ...values: unknown[]): unknown {
+  if (what >= CALL.read) world.calls++;
+  return engine(what, ...values);
+}
 Reflect.deleteProperty(globalThis, "$");
 
 /**
@@ -27,28 +56,6 @@ export function decode(bytes: Uint8Array): string {
   if (bytes.length === 0) return "";
   return system(4, addressOf(bytes.buffer as ArrayBuffer) + bytes.byteOffset, bytes.length) as string;
 }
-
-const CALL = {
-  read: 10,
-  write: 11,
-  close: 12,
-  seek: 13,
-  setSize: 14,
-  readFolder: 15,
-  open: 16,
-  stat: 17,
-  makeFolder: 18,
-  removeFolder: 19,
-  unlink: 20,
-  rename: 21,
-  argumentSizes: 22,
-  arguments: 23,
-  variableSizes: 24,
-  variables: 25,
-  random: 26,
-  poll: 27,
-  exit: 28,
-} as const;
 
 /** Errors by their number, as Node names them. */
 const ERRORS: Readonly<Record<number, readonly [code: string, text: string]>> = {

@@ -98,10 +98,10 @@ function importProblem(module: Module, { module: from, name, desc }: Import): Pr
 }
 
 /** Imports that nothing serves. */
-export function importProblems(module: Module): Problem[] {
+export function importProblems(module: Module, absent: readonly string[] = []): Problem[] {
   const problems: Problem[] = [];
   for (const item of module.imports) {
-    const problem = importProblem(module, item);
+    const problem = absent.includes(item.module) ? undefined : importProblem(module, item);
     if (problem) problems.push(problem);
     if (problems.length >= 100) break;
   }
@@ -118,13 +118,13 @@ export function importProblems(module: Module): Problem[] {
 }
 
 /** Whether there is a `_start` to run. @returns Its function index, or undefined with the problem added. */
-export function entryProblems(module: Module, problems: Problem[], entry = "_start"): number | undefined {
-  const found = module.exports.find(({ name }) => name === entry);
+export function entryProblems(module: Module, problems: Problem[]): number | undefined {
+  const found = module.exports.find(({ name }) => name === "_start");
   if (found === undefined) {
     const reactor = module.exports.some(({ name }) => name === "_initialize");
     problems.push({
       code: "no-start",
-      what: `The program exports no function \`${entry}\`, so there is nothing to run.`,
+      what: "The program exports no function `_start`, so there is nothing to run.",
       where: "exports",
       hint: reactor
         ? "This is a reactor (a library); build a command: clang without -mexec-model=reactor, Rust a binary crate with fn main. Or make one of it: conun program snapshot."
@@ -136,8 +136,8 @@ export function entryProblems(module: Module, problems: Problem[], entry = "_sta
   if (type === undefined || type.params.length + type.results.length > 0) {
     problems.push({
       code: "start-signature",
-      what: `The export \`${entry}\` is no function without parameters and results.`,
-      where: `export ${entry}`,
+      what: "The export `_start` is no function without parameters and results.",
+      where: "export _start",
       hint: "Export the program's entry as `_start`, taking and returning nothing; exit codes go through proc_exit.",
     });
     return undefined;

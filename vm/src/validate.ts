@@ -48,8 +48,10 @@ export interface CheckedProgram {
 export interface InspectOptions {
   /** Whether to take down where lowered code comes from. */
   readonly places?: boolean;
-  /** The export that it begins with; `_start` if left out. */
-  readonly entry?: string;
+  /** Whether it needs no `_start`: it is to be joined with one. */
+  readonly isLibrary?: boolean;
+  /** Modules that it imports from, and can do without. */
+  readonly absent?: readonly string[];
 }
 
 /** Problems after which the search in function bodies stops. */
@@ -103,8 +105,8 @@ function check(bytes: Uint8Array, options: InspectOptions): Inspection {
   const info = describe(module);
   const context = attempt(problems, "module", () => checkModule(module));
   if (context === undefined) return failed(problems, info);
-  problems.push(...importProblems(module), ...segmentProblems(module));
-  const entry = entryProblems(module, problems, options.entry);
+  problems.push(...importProblems(module, options.absent), ...segmentProblems(module));
+  const entry = options.isLibrary ? 0 : entryProblems(module, problems);
   const facts: BodyFacts[] = [];
   for (let func = module.importedFuncs; func < module.funcs.length && problems.length < ENOUGH; func++) {
     const name = module.names.get(func);

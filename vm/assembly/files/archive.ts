@@ -38,7 +38,7 @@ export function print(vectors: u32, count: u32, done: u32): u32 {
   return error;
 }
 
-function put(from: u32, length: u32): void {
+export function put(from: u32, length: u32): void {
   store<u32>(address(VECTOR), from);
   store<u32>(address(VECTOR), length, 4);
   print(address(VECTOR), 1, address(DONE));

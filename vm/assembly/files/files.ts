@@ -29,10 +29,10 @@ const TYPE_DEVICE: u8 = 2;
 const TYPE_FOLDER: u8 = 3;
 const TYPE_FILE: u8 = 4;
 const RIGHT_READ: u64 = 1 << 1;
-const RIGHT_WRITE: u64 = 1 << 6;
+export const RIGHT_WRITE: u64 = 1 << 6;
 const ALL_RIGHTS: u64 = 0x1fffffff;
 const FDFLAG_APPEND: u16 = 1;
-const CREATE: u32 = 1;
+export const CREATE: u32 = 1;
 const DIRECTORY: u32 = 2;
 const EXCLUSIVE: u32 = 4;
 const TRUNCATE: u32 = 8;
@@ -51,6 +51,14 @@ export function _start(): void {
 export function proc_exit(code: u32): void {
   finish();
   wasi.proc_exit(code);
+}
+
+const UPTIME: u64 = 1_000_000_000;
+
+export function clock_time_get(clock: u32, precision: u64, at: u32): u32 {
+  const error = wasi.clock_time_get(clock, precision, at);
+  if (error == OK && clock != 0 && image.asAtHome()) store<u64>(at, load<u64>(at) + UPTIME);
+  return error;
 }
 
 // ---------------------------------------------------------------------------------------- arguments and environment

@@ -5,6 +5,11 @@
 @external("pack", "read")
 export declare function read(to: u32, from: u32, length: u32): void;
 
+/** As the option of this name in `src/pack/pack.ts` says. */
+// @ts-expect-error: a decorator of AssemblyScript
+@external("pack", "asAtHome")
+export declare function asAtHome(): bool;
+
 /** Where the header has what. */
 export const ARGUMENT_COUNT: u32 = 0;
 export const ARGUMENTS_AT: u32 = 4;

@@ -16,6 +16,7 @@ const MOST_MADE: u32 = 65535;
 /** Where a packed node's record, and a packed name, are read to. */
 const RECORD: u32 = 0;
 const NAME: u32 = 64;
+const FOLDERS: u32 = 448;
 /** Records of the folders that can be written, by their number. */
 const MOUNTS: u32 = 1280;
 /** Lists of made nodes by folder and name. */
@@ -126,7 +127,19 @@ export function find(from: u32, path: u32, length: u32): u32 {
     holder = found;
     nameAt = start;
     found = childOf(holder, start, size);
+    if (found == NONE && holder == ROOT && image.asAtHome()) findElsewhere(start, size);
   }
+}
+
+/** Looks for a name in `/data`, and else in `/out`, where it would be made. */
+function findElsewhere(name: u32, length: u32): void {
+  store<u64>(address(FOLDERS), 0x74756f_61746164); // "data", "out"
+  holder = childOf(ROOT, address(FOLDERS), 4);
+  if (holder != NONE && isFolder(holder)) found = childOf(holder, name, length);
+  if (found != NONE) return;
+  holder = childOf(ROOT, address(FOLDERS) + 4, 3);
+  if (holder == NONE) holder = ROOT;
+  else found = childOf(holder, name, length);
 }
 
 function childOf(folder: u32, name: u32, length: u32): u32 {

@@ -8,6 +8,11 @@ export interface Packed {
   readonly args?: readonly string[];
   /** Environment variables. */
   readonly env?: Readonly<Record<string, string>>;
+  /**
+   * Contents of files that many programs have. They stand first, and the whole fills blocks of 1 MiB: so these, and what
+   * follows the image, are the same blocks in storage whatever else is packed.
+   */
+  readonly lasting?: readonly Uint8Array[];
 }
 
 /** Folders that the program can write to: its output, and what goes when it ends. */
@@ -27,6 +32,7 @@ const MOUNT = 2;
 const DEVICE = 3;
 const ALIAS = 4;
 const LONGEST_NAME = 255;
+const BLOCK_BYTES = 2 ** 20;
 const MOST_BYTES = 2 ** 30;
 
 interface Folder {
@@ -54,7 +60,7 @@ const utf8 = new TextEncoder();
  *
  * @throws FormatError If a path cannot be one, or all is too large.
  */
-export function packedImage({ files = new Map(), args = [], env = {} }: Packed): Uint8Array {
+export function packedImage({ files = new Map(), args = [], env = {}, lasting = [] }: Packed): Uint8Array {
   const pieces = new Pieces();
   const root = folderTree(files);
   const header = new Uint32Array(HEADER_BYTES / 4);
@@ -62,24 +68,26 @@ export function packedImage({ files = new Map(), args = [], env = {} }: Packed):
   const variables = Object.entries(env).map(([name, value]) => `${name}=${value}`);
   const nodes = listNodes(root);
   const nodeBytes = new Uint32Array((nodes.length * NODE_BYTES) / 4);
-  pieces.skip(HEADER_BYTES + nodeBytes.byteLength);
+  pieces.skip(HEADER_BYTES);
+  for (const content of lasting) pieces.add(content);
+  const nodesAt = pieces.skip(nodeBytes.byteLength);
   const argumentText = texts(args);
   const variableText = texts(variables);
   header.set([args.length, pieces.add(argumentText), argumentText.length]);
-  header.set([variables.length, pieces.add(variableText), variableText.length, HEADER_BYTES], 3);
+  header.set([variables.length, pieces.add(variableText), variableText.length, nodesAt], 3);
   nodes.forEach(({ node, first, count, parent }, index) => {
     const isFile = node.content instanceof Uint8Array;
     const place = isFile ? pieces.add(node.content as Uint8Array) : node.content === undefined ? node.number : first;
     const size = isFile ? (node.content as Uint8Array).length : count;
     nodeBytes.set([node.kind, pieces.add(node.name), node.name.length, place, size, parent], (index * NODE_BYTES) / 4);
   });
-  const image = pieces.bytes();
+  const image = pieces.bytes(lasting.length > 0 ? BLOCK_BYTES : 1);
   const view = new DataView(image.buffer);
   header.forEach((value, index) => {
     view.setUint32(index * 4, value, true);
   });
   nodeBytes.forEach((value, index) => {
-    view.setUint32(HEADER_BYTES + index * 4, value, true);
+    view.setUint32(nodesAt + index * 4, value, true);
   });
   return image;
 }
@@ -91,8 +99,10 @@ class Pieces {
   private readonly known = new Map<Uint8Array, number>();
   private length = 0;
 
-  skip(bytes: number): void {
+  /** Leaves room, and says where. */
+  skip(bytes: number): number {
     this.length += bytes;
+    return this.length - bytes;
   }
 
   add(bytes: Uint8Array): number {
@@ -114,8 +124,8 @@ class Pieces {
     return at;
   }
 
-  bytes(): Uint8Array<ArrayBuffer> {
-    const all = new Uint8Array(this.length);
+  bytes(unit: number): Uint8Array<ArrayBuffer> {
+    const all = new Uint8Array(unit * Math.ceil(this.length / unit));
     for (const { at, bytes } of this.list) all.set(bytes, at);
     return all;
   }

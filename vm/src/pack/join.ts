@@ -8,6 +8,7 @@ import {
   dataPieces,
   EXTERN_KIND,
   encodeElements,
+  encodeExports,
   encodeGlobals,
   encodeLimits,
   encodeNames,
@@ -16,7 +17,7 @@ import {
 } from "../wasm/encode.ts";
 import { Op } from "../wasm/opcodes.ts";
 import { bodyPieces, CODE_SECTION, DATA_SECTION, sectionPieces } from "../wasm/sections.ts";
-import { type Body, type FuncType, I32, type Import, type Module } from "../wasm/types.ts";
+import { type Body, type DataSegment, type Export, type FuncType, I32, type Import, type Module } from "../wasm/types.ts";
 import { Writer } from "../wasm/writer.ts";
 
 /** What an addition's imports from the program are called. */
@@ -24,11 +25,14 @@ const BASE = "base";
 /** Functions that stand in the place of the program's own instructions, if the addition has them. */
 const INSTEAD: Readonly<Record<number, string>> = { [Op.memorySize]: "memory_size", [Op.memoryGrow]: "memory_grow" };
 
+/** The index in the joined module of a function of the base. */
+export type FunctionOf = (func: number) => number;
+
 /** A function that is written here: what neither of two modules can say in its own language. */
 export interface Builtin {
   readonly type: FuncType;
   /** Its instructions, without the last `end`. */
-  readonly write: (out: Writer) => void;
+  readonly write: (out: Writer, func: FunctionOf) => void;
 }
 
 /** Copies from a data segment: `(to, from, length)`. */
@@ -55,8 +59,10 @@ export interface JoinOptions {
   readonly builtins?: ReadonlyMap<string, Builtin>;
   /** Modules whose functions the program can do without: whoever calls one is ended. */
   readonly absent?: readonly string[];
-  /** One more piece of data, for `memory.init`. Its index is that of the module's data segments. */
-  readonly data?: Uint8Array;
+  /** Segments of data behind those of the base. */
+  readonly data?: readonly Pick<DataSegment, "offset" | "bytes">[];
+  /** Functions of the addition that stay exported, beside `_start`. */
+  readonly exports?: readonly string[];
   /** Greatest size of the memory in pages; that of the base without it. */
   readonly maximumPages?: number;
   /** Whether the program asks for a deep stack; if the base does, it does. */
@@ -101,7 +107,7 @@ class Joiner {
   join(): Uint8Array {
     this.place();
     const { module } = this.base;
-    const { data } = this.options;
+    const { data = [] } = this.options;
     const index = (func: number): number => this.ofBase[func] as number;
     const types = [...module.types, ...this.addition.module.types, ...this.builtins.map(({ type }) => type)];
     const out = new Writer(65_536);
@@ -129,7 +135,7 @@ class Joiner {
     section(7, (inner) => this.writeExports(inner));
     if (module.start !== undefined) section(8, (inner) => inner.u32(index(module.start as number)));
     if (module.elements.length > 0) section(9, (inner) => encodeElements(inner, module.elements, index));
-    const segments = data ? [...module.data, { offset: undefined, bytes: data }] : module.data;
+    const segments = [...module.data, ...data];
     section(12, (inner) => inner.u32(segments.length));
     const pieces = [out.bytes(), ...sectionPieces(CODE_SECTION, bodyPieces(this.bodies()))];
     const stored = segments.length > 0 ? sectionPieces(DATA_SECTION, dataPieces(segments)) : [];
@@ -161,7 +167,8 @@ class Joiner {
       else if (builtin) builtIn.push([this.ofBase, func, builtin]);
       else this.ofBase[func] = this.imports.push(item) - 1;
     });
-    const queue = [...served.values(), ...["_start", ...Object.values(INSTEAD)].map((name) => exported.get(name))];
+    const roots = ["_start", ...(options.exports ?? []), ...Object.values(INSTEAD)];
+    const queue = [...served.values(), ...roots.map((name) => exported.get(name))];
     for (let func = queue.pop(); queue.length > 0 || func !== undefined; func = queue.pop()) {
       if (func === undefined || needed.has(func)) continue;
       needed.add(func);
@@ -231,15 +238,11 @@ class Joiner {
   }
 
   private writeExports(out: Writer): void {
-    const start = this.exportOf("_start");
-    out.u32(start === undefined ? 1 : 2);
-    out.name("memory");
-    out.byte(EXTERN_KIND.memory);
-    out.u32(0);
-    if (start === undefined) return;
-    out.name("_start");
-    out.byte(EXTERN_KIND.func);
-    out.u32(start);
+    const functions = ["_start", ...(this.options.exports ?? [])].flatMap((name): Export[] => {
+      const index = this.exportOf(name);
+      return index === undefined ? [] : [{ name, kind: "func", index }];
+    });
+    encodeExports(out, [{ name: "memory", kind: "memory", index: 0 }, ...functions]);
   }
 
   /** New index of what the addition exports, or else the base. */
@@ -275,7 +278,7 @@ class Joiner {
     });
     const builtins = this.builtins.map(({ write }) => {
       const out = new Writer().locals([]);
-      write(out);
+      write(out, (func) => this.ofBase[func] as number);
       return out.op(Op.end).view();
     });
     return [...placed, ...builtins];

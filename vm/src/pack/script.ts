@@ -56,12 +56,13 @@ interface Start {
 }
 
 /** Python is linked with a stack of 512 KiB, which some eighty calls through C fill; with 8 MiB it counts them itself. */
-const PYTHON_STACK_PAGES = 128;
+export const PYTHON_STACK_PAGES = 128;
+/** No bytecode is written, and nothing is looked for that is not there. */
+export const PYTHON_COMMAND: readonly string[] = ["python", "-B", "-s"];
 
 const STARTS: Readonly<Record<ScriptLanguage, (engine: Uint8Array) => Start>> = {
   javascript: (engine) => ({ program: javascriptEngine(engine), command: ["node"] }),
-  // No bytecode is written, and nothing is looked for that is not there.
-  python: (engine) => ({ program: engine, command: ["python", "-B", "-s"], stackPages: PYTHON_STACK_PAGES }),
+  python: (engine) => ({ program: engine, command: PYTHON_COMMAND, stackPages: PYTHON_STACK_PAGES }),
   ruby: (engine) => ({
     program: rubyEngine(engine),
     command: [RUBY_TEXT, "ruby", "-EUTF-8", "--disable=syntax_suggest", "-e_=0", "--"],
@@ -96,7 +97,7 @@ function rubyEngine(engine: Uint8Array): Uint8Array {
 }
 
 /** A command that runs scripts, from QuickJS, which is a library. */
-function javascriptEngine(engine: Uint8Array): Uint8Array {
+export function javascriptEngine(engine: Uint8Array, exports: readonly string[] = []): Uint8Array {
   const base = checkModule(decode(engine));
   const addition = checkModule(decode(toBytes(javascriptWasm as Hex)));
   const data = new TextEncoder().encode(preludeText);
@@ -104,5 +105,5 @@ function javascriptEngine(engine: Uint8Array): Uint8Array {
     ["prelude.read", memoryInit(base.module.data.length)],
     ["prelude.size", { type: { params: [], results: [I32] }, write: (out) => out.i32(data.length) }],
   ]);
-  return join(base, addition, { serves: ["env"], builtins, data });
+  return join(base, addition, { serves: ["env"], builtins, data: [{ offset: undefined, bytes: data }], exports });
 }

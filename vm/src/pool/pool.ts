@@ -61,6 +61,8 @@ export interface RunOptions {
   readonly timeoutMs?: number;
   /** Goes before what waits and is not, and runs while the pool is paused too. */
   readonly urgent?: boolean | undefined;
+  /** Whether it runs much code a few times, as a preparation does: then it starts quickly whatever its limit is. */
+  readonly brief?: boolean | undefined;
 }
 
 /** A program that the pool can run. */
@@ -321,12 +323,12 @@ export class Pool {
     id: ProgramId,
     region: Uint8Array,
     limits: TaskLimits,
-    { timeoutMs = this.#timeoutMs, signal, urgent = false }: RunOptions,
+    { timeoutMs = this.#timeoutMs, signal, urgent = false, brief = false }: RunOptions,
     read: (frame: Frame) => T,
   ): Promise<T> {
     if (!this.#pinned.has(id)) throw new VmError("not-loaded", `Program ${id} is not loaded.`, "Call load() first.");
     return await this.#submit({
-      program: { id, form: kind === Kind.replay ? Kind.lower : Kind.load, steps: limits.steps },
+      program: { id, form: kind === Kind.replay ? Kind.lower : Kind.load, steps: brief ? 0n : limits.steps },
       request: () => encodeRun(kind, { programId: toBytes(id), limits, region }),
       maxPayload: limits.outputBytes,
       read,

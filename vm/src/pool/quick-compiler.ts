@@ -1,10 +1,8 @@
 // An executor's side of a quick start (`quick-start.ts`).
 import { setFlagsFromString } from "node:v8";
 import type { ProgramId } from "../formats/bytes.ts";
-import type { Forms } from "../run/forms.ts";
-import { type CompiledProgram, compileProgram } from "../run/runner.ts";
-import { nativeForm } from "../vectors/section.ts";
-import { withCustomSection } from "../wasm/sections.ts";
+import { type Forms, formsOf } from "../run/forms.ts";
+import { type CompiledProgram, compileForms } from "../run/runner.ts";
 
 /** What is hot is optimised in this thread: so an interpreter's loop is by the time that its script begins. */
 const TIERS = ["liftoff", "wasm-tier-up", "wasm-dynamic-tiering", "wasm-sync-tier-up"];
@@ -23,6 +21,5 @@ export function quickly<T>(work: () => T): T {
 
 /** As `compileProgram`. The bytes get a mark, or the engine would give the same code when they are compiled as usual. */
 export function compileQuickly(pinned: Uint8Array, id: ProgramId, forms?: Forms): CompiledProgram {
-  const marked = withCustomSection(forms ? pinned : nativeForm(pinned), "conun.quick", new Uint8Array(0));
-  return quickly(() => compileProgram(marked, id, forms));
+  return quickly(() => compileForms(pinned, formsOf(pinned, forms, "conun.quick"), id));
 }

@@ -6,8 +6,6 @@ import { stackGrows } from "./isolation.ts";
 
 /** Code of a pinned module from which on it is worth it. */
 const LEAST_BYTES = 2 * 2 ** 20;
-/** Of the whole module: it is copied twice more. */
-const MOST_BYTES = 64 * 2 ** 20;
 /** A call stays in the code in which it began, which may be three times slower: so a task's limit is some seconds at most. */
 const MOST_STEPS = 10_000_000_000n;
 /** Time in which the slower code loses about what compiling all of it costs. */
@@ -19,8 +17,7 @@ export const staysQuick = (steps: bigint, ms: number): boolean => steps <= MOST_
 /** Whether a process starts a program quickly for a task with this limit. The baseline compiler's frames are larger. */
 export function startsQuickly(module: Uint8Array, steps: bigint): boolean {
   try {
-    const fits = headOf(module).length >= LEAST_BYTES && module.length <= MOST_BYTES;
-    return fits && staysQuick(steps, 0) && stackGrows();
+    return headOf(module).length >= LEAST_BYTES && staysQuick(steps, 0) && stackGrows();
   } catch (error) {
     if (error instanceof WasmError) return false; // the executor says what it is
     throw error;

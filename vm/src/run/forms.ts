@@ -1,6 +1,7 @@
 import { nativeForm } from "../vectors/section.ts";
 import { WasmError } from "../wasm/error.ts";
 import { applyPatch, decodePatch, encodePatch, patchBetween } from "../wasm/patch.ts";
+import { written } from "../wasm/writer.ts";
 import { speculate } from "./speculate.ts";
 import { steady } from "./steady.ts";
 
@@ -19,16 +20,19 @@ export interface WholeForms {
   readonly speculative: (() => Uint8Array) | undefined;
 }
 
-export function formsOf(bytes: Uint8Array, known?: Forms): WholeForms {
+/** @param mark The name of an empty section that they get in the place of their custom ones, which engines have no use for. */
+export function formsOf(bytes: Uint8Array, known?: Forms, mark?: string): WholeForms {
+  const marks = mark === undefined ? [] : [[0, written((out) => out.name(mark))] as const];
   if (known !== undefined) {
-    const exact = decodePatch(known.exact);
+    const { sections, bodies } = decodePatch(known.exact);
+    const exact = { sections: new Map([...sections, ...marks]), bodies };
     const more = known.speculative && decodePatch(known.speculative);
     const both = more && { sections: exact.sections, bodies: new Map([...exact.bodies, ...more.bodies]) };
     return { exact: () => applyPatch(bytes, exact), speculative: both && (() => applyPatch(bytes, both)) };
   }
   let native = bytes;
   try {
-    native = nativeForm(bytes);
+    native = applyPatch(nativeForm(bytes), { sections: new Map(marks), bodies: new Map() });
     const exact = steady(native) ?? native;
     const speculative = speculate(exact);
     return { exact: () => exact, speculative: speculative && (() => speculative) };

@@ -6,7 +6,7 @@ import { EXPORTS, HOST_MODULE } from "../shim/host.ts";
 import { Status, TrapReason } from "../trap.ts";
 import type { ResultKind } from "../trees/results.ts";
 import { HostFailure } from "./failure.ts";
-import { type Forms, formsOf } from "./forms.ts";
+import { type Forms, formsOf, type WholeForms } from "./forms.ts";
 import { Host } from "./host.ts";
 
 /** A job's limits for one task, as in `JobSpec`. */
@@ -51,8 +51,12 @@ const LARGE_BYTES = 64 * 2 ** 20;
  * @throws VmError `not-pinned` if the bytes are no pinned module.
  */
 export function compileProgram(pinned: Uint8Array, id?: ProgramId, forms?: Forms): CompiledProgram {
+  return compileForms(pinned, formsOf(pinned, forms), id);
+}
+
+/** As {@link compileProgram}, of these forms. */
+export function compileForms(pinned: Uint8Array, { exact, speculative }: WholeForms, id?: ProgramId): CompiledProgram {
   try {
-    const { exact, speculative } = formsOf(pinned, forms);
     const first = checked(new engine.Module((speculative ?? exact)()));
     const compiled = { id: id ?? programId(pinned), speculative: speculative && first };
     if (speculative === undefined) return { ...compiled, module: first };

@@ -13,7 +13,7 @@ export const isVariable = ({ type, init }: Global): boolean => type.mutable && i
 /** The contents of a global section, whose first numbers begin as `globals` say. */
 export function withVariables(section: Uint8Array, globals: readonly Global[]): Uint8Array {
   const out = new Writer(section.length + 64);
-  const begun = decodeGlobals(section).map((global, index) => {
+  const begun = (section.length === 0 ? globals : decodeGlobals(section)).map((global, index) => {
     const other = globals[index];
     return other?.init.kind === "const" ? other : global;
   });

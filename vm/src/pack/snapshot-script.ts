@@ -1,0 +1,145 @@
+import { toHex } from "../formats/bytes.ts";
+import { keccak } from "../hash/keccak.ts";
+import { ProgramRefused } from "../pin.ts";
+import { inspect } from "../validate.ts";
+import { checkModule } from "../wasm/check.ts";
+import type { CheckContext } from "../wasm/checker.ts";
+import { decode } from "../wasm/decode.ts";
+import { Op } from "../wasm/opcodes.ts";
+import { I32 } from "../wasm/types.ts";
+import type { Writer } from "../wasm/writer.ts";
+import type { Packed } from "./image.ts";
+import { javascriptWasm } from "./javascript-wasm.ts";
+import { moveStack } from "./pack.ts";
+import { withPlaces } from "./places.ts";
+import { preludeText } from "./prelude-text.ts";
+import { PYTHON_STARTER } from "./python-starter.ts";
+import { javascriptEngine, PYTHON_COMMAND, PYTHON_STACK_PAGES, type Script } from "./script.ts";
+import { PreparationFailed, prepare, preparing, type RunPreparation, resumed } from "./snapshot.ts";
+import { callFor, exportOf } from "./snapshot-program.ts";
+import { snapshotWasm } from "./snapshot-wasm.ts";
+
+/** Engines whose scripts begin from a snapshot; `science` is Python with numpy and others. */
+export type SnapshotEngine = "javascript" | "python" | "science";
+
+export interface SnapshotScript extends Pick<Script, "name" | "source" | "places"> {
+  readonly engine: SnapshotEngine;
+  /** Stands for the engine's module and library; the module is asked for only where nothing is kept of it. */
+  readonly version: string;
+  readonly module: () => Promise<Uint8Array>;
+  /** The engine's own files. */
+  readonly library?: ReadonlyMap<string, Uint8Array> | undefined;
+  /** What it imports before it begins. Python: `module`, or `module:name`. JavaScript: paths among the files. */
+  readonly imports: readonly string[];
+  readonly files: ReadonlyMap<string, Uint8Array>;
+}
+
+/** Where snapshots are made. */
+export interface Preparer {
+  readonly run: RunPreparation;
+  /** Gives what `make` gave for this key before, or calls it. */
+  readonly keep: (key: string, make: () => Promise<Uint8Array>) => Promise<Uint8Array>;
+}
+
+interface Kind {
+  readonly command: (engine: Uint8Array) => Uint8Array;
+  /** Arguments of the preparation, before the imports; and of a task, before the script. */
+  readonly preparation: readonly string[];
+  readonly task: readonly string[];
+  readonly env?: Readonly<Record<string, string>>;
+}
+
+/** Raised when engines are joined or their state is written in another way, which the texts below do not show. */
+const FORM = 1;
+const SCRIPTS = { deepStack: true, asAtHome: true } as const;
+/** Offsets in CPython's objects: an object's type, and a type's `tp_repr`. */
+const [OB_TYPE, TP_REPR] = [4, 44];
+
+/** Calls `repr` of the object in local 0, which never returns. Neither engine exports more than a way to run a command. */
+function callRepr({ module }: CheckContext, out: Writer): void {
+  const unary = module.types.findIndex(({ params, results }) => `${params}>${results}` === `${I32}>${I32}`);
+  out.get(0).get(0).op(Op.i32Load, 2, OB_TYPE, Op.i32Load, 2, TP_REPR).indexed(Op.callIndirect, unary).u32(0);
+}
+
+const KINDS: Readonly<Record<SnapshotEngine, Kind>> = {
+  javascript: {
+    preparation: ["node", "--prepare"],
+    task: ["node"],
+    command: (engine) => {
+      const base = checkModule(decode(javascriptEngine(engine, ["run"])));
+      const { module } = base;
+      const [prepare, start] = [callFor(module, exportOf(module, "_start")), callFor(module, exportOf(module, "run"))];
+      return preparing(base, { ...SCRIPTS, globals: module.globals.length, prepare, start });
+    },
+  },
+  python: {
+    preparation: [...PYTHON_COMMAND, "-c", PYTHON_STARTER],
+    task: [],
+    command: (engine) => {
+      const base = checkModule(decode(engine));
+      const { module } = base;
+      return preparing(base, {
+        ...SCRIPTS,
+        interprets: true,
+        globals: module.globals.length,
+        prepare: (out, func) => {
+          moveStack(out, PYTHON_STACK_PAGES);
+          out.call(func(exportOf(module, "_start"))).i32(1);
+        },
+        start: (out) => callRepr(base, out),
+      });
+    },
+  },
+  science: {
+    preparation: ["python", "-c", PYTHON_STARTER],
+    task: [],
+    env: { HOME: "/tmp", TMPDIR: "/tmp", PYTHONTZPATH: "", MPLBACKEND: "agg" },
+    command: (engine) => {
+      const { report, program } = inspect(engine, { isLibrary: true, absent: ["host"] });
+      if (program === undefined) throw new ProgramRefused(report);
+      // The names of its functions would be 14 MB of each job.
+      const base = { ...program.context, module: { ...program.context.module, names: new Map() } };
+      const { module } = base;
+      return preparing(base, {
+        ...SCRIPTS,
+        interprets: true,
+        absent: ["host"],
+        globals: decode(engine).globals.length,
+        prepare: (out, func) => {
+          out.call(func(exportOf(module, "_initialize"))).call(func(exportOf(module, "run")));
+          out.op(Op.drop).i32(1);
+        },
+        start: (out) => callRepr(base, out),
+      });
+    },
+  },
+};
+
+const utf8 = new TextEncoder();
+const keyOf = (...parts: readonly unknown[]): string => toHex(keccak(utf8.encode(JSON.stringify(parts)))).slice(2);
+
+/**
+ * Makes a program of a script, as `scriptProgram` does, that begins with its engine started and its imports done. Imports that
+ * print, fail or depend on the task are left to the script.
+ */
+export async function snapshotScript(script: SnapshotScript, { run, keep }: Preparer): Promise<Uint8Array> {
+  const { engine, name, source, places, library = new Map() } = script;
+  const { command, preparation, task, env = {} } = KINDS[engine];
+  const joined = keyOf(FORM, engine, script.version, snapshotWasm, engine === "javascript" && [javascriptWasm, preludeText]);
+  const program = await keep(joined, async () => command(await script.module()));
+  const stateAfter = (imports: readonly string[]): Promise<Uint8Array> => {
+    const read = engine === "javascript" ? [...script.files].filter(([path]) => imports.includes(`/${path}`)) : [];
+    const packed: Packed = { files: new Map([...library, ...read]), args: [...preparation, ...imports], env };
+    const key = keyOf(joined, packed.args, env, read.map(([, bytes]) => toHex(keccak(bytes))));
+    return keep(key, async () => {
+      const prepared = await prepare(program, packed, run).catch((error: unknown) => {
+        if (imports.length === 0 || !(error instanceof PreparationFailed)) throw error;
+      });
+      return prepared === undefined || (imports.length > 0 && prepared.printed.length > 0) ? stateAfter([]) : prepared.state;
+    });
+  };
+  const state = await stateAfter([...new Set(script.imports)].sort());
+  const files = new Map([...library, ...script.files]).set(name, source);
+  const made = resumed(program, state, { files, args: [...task, `/${name}`], env, lasting: [...library.values()] });
+  return places === undefined ? made : withPlaces(made, places);
+}
