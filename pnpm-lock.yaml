@@ -460,6 +460,9 @@ importers:
       ethers:
         specifier: 6.17.0
         version: 6.17.0
+      fflate:
+        specifier: 0.8.4
+        version: 0.8.4
       multiformats:
         specifier: 14.0.5
         version: 14.0.5

@@ -215,6 +215,7 @@ export function createProgram(signal: AbortSignal, serve?: ServeSubgraph, exit?:
 function addInputs(command: Command): Command {
   return command
     .option("--inputs <folder>", "each file in it is the standard input of one task; results have the tasks' numbers")
+    .option("--arg <text>", "argument of every task; repeat it for several", collect)
     .option("--lines <file>", "each line is the standard input of one task; - is our own standard input")
     .option("--csv <file>", "each row below the names of the columns is the standard input of one task")
     .option(

@@ -72,12 +72,13 @@ describe("conun program", function () {
   });
 
   it("a package with compiled parts is said not to run, and another one how it is brought", () => {
-    for (const name of ["numpy", "numpy.core._multiarray_umath"]) {
+    for (const name of ["torch", "torch._C"]) {
       expect(adviceOn(`ModuleNotFoundError: No module named '${name}'`)).to.match(
-        /^numpy does not run here, and --files/,
+        /^torch does not run here, and --files/,
       );
     }
-    expect(adviceOn("ModuleNotFoundError: No module named 'sympy'")).to.match(/Put packages .* into --files/);
+    expect(adviceOn("ModuleNotFoundError: No module named 'numpy'")).to.match(/^Write `import numpy`/);
+    expect(adviceOn("ModuleNotFoundError: No module named 'simpy'")).to.match(/Put packages .* into --files/);
   });
 
   it("new: leaves a folder alone that holds files", async () => {

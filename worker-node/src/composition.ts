@@ -21,6 +21,7 @@ import { Takings } from "./monitor/takings.ts";
 import { openCrew } from "./phones/open-crew.ts";
 import { openComputing } from "./runtime/computing.ts";
 import { disputeSource } from "./runtime/dispute-source.ts";
+import { EngineBlocks } from "./store/engine-blocks.ts";
 import { JobLibrary } from "./runtime/library.ts";
 import { StorageClients } from "./runtime/storage.ts";
 import { AccountKeeper } from "./services/account-keeper.ts";
@@ -130,7 +131,7 @@ export function compose({
   });
   const { computer } = computing;
   const storages = new StorageClients(config.storage.publish, network.storage);
-  const library = new JobLibrary({ ...stores, storages, pool: programs, timeoutMs });
+  const library = new JobLibrary({ ...stores, blocks: new EngineBlocks(cacheDir), log, storages, pool: programs, timeoutMs });
 
   const market = new MarketView(operator, client.deployment.asksInTurn);
   const isOwn = hasMembers(client.deployment);

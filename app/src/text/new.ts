@@ -83,7 +83,7 @@ export const newWords = texts({
     writable: "Files can be written to /out. They come back with the result.",
     file: "It looks for a file that is not there. Add it above: the program finds it below /data.",
     module:
-      "Only what the language brings is there. Add other packages as files; compiled ones, such as numpy, do not run.",
+      'Only what the language brings is there. Add other packages as files. For numpy, pandas and scipy use "conun job map".',
 
     noEngine: (language: string) => `${language} is not on this server.`,
     noEngineHint: (name: string) =>
@@ -254,7 +254,7 @@ export const newWords = texts({
     writable: "파일은 /out에 쓸 수 있습니다. 결과와 함께 돌아옵니다.",
     file: "없는 파일을 찾고 있습니다. 위에서 추가하면 프로그램이 /data 아래에서 찾습니다.",
     module:
-      "언어에 들어 있는 기능만 쓸 수 있습니다. 다른 패키지는 파일로 추가하세요. numpy처럼 컴파일된 패키지는 실행되지 않습니다.",
+      '언어에 들어 있는 기능만 쓸 수 있습니다. 다른 패키지는 파일로 추가하세요. numpy, pandas, scipy는 "conun job map"으로 실행하세요.',
 
     noEngine: (language: string) => `이 서버에는 ${language} 실행 환경이 없습니다.`,
     noEngineHint: (name: string) =>

@@ -1,7 +1,6 @@
-import { DEFAULT_PRICES, PRICED_STEPS } from "@conun/sdk";
 import { conunPaths } from "@conun/sdk/node";
 import { ownWords } from "@conun/sdk/scripts";
-import { trapName, validate } from "@conun/vm";
+import { ProgramRefused, trapName } from "@conun/vm";
 import { splitOutput } from "@conun/vm/pack";
 import { createPool } from "@conun/vm/pool";
 import { cliError } from "../errors.ts";
@@ -13,21 +12,19 @@ import { preview, quoted } from "../output/words.ts";
 import { outcome } from "./job/results.ts";
 import { whyUnreadable, writeFiles } from "./job/task-files.ts";
 import { adviceOn } from "./program/advice.ts";
+import { usualPrice } from "./program/price.ts";
 import { readProgram, type SourceOptions } from "./program/source.ts";
 import { workOf } from "./vm/task.ts";
 
 /** Limits of a trial: those of `conun vm run`. */
 const LIMITS = { steps: 10_000_000_000, pages: 16_384, maxOutput: 2 ** 24 };
 
-/** Wei that a worker gets for a task of so many steps, where the requester names no price. */
-const usualPrice = (steps: bigint): bigint =>
-  DEFAULT_PRICES.taskFee + (DEFAULT_PRICES.stepPrice * steps) / PRICED_STEPS;
-
 export interface CheckOptions extends SourceOptions {
   readonly input?: string;
   /** A file with what the program should print. */
   readonly expect?: string;
   readonly arg?: readonly string[];
+  readonly steps?: number;
   /** Folder for what it leaves in /out. */
   readonly out?: string;
 }
@@ -39,21 +36,21 @@ export interface CheckOptions extends SourceOptions {
 export async function validateCommand(
   context: Context,
   path: string,
-  { input, expect, arg, out, files, lang }: CheckOptions,
+  { input, expect, arg, out, steps = LIMITS.steps, ...source }: CheckOptions,
 ): Promise<void> {
   const expected = expect === undefined ? undefined : await readNamed("expected output", expect);
   const stdin = input === undefined && expected === undefined ? undefined : await readInput(context.signal, input);
-  const { bytes } = await readProgram(context, path, { files, lang });
-  const report = validate(bytes);
-  if (!report.ok) {
-    const lines = report.problems.map((problem) => `${problem.where}: ${problem.what}\n    ${problem.hint}`);
-    context.out.result({ ok: false, path, problems: report.problems }, lines.join("\n"));
-    throw cliError("PROGRAM_REFUSED", `${path} does not run: ${report.problems.length} problem(s).`);
-  }
+  const { bytes } = await readProgram(context, path, source);
   await using pool = createPool({ size: 1, lowPriority: false, cache: conunPaths().pinnedCode });
   const { signal } = context;
-  const { programId, module } = await pool.load(bytes, { signal });
-  const work = stdin && workOf(path, stdin, { ...LIMITS, arg });
+  const { programId, module, info } = await pool.load(bytes, { signal, onLongPin: context.out.note }).catch((error: unknown) => {
+    if (!(error instanceof ProgramRefused)) throw error;
+    const { problems } = error.report;
+    const lines = problems.map((problem) => `${problem.where}: ${problem.what}\n    ${problem.hint}`);
+    context.out.result({ ok: false, path, problems }, lines.join("\n"));
+    throw cliError("PROGRAM_REFUSED", `${path} does not run: ${problems.length} problem(s).`);
+  });
+  const work = stdin && workOf(path, stdin, { ...LIMITS, steps, arg });
   const ended = work && (await pool.run(programId, work.region, work.limits, { signal }));
   const tried = ended && {
     ...ended,
@@ -71,7 +68,7 @@ export async function validateCommand(
       programId,
       size: bytes.length,
       pinnedSize: module.length,
-      info: report.info,
+      info,
       ...(tried === undefined ? {} : { tried }),
     },
     [
@@ -100,7 +97,7 @@ export async function validateCommand(
   }
   if (how !== "ok") {
     const limited =
-      tried.trap === "outOfSteps" ? "It did not end: look for a loop without end, or try a smaller input." : undefined;
+      tried.trap === "outOfSteps" ? "It did not end: look for a loop without end, try a smaller input, or allow more with --steps." : undefined;
     const hint = limited ?? adviceOn(words) ?? "Mend it where its words to standard error say, and check it again.";
     throw cliError("PROGRAM_FAILED", `${path} ended with ${how}.`, { hint });
   }

@@ -1,6 +1,6 @@
 import { createHash } from "node:crypto";
 import { type Conun, failure, type LoadedProgram, type Program } from "@conun/sdk";
-import { engineOf } from "@conun/sdk/node";
+import { engineOf, nodePreparer } from "@conun/sdk/node";
 import { programOf } from "@conun/sdk/scripts";
 import type { ScriptLanguage } from "@conun/vm/pack";
 import { Problem } from "../problem.ts";
@@ -65,7 +65,7 @@ export class Programs {
       name,
       isSent: true,
       // Without a bundler, which would follow a script's imports into this machine's files.
-      load: async () => this.#conun.load(await programOf({ name, bytes }, { engine: (one) => engineOf(one) })),
+      load: async () => this.#conun.load(await programOf({ name, bytes }, { engine: (one) => engineOf(one), preparer: nodePreparer() })),
     };
   }
 }

@@ -6,3 +6,7 @@ export const isJunk = (name: string): boolean => JUNK.test(name);
 
 /** Bytes of files that a program can bring: with them it has 640 MiB at most. */
 export const MOST_PACKED_BYTES = 600 * 2 ** 20;
+
+/** Files by the paths at which a program finds them: below `/data`. */
+export const withData = (files: ReadonlyMap<string, Uint8Array>): Map<string, Uint8Array> =>
+  new Map([...files].map(([path, content]) => [`data/${path}`, content]));

@@ -1,9 +1,12 @@
-import { packProgram, type ScriptLanguage, scriptProgram } from "@conun/vm/pack";
+import { type Preparer, packProgram, runHere, type ScriptLanguage, scriptProgram, snapshotScript } from "@conun/vm/pack";
 import { sha256 } from "@noble/hashes/sha2.js";
 import { bytesToHex } from "@noble/hashes/utils.js";
 import { failure } from "../errors/failure.ts";
 import type { NamedProgram } from "../requester/program.ts";
-import { ENGINES } from "./engines.ts";
+import { HostFailure } from "@conun/vm";
+import { ENGINES, SCIENCE } from "./engines.ts";
+import { withData } from "./files.ts";
+import { pythonNeeds } from "./python-needs.ts";
 import { packPlaces } from "./places.ts";
 import { decodeText, encodingOf } from "./text.ts";
 
@@ -19,8 +22,6 @@ const ENDINGS: Readonly<Record<string, ScriptLanguage>> = {
   rb: "ruby",
 };
 const TYPESCRIPT = /\.[cm]?ts$/i;
-/** Folder in which programs find their files. */
-const DATA = "data";
 
 /** The language of a file, by its name; `undefined` if it is no script. */
 export function languageOf(name: string): ScriptLanguage | undefined {
@@ -33,6 +34,15 @@ export interface Bundle {
   readonly text: string;
   /** Its source map, as JSON, for the places in its errors. The program is public, and so are the names in it. */
   readonly map?: string | undefined;
+  /** Modules that the text imports, by their paths below `/`: packages, which are run once for all tasks where they can be. */
+  readonly packages?: ReadonlyMap<string, Uint8Array> | undefined;
+}
+
+/** The files of Python with numpy. */
+export interface ScienceFiles {
+  readonly module: () => Promise<Uint8Array>;
+  /** By their paths below `/`. */
+  readonly library: ReadonlyMap<string, Uint8Array>;
 }
 
 export interface ScriptOptions {
@@ -49,7 +59,15 @@ export interface ScriptOptions {
    * what its engine brings.
    */
   readonly bundle?: ((name: string, text: string) => Promise<Bundle>) | undefined;
+  /** Gives Python with numpy, for scripts that import one of its packages. Without it they do not find these. */
+  readonly science?: (() => Promise<ScienceFiles>) | undefined;
+  /** Whether scripts in Python and JavaScript begin with their engine started; true if left out. With numpy they always do. */
+  readonly snapshot?: boolean | undefined;
+  /** Where that is done, and kept; in this thread, and each time, if left out. */
+  readonly preparer?: Preparer | undefined;
 }
+
+const HERE: Preparer = { run: runHere, keep: (_, make) => make() };
 
 /**
  * Makes a program of what people have: a WebAssembly file, or a script in JavaScript, TypeScript, Python or Ruby, with
@@ -64,14 +82,29 @@ export interface ScriptOptions {
  * const job = await conun.map(program, inputs, { budget });
  */
 export async function programOf({ name, bytes }: NamedProgram, options: ScriptOptions): Promise<NamedProgram> {
-  const files = new Map([...(options.files ?? [])].map(([path, content]) => [`${DATA}/${path}`, content]));
+  const { files: data = new Map(), modules = new Map(), snapshot = true, preparer = HERE } = options;
   const language = options.language ?? languageOf(name);
-  if (language === undefined) return { bytes: files.size === 0 ? bytes : packProgram(bytes, { files }), name };
-  const { source, map } = await sourceOf(language, name, bytes, options.bundle);
-  const engine = await options.engine(language);
+  if (language === undefined) return { bytes: data.size === 0 ? bytes : packProgram(bytes, { files: withData(data) }), name };
+  const { source, map, packages = new Map() } = await sourceOf(language, name, bytes, options.bundle);
   const places = map === undefined ? undefined : await packPlaces(map, name);
-  const packed = { files: new Map([...(options.modules ?? []), ...files]) };
-  return { bytes: scriptProgram({ language, engine, name, source, places, packed }), name };
+  const script = { name, source, places, files: new Map([...modules, ...packages, ...withData(data)]) };
+  const { science = [], imports = [...packages.keys()].map((path) => `/${path}`) } =
+    language === "python" ? pythonNeeds(source, modules, data.keys()) : {};
+  if (science.length > 0 && options.science !== undefined) {
+    const engine = { engine: "science", version: SCIENCE.wheel.sha256, ...(await options.science()) } as const;
+    return { bytes: await snapshotScript({ ...script, ...engine, imports }, preparer), name };
+  }
+  const module = () => options.engine(language);
+  if (snapshot && language !== "ruby") {
+    try {
+      const engine = { engine: language, version: ENGINES[language].sha256, module };
+      return { bytes: await snapshotScript({ ...script, ...engine, imports }, preparer), name };
+    } catch (error) {
+      // A browser's stack may not suffice for the imports; a worker's does.
+      if (!(error instanceof HostFailure) || error.code !== "host-stack") throw error;
+    }
+  }
+  return { bytes: scriptProgram({ ...script, language, engine: await module(), packed: { files: script.files } }), name };
 }
 
 /** A script as its engine reads it: UTF-8, in one piece. Python knows other encodings itself. */
@@ -80,14 +113,14 @@ async function sourceOf(
   name: string,
   bytes: Uint8Array,
   bundle: ScriptOptions["bundle"],
-): Promise<{ readonly source: Uint8Array; readonly map?: string | undefined }> {
+): Promise<Omit<Bundle, "text"> & { readonly source: Uint8Array }> {
   if (language === "python" && encodingOf(bytes) === "utf-8") return { source: bytes };
   const text = decodeText(bytes);
   if (language !== "javascript") return { source: new TextEncoder().encode(text) };
-  const { text: whole, map } = bundle === undefined ? { text } : await bundle(name, text);
+  const { text: whole, ...rest }: Bundle = bundle === undefined ? { text } : await bundle(name, text);
   // What was bundled has no types left.
   const plain = whole === text && TYPESCRIPT.test(name) ? await withoutTypes(name, text) : whole;
-  return { source: new TextEncoder().encode(plain), map };
+  return { source: new TextEncoder().encode(plain), ...rest };
 }
 
 /** A script without its types, each line where it was, so that errors show it. */

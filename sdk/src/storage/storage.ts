@@ -35,6 +35,8 @@ export interface GetOptions extends AbortOptions {
   readonly maxBytes?: number | undefined;
   /** Milliseconds for the whole call. Default 60,000. */
   readonly timeout?: number | undefined;
+  /** Gives a block that was kept, or has it fetched, which checks it. For contents that share blocks; not every storage asks. */
+  readonly keepBlock?: ((cid: string, fetch: () => Promise<Uint8Array>) => Promise<Uint8Array>) | undefined;
 }
 
 /** A pin is prolonged, never shortened, by pinning again; what is missing is fetched from `providers`. */

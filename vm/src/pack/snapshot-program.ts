@@ -9,9 +9,10 @@ import { I32, type Module } from "../wasm/types.ts";
 import type { Writer } from "../wasm/writer.ts";
 import type { Packed } from "./image.ts";
 import type { FunctionOf } from "./join.ts";
+import type { FileSystemOptions } from "./pack.ts";
 import { prepare, preparing, type RunPreparation, resumed, runHere } from "./snapshot.ts";
 
-export interface SnapshotOptions extends Packed {
+export interface SnapshotOptions extends Packed, Pick<FileSystemOptions, "deepStack"> {
   /** The export that prepares; `prepare` or `wizer.initialize` if left out. `_initialize` runs before it. */
   readonly prepare?: string | undefined;
   /** The export that each task runs; `run`, `wizer.resume` or `_start` if left out. What it gives is the exit code. */
@@ -55,6 +56,7 @@ export async function snapshotProgram(bytes: Uint8Array, options: SnapshotOption
     {
       globals: decode(bytes).globals.length,
       asAtHome: true,
+      deepStack: options.deepStack ?? false,
       prepare: (out, func) => {
         for (const one of before) out.call(func(one));
         callFor(module, first)(out, func);

@@ -49,6 +49,17 @@ interface Lowered {
 const segmentsOf = ({ dataLeaves, elementLeaves }: Layout): string => `${dataLeaves.join()} ${elementLeaves.join()}`;
 const NOTHING = new Uint8Array(0);
 
+/** What {@link pinCode} takes for each MB of code, as `bench programs` measures it. */
+const FOR_A_MEGABYTE = { seconds: 0.6, memory: 17, disk: 2.5 } as const;
+
+/** What it takes to pin a program's code, and the same for people. */
+export function pinningCost(program: Uint8Array): { readonly seconds: number; readonly words: string } {
+  const size = headOf(program).length / 1e6;
+  const [seconds, memory, disk] = Object.values(FOR_A_MEGABYTE).map((each) => Math.ceil((each * size) / 10) * 10);
+  const words = `preparing ${Math.round(size)} MB of code, once for this machine: some ${seconds} s of one core, ${memory} MB of memory, ${disk} MB of disk`;
+  return { seconds: FOR_A_MEGABYTE.seconds * size, words };
+}
+
 /** A program with all that its code knows of its data, and no more: where its passive segments begin. */
 export function withoutData(program: Uint8Array): Uint8Array {
   const source = withSoundData(program);

@@ -32,7 +32,7 @@ import {
 import { IdleProcesses } from "./idle-processes.ts";
 import { type Command, executorCommand, type Isolation } from "./isolation.ts";
 import { PausableTimer } from "./pausable-timer.ts";
-import { assemble, decodeCode, withoutData } from "./pinned-code.ts";
+import { assemble, decodeCode, pinningCost, withoutData } from "./pinned-code.ts";
 import { ExecutorProcess, type Held, ProcessGone } from "./process.ts";
 import { startsQuickly, staysQuick } from "./quick-start.ts";
 
@@ -63,6 +63,11 @@ export interface RunOptions {
   readonly urgent?: boolean | undefined;
   /** Whether it runs much code a few times, as a preparation does: then it starts quickly whatever its limit is. */
   readonly brief?: boolean | undefined;
+}
+
+export interface LoadOptions extends RunOptions {
+  /** Called before so much code is pinned that it takes long, with what that costs. The cache keeps it for the next time. */
+  readonly onLongPin?: ((words: string) => void) | undefined;
 }
 
 /** A program that the pool can run. */
@@ -112,6 +117,9 @@ const LARGE_BYTES = 32 * 2 ** 20;
 const COPIES = 6;
 /** Regions that are handed over together, where one is not that long. */
 const MAX_TOGETHER_BYTES = 1 << 20;
+const LONG_PIN_SECONDS = 15;
+/** How many times as long a busy machine may take to pin. */
+const SLOW_MACHINE = 10;
 const DEFAULT_TIMEOUT_MS = 600_000;
 const DEFAULT_MEMORY_MIB = 1024;
 
@@ -211,7 +219,7 @@ export class Pool {
    * @param program WebAssembly as its author built it.
    * @throws ProgramRefused if it will not run, HostFailure if this machine cannot say.
    */
-  async load(program: Uint8Array, options: RunOptions = {}): Promise<LoadedProgram> {
+  async load(program: Uint8Array, options: LoadOptions = {}): Promise<LoadedProgram> {
     this.#makeRoom(program.length);
     // Its tasks are to find them ready.
     if (this.#endsIdle && !this.#paused) this.#grow(this.#size - this.#live);
@@ -227,13 +235,17 @@ export class Pool {
   }
 
   /** What is kept outlasts a process that a stranger's program has broken: so it comes from one that never runs any. */
-  async #pinCode(program: Uint8Array, options: RunOptions): Promise<Uint8Array | undefined> {
+  async #pinCode(program: Uint8Array, { onLongPin, ...options }: LoadOptions): Promise<Uint8Array | undefined> {
     if (this.#stopped) throw stopped();
+    const cost = pinningCost(program);
+    if (cost.seconds >= LONG_PIN_SECONDS) onLongPin?.(cost.words);
+    // A limit that was chosen for usual programs.
+    const timeoutMs = (options.timeoutMs ?? this.#timeoutMs) + SLOW_MACHINE * 1000 * Math.floor(cost.seconds);
     const alike = { memoryMiB: this.#memoryMiB, taskTimeoutMs: this.#timeoutMs, lowPriority: this.#lowPriority };
     const apart = new Pool({ ...alike, size: 1 });
     this.#pinning.add(apart);
     try {
-      return await apart.#pin(program, () => frameOf(Kind.pinCode, withoutData(program)), readCode, options);
+      return await apart.#pin(program, () => frameOf(Kind.pinCode, withoutData(program)), readCode, { ...options, timeoutMs });
     } finally {
       await apart.stop();
       this.#pinning.delete(apart);

@@ -11,6 +11,8 @@ import {
 import { type ProgramId, VmError } from "@conun/vm";
 import type { Pool } from "@conun/vm/pool";
 import { WorkerError, type WorkerErrorCode, workerError } from "../errors.ts";
+import type { Logger } from "pino";
+import type { EngineBlocks } from "../store/engine-blocks.ts";
 import type { JobDataCache } from "../store/job-data-cache.ts";
 import { type Refusal, type RefusalReason, refuse } from "../strategy/refusal.ts";
 import type { JobView } from "../strategy/view.ts";
@@ -38,12 +40,16 @@ export interface JobLibraryParts {
   /** Keeps what is fetched of jobs whose results may have to be defended. */
   readonly jobData: Pick<JobDataCache, "keeping">;
   readonly pool: Pick<Pool, "load" | "unload">;
-  /** For each object. */
+  readonly blocks?: EngineBlocks | undefined;
+  readonly log?: Logger | undefined;
+  /** For each object; a large program has it for every 16 MiB. */
   readonly timeoutMs: number;
 }
 
 /** Largest inputs' index that is read. */
 const MAX_INDEX_BYTES = 32 * 2 ** 20;
+
+const BYTES_A_TIMEOUT = 16 * 2 ** 20;
 
 /** The code of what is wrong with a job's material; reasons that are not named mean that it is not to be had. */
 const CODES: Partial<Record<RefusalReason, WorkerErrorCode>> = {
@@ -79,7 +85,7 @@ export class JobLibrary {
    * @throws MaterialError, or the signal's reason.
    */
   async parts({ id, spec, hint }: MaterialJob, signal: AbortSignal): Promise<Parts> {
-    const { storages, jobData, timeoutMs: timeout } = this.#parts;
+    const { blocks, storages, jobData, log, timeoutMs: timeout } = this.#parts;
     const { providers } = await attempt("manifest-unavailable", signal, async () => parseHint(hint));
     const plain = storages.reader(providers);
     const storage = isProvable(spec) ? jobData.keeping(id, plain) : plain;
@@ -88,8 +94,11 @@ export class JobLibrary {
     const manifest = await attempt("manifest-unavailable", signal, () =>
       fetchJobManifest(hint, spec.manifestDigest, storage, options),
     );
+    const { size } = manifest.program;
+    const tell = () => log?.info({ job: id }, `fetching the job's engine, which is not here yet: up to ${Math.ceil(size / 1e6)} MB; it is kept for other jobs`);
+    const large = { ...blocks?.optionsFor(size, tell), timeout: timeout * Math.max(1, Math.ceil(size / BYTES_A_TIMEOUT)) };
     const program = await attempt("program-unavailable", signal, () =>
-      fetchProgram(manifest.program, storage, options),
+      fetchProgram(manifest.program, storage, { ...options, ...large }),
     );
     const reader = await attempt("inputs-unavailable", signal, async () => {
       const index = await storage.get(manifest.inputs.cid, { ...lasting, maxBytes: MAX_INDEX_BYTES });
@@ -104,10 +113,10 @@ export class JobLibrary {
    * @throws MaterialError, or the signal's reason.
    */
   async material(job: MaterialJob, signal: AbortSignal): Promise<Material> {
-    const { pool, timeoutMs } = this.#parts;
+    const { log, pool, timeoutMs } = this.#parts;
     const parts = await this.parts(job, signal);
     const { programId } = await attempt("program-invalid", signal, () =>
-      pool.load(parts.program, { signal, timeoutMs }),
+      pool.load(parts.program, { signal, timeoutMs, onLongPin: (words) => log?.info({ job: job.id }, words) }),
     );
     if (programId !== job.spec.programId) {
       pool.unload(programId);

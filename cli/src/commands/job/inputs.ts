@@ -4,6 +4,7 @@ import type { TaskInput, TaskInputs } from "@conun/sdk";
 import { ChunkPlan, MAX_REGION_BYTES, regionBytes } from "@conun/sdk/storage";
 import { cliError } from "../../errors.ts";
 import { COMMAND } from "../../name.ts";
+import { withArguments } from "./inputs/common-arguments.ts";
 import { type RowForm, readTable, type TableOptions } from "./inputs/csv.ts";
 import { requireEncoding } from "./inputs/encoding.ts";
 import { FolderFiles, listFiles, listOwnFiles } from "./inputs/folder.ts";
@@ -31,6 +32,8 @@ interface InputPlace {
 export interface InputSource extends InputPlace, TableOptions {
   /** That of a text without a byte order mark; UTF-8. */
   readonly encoding?: string | undefined;
+  /** Arguments of every task, before its own. */
+  readonly arg?: readonly string[] | undefined;
 }
 
 /** The inputs of a map. They are read anew each time, one at a time, and never held. */
@@ -84,11 +87,20 @@ export async function openInputs(source: InputSource, options: OpenInputsOptions
   requireOneSource(source);
   const opened = await open(await byEnding(source), options);
   try {
-    return await survey(opened, options);
+    return await survey(source.arg ? calledWith(opened, options.program, source.arg) : opened, options);
   } catch (error) {
     await opened.close();
     throw error;
   }
+}
+
+function calledWith({ inForm, ...opened }: Opened, program: string, common: readonly string[]): Opened {
+  return {
+    ...opened,
+    read: () => withArguments(opened.read(), program, common),
+    stamp: (first, count) => `${opened.stamp(first, count)} ${JSON.stringify(common)}`,
+    inForm: inForm && (async (form) => calledWith(await inForm(form), program, common)),
+  };
 }
 
 async function survey(opened: Opened, options: OpenInputsOptions): Promise<MapInputs> {

@@ -23,11 +23,11 @@ interface Kept {
 const PLACES = ["folder", "inputs", "lines", "csv", "jsonl"] as const;
 
 export async function rememberSource(jobId: string, given: Source, inputs: MapInputs): Promise<void> {
-  const { program, out, encoding, rows, headerLine, allRows } = given;
+  const { program, out, encoding, rows, headerLine, allRows, arg } = given;
   const kind = PLACES.find((one) => given[one] !== undefined) ?? "folder";
   const path = resolve(given[kind] ?? "");
   const found = given[kind] === "-" ? undefined : await stat(path).catch(() => undefined);
-  const source = { [kind]: path, program, out: out && resolve(out), encoding, rows, headerLine, allRows };
+  const source = { [kind]: path, program, out: out && resolve(out), encoding, rows, headerLine, allRows, arg };
   const stays = found?.isFile() === true || found?.isDirectory() === true;
   const kept: Kept = { ...(stays && { source }), stamp: inputs.stamp(0, inputs.count) };
   await writePrivate(jobFile(jobId, "source.json"), JSON.stringify(kept), true);

@@ -7,6 +7,7 @@ import { cliError } from "../../errors.ts";
 import type { Context } from "../../globals.ts";
 import { type MapInputs, openInputs } from "../job/inputs.ts";
 import { inBytes } from "../job/options.ts";
+import { recipes } from "@conun/sdk/node";
 import { LANGUAGES, programAt } from "../program/source.ts";
 import { nameOf, sourcesOf } from "./sources.ts";
 
@@ -109,7 +110,7 @@ export async function readPipeline(context: Context, path: string): Promise<Pipe
       read.push({
         name,
         from: sources[place] ?? [],
-        program: await programAt(context, at(program) ?? program, { files: at(files), lang }),
+        program: await programAt(context, isKnown(program) ? program : (at(program) ?? program), { files: at(files), lang }),
         group: group === "all" ? Number.MAX_SAFE_INTEGER : group,
         resolver,
         replicas,
@@ -138,3 +139,5 @@ export async function readPipeline(context: Context, path: string): Promise<Pipe
     throw error;
   }
 }
+
+const isKnown = (program: string): boolean => recipes().some(({ name }) => name === program);

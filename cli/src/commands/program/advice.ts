@@ -1,4 +1,4 @@
-import { type Missing, missingIn } from "@conun/sdk/scripts";
+import { type Missing, missingIn, SCIENCE } from "@conun/sdk/scripts";
 
 /** What to do where a program wants something that is not there. */
 const ADVICE: Readonly<Record<Missing, string>> = {
@@ -10,16 +10,17 @@ const ADVICE: Readonly<Record<Missing, string>> = {
     "Not all modules are there (docs/program.md). Your own go with a script if they lie beside it. Put packages without compiled parts into --files, and add /data to the path in Python or Ruby.",
 };
 
-/** Packages for Python that have compiled parts or need numpy's, by the names that they are imported by. */
+/** Packages for Python with compiled parts that no engine has, by the names that they are imported by. */
 const COMPILED = new Set([
-  ...["numpy", "scipy", "pandas", "polars", "pyarrow", "matplotlib", "seaborn", "sklearn", "skimage", "statsmodels"],
-  ...["torch", "tensorflow", "keras", "jax", "xgboost", "lightgbm", "numba", "cv2", "PIL", "h5py", "lxml", "Bio"],
+  ...["polars", "pyarrow", "skimage", "torch", "tensorflow", "keras", "jax", "xgboost", "lightgbm", "numba", "cv2"],
+  ...["h5py", "Bio", "rdkit"],
 ]);
 
 function adviceOnModule(words: string): string {
   const [, name = ""] = /No module named '(\w+)/.exec(words) ?? [];
+  if (SCIENCE.packages.includes(name)) return `Write \`import ${name}\` in the script, outside of any \`try\`: that chooses the Python which has it.`;
   if (!COMPILED.has(name)) return ADVICE.module;
-  return `${name} does not run here, and --files cannot bring it: it needs code that is compiled for a processor, and this Python loads none. Use the standard library (math, statistics, random, array, csv), or write the computation in C, Rust or Go (docs/program.md).`;
+  return `${name} does not run here, and --files cannot bring it: it needs code that is compiled for a processor. numpy, pandas, scipy and scikit-learn do run: docs/python.md.`;
 }
 
 /** What to do about a program that failed, by what it wrote to standard error; undefined if that is not known. */

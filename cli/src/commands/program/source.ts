@@ -5,13 +5,14 @@ import { languageOf } from "@conun/sdk/scripts";
 import { type Command, Option } from "commander";
 import { cliError } from "../../errors.ts";
 import type { Context } from "../../globals.ts";
+import { following } from "./following.ts";
 import { doing } from "../../output/activity.ts";
 
 /** What a program argument may be. */
-export const PROGRAM = "a .wasm file, or a script: .js, .ts, .py, .rb";
+export const PROGRAM = "a .wasm file; a script: .js, .ts, .py, .rb; a file or folder in C or C++; or a name of `program list`";
 
-/** Names of sources that only a compiler makes programs of. */
-const SOURCES = /\.(c|cc|cpp|cxx|rs|go|zig)$/i;
+/** Names of sources that only their own compilers make programs of. */
+const SOURCES = /\.(rs|go|zig)$/i;
 
 const NAMED_MODULES = 10;
 
@@ -19,13 +20,15 @@ export const LANGUAGES = ["javascript", "python", "ruby"] as const;
 
 export interface SourceOptions {
   readonly files?: string | undefined;
+  readonly snapshot?: boolean | undefined;
   readonly lang?: (typeof LANGUAGES)[number] | undefined;
 }
 
 /** Adds the options of commands that take a program. */
 export function addSourceOptions(command: Command): Command {
   return command
-    .option("--files <folder>", "files that the program finds below /data")
+    .option("--files <folder>", "files that the program finds below /data; it may be one file")
+    .option("--no-snapshot", "have each task of a script start its engine, and import, by itself")
     .addOption(
       new Option("--lang <language>", "language of a script whose name does not tell; it may be given as text").choices(
         LANGUAGES,
@@ -41,18 +44,20 @@ export function addSourceOptions(command: Command): Command {
 export async function readProgram(
   { out, signal }: Pick<Context, "out" | "signal">,
   place: string,
-  { files, lang }: SourceOptions = {},
+  { files, lang, snapshot }: SourceOptions = {},
 ): Promise<NamedProgram> {
   if (lang === undefined && SOURCES.test(place)) {
-    const hint = "docs/program.md has the command for each language.";
+    const hint = "docs/compiled.md has the command for each language.";
     throw cliError("USAGE", `${place} is source code: compile it to WebAssembly first, and give the .wasm file.`, {
       hint,
     });
   }
+  using shown = following({ out, signal });
   const options: BuildOptions = {
+    ...shown,
     files,
     language: lang,
-    signal,
+    snapshot,
     onFetch: ({ name, version }) => out.note(`fetching ${name} (${version}), once for this machine`),
     onModules: (paths) => {
       const more = paths.length > NAMED_MODULES ? ` and ${paths.length - NAMED_MODULES} more` : "";
@@ -63,14 +68,14 @@ export async function readProgram(
     return await buildProgram(place, options);
   } catch (error) {
     signal.throwIfAborted();
-    if (!(error instanceof ConunError) || error.code !== "PROGRAM_UNREADABLE") throw error;
+    if (!(error instanceof ConunError) || error.code !== "PROGRAM_UNREADABLE" || error.message.startsWith("recipe.json")) throw error;
     const isThere = await access(place).then(
       () => true,
       () => false,
     );
     const hint = isThere
-      ? "Make the file readable."
-      : "Name an existing .wasm file or script, or give --lang with a script's text.";
+      ? "Make the file readable. A folder needs sources in C or C++, or a recipe."
+      : "Name an existing .wasm file, script or source, or one of `conun program list`; or give --lang with a script's text.";
     throw cliError("USAGE", `The program ${place} cannot be read.`, { cause: error, hint });
   }
 }

@@ -1,4 +1,4 @@
-import { createHash, randomBytes } from "node:crypto";
+import { randomBytes } from "node:crypto";
 import { mkdir, readFile, rename, rm, writeFile } from "node:fs/promises";
 import { createRequire } from "node:module";
 import { join } from "node:path";
@@ -7,6 +7,7 @@ import type { ScriptLanguage } from "@conun/vm/pack";
 import { parseTarGzip } from "nanotar";
 import { failure } from "../../errors/failure.ts";
 import { ENGINES, type Engine } from "../../scripts/engines.ts";
+import { digestOf } from "../packages/pypi.ts";
 import { conunPaths } from "../paths.ts";
 
 export interface EngineOptions {
@@ -44,7 +45,6 @@ export async function openEngine(engine: Engine, options: EngineOptions): Promis
   return bytes;
 }
 
-const digestOf = (bytes: Uint8Array): string => createHash("sha256").update(bytes).digest("hex");
 
 function installed({ package: name, file }: Engine): string | undefined {
   if (isSea()) return undefined;

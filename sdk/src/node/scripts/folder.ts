@@ -1,21 +1,28 @@
 import type { Dirent } from "node:fs";
 import { readdir, readFile, realpath, stat } from "node:fs/promises";
-import { join, relative, sep } from "node:path";
+import { basename, join, relative, sep } from "node:path";
 import { failure } from "../../errors/failure.ts";
 import { isJunk, MOST_PACKED_BYTES } from "../../scripts/files.ts";
 
 /**
- * Reads a folder's files to be packed with a program, by their paths in it, with `/` between names.
+ * Reads a folder's files to be packed with a program, by their paths in it, with `/` between names; or one file, by its name.
  *
  * @throws ConunError `FILES_UNREADABLE` for what is no file, or lies outside of the folder.
  */
-export async function readFolder(folder: string, signal?: AbortSignal): Promise<Map<string, Uint8Array>> {
+export async function readFiles(folder: string, signal?: AbortSignal): Promise<Map<string, Uint8Array>> {
   const files = new Map<string, Uint8Array>();
   const root = await realpath(folder).catch((cause: unknown) => {
-    throw refused(`The folder ${folder} cannot be read.`, "Name an existing folder.", cause);
+    throw refused(`The folder ${folder} cannot be read.`, "Name an existing folder or file.", cause);
   });
-  if (!(await stat(root)).isDirectory()) throw refused(`${folder} is a file.`, "Name the folder in which it lies.");
   let bytes = 0;
+  const take = async (path: string, name: string): Promise<void> => {
+    bytes += (await stat(path)).size;
+    if (bytes > MOST_PACKED_BYTES) {
+      const hint = "Give each task its own part as input, or leave out what no task needs.";
+      throw refused(`${folder} has more than ${MOST_PACKED_BYTES / 2 ** 20} MiB.`, hint);
+    }
+    files.set(name, await readFile(path));
+  };
   const walk = async (place: string, name: string): Promise<void> => {
     for (const entry of await readdir(place, { withFileTypes: true })) {
       signal?.throwIfAborted();
@@ -24,18 +31,13 @@ export async function readFolder(folder: string, signal?: AbortSignal): Promise<
       const kind = entry.isSymbolicLink() ? await target(root, path) : entry;
       const to = `${name}${entry.name}`;
       if (kind.isDirectory()) await walk(path, `${to}/`);
-      else if (kind.isFile()) {
-        const content = await readFile(path);
-        bytes += content.length;
-        if (bytes > MOST_PACKED_BYTES) {
-          const hint = "Give each task its own part as input, or leave out what no task needs.";
-          throw refused(`The folder ${folder} has more than ${MOST_PACKED_BYTES / 2 ** 20} MiB.`, hint);
-        }
-        files.set(to, content);
-      } else throw refused(`${path} is neither a file nor a folder.`, "Move it out of the folder.");
+      else if (kind.isFile()) await take(path, to);
+      else throw refused(`${path} is neither a file nor a folder.`, "Move it out of the folder.");
     }
   };
-  await walk(root, "");
+  const kind = await stat(root);
+  if (!kind.isDirectory() && !kind.isFile()) throw refused(`${folder} is neither a file nor a folder.`, "Save it as a file.");
+  await (kind.isFile() ? take(root, basename(folder)) : walk(root, ""));
   return files;
 }
 

@@ -1,11 +1,14 @@
 import { builtinModules } from "node:module";
 import { basename, dirname, extname, resolve } from "node:path";
+import type { build as Build, BuildOptions, Metafile, OutputFile, Plugin } from "esbuild";
 import { failure } from "../../errors/failure.ts";
 import type { Bundle } from "../../scripts/program.ts";
 
 /** Names in quotes behind `from`, `import` and `require(`. */
 const IMPORTED = /\b(?:from|import|require)\s*\(?\s*["']([^"'\n]+)["']/g;
 const TYPESCRIPT = /^\.[cm]?ts$/;
+/** The module beside a script that has its packages. */
+const PACKAGES = "node_modules.js";
 const BUILTINS = new Set(builtinModules);
 
 /**
@@ -27,32 +30,52 @@ export async function bundled(path: string, text: string): Promise<Bundle> {
   });
   const folder = dirname(resolve(path));
   try {
-    const { outputFiles } = await build({
+    const common: BuildOptions = {
       absWorkingDir: folder, // else names in the bundle would depend on where we were started
-      stdin: {
-        contents: text,
-        sourcefile: basename(path),
-        resolveDir: folder,
-        loader: TYPESCRIPT.test(extname(path)) ? "ts" : "js",
-      },
-      bundle: true,
-      write: false,
-      outfile: "bundle.js",
-      sourcemap: "external",
-      sourcesContent: false,
-      format: "esm",
-      platform: "node",
-      target: "es2023",
-      logLevel: "silent",
-    });
-    const [map, whole = ""] = [".map", ".js"].map((end) => outputFiles.find((file) => file.path.endsWith(end))?.text);
-    return { text: whole, map };
+      ...{ bundle: true, write: false, outdir: "out", sourcemap: "external", sourcesContent: false },
+      ...{ format: "esm", platform: "node", target: "es2023", logLevel: "silent" },
+    };
+    const loader = TYPESCRIPT.test(extname(path)) ? "ts" : "js";
+    const stdin = { contents: text, sourcefile: basename(path), resolveDir: folder, loader } as const;
+    const whole = await build({ ...common, stdin, metafile: true });
+    const packages = packagesAtTop(whole.metafile, basename(path));
+    const apart = packages.length === 0 ? [] : await splitOff(build, { ...common, stdin }, packages);
+    const files = new Map([...(apart.length > 0 ? apart : (whole.outputFiles ?? []))].map((file) => [basename(file.path), file]));
+    const shared = files.get(PACKAGES);
+    return {
+      text: files.get("stdin.js")?.text ?? "",
+      map: files.get("stdin.js.map")?.text,
+      packages: shared && new Map([[PACKAGES, shared.contents]]),
+    };
   } catch (cause) {
     const message = messageOf(cause);
     const [, missing] = /Could not resolve "((?:@[\w.-]+\/)?[\w-][\w.-]*)[/"]/.exec(message) ?? [];
     const advice = missing === undefined ? {} : { hint: `Install it beside the script: npm install ${missing}` };
     throw failure("SCRIPT_INVALID", `${basename(path)}: ${message}`, { cause, ...advice });
   }
+}
+
+/** The packages that a script imports before it does anything else: they may run before it, as they would. */
+function packagesAtTop(metafile: Metafile | undefined, script: string): string[] {
+  const imports = (metafile?.inputs[script]?.imports ?? []).filter(({ kind, external }) => kind === "import-statement" && !external);
+  const own = imports.findIndex(({ path }) => !/(^|\/)node_modules\//.test(path));
+  return imports.slice(0, own < 0 ? undefined : own).map(({ original, path }) => original ?? path);
+}
+
+/** The script with its packages in a module of their own; nothing if it falls into other parts than these two. */
+async function splitOff(build: typeof Build, options: BuildOptions, packages: readonly string[]): Promise<OutputFile[]> {
+  const contents = packages.map((name) => `import ${JSON.stringify(name)};`).join("");
+  const first: Plugin = {
+    name: "first",
+    setup({ onLoad, onResolve }) {
+      onResolve({ filter: /^conun:first$/ }, ({ path }) => ({ path, namespace: "conun" }));
+      onLoad({ filter: /./, namespace: "conun" }, () => ({ contents, resolveDir: options.absWorkingDir ?? "." }));
+    },
+  };
+  const parts = { splitting: true, chunkNames: basename(PACKAGES, ".js"), entryPoints: { first: "conun:first" } };
+  const { outputFiles = [] } = await build({ ...options, ...parts, plugins: [first] }).catch(() => ({ outputFiles: [] }));
+  const names = outputFiles.map(({ path }) => basename(path)).filter((name) => name.endsWith(".js"));
+  return names.sort().join() === ["first.js", PACKAGES, "stdin.js"].join() ? outputFiles : [];
 }
 
 /** The first thing that esbuild found wrong, with its place. */

@@ -1,27 +1,21 @@
 import { readFile, stat } from "node:fs/promises";
 import { dirname, join, posix } from "node:path";
 import type { ScriptLanguage } from "@conun/vm/pack";
+import { pythonImports } from "../../scripts/python-imports.ts";
 import { decodeText } from "../../scripts/text.ts";
 
 /** Paths below the script's folder that a file may import, with `/` between names. @param path That of the file itself. */
 type Imports = (text: string, path: string) => readonly string[];
 
-const COMMENTS_AND_STRINGS = /#.*|"""[\s\S]*?"""|'''[\s\S]*?'''|"(?:[^"\\\n]|\\.)*"|'(?:[^'\\\n]|\\.)*'/g;
-const IMPORT = /(?:^|[;:])[ \t]*(?:from[ \t]+([\p{L}\p{N}_.]+)[ \t]+)?import\b[ \t]*(\([^)]*\)|[^;\n]+)/gmu;
-const IMPORT_BY_NAME = /\b(?:import_module|__import__)\(\s*["']([\p{L}_][\p{L}\p{N}_.]*)["']/gu;
 const REQUIRE_RELATIVE = /^[^#\n]*\brequire_relative[ \t(]+["']([^"'\n]+)["']/gm;
 
-const pythonImports: Imports = (text, path) => {
-  const code = text.replace(/\\\r?\n/g, " ").replace(COMMENTS_AND_STRINGS, "");
-  const modules = [...code.matchAll(IMPORT)].flatMap(([, from, list = ""]) => {
-    const names = list.split(",").flatMap((one) => /[\p{L}\p{N}_.]+/u.exec(one) ?? []);
-    // What is taken from a package may be a module of it.
-    return from === undefined
-      ? names
-      : [from, ...names.map((name) => `${from}${from.endsWith(".") ? "" : "."}${name}`)];
-  });
-  const named = [...text.matchAll(IMPORT_BY_NAME)].map(([, name = ""]) => name);
-  return [...modules, ...named].flatMap((module) => {
+const pythonFiles: Imports = (text, path) => {
+  // What is taken from a package may be a module of it.
+  const modules = pythonImports(text).flatMap(({ module, names }) => [
+    module,
+    ...names.map((name) => `${module}${module.endsWith(".") ? "" : "."}${name}`),
+  ]);
+  return modules.flatMap((module) => {
     const dots = module.search(/[^.]|$/);
     const base = dots === 0 ? "." : posix.join(path, "../".repeat(dots));
     const parts = module.slice(dots).split(".");
@@ -33,7 +27,7 @@ const pythonImports: Imports = (text, path) => {
 const rubyImports: Imports = (text, path) =>
   [...text.matchAll(REQUIRE_RELATIVE)].map(([, name = ""]) => posix.join(path, "..", name.replace(/(\.rb)?$/, ".rb")));
 
-const IMPORTS: Partial<Record<ScriptLanguage, Imports>> = { python: pythonImports, ruby: rubyImports };
+const IMPORTS: Partial<Record<ScriptLanguage, Imports>> = { python: pythonFiles, ruby: rubyImports };
 
 /**
  * The files in and below a script's folder that it imports, and those that they import, by their paths there. Nothing else of

@@ -1,22 +1,27 @@
-import { readFile } from "node:fs/promises";
-import { basename } from "node:path";
+import { readFile, stat } from "node:fs/promises";
+import { basename, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
-import type { ScriptLanguage } from "@conun/vm/pack";
+import { packProgram, type ScriptLanguage } from "@conun/vm/pack";
 import { failure } from "../../errors/failure.ts";
 import type { NamedProgram } from "../../requester/program.ts";
+import { withData } from "../../scripts/files.ts";
 import { languageOf, programOf } from "../../scripts/program.ts";
+import type { Following } from "../packages/progress.ts";
 import { type EngineOptions, engineOf } from "./engines.ts";
-import { readFolder } from "./folder.ts";
+import { readFiles } from "./folder.ts";
 import { bundled } from "./javascript.ts";
 import { modulesBeside } from "./modules.ts";
+import { nodePreparer } from "./preparer.ts";
 
-export interface BuildOptions extends EngineOptions {
-  /** Folder whose files the program finds below `/data`. */
+export interface BuildOptions extends EngineOptions, Following {
+  /** A folder whose files the program finds below `/data`, or one file. */
   readonly files?: string | undefined;
   /** Language of a script whose name does not tell; with it the place may be the script's text itself. */
   readonly language?: ScriptLanguage | undefined;
-  /** Called with the files beside a script in Python or Ruby that it imports, if there are any: they go with it. */
+  /** Called with the files beside a script or a source that it imports, if there are any: they go with it. */
   readonly onModules?: ((paths: readonly string[]) => void) | undefined;
+  /** Whether scripts in Python and JavaScript begin with their engine started; true if left out. With numpy they always do. */
+  readonly snapshot?: boolean | undefined;
 }
 
 /** What a script is called that came as text. */
@@ -27,28 +32,32 @@ const NAMES: Readonly<Record<ScriptLanguage, string>> = {
 };
 
 /**
- * Makes a program of what people have: a WebAssembly file, or a script in JavaScript, TypeScript, Python or Ruby, with a
- * folder of files if it needs one. What a script imports from its own folder goes with it.
+ * Makes a program of what people have: a WebAssembly file; a script in JavaScript, TypeScript, Python or Ruby; a file or a
+ * folder in C or C++; the name of a well-known program, or a folder with its recipe. With files if it needs some. What a
+ * script imports from its own folder goes with it.
  *
- * @param place A path, or a script's text if its language is given.
- * @throws ConunError `PROGRAM_UNREADABLE`, `ENGINE_MISSING`, `FILES_UNREADABLE`, `SCRIPT_INVALID`, `PROGRAM_REFUSED`.
+ * @param place A path or a name, or a script's text if its language is given.
+ * @throws ConunError `PROGRAM_UNREADABLE`, `ENGINE_MISSING`, `PACKAGE_MISSING`, `FILES_UNREADABLE`, `SCRIPT_INVALID`,
+ *   `COMPILE_FAILED`, `CACHE_UNWRITABLE`, `PROGRAM_REFUSED`.
  *
  * @example
  * const program = await buildProgram("fit.py", { files: "reference" });
  * const job = await conun.map(program, inputs);
  */
 export async function buildProgram(place: string, options: BuildOptions = {}): Promise<NamedProgram> {
-  const { files: folder, language, signal } = options;
+  const { language, signal, snapshot } = options;
   const path = place.startsWith("file:") ? fileURLToPath(place) : place;
+  const compiled = language === undefined && !path.endsWith(".wasm") && !languageOf(path) && (await fromSources(path, options));
+  if (compiled) return compiled;
   const found = await readFile(path, { signal }).catch((cause: unknown) => {
     signal?.throwIfAborted();
     if (language !== undefined) return undefined;
     throw failure("PROGRAM_UNREADABLE", `The program at ${place} cannot be read.`, {
       cause,
-      hint: "Name an existing file: .wasm, .js, .ts, .py or .rb.",
+      hint: "Name an existing file: .wasm, .js, .ts, .py, .rb, .c or .cpp; or one that `conun program list` shows.",
     });
   });
-  const files = folder === undefined ? undefined : await readFolder(folder, signal);
+  const files = await filesOf(options);
   const source =
     found === undefined
       ? { name: NAMES[language ?? "javascript"], bytes: new TextEncoder().encode(place) }
@@ -57,10 +66,29 @@ export async function buildProgram(place: string, options: BuildOptions = {}): P
   const modules = found && written && (await modulesBeside({ path, bytes: found, language: written }, files));
   if (modules !== undefined && modules.size > 0) options.onModules?.([...modules.keys()]);
   return programOf(source, {
-    language,
-    files,
-    modules,
+    ...{ language, files, modules, snapshot },
     engine: (needed) => engineOf(needed, options),
+    science: async () => (await import("./science.ts")).scienceFiles(options),
+    preparer: nodePreparer(options),
     bundle: (name, text) => bundled(found === undefined ? name : path, text),
   });
+}
+
+const filesOf = async ({ files, signal }: BuildOptions): Promise<Map<string, Uint8Array>> =>
+  files === undefined ? new Map() : readFiles(files, signal);
+
+/** A program by its recipe, or of sources in C and C++; undefined if the path is none of these. */
+async function fromSources(path: string, options: BuildOptions): Promise<NamedProgram | undefined> {
+  const isFile = (await stat(path).catch(() => undefined))?.isFile() === true;
+  const recipe = isFile ? undefined : await (await import("../recipes/recipe.ts")).recipeAt(path);
+  if (recipe !== undefined) {
+    const { programOfRecipe } = await import("../recipes/build.ts");
+    return { name: recipe.name, bytes: await programOfRecipe(recipe, await filesOf(options), options) };
+  }
+  const sources = await (await import("../compile/project.ts")).projectAt(path);
+  if (sources === undefined) return undefined;
+  const [name, files] = [basename(resolve(path)), withData(await filesOf(options))];
+  if (isFile && sources.files.length > 1) options.onModules?.(sources.files.slice(1));
+  const built = await (await import("../compile/compile.ts")).compile(sources, { ...options, name });
+  return { name, bytes: packProgram(built, { files, deepStack: true, asAtHome: true }) };
 }

@@ -130,11 +130,10 @@ class HttpStorage implements ServiceClient {
       const sources = [this.#endpoint, ...http.slice(0, MAX_PROVIDERS).map((url) => this.#other(url))].map(
         httpBlockSource,
       );
+      const { keepBlock = (_, fetch) => fetch() } = options;
+      const fetching = { book: this.#book, signal, timeout: this.#timeout };
       const read = (from: readonly BlockSource[]): Promise<Uint8Array> =>
-        readFile(cid, (block) => fetchBlock(block, from, { book: this.#book, signal, timeout: this.#timeout }), {
-          maxBytes,
-          signal,
-        });
+        readFile(cid, (block) => keepBlock(`${block}`, () => fetchBlock(block, from, fetching)), { maxBytes, signal });
       try {
         return await read(sources);
       } catch (error) {

@@ -1,0 +1,15 @@
+import { basename } from "node:path";
+import type { TaskInput, TaskInputs } from "@conun/sdk";
+
+/** Inputs that all have these arguments, before their own. @param program Its file, whose name tasks have first. */
+export async function* withArguments(
+  inputs: TaskInputs,
+  program: string,
+  common: readonly string[],
+): AsyncGenerator<TaskInput> {
+  for await (const input of inputs) {
+    const task = typeof input === "string" || input instanceof Uint8Array || "arrayBuffer" in input ? { stdin: input } : input;
+    const [name = basename(program), ...own] = ("args" in task && task.args) || [];
+    yield { ...task, args: [name, ...common, ...own] };
+  }
+}

@@ -1,0 +1,40 @@
+import { type BuildSnapshotOptions, buildSnapshot } from "@conun/sdk/node";
+import { languageOf } from "@conun/sdk/scripts";
+import { VmError } from "@conun/vm";
+import { PreparationFailed } from "@conun/vm/pack";
+import { cliError } from "../../errors.ts";
+import { writeNamed } from "../../files.ts";
+import type { Context } from "../../globals.ts";
+import { pairs } from "../../output/output.ts";
+import { quoted } from "../../output/words.ts";
+import { following } from "./following.ts";
+import { packCommand } from "./pack.ts";
+
+type Options = Pick<BuildSnapshotOptions, "files" | "prepare" | "start"> & { readonly out: string };
+
+/** `conun program snapshot PROGRAM --out FILE`: runs a program's preparation, and writes what it is then. */
+export async function snapshotCommand(context: Context, place: string, { out, ...options }: Options): Promise<void> {
+  const language = languageOf(place);
+  if (language !== undefined) {
+    if (language !== "ruby" && (options.prepare ?? options.start) === undefined) return packCommand(context, place, { ...options, out });
+    const hint = "Scripts in Python and JavaScript begin with their imports done, without being asked.";
+    throw cliError("USAGE", `${place} has no functions that could be named as its preparation.`, { hint });
+  }
+  using shown = following(context);
+  const { program, steps, printed } = await buildSnapshot(place, { ...options, ...shown }).catch((cause: unknown) => {
+    if (!(cause instanceof VmError)) throw cause;
+    const hasRun = cause instanceof PreparationFailed;
+    if (hasRun && cause.log.length > 0) context.out.note(quoted(cause.log));
+    throw cliError(hasRun ? "PROGRAM_FAILED" : "PROGRAM_REFUSED", cause.message, { cause, hint: cause.hint });
+  });
+  if (printed.length > 0) context.out.note(`the preparation has printed what no task will:\n${quoted(printed)}`);
+  await writeNamed(out, program);
+  context.out.result(
+    { ok: true, out, size: program.length, preparationSteps: steps },
+    pairs([
+      ["program", out],
+      ["size", `${program.length} bytes`],
+      ["prepared", `${steps} steps, done once for all tasks`],
+    ]),
+  );
+}

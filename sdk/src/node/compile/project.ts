@@ -1,0 +1,49 @@
+import { readdir, readFile, stat } from "node:fs/promises";
+import { basename, dirname, join, posix, resolve, sep } from "node:path";
+import { IS_SOURCE, type Sources } from "./objects.ts";
+
+const INCLUDE = /^[ \t]*#[ \t]*include[ \t]*"([^"\n]+)"/gm;
+const ENDINGS = ["c", "cpp", "cc", "cxx"];
+/** Where a project's headers usually lie. */
+const HEADERS = [".", "include", "src"];
+/** Folders of a project that are not part of its program. */
+const ASIDE = /(^|\/)(\.[^/]*|build|tests?|examples?|bench(marks?)?)\//;
+
+/**
+ * What is compiled for a path: a file in C or C++, with the sources that are named as the headers that it includes; or all
+ * sources in a folder. `CONUN_CFLAGS` adds flags.
+ *
+ * @returns Undefined if it is neither.
+ */
+export async function projectAt(path: string): Promise<Sources | undefined> {
+  const found = await stat(path).catch(() => undefined);
+  if (found === undefined || (found.isFile() && !IS_SOURCE.test(path))) return undefined;
+  const folder = resolve(found.isFile() ? dirname(path) : path);
+  const files = found.isFile() ? await withCompanions(folder, basename(path)) : await allIn(folder);
+  const flags = [...HEADERS.map((one) => `-I${one}`), ...(process.env.CONUN_CFLAGS?.match(/\S+/g) ?? [])];
+  return files.length === 0 ? undefined : { folder, files, flags, vectors: flags.includes("-msimd128") };
+}
+
+async function allIn(folder: string): Promise<string[]> {
+  const names = (await readdir(folder, { recursive: true })).map((name) => name.replaceAll(sep, "/"));
+  return names.filter((name) => IS_SOURCE.test(name) && !ASIDE.test(name)).sort();
+}
+
+async function withCompanions(folder: string, first: string): Promise<string[]> {
+  const sources = new Set([first]);
+  const included = new Set<string>();
+  const wanted = new Set([first]);
+  for (const name of wanted) {
+    const text = await readFile(join(folder, name), "latin1").catch(() => undefined);
+    if (text === undefined) continue;
+    if (IS_SOURCE.test(name)) sources.add(name);
+    else for (const ending of ENDINGS) wanted.add(name.replace(/\.\w+$/, `.${ending}`));
+    for (const [, header = ""] of text.matchAll(INCLUDE)) {
+      for (const base of [posix.dirname(name), ...HEADERS]) {
+        wanted.add(posix.join(base, header));
+        included.add(posix.join(base, header));
+      }
+    }
+  }
+  return [...sources].filter((name) => !included.has(name));
+}

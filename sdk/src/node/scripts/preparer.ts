@@ -1,0 +1,27 @@
+import { join } from "node:path";
+import type { Preparer } from "@conun/vm/pack";
+import type { Following } from "../packages/progress.ts";
+import { conunPaths } from "../paths.ts";
+
+/** Engines and their snapshots: with numpy an engine has 90 MB, and a snapshot 20 to 100. */
+const MOST_BYTES = 2 ** 30;
+/** All that a preparation may have, and room to print it. */
+const MEMORY_MIB = 4096;
+
+/** Makes snapshots in a process of their own, and keeps them on this machine. */
+export function nodePreparer({ onNotice, signal }: Following = {}): Preparer {
+  const { cache, pinnedCode } = conunPaths();
+  return {
+    async keep(key, make) {
+      const { DiskCache } = await import("@conun/vm/pool");
+      return new DiskCache(join(cache, "snapshots"), "wasm", MOST_BYTES).keep(key, make);
+    },
+    async run(program, region, limits) {
+      const { createPool } = await import("@conun/vm/pool");
+      await using pool = createPool({ size: 1, lowPriority: false, memoryMiB: MEMORY_MIB, cache: pinnedCode });
+      const options = { ...(signal && { signal }), onLongPin: onNotice };
+      const { programId } = await pool.load(program, options);
+      return await pool.run(programId, region, limits, { ...options, brief: true });
+    },
+  };
+}

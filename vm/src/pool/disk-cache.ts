@@ -1,0 +1,81 @@
+import { createHash, randomBytes } from "node:crypto";
+import { mkdir, readdir, readFile, rename, rm, stat, utimes, writeFile } from "node:fs/promises";
+import { join } from "node:path";
+
+const DIGEST_BYTES = 32;
+/** The folder is looked through after this part of its greatest size was written. */
+const TRIM_SHARE = 1 / 16;
+
+/**
+ * Keeps what can be made again in a folder, by keys of 64 hexadecimal digits. Any number of processes may share it. It may be
+ * deleted at any time; where it cannot be written, or is damaged, things are only made again.
+ */
+export class DiskCache {
+  readonly #folder: string;
+  readonly #ending: string;
+  readonly #mostBytes: number;
+  #untrimmed = Number.POSITIVE_INFINITY;
+
+  /**
+   * @param ending Of its files' names; it leaves others in the folder alone.
+   * @param mostBytes Beyond these, what was not used for longest is deleted.
+   */
+  constructor(folder: string, ending: string, mostBytes: number) {
+    this.#folder = folder;
+    this.#ending = ending;
+    this.#mostBytes = mostBytes;
+  }
+
+  /** What is kept, or else what `make` gives. */
+  readonly keep = async (key: string, make: () => Uint8Array | Promise<Uint8Array>): Promise<Uint8Array> => {
+    const kept = await this.read(key);
+    if (kept !== undefined) return kept;
+    const made = await make();
+    await this.#write(key, made);
+    return made;
+  };
+
+  async read(key: string): Promise<Uint8Array | undefined> {
+    const path = this.#pathOf(key);
+    const file = await readFile(path).catch(() => undefined);
+    if (file === undefined || file.length < DIGEST_BYTES) return undefined;
+    const bytes = new Uint8Array(file.buffer, file.byteOffset + DIGEST_BYTES, file.length - DIGEST_BYTES);
+    if (!digestOf(key, bytes).equals(file.subarray(0, DIGEST_BYTES))) return undefined;
+    const now = new Date();
+    await utimes(path, now, now).catch(() => undefined);
+    return bytes;
+  }
+
+  #pathOf(key: string): string {
+    return join(this.#folder, `${key}.${this.#ending}`);
+  }
+
+  /** Whole or not at all. */
+  async #write(key: string, bytes: Uint8Array): Promise<void> {
+    const temporary = `${this.#pathOf(key)}.${randomBytes(8).toString("hex")}`;
+    try {
+      await mkdir(this.#folder, { recursive: true, mode: 0o700 });
+      await writeFile(temporary, [digestOf(key, bytes), bytes], { flag: "wx", mode: 0o600 });
+      await rename(temporary, this.#pathOf(key));
+      this.#untrimmed += bytes.length;
+      if (this.#untrimmed >= TRIM_SHARE * this.#mostBytes) await this.#trim();
+    } catch {
+      await rm(temporary, { force: true }).catch(() => undefined);
+    }
+  }
+
+  async #trim(): Promise<void> {
+    this.#untrimmed = 0;
+    // Also those that a process has left half written.
+    const ours = new RegExp(`^[0-9a-f]{64}\\.${this.#ending}(\\.[0-9a-f]+)?$`);
+    const paths = (await readdir(this.#folder)).filter((name) => ours.test(name)).map((name) => join(this.#folder, name));
+    const files = await Promise.all(paths.map((path) => stat(path).then((found) => [{ path, ...found }], () => [])));
+    let bytes = 0;
+    for (const { path, size } of files.flat().sort((a, b) => b.mtimeMs - a.mtimeMs)) {
+      bytes += size;
+      if (bytes > this.#mostBytes) await rm(path, { force: true });
+    }
+  }
+}
+
+const digestOf = (key: string, bytes: Uint8Array): Buffer => createHash("sha256").update(key).update(bytes).digest();

@@ -1,0 +1,35 @@
+import { createHash } from "node:crypto";
+import type { GetOptions } from "@conun/sdk/storage";
+import { DiskCache } from "@conun/vm/pool";
+
+/** Programs from which on blocks are kept: nearly all of such a one is an engine, which other jobs have too. */
+const LEAST_BYTES = 64 * 2 ** 20;
+const MOST_BYTES = 512 * 2 ** 20;
+/** Blocks that differ from script to script. */
+const OWN_BLOCKS = 8;
+
+/** Keeps the blocks of large programs from job to job, so that an engine is fetched once. */
+export class EngineBlocks {
+  readonly #files: DiskCache;
+
+  constructor(folder: string) {
+    this.#files = new DiskCache(folder, "block", MOST_BYTES);
+  }
+
+  /**
+   * How a program of this size is fetched.
+   *
+   * @param onMissing Called once, when it turns out that more than a script's own blocks are not here.
+   */
+  optionsFor(programBytes: number, onMissing: () => void): Pick<GetOptions, "keepBlock"> {
+    if (programBytes < LEAST_BYTES) return {};
+    let missing = 0;
+    return {
+      keepBlock: (cid, fetch) =>
+        this.#files.keep(createHash("sha256").update(cid).digest("hex"), () => {
+          if (++missing === OWN_BLOCKS + 1) onMissing();
+          return fetch();
+        }),
+    };
+  }
+}
