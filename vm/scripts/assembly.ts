@@ -45,7 +45,14 @@ const built = (source: string, target: string, name: string, ...options: readonl
 export const assemblyFiles: readonly BuiltFile[] = [
   built("assembly/keccak.ts", "hash/keccak-wasm.ts", "keccakWasm", "-O3", "--initialMemory=1", "--enable=simd"),
   built("assembly/files/files.ts", "pack/files-wasm.ts", "filesWasm", "-O2", "--importMemory", "--noExportMemory"),
-  built("assembly/files/snapshot.ts", "pack/snapshot-wasm.ts", "snapshotWasm", "-O2", "--importMemory", "--noExportMemory"),
+  built(
+    "assembly/files/snapshot.ts",
+    "pack/snapshot-wasm.ts",
+    "snapshotWasm",
+    "-O2",
+    "--importMemory",
+    "--noExportMemory",
+  ),
   built(
     "assembly/javascript.ts",
     "pack/javascript-wasm.ts",

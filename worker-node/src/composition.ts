@@ -21,7 +21,6 @@ import { Takings } from "./monitor/takings.ts";
 import { openCrew } from "./phones/open-crew.ts";
 import { openComputing } from "./runtime/computing.ts";
 import { disputeSource } from "./runtime/dispute-source.ts";
-import { EngineBlocks } from "./store/engine-blocks.ts";
 import { JobLibrary } from "./runtime/library.ts";
 import { StorageClients } from "./runtime/storage.ts";
 import { AccountKeeper } from "./services/account-keeper.ts";
@@ -80,6 +79,7 @@ import { Profit } from "./services/work/profit.ts";
 import { RefusalBook } from "./services/work/refusal-book.ts";
 import { Retries } from "./services/work/retries.ts";
 import { StandDown } from "./services/work/stand-down.ts";
+import { EngineBlocks } from "./store/engine-blocks.ts";
 import type { Keeper } from "./store/keeper.ts";
 import { OwnResults } from "./store/own-results.ts";
 import { SpareJournals } from "./store/spare-journals.ts";
@@ -131,7 +131,14 @@ export function compose({
   });
   const { computer } = computing;
   const storages = new StorageClients(config.storage.publish, network.storage);
-  const library = new JobLibrary({ ...stores, blocks: new EngineBlocks(cacheDir), log, storages, pool: programs, timeoutMs });
+  const library = new JobLibrary({
+    ...stores,
+    blocks: new EngineBlocks(cacheDir),
+    log,
+    storages,
+    pool: programs,
+    timeoutMs,
+  });
 
   const market = new MarketView(operator, client.deployment.asksInTurn);
   const isOwn = hasMembers(client.deployment);

@@ -43,13 +43,15 @@ export async function validateCommand(
   const { bytes } = await readProgram(context, path, source);
   await using pool = createPool({ size: 1, lowPriority: false, cache: conunPaths().pinnedCode });
   const { signal } = context;
-  const { programId, module, info } = await pool.load(bytes, { signal, onLongPin: context.out.note }).catch((error: unknown) => {
-    if (!(error instanceof ProgramRefused)) throw error;
-    const { problems } = error.report;
-    const lines = problems.map((problem) => `${problem.where}: ${problem.what}\n    ${problem.hint}`);
-    context.out.result({ ok: false, path, problems }, lines.join("\n"));
-    throw cliError("PROGRAM_REFUSED", `${path} does not run: ${problems.length} problem(s).`);
-  });
+  const { programId, module, info } = await pool
+    .load(bytes, { signal, onLongPin: context.out.note })
+    .catch((error: unknown) => {
+      if (!(error instanceof ProgramRefused)) throw error;
+      const { problems } = error.report;
+      const lines = problems.map((problem) => `${problem.where}: ${problem.what}\n    ${problem.hint}`);
+      context.out.result({ ok: false, path, problems }, lines.join("\n"));
+      throw cliError("PROGRAM_REFUSED", `${path} does not run: ${problems.length} problem(s).`);
+    });
   const work = stdin && workOf(path, stdin, { ...LIMITS, steps, arg });
   const ended = work && (await pool.run(programId, work.region, work.limits, { signal }));
   const tried = ended && {
@@ -97,7 +99,9 @@ export async function validateCommand(
   }
   if (how !== "ok") {
     const limited =
-      tried.trap === "outOfSteps" ? "It did not end: look for a loop without end, try a smaller input, or allow more with --steps." : undefined;
+      tried.trap === "outOfSteps"
+        ? "It did not end: look for a loop without end, try a smaller input, or allow more with --steps."
+        : undefined;
     const hint = limited ?? adviceOn(words) ?? "Mend it where its words to standard error say, and check it again.";
     throw cliError("PROGRAM_FAILED", `${path} ended with ${how}.`, { hint });
   }

@@ -65,7 +65,10 @@ export class Programs {
       name,
       isSent: true,
       // Without a bundler, which would follow a script's imports into this machine's files.
-      load: async () => this.#conun.load(await programOf({ name, bytes }, { engine: (one) => engineOf(one), preparer: nodePreparer() })),
+      load: async () =>
+        this.#conun.load(
+          await programOf({ name, bytes }, { engine: (one) => engineOf(one), preparer: nodePreparer() }),
+        ),
     };
   }
 }

@@ -71,7 +71,8 @@ export const SCIENCE: ScienceEngine = {
   },
   module: "d41926055c3f869715202092a1b8d070ff9ffcd2c82d0dd368786e79f2200f9a",
   library: "a7b8f7cbd4799ac8c81223cbc47f8cea503adac934a04826778b66e5a5e9b847",
-  packages: `numpy pandas scipy sklearn statsmodels matplotlib mpl_toolkits pylab seaborn PIL sympy mpmath networkx patsy formulaic
+  packages:
+    `numpy pandas scipy sklearn statsmodels matplotlib mpl_toolkits pylab seaborn PIL sympy mpmath networkx patsy formulaic
     joblib cloudpickle tqdm dateutil openpyxl xlsxwriter xlrd lxml bs4 html5lib defusedxml xmltodict yaml tomli_w jinja2 markupsafe
     tabulate regex pypdf reportlab fontTools attr attrs more_itertools toolz typing_extensions pyparsing packaging narwhals cycler
     six wrapt charset_normalizer threadpoolctl`.split(/\s+/),

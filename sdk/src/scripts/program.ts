@@ -1,13 +1,20 @@
-import { type Preparer, packProgram, runHere, type ScriptLanguage, scriptProgram, snapshotScript } from "@conun/vm/pack";
+import { HostFailure } from "@conun/vm";
+import {
+  type Preparer,
+  packProgram,
+  runHere,
+  type ScriptLanguage,
+  scriptProgram,
+  snapshotScript,
+} from "@conun/vm/pack";
 import { sha256 } from "@noble/hashes/sha2.js";
 import { bytesToHex } from "@noble/hashes/utils.js";
 import { failure } from "../errors/failure.ts";
 import type { NamedProgram } from "../requester/program.ts";
-import { HostFailure } from "@conun/vm";
 import { ENGINES, SCIENCE } from "./engines.ts";
 import { withData } from "./files.ts";
-import { pythonNeeds } from "./python-needs.ts";
 import { packPlaces } from "./places.ts";
+import { pythonNeeds } from "./python-needs.ts";
 import { decodeText, encodingOf } from "./text.ts";
 
 /** Languages by the endings of scripts' names. */
@@ -84,7 +91,8 @@ const HERE: Preparer = { run: runHere, keep: (_, make) => make() };
 export async function programOf({ name, bytes }: NamedProgram, options: ScriptOptions): Promise<NamedProgram> {
   const { files: data = new Map(), modules = new Map(), snapshot = true, preparer = HERE } = options;
   const language = options.language ?? languageOf(name);
-  if (language === undefined) return { bytes: data.size === 0 ? bytes : packProgram(bytes, { files: withData(data) }), name };
+  if (language === undefined)
+    return { bytes: data.size === 0 ? bytes : packProgram(bytes, { files: withData(data) }), name };
   const { source, map, packages = new Map() } = await sourceOf(language, name, bytes, options.bundle);
   const places = map === undefined ? undefined : await packPlaces(map, name);
   const script = { name, source, places, files: new Map([...modules, ...packages, ...withData(data)]) };
@@ -104,7 +112,10 @@ export async function programOf({ name, bytes }: NamedProgram, options: ScriptOp
       if (!(error instanceof HostFailure) || error.code !== "host-stack") throw error;
     }
   }
-  return { bytes: scriptProgram({ ...script, language, engine: await module(), packed: { files: script.files } }), name };
+  return {
+    bytes: scriptProgram({ ...script, language, engine: await module(), packed: { files: script.files } }),
+    name,
+  };
 }
 
 /** A script as its engine reads it: UTF-8, in one piece. Python knows other encodings itself. */

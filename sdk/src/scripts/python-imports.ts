@@ -26,7 +26,9 @@ export function pythonImports(text: string): PythonImport[] {
     const place = isTop ? "top" : AFTER_TRY.test(between) || (follows && before.place === "tried") ? "tried" : "inner";
     before = { end: index + all.length, place };
     const names = list.split(",").flatMap((one) => /[\p{L}\p{N}_.]+/u.exec(one) ?? []);
-    return from === undefined ? names.map((module) => ({ module, names: [], place })) : [{ module: from, names, place }];
+    return from === undefined
+      ? names.map((module) => ({ module, names: [], place }))
+      : [{ module: from, names, place }];
   });
   const named = [...text.matchAll(IMPORT_BY_NAME)].map(([, module = ""]) => ({ module, names: [], place: "tried" }));
   return [...stated, ...named] as PythonImport[];

@@ -17,7 +17,11 @@ const MOST_IMPORTS = 500;
  * @param modules The files beside it that it imports, by their paths.
  * @param data Paths of what it finds below `/data`.
  */
-export function pythonNeeds(source: Uint8Array, modules: ReadonlyMap<string, Uint8Array>, data: Iterable<string>): PythonNeeds {
+export function pythonNeeds(
+  source: Uint8Array,
+  modules: ReadonlyMap<string, Uint8Array>,
+  data: Iterable<string>,
+): PythonNeeds {
   const nameOf = (path: string): string => path.replace(/\/.*|\.py$/, "");
   const isCode = (path: string): boolean => /^[^/]+(\/__init__)?\.py$/.test(path);
   const own = new Set(["", ...[...modules.keys(), ...[...data].filter(isCode)].map(nameOf)]);

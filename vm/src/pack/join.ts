@@ -17,7 +17,15 @@ import {
 } from "../wasm/encode.ts";
 import { Op } from "../wasm/opcodes.ts";
 import { bodyPieces, CODE_SECTION, DATA_SECTION, sectionPieces } from "../wasm/sections.ts";
-import { type Body, type DataSegment, type Export, type FuncType, I32, type Import, type Module } from "../wasm/types.ts";
+import {
+  type Body,
+  type DataSegment,
+  type Export,
+  type FuncType,
+  I32,
+  type Import,
+  type Module,
+} from "../wasm/types.ts";
 import { Writer } from "../wasm/writer.ts";
 
 /** What an addition's imports from the program are called. */

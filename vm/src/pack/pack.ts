@@ -60,7 +60,10 @@ export function withFileSystem(
   addition: CheckContext,
   { asAtHome = false, ...options }: FileSystemOptions & Required<Pick<JoinOptions, "builtins" | "data">>,
 ): Uint8Array {
-  const constant = (value: number): Builtin => ({ type: { params: [], results: [I32] }, write: (out) => out.i32(value) });
+  const constant = (value: number): Builtin => ({
+    type: { params: [], results: [I32] },
+    write: (out) => out.i32(value),
+  });
   const builtins = new Map<string, Builtin>([
     ...options.builtins,
     ["pack.read", memoryInit(base.module.data.length)],

@@ -32,7 +32,13 @@ export interface Snapshot {
 const INITIALIZE = "_initialize";
 const PREPARES = ["prepare", "wizer.initialize", "wizer-initialize", INITIALIZE];
 const STARTS = ["run", "wizer.resume", "wizer-resume", "_start"];
-const CHANGES_TABLES: ReadonlySet<number> = new Set([Op.tableSet, Op.tableGrow, Op.tableFill, Op.tableCopy, Op.tableInit]);
+const CHANGES_TABLES: ReadonlySet<number> = new Set([
+  Op.tableSet,
+  Op.tableGrow,
+  Op.tableFill,
+  Op.tableCopy,
+  Op.tableInit,
+]);
 
 /**
  * Runs a program's preparation, metered and deterministic, and gives the program as it is then: anybody gets the same bytes.
@@ -77,7 +83,12 @@ export const callFor =
   };
 
 /** The function that is exported as `name`, or by the first of the usual names that there is. */
-export function exportOf(module: Module, name: string | undefined, usual: readonly string[] = [], role = "is needed"): number {
+export function exportOf(
+  module: Module,
+  name: string | undefined,
+  usual: readonly string[] = [],
+  role = "is needed",
+): number {
   const functions = module.exports.filter(({ kind }) => kind === "func");
   const wanted = name === undefined ? usual : [name];
   const [found] = wanted.flatMap((one) => functions.filter((item) => item.name === one));
@@ -88,7 +99,11 @@ export function exportOf(module: Module, name: string | undefined, usual: readon
   }
   const { params, results } = typeOf(module, found.index);
   if (params.length > 0 || results.length > 1 || results.some((type) => type !== I32)) {
-    throw new FormatError("BAD_ARGUMENT", `${found.name} takes or gives too much.`, "It takes nothing, and gives an exit code at most.");
+    throw new FormatError(
+      "BAD_ARGUMENT",
+      `${found.name} takes or gives too much.`,
+      "It takes nothing, and gives an exit code at most.",
+    );
   }
   return found.index;
 }

@@ -125,17 +125,30 @@ const keyOf = (...parts: readonly unknown[]): string => toHex(keccak(utf8.encode
 export async function snapshotScript(script: SnapshotScript, { run, keep }: Preparer): Promise<Uint8Array> {
   const { engine, name, source, places, library = new Map() } = script;
   const { command, preparation, task, env = {} } = KINDS[engine];
-  const joined = keyOf(FORM, engine, script.version, snapshotWasm, engine === "javascript" && [javascriptWasm, preludeText]);
+  const joined = keyOf(
+    FORM,
+    engine,
+    script.version,
+    snapshotWasm,
+    engine === "javascript" && [javascriptWasm, preludeText],
+  );
   const program = await keep(joined, async () => command(await script.module()));
   const stateAfter = (imports: readonly string[]): Promise<Uint8Array> => {
     const read = engine === "javascript" ? [...script.files].filter(([path]) => imports.includes(`/${path}`)) : [];
     const packed: Packed = { files: new Map([...library, ...read]), args: [...preparation, ...imports], env };
-    const key = keyOf(joined, packed.args, env, read.map(([, bytes]) => toHex(keccak(bytes))));
+    const key = keyOf(
+      joined,
+      packed.args,
+      env,
+      read.map(([, bytes]) => toHex(keccak(bytes))),
+    );
     return keep(key, async () => {
       const prepared = await prepare(program, packed, run).catch((error: unknown) => {
         if (imports.length === 0 || !(error instanceof PreparationFailed)) throw error;
       });
-      return prepared === undefined || (imports.length > 0 && prepared.printed.length > 0) ? stateAfter([]) : prepared.state;
+      return prepared === undefined || (imports.length > 0 && prepared.printed.length > 0)
+        ? stateAfter([])
+        : prepared.state;
     });
   };
   const state = await stateAfter([...new Set(script.imports)].sort());

@@ -1,7 +1,7 @@
 import { FormatError, VmError } from "../errors.ts";
+import type { ProgramId } from "../formats/bytes.ts";
 import { type Hex, toBytes } from "../formats/bytes.ts";
 import { inputRegion } from "../formats/input.ts";
-import type { ProgramId } from "../formats/bytes.ts";
 import { pinWithoutId } from "../pin.ts";
 import { compileProgram, Runner, type TaskLimits, type TaskResult } from "../run/runner.ts";
 import { checkModule } from "../wasm/check.ts";
@@ -26,7 +26,11 @@ export class PreparationFailed extends VmError {
 
   constructor({ kind, code, log }: TaskResult) {
     const how = kind === "halted" ? `exited with code ${code}` : `trapped (reason ${code})`;
-    super("preparation-failed", `The preparation has ${how}.`, "It has to return. It has no input, and 2 GiB of memory.");
+    super(
+      "preparation-failed",
+      `The preparation has ${how}.`,
+      "It has to return. It has no input, and 2 GiB of memory.",
+    );
     this.log = log;
   }
 }
@@ -66,7 +70,10 @@ let addition: CheckContext | undefined;
  *
  * @throws FormatError If it has variables that cannot be written down.
  */
-export function preparing(base: CheckContext, { prepare, start, interprets = false, globals, ...options }: Phases): Uint8Array {
+export function preparing(
+  base: CheckContext,
+  { prepare, start, interprets = false, globals, ...options }: Phases,
+): Uint8Array {
   addition ??= checkModule(decode(toBytes(snapshotWasm as Hex)));
   const own = base.module.globals.slice(0, globals).flatMap((global, index) => (global.type.mutable ? [index] : []));
   if (own.length > MOST_VARIABLES || own.some((index) => !isVariable(base.module.globals[index] as Global))) {
@@ -77,9 +84,21 @@ export function preparing(base: CheckContext, { prepare, start, interprets = fal
   const save = (out: Writer): void => {
     for (const [place, index] of [...own, entry].entries()) {
       const type = base.module.globals[index]?.type.type ?? I32;
-      out.get(0).i64(0).op(Op.i64Store, 0).u32(16 * place + 8);
-      out.get(0).i32(index).op(Op.i32Store, 0).u32(16 * place);
-      out.get(0).indexed(Op.globalGet, index).op(STORE[type] as number, 0).u32(16 * place + 8);
+      out
+        .get(0)
+        .i64(0)
+        .op(Op.i64Store, 0)
+        .u32(16 * place + 8);
+      out
+        .get(0)
+        .i32(index)
+        .op(Op.i32Store, 0)
+        .u32(16 * place);
+      out
+        .get(0)
+        .indexed(Op.globalGet, index)
+        .op(STORE[type] as number, 0)
+        .u32(16 * place + 8);
     }
     out.i32(own.length + 1);
   };
@@ -90,7 +109,11 @@ export function preparing(base: CheckContext, { prepare, start, interprets = fal
     ["snapshot.interprets", { type: { params: [], results: [I32] }, write: (out) => out.i32(Number(interprets)) }],
   ]);
   const slots = Array.from({ length: SEGMENTS }, () => segmentAt(0, NOTHING));
-  return withFileSystem(base, addition, { ...options, builtins, data: [{ offset: undefined, bytes: NOTHING }, ...slots] });
+  return withFileSystem(base, addition, {
+    ...options,
+    builtins,
+    data: [{ offset: undefined, bytes: NOTHING }, ...slots],
+  });
 }
 
 const segmentAt = (address: number, bytes: Uint8Array): DataSegment => ({

@@ -68,8 +68,17 @@ export class DiskCache {
     this.#untrimmed = 0;
     // Also those that a process has left half written.
     const ours = new RegExp(`^[0-9a-f]{64}\\.${this.#ending}(\\.[0-9a-f]+)?$`);
-    const paths = (await readdir(this.#folder)).filter((name) => ours.test(name)).map((name) => join(this.#folder, name));
-    const files = await Promise.all(paths.map((path) => stat(path).then((found) => [{ path, ...found }], () => [])));
+    const paths = (await readdir(this.#folder))
+      .filter((name) => ours.test(name))
+      .map((name) => join(this.#folder, name));
+    const files = await Promise.all(
+      paths.map((path) =>
+        stat(path).then(
+          (found) => [{ path, ...found }],
+          () => [],
+        ),
+      ),
+    );
     let bytes = 0;
     for (const { path, size } of files.flat().sort((a, b) => b.mtimeMs - a.mtimeMs)) {
       bytes += size;

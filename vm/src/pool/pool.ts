@@ -245,7 +245,10 @@ export class Pool {
     const apart = new Pool({ ...alike, size: 1 });
     this.#pinning.add(apart);
     try {
-      return await apart.#pin(program, () => frameOf(Kind.pinCode, withoutData(program)), readCode, { ...options, timeoutMs });
+      return await apart.#pin(program, () => frameOf(Kind.pinCode, withoutData(program)), readCode, {
+        ...options,
+        timeoutMs,
+      });
     } finally {
       await apart.stop();
       this.#pinning.delete(apart);

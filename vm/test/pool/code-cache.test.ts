@@ -27,7 +27,8 @@ function expectAsPinned(bytes: Uint8Array, code: Uint8Array | undefined): void {
   const [whole, found] = [pin(bytes), pinWithCode(bytes, code as Uint8Array)];
   expect([found.id, digestOf(found.module), found.info]).to.deep.equal([whole.id, digestOf(whole.module), whole.info]);
   const [known, made] = [formsOf(found.module, found.forms), formsOf(whole.module)];
-  const digests = (forms: WholeForms) => [forms.exact, forms.speculative].map((form) => form && digestOf(headOf(form())));
+  const digests = (forms: WholeForms) =>
+    [forms.exact, forms.speculative].map((form) => form && digestOf(headOf(form())));
   expect(digests(known)).to.deep.equal(digests(made));
 }
 

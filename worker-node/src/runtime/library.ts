@@ -10,8 +10,8 @@ import {
 } from "@conun/sdk/storage";
 import { type ProgramId, VmError } from "@conun/vm";
 import type { Pool } from "@conun/vm/pool";
-import { WorkerError, type WorkerErrorCode, workerError } from "../errors.ts";
 import type { Logger } from "pino";
+import { WorkerError, type WorkerErrorCode, workerError } from "../errors.ts";
 import type { EngineBlocks } from "../store/engine-blocks.ts";
 import type { JobDataCache } from "../store/job-data-cache.ts";
 import { type Refusal, type RefusalReason, refuse } from "../strategy/refusal.ts";
@@ -95,8 +95,15 @@ export class JobLibrary {
       fetchJobManifest(hint, spec.manifestDigest, storage, options),
     );
     const { size } = manifest.program;
-    const tell = () => log?.info({ job: id }, `fetching the job's engine, which is not here yet: up to ${Math.ceil(size / 1e6)} MB; it is kept for other jobs`);
-    const large = { ...blocks?.optionsFor(size, tell), timeout: timeout * Math.max(1, Math.ceil(size / BYTES_A_TIMEOUT)) };
+    const tell = () =>
+      log?.info(
+        { job: id },
+        `fetching the job's engine, which is not here yet: up to ${Math.ceil(size / 1e6)} MB; it is kept for other jobs`,
+      );
+    const large = {
+      ...blocks?.optionsFor(size, tell),
+      timeout: timeout * Math.max(1, Math.ceil(size / BYTES_A_TIMEOUT)),
+    };
     const program = await attempt("program-unavailable", signal, () =>
       fetchProgram(manifest.program, storage, { ...options, ...large }),
     );

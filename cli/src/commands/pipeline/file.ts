@@ -1,13 +1,13 @@
 import { createHash } from "node:crypto";
 import { dirname, resolve } from "node:path";
 import { con, type PipelineStep } from "@conun/sdk";
+import { recipes } from "@conun/sdk/node";
 import { problemsOf, readToml } from "@conun/worker-node/cli";
 import { z } from "zod";
 import { cliError } from "../../errors.ts";
 import type { Context } from "../../globals.ts";
 import { type MapInputs, openInputs } from "../job/inputs.ts";
 import { inBytes } from "../job/options.ts";
-import { recipes } from "@conun/sdk/node";
 import { LANGUAGES, programAt } from "../program/source.ts";
 import { nameOf, sourcesOf } from "./sources.ts";
 
@@ -110,7 +110,10 @@ export async function readPipeline(context: Context, path: string): Promise<Pipe
       read.push({
         name,
         from: sources[place] ?? [],
-        program: await programAt(context, isKnown(program) ? program : (at(program) ?? program), { files: at(files), lang }),
+        program: await programAt(context, isKnown(program) ? program : (at(program) ?? program), {
+          files: at(files),
+          lang,
+        }),
         group: group === "all" ? Number.MAX_SAFE_INTEGER : group,
         resolver,
         replicas,

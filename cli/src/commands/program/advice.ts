@@ -18,7 +18,8 @@ const COMPILED = new Set([
 
 function adviceOnModule(words: string): string {
   const [, name = ""] = /No module named '(\w+)/.exec(words) ?? [];
-  if (SCIENCE.packages.includes(name)) return `Write \`import ${name}\` in the script, outside of any \`try\`: that chooses the Python which has it.`;
+  if (SCIENCE.packages.includes(name))
+    return `Write \`import ${name}\` in the script, outside of any \`try\`: that chooses the Python which has it.`;
   if (!COMPILED.has(name)) return ADVICE.module;
   return `${name} does not run here, and --files cannot bring it: it needs code that is compiled for a processor. numpy, pandas, scipy and scikit-learn do run: docs/python.md.`;
 }

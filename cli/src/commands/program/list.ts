@@ -11,7 +11,16 @@ export async function listCommand({ out }: Context): Promise<void> {
       const { name, about, licence, example, buildMinutes, cost, sources } = recipe;
       const sourceBytes = sources.reduce((sum, { bytes }) => sum + bytes, 0);
       const price = usualPrice(BigInt(cost.steps));
-      return { name, about, licence, example, built: await isBuilt(recipe), buildMinutes, sourceBytes, cost: { ...cost, price } };
+      return {
+        name,
+        about,
+        licence,
+        example,
+        built: await isBuilt(recipe),
+        buildMinutes,
+        sourceBytes,
+        cost: { ...cost, price },
+      };
     }),
   );
   const texts = programs.map(({ name, about, licence, example, built, buildMinutes, sourceBytes, cost }) =>
@@ -19,7 +28,12 @@ export async function listCommand({ out }: Context): Promise<void> {
       [name, about],
       ["  licence", licence],
       ["  costs", `about ${aboutCon(cost.price)} for ${cost.of}, at the usual prices`],
-      ["  here", built ? "built" : `built when it is first used: ${Math.ceil(sourceBytes / 1e6)} MB of sources, ${buildMinutes} min of one core`],
+      [
+        "  here",
+        built
+          ? "built"
+          : `built when it is first used: ${Math.ceil(sourceBytes / 1e6)} MB of sources, ${buildMinutes} min of one core`,
+      ],
       ["  try", example],
     ]),
   );

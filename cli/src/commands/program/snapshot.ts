@@ -16,7 +16,8 @@ type Options = Pick<BuildSnapshotOptions, "files" | "prepare" | "start"> & { rea
 export async function snapshotCommand(context: Context, place: string, { out, ...options }: Options): Promise<void> {
   const language = languageOf(place);
   if (language !== undefined) {
-    if (language !== "ruby" && (options.prepare ?? options.start) === undefined) return packCommand(context, place, { ...options, out });
+    if (language !== "ruby" && (options.prepare ?? options.start) === undefined)
+      return packCommand(context, place, { ...options, out });
     const hint = "Scripts in Python and JavaScript begin with their imports done, without being asked.";
     throw cliError("USAGE", `${place} has no functions that could be named as its preparation.`, { hint });
   }

@@ -5,11 +5,12 @@ import { languageOf } from "@conun/sdk/scripts";
 import { type Command, Option } from "commander";
 import { cliError } from "../../errors.ts";
 import type { Context } from "../../globals.ts";
-import { following } from "./following.ts";
 import { doing } from "../../output/activity.ts";
+import { following } from "./following.ts";
 
 /** What a program argument may be. */
-export const PROGRAM = "a .wasm file; a script: .js, .ts, .py, .rb; a file or folder in C or C++; or a name of `program list`";
+export const PROGRAM =
+  "a .wasm file; a script: .js, .ts, .py, .rb; a file or folder in C or C++; or a name of `program list`";
 
 /** Names of sources that only their own compilers make programs of. */
 const SOURCES = /\.(rs|go|zig)$/i;
@@ -68,7 +69,12 @@ export async function readProgram(
     return await buildProgram(place, options);
   } catch (error) {
     signal.throwIfAborted();
-    if (!(error instanceof ConunError) || error.code !== "PROGRAM_UNREADABLE" || error.message.startsWith("recipe.json")) throw error;
+    if (
+      !(error instanceof ConunError) ||
+      error.code !== "PROGRAM_UNREADABLE" ||
+      error.message.startsWith("recipe.json")
+    )
+      throw error;
     const isThere = await access(place).then(
       () => true,
       () => false,

@@ -21,7 +21,10 @@ const STACK_BYTES = 8 * 2 ** 20;
  *
  * @throws ConunError `COMPILE_FAILED`, `PACKAGE_MISSING`, `CACHE_UNWRITABLE`.
  */
-export async function compile(sources: Sources, { isLibrary = false, ...options }: CompileOptions): Promise<Uint8Array> {
+export async function compile(
+  sources: Sources,
+  { isLibrary = false, ...options }: CompileOptions,
+): Promise<Uint8Array> {
   const zig = await openZig(options);
   const isCxx = sources.files.some((file) => !IS_C.test(file));
   const { headers, libraries, guard } = await openRuntime(zig, isCxx, options);

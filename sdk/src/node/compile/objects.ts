@@ -8,7 +8,11 @@ export const IS_SOURCE = /\.(c|cc|cpp|cxx|c\+\+|C)$/;
 
 /** Exceptions of the newer form, and `longjmp` by way of them. Vectors cost more steps than they save, unless code asks for them. */
 export const targetOf = (vectors: boolean): string[] => [
-  ...["-target", "wasm32-wasi", `-mcpu=lime1+bulk_memory+exception_handling+reference_types${vectors ? "+simd128" : ""}`],
+  ...[
+    "-target",
+    "wasm32-wasi",
+    `-mcpu=lime1+bulk_memory+exception_handling+reference_types${vectors ? "+simd128" : ""}`,
+  ],
   ...["-O2", "-g0", "-fomit-frame-pointer"],
 ];
 const EXCEPTIONS = ["-mllvm", "-wasm-enable-sjlj", "-mllvm", "-wasm-use-legacy-eh=false"];
@@ -17,8 +21,20 @@ export const IMITATED: readonly string[] = ["signal", "mman", "process-clocks", 
 /** How the library of C++ is built, and so how its headers are read. */
 const LIBCXX = [
   ...["ABI_VERSION=1", "ABI_NAMESPACE=__1", "HAS_THREADS=1", "HAS_THREAD_API_PTHREAD=1", "HAS_MONOTONIC_CLOCK=1"],
-  ...["HAS_TERMINAL=1", "HAS_MUSL_LIBC=1", "HAS_FILESYSTEM=1", "HAS_RANDOM_DEVICE=1", "HAS_LOCALIZATION=1", "HAS_UNICODE=1"],
-  ...["HAS_WIDE_CHARACTERS=1", "HAS_VENDOR_AVAILABILITY_ANNOTATIONS=0", "DISABLE_VISIBILITY_ANNOTATIONS", "PSTL_BACKEND_SERIAL"],
+  ...[
+    "HAS_TERMINAL=1",
+    "HAS_MUSL_LIBC=1",
+    "HAS_FILESYSTEM=1",
+    "HAS_RANDOM_DEVICE=1",
+    "HAS_LOCALIZATION=1",
+    "HAS_UNICODE=1",
+  ],
+  ...[
+    "HAS_WIDE_CHARACTERS=1",
+    "HAS_VENDOR_AVAILABILITY_ANNOTATIONS=0",
+    "DISABLE_VISIBILITY_ANNOTATIONS",
+    "PSTL_BACKEND_SERIAL",
+  ],
   "HARDENING_MODE=_LIBCPP_HARDENING_MODE_NONE",
 ].map((setting) => `-D_LIBCPP_${setting}`);
 
@@ -42,7 +58,12 @@ export interface Sources {
 export async function compileObjects(
   zig: Zig,
   { folder, files, flags = [], cxxFlags = [], vectors = false }: Sources,
-  { to, headers, name, onProgress }: Following & { readonly to: string; readonly headers: string; readonly name: string },
+  {
+    to,
+    headers,
+    name,
+    onProgress,
+  }: Following & { readonly to: string; readonly headers: string; readonly name: string },
 ): Promise<string[]> {
   const common = [
     ...["cc", "-c", ...targetOf(vectors), ...EXCEPTIONS, "-UNDEBUG", "-isystem", headers],

@@ -45,21 +45,44 @@ export async function openRuntime(zig: Zig, isCxx: boolean, following: Following
     await zig.run(["ar", "qcsD", "library.a", ...objects], folder);
     await rm(join(folder, "objects"), { recursive: true });
   };
-  const own = await built(/\.c$/, (folder) => archive(folder, "the library of C", [{ folder, files: ["longjmp.c", "system.c", "threads.c"] }]));
+  const own = await built(/\.c$/, (folder) =>
+    archive(folder, "the library of C", [{ folder, files: ["longjmp.c", "system.c", "threads.c"] }]),
+  );
   if (!isCxx) return { headers, libraries: [join(own, "library.a")] };
   const cxx = await built(/\.cpp$/, async (folder) => {
     following.onNotice?.("building the library of C++, once for this machine: a minute of one core");
     const sourcesIn = async (...folders: readonly string[]): Promise<string[]> => {
-      const lists = await Promise.all(folders.map(async (one) => (await readdir(join(zig.lib, one))).map((name) => `${one}/${name}`)));
-      return lists.flat().filter((path) => path.endsWith(".cpp") && !LEFT_OUT.test(path)).sort();
+      const lists = await Promise.all(
+        folders.map(async (one) => (await readdir(join(zig.lib, one))).map((name) => `${one}/${name}`)),
+      );
+      return lists
+        .flat()
+        .filter((path) => path.endsWith(".cpp") && !LEFT_OUT.test(path))
+        .sort();
     };
-    const flags = ["-w", "-DNDEBUG", "-D_LIBCPP_BUILDING_LIBRARY", "-Ilib/libcxx/src", "-Ilib/libcxx/libc", "-Ilib/libunwind/include"];
+    const flags = [
+      "-w",
+      "-DNDEBUG",
+      "-D_LIBCPP_BUILDING_LIBRARY",
+      "-Ilib/libcxx/src",
+      "-Ilib/libcxx/libc",
+      "-Ilib/libunwind/include",
+    ];
     const group = (files: readonly string[], ...more: readonly string[]): Sources => {
       // In its own `lib` the compiler loses its headers.
-      return { folder: dirname(zig.lib), files: files.map((file) => `lib/${file}`), flags: [...flags, ...more], cxxFlags: ["-std=c++23"] };
+      return {
+        folder: dirname(zig.lib),
+        files: files.map((file) => `lib/${file}`),
+        flags: [...flags, ...more],
+        cxxFlags: ["-std=c++23"],
+      };
     };
     await archive(folder, "the library of C++", [
-      group(await sourcesIn("libcxx/src", "libcxx/src/filesystem", "libcxx/src/ryu"), "-DLIBCXX_BUILDING_LIBCXXABI", "-DLIBC_NAMESPACE=__llvm_libc"),
+      group(
+        await sourcesIn("libcxx/src", "libcxx/src/filesystem", "libcxx/src/ryu"),
+        "-DLIBCXX_BUILDING_LIBCXXABI",
+        "-DLIBC_NAMESPACE=__llvm_libc",
+      ),
       group(await sourcesIn("libcxxabi/src"), "-D_LIBCXXABI_BUILDING_LIBRARY", "-D_LIBCXXABI_HAS_NO_THREADS"),
       group(["libunwind/src/Unwind-wasm.c"], "-fwasm-exceptions", "-D_LIBUNWIND_HIDE_SYMBOLS"),
     ]);

@@ -36,7 +36,10 @@ export async function folderOnce(name: string, fill: (folder: string) => Promise
 }
 
 /** Writes files by their paths below a folder. One that would lie outside of it is left out. */
-export async function writeFiles(folder: string, files: Iterable<readonly [string, Uint8Array | string]>): Promise<void> {
+export async function writeFiles(
+  folder: string,
+  files: Iterable<readonly [string, Uint8Array | string]>,
+): Promise<void> {
   const made = new Set<string>();
   for (const [name, content] of files) {
     const path = join(folder, name);

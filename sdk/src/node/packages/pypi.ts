@@ -25,7 +25,10 @@ export async function fetchFromPypi(wanted: PypiFile, following: Following): Pro
       bytes.set(chunk, length);
       length += chunk.length;
       timer.refresh();
-      following.onProgress?.(`fetching ${wanted.package}: ${megabytes(length)} of ${megabytes(bytes.length)}`, length / bytes.length);
+      following.onProgress?.(
+        `fetching ${wanted.package}: ${megabytes(length)} of ${megabytes(bytes.length)}`,
+        length / bytes.length,
+      );
     }
     if (digestOf(bytes) !== wanted.sha256) throw new Error(`${response.url} is another file than expected`);
     return bytes;
@@ -41,7 +44,10 @@ export const digestOf = (bytes: Uint8Array | string): string => createHash("sha2
 
 /** Every index has the page of links that pip reads. */
 async function addressOf({ package: name, file }: PypiFile, signal: AbortSignal): Promise<URL> {
-  const page = await answered(new URL(`${(process.env.CONUN_PYPI_INDEX || INDEX).replace(/\/+$/, "")}/${name}/`), signal);
+  const page = await answered(
+    new URL(`${(process.env.CONUN_PYPI_INDEX || INDEX).replace(/\/+$/, "")}/${name}/`),
+    signal,
+  );
   const links = [...(await page.text()).matchAll(/href="([^"#]+)/g)].map(([, link = ""]) => link);
   const link = links.find((one) => one === file || one.endsWith(`/${file}`));
   if (link === undefined) throw new Error(`${page.url} does not list it`);

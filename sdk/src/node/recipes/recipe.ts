@@ -11,7 +11,14 @@ const schema = z.object({
   licence: z.string(),
   /** Source packages on PyPI, and the folder that each is unpacked to, as far as its paths begin as `take` says. */
   sources: z.array(
-    z.object({ package: z.string(), file: z.string(), sha256: z.string(), bytes: z.int(), into: z.string(), take: z.optional(texts) }),
+    z.object({
+      package: z.string(),
+      file: z.string(),
+      sha256: z.string(),
+      bytes: z.int(),
+      into: z.string(),
+      take: z.optional(texts),
+    }),
   ),
   /** A pattern for the paths of what is compiled, and one for what is left out of that. */
   compile: z.string(),
@@ -60,6 +67,9 @@ function recipeOf(name: string, files: Readonly<Record<string, string>>): Recipe
   } catch (cause) {
     const [first] = (cause as Partial<z.core.$ZodError>).issues ?? [];
     const what = first === undefined ? (cause as Error).message : `${first.path.join(".")} is missing or wrong`;
-    throw failure("PROGRAM_UNREADABLE", `${DESCRIPTION} of ${name}: ${what}.`, { cause, hint: "docs/programs-by-name.md has the format." });
+    throw failure("PROGRAM_UNREADABLE", `${DESCRIPTION} of ${name}: ${what}.`, {
+      cause,
+      hint: "docs/programs-by-name.md has the format.",
+    });
   }
 }

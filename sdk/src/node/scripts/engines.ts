@@ -45,7 +45,6 @@ export async function openEngine(engine: Engine, options: EngineOptions): Promis
   return bytes;
 }
 
-
 function installed({ package: name, file }: Engine): string | undefined {
   if (isSea()) return undefined;
   try {

@@ -36,7 +36,8 @@ export async function readFiles(folder: string, signal?: AbortSignal): Promise<M
     }
   };
   const kind = await stat(root);
-  if (!kind.isDirectory() && !kind.isFile()) throw refused(`${folder} is neither a file nor a folder.`, "Save it as a file.");
+  if (!kind.isDirectory() && !kind.isFile())
+    throw refused(`${folder} is neither a file nor a folder.`, "Save it as a file.");
   await (kind.isFile() ? take(root, basename(folder)) : walk(root, ""));
   return files;
 }

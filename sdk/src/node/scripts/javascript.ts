@@ -40,7 +40,9 @@ export async function bundled(path: string, text: string): Promise<Bundle> {
     const whole = await build({ ...common, stdin, metafile: true });
     const packages = packagesAtTop(whole.metafile, basename(path));
     const apart = packages.length === 0 ? [] : await splitOff(build, { ...common, stdin }, packages);
-    const files = new Map([...(apart.length > 0 ? apart : (whole.outputFiles ?? []))].map((file) => [basename(file.path), file]));
+    const files = new Map(
+      [...(apart.length > 0 ? apart : (whole.outputFiles ?? []))].map((file) => [basename(file.path), file]),
+    );
     const shared = files.get(PACKAGES);
     return {
       text: files.get("stdin.js")?.text ?? "",
@@ -57,13 +59,19 @@ export async function bundled(path: string, text: string): Promise<Bundle> {
 
 /** The packages that a script imports before it does anything else: they may run before it, as they would. */
 function packagesAtTop(metafile: Metafile | undefined, script: string): string[] {
-  const imports = (metafile?.inputs[script]?.imports ?? []).filter(({ kind, external }) => kind === "import-statement" && !external);
+  const imports = (metafile?.inputs[script]?.imports ?? []).filter(
+    ({ kind, external }) => kind === "import-statement" && !external,
+  );
   const own = imports.findIndex(({ path }) => !/(^|\/)node_modules\//.test(path));
   return imports.slice(0, own < 0 ? undefined : own).map(({ original, path }) => original ?? path);
 }
 
 /** The script with its packages in a module of their own; nothing if it falls into other parts than these two. */
-async function splitOff(build: typeof Build, options: BuildOptions, packages: readonly string[]): Promise<OutputFile[]> {
+async function splitOff(
+  build: typeof Build,
+  options: BuildOptions,
+  packages: readonly string[],
+): Promise<OutputFile[]> {
   const contents = packages.map((name) => `import ${JSON.stringify(name)};`).join("");
   const first: Plugin = {
     name: "first",
@@ -73,7 +81,9 @@ async function splitOff(build: typeof Build, options: BuildOptions, packages: re
     },
   };
   const parts = { splitting: true, chunkNames: basename(PACKAGES, ".js"), entryPoints: { first: "conun:first" } };
-  const { outputFiles = [] } = await build({ ...options, ...parts, plugins: [first] }).catch(() => ({ outputFiles: [] }));
+  const { outputFiles = [] } = await build({ ...options, ...parts, plugins: [first] }).catch(() => ({
+    outputFiles: [],
+  }));
   const names = outputFiles.map(({ path }) => basename(path)).filter((name) => name.endsWith(".js"));
   return names.sort().join() === ["first.js", PACKAGES, "stdin.js"].join() ? outputFiles : [];
 }

@@ -47,7 +47,8 @@ const NAMES: Readonly<Record<ScriptLanguage, string>> = {
 export async function buildProgram(place: string, options: BuildOptions = {}): Promise<NamedProgram> {
   const { language, signal, snapshot } = options;
   const path = place.startsWith("file:") ? fileURLToPath(place) : place;
-  const compiled = language === undefined && !path.endsWith(".wasm") && !languageOf(path) && (await fromSources(path, options));
+  const compiled =
+    language === undefined && !path.endsWith(".wasm") && !languageOf(path) && (await fromSources(path, options));
   if (compiled) return compiled;
   const found = await readFile(path, { signal }).catch((cause: unknown) => {
     signal?.throwIfAborted();

@@ -26,9 +26,19 @@ export async function buildSnapshot(path: string, options: BuildSnapshotOptions 
   const files = withData(options.files === undefined ? new Map() : await readFiles(options.files, signal));
   const sources = await (await import("../compile/project.ts")).projectAt(path);
   const bytes = sources
-    ? await (await import("../compile/compile.ts")).compile(sources, { ...options, name: basename(path), isLibrary: true })
+    ? await (await import("../compile/compile.ts")).compile(sources, {
+        ...options,
+        name: basename(path),
+        isLibrary: true,
+      })
     : await readFile(path).catch((cause: unknown) => {
         throw failure("PROGRAM_UNREADABLE", `The program at ${path} cannot be read.`, { cause });
       });
-  return snapshotProgram(bytes, { prepare, start, files, deepStack: sources !== undefined, run: nodePreparer(options).run });
+  return snapshotProgram(bytes, {
+    prepare,
+    start,
+    files,
+    deepStack: sources !== undefined,
+    run: nodePreparer(options).run,
+  });
 }

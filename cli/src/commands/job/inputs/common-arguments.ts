@@ -8,7 +8,8 @@ export async function* withArguments(
   common: readonly string[],
 ): AsyncGenerator<TaskInput> {
   for await (const input of inputs) {
-    const task = typeof input === "string" || input instanceof Uint8Array || "arrayBuffer" in input ? { stdin: input } : input;
+    const task =
+      typeof input === "string" || input instanceof Uint8Array || "arrayBuffer" in input ? { stdin: input } : input;
     const [name = basename(program), ...own] = ("args" in task && task.args) || [];
     yield { ...task, args: [name, ...common, ...own] };
   }
