@@ -10,7 +10,12 @@ const SCRIPTS = [
   { name: "python_start_msteps", language: "python", text: "print(1+1)", goal: 10 },
   { name: "js_start_msteps", language: "javascript", text: "console.log(1+1)", goal: 5 },
   { name: "numpy_start_msteps", language: "python", text: "import numpy\nprint(numpy.ones(2, int).sum())", goal: 15 },
-  { name: "pandas_start_msteps", language: "python", text: "import pandas\nprint(pandas.Series([1, 1]).sum())", goal: 15 },
+  {
+    name: "pandas_start_msteps",
+    language: "python",
+    text: "import pandas\nprint(pandas.Series([1, 1]).sum())",
+    goal: 15,
+  },
 ] as const;
 
 export const run: Bench = async ({ log, signal }) => {

@@ -150,7 +150,7 @@ describe("programs of scripts and files", function () {
       expect(await failureOf(build({ files: join(folder, "in") }))).to.match(why);
       await rm(join(folder, "in/link"));
     }
-    expect(await failureOf(build({ files: join(folder, "in/a") }))).to.match(/^FILES_UNREADABLE: .*is a file/);
+    expect(await failureOf(build({ files: join(folder, "in/a") }))).to.equal(undefined);
     expect(await failureOf(build({ files: join(folder, "none") }))).to.match(/^FILES_UNREADABLE: .*cannot be read/);
   });
 

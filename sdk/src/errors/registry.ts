@@ -189,18 +189,9 @@ export const sdkErrors = {
       "The engine of a script's language cannot be fetched.",
       "Connect to the Internet once, or install the engine's package.",
     ],
-    PACKAGE_MISSING: [
-      "A compiler, the sources of a program, or Python with numpy cannot be fetched.",
-      "Connect to the Internet once, or name another index of Python's packages in CONUN_PYPI_INDEX.",
-    ],
-    COMPILE_FAILED: [
-      "Sources in C or C++ do not compile.",
-      "Mend them where the compiler says; CONUN_CFLAGS adds flags. docs/compiled.md says what is not there.",
-    ],
-    CACHE_UNWRITABLE: [
-      "What is fetched and built cannot be kept.",
-      "Make room on the disk; on Linux, XDG_CACHE_HOME names another place.",
-    ],
+    PACKAGE_MISSING: ["A package cannot be fetched.", "Connect to the Internet once, or set CONUN_PYPI_INDEX."],
+    COMPILE_FAILED: ["The sources do not compile.", "Mend them where the message says."],
+    CACHE_UNWRITABLE: ["The cache cannot be written.", "Make room on the disk."],
     FILES_UNREADABLE: [
       "A folder that a program is to have with it cannot be packed.",
       "Name a folder of ordinary files.",

@@ -257,7 +257,7 @@ const SECTIONS: Readonly<Record<number, (reader: Reader) => Partial<Sections>>> 
   4: (reader) => ({ tables: items(reader, "tables", limit.MAX_TABLES, readTableType) }),
   5: (reader) => ({ memories: readMemories(reader) }),
   6: (reader) => ({ globals: readGlobals(reader) }),
-  7: (reader) => ({ exports: items(reader, "exports", limit.MAX_EXPORTS, readExport).flat() }),
+  7: (reader) => ({ exports: readExports(reader) }),
   8: (reader) => ({ start: reader.u32() }),
   9: (reader) => ({ elements: items(reader, "element segments", limit.MAX_SEGMENTS, readElement) }),
   10: (reader) => ({ bodies: items(reader, "function bodies", limit.MAX_FUNCS, readBody) }),
@@ -303,12 +303,18 @@ function readImport(reader: Reader): Import {
   }
 }
 
-function readExport(reader: Reader): Export[] {
-  const name = reader.name();
-  const at = reader.pos;
-  const byte = reader.byte();
-  const kind = KINDS[byte];
-  if (kind === undefined && byte !== TAG) return reader.fail("malformed export kind", at);
-  const index = reader.u32();
-  return kind === undefined ? [] : [{ name, kind, index }];
+/** Those of tags are left out, but no other may have their names. */
+function readExports(reader: Reader): Export[] {
+  const start = reader.pos;
+  const all = items(reader, "exports", limit.MAX_EXPORTS, () => {
+    const name = reader.name();
+    const byte = reader.byte();
+    if (byte > TAG) reader.fail("malformed export kind", reader.pos - 1);
+    return { name, kind: KINDS[byte], index: reader.u32() };
+  });
+  const kept = all.filter((item): item is Export => item.kind !== undefined);
+  if (kept.length < all.length && new Set(all.map(({ name }) => name)).size < all.length) {
+    throw new WasmError("invalid", "duplicate export name", start);
+  }
+  return kept;
 }

@@ -35,7 +35,7 @@ export class Tier {
     return new Promise((resolve, reject) => {
       this.child ??= this.start();
       this.questions.push({ pinned, resolve, reject });
-      this.child.send(pinned);
+      this.child.send(pinned, () => undefined); // of one that has ended, its exit tells
     });
   }
 

@@ -32,7 +32,14 @@ export async function bundled(path: string, text: string): Promise<Bundle> {
   try {
     const common: BuildOptions = {
       absWorkingDir: folder, // else names in the bundle would depend on where we were started
-      ...{ bundle: true, write: false, outdir: "out", sourcemap: "external", sourcesContent: false },
+      ...{
+        bundle: true,
+        write: false,
+        outdir: ".",
+        allowOverwrite: true,
+        sourcemap: "external",
+        sourcesContent: false,
+      },
       ...{ format: "esm", platform: "node", target: "es2023", logLevel: "silent" },
     };
     const loader = TYPESCRIPT.test(extname(path)) ? "ts" : "js";

@@ -1,0 +1,95 @@
+import { readFileSync } from "node:fs";
+import { mkdir, mkdtemp, rm, writeFile } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { dirname, join } from "node:path";
+import { type BuildOptions, buildProgram, conunPaths } from "@conun/sdk/node";
+import { inputRegion, taskSeed } from "@conun/vm";
+import { PreparationFailed, snapshotProgram, splitOutput } from "@conun/vm/pack";
+import { createPool, type Pool } from "@conun/vm/pool";
+import { expect } from "chai";
+import { EMBEDDED, embedded } from "../../scripts/embed.ts";
+import { program } from "../../vm/test/lib/programs.ts";
+import { pythonNeeds } from "../src/scripts/python-needs.ts";
+
+describe("programs that begin from a snapshot", function () {
+  this.timeout(300_000);
+  let pool: Pool;
+  let folder: string;
+  before(async () => {
+    pool = createPool({ size: 1, lowPriority: false, cache: conunPaths().pinnedCode });
+    folder = await mkdtemp(join(tmpdir(), "conun-snapshots-"));
+  });
+  after(() => Promise.all([pool.stop(), rm(folder, { recursive: true })]));
+
+  const run = async (bytes: Uint8Array, task = 0) => {
+    const region = inputRegion({ stdin: Buffer.from("in"), args: ["program", "a b", ""], seed: taskSeed(task) });
+    const { programId } = await pool.load(bytes);
+    const { code, steps, output } = await pool.run(programId, region, {
+      steps: 10n ** 10n,
+      pages: 8192,
+      outputBytes: 2 ** 20,
+    });
+    const { stdout, files } = splitOutput(output);
+    return { code, steps: Number(steps), text: Buffer.from(stdout).toString(), files };
+  };
+  const build = async (files: Record<string, string>, options: BuildOptions = {}) => {
+    for (const [name, text] of Object.entries(files)) {
+      await mkdir(dirname(join(folder, name)), { recursive: true });
+      await writeFile(join(folder, name), text);
+    }
+    return (await buildProgram(join(folder, Object.keys(files)[0] as string), options)).bytes;
+  };
+
+  it("have memory and globals as the preparation left them, in the same bytes each time", async () => {
+    const library = program(`(global $n (mut i64) (i64.const 1)) (data (i32.const 64) "gone")
+      (func (export "prepare") (drop (memory.grow (i32.const 2))) (i32.store (i32.const 64) (i32.const 0))
+        (i32.store8 (i32.const 131072) (i32.const 65)) (global.set $n (i64.const 0x4200000000)))
+      (func (export "fails") (unreachable))
+      (func (export "run") (result i32) (i64.store (i32.const 131073) (i64.shr_u (global.get $n) (i64.const 32)))
+        (call $write (i32.const 1) (i32.const 131072) (i32.const 2)) (i32.add (memory.size) (i32.load (i32.const 64))))`);
+    const [one, other] = [await snapshotProgram(library), await snapshotProgram(library)];
+    expect(Buffer.from(one.program).equals(other.program)).to.equal(true);
+    expect(await run(one.program)).to.include({ code: 3, text: "AB" });
+    expect(await snapshotProgram(library, { prepare: "fails" }).catch((error) => error)).to.be.instanceOf(
+      PreparationFailed,
+    );
+    expect((await snapshotProgram(library, { start: "none" }).catch((error) => error)).message).to.contain('"prepare"');
+  });
+
+  it("in Python give what they give without one, for a twentieth of the steps", async () => {
+    const files = {
+      "a.py": `import atexit, json, random, sys\nimport own\natexit.register(print, "last")\nf = open("/out/kept", "w")\nf.write("x")
+print(json.dumps([sys.argv, input(), __name__, __file__, random.random(), own.ARGUMENTS]))\nsys.exit(3)`,
+      "own.py": "import sys\nARGUMENTS = len(sys.argv)",
+    };
+    const [quick, plain] = [await build(files), await build(files, { snapshot: false })];
+    const [first, second, before] = [await run(quick), await run(quick, 1), await run(plain)];
+    expect({ ...first, steps: 0 }).to.deep.equal({ ...before, steps: 0 });
+    expect([first.code, first.files.get("kept")?.length, second.text === first.text]).to.deep.equal([3, 1, false]);
+    expect(first.steps).to.be.below(before.steps / 20);
+  });
+
+  it("in JavaScript have run their packages, but for those that ask the task", async () => {
+    const withPackage = (text: string) =>
+      build({ "a.mjs": 'import { n } from "p"; console.log(n)', "node_modules/p/index.js": text });
+    const sum = await run(await withPackage("export let n = 0; for (let i = 0; i < 1e5; i++) n += i;"));
+    expect(sum.text).to.equal("4999950000\n");
+    expect(sum.steps).to.be.below(5e6);
+    expect((await run(await withPackage("export const n = process.argv[2];"))).text).to.equal("a b\n");
+    const drawing = await withPackage("export const n = Math.random();");
+    expect((await run(drawing)).text).not.to.equal((await run(drawing, 1)).text);
+  });
+
+  it("choose engine and imports by the script's text", () => {
+    const text = `"""import scipy"""\nimport os, numpy as np\nfrom a.b import (c,\n d)\ntry:\n  import re\n  import yaml\nexcept: pass
+def f():\n  import pandas\nimport tqdm`;
+    expect(pythonNeeds(Buffer.from(text), new Map(), ["tqdm/__init__.py"])).to.deep.equal({
+      science: ["numpy", "pandas"],
+      imports: ["os", "numpy", "a.b:c", "a.b:d"],
+    });
+  });
+
+  it("recipes and the compiler's libraries are embedded as they are: else run `node scripts/embed.ts`", async () => {
+    expect(readFileSync(EMBEDDED, "utf8") === (await embedded())).to.equal(true);
+  });
+});
