@@ -106,6 +106,12 @@ async function cases(): Promise<Case[]> {
       limits: { ...roomy, memoryBytes: 128 * MIB },
     },
     {
+      what: "a script with numpy",
+      program: await built("import numpy\nprint(numpy.linalg.inv([[1, 2], [3, float(input())]]))", { language: "python" }),
+      inputs: text("4\n"),
+      limits: { ...roomy, memoryBytes: 128 * MIB },
+    },
+    {
       what: "a script with 200 MB of files",
       program: await withLargeFile(),
       inputs: text("7\n"),

@@ -24,6 +24,9 @@ from .sending import home, pickled
 
 Input, Result = TypeVar("Input"), TypeVar("Result")
 POLL_SECONDS = 0.1
+# Options that say where a job is, and whose.
+WHERE = {"--network", "--rpc", "--deployment", "--config"}
+WHOSE = {"--wallet", "--password-file", "--signer", "--signer-account"}
 
 
 def map(
@@ -37,12 +40,15 @@ def map(
 ) -> "Results[Result]":
     """Calls a function on each input, on other people's machines. Function and inputs are public.
 
-    budget: the most that it may cost, in CON; needed on all networks but the local one.
+    budget: the most that it may cost, in CON. Without one it runs on the local network of `conun dev`.
     ordered: results come in the order of the inputs; else as they arrive.
     return_exceptions: a `TaskFailed` is given in the place of a result, and not raised.
     options: further ones of `conun job map`, such as ["--network", "base"].
     """
-    return Results(function, inputs, [*([] if budget is None else ["--budget", str(budget), "--yes"]), *options], ordered, return_exceptions)
+    if budget is None and any(option.partition("=")[0] in WHERE for option in options):
+        raise ConunError("Say what it may cost there: conun.map(function, inputs, budget=0.5).")
+    paying = ["--network", "local"] if budget is None else ["--budget", str(budget)]
+    return Results(function, inputs, [*paying, "--yes", *options], ordered, return_exceptions)
 
 
 class Results(Generic[Result]):
@@ -163,9 +169,8 @@ class Results(Generic[Result]):
     def _cancel_job(self) -> None:
         if self.job is None:
             return
-        # Those that say where the job is, and whose.
-        shared = {"--network", "--rpc", "--deployment", "--config", "--wallet", "--password-file", "--signer", "--signer-account"}
-        kept = [word for pair in zip(self._options, self._options[1:]) if pair[0] in shared for word in pair]
+        words = [word for option in self._options for word in option.split("=", 1)]
+        kept = [word for pair in zip(words, words[1:]) if pair[0] in WHERE | WHOSE for word in pair]
         ended = subprocess.run([command(), "job", "cancel", self.job, "--yes", *kept], stdin=subprocess.DEVNULL, capture_output=True)
         if ended.returncode != 0:
             print(f"Job {self.job} was not cancelled: {as_text(ended.stderr.decode())}", file=sys.stderr)
