@@ -107,7 +107,9 @@ async function cases(): Promise<Case[]> {
     },
     {
       what: "a script with numpy",
-      program: await built("import numpy\nprint(numpy.linalg.inv([[1, 2], [3, float(input())]]))", { language: "python" }),
+      program: await built("import numpy\nprint(numpy.linalg.inv([[1, 2], [3, float(input())]]))", {
+        language: "python",
+      }),
       inputs: text("4\n"),
       limits: { ...roomy, memoryBytes: 128 * MIB },
     },
