@@ -168,6 +168,6 @@ describeDisputes("programs of all kinds", (stage) => {
       expect((await endOf(requester.client, attack.id)).winner).to.equal(honest.worker.address);
       await expectWhole(requester.client, honest.worker.address, STAKE);
       await defender.stop();
-    });
+    }).timeout(1_800_000); // with numpy each party pins 77 MB of code, and lowers it
   }
 });

@@ -23,8 +23,10 @@ import {
 } from "@conun/sdk";
 import { lastAttempt } from "@conun/sdk/protocol";
 import { leavesOf } from "@conun/sdk/storage";
-import { lower, pin, resultTree } from "@conun/vm";
+import { type Image, lower, resultTree } from "@conun/vm";
+import type { Pool } from "@conun/vm/pool";
 import { Component } from "../../component.ts";
+import { remembered } from "../../remembered.ts";
 import type { Outcome } from "../../runtime/execute.ts";
 import { steadyNow } from "../../steady-time.ts";
 import type { Shared } from "../service.ts";
@@ -46,6 +48,7 @@ export class Answerer extends Component<
   Pick<Shared, "client" | "clock" | "follower" | "log" | "market" | "notes" | "resolvers" | "results" | "signal"> & {
     readonly source: DisputeSource;
     readonly defence: Defence;
+    readonly pool: Pick<Pool, "load">;
   }
 > {
   readonly #answering = new Set<Hex>();
@@ -62,6 +65,8 @@ export class Answerer extends Component<
   #isFull = false;
   /** What was revealed, while answers are made of it; by result. */
   readonly #revealed = new Map<string, Promise<readonly Outcome[]>>();
+  /** Programs in the machine: one with numpy takes a quarter of a minute, and any number may ask about its code. */
+  readonly #images = new WeakMap<JobMaterial, Promise<Image>>();
 
   /** Data requests that were answered since the start. */
   get answered(): number {
@@ -222,7 +227,10 @@ export class Answerer extends Component<
 
   async #shown(asked: Demand, material: JobMaterial, signal: AbortSignal): Promise<Answer> {
     const { kind, index } = asked;
-    if (kind === "code") return answerCode(lower(pin(material.program).module), index);
+    if (kind === "code") {
+      const lowered = async () => lower((await this.parts.pool.load(material.program, { signal })).module);
+      return answerCode(await remembered(this.#images, material, lowered), index);
+    }
     const { firstTask } = batchRange(material.spec, asked.batch);
     const task = Number(firstTask + asked.position);
     if (kind === "output") {
