@@ -44,7 +44,7 @@ function randomProgram(seed: number, isOlder: boolean): string {
         `block block (result exnref) try_table (catch_all_ref 0) ${code(func, [""])} end br 1 end local.set 0 ${inner("")} local.get 0 throw_ref end`,
     ];
     const kinds = budget-- > 0 ? [...plain, ...(isOlder ? older : newer), ...(isOlder ? older : newer)] : plain;
-    return Array.from({ length: 1 + random.below(3) }, () => kinds[random.below(kinds.length)]()).join("\n");
+    return Array.from({ length: 1 + random.below(3) }, () => kinds[random.below(kinds.length)]?.()).join("\n");
   };
   let budget = 0;
   const functions = Array.from({ length: FUNCTIONS }, (_, func) => {
@@ -63,11 +63,14 @@ function randomProgram(seed: number, isOlder: boolean): string {
     (func (export "_start") ${Array(8).fill(guarded).join(" ")} call $f0 drop))`;
 }
 
+const instantiate = (module: WebAssembly.Module, imports: WebAssembly.Imports) =>
+  new WebAssembly.Instance(module, imports).exports as { _start: () => void; memory: WebAssembly.Memory };
+
 /** What the engine makes of it with its own exceptions. */
 function native(bytes: Uint8Array) {
   const output: number[] = [];
   const output_word = (word: bigint) => output.push(Number(word & 0xffn));
-  const { exports } = new WebAssembly.Instance(new WebAssembly.Module(bytes), { conun: { output_word } });
+  const exports = instantiate(new WebAssembly.Module(bytes.slice()), { conun: { output_word } });
   try {
     exports._start();
     return { kind: "halted", output };
@@ -106,10 +109,10 @@ describe("exceptions, lowered and not", function () {
 
     let text = "";
     const module = new WebAssembly.Module(bytes);
-    const wasi = Object.fromEntries(
+    const wasi: WebAssembly.ModuleImports = Object.fromEntries(
       WebAssembly.Module.imports(module).map(({ name }) => [name, () => (name.startsWith("fd_pre") ? 8 : 0)]),
     );
-    wasi.fd_write = (_, vectors, count, done) => {
+    wasi.fd_write = (_: number, vectors: number, count: number, done: number): number => {
       const words = new Uint32Array(exports.memory.buffer);
       const pieces = Array.from({ length: count }, (_, at) =>
         Buffer.from(words.buffer, words[vectors / 4 + 2 * at], words[vectors / 4 + 2 * at + 1]),
@@ -118,7 +121,7 @@ describe("exceptions, lowered and not", function () {
       text += Buffer.concat(pieces);
       return 0;
     };
-    const { exports } = new WebAssembly.Instance(module, { wasi_snapshot_preview1: wasi });
+    const exports = instantiate(module, { wasi_snapshot_preview1: wasi });
     expect(() => exports._start()).to.throw(WebAssembly.RuntimeError); // its exit returns here
     expect(text).to.equal(printed);
   });

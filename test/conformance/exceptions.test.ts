@@ -12,14 +12,14 @@ const spectest = await assemble(SPECTEST);
 
 /** A script without the functions that import tags or make tail calls, and what it asserts of them: the rest of their modules runs. */
 function withinOneProgram(script: string): string {
-  const textOf = ({ start, end }) => script.slice(start, end);
+  const textOf = ({ start, end }: { start: number; end: number }) => script.slice(start, end);
   const gone = new Set<string>();
   const commands = parseSexprs(script).map((command) => {
     const text = textOf(command);
     if (!text.startsWith("(module")) return gone.has(/invoke ("[^"]+")/.exec(text)?.[1] as string) ? "" : text;
     gone.clear();
     const fields = command.items.filter((item) => item.kind === "list").map(textOf);
-    const isForeign = (field) => /\(import |\$imported|return_call/.test(field);
+    const isForeign = (field: string) => /\(import |\$imported|return_call/.test(field);
     for (const field of fields.filter(isForeign)) gone.add(/export ("[^"]+")/.exec(field)?.[1] ?? "");
     return `(module ${fields.filter((field) => !isForeign(field)).join("\n")})`;
   });

@@ -49,7 +49,7 @@ interface Lowered {
 const segmentsOf = ({ dataLeaves, elementLeaves }: Layout): string => `${dataLeaves.join()} ${elementLeaves.join()}`;
 const NOTHING = new Uint8Array(0);
 
-/** What {@link pinCode} takes for each MB of code, as `bench programs` measures it. */
+/** What {@link pinCode} takes for each MB of code, roughly. */
 const FOR_A_MEGABYTE = { seconds: 0.6, memory: 17, disk: 2.5 } as const;
 
 /** What it takes to pin a program's code, and the same for people. */
