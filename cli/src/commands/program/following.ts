@@ -1,20 +1,23 @@
 import type { Following } from "@conun/sdk/node";
 import type { Context } from "../../globals.ts";
-import { progressBar } from "../../output/progress.ts";
+import { type ProgressBar, progressBar } from "../../output/progress.ts";
 
 /** Milliseconds between two lines of a log. */
 const PAUSE_MS = 10_000;
 
 /** Shows what is fetched and built for a program: its cost before, and a bar meanwhile. */
 export function following({ out, signal }: Pick<Context, "out" | "signal">): Following & Disposable {
-  const bar = progressBar(out, PAUSE_MS);
+  let bar: ProgressBar | undefined;
   return {
     signal,
     onNotice: (text) => {
-      bar.end();
+      bar?.end();
       out.note(text);
     },
-    onProgress: (text, share) => bar.tell(share, text),
-    [Symbol.dispose]: () => bar.end(),
+    onProgress: (text, share) => {
+      bar ??= progressBar(out, PAUSE_MS);
+      bar.tell(share, text);
+    },
+    [Symbol.dispose]: () => bar?.end(),
   };
 }
