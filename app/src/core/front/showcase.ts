@@ -15,7 +15,7 @@ export interface Origin {
  */
 export const PAINTERS = {
   picture: "0x0bc7a0bcda4f6a64d5ddeac4fb9ac637d83a30d01ec373efba9c8bfdf56e6f05",
-  script: "0x70cedec46010a3837da5a0b2771d046d458151d968e978ee905b5b85ecdf8950",
+  script: "0xeb385e0df97821f97fb4e8b5d061f047523dc117371e003f8cf5b9ca745cc555",
 } as const;
 
 /** Whether all that is computed on a network is its reader's own: it is that of this machine. */
