@@ -107,6 +107,12 @@ export function createProgram(signal: AbortSignal, serve?: ServeSubgraph, exit?:
     .option("--out <folder>", "where results are written")
     .option("--join <file>", "write one table, too: each input with its result beside it, as CSV")
     .option("--no-wait", "post and return at once")
+    .addOption(
+      new Option(
+        "--stream",
+        "for programs: print results as lines of JSON, and cancel when standard input ends; play money needs no --yes",
+      ).conflicts(["out", "join", "wait", "key"]),
+    )
     .action(act(async () => (await jobs()).mapCommand));
   addInputs(addJobOptions(addSourceOptions(job.command("estimate"))))
     .description("say what a map would cost")

@@ -1,61 +1,96 @@
-"""What travels, with both ends in this process."""
+"""What travels, with another process of this Python as the task."""
 
-import io
+import collections
+import datetime
+import decimal
+import fractions
+import inspect
 import os
-import pickle
+import runpy
+import subprocess
+import sys
+import tempfile
 import threading
 import unittest
+import uuid
+from pathlib import Path
 
-import numpy
-import pandas
-from conun import CannotTravel, wire
-from conun.receiving import Reader
-from conun.sending import pickled
-from shapes import Point
+from tables import TABLES, assert_same_tables
 
-
-def there(value):
-    return pickle.loads(pickled(value, "It", set(), {}))
+import conun
+from conun.parcel import Parcel
+from conun.receiving import answer_of
 
 
-def back(value):
-    file = io.BytesIO()
-    wire.ResultWriter(file, {"shapes"}).dump(value)
-    return Reader(file.getvalue(), {}, {"shapes"}).load()
+def called(function, *arguments):
+    parcel = Parcel(function, [arguments])
+    with tempfile.TemporaryDirectory() as folder:
+        script, *_ = parcel.write(Path(folder))
+        task = subprocess.run([sys.executable, script], input=parcel.inputs[0], capture_output=True)
+    return answer_of(0, task.stderr.decode() if task.returncode else "ok", task.stdout, parcel.decoder)[0]
 
 
 class Travel(unittest.TestCase):
-    def test_closures_go_as_their_own_text_alone(self):
+    def test_closures_and_lambdas_of_one_line(self):
         step = 3
 
         def count(n, by=2):
             return 0 if n == 0 else step * by + count(n - 1)
 
-        first, second = (lambda x: x + step), (lambda x: x * step)
-        self.assertEqual([there(count)(2), there(first)(5), there(second)(5)], [12, 8, 15])
-        self.assertNotIn(b"by", pickled(first, "It", set(), {}))
+        add, times, constant, nested = (lambda x: x + step), (lambda x: x * step), (lambda: 1), (lambda: lambda: 2)
+        self.assertEqual(called(lambda: [count(2), add(5), times(5), constant(), nested()()]), [12, 8, 15, 1, 2])
 
-    def test_frames_and_arrays_go_both_ways(self):
-        frame = pandas.DataFrame({"a": [1.5, 2], "b": ["x", "y"], "c": pandas.Categorical(["u", "v"])})
-        frame["d"] = pandas.array([1, None], "Int64")
-        frame.index = pandas.to_datetime(["2026-01-01", "2026-06-01"]).tz_localize("Asia/Seoul")
-        for way in there, back:
-            pandas.testing.assert_frame_equal(way(frame), frame)
-            numpy.testing.assert_array_equal(way(numpy.eye(2)), numpy.eye(2))
-            self.assertEqual(way([Point(1, 2), numpy.float32(2), 1j]), [Point(1, 2), 2, 1j])
+    def test_neither_comments_nor_paths_nor_the_environment_are_published(self):
+        environ = os.environ
+
+        def function():
+            return "visible", environ  # confidential
+
+        with tempfile.TemporaryDirectory() as folder:
+            Parcel(function, []).write(Path(folder))
+            sent = next(Path(folder, "data").iterdir()).read_bytes()
+        self.assertIn(b"visible", sent)
+        for secret in "confidential", os.path.dirname(__file__), environ["PATH"]:
+            self.assertNotIn(secret.encode(), sent)
+
+    def test_definitions_of_the_script(self):
+        script = runpy.run_module("definitions", run_name="__main__")
+        arguments = [one[0] for one in script["INPUTS"]]
+        got, wanted = called(script["everything"], *arguments), script["everything"](*arguments)
+        self.assertEqual((got, repr(got)), (wanted, repr(wanted)))
+
+    def test_values_of_the_standard_library(self):
+        now = datetime.datetime(2026, 1, 2, 3, tzinfo=datetime.UTC)
+        values = [None, True, -(2**99), float("nan"), -0.0, "한\ud800", b"\0", bytearray(2), 1j, range(3), {(1,): {2}}]
+        values += [now, now.date(), now.time(), now - now, decimal.Decimal("1.10"), fractions.Fraction(1, 3)]
+        values += [collections.Counter("aab"), collections.OrderedDict(a=1), collections.deque([1], 2), uuid.uuid4()]
+        self.assertEqual(repr(called(lambda one: one, values)), repr(values))
+
+    def test_arrays_and_frames(self):
+        assert_same_tables(*called(lambda one: one, TABLES))
+
+    def test_an_error_names_its_line(self):
+        def divide(x):
+            y = x
+
+            # Lines without a statement count too.
+            return 1 / y
+
+        line = inspect.currentframe().f_lineno - 2
+        self.assertIn(f'"test_travel.py", line {line}, in divide\nZeroDivisionError', str(called(divide, 0)))
 
     def test_what_cannot_travel_is_named(self):
-        self.assertRaisesRegex(CannotTravel, "It cannot be sent.*lock", there, threading.Lock())
-        self.assertRaisesRegex(TypeError, "cannot come back", back, threading.Event())
+        lock = threading.Lock()
 
-    def test_a_result_runs_nothing(self):
-        class Call:
-            def __init__(self, *reduced):
-                self.reduced = reduced
+        async def waiting(x):
+            return x
 
-            def __reduce__(self):
-                return self.reduced
-
-        calls = Call(os.getpid, ()), Call(wire.rebuild, ("own", "threading", "Event", {})), Call(wire.rebuild, ("dict", []), {"a": 1})
-        for call in calls:
-            self.assertRaises((pickle.UnpicklingError, KeyError), Reader(pickle.dumps(call), {}, {"shapes"}).load)
+        with open(__file__) as file:
+            for words, function, inputs in [
+                ("The function cannot be sent.*`lock`", lambda _: lock, [1]),
+                ("Input 1 cannot be sent: an open file", str, [1, file]),
+                ("text of <lambda> cannot be found", eval("lambda x: x"), [1]),
+                ("without `async`", waiting, [1]),
+            ]:
+                self.assertRaisesRegex(conun.CannotTravel, words, conun.map, function, inputs)
+        self.assertIn("A Semaphore cannot come back", str(called(threading.Semaphore)))

@@ -1,10 +1,7 @@
-"""Runs a function on many inputs, on the CONUN market.
+"""Runs a function on many inputs, on the CONUN market: `for result in conun.map(simulate, range(1000))`."""
 
-    for result in conun.map(simulate, range(1000)):
-        print(result)
-"""
+from .errors import CannotTravel, ConunError, ResultReplaced, TaskFailed, UnreadableResult
+from .mapping import map
+from .results import Results
 
-from .errors import CannotTravel, ConunError, TaskFailed
-from .job import Results, map
-
-__all__ = ["CannotTravel", "ConunError", "Results", "TaskFailed", "map"]
+__all__ = ["CannotTravel", "ConunError", "ResultReplaced", "Results", "TaskFailed", "UnreadableResult", "map"]

@@ -1,40 +1,61 @@
-"""Reads results. They come from strangers, so nothing in them is run: see `wire`."""
+"""Says in Python's terms what a task has answered, and why the command has failed."""
 
-import io
-import pickle
+import json
 import re
-import sys
 from typing import Any
 
-from . import wire
+from .decoding import Decoder
+from .errors import CannotTravel, ConunError, TaskFailed, UnreadableResult
 
-# What would call constructors, or set the state of an object.
-FORBIDDEN = pickle.BUILD, pickle.INST, pickle.OBJ, pickle.NEWOBJ, pickle.NEWOBJ_EX, pickle.EXT1, pickle.EXT2, pickle.EXT4
-
-
-class Reader(pickle._Unpickler):
-    dispatch = {code: load for code, load in pickle._Unpickler.dispatch.items() if bytes([code]) not in FORBIDDEN}
-
-    def __init__(self, data: bytes, classes: dict[tuple[str, str], type], own: set[str]) -> None:
-        super().__init__(io.BytesIO(data))
-        self.classes, self.own = classes, own
-
-    def find_class(self, module: str, name: str) -> Any:
-        if (module, name) != (wire.__name__, "rebuild"):
-            raise pickle.UnpicklingError("a result names a function")
-        return lambda kind, *parts: self.object(*parts) if kind == "own" else wire.rebuild(kind, *parts)
-
-    def object(self, module: str, name: str, state: Any) -> Any:
-        kind: Any = self.classes.get((module, name)) or vars(sys.modules[module]).get(name)
-        if not isinstance(kind, type) or kind.__module__.partition(".")[0] not in self.own:
-            raise pickle.UnpicklingError("a result names a class of others")
-        if issubclass(kind, tuple):
-            return tuple.__new__(kind, state)
-        made = object.__new__(kind)
-        vars(made).update(state)
-        return made
+LIMITS = 'If it needs more room: options=["--memory", "2048"], "--max-output" or "--steps".'
+MISSING = {
+    "module": "Workers have the standard library and the packages of docs/python.md. "
+    "Another one travels if it has no compiled parts, and lies beside your script.",
+    "file": 'Name the folder that it reads with files="folder": it finds those files below /data.',
+    "writable": "Return what it would write.",
+    "network": "Tasks have no network: fetch here what they need, and hand it to them as input.",
+}
 
 
-def as_text(words: object) -> str:
-    """A stranger's words, without what a terminal would obey."""
-    return re.sub(r"[\x00-\x08\x0b-\x1f\x7f-\x9f]", "", str(words))
+def as_text(words: str) -> str:
+    """A stranger's words, without what a terminal would obey or cannot show."""
+    return re.sub(r"[\x00-\x08\x0b-\x1f\x7f-\x9f\ud800-\udfff]", "", words)
+
+
+def ended_with(outcome: str) -> str:
+    return f"Its task ended with {outcome}. {LIMITS}"
+
+
+def answer_of(index: int, outcome: str, output: bytes, decoder: Decoder) -> tuple[Any, str]:
+    """A task's value or its `TaskFailed`, and what it has printed."""
+    try:
+        match json.loads(output):
+            case value, None, str(printed) if outcome == "ok":
+                return decoder.value(value), as_text(printed)
+            case None, str(words), str(printed):
+                return TaskFailed(index, as_text(words)), as_text(printed)
+        raise ValueError("it is no answer of this function")
+    except Exception as error:
+        if outcome != "ok":
+            return TaskFailed(index, ended_with(outcome)), ""
+        why = as_text(f"{type(error).__name__}: {error}")[:500]
+        advice = 'If a worker has made it up, options=["--check", "1"] finds that out.'
+        return UnreadableResult(index, f"Its result is here, but cannot be read ({why}). {advice}"), ""
+
+
+def error_of(failure: dict[str, Any]) -> ConunError:
+    """failure: the command's last line."""
+    error: ConunError
+    match failure:
+        case {"code": "CONFIRMATION_MISSING"}:
+            error = ConunError("This network's CON is real money. Say what the map may cost at most: budget=0.5.")
+        case {"code": "PROGRAM_FAILED", "details": {"missing": missing, "log": log}}:
+            advice = MISSING.get(missing, failure["hint"])
+            error = CannotTravel(f"The function cannot run on workers; nothing was paid.\n{log}\n{advice}")
+        case {"code": "PROGRAM_FAILED", "details": {"task": index, "log": log, "outcome": outcome}}:
+            words = log or ended_with(outcome)
+            error = TaskFailed(index, f"{words}\nAll inputs that were tried here have failed; nothing was paid.")
+        case _:
+            error = ConunError(as_text("\n".join([failure["message"], *failure["causes"], failure["hint"]])))
+    error.code = failure["code"]
+    return error

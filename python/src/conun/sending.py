@@ -1,118 +1,144 @@
-"""Writes a function and its inputs. Bytecode belongs to one version of Python, so functions go as their text."""
+"""Pickles a function and its inputs for another version of Python, and takes down what they need there."""
 
-import ast
 import dataclasses
 import functools
+import inspect
 import io
-import linecache
 import os
+import pathlib
+import pickle
 import sys
 import types
+import typing
 from typing import Any
 
 import cloudpickle
 
-from . import wire
+from .classes import portable
 from .errors import CannotTravel
+from .functions import definition_of, imports_in, text_of
+from .remote import making
+from .remote.code import compiled
+from .remote.objects import attributes_of, library_parts
 
-FUNCTIONS = ast.FunctionDef, ast.AsyncFunctionDef, ast.Lambda
+
+@dataclasses.dataclass
+class Needs:
+    # The requester's modules.
+    own: set[str]
+    # Statements, each with whether it may fail.
+    imports: set[tuple[str, bool]] = dataclasses.field(default_factory=set)
+    # What the pickles name of cloudpickle.
+    helpers: set[str] = dataclasses.field(default_factory=set)
+    # Classes that travel whole, by module and name.
+    classes: dict[tuple[str, str], type] = dataclasses.field(default_factory=dict)
+    # Classes of inputs: they go once, with the function, and inputs have their numbers.
+    shared: dict[type, int] = dataclasses.field(default_factory=dict)
 
 
 class Sender(cloudpickle.Pickler):  # type: ignore[misc]
-    """Pickles, and takes down the modules and the classes that it meets."""
+    def __init__(self, needs: Needs) -> None:
+        self.needs, self.file = needs, io.BytesIO()
+        super().__init__(self.file, protocol=5)
 
-    def __init__(self, file: io.BytesIO, modules: set[str], classes: dict[tuple[str, str], type]) -> None:
-        super().__init__(file, protocol=5)
-        self.modules, self.classes = modules, classes
+    def pickled(self, value: Any, what: str) -> bytes:
+        try:
+            self.dump(value)
+        except CannotTravel:
+            raise
+        except Exception as error:
+            advice = "Open files, locks, generators and connections stay at home: hand over their data instead."
+            raise CannotTravel(f"{what} cannot be sent: {error}{self._culprit(value)}. {advice}") from error
+        return self.file.getvalue()
+
+    def _culprit(self, value: Any) -> str:
+        if isinstance(value[0], types.FunctionType):
+            used = inspect.getclosurevars(value[0])
+            for name, one in {**used.globals, **used.nonlocals}.items():
+                try:
+                    Sender(self.needs).dump(one)
+                except Exception:
+                    return f", in `{name}`"
+        return ""
 
     def reducer_override(self, value: Any) -> Any:
+        if isinstance(value, (type, types.FunctionType)):
+            return self._definition(value)
         if isinstance(value, types.CodeType):
-            return wire.compiled, self.text_of(value)
+            if found := self._read(value):
+                return compiled, text_of(value, *found)
+            advice = "define it in a file, or in a notebook's cell without %%time"
+            raise CannotTravel(f"The text of {value.co_name} cannot be found: {advice}.")
         if isinstance(value, types.ModuleType):
-            self.modules.add(value.__name__)
-        elif isinstance(value, (type, types.FunctionType)):
-            self.modules.add(value.__module__ or "builtins")
-        if isinstance(value, type):
-            self.classes[value.__module__, value.__qualname__] = value
-            if value.__module__ == "__main__" and (dataclasses.is_dataclass(value) or hasattr(value, "_fields")):
-                raise CannotTravel(f"{value.__name__} has methods that Python has written: define it in a module beside the script.")
-        parts = wire.describe(value)
-        if parts is None:
-            return super().reducer_override(value)
-        self.modules.add(type(value).__module__.partition(".")[0])
-        return wire.rebuild, parts
+            self._need(value.__name__)
+        elif parts := library_parts(value):
+            self._need(parts[0])
+            return making.library_value, parts
+        elif isinstance(value, functools._lru_cache_wrapper) and value.__module__ == "__main__":
+            return making.cached, (value.__wrapped__, value.cache_parameters())
+        elif callable(value) and isinstance(name := getattr(value, "__name__", None), str):
+            self._need(pickle.whichmodule(value, name))  # type: ignore[attr-defined]
+        return plainly(value)
 
-    def text_of(self, code: types.CodeType) -> tuple[str, list[str], str, int]:
-        """The function alone, for a job is public; in one that has its free variables, and in its class."""
-        found = [one for one in functions_in("".join(linecache.getlines(code.co_filename))) if is_at(one[0], code)]
-        if not found:
-            raise CannotTravel(f"The text of {code.co_name} cannot be found: define it in a file, or in a notebook's cell.")
-        node, holder = found[-1]
-        for inner in ast.walk(node):
-            if isinstance(inner, ast.Import):
-                self.modules.update(alias.name for alias in inner.names)
-            elif isinstance(inner, ast.ImportFrom) and inner.module and not inner.level:
-                self.modules.add(inner.module)
-        # Defaults, annotations and decorators have been evaluated, and travel as values.
-        arguments = [*node.args.posonlyargs, *node.args.args, *node.args.kwonlyargs, node.args.vararg, node.args.kwarg]
-        for argument in filter(None, arguments):
-            argument.annotation = None
-        node.args.defaults, node.args.kw_defaults = [], [None] * len(node.args.kwonlyargs)
-        if not isinstance(node, ast.Lambda):
-            node.decorator_list, node.returns = [], None
-        free = [name for name in code.co_freevars if name != "__class__"]
-        outer: Any = ast.parse(f"def _outer_({', '.join(free)}): pass").body[0]
-        outer.body = [ast.Expr(node) if isinstance(node, ast.Lambda) else node]
-        if holder:
-            wrapper: Any = ast.parse(f"class {holder}: pass").body[0]
-            wrapper.body, outer.body = outer.body, [wrapper]
-        bound = holder or code.co_name
-        if bound.isidentifier() and bound not in free:
-            outer.body.insert(0, ast.Global([bound]))
-        path = ["_outer_", *([holder] if holder else []), code.co_name]
-        return ast.unparse(outer), path, os.path.basename(code.co_filename), code.co_firstlineno
+    def _definition(self, value: Any) -> Any:
+        if typing.is_typeddict(value):
+            return type, ({},)
+        reduced = super().reducer_override(value)
+        if reduced is NotImplemented:
+            return self._by_name(value)
+        if isinstance(value, types.FunctionType):
+            _, (_, names, *_), (_, slots), *_ = reduced
+            # Annotations would have modules imported that nothing uses.
+            slots["__annotations__"] = {}
+            if "__file__" in names:
+                names["__file__"] = os.path.basename(names["__file__"])
+        elif len(reduced) > 2:
+            self.needs.classes[value.__module__, value.__qualname__] = value
+            return portable(value, reduced)
+        return reduced
 
+    def _by_name(self, value: Any) -> Any:
+        module, root = value.__module__, value.__module__.partition(".")[0]
+        self._need(module)
+        if root == "cloudpickle":
+            self.needs.helpers.add(value.__name__)
+        elif root in self.needs.own:
+            if isinstance(value, types.FunctionType):
+                self._read(value.__code__)
+        elif "._" in module:
+            public, name = sys.modules[module.split("._")[0]], value.__qualname__
+            if vars(public).get(name) is value:
+                return getattr, (public, name)
+        return NotImplemented
 
-@functools.lru_cache(maxsize=16)
-def functions_in(source: str) -> list[tuple[Any, str]]:
-    """The functions of a text, outer ones first, each with the name of the class that it stands in."""
-    found = []
-    try:
-        queue: list[tuple[ast.AST, str]] = [(ast.parse(source), "")]
-    except SyntaxError:
-        return []
-    for node, holder in queue:
-        if isinstance(node, FUNCTIONS):
-            # Its decorators are taken off when it is sent.
-            node.first = min(one.lineno for one in [node, *getattr(node, "decorator_list", [])])  # type: ignore[union-attr]
-            found.append((node, holder))
-        queue.extend((child, node.name if isinstance(node, ast.ClassDef) else holder) for child in ast.iter_child_nodes(node))
-    return found
+    def _read(self, code: types.CodeType) -> Any:
+        if found := definition_of(code):
+            self.needs.imports.update(imports_in(found[0]))
+        return found
+
+    def _need(self, module: str) -> None:
+        root = module.partition(".")[0]
+        if root not in ("__main__", "builtins", "cloudpickle", "conun"):
+            # Packages name their inner modules in their own ways, from version to version.
+            name = module if root in self.needs.own else ".".join(module.split("._")[0].split(".")[:2])
+            self.needs.imports.add((f"import {name}", False))
 
 
-def is_at(node: Any, code: types.CodeType) -> bool:
-    if getattr(node, "name", "<lambda>") != code.co_name or node.first != code.co_firstlineno:
-        return False
-    if not isinstance(node, ast.Lambda):
-        return True
-    # A line may have several: all of its instructions lie in its own text.
-    begin, end = (node.lineno, node.col_offset), (node.end_lineno, node.end_col_offset)
-    places = [(line, column, last, to) for line, last, column, to in code.co_positions() if column or to]
-    return all(begin <= place[:2] and place[2:] <= end for place in places)
+class InputSender(Sender):
+    def persistent_id(self, value: Any) -> int | None:
+        return self.needs.shared.setdefault(value, len(self.needs.shared)) if isinstance(value, type) else None
 
 
-def pickled(value: Any, what: str, modules: set[str], classes: dict[tuple[str, str], type]) -> bytes:
-    file = io.BytesIO()
-    try:
-        Sender(file, modules, classes).dump(value)
-    except CannotTravel:
-        raise
-    except Exception as error:
-        raise CannotTravel(f"{what} cannot be sent: {error}. Open files, locks and connections stay at home.") from error
-    return file.getvalue()
-
-
-def home() -> str:
-    """The folder of the script; that in which a notebook runs."""
-    file = getattr(sys.modules["__main__"], "__file__", None)
-    return os.path.dirname(os.path.abspath(file)) if file else os.getcwd()
+def plainly(value: Any) -> Any:
+    """Objects whose usual pickle is of no use there."""
+    if isinstance(value, io.TextIOWrapper) and value not in (sys.stdout, sys.stderr):
+        raise TypeError("an open file")  # cloudpickle would publish all that it holds
+    if value is os.environ:
+        return getattr, (os, "environ")  # the task's own: ours may hold secrets
+    if isinstance(value, pathlib.Path):
+        return pathlib.Path, (value.as_posix(),)
+    if isinstance(value, functools.cached_property):
+        return functools.cached_property, (value.func,), {"attrname": value.attrname}
+    if dataclasses.is_dataclass(value) and getattr(value, "__slots__", None):
+        return object.__new__, (type(value),), attributes_of(value), None, None, making.fill_object
+    return NotImplemented

@@ -1,4 +1,4 @@
-import { getJob } from "@conun/sdk";
+import { getJob, type Job } from "@conun/sdk";
 import { connect } from "../../connect.ts";
 import type { Context } from "../../globals.ts";
 import { COMMAND } from "../../name.ts";
@@ -25,13 +25,20 @@ export async function cancelCommand(context: Context, id: string): Promise<void>
     return;
   }
   if (!before.closed) await confirmSpending(context, `Close job ${job.id}? Batches that run are still paid.`);
+  const { value, text } = await cancelJob(context, job);
+  context.out.result(value, text);
+}
+
+/** Closes a job. @returns What became of it, for programs and for people. */
+export async function cancelJob(context: Context, job: Job) {
+  const before = await job.state({ signal: context.signal });
   const after = await job.cancel({ signal: context.signal, ...tellClaims(context) });
   await forgetJob(job.id);
   const { running } = after;
   const refunded = after.refunded - [...before.refunded.values()].reduce((sum, amount) => sum + amount, 0n);
   const rest = running === 0 ? "" : `; ${running} tasks still run, settle them with: ${COMMAND} job get ${job.id}`;
-  context.out.result(
-    { ok: true, jobId: job.id, alreadyClosed: before.closed, refunded, running },
-    `${before.closed ? "was closed already" : "closed"}; ${conText(refunded)} refunded${before.closed ? " now" : ""}${rest}`,
-  );
+  return {
+    value: { ok: true, jobId: job.id, alreadyClosed: before.closed, refunded, running },
+    text: `${before.closed ? "was closed already" : "closed"}; ${conText(refunded)} refunded${before.closed ? " now" : ""}${rest}`,
+  };
 }

@@ -14,6 +14,7 @@ import { cliError } from "../../errors.ts";
 import type { Context } from "../../globals.ts";
 import { COMMAND } from "../../name.ts";
 import { conText, pairs, type Row } from "../../output/output.ts";
+import type { ProgressBar } from "../../output/progress.ts";
 import { argumentText } from "../../output/words.ts";
 import { JobScreen } from "./follow.ts";
 import { requireOwnIndex, writeIndex } from "./index-file.ts";
@@ -179,7 +180,7 @@ export async function settleOne(
 }
 
 /** A failure while a job goes on, with how to come back to it. */
-function left(error: unknown, job: Job, ours: boolean): ConunError {
+export function left(error: unknown, job: Job, ours: boolean): ConunError {
   const { code, message, hint, exitCode } = describeError(error);
   const settles = ours ? ", which also settles it and gives back what is left of its budget" : "";
   const back = `Job ${job.id} goes on: come back with \`${COMMAND} job get ${job.id} --out FOLDER\`${settles}.`;
@@ -225,16 +226,23 @@ export function postingFailed(
   return withHint(known, `The local network gives it CON and coins: ${COMMAND} wallet fund ${client.address}`);
 }
 
+interface Waiting {
+  readonly ours: boolean;
+  readonly out?: string;
+  readonly shown?: Job;
+  readonly bar?: ProgressBar;
+}
+
 /** Shows progress while something is awaited; whatever ends that early leaves the job running and says how to come back. */
-async function waitFor<T>(
+export async function waitFor<T>(
   context: Context,
   conun: Conun,
   job: Job,
-  { ours, out, shown = job }: { readonly ours: boolean; readonly out?: string; readonly shown?: Job },
+  { ours, out, shown = job, bar }: Waiting,
   work: (screen: JobScreen) => Promise<T>,
 ): Promise<T> {
   const end = new AbortController();
-  const screen = new JobScreen(context);
+  const screen = new JobScreen(context, bar);
   // What goes wrong there ends the work, too, which says how to come back.
   const progress = screen.follow(conun, shown, AbortSignal.any([context.signal, end.signal])).catch(() => undefined);
   try {

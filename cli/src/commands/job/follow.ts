@@ -26,9 +26,9 @@ export class JobScreen {
   /** Notes that wait while somebody has the screen to itself. */
   #held: string[] | undefined;
 
-  constructor(context: Context) {
+  constructor(context: Context, bar?: ProgressBar) {
     this.#out = context.out;
-    this.#bar = waitingBar(context.out, () => this.finalAt !== undefined);
+    this.#bar = bar ?? waitingBar(context.out, () => this.finalAt !== undefined);
     this.context = { ...context, out: { ...context.out, note: (line) => this.note(line) } };
   }
 

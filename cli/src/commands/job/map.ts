@@ -12,8 +12,7 @@ import { forgetCheckpoint } from "./checkpoint.ts";
 import { collect, postingFailed, settleOne } from "./collect.ts";
 import { describeEstimate } from "./confirm.ts";
 import { NOT_POSTED, type OwnResult, ownName, writeOwn } from "./done-here.ts";
-import { type InputSource, type MapInputs, openInputs } from "./inputs.ts";
-import { inputsBar } from "./inputs-bar.ts";
+import type { InputSource } from "./inputs.ts";
 import { rememberTable } from "./joined.ts";
 import { rememberNames } from "./names.ts";
 import { estimateOptions, type JobOptions, type WaitingOptions } from "./options.ts";
@@ -24,10 +23,12 @@ import { loadTold } from "./preparing.ts";
 import { rememberProgram } from "./program-name.ts";
 import { reposting } from "./reposts.ts";
 import { outcome, requireAllOk } from "./results.ts";
-import { type Formed, findRowForm, formlessNotes } from "./row-form.ts";
+import { type Formed, findRowForm } from "./row-form.ts";
 import { rememberSource } from "./source.ts";
+import { streamCommand } from "./stream.ts";
 import { writeFiles } from "./task-files.ts";
 import { forgetJob } from "./unfinished.ts";
+import { withInputs } from "./with-inputs.ts";
 
 export interface MapCommandOptions extends JobOptions, InputSource, WaitingOptions, SourceOptions {
   readonly out?: string;
@@ -35,6 +36,7 @@ export interface MapCommandOptions extends JobOptions, InputSource, WaitingOptio
   readonly join?: string;
   /** False: post and return at once. */
   readonly wait: boolean;
+  readonly stream?: boolean;
 }
 
 /** `conun job map PROGRAM [FOLDER]`: runs a program on many inputs. */
@@ -45,6 +47,7 @@ export async function mapCommand(
   given: MapCommandOptions,
 ): Promise<void> {
   const options = { ...given, folder };
+  if (options.stream === true) return streamCommand(context, program, options);
   await withInputs(context, program, options, async (opened, bar) => {
     const place = await programAt(context, program, options);
     await using conun = await connect(context, { signer: "required" });
@@ -174,22 +177,4 @@ export async function estimateCommand(
     const value = { ok: true, ...withoutOutputs(estimate), prices: paid };
     context.out.result(value, describeEstimate(estimate, conun.client, readerOf(context), prices));
   });
-}
-
-/** Opens inputs, shows how far that is, and lets go of them in the end. */
-async function withInputs(
-  context: Context,
-  program: string,
-  options: InputSource & { readonly out?: string },
-  use: (inputs: MapInputs, bar: ReturnType<typeof inputsBar>) => Promise<void>,
-): Promise<void> {
-  const bar = inputsBar(context);
-  const opening = openInputs(options, { program, out: options.out, signal: context.signal, onRead: bar.reading });
-  const inputs = await opening.finally(bar.end);
-  try {
-    for (const note of formlessNotes(inputs)) context.out.note(note);
-    await use(inputs, bar);
-  } finally {
-    await inputs.close();
-  }
 }

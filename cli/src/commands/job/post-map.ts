@@ -21,6 +21,8 @@ export interface MapOrder extends Pick<Known, "rows" | "takeOwn"> {
   readonly out: string | undefined;
   /** File that takes inputs and results as one table. */
   readonly table?: string | undefined;
+  /** Alone interrupts the transaction that posts it: whoever is to cancel a job has to hear that it is there. */
+  readonly sending?: AbortSignal;
 }
 
 /**
@@ -60,7 +62,8 @@ export async function postMap(
         if (out !== undefined) await unmark(out, before.jobId);
       }
       const kept = await unfinished.keep(prepared, stampOf(inputs));
-      return submit(conun, unfinished, { ...kept, tried: prepared.tried ?? [] }, posting);
+      const sending = { ...posting, signal: order.sending ?? signal };
+      return submit(conun, unfinished, { ...kept, tried: prepared.tried ?? [] }, sending);
     });
   } finally {
     bar.end();

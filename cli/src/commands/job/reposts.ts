@@ -1,4 +1,4 @@
-import type { Job, Repost } from "@conun/sdk";
+import type { Job, JobId, Repost } from "@conun/sdk";
 import type { Conun } from "@conun/sdk/node";
 import { duration } from "@conun/worker-node/cli";
 import type { Context } from "../../globals.ts";
@@ -6,9 +6,18 @@ import { conText, count } from "../../output/output.ts";
 import { showMeasuring } from "./measuring.ts";
 import { estimateOptions, type JobOptions } from "./options.ts";
 
-/** A job whose tasks are posted again if they run out of steps, which is told and not asked. */
-export function reposting(context: Context, conun: Conun, job: Job, options: JobOptions): Promise<Job> {
-  const onRepost = (repost: Repost): void => context.out.note(describeRepost(repost));
+/** A job whose tasks are posted again if they run out of steps, which is told and not asked. @param posted Gets such jobs. */
+export function reposting(
+  context: Context,
+  conun: Conun,
+  job: Job,
+  options: JobOptions,
+  posted?: Set<JobId>,
+): Promise<Job> {
+  const onRepost = (repost: Repost): void => {
+    if (repost.kind === "posted") posted?.add(repost.jobId);
+    context.out.note(describeRepost(repost));
+  };
   return conun.withReposts(job, { ...estimateOptions(options), onMeasuring: showMeasuring(context), onRepost });
 }
 

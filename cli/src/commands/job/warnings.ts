@@ -1,8 +1,9 @@
 import type { Client, JobSpec, Measurement } from "@conun/sdk";
+import { missingIn } from "@conun/sdk/scripts";
 import type { RefusalReason } from "@conun/worker-node";
 import { defaultTaskSeconds, duration, refusedByDefault } from "@conun/worker-node/cli";
 import { cliError } from "../../errors.ts";
-import { quoted } from "../../output/words.ts";
+import { quoted, wordsOf } from "../../output/words.ts";
 import { adviceOn } from "../program/advice.ts";
 import { outcome } from "./results.ts";
 
@@ -50,14 +51,18 @@ export function requireAble(measured: Measurement | undefined, isUnseen: boolean
   if (first === undefined || failures.length < tasks) return;
   const words = quoted(first.log);
   const advice = adviceOn(words);
+  const details = { task: first.task, outcome: outcome(first), log: wordsOf(first.log), missing: missingIn(words) };
   if (advice === undefined && !NO_SCRIPT.test(words)) {
     if (!isUnseen) return;
     const hint = "Mend the program or its inputs. If these failures are expected, add --allow-failures: they are paid.";
     const message = `Nothing was posted: every task that was tried here failed; ${describeFailures(measured)}`;
-    throw cliError("PROGRAM_FAILED", message, { hint });
+    throw cliError("PROGRAM_FAILED", message, { hint, details });
   }
   const hint = advice ?? "Mend the script where its message says.";
-  throw cliError("PROGRAM_FAILED", `Nothing was posted: no task can work. ${outcome(first)}; ${words}`, { hint });
+  throw cliError("PROGRAM_FAILED", `Nothing was posted: no task can work. ${outcome(first)}; ${words}`, {
+    hint,
+    details,
+  });
 }
 
 /** What is too much for workers with default settings, and what the requester can change about it. */

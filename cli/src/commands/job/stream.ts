@@ -1,0 +1,98 @@
+/** `conun job map --stream`: a map for another program, which reads lines of JSON and holds our standard input. */
+import type { Job, JobId, TaskResult } from "@conun/sdk";
+import type { Conun } from "@conun/sdk/node";
+import { ratesOf } from "@conun/sdk/protocol";
+import { splitOutput } from "@conun/vm/pack";
+import { connect } from "../../connect.ts";
+import { cliError } from "../../errors.ts";
+import type { Context } from "../../globals.ts";
+import { toJson } from "../../output/output.ts";
+import { programAt, type SourceOptions } from "../program/source.ts";
+import { cancelJob } from "./cancel.ts";
+import { forgetCheckpoint } from "./checkpoint.ts";
+import { left, postingFailed, waitFor } from "./collect.ts";
+import type { InputSource } from "./inputs.ts";
+import type { JobOptions, WaitingOptions } from "./options.ts";
+import { postMap } from "./post-map.ts";
+import { loadTold } from "./preparing.ts";
+import { rememberProgram } from "./program-name.ts";
+import { receive } from "./receive.ts";
+import { reposting } from "./reposts.ts";
+import { outcome } from "./results.ts";
+import { findRowForm } from "./row-form.ts";
+import { forgetJob } from "./unfinished.ts";
+import { withInputs } from "./with-inputs.ts";
+
+type StreamOptions = JobOptions & InputSource & WaitingOptions & SourceOptions;
+
+export async function streamCommand(given: Context, program: string, options: StreamOptions): Promise<void> {
+  if ([options.lines, options.csv, options.jsonl].includes("-")) {
+    throw cliError("USAGE", "With --stream, standard input cancels the job.", { hint: "Put the inputs into a file." });
+  }
+  using reader = watchReader();
+  const context = { ...given, signal: AbortSignal.any([given.signal, reader.gone]) };
+  await withInputs(context, program, options, async (opened, bar) => {
+    // Before an engine is fetched: the network may not be there.
+    await using conun = await connect(given, { signer: "required" });
+    const yes = context.yes || ratesOf(conun.client.chainId, conun.client.money).playMoney;
+    const loaded = await loadTold(context, conun, await programAt(context, program, options));
+    const { inputs } = await findRowForm(context, conun, loaded, opened, options);
+    const order = { program: loaded, inputs, options, out: undefined, sending: given.signal };
+    const job = await postMap({ ...context, yes }, conun, order, bar).catch((error: unknown) => {
+      throw postingFailed(context, conun, error);
+    });
+    if (job === undefined) return;
+    await tell(context, { event: "posted", jobId: job.id });
+    await rememberProgram(job.id, program);
+    await forgetCheckpoint(inputs, program);
+    const posted = new Set<JobId>([job.id]);
+    try {
+      await tellResults(context, conun, await reposting(context, conun, job, options, posted), options);
+    } catch (error) {
+      if (!reader.gone.aborted) throw error;
+      for (const id of posted) {
+        const one = id === job.id ? job : await conun.attach(id, { signal: given.signal });
+        const { value, text } = await cancelJob(given, one).catch((cause: unknown) => {
+          throw left(cause, one, true);
+        });
+        given.out.note(`cancelled: ${text}`);
+        await tell(given, { event: "cancelled", ...value });
+      }
+    }
+  });
+}
+
+/** A task that fails is a result like others. @throws As `waitFor`, and where tasks stay without a result. */
+async function tellResults(context: Context, conun: Conun, job: Job, options: StreamOptions): Promise<void> {
+  const told = new Set<number>();
+  const write = (result: TaskResult): Promise<void> => {
+    const { index, steps } = result;
+    const stdoutBase64 = Buffer.from(splitOutput(result.output).stdout).toString("base64");
+    told.add(index);
+    return tell(context, { event: "result", index, outcome: outcome(result), steps, stdoutBase64 });
+  };
+  const bar = {
+    tell: (_: number, text: string) => void tell(context, { event: "progress", text }),
+    end: () => undefined,
+  };
+  const { checked } = await waitFor(context, conun, job, { ours: true, bar }, (screen) =>
+    receive(screen, conun, job, { write }, { ...options, ours: true, signs: true }),
+  );
+  await forgetJob(job.id);
+  const missing = Number(job.spec.taskCount) - told.size;
+  if (missing > 0) throw await job.unsolved(missing, { signal: context.signal });
+  await tell(context, { event: "done", checked });
+}
+
+/** That nobody reads any more is heard by {@link watchReader}. */
+const tell = ({ out }: Context, event: Readonly<Record<string, unknown>>): Promise<void> =>
+  out.raw(Buffer.from(`${toJson(event)}\n`)).catch(() => undefined);
+
+/** Hears when the reader wants no more, or has died. A broken pipe does not end this command, which has a job to cancel. */
+function watchReader(): { readonly gone: AbortSignal } & Disposable {
+  const gone = new AbortController();
+  const leave = (): void => gone.abort(cliError("INTERRUPTED", "Cancelled through standard input; nothing was spent."));
+  process.stdin.on("data", leave).on("end", leave).on("error", leave);
+  for (const stream of [process.stdout, process.stderr]) stream.removeAllListeners("error").on("error", leave);
+  return { gone: gone.signal, [Symbol.dispose]: () => void process.stdin.destroy() };
+}

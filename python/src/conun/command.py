@@ -1,0 +1,79 @@
+"""Runs `conun job map --stream`, which plans, posts, checks, pays and cancels."""
+
+import collections
+import contextlib
+import json
+import os
+import shutil
+import subprocess
+import tempfile
+import threading
+from collections.abc import Iterator
+from pathlib import Path
+from typing import IO, Any
+
+from .errors import ConunError
+from .parcel import Parcel
+
+
+class Command:
+    """Its lines are read as they come, so that it goes on checking while the loop's body runs."""
+
+    def __init__(self, parcel: Parcel, options: list[str]) -> None:
+        program = shutil.which(os.environ.get("CONUN_COMMAND") or "conun")
+        if program is None:
+            raise ConunError("The command `conun` is not there: install it (docs/install.md), or set CONUN_COMMAND.")
+        self._folder = tempfile.TemporaryDirectory(prefix="conun-")
+        arguments = [*parcel.write(Path(self._folder.name)), "--stream", "--early", "--log-format", "json", *options]
+        self._process = subprocess.Popen(
+            [program, "job", "map", *arguments],
+            stdin=subprocess.PIPE,
+            stdout=subprocess.PIPE,
+            stderr=subprocess.PIPE,
+            # Ctrl-C is ours: the command would leave its job running.
+            start_new_session=True,
+            creationflags=getattr(subprocess, "CREATE_NEW_PROCESS_GROUP", 0),
+        )
+        self._events: collections.deque[dict[str, Any]] = collections.deque()
+        self._news = threading.Event()
+        self._has_exited = False
+        threading.Thread(target=self._follow, daemon=True).start()
+
+    @property
+    def is_over(self) -> bool:
+        return self._has_exited and not self._events
+
+    def wait(self) -> None:
+        """Until there are events, for a second at most."""
+        self._news.wait(1)
+
+    def events(self) -> Iterator[dict[str, Any]]:
+        self._news.clear()
+        while self._events:
+            yield self._events.popleft()
+
+    def cancel(self) -> None:
+        """Closing the pipe is not enough: a forked process may hold it too."""
+        assert self._process.stdin
+        with contextlib.suppress(OSError, ValueError), self._process.stdin as pipe:
+            pipe.write(b"\n")
+
+    def _follow(self) -> None:
+        try:
+            with self._folder, self._process as process:
+                notes = threading.Thread(target=self._read, args=[process.stderr], daemon=True)
+                notes.start()
+                assert process.stdout
+                self._read(process.stdout)
+                notes.join()
+        finally:
+            self._has_exited = True
+            self._news.set()
+
+    def _read(self, pipe: IO[bytes]) -> None:
+        for line in pipe:
+            try:
+                self._events.append(json.loads(line))
+            except ValueError:
+                self._events.append({"note": line.decode(errors="replace").rstrip()})
+            self._news.set()

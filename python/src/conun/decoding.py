@@ -1,0 +1,95 @@
+"""Makes values of what `remote.values` writes. It is a stranger's: each kind takes parts of known types alone."""
+
+import base64
+import collections
+import datetime
+import decimal
+import enum
+import fractions
+import inspect
+import pathlib
+import sys
+import types
+import uuid
+from collections.abc import Callable
+from dataclasses import dataclass
+from typing import Any
+
+from .remote.making import library_value
+from .remote.objects import is_plain_own
+
+CONTAINERS = {"list": list, "tuple": tuple, "set": set, "frozenset": frozenset}
+# What makes a kind, and of which parts.
+MAKERS: dict[str, tuple[Callable[..., Any], list[Any]]] = {
+    "int": (lambda digits: int(digits, 16), [str]),
+    "bytes": (base64.b64decode, [str]),
+    "bytearray": (bytearray, [bytes]),
+    "complex": (complex, [float, float]),
+    "range": (range, [int, int, int]),
+    "deque": (collections.deque, [list, int | None]),
+    "Counter": (collections.Counter, [dict]),
+    "OrderedDict": (collections.OrderedDict, [dict]),
+    "date": (datetime.date.fromisoformat, [str]),
+    "time": (datetime.time.fromisoformat, [str]),
+    "datetime": (datetime.datetime.fromisoformat, [str]),
+    "timedelta": (datetime.timedelta, [int, int, int]),
+    "Decimal": (decimal.Decimal, [str]),
+    "Fraction": (fractions.Fraction, [int, int]),
+    "Path": (pathlib.Path, [str]),
+    "UUID": (uuid.UUID, [str]),
+}
+
+
+@dataclass(frozen=True)
+class Decoder:
+    """own: the requester's modules. sent: classes that went with the job, by module and name."""
+
+    own: set[str]
+    sent: dict[tuple[str, str], type]
+
+    def value(self, written: Any) -> Any:
+        if not isinstance(written, list):
+            return written
+        match [self.value(part) for part in written]:
+            case str(kind), *parts if kind in CONTAINERS:
+                return CONTAINERS[kind](parts)
+            case str(kind), *parts if kind in MAKERS:
+                make, wanted = MAKERS[kind]
+                if len(parts) == len(wanted) and all(map(isinstance, parts, wanted)):
+                    return make(*parts)
+            case str("dict"), *parts:
+                return dict(zip(parts[::2], parts[1::2], strict=True))
+            case str("numpy" | "pandas" as library), str(kind), *parts:
+                return library_value(library, kind, *parts)
+            case str("own"), str(module), str(name), state:
+                return object_of(self._class(module, name), state)
+        raise ValueError("it holds an unknown kind of value")
+
+    def _class(self, module: str, name: str) -> type:
+        kind: Any = self.sent.get((module, name))
+        if kind is None and module != "__main__":
+            kind = sys.modules.get(module)
+            for part in name.split("."):
+                kind = inspect.getattr_static(kind, part, None)
+        if isinstance(kind, type) and kind.__module__ == module and is_plain_own(kind, self.own):
+            return kind
+        raise ValueError(f"{module}.{name} is no class of yours that is defined or imported outside of the function")
+
+
+def object_of(kind: type, state: Any) -> Any:
+    """Calls neither a constructor nor a setter."""
+    if issubclass(kind, enum.Enum):
+        return kind.__members__[state]
+    if issubclass(kind, tuple) and type(state) is tuple:
+        return tuple.__new__(kind, state)
+    made: object = object.__new__(kind)
+    for name, value in dict.items(state):
+        # Libraries obey such names: numpy takes `__array_interface__` for an address.
+        if str.startswith(name, "__"):
+            continue
+        slot = inspect.getattr_static(kind, name, None)
+        if isinstance(slot, types.MemberDescriptorType):
+            slot.__set__(made, value)
+        else:
+            object.__getattribute__(made, "__dict__")[name] = value
+    return made

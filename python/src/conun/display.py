@@ -1,0 +1,38 @@
+"""Shows how a map stands: with a bar in terminals and notebooks, with lines in a log."""
+
+import sys
+import time
+import warnings
+
+from .receiving import as_text
+
+LINE_EVERY_SECONDS = 10
+
+
+class Display:
+    def __init__(self, total: int, is_wanted: bool) -> None:
+        with warnings.catch_warnings(action="ignore"):  # a notebook without widgets gets a bar of text
+            from tqdm.auto import tqdm
+        has_bar = is_wanted and (sys.stderr.isatty() or type(sys.stderr).__module__.startswith("ipykernel"))
+        self._bar = tqdm(total=total, unit="result", disable=not has_bar)
+        self._is_wanted, self._last_line = is_wanted, time.monotonic()
+        self.standing = ""
+
+    def note(self, text: str) -> None:
+        if self._is_wanted or text.startswith("warning:"):
+            self._bar.write(f"conun: {as_text(text)}".replace("\n", "\n       "), file=sys.stderr)
+            self._last_line = time.monotonic()
+
+    def show(self, arrived: int) -> None:
+        if not self._bar.disable:
+            self._bar.n = arrived
+            self._bar.refresh()
+        elif self.standing and time.monotonic() - self._last_line >= LINE_EVERY_SECONDS:
+            self.note(self.standing)
+
+    def make_room(self) -> None:
+        """For what the loop's body prints."""
+        self._bar.clear()
+
+    def close(self) -> None:
+        self._bar.close()

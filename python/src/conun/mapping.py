@@ -1,0 +1,106 @@
+"""`conun.map`."""
+
+import inspect
+import os
+from collections.abc import Callable, Iterable, Sequence
+from decimal import Decimal
+from pathlib import Path
+from typing import Any, Literal, TypedDict, TypeVar, Unpack, overload
+
+from .errors import CannotTravel, TaskFailed
+from .parcel import Parcel
+from .results import Results
+from .run import Run
+
+A = TypeVar("A")
+B = TypeVar("B")
+R = TypeVar("R")
+
+
+class Options(TypedDict, total=False):
+    budget: float | Decimal | None
+    network: str | None
+    files: str | os.PathLike[str] | None
+    ordered: bool
+    progress: bool
+    options: Sequence[str]
+
+
+@overload
+def map(
+    function: Callable[[A], R],
+    first: Iterable[A],
+    /,
+    *,
+    return_exceptions: Literal[False] = False,
+    **options: Unpack[Options],
+) -> Results[R]: ...
+@overload
+def map(
+    function: Callable[[A, B], R],
+    first: Iterable[A],
+    second: Iterable[B],
+    /,
+    *,
+    return_exceptions: Literal[False] = False,
+    **options: Unpack[Options],
+) -> Results[R]: ...
+@overload
+def map(
+    function: Callable[..., R],
+    first: Iterable[Any],
+    second: Iterable[Any],
+    third: Iterable[Any],
+    /,
+    *more: Iterable[Any],
+    return_exceptions: Literal[False] = False,
+    **options: Unpack[Options],
+) -> Results[R]: ...
+@overload
+def map(
+    function: Callable[..., R],
+    first: Iterable[Any],
+    /,
+    *more: Iterable[Any],
+    return_exceptions: bool,
+    **options: Unpack[Options],
+) -> Results[R | TaskFailed]: ...
+def map(
+    function: Callable[..., Any],
+    first: Iterable[Any],
+    /,
+    *more: Iterable[Any],
+    budget: float | Decimal | None = None,
+    network: str | None = None,
+    files: str | os.PathLike[str] | None = None,
+    ordered: bool = True,
+    return_exceptions: bool = False,
+    progress: bool = True,
+    options: Sequence[str] = (),
+) -> Results[Any]:
+    """As Python's `map`, on other people's machines. The function, all that it uses, and the inputs are public.
+
+    budget: the most that it may cost, in CON. Needed unless the network's CON is play money.
+    network: its name; else the one that the command `conun` is configured with.
+    files: a folder or a file that the function finds below /data.
+    ordered: results come in the order of the inputs; else as they arrive.
+    return_exceptions: a `TaskFailed` is given in the place of a result, and not raised.
+    progress: False shows nothing but warnings.
+    options: further ones of `conun job map`, such as ["--memory", "2048"].
+    """
+    if not callable(function):
+        raise TypeError("The function comes first: conun.map(function, inputs).")
+    if isinstance(options, str):
+        raise TypeError('Give options as a list of words: options=["--memory", "2048"].')
+    if inspect.iscoroutinefunction(function):
+        raise CannotTravel("Tasks have no event loop: define the function without `async`. The loop may keep it.")
+    flags = list(options)
+    if budget is not None:
+        flags += ["--budget", f"{Decimal(str(budget)):.18f}", "--yes"]
+    if network is not None:
+        flags += ["--network", network]
+    if return_exceptions:
+        flags.append("--allow-failures")
+    data = None if files is None else Path(files).resolve(strict=True)
+    parcel = Parcel(function, zip(first, *more, strict=False), data)
+    return Results(Run(parcel, flags, ordered, not return_exceptions, progress), lambda _, value: value)

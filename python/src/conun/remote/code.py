@@ -1,0 +1,16 @@
+"""Makes code of a function that has travelled as text."""
+
+from types import CodeType
+
+
+def compiled(source: str, path: list[str], file: str, line: int, flags: int) -> CodeType:
+    """path: the names of what it is wrapped in, and its own."""
+    code = compile(source, file, "exec", flags)
+    for name in path:
+        code = next(one for one in code.co_consts if isinstance(one, CodeType) and one.co_name == name)
+    return moved(code, line - code.co_firstlineno)
+
+
+def moved(code: CodeType, lines: int) -> CodeType:
+    inner = tuple(moved(one, lines) if isinstance(one, CodeType) else one for one in code.co_consts)
+    return code.replace(co_firstlineno=code.co_firstlineno + lines, co_consts=inner)

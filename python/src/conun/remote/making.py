@@ -1,0 +1,41 @@
+"""Makes anew what has travelled as its definition, or as its parts."""
+
+import collections
+import dataclasses
+import functools
+from typing import Any
+
+
+def library_value(library: str, *parts: Any) -> Any:
+    if library == "numpy":
+        from .arrays import array_of
+
+        return array_of(*parts)
+    from .frames import frame_of
+
+    return frame_of(*parts)
+
+
+def named_tuple(name: str, fields: list[str], defaults: list[Any], module: str) -> type:
+    return collections.namedtuple(name, fields, defaults=defaults, module=module)
+
+
+def fill_class(kind: type, attributes: dict[str, Any]) -> None:
+    for name, value in attributes.items():
+        setattr(kind, name, value)
+
+
+def fill_dataclass(kind: type, state: Any) -> None:
+    attributes, fields, passing, options = state
+    fill_class(kind, attributes | {name: dataclasses.field(**field) for name, field in fields.items()})
+    kind.__annotations__ = {name: dataclasses.InitVar if name in passing else object for name in fields}
+    dataclasses.dataclass(**options)(kind)
+
+
+def fill_object(value: object, attributes: dict[str, Any]) -> None:
+    for name, one in attributes.items():
+        object.__setattr__(value, name, one)
+
+
+def cached(function: Any, options: dict[str, Any]) -> Any:
+    return functools.lru_cache(**options)(function)

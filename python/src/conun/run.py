@@ -1,0 +1,102 @@
+"""A map while it runs: makes results of the command's events. It never waits, so both kinds of loop can use it."""
+
+import base64
+import sys
+import warnings
+from collections.abc import Iterator
+from typing import Any
+
+from .arrivals import Arrivals
+from .command import Command
+from .display import Display
+from .errors import ConunError, ResultReplaced, TaskFailed
+from .parcel import Parcel
+from .receiving import answer_of, error_of
+
+
+class Run:
+    def __init__(self, parcel: Parcel, options: list[str], ordered: bool, raises: bool, progress: bool) -> None:
+        self._parcel, self._options, self._raises, self._progress = parcel, options, raises, progress
+        self._arrivals = Arrivals(ordered)
+        self._command: Command | None = None
+        self._error: ConunError | None = None
+        self._is_cancelled = False
+        self.total = len(parcel.inputs)
+        self.job: str | None = None
+        self.replaced: dict[int, Any] = {}
+
+    def start(self) -> Command | None:
+        """None where there is nothing to do."""
+        if self._command:
+            raise ConunError("These results have been read, and another loop would pay again: keep them in a list.")
+        if self.total and not self._is_cancelled:
+            self._command = Command(self._parcel, self._options)
+            self._display = Display(self.total, self._progress)
+        return self._command
+
+    def cancel(self) -> None:
+        self._is_cancelled = True
+        if self._command:
+            self._command.cancel()
+
+    def results(self, command: Command) -> Iterator[tuple[int, Any] | None]:
+        """With their indexes; None where the command has to be waited for."""
+        while self._arrivals.given < self.total and not self._is_cancelled:
+            is_over = command.is_over
+            self._hear(command)
+            # `zip` never asks for more than the last one, which so waits for the last checks.
+            is_held = self._arrivals.given == self.total - 1 and not is_over
+            if not is_held and (taken := self._arrivals.take()):
+                index, answer = taken
+                value, printed = answer_of(index, *answer, self._parcel.decoder)
+                self._display.make_room()
+                sys.stdout.write(printed)
+                if self._raises and isinstance(value, TaskFailed):
+                    raise value
+                yield index, value
+            elif is_over:
+                raise self._failure()
+            elif not command.is_over:
+                self._display.show(len(self._arrivals))
+                yield None
+
+    def ending(self, command: Command) -> Iterator[None]:
+        """Cancels what still runs; the command does that also where nobody waits for it."""
+        self.cancel()
+        if sys.is_finalizing():
+            return
+        try:
+            while not command.is_over:
+                yield None
+                self._hear(command)
+            if self._error and self._error.code != "INTERRUPTED":
+                self._display.note(f"warning: {self._error}")
+            self._display.show(len(self._arrivals))
+        finally:
+            self._display.close()
+
+    def _failure(self) -> ConunError:
+        error, self._error = self._error, None
+        job = f" `conun job cancel {self.job}` ends its job." if self.job else ""
+        return error or ConunError(f"The command `conun` has ended before all results were here.{job}")
+
+    def _hear(self, command: Command) -> None:
+        for event in command.events():
+            match event:
+                case {"event": "result", "index": index, "outcome": outcome, "stdoutBase64": output}:
+                    self._arrived(index, outcome, base64.b64decode(output))
+                case {"event": "posted", "jobId": job}:
+                    self.job = job
+                    self._display.note(f"job {job}")
+                case {"event": "progress", "text": text}:
+                    self._display.standing = text
+                case {"note": text}:
+                    self._display.note(text)
+                case {"ok": False, "code": _}:
+                    self._error = error_of(event)
+
+    def _arrived(self, index: int, outcome: str, output: bytes) -> None:
+        if self._arrivals.add(index, (outcome, output)):
+            self.replaced[index], _ = answer_of(index, outcome, output, self._parcel.decoder)
+            words = f"The result of input {index} in job {self.job} was wrong: take `results.replaced[{index}]`."
+            warnings.warn(words, ResultReplaced, stacklevel=1)

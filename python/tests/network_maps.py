@@ -1,0 +1,66 @@
+"""Maps on the local network."""
+
+import json
+import os
+import unittest
+from pathlib import Path
+from unittest import mock
+
+from nbclient import NotebookClient
+from nbformat.v4 import new_code_cell, new_notebook
+
+import conun
+
+HERE = Path(__file__).parent
+CELL = """
+import conun, sys
+
+def work(trial, span):
+    print("seed", trial.seed)
+    return everything(trial, span), 1 / (trial.seed - 2), sys.version_info[:2], Path("/data/shapes.py").exists()
+
+good, bad = [one async for one in conun.map(work, *INPUTS, return_exceptions=True, files="shapes.py")]
+assert good == (next(map(everything, *INPUTS)), -1, (3, 12), True), good
+assert bad.index == 1 and "ZeroDivisionError" in str(bad), bad
+"""
+
+
+class Maps(unittest.TestCase):
+    def refusal(self, kind, words, results):
+        self.assertRaisesRegex(kind, words, list, results)
+        self.assertIsNone(results.job)
+
+    def test_a_notebook_sends_its_definitions_and_has_a_bar(self):
+        notebook = new_notebook(cells=[new_code_cell((HERE / "definitions.py").read_text()), new_code_cell(CELL)])
+        NotebookClient(notebook).execute(cwd=HERE)
+        printed = [one.text for one in notebook.cells[1].outputs if one.get("name") == "stdout"]
+        self.assertEqual("".join(printed), "seed 1\nseed 2\n")
+        [widgets] = notebook.metadata.widgets.values()
+        [bar] = [one["state"] for one in widgets["state"].values() if one["model_name"] == "FloatProgressModel"]
+        self.assertEqual((bar["value"], bar["max"], bar["bar_style"]), (2, 2, "success"))
+
+    def test_a_missing_package_is_told_though_no_tried_input_needs_it(self):
+        def train(x):
+            if x == 50:
+                import torch
+
+                return torch.ones(x)
+
+        self.refusal(conun.CannotTravel, "'torch'", conun.map(train, range(100), return_exceptions=True))
+
+    def test_a_function_that_always_fails_is_not_posted(self):
+        self.refusal(conun.TaskFailed, "ZeroDivisionError", conun.map(lambda x: 1 / x, [0]))
+
+    def test_the_configured_network_is_taken_and_real_money_needs_a_budget(self):
+        local = json.loads(Path(os.environ["CONUN_DATA_DIR"], "local-network.json").read_text())["local"]
+        networks = Path(os.environ["CONUN_CONFIG_DIR"], "networks.json")
+        networks.parent.mkdir(exist_ok=True)
+        with networks.open("x") as file:
+            json.dump({"real": local | {"playMoney": False}}, file)
+        self.addCleanup(networks.unlink)
+        with mock.patch.dict(os.environ, CONUN_NETWORK="real"):
+            self.refusal(conun.ConunError, "budget=", conun.map(abs, [1]))
+
+    def test_no_inputs_need_no_job(self):
+        self.assertEqual(list(conun.map(abs, [], network="nowhere")), [])
+        self.refusal(conun.ConunError, 'no network "nowhere"', conun.map(abs, [1], network="nowhere"))

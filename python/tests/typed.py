@@ -1,0 +1,17 @@
+"""What a type checker knows of maps. It is checked, not run."""
+
+from typing import assert_type
+
+import conun
+
+
+def repeated(text: str, times: int = 2) -> str:
+    return text * times
+
+
+async def maps() -> None:
+    assert_type(list(conun.map(repeated, ["a"], budget=0.5)), list[str])
+    assert_type(dict(conun.map(repeated, ["a"], [3], ordered=False).indexed()), dict[int, str])
+    async for one in conun.map(repeated, ["a"], return_exceptions=True):
+        assert_type(one, str | conun.TaskFailed)
+    conun.map(repeated, [1])  # type: ignore[arg-type]

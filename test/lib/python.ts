@@ -1,0 +1,72 @@
+import { execFile, spawnSync } from "node:child_process";
+import { cp, mkdir, readdir, writeFile } from "node:fs/promises";
+import { promisify } from "node:util";
+import { type DevNetwork, startDev } from "../../cli/test/lib/network.ts";
+import { at } from "../../scripts/lib/workspace.ts";
+import { blocksOf } from "./documents.ts";
+
+interface Said {
+  readonly stdout: string;
+  readonly stderr: string;
+}
+
+/** Each fails unless its program ends well. */
+export interface Python {
+  /** Runs a module in a copy of `python/`. */
+  module(...args: string[]): Promise<Said>;
+  /** Runs files of `python/tests`. */
+  tests(pattern: string): Promise<void>;
+  /** Runs the examples of the manual that are marked so. */
+  examples(info: string): Promise<Said[]>;
+}
+
+/** The wheel, installed, and a local network, for the suite around the call; that is skipped without Python 3.11. */
+export function installedPython(): Python {
+  let network: DevNetwork;
+  const run = (program: string, ...args: string[]): Promise<Said> => {
+    const { path } = network;
+    const others = Object.entries(process.env).filter(([name]) => !/^(PYTHON|CONUN_(?!CACHE|NPM|PYPI))/.test(name));
+    const env = {
+      ...Object.fromEntries(others),
+      ...{ CONUN_CONFIG_DIR: path("config"), CONUN_DATA_DIR: path("data"), CONUN_COMMAND: path("conun") },
+      ...{ NODE_COMPILE_CACHE: path("compiled"), IPYTHONDIR: path("ipython"), JUPYTER_DATA_DIR: path("jupyter") },
+    };
+    return promisify(execFile)(program, args, { env, cwd: path("python") }).catch((error: Error & Said) => {
+      throw new Error(`${error.message}${error.stdout}`);
+    });
+  };
+  const python = (...args: string[]) => run(network.path("venv/bin/python"), ...args);
+  const module = (...args: string[]) => python("-m", ...args);
+
+  before(async function () {
+    if (spawnSync("python3", ["-c", "import ensurepip, sys; sys.exit(sys.version_info < (3, 11))"]).status !== 0)
+      this.skip();
+    network = await startDev(1);
+    const { path } = network;
+    await cp(at("python"), path("python"), { recursive: true });
+    await mkdir(path("examples"));
+    const command = `#!/bin/sh\nexec "${process.execPath}" --conditions=conun-source "${at("cli/src/main.ts")}" "$@"\n`;
+    await writeFile(path("conun"), command, { mode: 0o755 });
+    await run("python3", "-m", "venv", path("venv"));
+    await module("pip", "wheel", "--no-deps", "--wheel-dir", path("wheels"), ".");
+    const wheels = (await readdir(path("wheels"))).map((name) => path("wheels", name));
+    await module("pip", "install", "--no-compile", "--requirement", "tests/requirements.txt", ...wheels);
+  });
+  after(() => network?.stop());
+
+  return {
+    module,
+    async tests(pattern) {
+      const { stderr } = await module("unittest", "discover", "--start-directory", "tests", "--pattern", pattern);
+      if (!/^Ran [1-9]/m.test(stderr)) throw new Error(`No test is in ${pattern}.`);
+    },
+    async examples(info) {
+      const said: Said[] = [];
+      for (const { code } of blocksOf("docs/python-map.md").filter((block) => block.info === info)) {
+        await writeFile(network.path("examples/example.py"), code);
+        said.push(await python(network.path("examples/example.py")));
+      }
+      return said;
+    },
+  };
+}

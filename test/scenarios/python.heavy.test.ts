@@ -1,0 +1,26 @@
+import { expect } from "chai";
+import { installedPython } from "../lib/python.ts";
+
+describe("the package for Python", function () {
+  this.timeout(600_000);
+  const python = installedPython();
+
+  it("is formatted, linted and strictly typed", async () => {
+    await python.module("ruff", "format", "--check");
+    await python.module("ruff", "check");
+    await python.module("mypy");
+  });
+
+  it("passes its unit tests", () => python.tests("test_*.py"));
+
+  it("runs the manual's examples, a thousand inputs among them, and says the price before", async () => {
+    const [dice, powers] = await python.examples("python run");
+    expect(dice?.stdout).to.match(/^35\n([1-6]\d\n){999}$/);
+    expect(dice?.stderr).to.match(/price .*play money.*conun: job 0x/s);
+    expect(powers?.stdout.trim().split("\n")).to.have.members(["0 1024", "1 81"]);
+  });
+
+  it("maps in a notebook, and refuses before anything is paid", () => python.tests("network_maps.py"));
+
+  it("cancels in every way, and the money comes back", () => python.tests("network_cancelling.py"));
+});
