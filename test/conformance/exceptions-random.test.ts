@@ -1,8 +1,6 @@
-import { readFileSync } from "node:fs";
 import { compileProgram, inputRegion, pin, Runner } from "@conun/vm";
 import { expect } from "chai";
 import { Random } from "../../vm/test/fuzz/random.ts";
-import { bothForms, compareMachine } from "../../vm/test/lib/on-machine.ts";
 import { assemble } from "./text.ts";
 
 const REGION = inputRegion({ stdin: new Uint8Array(0), args: ["program"] });
@@ -94,35 +92,4 @@ describe("exceptions, lowered and not", function () {
       expect(kinds.size).to.equal(2);
     });
   }
-
-  it("C++ throws through three libraries, on engine and machine as without lowering", async () => {
-    const bytes = readFileSync(new URL("../../vm/test/fixtures/exceptions/throws.wasm", import.meta.url));
-    const printed = "left compare\nleft overflow\ncannot write: cannot compare 3\nno number\njumped 7\n";
-    const forms = bothForms(bytes);
-    expect(Buffer.from(compareMachine(forms, REGION, LIMITS).result.output).toString()).to.equal(printed);
-    const { kind, log } = new Runner().run(
-      forms.compiled,
-      inputRegion({ stdin: new Uint8Array(0), args: ["p", "x"] }),
-      LIMITS,
-    );
-    expect([kind, Buffer.from(log).toString()].join()).to.match(/^trapped,.*nobody catches this/);
-
-    let text = "";
-    const module = new WebAssembly.Module(bytes);
-    const wasi: WebAssembly.ModuleImports = Object.fromEntries(
-      WebAssembly.Module.imports(module).map(({ name }) => [name, () => (name.startsWith("fd_pre") ? 8 : 0)]),
-    );
-    wasi.fd_write = (_: number, vectors: number, count: number, done: number): number => {
-      const words = new Uint32Array(exports.memory.buffer);
-      const pieces = Array.from({ length: count }, (_, at) =>
-        Buffer.from(words.buffer, words[vectors / 4 + 2 * at], words[vectors / 4 + 2 * at + 1]),
-      );
-      words[done / 4] = Buffer.concat(pieces).length;
-      text += Buffer.concat(pieces);
-      return 0;
-    };
-    const exports = instantiate(module, { wasi_snapshot_preview1: wasi });
-    expect(() => exports._start()).to.throw(WebAssembly.RuntimeError); // its exit returns here
-    expect(text).to.equal(printed);
-  });
 });

@@ -1,6 +1,7 @@
 import { type BodyFacts, typeKey } from "../instrument/analyse.ts";
 import { openFunction, typeOf } from "../wasm/check.ts";
 import type { CheckContext } from "../wasm/checker.ts";
+import { importsButTags } from "../wasm/decode.ts";
 import { encodeExports, encodeGlobals, encodeTypes } from "../wasm/encode.ts";
 import { Op } from "../wasm/opcodes.ts";
 import type { Rewritten } from "../wasm/places.ts";
@@ -10,6 +11,7 @@ import {
   EXPORT_SECTION,
   FUNCTION_SECTION,
   GLOBAL_SECTION,
+  IMPORT_SECTION,
   type NewSection,
   replaceSections,
   START_SECTION,
@@ -86,6 +88,7 @@ export function lowerExceptions(context: CheckContext, facts: readonly BodyFacts
   const bodies = [...lowered.map(({ bytes }) => bytes), ...added.map(({ body }) => body)];
   const sections = new Map<number, NewSection>([
     [TYPE_SECTION, (out) => encodeTypes(out, types)],
+    [IMPORT_SECTION, writeImports],
     [FUNCTION_SECTION, (out) => writeList(out, funcs)],
     [TAG_SECTION, null],
     [GLOBAL_SECTION, (out) => encodeGlobals(out, [...globals, ...flight.globals], (func) => func)],
@@ -95,4 +98,10 @@ export function lowerExceptions(context: CheckContext, facts: readonly BodyFacts
   ]);
   const places = withPlaces ? lowered.map((body) => Int32Array.from(body.places)) : [];
   return { bytes: replaceSections(module.bytes, sections), places };
+}
+
+function writeImports(out: Writer, old: Uint8Array): void {
+  const entries = importsButTags(old);
+  out.u32(entries.length);
+  for (const entry of entries) out.raw(entry);
 }

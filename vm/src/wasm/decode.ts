@@ -33,6 +33,8 @@ const CODE = 10;
 export const RANK: readonly number[] = [0, 1, 2, 3, 4, 5, 7, 8, 9, 10, 12, 13, 11, 6];
 /** What an import or an export of a tag is called. */
 const TAG = 4;
+/** Tags that LLVM leaves to a runtime, which Rust has not for WASI. Nobody else could throw them: they are the program's own. */
+const RUNTIME_TAGS = ["env.__cpp_exception", "env.__c_longjmp"];
 
 function readLimits(reader: Reader, what: "table" | "memory"): Limits {
   const at = reader.pos;
@@ -202,7 +204,7 @@ export function decode(bytes: Uint8Array, scale = 1): Module {
     }
     reader.end = bytes.length;
   }
-  const { declared, tables, memories, ...rest } = found;
+  const { declared, importedTags, tables, memories, ...rest } = found;
   if (rest.bodies.length !== declared.length) reader.fail("function and code section have inconsistent lengths");
   if (rest.dataCount !== undefined && rest.dataCount !== rest.data.length) {
     reader.fail("data count and data section have inconsistent lengths");
@@ -218,6 +220,7 @@ export function decode(bytes: Uint8Array, scale = 1): Module {
     isGo,
     funcs: importedFuncs.concat(declared),
     importedFuncs: importedFuncs.length,
+    tags: importedTags.concat(rest.tags),
     tables: imported.flatMap((desc) => (desc.kind === "table" ? [desc.table] : [])).concat(tables),
     memories: imported.flatMap((desc) => (desc.kind === "memory" ? [desc.memory] : [])).concat(memories),
     globalTypes: importedGlobals.concat(rest.globals.map(({ type }) => type)),
@@ -233,10 +236,12 @@ function items<T>(reader: Reader, what: string, max: number, read: (reader: Read
 /** What the sections of a module hold: of functions, tables and memories those that it defines itself. */
 type Sections = Omit<Module, "bytes" | "names" | "deepStack" | "isGo" | "funcs" | "importedFuncs" | "globalTypes"> & {
   readonly declared: readonly number[];
+  readonly importedTags: readonly number[];
 };
 const NOTHING: Sections = {
   types: [],
   imports: [],
+  importedTags: [],
   declared: [],
   tables: [],
   memories: [],
@@ -252,7 +257,13 @@ const NOTHING: Sections = {
 /** What each section gives, by its id. */
 const SECTIONS: Readonly<Record<number, (reader: Reader) => Partial<Sections>>> = {
   1: (reader) => ({ types: items(reader, "types", limit.MAX_TYPES, readFuncType) }),
-  2: (reader) => ({ imports: items(reader, "imports", limit.MAX_IMPORTS, readImport) }),
+  2: (reader) => {
+    const all = readImports(reader).map(({ what }) => what);
+    return {
+      imports: all.filter((one) => typeof one !== "number"),
+      importedTags: all.filter((one) => typeof one === "number"),
+    };
+  },
   3: (reader) => ({ declared: items(reader, "functions", limit.MAX_FUNCS, (inner) => inner.u32()) }),
   4: (reader) => ({ tables: items(reader, "tables", limit.MAX_TABLES, readTableType) }),
   5: (reader) => ({ memories: readMemories(reader) }),
@@ -282,7 +293,22 @@ export const decodeMemories = (section: Uint8Array): Limits[] => readMemories(ne
 
 const readGlobal = (reader: Reader): Global => ({ type: readGlobalType(reader), init: readConst(reader) });
 
-function readImport(reader: Reader): Import {
+/** The entries of an import section but those of tags, each as it is written. */
+export function importsButTags(section: Uint8Array): Uint8Array[] {
+  const all = section.length === 0 ? [] : readImports(new Reader(section));
+  return all.flatMap(({ what, bytes }) => (typeof what === "number" ? [] : [bytes]));
+}
+
+function readImports(reader: Reader): { readonly what: Import | number; readonly bytes: Uint8Array }[] {
+  const tags = new Set(RUNTIME_TAGS);
+  return items(reader, "imports", limit.MAX_IMPORTS, () => {
+    const start = reader.pos;
+    return { what: readImport(reader, tags), bytes: reader.bytes.subarray(start, reader.pos) };
+  });
+}
+
+/** Of a tag its type. @param tags Those that may still be imported: twice would be one tag with two numbers. */
+function readImport(reader: Reader, tags: Set<string>): Import | number {
   const module = reader.name();
   const name = reader.name();
   const at = reader.pos;
@@ -297,6 +323,7 @@ function readImport(reader: Reader): Import {
     case 3:
       return { module, name, desc: { kind: "global", global: readGlobalType(reader) } };
     case TAG:
+      if (tags.delete(`${module}.${name}`)) return readTag(reader);
       throw new WasmError("unsupported", "imported tag", at, "exceptions");
     default:
       return reader.fail("malformed import kind", at);

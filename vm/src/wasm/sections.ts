@@ -5,6 +5,7 @@ import { Writer, written } from "./writer.ts";
 
 const HEADER_BYTES = 8;
 export const TYPE_SECTION = 1;
+export const IMPORT_SECTION = 2;
 export const FUNCTION_SECTION = 3;
 export const MEMORY_SECTION = 5;
 export const GLOBAL_SECTION = 6;
