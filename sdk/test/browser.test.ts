@@ -110,6 +110,7 @@ const EXPORTS: readonly string[] = [
   "allotmentId",
   "announce",
   "answerCode",
+  "answerCodeChunk",
   "answerDemand",
   "answerInput",
   "answerOutput",

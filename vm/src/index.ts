@@ -34,7 +34,14 @@ export { functionAt, originOf, type TracedStep, traceStep } from "./machine/inte
 export { lower } from "./machine/lower/lower.ts";
 
 export { foldMemory, programWith, type StepProofRoots, stepProofRoots } from "./machine/proof/fold.ts";
-export { initialOpening, outcomeOpening, programOpening, proveStep } from "./machine/proof/openings.ts";
+export {
+  type CodeChunk,
+  codeChunk,
+  initialOpening,
+  outcomeOpening,
+  programOpening,
+  proveStep,
+} from "./machine/proof/openings.ts";
 export {
   readProgramOpening,
   readStepProof,

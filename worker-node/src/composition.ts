@@ -241,7 +241,7 @@ export function compose({
     ...{ ...shared, ...(modules.disputes === false ? { resolvers: [] } : {}), budget, defence, source },
     books: new GameBooks({ ...shared, rewards }),
     asker: new Asker({ ...shared, recomputer }),
-    answerer: new Answerer({ ...shared, defence, pool: programs, source }),
+    answerer: new Answerer({ ...shared, defence, source }),
   });
 
   const accountKeeper: AccountKeeper = new AccountKeeper({ ...shared, budget, disputes });

@@ -28,7 +28,15 @@ export * from "./actions/games.ts";
 export { getLongestQueue, getMoveGas } from "./actions/gas.ts";
 export { disputeActions } from "./actions/index.ts";
 export * from "./actions/resolver.ts";
-export { type Answer, answerCode, answerInput, answerOutput, type Demand, demandId } from "./demand/demand.ts";
+export {
+  type Answer,
+  answerCode,
+  answerCodeChunk,
+  answerInput,
+  answerOutput,
+  type Demand,
+  demandId,
+} from "./demand/demand.ts";
 export { checkAnswer, type RevealedRoot, type ShownChunk, shownPath } from "./demand/demand-check.ts";
 export * from "./demand/search.ts";
 export { type DisputeEventFilter, getDisputeEvents, trailEvent, watchDisputeEvents } from "./events.ts";

@@ -40,6 +40,8 @@ export interface DisputeSource {
 
 /** The steps of a task's run, as `TaskTrace` of `@conun/vm` knows them. */
 export type StepTrace = Pick<TaskTrace, "end" | "statesAt" | "stepProofAt" | "replayed" | "snapshotBytes"> & {
+  /** Shows its first state. Without this the program is lowered for it in this thread. */
+  start?(): Promise<Uint8Array>;
   /** Nobody asks it any more. */
   close?(): void;
 };

@@ -70,7 +70,7 @@ export const regionRoots = remembering((image: ImageState): readonly Uint8Array[
   return [...roots, segmentTree(image).node(REGION_DEPTH, 0)];
 });
 
-/** Root of the code: `keccak(TAG_CODE, n, tree)` over its n bytes. */
-export function codeRoot(code: Uint8Array): Uint8Array {
-  return keccak(concat([TAGS.code, uintWord(code.length), regionTree(code)]));
+/** Root of the code: `keccak(TAG_CODE, n, tree)` over its n bytes. @param tree Its top, if that is known. */
+export function codeRoot(code: Uint8Array, tree: Uint8Array = regionTree(code)): Uint8Array {
+  return keccak(concat([TAGS.code, uintWord(code.length), tree]));
 }

@@ -45,11 +45,11 @@ export function readPinned({ kind, payload }: Frame): PinnedAnswer {
   return pinned;
 }
 
-/** Pinned code from an answer; undefined if the program has none. Throws as {@link readPinned}. */
+/** Pinned code from a process's last answer, not copied; undefined if the program has none. Throws as {@link readPinned}. */
 export function readCode({ kind, payload }: Frame): Uint8Array | undefined {
   requireAccepted({ kind, payload });
   if (kind !== Kind.code) throw broken("answered no pinned code");
-  return payload.length === 0 ? undefined : payload.slice();
+  return payload.length === 0 ? undefined : payload;
 }
 
 function requireAccepted({ kind, payload }: Frame): void {

@@ -51,6 +51,13 @@ export class CodeCache {
     const code = await this.#files.keep(key, async () => (await make()) ?? new Uint8Array(0));
     return code.length === 0 ? undefined : code;
   }
+
+  /** As {@link codeOf}, if it is there. */
+  async keptOf(program: Uint8Array): Promise<Uint8Array | undefined> {
+    const key = keyOf(program);
+    const code = key === undefined ? undefined : await this.#files.read(key);
+    return code?.length === 0 ? undefined : code;
+  }
 }
 
 /** The digest of all but what a program begins with, and the places of a script's lines, which pinning does not read. */

@@ -99,11 +99,18 @@ export function frameOf(kind: number, ...parts: readonly Uint8Array[]): Uint8Arr
   return frame;
 }
 
-/** A frame of parts, each after its length, in pieces: none is copied. */
-export function frameOfParts(kind: number, parts: readonly Uint8Array[]): Uint8Array[] {
-  const pieces = parts.flatMap((part) => [lengthOf(part), part]);
+/** As {@link frameOf}, in pieces: none is copied. */
+export function framePieces(kind: number, pieces: readonly Uint8Array[]): Uint8Array[] {
   const length = pieces.reduce((sum, piece) => sum + piece.length, 0);
   return [Uint8Array.of(...lengthOf({ length }), kind), ...pieces];
+}
+
+/** A frame of parts, each after its length, in pieces. */
+export function frameOfParts(kind: number, parts: readonly Uint8Array[]): Uint8Array[] {
+  return framePieces(
+    kind,
+    parts.flatMap((part) => [lengthOf(part), part]),
+  );
 }
 
 export interface LoadRequest {

@@ -50,7 +50,7 @@ const segmentsOf = ({ dataLeaves, elementLeaves }: Layout): string => `${dataLea
 const NOTHING = new Uint8Array(0);
 
 /** What {@link pinCode} takes for each MB of code, roughly. */
-const FOR_A_MEGABYTE = { seconds: 0.6, memory: 17, disk: 2.5 } as const;
+const FOR_A_MEGABYTE = { seconds: 0.6, memory: 19, disk: 2.5 } as const;
 
 /** What it takes to pin a program's code, and the same for people. */
 export function pinningCost(program: Uint8Array): { readonly seconds: number; readonly words: string } {

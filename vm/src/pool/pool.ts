@@ -1,20 +1,11 @@
 import { availableParallelism } from "node:os";
 import { VmError } from "../errors.ts";
-import { type ProgramId, toBytes, toHex } from "../formats/bytes.ts";
+import { type ProgramId, toBytes } from "../formats/bytes.ts";
 import type { PinnedProgram } from "../pin.ts";
 import { HostFailure } from "../run/failure.ts";
 import type { TaskLimits } from "../run/runner.ts";
 import type { ProgramInfo } from "../validate.ts";
-import {
-  broken,
-  failureOf,
-  MAX_MODULE_BYTES,
-  readCode,
-  readPinned,
-  readResult,
-  readResults,
-  stopped,
-} from "./answers.ts";
+import { broken, failureOf, MAX_MODULE_BYTES, readCode, readResult, readResults, stopped } from "./answers.ts";
 import { CodeCache } from "./code-cache.ts";
 import { EmptyFolder } from "./empty-folder.ts";
 import {
@@ -22,8 +13,7 @@ import {
   encodeLoad,
   encodeRun,
   type Frame,
-  frameOf,
-  frameOfParts,
+  framePieces,
   joinParts,
   KEPT,
   Kind,
@@ -32,7 +22,8 @@ import {
 import { IdleProcesses } from "./idle-processes.ts";
 import { type Command, executorCommand, type Isolation } from "./isolation.ts";
 import { PausableTimer } from "./pausable-timer.ts";
-import { assemble, decodeCode, pinningCost, withoutData } from "./pinned-code.ts";
+import { pinRequest } from "./pin-request.ts";
+import { pinningCost, withoutData } from "./pinned-code.ts";
 import { ExecutorProcess, type Held, ProcessGone } from "./process.ts";
 import { startsQuickly, staysQuick } from "./quick-start.ts";
 
@@ -224,14 +215,10 @@ export class Pool {
     // Its tasks are to find them ready.
     if (this.#endsIdle && !this.#paused) this.#grow(this.#size - this.#live);
     const kept = this.#cache && (await this.#cache.codeOf(program, () => this.#pinCode(program, options)));
-    const code = kept && decodeCode(kept);
-    const request = () => (code ? frameOfParts(Kind.identify, [program, code.outline]) : frameOf(Kind.pin, program));
-    const { programId: id, report, module } = await this.#pin(program, request, readPinned, options);
-    if (report.info === undefined) throw broken("said nothing about the program");
-    const programId = toHex(id) as ProgramId;
-    const ready: Ready = code && module.length === 0 ? assemble(program, code) : { module };
-    this.#pinned.set(programId, ready);
-    return { programId, module: ready.module, info: report.info };
+    const { request, read } = pinRequest(program, kept);
+    const { id: programId, info, module, forms } = await this.#pin(program, request, read, options);
+    this.#pinned.set(programId, { module, forms });
+    return { programId, module, info };
   }
 
   /** What is kept outlasts a process that a stranger's program has broken: so it comes from one that never runs any. */
@@ -245,7 +232,7 @@ export class Pool {
     const apart = new Pool({ ...alike, size: 1 });
     this.#pinning.add(apart);
     try {
-      return await apart.#pin(program, () => frameOf(Kind.pinCode, withoutData(program)), readCode, {
+      return await apart.#pin(program, () => framePieces(Kind.pinCode, [withoutData(program)]), readCode, {
         ...options,
         timeoutMs,
       });
@@ -487,7 +474,7 @@ export class Pool {
     const programId = toBytes(id);
     const isQuick = form === Kind.load && before === undefined && startsQuickly(module, steps);
     const request =
-      form === Kind.load ? encodeLoad({ programId, module, forms, isQuick }) : frameOf(form, programId, module);
+      form === Kind.load ? encodeLoad({ programId, module, forms, isQuick }) : framePieces(form, [programId, module]);
     const { kind, payload } = await process.ask(request, 0);
     if (kind === Kind.failure) throw failureOf(payload);
     if (kind !== Kind.ready) throw broken(`answered ${kind} to a program`);

@@ -1,10 +1,12 @@
 import { type Hex, toBytes, toHex } from "../formats/bytes.ts";
+import type { CodeChunk } from "../machine/proof/openings.ts";
 import type { TraceEnd } from "../machine/trace/task-trace.ts";
 import type { ResultKind } from "../trees/results.ts";
 
 /** What is asked of a trace. `rest`: nothing for now, so it needs no machine; `close`: nothing any more. */
 export type TraceQuestion =
-  | { readonly ask: "end" | "rest" | "close" }
+  | { readonly ask: "start" | "end" | "rest" | "close" }
+  | { readonly ask: "code"; readonly index: number }
   | { readonly ask: "states"; readonly steps: readonly number[] }
   | { readonly ask: "proof"; readonly step: number };
 
@@ -29,6 +31,15 @@ export function decodeEnd(given: readonly string[]): TraceEnd {
   const [kind, steps, code, outputLength, metered = ""] = given.slice(3);
   const ended = { kind: kind as ResultKind, code: Number(code), outputLength: Number(outputLength) };
   return { steps: Number(steps), state, opening, outcome: { ...ended, outputRoot, steps: BigInt(metered) } };
+}
+
+export function encodeChunk({ length, program, data, siblings }: CodeChunk): string[] {
+  return [String(length), ...[program, data, ...siblings].map(toHex)];
+}
+
+export function decodeChunk([length, ...rest]: readonly string[]): CodeChunk {
+  const [program, data, ...siblings] = decodeBytes(rest) as [Uint8Array, Uint8Array];
+  return { length: Number(length), program, data, siblings };
 }
 
 export function decodeBytes(given: readonly string[]): Uint8Array[] {

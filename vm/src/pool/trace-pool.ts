@@ -1,10 +1,12 @@
 import { availableParallelism } from "node:os";
+import type { CodeChunk } from "../machine/proof/openings.ts";
 import type { TaskTrace, TraceOptions } from "../machine/trace/task-trace.ts";
 import { stopped } from "./answers.ts";
+import { CodeCache } from "./code-cache.ts";
 import { EmptyFolder } from "./empty-folder.ts";
 import { tracerCommand } from "./isolation.ts";
 import { ExecutorProcess } from "./process.ts";
-import { decodeBytes, decodeEnd, type TraceQuestion } from "./trace-frames.ts";
+import { decodeBytes, decodeChunk, decodeEnd, type TraceQuestion } from "./trace-frames.ts";
 import { type TracedTask, Tracer } from "./tracer.ts";
 
 export interface TracePoolOptions {
@@ -14,12 +16,18 @@ export interface TracePoolOptions {
   readonly memoryBytes?: number;
   /** Milliseconds after which a process that holds no trace ends; it stays if this is left out. */
   readonly idleMs?: number | undefined;
+  /** Folder of the {@link CodeCache} that a `Pool` fills: what is there is not pinned again. */
+  readonly cache?: string | undefined;
 }
 
 /** A `TaskTrace` that another process holds. Its questions throw HostFailure where this machine cannot answer them. */
 export interface PooledTrace extends Pick<TaskTrace, "end" | "statesAt" | "stepProofAt" | "replayed"> {
   /** Bytes that it takes while nothing is asked: snapshots, program and input. */
   readonly snapshotBytes: number;
+  /** Shows its first state, as `initialOpening` does. */
+  start(): Promise<Uint8Array>;
+  /** A chunk of its program's code, as `codeChunk` gives it. */
+  code(index: number): Promise<CodeChunk>;
   /** Nobody asks it any more. */
   close(): void;
 }
@@ -37,8 +45,9 @@ export class TracePool {
   #traces = 0;
   #stopped = false;
 
-  constructor({ size = availableParallelism(), memoryBytes = 2 ** 30, idleMs }: TracePoolOptions = {}) {
-    this.#tracers = Array.from({ length: Math.max(1, size) }, () => new Tracer(() => this.#spawn(), idleMs));
+  constructor({ size = availableParallelism(), memoryBytes = 2 ** 30, idleMs, cache }: TracePoolOptions = {}) {
+    const code = cache === undefined ? undefined : new CodeCache(cache);
+    this.#tracers = Array.from({ length: Math.max(1, size) }, () => new Tracer(() => this.#spawn(), idleMs, code));
     this.#memoryBytes = memoryBytes;
   }
 
@@ -64,8 +73,8 @@ export class TracePool {
     const seen = { replayed: 0, snapshotBytes: fixedBytes };
     let home: Tracer | undefined;
     const tell = (ask: "rest" | "close"): void => void home?.turn(task, { ...own, ask }).catch(() => undefined);
-    const find = async (question: TraceQuestion, signal: AbortSignal | undefined): Promise<readonly string[]> => {
-      home ??= this.#tracers.reduce((best, one) => (one.asked < best.asked ? one : best));
+    const find = async (question: TraceQuestion, signal?: AbortSignal): Promise<readonly string[]> => {
+      home ??= this.#homeOf(task, question);
       home.asked++;
       try {
         for (;;) {
@@ -83,12 +92,21 @@ export class TracePool {
       }
     };
     return Object.assign(seen, {
+      start: async () => decodeBytes(await find({ ask: "start" }))[0] as Uint8Array,
+      code: async (index) => decodeChunk(await find({ ask: "code", index })),
       end: async ({ signal } = {}) => decodeEnd(await find({ ask: "end" }, signal)),
       statesAt: async (steps, { signal } = {}) => decodeBytes(await find({ ask: "states", steps }, signal)),
       stepProofAt: async (step, { signal } = {}) =>
         decodeBytes(await find({ ask: "proof", step }, signal))[0] as Uint8Array,
       close: () => tell("close"),
     } satisfies Omit<PooledTrace, keyof typeof seen>);
+  }
+
+  /** A process that has the program already, unless another has less to do; a chunk of code is no work to be shared. */
+  #homeOf({ programId }: TracedTask, { ask }: TraceQuestion): Tracer {
+    const knowing = this.#tracers.filter((one) => one.knows(programId));
+    const choice = ask === "code" && knowing.length > 0 ? knowing : [...knowing, ...this.#tracers];
+    return choice.reduce((best, one) => (one.asked < best.asked ? one : best));
   }
 
   /** Ends all processes; what is still asked is rejected with VmError `pool-stopped`. */

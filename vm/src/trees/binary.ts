@@ -83,8 +83,12 @@ export function nodeOf(level: Uint8Array, index: number, height: number): Uint8A
  * @param height That of the nodes above the leaves.
  */
 export function binaryPath(nodes: Uint8Array, depth: number, index: number, height = 0): Uint8Array[] {
-  const levels = treeLevels(nodes, depth, height).slice(0, depth);
-  return levels.map((level, k) => {
+  return pathIn(treeLevels(nodes, depth, height), index, height);
+}
+
+/** As {@link binaryPath}, in what {@link treeLevels} gave. */
+export function pathIn(levels: readonly Uint8Array[], index: number, height: number): Uint8Array[] {
+  return levels.slice(0, -1).map((level, k) => {
     const at = Math.floor(index / 2 ** k);
     return nodeOf(level, at % 2 === 0 ? at + 1 : at - 1, height + k);
   });

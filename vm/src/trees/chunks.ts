@@ -1,8 +1,9 @@
 import { concat, uintWord } from "../formats/bytes.ts";
 import { TAGS } from "../formats/tags.ts";
+import { reduceLevels } from "../hash/bulk.ts";
 import { keccak } from "../hash/keccak.ts";
-import { binaryPath, binaryRoot, foldPath } from "./binary.ts";
-import { regionDepth, regionTree } from "./region.ts";
+import { binaryPath, binaryRoot, foldPath, nodeOf, pathIn, treeLevels } from "./binary.ts";
+import { regionDepth } from "./region.ts";
 
 /** Levels of the tree over a chunk: 128 leaves. */
 const CHUNK_LEVELS = 7;
@@ -28,17 +29,42 @@ export function chunkCount(length: number): number {
 }
 
 /** Chunk number `index` of a region. */
-export function regionChunk(region: Uint8Array, index: number): RegionChunk {
-  const length = region.length;
-  const from = index * CHUNK_BYTES;
-  if (from >= length) return { length, data: new Uint8Array(0), siblings: [regionTree(region)] };
-  const data = region.slice(from, from + CHUNK_BYTES);
-  const above = regionDepth(length) - CHUNK_LEVELS;
-  if (above <= 0) return { length, data, siblings: [] };
-  const tops = Array.from({ length: chunkCount(length) }, (_, i) =>
-    chunkTop(region.subarray(i * CHUNK_BYTES, (i + 1) * CHUNK_BYTES), CHUNK_LEVELS),
-  );
-  return { length, data, siblings: binaryPath(concat(tops), above, index, CHUNK_LEVELS) };
+export const regionChunk = (region: Uint8Array, index: number): RegionChunk => new ChunkTree(region).chunk(index);
+
+/** The tree of a region from its chunks on, a 64th of its size: it is hashed once, however much of it is shown. */
+export class ChunkTree {
+  readonly #region: Uint8Array;
+  /** Levels within a chunk, and the nodes of those above. */
+  readonly #below: number;
+  readonly #levels: readonly Uint8Array[];
+
+  /** @param region Must not be changed afterwards. */
+  constructor(region: Uint8Array) {
+    const depth = regionDepth(region.length);
+    this.#region = region;
+    this.#below = Math.min(depth, CHUNK_LEVELS);
+    const last = CHUNK_BYTES * Math.max(0, chunkCount(region.length) - 1);
+    const tops = [reduceLevels(region.subarray(0, last), CHUNK_LEVELS), chunkTop(region.subarray(last), this.#below)];
+    this.#levels = treeLevels(concat(tops), depth - this.#below, this.#below);
+  }
+
+  /** As `regionTree` gives it. */
+  get top(): Uint8Array {
+    return this.#levels.at(-1) as Uint8Array;
+  }
+
+  chunk(index: number): RegionChunk {
+    const { length } = this.#region;
+    const data = this.#region.slice(index * CHUNK_BYTES, (index + 1) * CHUNK_BYTES);
+    return { length, data, siblings: data.length === 0 ? [this.top] : pathIn(this.#levels, index, this.#below) };
+  }
+
+  /** A leaf of the region, then its siblings from the lowest on. */
+  leaf(index: number): Uint8Array[] {
+    const { data, siblings } = this.chunk(index >>> CHUNK_LEVELS);
+    const [leaves, inner] = [leavesOf(data), index % 2 ** CHUNK_LEVELS];
+    return [nodeOf(leaves, inner, 0), ...binaryPath(leaves, this.#below, inner), ...siblings];
+  }
 }
 
 /** The root of a region with this chunk; `null` if size or path do not fit its length. Never throws on bad chunks. */
@@ -55,9 +81,11 @@ export function rootOfChunk(kind: RegionKind, chunk: RegionChunk, index: number)
   return keccak(concat([TAGS[kind], uintWord(length), top]));
 }
 
-/** Top over the leaves of a chunk, the last one padded with zeros. */
-function chunkTop(bytes: Uint8Array, levels: number): Uint8Array {
+const chunkTop = (bytes: Uint8Array, levels: number): Uint8Array => binaryRoot(leavesOf(bytes), levels);
+
+/** The leaves of a chunk, the last one padded with zeros. */
+function leavesOf(bytes: Uint8Array): Uint8Array {
   const leaves = new Uint8Array(32 * Math.max(1, Math.ceil(bytes.length / 32)));
   leaves.set(bytes);
-  return binaryRoot(leaves, levels);
+  return leaves;
 }

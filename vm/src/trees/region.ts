@@ -9,13 +9,21 @@ export function regionDepth(length: number): number {
   return treeDepth(Math.ceil(length / 32));
 }
 
+const PADDED_LEVELS = 10;
+
 /** Top of the tree over a region's bytes, before tag and length are bound to it. */
 export function regionTree(bytes: Uint8Array): Uint8Array {
   const whole = bytes.length - (bytes.length % 32);
   if (whole === bytes.length && whole > 0) return binaryRoot(bytes, regionDepth(bytes.length));
-  const leaves = new Uint8Array(whole + 32);
-  leaves.set(bytes);
-  return binaryRoot(leaves, regionDepth(bytes.length));
+  const depth = regionDepth(bytes.length);
+  // Only the end is copied to be padded: a program's code may have hundreds of megabytes.
+  const levels = Math.min(depth, PADDED_LEVELS);
+  const last = whole - (whole % (32 * 2 ** levels));
+  const end = new Uint8Array(whole + 32 - last);
+  end.set(bytes.subarray(last));
+  if (last === 0) return binaryRoot(end, depth);
+  const tops = concat([reduceLevels(bytes.subarray(0, last), levels), binaryRoot(end, levels)]);
+  return binaryRoot(tops, depth - levels, levels);
 }
 
 function regionRoot(tag: Uint8Array, bytes: Uint8Array): Uint8Array {

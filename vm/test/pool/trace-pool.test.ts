@@ -1,8 +1,12 @@
-import { getPriority } from "node:os";
+import { mkdtemp, rm } from "node:fs/promises";
+import { getPriority, tmpdir } from "node:os";
+import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
-import { HostFailure, inputRegion, lower, pin, TaskTrace, VmError } from "@conun/vm";
-import { type TracedTask, TracePool } from "@conun/vm/pool";
+import { codeChunk, HostFailure, initialOpening, inputRegion, lower, pin, TaskTrace, VmError } from "@conun/vm";
+import { CodeCache, type TracedTask, TracePool } from "@conun/vm/pool";
 import { expect } from "chai";
+import { pinCode } from "../../src/pool/pinned-code.ts";
+import { withCustomSection } from "../../src/wasm/sections.ts";
 import { echo, endless } from "../lib/programs.ts";
 
 const region = inputRegion({ stdin: new TextEncoder().encode("hello") });
@@ -38,6 +42,36 @@ describe("traces in processes of their own", function () {
     process.kill(pool.pids[0] as number, "SIGKILL");
     expect(await asked).to.be.instanceOf(HostFailure);
     expect(await trace.stepProofAt(5)).to.deep.equal(await here.stepProofAt(5));
+  });
+
+  it("show the first state, and any number of chunks of code by one process", async () => {
+    pool = new TracePool({ size: 2 });
+    const image = lower(pin(echo).module);
+    const indices = [0, 1, 2 ** 30];
+    const shown = await Promise.all(indices.map((index) => pool.trace(short).code(index)));
+    expect(shown).to.deep.equal(indices.map((index) => codeChunk(image, index)));
+    expect(await pool.trace(short).start()).to.deep.equal(initialOpening(image, region));
+    expect(pool.pids).to.have.length(1);
+  });
+
+  it("take pinned code from the cache, and pin what is not there", async () => {
+    const cache = await mkdtemp(join(tmpdir(), "conun-traces-"));
+    const large = (filling: number) => withCustomSection(echo, "filling", new Uint8Array(300_000).fill(filling));
+    try {
+      await new CodeCache(cache).pin(large(0));
+      await new CodeCache(cache).codeOf(large(2), () => pinCode(endless));
+      const endOf = async (filling: number) => {
+        pool = new TracePool({ size: 1, cache });
+        return await pool
+          .trace(taskOf(large(filling)))
+          .end()
+          .finally(() => pool.stop());
+      };
+      for (const filling of [0, 1]) expect(await endOf(filling)).to.deep.equal(await here.end());
+      expect(String(await thrownBy(endOf(2))), "other code was kept for it").to.contain(`not ${short.programId}`);
+    } finally {
+      await rm(cache, { recursive: true });
+    }
   });
 
   it("run on all cores at the usual priority; a long one keeps no other waiting, and goes on where it gave way", async () => {

@@ -46,7 +46,7 @@ export function openComputing({ cacheDir, config, counts, dataDir, modules, sign
   const { idleMs, keeper, log } = given;
   const { cores, max_memory_mib: memoryMiB, replay_share: share } = config.work;
   const pool = createPool({ size: cores, memoryMiB: memoryMiB + 64, cache: cacheDir, idleMs });
-  const traces = new TracePool({ size: cores, memoryBytes: snapshotBytes(config), idleMs });
+  const traces = new TracePool({ size: cores, memoryBytes: snapshotBytes(config), cache: cacheDir, idleMs });
   const replay = poolReplay(pool);
   const hardware = modules.hardware?.(poolExecute(pool)) ?? poolExecute(pool);
   const soundness = new Soundness({ passes: () => passesSelfTest(pool, hardware, signal), dataDir, log, signal, wake });

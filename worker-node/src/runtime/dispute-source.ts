@@ -1,7 +1,7 @@
 import { type Client, cachedSource, type DisputeSource, getJobSpec, type JobId, type JobMaterial } from "@conun/sdk";
 import { leavesOf } from "@conun/sdk/storage";
 import type { ProgramId } from "@conun/vm";
-import type { Pool, TracePool } from "@conun/vm/pool";
+import type { Pool, TracedTask, TracePool } from "@conun/vm/pool";
 import type { MarketView } from "../chain/market-view.ts";
 import { remembered } from "../remembered.ts";
 import type { OwnResults } from "../store/own-results.ts";
@@ -49,11 +49,10 @@ export function disputeSource(parts: DisputeSourceParts): DisputeSource {
       return execute(task, signal);
     },
     cores: traces.size,
-    async trace({ program, spec }, { region }, options) {
-      return traces.trace(
-        { program, programId: spec.programId as ProgramId, region, limits: vmLimits(spec.limits) },
-        options,
-      );
-    },
+    trace: async (material, { region }, options) => traces.trace(tracedTask(material, region), options),
   };
+}
+
+export function tracedTask({ program, spec }: JobMaterial, region: Uint8Array): TracedTask {
+  return { program, programId: spec.programId as ProgramId, region, limits: vmLimits(spec.limits) };
 }

@@ -18,6 +18,8 @@ export interface Exposure {
   /** Seconds of a core that a task takes; undefined where none was timed. */
   readonly taskSeconds: number | undefined;
   readonly time: DefenceTime;
+  /** Its program, and the seconds that a core takes to lower it; undefined where it is not at hand. */
+  readonly program?: { readonly id: string; readonly seconds: number } | undefined;
 }
 
 /** Seconds of replays that can become due at once, and the seconds that there are for them. */
@@ -55,14 +57,23 @@ function addedBy({ tasks, stepLimit, time }: Exposure): number {
 /**
  * Whether so many cores could answer games about all tasks of these results, begun at once; undefined if so. The games of a
  * job become due evenly, from the floor on: so it is enough to look at the moments at which those of one are all due.
+ * No clock grows with the size of programs, and each core lowers them for itself: all of that has to fit into the floor.
  */
 export function shortfallOf(exposures: readonly Exposure[], cores: number): Shortfall | undefined {
-  const loads = exposures
-    .filter(({ time }) => time.floor >= PLAY_FLOOR)
-    .map((one) => ({ from: FLOOR_SHARE * one.time.floor, span: addedBy(one), seconds: replaysOf(one) / cores }));
+  const earnest = exposures.filter(({ time }) => time.floor >= PLAY_FLOOR);
+  const programs = new Map(earnest.map(({ program }) => [program?.id, program?.seconds ?? 0]));
+  const lowering = [...programs.values()].reduce((sum, seconds) => sum + seconds, 0);
+  const loads = earnest.map((one) => ({
+    from: FLOOR_SHARE * one.time.floor,
+    span: addedBy(one),
+    seconds: replaysOf(one) / cores,
+  }));
   const dueBy = (moment: number): number =>
-    loads.reduce((sum, { from, span, seconds }) => sum + seconds * Math.min(1, Math.max(0, (moment - from) / span)), 0);
-  return [...new Set(loads.map(({ from, span }) => from + span))]
+    loads.reduce(
+      (sum, { from, span, seconds }) => sum + seconds * Math.min(1, Math.max(0, (moment - from) / span)),
+      lowering,
+    );
+  return [...new Set(loads.flatMap(({ from, span }) => [from, from + span]))]
     .map((given) => ({ needed: dueBy(given), given }))
     .find(({ needed, given }) => needed > given);
 }

@@ -40,6 +40,13 @@ describe("what a worker can defend", () => {
     expect(most(1, { time: BY_OWNER })).to.equal((30 * DAY + 6.5 * HOUR) / 600);
   });
 
+  it("counts the lowering of each program once, however many cores there are", () => {
+    const time = { floor: 300, longestQueue: 30 * DAY };
+    const jobs = (ids: string) => [...ids].map((id) => open(1, { time, program: { id, seconds: 25 } }));
+    expect(shortfallOf(jobs("abcdefabc"), 1)).to.equal(undefined);
+    expect(shortfallOf(jobs("abcdefg"), 16)).to.deep.equal({ needed: 175, given: 150 });
+  });
+
   it("has no bound with the clocks of the local chain", () => {
     expect(shortfallOf([open(1e6, { time: { floor: 10, longestQueue: undefined } })], 1)).to.equal(undefined);
   });

@@ -1,6 +1,7 @@
 import {
+  type CodeChunk,
+  codeChunk,
   type Image,
-  programOpening,
   type RegionChunk,
   type ResultLeaf,
   type ResultTree,
@@ -85,8 +86,11 @@ export function answerInput(region: Uint8Array, taskPath: readonly Uint8Array[],
 }
 
 /** Answers a data request for a chunk of a program's code. */
-export function answerCode(image: Image, index: number): Answer {
-  return { ...NOTHING, program: toHex(programOpening(image)), ...shown(regionChunk(image.code, index)) };
+export const answerCode = (image: Image, index: number): Answer => answerCodeChunk(codeChunk(image, index));
+
+/** As {@link answerCode}, where another process has the code. */
+export function answerCodeChunk(chunk: CodeChunk): Answer {
+  return { ...NOTHING, program: toHex(chunk.program), ...shown(chunk) };
 }
 
 function shown({ length, data, siblings }: RegionChunk): Pick<Answer, "length" | "data" | "siblings"> {

@@ -248,9 +248,11 @@ export class Traces {
     const image = (): Promise<Image> => this.#image(program, spec);
     const kept = { memoryBytes: Math.max(1, Math.floor(this.#memoryBytes / replaysAtOnce(this.#source))) };
     const elsewhere = this.#source.trace?.(material, task, kept);
-    const trace = await (elsewhere ?? image().then((local) => traceOf(local, task.region, spec.limits, kept)));
+    const trace: StepTrace = await (elsewhere ??
+      image().then((local) => traceOf(local, task.region, spec.limits, kept)));
     this.#open.set(key, trace);
     const { inputRoot, path: taskPath } = proof;
-    return { trace, inputRoot, taskPath, first: async () => initialOpening(await image(), task.region) };
+    const first = async () => trace.start?.() ?? initialOpening(await image(), task.region);
+    return { trace, inputRoot, taskPath, first };
   }
 }

@@ -1,5 +1,6 @@
 import { VmError } from "../../errors.ts";
 import { concat } from "../../formats/bytes.ts";
+import type { RegionChunk } from "../../trees/chunks.ts";
 import { regionDepth, regionTree } from "../../trees/region.ts";
 import { MEMORY_DEPTH, REGION_DEPTH } from "../encoding.ts";
 import { codeRoot, type Image } from "../image.ts";
@@ -12,7 +13,18 @@ import { Siblings, siblingsOf } from "./siblings.ts";
 
 /** Shows the root of a program's code (docs/design/machine.md, section 6). */
 export function programOpening(image: Image): Uint8Array {
-  return concat([partsOf(image).header, codeRoot(image.code)]);
+  const { header, code } = partsOf(image);
+  return concat([header, codeRoot(image.code, code.top)]);
+}
+
+/** A chunk of a program's code, with the opening that shows whose it is. */
+export interface CodeChunk extends RegionChunk {
+  readonly program: Uint8Array;
+}
+
+/** Chunk number `index` of a program's code. Only the first of an image takes time. */
+export function codeChunk(image: Image, index: number): CodeChunk {
+  return { program: programOpening(image), ...partsOf(image).code.chunk(index) };
 }
 
 /**

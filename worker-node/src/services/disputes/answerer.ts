@@ -2,7 +2,7 @@ import {
   type Address,
   type Answer,
   type AssignmentRef,
-  answerCode,
+  answerCodeChunk,
   answerDemand,
   answerInput,
   answerOutput,
@@ -23,10 +23,9 @@ import {
 } from "@conun/sdk";
 import { lastAttempt } from "@conun/sdk/protocol";
 import { leavesOf } from "@conun/sdk/storage";
-import { type Image, lower, resultTree } from "@conun/vm";
-import type { Pool } from "@conun/vm/pool";
+import { resultTree } from "@conun/vm";
 import { Component } from "../../component.ts";
-import { remembered } from "../../remembered.ts";
+import { tracedTask } from "../../runtime/dispute-source.ts";
 import type { Outcome } from "../../runtime/execute.ts";
 import { steadyNow } from "../../steady-time.ts";
 import type { Shared } from "../service.ts";
@@ -45,10 +44,12 @@ interface Inbox {
 
 /** Answers data requests for chunks of results that this worker answers for. Their gas is paid, and silence costs S. */
 export class Answerer extends Component<
-  Pick<Shared, "client" | "clock" | "follower" | "log" | "market" | "notes" | "resolvers" | "results" | "signal"> & {
+  Pick<
+    Shared,
+    "client" | "clock" | "follower" | "log" | "market" | "notes" | "resolvers" | "results" | "signal" | "traces"
+  > & {
     readonly source: DisputeSource;
     readonly defence: Defence;
-    readonly pool: Pick<Pool, "load">;
   }
 > {
   readonly #answering = new Set<Hex>();
@@ -65,8 +66,6 @@ export class Answerer extends Component<
   #isFull = false;
   /** What was revealed, while answers are made of it; by result. */
   readonly #revealed = new Map<string, Promise<readonly Outcome[]>>();
-  /** Programs in the machine: one with numpy takes a quarter of a minute, and any number may ask about its code. */
-  readonly #images = new WeakMap<JobMaterial, Promise<Image>>();
 
   /** Data requests that were answered since the start. */
   get answered(): number {
@@ -228,8 +227,8 @@ export class Answerer extends Component<
   async #shown(asked: Demand, material: JobMaterial, signal: AbortSignal): Promise<Answer> {
     const { kind, index } = asked;
     if (kind === "code") {
-      const lowered = async () => lower((await this.parts.pool.load(material.program, { signal })).module);
-      return answerCode(await remembered(this.#images, material, lowered), index);
+      const trace = this.parts.traces.trace(tracedTask(material, new Uint8Array()));
+      return answerCodeChunk(await trace.code(index).finally(trace.close));
     }
     const { firstTask } = batchRange(material.spec, asked.batch);
     const task = Number(firstTask + asked.position);

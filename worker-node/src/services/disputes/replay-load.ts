@@ -1,5 +1,6 @@
 import type { Address } from "@conun/sdk";
 import { isProvable, lastAttempt } from "@conun/sdk/protocol";
+import { loweringSeconds } from "@conun/vm/pool";
 import { duration } from "../../cli/output.ts";
 import { Component } from "../../component.ts";
 import { type Refusal, refuse } from "../../strategy/refusal.ts";
@@ -81,6 +82,7 @@ export class ReplayLoad extends Component<ReplayLoadParts> {
       stepLimit: Number(spec.limits.steps),
       taskSeconds: prepared?.taskSeconds,
       time,
+      program: prepared && { id: spec.programId, seconds: loweringSeconds(prepared.material.program) },
     };
   }
 }
