@@ -8,8 +8,8 @@ import { usualPrice } from "./price.ts";
 export async function listCommand({ out }: Context): Promise<void> {
   const programs = await Promise.all(
     recipes().map(async (recipe) => {
-      const { name, about, licence, example, buildMinutes, cost, sources } = recipe;
-      const sourceBytes = sources.reduce((sum, { bytes }) => sum + bytes, 0);
+      const { name, about, licence, example, buildMinutes, cost, sources, file } = recipe;
+      const sourceBytes = [...sources, ...(file?.default?.files ?? [])].reduce((sum, { bytes }) => sum + bytes, 0);
       const price = usualPrice(BigInt(cost.steps));
       return {
         name,
@@ -32,7 +32,7 @@ export async function listCommand({ out }: Context): Promise<void> {
         "  here",
         built
           ? "built"
-          : `built when it is first used: ${Math.ceil(sourceBytes / 1e6)} MB of sources, ${buildMinutes} min of one core`,
+          : `built when it is first used: ${Math.ceil(sourceBytes / 1e6)} MB to fetch, ${buildMinutes} min of one core`,
       ],
       ["  try", example],
     ]),

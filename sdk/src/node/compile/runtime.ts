@@ -1,8 +1,8 @@
 import { mkdir, readdir, rm } from "node:fs/promises";
 import { dirname, join } from "node:path";
+import { digestOf } from "../packages/download.ts";
 import { folderOnce, writeFiles } from "../packages/folders.ts";
 import type { Following } from "../packages/progress.ts";
-import { digestOf } from "../packages/pypi.ts";
 import { RUNTIME_FILES } from "./embedded.ts";
 import { compileObjects, type Sources, targetOf } from "./objects.ts";
 import { ZIG_VERSION, type Zig } from "./zig.ts";

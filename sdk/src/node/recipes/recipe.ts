@@ -6,6 +6,16 @@ import { RECIPE_FILES } from "../compile/embedded.ts";
 import { textsIn } from "../packages/texts.ts";
 
 const texts = z.array(z.string());
+const known = { file: z.string(), sha256: z.string().check(z.regex(/^[0-9a-f]{64}$/)), bytes: z.int() };
+const pattern = z.string().check(z.refine(isPattern));
+/** For jobs that bring no file: what the program prints with these arguments, and these files of Hugging Face. */
+const defaultFile = z.object({
+  name: z.string(),
+  repository: z.string(),
+  revision: z.string(),
+  files: z.array(z.object(known)),
+  arguments: texts,
+});
 const schema = z.object({
   about: z.string(),
   licence: z.string(),
@@ -13,22 +23,20 @@ const schema = z.object({
   sources: z.array(
     z.object({
       package: z.string(),
-      file: z.string(),
-      sha256: z.string(),
-      bytes: z.int(),
+      ...known,
       into: z.string(),
       take: z.optional(texts),
     }),
   ),
   /** A pattern for the paths of what is compiled, and one for what is left out of that. */
-  compile: z.string(),
-  except: z.optional(z.string()),
+  compile: pattern,
+  except: z.optional(pattern),
   flags: texts,
   cxxFlags: z.optional(texts),
   vectors: z.optional(z.boolean()),
   /** Before those of the task. `{file}` is the first file of the job that `file.pattern` fits. */
   arguments: texts,
-  file: z.optional(z.object({ pattern: z.string(), what: z.string() })),
+  file: z.optional(z.object({ pattern, what: z.string(), default: z.optional(defaultFile) })),
   /** A command to begin with. */
   example: z.string(),
   /** With `test/input` as standard input, and `test/data` as files, it prints `expect` somewhere. */
@@ -59,6 +67,14 @@ export async function recipeAt(place: string): Promise<Recipe | undefined> {
   const isFolder = await readFile(join(place, DESCRIPTION)).then(Boolean, () => false);
   if (isFolder) return recipeOf(basename(resolve(place)), await textsIn(place));
   return recipes().find(({ name }) => name === place);
+}
+
+function isPattern(text: string): boolean {
+  try {
+    return Boolean(new RegExp(text));
+  } catch {
+    return false;
+  }
 }
 
 function recipeOf(name: string, files: Readonly<Record<string, string>>): Recipe {

@@ -7,7 +7,7 @@ import type { ScriptLanguage } from "@conun/vm/pack";
 import { parseTarGzip } from "nanotar";
 import { failure } from "../../errors/failure.ts";
 import { ENGINES, type Engine } from "../../scripts/engines.ts";
-import { digestOf } from "../packages/pypi.ts";
+import { digestOf } from "../packages/download.ts";
 import { conunPaths } from "../paths.ts";
 
 export interface EngineOptions {
