@@ -9,6 +9,7 @@ import { games } from "./chain/games.ts";
 import { races } from "./chain/races.ts";
 import { openMarket } from "./chain/stage.ts";
 import { times } from "./chain/times.ts";
+import { chosen } from "./lib/parts.ts";
 import type { Bench, BenchContext, Row } from "./lib/report.ts";
 
 const WORKERS = [1, 4, 16] as const;
@@ -27,9 +28,7 @@ const NAMES = ["forty", ...Object.keys(PARTS)];
 
 export const run: Bench = async (context) => {
   const { args, log } = context;
-  const unknown = args.find((name) => !NAMES.includes(name));
-  if (unknown !== undefined) throw new Error(`no part "${unknown}"; there are ${NAMES.join(", ")}`);
-  const wanted = args.length === 0 ? NAMES : args;
+  const wanted = chosen(args, NAMES);
   const rows: Row[] = [];
   const add = (found: readonly Row[]) => {
     rows.push(...found);

@@ -1,5 +1,6 @@
 // What the market costs in time and memory.
 import { parseArgs } from "node:util";
+import { runParts } from "./lib/parts.ts";
 import type { Bench, BenchContext, Row } from "./lib/report.ts";
 import { efficiency } from "./market/efficiency.ts";
 import { post1m } from "./market/post1m.ts";
@@ -26,11 +27,5 @@ export const run: Bench = async (context) => {
   });
   const tasks = Number(values.tasks);
   if (!Number.isInteger(tasks) || tasks < 1) throw new Error(`--tasks ${values.tasks} is not a number of tasks`);
-  const unknown = positionals.find((name) => !PARTS.has(name));
-  if (unknown !== undefined) throw new Error(`no part "${unknown}"; there are ${[...PARTS.keys()].join(", ")}`);
-  const rows: Row[] = [];
-  for (const [name, part] of PARTS) {
-    if (positionals.length === 0 || positionals.includes(name)) rows.push(...(await part(context, { tasks })));
-  }
-  return { rows };
+  return runParts(positionals, PARTS, context, { tasks });
 };

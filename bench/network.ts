@@ -1,5 +1,6 @@
 // A network of one's own: four members on this machine, each a `conun network start` of its own. Linux only.
 // Arguments: parts to run, all if none is named.
+import { chosen } from "./lib/parts.ts";
 import type { Bench, Row } from "./lib/report.ts";
 import { job } from "./network/job.ts";
 import { type Members, startMembers } from "./network/members.ts";
@@ -13,12 +14,11 @@ const PARTS: ReadonlyMap<string, Part> = new Map(Object.entries({ final, away, i
 
 export const run: Bench = async (context) => {
   const { args, log } = context;
-  const unknown = args.find((name) => !PARTS.has(name));
-  if (unknown !== undefined) throw new Error(`no part "${unknown}"; there are ${[...PARTS.keys()].join(", ")}`);
+  const wanted = chosen(args, [...PARTS.keys()]);
   await using members = await startMembers(context);
   const rows: Row[] = [];
   for (const [name, part] of PARTS) {
-    if (args.length > 0 && !args.includes(name)) continue;
+    if (!wanted.includes(name)) continue;
     const found = await part(members);
     log(found.map((row) => `${row.name}: ${row.value}`).join(", "));
     rows.push(...found);

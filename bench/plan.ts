@@ -1,6 +1,7 @@
 // What somebody gets who gives a program and its inputs, and no option: on the network of `conun dev`, by the public SDK.
 import { parseArgs } from "node:util";
-import type { Bench, Row } from "./lib/report.ts";
+import { runParts } from "./lib/parts.ts";
+import type { Bench } from "./lib/report.ts";
 import { first, long, type Part, picture, small, uneven, wrong } from "./plan/parts.ts";
 
 /** Parts of this benchmark, in the order in which they run: `pnpm bench plan [PART ...]` runs only those named. */
@@ -15,11 +16,6 @@ export const run: Bench = async (context) => {
   });
   const scale = Number(values.scale);
   if (!(scale > 0 && scale <= 1)) throw new Error(`--scale ${values.scale} is not above 0 and at most 1`);
-  const unknown = positionals.find((name) => !PARTS.has(name));
-  if (unknown !== undefined) throw new Error(`no part "${unknown}"; there are ${[...PARTS.keys()].join(", ")}`);
-  const rows: Row[] = [];
-  for (const [name, part] of PARTS) {
-    if (positionals.length === 0 || positionals.includes(name)) rows.push(...(await part(context, scale)));
-  }
+  const { rows } = await runParts(positionals, PARTS, context, scale);
   return { rows: scale === 1 ? rows : rows.map((row) => ({ ...row, goal: null, note: `at scale ${scale}` })) };
 };

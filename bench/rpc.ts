@@ -11,6 +11,7 @@ import { mixerInput, TURNS_A_SECOND } from "../test/lib/programs.ts";
 import { RpcService } from "../test/lib/rpc/service.ts";
 import { until } from "../test/lib/until.ts";
 import type { WorkerProcess } from "../test/lib/worker.ts";
+import { runParts } from "./lib/parts.ts";
 import type { Bench, BenchContext, Row } from "./lib/report.ts";
 import { local } from "./rpc/local.ts";
 
@@ -25,15 +26,7 @@ const AT_ONCE = 50;
 /** For busy machines: what is counted is not what they take. */
 const TIMEOUT = { seconds: 900 };
 
-export const run: Bench = async (context) => {
-  const { args } = context;
-  const parts = new Map(Object.entries({ public: onPublic, local }));
-  const unknown = args.find((name) => !parts.has(name));
-  if (unknown !== undefined) throw new Error(`no part "${unknown}"; there are ${[...parts.keys()].join(", ")}`);
-  const rows: Row[] = [];
-  for (const [name, part] of parts) if (args.length === 0 || args.includes(name)) rows.push(...(await part(context)));
-  return { rows };
-};
+export const run: Bench = (context) => runParts(context.args, Object.entries({ public: onPublic, local }), context);
 
 async function onPublic(context: BenchContext): Promise<Row[]> {
   const market = await Market.open({ minWindow: 10, lotteryBlocks: 0 }, { answerFloor: 900, gameFloor: 1800 }, CHAIN);

@@ -1,4 +1,3 @@
-import { globSync, readFileSync } from "node:fs";
 import { mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -9,20 +8,12 @@ import { mustRun } from "../../scripts/lib/run.ts";
 import { at } from "../../scripts/lib/workspace.ts";
 import { startCommand } from "../../test/lib/process.ts";
 import { round } from "../lib/figures.ts";
+import { residentBytes } from "../lib/processes.ts";
 import type { BenchContext, Row } from "../lib/report.ts";
 
 const GOAL_MB = 160;
 const IDLE_SECONDS = { start: 20, work: 45 } as const;
 const INPUTS = Array.from({ length: 200 }, (_, n) => String(100_000 + n));
-
-/** Resident bytes of a process and of all below it. What they share, as Node's own code, counts for each. */
-function residentBytes(pid: string): number {
-  const [, kib = 0] = /VmRSS:\s*(\d+)/.exec(readFileSync(`/proc/${pid}/status`, "utf8")) ?? [];
-  const below = globSync(`/proc/${pid}/task/*/children`).flatMap(
-    (file) => readFileSync(file, "utf8").match(/\d+/g) ?? [],
-  );
-  return below.reduce((sum, child) => sum + residentBytes(child), Number(kib) * 1024);
-}
 
 /** Has a job computed and paid. Returns the seconds from its posting to the first result. */
 async function work(conun: Conun): Promise<number> {
@@ -69,7 +60,7 @@ export async function memoryRows(
     const worker = await start(way, [...command, "start"]);
     const idle = async (after: keyof typeof IDLE_SECONDS): Promise<void> => {
       await sleep(IDLE_SECONDS[after] * 1000, undefined, { signal });
-      const value = Math.round(residentBytes(String(worker.pid)) / 1e6);
+      const value = Math.round(residentBytes(worker.pid) / 1e6);
       const note = `resident, all processes, ${IDLE_SECONDS[after]} s later`;
       rows.push({ name: `${way}_after_${after}`, value, unit: "MB", goal: GOAL_MB, note });
       log(`${way} after ${after}: ${value} MB`);

@@ -1,10 +1,12 @@
 import { mkdirSync, writeFileSync } from "node:fs";
+import { cp } from "node:fs/promises";
 import { join } from "node:path";
 import type { Deployment } from "@conun/contracts";
 import type { Address } from "@conun/sdk";
-import { filePassword, writeKeystore } from "@conun/sdk/node";
+import { conunPaths, filePassword, writeKeystore } from "@conun/sdk/node";
 import type { WorkerStatus } from "@conun/worker-node";
 import type { HDNodeWallet } from "ethers";
+import { pinnedCodeIn } from "../../worker-node/src/config/paths.ts";
 import { type Program, start } from "./process.ts";
 
 /** What a worker of a scenario is set to. */
@@ -91,6 +93,12 @@ export class WorkerProcess {
 
   get running(): boolean {
     return this.#program !== undefined;
+  }
+
+  /** Gives it the code that this machine has pinned, as if it had worked with those engines before. */
+  takePinnedCode(): Promise<void> {
+    const own = pinnedCodeIn(join(this.#folder, this.name, "state"));
+    return cp(conunPaths().pinnedCode, own, { recursive: true, filter: (path) => !path.includes(".block") });
   }
 
   async start(): Promise<void> {

@@ -1,0 +1,44 @@
+// What Linux says of a process and of all below it.
+import { globSync, readFileSync } from "node:fs";
+
+const TICKS_A_SECOND = 100;
+const LOOK_MS = 25;
+
+/** Nothing where the process has ended meanwhile. */
+function read(path: string): string {
+  try {
+    return readFileSync(path, "utf8");
+  } catch {
+    return "";
+  }
+}
+
+function treeOf(pid: number): number[] {
+  const below = globSync(`/proc/${pid}/task/*/children`).flatMap((file) => read(file).match(/\d+/g) ?? []);
+  return [pid, ...below.map(Number).flatMap(treeOf)];
+}
+
+const sumOver = (pid: number, each: (pid: number) => number): number =>
+  treeOf(pid).reduce((sum, one) => sum + each(one), 0);
+
+/** What they share, as Node's own code, counts for each. */
+export const residentBytes = (pid: number): number =>
+  sumOver(pid, (one) => 1024 * Number(/VmRSS:\s*(\d+)/.exec(read(`/proc/${one}/status`))?.[1] ?? 0));
+
+/** Of the processor, so far: other processes of a busy machine do not count. */
+export const processorSeconds = (pid: number): number =>
+  sumOver(pid, (one) => {
+    const [user = 0, system = 0] = read(`/proc/${one}/stat`).replace(/.*\) /s, "").split(" ").slice(11).map(Number);
+    return (user + system) / TICKS_A_SECOND;
+  });
+
+/** The most that they hold together until something has happened, and how long that takes. */
+export async function withPeak(pid: number, end: Promise<unknown>): Promise<{ mib: number; seconds: number }> {
+  const began = performance.now();
+  let most = 0;
+  const looking = setInterval(() => {
+    most = Math.max(most, residentBytes(pid));
+  }, LOOK_MS);
+  await end.finally(() => clearInterval(looking));
+  return { mib: Math.round(most / 2 ** 20), seconds: (performance.now() - began) / 1000 };
+}
