@@ -3,10 +3,12 @@ import { basename, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
 import { packProgram, type ScriptLanguage } from "@conun/vm/pack";
 import { failure } from "../../errors/failure.ts";
+import { pinBy } from "../../pinning.ts";
 import type { NamedProgram } from "../../requester/program.ts";
 import { withData } from "../../scripts/files.ts";
 import { languageOf, programOf } from "../../scripts/program.ts";
 import type { Following } from "../packages/progress.ts";
+import { pinCached } from "../pin-cached.ts";
 import { type EngineOptions, engineOf } from "./engines.ts";
 import { readFiles } from "./folder.ts";
 import { bundled } from "./javascript.ts";
@@ -46,6 +48,7 @@ const NAMES: Readonly<Record<ScriptLanguage, string>> = {
  */
 export async function buildProgram(place: string, options: BuildOptions = {}): Promise<NamedProgram> {
   const { language, signal, snapshot } = options;
+  pinBy(pinCached); // an engine is pinned for its snapshot: whoever posts the program need not do that again
   const path = place.startsWith("file:") ? fileURLToPath(place) : place;
   const compiled =
     language === undefined && !path.endsWith(".wasm") && !languageOf(path) && (await fromSources(path, options));
