@@ -13,10 +13,6 @@ interface Compiler {
 }
 
 const COMPILERS: Readonly<Record<string, Compiler>> = {
-  c: {
-    probe: "echo 'int main(void) { return 0; }' | clang --target=wasm32-wasi -x c - -o probe.wasm",
-    build: "clang --target=wasm32-wasi -O3 -o mean.wasm mean.c",
-  },
   rust: {
     probe: 'test -d "$(rustc --print target-libdir --target wasm32-wasip1)"',
     build: "cargo build --release --target wasm32-wasip1",

@@ -93,7 +93,7 @@ panic = "abort"
 `;
 
 export const TEMPLATES = {
-  c: { files: { "mean.c": C }, build: "clang --target=wasm32-wasi -O3 -o mean.wasm mean.c", program: "mean.wasm" },
+  c: { files: { "mean.c": C }, program: "mean.c" },
   rust: {
     files: { "Cargo.toml": CARGO, "src/main.rs": RUST },
     build: "cargo build --release --target wasm32-wasip1",

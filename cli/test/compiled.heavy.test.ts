@@ -1,0 +1,73 @@
+// Fetches a compiler from PyPI and builds its libraries: two minutes the first time.
+import { readFile, writeFile } from "node:fs/promises";
+import { expect } from "chai";
+import { writeFiles } from "../../sdk/src/node/packages/folders.ts";
+import { blocksOf } from "../../test/lib/documents.ts";
+import { start } from "../../test/lib/process.ts";
+import { conun, temporaryFolder } from "./lib/cli.ts";
+
+describe("C and C++ from source", function () {
+  this.timeout(1_800_000);
+  const { path, env } = temporaryFolder();
+  const write = (files: Record<string, string>) => writeFiles(path(), Object.entries(files));
+  async function run(...argv: string[]) {
+    const { code, stdout, stderr } = await conun([...argv, "--output", "json"], env());
+    expect(code, stdout + stderr).to.equal(0);
+    return JSON.parse(stdout);
+  }
+
+  it("a new project in C prints what it should, with nothing to be compiled by hand", async () => {
+    const { steps } = await run("program", "new", path("mean"), "--lang", "c");
+    const [, check = ""] = /(program check .*mean\.c .*--expect .*)/.exec(steps[0]) ?? [];
+    expect(await run(...check.split(" "))).to.include({ ok: true });
+  });
+
+  it("a job of C++ with a file in C beside it, a thread and an exception", async () => {
+    await write({
+      "main.cpp": `#include <fstream>\n#include <iostream>\n#include <thread>\n#include "twice.h"
+        int main() {
+          std::string word;
+          std::cin >> word;
+          std::thread([&] {
+            try { std::ofstream("result") << twice(std::stoi(word)); }
+            catch (const std::invalid_argument &) { std::ofstream("result") << "no number"; }
+          }).join();
+        }`,
+      "twice.h": 'extern "C" int twice(int);',
+      "twice.c": "int twice(int n) { return 2 * n; }",
+      "inputs/a": "21",
+      "inputs/b": "many",
+    });
+    const args = ["dev", "--port", "0", "--storage-port", "0", "--output", "json"];
+    const network = start("cli/src/main.ts", args, { name: "dev", folder: path(), env: env() });
+    try {
+      await network.line();
+      await run("job", "map", path("main.cpp"), path("inputs"), "--out", path("out"), "--yes");
+    } finally {
+      await network.end("SIGINT");
+    }
+    const results = ["a", "b"].map((name) => readFile(path("out", name, "result"), "utf8"));
+    expect(await Promise.all(results)).to.deep.equal(["42", "no number"]);
+  });
+
+  it("a mistake is told by its line", async () => {
+    await write({ "wrong.c": "\nint main() { return nothing; }" });
+    expect((await conun(["program", "check", path("wrong.c")], env())).stderr).to.contain("wrong.c:2:");
+  });
+
+  it("the manual's snapshot is the same wherever it is made, and its tasks do not prepare", async () => {
+    const source = blocksOf("docs/compiled.md").find(({ info }) => info === "c")?.code as string;
+    await write({ "here/lookup.c": source, "elsewhere/lookup.c": source });
+    const snapshot = (place: string) =>
+      run("program", "snapshot", path(place, "lookup.c"), "--out", path(`${place}.wasm`));
+    const { preparationSteps } = await snapshot("here");
+    await snapshot("elsewhere");
+    expect((await readFile(path("here.wasm"))).equals(await readFile(path("elsewhere.wasm")))).to.equal(true);
+    await writeFile(path("input"), "9999991 9999993");
+    await writeFile(path("expected"), "prime\ncomposite\n");
+    const check = ["program", "check", path("here.wasm"), "--input", path("input"), "--expect", path("expected")];
+    const { code, stdout, stderr } = await conun(check, env());
+    expect(code, stderr).to.equal(0);
+    expect(Number(/ok, (\d+) steps/.exec(stdout)?.[1])).to.be.below(Number(preparationSteps) / 100);
+  });
+});
