@@ -6,6 +6,7 @@ import decimal
 import fractions
 import inspect
 import os
+import random
 import runpy
 import subprocess
 import sys
@@ -15,6 +16,7 @@ import unittest
 import uuid
 from pathlib import Path
 
+import numpy
 from tables import TABLES, assert_same_tables
 
 import conun
@@ -65,6 +67,10 @@ class Travel(unittest.TestCase):
         values += [now, now.date(), now.time(), now - now, decimal.Decimal("1.10"), fractions.Fraction(1, 3)]
         values += [collections.Counter("aab"), collections.OrderedDict(a=1), collections.deque([1], 2), uuid.uuid4()]
         self.assertEqual(repr(called(lambda one: one, values)), repr(values))
+
+    def test_tasks_draw_from_their_own_generators(self):
+        for draw in random.random, numpy.random.normal:
+            self.assertGreater(abs(called(draw) - called(draw)), 0)
 
     def test_arrays_and_frames(self):
         assert_same_tables(*called(lambda one: one, TABLES))

@@ -9,7 +9,7 @@ from typing import Any
 
 from .remote import making
 
-ANNOTATIONS = {"__annotations__", "__annotate_func__", "__annotations_cache__"}
+ANNOTATIONS = {"__annotations__", "__annotate_func__", "__annotations_cache__", "__classdictcell__"}
 OF_DATACLASSES = {"__dataclass_fields__", "__dataclass_params__", "__slots__", "_abc_impl"}
 FIELD = "default", "default_factory", "init", "repr", "hash", "compare", "kw_only", "metadata"
 OPTIONS = "init", "repr", "eq", "order", "unsafe_hash", "frozen"

@@ -1,5 +1,6 @@
 """Pickles a function and its inputs for another version of Python, and takes down what they need there."""
 
+import contextlib
 import dataclasses
 import functools
 import inspect
@@ -77,7 +78,12 @@ class Sender(cloudpickle.Pickler):  # type: ignore[misc]
         elif isinstance(value, functools._lru_cache_wrapper) and value.__module__ == "__main__":
             return making.cached, (value.__wrapped__, value.cache_parameters())
         elif callable(value) and isinstance(name := getattr(value, "__name__", None), str):
-            self._need(pickle.whichmodule(value, name))  # type: ignore[attr-defined]
+            # `from random import gauss` would take our generator along, and all tasks would draw the same.
+            for module in sys.modules.get("random"), sys.modules.get("numpy.random"):
+                if getattr(module, name, None) is value:
+                    return getattr, (module, name)
+            with contextlib.suppress(pickle.PicklingError):  # a method has no module
+                self._need(pickle.whichmodule(value, name))  # type: ignore[attr-defined]
         return plainly(value)
 
     def _definition(self, value: Any) -> Any:
