@@ -75,6 +75,7 @@ describe("conun program", function () {
     }
     expect(adviceOn("ModuleNotFoundError: No module named 'numpy'")).to.match(/^Write `import numpy`/);
     expect(adviceOn("ModuleNotFoundError: No module named 'simpy'")).to.match(/Put packages .* into --files/);
+    expect(adviceOn("OSError: decoder jpeg not available")).to.match(/^Pillow has no JPEG.*use PNG/);
   });
 
   it("new: leaves a folder alone that holds files", async () => {

@@ -62,6 +62,7 @@ describe("programs of scripts, wherever JavaScript runs", function () {
       ["threads", "Error: Cannot find module 'worker_threads': there is fs"],
       ["threads", "OSError: [Errno 58] wasi does not support processes."],
       ["threads", "ModuleNotFoundError: No module named 'multiprocessing'"],
+      ["threads", "AttributeError: module 'os' has no attribute 'WNOHANG'"],
       ["threads", "in 'Thread#initialize': initialize() function is unimplemented on this machine"],
       ["threads", "fork() function is unimplemented on this machine (NotImplementedError)"],
     ] as const;

@@ -69,6 +69,11 @@ print(json.dumps([sys.argv, input(), __name__, __file__, random.random(), own.AR
     expect(first.steps).to.be.below(before.steps / 20);
   });
 
+  it("in Python take a millisecond for each look at the clock", async () => {
+    const text = "from time import perf_counter as now\nbegan = now()\nprint(round(1 / (now() - began)))";
+    expect((await run(await build({ "clock.py": text }))).text).to.equal("1000\n");
+  });
+
   it("in JavaScript have run their packages, but for those that ask the task", async () => {
     const withPackage = (text: string) =>
       build({ "a.mjs": 'import { n } from "p"; console.log(n)', "node_modules/p/index.js": text });
@@ -87,6 +92,8 @@ def f():\n  import pandas\nimport tqdm`;
       science: ["numpy", "pandas"],
       imports: ["os", "numpy", "a.b:c", "a.b:d"],
     });
+    const pooled = Buffer.from("import json\nfrom multiprocessing import Pool");
+    expect(pythonNeeds(pooled, new Map(), []).science).to.deep.equal(["multiprocessing"]);
   });
 
   it("recipes and the compiler's libraries are embedded as they are: else run `node scripts/embed.ts`", async () => {

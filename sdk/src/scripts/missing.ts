@@ -11,6 +11,7 @@ const WORDS: readonly (readonly [Missing, RegExp])[] = [
   ["threads", /start new thread|can't create Thread|Thread#initialize|\bWorker\b.*not defined/i],
   ["threads", /does not support processes|\bfork\(\) function is unimplemented|in 'Kernel#`'/],
   ["threads", /No module named '(_?multiprocessing|concurrent\.futures\.process)/],
+  ["threads", /module 'os' has no attribute '(fork|pipe|WNOHANG)'/],
   ["threads", /Cannot find module '(node:)?(child_process|cluster|worker_threads)'/],
   ["writable", /Read-only file system|EROFS/i],
   ["file", /No such file or directory|ENOENT|FileNotFoundError/i],

@@ -10,6 +10,9 @@ export interface PythonNeeds {
   readonly imports: readonly string[];
 }
 
+/** Of the standard library, what works with that engine alone: pools, time zones, `.xz`. */
+const STANDARD = ["concurrent", "multiprocessing", "zoneinfo", "lzma"];
+
 /** More are left to the script. */
 const MOST_IMPORTS = 500;
 
@@ -33,7 +36,7 @@ export function pythonNeeds(
     .filter(({ module, place }) => place === "top" && module !== "__future__" && module !== "__main__")
     .flatMap(({ module, names }) => (names.length === 0 ? [module] : names.map((name) => `${module}:${name}`)));
   return {
-    science: [...new Set(roots)].filter((root) => SCIENCE.packages.includes(root)),
+    science: [...new Set(roots)].filter((root) => SCIENCE.packages.includes(root) || STANDARD.includes(root)),
     imports: [...new Set(imports)].slice(0, MOST_IMPORTS),
   };
 }

@@ -1,31 +1,22 @@
-/** Where matplotlib finds its fonts and styles, which cannot be read from an archive. */
-export const MATPLOTLIB = "usr/local/lib/matplotlib";
+import { AFTER_IMPORT } from "./python/after-import.ts";
+import { CLOCK } from "./python/clock.ts";
+import { FOLDERS } from "./python/folders.ts";
+import { INSTEAD } from "./python/instead.ts";
+import { INTEGERS } from "./python/integers.ts";
+import { PICTURES } from "./python/pictures.ts";
+import { POOLS } from "./python/pools.ts";
 
 /**
  * What Python runs as its preparation. It imports what its arguments name, and exits with the address of an object whose
  * `repr` each task calls: that does for the script what the command `python` would, and ends the task.
+ *
+ * @param parts What makes scripts behave as at home. They share its names.
  */
-export const PYTHON_STARTER = `
-import atexit, builtins, gc, os, sys, _frozen_importlib_external as loaders
+const starter = (...parts: readonly string[]): string => `
+import atexit, builtins, gc, os, posix, sys, _frozen_importlib_external as loaders
 Module = type(sys)
-
-class Matplotlib:
-    @staticmethod
-    def find_spec(name, path=None, target=None):
-        spec = loaders.PathFinder.find_spec(name) if name == "matplotlib" else None
-        if spec and ".zip/" in spec.origin:
-            spec.origin = "/${MATPLOTLIB}/__init__.py"
-        return spec
-
-def show(*args, **options):
-    """Nobody looks at a window: what would be shown comes back as pictures."""
-    pyplot = sys.modules["matplotlib.pyplot"]
-    for number in pyplot.get_fignums():
-        show.count += 1
-        pyplot.figure(number).savefig(f"/out/figure-{show.count}.png")
-    pyplot.close("all")
-show.count = 0
-
+always = frozenset(sys.modules)
+${parts.join("")}
 def seed():
     os.urandom(24)  # what the interpreter would have taken for its hashes
     for name in "random", "numpy.random", "sympy.core.random":
@@ -34,7 +25,7 @@ def seed():
 
 def forget_namesakes():
     """What lies beside the script is found before the library, but for what is there before any script."""
-    names = {name.removesuffix(".py") for name in os.listdir("/")} & prepared - always
+    names = {name.removesuffix(".py") for name in posix.listdir("/")} & prepared - always
     for name in [name for name in sys.modules if name.partition(".")[0] in names] if names else ():
         del sys.modules[name]
 
@@ -97,18 +88,13 @@ class Task:
 
 starter = sys.modules["__main__"]
 streams = sys.stdout, sys.stderr
-always = frozenset(sys.modules)
 sys.path[:] = [path for path in sys.path if path]
-sys.meta_path.insert(0, Matplotlib)
 for wanted in sys.argv[1:]:
     module, _, name = wanted.partition(":")
     try:
         __import__(module, fromlist=[name] if name else [])
     except BaseException:
         pass  # the script will hear of it
-if "matplotlib.pyplot" in sys.modules:
-    sys.modules["matplotlib.pyplot"].switch_backend("agg")
-    sys.modules["matplotlib.pyplot"].show = show
 compile("", "", "exec")  # its first call makes the classes of syntax trees
 flush()
 prepared = frozenset(sys.modules)
@@ -117,3 +103,6 @@ gc.collect()
 gc.freeze()
 os._exit(id(task))
 `;
+
+export const PYTHON_STARTER = starter(INSTEAD, CLOCK);
+export const SCIENCE_STARTER = starter(INSTEAD, CLOCK, AFTER_IMPORT, FOLDERS, INTEGERS, PICTURES, POOLS);

@@ -13,7 +13,7 @@ import { javascriptWasm } from "./javascript-wasm.ts";
 import { moveStack } from "./pack.ts";
 import { withPlaces } from "./places.ts";
 import { preludeText } from "./prelude-text.ts";
-import { PYTHON_STARTER } from "./python-starter.ts";
+import { PYTHON_STARTER, SCIENCE_STARTER } from "./python-starter.ts";
 import { javascriptEngine, PYTHON_COMMAND, PYTHON_STACK_PAGES, type Script } from "./script.ts";
 import { PreparationFailed, prepare, preparing, type RunPreparation, resumed } from "./snapshot.ts";
 import { callFor, exportOf } from "./snapshot-program.ts";
@@ -91,9 +91,9 @@ const KINDS: Readonly<Record<SnapshotEngine, Kind>> = {
     },
   },
   science: {
-    preparation: ["python", "-c", PYTHON_STARTER],
+    preparation: ["python", "-c", SCIENCE_STARTER],
     task: [],
-    env: { HOME: "/tmp", TMPDIR: "/tmp", PYTHONTZPATH: "", MPLBACKEND: "agg" },
+    env: { HOME: "/tmp", USER: "task", TMPDIR: "/tmp", PYTHONTZPATH: "", MPLBACKEND: "agg" },
     command: (engine) => {
       const { report, program } = inspect(engine, { isLibrary: true, absent: ["host"] });
       if (program === undefined) throw new ProgramRefused(report);

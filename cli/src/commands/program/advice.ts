@@ -16,6 +16,11 @@ const COMPILED = new Set([
   ...["h5py", "Bio", "rdkit"],
 ]);
 
+/** What Pillow says of the parts that it was built without. */
+const PILLOW = /(en|de)coder (jpeg|jpeg2k|libtiff) not available|'_imagingft'|unknown file extension: \.(webp|avif)/;
+const ON_PILLOW =
+  "Pillow has no JPEG, WebP, AVIF, compressed TIFF or TrueType here: use PNG, and draw text with its default font or with matplotlib.";
+
 function adviceOnModule(words: string): string {
   const [, name = ""] = /No module named '(\w+)/.exec(words) ?? [];
   if (SCIENCE.packages.includes(name))
@@ -26,6 +31,7 @@ function adviceOnModule(words: string): string {
 
 /** What to do about a program that failed, by what it wrote to standard error; undefined if that is not known. */
 export function adviceOn(words: string): string | undefined {
+  if (PILLOW.test(words)) return ON_PILLOW;
   const missing = missingIn(words);
   return missing === "module" ? adviceOnModule(words) : missing && ADVICE[missing];
 }

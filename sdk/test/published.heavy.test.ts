@@ -1,0 +1,178 @@
+// Fetches Python with numpy and 41 MB of source packages from PyPI. What is expected is what CPython 3.11 gives on x86-64.
+import { cp, mkdtemp, rm } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { basename, join } from "node:path";
+import { gunzipSync, inflateSync } from "node:zlib";
+import { DEFAULT_LIMITS } from "@conun/sdk";
+import { buildProgram, conunPaths } from "@conun/sdk/node";
+import { inputRegion } from "@conun/vm";
+import { splitOutput } from "@conun/vm/pack";
+import { createPool, type Pool } from "@conun/vm/pool";
+import { expect } from "chai";
+import { unzipSync } from "fflate";
+import { parseTar } from "nanotar";
+import { writeFiles } from "../src/node/packages/folders.ts";
+import { digestOf } from "../src/node/packages/download.ts";
+import { fetchFromPypi } from "../src/node/packages/pypi.ts";
+
+/** Examples of packages, with the digests of what they print, and of their files' {@link content}. */
+const PUBLISHED = [
+  {
+    package: "scikit-learn",
+    file: "scikit_learn-1.9.1.tar.gz",
+    sha256: "629cada3e33e2b9bf376cdc7614a47a4140b8aedc1d836579e359736fbd82977",
+    bytes: 7_786_908,
+    examples: {
+      "ensemble/plot_random_forest_regression_multioutput.py": { "figure-1.png": "c1bef3f9b08f" },
+      "linear_model/plot_ransac.py": { "figure-1.png": "6ef9ff9d334e", stdout: "2134524c13d8" },
+      "gaussian_process/plot_gpr_noisy_targets.py": {},
+      "classification/plot_digits_classification.py": {
+        "figure-1.png": "434ed2424451",
+        "figure-2.png": "e1e563931e21",
+        "figure-3.png": "ea36b2b12d14",
+        stdout: "ba36da77d96a",
+      },
+    },
+  },
+  {
+    package: "matplotlib",
+    file: "matplotlib-3.11.2.tar.gz",
+    sha256: "cec596316640f2b394b8f0daa0ea61a8eae82d017b620b9f202befb972a59ea4",
+    bytes: 32_660_610,
+    examples: {
+      "lines_bars_and_markers/fill_between_alpha.py": {
+        "figure-1.png": "c26da7d6d1ac",
+        "figure-2.png": "61fb86a36c8e",
+        "figure-3.png": "1f7ff021c91e",
+      },
+      "mplot3d/lorenz_attractor.py": { "figure-1.png": "269e4af90cd4" },
+      "showcase/stock_prices.py": { "figure-1.png": "f34a62a7a2a8" },
+      "user_interfaces/canvasagg.py": { "test.bmp": "93eff45132ae", "test.png": "9a09a552f731" },
+    },
+  },
+  {
+    package: "xlsxwriter",
+    file: "xlsxwriter-3.2.9.tar.gz",
+    sha256: "254b1c37a368c444eac6e2f867405cc9e461b0ed97a3233b2ac1e574efb4140c",
+    bytes: 215_940,
+    examples: {
+      "pandas_column_formats.py": { "pandas_column_formats.xlsx": "9be3b7974966" },
+      "pandas_datetime.py": { "pandas_datetime.xlsx": "df5ad91e6350" },
+    },
+  },
+];
+
+/** Kinds of which those packages have no example, and what they print. */
+const OWN = {
+  "monte_carlo.py": "10.3192129512",
+  "backtest.py": "[0.9723488911, 1.0326938314, 0.8283982661, 1.0348529595]",
+  "fit.py": "[2.964274 0.702643] 1.959963984540 -21.0",
+  "forest.py": "[0.9667 0.9667 0.9    0.9333 1.    ]",
+  "excel.py": "{'Busan': 2.0, 'Seoul': 4.5}",
+};
+
+const HABITS = `[12, 6] [8] 1 []
+[[4], 'ZeroDivisionError'] False 2
+[5]
+2 [1, 2]
+[3, 2] [3] 2 ZeroDivisionError
+[3, 2] [3] 3 ZeroDivisionError
+['prices.csv'] ['more/old.csv', 'prices.csv', 'results/new.csv'] True
+3 True
+2020-06-01 13:00:00+09:00
+1791095845 [309238136575 589709028043] [7 8 8]
+`;
+
+const LIMITS = {
+  steps: 10n ** 11n,
+  pages: DEFAULT_LIMITS.memoryBytes / 2 ** 16,
+  outputBytes: DEFAULT_LIMITS.outputBytes,
+};
+
+/** A picture's pixels and a workbook's first sheet, whatever compressed them. */
+function content(name: string, bytes: Buffer): Uint8Array {
+  if (name.endsWith(".xlsx")) return unzipSync(bytes)["xl/worksheets/sheet1.xml"] as Uint8Array;
+  if (!name.endsWith(".png")) return bytes;
+  const chunks: Buffer[] = [];
+  for (let at = 8; at < bytes.length; at += bytes.readUInt32BE(at) + 12) {
+    if (bytes.toString("latin1", at + 4, at + 8) === "IDAT")
+      chunks.push(bytes.subarray(at + 8, at + 8 + bytes.readUInt32BE(at)));
+  }
+  return inflateSync(Buffer.concat(chunks));
+}
+
+describe("scripts with numpy", function () {
+  this.timeout(900_000);
+  let pool: Pool;
+  let folder: string;
+  let run: Awaited<ReturnType<typeof programWith>>;
+  before(async () => {
+    pool = createPool({ size: 1, lowPriority: false, cache: conunPaths().pinnedCode });
+    folder = await mkdtemp(join(tmpdir(), "conun-published-"));
+    await cp(new URL("fixtures/science", import.meta.url), folder, { recursive: true });
+    await writeFiles(join(folder, "files"), Object.entries({ "prices.csv": "1", "more/old.csv": "2" }));
+  });
+  after(() => Promise.all([pool.stop(), rm(folder, { recursive: true })]));
+
+  /** One program for many scripts, of which each task runs one: making a program takes longer than they do. */
+  async function programWith(names: readonly string[]) {
+    const text = `import pkgutil, runpy, sys\nif False: import ${names.map((name) => basename(name, ".py"))}
+runpy.run_path(sys.argv.pop(), run_name="__main__")`;
+    await writeFiles(folder, [["any.py", text]]);
+    const { bytes } = await buildProgram(join(folder, "any.py"), { files: join(folder, "files") });
+    const { programId } = await pool.load(bytes);
+    return async (name: string) => {
+      const region = inputRegion({ stdin: new Uint8Array(0), args: ["program", `/${basename(name)}`] });
+      const { kind, code, output, log } = await pool.run(programId, region, LIMITS);
+      expect([kind, code], Buffer.from(log).toString()).to.deep.equal(["halted", 0]);
+      const { stdout, files } = splitOutput(output);
+      const all = stdout.length > 0 ? [...files, ["stdout", stdout] as const] : [...files];
+      return all.map(([path, file]) => [path, Buffer.from(file)] as const);
+    };
+  }
+  const read = async <T>(name: string, as: (bytes: Buffer, path: string) => T) =>
+    Object.fromEntries((await run(name)).map(([path, bytes]) => [path, as(bytes, path)]));
+
+  describe("give the digits, pixels and cells that they give at home:", () => {
+    const examples = PUBLISHED.flatMap((source) => Object.entries(source.examples));
+    before(async () => {
+      for (const source of PUBLISHED) {
+        const found = parseTar(gunzipSync(await fetchFromPypi(source, {}))).filter(
+          ({ name }) => (name.split("/examples/")[1] ?? "") in source.examples,
+        );
+        await writeFiles(
+          folder,
+          found.map(({ name, data = "" }) => [basename(name), data]),
+        );
+      }
+      run = await programWith([...examples.map(([name]) => name), ...Object.keys(OWN)]);
+    });
+
+    for (const [name, digests] of examples) {
+      it(`${name}, as it is published`, async () => {
+        expect(await read(name, (bytes, path) => digestOf(content(path, bytes)).slice(0, 12))).to.deep.equal(digests);
+      });
+    }
+
+    for (const [name, printed] of Object.entries(OWN)) {
+      it(name, async () => {
+        expect(await read(name, String)).to.include({ stdout: `${printed}\n` });
+      });
+    }
+  });
+
+  describe("keep their habits:", () => {
+    before(async () => {
+      run = await programWith(["habits.py", "windows.py"]);
+    });
+
+    it("pools, folders, clocks and large integers", async () => {
+      expect(await read("habits.py", String)).to.deep.equal({ stdout: HABITS, "results/new.csv": "1" });
+    });
+
+    it("what a window would show last comes back, also where a function imports pyplot", async () => {
+      const widths = await read("windows.py", (png) => png.readUInt32BE(16));
+      expect(widths).to.deep.equal({ "figure-1.png": 100, "figure-2.png": 200, "figure-3.png": 300, "image-1.png": 4 });
+    });
+  });
+});
