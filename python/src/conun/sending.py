@@ -1,6 +1,5 @@
 """Pickles a function and its inputs for another version of Python, and takes down what they need there."""
 
-import contextlib
 import dataclasses
 import functools
 import inspect
@@ -82,7 +81,9 @@ class Sender(cloudpickle.Pickler):  # type: ignore[misc]
             for module in sys.modules.get("random"), sys.modules.get("numpy.random"):
                 if getattr(module, name, None) is value:
                     return getattr, (module, name)
-            with contextlib.suppress(pickle.PicklingError):  # a method has no module
+            if isinstance(home := getattr(value, "__module__", None), str):
+                self._need(home)
+            elif type(value).__name__ == "ufunc":
                 self._need(pickle.whichmodule(value, name))  # type: ignore[attr-defined]
         return plainly(value)
 
