@@ -79,6 +79,8 @@ int main(int count, char **arguments) {
     return 0;
   } catch (const file_error &error) {
     std::cerr << error.name << " cannot be read.\n";
+  } catch (const std::bad_alloc &) {
+    std::cerr << "The memory is full: give the job --memory 1024 for ligands of 50 atoms, 2048 for 75, or make the box smaller.\n";
   } catch (const std::exception &error) {
     std::cerr << error.what() << '\n';
   }
