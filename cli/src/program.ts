@@ -1,4 +1,4 @@
-import { actions, commandLine } from "@conun/worker-node/cli";
+import { actions, commandLine, everyCommand } from "@conun/worker-node/cli";
 import { Argument, type Command, Option } from "commander";
 import { addDisputeCommands } from "./commands/dispute/commands.ts";
 import { addEconomyCommands } from "./commands/economy/commands.ts";
@@ -215,7 +215,15 @@ export function createProgram(signal: AbortSignal, serve?: ServeSubgraph, exit?:
   addEconomyCommands(program, act);
   addPayCommands(program, act);
 
+  for (const command of everyCommand(program)) {
+    if (command.options.some(({ long }) => long === "--arg")) command.configureOutput({ outputError: hintingAtArg });
+  }
   return program;
+}
+
+function hintingAtArg(error: string, write: (text: string) => void): void {
+  const [, option] = /unknown option '(.*)'/.exec(error) ?? [];
+  write(option ? `${error}If it is the program's, write --arg=${option}, and --arg again for its value.\n` : error);
 }
 
 function addInputs(command: Command): Command {

@@ -26,7 +26,7 @@ describe("arguments and exit codes", () => {
 
   for (const [what, argv, message] of [
     ["an unknown command", ["nonsense"], /unknown command/],
-    ["an unknown option", ["validate", PRIMES, "--nonsense"], /unknown option/],
+    ["an unknown option", ["validate", PRIMES, "--nonsense"], /unknown option.*--arg=--nonsense/s],
     ["a missing argument", ["validate"], /missing required argument/],
     ["a group without its verb", ["job"], /Usage/],
     ["too many arguments", ["validate", PRIMES, PRIMES], /too many arguments/],

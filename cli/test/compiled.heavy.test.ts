@@ -1,10 +1,11 @@
 // Fetches a compiler from PyPI and builds its libraries: two minutes the first time.
 import { readFile, writeFile } from "node:fs/promises";
+import { relative } from "node:path";
 import { expect } from "chai";
 import { writeFiles } from "../../sdk/src/node/packages/folders.ts";
 import { blocksOf } from "../../test/lib/documents.ts";
-import { start } from "../../test/lib/process.ts";
 import { conun, temporaryFolder } from "./lib/cli.ts";
+import { endOf, startDev } from "./lib/network.ts";
 
 describe("C and C++ from source", function () {
   this.timeout(1_800_000);
@@ -38,16 +39,22 @@ describe("C and C++ from source", function () {
       "inputs/a": "21",
       "inputs/b": "many",
     });
-    const args = ["dev", "--port", "0", "--storage-port", "0", "--output", "json"];
-    const network = start("cli/src/main.ts", args, { name: "dev", folder: path(), env: env() });
-    try {
-      await network.line();
-      await run("job", "map", path("main.cpp"), path("inputs"), "--out", path("out"), "--yes");
-    } finally {
-      await network.end("SIGINT");
-    }
+    const network = await startDev(1);
+    const map = ["job", "map", path("main.cpp"), path("inputs"), "--out", path("out"), "--yes"];
+    const { code, stderr } = await endOf(network.start("src/main.ts", map)).finally(network.stop);
+    expect(code, stderr).to.equal(0);
     const results = ["a", "b"].map((name) => readFile(path("out", name, "result"), "utf8"));
     expect(await Promise.all(results)).to.deep.equal(["42", "no number"]);
+  });
+
+  it("folders of headers are named from the working folder, or from that of the sources", async () => {
+    const main = "#include <one.h>\n#include <other.h>\nint main() { return ONE - OTHER; }";
+    await write({ "deep/er/main.c": main, "vendor/one.h": "#define ONE 1", "deep/er/own/other.h": "#define OTHER 1" });
+    const check = (flags: string) =>
+      conun(["program", "check", path("deep/er/main.c")], { ...env(), CONUN_CFLAGS: flags });
+    expect((await check("-Iown")).stderr).to.match(/'one.h' file not found.*CONUN_CFLAGS/s);
+    const { code, stderr } = await check(`-I ${relative(".", path("vendor"))} -Iown`);
+    expect(code, stderr).to.equal(0);
   });
 
   it("a mistake is told by its line", async () => {

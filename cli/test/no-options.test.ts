@@ -75,6 +75,26 @@ describe("work that is given no option", function () {
     expect(empty.stderr).to.match(/all 2 tasks that were run here wrote nothing[\s\S]*Post this job all the same/);
   });
 
+  it("a file that lacks is named, though cells fail before it; with it, the table has what is printed beside a picture", async () => {
+    const work = `const { n } = JSON.parse(text); if (!n) throw new Error("no n");
+      const files = require("fs");
+      files.writeFileSync("plot.svg", files.readFileSync("axes.svg"));
+      console.log(JSON.stringify({ twice: 2 * n }));`;
+    const map = [
+      "job",
+      "map",
+      await file("plot.js", READ + work),
+      await file("plots.csv", "n\n4\n"),
+      "--yes",
+      "--early",
+    ];
+    expect((await command(...map)).stderr).to.match(/with --rows objects, too, .*axes\.svg/s);
+    const files = ["--files", await file("axes.svg", "<svg/>")];
+    const { code, stderr } = await command(...map, ...files, "--out", path("plots"), "--join", path("plotted.csv"));
+    expect(code, stderr).to.equal(exitCode.ok);
+    expect(await text("plotted.csv")).to.contain(`n,twice,status\n4,8,"ok, in ${path("plots", "0.out")}"`);
+  });
+
   it("who says no to a long job that was computed here has its results", async () => {
     const limit = await file("limit", "200000000");
     const run = await refused("job", "run", PRIMES, "--input", limit);

@@ -11,8 +11,8 @@ import { createPool, type Pool } from "@conun/vm/pool";
 import { expect } from "chai";
 import { unzipSync } from "fflate";
 import { parseTar } from "nanotar";
-import { writeFiles } from "../src/node/packages/folders.ts";
 import { digestOf } from "../src/node/packages/download.ts";
+import { writeFiles } from "../src/node/packages/folders.ts";
 import { fetchFromPypi } from "../src/node/packages/pypi.ts";
 
 /** Examples of packages, with the digests of what they print, and of their files' {@link content}. */

@@ -190,7 +190,10 @@ export const sdkErrors = {
       "Connect to the Internet once, or install the engine's package.",
     ],
     PACKAGE_MISSING: ["A package cannot be fetched.", "Connect to the Internet once, or set CONUN_PYPI_INDEX."],
-    COMPILE_FAILED: ["The sources do not compile.", "Mend them where the message says."],
+    COMPILE_FAILED: [
+      "The sources do not compile.",
+      "Mend them where the message says. CONUN_CFLAGS=-IFOLDER names a folder of headers.",
+    ],
     CACHE_UNWRITABLE: ["The cache cannot be written.", "Make room on the disk."],
     FILES_UNREADABLE: [
       "A folder that a program is to have with it cannot be packed.",

@@ -12,6 +12,7 @@ import type { InputRows } from "./inputs/reading.ts";
 import { jobFile } from "./job-file.ts";
 import { ResultColumns } from "./result-columns.ts";
 import { checkFolder, outcome, type ResultFolder } from "./results.ts";
+import { printedIn } from "./task-files.ts";
 
 /** Bytes of an output that stand in a cell; spreadsheets take 32,767 characters. */
 const CELL_BYTES = 32_000;
@@ -114,9 +115,11 @@ async function* linesOf(
   for await (const { cells, output, status } of rows()) yield lineOf([...cells, ...spread.cellsOf(output), status]);
 }
 
-/** An output as text; where it is long, no text, or a folder of files, the status says where it is. */
-async function outputAt(path: string): Promise<{ readonly output: string } | { readonly status: string }> {
+/** What a task printed, as text; where that is long or no text, or there are files too, the status says where it is. */
+async function outputAt(path: string): Promise<{ readonly output?: string; readonly status?: string }> {
   const found = await stat(path);
+  const printed = found.isDirectory() ? await printedIn(path) : undefined;
+  if (printed !== undefined) return { ...(await outputAt(printed)), status: `ok, in ${path}` };
   const bytes = found.isFile() && found.size <= CELL_BYTES ? await readFile(path) : undefined;
   const isText = bytes !== undefined && isUtf8(bytes) && !bytes.includes(0);
   return isText ? { output: bytes.toString().replaceAll("\r\n", "\n").trimEnd() } : { status: `ok, in ${path}` };

@@ -9,6 +9,7 @@ import { LONG_STEPS, showMeasuring } from "./measuring.ts";
 import { estimateOptions, type JobOptions } from "./options.ts";
 import { isLarge } from "./preparing.ts";
 import { outcome } from "./results.ts";
+import { describeFailures } from "./warnings.ts";
 
 /** Rows that are tried as cells: one bad row, or one that a filter drops, says nothing of the form. */
 const TRIED_ROWS = 4;
@@ -44,10 +45,15 @@ export async function findRowForm(
   const { inForm } = inputs;
   if (inForm === undefined) return { inputs };
   const { limits } = estimateOptions(options);
+  /** The first form with which a row has failed, by the program's words. */
+  const failed = new Map<string, RowForm>();
   /** @param more Its limits. A row that is still at work when they end it has been read. */
-  const works = async (row: TaskInput, more: EstimateOptions["limits"]): Promise<boolean> => {
+  const works = async (row: TaskInput, form: RowForm, more: EstimateOptions["limits"]): Promise<boolean> => {
     const asked = { limits: more, onMeasuring: showMeasuring(context), signal };
-    const [result] = (await conun.estimate(program, [row], asked)).measured?.results ?? [];
+    const { measured } = await conun.estimate(program, [row], asked);
+    const words = describeFailures(measured);
+    if (words !== undefined && !failed.has(words)) failed.set(words, form);
+    const [result] = measured?.results ?? [];
     return result === undefined || (outcome(result) === "ok" && result.output.length > 0);
   };
   const found = await doing(
@@ -57,11 +63,12 @@ export async function findRowForm(
     async () => {
       // Briefly: the usual form must not cost a long task twice.
       const brief = { ...limits, steps: LONG_STEPS, seconds: undefined };
-      for (const row of await firstRows(inputs, TRIED_ROWS)) if (await works(row, brief)) return undefined;
+      for (const row of await firstRows(inputs, TRIED_ROWS)) if (await works(row, "cells", brief)) return undefined;
       for (const [form, how] of FORMS) {
         const other = await inForm(form).catch(unlessUnfit);
         if (other === undefined) continue;
-        for (const row of await firstRows(other, 1)) if (await works(row, limits)) return { inputs: other, form, how };
+        for (const row of await firstRows(other, 1))
+          if (await works(row, form, limits)) return { inputs: other, form, how };
       }
       return undefined;
     },
@@ -69,6 +76,8 @@ export async function findRowForm(
   if (found === undefined) {
     const note = cellsNote(inputs.rows.columns);
     if (inputs.notes.includes(note)) out.note(note);
+    // The form that it wants may have failed for another reason, which the cells never come to.
+    for (const [words, form] of failed) if (form !== "cells") out.note(`with --rows ${form}, too, ${words}`);
     return { inputs };
   }
   out.note(

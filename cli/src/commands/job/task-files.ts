@@ -1,4 +1,4 @@
-import { mkdir } from "node:fs/promises";
+import { mkdir, readdir } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { FormatError } from "@conun/vm";
 import { type TaskFiles, taskFiles } from "@conun/vm/pack";
@@ -6,6 +6,15 @@ import { writeNamed } from "../../files.ts";
 
 /** What a task printed, in its folder of files. */
 const STDOUT = "stdout";
+
+/** The file in a task's folder that has what it printed; undefined if there is none. */
+export async function printedIn(folder: string): Promise<string | undefined> {
+  const entries = await readdir(folder, { withFileTypes: true });
+  const files = new Set(entries.filter((entry) => entry.isFile()).map(({ name }) => name));
+  let found: string | undefined;
+  for (let name = STDOUT; files.has(name); name = `_${name}`) found = join(folder, name);
+  return found;
+}
 
 /** Why files in a task's output come back in one piece with what it printed; undefined if they do not. */
 export function whyUnreadable(output: Uint8Array): string | undefined {

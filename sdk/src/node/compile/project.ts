@@ -1,5 +1,5 @@
 import { readdir, readFile, stat } from "node:fs/promises";
-import { basename, dirname, join, posix, resolve, sep } from "node:path";
+import { basename, dirname, join, posix, relative, resolve, sep } from "node:path";
 import { IS_SOURCE, type Sources } from "./objects.ts";
 
 const INCLUDE = /^[ \t]*#[ \t]*include[ \t]*"([^"\n]+)"/gm;
@@ -20,8 +20,16 @@ export async function projectAt(path: string): Promise<Sources | undefined> {
   if (found === undefined || (found.isFile() && !IS_SOURCE.test(path))) return undefined;
   const folder = resolve(found.isFile() ? dirname(path) : path);
   const files = found.isFile() ? await withCompanions(folder, basename(path)) : await allIn(folder);
-  const flags = [...HEADERS.map((one) => `-I${one}`), ...(process.env.CONUN_CFLAGS?.match(/\S+/g) ?? [])];
+  const flags = [...HEADERS.map((one) => `-I${one}`), ...ownFlags(folder)];
   return files.length === 0 ? undefined : { folder, files, flags, vectors: flags.includes("-msimd128") };
+}
+
+/** The compiler runs in the sources' folder; whoever names one of headers may mean it from where they are, too. */
+function ownFlags(folder: string): string[] {
+  const flags = process.env.CONUN_CFLAGS?.replace(/(^|\s)-I\s+/g, " -I").match(/\S+/g) ?? [];
+  return flags.flatMap((flag) =>
+    flag.startsWith("-I") ? [`-I${relative(folder, flag.slice(2)) || "."}`, flag] : flag,
+  );
 }
 
 async function allIn(folder: string): Promise<string[]> {
