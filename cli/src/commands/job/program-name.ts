@@ -1,7 +1,7 @@
 import { existsSync } from "node:fs";
 import { readFile } from "node:fs/promises";
 import { basename, join, resolve } from "node:path";
-import { conunPaths, writePrivate } from "@conun/sdk/node";
+import { conunPaths, recipes, writePrivate } from "@conun/sdk/node";
 
 /** Keeps on this machine what a job's program is called: the chain knows its id alone. @param given As it was typed. */
 export async function rememberProgram(jobId: string, given: string): Promise<void> {
@@ -20,6 +20,7 @@ export async function shareProgram(earlier: string, jobId: string): Promise<void
 
 function nameOf(given: string): string {
   if (existsSync(given)) return basename(resolve(given));
+  if (recipes().some(({ name }) => name === given)) return given;
   const url = /^https?:\/\//.test(given) ? URL.parse(given) : null;
   return url === null ? "script as text" : basename(url.pathname) || url.host;
 }
