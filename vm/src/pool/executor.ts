@@ -47,7 +47,7 @@ async function answer({ kind, payload }: Frame): Promise<Uint8Array> {
   if (kind === Kind.load) return load(decodeLoad(payload));
   if (kind === Kind.pin || kind === Kind.identify || kind === Kind.pinCode) {
     const { answerPin } = await import("./pinning.ts");
-    return answerPin({ kind, payload });
+    return answerPin({ kind, payload }, collectGarbage);
   }
   if (kind === Kind.lower) return await lowerProgram(payload.subarray(0, 32), payload.subarray(32));
   if (kind === Kind.replay) return await replay(payload);

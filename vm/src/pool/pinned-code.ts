@@ -1,5 +1,5 @@
 // All scripts of an engine are the same program but for what they begin with, and nearly all the time of pinning goes into the code.
-import { type ProgramId, toBytes, toHex } from "../formats/bytes.ts";
+import { concat, type ProgramId, toBytes, toHex } from "../formats/bytes.ts";
 import { idOfRoot, programId } from "../formats/program.ts";
 import { codeRoot, imageRootOf } from "../machine/image.ts";
 import type { Layout } from "../machine/lower/layout.ts";
@@ -11,6 +11,7 @@ import { segmentProblems } from "../validate-module.ts";
 import { WITH_VECTORS } from "../vectors/section.ts";
 import { checkModule } from "../wasm/check.ts";
 import { decode } from "../wasm/decode.ts";
+import { dataPieces } from "../wasm/encode.ts";
 import { WasmError } from "../wasm/error.ts";
 import { type Initial, isVariable, withInitial, withVariables } from "../wasm/initial.ts";
 import { MAX_PAGES, PINNED_SCALE } from "../wasm/limits.ts";
@@ -20,9 +21,11 @@ import {
   bodiesOf,
   bodyPieces,
   CODE_SECTION,
+  DATA_SECTION,
   GLOBAL_SECTION,
   headOf,
   lastCustomSection,
+  replacedPieces,
   replaceSections,
 } from "../wasm/sections.ts";
 import { type Module, V128 } from "../wasm/types.ts";
@@ -50,7 +53,7 @@ const segmentsOf = ({ dataLeaves, elementLeaves }: Layout): string => `${dataLea
 const NOTHING = new Uint8Array(0);
 
 /** What {@link pinCode} takes for each MB of code, roughly. */
-const FOR_A_MEGABYTE = { seconds: 0.6, memory: 19, disk: 2.5 } as const;
+const FOR_A_MEGABYTE = { seconds: 0.9, memory: 18, disk: 2.5 } as const;
 
 /** What it takes to pin a program's code, and the same for people. */
 export function pinningCost(program: Uint8Array): { readonly seconds: number; readonly words: string } {
@@ -61,29 +64,35 @@ export function pinningCost(program: Uint8Array): { readonly seconds: number; re
 }
 
 /** A program with all that its code knows of its data, and no more: where its passive segments begin. */
-export function withoutData(program: Uint8Array): Uint8Array {
+export const withoutData = (program: Uint8Array): Uint8Array => concat(piecesWithoutData(program));
+
+/** As {@link withoutData}, with its code not copied. */
+export function piecesWithoutData(program: Uint8Array): Uint8Array[] {
   const source = withSoundData(program);
-  if (source === undefined) return program;
+  if (source === undefined || source.data.length === 0) return [program];
   const hasPassiveElements = source.elements.some(({ mode }) => mode === "passive");
   const last = hasPassiveElements ? -1 : source.data.findLastIndex(({ mode }) => mode === "passive");
   const data = source.data.map((one, index) =>
     one.mode === "active" || index === last ? { ...one, bytes: NOTHING } : one,
   );
-  return withInitial(program, { ...source, data });
+  return replacedPieces(program, new Map([[DATA_SECTION, dataPieces(data)]]));
 }
 
 /**
  * A program's {@link PinnedCode}, as bytes. One with vectors among its globals has none: its forms differ in these.
  *
+ * @param collectGarbage Called between its stages, each of which leaves several times the code behind.
  * @throws ProgramRefused If the program will not run.
  */
-export function pinCode(program: Uint8Array): Uint8Array | undefined {
+export function pinCode(program: Uint8Array, collectGarbage?: () => void): Uint8Array | undefined {
   const { module, info } = pinWithoutId(program);
   if (lastCustomSection(module, WITH_VECTORS) && decode(program).globalTypes.some(({ type }) => type === V128)) {
     return undefined;
   }
+  collectGarbage?.();
   const decoded = decode(module, PINNED_SCALE);
   const lowered = orRefused(info, () => loweredOf(decoded));
+  collectGarbage?.();
   const empty = Uint8Array.of(0, Op.end);
   const bodies = bodyPieces(bodiesOf(module).map(() => empty));
   const data = decoded.data.map((one) => ({ ...one, bytes: NOTHING }));
@@ -92,6 +101,7 @@ export function pinCode(program: Uint8Array): Uint8Array | undefined {
     data,
   });
   const { exact, speculative } = formsToKeep(module);
+  collectGarbage?.();
   const kept = decoded.data.some(({ bytes }) => bytes.length > 0) ? withInitial(module, { ...decoded, data }) : module;
   return joinParts([joinParts([encodeJson(lowered), skeleton]), kept, exact, ...(speculative ? [speculative] : [])]);
 }

@@ -4,9 +4,9 @@ import { type PinnedProgram, ProgramRefused, pin } from "../pin.ts";
 import { encodeJson, encodePinned, type Frame, frameOf, Kind, splitParts } from "./frames.ts";
 import { identify, pinCode } from "./pinned-code.ts";
 
-export function answerPin({ kind, payload }: Frame): Uint8Array {
+export function answerPin({ kind, payload }: Frame, collectGarbage?: () => void): Uint8Array {
   try {
-    if (kind === Kind.pinCode) return frameOf(Kind.code, pinCode(payload) ?? new Uint8Array(0));
+    if (kind === Kind.pinCode) return frameOf(Kind.code, pinCode(payload, collectGarbage) ?? new Uint8Array(0));
     if (kind === Kind.pin) return answerOf(pin(payload));
     const [program, outline] = splitParts(payload) as [Uint8Array, Uint8Array];
     const known = identify(program, outline);

@@ -23,7 +23,7 @@ import { IdleProcesses } from "./idle-processes.ts";
 import { type Command, executorCommand, type Isolation } from "./isolation.ts";
 import { PausableTimer } from "./pausable-timer.ts";
 import { pinRequest } from "./pin-request.ts";
-import { pinningCost, withoutData } from "./pinned-code.ts";
+import { piecesWithoutData, pinningCost } from "./pinned-code.ts";
 import { ExecutorProcess, type Held, ProcessGone } from "./process.ts";
 import { startsQuickly, staysQuick } from "./quick-start.ts";
 
@@ -218,6 +218,8 @@ export class Pool {
     const { request, read } = pinRequest(program, kept);
     const { id: programId, info, module, forms } = await this.#pin(program, request, read, options);
     this.#pinned.set(programId, { module, forms });
+    // Given back at once: a collection would come only after a process has compiled the program, which takes the most.
+    if (kept && kept.length >= LARGE_BYTES) (kept.buffer as ArrayBuffer).transfer(0);
     return { programId, module, info };
   }
 
@@ -232,7 +234,7 @@ export class Pool {
     const apart = new Pool({ ...alike, size: 1 });
     this.#pinning.add(apart);
     try {
-      return await apart.#pin(program, () => framePieces(Kind.pinCode, [withoutData(program)]), readCode, {
+      return await apart.#pin(program, () => framePieces(Kind.pinCode, piecesWithoutData(program)), readCode, {
         ...options,
         timeoutMs,
       });

@@ -50,6 +50,11 @@ export type NewSection = ((out: Writer, old: Uint8Array) => void) | readonly Uin
  * byte for byte.
  */
 export function replaceSections(bytes: Uint8Array, sections: ReadonlyMap<number, NewSection>): Uint8Array {
+  return concat(replacedPieces(bytes, sections));
+}
+
+/** As {@link replaceSections}, in pieces: what stays is not copied. */
+export function replacedPieces(bytes: Uint8Array, sections: ReadonlyMap<number, NewSection>): Uint8Array[] {
   const pieces = [bytes.subarray(0, HEADER_BYTES)];
   const write = (id: number, old: Uint8Array): void => {
     const fill = sections.get(id);
@@ -70,7 +75,7 @@ export function replaceSections(bytes: Uint8Array, sections: ReadonlyMap<number,
     else pieces.push(bytes.subarray(start, end));
   }
   for (const id of added) write(id, new Uint8Array(0));
-  return concat(pieces);
+  return pieces;
 }
 
 /** A section of these contents. */
