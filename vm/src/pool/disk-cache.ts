@@ -35,6 +35,11 @@ export class DiskCache {
     return made;
   };
 
+  /** Whether there is a file for it, which is not read. */
+  has(key: string): Promise<boolean> {
+    return stat(this.#pathOf(key)).then(Boolean, () => false);
+  }
+
   async read(key: string): Promise<Uint8Array | undefined> {
     const path = this.#pathOf(key);
     const file = await readFile(path).catch(() => undefined);

@@ -1,5 +1,5 @@
-import { stat } from "node:fs/promises";
 import { join } from "node:path";
+import type { DiskCache } from "@conun/vm/pool";
 import { RUNTIME_FILES } from "../compile/embedded.ts";
 import { versionOf } from "../compile/runtime.ts";
 import { conunPaths } from "../paths.ts";
@@ -10,10 +10,8 @@ type Make = () => Promise<Uint8Array>;
 const PROGRAMS = { ending: "wasm", mostBytes: 256 * 2 ** 20 };
 const DEFAULT_FILES = { ending: "data", mostBytes: 2 ** 30 };
 
-const folder = (): string => join(conunPaths().cache, "programs");
-
-const keep = async ({ ending, mostBytes }: typeof PROGRAMS, key: string, make: Make): Promise<Uint8Array> =>
-  new (await import("@conun/vm/pool")).DiskCache(folder(), ending, mostBytes).keep(key, make);
+const cacheOf = async ({ ending, mostBytes }: typeof PROGRAMS): Promise<DiskCache> =>
+  new (await import("@conun/vm/pool")).DiskCache(join(conunPaths().cache, "programs"), ending, mostBytes);
 
 /** What the build depends on: not what is said of the program. */
 function keyOf({ sources, compile: pattern, except, flags, cxxFlags, vectors, files }: Recipe): string {
@@ -22,10 +20,10 @@ function keyOf({ sources, compile: pattern, except, flags, cxxFlags, vectors, fi
 }
 
 /** Whether this machine has built it. */
-export const isBuilt = (recipe: Recipe): Promise<boolean> =>
-  stat(join(folder(), `${keyOf(recipe)}.${PROGRAMS.ending}`)).then(Boolean, () => false);
+export const isBuilt = async (recipe: Recipe): Promise<boolean> => (await cacheOf(PROGRAMS)).has(keyOf(recipe));
 
-export const keepProgram = (recipe: Recipe, make: Make): Promise<Uint8Array> => keep(PROGRAMS, keyOf(recipe), make);
+export const keepProgram = async (recipe: Recipe, make: Make): Promise<Uint8Array> =>
+  (await cacheOf(PROGRAMS)).keep(keyOf(recipe), make);
 
-export const keepDefaultFile = (recipe: Recipe, make: Make): Promise<Uint8Array> =>
-  keep(DEFAULT_FILES, versionOf([keyOf(recipe), recipe.file?.default]), make);
+export const keepDefaultFile = async (recipe: Recipe, make: Make): Promise<Uint8Array> =>
+  (await cacheOf(DEFAULT_FILES)).keep(versionOf([keyOf(recipe), recipe.file?.default]), make);
