@@ -72,6 +72,11 @@ export interface LoadedProgram {
 /** Forms in which processes hold programs: compiled, or lowered for the interpreter. */
 type Form = typeof Kind.load | typeof Kind.lower;
 
+/** An ArrayBuffer of Node's; the web app's types, which read this file too, are older. */
+interface Detachable {
+  transfer(length: number): unknown;
+}
+
 /** A program that is ready to run. */
 type Ready = Pick<PinnedProgram, "module" | "forms">;
 
@@ -219,7 +224,7 @@ export class Pool {
     const { id: programId, info, module, forms } = await this.#pin(program, request, read, options);
     this.#pinned.set(programId, { module, forms });
     // Given back at once: a collection would come only after a process has compiled the program, which takes the most.
-    if (kept && kept.length >= LARGE_BYTES) (kept.buffer as ArrayBuffer).transfer(0);
+    if (kept && kept.length >= LARGE_BYTES) (kept.buffer as unknown as Detachable).transfer(0);
     return { programId, module, info };
   }
 
