@@ -1,4 +1,5 @@
 import { expect } from "chai";
+import { echo } from "../../../vm/test/lib/programs.ts";
 import { ReplayLoad } from "../../src/services/disputes/replay-load.ts";
 import { Drafts } from "../../src/services/work/drafts.ts";
 import { RefusalBook } from "../../src/services/work/refusal-book.ts";
@@ -17,11 +18,14 @@ function jobOf(id: string, held: number, resolver = RESOLVER): JobView {
 }
 
 /** One core, and a resolver that gives it the time for ten such results. */
-function loadOf(jobs: readonly JobView[], { busy = 0, enabled = false } = {}) {
+function loadOf(
+  jobs: readonly JobView[],
+  { busy = 0, enabled = false, program = new Uint8Array() as Uint8Array } = {},
+) {
   const [drafts, refusals] = [new Drafts(), new RefusalBook()];
   const load = new ReplayLoad({
     ...{ drafts, refusals, market: { jobs }, traces: { size: 1, busy }, config: { fleet: { enabled } } },
-    preparer: { known: () => ({ taskSeconds: 10, sample: { steps: STEPS } }) },
+    preparer: { known: () => ({ taskSeconds: 10, sample: { steps: STEPS }, material: { program } }) },
     timeOf: () => ({ floor: 9_000, longestQueue: undefined }),
   } as never);
   return { load, drafts, refusals };
@@ -41,6 +45,12 @@ describe("the load of replays", () => {
     expect(load.room(voted, 16)).to.deep.equal({ count: 16 });
     refusals.refused(job.id, refusal);
     expect(load.status()).to.deep.equal({ results: 10, seconds: 6_000, full: true });
+  });
+
+  it("counts the time in which a job's program is lowered", () => {
+    const job = jobOf("0x01", 0);
+    expect(loadOf([job]).load.room(job, 16)).to.deep.equal({ count: 10 });
+    expect(loadOf([job], { program: echo }).load.room(job, 16)).to.deep.equal({ count: 9 });
   });
 
   it("leaves none while all cores replay, unless seats compute", () => {
