@@ -37,8 +37,9 @@ describe("rewards for what a worker knew", function () {
   });
   afterEach(async function () {
     if (this.currentTest?.state === "failed") process.stderr.write(said.join(""));
-    said.length = 0;
     for (const worker of running) await stop(worker);
+    // Only now: what a worker says while it stops would be heard by the next test.
+    said.length = 0;
   });
   after(async () => {
     await bot?.close();
@@ -106,8 +107,8 @@ describe("rewards for what a worker knew", function () {
     await heard("opened a pledge");
     expect([await resting(BOT), await resting(WATCHER)]).to.deep.equal([[], [spec.bond / 2n]]);
     await stage.pass(QUARANTINE);
-    await until("the reward is paid", async () => (await held(WATCHER)) === spec.bond / 2n || undefined);
-    expect(await held(BOT)).to.equal(0n);
+    await heard("a reward was paid out");
+    expect([await held(BOT), await held(WATCHER)]).to.deep.equal([0n, spec.bond / 2n]);
   });
 
   it("a worker whose right result was refuted while it was away has its price, and the challenger nothing", async () => {
