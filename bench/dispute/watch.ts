@@ -60,7 +60,7 @@ export async function watchRows({ log }: { log(line: string): void }): Promise<R
       computer: new Computer(poolExecute(watching), 1),
       ...{ replay: poolReplay(watching), maxTaskSeconds: 300, log: createLog("silent") },
     });
-    const results = { outputs: async () => undefined };
+    const results = { leaves: async () => undefined };
     const watcher = new Inspector({ recomputer, storages, results, timeoutMs: 60_000 });
     let [running, looking] = [0, 0];
     for (let batch = 0n; batch < BigInt(BATCHES); batch++) {

@@ -77,6 +77,7 @@ export { Status, TrapReason, trapName } from "./trap.ts";
 export { treeDepth, verifyPath, zeroSubtree } from "./trees/binary.ts";
 export {
   CHUNK_BYTES,
+  ChunkTree,
   chunkCount,
   type RegionChunk,
   type RegionKind,

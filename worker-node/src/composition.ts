@@ -29,6 +29,7 @@ import { isBusy } from "./services/busy.ts";
 import { ClockWatch } from "./services/clock-watch.ts";
 import { Costs } from "./services/costs.ts";
 import { Answerer } from "./services/disputes/answerer.ts";
+import { Answers } from "./services/disputes/answers.ts";
 import { Asker } from "./services/disputes/asker.ts";
 import { Defence } from "./services/disputes/defence.ts";
 import { DisputeBudget } from "./services/disputes/dispute-budget.ts";
@@ -241,7 +242,7 @@ export function compose({
     ...{ ...shared, ...(modules.disputes === false ? { resolvers: [] } : {}), budget, defence, source },
     books: new GameBooks({ ...shared, rewards }),
     asker: new Asker({ ...shared, recomputer }),
-    answerer: new Answerer({ ...shared, defence, source }),
+    answerer: new Answerer({ ...shared, defence, source, answers: new Answers({ ...shared, source }) }),
   });
 
   const accountKeeper: AccountKeeper = new AccountKeeper({ ...shared, budget, disputes });

@@ -1,5 +1,4 @@
 import { type Client, cachedSource, type DisputeSource, getJobSpec, type JobId, type JobMaterial } from "@conun/sdk";
-import { leavesOf } from "@conun/sdk/storage";
 import type { ProgramId } from "@conun/vm";
 import type { Pool, TracedTask, TracePool } from "@conun/vm/pool";
 import type { MarketView } from "../chain/market-view.ts";
@@ -12,7 +11,7 @@ export interface DisputeSourceParts {
   readonly client: Client;
   readonly market: Pick<MarketView, "job">;
   readonly library: Pick<JobLibrary, "parts">;
-  readonly results: Pick<OwnResults, "outputs">;
+  readonly results: Pick<OwnResults, "leaves">;
   readonly pool: Pool;
   readonly traces: TracePool;
   readonly maxTaskSeconds: number;
@@ -38,10 +37,7 @@ export function disputeSource(parts: DisputeSourceParts): DisputeSource {
   };
   return {
     ...cachedSource(materialOf),
-    async leaves(ref) {
-      const outputs = await results.outputs(ref);
-      return outputs && leavesOf(outputs);
-    },
+    leaves: (ref) => results.leaves(ref),
     async run(material, { index, region: input }, { signal = parts.signal } = {}) {
       const job = { id: "", spec: material.spec };
       const own = { index: BigInt(index), input, timeoutSeconds: maxTaskSeconds, urgent: true };

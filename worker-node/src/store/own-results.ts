@@ -1,6 +1,6 @@
 import type { Client, Hex } from "@conun/sdk";
 import { decodeOutputsBundle, type OutputsBundle } from "@conun/sdk/storage";
-import { type AssignmentId, assignmentId } from "@conun/vm";
+import { type AssignmentId, assignmentId, type ResultLeaf } from "@conun/vm";
 import { Component } from "../component.ts";
 import type { Bundles } from "./bundles.ts";
 import type { Commitment, Journal } from "./journal.ts";
@@ -16,7 +16,7 @@ export interface Attempt {
 export interface OwnResultsParts {
   readonly client: Pick<Client, "chainId" | "deployment">;
   readonly journal: Pick<Journal, "find">;
-  readonly bundles: Pick<Bundles, "get">;
+  readonly bundles: Pick<Bundles, "get" | "leaves">;
 }
 
 /** Finds what this worker committed to by the place that it has on chain. */
@@ -36,5 +36,11 @@ export class OwnResults extends Component<OwnResultsParts> {
     const entry = this.commitment(attempt);
     const bundle = entry && (await this.parts.bundles.get(entry.bundle));
     return bundle && decodeOutputsBundle(bundle);
+  }
+
+  /** The leaves of {@link outputs}. */
+  async leaves(attempt: Attempt): Promise<readonly ResultLeaf[] | undefined> {
+    const entry = this.commitment(attempt);
+    return entry && this.parts.bundles.leaves(entry.bundle);
   }
 }

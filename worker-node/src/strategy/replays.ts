@@ -18,6 +18,8 @@ export interface Exposure {
   /** Seconds of a core that a task takes; undefined where none was timed. */
   readonly taskSeconds: number | undefined;
   readonly time: DefenceTime;
+  /** Of the inputs and outputs of each result; undefined where none was seen. */
+  readonly bytes?: number | undefined;
   /** Its program, and the seconds that a core takes to lower it; undefined where it is not at hand. */
   readonly program?: { readonly id: string; readonly seconds: number } | undefined;
 }
@@ -39,6 +41,9 @@ const FLOOR_SHARE = 0.5;
 /** A clock of fewer seconds is for trying things out: no chain that carries value includes a move in it for certain. */
 const PLAY_FLOOR = 60;
 
+/** Bytes a second that the main thread makes ready to be shown: it hashes them twice. */
+const HASHED = 40e6;
+
 const SLOWEST = Number(SLOWEST_STEPS);
 
 /**
@@ -57,12 +62,14 @@ function addedBy({ tasks, stepLimit, time }: Exposure): number {
 /**
  * Whether so many cores could answer games about all tasks of these results, begun at once; undefined if so. The games of a
  * job become due evenly, from the floor on: so it is enough to look at the moments at which those of one are all due.
- * No clock grows with the size of programs, and each core lowers them for itself: all of that has to fit into the floor.
+ * No clock grows with the size of programs, inputs or outputs, and more cores neither lower nor hash them sooner: all of that
+ * has to fit into the floor.
  */
 export function shortfallOf(exposures: readonly Exposure[], cores: number): Shortfall | undefined {
   const earnest = exposures.filter(({ time }) => time.floor >= PLAY_FLOOR);
   const programs = new Map(earnest.map(({ program }) => [program?.id, program?.seconds ?? 0]));
   const lowering = [...programs.values()].reduce((sum, seconds) => sum + seconds, 0);
+  const hashing = earnest.reduce((sum, { results, bytes = 0 }) => sum + (results * bytes) / HASHED, 0);
   const loads = earnest.map((one) => ({
     from: FLOOR_SHARE * one.time.floor,
     span: addedBy(one),
@@ -71,7 +78,7 @@ export function shortfallOf(exposures: readonly Exposure[], cores: number): Shor
   const dueBy = (moment: number): number =>
     loads.reduce(
       (sum, { from, span, seconds }) => sum + seconds * Math.min(1, Math.max(0, (moment - from) / span)),
-      lowering,
+      lowering + hashing,
     );
   return [...new Set(loads.flatMap(({ from, span }) => [from, from + span]))]
     .map((given) => ({ needed: dueBy(given), given }))

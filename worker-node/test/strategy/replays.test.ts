@@ -47,6 +47,11 @@ describe("what a worker can defend", () => {
     expect(shortfallOf(jobs("abcdefg"), 16)).to.deep.equal({ needed: 175, given: 150 });
   });
 
+  it("counts the hashing of each result's inputs and outputs, however many cores there are", () => {
+    const large = { time: { floor: 300, longestQueue: 30 * DAY }, bytes: 2 ** 30 };
+    expect([most(1, large), most(16, large)]).to.deep.equal([5, 5]);
+  });
+
   it("has no bound with the clocks of the local chain", () => {
     expect(shortfallOf([open(1e6, { time: { floor: 10, longestQueue: undefined } })], 1)).to.equal(undefined);
   });

@@ -1,4 +1,5 @@
 import {
+  type ChunkTree,
   type CodeChunk,
   codeChunk,
   type Image,
@@ -60,29 +61,29 @@ export const spareIndex = (): number => 2 ** 30 + (toNumber(randomBytes(4)) % 2 
  * @param tree Of the batch's leaves, as it was revealed.
  * @param leaves In the order of their tasks.
  * @param position A position beyond the leaves is answered by its path alone.
- * @param output The task's output; not looked at beyond the leaves.
+ * @param output The task's output, or its tree where many chunks are shown; not looked at beyond the leaves.
  */
 export function answerOutput(
   tree: ResultTree,
   leaves: readonly ResultLeaf[],
   position: number,
-  output: Uint8Array,
+  output: Uint8Array | ChunkTree,
   index: number,
 ): Answer {
   const path = tree.path(position).map(({ hash, sum }) => ({ hash: toHex(hash), sum }));
   const leaf = leaves[position];
   if (leaf === undefined) return { ...NOTHING, path };
-  return { ...NOTHING, leaf: leafFields(leaf), path, ...shown(regionChunk(output, index)) };
+  return { ...NOTHING, leaf: leafFields(leaf), path, ...shown(chunkOf(output, index)) };
 }
 
 /**
  * Answers a data request for a chunk of an input.
  *
- * @param region The task's input region.
+ * @param region The task's input region, or its tree.
  * @param taskPath Its root's path in the tasks tree (`taskPath`).
  */
-export function answerInput(region: Uint8Array, taskPath: readonly Uint8Array[], index: number): Answer {
-  return { ...NOTHING, taskPath: taskPath.map(toHex), ...shown(regionChunk(region, index)) };
+export function answerInput(region: Uint8Array | ChunkTree, taskPath: readonly Uint8Array[], index: number): Answer {
+  return { ...NOTHING, taskPath: taskPath.map(toHex), ...shown(chunkOf(region, index)) };
 }
 
 /** Answers a data request for a chunk of a program's code. */
@@ -92,6 +93,9 @@ export const answerCode = (image: Image, index: number): Answer => answerCodeChu
 export function answerCodeChunk(chunk: CodeChunk): Answer {
   return { ...NOTHING, program: toHex(chunk.program), ...shown(chunk) };
 }
+
+const chunkOf = (region: Uint8Array | ChunkTree, index: number): RegionChunk =>
+  "chunk" in region ? region.chunk(index) : regionChunk(region, index);
 
 function shown({ length, data, siblings }: RegionChunk): Pick<Answer, "length" | "data" | "siblings"> {
   return { length: BigInt(length), data: toHex(data), siblings: siblings.map(toHex) };

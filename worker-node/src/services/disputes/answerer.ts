@@ -1,12 +1,7 @@
 import {
   type Address,
-  type Answer,
   type AssignmentRef,
-  answerCodeChunk,
   answerDemand,
-  answerInput,
-  answerOutput,
-  batchRange,
   closeDemand,
   contractEvents,
   type Demand,
@@ -17,18 +12,14 @@ import {
   getAssignment,
   getDemandStatus,
   type Hex,
-  type JobMaterial,
   readContract,
   unlessDone,
 } from "@conun/sdk";
 import { lastAttempt } from "@conun/sdk/protocol";
-import { leavesOf } from "@conun/sdk/storage";
-import { resultTree } from "@conun/vm";
 import { Component } from "../../component.ts";
-import { tracedTask } from "../../runtime/dispute-source.ts";
-import type { Outcome } from "../../runtime/execute.ts";
 import { steadyNow } from "../../steady-time.ts";
 import type { Shared } from "../service.ts";
+import type { Answers, Asked } from "./answers.ts";
 import type { Defence } from "./defence.ts";
 
 const FROM = "demands-from";
@@ -46,38 +37,44 @@ interface Inbox {
 export class Answerer extends Component<
   Pick<
     Shared,
-    "client" | "clock" | "follower" | "log" | "market" | "notes" | "resolvers" | "results" | "signal" | "traces"
+    "client" | "clock" | "follower" | "log" | "market" | "notes" | "resolvers" | "signal" | "wake"
   > & {
     readonly source: DisputeSource;
     readonly defence: Defence;
+    readonly answers: Answers;
   }
 > {
   readonly #answering = new Set<Hex>();
   readonly #notBefore = new Map<Hex, number>();
   /** Data requests that wait for us no more, with the block at which that was seen, until that is deep. */
   readonly #overAt = new Map<Hex, number>();
+  /** Data requests that were answered, with the time until which they may be followed up. */
+  readonly #held = new Map<Hex, number>();
   readonly #inboxes = new Map<Address, Inbox>();
   #block = -1;
-  /** When the first answer is free of whoever may follow it up. Unix seconds. */
-  #heldUntil = Number.POSITIVE_INFINITY;
   #looking: Promise<void> | undefined;
   #answered = 0;
   /** Whether the last look left some for later. */
   #isFull = false;
-  /** What was revealed, while answers are made of it; by result. */
-  readonly #revealed = new Map<string, Promise<readonly Outcome[]>>();
 
   /** Data requests that were answered since the start. */
   get answered(): number {
     return this.#answered;
   }
 
+  /** Whether data requests were left for later, and there is room for them now. */
+  get isBehind(): boolean {
+    return this.#isFull && this.#answering.size < AT_ONCE;
+  }
+
   /** Whether a data request about a result waits for us. */
   isAsked({ jobId, batch, slot }: AssignmentRef): boolean {
+    return this.#waiting.some((one) => one.jobId === jobId && one.batch === batch && one.slot === slot);
+  }
+
+  get #waiting(): Asked[] {
     const open = [...this.#inboxes.values()].flatMap((inbox) => [...inbox.open.values()]);
-    return open.some(
-      (one) => !this.#overAt.has(one.id) && one.jobId === jobId && one.batch === batch && one.slot === slot,
-    );
+    return open.filter(({ id }) => !this.#overAt.has(id));
   }
 
   /** Has the next round look, although no block is new. */
@@ -89,7 +86,8 @@ export class Answerer extends Component<
   round(): void {
     const { clock, follower, log, signal } = this.parts;
     const { block } = follower.state;
-    const isDue = this.#isFull || this.#notBefore.size > 0 || clock.mined() > this.#heldUntil;
+    const isFree = [...this.#held].some(([id, until]) => clock.mined() > until && !this.#answering.has(id));
+    const isDue = this.#isFull || this.#notBefore.size > 0 || isFree;
     if (this.#looking !== undefined || (block === this.#block && !isDue)) return;
     this.#looking = this.#look()
       .then(() => {
@@ -105,8 +103,7 @@ export class Answerer extends Component<
 
   async #look(): Promise<void> {
     const { client, notes, resolvers, signal } = this.parts;
-    this.#heldUntil = Number.POSITIVE_INFINITY;
-    if (this.#answering.size === 0 && !this.#isFull) this.#revealed.clear();
+    const hurries = this.#isFull;
     this.#isFull = false;
     for (const resolver of resolvers) {
       const key = `${FROM}/${resolver.toLowerCase()}`;
@@ -117,6 +114,7 @@ export class Answerer extends Component<
         for (const [id, { log }] of open) if (log.blockNumber > rewoundTo) this.#drop(open, id);
         // What ended them may be among what is taken back.
         for (const [id, block] of this.#overAt) if (block > rewoundTo) this.#overAt.delete(id);
+        if (rewoundTo < Infinity) this.#held.clear();
         for (const event of events) if (event.name === "ChunkDemanded") open.set(event.id, event);
       }
       let next = reader.unsureFrom;
@@ -124,6 +122,8 @@ export class Answerer extends Component<
         const overAt = this.#overAt.get(id);
         if (overAt !== undefined && overAt < reader.unsureFrom) this.#drop(open, id);
         else next = Math.min(next, asked.log.blockNumber);
+        // No stake depends on those, and asking about each before every few answers would take longer and longer.
+        if (hurries && this.#held.has(id)) continue;
         if (overAt === undefined && !(await this.#consider(id, asked, resolver)))
           this.#overAt.set(id, reader.cursor?.block ?? 0);
       }
@@ -132,7 +132,8 @@ export class Answerer extends Component<
   }
 
   #drop(open: Inbox["open"], id: Hex): void {
-    for (const known of [open, this.#overAt, this.#notBefore]) known.delete(id);
+    for (const known of [open, this.#overAt]) known.delete(id);
+    this.#forget(id);
   }
 
   #inboxOf(address: Address, fromBlock: number | undefined): Inbox {
@@ -154,6 +155,7 @@ export class Answerer extends Component<
     if (this.#isFull) return true;
     const contract = { contract: "disputeGame", address: resolver } as const;
     const { state, until } = await readContract(client, contract, "demandStatus", [id], { signal });
+    this.#held.delete(id);
     // A node that lags does not know it yet.
     if (state === "none" && !this.parts.market.isDeep(asked.log.blockNumber)) return true;
     if ((state !== "open" && state !== "held") || !(await this.#isOurs(asked))) return this.#forget(id);
@@ -165,26 +167,28 @@ export class Answerer extends Component<
       );
       return this.#forget(id);
     }
-    if (state === "held" && clock.mined() <= Number(until)) {
-      this.#heldUntil = Math.min(this.#heldUntil, Number(until));
-      return true;
-    }
+    if (state === "held") this.#held.set(id, Number(until));
+    if (state === "held" && clock.mined() <= Number(until)) return true;
     if ((this.#notBefore.get(id) ?? 0) > steadyNow()) return true;
     this.#answering.add(id);
-    const doing = state === "open" ? this.#answer(id, asked, resolver) : this.#close(id, asked, resolver);
+    const doing = state === "open" ? this.#answer(asked, resolver) : this.#close(id, asked, resolver);
     void doing
       .catch((error) => {
         this.#notBefore.set(id, steadyNow() + RETRY_MS);
         if (!signal.aborted)
           log.warn({ ...placeOf(asked), error: describeError(error) }, "a data request is looked at again");
       })
-      .finally(() => this.#answering.delete(id));
+      .finally(() => {
+        this.#answering.delete(id);
+        if (this.#isFull) this.parts.wake();
+      });
     return true;
   }
 
-  /** Nothing can be done about a data request any more. */
+  /** A data request needs no answer any more. */
   #forget(id: Hex): false {
-    this.#notBefore.delete(id);
+    this.parts.answers.forget(id);
+    for (const known of [this.#held, this.#notBefore]) known.delete(id);
     return false;
   }
 
@@ -203,13 +207,13 @@ export class Answerer extends Component<
     return defence.covers({ owner: owner as Address, operator: operator as Address });
   }
 
-  async #answer(id: Hex, asked: Demand, resolver: Address): Promise<void> {
-    const { client, log, signal, source } = this.parts;
+  async #answer(asked: Asked, resolver: Address): Promise<void> {
+    const { answers, client, log, signal, source } = this.parts;
     const material = await source.job(asked.jobId, { signal });
-    const answer = await this.#shown(asked, material, signal);
+    const answer = await answers.to(asked, material, () => this.#waiting);
     const { receipt } = await answerDemand(client, { asked, spec: material.spec, answer, resolver, signal });
     this.#answered++;
-    this.#notBefore.delete(id);
+    this.#forget(asked.id);
     log.info({ ...placeOf(asked), tx: receipt.hash }, "answered a data request");
   }
 
@@ -222,50 +226,6 @@ export class Answerer extends Component<
       isDone: async () => (await getDemandStatus(client, { id, resolver, signal })).state !== "held",
     });
     log.info(placeOf(asked), "ended the wait for a data request that was answered");
-  }
-
-  async #shown(asked: Demand, material: JobMaterial, signal: AbortSignal): Promise<Answer> {
-    const { kind, index } = asked;
-    if (kind === "code") {
-      const trace = this.parts.traces.trace(tracedTask(material, new Uint8Array()));
-      return answerCodeChunk(await trace.code(index).finally(trace.close));
-    }
-    const { firstTask } = batchRange(material.spec, asked.batch);
-    const task = Number(firstTask + asked.position);
-    if (kind === "output") {
-      const results = await this.#resultsOnce(asked, material, signal);
-      const leaves = leavesOf({ firstTask: Number(firstTask), results });
-      const position = Number(asked.position);
-      return answerOutput(resultTree(leaves), leaves, position, results[position]?.output ?? new Uint8Array(), index);
-    }
-    const [[stored], { path }] = await Promise.all([
-      material.inputs.tasks(task, task + 1, { signal }),
-      material.inputs.proof(task, { signal }),
-    ]);
-    return answerInput(stored?.region ?? new Uint8Array(), path, index);
-  }
-
-  /** Chunks of one result are made of one reading, or one replay. */
-  #resultsOnce(asked: Demand, material: JobMaterial, signal: AbortSignal): Promise<readonly Outcome[]> {
-    const key = `${asked.jobId}/${asked.batch}/${asked.slot}/${asked.turn}`;
-    const results = this.#revealed.get(key) ?? this.#results(asked, material, signal);
-    this.#revealed.set(key, results);
-    results.catch(() => this.#revealed.delete(key));
-    const [oldest] = this.#revealed.keys();
-    if (this.#revealed.size > AT_ONCE && oldest !== undefined) this.#revealed.delete(oldest);
-    return results;
-  }
-
-  /** What was revealed: as it is kept here, or computed again. */
-  async #results(asked: Demand, material: JobMaterial, signal: AbortSignal): Promise<readonly Outcome[]> {
-    const { results, source } = this.parts;
-    const kept = await results.outputs(asked);
-    if (kept !== undefined) return kept.results;
-    const { firstTask, count } = batchRange(material.spec, asked.batch);
-    const stored = await material.inputs.tasks(Number(firstTask), Number(firstTask) + count, { signal });
-    const { run } = source;
-    if (run === undefined) throw new TypeError("the source runs no tasks");
-    return Promise.all(stored.map((task) => run(material, task, { signal })));
   }
 }
 

@@ -105,7 +105,7 @@ export class Disputes extends Component<DisputesParts> implements Service {
   round(): void {
     const { account, answerer, asker, budget, ledger, log, polling, verdicts } = this.parts;
     this.#keep();
-    if (steadyNow() >= this.#answeredAt + polling.strangersMs) {
+    if (answerer.isBehind || steadyNow() >= this.#answeredAt + polling.strangersMs) {
       this.#answeredAt = steadyNow();
       answerer.round();
     }

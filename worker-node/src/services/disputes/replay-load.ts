@@ -82,6 +82,7 @@ export class ReplayLoad extends Component<ReplayLoadParts> {
       stepLimit: Number(spec.limits.steps),
       taskSeconds: prepared?.taskSeconds,
       time,
+      bytes: prepared?.batchBytes,
       program: prepared && { id: spec.programId, seconds: loweringSeconds(prepared.material.program) },
     };
   }

@@ -1,6 +1,6 @@
 import { batchRange, firstWrong, type Hex, leafFields } from "@conun/sdk";
 import { lastAttempt } from "@conun/sdk/protocol";
-import { fetchOutputs, leavesOf } from "@conun/sdk/storage";
+import { fetchOutputs } from "@conun/sdk/storage";
 import { type ResultLeaf, type ResultTree, resultTree, toHex } from "@conun/vm";
 import { Component } from "../../component.ts";
 import type { OwnResults } from "../../store/own-results.ts";
@@ -22,7 +22,7 @@ export interface Finding {
 
 interface InspectorParts extends Pick<Shared, "storages" | "timeoutMs"> {
   readonly recomputer: Recomputer;
-  readonly results: Pick<OwnResults, "outputs">;
+  readonly results: Pick<OwnResults, "leaves">;
 }
 
 /** Compares results of others with what their tasks give here. */
@@ -97,8 +97,8 @@ export class Inspector extends Component<InspectorParts> {
     const mine = slot === undefined ? undefined : lastAttempt(batch, slot);
     if (slot === undefined || mine?.status !== "revealed") return undefined;
     const place = { jobId: job.id, batch: batch.batch, slot, turn: mine.turn };
-    const outputs = await this.parts.results.outputs(place);
-    return outputs && { leaves: new Map(leavesOf(outputs).entries()), coreSeconds: 0, steps: 0n };
+    const leaves = await this.parts.results.leaves(place);
+    return leaves && { leaves: new Map(leaves.entries()), coreSeconds: 0, steps: 0n };
   }
 
   /** The leaves as they were published with any of the equal results; undefined if none is to be had. */

@@ -19,6 +19,8 @@ export interface PreparedJob {
   readonly job: JobView;
   readonly material: Material;
   readonly sample: Sample;
+  /** Of the inputs and outputs of a batch, by that of the sample. */
+  readonly batchBytes: number;
   /** Wei that the first claim of a batch reserves: less for the last one, which may be shorter. */
   readonly worstCase: (batch: bigint) => bigint;
   /** Unix seconds. */
@@ -188,17 +190,20 @@ export class Preparer extends Component<
     await this.#requireKeeper(job, places);
     const cursor = firstBatchOf(job, account.operator, market.atWork);
     const run = async (idle: boolean) => {
-      const [task] = await this.tasks({ job, material }, cursor, signal);
+      const tasks = await this.tasks({ job, material }, cursor, signal);
+      const [task] = tasks;
       if (task === undefined) throw new RangeError(`batch ${cursor} has no tasks`);
-      return computer.run({ tasks: [task], signal, idle });
+      const sizes = tasks.map(({ input }) => input.length);
+      return { ...(await computer.run({ tasks: [task], signal, idle })), sizes };
     };
-    const { outcomes, coreSeconds } = await run(false);
+    const { outcomes, coreSeconds, sizes } = await run(false);
     const [outcome] = outcomes as [Outcome];
     const pauseMs = Math.max(RETIMING_MS, coreSeconds * 1000);
     return {
       ...{ job, material, postedAt, providerFee, cursor },
       worstCase: (batch) => (batch === last ? ofLast : full),
       sample: { seconds: coreSeconds, steps: outcome.steps, outputBytes: outcome.output.length },
+      batchBytes: sizes.reduce((sum, size) => sum + size + outcome.output.length, 0),
       taskSeconds: coreSeconds,
       time: async () => (await run(true)).coreSeconds,
       retiming: { at: steadyNow() + pauseMs, pauseMs },
