@@ -1,12 +1,16 @@
 import { isCall, type Move, type Order, type Sequence } from "../moves/move.ts";
 import { effectOf, isFind, type Judge } from "./judge.ts";
 
+/** Milliseconds after which a find is left as long as it is: one that is judged over many draws would take hours. */
+const PATIENCE_MS = 120_000;
+
 /** Cuts a find down until nothing can be left out of it. It keeps its effect, or it might become a lesser one that is known. */
 export async function shrink(judge: Judge, find: Sequence, effect: string): Promise<Sequence> {
+  const end = Date.now() + PATIENCE_MS;
   let best = find;
   for (let cut = true; cut; ) {
     cut = false;
-    for (let i = 0; ; ) {
+    for (let i = 0; Date.now() < end; ) {
       const smaller = [...simpler(best)][i];
       if (smaller === undefined) break;
       const score = await judge.play(smaller);
