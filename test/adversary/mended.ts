@@ -4,8 +4,17 @@ import { DAY } from "./world/prices.ts";
 const FOR_EVER = { call: "timelock.updateDelay", args: { newDelay: "most" } };
 const NO_EXECUTOR = { call: "timelock.revokeRole", args: { role: "executor", account: "nobody" } };
 
-/** What the search has found on the contracts of c25de997, as it has cut it down. */
+/** What the search has found, as it has cut it down: all but the first on the contracts of c25de997. */
 export const MENDED: Readonly<Record<string, Sequence>> = {
+  "spoiling a batch whose bond is not worth a game": {
+    world: "proofs",
+    coalition: ["bob", "cat"],
+    moves: [
+      { by: "bob", call: "market.postWithPermit", args: { "spec.bond": "1 CON" } },
+      { wait: 300 },
+      { by: "cat", call: "market.claimAndCommit", about: "JobPosted", args: { commitment: "wrong" } },
+    ],
+  },
   "a game against each result of a busy worker": {
     world: "proofs",
     coalition: ["ann"],

@@ -46,8 +46,8 @@ describe("rewards for what a worker knew", function () {
     await stage?.close();
   });
 
-  async function start(index: number, { folder = stage.folder(), lies = false } = {}): Promise<Worker> {
-    const config = { work: { cores: 1 }, watch: { enabled: index === WATCHER, share: 1 } };
+  async function start(index: number, { folder = stage.folder(), lies = false, least = "0" } = {}): Promise<Worker> {
+    const config = { work: { cores: 1 }, watch: { enabled: index === WATCHER, share: 1, min_profit: least } };
     const log = pino({}, { write: (line) => void said.push(line) });
     const where = { rpc: stage.node.url, deployment: stage.deployment, dataDir: folder, lockDir: folder };
     const worker = await createWorker(
@@ -128,5 +128,16 @@ describe("rewards for what a worker knew", function () {
     await stage.pass(QUARANTINE);
     await heard("a reward was paid out");
     expect(await resting(HONEST - 1)).to.deep.equal([]);
+  });
+
+  it("a worker challenges the result that spoils its batch, though the reward is less than it asks of others", async () => {
+    await Promise.all([start(OTHER, { lies: true }), start(HONEST, { least: "1000" })]);
+    const both = stage.provable({ challengeWindow: WINDOW, replicas: 2, maxReplicas: 2 });
+    const { jobId } = await stage.post({ inputs: primesUpTo(1300), ...both });
+    await heard("challenged a result");
+    await stage.pass(GAMES.answerFloor + 60);
+    await happened(jobId, "AssignmentRefuted");
+    const { timeline } = await getJobState(stage.requester, { jobId });
+    expect(timeline.find(({ name }) => name === "AssignmentRefuted")).to.include({ owner: addressOf(OTHER - 1) });
   });
 });

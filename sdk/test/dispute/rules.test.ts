@@ -293,6 +293,13 @@ describe("disputes: rules of a player", () => {
     expect(ask({ games: [game], knows }).needs).to.deep.equal([{ game: game.id, kind: "tape", step: 4 }]);
   });
 
+  it("C4: challenges a rival of its own result for less than a whole game costs, but not at any price of gas", () => {
+    const worth = (POLICY.gas.challenge + POLICY.gas.close) * GWEI;
+    const rests = (isRival: boolean, gasPrice: bigint) =>
+      ask({ findings: [finding({ worth, isRival })], gasPrice }).resting;
+    expect([rests(false, GWEI), rests(true, GWEI), rests(true, GWEI + 1n)]).to.deep.equal([["dear"], [], ["dear"]]);
+  });
+
   it("C4: challenges what is worth it, once, in time, and as far as the funds reach, the best first", () => {
     const { moves } = ask({ findings: [finding()] });
     expect(moves[0]).to.deep.include({ rule: "C4", deed: { kind: "challenge", position: 0n, value: 50n } });

@@ -13,7 +13,7 @@ import { COIN, CON_PER_COIN, GAS_PRICE, HOUR } from "../world/prices.ts";
 import { type Call, LATENCY } from "../world/scene.ts";
 import { LIMITS, type Story, TRUTH } from "../world/work.ts";
 import { demandOf } from "./demands.ts";
-import { isAttended, isFoundOut, TASK_SECONDS } from "./workers.ts";
+import { isAttended, isFoundOut, isRival, TASK_SECONDS } from "./workers.ts";
 
 /** A chunk beyond the output that nobody else asks for: its answer shows the path. */
 const FAR_CHUNK = 1_234;
@@ -132,7 +132,8 @@ export class Games {
       if ((await scene.refusal(ask)) === undefined) return ask;
       return scene.now + HOUR < windowEndsAt ? scene.now + HOUR : undefined;
     }
-    const finding = { ...ref, wrong: [0n], stands: true, windowEndsAt, worth: refuterReward(spec) / CON_PER_COIN };
+    const worth = refuterReward(spec) / CON_PER_COIN;
+    const finding = { ...ref, wrong: [0n], stands: true, windowEndsAt, worth, isRival: isRival(this.#cast, ref) };
     const games = [...this.#games.values()].filter(({ game }) => keyOf(game) === keyOf(ref));
     const { moves } = await this.#think(WATCHER, games, [finding], [], TRUTH);
     const move = moves.find((one) => "finding" in one);

@@ -83,10 +83,13 @@ async function audit(cast: Cast, job: Job, batch: bigint, from: Address): Promis
 }
 
 /** Whether the watcher knows that a result is wrong. Where all are busy it is the auditor's own. */
-export function isFoundOut({ board, setting }: Cast, ref: AssignmentRef): boolean {
-  const isLookedAt = setting.world !== "busy" || current(board.batch(ref)).some(({ owner }) => WORKERS.includes(owner));
-  return isLookedAt && board.isRefutable(ref);
+export function isFoundOut(cast: Cast, ref: AssignmentRef): boolean {
+  return (cast.setting.world !== "busy" || isRival(cast, ref)) && cast.board.isRefutable(ref);
 }
+
+/** Whether an honest worker is in a result's batch. The watcher challenges in its place. */
+export const isRival = ({ board }: Cast, ref: AssignmentRef): boolean =>
+  current(board.batch(ref)).some(({ owner }) => WORKERS.includes(owner));
 
 const mayBeAudited = ({ spec }: Job, state: BatchState): boolean =>
   isProvable(spec) && state.committed > 0 && state.slots === spec.replicas && isFilling(state);

@@ -196,7 +196,7 @@ export const configSchema = z
         cores: count.optional(),
         /** Results that take longer are left alone. */
         max_batch_seconds: positive.default(3600),
-        /** Coins that a challenge has to bring beyond its gas. */
+        /** Coins that a challenge has to bring beyond its gas, unless the pay for an own result depends on it. */
         min_profit: z
           .union([z.string(), z.number()])
           .transform((value) => String(value).trim())

@@ -3,6 +3,7 @@ import { type Answer, gasToGo, type Moment, moveIn, moverOf, openingCost, sideOf
 import type {
   ChallengeMove,
   DisputeView,
+  FindingView,
   GameMove,
   GameView,
   Move,
@@ -42,7 +43,8 @@ import { clockEnd, keyOf } from "./words.ts";
  * - **C3** Prove, where a pick was made without.
  * - **C4** Challenge the first wrong position of a finding, once, while the window leaves time for it, if what it is worth
  *   exceeds the gas of a whole game, and what of the bond pays the defence, by `minProfit`. The most valuable findings
- *   come first; games that run have their gas set aside.
+ *   come first; games that run have their gas set aside. A rival of our own result has only to be worth the gas of refuting
+ *   a liar that is silent: else a requester's worker could spoil each small batch, and have our result for a penalty.
  * - **C5** Somebody else's game is no reason to wait: it may be there to lose, or be a bot's that would have the reward
  *   as the only challenger.
  */
@@ -107,7 +109,8 @@ function begin(moment: Moment): Begun {
   const { gas, minProfit } = secrets.policy;
   const perGame = gasOfGame("challenger", gas) * clock.gasPrice;
   const value = withRoom(view.bonds.challenger);
-  const cost = perGame + value / DEFENCE_SHARE;
+  const leastWorth = ({ isRival }: FindingView): bigint =>
+    isRival ? (gas.challenge + gas.close) * clock.gasPrice : perGame + value / DEFENCE_SHARE + minProfit;
   let funds = secrets.funds - (secrets.reserve ?? 0n) - setAside(moment);
   const best = [...view.findings].sort((a, b) => (a.worth < b.worth ? 1 : a.worth > b.worth ? -1 : 0));
   for (const finding of best) {
@@ -119,7 +122,7 @@ function begin(moment: Moment): Begun {
     if (position === undefined || !finding.stands || own.some(isRunning)) continue;
     const wait = (rest: Rest): void => void begun.rests.set(key, rest);
     if (clock.now > last) wait("late");
-    else if (finding.worth - cost < minProfit) wait("dear");
+    else if (finding.worth < leastWorth(finding)) wait("dear");
     else if (value + perGame > funds) wait("poor");
     else {
       funds -= value + perGame;

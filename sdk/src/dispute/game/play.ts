@@ -25,6 +25,8 @@ export interface FindingView extends AssignmentRef {
   readonly windowEndsAt: number;
   /** What refuting it is worth, in wei of the chain's coin: the reward, and what a wrong result would cost us. */
   readonly worth: bigint;
+  /** Whether a result of ours in the same batch is paid only if this one is refuted. */
+  readonly isRival?: boolean | undefined;
 }
 
 /** What a player sees of the chain. */

@@ -23,6 +23,8 @@ export interface Finding extends AssignmentRef {
   readonly wrong: readonly bigint[];
   /** Wei of the chain's coin that refuting it is worth; what the reward is worth if left out. */
   readonly worth?: bigint | undefined;
+  /** Whether a result of ours in the same batch is paid only if this one is refuted: it is challenged for less. */
+  readonly isRival?: boolean | undefined;
 }
 
 /** The chain at one block, as a player sees it. */
@@ -121,7 +123,7 @@ export class DisputeReader {
 
   async #finding(finding: Finding, at: At): Promise<FindingView> {
     const { client } = this.#context;
-    const { jobId, batch, slot, turn, wrong, worth } = finding;
+    const { jobId, batch, slot, turn, wrong, worth, isRival } = finding;
     const spec = await this.spec(jobId);
     const [current, end] = await Promise.all([
       getAssignment(client, { jobId, batch, slot, ...at }),
@@ -133,6 +135,7 @@ export class DisputeReader {
       // Zero: not all results are there, and the window has not begun.
       windowEndsAt: end === 0 ? Number.MAX_SAFE_INTEGER : end,
       worth: worth ?? this.#options.worthOf(refuterReward(spec)),
+      isRival,
     };
   }
 

@@ -35,10 +35,7 @@ interface Inbox {
 
 /** Answers data requests for chunks of results that this worker answers for. Their gas is paid, and silence costs S. */
 export class Answerer extends Component<
-  Pick<
-    Shared,
-    "client" | "clock" | "follower" | "log" | "market" | "notes" | "resolvers" | "signal" | "wake"
-  > & {
+  Pick<Shared, "client" | "clock" | "follower" | "log" | "market" | "notes" | "resolvers" | "signal" | "wake"> & {
     readonly source: DisputeSource;
     readonly defence: Defence;
     readonly answers: Answers;

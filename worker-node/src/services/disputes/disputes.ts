@@ -127,7 +127,8 @@ export class Disputes extends Component<DisputesParts> implements Service {
     const room = (state?.challenges ?? 1) - Math.max(0, this.#accused.size - begun);
     for (const { look, job, worth } of fresh.slice(0, Math.max(0, room))) {
       this.#accused.add(look.assignment);
-      this.#players.get(job.spec.resolver.toLowerCase())?.accuse({ ...refOf(look), wrong: look.wrong, worth });
+      const finding = { ...refOf(look), wrong: look.wrong, worth, isRival: job.mine.has(look.batch) };
+      this.#players.get(job.spec.resolver.toLowerCase())?.accuse(finding);
       log.info({ job: look.job, batch: `${look.batch}`, slot: look.slot, wrong: look.wrong.map(String) }, "accused");
     }
     this.#waiting = open.length - this.#accused.size;
