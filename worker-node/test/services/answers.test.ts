@@ -26,7 +26,7 @@ const requests = (kind: string, positions = [2n, 0n, 1n]) =>
     positions.flatMap((position) =>
       [0n, 1n].map((batch) => {
         const id = `0x${kind}${batch}${position}${index}`;
-        return { id, jobId: "0x01", batch, slot: 0, turn: 0, kind, position, index } as Asked;
+        return { id, jobId: "0x01", batch, slot: 0, turn: 0, kind, position, index } as unknown as Asked;
       }),
     ),
   );
