@@ -48,6 +48,7 @@ import {
 import { expect } from "chai";
 import { parseEther, parseUnits } from "ethers";
 import { Bench, runAll } from "../../sdk/test/support/bench.ts";
+import { until } from "../lib/until.ts";
 
 const PROGRAM = readFileSync(new URL("../../examples/primes/primes.wasm", import.meta.url));
 const DAY = 86_400;
@@ -84,9 +85,9 @@ describe("four years of the token's economy", function () {
     await passTo((await getProposal(founder, { id })).closes + 1);
     const proposal = await getProposal(founder, { id });
     await queueProposal(founder, { proposal });
-    const { council, until } = await getVeto(founder);
-    expect(council).to.equal(founder.address);
-    expect(until).to.be.above(await now());
+    const veto = await getVeto(founder);
+    expect(veto.council).to.equal(founder.address);
+    expect(veto.until).to.be.above(await now());
     await vetoProposal(founder, { proposal, reason: "A test" });
     const [known] = await getProposals(founder, { known: [proposal] });
     expect(known?.state).to.equal("cancelled");
@@ -206,14 +207,14 @@ describe("four years of the token's economy", function () {
     const { timelock: from, research: to } = deployment;
     await bench.anvil.request("anvil_impersonateAccount", from);
     await bench.anvil.request("anvil_setBalance", from, "0xde0b6b3a7640000");
-    const until = (await now()) + MONTH;
+    const end = (await now()) + MONTH;
     for (const data of [
-      encodeCall("research", "approve", { id, until }),
-      encodeCall("research", "setCouncil", [founder.address as Address, until]),
+      encodeCall("research", "approve", { id, until: end }),
+      encodeCall("research", "setCouncil", [founder.address as Address, end]),
     ]) {
-      await founder.provider.waitForTransaction(
-        String(await bench.anvil.request("eth_sendTransaction", { from, to, data })),
-      );
+      const hash = String(await bench.anvil.request("eth_sendTransaction", { from, to, data }));
+      // ethers' `waitForTransaction` waits for a next block, for ever, where this one is mined between two of its looks.
+      await until("the decision is mined", async () => (await founder.provider.getTransactionReceipt(hash)) !== null);
     }
     await donate(founder, { id, amount: con("16") });
 

@@ -55,7 +55,7 @@ export async function sendCall<C extends ContractName>(
  * The events of one contract in a receipt: one of the SDK's, or a node's own as ethers gives it.
  *
  * @example
- * const receipt = await client.provider.waitForTransaction(hash);
+ * const receipt = await client.provider.getTransactionReceipt(hash);
  * if (receipt !== null) for (const { name } of eventsOf(client, "market", receipt)) console.log(name);
  */
 export function eventsOf<C extends ContractName>(
