@@ -1,7 +1,10 @@
 // Type-checks the root project and every package, two at a time.
 import { existsSync, globSync } from "node:fs";
 import { run } from "./lib/run.ts";
-import { at, bin, PROJECTS } from "./lib/workspace.ts";
+import { at, PROJECTS } from "./lib/workspace.ts";
+
+/** TypeScript 7 takes a fraction of the time. Whatever else reads types here needs the API of 6, which it lacks. */
+const TSC = at("node_modules", "typescript7", "bin", "tsc");
 
 const projects = ["", ...PROJECTS].filter(
   (folder) =>
@@ -14,7 +17,9 @@ const queue = [...projects];
 let failed = 0;
 async function work(): Promise<void> {
   for (let folder = queue.shift(); folder !== undefined; folder = queue.shift()) {
-    const { code, stdout, stderr } = await run(bin("tsc"), ["-p", at(folder), "--pretty", "false"]);
+    // With several threads each would check the same types again.
+    const args = [TSC, "-p", at(folder), "--pretty", "false", "--singleThreaded"];
+    const { code, stdout, stderr } = await run(process.execPath, args);
     const name = folder === "" ? "root" : folder;
     process.stdout.write(code === 0 ? `ok      ${name}\n` : `FAILED  ${name}\n${stdout}${stderr}`);
     if (code !== 0) failed++;

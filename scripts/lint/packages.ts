@@ -77,7 +77,7 @@ const PNPM_COMMANDS = new Set(
 export function manifestProblems(file: string, manifest: Manifest): string[] {
   const problems: string[] = [];
   for (const [name, version] of dependenciesOf(manifest)) {
-    const exact = /^\d+\.\d+\.\d+(-[\w.]+)?$/.test(version) || version === "workspace:*";
+    const exact = /^(npm:.+@)?\d+\.\d+\.\d+(-[\w.]+)?$/.test(version) || version === "workspace:*";
     if (!exact) problems.push(`${file}: ${name} is "${version}": give one exact version`);
   }
   for (const name of Object.keys(manifest.scripts ?? {})) {

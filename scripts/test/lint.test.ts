@@ -39,9 +39,10 @@ describe("lint: packages", () => {
   });
 
   it("stops version ranges, names of pnpm commands and a packageManager field", () => {
-    const good = { name: "x", dependencies: { a: "1.2.3", b: "workspace:*" }, scripts: { demo: "" } };
+    const good = { name: "x", dependencies: { a: "1.2.3", b: "workspace:*", c: "npm:a@2.0.0" }, scripts: { demo: "" } };
     expect(manifestProblems("package.json", good)).to.deep.equal([]);
     expect(manifestProblems("package.json", { ...good, dependencies: { a: "^1.2.3" } })).to.have.length(1);
+    expect(manifestProblems("package.json", { ...good, dependencies: { c: "npm:a@^2.0.0" } })).to.have.length(1);
     expect(manifestProblems("package.json", { ...good, scripts: { deploy: "" } })).to.have.length(1);
     expect(manifestProblems("package.json", { ...good, packageManager: "pnpm@12.0.0" })).to.have.length(1);
   });
