@@ -1,13 +1,14 @@
-// Builds what other scripts read, when it is out of date: `node scripts/prepare.ts contracts|subgraph|app ...`.
+// Builds what other scripts read, when it is out of date: `node scripts/prepare.ts contracts|subgraph|app|executor ...`.
 // Prints to stderr only, so that a script's standard output stays its own.
 import { createHash } from "node:crypto";
 import { existsSync, globSync, readFileSync, statSync, writeFileSync } from "node:fs";
 import { pathToFileURL } from "node:url";
+import { executorOfCheckout } from "../vm/src/pool/entry.ts";
 import { PACKED, packedProblem, readBuild, readPacked } from "./contracts/compiled.ts";
 import { withLock } from "./lib/lock.ts";
 import { main } from "./lib/main.ts";
 import { mustRun } from "./lib/run.ts";
-import { at, bin, ROOT } from "./lib/workspace.ts";
+import { at, bin, EXECUTOR, ROOT } from "./lib/workspace.ts";
 
 interface Product {
   readonly name: string;
@@ -140,11 +141,20 @@ export async function prepareApp(): Promise<void> {
   await prepare(APP);
 }
 
+/** Bundles the pool's executor where it is out of date: whatever runs from the sources then starts that one. */
+export async function prepareExecutor(): Promise<void> {
+  if (executorOfCheckout(at("vm", "src"), EXECUTOR) === EXECUTOR) return;
+  await (await import("./bundle/executor.ts")).bundleExecutor();
+  // Its process would stay as long as ours.
+  await (await import("esbuild")).stop();
+}
+
 /** What is built, by the name that scripts call it. */
 export const products: Readonly<Record<string, () => Promise<void>>> = {
   contracts: prepareContracts,
   subgraph: prepareSubgraph,
   app: prepareApp,
+  executor: prepareExecutor,
 };
 
 if (import.meta.url === pathToFileURL(process.argv[1] ?? "").href) {

@@ -7,7 +7,7 @@
 import { availableParallelism } from "node:os";
 import { parseArgs } from "node:util";
 import { main } from "./lib/main.ts";
-import { prepareApp, prepareArtifacts, prepareContracts, prepareSubgraph } from "./prepare.ts";
+import { prepareApp, prepareArtifacts, prepareContracts, prepareExecutor, prepareSubgraph } from "./prepare.ts";
 import { affected, notCovered } from "./suites/changed.ts";
 import { GETH_LANES } from "./suites/geth.ts";
 import { add, NOTHING, type Outcome, summaryLine } from "./suites/outcome.ts";
@@ -111,6 +111,7 @@ await main(async () => {
   const { rounds, options } = await readCommandLine();
   if (rounds === undefined) return 0;
   const suites = rounds.flat(2);
+  await prepareExecutor();
   if (suites.some(({ name }) => !WITHOUT_CONTRACTS.has(name))) await prepareContracts();
   if (suites.some(({ name }) => WITH_ARTIFACTS.has(name))) await prepareArtifacts();
   if (suites.some(({ name }) => name === "subgraph" || name === "app")) await prepareSubgraph();

@@ -1,42 +1,33 @@
-import { globSync, mkdirSync, renameSync, writeFileSync } from "node:fs";
-import { dirname } from "node:path";
+import { globSync, renameSync, writeFileSync } from "node:fs";
 import { stop } from "esbuild";
 import { withLock } from "../lib/lock.ts";
 import { ROOT } from "../lib/workspace.ts";
 import { contractSources, prepareContracts } from "../prepare.ts";
 import { amongPackages, bundleOf } from "./bundle.ts";
+import { bundleExecutor } from "./executor.ts";
 import { isUnchanged, type Stamp } from "./stamp.ts";
 
 /** Paths of what is made for a command. */
 interface Products {
   readonly file: string;
-  readonly executor: string;
   readonly stamp: string;
 }
 
-/**
- * The pool looks for its executor beside this module, which is told that it lies in vm/cache/: there is one that starts in a
- * tenth of the time that its sources take.
- */
+/** The pool looks for its executor beside this module, which is told that it lies in vm/cache/, with the bundled one. */
 const POOL_ENTRY = { source: "vm/src/pool/entry.ts", place: "vm/cache/entry.js" };
 
 /** Bundles a command from the sources into a file of cache/, whole or not at all, and stamps it. */
-export async function bundleCheckout(entry: string, { file, executor, stamp }: Products): Promise<void> {
+export async function bundleCheckout(entry: string, { file, stamp }: Products): Promise<void> {
   await withLock(`${stamp}.lock.db`, async () => {
     if (isUnchanged(stamp, ROOT)) return;
     await prepareContracts();
     const began = Date.now();
     if (process.stderr.isTTY) process.stderr.write("Building the command line: some seconds, once.\n");
     const places = amongPackages((path) => ["../package.json", path === POOL_ENTRY.source ? POOL_ENTRY.place : path]);
-    const made = await Promise.all([
-      bundleOf(entry, `${file}.new`, places),
-      bundleOf("vm/src/pool/executor.ts", `${file}.executor`, { format: "esm" }),
-    ]);
+    const made = await Promise.all([bundleOf(entry, `${file}.new`, places), bundleExecutor()]);
     const inputs = made.flatMap((bundle) => bundle.inputs);
     // Its process would stay as long as the command runs.
     await stop();
-    mkdirSync(dirname(executor), { recursive: true });
-    renameSync(`${file}.executor`, executor);
     renameSync(`${file}.new`, file);
     // The lock file stands for all dependencies.
     const own = inputs.filter((path) => !path.includes("node_modules/")).map((path) => path.replace(/ with \{.*/, ""));

@@ -1,16 +1,14 @@
 import { existsSync, rmSync } from "node:fs";
 import { createRequire } from "node:module";
-import { at, ROOT } from "../lib/workspace.ts";
+import { at, EXECUTOR, ROOT } from "../lib/workspace.ts";
 import { isUnchanged } from "./stamp.ts";
 
 /** Becomes a command of this checkout, as one script, which is bundled again when one of its sources has changed. */
 export async function runBundled(name: string, entry: string, servesApp: boolean): Promise<void> {
   const [file, stamp] = [at("cache", `${name}.cjs`), at("cache", `${name}.stamp`)];
-  const executor = at("vm", "cache", "executor.js");
   try {
-    if (!existsSync(file) || !existsSync(executor)) rmSync(stamp, { force: true });
-    if (!isUnchanged(stamp, ROOT))
-      await (await import("./checkout.ts")).bundleCheckout(entry, { file, executor, stamp });
+    if (!existsSync(file) || !existsSync(EXECUTOR)) rmSync(stamp, { force: true });
+    if (!isUnchanged(stamp, ROOT)) await (await import("./checkout.ts")).bundleCheckout(entry, { file, stamp });
     if (servesApp && !process.argv.includes("--help")) await (await import("../prepare.ts")).prepareApp();
   } catch (error) {
     process.stderr.write(`${error instanceof Error ? error.message : String(error)}\n`);

@@ -30,3 +30,6 @@ export function bin(name: string): string {
   if (!existsSync(path)) throw new Error(`${name} is not installed: run \`npx -y pnpm@12 install\``);
   return path;
 }
+
+/** The executor of the pool as one script, where the pool of a checkout looks for it. */
+export const EXECUTOR: string = at("vm", "cache", "executor.js");

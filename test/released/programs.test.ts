@@ -10,8 +10,8 @@ import { type Program, start } from "../lib/process.ts";
 function run(folder: string, name: string, command: readonly string[], options: { cwd?: string; env?: object } = {}) {
   const cwd = options.cwd ?? join(folder, name);
   mkdirSync(join(folder, name), { recursive: true });
-  const { PATH } = process.env;
-  const env = { PATH, HOME: folder, NO_COLOR: "1", ...options.env };
+  const { PATH, NODE_COMPILE_CACHE } = process.env;
+  const env = { PATH, NODE_COMPILE_CACHE, HOME: folder, NO_COLOR: "1", ...options.env };
   const child = spawn(command[0] ?? "", command.slice(1), { cwd, env, stdio: ["ignore", "pipe", "pipe"] });
   let said = "";
   for (const stream of [child.stdout, child.stderr]) {
