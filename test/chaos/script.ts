@@ -9,10 +9,9 @@ import { network } from "./faults/network.ts";
 import type { LogLine } from "./fleet/hub.ts";
 
 /** What ends the hub, and what happens around it: one of each at a time. */
-const LANES: readonly (readonly Fault[])[] = [
-  [...kills, ...keys],
-  [...machine, ...chain, ...network],
-];
+const ENDING: readonly Fault[] = [...kills, ...keys];
+const AROUND: readonly Fault[] = [...machine, ...chain, ...network];
+const LANES = [ENDING, AROUND];
 
 const PAUSE_SECONDS = 4;
 /** Seconds in which the log has to name what happened. */
@@ -37,6 +36,14 @@ export interface Direction {
 export async function play(cafe: Cafe, direction: Direction): Promise<ReadonlyMap<Fault, Account>> {
   const accounts = new Map<Fault, Account>(LANES.flat().map((fault) => [fault, { times: 0, said: undefined }]));
   await Promise.all(LANES.map((faults, lane) => follow(cafe, faults, direction.random(lane), direction, accounts)));
+  // A hub that was down meanwhile cannot name a fault: what it has to name happens again, with nothing beside it.
+  const random = direction.random(LANES.length);
+  for (const fault of AROUND) {
+    const account = accounts.get(fault) as Account;
+    if (fault.said === undefined || fault.mayPass || account.times === 0 || account.said !== undefined) continue;
+    const { heard } = await strike(cafe, fault, account, random, direction.tell);
+    await heard;
+  }
   return accounts;
 }
 
@@ -54,15 +61,26 @@ async function follow(
     if (due.length === 0) due = faults.filter((fault) => mayBe(fault, accounts.get(fault) as Account));
     const fault = pick(due, random);
     due = due.filter((one) => one !== fault);
-    const account = accounts.get(fault) as Account;
-    account.times++;
-    tell(fault.name);
-    const lines = cafe.listen();
-    await fault.strike(cafe, random);
-    if (fault.said !== undefined) listening.push(hear(account, fault.said, lines));
+    const { heard } = await strike(cafe, fault, accounts.get(fault) as Account, random, tell);
+    listening.push(heard);
     await sleep(PAUSE_SECONDS * 1000 * random());
   }
   await Promise.all(listening);
+}
+
+/** Lets a fault happen; `heard` resolves when the log has named it, or has had its time. */
+async function strike(
+  cafe: Cafe,
+  fault: Fault,
+  account: Account,
+  random: () => number,
+  tell: Direction["tell"],
+): Promise<{ readonly heard: Promise<void> }> {
+  account.times++;
+  tell(fault.name);
+  const lines = cafe.listen();
+  await fault.strike(cafe, random);
+  return { heard: fault.said === undefined ? Promise.resolve() : hear(account, fault.said, lines) };
 }
 
 /** Waits for the log to name a fault. */
