@@ -27,10 +27,10 @@ const WITH_ARTIFACTS = new Set(["solidity", "scenarios"]);
  */
 const ROUNDS: readonly (readonly (readonly string[])[])[] = [
   [
-    ["solidity", "contracts", "subgraph", "network-node"],
-    ["scripts", "vm", "onchain", "released", "examples", "app", "pay-node"],
+    ["solidity", "contracts", "subgraph", "network-node", "released"],
+    ["scripts", "vm", "onchain", "examples", "app", "pay-node"],
   ],
-  [["scenarios", "hosts"], ["worker-node"], ["sdk", "storage-node", "cli"]],
+  [["scenarios", "hosts"], ["worker-node", "storage-node"], ["sdk", "cli"]],
 ];
 
 type Lanes = readonly (readonly Suite[])[];
