@@ -30,7 +30,11 @@ const ROUNDS: readonly (readonly (readonly string[])[])[] = [
     ["solidity", "contracts", "subgraph", "network-node", "released"],
     ["scripts", "vm", "onchain", "examples", "app", "pay-node"],
   ],
-  [["scenarios", "hosts"], ["worker-node", "storage-node"], ["sdk", "cli"]],
+  [
+    ["scenarios", "hosts"],
+    ["worker-node", "storage-node"],
+    ["sdk", "cli"],
+  ],
 ];
 
 type Lanes = readonly (readonly Suite[])[];
