@@ -1,16 +1,14 @@
 import type { Fault } from "./faults/fault.ts";
 import type { LogLine } from "./fleet/hub.ts";
-import type { Account } from "./script.ts";
+import { type Account, isUnnamed } from "./script.ts";
 
 /** Characters of a cause that are shown. */
 const LONGEST = 160;
 
 /** Faults that happened and that the log did not name with what to do. */
 export function mute(accounts: ReadonlyMap<Fault, Account>): readonly string[] {
-  const isMute = ([fault, { times, said }]: readonly [Fault, Account]) => {
-    if (fault.said === undefined || times === 0) return false;
-    return said === undefined ? !fault.mayPass : causeAndRemedy(said).remedy === undefined;
-  };
+  const isMute = ([fault, account]: readonly [Fault, Account]) =>
+    account.said === undefined ? isUnnamed(fault, account) : causeAndRemedy(account.said).remedy === undefined;
   return [...accounts].filter(isMute).map(([{ name }]) => name);
 }
 

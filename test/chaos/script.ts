@@ -24,6 +24,11 @@ export interface Account {
   said: LogLine | undefined;
 }
 
+/** Whether a fault has happened that the log has to name, and did not. */
+export function isUnnamed(fault: Fault, { times, said }: Account): boolean {
+  return fault.said !== undefined && !fault.mayPass && times > 0 && said === undefined;
+}
+
 export interface Direction {
   /** From 0 to 1, the same for the same seed. */
   readonly random: (lane: number) => () => number;
@@ -40,7 +45,7 @@ export async function play(cafe: Cafe, direction: Direction): Promise<ReadonlyMa
   const random = direction.random(LANES.length);
   for (const fault of AROUND) {
     const account = accounts.get(fault) as Account;
-    if (fault.said === undefined || fault.mayPass || account.times === 0 || account.said !== undefined) continue;
+    if (!isUnnamed(fault, account)) continue;
     const { heard } = await strike(cafe, fault, account, random, direction.tell);
     await heard;
   }
