@@ -3,6 +3,7 @@ import type { Checker } from "../wasm/checker.ts";
 import { CLAUSE, type Code } from "../wasm/code.ts";
 import { encodeValue } from "../wasm/encode.ts";
 import { Op } from "../wasm/opcodes.ts";
+import type { RewrittenBody } from "../wasm/places.ts";
 import { type Body, EXNREF, type FuncType, type Module, VOID } from "../wasm/types.ts";
 import { Writer } from "../wasm/writer.ts";
 import { type Flight, zeroOf } from "./flight.ts";
@@ -15,12 +16,6 @@ export interface Surroundings {
   /** Index of a type, which is added if the module has none such. */
   readonly typeIndex: (type: FuncType) => number;
   readonly withPlaces: boolean;
-}
-
-export interface LoweredBody {
-  readonly bytes: Uint8Array;
-  /** Pairs: an offset behind the locals, and the offset in the module that the code there comes from. */
-  readonly places: readonly number[];
 }
 
 /** A block of the function as it was written. Blocks that are written here are counted from the function's own, 0. */
@@ -50,7 +45,7 @@ interface Frame {
  *
  * The last landing pad returns zeros, which no caller looks at.
  */
-export function lowerBody(func: number, checker: Checker, around: Surroundings): LoweredBody {
+export function lowerBody(func: number, checker: Checker, around: Surroundings): RewrittenBody {
   return new BodyLowering(func, checker, around).run();
 }
 
@@ -81,7 +76,7 @@ class BodyLowering {
     this.kept = this.code.op.includes(Op.rethrow) ? 0 : undefined;
   }
 
-  run(): LoweredBody {
+  run(): RewrittenBody {
     const { code, checker, out, flight } = this;
     const places: number[] = [];
     // Only this instruction means something else by the type of its operand.

@@ -3,6 +3,7 @@ import { typeOf } from "../wasm/check.ts";
 import type { Checker } from "../wasm/checker.ts";
 import type { Code } from "../wasm/code.ts";
 import { Op } from "../wasm/opcodes.ts";
+import type { RewrittenBody } from "../wasm/places.ts";
 import { F32, F64, type FuncType, I32, I64, type Module, V128, VECTOR_BLOCK, type ValType } from "../wasm/types.ts";
 import { isVector, type VectorOp, vectorOp } from "../wasm/vectors.ts";
 import { Writer } from "../wasm/writer.ts";
@@ -33,10 +34,7 @@ const STORES: Readonly<Record<number, number>> = { 8: 0x3c, 16: 0x3d, 32: 0x3e, 
 const BEYOND = 0xffff_ffff;
 const WORDS = 6;
 
-export interface LoweredBody {
-  readonly bytes: Uint8Array;
-  /** Pairs: an offset behind the locals, and the offset in the module that the code there comes from. */
-  readonly places: readonly number[];
+export interface LoweredBody extends RewrittenBody {
   /** Whether it had a vector anywhere, or calls what takes or gives one. */
   readonly hasVectors: boolean;
 }

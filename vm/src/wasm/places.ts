@@ -1,5 +1,12 @@
 import type { Module } from "./types.ts";
 
+/** A function's body that was written anew, locals included. */
+export interface RewrittenBody {
+  readonly bytes: Uint8Array;
+  /** Pairs: an offset behind the locals, and the offset in the module that the code there comes from. */
+  readonly places: readonly number[];
+}
+
 /** A module that was written anew. */
 export interface Rewritten {
   readonly bytes: Uint8Array;
