@@ -170,7 +170,8 @@ export function fd_read(fd: u32, vectors: u32, count: u32, done: u32): u32 {
 }
 
 export function fd_pread(fd: u32, vectors: u32, count: u32, place: u64, done: u32): u32 {
-  if (fd < descriptors.FIRST) return ESPIPE;
+  const stream = streamOf(fd);
+  if (stream != tree.NONE) return stream < descriptors.FIRST ? ESPIPE : none(done);
   const node = fileFor(fd, descriptors.READS);
   if (node == tree.NONE) return refusal;
   store<u32>(done, place > LARGEST ? 0 : scatter(node, <u32>place, vectors, count));
@@ -211,7 +212,8 @@ function swallow(vectors: u32, count: u32, done: u32): u32 {
 }
 
 export function fd_pwrite(fd: u32, vectors: u32, count: u32, place: u64, done: u32): u32 {
-  if (fd < descriptors.FIRST) return ESPIPE;
+  const stream = streamOf(fd);
+  if (stream != tree.NONE) return stream < descriptors.FIRST ? ESPIPE : swallow(vectors, count, done);
   const node = fileFor(fd, descriptors.WRITES);
   if (node == tree.NONE) return refusal;
   return place > LARGEST ? EFBIG : gather(node, <u32>place, vectors, count, done);
@@ -229,8 +231,14 @@ function gather(node: u32, from: u32, vectors: u32, count: u32, done: u32): u32 
   return OK;
 }
 
+/** In `/dev/null` every place is its beginning. */
 export function fd_seek(fd: u32, offset: i64, whence: u32, at: u32): u32 {
-  if (streamOf(fd) != tree.NONE) return ESPIPE;
+  const stream = streamOf(fd);
+  if (stream < descriptors.FIRST) return ESPIPE;
+  if (stream != tree.NONE) {
+    store<u64>(at, 0);
+    return OK;
+  }
   const node = descriptors.nodeOf(fd);
   if (node == tree.NONE) return EBADF;
   if (whence > 2) return EINVAL;
@@ -275,7 +283,7 @@ export function fd_filestat_set_times(fd: u32, _access: u64, _change: u64, _flag
 }
 
 export function fd_allocate(fd: u32, offset: u64, length: u64): u32 {
-  if (fd < descriptors.FIRST) return ESPIPE;
+  if (streamOf(fd) != tree.NONE) return ESPIPE;
   const node = fileFor(fd, descriptors.WRITES);
   if (node == tree.NONE) return refusal;
   if (offset > LARGEST || length > LARGEST - offset) return EFBIG;
@@ -284,7 +292,7 @@ export function fd_allocate(fd: u32, offset: u64, length: u64): u32 {
 }
 
 export function fd_filestat_set_size(fd: u32, size: u64): u32 {
-  if (fd < descriptors.FIRST) return ESPIPE;
+  if (streamOf(fd) != tree.NONE) return ESPIPE;
   const node = fileFor(fd, descriptors.WRITES);
   if (node == tree.NONE) return refusal;
   if (size > LARGEST) return EFBIG;

@@ -152,4 +152,16 @@ describe("files of packed programs", function () {
     expect(text(run(code).log)).to.equal("err");
     expect(print(code)).to.equal("out\nsmall null,stderr,stdin,stdout");
   });
+
+  it("/dev/null has places, at which it keeps nothing; a stream has none", () => {
+    const code = (name: string) => `
+      const fs = require("fs");
+      const fd = fs.openSync("/dev/${name}", "r+");
+      try {
+        console.log(fs.writeSync(fd, "abc", 5), fs.readSync(fd, Buffer.alloc(3), 0, 3, 5));
+      } catch {
+        console.log("refused");
+      }`;
+    expect(["null", "stderr"].map((name) => print(code(name)))).to.deep.equal(["3 0", "refused"]);
+  });
 });
