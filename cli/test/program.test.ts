@@ -101,6 +101,19 @@ describe("conun program", function () {
     expect(stderr).to.match(/warning: .*"12:00\.csv" is no name of a file\. Name files in \/out without colons/);
   });
 
+  it("check: runs a long task to its end, unless --steps says where to stop", async () => {
+    await writeFile(
+      folder.path("long.js"),
+      "const all = new Uint8Array(2 ** 20); for (let n = 0; n < 100000; n++) all.fill(n);",
+    );
+    const long = ["check", folder.path("long.js"), "--input", folder.path("long.js")];
+    const { code, stdout, stderr } = await run(...long);
+    expect(code, stderr).to.equal(exitCode.ok);
+    expect(Number(/ok, (\d+) steps/.exec(stdout)?.[1])).to.be.above(1e10);
+    expect(stderr).to.contain("Ctrl-C");
+    expect((await run(...long, "--steps", "1000")).stderr).to.match(/outOfSteps.*allow more with --steps/s);
+  });
+
   it("pack: one file that needs neither script nor folder", async () => {
     await mkdir(folder.path("files"));
     await writeFile(folder.path("files", "greeting"), "안녕");

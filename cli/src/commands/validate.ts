@@ -1,6 +1,6 @@
 import { conunPaths } from "@conun/sdk/node";
 import { ownWords } from "@conun/sdk/scripts";
-import { ProgramRefused, trapName } from "@conun/vm";
+import { ProgramRefused } from "@conun/vm";
 import { splitOutput } from "@conun/vm/pack";
 import { createPool } from "@conun/vm/pool";
 import { cliError } from "../errors.ts";
@@ -14,10 +14,7 @@ import { whyUnreadable, writeFiles } from "./job/task-files.ts";
 import { adviceOn } from "./program/advice.ts";
 import { usualPrice } from "./program/price.ts";
 import { readProgram, type SourceOptions } from "./program/source.ts";
-import { workOf } from "./vm/task.ts";
-
-/** Limits of a trial: those of `conun vm run`. */
-const LIMITS = { steps: 10_000_000_000, pages: 16_384, maxOutput: 2 ** 24 };
+import { runTrial, trapOf } from "./program/trial.ts";
 
 export interface CheckOptions extends SourceOptions {
   readonly input?: string;
@@ -36,7 +33,7 @@ export interface CheckOptions extends SourceOptions {
 export async function validateCommand(
   context: Context,
   path: string,
-  { input, expect, arg, out, steps = LIMITS.steps, ...source }: CheckOptions,
+  { input, expect, arg, out, steps, ...source }: CheckOptions,
 ): Promise<void> {
   const expected = expect === undefined ? undefined : await readNamed("expected output", expect);
   const stdin = input === undefined && expected === undefined ? undefined : await readInput(context.signal, input);
@@ -52,13 +49,8 @@ export async function validateCommand(
       context.out.result({ ok: false, path, problems }, lines.join("\n"));
       throw cliError("PROGRAM_REFUSED", `${path} does not run: ${problems.length} problem(s).`);
     });
-  const work = stdin && workOf(path, stdin, { ...LIMITS, steps, arg });
-  const ended = work && (await pool.run(programId, work.region, work.limits, { signal }));
-  const tried = ended && {
-    ...ended,
-    log: await ownWords(ended.log, bytes),
-    trap: ended.kind === "trapped" ? trapName(ended.code) : undefined,
-  };
+  const ended = stdin && (await runTrial(context, pool, { path, programId, stdin, arg, steps }));
+  const tried = ended && { ...ended, log: await ownWords(ended.log, bytes), trap: trapOf(ended) };
   const how = tried && outcome(tried);
   const output = tried?.output ?? new Uint8Array(0);
   const { stdout, ...left } = splitOutput(output);
@@ -98,10 +90,9 @@ export async function validateCommand(
     });
   }
   if (how !== "ok") {
+    const more = steps === undefined ? "cut the work into more inputs" : "allow more with --steps";
     const limited =
-      tried.trap === "outOfSteps"
-        ? "It did not end: look for a loop without end, try a smaller input, or allow more with --steps."
-        : undefined;
+      tried.trap === "outOfSteps" ? `It did not end: look for a loop without end, or ${more}.` : undefined;
     const hint = limited ?? adviceOn(words) ?? "Mend it where its words to standard error say, and check it again.";
     throw cliError("PROGRAM_FAILED", `${path} ended with ${how}.`, { hint });
   }

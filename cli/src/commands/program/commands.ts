@@ -22,7 +22,11 @@ export function addProgramCommands(program: Command, act: Actions<Context>): voi
     .option("--expect <file>", "fail unless it prints what this file holds")
     .option("--out <folder>", "where files are written that it leaves in /out")
     .option("--arg <text>", "argument of the program when it is run; repeat it for several", collect)
-    .option("--steps <n>", "step limit of the run; 10^10", whole(1, Number.MAX_SAFE_INTEGER))
+    .option(
+      "--steps <n>",
+      "step limit of the run; without it, the most that a task may have",
+      whole(1, Number.MAX_SAFE_INTEGER),
+    )
     .action(act(async () => (await import("../validate.ts")).validateCommand));
   addSourceOptions(group.command("pack"))
     .description("write a program with its files, or a script, as one .wasm file")

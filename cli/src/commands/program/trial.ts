@@ -1,0 +1,37 @@
+import { PROVABLE_STEPS } from "@conun/sdk/protocol";
+import { type ProgramId, trapName } from "@conun/vm";
+import type { ExecutedTask, Pool } from "@conun/vm/pool";
+import type { Context } from "../../globals.ts";
+import { workOf } from "../vm/task.ts";
+
+/** Those of `conun vm run`. With no more steps than these a large program starts quickly. */
+const SHORT = { steps: 10_000_000_000, pages: 16_384, maxOutput: 2 ** 24 };
+/** The step limit ends a task, however slow this machine is. */
+const NEVER_MS = 2 ** 31 - 1;
+
+export interface Trial {
+  readonly path: string;
+  readonly programId: ProgramId;
+  readonly stdin: Uint8Array;
+  readonly arg?: readonly string[] | undefined;
+  /** As many as a job's task may have, if left out. */
+  readonly steps?: number | undefined;
+}
+
+/** The name of the trap with which a task has ended, if any. */
+export const trapOf = ({ kind, code }: ExecutedTask): string | undefined =>
+  kind === "trapped" ? trapName(code) : undefined;
+
+/** Runs a program that the pool holds on one input, to its end. */
+export async function runTrial({ signal, out }: Context, pool: Pool, trial: Trial): Promise<ExecutedTask> {
+  const { path, programId, stdin, arg } = trial;
+  const run = (steps: number): Promise<ExecutedTask> => {
+    const { region, limits } = workOf(path, stdin, { ...SHORT, steps, arg });
+    return pool.run(programId, region, limits, { signal, timeoutMs: NEVER_MS });
+  };
+  if (trial.steps !== undefined) return run(trial.steps);
+  const short = await run(SHORT.steps);
+  if (trapOf(short) !== "outOfSteps") return short;
+  out.note("it takes more than 10^10 steps, and is run to its end: that may be minutes. Ctrl-C stops it");
+  return run(Number(PROVABLE_STEPS));
+}
