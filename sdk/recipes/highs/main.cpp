@@ -39,7 +39,7 @@ int main(int count, char **arguments) {
     }
   }
   if (highs.readModel(saveModel()) == HighsStatus::kError || highs.getNumCol() == 0) {
-    return refuse("The input is no model in the format LP or MPS.");
+    return refuse("The input is no model in the format LP or MPS. One that is compressed has to be unpacked first.");
   }
   if (highs.run() == HighsStatus::kError) return 1;
   std::printf("status %s\n", highs.modelStatusToString(highs.getModelStatus()).c_str());

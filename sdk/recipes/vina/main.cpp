@@ -80,7 +80,7 @@ int main(int count, char **arguments) {
   } catch (const file_error &error) {
     std::cerr << error.name << " cannot be read.\n";
   } catch (const std::bad_alloc &) {
-    std::cerr << "The memory is full: give the job --memory 1024 for ligands of 50 atoms, 2048 for 75, or make the box smaller.\n";
+    std::cerr << "The memory is full: make the box smaller, or --spacing wider.\n";
   } catch (const std::exception &error) {
     std::cerr << error.what() << '\n';
   }
