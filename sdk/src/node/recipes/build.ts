@@ -1,6 +1,4 @@
-import { promisify } from "node:util";
-import { gunzip } from "node:zlib";
-import { parseTar } from "nanotar";
+import { parseTarGzip } from "nanotar";
 import { failure } from "../../errors/failure.ts";
 import { compile } from "../compile/compile.ts";
 import { IS_SOURCE } from "../compile/objects.ts";
@@ -45,7 +43,7 @@ async function build(recipe: Recipe, following: Following): Promise<Uint8Array> 
   return withFolder(async (folder) => {
     const all = new Map<string, Uint8Array | string>();
     for (const { into, take = [""], ...file } of sources) {
-      for (const { name: path, data } of parseTar(await promisify(gunzip)(await fetchFromPypi(file, following)))) {
+      for (const { name: path, data } of await parseTarGzip(await fetchFromPypi(file, following))) {
         const inner = path.slice(path.indexOf("/") + 1);
         if (data !== undefined && take.some((start) => inner.startsWith(start))) all.set(`${into}/${inner}`, data);
       }
