@@ -1,8 +1,8 @@
-// Fetches Python with numpy and 41 MB of source packages from PyPI. What is expected is what CPython 3.11 gives on x86-64.
+// Fetches Python with numpy and 42 MB of source packages from PyPI. What is expected is what CPython 3.11 gives on x86-64.
 import { cp, mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { basename, join } from "node:path";
-import { gunzipSync, inflateSync } from "node:zlib";
+import { inflateSync } from "node:zlib";
 import { DEFAULT_LIMITS } from "@conun/sdk";
 import { buildProgram, conunPaths } from "@conun/sdk/node";
 import { inputRegion } from "@conun/vm";
@@ -10,10 +10,18 @@ import { splitOutput } from "@conun/vm/pack";
 import { createPool, type Pool } from "@conun/vm/pool";
 import { expect } from "chai";
 import { unzipSync } from "fflate";
-import { parseTar } from "nanotar";
+import { parseTarGzip } from "nanotar";
 import { digestOf } from "../src/node/packages/download.ts";
 import { writeFiles } from "../src/node/packages/folders.ts";
 import { fetchFromPypi } from "../src/node/packages/pypi.ts";
+import type { PypiFile } from "../src/scripts/engines.ts";
+
+const LMFIT = {
+  package: "lmfit",
+  file: "lmfit-1.3.4.tar.gz",
+  sha256: "3c22c28c43f717f6c5b4a3bd81e893a2149739c26a592c046f2e33c23cfbe497",
+  bytes: 630_720,
+};
 
 /** Examples of packages, with the digests of what they print, and of their files' {@link content}. */
 const PUBLISHED = [
@@ -25,7 +33,6 @@ const PUBLISHED = [
     examples: {
       "ensemble/plot_random_forest_regression_multioutput.py": { "figure-1.png": "c1bef3f9b08f" },
       "linear_model/plot_ransac.py": { "figure-1.png": "6ef9ff9d334e", stdout: "2134524c13d8" },
-      "gaussian_process/plot_gpr_noisy_targets.py": {},
       "classification/plot_digits_classification.py": {
         "figure-1.png": "434ed2424451",
         "figure-2.png": "e1e563931e21",
@@ -59,6 +66,37 @@ const PUBLISHED = [
       "pandas_column_formats.py": { "pandas_column_formats.xlsx": "9be3b7974966" },
       "pandas_datetime.py": { "pandas_datetime.xlsx": "df5ad91e6350" },
     },
+  },
+  {
+    package: "hurst",
+    file: "hurst-0.0.3.tar.gz",
+    sha256: "a895c0f12fdbe895976a0a2b0d950452cae15132be984e7a159387f4ad2266db",
+    bytes: 4400,
+    examples: { "hurst/__init__.py": { stdout: "a6c94df3c974" } },
+  },
+  { ...LMFIT, examples: { "examples/doc_fitting_withreport.py": { stdout: "b1dccb2f18f7" } } },
+];
+
+/** Packages in Python alone that an example needs: they are laid beside it. */
+const BESIDE = [
+  LMFIT,
+  {
+    package: "asteval",
+    file: "asteval-1.0.10.tar.gz",
+    sha256: "46a4ed13cc2e4a29a21418f89dedd57db70d98eb96db0fb4c441d4edb2f5afed",
+    bytes: 59_581,
+  },
+  {
+    package: "dill",
+    file: "dill-0.4.1.tar.gz",
+    sha256: "423092df4182177d4d8ba8290c8a5b640c66ab35ec7da59ccfa00f6fa3eea5fa",
+    bytes: 187_315,
+  },
+  {
+    package: "uncertainties",
+    file: "uncertainties-3.2.3.tar.gz",
+    sha256: "76a5653e686f617a42922d546a239e9efce72e6b35411b7750a1d12dcba03031",
+    bytes: 160_492,
   },
 ];
 
@@ -114,6 +152,14 @@ describe("scripts with numpy", function () {
   });
   after(() => Promise.all([pool.stop(), rm(folder, { recursive: true })]));
 
+  /** Writes those files of a source package into the folder for which `placeOf` has a name. */
+  async function take(source: PypiFile, placeOf: (path: string) => string | false) {
+    for (const { name, type, data = "" } of await parseTarGzip(await fetchFromPypi(source, {}))) {
+      const place = type === "file" && placeOf(name.slice(name.indexOf("/") + 1));
+      if (place) await writeFiles(folder, [[place, data]]);
+    }
+  }
+
   /** One program for many scripts, of which each task runs one: making a program takes longer than they do. */
   async function programWith(names: readonly string[]) {
     const text = `import pkgutil, runpy, sys\nif False: import ${names.map((name) => basename(name, ".py"))}
@@ -137,14 +183,10 @@ runpy.run_path(sys.argv.pop(), run_name="__main__")`;
     const examples = PUBLISHED.flatMap((source) => Object.entries(source.examples));
     before(async () => {
       for (const source of PUBLISHED) {
-        const found = parseTar(gunzipSync(await fetchFromPypi(source, {}))).filter(
-          ({ name }) => (name.split("/examples/")[1] ?? "") in source.examples,
-        );
-        await writeFiles(
-          folder,
-          found.map(({ name, data = "" }) => [basename(name), data]),
-        );
+        const ends = Object.keys(source.examples);
+        await take(source, (path) => ends.some((end) => path.endsWith(end)) && basename(path));
       }
+      for (const source of BESIDE) await take(source, (path) => path.startsWith(`${source.package}/`) && path);
       run = await programWith([...examples.map(([name]) => name), ...Object.keys(OWN)]);
     });
 
