@@ -51,6 +51,12 @@ class Receiving(unittest.TestCase):
         made = read(["own", __name__, "Watched", ["dict", "size", 1, "__array_interface__", 2]])
         self.assertEqual((type(made), vars(made)), (Watched, {"size": 1}))
 
+    def test_a_record_answers_to_no_name_that_libraries_obey(self):
+        values = ["dict", "x", 1, "__array_interface__", 2, "_repr_html_", 3]
+        for made in read(["Record", values, ["dict"]]), read(["Bunch", values]):
+            self.assertEqual(made.x, 1)
+            self.assertFalse(hasattr(made, "__array_interface__") or hasattr(made, "_repr_html_"))
+
     def test_what_is_no_data_is_unreadable(self):
         watched = ["own", __name__, "Watched", ["dict"]]
         for value in [

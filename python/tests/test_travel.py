@@ -6,6 +6,7 @@ import decimal
 import fractions
 import inspect
 import os
+import pickle
 import random
 import runpy
 import subprocess
@@ -13,6 +14,7 @@ import sys
 import tempfile
 import threading
 import unittest
+import urllib.parse
 import uuid
 from pathlib import Path
 
@@ -67,6 +69,12 @@ class Travel(unittest.TestCase):
         values += [now, now.date(), now.time(), now - now, decimal.Decimal("1.10"), fractions.Fraction(1, 3)]
         values += [collections.Counter("aab"), collections.OrderedDict(a=1), collections.deque([1], 2), uuid.uuid4()]
         self.assertEqual(repr(called(lambda one: one, values)), repr(values))
+
+    def test_a_librarys_tuple_keeps_its_names(self):
+        parts = pickle.loads(pickle.dumps(called(urllib.parse.urlsplit, "a://b/c")))
+        self.assertEqual((parts, parts.netloc, parts._fields[2]), (("a", "b", "/c", "", ""), "b", "path"))
+        self.assertRaisesRegex(AttributeError, "not its methods", lambda: parts.geturl())
+        self.assertEqual(called(numpy.linalg.slogdet, numpy.eye(2)).sign, 1)
 
     def test_tasks_draw_from_their_own_generators(self):
         for draw in random.random, numpy.random.normal:

@@ -15,6 +15,7 @@ from collections.abc import Callable
 from dataclasses import dataclass
 from typing import Any
 
+from .records import Bunch, record_of
 from .remote.making import library_value
 from .remote.objects import is_plain_own
 
@@ -29,6 +30,8 @@ MAKERS: dict[str, tuple[Callable[..., Any], list[Any]]] = {
     "deque": (collections.deque, [list, int | None]),
     "Counter": (collections.Counter, [dict]),
     "OrderedDict": (collections.OrderedDict, [dict]),
+    "Bunch": (Bunch, [dict]),
+    "Record": (record_of, [dict, dict]),
     "date": (datetime.date.fromisoformat, [str]),
     "time": (datetime.time.fromisoformat, [str]),
     "datetime": (datetime.datetime.fromisoformat, [str]),

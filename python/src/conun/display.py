@@ -13,7 +13,8 @@ class Display:
     def __init__(self, total: int, is_wanted: bool) -> None:
         with warnings.catch_warnings(action="ignore"):  # a notebook without widgets gets a bar of text
             from tqdm.auto import tqdm
-        has_bar = is_wanted and (sys.stderr.isatty() or type(sys.stderr).__module__.startswith("ipykernel"))
+        self._is_notebook = type(sys.stderr).__module__.startswith("ipykernel")
+        has_bar = is_wanted and (sys.stderr.isatty() or self._is_notebook)
         self._bar = tqdm(total=total, unit="result", disable=not has_bar)
         self._is_wanted, self._last_line = is_wanted, time.monotonic()
         self.standing = ""
@@ -31,8 +32,9 @@ class Display:
             self.note(self.standing)
 
     def make_room(self) -> None:
-        """For what the loop's body prints."""
-        self._bar.clear()
+        """For what the loop's body prints. A notebook shows that apart, and would store each clearing."""
+        if not self._is_notebook:
+            self._bar.clear()
 
     def close(self) -> None:
         self._bar.close()

@@ -55,8 +55,13 @@ def parts_of(value: Any, own: set[str]) -> tuple[Any, ...]:
             return "deque", list(value), value.maxlen
         case dict() if kind in (collections.Counter, collections.OrderedDict):
             return kind.__name__, dict(value)
+        case dict() if hasattr(kind, "__getattr__"):
+            return "Bunch", dict(value)
         case dict():
             return "dict", *[one for pair in value.items() for one in pair]
+        case tuple() if hasattr(kind, "_fields"):
+            further = {name: getattr(value, name) for name in getattr(kind, "_extra_fields", ())}
+            return "Record", dict(zip(kind._fields, value, strict=True)), further
         case tuple():
             return "tuple", *value
         case datetime.timedelta():
