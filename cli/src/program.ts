@@ -55,6 +55,11 @@ export function createProgram(signal: AbortSignal, serve?: ServeSubgraph, exit?:
     .description("a local network to develop against, until ctrl-C")
     .option("--workers <n>", "honest workers", whole(0, 16), 2)
     .option("--forgers <n>", "workers that forge results of jobs judged by proofs", whole(0, 16), 0)
+    .option(
+      "--memory <mib>",
+      "memory of one task up to which the honest workers take jobs, in MiB; 512",
+      whole(1, 4096),
+    )
     .option("--port <n>", "port of the chain", whole(0, 65535), 8545)
     .option("--storage-port <n>", "HTTP port of the storage service", whole(0, 65535), 8550)
     .option("--app-port <n>", "port of the web app; 8555, or a free one if that is taken", whole(0, 65535))

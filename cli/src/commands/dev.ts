@@ -15,6 +15,8 @@ import { conText, count, pairs } from "../output/output.ts";
 export interface DevOptions {
   readonly workers: number;
   readonly forgers: number;
+  /** MiB. */
+  readonly memory?: number;
   readonly port: number;
   readonly storagePort: number;
   /** Addresses that get CON, and coins for gas. */
@@ -45,6 +47,7 @@ export const devCommand =
     const {
       workers,
       forgers,
+      memory,
       port,
       storagePort,
       fund = [],
@@ -100,7 +103,8 @@ export const devCommand =
       const hireAll = (signal: AbortSignal) =>
         startTogether(stage, signal, [
           // Honest workers leave forgers some of each job: these are there to be found.
-          (signal) => hireCrew(market, applicants, { logLevel: "warn", shares: forgers > 0, signal }),
+          (signal) =>
+            hireCrew(market, applicants, { logLevel: "warn", shares: forgers > 0, memoryMiB: memory, signal }),
           async (signal) => (forgers === 0 ? undefined : startForgers(market, liars, { signal, onError })),
         ]);
       if (workers + forgers > 0)

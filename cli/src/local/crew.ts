@@ -42,6 +42,8 @@ export interface CrewOptions {
   readonly logLevel: "silent" | "warn" | "info";
   /** Whether each takes one batch at a time and leaves others the rest of a small job; no if left out. */
   readonly shares?: boolean;
+  /** Memory that a task may ask for; a worker's default if left out. */
+  readonly memoryMiB?: number | undefined;
   readonly signal: AbortSignal;
 }
 
@@ -51,8 +53,12 @@ export async function hireCrew(
   applicants: readonly Applicant[],
   options: CrewOptions,
 ): Promise<Crew> {
-  const { signal, shares = false } = options;
-  const work = { cores: 1, ...(shares ? { lookahead_seconds: ONE_BATCH } : {}) };
+  const { signal, shares = false, memoryMiB } = options;
+  const work = {
+    cores: 1,
+    ...(shares ? { lookahead_seconds: ONE_BATCH } : {}),
+    ...(memoryMiB === undefined ? {} : { max_memory_mib: memoryMiB }),
+  };
   const folder = temporaryFolder("conun-workers-");
   const workers: Worker[] = [];
   const stop = async (seconds = 0) => {

@@ -27,7 +27,7 @@ export interface DevNetwork {
   stop(): Promise<void>;
 }
 
-export async function startDev(workers: number, liars = 0): Promise<DevNetwork> {
+export async function startDev(workers: number, liars = 0, more: readonly string[] = []): Promise<DevNetwork> {
   const folder = await mkdtemp(join(tmpdir(), "conun-cli-dev-"));
   const path = (...parts: string[]) => join(folder, ...parts);
   const env = { CONUN_CONFIG_DIR: path("config"), CONUN_DATA_DIR: path("data"), TMPDIR: folder };
@@ -36,7 +36,7 @@ export async function startDev(workers: number, liars = 0): Promise<DevNetwork> 
     spawn(process.execPath, ["--conditions=conun-source", ...nodeOptions, join(CLI, script), ...args], options);
   const ports = ["--port", "0", "--storage-port", "0"];
   const crew = ["--workers", String(workers), "--forgers", String(liars)];
-  const dev = start("src/main.ts", ["dev", ...ports, ...crew, "--output", "json"]);
+  const dev = start("src/main.ts", ["dev", ...ports, ...crew, ...more, "--output", "json"]);
   const [line] = (await once(createInterface({ input: dev.stdout as NodeJS.ReadableStream }), "line")) as [string];
   const { rpc, storage, forgers } = JSON.parse(line) as Pick<DevNetwork, "rpc" | "storage" | "forgers">;
   const stop = async () => {

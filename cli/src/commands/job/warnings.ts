@@ -71,7 +71,10 @@ const CHANGES: Partial<Record<RefusalReason, readonly [what: string, todo: strin
     "its window is too long",
     "lower --batch-size or --steps: it has room for computing a batch again",
   ],
-  "memory-too-large": ["a task may use too much memory", "lower --memory"],
+  "memory-too-large": [
+    "a task may use too much memory",
+    "lower --memory, or have workers that allow more: `conun dev --memory`, or their `work.max_memory_mib`",
+  ],
   "output-too-large": ["a task may write too much", "lower --max-output"],
   "no-spare-replica": ["a single false result spoils a batch", "let --retries be 1 or more"],
   "resolver-not-accepted": ["they do not know who judges it", "leave --resolver out"],
