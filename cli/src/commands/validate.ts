@@ -93,7 +93,7 @@ export async function validateCommand(
     const more = steps === undefined ? "cut the work into more inputs" : "allow more with --steps";
     const limited =
       tried.trap === "outOfSteps" ? `It did not end: look for a loop without end, or ${more}.` : undefined;
-    const hint = limited ?? adviceOn(words) ?? "Mend it where its words to standard error say, and check it again.";
+    const hint = limited ?? adviceOn(words) ?? "Mend what its words to standard error name, and check it again.";
     throw cliError("PROGRAM_FAILED", `${path} ended with ${how}.`, { hint });
   }
 }

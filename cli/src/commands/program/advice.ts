@@ -5,7 +5,7 @@ const ADVICE: Readonly<Record<Missing, string>> = {
   network: "Programs have no network: give them what they need as input, or in --files.",
   threads: "Programs have one thread, and start no others: cut the work into tasks.",
   writable: "Write files to /out: they come back with the result.",
-  file: "Put files that it reads into a folder, and give that with --files: the program finds them below /data.",
+  file: "Put files that it reads into a folder, and give that with --files: the program finds them below /data. The folder's own name is not kept: for prices/a.csv, give a folder that holds prices.",
   module:
     "Not all modules are there (docs/program.md). Your own go with a script if they lie beside it. Put packages without compiled parts into --files, and add /data to the path in Python or Ruby.",
 };

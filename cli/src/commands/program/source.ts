@@ -94,7 +94,8 @@ export async function programAt(
 ): Promise<NamedProgram | string> {
   if (!/^https?:/.test(place)) {
     const language = options.lang ?? languageOf(place);
-    const what = language === undefined ? "reading the program and its files" : "packing the script with its engine";
+    const what =
+      language === undefined ? "getting the program and its files ready" : "packing the script with its engine";
     const hasLargeEngine = language === "python" || language === "ruby";
     return doing(context.out, what, hasLargeEngine, () => readProgram(context, place, options));
   }

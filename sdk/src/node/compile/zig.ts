@@ -76,13 +76,20 @@ export async function openZig(following: Following): Promise<Zig> {
         execFile(join(folder, name), args, { cwd, env, signal, maxBuffer: 2 ** 26 }, (cause, _, said) => {
           if (cause === null) resolve();
           else if (signal?.aborted) reject(signal.reason);
-          else
-            reject(
-              failure("COMPILE_FAILED", `The compiler says:\n${(said || cause.message).trim().slice(0, MOST_SHOWN)}`),
-            );
+          else reject(refusal(said || cause.message));
         });
       }),
   };
+}
+
+function refusal(said: string): Error {
+  const hint = "Give it a `main`. One that exports `prepare` and `run` instead is for `conun program snapshot`.";
+  const lacksMain = /undefined symbol: main$/m.test(said);
+  return failure(
+    "COMPILE_FAILED",
+    `The compiler says:\n${said.trim().slice(0, MOST_SHOWN)}`,
+    lacksMain ? { hint } : {},
+  );
 }
 
 function wheelFor(system: string): PypiFile {
