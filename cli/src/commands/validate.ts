@@ -9,12 +9,13 @@ import type { Context } from "../globals.ts";
 import { aboutCon } from "../output/money.ts";
 import { pairs } from "../output/output.ts";
 import { preview, quoted } from "../output/words.ts";
+import { trapOf } from "./job/outcomes.ts";
 import { outcome } from "./job/results.ts";
 import { whyUnreadable, writeFiles } from "./job/task-files.ts";
 import { adviceOn } from "./program/advice.ts";
 import { usualPrice } from "./program/price.ts";
 import { readProgram, type SourceOptions } from "./program/source.ts";
-import { runTrial, trapOf } from "./program/trial.ts";
+import { runTrial } from "./program/trial.ts";
 
 export interface CheckOptions extends SourceOptions {
   readonly input?: string;

@@ -1,14 +1,13 @@
 /** A job that measuring has computed as a whole: nobody has to post it for its results. */
 import { randomBytes } from "node:crypto";
 import type { Estimate } from "@conun/sdk";
-import { trapName } from "@conun/vm";
 import { duration } from "@conun/worker-node/cli";
 import type { Context } from "../../globals.ts";
 import { pairs } from "../../output/output.ts";
 import type { MapInputs } from "./inputs.ts";
 import { rememberTable, writeTable } from "./joined.ts";
 import { LONG_STEPS } from "./measuring.ts";
-import type { Computed, Outcome } from "./outcomes.ts";
+import { type Computed, type Outcome, trapOf } from "./outcomes.ts";
 import { failureRow, ResultFolder, requireAllOk } from "./results.ts";
 
 export type OwnResult = Computed & Pick<Outcome, "trap">;
@@ -27,7 +26,7 @@ export function doneHere({ tasks, measured }: Pick<Estimate, "tasks" | "measured
     .map(({ task, ...one }) => ({
       ...one,
       index: task,
-      trap: one.kind === "trapped" ? trapName(one.code) : undefined,
+      trap: trapOf(one),
     }));
 }
 

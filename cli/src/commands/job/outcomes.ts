@@ -56,7 +56,7 @@ export class Outcomes {
     if (page === undefined || page.kinds[at] === 0) return undefined;
     const kind = page.kinds[at] === HALTED ? "halted" : "trapped";
     const [code = 0, steps = 0n, bytes = 0] = [page.codes[at], page.steps[at], page.bytes[at]];
-    return { index, kind, code, trap: kind === "trapped" ? trapName(code) : undefined, steps, bytes };
+    return { index, kind, code, trap: trapOf({ kind, code }), steps, bytes };
   }
 
   *failures(): Generator<Outcome> {
@@ -83,3 +83,7 @@ export class Outcomes {
 function isFailure({ kind, code }: Pick<TaskResult, "kind" | "code">): boolean {
   return kind === "trapped" || code !== 0;
 }
+
+/** The name of the trap with which a task has ended, if any. */
+export const trapOf = ({ kind, code }: Pick<TaskResult, "kind" | "code">): string | undefined =>
+  kind === "trapped" ? trapName(code) : undefined;

@@ -1,7 +1,8 @@
 import { PROVABLE_STEPS } from "@conun/sdk/protocol";
-import { type ProgramId, trapName } from "@conun/vm";
+import type { ProgramId } from "@conun/vm";
 import type { ExecutedTask, Pool } from "@conun/vm/pool";
 import type { Context } from "../../globals.ts";
+import { trapOf } from "../job/outcomes.ts";
 import { workOf } from "../vm/task.ts";
 
 /** Those of `conun vm run`. With no more steps than these a large program starts quickly. */
@@ -17,10 +18,6 @@ export interface Trial {
   /** As many as a job's task may have, if left out. */
   readonly steps?: number | undefined;
 }
-
-/** The name of the trap with which a task has ended, if any. */
-export const trapOf = ({ kind, code }: ExecutedTask): string | undefined =>
-  kind === "trapped" ? trapName(code) : undefined;
 
 /** Runs a program that the pool holds on one input, to its end. */
 export async function runTrial({ signal, out }: Context, pool: Pool, trial: Trial): Promise<ExecutedTask> {
