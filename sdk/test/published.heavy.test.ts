@@ -33,6 +33,7 @@ const PUBLISHED = [
     examples: {
       "ensemble/plot_random_forest_regression_multioutput.py": { "figure-1.png": "c1bef3f9b08f" },
       "linear_model/plot_ransac.py": { "figure-1.png": "6ef9ff9d334e", stdout: "2134524c13d8" },
+      "gaussian_process/plot_gpr_noisy_targets.py": {},
       "classification/plot_digits_classification.py": {
         "figure-1.png": "434ed2424451",
         "figure-2.png": "e1e563931e21",
