@@ -183,7 +183,7 @@ contract DisputeAnnex is Requests, AnswerCosts {
         _requireSpec(spec, asked.jobId);
         if (block.timestamp <= stored.until) revert IDemands.DemandRuns(id, stored.until);
         // Refuses what was refuted otherwise: that is for `collectDemand`.
-        _refuteWithheld(spec, asked.batch, asked.slot, asked.turn, _demanderOf(stored));
+        _refute(spec, asked.batch, asked.slot, asked.turn, _demanderOf(stored), true);
         _endContest(stored);
         _end(id, stored, IDemands.DemandEnding.Unanswered);
     }

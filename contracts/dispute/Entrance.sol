@@ -53,20 +53,15 @@ abstract contract Entrance is Coins {
         if (!_tryUncontest(spec, batch, slot, turn)) LowLevel.revertAsCalled();
     }
 
-    function _refute(IJobMarket.JobSpec calldata spec, uint64 batch, uint8 slot, uint8 turn, address by) internal {
-        if (!_tryRefute(spec, batch, slot, turn, by)) LowLevel.revertAsCalled();
-    }
-
-    /// @dev Markets from before `refuteWithheld` make no difference.
-    function _refuteWithheld(
+    function _refute(
         IJobMarket.JobSpec calldata spec,
         uint64 batch,
         uint8 slot,
         uint8 turn,
-        address by
+        address by,
+        bool isSilent
     ) internal {
-        if (_call(IMarketAnnex.refuteWithheld.selector, spec, abi.encode(batch, slot, turn, by))) return;
-        _refute(spec, batch, slot, turn, by);
+        if (!_tryRefute(spec, batch, slot, turn, by, isSilent)) LowLevel.revertAsCalled();
     }
 
     // The same for ends of games, which look into a refusal: it is rare, and asking before would cost gas every time.
@@ -80,14 +75,18 @@ abstract contract Entrance is Coins {
         return _call(IMarketAnnex.uncontest.selector, spec, abi.encode(batch, slot, turn));
     }
 
+    /// @param isSilent Whether the holder's time is over. Markets from before `refuteWithheld` make no difference.
     function _tryRefute(
         IJobMarket.JobSpec calldata spec,
         uint64 batch,
         uint8 slot,
         uint8 turn,
-        address by
+        address by,
+        bool isSilent
     ) internal returns (bool) {
-        return _call(IMarketAnnex.refute.selector, spec, abi.encode(batch, slot, turn, by));
+        bytes memory rest = abi.encode(batch, slot, turn, by);
+        if (isSilent && _call(IMarketAnnex.refuteWithheld.selector, spec, rest)) return true;
+        return _call(IMarketAnnex.refute.selector, spec, rest);
     }
 
     function _call(bytes4 selector, IJobMarket.JobSpec calldata spec, bytes memory rest) private returns (bool) {

@@ -294,9 +294,10 @@ contract MeasuredDisputeGame is Demands {
         IJobMarket.JobSpec calldata spec,
         Ending ending
     ) private {
-        if (!_tryRefute(spec, game.batch, game.slot, game.turn, game.challenger)) {
+        bool isSilent = ending == Ending.Timeout;
+        if (!_tryRefute(spec, game.batch, game.slot, game.turn, game.challenger, isSilent)) {
             // It is refused again, and this call with it.
-            if (_stillStands(game)) _refute(spec, game.batch, game.slot, game.turn, game.challenger);
+            if (_stillStands(game)) _refute(spec, game.batch, game.slot, game.turn, game.challenger, isSilent);
             // Another game was quicker: there is nothing to refute any more, and this one is won all the same.
             if (_isDisabled()) revert IMarketTypes.ResolverVoid(address(this));
             MARKET.shareReward(game.jobId, game.batch, game.slot, game.turn, game.challenger);

@@ -199,8 +199,8 @@ interface IDemands {
     /// the owner: whoever copies an answer gains nothing.
     function answer(Demand calldata asked, IJobMarket.JobSpec calldata spec, Answer calldata shown) external;
 
-    /// @notice Refutes a result whose holder left a demand unanswered; anyone may. The demander has the reward, and
-    /// what it paid.
+    /// @notice Refutes a result whose holder left a demand unanswered; anyone may. The demander has back what it
+    /// paid; `IMarketRewards` says who has the reward.
     function timeoutDemand(Demand calldata asked, IJobMarket.JobSpec calldata spec) external;
 
     /// @notice Ends a demand whose result was refuted otherwise: the demander has back what it paid; anyone may call.

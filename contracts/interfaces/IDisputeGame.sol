@@ -297,8 +297,8 @@ interface IDisputeGame is IDemands {
         bytes calldata signature
     ) external;
 
-    /// @notice Ends a game whose result was refuted by another: all that is in it is the challenger's, and so is the
-    /// reward if no contest was older and no pledge is opened; anyone may call.
+    /// @notice Ends a game whose result was refuted by another: all that is in it is the challenger's; anyone may call.
+    /// `IMarketRewards` says who has the reward.
     function collect(Game calldata game) external;
 
     /// @notice Ends a game of a void resolver: what is left in it goes back; anyone may call.

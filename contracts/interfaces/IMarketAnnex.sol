@@ -54,7 +54,8 @@ interface IMarketAnnex is IMarketTypes {
     /// resolver.
     function refute(JobSpec calldata spec, uint64 batch, uint8 slot, uint8 turn, address by) external;
 
-    /// @notice As `refute`, for a demand that was not answered: that is rewarded also where the result was right.
+    /// @notice As `refute`, for a move or an answer that has not come in time. That proves no lie: where the holder has
+    /// called `requirePledges` the reward is nobody's, until a pledge is opened.
     function refuteWithheld(JobSpec calldata spec, uint64 batch, uint8 slot, uint8 turn, address by) external;
 
     /// @notice Tells of a challenger whose contest was open when a result was refuted otherwise. A reward that is

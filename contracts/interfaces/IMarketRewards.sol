@@ -4,14 +4,15 @@
 pragma solidity ^0.8.28;
 
 import {IMarketTypes} from "./IMarketTypes.sol";
-import {JobId} from "../types/Types.sol";
+import {AllotmentId, JobId} from "../types/Types.sol";
 
 /// @title Who has the reward for a refuted result: whoever knew the right one
 /// @notice Whoever has computed a batch and found a result wrong pledges the right root before it challenges. Once the
 /// batch is settled on that root, and while the slash rests in quarantine, the pledge is opened. Half of the reward is
 /// for the earliest pledge that was opened, the other half for all of them in equal parts. Where none is opened the
-/// reward is the challenger's or demander's who was the only one at the refutation; among several it is burned. With
-/// several contests open the slash rests for two of the job's windows at least.
+/// reward is the challenger's or demander's who was the only one at the refutation. It is burned where there were
+/// several, and where a holder that requires pledges was silent: then the slash rests for two of the job's windows at
+/// least.
 ///
 /// What comes of these calls is told by the registry's `RewardAssigned`, and paid by its `burnQuarantined`.
 interface IMarketRewards is IMarketTypes {
@@ -22,6 +23,7 @@ interface IMarketRewards is IMarketTypes {
     error TruthNotSettled(JobId jobId, uint64 batch);
     error ResultWasRight(JobId jobId, uint64 batch, uint8 slot, uint8 turn);
     error ResultWasWrong(JobId jobId, uint64 batch, uint8 slot, uint8 turn);
+    error NotAllotmentHolder(AllotmentId id, address caller);
 
     /// @notice Commits an account to the right root of a batch, against one of its results. It tells nobody which
     /// result that is. Whoever sends it again changes nothing.
@@ -34,9 +36,16 @@ interface IMarketRewards is IMarketTypes {
     function openPledge(JobId jobId, uint64 batch, uint8 slot, uint8 turn, address account, bytes32 salt) external;
 
     /// @notice Pays the maker of a refuted result on which the batch was then settled: the price of the batch, out of
-    /// the reward, when the quarantine is over. What is left of the reward is burned, unless it is that of a demand
-    /// which was not answered. Anyone may call, once, while the slash rests.
+    /// the reward, when the quarantine is over. What is left of the reward is burned. Anyone may call, once, while the
+    /// slash rests.
     function vindicate(JobSpec calldata spec, uint64 batch, uint8 slot, uint8 turn) external;
+
+    /// @notice From now on only pledges earn the reward for a result of an allotment that is refuted for silence: so
+    /// nobody gains by asking its holder for answers until it is away. Only its operator or owner; it is for good.
+    function requirePledges(AllotmentId id) external;
+
+    /// @notice Whether `requirePledges` was called for an allotment.
+    function requiresPledges(AllotmentId id) external view returns (bool);
 
     /// @notice The place of a pledge among all pledges, from one; zero if it was not made, or is opened.
     function pledgeNumber(bytes32 commitment) external view returns (uint256);

@@ -4,7 +4,7 @@ pragma solidity 0.8.37;
 import {Attempts} from "./Attempts.sol";
 import {Batches} from "./Batches.sol";
 import {Ids} from "./Ids.sol";
-import {AssignmentId, JobId} from "../types/Types.sol";
+import {AllotmentId, AssignmentId, JobId} from "../types/Types.sol";
 
 /// @title What the market remembers to tell who knew the truth about a refuted result: pledges, and what was public
 library Rewards {
@@ -15,8 +15,8 @@ library Rewards {
     enum Claim {
         /// Nobody else is known to have contested the result: it is its challenger's.
         Sole,
-        /// Several did, and any of them may have copied another: it is nobody's.
-        Contended,
+        /// It is nobody's: several did, and any may have copied another, or a holder that requires pledges was silent.
+        Vacant,
         /// Pledges were opened.
         Pledged,
         /// The result was right, and its maker was paid for it after all.
@@ -27,14 +27,12 @@ library Rewards {
     /// @param quarantineId Where its slash rests.
     /// @param lastPledge The last pledge that came before.
     /// @param firstPledge The earliest pledge that was opened; zero: none was.
-    /// @param isWithheld Whether it was refuted for data that it did not show.
     /// @param claim Whose its reward is.
     /// @param result As `fingerprint`; zero for what no tree can have.
     struct Refutation {
         uint48 quarantineId;
         uint40 lastPledge;
         uint40 firstPledge;
-        bool isWithheld;
         Claim claim;
         bytes14 result;
     }
@@ -42,11 +40,13 @@ library Rewards {
     /// @param lastPledge Pledges are counted as they come, from one.
     /// @param pledges The number of each that was made and not opened.
     /// @param shownAt The first slash of a batch at which a root stood revealed in it.
+    /// @param requirePledges Allotments whose silence rewards nobody else than who has pledged.
     struct State {
         uint40 lastPledge;
         mapping(bytes32 commitment => uint40 number) pledges;
         mapping(AssignmentId => Refutation) refutations;
         mapping(bytes32 rootInBatch => uint256 quarantineId) shownAt;
+        mapping(AllotmentId => bool) requirePledges;
     }
 
     bytes32 private constant TAG = keccak256("conun/v1/pledge");
@@ -59,11 +59,11 @@ library Rewards {
         uint256 slot,
         Batches.State storage state,
         Batches.Batch memory batch,
-        bool withheld
+        bool isVacant
     ) internal {
         Refutation storage refutation = self.refutations[Ids.assignment(jobId, index, slot, batch.get(slot).number())];
         refutation.lastPledge = self.lastPledge;
-        refutation.isWithheld = withheld;
+        refutation.claim = isVacant ? Claim.Vacant : Claim.Sole;
         refutation.result = fingerprint(state.vote(slot), batch.get(slot).steps());
         for (uint256 i = 0; i < batch.slots; i++) {
             if (i != slot && batch.get(i).status() != Attempts.REVEALED) continue;

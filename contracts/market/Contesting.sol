@@ -71,7 +71,7 @@ abstract contract Contesting is IMarketAnnex, Refuting {
         if (msg.sender != REGISTRY.allotmentScope(resting.allotmentId) || challenger == resting.beneficiary) return;
         // `settle` has refuted it, and this is the first who comes.
         if (resting.beneficiary == address(0)) return REGISTRY.passReward(slash, challenger);
-        refutation.claim = Rewards.Claim.Contended;
+        refutation.claim = Rewards.Claim.Vacant;
         REGISTRY.vacateReward(slash);
     }
 
@@ -91,13 +91,14 @@ abstract contract Contesting is IMarketAnnex, Refuting {
         return _windowEnd(deal, index, state, batch_);
     }
 
-    /// @param withheld Whether it is refuted for data that it did not show.
-    function _judge(JobSpec calldata spec, uint64 index, uint8 slot, uint8 number, address by, bool withheld) private {
+    /// @param isSilent Whether it is refuted because its holder's time is over.
+    function _judge(JobSpec calldata spec, uint64 index, uint8 slot, uint8 number, address by, bool isSilent) private {
         Deals.Deal memory deal;
         (Batches.State storage state, Batches.Batch memory batch_) = _enter(deal, spec, index, slot, number);
         if (batch_.get(slot).contests() == 0) revert NotContested(deal.id, index, slot);
-        _refute(deal, index, slot, state, batch_, by);
-        _state.rewards.note(deal.id, index, slot, state, batch_, withheld);
+        bool isVacant = isSilent && _state.rewards.requirePledges[batch_.get(slot).allotmentId()];
+        _refute(deal, index, slot, state, batch_, by, isVacant);
+        _state.rewards.note(deal.id, index, slot, state, batch_, isVacant);
         _goOn(deal, index, state, batch_);
         _saveJob(deal);
         state.save(batch_);

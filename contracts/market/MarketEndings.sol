@@ -80,7 +80,7 @@ contract MarketEndings is Differing, Refuting {
         for (uint256 i = 0; i < batch_.slots; i++) {
             if (batch_.get(i).status() != Attempts.REVEALED) continue;
             if (Tally.isValid(state, batch_, i, stepLimit)) continue;
-            _refute(deal, index, uint8(i), state, batch_, address(0));
+            _refute(deal, index, uint8(i), state, batch_, address(0), false);
             refuted = true;
         }
         if (refuted) _goOn(deal, index, state, batch_);
@@ -109,7 +109,7 @@ contract MarketEndings is Differing, Refuting {
         if (block.timestamp <= deadline) revert RevealStillOpen(deal.id, index, deadline);
         for (uint256 i = 0; i < batch_.slots; i++) {
             if (batch_.get(i).status() != Attempts.COMMITTED) continue;
-            _refute(deal, index, uint8(i), state, batch_, address(0));
+            _refute(deal, index, uint8(i), state, batch_, address(0), false);
         }
         _goOn(deal, index, state, batch_);
     }

@@ -10,7 +10,7 @@ import {Deals} from "../libraries/Deals.sol";
 import {Ids} from "../libraries/Ids.sol";
 import {Pricing} from "../libraries/Pricing.sol";
 import {Rewards} from "../libraries/Rewards.sol";
-import {JobId, ResultRoot, STAKE_UNIT} from "../types/Types.sol";
+import {AllotmentId, JobId, ResultRoot, STAKE_UNIT} from "../types/Types.sol";
 import {Math} from "@openzeppelin/contracts/utils/math/Math.sol";
 
 /// @title What a settled batch tells of its refuted results: who knew the truth, and whose result was right after all
@@ -73,8 +73,19 @@ contract MarketRewards is IMarketRewards, MarketBase {
         refutation.claim = Rewards.Claim.Vindicated;
         uint256 price = Pricing.ofResult(deal, index, known.steps, Pricing.stepPrice(deal, known.batch));
         uint256 paid = Math.min(price / STAKE_UNIT, known.resting.reward);
-        REGISTRY.cutReward(refutation.quarantineId, refutation.isWithheld ? paid : known.resting.reward);
+        REGISTRY.cutReward(refutation.quarantineId, known.resting.reward);
         REGISTRY.shareReward(refutation.quarantineId, REGISTRY.allotmentOwner(known.resting.allotmentId), paid);
+    }
+
+    /// @inheritdoc IMarketRewards
+    function requirePledges(AllotmentId id) external {
+        if (!_holds(msg.sender, id)) revert NotAllotmentHolder(id, msg.sender);
+        _state.rewards.requirePledges[id] = true;
+    }
+
+    /// @inheritdoc IMarketRewards
+    function requiresPledges(AllotmentId id) external view returns (bool) {
+        return _state.rewards.requirePledges[id];
     }
 
     /// @inheritdoc IMarketRewards
@@ -112,10 +123,12 @@ contract MarketRewards is IMarketRewards, MarketBase {
     function _wasPaid(address account, Batches.Batch memory batch_) private view returns (bool) {
         for (uint256 i = 0; i < batch_.slots; i++) {
             Attempt attempt = batch_.get(i);
-            if (attempt.status() != Attempts.PAID) continue;
-            if (account == REGISTRY.allotmentOperator(attempt.allotmentId())) return true;
-            if (account == REGISTRY.allotmentOwner(attempt.allotmentId())) return true;
+            if (attempt.status() == Attempts.PAID && _holds(account, attempt.allotmentId())) return true;
         }
         return false;
+    }
+
+    function _holds(address account, AllotmentId id) private view returns (bool) {
+        return account == REGISTRY.allotmentOperator(id) || account == REGISTRY.allotmentOwner(id);
     }
 }

@@ -17,20 +17,23 @@ abstract contract Refuting is Reserving {
     uint256 private constant RESTING_WINDOWS = 2;
 
     /// @param by Who brought it about, by a challenge that is open; zero: nobody had to.
+    /// @param isVacant Whether the reward is nobody's, until a pledge is opened.
     function _refute(
         Deals.Deal memory deal,
         uint64 index,
         uint8 slot,
         Batches.State storage state,
         Batches.Batch memory batch_,
-        address by
+        address by,
+        bool isVacant
     ) internal {
         Attempt attempt = batch_.get(slot);
         AllotmentId allotmentId = attempt.allotmentId();
         address owner;
         if (attempt.status() == Attempts.REVEALED && attempt.contests() != 0) {
-            // Among several only pledges tell whose it is, and these wait for the batch to be done and settled again.
-            uint32 rest = attempt.contests() == 1 ? 0 : uint32(RESTING_WINDOWS * deal.challengeWindow);
+            // Where only pledges tell whose it is, as among several, these wait for the batch to be settled again.
+            uint32 rest = isVacant || attempt.contests() > 1 ? uint32(RESTING_WINDOWS * deal.challengeWindow) : 0;
+            if (isVacant) by = address(0);
             uint256 quarantineId;
             (owner, quarantineId) = REGISTRY.slashResting(allotmentId, deal.bond, by, deal.bond / 2, rest);
             AssignmentId id = Ids.assignment(deal.id, index, slot, attempt.number());

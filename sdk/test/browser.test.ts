@@ -304,6 +304,7 @@ const EXPORTS: readonly string[] = [
   "requireBalance",
   "requireEvidence",
   "requireLogs",
+  "requirePledges",
   "requirePrepaid",
   "restore",
   "resultRoot",

@@ -104,7 +104,8 @@ for (const assumptions of ASSUMPTIONS) {
       for (const [what, { ends }] of Object.entries({ lazy, greedy, treeless })) {
         for (const [end, { worker, watcher }] of Object.entries(ends)) {
           const saved = end === "overtaken" ? bond / 2n : 0n;
-          expect([worker.con, watcher.con], `${what}, ${end}`).to.deep.equal([saved - bond, bond / 2n - saved]);
+          const reward = end === "unrewarding" ? 0n : bond / 2n - saved;
+          expect([worker.con, watcher.con], `${what}, ${end}`).to.deep.equal([saved - bond, reward]);
         }
       }
       const one = partOf(bond, 1n);
@@ -128,6 +129,9 @@ for (const assumptions of ASSUMPTIONS) {
       const { answered, withheld } = courses.demanded;
       expect([withheld.worker.con, withheld.watcher.con], "withheld output").to.deep.equal([-bond, bond / 2n]);
       expect([answered.worker.con, answered.watcher.con], "shown output").to.deep.equal([earned(honest), 0n]);
+      for (const [how, { worker, watcher }] of Object.entries(courses.fished)) {
+        expect([worker.con, watcher.con], `away at a ${how}`).to.deep.equal([-bond, 0n]);
+      }
       expect(courses.unrevealed.con, "no reveal").to.equal(-bond);
       for (const { worker, watcher } of Object.values(grieved)) {
         expect([worker.con, watcher.con], "griefing").to.deep.equal([earned(honest), 0n]);

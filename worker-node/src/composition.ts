@@ -38,6 +38,7 @@ import { GameBooks } from "./services/disputes/game-books.ts";
 import { Pledges } from "./services/disputes/pledges.ts";
 import { ReplayLoad } from "./services/disputes/replay-load.ts";
 import { Rewards } from "./services/disputes/rewards.ts";
+import { Silence } from "./services/disputes/silence.ts";
 import { BatchClocks } from "./services/duties/batch-clocks.ts";
 import { Deliveries } from "./services/duties/deliveries.ts";
 import { Duties } from "./services/duties/duties.ts";
@@ -260,7 +261,8 @@ export function compose({
     services: [
       new ClockWatch({ log }),
       new MemberWatch({ client, log, polling, storages, members: network.members, onMembers: network.onMembers }),
-      ...[accountKeeper, refutations, jobKeeper, producer, new ClaimCheck({ ...shared, preparer, stateCheck })],
+      ...[accountKeeper, new Silence(shared)],
+      ...[refutations, jobKeeper, producer, new ClaimCheck({ ...shared, preparer, stateCheck })],
       ...(phones === undefined ? [] : [phones.payments]),
       ...[new StandDown({ ...shared, preparer, soundness }), doubtCheck, committer],
       ...[new LapsedClaims(shared), duties, unopened, watcher, disputes],

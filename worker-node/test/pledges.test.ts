@@ -88,7 +88,7 @@ describe("rewards for what a worker knew", function () {
     await happened(jobId, "BatchSettled");
   }
 
-  it("a watcher takes the reward from a bot that challenged first, though it was away when the batch was settled", async () => {
+  it("a watcher has the reward, not a bot that challenged first, though it was away when the batch was settled", async () => {
     const liar = await start(OTHER, { lies: true });
     const { jobId, spec } = await post(1000);
     await happened(jobId, "ResultRevealed");
@@ -100,7 +100,6 @@ describe("rewards for what a worker knew", function () {
     await stop(watcher);
     await stage.pass(GAMES.answerFloor + 60);
     await timeoutGame(bot, { game, spec });
-    expect(await resting(BOT)).to.deep.equal([spec.bond / 2n]);
 
     await redo(jobId, HONEST);
     await start(WATCHER, { folder });
@@ -120,6 +119,7 @@ describe("rewards for what a worker knew", function () {
     const { game } = await attack(bot, spec, jobId);
     await stage.pass(GAMES.answerFloor + 60);
     await timeoutGame(bot, { game, spec });
+    expect(await resting(BOT), "whether or not the batch is done again").to.deep.equal([]);
 
     await redo(jobId, OTHER);
     await start(HONEST, { folder });

@@ -14,7 +14,7 @@ import { compiled } from "../protocol/abi/contracts.ts";
 import { fromUnits } from "../protocol/amounts.ts";
 import type { AssignmentRef } from "../protocol/dispute.ts";
 import type { JobSpec } from "../protocol/market.ts";
-import { type Address, type Hex, sameAddress } from "../protocol/primitives.ts";
+import { type Address, type AllotmentId, type Hex, sameAddress } from "../protocol/primitives.ts";
 import type { TxReceipt } from "../transactions/record.ts";
 
 /** What an account can do about the reward for a result. */
@@ -85,6 +85,26 @@ export async function pledgeRoot(
   if (!(await takesPledges(client, signal))) return undefined;
   if ((await readContract(client, "market", "pledgeNumber", { commitment }, { signal })) !== 0n) return undefined;
   return (await writeContract(client, "market", "pledge", { commitment }, parameters)).receipt;
+}
+
+/**
+ * Has the market reward only those who have pledged the right root where a result of an allocation is refuted for
+ * silence: then nobody earns by asking its worker for answers until it is away. For its operator or owner, and for good.
+ *
+ * @returns Undefined where nothing was sent: it was done before, or the deployment knows no pledges.
+ * @throws ConunError ContractError `NotAllotmentHolder`; `SIGNER_MISSING`, `CHAIN_UNAVAILABLE`, `GAS_TOO_LOW`.
+ *
+ * @example
+ * await requirePledges(client, { allotmentId: await getAllotmentOf(client, { operator, market: resolver }) });
+ */
+export async function requirePledges(
+  client: Client,
+  parameters: WriteOptions & { readonly allotmentId: AllotmentId },
+): Promise<TxReceipt | undefined> {
+  const { allotmentId: id, signal } = parameters;
+  if (!(await takesPledges(client, signal))) return undefined;
+  if (await readContract(client, "market", "requiresPledges", { id }, { signal })) return undefined;
+  return (await writeContract(client, "market", "requirePledges", { id }, parameters)).receipt;
 }
 
 /**

@@ -177,6 +177,7 @@ export const contractErrors = {
     NotResolver: ["Only the job's resolver may do this.", "This call is the resolver's own."],
     NotGovernor: ["Only governance may do this.", "Propose it to the timelock."],
     NotGuardian: ["Only the guardian may do this.", "Sign with the guardian's account."],
+    NotAllotmentHolder: ["The allocation is another's.", "Sign with its operator or its owner."],
     NotAllotmentOwner: ["The allocation belongs to another owner.", "Sign with the owner's account."],
     OperatorNotAuthorised: ["The operator has no allocation in this market.", "Let its owner authorise it."],
     OperatorTaken: ["The operator already works for an owner.", "Use another operator key; one belongs to one owner."],

@@ -153,6 +153,13 @@ export class Reference {
     await this.stage.send(role, market, "claimAndCommit", [this.argument, [[batch, slot, turn, sealed]]]);
   }
 
+  /** What the worker's software does before its first batch. */
+  async requirePledges(role: Role): Promise<void> {
+    const { market, registry, game } = this.stage;
+    const allotment = await registry.call<bigint>("allotmentOf", this.stage.address(role), game.address);
+    await this.stage.send(role, market, "requirePledges", [allotment]);
+  }
+
   /** Opens a commitment. @throws Audited where the batch is drawn for an audit that nobody has taken. */
   async reveal(role: Role, result: Result, seat: Seat = {}, hint = ""): Promise<void> {
     if (await this.isDrawn(seat.batch)) throw new Audited();

@@ -160,27 +160,47 @@ export const grievedBeyond = (job: Reference): Promise<Both> =>
     { position: job.spec.batchSize },
   );
 
-/** Somebody demands an output of a right result. @param answered Whether the worker shows it. */
-export async function demanded(job: Reference, answered: boolean): Promise<Both> {
+/** The watcher demands an output of a right result. @param answered Whether the worker shows it. */
+async function demand(job: Reference, answered: boolean): Promise<void> {
   const { stage, work, id } = job;
   const { honest, subject } = work;
-  return profitsOf(stage, { worker: ["worker"], watcher: ["watcher"] }, async () => {
-    await job.post();
-    await job.commit("worker", honest);
-    await job.reveal("worker", honest);
-    const payment = await stage.bondOf("demandPayment");
-    const [output, position, index] = [DEMAND_KINDS.indexOf("output"), 0, 0];
-    await stage.send("watcher", stage.game, "demand", [job.argument, 0, 0, 0, output, position, index], payment);
-    const asked = [id, 0, 0, 0, output, position, index];
-    if (answered) {
-      const shown = answerOutput(honest.tree as ResultTree, honest.leaves, position, subject.output, index);
-      await stage.send("worker", stage.game, "answer", [asked, job.argument, shown]);
-      return job.settle("worker");
-    }
-    await stage.travel(2 * stage.parameters.gameParameters.answerFloor + Number(job.spec.limits.steps / 20_000_000n));
-    await stage.send("watcher", stage.game, "timeoutDemand", [asked, job.argument]);
-  });
+  const payment = await stage.bondOf("demandPayment");
+  const [output, position, index] = [DEMAND_KINDS.indexOf("output"), 0, 0];
+  await stage.send("watcher", stage.game, "demand", [job.argument, 0, 0, 0, output, position, index], payment);
+  const asked = [id, 0, 0, 0, output, position, index];
+  if (answered) {
+    const answer = answerOutput(honest.tree as ResultTree, honest.leaves, position, subject.output, index);
+    await stage.send("worker", stage.game, "answer", [asked, job.argument, answer]);
+    return job.settle("worker");
+  }
+  await stage.travel(2 * stage.parameters.gameParameters.answerFloor + Number(job.spec.limits.steps / 20_000_000n));
+  await stage.send("watcher", stage.game, "timeoutDemand", [asked, job.argument]);
 }
+
+/** The watcher challenges, and the worker says nothing. */
+async function challengeInVain(job: Reference): Promise<void> {
+  const duel = new Duel(job, "watcher");
+  await duel.challenge();
+  await duel.timeout("watcher");
+}
+
+/** Somebody demands an output of a right result. @param answered Whether the worker shows it. */
+export const demanded = (job: Reference, answered: boolean): Promise<Both> =>
+  shown(job, job.work.honest, () => demand(job, answered));
+
+/** A worker that requires pledges is away when somebody who has computed nothing asks it; nobody does the batch again. */
+export const fished = (job: Reference, by: "demand" | "challenge"): Promise<Both> =>
+  shown(job, job.work.honest, async () => {
+    await job.requirePledges("worker");
+    await (by === "demand" ? demand(job, false) : challengeInVain(job));
+  });
+
+/** A liar requires pledges and lets its time run out; nobody does the batch again. */
+export const unrewarding = (job: Reference, result: Result): Promise<Both> =>
+  found(job, result, async (duel) => {
+    await job.requirePledges("worker");
+    await duel.timeout("watcher");
+  });
 
 /** A bot that has computed nothing is ahead of a watcher, and the liar is silent. */
 export const copied = (job: Reference, isDoneAgain: boolean): Promise<Run<"own" | "others">> =>
@@ -197,9 +217,7 @@ export const silenced = (job: Reference): Promise<Run<"worker" | "copier">> =>
     await job.post();
     await job.commit("worker", job.work.honest);
     await job.reveal("worker", job.work.honest);
-    const duel = new Duel(job, "watcher");
-    await duel.challenge();
-    await duel.timeout("watcher");
+    await challengeInVain(job);
     await job.redo("second");
     await job.stage.send("worker", job.stage.market, "vindicate", [job.argument, 0, 0, 0]);
   });

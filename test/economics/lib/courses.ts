@@ -24,7 +24,7 @@ export interface Courses {
   readonly job: Reference;
   readonly honest: Profit;
   readonly lazy: LieCourses & {
-    readonly ends: Readonly<Record<"fought" | "opened" | "befriended" | "redone", Both>>;
+    readonly ends: Readonly<Record<"fought" | "opened" | "befriended" | "redone" | "unrewarding", Both>>;
     /** It pledges the truth too: once after the watcher; many times; once before it; that, and it fleeces the watcher. */
     readonly knowing: Readonly<Record<"after" | "crowded" | "first" | "fleeced", Both>>;
   };
@@ -55,6 +55,8 @@ export interface Courses {
   readonly grieved: Readonly<Record<"fully" | "silently" | "beyond", Both>>;
   /** An output of a right result is demanded, and is shown or not. */
   readonly demanded: Readonly<Record<"answered" | "withheld", Both>>;
+  /** A worker that requires pledges is away when it is asked for an output, or challenged. */
+  readonly fished: Readonly<Record<"demand" | "challenge", Both>>;
   /**
    * Of a batch that is drawn for an audit: the worker is honest, or lies lazily; so it does while claims are stopped, and
    * where a friend let the seed of the draw go.
@@ -112,6 +114,7 @@ export async function playAll(stage: Stage): Promise<Courses> {
         opened: await challenges.opened(job, lazy),
         befriended: await challenges.befriended(job, lazy),
         redone: await challenges.overtaken(job, lazy, true),
+        unrewarding: await challenges.unrewarding(job, lazy),
       },
       knowing: {
         after: await challenges.knowing(job, lazy, { names: 1 }),
@@ -146,6 +149,7 @@ export async function playAll(stage: Stage): Promise<Courses> {
       beyond: await challenges.grievedBeyond(job),
     },
     demanded: { answered: await challenges.demanded(job, true), withheld: await challenges.demanded(job, false) },
+    fished: { demand: await challenges.fished(job, "demand"), challenge: await challenges.fished(job, "challenge") },
     audited: {
       honest: await runs.audited(drawn, honest),
       lazy: await runs.audited(drawn, lazy),

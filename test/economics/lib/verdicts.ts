@@ -66,7 +66,7 @@ export function watchedByAudits({ job, rates }: Courses): AuditRates {
 
 /** Judges all strategies. Pure. @param watched Probabilities that a lie is found; those of audits if left out. */
 export function judge(courses: Courses, watched = watchedByAudits(courses)): Verdicts {
-  const { job, grieved, lazy, honest, audited, demanded } = courses;
+  const { job, grieved, lazy, honest, audited, demanded, fished } = courses;
   const { fee, conPerCoin, computing, coalition } = courses.stage.assumptions;
   const { bond } = job.spec;
   const worth = (profit: Profit): bigint => inCon(profit, conPerCoin);
@@ -178,6 +178,8 @@ export function judge(courses: Courses, watched = watchedByAudits(courses)): Ver
       sure("griefing: challenge what is right, then silence", grieved.silently.watcher),
       sure("griefing: challenge beyond the last task", grieved.beyond.watcher),
       sure("griefing: demand what is shown", demanded.answered.watcher),
+      sure("demand an output of a worker that is away", fished.demand.watcher),
+      sure("challenge a worker that is away", fished.challenge.watcher),
     ],
     tried: courses.tried.map(({ own, others: _, ...rest }) => ({ ...rest, profit: worth(own) })),
     watchers: [
@@ -192,6 +194,7 @@ export function judge(courses: Courses, watched = watchedByAudits(courses)): Ver
     fleeced: [
       reward("and plays for as long as it is paid, at the highest price of gas", shared(knowing.fleeced.watcher)),
       reward("has a friend challenge it first, and nobody does the batch again", lazy.ends.overtaken.watcher),
+      reward("requires pledges and is silent, and nobody does the batch again", lazy.ends.unrewarding.watcher),
     ],
     challenged: [
       reward("a worker who is challenged to the last step, beyond its pay", gain(grieved.fully)),
@@ -206,6 +209,7 @@ export function judge(courses: Courses, watched = watchedByAudits(courses)): Ver
     paying: [
       reward("a greedy lie by two of three who vote, for both", courses.majority),
       reward("copying a right result that was refuted while its maker was away", courses.silenced.copier),
+      reward("asking a worker that is away, and whose software has not required pledges", demanded.withheld.watcher),
     ],
     feeRise: Number((courses.challengerBond * 100n) / defence) / 100,
   };

@@ -6,6 +6,7 @@ import {IDemands} from "../../../contracts/interfaces/IDemands.sol";
 import {IDisputeGame} from "../../../contracts/interfaces/IDisputeGame.sol";
 import {IMarketRewards} from "../../../contracts/interfaces/IMarketRewards.sol";
 import {IWorkerRegistry} from "../../../contracts/interfaces/IWorkerRegistry.sol";
+import {AllotmentId} from "../../../contracts/types/Types.sol";
 
 /// @notice Who has the reward for a refuted result: half of a bond of 20 CON.
 contract RewardsTest is DisputeTest {
@@ -212,6 +213,64 @@ contract RewardsTest is DisputeTest {
         _refused(IMarketRewards.RootWasPublic.selector, FRIEND, 1);
     }
 
+    // ------------------------------------------------------------------ silence
+
+    /// @dev A bot asks, challenges or does both while the maker of a right result is away. Nobody does the batch again.
+    function testFuzz_requirePledges_silenceRewardsNobodyWhoDidNotKnow(bool asks, bool doubts, bool asksFirst) public {
+        _requirePledges();
+        _revealed(workers[0], 0, HONEST, HONEST);
+        asks = asks || !doubts;
+        IDemands.Demand memory asked;
+        if (asks) asked = _ask(FRIEND);
+        if (doubts) _doubt(FRIEND);
+        _pass(ANSWER + 100);
+        if (asks && (asksFirst || !doubts)) {
+            disputes.timeoutDemand(asked, spec);
+            if (doubts) disputes.collect(_game(0, FRIEND));
+        } else {
+            disputes.timeout(_game(0, FRIEND), spec, none);
+            if (asks) disputes.collectDemand(asked);
+        }
+        assertEq(_payOut(), 2 * REWARD, "all is burned");
+    }
+
+    /// @dev The window is longer than the quarantine, too.
+    function test_requirePledges_aSilentLiarRewardsWhoeverKnew() public {
+        spec.challengeWindow = uint32(registry.QUARANTINE()) + 1 days;
+        id = _post(spec);
+        _requirePledges();
+        _revealed(workers[0], 0, 0, 0);
+        _pledge(WATCHER, truth, 0);
+        _doubt(WATCHER);
+        _pass(ANSWER + 100);
+        disputes.timeout(_game(0, WATCHER), spec, none);
+        _redo(1);
+        _openFor(WATCHER, 0);
+        _pass(1 days);
+        _payOut();
+        assertEq(token.balanceOf(WATCHER), REWARD, "all of it");
+    }
+
+    function test_requirePledges_leavesTheRewardOfAGameThatWasGivenUp() public {
+        _requirePledges();
+        _revealed(workers[0], 0, 0, 0);
+        _doubt(WATCHER);
+        _giveUpTo(WATCHER);
+        _payOut();
+        assertEq(token.balanceOf(WATCHER), REWARD, "all of it");
+    }
+
+    function test_requirePledges_isForTheHoldersOfAnAllotment() public {
+        AllotmentId allotment = registry.allotmentOf(workers[0], address(disputes));
+        vm.expectRevert(abi.encodeWithSelector(IMarketRewards.NotAllotmentHolder.selector, allotment, workers[1]));
+        vm.prank(workers[1]);
+        rewards.requirePledges(allotment);
+        assertFalse(rewards.requiresPledges(allotment), "a stranger has no say");
+        _requirePledges();
+        assertTrue(rewards.requiresPledges(allotment), "its holder has");
+        assertFalse(rewards.requiresPledges(registry.allotmentOf(workers[1], address(disputes))), "for its own alone");
+    }
+
     // ------------------------------------------------------------------ right after all
 
     /// @dev The maker of a right result was away, and somebody copied what it had shown.
@@ -231,15 +290,24 @@ contract RewardsTest is DisputeTest {
         assertEq(token.balanceOf(WATCHER), 0, "there was nothing to find");
     }
 
-    function test_vindicate_leavesTheRestToWhoeverAskedInVain() public {
+    function test_vindicate_leavesNothingToWhoeverAskedInVain() public {
         _revealed(workers[0], 0, HONEST, HONEST);
         IDemands.Demand memory asked = _ask(WATCHER);
         _pass(ANSWER + 100);
         disputes.timeoutDemand(asked, spec);
         _redo(1);
         rewards.vindicate(spec, 0, 0, 0);
-        assertEq(_payOut(), REWARD, "half of the bond is burned");
-        assertEq(token.balanceOf(WATCHER), REWARD - _batchPrice(), "less the price");
+        assertEq(_payOut(), 2 * REWARD - _batchPrice(), "all but the price is burned");
+    }
+
+    function test_vindicate_paysAMakerThatRequiresPledges() public {
+        _requirePledges();
+        _silenced();
+        _redo(1);
+        rewards.vindicate(spec, 0, 0, 0);
+        uint256 before = token.balanceOf(workers[0]);
+        _payOut();
+        assertEq(token.balanceOf(workers[0]) - before, _batchPrice(), "the price of its work");
     }
 
     function test_vindicate_noLie() public {
@@ -271,6 +339,12 @@ contract RewardsTest is DisputeTest {
     function _giveUpTo(address challenger) private {
         vm.prank(workers[0]);
         disputes.concede(_game(0, challenger), spec, none, workers[0], "");
+    }
+
+    function _requirePledges() private {
+        AllotmentId allotment = registry.allotmentOf(workers[0], address(disputes));
+        vm.prank(workers[0]);
+        rewards.requirePledges(allotment);
     }
 
     function _silenced() private {

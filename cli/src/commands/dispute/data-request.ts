@@ -51,8 +51,7 @@ export async function dataRequestCommand(context: Context, id: string, options: 
     out.result({ ok: true, jobId: job.id, ...options, out: file ?? null, kind: shown.kind, length, data }, "");
   } else if (chunk !== undefined && file === undefined) await out.raw(chunk.data);
   if (shown.kind !== "refuted") return;
-  const reward = formatCon(job.spec.bond / 2n);
-  throw cliError("RESULT_REFUTED", `${TEXT.refuted}. Whoever asked for it gets ${reward} CON of the stake.`);
+  throw cliError("RESULT_REFUTED", `${TEXT.refuted}. Its worker loses ${formatCon(job.spec.bond)} CON of stake.`);
 }
 
 const TEXT: Readonly<Record<RequestedData["kind"], string>> = {

@@ -21,7 +21,7 @@ const challenged = (written: Called): ChallengeReturn => ({
 /**
  * Says that a position of a revealed result is wrong, and puts up the challenger's bond. Out of it the defender is paid the
  * gas of its moves, at most a third in all; the rest is the winner's. Half of a refuted worker's bond is for those
- * who knew the right result (`pledgeRoot`), or else for a challenger who was the only one.
+ * who knew the right result (`pledgeRoot`), or else, as a rule, for a challenger who was the only one.
  *
  * @throws ConunError ContractError `WindowOver`, `AssignmentNotRevealed`, `TurnMismatch`, `GamePlayed`, `PositionOutOfTree`,
  * `ResolverVoid`, `BondTooSmall`; `SIGNER_MISSING`, `RESOLVER_MISSING`, `GAS_TOO_LOW`.
@@ -175,8 +175,7 @@ export function timeoutGame(client: Client, parameters: ResolverCall<"game" | "s
 }
 
 /**
- * Ends a game whose result was refuted by another: all that is in it is its challenger's, and so is the reward
- * if the game is the oldest and nobody opens a pledge; anyone may call.
+ * Ends a game whose result was refuted by another: all that is in it is its challenger's; anyone may call.
  *
  * @throws ConunError ContractError `NotRefuted`, `GameStateWrong`, `GameUnknown`.
  *
