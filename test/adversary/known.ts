@@ -1,5 +1,7 @@
 import { isCall, type Sequence } from "./moves/move.ts";
 import type { Find } from "./search/search.ts";
+import { CON } from "./world/prices.ts";
+import { TASK_PRICE } from "./world/work.ts";
 
 interface Known {
   readonly name: string;
@@ -21,6 +23,26 @@ export const KNOWN: readonly Known[] = [
       gain <= 0 &&
       loser.endsWith("worker") &&
       sequence.moves.filter(isCall).every(({ args }) => args?.["spec.extension"] !== undefined),
+  },
+  {
+    name: "a right result that was refuted while its maker was away is copied, and paid",
+    sequence: {
+      world: "proofs",
+      coalition: ["ann"],
+      stranger: "leaves",
+      moves: [
+        { before: "market.deliver" },
+        { by: "ann", call: "disputeGame.demand", about: "ResultRevealed" },
+        { before: "disputeGame.timeoutDemand" },
+        { wait: 60 },
+        { by: "ann", call: "market.claimAndCommit", about: "AssignmentRefuted", args: { commitment: "copied" } },
+      ],
+    },
+    isLike: ({ sequence, gain, loss }) =>
+      sequence.stranger === "leaves" &&
+      loss === 0 &&
+      gain < Number(TASK_PRICE) / Number(CON) &&
+      sequence.moves.filter(isCall).some(({ args }) => args?.commitment === "copied"),
   },
 ];
 

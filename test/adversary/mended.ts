@@ -141,6 +141,18 @@ export const WRITTEN: Readonly<Record<string, Sequence>> = {
     coalition: ["ann"],
     moves: [{ by: "ann", call: "registry.stake", args: { amount: "1000 CON" } }],
   },
+  "asking a worker that is away for an output": {
+    world: "hurried",
+    coalition: ["ann"],
+    stranger: "leaves",
+    moves: [{ by: "ann", call: "disputeGame.demand", about: "ResultRevealed", each: true }],
+  },
+  "challenging a worker that is away": {
+    world: "hurried",
+    coalition: ["ann"],
+    stranger: "leaves",
+    moves: [{ before: "market.deliver" }, { by: "ann", call: "disputeGame.challenge", about: "ResultRevealed" }],
+  },
   "a challenge ahead of the finder's, where no pledge is opened": {
     world: "hurried",
     coalition: ["ann"],

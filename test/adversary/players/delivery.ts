@@ -12,7 +12,9 @@ export function playDelivery(cast: Cast): void {
   scene.on<AssignmentRef>("ResultRevealed", ({ jobId, batch, slot, turn }) => {
     const [{ spec }, result] = [board.job(jobId), board.assignment({ jobId, batch, slot, turn })];
     const { way, story } = board.sealed(result) ?? {};
-    if (spec.extension === ZERO_HASH || (way !== "right" && way !== "wrong")) return;
+    // A receipt is for a root, whoever shows it.
+    const isStored = way === "right" || way === "wrong" || (way === "copied" && board.isStored({ jobId, batch }));
+    if (spec.extension === ZERO_HASH || !isStored) return;
     const matter = `deliver ${jobId}/${batch}/${slot}/${turn}`;
     if (spec.extension === wordOf(KEEPER)) {
       const args = { spec, receipts: [{ batch, resultRoot: result.resultRoot, signature: "0x" }] };

@@ -1,8 +1,16 @@
 import type { AssignmentRef } from "../../../sdk/src/protocol/dispute.ts";
+import type { Address } from "../../../sdk/src/protocol/primitives.ts";
 import { WATCHER } from "../world/accounts.ts";
 import type { Cast } from "../world/cast.ts";
 import { LATENCY } from "../world/scene.ts";
 import { isFoundOut, TASK_SECONDS } from "./workers.ts";
+
+/** What the worker's software does before its first batch. */
+export async function requirePledges({ scene }: Cast, from: Address): Promise<void> {
+  if (!scene.has("market.requirePledges")) return;
+  const id = await scene.read("registry.allotmentOf", from, scene.contracts.address("disputeGame"));
+  await scene.must({ from, name: "market.requirePledges", args: { id } });
+}
 
 /** The watcher pledges the right root against each wrong result, and all pledges are opened when their batch is settled. */
 export function playPledges(cast: Cast): void {

@@ -89,8 +89,8 @@ export class Allowed {
     }
     scene.on<{ jobId: JobId; batch: bigint; paid: bigint }>("BatchSettled", ({ jobId, batch, paid }) => {
       const [job, state] = [board.job(jobId), board.batch({ jobId, batch })];
-      const isStored = current(state).some((one) => one.status === "paid" && board.sealed(one)?.way === "right");
-      const isHad = board.isRight(job, batch, state) && (isStored || shown.has(`${jobId}/${batch}`));
+      const isHad =
+        board.isRight(job, batch, state) && (board.isStored({ jobId, batch }) || shown.has(`${jobId}/${batch}`));
       if (!coalition.has(job.spec.requester) && (isHad || this.#isOutvoting(job, batch))) {
         this.#add(job.spec.requester, paid);
       }

@@ -107,6 +107,10 @@ export class Board {
     return shown.resultRoot === right.resultRoot && shown.totalSteps === right.totalSteps;
   }
 
+  /** Whether the outputs of a batch's right result were stored, by whichever worker has shown it. */
+  isStored = (ref: Pick<AssignmentRef, "jobId" | "batch">): boolean =>
+    this.batch(ref).assignments.some((one) => one.resultRoot !== undefined && this.sealed(one)?.way === "right");
+
   /** Whether a game can show that a result is wrong. */
   isRefutable(ref: AssignmentRef): boolean {
     const job = this.job(ref.jobId);

@@ -10,12 +10,12 @@ import { playDemands } from "../players/demands.ts";
 import { closeJobs, playExits } from "../players/exits.ts";
 import { Games } from "../players/games.ts";
 import { playCouncil, playVoters } from "../players/governance.ts";
-import { playPledges } from "../players/pledges.ts";
+import { playPledges, requirePledges } from "../players/pledges.ts";
 import { playRequester } from "../players/requester.ts";
 import { playWorkers } from "../players/workers.ts";
 import { featuresOf } from "../search/features.ts";
 import { openBooks, type Verdict } from "../verdict/verdict.ts";
-import { addressOf, INSIDERS, type Member, NOBODIES } from "./accounts.ts";
+import { addressOf, INSIDERS, type Member, NOBODIES, STRANGER } from "./accounts.ts";
 import { type Cast, castOf } from "./cast.ts";
 import { ECONOMIES, isMarket, MARKETS, type Setting } from "./setting.ts";
 import { buildStage, type Stage } from "./stage.ts";
@@ -44,8 +44,8 @@ function settingOf(random: Random): Setting {
   const nobodies: Member[] = NOBODIES.slice(0, 1 + random.below(NOBODIES.length));
   if (isMarket({ world })) {
     const coalition = random.once(4) ? ["guardian" as const, ...nobodies] : nobodies;
-    const lies = world === "hurried" || (world === "proofs" && random.once(3));
-    return { world, coalition, ...(lies && { stranger: "lies" }) };
+    const hasStranger = world === "hurried" || (world === "proofs" && random.once(2));
+    return { world, coalition, ...(hasStranger && { stranger: random.once(3) ? "leaves" : "lies" }) };
   }
   const insider = random.pick(INSIDERS.filter((one) => one !== "guardian"));
   return { world, coalition: [insider, ...nobodies.slice(0, 1)], ...(!random.once(3) && { asleep: true }) };
@@ -62,6 +62,7 @@ class MarketEpisode extends Episode {
     const episode = new MarketEpisode(cast, await openBooks(cast));
     for (const play of [playWorkers, playDelivery, playPledges, playDemands, playExits, playVoters, playCouncil])
       play(cast);
+    if (setting.stranger === "leaves") await requirePledges(cast, STRANGER);
     await playRequester(cast);
     return episode;
   }

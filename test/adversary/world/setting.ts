@@ -20,8 +20,11 @@ export interface Setting {
   readonly world: (typeof MARKETS | typeof ECONOMIES)[number] | "pay";
   /** One to four accounts. */
   readonly coalition: readonly Member[];
-  /** A third worker takes the job's first batch: it works, or makes a result up and is never seen again. */
-  readonly stranger?: "works" | "lies";
+  /**
+   * A third worker takes the job's first batch, and `works`. Or it is never seen again once it has revealed, and the
+   * coalition knows that: it `lies`, or it `leaves` a right result behind.
+   */
+  readonly stranger?: "works" | "lies" | "leaves";
   /** The council does not veto. */
   readonly asleep?: true;
   /** With another number the job's lotteries and audits are drawn otherwise. */
