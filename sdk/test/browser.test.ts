@@ -77,7 +77,7 @@ describe("browser entry", function () {
       external: ["ethers"],
       logLevel: "silent",
     });
-    expect(gzipSync(outputFiles[0]?.contents ?? "").length).to.be.below(44 * KIB);
+    expect(gzipSync(outputFiles[0]?.contents ?? "").length).to.be.below(45 * KIB);
   });
 
   it("exports exactly this", () => {

@@ -239,8 +239,9 @@ export function compose({
   const budget = new DisputeBudget(client, config, resolvers[0]);
   const defence = new Defence(shared);
   const source = disputeSource(shared);
+  const playing = modules.disputes === false ? { ...shared, resolvers: [] } : shared;
   const disputes: Disputes = new Disputes({
-    ...{ ...shared, ...(modules.disputes === false ? { resolvers: [] } : {}), budget, defence, source },
+    ...{ ...playing, budget, defence, source },
     books: new GameBooks({ ...shared, rewards }),
     asker: new Asker({ ...shared, recomputer }),
     answerer: new Answerer({ ...shared, defence, source, answers: new Answers({ ...shared, source }) }),
@@ -261,7 +262,7 @@ export function compose({
     services: [
       new ClockWatch({ log }),
       new MemberWatch({ client, log, polling, storages, members: network.members, onMembers: network.onMembers }),
-      ...[accountKeeper, new Silence(shared)],
+      ...[accountKeeper, new Silence(playing)],
       ...[refutations, jobKeeper, producer, new ClaimCheck({ ...shared, preparer, stateCheck })],
       ...(phones === undefined ? [] : [phones.payments]),
       ...[new StandDown({ ...shared, preparer, soundness }), doubtCheck, committer],

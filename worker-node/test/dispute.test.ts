@@ -28,6 +28,7 @@ import type { ProcessOptions } from "./lib/worker-process.ts";
 const SCRIPT = fileURLToPath(new URL("lib/worker-process.ts", import.meta.url));
 /** Long enough for a process to be killed and started again; silence is waited for with a jump. */
 const GAMES = { answerFloor: 300, gameFloor: 600 };
+const WINDOW = 600;
 const [HONEST, LIAR, WATCHER, ATTACKER] = [2, 4, 5, 6];
 
 describe("disputes of a worker", function () {
@@ -40,7 +41,7 @@ describe("disputes of a worker", function () {
   const logs: (() => string)[] = [];
 
   before(async () => {
-    stage = await Stage.open(GAMES);
+    stage = await Stage.open(GAMES, {}, { quarantine: 3_000 });
     await stage.staff(1, HONEST, 0n, 10n ** 21n);
     await stage.staff(3, LIAR, 0n, 10n ** 21n);
     const { node, deployment } = stage;
@@ -113,7 +114,7 @@ describe("disputes of a worker", function () {
       const folder = stage.folder();
       const config = { watch: { enabled: true, share: 1 } };
       const first = launch(WATCHER, folder, { works: false, config, kill: "sent:challenge" });
-      const { jobId } = await stage.post({ inputs: primesUpTo(1000), ...stage.provable({ challengeWindow: 600 }) });
+      const { jobId } = await stage.post({ inputs: primesUpTo(1000), ...stage.provable({ challengeWindow: WINDOW }) });
       await killed(first);
       launch(WATCHER, folder, { works: false, config });
       await stateWhen(jobId, "the result is contested", "ResultContested");
@@ -122,15 +123,25 @@ describe("disputes of a worker", function () {
       const state = await stateWhen(jobId, "the result is refuted", "AssignmentRefuted");
       expect(names(state).filter((name) => name === "ResultContested")).to.have.length(1);
       expect(await stakeOf(3)).to.equal(990_000_000n);
-      const status = await until("it is booked", () => {
-        const found = readStatus(folder);
-        return found?.disputes.challenged.won === "1" ? found : undefined;
-      });
-      expect(status.disputes.challenged).to.include({ lost: "0", running: "0", rewards: String(5n * 10n ** 18n) });
+      const booked = (key: "won" | "rewards") =>
+        until(`what it has ${key} is booked`, () => {
+          const found = readStatus(folder);
+          return (found?.disputes.challenged[key] ?? "0") === "0" ? undefined : found;
+        });
+      const status = await booked("won");
+      // Silence proves nothing: the pledge does, once the batch is done again.
+      expect(status.disputes.challenged).to.include({ won: "1", lost: "0", running: "0", rewards: "0" });
       expect(BigInt(status.disputes.gasSpent) > 0n).to.equal(true);
       expect(status.watch.looks).to.deep.include.members([{ ...status.watch.looks[0], verdict: "wrong", looks: 1 }]);
       await until("the liar says so", () => (liar.status().refuted.length === 1 ? true : undefined));
       expect(liar.status().refuted[0]).to.include({ job: jobId, slashed: String(10n ** 19n) });
+      launch(HONEST, stage.folder());
+      await until("it is done again", async () => {
+        const again = names(await getJobState(stage.requester, { jobId }));
+        return again.filter((name) => name === "ResultRevealed").length === 2 || undefined;
+      });
+      await stage.pass(WINDOW + 1);
+      expect((await booked("rewards")).disputes.challenged.rewards).to.equal(String(5n * 10n ** 18n));
       const address = stage.wallet(WATCHER).address as Hex;
       const [{ releaseAt = 0 } = {}] = await getRestingRewards(stage.requester, { accounts: [address] });
       const held = () => getBalance(stage.requester, { address });

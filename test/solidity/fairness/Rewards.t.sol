@@ -221,14 +221,14 @@ contract RewardsTest is DisputeTest {
         _revealed(workers[0], 0, HONEST, HONEST);
         asks = asks || !doubts;
         IDemands.Demand memory asked;
-        if (asks) asked = _ask(FRIEND);
-        if (doubts) _doubt(FRIEND);
+        if (asks) asked = _ask(WATCHER);
+        if (doubts) _doubt(WATCHER);
         _pass(ANSWER + 100);
         if (asks && (asksFirst || !doubts)) {
             disputes.timeoutDemand(asked, spec);
-            if (doubts) disputes.collect(_game(0, FRIEND));
+            if (doubts) disputes.collect(_game(0, WATCHER));
         } else {
-            disputes.timeout(_game(0, FRIEND), spec, none);
+            disputes.timeout(_game(0, WATCHER), spec, none);
             if (asks) disputes.collectDemand(asked);
         }
         assertEq(_payOut(), 2 * REWARD, "all is burned");

@@ -1,5 +1,5 @@
 import type { DatabaseSync } from "node:sqlite";
-import type { Hex } from "@conun/sdk";
+import type { AssignmentRef, Hex } from "@conun/sdk";
 import { relaxed } from "./database.ts";
 import { type Fields, Table } from "./table.ts";
 
@@ -68,6 +68,15 @@ export class Ledger {
 
   find(id: Hex): BookedGame | undefined {
     return this.#games.select("WHERE id = ?", id)[0];
+  }
+
+  /** Books what a pledge against a result has brought, with the game about it that has brought most, if there was any. */
+  pledged({ jobId, batch, slot, turn }: AssignmentRef, reward: bigint): void {
+    const [game] = this.#games
+      .select("WHERE side = 'challenger' AND job = ? AND slot = ? AND turn = ?", jobId, slot, turn)
+      .filter((one) => one.batch === batch)
+      .sort((a, b) => Number(b.reward - a.reward));
+    if (game !== undefined) this.put({ ...game, reward });
   }
 
   /** Games that are not over, as far as is known. */

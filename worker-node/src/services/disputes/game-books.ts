@@ -55,7 +55,7 @@ export class GameBooks extends Component<
     if (isNew) tellEnd(played, log);
   }
 
-  /** @param reward CON that the game brought; what is in the books if left out. */
+  /** @param reward CON that the game brought; if none, what is in the books: a pledge may have brought it. */
   #book({ id, side, game, clock, end }: PlayedGame, reward?: bigint): void {
     const { ledger } = this.parts;
     const before = ledger.find(id);
@@ -68,7 +68,7 @@ export class GameBooks extends Component<
       ending: end?.ending,
       won: end === undefined || end.ending === "cancelled" ? undefined : end.won,
       amount: left ? end.amount : 0n,
-      reward: reward ?? before?.reward ?? 0n,
+      reward: reward || (before?.reward ?? 0n),
     };
     ledger.put(booked);
   }

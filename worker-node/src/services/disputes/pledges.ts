@@ -110,6 +110,7 @@ export class Pledges
     if (kind === "waiting") return clock.mined() + AGAIN;
     if (receipt !== undefined) {
       ledger.spent(receipt.hash, kind === "pledged" ? "openPledge" : "vindicate", receipt.cost);
+      if (kind === "pledged") ledger.pledged(ref, await rewards.book(receipt.hash, account.operator));
       const what = kind === "pledged" ? "opened a pledge" : "a refuted result of ours was right: its price is paid";
       log.info({ job, batch, slot, tx: receipt.hash }, what);
     }

@@ -46,10 +46,12 @@ export class Rewards
     // A node that lags has none yet.
     const receipt = await client.provider.waitForTransaction(transaction, 1, RECEIPT_MS);
     const events = receipt === null ? [] : eventsOf(client, "registry", receipt);
-    const found = events.flatMap((event) => {
+    const assigned = events.flatMap((event) => {
       if (event.name !== "RewardAssigned" || !sameAddress(event.beneficiary, beneficiary)) return [];
       return [{ quarantineId: event.quarantineId, amount: fromUnits(event.units) }];
     });
+    // A later one replaces an earlier one of its number.
+    const found = [...new Map(assigned.map((one) => [one.quarantineId, one])).values()];
     this.add(found);
     return found.reduce((sum, { amount }) => sum + amount, 0n);
   }
