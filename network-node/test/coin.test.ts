@@ -199,13 +199,15 @@ describeWithEngines("somebody who has nothing but CON", () => {
       worker.run("stake", ...args, "--wallet", walletOf(owner), "--wallet-password-file", password, "--yes");
     expect((await stake("setup", "102")).log).to.contain("1.001 CON are missing");
     expect((await stake("setup", "100", "--gas", "0.04")).log).to.contain("The operator got 0.04 CON for gas");
-    const [doctor] = await Promise.all([worker.run("doctor"), worker.start()]);
+    const doctor = await worker.run("doctor");
+    await worker.start();
     const refill = `conun-worker stake gas --operator ${operator.address}`;
     expect(doctor.out).to.contain("0.04 CON, which runs low").and.contain(refill);
     const alerts = mattersOf(await until("it reports", () => worker.status()), con("0.005"));
     expect(alerts.map(({ text }) => text).join()).to.contain(refill);
     expect((await stake("gas", "--operator", operator.address)).code).to.equal(0);
-    expect(await coinsOf(operator)).to.equal(con("1.04"));
+    // Less the gas of the one transaction of a first start.
+    expect(Number(con("1.04") - (await coinsOf(operator)))).to.be.within(0, 1e13);
 
     const before = await conOf(owner);
     writeFileSync(join(home, "input"), "1000\n");

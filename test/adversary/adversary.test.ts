@@ -9,7 +9,7 @@ import { newProgress, step } from "./search/search.ts";
 import { marketWorlds } from "./world/market.ts";
 import { ECONOMIES, MARKETS } from "./world/setting.ts";
 
-const SEED = 1;
+const SEED = 2;
 /** A number, not a time: every machine tries the same ones. About a minute. */
 const SEQUENCES = 500;
 

@@ -1,6 +1,5 @@
 import {
   type Address,
-  type AllotmentId,
   type ChainParameters,
   type Client,
   getAllotment,
@@ -179,7 +178,7 @@ export class Account {
   }
 
   async #stakeOf(self: Self, signal: AbortSignal): Promise<Allocation> {
-    const allotmentId = self.allotmentId as AllotmentId;
+    const { allotmentId } = self;
     const { units, reserved } = await getAllotment(this.#client, { allotmentId, signal });
     return { self, units, reservedUnits: reserved };
   }

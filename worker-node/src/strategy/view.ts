@@ -1,4 +1,4 @@
-import type { Address, BatchState, Hex, JobSpec } from "@conun/sdk";
+import type { Address, AllotmentId, BatchState, Hex, JobSpec } from "@conun/sdk";
 
 /** A batch that was touched. */
 export interface BatchView extends BatchState {
@@ -35,7 +35,7 @@ export function isReserved(job: JobView, batch: bigint): boolean {
 export interface Self {
   readonly operator: Address;
   readonly owner: Address;
-  readonly allotmentId: number;
+  readonly allotmentId: AllotmentId;
 }
 
 /** An operator on the market, with the last block in which it claimed something or joined. */

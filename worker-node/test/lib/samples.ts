@@ -16,7 +16,7 @@ export const account = (number: number): Address => `0x${number.toString(16).pad
 /** Number as 32 bytes. */
 export const word = (number: number): Hex => `0x${number.toString(16).padStart(64, "0")}`;
 
-export const SELF: Self = { operator: account(0x0b), owner: account(0x0a), allotmentId: 1 };
+export const SELF: Self = { operator: account(0x0b), owner: account(0x0a), allotmentId: 1 as AllotmentId };
 
 export function specOf(changes: Partial<JobSpec> = {}): JobSpec {
   return {

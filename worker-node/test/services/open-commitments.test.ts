@@ -28,7 +28,7 @@ function lookAt(entries: readonly Commitment[], jobs: readonly JobView[], lines:
 }
 
 describe("a commitment that this worker did not make", () => {
-  const own = { operator: SELF.operator, owner: SELF.owner, allotmentId: SELF.allotmentId as never };
+  const own = { operator: SELF.operator, owner: SELF.owner, allotmentId: SELF.allotmentId };
   const jobWith = (batch: BatchView, isMine: boolean): JobView => ({
     ...jobOf({}, [batch]),
     mine: new Map(isMine ? [[batch.batch, 0]] : []),
