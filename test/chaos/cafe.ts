@@ -3,6 +3,7 @@ import { createServer } from "node:net";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { type Conun, con } from "@conun/sdk";
+import type { SeatStatus } from "../../worker-node/src/fleet/status.ts";
 import { readStatus } from "../../worker-node/src/services/status/status-file.ts";
 import { Market } from "../lib/market.ts";
 import { until } from "../lib/until.ts";
@@ -192,24 +193,25 @@ export class Cafe {
   }
 
   /** Resolves when all seats compute for the hub, but for those that are out. */
-  async whole(): Promise<void> {
-    const isWhole = () => {
-      const seats = this.#statusOf(this.hub)?.fleet?.seats ?? [];
-      return seats.filter(({ hold }) => hold === undefined || hold.reason === "wrong").length === this.seats.count;
-    };
-    const context = () => this.hub.log.slice(-3000);
-    await until("all seats compute", isWhole, { seconds: START_SECONDS, context });
+  whole(): Promise<void> {
+    const isThere = ({ hold }: SeatStatus) => hold === undefined || hold.reason === "wrong";
+    return this.#seen("all seats compute", (seats) => seats.filter(isThere).length === this.seats.count);
   }
 
   /** Resolves when the hub says that a seat computes. */
-  async computes(seat: number): Promise<void> {
-    const now = Date.now();
-    const does = () => {
+  computes(seat: number): Promise<void> {
+    const does = ({ name, hold }: SeatStatus) => name === nameOf(seat) && hold === undefined;
+    return this.#seen(`seat ${seat} computes`, (seats) => seats.some(does));
+  }
+
+  /** Resolves when the hub says it of its seats anew: a killed hub's status still has them all. */
+  async #seen(what: string, holds: (seats: readonly SeatStatus[]) => boolean): Promise<void> {
+    const before = this.#statusOf(this.hub)?.updatedAt;
+    const isSaid = () => {
       const status = this.#statusOf(this.hub);
-      const found = status?.fleet?.seats.find(({ name }) => name === nameOf(seat));
-      return (status?.updatedAt ?? 0) > now && found !== undefined && found.hold === undefined;
+      return status?.updatedAt !== before && holds(status?.fleet?.seats ?? []);
     };
-    await until(`seat ${seat} computes`, does, { seconds: START_SECONDS, context: () => this.hub.log.slice(-3000) });
+    await until(what, isSaid, { seconds: START_SECONDS, context: () => this.hub.log.slice(-3000) });
   }
 
   async close(): Promise<void> {

@@ -46,6 +46,7 @@ export async function play(cafe: Cafe, direction: Direction): Promise<ReadonlyMa
   for (const fault of AROUND) {
     const account = accounts.get(fault) as Account;
     if (!isUnnamed(fault, account)) continue;
+    await cafe.whole(); // seats wait up to half a minute before they look for a hub that was killed
     const { heard } = await strike(cafe, fault, account, random, direction.tell);
     await heard;
   }
