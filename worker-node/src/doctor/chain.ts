@@ -148,7 +148,8 @@ async function allotted(
   const use = USES[name] ?? `for ${name}`;
   const allotmentId = await getAllotmentOf(client, { operator, market });
   if (allotmentId === 0) {
-    const todo = "conun-worker stake setup, or init --owner ADDRESS and what it prints.";
+    const todo =
+      "If you want such jobs: conun-worker stake setup AMOUNT --votes PART, or init --owner ADDRESS and what it prints.";
     return fail("stake", `none ${use}`, todo);
   }
   const { free, units } = await getAllotment(client, { allotmentId });

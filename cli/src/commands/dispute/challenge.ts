@@ -40,8 +40,8 @@ export async function tellCapital(
   const { bonds, gas, total } = capital;
   const short = coins !== undefined && coins < total;
   const held = short ? `; the account holds ${formatCon(coins)}, which does not reach for all at a time` : "";
-  const taken = `bonds ${formatCon(bonds)} ${coinName(client.deployment)} (back with the other side's if won)`;
-  out.note(`${taken}, gas at most ${formatCon(gas)}${held}`);
+  const taken = `bonds ${formatCon(bonds)} ${coinName(client.deployment)}`;
+  out.note(`${taken} (back if won, less what the other side's moves cost), gas at most ${formatCon(gas)}${held}`);
   return capital;
 }
 

@@ -32,7 +32,7 @@ export async function tellRewardNeeds(
       ? `to be sure of the reward, your pledge has to be opened once the batch is settled, and before ${time}: ` +
         `${get} waits for that and does it; ${rewardOf(result)} does it too, and pays from then on`
       : "no pledge of yours can be opened, so the reward is yours only if you alone challenged and nobody opens a pledge, " +
-        "and not for the silence of a worker that requires pledges: " +
+        "and a worker that was only silent may bring none: " +
         `${rewardOf(result)} pays from ${time} on`;
   out.note(`${placeOf(result)}: ${needs}`);
 }

@@ -37,7 +37,7 @@ export async function listDisputesCommand(
           game: ({ id }) => id,
           state: ({ clock }) => clock.state,
           job: ({ game }) => game.jobId,
-          batch: ({ game }) => `${game.batch}/${game.slot}/${game.turn}`,
+          "batch/slot/turn": ({ game }) => `${game.batch}/${game.slot}/${game.turn}`,
           position: ({ game }) => game.position,
           challenger: ({ game }) => game.challenger,
         }),

@@ -16,7 +16,7 @@ import { table, timeText } from "../../output/output.ts";
 import { attachJob } from "../job/job-id.ts";
 
 const SAID: Readonly<Record<RewardClaim["kind"], string>> = {
-  none: "nothing to show",
+  none: "nothing to do",
   waiting: "the batch is not settled yet: come again",
   pledged: "you knew the right result",
   right: "your result was right",
@@ -56,17 +56,19 @@ export async function rewardCommand(context: Context, id: string): Promise<void>
   const refuted = table(results, {
     batch: ({ batch }) => batch,
     slot: ({ slot }) => slot,
-    found: ({ found }) => SAID[found],
+    claim: ({ found }) => SAID[found],
   });
   const resting = table(rewards, {
     reward: ({ amount }) => `${formatCon(amount)} CON`,
-    paid: ({ paid, releaseAt }) => (paid ? "now" : releaseAt === 0 ? "later" : `from ${timeText(releaseAt)}`),
+    state: ({ paid, releaseAt }) => (paid ? "paid just now" : releaseAt === 0 ? "rests" : `due ${timeText(releaseAt)}`),
   });
   out.result(
     { ok: true, dryRun, jobId: job.id, results, rewards },
     [
       results.length === 0 ? "No result of this job was refuted." : refuted,
-      rewards.length === 0 ? "No reward rests for this account." : resting,
+      rewards.length === 0
+        ? "No reward rests for this account."
+        : `Your rewards, of any job since this one:\n${resting}`,
     ].join("\n\n"),
   );
 }

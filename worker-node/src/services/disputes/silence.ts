@@ -31,11 +31,15 @@ export class Silence
     const { client, clock, log, signal } = this.parts;
     try {
       const receipt = await requirePledges(client, { allotmentId, signal });
-      if (receipt !== undefined) log.info({ allotmentId, tx: receipt.hash }, "nobody earns by finding us away now");
+      if (receipt === undefined) return;
+      log.info(
+        { allotmentId, tx: receipt.hash },
+        "a missed answer still costs its bond, but rewards nobody for merely asking",
+      );
     } catch (error) {
       if (signal.aborted) return;
       this.#notBefore.set(allotmentId, clock.mined() + AGAIN);
-      log.warn({ allotmentId, error: describeError(error) }, "others still earn by finding us away; trying again");
+      log.warn({ allotmentId, error: describeError(error) }, "pledges could not be required; trying again");
     }
   }
 }
