@@ -1,5 +1,5 @@
 import { expect } from "chai";
-import { expectRefuted, firstGame } from "../lib/dispute/money.ts";
+import { expectRefuted, firstGame, whenRewarded } from "../lib/dispute/money.ts";
 import { CLOCKS, describeDisputes, forProofs, postProvable, STAKE, WINDOW } from "../lib/dispute/stage.ts";
 import { travel } from "../lib/dispute/time.ts";
 import { eventsOf, whenEvents } from "../lib/market.ts";
@@ -24,7 +24,6 @@ describeDisputes(
       expect((await job.explain(0)).waitsFor).to.include("open against a result");
       await travel(market, CLOCKS.answerFloor + 60);
       await whenEvents(job, "AssignmentRefuted", 1, market);
-      await expectRefuted(stage(), seat, { owner: liar.owner, by: honest.operator, stake: STAKE });
 
       await travel(market, WINDOW);
       const [result] = await job.gather({ timeouts: { total: 240 } });
@@ -33,6 +32,8 @@ describeDisputes(
       expect((await eventsOf(job, "AssignmentPaid")).map(({ owner }) => owner)).to.deep.equal([honest.owner]);
       const history = (await job.explain(0)).timeline.map(({ text }) => text);
       expect(history.join("\n")).to.include(`${liar.owner} was refuted or silent in slot ${seat.slot}`);
+      await whenRewarded(requester.client, honest.operator);
+      await expectRefuted(stage(), seat, { owner: liar.owner, by: honest.operator, stake: STAKE });
     });
   },
   true,

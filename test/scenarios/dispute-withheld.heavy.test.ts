@@ -1,6 +1,6 @@
 import type { Job } from "@conun/sdk";
 import { expect } from "chai";
-import { disputeEvents, expectRefuted, expectWhole } from "../lib/dispute/money.ts";
+import { disputeEvents, expectRefuted, expectWhole, whenRewarded } from "../lib/dispute/money.ts";
 import { CLOCKS, describeDisputes, forProofs, postProvable, STAKE, WINDOW } from "../lib/dispute/stage.ts";
 import { travel } from "../lib/dispute/time.ts";
 import { whenEvents } from "../lib/market.ts";
@@ -41,8 +41,8 @@ describeDisputes(
       for (const worker of [honest, broken]) expect(await worker.stop(), worker.log).to.equal(0);
     });
 
-    it("a worker that does not show what a watcher demands loses its bond", async () => {
-      const { market } = stage();
+    it("a worker that does not show what a watcher demands loses its bond, half of it to the watcher's pledge", async () => {
+      const { market, requester } = stage();
       const liar = await market.hire(forProofs("liar", { lies: true }));
       const watcher = await market.hire({ name: "watcher", ...WATCHES });
       await liar.start();
@@ -52,9 +52,15 @@ describeDisputes(
       await whenEvents(job, "ResultContested", 1, market);
       await travel(market, CLOCKS.answerFloor + 60);
       await whenEvents(job, "AssignmentRefuted", 1, market);
+      const other = await market.hire(forProofs("other"));
+      await other.start();
+      await whenEvents(job, "ResultRevealed", 2, market);
+      await travel(market, WINDOW);
+      await settleExactly(requester, job);
+      await whenRewarded(requester.client, watcher.operator);
       const seat = { job, batch: 0n, slot: 0, turn: 0 };
       await expectRefuted(stage(), seat, { owner: liar.owner, by: watcher.operator, stake: STAKE });
-      expect(await watcher.stop(), watcher.log).to.equal(0);
+      for (const worker of [watcher, other]) expect(await worker.stop(), worker.log).to.equal(0);
     });
   },
   true,

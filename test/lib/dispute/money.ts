@@ -13,6 +13,7 @@ import {
   getDisputeEvents,
   getGameClock,
   getRegistryEvents,
+  getRestingRewards,
   type Hex,
   isContractError,
   type RegistryEvent,
@@ -101,6 +102,14 @@ async function registryEvents(client: Client): Promise<RegistryEvent[]> {
   const all: RegistryEvent[] = [];
   for await (const { events } of getRegistryEvents(client, {})) all.push(...events);
   return all;
+}
+
+/** Resolves when an account has opened its pledge: a worker's silence rewards nobody before that. */
+export async function whenRewarded(client: Client, account: Address): Promise<void> {
+  await until(
+    "the pledge is opened",
+    async () => (await getRestingRewards(client, { accounts: [account] })).length > 0,
+  );
 }
 
 /**
