@@ -1,4 +1,4 @@
-import { isCall, type Sequence } from "./moves/move.ts";
+import { isCall, type Move, type Sequence } from "./moves/move.ts";
 import type { Find } from "./search/search.ts";
 import { CON } from "./world/prices.ts";
 import { TASK_PRICE } from "./world/work.ts";
@@ -9,6 +9,8 @@ interface Known {
   /** Whether a find that is cut down is the same in other words. */
   isLike(find: Find): boolean;
 }
+
+const namesKeeper = (move: Move): boolean => isCall(move) && move.args?.["spec.extension"] !== undefined;
 
 /** What the search finds on today's contracts, and is not mended. */
 export const KNOWN: readonly Known[] = [
@@ -22,7 +24,8 @@ export const KNOWN: readonly Known[] = [
     isLike: ({ sequence, gain, loser }) =>
       gain <= 0 &&
       loser.endsWith("worker") &&
-      sequence.moves.filter(isCall).every(({ args }) => args?.["spec.extension"] !== undefined),
+      sequence.moves.some(namesKeeper) &&
+      sequence.moves.filter(isCall).every((move) => namesKeeper(move) || move.call === "market.deposit"),
   },
   {
     name: "a right result that was refuted while its maker was away is copied, and paid",
