@@ -1,4 +1,4 @@
-import { createDecipheriv, pbkdf2 } from "node:crypto";
+import { createDecipheriv, pbkdf2, type ScryptOptions, scrypt } from "node:crypto";
 import { promisify } from "node:util";
 import { scryptAsync } from "@noble/hashes/scrypt.js";
 import { concat, keccak256, Wallet } from "ethers";
@@ -86,14 +86,18 @@ function formsOf(password: string): ReadonlySet<string> {
   return new Set([plain.normalize("NFKC"), plain, plain.normalize("NFC"), password.normalize("NFKC")]);
 }
 
-/** The published example has parameters of scrypt that OpenSSL, and so Node, refuses. */
+const nativeScrypt = promisify<Uint8Array, Uint8Array, number, ScryptOptions, Buffer>(scrypt);
+
+/** Node's scrypt is the faster one, but it refuses some valid parameters, such as those of the published example. */
 async function deriveKey({ kdfparams }: Keystore["crypto"], password: Uint8Array): Promise<Buffer> {
   const { salt } = kdfparams;
   if ("prf" in kdfparams) {
     return promisify(pbkdf2)(password, salt, kdfparams.c, KEY_BYTES, kdfparams.prf.replace("hmac-", ""));
   }
   const { n: N, r, p } = kdfparams;
-  return Buffer.from(await scryptAsync(password, salt, { N, r, p, dkLen: KEY_BYTES }));
+  return nativeScrypt(password, salt, KEY_BYTES, { N, r, p, maxmem: 2 ** 30 }).catch(async () =>
+    Buffer.from(await scryptAsync(password, salt, { N, r, p, dkLen: KEY_BYTES })),
+  );
 }
 
 function walletOf(key: Buffer): Wallet {
