@@ -1,8 +1,9 @@
 import { writeFile } from "node:fs/promises";
-import { deployLocal, httpProvider } from "@conun/contracts/deploy";
+import { httpProvider } from "@conun/contracts/deploy";
 import { exitCode } from "@conun/sdk";
 import { developmentSigner } from "@conun/sdk/node";
 import { expect } from "chai";
+import { loadDeployed } from "../../test/lib/deployed.ts";
 import { startSigner, type TestSigner } from "../../test/lib/signer.ts";
 import { type Chain, startChain } from "../src/local/anvil.ts";
 import { conun, temporaryFolder } from "./lib/cli.ts";
@@ -18,7 +19,7 @@ describe("an external signer", function () {
   let deployment: string;
   before(async () => {
     [chain, signer] = await Promise.all([startChain(), startSigner([FIRST.privateKey, SECOND.privateKey])]);
-    deployment = JSON.stringify(await deployLocal(chain.rpc));
+    deployment = JSON.stringify(await loadDeployed(chain.rpc));
   });
   after(() => Promise.all([chain?.stop(), signer?.stop()]));
 

@@ -1,9 +1,10 @@
 import { readFile, writeFile } from "node:fs/promises";
 import { type Deployment, parseDeployment } from "@conun/contracts";
-import { deployLocal, httpProvider } from "@conun/contracts/deploy";
+import { httpProvider } from "@conun/contracts/deploy";
 import { exitCode } from "@conun/sdk";
 import { readStepProof, stepProofRoots, toBytes, toHex } from "@conun/vm";
 import { expect } from "chai";
+import { loadDeployed } from "../../test/lib/deployed.ts";
 import { provenStep } from "../src/commands/vm/step.ts";
 import type { Context } from "../src/globals.ts";
 import { type Chain, startChain } from "../src/local/anvil.ts";
@@ -20,7 +21,7 @@ describe("conun vm prove, verify", function () {
   let deployment: Deployment;
   before(async () => {
     chain = await startChain();
-    deployment = parseDeployment(await deployLocal(chain.rpc));
+    deployment = parseDeployment(await loadDeployed(chain.rpc));
   });
   after(() => chain?.stop());
   beforeEach(async () => {

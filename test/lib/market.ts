@@ -5,7 +5,6 @@ import { join } from "node:path";
 import type { Deployment } from "@conun/contracts";
 import {
   type ChainParameters,
-  deployLocal,
   type GameParameters,
   httpProvider,
   parametersOf,
@@ -33,6 +32,7 @@ import { type HDNodeWallet, Wallet } from "ethers";
 import type { Workplace } from "../../cli/src/local/market.ts";
 import { type Anvil, asAnvil } from "./anvil.ts";
 import { type NodeOptions, startChosenNode } from "./chosen-node.ts";
+import { loadDeployed } from "./deployed.ts";
 import type { ChainNode } from "./node.ts";
 import { mixer } from "./programs.ts";
 import { StorageProcess } from "./storage.ts";
@@ -113,7 +113,7 @@ export class Market {
         chainParameters: { ...chainParameters, ...chain },
         gameParameters: { ...gameParameters, ...games },
       };
-      const [deployment] = await Promise.all([deployLocal(node.url, { parameters }), storage.start()]);
+      const [deployment] = await Promise.all([loadDeployed(node.url, parameters), storage.start()]);
       const client = await createClient({ rpc: node.url, deployment, signer: developmentSigner(0), pollingMs: 30 });
       return new Market(node, deployment, storage, folder, client);
     } catch (error) {

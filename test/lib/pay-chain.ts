@@ -1,10 +1,11 @@
 import type { Deployment } from "@conun/contracts";
-import { deployLocal, deployLocalPay, payCode } from "@conun/contracts/deploy";
+import { deployLocalPay, payCode } from "@conun/contracts/deploy";
 import { type Address, type Client, createClient, transfer } from "@conun/sdk";
 import { developmentSigner } from "@conun/sdk/node";
 import { PayContract } from "@conun/sdk/pay";
 import { type HDNodeWallet, Wallet } from "ethers";
 import { type NodeOptions, startChosenNode } from "./chosen-node.ts";
+import { loadDeployed } from "./deployed.ts";
 import type { ChainNode } from "./node.ts";
 
 /** What an account begins with, in the smallest units. */
@@ -29,7 +30,7 @@ export async function openPayChain(options: NodeOptions = {}): Promise<PayChain>
   await using all = new AsyncDisposableStack();
   const node = await startChosenNode(options, payCode());
   all.defer(() => node.stop());
-  const deployment = await deployLocal(node.url);
+  const deployment = await loadDeployed(node.url);
   const { dollar } = await deployLocalPay(node.url);
   const clients: Client[] = [];
   all.defer(async () => void (await Promise.all(clients.map((client) => client.close()))));

@@ -1,7 +1,7 @@
 import type { ServerResponse } from "node:http";
-import { deployLocal } from "@conun/contracts/deploy";
 import { expect } from "chai";
 import { type Anvil, startAnvil } from "../../../test/lib/anvil.ts";
+import { loadDeployed } from "../../../test/lib/deployed.ts";
 import {
   type Client,
   type ClientDeployment,
@@ -39,7 +39,7 @@ describe("logs from a provider that refuses long ranges", function () {
 
   before(async () => {
     anvil = await startAnvil();
-    deployment = await deployLocal(anvil.url);
+    deployment = await loadDeployed(anvil.url);
     await anvil.request("anvil_mine", `0x${BLOCKS.toString(16)}`);
     provider = await Loopback.start<RpcPayload>(async (request, response) => {
       const [filter] = request.params as [{ readonly fromBlock: string; readonly toBlock: string }];

@@ -1,8 +1,8 @@
-import { deployLocal } from "@conun/contracts/deploy";
 import { createStorageService, type StorageService } from "@conun/storage-node";
 import { assignmentId, commitment, compileProgram, pin, Runner, toHex } from "@conun/vm";
 import { Wallet } from "ethers";
 import { type Anvil, startAnvil } from "../../../test/lib/anvil.ts";
+import { loadDeployed } from "../../../test/lib/deployed.ts";
 import {
   type Address,
   type AllotmentId,
@@ -120,7 +120,7 @@ export class Bench {
   static async start(...args: string[]): Promise<Bench> {
     const anvil = await startAnvil(...args);
     const storage = createStorageService({ dataDir: null });
-    const [deployment] = await Promise.all([deployLocal(anvil.url), storage.start()]);
+    const [deployment] = await Promise.all([loadDeployed(anvil.url), storage.start()]);
     return new Bench(anvil, deployment, storage);
   }
 

@@ -1,9 +1,9 @@
-import { deployLocal } from "@conun/contracts/deploy";
 import { type Address, approve, type Client, con, createClient, stake } from "@conun/sdk";
 import { developmentSigner } from "@conun/sdk/node";
 import { expect } from "chai";
 import { pino } from "pino";
 import { type Anvil, startAnvil } from "../../../test/lib/anvil.ts";
+import { loadDeployed } from "../../../test/lib/deployed.ts";
 import { RpcService } from "../../../test/lib/rpc/service.ts";
 import { LogPoll } from "../../src/chain/log-poll.ts";
 
@@ -15,7 +15,7 @@ describe("a poll for logs", function () {
 
   before(async () => {
     anvil = await startAnvil();
-    const deployment = await deployLocal(anvil.url);
+    const deployment = await loadDeployed(anvil.url);
     service = await RpcService.open(anvil.url);
     client = await createClient({ rpc: service.url, deployment, signer: developmentSigner(0), pollingMs: 20 });
     await approve(client, { spender: deployment.registry, amount: con("9") });

@@ -1,7 +1,7 @@
-import { deployLocal } from "@conun/contracts/deploy";
 import type { ClientDeployment } from "@conun/sdk";
 import { expect } from "chai";
 import { type Anvil, startAnvil } from "../../../test/lib/anvil.ts";
+import { loadDeployed } from "../../../test/lib/deployed.ts";
 import { RpcService, type ServiceFaults } from "../../../test/lib/rpc/service.ts";
 import { endpointCheck } from "../../src/doctor/endpoint.ts";
 
@@ -16,7 +16,7 @@ describe("doctor: an endpoint", function () {
 
   before(async () => {
     anvil = await startAnvil("--chain-id", String(CHAIN));
-    deployment = await deployLocal(anvil.url);
+    deployment = await loadDeployed(anvil.url);
     await anvil.request("anvil_mine", "0x80");
     service = await RpcService.open(anvil.url);
   });

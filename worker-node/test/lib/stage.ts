@@ -2,13 +2,7 @@ import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { Deployment } from "@conun/contracts";
-import {
-  type ChainParameters,
-  type ConunParameters,
-  deployLocal,
-  type GameParameters,
-  parametersOf,
-} from "@conun/contracts/deploy";
+import { type ChainParameters, type ConunParameters, type GameParameters, parametersOf } from "@conun/contracts/deploy";
 import {
   approve,
   authorise,
@@ -34,6 +28,7 @@ import { pin, programId, type TaskInput } from "@conun/vm";
 import { HDNodeWallet, type Wallet } from "ethers";
 import { type Anvil, asAnvil } from "../../../test/lib/anvil.ts";
 import { type NodeOptions, startChosenNode } from "../../../test/lib/chosen-node.ts";
+import { loadDeployed } from "../../../test/lib/deployed.ts";
 import type { ChainNode } from "../../../test/lib/node.ts";
 
 /** What a test may change of a job. */
@@ -88,7 +83,7 @@ export class Stage {
         chainParameters: { ...chainParameters, ...chain },
         gameParameters: { ...gameParameters, ...games },
       };
-      const [deployment] = await Promise.all([deployLocal(node.url, { parameters }), storage.start()]);
+      const [deployment] = await Promise.all([loadDeployed(node.url, parameters), storage.start()]);
       const signer = wallet(node, 0);
       const requester = await createClient({ rpc: node.url, signer, deployment });
       await approve(requester, { spender: deployment.market, amount: con("1000000") });

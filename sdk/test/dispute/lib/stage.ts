@@ -1,4 +1,4 @@
-import { deployLocal, parametersOf } from "@conun/contracts/deploy";
+import { parametersOf } from "@conun/contracts/deploy";
 import {
   assignmentId,
   commitment,
@@ -21,6 +21,7 @@ import {
 } from "@conun/vm";
 import { Wallet } from "ethers";
 import { type Anvil, startAnvil } from "../../../../test/lib/anvil.ts";
+import { loadDeployed } from "../../../../test/lib/deployed.ts";
 import { ANVIL_HARDFORK } from "../../../../test/lib/hardfork.ts";
 import { DisputePlayer } from "../../../src/dispute/player/player.ts";
 import type { PlayerEvent, PlayerOptions } from "../../../src/dispute/player/player-types.ts";
@@ -141,9 +142,7 @@ export class GameStage {
     const anvil = await startAnvil("--hardfork", ANVIL_HARDFORK, ...args);
     const { local } = parametersOf;
     const gameParameters = { ...local.gameParameters, answerFloor: CLOCKS.answer, gameFloor: CLOCKS.game };
-    const deployment = await deployLocal(anvil.url, {
-      parameters: { ...local, gameParameters, quarantine: QUARANTINE },
-    });
+    const deployment = await loadDeployed(anvil.url, { ...local, gameParameters, quarantine: QUARANTINE });
     return new GameStage(anvil, deployment);
   }
 
