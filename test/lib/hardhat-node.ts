@@ -1,10 +1,14 @@
 import { toQuantity } from "ethers";
 import { type Hardfork, rulesOf } from "./hardfork.ts";
 import { type ChainNode, type Mining, MNEMONIC, request } from "./node.ts";
+import { ROOT } from "../../scripts/lib/workspace.ts";
 
 /** Serves a chain of Hardhat's from this process: it knows rules that anvil does not. Its time can be set forward. */
 export async function startHardhatNode(hardfork: Hardfork, mining: Mining = {}, chainId = 31337): Promise<ChainNode> {
-  const { default: hre } = await import("hardhat"); // takes a while, and most tests need none
+  const { createHardhatRuntimeEnvironment } = await import("hardhat/hre"); // takes a while, and most tests need none
+  // Without the project's plugins, one of which replaces Chai's assertions for the whole process.
+  const networks = { hardhatMainnet: { type: "edr-simulated", chainType: "l1" } } as const;
+  const hre = await createHardhatRuntimeEnvironment({ networks }, {}, ROOT);
   const { atOnce = true, everySeconds = 0 } = mining;
   const override = {
     ...rulesOf(hardfork),

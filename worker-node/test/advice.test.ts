@@ -9,6 +9,7 @@ import { keepSpeed } from "../src/simulate/speed.ts";
 import { VERSION } from "../src/version.ts";
 import { NO_ACT, TRIALS } from "./lib/advice-cases.ts";
 import { Scene } from "./lib/advice-scene.ts";
+import { stopPostgresAfter } from "./lib/postgres.ts";
 import { primesUpTo } from "./lib/stage.ts";
 import { until } from "./lib/wait.ts";
 
@@ -71,3 +72,4 @@ describe("an owner with results open", function () {
 
   it("has all results shown and paid after that, and has lost nothing", () => scene.finish());
 });
+stopPostgresAfter();

@@ -1,5 +1,6 @@
 import { randomInt } from "node:crypto";
 import { mkdtempSync, rmSync } from "node:fs";
+import { createServer } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { JsonRpcProvider, Wallet } from "ethers";
@@ -35,10 +36,21 @@ export function describeWithEngines(title: string, tests: (this: Mocha.Suite) =>
   });
 }
 
+/** Holds a port until this process exits, so that test files running beside it choose another range. */
+function reserve(port: number): Promise<boolean> {
+  return new Promise((resolve) => {
+    createServer()
+      .unref()
+      .once("error", () => resolve(false))
+      .listen(port, "127.0.0.1", () => resolve(true));
+  });
+}
+
 /** Settings of members on this machine, with ports that are free, below those that the system gives out. */
 export async function membersHere(count: number): Promise<SettingsInput[]> {
   for (;;) {
     const first = 10_000 + 100 * randomInt(100);
+    if (!(await reserve(first + 99))) continue;
     const members = Array.from({ length: count }, (_, index) => ({
       ...{ name: `member-${first + index}`, country: "KR", host: "127.0.0.1", listen: "127.0.0.1" },
       port: first + index * PORTS_OF_A_MEMBER,

@@ -3,9 +3,17 @@ import { whyNoPostgres } from "../../../subgraph/node/programs.ts";
 import { openWire, type Wire } from "../../../test/lib/proxy.ts";
 
 let running: Promise<Postgres> | undefined;
-after(async () => (await running)?.stop());
 
-/** The database of all tests of this process; started when it is asked for first. */
+/** Stops the database after the enclosing suite. A hook at the top of this module would serve only the first file. */
+export function stopPostgresAfter(): void {
+  after(async () => {
+    const database = running;
+    running = undefined;
+    await (await database)?.stop();
+  });
+}
+
+/** The database of a suite; started when it is asked for first. */
 export async function testPostgres(): Promise<string> {
   running ??= startPostgres({ signal: AbortSignal.timeout(60_000) });
   return (await running).url;
@@ -30,6 +38,7 @@ export function withPostgres(title: string, define: () => void): void {
         await testPostgres();
       });
       define();
+      stopPostgresAfter();
     });
   }
 }
