@@ -7,8 +7,9 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { parseEvidence, verifyEvidence } from "@conun/sdk";
 import { expect } from "chai";
 import { demoProblems } from "../../scripts/check-demo.ts";
+import { scriptOf } from "../../test/lib/command.ts";
 
-const MAIN = new URL("../src/main.ts", import.meta.url).pathname;
+const MAIN = scriptOf("cli/src/main.ts");
 
 describe("conun demo", function () {
   this.timeout(300_000);

@@ -8,11 +8,12 @@ import { con, formatCon } from "@conun/sdk";
 import { Conun } from "@conun/sdk/node";
 import { getHubInfo, tokenContract } from "@conun/sdk/pay";
 import { expect } from "chai";
+import { scriptOf } from "../../test/lib/command.ts";
 import { mixer, picky } from "../../test/lib/programs.ts";
 import { until } from "../../test/lib/until.ts";
 import { conun, type Ended } from "./lib/cli.ts";
 
-const MAIN = new URL("../src/main.ts", import.meta.url).pathname;
+const MAIN = scriptOf("cli/src/main.ts");
 const PRIMES = new URL("../../examples/primes/primes.wasm", import.meta.url).pathname;
 const NODE = ["--conditions=conun-source", MAIN];
 /** What no local worker takes: they offer 512 MiB. */

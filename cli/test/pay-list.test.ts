@@ -10,11 +10,12 @@ import { createStorageService } from "@conun/storage-node";
 import iconv from "iconv-lite";
 import { listRelay } from "../../pay-node/src/hub/list-relay.ts";
 import { listen } from "../../pay-node/src/listen.ts";
+import { scriptOf } from "../../test/lib/command.ts";
 import { type ListStage, openListStage, somebody } from "../../test/lib/pay-lists.ts";
 import { until } from "../../test/lib/until.ts";
 import { conun, temporaryFolder } from "./lib/cli.ts";
 
-const MAIN = new URL("../src/main.ts", import.meta.url).pathname;
+const MAIN = scriptOf("cli/src/main.ts");
 /** As long as `conun storage start` keeps anything. */
 const WEEK = 7 * 86_400;
 

@@ -9,10 +9,11 @@ import { CON } from "@conun/sdk";
 import { conunPaths, saveNetwork } from "@conun/sdk/node";
 import { tokenContract } from "@conun/sdk/pay";
 import { x402Buyer } from "../../pay-node/test/lib/buyer.ts";
+import { scriptOf } from "../../test/lib/command.ts";
 import { openPayChain } from "../../test/lib/pay-chain.ts";
 import { conun, temporaryFolder } from "./lib/cli.ts";
 
-const MAIN = new URL("../src/main.ts", import.meta.url).pathname;
+const MAIN = scriptOf("cli/src/main.ts");
 
 describe("conun pay shop, orders and door", function () {
   this.timeout(120_000);

@@ -14,6 +14,7 @@ import { Interface, Wallet } from "ethers";
 import { describeWithEngines, found } from "../../network-node/test/lib/network.ts";
 import { at } from "../../scripts/lib/workspace.ts";
 import { createLog } from "../../worker-node/src/log.ts";
+import { scriptOf } from "../lib/command.ts";
 import { request } from "../lib/node.ts";
 import { type Program, startCommand } from "../lib/process.ts";
 import { until } from "../lib/until.ts";
@@ -49,7 +50,7 @@ describeWithEngines("four members on four hosts, 100 ms apart, with a worker and
 
   function start(host: number, ...flags: string[]): void {
     const [file, ...on] = hosts.on(host);
-    const command = [process.execPath, "--conditions=conun-source", ...flags, at("cli/src/main.ts")];
+    const command = [process.execPath, "--conditions=conun-source", ...flags, scriptOf("cli/src/main.ts")];
     const env = { ...process.env, CONUN_DATA_DIR: join(path, `data-${host}`), CONUN_CONFIG_DIR: join(path, `${host}`) };
     const where = { name: `host-${host}`, folder: path, cwd: folders[host]?.path, env };
     members[host] = startCommand(file, [...on, ...command, "network", "start", "--no-index"], where);

@@ -1,6 +1,6 @@
 import { type ChildProcess, spawn } from "node:child_process";
 import { createWriteStream } from "node:fs";
-import { at } from "../../scripts/lib/workspace.ts";
+import { scriptOf } from "./command.ts";
 
 /** A process of ours: what it prints goes to files, and is at hand here. */
 export interface Program {
@@ -48,7 +48,7 @@ export function start(
   options: ProgramOptions & { readonly env?: Readonly<Record<string, string>> | undefined },
 ): Program {
   const env = { ...environment(options.folder), ...options.env };
-  return startCommand(process.execPath, ["--conditions=conun-source", at(source), ...args], { ...options, env });
+  return startCommand(process.execPath, ["--conditions=conun-source", scriptOf(source), ...args], { ...options, env });
 }
 
 /** Starts any program. */

@@ -3,6 +3,7 @@ import { cp, mkdir, readdir, writeFile } from "node:fs/promises";
 import { promisify } from "node:util";
 import { type DevNetwork, startDev } from "../../cli/test/lib/network.ts";
 import { at } from "../../scripts/lib/workspace.ts";
+import { scriptOf } from "./command.ts";
 import { blocksOf } from "./documents.ts";
 
 interface Said {
@@ -45,7 +46,7 @@ export function installedPython(): Python {
     const { path } = network;
     await cp(at("python"), path("python"), { recursive: true });
     await mkdir(path("examples"));
-    const command = `#!/bin/sh\nexec "${process.execPath}" --conditions=conun-source "${at("cli/src/main.ts")}" "$@"\n`;
+    const command = `#!/bin/sh\nexec "${process.execPath}" --conditions=conun-source "${scriptOf("cli/src/main.ts")}" "$@"\n`;
     await writeFile(path("conun"), command, { mode: 0o755 });
     await run("python3", "-m", "venv", path("venv"));
     await module("pip", "wheel", "--no-deps", "--wheel-dir", path("wheels"), ".");

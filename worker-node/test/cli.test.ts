@@ -2,14 +2,14 @@ import { execFile } from "node:child_process";
 import { chmodSync, mkdirSync, mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { fileURLToPath } from "node:url";
 import { con, type Hex, transfer } from "@conun/sdk";
 import { saveNetwork } from "@conun/sdk/node";
 import { expect } from "chai";
+import { scriptOf } from "../../test/lib/command.ts";
 import { startSigner } from "../../test/lib/signer.ts";
 import { Stage } from "./lib/stage.ts";
 
-const MAIN = fileURLToPath(new URL("../src/main.ts", import.meta.url));
+const MAIN = scriptOf("worker-node/src/main.ts");
 const OWNER = "0x70997970C51812dc3A010C7d01b50e0d17dc79C8";
 
 describe("conun-worker, the command", function () {

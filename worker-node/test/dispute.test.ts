@@ -2,7 +2,6 @@ import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";
 import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
-import { fileURLToPath } from "node:url";
 import {
   type Client,
   createClient,
@@ -17,6 +16,7 @@ import {
 } from "@conun/sdk";
 import { expect } from "chai";
 import { pino } from "pino";
+import { scriptOf } from "../../test/lib/command.ts";
 import { createWorker } from "../src/node.ts";
 import { readStatus } from "../src/services/status/status-file.ts";
 import { Ledger } from "../src/store/ledger.ts";
@@ -25,7 +25,7 @@ import { primesUpTo, Stage } from "./lib/stage.ts";
 import { until } from "./lib/wait.ts";
 import type { ProcessOptions } from "./lib/worker-process.ts";
 
-const SCRIPT = fileURLToPath(new URL("lib/worker-process.ts", import.meta.url));
+const SCRIPT = scriptOf("worker-node/test/lib/worker-process.ts");
 /** Long enough for a process to be killed and started again; silence is waited for with a jump. */
 const GAMES = { answerFloor: 300, gameFloor: 600 };
 const WINDOW = 600;

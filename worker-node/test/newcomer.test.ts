@@ -3,17 +3,17 @@ import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import type { Readable } from "node:stream";
 import { text } from "node:stream/consumers";
-import { fileURLToPath } from "node:url";
 import { getJobState } from "@conun/sdk";
 import { saveNetwork } from "@conun/sdk/node";
 import { expect } from "chai";
+import { scriptOf } from "../../test/lib/command.ts";
 import { startSigner } from "../../test/lib/signer.ts";
 import { primesUpTo, Stage } from "./lib/stage.ts";
 import { until } from "./lib/wait.ts";
 
 type Child = ChildProcessByStdio<null, Readable, Readable>;
 
-const MAIN = fileURLToPath(new URL("../src/main.ts", import.meta.url));
+const MAIN = scriptOf("worker-node/src/main.ts");
 const [OWNER, OPERATOR] = [1, 2];
 
 describe("somebody who starts a worker without stake", function () {

@@ -5,8 +5,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
 import { text } from "node:stream/consumers";
-
-const CLI = new URL("../../", import.meta.url).pathname;
+import { scriptOf } from "../../../test/lib/command.ts";
 
 /** What a process came to. */
 export interface EndedProcess {
@@ -33,7 +32,7 @@ export async function startDev(workers: number, liars = 0, more: readonly string
   const env = { CONUN_CONFIG_DIR: path("config"), CONUN_DATA_DIR: path("data"), TMPDIR: folder };
   const options: SpawnOptions = { env: { ...process.env, ...env }, stdio: ["ignore", "pipe", "pipe"] };
   const start = (script: string, args: readonly string[], nodeOptions: readonly string[] = []) =>
-    spawn(process.execPath, ["--conditions=conun-source", ...nodeOptions, join(CLI, script), ...args], options);
+    spawn(process.execPath, ["--conditions=conun-source", ...nodeOptions, scriptOf(`cli/${script}`), ...args], options);
   const ports = ["--port", "0", "--storage-port", "0"];
   const crew = ["--workers", String(workers), "--forgers", String(liars)];
   const dev = start("src/main.ts", ["dev", ...ports, ...crew, ...more, "--output", "json"]);

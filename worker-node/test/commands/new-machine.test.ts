@@ -5,6 +5,7 @@ import { join } from "node:path";
 import { parseEnv } from "node:util";
 import { expect } from "chai";
 import { at } from "../../../scripts/lib/workspace.ts";
+import { scriptOf } from "../../../test/lib/command.ts";
 import { blocksOf, DOCUMENTS } from "../../../test/lib/documents.ts";
 import { asTypedHere, SYSTEM_VARIABLE } from "../../src/cli/system-service.ts";
 import { insteadOfNewKey, systemWorkerNote } from "../../src/commands/key-advice.ts";
@@ -24,7 +25,7 @@ describe("conun-worker on a new machine", function () {
     const clean = Object.fromEntries(Object.entries(process.env).filter(([name]) => !name.startsWith("CONUN_")));
     const env = { ...clean, ...more, CONUN_CONFIG_DIR: folder, CONUN_DATA_DIR: folder, CONUN_WORK_CORES: "1" };
     const words = [...line.matchAll(/"([^"]*)"|\S+/g)].slice(1).map(([word, quoted]) => quoted ?? word);
-    const main = ["--conditions=conun-source", at("worker-node/src/main.ts")];
+    const main = ["--conditions=conun-source", scriptOf("worker-node/src/main.ts")];
     return spawnSync(process.execPath, [...main, ...words], { env, encoding: "utf8" });
   }
 

@@ -3,8 +3,8 @@ import { once } from "node:events";
 import { existsSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { fileURLToPath } from "node:url";
 import { expect } from "chai";
+import { scriptOf } from "../../../test/lib/command.ts";
 import { Dispatcher } from "../../src/fleet/dispatcher.ts";
 import { Groups } from "../../src/fleet/groups.ts";
 import { Hub } from "../../src/fleet/hub.ts";
@@ -12,7 +12,7 @@ import { newFleetKey, writeJoinCode } from "../../src/fleet/join-code.ts";
 import { createLog } from "../../src/log.ts";
 import { until } from "../lib/wait.ts";
 
-const MAIN = fileURLToPath(new URL("../../src/main.ts", import.meta.url));
+const MAIN = scriptOf("worker-node/src/main.ts");
 
 describe("commands on a seat", function () {
   this.timeout(120_000);

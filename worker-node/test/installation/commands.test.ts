@@ -5,6 +5,7 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { writeKeystore } from "@conun/sdk/node";
 import { expect } from "chai";
+import { scriptOf } from "../../../test/lib/command.ts";
 
 const fileOf = (path: string): string => fileURLToPath(new URL(path, import.meta.url));
 const KEY = `0x${"17".repeat(32)}`;
@@ -28,7 +29,7 @@ describe("conun-worker service", function () {
   function run(...args: string[]): Promise<{ code: number; out: string; err: string }> {
     const env = { HOME: folder, PATH: `${folder}:${process.env.PATH}` };
     return new Promise((resolve) => {
-      const words = ["--conditions=conun-source", fileOf("../../src/main.ts"), "service", ...args];
+      const words = ["--conditions=conun-source", scriptOf("worker-node/src/main.ts"), "service", ...args];
       const child = execFile(process.execPath, words, { env, cwd: folder }, (_error, out, err) =>
         resolve({ code: child.exitCode ?? -1, out, err }),
       );

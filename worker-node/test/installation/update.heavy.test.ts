@@ -7,6 +7,7 @@ import { conunPaths, saveNetwork, writeKeystore } from "@conun/sdk/node";
 import { expect, use } from "chai";
 import chaiAsPromised from "chai-as-promised";
 import { writeSums } from "../../../scripts/release/sums.ts";
+import { scriptOf } from "../../../test/lib/command.ts";
 import { processOutput } from "../../src/cli/output.ts";
 import { replaceProgram } from "../../src/commands/update.ts";
 import { loadConfig } from "../../src/config/load.ts";
@@ -23,7 +24,7 @@ use(chaiAsPromised);
 
 const fileOf = (path: string): string => fileURLToPath(new URL(path, import.meta.url));
 const node = (file: string): string => `'${process.execPath}' --conditions=conun-source '${file}' "$@"`;
-const WORKER = node(fileOf("../../src/main.ts"));
+const WORKER = node(scriptOf("worker-node/src/main.ts"));
 
 describe("an update of a worker that runs as a service", function () {
   this.timeout(600_000);

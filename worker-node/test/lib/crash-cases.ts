@@ -1,15 +1,15 @@
 import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";
-import { fileURLToPath } from "node:url";
 import { getAccount, getJobState, type Hex, type JobState } from "@conun/sdk";
 import { expect } from "chai";
+import { scriptOf } from "../../../test/lib/command.ts";
 import type { ConfigInput } from "../../src/config/schema.ts";
 import type { JournalPlace } from "./journal-place.ts";
 import { type JobOptions, primesUpTo, Stage } from "./stage.ts";
 import { until } from "./wait.ts";
 import type { ProcessOptions } from "./worker-process.ts";
 
-const SCRIPT = fileURLToPath(new URL("worker-process.ts", import.meta.url));
+const SCRIPT = scriptOf("worker-node/test/lib/worker-process.ts");
 const OWNER = 1;
 const OPERATOR = 2;
 

@@ -2,10 +2,10 @@ import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { fileURLToPath } from "node:url";
 import { getAccount, getJobState, type Hex, type JobId } from "@conun/sdk";
 import { expect } from "chai";
 import { freePorts } from "../../../subgraph/node/ports.ts";
+import { scriptOf } from "../../../test/lib/command.ts";
 import type { ConfigInput } from "../../src/config/schema.ts";
 import { type JoinCode, readJoinCode } from "../../src/fleet/join-code.ts";
 import { Seat } from "../../src/fleet/seat.ts";
@@ -18,7 +18,7 @@ import { primesUpTo, Stage } from "./stage.ts";
 import { until } from "./wait.ts";
 import type { ProcessOptions } from "./worker-process.ts";
 
-const SCRIPT = fileURLToPath(new URL("worker-process.ts", import.meta.url));
+const SCRIPT = scriptOf("worker-node/test/lib/worker-process.ts");
 const [OWNER, OPERATOR, BATCHES] = [1, 2, 4];
 const log = createLog("silent");
 

@@ -5,6 +5,7 @@ import { join } from "node:path";
 import { text } from "node:stream/consumers";
 import { fileURLToPath } from "node:url";
 import { expect } from "chai";
+import { scriptOf } from "../../../test/lib/command.ts";
 import { newTicket } from "../../src/page/access.ts";
 import type { PageData } from "../../src/page/machine-report.ts";
 import type { Outcome, OwnerView, Step } from "../../src/page/owner-view.ts";
@@ -14,7 +15,7 @@ import { isLocked, lockHolder } from "../../src/store/lock.ts";
 import { VERSION } from "../../src/version.ts";
 import { until } from "./wait.ts";
 
-const MAIN = fileURLToPath(new URL("../../src/main.ts", import.meta.url));
+const MAIN = scriptOf("worker-node/src/main.ts");
 const SYSTEMCTL = fileURLToPath(new URL("./systemctl.ts", import.meta.url));
 
 /** A machine without any configuration, in a folder, on which `conun-worker page --open` is started. */

@@ -50,16 +50,20 @@ class FatalWallet extends Wallet {
   }
 }
 
-let executed = 0;
-const worker = await createWorker(
-  { ...options, operator: new FatalWallet(options.privateKey), log: createLog(process.env.LOG_LEVEL ?? "info") },
-  {
-    execute: (honest) => async (task, signal) => {
-      if (moment === "execute" && ++executed === 2) die();
-      return honest(task, signal);
+// No top-level await: the bundle is CommonJS.
+async function main(): Promise<void> {
+  let executed = 0;
+  const worker = await createWorker(
+    { ...options, operator: new FatalWallet(options.privateKey), log: createLog(process.env.LOG_LEVEL ?? "info") },
+    {
+      execute: (honest) => async (task, signal) => {
+        if (moment === "execute" && ++executed === 2) die();
+        return honest(task, signal);
+      },
     },
-  },
-);
-process.once("SIGTERM", () => void worker.drain(20));
-await worker.start();
-process.stdout.write(`ready ${worker.joinCode ?? ""}\n`);
+  );
+  process.once("SIGTERM", () => void worker.drain(20));
+  await worker.start();
+  process.stdout.write(`ready ${worker.joinCode ?? ""}\n`);
+}
+void main();
