@@ -1,132 +1,91 @@
-import { globSync, readFileSync } from "node:fs";
-import { dirname, join, normalize } from "node:path";
-import { mustRun } from "../lib/run.ts";
-import { at, PROJECTS, ROOT } from "../lib/workspace.ts";
-import { importsOf } from "../lint/packages.ts";
-import { readTimes } from "./times.ts";
+// Which test files an edit can affect.
+import { existsSync, readFileSync } from "node:fs";
+import { join } from "node:path";
+import { mustRun, run } from "../lib/run.ts";
+import { ROOT } from "../lib/workspace.ts";
+import { dataFilesIn, entryPoints, sourcesIn } from "./references.ts";
+import { isTestFile } from "./suites.ts";
 
-/** Seconds of tests that one waits for after an edit. */
-const BUDGET = 25;
-/** Seconds that a file is taken to need which never ran here. */
-const UNKNOWN = 3;
+/** For each file, the files that use it. */
+export type Users = ReadonlyMap<string, readonly string[]>;
+type Rule = readonly [sources: RegExp, users: RegExp];
 
-/** Test files that an edit may have broken: those to run now, and those that would take too long. */
-export interface Shares {
-  readonly now: readonly string[];
-  readonly later: readonly string[];
+/** Uses that no import or path shows: build products, and folders that are read whole. */
+const INDIRECT: readonly Rule[] = [
+  [
+    /^(package\.json|pnpm-[\w-]+\.yaml|\.mocharc\.json|tsconfig\.base\.json|test\/lib\/seed\.ts)$/,
+    /\.test\.ts$|\.t\.sol$/,
+  ],
+  [
+    /^(contracts\/.*\.(sol|br)|ignition\/.*|hardhat\.config\.ts|scripts\/generate\.ts)$/,
+    /^contracts\/src\/|^test\/(solidity|contracts)\//,
+  ],
+  [/^test\/vectors\/|^test\/solidity\/.*(?<!\.t)\.sol$/, /^test\/(solidity|contracts)\//],
+  [/^app\/(?!test\/).*(?<!\.md)$/, /^app\/test\/browser\/|^worker-node\/test\/web\//],
+  [/^subgraph\/(src\/|schema\.graphql|subgraph\.yaml)/, /^subgraph\/test\//],
+  [/^python\//, /^test\/lib\/python\.ts$/],
+  [/^vm\/(assembly\/|src\/.*\.wat$)/, /^vm\/test\/built-files/],
+  [/\.md$/, /^test\/lib\/documents\.ts$/],
+];
+
+/** Tests that scan all sources. They are affected by any edit, but say nothing about its behaviour. */
+export const SCANNERS: readonly string[] = [
+  "test/pages.test.ts",
+  "test/released/python.test.ts",
+  "test/released/released.test.ts",
+];
+
+async function gitFiles(root: string, command: string, ...args: string[]): Promise<string[]> {
+  return (await mustRun("git", [command, "-z", ...args], { cwd: root })).split("\0").filter((path) => path !== "");
 }
 
-/** What an edit asks for. */
-export interface Affected extends Shares {
-  readonly changed: readonly string[];
-  /** Changed files that no test reaches. */
-  readonly untested: readonly string[];
+/**
+ * Files that were edited, added, moved or deleted since this branch left `ref`, committed or not.
+ * @throws Error if `ref` names no commit.
+ */
+export async function changedFiles(ref: string, root = ROOT): Promise<string[]> {
+  const base = await run("git", ["merge-base", "--end-of-options", ref, "HEAD"], { cwd: root });
+  if (base.code !== 0) throw new Error(`--changed: "${ref}" is not a commit that shares history with HEAD`);
+  const edited = await gitFiles(root, "diff", "--name-only", "--no-renames", "--relative", base.stdout.trim());
+  return [...edited, ...(await gitFiles(root, "ls-files", "--others", "--exclude-standard"))];
 }
 
-async function git(...args: string[]): Promise<string[]> {
-  return (await mustRun("git", args)).split("\n").filter((line) => line !== "");
-}
-
-/** Files that differ from the last commit, new ones included. */
-export async function changedFiles(): Promise<string[]> {
-  const [edited, added] = await Promise.all([
-    git("diff", "--name-only", "--diff-filter=d", "--relative", "HEAD"),
-    git("ls-files", "--others", "--exclude-standard"),
-  ]);
-  return [...edited, ...added];
-}
-
-interface Manifest {
-  readonly name: string;
-  readonly exports?: Readonly<Record<string, string | { readonly "conun-source"?: string }>>;
-}
-
-/** The source of each entry point of our packages, by the name that imports it. */
-export function entryPoints(): ReadonlyMap<string, string> {
-  const found = new Map<string, string>();
-  for (const folder of PROJECTS) {
-    const { name, exports = {} } = JSON.parse(readFileSync(at(folder, "package.json"), "utf8")) as Manifest;
-    for (const [entry, target] of Object.entries(exports)) {
-      const source = typeof target === "string" ? target : target["conun-source"];
-      if (source !== undefined) found.set(join(name, entry), join(folder, source));
+/** The dependency graph of the repository. @param changed May include deleted files, whose users are affected too. */
+export async function readUsers(changed: readonly string[]): Promise<Users> {
+  const files = new Set([...(await gitFiles(ROOT, "ls-files")), ...changed]);
+  const present = [...files].filter((file) => existsSync(join(ROOT, file)));
+  const users = new Map([...files].map((file): [string, string[]] => [file, []]));
+  const entries = entryPoints();
+  // The table of bundles names every program, but a test uses only the one that it names itself.
+  for (const file of present.filter((path) => /^(?!scripts\/suites\/programs).*\.([cm]?js|tsx?|sol|css)$/.test(path))) {
+    const text = readFileSync(join(ROOT, file), "utf8");
+    for (const source of [...sourcesIn(text, file, entries, files), ...dataFilesIn(text, file, present)]) {
+      // Messages cite pages of the manual; only tests read them.
+      if (!source.endsWith(".md") || /(^|\/)test\//.test(file)) users.get(source)?.push(file);
     }
   }
-  return found;
-}
-
-/** Sources that a file imports, or names by path because it starts them: from its folder, its package or the root. */
-export function sourcesIn(
-  text: string,
-  file: string,
-  entries: ReadonlyMap<string, string>,
-  files: ReadonlySet<string>,
-): string[] {
-  const imported = importsOf(text).map((target) => entries.get(target));
-  const folders = [dirname(file), file.split("/", 1)[0] ?? "", ""];
-  const named = [...text.matchAll(/["']([\w./-]+\.(?:ts|sol))["']/g)].map(([, path = ""]) =>
-    folders.map((folder) => normalize(join(folder, path))).find((path) => files.has(path)),
-  );
-  return [...new Set([...imported, ...named])].filter((source) => source !== undefined);
-}
-
-/** Who uses a source, by path from the root. */
-function users(): Map<string, string[]> {
-  const files = globSync(
-    "{contracts,vm,sdk,storage-node,worker-node,network-node,pay-node,cli,subgraph,examples,scripts,test,bench}/**/*.{ts,sol}",
-    {
-      cwd: ROOT,
-      exclude: (path) => /node_modules|generated|artifacts|(^|\/)dist$/.test(path),
-    },
-  );
-  const [entries, known] = [entryPoints(), new Set(files)];
-  const found = new Map<string, string[]>();
-  for (const file of files) {
-    for (const source of sourcesIn(readFileSync(at(file), "utf8"), file, entries, known)) {
-      found.set(source, [...(found.get(source) ?? []), file]);
-    }
+  for (const [sources, pattern] of INDIRECT) {
+    const matching = present.filter((file) => pattern.test(file));
+    for (const file of files) if (sources.test(file)) users.get(file)?.push(...matching);
   }
-  return found;
+  // What nothing names may be loaded by a computed path: assume that the nearest TypeScript around it does.
+  for (const file of changed.filter((path) => !isTestFile(path) && testsOf([path], users).length === 0)) {
+    users.get(file)?.push(...nearestCode(file, present, users));
+  }
+  return users;
+}
+
+function nearestCode(file: string, files: readonly string[], users: Users): string[] {
+  for (const parts = file.split("/").slice(0, -1); parts.length > 0; parts.pop()) {
+    const code = files.filter((other) => other.startsWith(`${parts.join("/")}/`) && other.endsWith(".ts"));
+    if (testsOf(code, users).length > 0) return code;
+  }
+  return [];
 }
 
 /** Test files that reach a changed file, the nearest first. */
-export function testsOf(changed: readonly string[], users: ReadonlyMap<string, readonly string[]>): string[] {
+export function testsOf(changed: readonly string[], users: Users): string[] {
   const seen = new Set(changed);
   for (const file of seen) for (const next of users.get(file) ?? []) seen.add(next);
-  return [...seen].filter((file) => /\.test\.ts$|\.t\.sol$/.test(file) && !file.endsWith(".heavy.test.ts"));
-}
-
-/** Shares test files out by the time that they took when they ran last. */
-export function within(files: readonly string[], times: ReadonlyMap<string, number>, budget = BUDGET): Shares {
-  const now: string[] = [];
-  const later: string[] = [];
-  let left = budget;
-  for (const file of files) {
-    const seconds = times.get(file) ?? UNKNOWN;
-    if (seconds > left) later.push(file);
-    else {
-      now.push(file);
-      left -= seconds;
-    }
-  }
-  return { now, later };
-}
-
-/** Test files for what differs from the last commit. */
-export async function affected(): Promise<Affected> {
-  const [changed, used] = [await changedFiles(), users()];
-  const untested = changed.filter((file) => testsOf([file], used).length === 0);
-  return { changed, untested, ...within(testsOf(changed, used), readTimes()) };
-}
-
-/** What a run of these tests does not cover, and why there is none where nothing runs. */
-export function notCovered({ changed, untested, now, later }: Affected): string[] {
-  const lines = untested.length === 0 ? [] : [`no test reaches ${untested.join(", ")}`];
-  if (later.length > 0) lines.push("left out, for they take longer:");
-  for (const files of Map.groupBy(later, (file) => file.split("/", 1)[0]).values()) {
-    lines.push(`  pnpm test ${files.join(" ")}`);
-  }
-  if (changed.length === 0) lines.push("nothing ran: nothing differs from the last commit");
-  else if (now.length === 0 && later.length === 0) lines.push("nothing ran: no test reaches what was changed");
-  else if (now.length === 0) lines.push(`nothing ran: each of these tests takes longer than ${BUDGET} s`);
-  return lines;
+  return [...seen].filter(isTestFile);
 }

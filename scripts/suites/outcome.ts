@@ -1,3 +1,5 @@
+import { formatCounts } from "../ci/results.ts";
+
 export interface Outcome {
   readonly passed: number;
   readonly skipped: number;
@@ -21,5 +23,4 @@ export const add = (a: Outcome, b: Outcome): Outcome => ({
 });
 
 /** The one line that says it all; continuous integration reads it. */
-export const summaryLine = (o: Outcome): string =>
-  `${o.passed} passed, ${o.failed.length} failed, ${o.skipped} skipped`;
+export const summaryLine = (o: Outcome): string => formatCounts({ ...o, failed: o.failed.length });

@@ -1,0 +1,81 @@
+// The end-to-end tests that CI runs for every change. The scheduled workflow runs all of them.
+import type { TestJob } from "./jobs.ts";
+
+/** A job's name, or its name and a pattern for the titles of the tests to run. */
+type Entry = string | readonly [name: string, grep: string];
+
+const browser = (name: string): string => `app/test/browser/${name}.heavy.test.ts`;
+const scenario = (name: string): string => `test/scenarios/${name}.heavy.test.ts`;
+
+/**
+ * For each page of the manual (under docs/) that describes a feature, the tests that use the feature from end to end.
+ * Some are integration tests, which CI runs in any case.
+ */
+export const FEATURES: Readonly<Record<string, readonly Entry[]>> = {
+  "start/first-job": [`geth:${scenario("defaults")}`],
+  "start/first-worker": ["geth:test/scenarios/commands.test.ts"],
+  "start/install": [scenario("packages"), "scripts/test/release.heavy.test.ts"],
+  "concepts/determinism": ["vm/test/browsers.test.ts"],
+  "concepts/fraud-proofs": [`geth:${scenario("dispute-blocks")}`],
+  contracts: [scenario("packages")],
+  "guides/app": [`geth:${browser("new")}`, browser("hosting")],
+  "guides/compiled": ["cli/test/compiled.heavy.test.ts"],
+  "guides/disputes": [`geth:${browser("disputes")}`, "cli/test/dispute.test.ts"],
+  "guides/failures": [["cli/test/again.heavy.test.ts", "retry posts"]],
+  "guides/governance": [`geth:${browser("economy")}`],
+  "guides/inputs": ["cli/test/local.test.ts"],
+  "guides/jobs": [`geth:${scenario("defaults")}`],
+  "guides/pipelines": [`geth:${scenario("defaults")}`],
+  "guides/pricing": ["cli/test/no-options.test.ts"],
+  "guides/programs": ["cli/test/program.test.ts"],
+  "guides/programs-by-name": ["cli/test/named-program.heavy.test.ts"],
+  "guides/python": [[scenario("python"), "strictly typed|unit tests|example"]],
+  "guides/python-packages": [[scenario("python-numpy"), "manual's example"]],
+  "guides/research": [`geth:${browser("economy")}`],
+  "guides/scripting": ["cli/test/local.test.ts"],
+  "guides/subgraph": ["subgraph/test/network.test.ts"],
+  "guides/token": [`geth:${browser("economy")}`, "cli/test/economy.test.ts"],
+  "guides/typescript": ["test/docs.test.ts", "sdk/test/browsers.test.ts"],
+  "guides/typescript-chain": ["test/docs.test.ts"],
+  "guides/verification": [["cli/test/checks.heavy.test.ts", "forty tasks"]],
+  "guides/wallets": [browser("wallet"), "cli/test/signer.test.ts"],
+  "operate/challenges": [`geth:${scenario("dispute-blocks")}`],
+  "operate/data-centre": ["worker-node/test/takeover.heavy.test.ts"],
+  "operate/deployment": ["test/contracts/rehearsal.heavy.test.ts"],
+  "operate/desktop": [browser("worker-page")],
+  "operate/earnings": ["worker-node/test/cli.test.ts"],
+  "operate/fleet": ["worker-node/test/fleet/fleet.test.ts", "worker-node/test/commands/seat.test.ts"],
+  "operate/home": ["worker-node/test/idle/worker.test.ts"],
+  "operate/monitoring": ["worker-node/test/monitor/worker.test.ts"],
+  "operate/network-maintenance": [
+    "cli/test/members.heavy.test.ts",
+    "network-node/test/upkeep.test.ts",
+    "test/released/validator.heavy.test.ts",
+  ],
+  "operate/phones": [browser("phones")],
+  "operate/private-network": [
+    scenario("own-network"),
+    ...["chain", "coin", "gateway", "reach"].map((name) => `network-node/test/${name}.test.ts`),
+  ],
+  "operate/service": ["worker-node/test/installation/update.heavy.test.ts"],
+  "operate/storage": ["test/scenarios/storage-group.test.ts"],
+  "operate/token-migration": ["cli/test/takeover.test.ts"],
+  "operate/worker": ["geth:test/scenarios/commands.test.ts"],
+  "payments/channels": [browser("pay")],
+  "payments/contracts": ["geth:pay-node/test/x402/schemes.test.ts"],
+  "payments/payouts": ["cli/test/pay-list.test.ts"],
+  "payments/web-shop": ["cli/test/pay-shop.test.ts"],
+  "payments/x402": [["cli/test/demo-pay.heavy.test.ts", "all five scenes"]],
+};
+
+/** Each listed job with its pattern, if it has one. */
+export const FEATURE_JOBS: ReadonlyMap<string, string | undefined> = new Map(
+  Object.values(FEATURES).flatMap((entries) =>
+    entries.map((entry): readonly [string, string | undefined] =>
+      typeof entry === "string" ? [entry, undefined] : entry,
+    ),
+  ),
+);
+
+export const featureJobs = (jobs: readonly TestJob[]): TestJob[] =>
+  jobs.filter(({ name }) => FEATURE_JOBS.has(name)).map((job) => ({ ...job, grep: FEATURE_JOBS.get(job.name) }));

@@ -1,0 +1,30 @@
+import { add, NOTHING, type Outcome, summaryLine } from "./outcome.ts";
+import type { JobResult } from "./run-jobs.ts";
+import { suiteOf } from "./suites.ts";
+
+export const totalOf = (results: readonly JobResult[]): Outcome =>
+  results.reduce((sum, { outcome }) => add(sum, outcome), NOTHING);
+
+/** One line per job, followed by its output if a test failed or was skipped. */
+export function jobReport({ job, outcome, seconds, output }: JobResult, verbose: boolean): string {
+  const status = outcome.failed.length > 0 ? "FAILED" : outcome.skipped > 0 ? "skip" : "ok";
+  const line = `${status.padEnd(6)} ${seconds.toFixed(1).padStart(6)} s  ${job.name} (${summaryLine(outcome)})`;
+  return output === "" || (status === "ok" && !verbose) ? line : `${line}\n${output}`;
+}
+
+/** Totals per suite, the failures, and the summary line. */
+export function finalReport(results: readonly JobResult[], seconds: number): string {
+  const suites = [...Map.groupBy(results, ({ job }) => suiteOf(job.files[0]))].map(
+    ([suite, own]) => `${suite.padEnd(12)} ${summaryLine(totalOf(own))}`,
+  );
+  const failures = results.flatMap(({ job, outcome }) =>
+    outcome.failed.map(({ title, message }) => {
+      // Mocha has printed the whole message of a failed test, but nobody has printed that of a leak.
+      return `- ${job.name}: ${title}: ${title === "clean-up" ? message : message.split("\n", 1)[0]}`;
+    }),
+  );
+  const failed = failures.length > 0 ? ["", "Failed:", ...failures] : [];
+  return ["", ...suites.sort(), ...failed, "", `Took ${Math.round(seconds)} s`, summaryLine(totalOf(results))].join(
+    "\n",
+  );
+}

@@ -1,0 +1,66 @@
+import { usesAny } from "./fixtures.ts";
+import type { TestJob } from "./jobs.ts";
+import { add, type Outcome } from "./outcome.ts";
+import { type Concurrency, runQueue } from "./queue.ts";
+import { type ProcessOptions, TestProcess, type TestRequest } from "./test-process.ts";
+
+export interface JobResult {
+  readonly job: TestJob;
+  readonly outcome: Outcome;
+  readonly seconds: number;
+  readonly output: string;
+}
+
+export interface RunOptions extends ProcessOptions, Omit<TestRequest, "files"> {
+  readonly concurrency: Concurrency;
+  onResult(result: JobResult): void;
+}
+
+/** A process, and the jobs that it has run. */
+interface Slot {
+  readonly tests: TestProcess;
+  readonly jobs: TestJob[];
+}
+
+/**
+ * Jobs of one pool share processes. End-to-end and soak files have none: they hold much memory, and may change their
+ * environment. Hardhat replaces Chai's numeric assertions for the whole process, so its users stay among themselves.
+ */
+function poolOf({ mode, tier, files }: TestJob): "hardhat" | "plain" | undefined {
+  if (mode !== "mocha" || tier === "e2e" || tier === "soak") return undefined;
+  return usesAny(files[0], ["hardhat", "hardhat/hre"]) ? "hardhat" : "plain";
+}
+
+/** A leak shows only when the process should exit, so the failure names every file that may have caused it. */
+async function close({ tests, jobs }: Slot): Promise<Outcome> {
+  const outcome = await tests.close();
+  const suspects = `The process ran: ${jobs.map(({ name }) => name).join(" ")}`;
+  return { ...outcome, failed: outcome.failed.map((one) => ({ ...one, message: `${one.message}\n${suspects}` })) };
+}
+
+/** Runs each job once, in the given order. A process in which a test failed is not used again. */
+export async function runJobs(jobs: readonly TestJob[], options: RunOptions): Promise<void> {
+  const { grep, bail, concurrency, onResult } = options;
+  const idle: Record<"hardhat" | "plain", Slot[]> = { hardhat: [], plain: [] };
+  await runQueue(jobs, concurrency, async (job) => {
+    const began = Date.now();
+    const pool = poolOf(job);
+    const reused = pool && idle[pool].pop();
+    const slot = reused ?? { tests: new TestProcess(job.mode, options), jobs: [] };
+    slot.jobs.push(job);
+    let outcome = await slot.tests.run({ files: job.files, grep: grep ?? job.grep, bail });
+    const output = slot.tests.takeOutput();
+    if (pool !== undefined && outcome.failed.length === 0) idle[pool].push(slot);
+    else outcome = add(outcome, await close(slot));
+    onResult({ job, outcome, output, seconds: (Date.now() - began) / 1000 });
+    return !bail || outcome.failed.length === 0;
+  });
+  await Promise.all(
+    Object.values(idle)
+      .flat()
+      .map(async (slot) => {
+        const [outcome, job] = [await close(slot), slot.jobs.at(-1)];
+        if (job !== undefined && outcome.failed.length > 0) onResult({ job, outcome, output: "", seconds: 0 });
+      }),
+  );
+}

@@ -1,0 +1,21 @@
+import { add, broken, type Outcome } from "./outcome.ts";
+
+/** How many tests of a file may be skipped in CI, and why. Any other skip means that a tool is missing. */
+export const EXPECTED_SKIPS: Readonly<Record<string, number>> = {
+  // They need a Kubo node, which the scheduled workflow starts.
+  "sdk/test/storage/kubo.heavy.test.ts": process.env.CONUN_TEST_IPFS_RPC === undefined ? 6 : 0,
+  // It checks what root does.
+  "subgraph/test/programs.test.ts": process.getuid?.() === 0 ? 0 : 1,
+  // Only x64 processors can lack SIMD.
+  "vm/test/hash.test.ts": process.arch === "x64" ? 0 : 1,
+};
+
+/** Adds a failure if a job skipped more tests than expected, or has no test at all. */
+export function forbidSkips(name: string, outcome: Outcome, expected = EXPECTED_SKIPS): Outcome {
+  const { passed, skipped, failed } = outcome;
+  if (passed + skipped + failed.length === 0) return broken("no tests", "the file ran no test");
+  const allowed = expected[name] ?? 0;
+  if (skipped <= allowed) return outcome;
+  const advice = "install what they need (.ci/tools), or give the reason in scripts/suites/skips.ts";
+  return add(outcome, broken("unexpected skip", `${skipped} skipped, ${allowed} expected: ${advice}`));
+}
