@@ -4,6 +4,7 @@ import { startDevelopmentNode } from "../../test/lib/chosen-node.ts";
 import type { Hardfork } from "../../test/lib/hardfork.ts";
 import type { ChainNode } from "../../test/lib/node.ts";
 import { RpcService } from "../../test/lib/rpc/service.ts";
+import { until } from "../../test/lib/until.ts";
 import { sleep } from "../src/abort.ts";
 import {
   ConunError,
@@ -59,6 +60,11 @@ function managing(hardfork: Hardfork): void {
   let provider: JsonRpcProvider;
   const managers: TransactionManager[] = [];
   const events: TxStatusEvent[] = [];
+  const isInPool = () =>
+    until("the node has a pending transaction", async () => {
+      const block = (await node.request("eth_getBlockByNumber", "pending", false)) as { transactions: unknown[] };
+      return block.transactions.length > 0;
+    });
 
   const make = async (options: Partial<TxManagerOptions> = {}, key: string = KEYS[0]): Promise<TransactionManager> => {
     const manager = await createTransactionManager({
@@ -206,6 +212,7 @@ function managing(hardfork: Hardfork): void {
   it("raises no fee, and gives nothing up, while the chain stands still", async () => {
     const manager = await make({ maxAttempts: 2, replaceAfterMs: 1_000, stillAfterMs: 0 });
     const sent = manager.send(CALL);
+    await isInPool();
     await sleep(3_000);
     await mine();
     await sent;
@@ -396,7 +403,7 @@ function managing(hardfork: Hardfork): void {
     while (manager.pending().length === 0) await sleep(20);
     await emptyPool();
     while (forgotten === 0) await sleep(20);
-    await sleep(50);
+    await isInPool();
     await mine();
     await sent;
     expect(await balance()).to.equal(1n);
@@ -468,7 +475,7 @@ function managing(hardfork: Hardfork): void {
     };
     const second = (await make({ provider: lagging })).send(CALL);
     while (!types().includes("resynced")) await sleep(20);
-    await sleep(200);
+    await isInPool();
     await mine();
     await second;
     lagging.destroy();

@@ -8,9 +8,8 @@ import * as programs from "../lib/programs.ts";
 const limits: TaskLimits = { steps: 3n * 10n ** 9n, pages: 64, outputBytes: 1 << 20 };
 const nothing = inputRegion({ stdin: new Uint8Array(0) });
 
-function cpuTicks(pid: number): number {
-  return Number(readFileSync(`/proc/${pid}/stat`, "utf8").split(" ")[13]);
-}
+const statOf = (pid: number) => readFileSync(`/proc/${pid}/stat`, "utf8").split(" ");
+const cpuTicks = (pid: number) => Number(statOf(pid)[13]);
 
 describe("pool: pause", function () {
   this.timeout(60_000);
@@ -26,7 +25,7 @@ describe("pool: pause", function () {
     while (cpuTicks(pid) < idle + 20) await sleep(10);
 
     pool.pause();
-    await sleep(50);
+    while (statOf(pid)[2] !== "T") await sleep(10);
     const before = cpuTicks(pid);
     const waiting = pool.run(exits, nothing, limits).then(() => "ran");
     expect((await pool.run(exits, nothing, limits, { urgent: true })).code).to.equal(7);

@@ -1,19 +1,19 @@
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { setTimeout as sleep } from "node:timers/promises";
 import { expect } from "chai";
+import { useFakeClock } from "../../../test/lib/fake-clock.ts";
 import { parseConfig } from "../../src/config/load.ts";
 import { RunGate } from "../../src/idle/gate.ts";
 import { endPause, setPause } from "../../src/idle/pause.ts";
 import type { Reading } from "../../src/idle/reading.ts";
 import { rulesOf } from "../../src/idle/rules.ts";
 import { createLog } from "../../src/log.ts";
-import { until } from "../lib/wait.ts";
 
 const CALM: Reading = { inputIdle: 600, fullScreen: false, onBattery: false, otherLoad: 0, temperature: undefined };
 
 describe("idle: gate", () => {
+  const clock = useFakeClock();
   let stateDir: string;
   let reading: Reading;
   let events: string[];
@@ -28,7 +28,10 @@ describe("idle: gate", () => {
     });
     await gate.start();
   };
-  const holds = (reason: string | undefined) => until(`${reason}`, () => gate.hold?.reason === reason || undefined, 5);
+  const holds = async (reason: string | undefined) => {
+    for (let ms = 0; ms < 5000 && gate.hold?.reason !== reason; ms += 100) await clock.advance(100);
+    expect(gate.hold?.reason).to.equal(reason);
+  };
 
   beforeEach(() => {
     reading = CALM;
@@ -59,7 +62,7 @@ describe("idle: gate", () => {
     reading = { ...CALM, otherLoad: 0.9 };
     await open({ mode: "auto" });
     reading = CALM;
-    await sleep(1500);
+    await clock.advance(1500);
     expect(gate.hold?.reason).to.equal("other-load");
   });
 
