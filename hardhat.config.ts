@@ -1,11 +1,10 @@
 import { globSync, readdirSync } from "node:fs";
-import { createRequire } from "node:module";
 import { join } from "node:path";
 import hardhatToolbox from "@nomicfoundation/hardhat-toolbox-mocha-ethers";
 import { configVariable, defineConfig } from "hardhat/config";
+import leanBuild from "./scripts/hardhat/lean-build.ts";
+import packedCode from "./scripts/hardhat/packed-code.ts";
 import warningsAreErrors from "./scripts/hardhat/warnings-are-errors.ts";
-
-const require = createRequire(import.meta.url);
 
 /** Folders of contracts/ that hold no Solidity of ours: contracts/ is an npm package too. */
 const NOT_SOLIDITY = new Set(["node_modules", "src", "dist", "test"]);
@@ -27,7 +26,7 @@ const OPTIMIZER_STEPS =
 const compiler = {
   version: "0.8.37",
   // The compiler comes from npm: nothing is downloaded at build time.
-  path: require.resolve("solc/soljson.js"),
+  path: join(import.meta.dirname, "scripts", "hardhat", "soljson.ts"),
   settings: {
     evmVersion: "cancun",
     viaIR: true,
@@ -42,7 +41,7 @@ const testCompiler = {
   path: compiler.path,
   settings: { evmVersion: "cancun", viaIR: false, optimizer: { enabled: false } },
 };
-const tests = globSync("test/solidity/**/*.t.sol", { cwd: import.meta.dirname });
+const tests = globSync("test/solidity/**/*.sol", { cwd: import.meta.dirname });
 /** But for the campaign at length (`pnpm test:invariants`), which runs for an hour: optimised it takes a third less. */
 const longCompiler = {
   ...testCompiler,
@@ -55,7 +54,7 @@ const overrides = Object.fromEntries(tests.map((file) => [file, isLong(file) ? l
 const confirmations = process.env.CONUN_CONFIRMATIONS;
 
 export default defineConfig({
-  plugins: [hardhatToolbox, warningsAreErrors],
+  plugins: [hardhatToolbox, warningsAreErrors, leanBuild, packedCode],
   paths: {
     sources: soliditySources(),
     tests: { solidity: "./test/solidity" },

@@ -1,15 +1,18 @@
 // Compiles the contracts and writes contracts/compiled.json.br, which spares a new clone the compiler:
 // `pnpm contracts:pack`. With `--check` it only says whether that file holds what the sources compile to.
 import { parseArgs } from "node:util";
-import { PACKED, pack, packedProblem } from "./contracts/compiled.ts";
+import { cleanBuild } from "./contracts/clean-build.ts";
+import { cleanBuildProblem, pack } from "./contracts/compiled.ts";
+import { PACKED } from "./contracts/pack-format.ts";
 import { main } from "./lib/main.ts";
-import { compileContracts } from "./prepare.ts";
+import { ROOT } from "./lib/workspace.ts";
 
 await main(async () => {
   const { values } = parseArgs({ options: { check: { type: "boolean" } } });
-  await compileContracts();
-  if (!values.check) await pack();
-  const problem = await packedProblem();
+  process.stderr.write("Compiling all contracts: this takes minutes.\n");
+  const folder = await cleanBuild();
+  if (!values.check) await pack(ROOT, folder);
+  const problem = await cleanBuildProblem(ROOT, folder);
   if (problem !== undefined) throw new Error(problem);
   process.stdout.write(`${PACKED} holds what the sources compile to\n`);
 });

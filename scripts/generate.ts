@@ -6,7 +6,7 @@ import { basename, dirname, join, relative, sep } from "node:path";
 import json5 from "json5";
 import { runTypeChain } from "typechain";
 import type { AbiItem } from "../sdk/src/protocol/abi/types.ts";
-import type { Artifact } from "./contracts/compiled.ts";
+import type { Artifact } from "./contracts/pack-format.ts";
 import { at } from "./lib/workspace.ts";
 
 const HEADER = "// Generated from the contracts: do not edit.\n";

@@ -4,7 +4,8 @@ import { createHash } from "node:crypto";
 import { existsSync, globSync, readFileSync, statSync, writeFileSync } from "node:fs";
 import { pathToFileURL } from "node:url";
 import { executorOfCheckout } from "../vm/src/pool/entry.ts";
-import { PACKED, packedProblem, readBuild, readPacked } from "./contracts/compiled.ts";
+import { packedProblem, readBuild, readPacked } from "./contracts/compiled.ts";
+import { PACKED } from "./contracts/pack-format.ts";
 import { withLock } from "./lib/lock.ts";
 import { main } from "./lib/main.ts";
 import { mustRun } from "./lib/run.ts";
@@ -34,7 +35,7 @@ const CONTRACTS: Product = {
   result: "contracts/src/generated/abi/index.ts",
   build: async () => {
     const packed = await readPacked();
-    if (packed === undefined) await compileContracts();
+    if (packed === undefined) await prepareArtifacts();
     else process.stderr.write("Unpacking the compiled contracts.\n");
     const { generate } = await import("./generate.ts");
     await generate(packed ?? readBuild());
@@ -115,18 +116,15 @@ export const contractSources = (): string[] => filesOf(CONTRACTS);
 /** Contracts that count their lines are not those that are deployed. */
 const NOT_COUNTED = { HARDHAT_COVERAGE: "false" };
 
-/** Has Hardhat compile the contracts, or those of them that changed. */
-export const compileContracts = (): Promise<void> =>
-  withLock(at("cache", "artifacts.lock.db"), () =>
-    building("contracts", () => mustRun(bin("hardhat"), ["build", "--no-tests"], { env: NOT_COUNTED })),
-  );
-
 /** Writes the TypeScript of @conun/contracts where it is out of date; compiles only if the packed contracts are, too. */
 export const prepareContracts = (): Promise<void> => prepare(CONTRACTS);
 
 /** Makes Hardhat's own artifacts/, for what runs inside of Hardhat: Solidity tests, Ignition, storage layouts. */
 export async function prepareArtifacts(): Promise<void> {
-  if ((await packedProblem()) !== undefined) await compileContracts();
+  await withLock(at("cache", "artifacts.lock.db"), async () => {
+    if ((await packedProblem()) === undefined) return;
+    await building("contracts", () => mustRun(bin("hardhat"), ["build", "--no-tests"], { env: NOT_COUNTED }));
+  });
 }
 
 /** Builds the subgraph, and before it the contracts, where they are out of date. */

@@ -3,31 +3,12 @@ import { createHash } from "node:crypto";
 import { existsSync, globSync, readFileSync, writeFileSync } from "node:fs";
 import { join, sep } from "node:path";
 import { isDeepStrictEqual } from "node:util";
-import { brotliCompressSync, brotliDecompressSync, constants } from "node:zlib";
+import { brotliCompressSync, constants } from "node:zlib";
 import { ROOT } from "../lib/workspace.ts";
+import { readCompilations } from "./compilation.ts";
+import { type Artifact, PACKED, type Packed, type Places, unpack } from "./pack-format.ts";
 
-export const PACKED = "contracts/compiled.json.br";
 export const PACK_AGAIN = "run `npx -y pnpm@12 contracts:pack`, and commit it";
-
-/** Where the value of an immutable stands in a contract's code. */
-type Places = readonly { readonly start: number; readonly length: number }[];
-
-export interface Artifact {
-  readonly contractName: string;
-  readonly sourceName: string;
-  readonly abi: readonly unknown[];
-  readonly bytecode: string;
-  readonly deployedBytecode: string;
-  readonly linkReferences: unknown;
-  readonly deployedLinkReferences: unknown;
-  readonly immutableReferences: Readonly<Record<string, Places>>;
-}
-
-interface Packed {
-  /** Digest of what they were compiled from. */
-  readonly sources: string;
-  readonly artifacts: readonly Artifact[];
-}
 
 /** Packages that decide the code: the compiler, what names the sources for it, and what these import. */
 const TOOLS = ["solc", "hardhat", "@openzeppelin/contracts"];
@@ -62,9 +43,9 @@ function numbered(immutables: Artifact["immutableReferences"] = {}): Artifact["i
 }
 
 /** What Hardhat has built of our own contracts, without what tells one run of the compiler from another. */
-export function readBuild(root = ROOT): Artifact[] {
+export function readBuild(root = ROOT, folder = "artifacts"): Artifact[] {
   return (
-    filesOf(root, "artifacts/contracts/**/*.sol/*.json")
+    filesOf(root, `${folder}/contracts/**/*.sol/*.json`)
       .map((path) => JSON.parse(readFileSync(join(root, path), "utf8")) as Artifact)
       // Hardhat keeps what it made of sources that are gone.
       .filter(({ sourceName }) => existsSync(join(root, sourceName)))
@@ -79,30 +60,37 @@ export function readBuild(root = ROOT): Artifact[] {
 
 /** The contracts that came with the repository; undefined unless they are those of its sources. */
 export async function readPacked(root = ROOT): Promise<readonly Artifact[] | undefined> {
-  let packed: Packed;
-  try {
-    packed = JSON.parse(brotliDecompressSync(readFileSync(join(root, PACKED))).toString()) as Packed;
-  } catch {
-    return undefined; // missing or damaged: the sources tell the same
-  }
-  return packed.sources === (await sourcesDigest(root)) ? packed.artifacts : undefined;
+  const packed = unpack(root);
+  return packed?.sources === (await sourcesDigest(root)) ? packed.artifacts : undefined;
 }
 
 /** Writes Hardhat's build, which has to be that of the sources, into the file. */
-export async function pack(root = ROOT): Promise<void> {
-  const packed: Packed = { sources: await sourcesDigest(root), artifacts: readBuild(root) };
+export async function pack(root = ROOT, folder = "artifacts"): Promise<void> {
+  const packed: Packed = {
+    sources: await sourcesDigest(root),
+    artifacts: readBuild(root, folder),
+    compilations: readCompilations(join(root, folder)),
+  };
   // A window that holds all of it: ABIs and code repeat one another from afar.
   const params = { [constants.BROTLI_PARAM_QUALITY]: 9, [constants.BROTLI_PARAM_LGWIN]: 24 };
   writeFileSync(join(root, PACKED), brotliCompressSync(JSON.stringify(packed), { params }));
 }
 
 /** How the file differs from Hardhat's build of the sources; undefined if it does not. */
-export async function packedProblem(root = ROOT): Promise<string | undefined> {
+export async function packedProblem(root = ROOT, folder = "artifacts"): Promise<string | undefined> {
   const packed = await readPacked(root);
   if (packed === undefined) return `${PACKED} is not made from these sources: ${PACK_AGAIN}.`;
-  const built = readBuild(root);
+  const built = readBuild(root, folder);
   const beyond = (some: readonly Artifact[], others: readonly Artifact[]): string[] =>
     some.filter((one) => !others.some((other) => isDeepStrictEqual(one, other))).map((one) => one.contractName);
   const names = [...new Set([...beyond(built, packed), ...beyond(packed, built)])];
   return names.length === 0 ? undefined : `${PACKED} differs from the build in ${names.join(", ")}: ${PACK_AGAIN}.`;
+}
+
+/** Like {@link packedProblem}, but also compares source maps and input digests, which only a clean build reproduces. */
+export async function cleanBuildProblem(root: string, folder: string): Promise<string | undefined> {
+  const problem = await packedProblem(root, folder);
+  if (problem !== undefined) return problem;
+  if (isDeepStrictEqual(unpack(root)?.compilations, readCompilations(join(root, folder)))) return undefined;
+  return `${PACKED} differs from the build in its source maps or input digests: ${PACK_AGAIN}.`;
 }

@@ -5,6 +5,7 @@ import { createHardhatRuntimeEnvironment } from "hardhat/hre";
 import config from "../../hardhat.config.ts";
 import { CHOSEN_HARDFORK } from "../../test/lib/hardfork.ts";
 import { at, ROOT } from "../lib/workspace.ts";
+import { prepareArtifacts } from "../prepare.ts";
 import type { Failure, Outcome } from "./outcome.ts";
 
 interface SolidityRun {
@@ -25,6 +26,7 @@ const options = { config: at("hardhat.config.ts"), network: "rules" };
 const hre = await createHardhatRuntimeEnvironment({ ...chosen, networks: { rules } }, options, ROOT);
 // Tests deploy contracts by name, and those are built only where they are asked for.
 if (isCounted) await hre.tasks.getTask("build").run({ noTests: true });
+else await prepareArtifacts();
 const task = hre.tasks.getTask(["test", "solidity"]);
 const result = (await task.run({
   testFiles: testFiles.map((file) => relative(ROOT, file)),

@@ -2,7 +2,8 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "nod
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { expect } from "chai";
-import { PACK_AGAIN, PACKED, pack, packedProblem, readBuild, readPacked } from "../contracts/compiled.ts";
+import { PACK_AGAIN, pack, packedProblem, readBuild, readPacked } from "../contracts/compiled.ts";
+import { PACKED } from "../contracts/pack-format.ts";
 
 describe("the compiled contracts that come with the repository", () => {
   let root: string;

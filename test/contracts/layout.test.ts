@@ -1,6 +1,7 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect } from "chai";
+import { prepareArtifacts } from "../../scripts/prepare.ts";
 import { type Layout, layoutOf } from "./lib/layout.ts";
 
 const SNAPSHOT = join(import.meta.dirname, "layout.snapshot.json");
@@ -17,7 +18,9 @@ const CONTRACTS = [
 
 describe("storage layouts", () => {
   const found: Record<string, Layout> = {};
-  before(async () => {
+  before(async function () {
+    this.timeout(900_000); // edited contracts are compiled first
+    await prepareArtifacts();
     for (const contract of CONTRACTS) found[contract] = await layoutOf(contract);
   });
 

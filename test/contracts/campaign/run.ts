@@ -4,6 +4,7 @@ import { existsSync, globSync, mkdirSync, readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { run } from "../../../scripts/lib/run.ts";
 import { at, bin, ROOT } from "../../../scripts/lib/workspace.ts";
+import { prepareArtifacts } from "../../../scripts/prepare.ts";
 import { type CountName, type Episode, parseEpisode, sumOf } from "./counts.ts";
 import { CAMPAIGN } from "./paths.ts";
 import type { Violation } from "./worker.ts";
@@ -33,6 +34,7 @@ export interface CampaignResult {
 
 /** Compiles the campaign and gives the folder for what it comes to: one for each state of contracts and campaign. */
 export async function prepareCampaign(steps: number): Promise<string> {
+  await prepareArtifacts();
   const { code, stdout, stderr } = await run(bin("hardhat"), ["build", CAMPAIGN], { env: { CONUN_CAMPAIGN: "long" } });
   if (code !== 0) throw new Error(`the campaign does not build:\n${stdout}${stderr}`);
   const patterns = ["contracts/*/**/*.sol", "test/solidity/**/*.sol"];
