@@ -1,10 +1,12 @@
 // Writes down what a commit offers to programs that are written against it, as an archive in test/released:
-// `pnpm released:take COMMIT`. See docs/design/compatibility.md.
+// `pnpm released:take COMMIT [CHECKOUT]`. See docs/design/compatibility.md.
+import { realpathSync } from "node:fs";
 import { main } from "./lib/main.ts";
 import { at, PACKAGES } from "./lib/workspace.ts";
 import { nameOfCommit, withCheckout } from "./released/checkout.ts";
 import { OFFERS } from "./released/offer.ts";
 import { RECORD_ENDING, type ReleaseRecord, writeRecord } from "./released/record.ts";
+import { Release } from "./released/release.ts";
 import { typesOf } from "./released/types/types.ts";
 
 /** The files of a release: one for each kind of thing, and the declarations of each package. */
@@ -19,12 +21,13 @@ async function take(root: string): Promise<ReleaseRecord> {
 }
 
 await main(async () => {
-  const [commit, ...more] = process.argv.slice(2);
+  const [commit, checkout, ...more] = process.argv.slice(2);
   if (commit === undefined || more.length > 0)
-    throw new Error("Name one commit: `npx -y pnpm@12 released:take COMMIT`");
+    throw new Error("Name one commit: `npx -y pnpm@12 released:take COMMIT [CHECKOUT]`");
   const name = await nameOfCommit(commit);
   const file = `test/released/${name}${RECORD_ENDING}`;
-  process.stdout.write(`Installing and building ${name}: some minutes.\n`);
-  writeRecord(at(file), await withCheckout(name, take));
+  if (checkout !== undefined && new Release(checkout).commit !== name) throw new Error(`${checkout} is not at ${name}`);
+  process.stdout.write(`Recording ${name}. This takes a few minutes.\n`);
+  writeRecord(at(file), await (checkout === undefined ? withCheckout(name, take) : take(realpathSync(checkout))));
   process.stdout.write(`${file} holds what it offers.\n`);
 });

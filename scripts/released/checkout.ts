@@ -7,7 +7,7 @@ import { mustRun } from "../lib/run.ts";
 export const nameOfCommit = async (commit: string): Promise<string> =>
   (await mustRun("git", ["rev-parse", "--verify", "--short=8", `${commit}^{commit}`])).trim();
 
-/** Runs `action` on a commit that lies in a folder of its own, its dependencies installed and its contracts built. */
+/** Runs `action` on a commit that lies in a folder of its own, its dependencies installed and its contracts and app built. */
 export async function withCheckout<T>(commit: string, action: (root: string) => Promise<T>): Promise<T> {
   const folder = mkdtempSync(join(tmpdir(), "conun-commit-"));
   try {
@@ -15,7 +15,7 @@ export async function withCheckout<T>(commit: string, action: (root: string) => 
     await mustRun("git", ["archive", "--format=tar", "-o", archive, commit]);
     await mustRun("tar", ["-xf", archive, "-C", folder]);
     rmSync(archive);
-    for (const command of [["install", "--frozen-lockfile"], ["build:contracts"]]) {
+    for (const command of [["install", "--frozen-lockfile"], ["build:contracts"], ["build:app"]]) {
       await mustRun("npx", ["-y", "pnpm@12", ...command], { cwd: folder });
     }
     return await action(folder);

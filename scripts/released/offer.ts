@@ -2,7 +2,9 @@ import { codesOf } from "./codes.ts";
 import { commandsOf } from "./commands.ts";
 import { contractsOf } from "./contracts.ts";
 import { graphOf } from "./graph.ts";
+import { httpOf } from "./http/http.ts";
 import { networksOf } from "./networks.ts";
+import { pythonOf } from "./python.ts";
 import { routesOf } from "./routes.ts";
 import { settingsOf } from "./settings.ts";
 
@@ -12,7 +14,9 @@ export const OFFERS = {
   commands: commandsOf,
   contracts: contractsOf,
   graph: graphOf,
+  http: httpOf,
   networks: networksOf,
+  python: pythonOf,
   routes: routesOf,
   settings: settingsOf,
 } as const;

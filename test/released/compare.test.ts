@@ -54,7 +54,7 @@ describe("the comparison with a release", () => {
     expect(changedGraph({ Job: { spent: "Int!" } }, { Job: { spent: "Int" } })).to.have.length(1);
   });
 
-  it("finds types that lost something, ask for more, or call back with less", function () {
+  it("finds types that lost something, ask for more, or call back with less", async function () {
     this.timeout(300_000);
     const was = `
       declare function gone(): void;
@@ -83,12 +83,7 @@ describe("the comparison with a release", () => {
     const names = ["gone", "post", "wait", "Job", "Phone", "PostOptions", "Posted", "Store", "State"];
     const source = ts.createSourceFile(here, today, ts.ScriptTarget.Latest, true);
     const check = checkSource(was, { "./today.ts": names });
-    const found = changedTypes(
-      new Map([
-        [here, { text: methodsAsProperties(source), questions: new Map() }],
-        [there, check],
-      ]),
-    );
+    const found = await changedTypes(new Map([[there, check]]), [[here, methodsAsProperties(source)]]);
     expect(found.get(there)?.map((problem) => problem.split(":").slice(0, 2).join(":"))).to.deep.equal([
       "./today.ts: gone (exists)",
       "./today.ts: Job (given)",

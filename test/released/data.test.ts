@@ -15,8 +15,11 @@ import {
 } from "@conun/sdk";
 import { Conun, filePassword, loadNetwork, unlockKeystore } from "@conun/sdk/node";
 import { expect } from "chai";
+import { tellChallenge } from "../../cli/src/commands/dispute/challenge.ts";
 import type { Anvil } from "../lib/anvil.ts";
 import { until } from "../lib/until.ts";
+import { fixturesWith } from "./lib/fixtures.ts";
+import { itUsesJobRecords } from "./lib/job-records.ts";
 import { type Facts, Recorded } from "./lib/recorded.ts";
 
 /** Numbers of primes below the inputs of the recorded jobs. */
@@ -39,11 +42,23 @@ function expectNoLoss({ jobId, timeline }: JobState): void {
   }
 }
 
-for (const commit of ["25cce15"]) {
-  describe(`what ${commit} left on a machine, with the contracts of its time`, function () {
+/** What the CLI prints, in its current wording, after the id of a dispute in which the challenger has no valid move. */
+function noMoveMessage(): string {
+  let line = "";
+  const note = (text: string): void => {
+    line = text;
+  };
+  tellChallenge({ out: { note } } as never, { stage: "playing", event: { type: "rest", key: "<id>", rest: "lost" } });
+  const [, message = ""] = line.split("<id>");
+  expect(message).not.to.equal("");
+  return message;
+}
+
+for (const fixture of fixturesWith<Facts>("facts.json")) {
+  describe(`what ${fixture.commit} left on a machine, with the contracts of its time`, function () {
     this.timeout(1_200_000);
     this.slow(60_000);
-    const recorded = new Recorded(commit);
+    const recorded = new Recorded(fixture);
     const { facts } = recorded;
     const { jobs } = facts;
     let client: Client;
@@ -132,7 +147,7 @@ for (const commit of ["25cce15"]) {
     it("who challenged what is right goes on with the game, and loses it", async () => {
       const place = ["--batch", "0", "--position", "0", "--force", "--yes"];
       const game = recorded.start("conun", ["dispute", "open", jobs.challenged, ...place], "requester");
-      await until("the challenger sees that it is wrong", () => /nothing that was computed here fits/.test(game.log), {
+      await until("the challenger sees that it is wrong", () => game.log.includes(noMoveMessage()), {
         context: () => game.log,
       });
       await chain.request("evm_increaseTime", 7200);
@@ -140,10 +155,15 @@ for (const commit of ["25cce15"]) {
       expect(game.log).to.match(/CHALLENGE_LOST/);
     });
 
+    if (facts.records !== undefined) itUsesJobRecords(recorded, facts.records);
+
     it("the requester finds its jobs, comes back to one by its key, and keeps the files that it has", async () => {
       const { said } = await recorded.run("conun", ["job", "list"], "requester");
       const listed = (said.jobs as { jobId: string }[]).map(({ jobId }) => jobId);
-      expect(new Set(listed)).to.deep.equal(new Set(Object.values(jobs)));
+      expect(new Set(listed)).to.deep.equal(new Set(Object.values({ ...jobs, ...facts.records })));
+      if (facts.records !== undefined) {
+        for (const job of said.jobs as object[]) expect(job).to.include({ program: "primes.wasm" });
+      }
       const map = ["job", "map", "primes.wasm", "--lines", "committed.txt", "--key", "committed", "--out", "committed"];
       const again = await recorded.run("conun", [...map, "--budget", "100", "--yes"], "requester");
       expect(again.said.jobId, again.log).to.equal(jobs.committed);

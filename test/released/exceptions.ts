@@ -51,4 +51,8 @@ export const EXCEPTIONS: readonly Exception[] = [
     what: /^@conun\/sdk: BatchState \(handed over\): Property 'committed' is missing/,
     reason: "`getJobState` makes it; nobody else knows what stands in it.",
   },
+  {
+    what: /^@conun\/(sdk\/history: Question|network-node: MembersView) .*'(SubgraphSource|Rpc)' is missing [^\n]*: #\w+(, #\w+)*$/s,
+    reason: "Only the library constructs these classes, and a record leaves out their private fields.",
+  },
 ];

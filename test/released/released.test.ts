@@ -30,7 +30,7 @@ describe("what a release offered", function () {
   };
 
   it("is known", () => {
-    expect(RELEASES.map(({ name }) => name)).to.include.members(["25cce15", "c25de997"]);
+    expect(RELEASES.map(({ name }) => name)).to.include.members(["25cce15", "c25de997", "c4cdf50f"]);
   });
 
   it("is still there: commands, arguments and flags", async () => {
@@ -85,14 +85,14 @@ describe("what a release offered", function () {
     keeps(({ exports }) => exports.files.filter((file) => !today.has(file)).map((file) => `${file}: is gone`));
   });
 
-  it("is still there: exports of the packages, with their types", () => {
+  it("is still there: exports of the packages, with their types", async () => {
     const pathOf = (release: string, folder: string): string => at(folder, `released-${release}.ts`);
     const checks = RELEASES.flatMap(({ name, exports, types }) =>
       Object.entries(exports.modules).map(
         ([folder, modules]) => [pathOf(name, folder), checkSource(types(folder), modules)] as const,
       ),
     );
-    const problems = changedTypes(new Map(checks));
+    const problems = await changedTypes(new Map(checks));
     keeps(({ name, exports }) =>
       Object.keys(exports.modules).flatMap((folder) => problems.get(pathOf(name, folder)) ?? []),
     );

@@ -16,7 +16,7 @@ export function optionsOf(root: string): ts.CompilerOptions {
 /** Whether a source is made from the contracts: what it declares follows from their ABIs. */
 export const isGenerated = (path: string): boolean => path.includes("/src/generated/");
 
-/** What the compiler declares of the given sources and of all that they import, comments left out. */
+/** What the compiler declares of the given sources and of all that these declarations import, comments left out. */
 export function declare(root: string, entries: readonly string[]): Declarations {
   const options: ts.CompilerOptions = {
     ...optionsOf(root),
@@ -24,6 +24,7 @@ export function declare(root: string, entries: readonly string[]): Declarations 
     declaration: true,
     emitDeclarationOnly: true,
     removeComments: true,
+    noCheck: true,
   };
   const isOwn = (path: string): boolean =>
     path.startsWith(root) && path.endsWith(".ts") && !path.includes("/node_modules/") && !isGenerated(path);
@@ -32,8 +33,10 @@ export function declare(root: string, entries: readonly string[]): Declarations 
     return text?.includes("} as const") ? withNamedParts(path, text) : undefined;
   });
   const found = new Map<string, string>();
-  for (const source of program.getSourceFiles()) {
-    if (!isOwn(source.fileName) || source.isDeclarationFile) continue;
+  const reached = new Set(entries);
+  for (const path of reached) {
+    const source = program.getSourceFile(path);
+    if (source === undefined || !isOwn(path) || source.isDeclarationFile) continue;
     const { diagnostics } = program.emit(
       source,
       (_path, text) => found.set(source.fileName, withoutProse(text)),
@@ -41,13 +44,18 @@ export function declare(root: string, entries: readonly string[]): Declarations 
       true,
     );
     if (diagnostics.length > 0) throw new Error(ts.formatDiagnostics(diagnostics, FORMAT));
+    for (const { fileName } of ts.preProcessFile(found.get(path) ?? "").importedFiles) {
+      if (fileName.startsWith(".")) reached.add(join(dirname(path), fileName));
+    }
   }
   return found;
 }
 
 /** Sentences in literal types, such as the hints of errors, may be put in other words. */
 const withoutProse = (text: string): string =>
-  text.replace(/(?::| =) "(?:[^"\\]|\\.)* (?:[^"\\]|\\.)*"(?=;)/g, ": string");
+  text
+    .replace(/(?::| =) "(?:[^"\\]|\\.)* (?:[^"\\]|\\.)*"(?=;)/g, ": string")
+    .replace(/(?<=hint): `.* .*`(?=;)/g, ": string");
 
 /** How problems that the compiler finds are printed. */
 export const FORMAT: ts.FormatDiagnosticsHost = {

@@ -152,7 +152,9 @@ class Collector {
         return;
       }
       if (ts.isParameter(part) && !ts.isIdentifier(part.name)) {
-        const text = `given${part.parent.parameters.indexOf(part) || ""}`;
+        const { parameters } = part.parent;
+        const isTaken = parameters.some(({ name }) => name.getText() === "given");
+        const text = `given${parameters.indexOf(part) || (isTaken ? "0" : "")}`;
         edits.push({ from: part.name.getStart(), to: part.name.end, text });
         if (part.type !== undefined) visit(part.type);
         return;

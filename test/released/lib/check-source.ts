@@ -1,7 +1,7 @@
 import ts from "typescript";
 import { nameOf } from "../../../scripts/released/types/names.ts";
 import { Released } from "./directions.ts";
-import { releasedType, WAS } from "./released-type.ts";
+import { genericsOf, releasedType, WAS } from "./released-type.ts";
 import { textOf } from "./strict.ts";
 
 /** What a line of a check asks of a name: `@conun/sdk: Job`. */
@@ -92,28 +92,23 @@ function valueQuestions(statement: ts.Statement, original: string, local: string
   const was = `${original}${WAS}`;
   return [
     ["value", `export const value_${id(local)} = (today: typeof ${local}): typeof ${was} => today;`],
-    ...(ts.isClassDeclaration(statement)
-      ? ([["given", `export const given_${id(local)} = (today: ${local}): ${was} => today;`]] as const)
-      : []),
+    ...(ts.isClassDeclaration(statement) ? typeQuestions(statement, original, local, true, false) : []),
   ];
 }
 
 function typeQuestions(
-  statement: TypeStatement,
+  statement: TypeStatement | ts.ClassDeclaration,
   original: string,
   local: string,
   isGiven: boolean,
   isHandedOver: boolean,
 ): Asked {
-  const { typeParameters = [] } = statement;
-  const isGeneric = typeParameters.length > 0;
-  const parameters = isGeneric ? `<${typeParameters.map((one) => one.getText()).join(", ")}>` : "";
-  const names = isGeneric ? `<${typeParameters.map((one) => one.name.text).join(", ")}>` : "";
+  const { parameters, names } = genericsOf(statement);
   const [was, today] = [`${original}${WAS}${names}`, `${local}${names}`];
   const asked: [Question["asks"], string][] = [];
   if (isGiven)
     asked.push(["given", `export const given_${id(local)} = ${parameters}(today: ${today}): ${was} => today;`]);
-  if (isGiven && ts.isTypeAliasDeclaration(statement) && !isGeneric) {
+  if (isGiven && ts.isTypeAliasDeclaration(statement) && names === "") {
     asked.push(["kept", `export const kept_${id(local)} = (lost: Lost<${was}, ${today}>): never => lost;`]);
   }
   if (isHandedOver) {

@@ -1,43 +1,71 @@
+import { globSync, readFileSync } from "node:fs";
 import ts from "typescript";
-import { at, ROOT } from "../../../scripts/lib/workspace.ts";
-import { isGenerated, optionsOf, programWith } from "../../../scripts/released/types/declarations.ts";
+import { API, type Diagnostic, type Program } from "typescript7/async";
+import { createFileSystemLayer } from "typescript7/fs";
+import { at, PACKAGES, ROOT } from "../../../scripts/lib/workspace.ts";
+import { isGenerated } from "../../../scripts/released/types/declarations.ts";
 import type { CheckSource, Question } from "./check-source.ts";
 import { WAS } from "./released-type.ts";
 import { methodsAsProperties } from "./strict.ts";
 
 /** A released table is asked for a name of today's longer list: a union may get more members. */
 const CANNOT_INDEX = 2536;
+const PARSING = { languageVersion: ts.ScriptTarget.Latest, jsDocParsingMode: ts.JSDocParsingMode.ParseNone };
+
+type Source = readonly [path: string, text: string];
 
 /**
  * Compiles checks against the sources of today, and says what fails.
  *
  * @param checks By the path that each would have: imports are found from there.
+ * @param sources Texts that the compiler reads instead of the files on disk.
  * @returns By path what changed, each with the name of the thing.
  */
-export function changedTypes(checks: ReadonlyMap<string, CheckSource>): Map<string, string[]> {
-  const options = { ...optionsOf(ROOT), noUnusedLocals: false, noUnusedParameters: false };
-  const program = programWith(options, [...checks.keys()], (path) => checks.get(path)?.text ?? strictSource(path));
-  return new Map([...checks].map(([path, check]) => [path, problemsOf(program, path, check)]));
+export async function changedTypes(
+  checks: ReadonlyMap<string, CheckSource>,
+  sources: readonly Source[] = strictSources(),
+): Promise<Map<string, string[]>> {
+  const project = at("tsconfig.released.json");
+  const compilerOptions = { noUnusedLocals: false, noUnusedParameters: false };
+  // These files exist only for the compiler. It checks lazily: today's sources only as far as the checks refer to them.
+  const fileSystem = createFileSystemLayer([
+    [project, JSON.stringify({ extends: "./tsconfig.base.json", compilerOptions, files: [...checks.keys()] })],
+    ...[...checks].map(([path, { text }]): Source => [path, text]),
+    ...sources,
+  ]);
+  await using compiler = new API({ cwd: ROOT });
+  const snapshot = await compiler.createSnapshot({ openProjects: [project], fileSystem });
+  const program = snapshot.getConfiguredProject(project)?.program;
+  if (program === undefined) throw new Error(`TypeScript did not open ${project}`);
+  const problems = new Map<string, string[]>();
+  for (const [path, check] of checks) problems.set(path, await problemsOf(program, path, check));
+  return problems;
 }
 
-/** The text of a source of ours in which more mistakes show; undefined for all others. */
-function strictSource(path: string): string | undefined {
-  const isOurs =
-    path.startsWith(at("")) && path.endsWith(".ts") && !path.includes("/node_modules/") && !isGenerated(path);
-  const text = isOurs ? ts.sys.readFile(path) : undefined;
-  return text && methodsAsProperties(ts.createSourceFile(path, text, ts.ScriptTarget.Latest, true));
+/** The packages' sources with methods written as properties, which the compiler compares more strictly. */
+function strictSources(): Source[] {
+  return globSync(
+    PACKAGES.map((folder) => `${folder}/src/**/*.ts`),
+    { cwd: ROOT },
+  )
+    .map((file) => at(file))
+    .filter((path) => !isGenerated(path))
+    .map((path) => [path, methodsAsProperties(ts.createSourceFile(path, readFileSync(path, "utf8"), PARSING, true))]);
 }
 
-function problemsOf(program: ts.Program, path: string, { questions }: CheckSource): string[] {
-  const source = program.getSourceFile(path);
-  const found = [...program.getSyntacticDiagnostics(source), ...program.getSemanticDiagnostics(source)].filter(
-    ({ code }) => code !== CANNOT_INDEX,
-  );
-  const failures = found.map(({ start = 0, messageText }): [Question, string] => {
-    const line = source?.getLineAndCharacterOfPosition(start).line ?? 0;
-    const message = ts.flattenDiagnosticMessageText(messageText, "\n").replaceAll(WAS, " as released");
+const messageOf = ({ text, messageChain = [] }: Diagnostic): string =>
+  [text, ...messageChain.map(messageOf)].join("\n  ");
+
+async function problemsOf(program: Program, path: string, { text, questions }: CheckSource): Promise<string[]> {
+  const found = [
+    ...(await program.getSyntacticDiagnostics(path)),
+    ...(await program.getSemanticDiagnostics(path)),
+  ].filter(({ code }) => code !== CANNOT_INDEX);
+  const failures = found.map((diagnostic): [Question, string] => {
+    const line = diagnostic.startPosition?.line ?? 0;
+    const message = messageOf(diagnostic).replaceAll(WAS, " as released");
     const question = questions.get(line);
-    if (question === undefined) throw new Error(`${path}: ${message}\n${source?.text.split("\n")[line]}`);
+    if (question === undefined) throw new Error(`${path}: ${message}\n${text.split("\n")[line]}`);
     return [question, message];
   });
   const has = (name: string, asks: Question["asks"]): boolean =>

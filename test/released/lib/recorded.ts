@@ -1,11 +1,11 @@
-import { mkdtempSync, readFileSync, rmSync } from "node:fs";
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { Address, Hex } from "@conun/sdk";
-import { at } from "../../../scripts/lib/workspace.ts";
-import { type Anvil, startAnvilAt } from "../../lib/anvil.ts";
+import type { Anvil } from "../../lib/anvil.ts";
 import { type Program, start } from "../../lib/process.ts";
-import { decompress, unpack } from "../data/archive.ts";
+import { unpack } from "../data/archive.ts";
+import { type Fixture, resumeChain } from "./fixtures.ts";
 
 /** What the recorder says of its data. */
 export interface Facts {
@@ -21,6 +21,8 @@ export interface Facts {
   readonly operator: Address;
   /** Jobs by how they were left. */
   readonly jobs: Readonly<Record<"finished" | "revealed" | "challenged" | "committed" | "claimed", Hex>>;
+  /** Jobs for which the CLI keeps records; 25cce15 has none. */
+  readonly records?: Readonly<Record<"retried" | "retry" | "interrupted", Hex>>;
 }
 
 /** Whose folders there are. */
@@ -36,9 +38,9 @@ export class Recorded {
   readonly #running: Program[] = [];
   #chain: Anvil | undefined;
 
-  constructor(commit: string) {
-    this.#data = at("test/released/data", commit);
-    this.facts = JSON.parse(readFileSync(join(this.#data, "facts.json"), "utf8")) as Facts;
+  constructor({ path, facts }: Fixture<Facts>) {
+    this.#data = path;
+    this.facts = facts;
   }
 
   /** Puts a folder where it can be worked on. @returns Its path. */
@@ -48,30 +50,36 @@ export class Recorded {
     return place;
   }
 
-  /** Starts the chain as it was, at the second at which it was saved. */
+  /** Starts the chain as it was saved, and points the opened worker and requester folders to it. */
   async resume(): Promise<Anvil> {
-    const port = Number(new URL(this.facts.rpc).port);
-    const args = ["--chain-id", "31337", "--hardfork", "cancun", "--block-time", "1", "--mixed-mining"];
-    const chain = await startAnvilAt(port, ...args);
+    const chain = await resumeChain(join(this.#data, "chain.br"), this.facts.time);
     this.#chain = chain;
-    await chain.request("evm_increaseTime", this.facts.time + 1 - Math.floor(Date.now() / 1000));
-    await chain.request("anvil_loadState", decompress(readFileSync(join(this.#data, "chain.br"))));
+    for (const home of ["worker", "requester"]) {
+      const file = join(this.folder, home, "config", "networks.json");
+      writeFileSync(file, readFileSync(file, "utf8").replace(this.facts.rpc, chain.url));
+    }
     return chain;
   }
 
   /** Starts one of today's commands in a folder. */
-  start(command: keyof typeof SOURCES, args: readonly string[], home: Home): Program {
+  start(command: keyof typeof SOURCES, args: readonly string[], home: Home, input?: string): Program {
     const env = { CONUN_CONFIG_DIR: "config", CONUN_DATA_DIR: "data" };
     const name = `${home}-${this.#running.length}`;
     const cwd = join(this.folder, home);
-    const program = start(SOURCES[command], [...args, "--output", "json"], { name, folder: this.folder, cwd, env });
+    const program = start(SOURCES[command], [...args, "--output", "json"], {
+      name,
+      folder: this.folder,
+      cwd,
+      env,
+      input,
+    });
     this.#running.push(program);
     return program;
   }
 
   /** Runs one to its end. @returns What it printed, and its exit code. */
-  async run(command: keyof typeof SOURCES, args: readonly string[], home: Home) {
-    const program = this.start(command, args, home);
+  async run(command: keyof typeof SOURCES, args: readonly string[], home: Home, input?: string) {
+    const program = this.start(command, args, home, input);
     const code = await program.ended;
     const said = program.out === "" ? {} : (JSON.parse(program.out) as Record<string, unknown>);
     return { code, said, log: program.log };

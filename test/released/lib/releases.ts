@@ -9,6 +9,7 @@ const FOLDER = at("test", "released");
 /** A commit that counts as released, and what it offered, as `pnpm released:take` wrote it down. */
 export interface Release {
   readonly name: string;
+  readonly has: (kind: keyof typeof OFFERS) => boolean;
   readonly offer: <K extends keyof typeof OFFERS>(kind: K) => Offer<K>;
   /** What could be imported: files, and by package and module the export clauses. */
   readonly exports: {
@@ -31,8 +32,16 @@ export const RELEASES: readonly Release[] = readdirSync(FOLDER)
     };
     return {
       name: basename(file, RECORD_ENDING),
+      has: (kind) => record.has(`${kind}.json`),
       offer: (kind) => JSON.parse(read(`${kind}.json`)),
       exports: JSON.parse(read("exports.json")),
       types: (folder) => read(`types/${folder}.d.ts`),
     };
   });
+
+/** The releases that recorded a kind of interface. Throws if there is none. */
+export function releasesWith(kind: keyof typeof OFFERS): Release[] {
+  const found = RELEASES.filter(({ has }) => has(kind));
+  if (found.length === 0) throw new Error(`No record in test/released holds ${kind}.json`);
+  return found;
+}

@@ -5,6 +5,12 @@ import { pathToFileURL } from "node:url";
 /** One of the two commands, as its sources have it. */
 const SOURCES = { conun: "cli/src/main.ts", "conun-worker": "worker-node/src/main.ts" } as const;
 
+/** Flags that put the services of `conun dev` on free ports. */
+export const FREE_PORTS: readonly string[] = ["storage", "app", "hub", "gateway"].flatMap((name) => [
+  `--${name}-port`,
+  "0",
+]);
+
 /** A command that runs. */
 export interface Running {
   /** What it has printed so far. */
@@ -14,6 +20,7 @@ export interface Running {
   readonly ended: Promise<number | string>;
   /** Resolves with the JSON object that it prints on its first line, while it goes on. */
   first(): Promise<Record<string, unknown>>;
+  signal(signal: NodeJS.Signals): void;
   end(signal: NodeJS.Signals): Promise<number | string>;
 }
 
@@ -30,14 +37,6 @@ export class Release {
     return execFileSync("git", ["rev-parse", "--short=8", "HEAD"], { cwd: this.#checkout }).toString().trim();
   }
 
-  /** Installs it as its lockfile says, and builds its contracts. */
-  install(): void {
-    const pnpm = (...args: string[]) =>
-      execFileSync("npx", ["-y", "pnpm@12", ...args], { cwd: this.#checkout, stdio: "inherit" });
-    pnpm("install", "--frozen-lockfile", "--prefer-offline");
-    pnpm("build:contracts");
-  }
-
   /** A module of it, by its path. */
   async module<T>(path: string): Promise<T> {
     return (await import(pathToFileURL(join(this.#checkout, path)).href)) as T;
@@ -52,15 +51,25 @@ export class Release {
    *
    * @param home Where it runs and keeps what it has, in `config` and `data`: named from there, so that no file holds a path
    * of this machine.
+   * @param input Its standard input.
    */
-  start(command: keyof typeof SOURCES, args: readonly string[], home: string): Running {
-    const { PATH, TMPDIR } = process.env;
-    const env = { PATH, TMPDIR, HOME: home, CONUN_CONFIG_DIR: "config", CONUN_DATA_DIR: "data", NO_COLOR: "1" };
+  start(command: keyof typeof SOURCES, args: readonly string[], home: string, input = ""): Running {
+    const { PATH, TMPDIR, NODE_COMPILE_CACHE } = process.env;
+    const env = {
+      PATH,
+      TMPDIR,
+      NODE_COMPILE_CACHE,
+      HOME: home,
+      CONUN_CONFIG_DIR: "config",
+      CONUN_DATA_DIR: "data",
+      NO_COLOR: "1",
+    };
     const child = spawn(
       this.path("node_modules/.bin/node"),
       ["--conditions=conun-source", this.path(SOURCES[command]), ...args, "--output", "json"],
-      { cwd: home, env, stdio: ["ignore", "pipe", "pipe"] },
+      { cwd: home, env, stdio: "pipe" },
     );
+    child.stdin.end(input);
     this.#running.add(child);
     let [out, log] = ["", ""];
     child.stdout.on("data", (piece: Buffer) => {
@@ -93,6 +102,7 @@ export class Release {
       },
       ended,
       first,
+      signal: (signal) => void child.kill(signal),
       end: (signal) => {
         child.kill(signal);
         return ended;

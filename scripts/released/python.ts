@@ -1,0 +1,27 @@
+import { execFileSync } from "node:child_process";
+import { join } from "node:path";
+
+export interface PythonParameter {
+  readonly name: string;
+  readonly kind: "POSITIONAL_ONLY" | "POSITIONAL_OR_KEYWORD" | "VAR_POSITIONAL" | "KEYWORD_ONLY" | "VAR_KEYWORD";
+  /** The `repr` of its default value. */
+  readonly default?: string;
+}
+
+interface PythonName {
+  readonly kind: "class" | "function" | "coroutine" | "attribute";
+  readonly bases?: Readonly<Record<string, true>>;
+  readonly parameters?: readonly PythonParameter[];
+}
+
+/** By qualified name, such as `conun.Results.cancel`. */
+export type PythonOffer = Readonly<Record<string, PythonName>>;
+
+/** The public API of a checkout's Python package. Needs Python 3.11 or later. */
+export function pythonOf(root: string): PythonOffer {
+  const env = { ...process.env, PYTHONPATH: join(root, "python", "src") };
+  // -B writes no bytecode into the checkout; -P keeps this folder off the import path.
+  return JSON.parse(
+    execFileSync("python3", ["-B", "-P", join(import.meta.dirname, "python_api.py")], { env, encoding: "utf8" }),
+  );
+}

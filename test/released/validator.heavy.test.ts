@@ -1,0 +1,55 @@
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import * as node from "@conun/network-node";
+import { expect } from "chai";
+import { describeWithEngines, membersHere } from "../../network-node/test/lib/network.ts";
+import { validatorResponses } from "../../scripts/released/http/validator.ts";
+import { until } from "../lib/until.ts";
+import { unpack } from "./data/archive.ts";
+import { RECIPIENT, runValidator, type ValidatorFacts } from "./data/validator.ts";
+import { changed } from "./lib/compare.ts";
+import { fixturesWith } from "./lib/fixtures.ts";
+
+for (const { commit, path, facts } of fixturesWith<ValidatorFacts>("validator.json")) {
+  describeWithEngines(`the validator folder that ${commit} wrote`, () => {
+    const stack = new AsyncDisposableStack();
+    let running: Awaited<ReturnType<typeof runValidator>>;
+
+    before(async () => {
+      const folder = mkdtempSync(join(tmpdir(), "conun-released-"));
+      stack.defer(() => rmSync(folder, { recursive: true, force: true }));
+      unpack(join(path, "validator.br"), folder);
+      const [free] = await membersHere(1);
+      const settings = join(folder, "member.toml");
+      writeFileSync(settings, readFileSync(settings, "utf8").replace(/^port = \d+/m, `port = ${free?.port}`));
+      running = await runValidator(node, folder, stack);
+    });
+    after(() => stack.disposeAsync());
+
+    // First, because the object's retention is limited: once that is over, it is collected a minute after the start.
+    it("keeps its stored objects", async () => {
+      const object = await fetch(`${running.member.url}/storage/ipfs/${facts.object.cid}`);
+      expect(await object.text()).to.equal(facts.object.text);
+    });
+
+    it("keeps its blocks", async () => {
+      await running.member.founded(AbortSignal.timeout(200_000));
+      const block = await running.provider.getBlock(facts.transfer.blockNumber);
+      expect(block?.hash).to.equal(facts.transfer.blockHash);
+      expect(block?.transactions).to.include(facts.transfer.hash);
+    });
+
+    it("publishes its new port and extends the same chain", async () => {
+      const { member, provider, wallet } = running;
+      await until("the new address is on chain", () => member.roster.seats[0]?.url === member.url);
+      const receipt = await (await wallet.sendTransaction({ to: RECIPIENT, value: 1 })).wait();
+      expect(receipt?.blockNumber).to.be.above(facts.transfer.blockNumber);
+      expect(await provider.getBalance(RECIPIENT, receipt?.blockNumber)).to.equal(2n);
+    });
+
+    it("responds over HTTP as the release did", async () => {
+      expect(changed("validator", facts.responses, await validatorResponses(running.member))).to.deep.equal([]);
+    });
+  });
+}
