@@ -1,7 +1,7 @@
 import { toQuantity } from "ethers";
+import { ROOT } from "../../scripts/lib/workspace.ts";
 import { type Hardfork, rulesOf } from "./hardfork.ts";
 import { type ChainNode, type Mining, MNEMONIC, request } from "./node.ts";
-import { ROOT } from "../../scripts/lib/workspace.ts";
 
 /** Serves a chain of Hardhat's from this process: it knows rules that anvil does not. Its time can be set forward. */
 export async function startHardhatNode(hardfork: Hardfork, mining: Mining = {}, chainId = 31337): Promise<ChainNode> {
