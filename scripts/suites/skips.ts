@@ -2,8 +2,6 @@ import { add, broken, type Outcome } from "./outcome.ts";
 
 /** How many tests of a file may be skipped in CI, and why. Any other skip means that a tool is missing. */
 export const EXPECTED_SKIPS: Readonly<Record<string, number>> = {
-  // They need a Kubo node, which the scheduled workflow starts.
-  "sdk/test/storage/kubo.heavy.test.ts": process.env.CONUN_TEST_IPFS_RPC === undefined ? 6 : 0,
   // It checks what root does.
   "subgraph/test/programs.test.ts": process.getuid?.() === 0 ? 0 : 1,
   // Only x64 processors can lack SIMD.

@@ -1,4 +1,4 @@
-// Against a real IPFS node: set CONUN_TEST_IPFS_RPC to the address of its RPC API, such as http://127.0.0.1:5001.
+// Against a real IPFS node: the one whose RPC API CONUN_TEST_IPFS_RPC names, or else a new one if Kubo is installed.
 import { expect } from "chai";
 import { rawCid } from "../../src/storage/cid.ts";
 import type { StorageError } from "../../src/storage/errors.ts";
@@ -7,16 +7,19 @@ import { publishInputs } from "../../src/storage/publish/inputs.ts";
 import { openInputs } from "../../src/storage/read/inputs.ts";
 import type { Storage } from "../../src/storage/storage.ts";
 import { Bench, failsWith, noise } from "./helpers.ts";
+import { hasKubo, startKubo } from "./kubo.ts";
 
-const url = process.env.CONUN_TEST_IPFS_RPC;
-
-describe(`storage: an IPFS node by its RPC API${url === undefined ? " (skipped: CONUN_TEST_IPFS_RPC is not set)" : ""}`, () => {
+describe("storage: an IPFS node by its RPC API", () => {
+  let url = process.env.CONUN_TEST_IPFS_RPC;
+  let stop: (() => Promise<void>) | undefined;
   const bench = new Bench();
   let kubo: Storage;
   before(async function () {
+    if (url === undefined && hasKubo()) ({ url, stop } = await startKubo());
     if (url === undefined) return this.skip();
     kubo = await kuboStorage({ url });
   });
+  after(() => stop?.());
   after(() => bench.clean());
 
   it("stores content under the same CIDs as every other storage, and gives it back", async function () {
