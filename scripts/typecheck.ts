@@ -1,4 +1,4 @@
-// Type-checks the root project and every package, two at a time.
+// Type-checks the sources of the root project and of every package, two at a time.
 import { existsSync, globSync } from "node:fs";
 import { run } from "./lib/run.ts";
 import { at, PROJECTS } from "./lib/workspace.ts";
