@@ -3,6 +3,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { parseInputRegion } from "@conun/vm";
 import { expect } from "chai";
 import { type JsonRpcApiProvider, Wallet } from "ethers";
+import { until } from "../../test/lib/until.ts";
 import {
   type Address,
   announce,
@@ -122,7 +123,6 @@ describe("SDK on a real chain", function () {
     const job = await own.map(PROGRAM, INPUTS, { budget: con("5"), batchSize: 2, timeouts: { verify: 600 } });
     await runAll(posted(job), workers.slice(0, 1));
     const ended = Promise.all([job.settle(), job.gather(), job.wait()]);
-    await sleep(500);
     const provider = own.client.provider as JsonRpcApiProvider;
     const send = provider.send.bind(provider);
     const asked: string[] = [];
@@ -130,11 +130,15 @@ describe("SDK on a real chain", function () {
       asked.push(method);
       return send(method, params);
     };
+    // Once it has read the job's state, it only polls.
+    await until("it waits", () => asked.length - asked.lastIndexOf("eth_call") > 12);
+    asked.length = 0;
+    const began = Date.now();
     for (let block = 0; block < 4; block++) {
       await bench.pass(1);
       await sleep(250);
     }
-    const looks = 1_000 / own.client.pollingMs;
+    const looks = (Date.now() - began) / own.client.pollingMs;
     expect(asked.filter((method) => method === "eth_call")).to.deep.equal([]);
     expect(asked.length, "one question a look, and some for each block").to.be.below(1.5 * looks + 4 * 4);
     await bench.pass(600);

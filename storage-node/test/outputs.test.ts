@@ -13,6 +13,7 @@ import { publishInputs } from "../../sdk/src/storage/publish/inputs.ts";
 import { publishJobManifest } from "../../sdk/src/storage/publish/objects.ts";
 import type { AssignmentRef, HeldAssignment } from "../../sdk/src/storage/service/assignments.ts";
 import { Bench, failsWith, noise } from "../../sdk/test/storage/helpers.ts";
+import { until } from "../../test/lib/until.ts";
 
 const JOB = `0x${"1a".repeat(32)}` as Hex;
 const MARKET = `0x${"2b".repeat(20)}` as Hex;
@@ -252,8 +253,7 @@ describe("storage with a token: outputs of a job's workers", () => {
     expect(await fetch(`${fixture.service.url}/${pushPath(push)}`, init).catch((error: Error) => error.name)).to.equal(
       "AbortError",
     );
-    await sleep(50);
-    expect(await fixture.bytes()).to.equal(before);
+    await until("the partial upload is gone", async () => (await fixture.bytes()) === before, { seconds: 15 });
     expect((await fixture.push(good, 0)).cid).to.equal(cid);
   });
 

@@ -282,8 +282,7 @@ describe("worker", function () {
     const began = Date.now();
     await worker.drain(5);
     expect(Date.now() - began).to.be.lessThan(8_000);
-    await sleep(100);
-    expect((await executors()).length).to.be.at.most(before.length);
+    await until("its executors exit", async () => (await executors()).length <= before.length || undefined);
     expect(JSON.parse(readFileSync(`${dataDir}/status.json`, "utf8"))).to.include({ state: "stopped" });
     await (await createWorker({ ...options, dataDir, log })).stop();
   });

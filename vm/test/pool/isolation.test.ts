@@ -5,6 +5,7 @@ import { text } from "node:stream/consumers";
 import { setTimeout as sleep } from "node:timers/promises";
 import { fileURLToPath } from "node:url";
 import { expect } from "chai";
+import { until } from "../../../test/lib/until.ts";
 import { executorCommand, namespacesWork } from "../../src/pool/isolation.ts";
 
 const path = (name: string): string => fileURLToPath(new URL(name, import.meta.url));
@@ -73,7 +74,6 @@ describe("pool: isolation", function () {
     await sleep(200);
     expect(alive(pid)).to.equal(true);
     parent.kill("SIGKILL");
-    for (let tries = 0; tries < 100 && alive(pid); tries++) await sleep(50);
-    expect(alive(pid)).to.equal(false);
+    await until("the executor exits", () => !alive(pid), { seconds: 15 });
   });
 });

@@ -18,6 +18,7 @@ import {
 } from "@conun/vm";
 import { createPool, type Pool } from "@conun/vm/pool";
 import { expect } from "chai";
+import { until } from "../../../test/lib/until.ts";
 import * as programs from "../lib/programs.ts";
 
 const limits: TaskLimits = { steps: 10n ** 8n, pages: 64, outputBytes: 1 << 20 };
@@ -238,8 +239,10 @@ describe("pool", function () {
     new DataView(turns.buffer).setBigUint64(0, 600_000_000n, true);
     const region = inputRegion({ stdin: turns });
     const before = pool.pids;
+    const busySeconds = () => before.reduce((sum, pid) => sum + cpuSeconds(pid), 0);
+    const idle = busySeconds();
     const once = pool.run(id, region, unlimited);
-    await sleep(150);
+    await until("the task runs", () => busySeconds() >= idle + 0.05);
     for (const pid of before) process.kill(pid, "SIGKILL");
     expect((await once).kind).to.equal("halted");
     expect(pool.pids.some((pid) => before.includes(pid))).to.equal(false);
