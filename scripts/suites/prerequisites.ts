@@ -22,7 +22,8 @@ export async function prepareFor(jobs: readonly TestJob[]): Promise<void> {
     some(/^test\/(solidity|contracts)\//) && prepareArtifacts(),
     (uses("subgraph/node/subgraph.ts", "subgraph/test/lib/indexed.ts") || some(/^(subgraph|cli|test)\//, endToEnd)) &&
       prepareSubgraph(),
-    (endToEnd.length > 0 || some(/^worker-node\/test\/(web\/serve-app|page\/setup)/)) && prepareApp(),
+    (endToEnd.length > 0 || some(/^worker-node\/test\/(web\/serve-app|page\/setup)|^test\/released\/http/)) &&
+      prepareApp(),
     uses("test/lib/command.ts") && prepareBundles(),
   ]);
 }

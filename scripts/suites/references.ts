@@ -47,6 +47,8 @@ export function sourcesIn(
 export function dataFilesIn(text: string, file: string, files: readonly string[]): string[] {
   return [...text.matchAll(/new URL\(["`]([./]*\w[\w/-]*)(?:"|\$\{)/g)].flatMap(([, path = ""]) => {
     const folder = join(dirname(file), path, "/");
-    return files.filter((other) => other.startsWith(folder) && !other.endsWith(".ts"));
+    // A source that names a whole package does not read the fixtures of its tests.
+    const isData = (other: string): boolean => !other.endsWith(".ts") && !other.startsWith(`${folder}test/`);
+    return files.filter((other) => other.startsWith(folder) && isData(other));
   });
 }

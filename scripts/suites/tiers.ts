@@ -15,6 +15,7 @@ export const SERVICES: readonly string[] = [
   "@conun/storage-node",
   "cli/src/local/anvil.ts",
   "cli/src/local/market.ts",
+  "scripts/released/http/http.ts",
   "subgraph/test/lib/indexed.ts",
   "test/lib/anvil.ts",
   "test/lib/command.ts",

@@ -85,7 +85,7 @@ describe("an edit in this repository", function () {
   this.timeout(120_000);
   // Changed file, a job that it affects, and one that it does not. As text, so that this file does not refer to them.
   const cases = `
-    vm/src/trap.ts                     app/test/compute.test.ts             solidity
+    vm/src/trap.ts                     app/test/dispute.test.ts             solidity
     sdk/src/rpc/pool.ts                test/scenarios/kill.test.ts          vm/test/hash.test.ts
     cli/src/program.ts                 test/scenarios/commands.test.ts      sdk/test/odds.test.ts
     contracts/libraries/Lottery.sol    sdk/test/market.test.ts              vm/test/hash.test.ts
