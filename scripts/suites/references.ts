@@ -26,11 +26,13 @@ export function entryPoints(): ReadonlyMap<string, string> {
 
 /** The members of `files` that a source imports, or names by a path from its folder, its package or the root. */
 export function sourcesIn(
-  text: string,
+  source: string,
   file: string,
   entries: ReadonlyMap<string, string>,
   files: ReadonlySet<string>,
 ): string[] {
+  // Type imports are erased, so they cannot change what a test does.
+  const text = source.replaceAll(/^(import|export) type [^;"=]* from "[^"]+";/gm, "");
   const imported = importsOf(text).map((target) => entries.get(target));
   const folders = [dirname(file), file.split("/", 1)[0] ?? "", ""];
   const literals = [...text.matchAll(/["']([\w./-]+\.\w+)(?:\?\w+)?["']/g)].map(([, path = ""]) => path);
@@ -40,7 +42,7 @@ export function sourcesIn(
   const named = [...literals, ...joined].map((path) =>
     folders.map((folder) => join(folder, path)).find((candidate) => files.has(candidate)),
   );
-  return [...new Set([...imported, ...named])].filter((source) => source !== undefined);
+  return [...new Set([...imported, ...named])].filter((path) => path !== undefined);
 }
 
 /** The members of `files` inside the folders that a source names as `new URL("folder", import.meta.url)`. */

@@ -28,7 +28,8 @@ describe("tests of what was changed", () => {
     const files = new Set(["sdk/src/b.ts", "cli/src/main.ts", "cli/src/a.ts", "worker-node/src/main.ts"]);
     const text = [
       'import { a } from "./a.ts";',
-      'import type { Client } from "@conun/sdk";',
+      'import { type Client, con } from "@conun/sdk";',
+      'import type { Program } from "@conun/vm";',
       'import { storage } from "@conun/sdk/node";',
       'import { expect } from "chai";',
       'start("src/main.ts"); start("worker-node/src/main.ts"); write("primes.ts");',
