@@ -1,5 +1,5 @@
-# A hub that signs, seats that compute, and what shows how they are. The image `conun` is made from a release: docs/install.md.
-# docs/data-centre.md says in which order to start this.
+# A hub that signs, seats that compute, and what shows how they are. The image `conun` is made from a release: docs/start/install.md.
+# docs/operate/data-centre.md says in which order to start this.
 name: conun
 
 x-worker: &worker

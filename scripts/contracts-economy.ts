@@ -1,6 +1,6 @@
 // Deploys sale, locked allocations and votes beside a deployment of the market:
 // `pnpm contracts:economy --network NAME --parameters FILE [--deployment FILE] [--id ID] [--out FILE]`.
-// The file holds all that a sale needs; nothing has a default. docs/deployment.md lists what to supply.
+// The file holds all that a sale needs; nothing has a default. docs/operate/deployment.md lists what to supply.
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname } from "node:path";
 import { parseArgs } from "node:util";
@@ -26,7 +26,7 @@ await main(async () => {
   });
   if (values.network === undefined) throw new Error("name the network of hardhat.config.ts: --network NAME");
   if (values.parameters === undefined) {
-    throw new Error("nothing is sold without a file that says how: --parameters FILE; see docs/deployment.md");
+    throw new Error("nothing is sold without a file that says how: --parameters FILE; see docs/operate/deployment.md");
   }
   const chainId = await chainOf(values.network);
   const deployment = readDeployment(values.deployment, chainId);

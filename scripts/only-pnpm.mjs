@@ -10,7 +10,7 @@ To try it there:
 For @conun/sdk and the commands in a project of yours:
   npx -y pnpm@12 pack:all
   cd YOUR_PROJECT && npm install PATH_TO/conun/packages/*.tgz
-More in docs/install.md.
+More in docs/start/install.md.
 `;
 
 if (/^(npm-cli|yarn)/.test(basename(process.env.npm_execpath ?? ""))) {

@@ -32,7 +32,7 @@ describe("pages of the documentation", function () {
   });
 
   it("show the contract that its tests take through a whole job", () => {
-    const [shown] = blocksOf("docs/contracts.md").filter(({ info }) => info === "solidity");
+    const [shown] = blocksOf("docs/guides/solidity.md").filter(({ info }) => info === "solidity");
     expect(shown?.code).to.equal(readFileSync(at("test/solidity/dapp/Renderer.sol"), "utf8"));
   });
 });

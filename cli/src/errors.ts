@@ -4,7 +4,7 @@ import { commandErrors, configInvalid, errorsOf } from "@conun/worker-node/cli";
 /** The command line's own error codes: exit code, what each means, what to do about it. */
 export const cliErrors = {
   ...commandErrors,
-  CONFIG_INVALID: configInvalid("docs/cli.md"),
+  CONFIG_INVALID: configInvalid("docs/reference/cli.md"),
   INPUTS_EMPTY: {
     exit: exitCode.usage,
     what: "There is nothing to run: no input was found.",

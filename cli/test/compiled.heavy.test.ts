@@ -63,7 +63,7 @@ describe("C and C++ from source", function () {
   });
 
   it("the manual's snapshot is the same wherever it is made, and its tasks do not prepare", async () => {
-    const source = blocksOf("docs/compiled.md").find(({ info }) => info === "c")?.code as string;
+    const source = blocksOf("docs/guides/compiled.md").find(({ info }) => info === "c")?.code as string;
     await write({ "here/lookup.c": source, "elsewhere/lookup.c": source });
     const { stderr: withoutMain } = await conun(["program", "check", path("here", "lookup.c")], env());
     expect(withoutMain).to.contain("conun program snapshot");

@@ -87,7 +87,7 @@ describe("configuration", () => {
   });
 
   it("every key is in the documentation with its variable and its flag, and every flag exists", async () => {
-    const text = await readFile(new URL("../../docs/cli.md", import.meta.url), "utf8");
+    const text = await readFile(new URL("../../docs/reference/cli.md", import.meta.url), "utf8");
     const { stdout } = await conun(["--help"]);
     for (const key of CONFIG_KEYS) {
       const flag = `--${key.replaceAll("_", "-")}`;

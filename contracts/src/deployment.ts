@@ -97,7 +97,7 @@ const OPTIONAL_KEYS = [
 export class DeploymentInvalidError extends Error {
   override readonly name = "DeploymentInvalidError";
   readonly code = "DEPLOYMENT_INVALID";
-  readonly hint = "Use the deployment file that the deployment wrote; see docs/deployment.md.";
+  readonly hint = "Use the deployment file that the deployment wrote; see docs/operate/deployment.md.";
 }
 
 const isAddress = (value: unknown): value is Address => typeof value === "string" && /^0x[0-9a-fA-F]{40}$/.test(value);

@@ -11,7 +11,7 @@ Signatures, types and comments are in the reference: \`npx -y pnpm@12 build:site
 
 /** The names that the SDK exports. */
 export const apiPage: Page = {
-  file: "docs/api.md",
+  file: "docs/reference/sdk.md",
   make: () => {
     const modules = entriesOf(ROOT, ["sdk"]).flatMap(({ modules }) => [...modules]);
     const program = ownSources(modules.map(([, path]) => path));

@@ -51,7 +51,7 @@ function trapsSection(): string {
 }
 
 export const errorsPage: Page = {
-  file: "docs/errors.md",
+  file: "docs/reference/errors.md",
   make: () => {
     const exits = Object.entries(exitCode).map(([name, code]) => [String(code), EXITS[name as keyof typeof EXITS]]);
     return [

@@ -20,7 +20,7 @@ those of ERC-20, ERC-5267 and ERC-5805, the timelock's those of OpenZeppelin's \
 
 /** The events of the contracts that are CONUN's own. */
 export const eventsPage: Page = {
-  file: "docs/events.md",
+  file: "docs/reference/events.md",
   make: () => {
     const notices = noticesOf(globSync("contracts/*/*.sol", { cwd: ROOT }));
     const sections = CONTRACTS.map(([name, about, abi]) => {

@@ -6,7 +6,7 @@ const INTRODUCTION = `The file \`networks.json\` beside [the web app](app.md#hos
 
 /** What the web app's list of networks says of each. */
 export const networksPage: Page = {
-  file: "docs/networks.md",
+  file: "docs/reference/networks.md",
   make: () => {
     const rows = [...fieldsOf("app/src/data/network.ts", "Network")].map(([name, meaning]) => [`\`${name}\``, meaning]);
     return [heading("Networks of the web app"), INTRODUCTION, table(["field", "meaning"], rows)].join("\n");

@@ -61,7 +61,7 @@ const GROUPS: readonly Group[] = [
 
 /** What is set where the contracts are deployed, and what each number means. */
 export const parametersPage: Page = {
-  file: "docs/parameters.md",
+  file: "docs/reference/parameters.md",
   make: () =>
     [heading("Parameters"), INTRODUCTION, holdersSection(), rolesSection(), ...GROUPS.map(groupSection)].join("\n"),
 };

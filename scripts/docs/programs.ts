@@ -35,7 +35,7 @@ const REASONS = `## Why a job is left alone
 `;
 
 export const conunPage: Page = {
-  file: "docs/cli.md",
+  file: "docs/reference/cli.md",
   make: async () => {
     const { settings } = await settingsOf(ROOT);
     const rows = settingsIn("cli/src/config.ts", settings.conun ?? {}).map(
@@ -58,7 +58,7 @@ export const conunPage: Page = {
 };
 
 export const workerPage: Page = {
-  file: "docs/worker.md",
+  file: "docs/reference/worker.md",
   make: async () => {
     const { settings } = await settingsOf(ROOT);
     const rows = settingsIn("worker-node/src/config/schema.ts", settings["conun-worker"] ?? {}).map((setting) => [

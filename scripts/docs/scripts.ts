@@ -8,7 +8,7 @@ const INTRODUCTION = `What the scripts of this repository do, as their sources s
 
 /** The scripts of package.json, with the comments that their sources begin with. */
 export const scriptsPage: Page = {
-  file: "docs/design/commands.md",
+  file: "docs/contributing/scripts.md",
   make: () => {
     const { scripts } = JSON.parse(readFileSync(at("package.json"), "utf8")) as { scripts: Record<string, string> };
     const names = new Map<string, string[]>();

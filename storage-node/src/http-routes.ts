@@ -32,7 +32,7 @@ export interface Route {
   readonly handle: (call: Call) => Promise<void> | void;
 }
 
-/** What a storage service answers: `docs/storage.md`. */
+/** What a storage service answers: `docs/operate/storage.md`. */
 export const ROUTES: readonly Route[] = [
   { methods: ["GET", "HEAD"], prefix: "/ipfs/", handle: sendContent },
   { methods: ["GET"], prefix: "/healthz", handle: ({ response }) => sendJson(response, 200, { ok: true }) },

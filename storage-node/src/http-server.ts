@@ -25,7 +25,7 @@ const STATUS_OF_CODE: Readonly<Record<StorageErrorCode, number>> = {
 };
 const LOCAL_ORIGIN = /^https?:\/\/(localhost|127\.0\.0\.1|\[::1\])(:\d+)?$/;
 
-/** Starts the HTTP side of a storage service; see `docs/storage.md` for the requests. */
+/** Starts the HTTP side of a storage service; see `docs/operate/storage.md` for the requests. */
 export async function startHttpServer(node: HeliaStorage, options: HttpServerOptions): Promise<Server> {
   const server = createServer((request, response) => void serve(node, options, request, response));
   server.requestTimeout = REQUEST_TIMEOUT;
@@ -83,7 +83,7 @@ function leadsTo({ prefix, part = "" }: Route, path: string): boolean {
 }
 
 function noRoute(here: readonly Route[], method = "", path = ""): StorageError {
-  const hint = "See docs/storage.md for the requests of a storage service.";
+  const hint = "See docs/operate/storage.md for the requests of a storage service.";
   if (here.length === 0) return storageError("STORAGE_NOT_FOUND", `There is nothing at ${path}.`, undefined, hint);
   return storageError("STORAGE_BAD_INPUT", `${path} does not take ${method}.`, undefined, hint);
 }

@@ -13,7 +13,7 @@ import { BothSources } from "./lib/one-history.ts";
 import { live, type Past, pay, payOtherwise } from "./lib/past.ts";
 import { EVERYTHING } from "./lib/random-market.ts";
 
-/** Who requests and who works in the examples of docs/subgraph.md. */
+/** Who requests and who works in the examples of docs/guides/subgraph.md. */
 const REQUESTER = "0xf39fd6e51aad88f6f4ce6ab8827279cfffb92266";
 const WORKER = "0x15d34aaf54267db7d7c367839aaf71a00a2c6a65";
 
@@ -111,7 +111,7 @@ describe("The subgraph of a network", function () {
   });
 
   it("answers the questions of its document", async () => {
-    const document = await readFile(new URL("../../docs/subgraph.md", import.meta.url), "utf8");
+    const document = await readFile(new URL("../../docs/guides/subgraph.md", import.meta.url), "utf8");
     const questions = [...document.matchAll(/```graphql\n(.*?)```/gs)].map((match) => match[1] ?? "");
     expect(questions).to.have.length(5);
     const { requester, honest, forger } = past;

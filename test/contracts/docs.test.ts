@@ -8,7 +8,7 @@ const read = (...path: string[]): string => readFileSync(at(...path), "utf8");
 
 describe("documentation of the contracts", () => {
   it("shows the example that is tested", () => {
-    const shown = /```solidity\n([\s\S]*?)```/.exec(read("docs", "contracts.md"))?.[1];
+    const shown = /```solidity\n([\s\S]*?)```/.exec(read("docs/guides/solidity.md"))?.[1];
     expect(shown).to.equal(read("test", "solidity", "dapp", "Renderer.sol"));
   });
 
@@ -19,6 +19,6 @@ describe("documentation of the contracts", () => {
       const at = lines.findIndex((line) => line.trim().startsWith(`${name}:`));
       expect(`${lines[at - 1]?.trim().startsWith("//") ? lines[at - 1] : ""}${lines[at]}`, name).to.include("//");
     }
-    for (const role of ROLES) expect(read("docs", "parameters.md")).to.include(`\`${role}\``);
+    for (const role of ROLES) expect(read("docs/reference/parameters.md")).to.include(`\`${role}\``);
   });
 });

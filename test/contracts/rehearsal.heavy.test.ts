@@ -333,7 +333,7 @@ describe("deployment to a public network, rehearsed under its chain id", functio
   });
 
   it("has its sources verified by the command of the documentation", async () => {
-    const text = readFileSync(at("docs", "deployment.md"), "utf8");
+    const text = readFileSync(at("docs/operate/deployment.md"), "utf8");
     const [, command = ""] = /exec hardhat (.*ignition verify) chain-/.exec(text) ?? [];
     const explorer = new Explorer();
     const config = at("test", "contracts", "lib", "explorer.config.ts");

@@ -63,7 +63,7 @@ export function installedPython(): Python {
     },
     async examples(info) {
       const said: Said[] = [];
-      for (const { code } of blocksOf("docs/python-map.md").filter((block) => block.info === info)) {
+      for (const { code } of blocksOf("docs/guides/python.md").filter((block) => block.info === info)) {
         await writeFile(network.path("examples/example.py"), code);
         said.push(await python(network.path("examples/example.py")));
       }

@@ -26,7 +26,7 @@ describe("what a release offered", function () {
     const problems = RELEASES.flatMap((release) =>
       unexcused(find(release)).map((problem) => `${release.name} offered it: ${problem}`),
     );
-    expect(problems, `docs/design/compatibility.md says what to do:\n${problems.join("\n")}\n`).to.deep.equal([]);
+    expect(problems, `docs/contributing/compatibility.md says what to do:\n${problems.join("\n")}\n`).to.deep.equal([]);
   };
 
   it("is known", () => {

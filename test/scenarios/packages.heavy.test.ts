@@ -86,8 +86,8 @@ await service.stop();
 `;
 
 const codeOf = (info: string, text: string): string => {
-  const block = blocksOf("docs/contracts.md").find((one) => one.info === info && one.code.includes(text));
-  if (block === undefined) throw new Error(`docs/contracts.md shows no ${info} with ${text}`);
+  const block = blocksOf("docs/guides/solidity.md").find((one) => one.info === info && one.code.includes(text));
+  if (block === undefined) throw new Error(`docs/guides/solidity.md shows no ${info} with ${text}`);
   return block.code;
 };
 
@@ -211,7 +211,7 @@ describe("packages, installed by npm outside of the checkout", function () {
     expect(await command("node ../dapp/service.mjs")).to.equal("Install @conun/storage-node beside @conun/sdk.\n");
   });
 
-  it("a Hardhat project tests its own contract against the market, as docs/contracts.md shows", async () => {
+  it("a Hardhat project tests its own contract against the market, as docs/guides/solidity.md shows", async () => {
     write("hardhat.config.ts", HARDHAT_CONFIG);
     write("contracts/Renderer.sol", codeOf("solidity", "contract Renderer"));
     write("test/renderer.ts", codeOf("ts", "createTestMarket"));

@@ -11,7 +11,7 @@ const BESIDE = "worker.db.old, and its worker.db-wal, if there is one, worker.db
 /** The worker's own error codes: exit code, what each means, what to do about it. */
 export const workerErrors = {
   ...commandErrors,
-  CONFIG_INVALID: configInvalid("docs/worker.md"),
+  CONFIG_INVALID: configInvalid("docs/reference/worker.md"),
   PASSWORD_EMPTY: {
     exit: exitCode.wallet,
     what: "A new key cannot have an empty password.",
@@ -175,7 +175,7 @@ export const workerErrors = {
   SERVICE_UNAVAILABLE: {
     exit: exitCode.usage,
     what: "This system has no service manager that could run the worker, or it does not answer.",
-    hint: "In a container its engine restarts the worker: docs/install.md. Elsewhere, run `conun-worker start`.",
+    hint: "In a container its engine restarts the worker: docs/start/install.md. Elsewhere, run `conun-worker start`.",
   },
   SERVICE_CHANGED: {
     exit: exitCode.usage,
@@ -195,7 +195,7 @@ export const workerErrors = {
   UPDATE_ELSEWHERE: {
     exit: exitCode.usage,
     what: "This conun-worker is no single file that could exchange itself.",
-    hint: "Update it as it was installed: docs/install.md.",
+    hint: "Update it as it was installed: docs/start/install.md.",
   },
   UPDATE_UNDONE: {
     exit: exitCode.unexpected,

@@ -30,7 +30,7 @@ export interface WorkerOptions {
   readonly lockDir: string;
   /** Where the pinned code of large programs is kept, so that an engine is pinned once; in `dataDir` if left out. */
   readonly cacheDir?: string | undefined;
-  /** Policy and limits, as in the configuration file; see docs/worker.md. */
+  /** Policy and limits, as in the configuration file; see docs/reference/worker.md. */
   readonly config?: ConfigInput | undefined;
   readonly log?: Logger | undefined;
   /** Whether it takes on work; otherwise it keeps what was promised, and watches if the configuration says so. Yes. */

@@ -4,7 +4,7 @@ import { signal } from "@preact/signals";
 import { paysInCon } from "../core/gas.ts";
 import { remembered } from "./remembered.ts";
 
-/** A network as `networks.json` beside the app names it: docs/networks.md is made from this. */
+/** A network as `networks.json` beside the app names it: docs/reference/networks.md is made from this. */
 export interface Network {
   /** Its short name. */
   readonly id: string;

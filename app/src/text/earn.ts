@@ -25,7 +25,7 @@ export const earnWords = texts({
     makeThem:
       "Whoever started this network makes the files with a line in a terminal, in CONUN's folder. It takes some minutes; then load this page again.",
     askForThem:
-      "Ask whoever runs this page for it. They make the files with a line in a terminal, and offer them as docs/install.md says.",
+      "Ask whoever runs this page for it. They make the files with a line in a terminal, and offer them as docs/start/install.md says.",
     unread: "The list of files cannot be read from here. Look for your system's file at",
     openTitle: "Unpack it and open it",
     window: "Leave the window with text open while you use the page. You type nothing there.",
@@ -95,7 +95,7 @@ export const earnWords = texts({
     makeThem:
       "이 네트워크를 켠 사람이 CONUN 폴더에서 아래 명령으로 파일을 만들면 됩니다. 몇 분 걸리며, 끝나면 이 페이지를 새로 고치세요.",
     askForThem:
-      "이 페이지의 운영자에게 요청하세요. 운영자는 아래 명령으로 파일을 만들고 docs/install.md에 적힌 대로 올리면 됩니다.",
+      "이 페이지의 운영자에게 요청하세요. 운영자는 아래 명령으로 파일을 만들고 docs/start/install.md에 적힌 대로 올리면 됩니다.",
     unread: "여기서는 파일 목록을 읽을 수 없습니다. 다음 주소에서 내 운영체제의 파일을 찾아보세요.",
     openTitle: "압축을 풀고 열기",
     window: "페이지를 쓰는 동안 함께 뜬 창을 닫지 마세요. 그 창에는 아무것도 입력하지 않아도 됩니다.",

@@ -7,7 +7,7 @@ import type { Page } from "playwright-core";
 import { hasBrowser, openStage, type Stage } from "../lib/stage.ts";
 
 const PRIMES = readFileSync(new URL("../../../examples/primes/primes.wasm", import.meta.url));
-/** Where docs/app.md finds them; elsewhere, and thrown away with the machine's other leftovers, unless they are asked for. */
+/** Where docs/guides/app.md finds them; elsewhere, and thrown away with the machine's other leftovers, unless they are asked for. */
 const isWanted = process.env.CONUN_PICTURES !== undefined;
 const folder = isWanted
   ? join(import.meta.dirname, "../../../docs/pictures")

@@ -5,7 +5,7 @@ import type { Settings } from "./settings.ts";
 
 /** The text of a member's compose.yaml. It names no port and no path, so it stays right when member.toml changes. */
 export function composeText(settings: Settings, genesis: Genesis): string {
-  return `# This member in containers, on Linux. The image \`conun\` is made from a release: docs/install.md.
+  return `# This member in containers, on Linux. The image \`conun\` is made from a release: docs/start/install.md.
 #   echo "CONUN_USER=$(id -u):$(id -g)" > .env
 #   docker compose up -d
 name: conun-${genesis.name}-${settings.name}

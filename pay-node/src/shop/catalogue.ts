@@ -37,7 +37,7 @@ const SCHEMA = z.strictObject({
     .default([]),
 });
 
-/** What a shop sells, as its file says it: docs/pay-web.md. */
+/** What a shop sells, as its file says it: docs/payments/web-shop.md. */
 export type Catalogue = z.input<typeof SCHEMA>;
 type Checked = z.output<typeof SCHEMA>;
 

@@ -2,7 +2,7 @@
 
 
 class ConunError(Exception):
-    """A map has failed. Where the command `conun` says so, `code` is one of docs/errors.md."""
+    """A map has failed. Where the command `conun` says so, `code` is one of docs/reference/errors.md."""
 
     code: str | None = None
 

@@ -9,7 +9,7 @@ from .errors import CannotTravel, ConunError, TaskFailed, UnreadableResult
 
 LIMITS = 'If it needs more room: options=["--memory", "2048"], "--max-output" or "--steps".'
 MISSING = {
-    "module": "Workers have the standard library and the packages of docs/python.md. "
+    "module": "Workers have the standard library and the packages of docs/guides/python-packages.md. "
     "Another one travels if it has no compiled parts, and lies beside your script.",
     "file": 'Name the folder that it reads with files="folder": it finds those files below /data.',
     "writable": "Return what it would write.",

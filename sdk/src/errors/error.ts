@@ -27,7 +27,7 @@ export interface ErrorEntry {
   readonly hint: string;
 }
 
-/** A package's error codes: one place, from which `docs/errors.md` is made. */
+/** A package's error codes: one place, from which `docs/reference/errors.md` is made. */
 export type ErrorTable = Readonly<Record<string, ErrorEntry>>;
 
 /** Codes that lead to the same exit code, each with when it happens and what to do about it. */
@@ -53,7 +53,7 @@ export interface ConunErrorParts {
 
 /** Base of every error that the SDK, the worker and the command line throw. */
 export class ConunError extends Error {
-  /** Stable name of the failure, upper case; every code is listed in `docs/errors.md`. */
+  /** Stable name of the failure, upper case; every code is listed in `docs/reference/errors.md`. */
   readonly code: string;
   /** What to do about it, one sentence. */
   readonly hint: string;

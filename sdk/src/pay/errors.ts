@@ -10,7 +10,7 @@ export const payErrors = {
   ...errorTable(exitCode.usage, {
     PAY_CONTRACTS_MISSING: [
       "This chain lacks a contract that payments need.",
-      "Use a network that has them, or deploy them: docs/deployment.md.",
+      "Use a network that has them, or deploy them: docs/operate/deployment.md.",
     ],
   }),
   ...errorTable(exitCode.chain, {

@@ -1,4 +1,4 @@
-// Records the data that a release writes, in a folder named after its commit. See docs/design/compatibility.md.
+// Records the data that a release writes, in a folder named after its commit. See docs/contributing/compatibility.md.
 import { mkdirSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";

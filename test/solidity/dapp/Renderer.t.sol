@@ -15,7 +15,7 @@ import {ConunToken} from "../../../contracts/token/ConunToken.sol";
 import {Deploy} from "../helpers/Deploy.sol";
 import {Test} from "../lib/Test.sol";
 
-/// @notice The example of docs/contracts.md, through a whole job, with a contract as requester.
+/// @notice The example of docs/guides/solidity.md, through a whole job, with a contract as requester.
 contract RendererTest is Test {
     uint256 internal constant BUDGET = 10e18;
 

@@ -56,7 +56,7 @@ export function modeFor(network: string): "always" | "auto" {
 }
 
 function template(network: string): string {
-  return `# Configuration of conun-worker. All keys with their defaults: docs/worker.md.
+  return `# Configuration of conun-worker. All keys with their defaults: docs/reference/worker.md.
 network = ${JSON.stringify(network)}
 
 [run]

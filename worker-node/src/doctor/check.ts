@@ -28,5 +28,5 @@ export function fail(name: string, detail: string, todo: string): CheckResult {
 
 export function failed(name: string, error: unknown): CheckResult {
   const { message, hint } = describeError(error);
-  return fail(name, message, hint === "" ? "See docs/worker.md." : hint);
+  return fail(name, message, hint === "" ? "See docs/reference/worker.md." : hint);
 }

@@ -30,7 +30,7 @@ describe("conun-worker on a new machine", function () {
   }
 
   it("does the first command of the page for homes", () => {
-    const [english = "", korean] = ["docs/home.md", "docs/ko/home.md"].map((page) => blocksOf(page)[0]?.code);
+    const [english = "", korean] = ["docs/operate/home.md", "docs/ko/home.md"].map((page) => blocksOf(page)[0]?.code);
     expect(korean?.replace(/".*"/, "")).to.equal(english.replace(/".*"/, ""));
     const { status, stdout, stderr } = type(english);
     expect(status, stderr).to.equal(0);

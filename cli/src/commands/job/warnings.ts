@@ -84,7 +84,7 @@ const CHANGES: Partial<Record<RefusalReason, readonly [what: string, todo: strin
 export function describeRefusal(spec: JobSpec, { deployment }: Pick<Client, "deployment">): string | undefined {
   const refusal = refusedByDefault(spec, deployment);
   if (refusal === undefined) return undefined;
-  const [what, todo] = CHANGES[refusal.reason] ?? [refusal.reason, "see docs/worker.md"];
+  const [what, todo] = CHANGES[refusal.reason] ?? [refusal.reason, "see docs/reference/worker.md"];
   return `workers with default settings leave this job alone: ${what} (${refusal.detail}); ${todo}`;
 }
 

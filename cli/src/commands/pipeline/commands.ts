@@ -3,7 +3,7 @@ import type { Command } from "commander";
 import type { Context } from "../../globals.ts";
 import { amount } from "../job/options.ts";
 
-const FILE = "file that says what follows what (docs/jobs.md)";
+const FILE = "file that says what follows what (docs/guides/jobs.md)";
 
 /** Adds `conun pipeline`: jobs that follow jobs. */
 export function addPipelineCommands(program: Command, act: Actions<Context>): void {

@@ -7,7 +7,7 @@ const ADVICE: Readonly<Record<Missing, string>> = {
   writable: "Write files to /out: they come back with the result.",
   file: "Put files that it reads into a folder, and give that with --files: the program finds them below /data. The folder's own name is not kept: for prices/a.csv, give a folder that holds prices.",
   module:
-    "Not all modules are there (docs/program.md). Your own go with a script if they lie beside it. Put packages without compiled parts into --files, and add /data to the path in Python or Ruby.",
+    "Not all modules are there (docs/guides/programs.md). Your own go with a script if they lie beside it. Put packages without compiled parts into --files, and add /data to the path in Python or Ruby.",
 };
 
 /** Packages for Python with compiled parts that no engine has, by the names that they are imported by. */
@@ -26,7 +26,7 @@ function adviceOnModule(words: string): string {
   if (SCIENCE.packages.includes(name))
     return `Write \`import ${name}\` in the script, outside of any \`try\`: that chooses the Python which has it.`;
   if (!COMPILED.has(name)) return ADVICE.module;
-  return `${name} does not run here, and --files cannot bring it: it needs code that is compiled for a processor. numpy, pandas, scipy and scikit-learn do run: docs/python.md.`;
+  return `${name} does not run here, and --files cannot bring it: it needs code that is compiled for a processor. numpy, pandas, scipy and scikit-learn do run: docs/guides/python-packages.md.`;
 }
 
 /** What to do about a program that failed, by what it wrote to standard error; undefined if that is not known. */

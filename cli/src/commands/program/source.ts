@@ -48,7 +48,7 @@ export async function readProgram(
   { files, lang, snapshot }: SourceOptions = {},
 ): Promise<NamedProgram> {
   if (lang === undefined && SOURCES.test(place)) {
-    const hint = "docs/compiled.md has the command for each language.";
+    const hint = "docs/guides/compiled.md has the command for each language.";
     throw cliError("USAGE", `${place} is source code: compile it to WebAssembly first, and give the .wasm file.`, {
       hint,
     });

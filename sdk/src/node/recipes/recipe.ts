@@ -85,7 +85,7 @@ function recipeOf(name: string, files: Readonly<Record<string, string>>): Recipe
     const what = first === undefined ? (cause as Error).message : `${first.path.join(".")} is missing or wrong`;
     throw failure("PROGRAM_UNREADABLE", `${DESCRIPTION} of ${name}: ${what}.`, {
       cause,
-      hint: "docs/programs-by-name.md has the format.",
+      hint: "docs/guides/programs-by-name.md has the format.",
     });
   }
 }

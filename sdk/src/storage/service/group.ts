@@ -8,7 +8,7 @@ export interface GroupMember {
   readonly url: string;
 }
 
-/** Makes a service one of several that keep each other's content: `docs/storage.md`, "In a group". */
+/** Makes a service one of several that keep each other's content: `docs/operate/storage.md`, "In a group". */
 export interface GroupOptions {
   /** The account of this member. */
   readonly self: Hex;
