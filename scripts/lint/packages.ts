@@ -15,7 +15,7 @@ const MAY_USE: ReadonlyMap<string, readonly string[]> = new Map([
   ["subgraph", ["contracts", "vm", "sdk", "worker-node", "cli"]],
 ]);
 
-/** The one way back, for names that releases had in the SDK: `docs/design/why/storage-apart.md`. */
+/** The one way back, for names that releases had in the SDK: `docs/design/decisions/storage.md`. */
 const WAY_BACK = { file: at("sdk/src/storage/service/stand-ins.ts"), target: "@conun/storage-node" };
 
 const IMPORT = /\b(?:from|import|require|import\.meta\.resolve)\s*\(?\s*["']([^"']+)["']/g;

@@ -1,4 +1,4 @@
-// All members sign receipts with one key (docs/design/why/group-copies.md). Founders have it in their folders; who joins
+// All members sign receipts with one key (docs/design/decisions/storage.md). Founders have it in their folders; who joins
 // is given it by one of the others, sealed for its account.
 import { createCipheriv, createDecipheriv, randomBytes } from "node:crypto";
 import { computeAddress, getBytes, hexlify, SigningKey, sha256 } from "ethers";

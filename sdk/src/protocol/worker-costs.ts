@@ -1,4 +1,4 @@
-/** What batches cost their worker. Requesters pay by it, and workers choose by it: docs/design/why/prices.md. */
+/** What batches cost their worker. Requesters pay by it, and workers choose by it: docs/design/decisions/market.md. */
 import { ceilDiv } from "./amounts.ts";
 import { keeperOf } from "./keeper.ts";
 import type { JobSpec } from "./market.ts";

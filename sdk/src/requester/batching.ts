@@ -1,4 +1,4 @@
-/** How many tasks a batch has: docs/design/why/batch-size.md. */
+/** How many tasks a batch has: docs/design/decisions/market.md. */
 import { ceilDiv, max, min } from "../protocol/amounts.ts";
 import type { ChainParameters, TaskLimits } from "../protocol/market.ts";
 import { MODEST_STEPS, ORDINARY_STEPS, SLOWEST_STEPS } from "../protocol/speeds.ts";

@@ -35,7 +35,7 @@ const COMPARE_SECONDS = 120;
 /** Members that a manifest URI names. */
 const NAMED = 3;
 
-/** A storage service as a member of a group: `docs/design/why/group-copies.md`. */
+/** A storage service as a member of a group: `docs/design/decisions/storage.md`. */
 export class Group {
   readonly #parts: GroupParts & UpkeepParts;
   readonly #intake: Intake;
