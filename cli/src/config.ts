@@ -5,39 +5,39 @@ import { z } from "zod";
 import { cliError } from "./errors.ts";
 
 const configSchema = z.strictObject({
-  /** `local`, the address of any member of a network, or a name of networks.json beside the configuration. */
+  /** `local`, the URL of any validator of a private network, or a name from networks.json next to the configuration file. */
   network: z.string().min(1).default("local"),
-  /** Endpoints of the chain, HTTP or WebSocket, in a list or with commas. Default: the network's own. */
+  /** HTTP or WebSocket endpoints of the chain, as a list or separated by commas. Default: the network's own. */
   rpc: listOf(z.url()).default([]),
   /** Storage services. Default: the network's own. */
   storage: listOf(z.url()).default([]),
-  /** GraphQL address of a subgraph. Default: the network's own. */
+  /** GraphQL URL of a subgraph. Default: the network's own. */
   subgraph: z.url({ protocol: /^https?$/ }).optional(),
-  /** File with the token of the (first) storage service, where it asks for one. */
+  /** File with the access token of the (first) storage service, if it requires one. */
   storage_token_file: z.string().min(1).optional(),
   /** File with the contracts' addresses. Default: the network's own. */
   deployment: z.string().min(1).optional(),
-  /** The requester's encrypted key. Default: `wallet.json` beside the configuration. */
+  /** File with the requester's encrypted key. Default: `wallet.json` next to the configuration file. */
   wallet: z.string().min(1).optional(),
-  /** File that holds its password. */
+  /** File that holds the wallet's password. */
   password_file: z.string().min(1).optional(),
-  /** External signer that has the requester's key, in place of a wallet. */
+  /** External signer that holds the requester's key, instead of a wallet. */
   signer: z.url({ protocol: /^https?$/ }).optional(),
-  /** The requester's account there. Default: the only one. */
+  /** The requester's account at the external signer. Default: its only account. */
   signer_account: z
     .string()
     .regex(/^0x[0-9a-fA-F]{40}$/, "must be an address: 0x and 40 hexadecimal digits")
     .optional(),
-  /** Most to pay for a unit of gas, in gwei. Default: 500. */
+  /** Maximum price per unit of gas, in gwei. Default: 500. */
   max_fee: z.coerce.number().positive().optional(),
-  /** What a CON is worth to you, such as `45 KRW`: prices are told in that. Default: the network's rate, or an assumed one. */
+  /** Value of one CON in your currency, such as `45 KRW`; prices are also shown in that currency. Default: the network's rate, or an assumed one. */
   con_price: z
     .string()
     .regex(/^(?=[\d.]*[1-9])\d+(\.\d+)? ?[A-Za-z]{3}$/, "must be an amount above 0 with a currency, such as 45 KRW")
     .optional(),
-  /** `text` or `json`: results on standard output. */
+  /** Format of results on standard output: `text` or `json`. */
   output: z.enum(["text", "json"]).default("text"),
-  /** `text` or `json`: progress and errors on standard error. */
+  /** Format of progress and errors on standard error: `text` or `json`. */
   log_format: z.enum(["text", "json"]).default("text"),
 });
 

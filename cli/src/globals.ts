@@ -16,18 +16,18 @@ export interface Context {
 }
 
 export function addGlobalOptions(command: Command): Command {
-  return addNetworkOptions(command, "lists and prices of the past come from it")
-    .option("--storage <url>", "storage service; repeat it for several", collect)
-    .option("--storage-token-file <file>", "file with the token of the (first) storage service")
-    .option("--wallet <file>", "encrypted key of the requester")
+  return addNetworkOptions(command, "used for lists and past prices")
+    .option("--storage <url>", "storage service (repeatable)", collect)
+    .option("--storage-token-file <file>", "file with the access token of the (first) storage service")
+    .option("--wallet <file>", "file with the requester's encrypted key")
     .option("--password-file <file>", "file that holds the wallet's password")
-    .option("--signer <url>", "external signer that has the requester's key, in place of a wallet")
-    .option("--signer-account <address>", "the requester's account there, if it has several")
-    .option("--max-fee <gwei>", "never pay more for a unit of gas")
-    .option("--con-price <money>", 'what a CON is worth to you, such as "45 KRW"')
-    .option("--output <format>", "text or json (results, on standard output)")
-    .option("--log-format <format>", "text or json (progress and errors, on standard error)")
-    .option("--dry-run", "show what would be done, send nothing")
+    .option("--signer <url>", "external signer that holds the requester's key, instead of a wallet")
+    .option("--signer-account <address>", "account to use, if the signer has several")
+    .option("--max-fee <gwei>", "maximum price per unit of gas")
+    .option("--con-price <money>", 'value of one CON in your currency, such as "45 KRW"')
+    .option("--output <format>", "format of results on standard output: text or json")
+    .option("--log-format <format>", "format of progress and errors on standard error: text or json")
+    .option("--dry-run", "show what would be done, without sending anything")
     .option("--yes", "do not ask for confirmation");
 }
 

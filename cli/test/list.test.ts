@@ -20,7 +20,7 @@ describe("the list of jobs", () => {
   it("names the program, rounds amounts, and has the beginning of the id", () => {
     expect(describeJobs([JOB], { requesters: false }).split("\n")).to.deep.equal([
       "job         program   state    posted                tasks  batches  budget   spent",
-      "0xabababab  count.py  running  1970-01-02T00:00:00Z  12     2/3      1.5 CON  0.00123 CON",
+      "0xabababab  count.py  running  1970-01-02T00:00:00Z  12     2/3      1.5 CON  0.001235 CON",
     ]);
   });
 

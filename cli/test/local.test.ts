@@ -302,7 +302,8 @@ describe("job commands on a local network", function () {
 
   it("by votes, where they are asked for, workers have to agree", async () => {
     // Three are asked, and two work here: the third one is waited for.
-    const { value } = await map("--votes", "--replicas", "2", "--out", path("voted"));
+    const { value, stderr } = await map("--votes", "--replicas", "2", "--out", path("voted"));
+    expect(stderr).to.match(/warning: .*colluding majority.*trust-model\.md[\s\S]*job 0x/);
     expect(value).to.include({ ok: true, written: 2, missing: 0 });
     const text = (await command("job", "describe", value.jobId)).stdout;
     expect(text).to.match(/judged by +2 equal results of 3 workers/);

@@ -49,6 +49,7 @@ describe("a pipeline on a local network", function () {
     expect(stderr).to.match(/^budget: at most 5 CON for all steps/);
     const costs = [...stderr.matchAll(/step \d: job \w+, (\S+) CON/g)].map(([, cost = ""]) => con(cost));
     const [, spent = ""] = /spent +(\S+) CON for all 2 steps/.exec(stdout) ?? [];
-    expect(con(spent)).to.equal(costs.reduce((sum, cost) => sum + cost));
+    // Each amount on screen is rounded to four significant digits.
+    expect(Number(costs.reduce((sum, cost) => sum + cost)) / Number(con(spent))).to.be.closeTo(1, 0.0011);
   });
 });

@@ -27,13 +27,13 @@ describe("the plan before a job", () => {
   it("has four lines with few digits: price, when results come and are final, what may go wrong", () => {
     const [price, when, final, risk, ...more] = lines();
     expect(price).to.equal(
-      "price  about 0.000562 CON (0.000017 USD); a thread's hour 0.324 CON (0.0097 USD); play money, at an assumed rate",
+      "price  about 0.0005613 CON (0.000017 USD); a thread's hour 0.324 CON (0.0097 USD); play money, at an assumed rate",
     );
     expect(when).to.match(
       /^when +12 tasks, 6 s on one thread, shared by up to 4 workers; the first results come 2 s after/,
     );
     expect(final).to.match(/^final +12 h after a result is there: the contracts .* refute it; you need not stay$/);
-    expect(risk).to.match(/^risk +.*checked by samples.* the budget, 0\.00124 CON$/);
+    expect(risk).to.match(/^risk +.*checked by samples.* the budget, 0\.001235 CON$/);
     expect(more).to.deep.equal([]);
   });
 
@@ -47,7 +47,7 @@ describe("the plan before a job", () => {
   it("says what of the price is gas, that a task did not end, and that one worker is believed", () => {
     expect(lines({ price: { ...PRICE, workersGas: con("0.0005") } })[0]).to.include("0.0005 CON for workers' gas");
     const cut = lines({ measured: { ...MEASURED, cut: true } }).join("\n");
-    expect(cut).to.match(/at least 0\.000562 CON[\s\S]*more than 6 s[\s\S]*did not end here/);
+    expect(cut).to.match(/at least 0\.0005613 CON[\s\S]*more than 6 s[\s\S]*did not end here/);
     expect(lines({ spec: { ...SPEC, resolver: NOBODY } })[3]).to.include("one worker is believed");
   });
 
@@ -59,6 +59,6 @@ describe("the plan before a job", () => {
 
   it("rounds amounts up, so that a budget can be copied", () => {
     const amounts = ["0", "0.000000180001", "0.9991", "5", "12345"].map((amount) => aboutCon(con(amount)));
-    expect(amounts).to.deep.equal(["0 CON", "0.000000181 CON", "1 CON", "5 CON", "12400 CON"]);
+    expect(amounts).to.deep.equal(["0 CON", "0.0000001801 CON", "0.9991 CON", "5 CON", "12345 CON"]);
   });
 });

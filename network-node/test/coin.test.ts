@@ -216,7 +216,7 @@ describeWithEngines("somebody who has nothing but CON", () => {
     await until("the worker is paid", async () => (await conOf(owner)) > before, { context: () => worker.log });
 
     await done("wallet", "exchange", "gas", "2");
-    expect(await done("wallet", "show")).to.match(/for gas +2\.0\d* CON/);
+    expect(await done("wallet", "show")).to.match(/for gas +2(\.0\d*)? CON/);
     const funds = await getGasFunds(reader, { address: at(requester) });
     await done("wallet", "exchange", "back");
     expect(Number(await coinsOf(requester))).to.be.below(1e13);

@@ -1,9 +1,9 @@
 import { mkdir, writeFile } from "node:fs/promises";
 import { join, resolve } from "node:path";
-import { type Address, con, createClient, formatCon, type JobState, type Solvency } from "@conun/sdk";
+import { type Address, con, createClient, type JobState, type Solvency } from "@conun/sdk";
 import { Conun } from "@conun/sdk/node";
 import type { Worker } from "@conun/worker-node";
-import { untilAborted } from "@conun/worker-node/cli";
+import { roughAmount, roughCon, untilAborted } from "@conun/worker-node/cli";
 import type { HDNodeWallet } from "ethers";
 import { writePng } from "../demo/picture.ts";
 import { type DemoReport, judge, storyOf } from "../demo/report.ts";
@@ -19,7 +19,7 @@ import { hireCrew } from "../local/crew.ts";
 import { Forger } from "../local/forger.ts";
 import { type LocalMarket, startLocalMarket } from "../local/market.ts";
 import { COMMAND } from "../name.ts";
-import { conText, pairs } from "../output/output.ts";
+import { pairs } from "../output/output.ts";
 
 export interface DemoOptions {
   /** Folder of the picture, and of the evidence against the forger. */
@@ -96,7 +96,7 @@ async function perform(context: Context, options: DemoOptions, view: View): Prom
   const program = await raytracer();
   const job = await conun.map(program, inputs(), { ...JOB, signal });
   view.line(
-    `posted: ${PICTURE.columns * PICTURE.rows} tiles, one worker each, ${conText(BUDGET)} in escrow (${seconds().toFixed(1)} s)`,
+    `posted: ${PICTURE.columns * PICTURE.rows} tiles, one worker each, ${roughCon(BUDGET)} in escrow (${seconds().toFixed(1)} s)`,
   );
   const liar = await createClient({
     rpc: market.chain.rpc,
@@ -164,10 +164,13 @@ function describe(
     pairs([
       ["picture", `${picture}${report.ok ? " (the same, byte for byte, as drawn on this machine alone)" : ""}`],
       ["tasks", `${report.settled} of ${report.tasks} settled in ${report.seconds} s`],
-      ["budget", `${conText(state.funded)}: ${formatCon(state.spent)} spent, ${formatCon(report.refunded)} refunded`],
-      ["workers", `earned ${conText(report.paid)}; the forger lost ${conText(report.slashed)} of its stake`],
+      [
+        "budget",
+        `${roughCon(state.funded)}: ${roughAmount(state.spent)} spent, ${roughAmount(report.refunded)} refunded`,
+      ],
+      ["workers", `earned ${roughCon(report.paid)}; the forger lost ${roughCon(report.slashed)} of its stake`],
       ["decided at", report.decidedAt],
-      ["solvency", `the contracts hold ${conText(held)} and owe ${conText(owed)}: difference ${delta} wei`],
+      ["solvency", `the contracts hold ${roughCon(held)} and owe ${roughCon(owed)}: difference ${delta} wei`],
     ]),
     "",
     "Try next:",

@@ -1,5 +1,6 @@
 import { type Address, failure } from "@conun/sdk";
 import type { Conun } from "@conun/sdk/node";
+import { roughCon } from "@conun/worker-node/cli";
 import { connect } from "../connect.ts";
 import type { Context } from "../globals.ts";
 import { conText, pairs } from "../output/output.ts";
@@ -13,8 +14,8 @@ export async function prepaidShow(context: Context): Promise<void> {
   const { prepaid, con } = await holdings(conun, address);
   const rows = [
     ["address", address],
-    ["prepaid", conText(prepaid)],
-    ["holds", conText(con)],
+    ["prepaid", roughCon(prepaid, "down")],
+    ["holds", roughCon(con, "down")],
   ] as const;
   context.out.result({ ok: true, address, prepaid, con }, pairs(rows));
 }

@@ -1,10 +1,10 @@
 import { existsSync } from "node:fs";
 import { type Address, ConunError, LOCAL_CHAIN_ID } from "@conun/sdk";
 import { type Conun, createKeystore, developmentAddress, keystoreAddress } from "@conun/sdk/node";
-import { formatEther } from "ethers";
+import { roughAmount, roughCon } from "@conun/worker-node/cli";
 import { connect, externalSigner, networkOf } from "../connect.ts";
 import type { Context } from "../globals.ts";
-import { conText, pairs } from "../output/output.ts";
+import { pairs } from "../output/output.ts";
 import { newPasswordSources, passwordSources } from "../password.ts";
 import { welcome } from "./wallet-fund.ts";
 
@@ -36,7 +36,7 @@ export async function walletShow(context: Context): Promise<void> {
     pairs([
       ["address", address],
       ["network", config.network],
-      ["holds", holds && conText(holds.con)],
+      ["holds", holds && roughCon(holds.con, "down")],
       ["for gas", holds && gasText(holds)],
     ]),
   );
@@ -74,8 +74,8 @@ interface Balances {
 
 const gasText = ({ gas, paysInCon }: Balances): string =>
   paysInCon
-    ? `${conText(gas)} besides; more of what it holds is set aside whenever that is needed`
-    : `${formatEther(gas)} of the chain's own coin`;
+    ? `${roughCon(gas, "down")} besides; more of what it holds is set aside whenever that is needed`
+    : `${roughAmount(gas, "down")} of the chain's own coin`;
 
 async function balances(context: Context, address: Address): Promise<Balances> {
   await using conun = await connect(context, { signer: "optional" });

@@ -1,4 +1,5 @@
-import { type Address, formatCon, fromUnits, type MarketEvent, sameAddress } from "@conun/sdk";
+import { type Address, fromUnits, type MarketEvent, sameAddress } from "@conun/sdk";
+import { roughAmount } from "@conun/worker-node/cli";
 
 export interface Character {
   readonly name: string;
@@ -58,7 +59,7 @@ export function beginStory(characters: readonly Character[], batches: number): S
         if (who === undefined) return undefined;
         who.refuted++;
         who.slashed += fromUnits(event.slashedUnits);
-        return `batch ${event.batch}: ${who.name} is refuted and loses ${formatCon(fromUnits(event.slashedUnits))} CON of stake; others draw it again`;
+        return `batch ${event.batch}: ${who.name} is refuted and loses ${roughAmount(fromUnits(event.slashedUnits))} CON of stake; others draw it again`;
       } else if (event.name === "BatchSettled") {
         story.settled++;
       } else if (event.name === "BatchRefunded") {

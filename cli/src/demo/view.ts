@@ -1,6 +1,7 @@
+import { roughCon } from "@conun/worker-node/cli";
 import { createLogUpdate } from "log-update";
 import type { Output } from "../output/output.ts";
-import { conText, count, table } from "../output/output.ts";
+import { count, table } from "../output/output.ts";
 import type { Story } from "./story.ts";
 
 /** Shows the demonstration: redrawn in place in a terminal, plain lines elsewhere. */
@@ -47,13 +48,8 @@ export function workerTable(story: Story): string {
     worker: ({ name }) => name,
     batches: ({ claimed }) => claimed,
     revealed: ({ revealed }) => revealed,
-    earned: ({ paid }) => `${round(paid)} CON`,
+    earned: ({ paid }) => roughCon(paid),
     refuted: ({ refuted }) => (refuted === 0 ? "" : count(refuted, "time")),
-    lost: ({ refuted, slashed }) => (refuted === 0 ? "" : conText(slashed)),
+    lost: ({ refuted, slashed }) => (refuted === 0 ? "" : roughCon(slashed)),
   });
-}
-
-/** CON with four decimals. */
-function round(wei: bigint): string {
-  return (Number(wei / 10n ** 14n) / 1e4).toFixed(4);
 }

@@ -1,16 +1,8 @@
-import { formatCon } from "@conun/sdk";
 import { type Rates, worthOf } from "@conun/sdk/protocol";
+import { roughCon } from "@conun/worker-node/cli";
 
-const DIGITS = 3;
-
-/** An amount with three digits that count. It is rounded up: a budget that is copied from it is enough. */
-export function roundedUp(wei: bigint): bigint {
-  const unit = 10n ** BigInt(Math.max(0, String(wei).length - DIGITS));
-  return ((wei + unit - 1n) / unit) * unit;
-}
-
-/** Wei of CON for a person who needs no more than {@link roundedUp}. */
-export const aboutCon = (wei: bigint): string => `${formatCon(roundedUp(wei))} CON`;
+/** An estimate in wei of CON. It is rounded up: a budget that is copied from it is enough. */
+export const aboutCon = (wei: bigint): string => roughCon(wei, "up");
 
 /** Who reads amounts. */
 export interface Reader {

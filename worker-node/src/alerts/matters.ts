@@ -1,5 +1,4 @@
-import { formatCon } from "@conun/sdk";
-import { count } from "../cli/amounts.ts";
+import { count, roughAmount } from "../cli/amounts.ts";
 import { outText, outTodo } from "../fleet/out.ts";
 import { leftOpen, ranOut } from "../services/status/left-open.ts";
 import { obstaclesIn } from "../services/status/obstacles.ts";
@@ -46,7 +45,7 @@ export function mattersOf(status: WorkerStatus, minGas: bigint): readonly Matter
   }
   const gas = BigInt(status.account.gas);
   if (status.account.paysInCon && gas < lowGas(minGas)) {
-    const text = `The operator's gas runs low: ${formatCon(gas)} CON are left. ${refillText(status.operator)}`;
+    const text = `The operator's gas runs low: ${roughAmount(gas)} CON are left. ${refillText(status.operator)}`;
     found.push({ key: "gas-low", text, over: "The operator has enough for gas again.", patienceMs: 0 });
   }
   const late = status.commitments.filter(({ at, status: stage }) => stage === "committed" && at === undefined).length;
@@ -55,7 +54,7 @@ export function mattersOf(status: WorkerStatus, minGas: bigint): readonly Matter
     found.push({ key: "reveal", text, over: "No result is late any more.", patienceMs: 3 * MINUTE_MS });
   }
   for (const { job, batch, slot, slashed, tx } of status.refuted) {
-    const text = `A result did not stand (batch ${batch} of ${job.slice(0, 12)}..): ${formatCon(BigInt(slashed))} CON are lost.`;
+    const text = `A result did not stand (batch ${batch} of ${job.slice(0, 12)}..): ${roughAmount(BigInt(slashed))} CON are lost.`;
     found.push({ key: `refuted:${tx}/${batch}/${slot}`, text, over: undefined, patienceMs: 0 });
   }
   for (const seat of status.fleet?.out ?? []) {

@@ -1,4 +1,4 @@
-import { CON } from "@conun/sdk";
+import { CON, formatCon } from "@conun/sdk";
 
 const DIGITS = 3;
 /** Less is told as that. */
@@ -25,9 +25,27 @@ export function count(number: number | bigint, one: string, many = `${one}s`): s
   return `${number} ${Number(number) === 1 ? one : many}`;
 }
 
-/** About so many CON. */
-export function roughCon(wei: bigint): string {
-  return `${roughly(toNumber(wei))} CON`;
+/** Significant digits of an amount on screen. */
+const AMOUNT_DIGITS = 4;
+
+/** Away from zero for what is needed or at risk, towards zero for what is available: both can then be copied. */
+export type Rounding = "nearest" | "up" | "down";
+
+/**
+ * Wei of CON or of the native token as shown in reports and progress: four significant digits, and every digit before the
+ * point. Only zero is shown as 0. Confirmations of payments, and anything to be signed, use the exact `conText` instead.
+ */
+export function roughAmount(wei: bigint, rounding: Rounding = "nearest"): string {
+  if (wei < 0n) return `-${roughAmount(-wei, rounding)}`;
+  const lastDigit = 10n ** BigInt(Math.max(0, String(wei).length - AMOUNT_DIGITS));
+  const unit = lastDigit < CON ? lastDigit : CON;
+  const carry = { nearest: unit / 2n, up: unit - 1n, down: 0n }[rounding];
+  return formatCon(((wei + carry) / unit) * unit);
+}
+
+/** {@link roughAmount} with the unit CON. */
+export function roughCon(wei: bigint, rounding: Rounding = "nearest"): string {
+  return `${roughAmount(wei, rounding)} CON`;
 }
 
 /** About so much of the reader's money, which may have no name. */

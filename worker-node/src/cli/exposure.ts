@@ -1,14 +1,15 @@
 import type { Exposure } from "../strategy/exposure.ts";
-import { conText, duration } from "./output.ts";
+import { roughCon } from "./amounts.ts";
+import { duration } from "./output.ts";
 
 const DAY = 86_400;
 
 /** What can be lost, by what, and how long it takes to get stake out: one line, to follow the words "can be lost". */
 export function exposureText({ now, atOnce, inAll, unbondingSeconds }: Exposure): string {
   const amounts = [
-    ...(now === 0n ? [] : [`${conText(now)} now`]),
-    ...(atOnce === inAll ? [] : [`up to ${conText(atOnce)} at a time`]),
-    `${conText(inAll)} at most`,
+    ...(now === 0n ? [] : [`${roughCon(now, "up")} now`]),
+    ...(atOnce === inAll ? [] : [`up to ${roughCon(atOnce, "up")} at a time`]),
+    `${roughCon(inAll, "up")} at most`,
   ];
   const causes = "by wrong or late results, by being off while results are open, or to a thief of the operator's key";
   const wait = unbondingSeconds === undefined ? "time" : spanText(unbondingSeconds);

@@ -1,4 +1,5 @@
-import { formatCon, type PastPrices, type Provenance } from "@conun/sdk";
+import type { PastPrices, Provenance } from "@conun/sdk";
+import { roughAmount } from "./amounts.ts";
 
 /** Where an answer about the past is from, for people. */
 export function describeSource({ source, block, lag, fallback }: Provenance): string {
@@ -17,14 +18,14 @@ export function withoutCursor<T extends Provenance>({ cursor: _, ...answer }: T)
 export function describePrices({ hours, batches, percentiles }: PastPrices): string {
   if (percentiles === undefined) return `no batch got a result in the last ${hours} hours`;
   const { p50, ...others } = percentiles;
-  const median = `${formatCon(p50)} CON for 10^9 steps is the median of ${batches} batches in ${hours} hours`;
-  const rest = Object.entries(others).map(([percent, price]) => `${percent.slice(1)} %: ${formatCon(price)}`);
+  const median = `${roughAmount(p50)} CON for 10^9 steps is the median of ${batches} batches in ${hours} hours`;
+  const rest = Object.entries(others).map(([percent, price]) => `${percent.slice(1)} %: ${roughAmount(price)}`);
   return `${median} (${rest.join(", ")})`;
 }
 
 /** A step price, in wei for 10^9 steps, among those that were paid. */
 export function describeStanding(price: bigint, { percentiles }: PastPrices): string {
-  const own = `${formatCon(price)} CON for 10^9 steps`;
+  const own = `${roughAmount(price)} CON for 10^9 steps`;
   if (percentiles === undefined) return own;
   const reached = Object.entries(percentiles).findLast(([, paid]) => paid <= price);
   if (reached === undefined) return `${own}: more than 90 % of batches were paid better`;

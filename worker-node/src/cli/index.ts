@@ -6,7 +6,7 @@ export { readApp } from "../web/app-files.ts";
 export { cloneRelease, releasedIn } from "../web/release-files.ts";
 export { appFiles, placeOf, serveApp } from "../web/serve-app.ts";
 export { defaultTaskSeconds, refusedByDefault } from "./acceptance.ts";
-export { count, roughCon } from "./amounts.ts";
+export { count, roughAmount, roughCon } from "./amounts.ts";
 export { addNetworkOptions, collect, whole } from "./arguments.ts";
 export { coinName, topUpText } from "./coins.ts";
 export { listOf, overlay, readConfigFile, readVariables } from "./config.ts";

@@ -91,7 +91,7 @@ export function timeText(seconds: number): string {
   return new Date(Math.floor(seconds) * 1000).toISOString().replace(".000Z", "Z");
 }
 
-/** Wei of CON for a person. */
+/** Wei of CON with every digit, for payments and anything to be signed. Reports use `roughCon`. */
 export function conText(wei: bigint): string {
   return `${formatCon(wei)} CON`;
 }

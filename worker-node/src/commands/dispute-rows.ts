@@ -1,6 +1,6 @@
-import { formatCon, LOCAL_CHAIN_ID } from "@conun/sdk";
-import { count } from "../cli/amounts.ts";
-import { conText, duration } from "../cli/output.ts";
+import { LOCAL_CHAIN_ID } from "@conun/sdk";
+import { count, roughAmount, roughCon } from "../cli/amounts.ts";
+import { duration } from "../cli/output.ts";
 import type { SideStatus } from "../services/disputes/dispute-status.ts";
 import { ranOut } from "../services/status/left-open.ts";
 import type { WorkerStatus } from "../services/status/worker-status.ts";
@@ -8,7 +8,7 @@ import { refillText } from "../strategy/gas-supply.ts";
 
 type Row = [string, string];
 
-const coins = (wei: string): string => `${formatCon(BigInt(wei))} coins`;
+const coins = (wei: string): string => `${roughAmount(BigInt(wei))} coins`;
 
 /** Results of this worker that did not stand. */
 export function refutedRows(refuted: WorkerStatus["refuted"]): Row[] {
@@ -16,7 +16,7 @@ export function refutedRows(refuted: WorkerStatus["refuted"]): Row[] {
   if (last === undefined) return [];
   const sum = refuted.reduce((total, { slashed }) => total + BigInt(slashed), 0n);
   const where = `the last: batch ${last.batch} of ${last.job.slice(0, 12)}.., transaction ${last.tx}`;
-  return [["refuted", `${refuted.length} results of yours, ${conText(sum)} slashed; ${where}`]];
+  return [["refuted", `${refuted.length} results of yours, ${roughCon(sum)} slashed; ${where}`]];
 }
 
 /** Batches of this worker whose time ran out. */
@@ -44,7 +44,7 @@ export function disputeRows({ disputes, watch }: WorkerStatus): Row[] {
   if (played(defended)) rows.push(["defended", sideText(defended)]);
   if (played(challenged) || waiting > 0) {
     const rewards = BigInt(challenged.rewards);
-    const more = rewards === 0n ? "" : `, rewards of ${conText(rewards)} when their quarantine is over`;
+    const more = rewards === 0n ? "" : `, rewards of ${roughCon(rewards)} when their quarantine is over`;
     const held = waiting === 0 ? "" : `, ${waiting} wrong results wait for coins`;
     rows.push(["challenged", `${sideText(challenged)}${more}${held}`]);
   }

@@ -1,7 +1,8 @@
 import { address, type Client, describeError, failure, History, type PastEarnings } from "@conun/sdk";
 import { getRewards, type Rewards } from "@conun/sdk/economy";
+import { roughCon } from "../cli/amounts.ts";
 import { describePrices, describeSource, withoutCursor } from "../cli/history.ts";
-import { conText, pairs, type Row } from "../cli/output.ts";
+import { pairs, type Row } from "../cli/output.ts";
 import { recentText } from "../earnings/describe.ts";
 import { readOwnWork, type Whose } from "../earnings/own-work.ts";
 import { type RecentEarnings, recentOf, startOfDays } from "../earnings/recent.ts";
@@ -74,23 +75,23 @@ function text(
   const head = pairs([
     ["owner", owner],
     ["operator", operator ?? "all"],
-    ["earned", `${conText(total.earned)} with ${total.batches} batches`],
-    ["slashed", `${conText(total.slashed)} for ${total.refuted} batches that were outvoted or refuted`],
-    ["penalties", `${conText(total.penalties)} for ${total.late} batches given back or too late`],
-    ["paid directly", direct === undefined ? undefined : `${conText(direct)} with settlements, all operators`],
-    ["withdrawn", `${conText(withdrawn)} by the owner, all operators`],
-    ["credited", `${conText(credit)}, not withdrawn yet`],
-    ["withheld", withheld ? `${conText(withheld)} until outputs are delivered, all operators` : undefined],
+    ["earned", `${roughCon(total.earned)} with ${total.batches} batches`],
+    ["slashed", `${roughCon(total.slashed)} for ${total.refuted} batches that were outvoted or refuted`],
+    ["penalties", `${roughCon(total.penalties)} for ${total.late} batches given back or too late`],
+    ["paid directly", direct === undefined ? undefined : `${roughCon(direct)} with settlements, all operators`],
+    ["withdrawn", `${roughCon(withdrawn)} by the owner, all operators`],
+    ["credited", `${roughCon(credit)}, not withdrawn yet`],
+    ["withheld", withheld ? `${roughCon(withheld)} until outputs are delivered, all operators` : undefined],
     ...keepers,
     ["rewards", rewards && describeRewards(rewards)],
     ["market pays", prices],
   ]);
-  const rows = Object.entries(jobs).map(([job, sum]): Row => [job, `${conText(sum.earned)}, ${sum.batches} batches`]);
+  const rows = Object.entries(jobs).map(([job, sum]): Row => [job, `${roughCon(sum.earned)}, ${sum.batches} batches`]);
   return rows.length === 0 ? head : `${head}\n\nBy job:\n${pairs(rows)}`;
 }
 
 /** Of protocol fees, for past months. */
 function describeRewards({ claimed, claimable }: Rewards): string {
   const due = claimable.reduce((sum, { amount }) => sum + amount, 0n);
-  return `${conText(claimed)} of protocol fees came back${due === 0n ? "" : `, ${conText(due)} can be claimed`}`;
+  return `${roughCon(claimed)} of protocol fees came back${due === 0n ? "" : `, ${roughCon(due)} can be claimed`}`;
 }

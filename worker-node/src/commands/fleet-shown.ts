@@ -1,4 +1,5 @@
-import { conText, duration, timeText } from "../cli/output.ts";
+import { roughCon } from "../cli/amounts.ts";
+import { duration, timeText } from "../cli/output.ts";
 import { qrText } from "../cli/qr.ts";
 import { type Columns, table } from "../cli/table.ts";
 import { joinLine, readJoinCode } from "../fleet/join-code.ts";
@@ -12,7 +13,7 @@ const COLUMNS: Columns<SeatReport> = {
   group: ({ group }) => group,
   state: stateOf,
   tasks: ({ tasks }) => `${tasks} tasks`,
-  earned: ({ earned }) => conText(earned),
+  earned: ({ earned }) => roughCon(earned),
 };
 
 /** What is told of a fleet beside its machines. */
@@ -79,5 +80,5 @@ function todos(seats: readonly SeatReport[]): string[] {
 function totals(seats: readonly SeatReport[], days: number): string {
   const free = seats.filter(({ now }) => now !== undefined && now.hold === undefined).length;
   const earned = seats.reduce((sum, one) => sum + one.earned, 0n);
-  return `${free} of ${seats.length} machines compute. In ${days} days they earned ${conText(earned)}; pay for a result comes when its window is over.`;
+  return `${free} of ${seats.length} machines compute. In ${days} days they earned ${roughCon(earned)}; pay for a result comes when its window is over.`;
 }

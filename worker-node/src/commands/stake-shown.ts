@@ -1,5 +1,6 @@
 import {
   type Client,
+  fromUnits,
   getAccount,
   getAllotment,
   getBalance,
@@ -7,7 +8,8 @@ import {
   getRegistryEvents,
   type Hex,
 } from "@conun/sdk";
-import { conText, pairs, type Row, stakeAmount } from "../cli/output.ts";
+import { roughCon } from "../cli/amounts.ts";
+import { pairs, type Row, stakeAmount } from "../cli/output.ts";
 import { type Scope, scopeNamed, scopesOf } from "./stake-allocation.ts";
 
 /** What an owner has staked, and what its operators hold of it. */
@@ -66,8 +68,11 @@ const USES: Readonly<Record<string, string>> = { votes: "for votes", proofs: "fo
 export function stakeText({ owner, balance, stakeUnits, freeUnits, scopes, operators }: Shown): string {
   const head = pairs([
     ["owner", owner],
-    ["wallet", conText(balance)],
-    ["staked", `${stakeAmount(stakeUnits)}, of which ${stakeAmount(freeUnits)} are free`],
+    ["wallet", roughCon(balance, "down")],
+    [
+      "staked",
+      `${roughCon(fromUnits(stakeUnits), "down")}, of which ${roughCon(fromUnits(freeUnits), "down")} are free`,
+    ],
     ...scopes.map(
       ({ name, allottedUnits, capUnits }): Row => [
         USES[name] ?? name,
@@ -82,7 +87,7 @@ export function stakeText({ owner, balance, stakeUnits, freeUnits, scopes, opera
   const rows = operators.map(
     ({ operator, scope, units, reserved }): Row => [
       `  ${operator}`,
-      `${stakeAmount(units)} ${USES[scope] ?? `for ${scope}`}, ${stakeAmount(reserved)} reserved`,
+      `${stakeAmount(units)} ${USES[scope] ?? `for ${scope}`}, ${roughCon(fromUnits(reserved))} reserved`,
     ],
   );
   return `${head}\n\nOperators:\n${pairs(rows)}`;

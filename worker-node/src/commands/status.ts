@@ -1,5 +1,7 @@
+import { fromUnits } from "@conun/sdk";
+import { roughCon } from "../cli/amounts.ts";
 import { exposureText } from "../cli/exposure.ts";
-import { conText, duration, pairs, stakeAmount } from "../cli/output.ts";
+import { duration, pairs } from "../cli/output.ts";
 import { readSeatNote, type SeatState } from "../fleet/seat-note.ts";
 import { phonesText } from "../phones/describe.ts";
 import { leftOpen, unopenedText } from "../services/status/left-open.ts";
@@ -104,12 +106,12 @@ function statusText({ running, pid, operator, status, stuck, active }: LocalStat
     ["committed", `${count("committed")} wait for reveal, ${count("revealed")} for payment`],
     [
       "stake",
-      `${stakeAmount(BigInt(account.reservedUnits))} of ${stakeAmount(BigInt(account.allottedUnits))} reserved`,
+      `${roughCon(fromUnits(BigInt(account.reservedUnits)))} of ${roughCon(fromUnits(BigInt(account.allottedUnits)))} reserved`,
     ],
     ["not shown", unopened && `${unopened}; see conun-worker why`],
     ["can be lost", status.exposure && exposureText(mapExposure(status.exposure, BigInt))],
     ["put off", status.profit?.putOff ? putOffText(status.profit.putOff) : undefined],
-    ["credited", `${conText(BigInt(account.credit))}, not withdrawn`],
+    ["credited", `${roughCon(BigInt(account.credit))}, not withdrawn`],
     ...withheldRows(status),
     ["transactions", `${status.pendingTransactions} on their way`],
     ["phones", status.phones && phonesText(status.phones.crew)],

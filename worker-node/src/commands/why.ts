@@ -3,7 +3,8 @@ import { isProvable, threadSeconds } from "@conun/sdk/protocol";
 import { Account } from "../chain/account.ts";
 import { MarketView } from "../chain/market-view.ts";
 import { resolversOf } from "../chain/resolvers.ts";
-import { conText, duration, pairs } from "../cli/output.ts";
+import { roughCon } from "../cli/amounts.ts";
+import { duration, pairs } from "../cli/output.ts";
 import { costBasisOf } from "../config/cost-basis.ts";
 import { policyOf } from "../config/policy.ts";
 import { ranOut } from "../services/status/left-open.ts";
@@ -177,7 +178,7 @@ function whyText(obstacles: readonly Obstacle[], refusals: readonly RefusalSumma
   if (waits.length > 0) parts.push(`Pay that is on its way:\n${pairs(waits)}`);
   if (pay.credit > 0n) {
     parts.push(
-      `${conText(pay.credit)} are credited and are withdrawn when \`pay.withdraw_above\` is reached and gas takes no more than a hundredth.`,
+      `${roughCon(pay.credit)} are credited and are withdrawn when \`pay.withdraw_above\` is reached and gas takes no more than a hundredth.`,
     );
   }
   return parts.join("\n\n");

@@ -1,5 +1,5 @@
-import { count } from "../cli/amounts.ts";
-import { conText, type Row } from "../cli/output.ts";
+import { count, roughCon } from "../cli/amounts.ts";
+import type { Row } from "../cli/output.ts";
 import type { WorkerStatus } from "../services/status/worker-status.ts";
 
 /** For each keeper that owes receipts: what is withheld, and why. */
@@ -7,6 +7,6 @@ export function withheldRows(status: Pick<WorkerStatus, "undelivered"> | undefin
   return [...Map.groupBy(status?.undelivered ?? [], ({ keeper }) => keeper)].map(([keeper, results]) => {
     const sum = results.reduce((all, { withheld }) => all + BigInt(withheld ?? 0), 0n);
     const owes = `${keeper} owes the receipt for ${count(results.length, "result")}`;
-    return ["keeper", `${owes}${sum === 0n ? "" : `, ${conText(sum)} are withheld`}. ${results[0]?.why}`];
+    return ["keeper", `${owes}${sum === 0n ? "" : `, ${roughCon(sum)} are withheld`}. ${results[0]?.why}`];
   });
 }

@@ -2,7 +2,6 @@ import {
   type Client,
   ConunError,
   describeError,
-  formatCon,
   fromUnits,
   getAllotment,
   getAllotmentOf,
@@ -20,6 +19,7 @@ import type { NetworkDefinition } from "@conun/sdk/node";
 import { isDevelopmentKey } from "@conun/sdk/node";
 import { LACKS_LOGS } from "../chain/endpoint-log.ts";
 import { resolversOf } from "../chain/resolvers.ts";
+import { roughAmount } from "../cli/amounts.ts";
 import { withClient } from "../cli/network.ts";
 import { hasOperator, operatorAddress } from "../commands/operator.ts";
 import { type Scope, scopesOf } from "../commands/stake-allocation.ts";
@@ -103,7 +103,7 @@ async function gas({ config }: LoadedConfig, client: Client, operator: Hex): Pro
   }
   const balance = await getGasFunds(client, { address: operator });
   const refill = refillOf(client, operator);
-  const shown = `${formatCon(balance)} ${refill === undefined ? "of the chain's own coin" : "CON"}`;
+  const shown = `${roughAmount(balance, "down")} ${refill === undefined ? "of the chain's own coin" : "CON"}`;
   const least = config.gas.min_balance;
   if (balance < least)
     return [fail("gas", `${shown}, less than gas.min_balance`, refill ?? `Send some to ${operator}.`)];
@@ -153,7 +153,7 @@ async function allotted(
     return fail("stake", `none ${use}`, todo);
   }
   const { free, units } = await getAllotment(client, { allotmentId });
-  const shown = `${formatCon(fromUnits(free))} of ${formatCon(fromUnits(units))} CON free ${use}, owner ${owner}`;
+  const shown = `${roughAmount(fromUnits(free), "down")} of ${roughAmount(fromUnits(units), "down")} CON free ${use}, owner ${owner}`;
   const more = `conun-worker stake allocate ${operator} AMOUNT --for ${name}`;
   if (units === 0n) return fail("stake", shown, `The owner raises the allotment: ${more}.`);
   if (free > 0n) return ok("stake", shown);
@@ -187,16 +187,16 @@ async function disputes(
   const shortage = budget.shortage(balance);
   if (shortage === undefined) {
     const aside = budget.state(balance, 0n)?.defence ?? 0n;
-    return [...gone, ok("disputes", `${formatCon(aside)} coins kept aside for defending results`)];
+    return [...gone, ok("disputes", `${roughAmount(aside, "up")} coins kept aside for defending results`)];
   }
   return [...gone, warn("disputes", shortage, refill ?? `Send coins to ${operator}.`)];
 }
 
 function challenges(state: DisputeFunds | undefined, operator: Hex, refill: string | undefined): CheckResult[] {
   if (state === undefined) return [];
-  const takes = `a challenge takes ${formatCon(state.perChallenge)} coins`;
+  const takes = `a challenge takes ${roughAmount(state.perChallenge, "up")} coins`;
   if (state.challenges > 0) return [ok("disputes", `${takes}; enough for ${state.challenges}`)];
-  const kept = `beside ${formatCon(state.defence)} kept aside for defending`;
+  const kept = `beside ${roughAmount(state.defence, "up")} kept aside for defending`;
   const todo = `Send coins to ${operator}, or, if this key never worked, set defend.games to 0: it has nothing to defend.`;
   return [warn("disputes", `${takes}, ${kept}: not enough for one`, refill ?? todo)];
 }

@@ -1,11 +1,12 @@
-import { conText, duration } from "../cli/output.ts";
+import { roughCon } from "../cli/amounts.ts";
+import { duration } from "../cli/output.ts";
 import type { PhoneStatus } from "./messages.ts";
 
 /** All phones in a line. */
 export function phonesText(crew: readonly PhoneStatus[]): string {
   const here = crew.filter((one) => one.here).length;
   const earned = crew.reduce((sum, one) => sum + BigInt(one.earned), 0n);
-  return `${here} of ${crew.length} compute, ${conText(earned)} earned by them`;
+  return `${here} of ${crew.length} compute, ${roughCon(earned)} earned by them`;
 }
 
 /** One phone in a few lines. @param now Unix seconds. */
@@ -17,7 +18,7 @@ export function phoneText(
   const share = checked === 1 ? "each answer" : `${Math.ceil(checked * 100)} % of its answers`;
   return [
     `${name}: ${dropped === undefined ? state : `dropped, ${dropped}`}`,
-    `  since ${duration(now - since)}, ${tasks} tasks, ${conText(BigInt(earned))} earned, ${conText(BigInt(awaited))} on its way`,
+    `  since ${duration(now - since)}, ${tasks} tasks, ${roughCon(BigInt(earned))} earned, ${roughCon(BigInt(awaited))} on its way`,
     ...(dropped === undefined ? [`  trust: ${share} computed again by this worker`] : []),
   ].join("\n");
 }

@@ -6,10 +6,10 @@ import { addresses, addressIn, amount, big, JOB, whole } from "../job/options.ts
 
 /** What the token's economy offers: the sale, locked CON, fees, research, the treasury, votes. */
 export function addEconomyCommands(program: Command, act: Actions<Context>): void {
-  addSale(program.command("sale").description("buy CON, and have it or all that was paid"), act);
+  addSale(program.command("sale").description("buy CON in the token sale, then claim it or get a refund"), act);
 
-  const holder = "on a network that took over a token: whose locks; default: ours";
-  const vesting = program.command("vesting").description("locked CON: who holds it, and what unlocks when");
+  const holder = "on a network that took over a token: the holder of the locks (default: your account)";
+  const vesting = program.command("vesting").description("show and release locked CON");
   vesting
     .command("show")
     .description("list the locked allocations")
@@ -17,70 +17,73 @@ export function addEconomyCommands(program: Command, act: Actions<Context>): voi
     .action(act(async () => (await import("./vesting.ts")).vestingShow));
   vesting
     .command("release")
-    .description("send what has vested to whom it belongs; anyone may")
-    .addArgument(new Argument("[name]", "name of the allocation, where they have names").choices(VAULT_NAMES))
+    .description("send vested CON to its beneficiary; anyone can call this")
+    .addArgument(new Argument("[name]", "name of the allocation, if allocations are named").choices(VAULT_NAMES))
     .option("--holder <address>", holder, addressIn)
     .action(act(async () => (await import("./vesting.ts")).vestingRelease));
 
-  const fees = program.command("fees").description("where protocol fees go");
+  const fees = program.command("fees").description("show and distribute protocol fees");
   fees
     .command("show")
-    .description("say who gets which part")
+    .description("show how fees are split")
     .action(act(async () => (await import("./fees.ts")).feesShow));
   fees
     .command("split")
-    .description("share the fees that wait; anyone may")
+    .description("distribute accumulated fees; anyone can call this")
     .action(act(async () => (await import("./fees.ts")).feesSplit));
 
-  addResearch(program.command("research").description("research projects, whose money pays no fees"), act);
-  addTreasury(program.command("treasury").description("the foundation's money, and its announced payments"), act);
-  addVotes(program.command("vote").description("decide with held, staked and bought CON"), act);
+  addResearch(program.command("research").description("fund research projects, whose jobs pay no protocol fees"), act);
+  addTreasury(
+    program.command("treasury").description("manage the foundation's treasury and its announced payments"),
+    act,
+  );
+  addVotes(program.command("vote").description("vote on proposals with held, staked and purchased CON"), act);
 }
 
 function addSale(sale: Command, act: Actions<Context>): void {
   sale
     .command("show")
-    .description("prices, caps, where the sale stands, and what an account bought")
-    .option("--buyer <address>", "the account; default: ours", addresses)
-    .option("--permit <file>", "a permit, to see how much it still allows")
+    .description("show prices, caps, the sale's status and an account's purchases")
+    .option("--buyer <address>", "account to show (default: your account)", addresses)
+    .option("--permit <file>", "permit file, to show its remaining allowance")
     .action(act(async () => (await import("./sale.ts")).saleShow));
   sale
     .command("buy")
-    .description("buy CON; says what is taken, what comes back and from when, before it asks")
-    .argument("<amount>", "what to pay, like 1.5")
-    .option("--with <asset>", "symbol or address of what to pay with", "ETH")
-    .option("--permit <file>", "the permit that whoever runs the sale gave you")
-    .option("--min <con>", "buy nothing if there is less CON for it; 99 % of what is said now", amount)
+    .description("buy CON; shows the cost, the amount and the claim date before asking for confirmation")
+    .argument("<amount>", "amount to pay, such as 1.5")
+    .option("--with <asset>", "symbol or address of the asset to pay with", "ETH")
+    .option("--permit <file>", "permit file issued by the sale's operator")
+    .option("--min <con>", "minimum CON to receive, or nothing is bought (default: 99 % of the current quote)", amount)
     .action(act(async () => (await import("./sale.ts")).saleBuy));
   sale
     .command("claim")
-    .description("send a buyer its CON, once listing and lock are over; anyone may")
-    .option("--buyer <address>", "the buyer; default: ours", addresses)
+    .description("send purchased CON to its buyer after listing and lock-up; anyone can call this")
+    .option("--buyer <address>", "the buyer (default: your account)", addresses)
     .action(act(async () => (await import("./sale.ts")).saleClaim));
   sale
     .command("refund")
-    .description("have all back that was paid into a sale that failed")
+    .description("get a full refund from a failed sale")
     .action(act(async () => (await import("./sale.ts")).saleRefund));
   sale
     .command("permit")
-    .description("for whoever runs the sale: permit somebody to buy")
+    .description("issue a purchase permit (sale operator only)")
     .argument("<buyer>", "address of the buyer", addresses)
-    .requiredOption("--limit <usd>", "dollars that the buyer may spend in all", amount)
+    .requiredOption("--limit <usd>", "total that the buyer may spend, in dollars", amount)
     .option("--region <n>", "number of the buyer's region", whole(0, 255), 0)
-    .option("--days <n>", "how long the permit holds", whole(1, 365), 7)
+    .option("--days <n>", "validity of the permit, in days", whole(1, 365), 7)
     .option(
       "--nonce <n>",
-      "a purchase with a higher number ends those before, as `sale revoke` does",
+      "permit number; a purchase with a higher number revokes earlier permits, like `sale revoke`",
       whole(0, 2 ** 48),
       1,
     )
-    .option("--out <file>", "where it is written; default: standard output")
+    .option("--out <file>", "output file (default: standard output)")
     .action(act(async () => (await import("./sale.ts")).salePermit));
   sale
     .command("revoke")
-    .description("for whoever runs the sale: end a buyer's permits; what it bought stays its own")
+    .description("revoke a buyer's permits (sale operator only); completed purchases are not affected")
     .argument("<buyer>", "address of the buyer", addresses)
-    .option("--nonce <n>", "the highest number among the permits that end", whole(0, 2 ** 48), 1)
+    .option("--nonce <n>", "highest permit number to revoke", whole(0, 2 ** 48), 1)
     .action(act(async () => (await import("./sale.ts")).saleRevoke));
 }
 
@@ -92,51 +95,55 @@ function addResearch(research: Command, act: Actions<Context>): void {
     .action(act(async () => (await import("./research.ts")).researchList));
   research
     .command("show")
-    .description("say how a project stands")
+    .description("show the status of a project")
     .argument("<project>", PROJECT)
     .action(act(async () => (await import("./research.ts")).researchShow));
   research
     .command("register")
-    .description("register a project; governance approves it")
-    .argument("<about>", "what it is, or where to read it")
+    .description("register a project for approval by governance")
+    .argument("<about>", "description of the project, or a link to one")
     .action(act(async () => (await import("./research.ts")).researchRegister));
   research
     .command("member")
-    .description("say who may post jobs for a project that the account leads")
+    .description("allow an account to post jobs for a project that you lead")
     .argument("<project>", PROJECT)
-    .argument("<address>", "who posts", addresses)
-    .option("--remove", "may not any more")
+    .argument("<address>", "account that may post jobs", addresses)
+    .option("--remove", "remove the permission instead")
     .action(act(async () => (await import("./research.ts")).researchMember));
   research
     .command("donate")
-    .description("give CON to research")
-    .argument("<con>", "how much, in CON", amount)
-    .option("--project <id>", "to this project; default: to all")
+    .description("donate CON to research")
+    .argument("<con>", "amount in CON", amount)
+    .option("--project <id>", "donate to this project (default: all projects)")
     .action(act(async () => (await import("./research.ts")).researchDonate));
   research
     .command("sponsor")
-    .description("announce that a project pays for a job of its; it can be paid three days later")
+    .description("announce a project's payment for one of its jobs; it can be executed three days later")
     .argument("<job>", JOB)
-    .argument("<con>", "how much, in CON", amount)
+    .argument("<con>", "amount in CON", amount)
     .action(act(async () => (await import("./research.ts")).researchSponsor));
   research
     .command("pay")
-    .description("have a project pay what it announced for a job, a quarter of its money a week at most; anyone may")
+    .description(
+      "execute an announced payment for a job, up to a quarter of the project's balance per week; anyone can call this",
+    )
     .argument("<job>", JOB)
     .action(act(async () => (await import("./research.ts")).researchPay));
   research
     .command("cancel")
-    .description("take back what a project announced for a job, and close the job if it has paid; lead or council")
+    .description(
+      "cancel a project's announced payment for a job, and close the job if already paid (project lead or council only)",
+    )
     .argument("<job>", JOB)
     .action(act(async () => (await import("./research.ts")).researchCancel));
   research
     .command("suspend")
-    .description("stop a project and all that its jobs have not begun; the council")
+    .description("suspend a project and the unstarted batches of its jobs (council only)")
     .argument("<project>", PROJECT)
     .action(act(async () => (await import("./research.ts")).researchSuspend));
   research
     .command("reclaim")
-    .description("bring back to a project what a closed job of its did not spend; anyone may")
+    .description("return a closed job's unspent budget to its project; anyone can call this")
     .argument("<job>", JOB)
     .action(act(async () => (await import("./research.ts")).researchReclaim));
 }
@@ -145,26 +152,26 @@ function addTreasury(treasury: Command, act: Actions<Context>): void {
   const number = whole(0, 2 ** 32 - 1);
   treasury
     .command("show")
-    .description("what there is, who may spend how much, and which payments come")
+    .description("show balances, budgets and upcoming payments")
     .action(act(async () => (await import("./treasury.ts")).treasuryShow));
   treasury
     .command("announce")
-    .description("announce a payment out of a budget of ours; it can be made a week later")
-    .argument("<budget>", "number of the budget", number)
-    .argument("<to>", "address that is paid", addresses)
-    .argument("<amount>", "how much, in the budget's asset")
-    .requiredOption("--document <file>", "the document that the payment rests on; its digest is published")
-    .requiredOption("--hint <uri>", "where everybody can read that document")
+    .description("announce a payment from one of your budgets; it can be executed a week later")
+    .argument("<budget>", "budget number", number)
+    .argument("<to>", "recipient's address", addresses)
+    .argument("<amount>", "amount, in the budget's asset")
+    .requiredOption("--document <file>", "document that justifies the payment; its digest is published")
+    .requiredOption("--hint <uri>", "public location of that document")
     .action(act(async () => (await import("./treasury.ts")).treasuryAnnounce));
   treasury
     .command("pay")
-    .description("make a payment that was announced a week ago; anyone may")
-    .argument("<payment>", "number of the payment", number)
+    .description("execute a payment that was announced at least a week ago; anyone can call this")
+    .argument("<payment>", "payment number", number)
     .action(act(async () => (await import("./treasury.ts")).treasuryPay));
   treasury
     .command("cancel")
-    .description("take back a payment that was not made")
-    .argument("<payment>", "number of the payment", number)
+    .description("cancel a payment that has not been executed")
+    .argument("<payment>", "payment number", number)
     .action(act(async () => (await import("./treasury.ts")).treasuryCancel));
 }
 
@@ -172,37 +179,37 @@ function addVotes(vote: Command, act: Actions<Context>): void {
   const PROPOSAL = "id of the proposal";
   vote
     .command("list")
-    .description("list proposals, and say what the account can vote with")
+    .description("list proposals and show the account's voting power")
     .action(act(async () => (await import("./vote.ts")).voteList));
   vote
     .command("show")
-    .description("say what a proposal would do, and how the vote stands")
+    .description("show a proposal's actions and vote count")
     .argument("<proposal>", PROPOSAL, big)
     .action(act(async () => (await import("./vote.ts")).voteShow));
   vote
     .command("cast")
-    .description("vote")
+    .description("vote on a proposal")
     .argument("<proposal>", PROPOSAL, big)
-    .addArgument(new Argument("<choice>", "what to vote").choices(["for", "against", "abstain"]))
-    .option("--reason <text>", "why, for everybody to read")
+    .addArgument(new Argument("<choice>", "your vote").choices(["for", "against", "abstain"]))
+    .option("--reason <text>", "public reason for the vote")
     .action(act(async () => (await import("./vote.ts")).voteCast));
   vote
     .command("delegate")
-    .description("let an address vote with the CON that the account holds; stake votes by itself")
-    .argument("[to]", "who votes; default: the account itself", addresses)
+    .description("delegate the votes of the account's CON; staked CON needs no delegation")
+    .argument("[to]", "the delegate (default: the account itself)", addresses)
     .action(act(async () => (await import("./vote.ts")).voteDelegate));
   vote
     .command("propose")
-    .description("propose that a contract's function is called, like `splitter setResearchShare 300000`")
-    .argument("<contract>", "its name in the deployment")
+    .description("propose a contract call, such as `splitter setResearchShare 300000`")
+    .argument("<contract>", "contract name in the deployment")
     .argument("<function>", "name of the function")
-    .argument("[arguments...]", "its arguments in order; a date is a time, lists and structs are JSON")
-    .requiredOption("--description <text>", "what it is for")
-    .option("--force", "propose it though it would fail if it were carried out now")
+    .argument("[arguments...]", "function arguments, in order; dates become timestamps, and lists and structs are JSON")
+    .requiredOption("--description <text>", "purpose of the proposal")
+    .option("--force", "propose even if the call would fail when executed now")
     .action(act(async () => (await import("./vote.ts")).votePropose));
   vote
     .command("execute")
-    .description("move on a proposal that won: first into the timelock, then carry it out; anyone may")
+    .description("queue a successful proposal in the timelock, or execute a queued one; anyone can call this")
     .argument("<proposal>", PROPOSAL, big)
     .action(act(async () => (await import("./vote.ts")).voteExecute));
 }

@@ -26,10 +26,10 @@ import {
   sponsorJob,
 } from "@conun/sdk/economy";
 import type { Conun } from "@conun/sdk/node";
+import { roughCon } from "@conun/worker-node/cli";
 import { formatEther, parseEther } from "ethers";
 import type { Check } from "../../demo/checks.ts";
 import type { LocalMarket } from "../../local/market.ts";
-import { conText } from "../../output/output.ts";
 
 /** Who takes part, with a client each. */
 export interface Cast {
@@ -85,7 +85,7 @@ export async function failedSale(cast: Cast): Promise<readonly Check[]> {
   const { status } = await getSale(founder);
   const back = await refundPurchase(buyer);
   const refunded = back.reduce((sum, { amount }) => sum + amount, 0n);
-  say(`a sale ended below its soft cap: ${formatEther(refunded)} ETH for ${conText(bought)} went back to the buyer`);
+  say(`a sale ended below its soft cap: ${formatEther(refunded)} ETH for ${roughCon(bought)} went back to the buyer`);
   return [
     { what: "the sale failed", holds: status === "failed" },
     { what: "the buyer had back what it paid", holds: refunded === HALF },
@@ -107,7 +107,7 @@ export async function secondSale(cast: Cast): Promise<{ readonly cast: Cast; rea
   await passUntil(next, opens);
   const bought = await buyWith(next.founder, next.buyer, ENOUGH);
   await passUntil(next, closes);
-  say(`another one reached it: the buyer has ${conText(bought)} after listing and lock`);
+  say(`another one reached it: the buyer has ${roughCon(bought)} after listing and lock`);
   return { cast: next, con: bought };
 }
 
@@ -133,7 +133,7 @@ export async function vote(cast: Cast, project: `0x${string}`): Promise<readonly
   await executeProposal(founder, { proposal, signal });
   const parts = await readContract(founder, "splitter", "researchShare", {});
   say(
-    `${conText(proposal.votes.for)} voted: CON is listed, research gets three tenths of all fees, a project is approved`,
+    `${roughCon(proposal.votes.for)} voted: CON is listed, research gets three tenths of all fees, a project is approved`,
   );
   return [{ what: "the vote changed research's part", holds: parts === RESEARCH_PARTS }];
 }
@@ -148,7 +148,7 @@ export async function settleSale(cast: Cast, bought: bigint): Promise<readonly C
   const received = (await getBalance(buyer, { address: buyer.address as Address })) - before;
   await collectProceeds(founder, { asset: COIN });
   const raised = await getHolding(founder, { asset: COIN, account: founder.deployment.treasury as Address });
-  say(`the buyer received ${conText(received)}, the treasury ${formatEther(raised)} ETH`);
+  say(`the buyer received ${roughCon(received)}, the treasury ${formatEther(raised)} ETH`);
   return [
     { what: "the buyer received what it bought", holds: received === bought },
     { what: "the treasury received what was raised", holds: raised === ENOUGH },
@@ -186,13 +186,13 @@ export async function feesAndRewards(cast: Cast): Promise<readonly Check[]> {
   const { rewards, research, treasury } = await splitFees(founder);
   const all = rewards + research + treasury;
   say(
-    `a job cost ${conText(spent)}; of its fees ${conText(rewards)} are for workers, ${conText(research)} for research`,
+    `a job cost ${roughCon(spent)}; of its fees ${roughCon(rewards)} are for workers, ${roughCon(research)} for research`,
   );
   await passUntil(cast, Number(month + 1n) * MONTH + 1);
   const { events } = await claimReward(founder, { owner, month });
   const claimed = events.find((event) => event.name === "RewardClaimed");
   const reward = (claimed?.work ?? 0n) + (claimed?.base ?? 0n);
-  say(`a month later its worker had ${conText(reward)} back`);
+  say(`a month later its worker had ${roughCon(reward)} back`);
   return [
     { what: "two fifths of the fees are for workers", holds: rewards === (all * 2n) / 5n },
     { what: "the worker had a reward, and less than that", holds: reward > 0n && reward <= rewards },
@@ -207,7 +207,7 @@ export async function researchJob(cast: Cast, project: `0x${string}`): Promise<r
   const spent = await work(cast, { project, budget: 0n, bond: undefined }, con("5"));
   const { funds } = await getProject(requester.client, { id: project });
   const { rewards, research, treasury } = await splitFees(founder);
-  say(`a job for research cost ${conText(spent)}, out of a donation, and no fees; ${conText(funds)} are left`);
+  say(`a job for research cost ${roughCon(spent)}, out of a donation, and no fees; ${roughCon(funds)} are left`);
   return [
     { what: "the project paid its job and no more", holds: spent > 0n && funds === gift - spent },
     { what: "it paid no fees", holds: rewards + research + treasury === 0n },

@@ -1,4 +1,5 @@
 import { type FeeShares, getFeeSplit, splitFees } from "@conun/sdk/economy";
+import { roughCon } from "@conun/worker-node/cli";
 import { connect } from "../../connect.ts";
 import type { Context } from "../../globals.ts";
 import { conText, pairs, type Row } from "../../output/output.ts";
@@ -16,7 +17,7 @@ export async function feesShow(context: Context): Promise<void> {
   await using conun = await connect(context, { signer: "optional" });
   const { shares, waiting } = await getFeeSplit(conun.client, { signal: context.signal });
   const rows = KEYS.map((key): Row => [`${shares[key] / 10_000} %`, GOES[key]]);
-  context.out.result({ ok: true, shares, waiting }, pairs([...rows, ["waiting", `${conText(waiting)} to be shared`]]));
+  context.out.result({ ok: true, shares, waiting }, pairs([...rows, ["waiting", `${roughCon(waiting)} to be shared`]]));
 }
 
 /** `conun fees split`: fetches the market's fees and shares them. */

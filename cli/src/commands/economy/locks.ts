@@ -1,15 +1,17 @@
 // Locked CON on a network that took over a token: there it is kept by account, not in named allocations.
+
 import { type Address, type Client, getBalance } from "@conun/sdk";
 import { getLocks, type Lock, releaseLocks } from "@conun/sdk/economy";
+import { roughCon } from "@conun/worker-node/cli";
 import type { Context } from "../../globals.ts";
 import { type Columns, conText, table, timeText } from "../../output/output.ts";
 import { ownAddress } from "../wallet.ts";
 import { act } from "./act.ts";
 
 const COLUMNS: Columns<Lock> = {
-  holds: ({ total, released }) => conText(total - released),
-  released: ({ released }) => conText(released),
-  "can be released": ({ releasable }) => conText(releasable),
+  holds: ({ total, released }) => roughCon(total - released),
+  released: ({ released }) => roughCon(released),
+  "can be released": ({ releasable }) => roughCon(releasable),
   from: ({ first }) => timeText(first),
   until: ({ end }) => timeText(end),
   how: ({ start, end, steps }) => (start === end ? "at once" : steps === 0 ? "evenly" : `${steps} equal parts`),
@@ -23,7 +25,7 @@ export async function locksShow(context: Context, client: Client, named: Address
   const ofAll = await getBalance(client, { address: client.deployment.takeover as Address, signal });
   const own =
     locks.length === 0 ? `Nothing is locked for ${holder}.` : `Locked for ${holder}:\n${table(locks, COLUMNS)}`;
-  context.out.result({ ok: true, holder, locks, ofAll }, `${own}\n\nAll locks together hold ${conText(ofAll)}.`);
+  context.out.result({ ok: true, holder, locks, ofAll }, `${own}\n\nAll locks together hold ${roughCon(ofAll)}.`);
 }
 
 /** Sends an account what of its locks is due. */

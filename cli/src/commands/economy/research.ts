@@ -13,6 +13,7 @@ import {
   sponsorJob,
   suspendProject,
 } from "@conun/sdk/economy";
+import { roughCon } from "@conun/worker-node/cli";
 import { connect } from "../../connect.ts";
 import type { Context } from "../../globals.ts";
 import { COMMAND } from "../../name.ts";
@@ -29,14 +30,14 @@ export async function researchList(context: Context): Promise<void> {
   const projects = await getProjects(conun.client, { signal: context.signal });
   const pot = await getBalance(conun.client, { address: conun.client.deployment.research as Address });
   const list = projects.length === 0 ? "no projects" : table(projects, COLUMNS);
-  const common = `${conText(pot)} are there for all: a 24th of it is granted each month`;
+  const common = `${roughCon(pot)} are there for all: a 24th of it is granted each month`;
   context.out.result({ ok: true, projects, pot }, `${list}\n\n${common}`);
 }
 
 const COLUMNS: Columns<Project> = {
   project: ({ id }) => id,
   active: ({ active }) => (active ? "yes" : "no"),
-  has: ({ funds }) => conText(funds),
+  has: ({ funds }) => roughCon(funds),
   grants: ({ weight }) => `${weight / 10_000} %`,
   about: ({ about }) => lineOf(about, ABOUT),
 };
@@ -55,7 +56,7 @@ export async function researchShow(context: Context, text: string): Promise<void
       "approved",
       project.until === 0 ? "no" : `until ${timeText(project.until)}${project.active ? "" : ", not active now"}`,
     ],
-    ["has", conText(project.funds)],
+    ["has", roughCon(project.funds)],
     ["grants", `${project.weight / 10_000} % of each month's`],
     ...announced.map(({ jobId, waiting, readyAt }, i) => {
       return [i === 0 ? "announced" : "", `${conText(waiting)} for ${jobId}, from ${timeText(readyAt)}`] as const;

@@ -17,6 +17,7 @@ import {
   type SignedPermit,
   signSalePermit,
 } from "@conun/sdk/economy";
+import { roughCon } from "@conun/worker-node/cli";
 import { parseUnits } from "ethers";
 import { connect } from "../../connect.ts";
 import { cliError } from "../../errors.ts";
@@ -65,8 +66,8 @@ function describe(sale: Sale, { buyer, purchase, permit }: Buyer): string {
     ),
     ["raised", `${dollarText(sale.raised)}; everybody is paid back below ${dollarText(sale.softCap)}`],
     ["at most", dollarText(sale.hardCap)],
-    ["sold", `${conText(sale.sold)} of ${conText(sale.tokens)}`],
-    ...sale.regions.map(({ left }, region) => [`region ${region}`, `${conText(left)} left now`] as const),
+    ["sold", `${roughCon(sale.sold)} of ${roughCon(sale.tokens)}`],
+    ...sale.regions.map(({ left }, region) => [`region ${region}`, `${roughCon(left, "down")} left now`] as const),
     ["second round", `from ${timeText(sale.secondRound)} on regions have no parts of their own`],
     ["paid with", sale.assets.map(({ symbol }) => symbol).join(", ")],
     ["CON to have", sale.status === "failed" ? undefined : `from ${timeText(sale.claimableFrom)} on, at the latest`],

@@ -1,6 +1,7 @@
 import { VAULT_NAMES, type VaultName } from "@conun/contracts";
 import { type Address, type Client, getBalance } from "@conun/sdk";
 import { awaitsSale, getVault, getVaults, releaseVault, type Vault } from "@conun/sdk/economy";
+import { roughCon } from "@conun/worker-node/cli";
 import { connect, networkOf } from "../../connect.ts";
 import { cliError } from "../../errors.ts";
 import type { Context } from "../../globals.ts";
@@ -28,8 +29,8 @@ export async function vestingShow(context: Context, { holder }: VestingOptions):
     holdingOf(client.deployment.treasury),
   ]);
   const beside = pairs([
-    ["sale", `${conText(inSale)}, for buyers`],
-    ["treasury", `${conText(inTreasury)}, spent by announced payments`],
+    ["sale", `${roughCon(inSale)}, for buyers`],
+    ["treasury", `${roughCon(inTreasury)}, spent by announced payments`],
   ]);
   const note = vaults.some(awaitsSale)
     ? `The sale has failed: ${AWAITING}.`
@@ -39,9 +40,9 @@ export async function vestingShow(context: Context, { holder }: VestingOptions):
 
 const COLUMNS: Columns<Vault> = {
   name: ({ name }) => name,
-  holds: ({ total, released }) => conText(total - released),
-  released: ({ released }) => conText(released),
-  "can be released": ({ releasable }) => conText(releasable),
+  holds: ({ total, released }) => roughCon(total - released),
+  released: ({ released }) => roughCon(released),
+  "can be released": ({ releasable }) => roughCon(releasable),
   from: (vault) => (awaitsSale(vault) ? "-" : timeText(vault.first)),
   until: (vault) => (awaitsSale(vault) ? "-" : timeText(vault.end)),
   how: ({ steps }) => (steps === 0 ? "evenly" : `${steps} equal parts`),

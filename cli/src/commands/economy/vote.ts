@@ -19,6 +19,7 @@ import {
   reservedFor,
 } from "@conun/sdk/economy";
 import type { Conun } from "@conun/sdk/node";
+import { roughCon } from "@conun/worker-node/cli";
 import { connect } from "../../connect.ts";
 import { cliError } from "../../errors.ts";
 import type { Context } from "../../globals.ts";
@@ -58,11 +59,11 @@ export async function voteList(context: Context): Promise<void> {
           proposal: ({ id }) => id,
           state: ({ state }) => state,
           closes: ({ closes }) => timeText(closes),
-          for: ({ votes }) => conText(votes.for),
-          against: ({ votes }) => conText(votes.against),
+          for: ({ votes }) => roughCon(votes.for),
+          against: ({ votes }) => roughCon(votes.against),
           what: ({ description }) => lineOf(description.trim().split("\n")[0] ?? "", DESCRIPTION),
         });
-  const own = votes === undefined ? "" : `\n\n${address} votes with ${conText(votes.total)}${hintOf(votes.delegate)}`;
+  const own = votes === undefined ? "" : `\n\n${address} votes with ${roughCon(votes.total)}${hintOf(votes.delegate)}`;
   context.out.result({ ok: true, proposals, address, votes }, `${list}${own}`);
 }
 
@@ -86,12 +87,14 @@ function describe(proposal: Proposal, calls: readonly { readonly does: string }[
     ...calls.map(({ does }, i) => [i === 0 ? "does" : "", does] as const),
     ["state", proposal.state],
     ["vote", `${timeText(proposal.opens)} to ${timeText(proposal.closes)}`],
-    ["for", conText(votes.for)],
-    ["against", conText(votes.against)],
-    ["abstain", conText(votes.abstain)],
+    ["for", roughCon(votes.for)],
+    ["against", roughCon(votes.against)],
+    ["abstain", roughCon(votes.abstain)],
     [
       "quorum",
-      proposal.state === "pending" ? "known once the vote opens" : `${conText(proposal.quorum)} for or abstaining`,
+      proposal.state === "pending"
+        ? "known once the vote opens"
+        : `${roughCon(proposal.quorum, "up")} for or abstaining`,
     ],
     ["carried out", readyAt === undefined ? undefined : `from ${timeText(readyAt)} on`],
     ["proposed by", proposal.proposer],

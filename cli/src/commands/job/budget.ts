@@ -4,6 +4,7 @@ import {
   type LoadedProgram,
   type Measurement,
   type MeasuringProgress,
+  NOBODY,
   type PreparedJob,
   requireBalance,
   requirePrepaid,
@@ -11,7 +12,6 @@ import {
 } from "@conun/sdk";
 import type { Conun } from "@conun/sdk/node";
 import type { Context } from "../../globals.ts";
-import { aboutCon } from "../../output/money.ts";
 import { conText, pairs } from "../../output/output.ts";
 import { askSpending, confirmSpending, describeEstimate, describePlan, warningsOf } from "./confirm.ts";
 import { doneHere, doneHereText, type OwnResult } from "./done-here.ts";
@@ -28,6 +28,7 @@ import {
   describeHurry,
   describeRefusal,
   describeSlowness,
+  QUORUM_WARNING,
   requireAble,
 } from "./warnings.ts";
 
@@ -67,6 +68,10 @@ export async function agreeOnBudget(
   warn(describeHurry(options.matchTimeout));
   const isUnseen = context.yes && options.allowFailures !== true;
   if (options.budget !== undefined && !context.dryRun && context.yes) {
+    // A job with a key is posted without `onPlanned`, so a quorum job that was asked for is warned of now.
+    const { resolver } = estimateOptions(options);
+    const isQuorumAsked = resolver === "votes" || resolver === NOBODY;
+    if (isQuorumAsked) warn(QUORUM_WARNING);
     return {
       budget: options.budget,
       onMeasuring: showMeasuring(context),
@@ -76,6 +81,7 @@ export async function agreeOnBudget(
       },
       onPlanned: ({ spec, measured, cost }) => {
         context.out.note(pairs(timeRows({ spec, measured })));
+        if (!isQuorumAsked && spec.resolver === NOBODY) warn(QUORUM_WARNING);
         warn(describeEmptiness(measured));
         warn(describeRefusal(spec, client));
         warn(describeSlowness(measured));
@@ -89,6 +95,7 @@ export async function agreeOnBudget(
   // With a key the job may be posted, and paid, already.
   const require = options.prepaid ? requirePrepaid : requireBalance;
   if (options.key === undefined) await require(client, budget, signal);
+  if (estimate.spec.resolver === NOBODY) warn(QUORUM_WARNING);
   if (context.dryRun) {
     const text = describeEstimate(estimate, client, readerOf(context));
     const value = { ok: true, dryRun: true, budget, estimate: withoutOutputs(estimate) };
@@ -103,8 +110,7 @@ export async function agreeOnBudget(
   const isSound = warningsOf(estimate, client).length === 0;
   if (!isSound && context.yes) context.out.note("warning: it is posted all the same (--yes)");
   const all = isSound ? "" : " all the same";
-  const amount = options.budget === undefined ? aboutCon(budget) : conText(budget);
-  const question = `Post this job${all} with a budget of ${amount}? (--dry-run tells more)`;
+  const question = `Post this job${all} with a budget of ${conText(budget)}? (--dry-run tells more)`;
   const agreed = { budget, measured: estimate.measured };
   const own = doneHere(estimate);
   if (own === undefined || takeOwn === undefined) {

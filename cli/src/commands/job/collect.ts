@@ -9,11 +9,11 @@ import {
   type TaskResult,
 } from "@conun/sdk";
 import type { Conun } from "@conun/sdk/node";
-import { Farewell, withHint } from "@conun/worker-node/cli";
+import { Farewell, roughCon, withHint } from "@conun/worker-node/cli";
 import { cliError } from "../../errors.ts";
 import type { Context } from "../../globals.ts";
 import { COMMAND } from "../../name.ts";
-import { conText, pairs, type Row } from "../../output/output.ts";
+import { pairs, type Row } from "../../output/output.ts";
 import type { ProgressBar } from "../../output/progress.ts";
 import { argumentText } from "../../output/words.ts";
 import { JobScreen } from "./follow.ts";
@@ -140,8 +140,8 @@ export async function writeResults(
     ["results", `${written} of ${tasks} in ${out}${failures === 0 ? "" : `, ${failures} of them not ok`}`],
     ...failed.slice(0, NAMED_TASKS).map(failureRow),
     ...(checked === undefined ? [] : checkedRows(checked)),
-    ["spent", settled && conText(settled.spent)],
-    ["refunded", settled && conText(settled.refunded)],
+    ["spent", settled && roughCon(settled.spent)],
+    ["refunded", settled && roughCon(settled.refunded)],
     ...(windowEnd === undefined ? [] : revealed ? windowRows(job, windowEnd) : [finalBy(windowEnd)]),
   ];
   const [first] = failed;

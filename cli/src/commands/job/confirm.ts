@@ -2,7 +2,6 @@ import {
   batchRange,
   type Client,
   type Estimate,
-  formatCon,
   type JobSpec,
   NOBODY,
   oddsOfJob,
@@ -10,11 +9,19 @@ import {
   type Provenance,
 } from "@conun/sdk";
 import { firstSlots } from "@conun/sdk/protocol";
-import { coinName, confirm, describePrices, describeSource, describeStanding } from "@conun/worker-node/cli";
+import {
+  coinName,
+  confirm,
+  describePrices,
+  describeSource,
+  describeStanding,
+  roughAmount,
+  roughCon,
+} from "@conun/worker-node/cli";
 import { cliError } from "../../errors.ts";
 import type { Context } from "../../globals.ts";
-import { aboutCon, type Reader, roundedUp } from "../../output/money.ts";
-import { conText, count, pairs, type Row } from "../../output/output.ts";
+import { aboutCon, type Reader } from "../../output/money.ts";
+import { count, pairs, type Row } from "../../output/output.ts";
 import { planLines } from "./plan-lines.ts";
 import { describeEmptiness, describeFailures, describeRefusal, describeSlowness } from "./warnings.ts";
 
@@ -57,10 +64,7 @@ export function describeEstimate(estimate: Estimate, client: Client, reader: Rea
       "paid",
       `${estimate.spec.challengeWindow} s after a batch's last result; use results before (job get --revealed) if you check them`,
     ],
-    [
-      "gas to post",
-      `${estimate.gas.units} (${formatCon(roundedUp(estimate.gas.cost))} ${coinName(client.deployment)})`,
-    ],
+    ["gas to post", `${estimate.gas.units} (${roughAmount(estimate.gas.cost, "up")} ${coinName(client.deployment)})`],
     ...(prices === undefined ? [] : priceRows(estimate.spec.maxStepPrice, prices)),
   ]);
   return [planLines(estimate, reader), rows, ...warningsOf(estimate, client)].join("\n\n");
@@ -69,7 +73,7 @@ export function describeEstimate(estimate: Estimate, client: Client, reader: Rea
 function priceRows(own: bigint, prices: Prices): Row[] {
   if ("unknown" in prices) {
     return [
-      ["step price", `${conText(own)} for 10^9 steps`],
+      ["step price", `${roughCon(own)} for 10^9 steps`],
       ["market pays", `not known: ${prices.unknown}`],
     ];
   }

@@ -1,8 +1,9 @@
-import { type BatchState, failure, formatCon, type JobState, NOBODY } from "@conun/sdk";
+import { type BatchState, failure, type JobState, NOBODY } from "@conun/sdk";
 import type { Conun } from "@conun/sdk/node";
+import { roughAmount, roughCon } from "@conun/worker-node/cli";
 import { connect } from "../../connect.ts";
 import type { Context } from "../../globals.ts";
-import { type Columns, conText, pairs, table, timeText } from "../../output/output.ts";
+import { type Columns, pairs, table, timeText } from "../../output/output.ts";
 import { judgeOf } from "./confirm.ts";
 import { attachJob } from "./job-id.ts";
 import { lastWindowEnd } from "./window.ts";
@@ -54,7 +55,7 @@ function describeState(state: JobState, postedTime: number, windowEnd: number | 
         spec.resolver === NOBODY ? "paid after" : "challengeable until",
         windowEnd === undefined ? undefined : timeText(windowEnd),
       ],
-      ["funded", `${conText(state.funded)}, spent ${conText(state.spent)}`],
+      ["funded", `${roughCon(state.funded)}, spent ${roughCon(state.spent)}`],
       ["state", state.closed ? "closed" : "open"],
       ["untouched batches", String(untouched)],
     ]),
@@ -67,5 +68,5 @@ const BATCH_COLUMNS: Columns<BatchState> = {
   status: ({ status }) => status,
   slots: ({ assignments, slots }) => `${assignments.length}/${slots}`,
   workers: ({ assignments }) => assignments.map(({ owner, status }) => `${owner.slice(0, 8)} ${status}`).join(", "),
-  paid: ({ paid }) => (paid === undefined ? "" : formatCon(paid)),
+  paid: ({ paid }) => (paid === undefined ? "" : roughAmount(paid)),
 };

@@ -1,6 +1,7 @@
+import { roughCon } from "@conun/worker-node/cli";
 import { connect } from "../../connect.ts";
 import type { Context } from "../../globals.ts";
-import { conText, count, pairs, timeline } from "../../output/output.ts";
+import { count, pairs, timeline } from "../../output/output.ts";
 import { quoted } from "../../output/words.ts";
 import { attachJob } from "./job-id.ts";
 import { obstaclesOf } from "./obstacles.ts";
@@ -32,7 +33,7 @@ export async function explainCommand(
         ["stage", stage],
         ["waits for", waitsFor],
         ...obstacles.map((text, i) => [i === 0 ? "may keep workers away" : "", text] as const),
-        ["paid", `${conText(paid)} for the batch`],
+        ["paid", `${roughCon(paid)} for the batch`],
         ["run here", replayed && `${outcome(replayed)}, ${replayed.steps} steps`],
       ]),
       ...(replayed === undefined ? [] : ["", quoted(replayed.log) || "it wrote nothing to standard error"]),

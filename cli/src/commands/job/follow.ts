@@ -1,9 +1,10 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import type { CheckProgress, Job, Progress } from "@conun/sdk";
 import type { Conun } from "@conun/sdk/node";
+import { roughCon } from "@conun/worker-node/cli";
 import type { Context } from "../../globals.ts";
 import { COMMAND } from "../../name.ts";
-import { conText, mibText } from "../../output/output.ts";
+import { mibText } from "../../output/output.ts";
 import { PATIENCE_MS, type ProgressBar, waitingBar } from "../../output/progress.ts";
 import { obstaclesOf } from "./obstacles.ts";
 import { shortText, usedUpText } from "./short.ts";
@@ -135,6 +136,6 @@ export function progressText({ settled, tasks, revealed, refunded, spent }: Coun
     `${settled} final`,
     ...(open === 0 ? [] : [`${open} being computed or waiting`]),
     ...(refunded === 0 ? [] : [`${refunded} ended without one`]),
-    `spent ${conText(spent)}`,
+    `spent ${roughCon(spent)}`,
   ].join(", ");
 }

@@ -66,7 +66,10 @@ const COLUMNS: Columns<ListedJob> = {
   spent: ({ spent }) => amountText(spent),
 };
 
-const amountText = (wei: bigint): string => roughCon(wei).replace("less than ", "<");
+/** A millionth of a CON: smaller amounts are too wide for a column. */
+const LEAST = 10n ** 12n;
+
+const amountText = (wei: bigint): string => (wei > 0n && wei < LEAST ? `<${roughCon(LEAST)}` : roughCon(wei));
 
 /** A row for each job, and below it what is too long for a column. */
 export function describeJobs(jobs: readonly ListedJob[], { requesters }: { readonly requesters: boolean }): string {

@@ -1,11 +1,11 @@
 import { describeError, type Job, type TaskResult } from "@conun/sdk";
 import { splitOutput } from "@conun/vm/pack";
-import { withoutCursor } from "@conun/worker-node/cli";
+import { roughCon, withoutCursor } from "@conun/worker-node/cli";
 import { connect } from "../../connect.ts";
 import { readInput } from "../../files.ts";
 import type { Context } from "../../globals.ts";
 import { COMMAND } from "../../name.ts";
-import { conText, count } from "../../output/output.ts";
+import { count } from "../../output/output.ts";
 import { programAt, type SourceOptions } from "../program/source.ts";
 import { agreeOnBudget, estimateTold, withoutOutputs } from "./budget.ts";
 import { forgetCheckpoint } from "./checkpoint.ts";
@@ -138,7 +138,7 @@ export async function runCommand(
     const { text: _text, ...shown } = result;
     context.out.result({ ok: outcome(result) === "ok", jobId: job.id, ...shown, spent, refunded }, "");
   } else {
-    const bill = settled && `, spent ${conText(settled.spent)}, refunded ${conText(settled.refunded)}`;
+    const bill = settled && `, spent ${roughCon(settled.spent)}, refunded ${roughCon(settled.refunded)}`;
     context.out.note(`${outcome(result)}, ${result.steps} steps${bill ?? ""}`);
   }
   requireAllOk([result], { jobId: job.id });

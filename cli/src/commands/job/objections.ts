@@ -9,7 +9,7 @@ import {
   workingCapital,
 } from "@conun/sdk";
 import type { Conun } from "@conun/sdk/node";
-import { coinName, confirm, hasTerminal } from "@conun/worker-node/cli";
+import { coinName, confirm, hasTerminal, roughAmount } from "@conun/worker-node/cli";
 import { COMMAND } from "../../name.ts";
 import { count } from "../../output/output.ts";
 import { playGames, tellChallenge } from "../dispute/challenge.ts";
@@ -37,9 +37,6 @@ export function allowedChallenges(wanted: number, each: bigint, left: bigint | u
 
 /** The limit where CON pays for gas and nobody names one: a challenge binds some thousandths of it, and gives them back. */
 const UNASKED = CON;
-
-const coinText = (wei: bigint): string =>
-  Number(formatCon(wei)).toLocaleString("en", { maximumSignificantDigits: 2, roundingMode: "ceil" });
 
 /** Challenges the wrong results that a waiting command finds, all that it finds together, as far as it may. */
 export class Objections {
@@ -90,7 +87,7 @@ export class Objections {
     if (!this.#signs) return this.#leave(open, "This command signs nothing.");
     const { client } = this.#conun;
     const { bonds, gas, total } = await workingCapital(client, { resolver: this.#job.spec.resolver });
-    const each = `each takes a bond of ${coinText(bonds)} ${coinName(client.deployment)}, which comes back, and at most ${coinText(gas)} for gas`;
+    const each = `each takes a bond of ${formatCon(bonds)} ${coinName(client.deployment)}, which comes back, and at most ${roughAmount(gas, "up")} for gas`;
     let allowed = allowedChallenges(open.length, total, this.#left, client.chainId);
     if (allowed === 0 && this.#left === undefined && (await this.#ask(each))) allowed = open.length;
     if (this.#left !== undefined) this.#left -= BigInt(allowed) * total;

@@ -1,8 +1,8 @@
-import { formatCon, getJob, getWorstCase, type Job } from "@conun/sdk";
+import { getJob, getWorstCase, type Job } from "@conun/sdk";
 import type { Conun } from "@conun/sdk/node";
 import { referencePriceOf } from "@conun/sdk/protocol";
+import { roughAmount, roughCon } from "@conun/worker-node/cli";
 import { COMMAND } from "../../name.ts";
-import { conText } from "../../output/output.ts";
 import { usedUpAdvice } from "./short.ts";
 import { describeHurry, describeRefusal } from "./warnings.ts";
 
@@ -18,7 +18,7 @@ export async function obstaclesOf(
     getWorstCase(client, { spec, batch, signal }),
   ]);
   const isShort = seed !== 0 && free < needed;
-  const short = `${conText(free)} of the budget are free, and this batch needs ${conText(needed)}`;
+  const short = `${roughCon(free, "down")} of the budget are free, and this batch needs ${roughCon(needed, "up")}`;
   const waits =
     reserved > 0n
       ? `it waits until others are paid: ${short}; with a larger --budget all run at once`
@@ -44,6 +44,6 @@ async function lowPrice(
   signal.throwIfAborted();
   const usual = paid?.percentiles?.p10 ?? referencePriceOf(client.money);
   if (maxStepPrice >= usual || BigInt(project) !== 0n) return undefined; // who works for a project asks for nothing
-  const own = `${formatCon(maxStepPrice)} CON for 10^9 steps`;
-  return `workers may ask for more: it pays ${own}, where ${formatCon(usual)} are usual; raise --step-price`;
+  const own = `${roughAmount(maxStepPrice)} CON for 10^9 steps`;
+  return `workers may ask for more: it pays ${own}, where ${roughAmount(usual)} are usual; raise --step-price`;
 }

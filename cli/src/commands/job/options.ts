@@ -6,56 +6,81 @@ import { type Command, InvalidArgumentError, Option } from "commander";
 export { whole };
 
 /** What a job argument may be. */
-export const JOB = "id of the job, or its beginning";
+export const JOB = "job id, or a prefix of it";
 
 /** Adds the options of `run`, `map` and `estimate` that shape a job. */
 export function addJobOptions(command: Command): Command {
   return command
-    .option("--budget <con>", "most that the job may cost, in CON; what is suggested", amount)
+    .option("--budget <con>", "maximum cost of the job, in CON (default: the suggested budget)", amount)
     .option(
       "--resolver <who>",
-      "who judges results: votes, proofs, or a resolver's address; proofs, if they can judge such tasks",
+      "how results are verified: votes (quorum job), proofs (optimistic job with fraud proofs), or a dispute resolver's address (default: proofs, if they support the tasks)",
       judge,
     )
-    .addOption(new Option("--votes", "the same as --resolver votes").conflicts("resolver"))
-    .option("--replicas <n>", "workers that have to agree on a batch; 1", whole(1, 15))
-    .option("--retries <n>", "further workers that votes ask, in case results differ; 1", whole(0, 14))
-    .option("--batch-size <n>", "tasks that one worker takes at a time; by what was measured", whole(1, 2 ** 32 - 1))
+    .addOption(
+      new Option(
+        "--votes",
+        "post a quorum job, like --resolver votes; without fraud proofs, a colluding majority can get a wrong result accepted",
+      ).conflicts("resolver"),
+    )
+    .option("--replicas <n>", "number of workers that must agree on a batch (default: 1)", whole(1, 15))
+    .option("--retries <n>", "extra workers that a quorum job asks when results differ (default: 1)", whole(0, 14))
+    .option(
+      "--batch-size <n>",
+      "tasks per batch; a worker claims one batch at a time (default: based on measurement)",
+      whole(1, 2 ** 32 - 1),
+    )
     .option(
       "--task-fee <con>",
-      "pay for each task, in CON; the price of 2 ms, and workers' gas where that is dear",
+      "fee per task, in CON (default: the price of 2 ms, plus workers' gas where gas is expensive)",
       amount,
     )
-    .option("--step-price <con>", "pay for 10^9 steps, in CON; the network's median, else its reference price", amount)
-    .option("--bond <con>", "stake that a worker puts up for a batch, in CON; by its price", amount)
-    .option("--audit-rate <share>", "share of batches that one more worker repeats, 0 to 1; by price and bond", share)
+    .option(
+      "--step-price <con>",
+      "price per 10^9 steps, in CON (default: the network's median, or else its reference price)",
+      amount,
+    )
+    .option("--bond <con>", "stake that a worker locks per batch, in CON (default: based on the batch's price)", amount)
+    .option(
+      "--audit-rate <share>",
+      "fraction of batches that one more worker recomputes, 0 to 1 (default: based on price and bond)",
+      share,
+    )
     .option(
       "--window <seconds>",
-      "from the last result to payment; what finding a wrong one takes",
+      "challenge window, from the last result to payment (default: the time needed to find a wrong result)",
       whole(1, 30 * 86_400),
     )
-    .option("--steps <n>", "step limit of one task; by what was measured", big)
-    .option("--memory <mib>", "memory limit of one task, in MiB; 512", whole(1, 4096))
-    .option("--max-output <mib>", "output limit of one task, in MiB; 10", whole(1, 2 ** 20))
+    .option("--steps <n>", "step limit per task (default: based on measurement)", big)
+    .option("--memory <mib>", "memory limit per task, in MiB (default: 512)", whole(1, 4096))
+    .option("--max-output <mib>", "output limit per task, in MiB (default: 10)", whole(1, 2 ** 20))
     .option(
       "--seconds <n>",
-      "cut off a task after this time on a slow machine; none: each runs to its end",
+      "limit each task to the steps that a slow machine runs in this time (default: tasks run to completion)",
       whole(1, 86_400),
     )
-    .option("--match-timeout <seconds>", "nothing is claimed any more after this time; a day", whole(1, 30 * 86_400))
-    .option("--execute-timeout <seconds>", "from a claim to its result; by what was measured", whole(1, 30 * 86_400))
+    .option(
+      "--match-timeout <seconds>",
+      "time after which workers can no longer claim batches (default: one day)",
+      whole(1, 30 * 86_400),
+    )
+    .option(
+      "--execute-timeout <seconds>",
+      "time allowed from a claim to its result (default: based on measurement)",
+      whole(1, 30 * 86_400),
+    )
     .option("--key <text>", "idempotency key: the same key never posts twice")
     .option("--name <text>", "name of the job")
     .addOption(
-      new Option("--on-no-quorum <what>", "what to do with a batch that too few workers vote on").choices([
+      new Option("--on-no-quorum <what>", "what to do with a batch that does not reach a quorum").choices([
         "reopen",
         "refund",
       ]),
     )
-    .option("--project <id>", "research project that the job is for; with --budget 0 it pays no fees", project)
-    .option("--allow-failures", "with --yes: post although every task that was tried here failed")
-    .option("--no-keeper", "pay for results whether or not the storage has signed for their outputs")
-    .option("--prepaid", "pay out of the prepaid balance; what is left goes back there");
+    .option("--project <id>", "research project that the job belongs to; with --budget 0 the job pays no fees", project)
+    .option("--allow-failures", "with --yes: post even if every task failed in the local trial run")
+    .option("--no-keeper", "use no storage attester: pay for results without a storage receipt for their outputs")
+    .option("--prepaid", "pay from the prepaid balance; the unspent budget returns to it");
 }
 
 export interface JobOptions
@@ -95,12 +120,16 @@ export interface WaitingOptions {
 
 export function addWaitingOptions(command: Command): Command {
   return command
-    .option("--timeout <seconds>", "stop waiting after this time; the job goes on", whole(1, 2 ** 31))
-    .option("--early", "end as soon as all results are here and checked, before they are final")
-    .option("--check <share>", "part of the tasks that this machine computes again, 0 to 1; 0.02", share)
+    .option("--timeout <seconds>", "stop waiting after this time; the job keeps running", whole(1, 2 ** 31))
+    .option("--early", "exit as soon as all results are downloaded and checked, before they are final")
+    .option(
+      "--check <share>",
+      "fraction of tasks that this machine recomputes as spot checks, 0 to 1 (default: 0.02)",
+      share,
+    )
     .option(
       "--max-coins <amount>",
-      "most of the chain's coin for challenging wrong results; none unless you agree, on a network of your own 1 CON, on the local one any",
+      "maximum native tokens to use for challenging wrong results (default: none without confirmation; 1 CON on a private network; unlimited on the local network)",
       amount,
     );
 }

@@ -1,8 +1,8 @@
 import type { Job, JobId, Repost } from "@conun/sdk";
 import type { Conun } from "@conun/sdk/node";
-import { duration } from "@conun/worker-node/cli";
+import { duration, roughCon } from "@conun/worker-node/cli";
 import type { Context } from "../../globals.ts";
-import { conText, count } from "../../output/output.ts";
+import { count } from "../../output/output.ts";
 import { showMeasuring } from "./measuring.ts";
 import { estimateOptions, type JobOptions } from "./options.ts";
 
@@ -38,6 +38,6 @@ export function describeRepost(repost: Repost): string {
     case "endless":
       return `warning: ${cut} and did not end here either: look for a loop without end, or cut the work into more inputs`;
     case "tooDear":
-      return `warning: ${cut}; posting again takes ${conText(repost.needed)}, and ${conText(repost.left)} are left of the budget`;
+      return `warning: ${cut}; posting again takes ${roughCon(repost.needed, "up")}, and ${roughCon(repost.left, "down")} are left of the budget`;
   }
 }

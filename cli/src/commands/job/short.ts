@@ -2,7 +2,6 @@ import {
   batchCount,
   batchRange,
   type CostEstimate,
-  formatCon,
   getJob,
   getWorstCase,
   type Job,
@@ -11,8 +10,8 @@ import {
   type Progress,
 } from "@conun/sdk";
 import type { Conun } from "@conun/sdk/node";
+import { roughAmount, roughCon } from "@conun/worker-node/cli";
 import { COMMAND } from "../../name.ts";
-import { conText } from "../../output/output.ts";
 
 /** What a requester hears where tasks wait although machines are free; undefined where the job's budget is not the reason. */
 export async function shortText(
@@ -26,7 +25,7 @@ export async function shortText(
   const last = timeline.findLast((event) => event.name === "BatchClaimed");
   const { free, reserved } = await getJob(client, { jobId: job.id, signal });
   if (last?.name !== "BatchClaimed" || free >= last.reserved) return undefined;
-  const held = `${formatCon(reserved)} CON of the budget are held for results until they are paid`;
+  const held = `${roughAmount(reserved)} CON of the budget are held for results until they are paid`;
   return `Some tasks wait: ${held}. With a larger --budget all run at once, and what is left of it comes back.`;
 }
 
@@ -47,7 +46,7 @@ export async function usedUpText(
     getWorstCase(client, { spec, batch: isLastOpen ? last : 0n, signal }),
   ]);
   if (reserved > 0n || free >= needed) return undefined;
-  const short = `${conText(free)} are left, and a batch begins only with ${conText(needed)}`;
+  const short = `${roughCon(free, "down")} are left, and a batch begins only with ${roughCon(needed, "up")}`;
   return `The budget is used up: ${short}. ${usedUpAdvice(jobId)}.`;
 }
 
@@ -68,5 +67,5 @@ export function describeShortfall(
   const needed = (expected * (spec.taskCount - last)) / spec.taskCount + (worstCase * last) / full;
   if (spec.budget >= needed) return undefined;
   const why = "a batch begins only while all that it may cost is free";
-  return `the budget will not reach to the last batch: ${why}; give ${conText(needed)} at least`;
+  return `the budget will not reach to the last batch: ${why}; give ${roughCon(needed, "up")} at least`;
 }

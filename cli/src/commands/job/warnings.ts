@@ -7,6 +7,10 @@ import { quoted, wordsOf } from "../../output/words.ts";
 import { adviceOn } from "../program/advice.ts";
 import { outcome } from "./results.ts";
 
+/** The accepted limit of quorum jobs, shown before one is paid for. */
+export const QUORUM_WARNING =
+  "this is a quorum job: a colluding majority of a batch's workers can get a wrong result accepted, and no fraud proof stands behind it (see docs/concepts/trust-model.md)";
+
 const ENDLESS = "look for a loop without end; if it only takes long, leave out --seconds and --steps";
 
 /**

@@ -7,4 +7,9 @@ export interface MemberOption {
 
 /** Adds a command that is about one member. */
 export const memberCommand = (group: Command, name: string): Command =>
-  group.command(name).option("--member <folder>", "the member's folder, or its name where there are several; this one");
+  group
+    .command(name)
+    .option(
+      "--member <folder>",
+      "the validator's folder, or its name if there are several (default: the current folder)",
+    );

@@ -6,21 +6,28 @@ import { memberCommand } from "./member-option.ts";
 /** Adds the commands of `conun network` by which an administrator keeps a member. */
 export function addUpkeepCommands(group: Command, act: Actions<Context>): void {
   memberCommand(group, "status")
-    .description("show how all members are, from a member's folder or by --network; exits with 7 if one needs care")
+    .description(
+      "show the health of all validators, from a validator's folder or --network; exits with 7 if one needs attention",
+    )
     .action(act(async () => (await import("./status.ts")).statusCommand));
   memberCommand(group, "backup")
-    .description("write a member's keys and settings into a file, which is secret")
+    .description("back up a validator's keys and settings to a file; keep that file secret")
     .argument("<file>", "the file to write")
-    .option("--chain", "with the chain; a member that runs pauses for some seconds")
+    .option("--chain", "include the chain; a running validator pauses for a few seconds")
     .action(act(async () => (await import("./backup.ts")).backupCommand));
   memberCommand(group, "snapshot")
-    .description("write a member's chain, without keys, for another to start from; it pauses for some seconds")
+    .description(
+      "export a validator's chain, without keys, for another to start from; the validator pauses for a few seconds",
+    )
     .argument("<file>", "the file to write")
     .action(act(async () => (await import("./backup.ts")).snapshotCommand));
   group
     .command("restore")
-    .description("make a member's folder of a backup, or put a snapshot's chain into one")
+    .description("restore a validator's folder from a backup, or load a snapshot's chain into one")
     .argument("<file>", "a backup or a snapshot")
-    .argument("[folder]", "default: for a backup a new one, called as the member; for a snapshot this one")
+    .argument(
+      "[folder]",
+      "target folder (default: for a backup, a new folder named after the validator; for a snapshot, the current folder)",
+    )
     .action(act(async () => (await import("./backup.ts")).restoreCommand));
 }

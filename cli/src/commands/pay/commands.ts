@@ -12,7 +12,7 @@ import { addTillCommands } from "./till/commands.ts";
 /** Adds `conun pay`. */
 export function addPayCommands(program: Command, plain: Actions<Context>): void {
   const act = withPayHints(plain);
-  const pay = program.command("pay").description("pay and be paid at once: in shops, on the web, by lists");
+  const pay = program.command("pay").description("send and receive payments: in shops, on the web and as bulk payouts");
   addPurseCommands(pay, act);
   addTillCommands(pay, act);
   addHubCommands(pay, act);

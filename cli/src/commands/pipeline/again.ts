@@ -1,4 +1,5 @@
 import type { GoneOutputs } from "@conun/sdk";
+import { roughCon } from "@conun/worker-node/cli";
 import type { Context } from "../../globals.ts";
 import { conText, count } from "../../output/output.ts";
 import { confirmSpending } from "../job/confirm.ts";
@@ -33,7 +34,7 @@ export class AgainQuestions {
   async #ask({ step, job, tasks, paid }: GoneOutputs): Promise<void> {
     const which = `the outputs of ${tasks} of its ${count(Number(job.spec.taskCount), "task")}`;
     const what = `step ${step + 1}, ${this.#names[step]}: ${which} are needed, and gone from storage`;
-    this.#context.out.note(`${what}; running these again costs about ${conText(paid)}`);
+    this.#context.out.note(`${what}; running these again costs about ${roughCon(paid)}`);
     const question = `Run ${count(tasks, "task")} again, within the budget of ${conText(this.#budget)}?`;
     await confirmSpending(this.#context, question);
     this.#open--;

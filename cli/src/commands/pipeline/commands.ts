@@ -3,21 +3,21 @@ import type { Command } from "commander";
 import type { Context } from "../../globals.ts";
 import { amount } from "../job/options.ts";
 
-const FILE = "file that says what follows what (docs/guides/jobs.md)";
+const FILE = "pipeline file in TOML (see docs/guides/pipelines.md)";
 
 /** Adds `conun pipeline`: jobs that follow jobs. */
 export function addPipelineCommands(program: Command, act: Actions<Context>): void {
-  const group = program.command("pipeline").description("jobs whose inputs are outputs of other jobs");
+  const group = program.command("pipeline").description("run jobs whose inputs are the outputs of other jobs");
   group
     .command("run")
-    .description("run all steps, or go on where they stopped, and write what the last one gives")
+    .description("run or resume all steps, and write the results of the last one")
     .argument("<file>", FILE)
-    .option("--budget <con>", "most that all steps may cost together, in CON; what the file says, else 5", amount)
-    .option("--out <folder>", "where results are written; what the file says")
+    .option("--budget <con>", "maximum cost of all steps together, in CON (default: the file's budget, or 5)", amount)
+    .option("--out <folder>", "folder for the results (default: as in the file)")
     .action(act(async () => (await import("./run.ts")).runCommand));
   group
     .command("explain")
-    .description("say where each step stands, what it cost, and which tasks failed")
+    .description("show each step's status, cost and failed tasks")
     .argument("<file>", FILE)
     .action(act(async () => (await import("./explain.ts")).explainCommand));
 }

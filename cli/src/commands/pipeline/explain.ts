@@ -1,8 +1,9 @@
 import { type Job, progressOf } from "@conun/sdk";
+import { roughCon } from "@conun/worker-node/cli";
 import { connect } from "../../connect.ts";
 import type { Context } from "../../globals.ts";
 import { COMMAND } from "../../name.ts";
-import { type Columns, conText, table } from "../../output/output.ts";
+import { type Columns, table } from "../../output/output.ts";
 import { withReposted } from "../job/reposts.ts";
 import { outcome } from "../job/results.ts";
 import { readPipeline } from "./file.ts";
@@ -65,5 +66,5 @@ const COLUMNS: Columns<Step> = {
   job: ({ jobId }) => jobId,
   tasks: ({ settled, tasks }) => `${settled}/${tasks}`,
   failed: ({ failed }) => failed.length,
-  spent: ({ spent }) => conText(spent),
+  spent: ({ spent }) => roughCon(spent),
 };

@@ -1,6 +1,7 @@
 import { join } from "node:path";
 import { ConunError, con, exitCode, type LoadedProgram, type PipelineStage } from "@conun/sdk";
 import type { Conun } from "@conun/sdk/node";
+import { roughCon } from "@conun/worker-node/cli";
 import { connect } from "../../connect.ts";
 import { cliError } from "../../errors.ts";
 import type { Context } from "../../globals.ts";
@@ -15,6 +16,7 @@ import { folderOf } from "../job/map.ts";
 import { showMeasuring } from "../job/measuring.ts";
 import { rememberNames } from "../job/names.ts";
 import { loadTold } from "../job/preparing.ts";
+import { QUORUM_WARNING } from "../job/warnings.ts";
 import { lastWindowEnd } from "../job/window.ts";
 import { AgainQuestions } from "./again.ts";
 import { moveEarlier, requireRoom } from "./earlier.ts";
@@ -48,6 +50,10 @@ export async function runCommand(
     for (const { folder } of endsOf(steps, target)) if (folder !== undefined) await requireRoom(folder);
     await using conun = await connect(context, { signer: "required" });
     const what = `${count(steps.length, "step")} on ${count(inputs.count, "input")} for at most ${conText(budget)}`;
+    const quorumSteps = steps.flatMap(({ resolver }, step) => (resolver === "votes" ? [step + 1] : []));
+    if (quorumSteps.length > 0) {
+      out.note(`warning: ${quorumSteps.length === 1 ? "step" : "steps"} ${quorumSteps.join(", ")}: ${QUORUM_WARNING}`);
+    }
     if (context.dryRun) {
       out.result(
         { ok: true, dryRun: true, steps: names, inputs: inputs.count, budget },
@@ -64,11 +70,11 @@ export async function runCommand(
     let [all, missed] = [0n, 0];
     for (const [step, { job, spent, leftOut }] of [...stages].sort(([a], [b]) => a - b)) {
       const without = leftOut === 0 ? "" : `; without ${count(leftOut, "output")} of steps above, where tasks failed`;
-      out.note(`step ${step + 1}: job ${job.id}, ${conText(spent)}${without}`);
+      out.note(`step ${step + 1}: job ${job.id}, ${roughCon(spent)}${without}`);
       all += spent;
       missed += leftOut;
     }
-    if (stages.size > 1) out.note(`all steps: ${conText(all)}`);
+    if (stages.size > 1) out.note(`all steps: ${roughCon(all)}`);
     await writeEnds(context, conun, pipeline, stages, { out: target, isWhole: missed === 0, spent: all });
     if (stopped !== undefined) throw stopped;
     if (missed > 0) {
@@ -186,7 +192,7 @@ async function writeEnds(
   const [only] = collected;
   // What one job of several has cost would be taken for the whole.
   const unbilled = ({ rows }: Collected) => rows.filter(([name]) => name !== "spent" && name !== "refunded");
-  const bill: Row = ["spent", `${conText(spent)}${stages.size > 1 ? ` for all ${stages.size} steps` : ""}`];
+  const bill: Row = ["spent", `${roughCon(spent)}${stages.size > 1 ? ` for all ${stages.size} steps` : ""}`];
   if (only !== undefined && ends.length === 1) {
     context.out.result({ ...only.value, ok, totalSpent: spent }, pairs([...unbilled(only), bill]));
   } else {

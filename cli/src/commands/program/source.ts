@@ -10,7 +10,7 @@ import { following } from "./following.ts";
 
 /** What a program argument may be. */
 export const PROGRAM =
-  "a .wasm file; a script: .js, .ts, .py, .rb; a file or folder in C or C++; or a name of `program list`";
+  "a .wasm file, a script (.js, .ts, .py, .rb), a C or C++ file or folder, or a name from `program list`";
 
 /** Names of sources that only their own compilers make programs of. */
 const SOURCES = /\.(rs|go|zig)$/i;
@@ -28,12 +28,13 @@ export interface SourceOptions {
 /** Adds the options of commands that take a program. */
 export function addSourceOptions(command: Command): Command {
   return command
-    .option("--files <folder>", "files that the program finds below /data; it may be one file")
-    .option("--no-snapshot", "have each task of a script start its engine, and import, by itself")
+    .option("--files <folder>", "folder or file that the program can read under /data")
+    .option("--no-snapshot", "start the script engine and run imports in every task, instead of using a snapshot")
     .addOption(
-      new Option("--lang <language>", "language of a script whose name does not tell; it may be given as text").choices(
-        LANGUAGES,
-      ),
+      new Option(
+        "--lang <language>",
+        "language of a script without a known extension; the script can then be given as text",
+      ).choices(LANGUAGES),
     );
 }
 

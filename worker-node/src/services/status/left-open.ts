@@ -1,5 +1,4 @@
-import { formatCon } from "@conun/sdk";
-import { count } from "../../cli/amounts.ts";
+import { count, roughAmount } from "../../cli/amounts.ts";
 import { timeText } from "../../cli/output.ts";
 import type { WorkerStatus } from "./worker-status.ts";
 
@@ -84,7 +83,7 @@ const firstDue = (owed: readonly Owed[]): number =>
 function inTime(owed: readonly Owed[], today: number, besides = ""): string {
   const due = Math.floor(firstDue(owed));
   const bonds = bondsOf(owed);
-  const loss = bonds === 0n ? "bonds" : `up to ${formatCon(bonds)} CON${besides}`;
+  const loss = bonds === 0n ? "bonds" : `up to ${roughAmount(bonds, "up")} CON${besides}`;
   return `${due > today ? `before ${timeText(due)}` : "at once"}, or ${loss} can be lost`;
 }
 
@@ -94,5 +93,5 @@ export function ranOut({ late = [] }: Pick<WorkerStatus, "late">, since = 0): st
   if (lost.length === 0) return undefined;
   const sum = lost.reduce((total, { slashed }) => total + BigInt(slashed), 0n);
   const batches = lost.length === 1 ? "1 batch" : `${lost.length} batches`;
-  return `${batches} ran out of time, and ${formatCon(sum)} CON of the bonds are lost: the machine slept, or was too slow`;
+  return `${batches} ran out of time, and ${roughAmount(sum)} CON of the bonds are lost: the machine slept, or was too slow`;
 }

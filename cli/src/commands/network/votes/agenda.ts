@@ -1,9 +1,10 @@
 import { type Agenda, readAgenda, sendToMembers } from "@conun/network-node";
 import { getBalance, NOBODY } from "@conun/sdk";
 import { quorumOf } from "@conun/sdk/members";
+import { roughCon } from "@conun/worker-node/cli";
 import { cliError } from "../../../errors.ts";
 import type { Context } from "../../../globals.ts";
-import { conText, count, table, timeText } from "../../../output/output.ts";
+import { count, table, timeText } from "../../../output/output.ts";
 import { lineOf } from "../../economy/act.ts";
 import type { MemberOption } from "../member-option.ts";
 import { agreeLine, cast, shortId } from "./cast.ts";
@@ -43,7 +44,7 @@ export async function membersCommand(context: Context, options: MemberOption): P
       address: ({ url }) => lineOf(url),
       account: ({ account }) => account,
     }),
-    `${count(members.length, "member")}, of which ${mayFail || "none"} may fail. Together they have ${conText(common)}.`,
+    `${count(members.length, "member")}, of which ${mayFail || "none"} may fail. Together they have ${roughCon(common, "down")}.`,
     ...members.filter(({ isLeaving }) => isLeaving).map(({ name }) => `${lineOf(name)} is to leave, but ${waiting}.`),
     ...invitations.map(({ account, replaces, until }) => {
       const seat = replaces === NOBODY ? "" : ` to the seat of ${nameOf(voter, replaces)}`;

@@ -16,61 +16,69 @@ export function addVoteCommands(group: Command, act: Actions<Context>): void {
   const [seats, calls, agenda] = [() => import("./seats.ts"), () => import("./calls.ts"), () => import("./agenda.ts")];
   group
     .command("join")
-    .description("write the folder of a new member of a network that runs")
-    .argument("<url>", "address of any member")
-    .option("--name <name>", "what the new member is called; asked for")
-    .option("--country <code>", "where it stands, such as KR; asked for")
-    .option("--host <host>", "where the others reach it: a name, or an IPv4 address; asked for")
-    .option("--port <n>", "the first of its ten ports; 8600", whole(1024, 65000))
-    .option("--folder <folder>", "what is written; its name")
+    .description("create the folder of a new validator for a running network")
+    .argument("<url>", "URL of any validator")
+    .option("--name <name>", "name of the new validator (prompted if omitted)")
+    .option("--country <code>", "its country, such as KR (prompted if omitted)")
+    .option("--host <host>", "host name or IPv4 address at which the others reach it (prompted if omitted)")
+    .option("--port <n>", "first of its ten ports (default: 8600)", whole(1024, 65000))
+    .option("--folder <folder>", "folder to write (default: the validator's name)")
     .action(act(async () => (await import("../join.ts")).joinCommand));
   memberCommand(group, "members")
-    .description("show seats, invitations and open motions")
+    .description("list validators, invitations and open motions")
     .action(act(async () => (await agenda()).membersCommand));
   memberCommand(group, "add")
-    .description("vote to give a newcomer a seat")
-    .argument("<account>", "its account, as `network join` prints it")
+    .description("vote to add a validator")
+    .argument("<account>", "the validator's account, as printed by `network join`")
     .action(act(async () => (await seats()).addCommand));
   memberCommand(group, "remove")
-    .description("vote a member out, or to end an invitation")
-    .argument("<name>", "its name, or its account")
+    .description("vote to remove a validator or cancel an invitation")
+    .argument("<name>", "the validator's name or account")
     .action(act(async () => (await seats()).removeCommand));
   memberCommand(group, "replace")
-    .description("vote to give a member's seat to new keys")
-    .argument("<name>", "its name, or its account")
-    .argument("<account>", "the new account, as `network join` prints it")
+    .description("vote to replace a validator's keys")
+    .argument("<name>", "the validator's name or account")
+    .argument("<account>", "the new account, as printed by `network join`")
     .action(act(async () => (await seats()).replaceCommand));
   memberCommand(group, "leave")
-    .description("give up this member's seat")
+    .description("remove this validator from the validator set")
     .action(act(async () => (await seats()).leaveCommand));
   memberCommand(group, "pay")
-    .description("vote to pay out of the members' common CON")
-    .argument("<address>", "who is paid")
-    .argument("<con>", "how much", amount)
-    .option("--again", "although the same payment was made lately")
+    .description("vote to pay from the validators' shared CON")
+    .argument("<address>", "recipient's address")
+    .argument("<con>", "amount in CON", amount)
+    .option("--again", "pay even if the same payment was made recently")
     .action(act(async () => (await calls()).payCommand));
   memberCommand(group, "terms")
-    .description("show the market's terms, or vote to change them for jobs that are posted later")
-    .option("--requester-fee <percent>", "on top of what workers earn; 5 at most", percent)
-    .option("--provider-fee <percent>", "off what workers earn; 5 at most, and twice the requester's", percent)
-    .option("--expiry-floor <con>", "least penalty for a claim that expires; 1000 at most", amount)
-    .option("--expiry-rate <percent>", "that penalty for each day, of the budget that was held; 100 at most", percent)
+    .description("show the market's terms, or vote to change them for future jobs")
+    .option("--requester-fee <percent>", "fee added to workers' earnings; at most 5", percent)
+    .option(
+      "--provider-fee <percent>",
+      "fee deducted from workers' earnings; at most 5, and at most twice the requester fee",
+      percent,
+    )
+    .option("--expiry-floor <con>", "minimum penalty for an expired claim; at most 1000", amount)
+    .option(
+      "--expiry-rate <percent>",
+      "daily penalty for an expired claim, as a share of the reserved budget; at most 100",
+      percent,
+    )
     .action(act(async () => (await calls()).termsCommand));
-  const resolver = group.command("resolver").description("vote on the games that judge results");
+  const resolver = group.command("resolver").description("vote on dispute resolvers");
   memberCommand(resolver, "add")
-    .description("vote to let a game judge")
-    .argument("<game>", "its address")
+    .description("vote to enable a dispute resolver")
+    .argument("<game>", "address of the dispute resolver")
     .action(act(async () => (await calls()).addResolverCommand));
   memberCommand(resolver, "disable")
-    .description("vote to give a game no new work, for good")
-    .argument("<game>", "its address")
+    .description("vote to disable a dispute resolver permanently for new work")
+    .argument("<game>", "address of the dispute resolver")
     .action(act(async () => (await calls()).disableResolverCommand));
   memberCommand(group, "agree")
-    .description("show what an open motion does, and vote for it")
-    .argument("<id>", "as `network members` shows it")
+    .description("show an open motion and vote for it")
+    .argument("<id>", "motion id, as shown by `network members`")
     .action(act(async () => (await agenda()).agreeCommand));
   memberCommand(group, "withdraw")
-    .description("take back this member's vote")
-    .argument("[id]", "for which motion, if it has voted for several")
+    .description("withdraw this validator's vote")
+    .argument("[id]", "motion id, if the validator has voted for several")
     .action(act(async () => (await agenda()).withdrawCommand));
 }

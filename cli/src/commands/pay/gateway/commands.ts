@@ -14,36 +14,43 @@ function upTo(most: number): (text: string) => number {
 export function addGatewayCommands(program: Command, pay: Command, act: Actions<Context>): void {
   program
     .command("gateway")
-    .description("sell computing by one HTTP call, for x402 payments, until ctrl-C")
-    .option("--program <name=file>", "a program to offer; repeat it for several (default: primes)", collect)
-    .option("--no-sent-programs", "run no programs that requests bring along")
-    .option("--margin <percent>", "what is added to the costs", upTo(10_000), 20)
+    .description("run an HTTP gateway that sells computation for x402 payments, until ctrl-C")
+    .option("--program <name=file>", "a program to offer (repeatable; default: primes)", collect)
+    .option("--no-sent-programs", "reject programs sent with requests")
+    .option("--margin <percent>", "margin added to the cost", upTo(10_000), 20)
     .option(
       "--stablecoin <address[=rate]>",
-      "a token to take beside CON, with what a CON is worth in it, else the network's price in USD; repeat it for several",
+      "a token to accept besides CON, with the price of one CON in it (repeatable; default rate: the network's price in USD)",
       collect,
     )
-    .option("--check <share>", "share of the tasks that is computed again here, 0 to 1 (default: 0.02)", upTo(1))
-    .option("--capacity <n>", "paid requests at once; further ones are told to come back", whole(1, 10_000), 256)
+    .option("--check <share>", "fraction of tasks to recompute here as spot checks, 0 to 1 (default: 0.02)", upTo(1))
+    .option(
+      "--capacity <n>",
+      "maximum concurrent paid requests; further clients are asked to retry",
+      whole(1, 10_000),
+      256,
+    )
     .option("--host <address>", "address to listen on", "127.0.0.1")
     .option("--port <n>", "HTTP port", whole(0, 65535), GATEWAY_PORT)
-    .option("--data-dir <folder>", "where its books are kept")
+    .option("--data-dir <folder>", "folder for the gateway's records")
     .action(act(async () => (await import("./gateway.ts")).gatewayCommand));
 
   const schemes = ["batch-settlement", "exact", "auth-capture"];
   pay
     .command("fetch")
-    .description("fetch an address, and pay what it asks for by x402; the answer goes to standard output")
-    .argument("<url>", "an http(s) address")
-    .option("--method <method>", "of HTTP (default: GET, with --data POST)")
+    .description("fetch a URL, pay its x402 price, and write the response to standard output")
+    .argument("<url>", "an http(s) URL")
+    .option("--method <method>", "HTTP method (default: GET, or POST with --data)")
     .option(
       "--data <text>",
-      "the body, sent as JSON unless a header says otherwise; @FILE reads a file, @- standard input",
+      "request body, sent as JSON unless a header says otherwise; @FILE reads a file, @- reads standard input",
     )
-    .option("--header <line>", 'such as "Accept: text/plain"; repeat it for several', collect)
-    .option("--max <amount>", "pay no more for the request, and deposit no more than five times that; --yes needs it")
-    .option("--token <address>", "what to pay in (default: CON)")
-    .addOption(new Option("--scheme <scheme>", "how to pay (default: the first of these that can)").choices(schemes))
-    .option("--refund", "buy nothing: ask this request's seller for what is left in the channel with it")
+    .option("--header <line>", 'request header, such as "Accept: text/plain" (repeatable)', collect)
+    .option("--max <amount>", "maximum price of the request; a deposit is at most five times this; required with --yes")
+    .option("--token <address>", "token to pay with (default: CON)")
+    .addOption(
+      new Option("--scheme <scheme>", "payment scheme (default: the first of these that works)").choices(schemes),
+    )
+    .option("--refund", "buy nothing; ask this URL's seller to refund the rest of your payment channel")
     .action(act(async () => (await import("./fetch.ts")).payFetchCommand));
 }

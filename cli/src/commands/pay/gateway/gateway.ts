@@ -1,9 +1,9 @@
 import { join } from "node:path";
 import { type Earnings, startGateway } from "@conun/pay-node";
-import { address, formatCon, type NamedProgram } from "@conun/sdk";
+import { address, type NamedProgram } from "@conun/sdk";
 import { conunPaths } from "@conun/sdk/node";
 import { formatAmount } from "@conun/sdk/pay";
-import { untilAborted } from "@conun/worker-node/cli";
+import { roughAmount, untilAborted } from "@conun/worker-node/cli";
 import { connectionOf } from "../../../connect.ts";
 import { cliError } from "../../../errors.ts";
 import type { Context } from "../../../globals.ts";
@@ -72,8 +72,8 @@ export async function gatewayCommand(context: Context, options: Options): Promis
 function earningsText({ tokens, gas, settled, open, earned }: Earnings): string {
   const sales = tokens.reduce((sum, one) => sum + one.sales, 0);
   const taken = tokens.map(({ token, amount }) => `${formatAmount(amount, token)} ${token.symbol}`).join(" and ");
-  const jobs = `${settled.jobs} settled jobs cost ${formatCon(settled.spent)} CON, ${open.jobs} are open`;
-  return `earned ${formatCon(earned)} CON: ${sales} sales brought ${taken}; ${jobs}; gas took ${formatCon(gas)} coins`;
+  const jobs = `${settled.jobs} settled jobs cost ${roughAmount(settled.spent)} CON, ${open.jobs} are open`;
+  return `earned ${roughAmount(earned)} CON: ${sales} sales brought ${taken}; ${jobs}; gas took ${roughAmount(gas)} coins`;
 }
 
 function stablecoinOf(text: string) {

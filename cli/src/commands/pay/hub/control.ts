@@ -1,6 +1,6 @@
-import { type Client, formatCon } from "@conun/sdk";
+import type { Client } from "@conun/sdk";
 import { getPayToken, HubAccount, type HubStatus } from "@conun/sdk/pay";
-import { coinName } from "@conun/worker-node/cli";
+import { coinName, roughAmount } from "@conun/worker-node/cli";
 import type { Context } from "../../../globals.ts";
 import { count, pairs, type Row, timeText } from "../../../output/output.ts";
 import { idOf, lineOf } from "../../economy/act.ts";
@@ -63,7 +63,7 @@ export async function statusRows(client: Client, status: HubStatus): Promise<Row
     ["account", status.address],
     ["state", windingDown ? ending : `open; it pays merchants next at ${timeText(status.settlesAt)}`],
     ["serves", `${count(purses, "purse")} and ${count(tills.length, "till")}; ${count(payments, "payment")} so far`],
-    ["gas", `${formatCon(status.coins)} ${coinName(client.deployment)}`],
+    ["gas", `${roughAmount(status.coins, "down")} ${coinName(client.deployment)}`],
     ...(await Promise.all(money)).flat(),
     ...status.problems.map((problem): Row => ["problem", lineOf(problem)]),
   ];

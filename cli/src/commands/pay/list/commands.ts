@@ -3,73 +3,82 @@ import { type Command, Option } from "commander";
 import type { Context } from "../../../globals.ts";
 import { addressIn, whole } from "../../job/options.ts";
 
-const LIST = "a row's code or link, a list's id, or its file";
-const TOKEN = "address of a stablecoin; default: CON";
+const LIST = "a row's claim code or link, a list id, or a list file";
+const TOKEN = "address of a stablecoin (default: CON)";
 
 /** Adds `conun pay list`. */
 export function addListCommands(pay: Command, act: Actions<Context>): void {
   const list = pay
     .command("list")
-    .description("pay a table of addresses and amounts by one transaction, and be paid so");
+    .description("send and claim bulk payouts: one transaction pays a table of addresses and amounts");
   list
     .command("send")
-    .description("check a table, say what it pays, ask, and pay it; the same command again pays nothing")
-    .argument("<table>", "CSV with the columns address, amount and perhaps message; 100,000 rows at most")
+    .description("validate a table, show its total, and pay it after confirmation; repeating the command pays nothing")
+    .argument("<table>", "CSV with the columns address, amount and optionally message; at most 100,000 rows")
     .option("--token <address>", TOKEN, addressIn)
     .option(
       "--key <text>",
-      "each key pays once, so a new one pays the same table again; default: its addresses and amounts",
+      "idempotency key; a new key pays the same table again (default: derived from its addresses and amounts)",
     )
-    .option("--days <n>", "time to claim, after which you may take the rest back; 90", whole(1, 365))
-    .option("--address-column <name>", "the column with addresses or pay codes; found by its name")
-    .option("--amount-column <name>", "the column with amounts; found by its name")
-    .option("--message-column <name>", 'the column with messages; the one called "message"')
+    .option("--days <n>", "claim period, after which you can reclaim the rest (default: 90)", whole(1, 365))
+    .option("--address-column <name>", "column with addresses or pay codes (default: detected by name)")
+    .option("--amount-column <name>", "column with amounts (default: detected by name)")
+    .option("--message-column <name>", 'column with messages (default: the column named "message")')
     .addOption(new Option("--no-messages", "send no messages").conflicts("messageColumn"))
     .addOption(
-      new Option("--decimal <mark>", "what begins the decimals, where 1,250 leaves a doubt").choices([
+      new Option("--decimal <mark>", "decimal separator, for ambiguous amounts such as 1,250").choices([
         "point",
         "comma",
       ]),
     )
-    .option("--allow-repeats", "pay each row of an address that has several")
-    .option("--header-line <n>", "line that names the columns; the first one below titles", whole(1, 1_000_000))
-    .option("--encoding <name>", "of the table, such as cp949 or cp1252; UTF-8, or what its byte order mark says")
-    .option("--app <url>", "address of the web app: each receiver gets a link to it beside its code")
-    .option("--out <folder>", "where the list's file and the receivers' codes are written; beside the table")
+    .option("--allow-repeats", "allow several rows for the same address, and pay each")
+    .option(
+      "--header-line <n>",
+      "line number of the header (default: the first line below any titles)",
+      whole(1, 1_000_000),
+    )
+    .option(
+      "--encoding <name>",
+      "encoding of the table, such as cp949 or cp1252 (default: UTF-8, or as its byte order mark indicates)",
+    )
+    .option("--app <url>", "URL of the web app; each recipient gets a link to it with the claim code")
+    .option("--out <folder>", "folder for the list file and the claim codes (default: next to the table)")
     .action(act(async () => (await import("./send.ts")).listSend));
   list
     .command("show")
-    .description("say how a list stands, or a row with its message; without one, list those that the account has paid")
+    .description(
+      "show a list's status, or one row with its message; without an argument, show the lists that the account has paid",
+    )
     .argument("[list]", LIST)
     .action(act(async () => (await import("./show.ts")).listShow));
   list
     .command("inbox")
-    .description("find what lists pay the account, and read their messages")
-    .option("--address <address>", "another account, without its messages", addressIn)
-    .option("--days <n>", "how far to look back; 365", whole(1, 3650))
+    .description("find payouts to the account and read their messages")
+    .option("--address <address>", "look up another account, without its messages", addressIn)
+    .option("--days <n>", "how many days to look back (default: 365)", whole(1, 3650))
     .action(act(async () => (await import("./inbox.ts")).listInbox));
   list
     .command("claim")
-    .description("send rows their money: the one that a code names, else the account's own; anyone may")
-    .argument("[list]", `${LIST}; default: all that pay the account`)
-    .option("--all", "all rows of the list that are not claimed, 64 in a transaction, at your cost")
-    .option("--address <address>", "the rows of another account", addressIn)
+    .description("claim the row that a code identifies, or else the account's own rows; anyone can call this")
+    .argument("[list]", `${LIST} (default: all lists that pay the account)`)
+    .option("--all", "claim all unclaimed rows of the list, 64 per transaction, at your expense")
+    .option("--address <address>", "claim another account's rows", addressIn)
     .option("--token <address>", `without a list: ${TOKEN}`, addressIn)
-    .addOption(new Option("--hub <url>", "a hub that sends the claim and pays its gas").conflicts("all"))
+    .addOption(new Option("--hub <url>", "payment hub that submits the claim and pays its gas").conflicts("all"))
     .action(act(async () => (await import("./claim.ts")).listClaim));
   list
     .command("keep")
-    .description("store a list's rows again, where storage would drop them before its end, or in another storage")
+    .description("store a list's rows again, before storage drops them or in another storage service")
     .argument("<list>", LIST)
-    .option("--watch", "stay, and do so in time until the list is over")
+    .option("--watch", "keep running, and renew storage until the list expires")
     .action(act(async () => (await import("./keep.ts")).listKeep));
   list
     .command("reclaim")
-    .description("take back what nobody has claimed of a list that is over")
+    .description("reclaim the unclaimed funds of an expired list")
     .argument("<list>", LIST)
     .action(act(async () => (await import("./reclaim.ts")).listReclaim));
   list
     .command("code")
-    .description("say the account's pay code: in place of its address, it lets payers write to it")
+    .description("print the account's pay code; payers use it instead of the address to send messages")
     .action(act(async () => (await import("./inbox.ts")).listCode));
 }

@@ -6,36 +6,33 @@ import type { Context } from "../../../globals.ts";
 export function addShopCommands(pay: Command, act: Actions<Context>): void {
   pay
     .command("shop")
-    .description("sell files, tickets and goods on the web, until ctrl-C")
-    .argument("<file>", "says what is sold, in TOML")
-    .option("--example", "sell nothing: write an example to the file, and an article beside it")
-    .option("--app <url>", "address of the web app; with it, people can pay with a purse")
-    .option("--hub <url>", "the hub at which the shop is a till; default: the network's")
-    .option("--url <url>", "where the public reaches the shop, if that is a proxy")
+    .description("run a web shop for files, tickets and goods, until ctrl-C")
+    .argument("<file>", "TOML file that lists the items for sale")
+    .option("--example", "write an example shop file and a sample article, then exit")
+    .option("--app <url>", "URL of the web app; lets customers pay from a payment channel")
+    .option("--hub <url>", "payment hub at which the shop acts as a POS terminal (default: the network's)")
+    .option("--url <url>", "public URL of the shop, if it is behind a proxy")
     .option("--host <address>", "address to listen on", "127.0.0.1")
     .option("--port <n>", "HTTP port", whole(0, 65535), 8404)
-    .option("--data-dir <folder>", "where its books are kept")
+    .option("--data-dir <folder>", "folder for the shop's records")
     .action(act(async () => (await import("./shop.ts")).shopCommand));
 
-  const orders = pay.command("orders").description("see to the orders of a shop that runs on this machine");
+  const orders = pay.command("orders").description("manage the orders of a shop that runs on this machine");
   const add = (name: string, description: string): Command =>
-    orders
-      .command(name)
-      .description(description)
-      .option("--shop <file>", "the file that the shop runs with", "shop.toml");
-  const number = ["<order>", "its number", whole(1, Number.MAX_SAFE_INTEGER)] as const;
-  add("list", "list the orders that wait for you")
-    .option("--all", "all that were paid, files and tickets too")
+    orders.command(name).description(description).option("--shop <file>", "the shop's TOML file", "shop.toml");
+  const number = ["<order>", "order number", whole(1, Number.MAX_SAFE_INTEGER)] as const;
+  add("list", "list orders that need action")
+    .option("--all", "list all paid orders, including files and tickets")
     .action(act(async () => (await import("./orders.ts")).listOrders));
-  add("capture", "take the money of goods out of the escrow; then ship them")
+  add("capture", "capture the escrowed payment for goods, before you ship them")
     .argument(...number)
     .action(act(async () => (await import("./orders.ts")).captureOrder));
-  add("void", "cancel goods that are not captured, and give all their money back")
+  add("void", "cancel an uncaptured order for goods and refund it in full")
     .argument(...number)
     .action(act(async () => (await import("./orders.ts")).voidOrder));
-  add("refund", "pay an order back, once; any refund, also of a part, ends its file or ticket")
+  add("refund", "refund an order, once; even a partial refund revokes its file or ticket")
     .argument(...number)
-    .option("--amount <amount>", "a part of the price; default: all")
+    .option("--amount <amount>", "amount to refund (default: the full price)")
     .action(act(async () => (await import("./orders.ts")).refundOrder));
   add("refunded", "print the list of refunded tickets, for `conun pay door --refunded`").action(
     act(async () => (await import("./orders.ts")).refundedTickets),
@@ -43,11 +40,11 @@ export function addShopCommands(pay: Command, act: Actions<Context>): void {
 
   pay
     .command("door")
-    .description("check tickets without a connection, a code in each line of standard input, and let each in once")
+    .description("check tickets offline, one code per line of standard input, and admit each once")
     .requiredOption("--key <key>", "the shop's public ticket key")
-    .requiredOption("--event <id>", "the event, as the shop's file calls it")
-    .option("--door <name>", "this door, which no other machine may be", "main")
-    .option("--refunded <file>", "the list of refunded tickets; it is read again when it changes")
-    .option("--data-dir <folder>", "where it remembers who came in")
+    .requiredOption("--event <id>", "event id, as in the shop's file")
+    .option("--door <name>", "name of this door; no other machine may use the same name", "main")
+    .option("--refunded <file>", "list of refunded tickets; reloaded when it changes")
+    .option("--data-dir <folder>", "folder for the record of admitted tickets")
     .action(act(async () => (await import("./door.ts")).doorCommand));
 }

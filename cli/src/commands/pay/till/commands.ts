@@ -2,74 +2,82 @@ import { type Actions, whole } from "@conun/worker-node/cli";
 import type { Command } from "commander";
 import type { Context } from "../../../globals.ts";
 
-const AMOUNT = "like 3.5, in the till's token";
-const TEXT = "what is sold: one line of 120 bytes at most";
-const APP = "address of the web app, in which the link opens";
-const AT_ONCE = "do not look for the network first, which takes a while without a connection";
-const OFFLINE = "ask nobody: tell what this machine knows";
+const AMOUNT = "amount in the terminal's token, such as 3.5";
+const TEXT = "description of the sale: one line of at most 120 bytes";
+const APP = "URL of the web app that opens the link";
+const AT_ONCE = "skip the network lookup, which is slow without a connection";
+const OFFLINE = "use only local data, without contacting the network";
 
 /** Adds `conun pay till`. */
 export function addTillCommands(pay: Command, act: Actions<Context>): void {
-  const till = pay.command("till").description("take payments as a merchant");
+  const till = pay.command("till").description("accept payments with a POS terminal");
   const command = (name: string, description: string): Command =>
     till
       .command(name)
       .description(description)
-      .option("--till <file>", "the till's key and books (default: one for each network in the data folder)")
-      .option("--hub <url>", "address of its hub (default: the one that it knows; for a new till the network's)");
+      .option("--till <file>", "file with the terminal's key and records (default: one per network in the data folder)")
+      .option(
+        "--hub <url>",
+        "URL of the payment hub (default: the terminal's hub, or the network's for a new terminal)",
+      );
 
-  command("open", "make this machine a till that pays to the wallet, which signs once and needs no coins")
-    .option("--name <text>", "what customers read beside the wallet's address; 48 bytes at most")
-    .option("--token <address>", "a stablecoin that it takes in place of CON")
+  command(
+    "open",
+    "set up this machine as a POS terminal that pays out to the wallet; the wallet signs once and needs no gas",
+  )
+    .option("--name <text>", "name that customers see next to the wallet's address; at most 48 bytes")
+    .option("--token <address>", "stablecoin to accept instead of CON")
     .action(act(async () => (await import("./open.ts")).openCommand));
   till
     .command("approve")
-    .description("let a till on another device sell for the wallet; prints what that device asks for")
-    .argument("<request>", "the code that the new till shows")
+    .description(
+      "authorize a terminal on another device to sell for the wallet, and print the code that the device needs",
+    )
+    .argument("<request>", "the code that the new terminal shows")
     .action(act(async () => (await import("./open.ts")).approveCommand));
-  command("charge", "show an order and wait until it is paid; a phone's code may be typed or scanned meanwhile")
+  command("charge", "show an order and wait for payment; meanwhile you can type or scan a phone's code")
     .argument("<amount>", AMOUNT)
     .argument("[text]", TEXT)
-    .option("--app <url>", `show a link in place of the bare code: the ${APP}`)
-    .option("--seconds <n>", "for how long it can be paid", whole(1, 86_400), 900)
+    .option("--app <url>", `show a link instead of the bare code: the ${APP}`)
+    .option("--seconds <n>", "how long the order can be paid", whole(1, 86_400), 900)
     .option("--offline", AT_ONCE)
-    .option("--no-wait", "print the order and return at once")
+    .option("--no-wait", "print the order and exit")
     .action(act(async () => (await import("./charge.ts")).chargeCommand));
-  command("take", "take the code that a phone shows for an order of this till")
-    .argument("<code>", "a guarantee, which needs no connection, or a payment")
+  command("take", "accept the code that a phone shows for an order of this terminal")
+    .argument("<code>", "a guarantee, which works offline, or a payment")
     .option("--offline", AT_ONCE)
     .action(act(async () => (await import("./charge.ts")).takeCommand));
-  command("link", "make a standing order that many can pay: its link, and a button for a web page")
+  command("link", "create a standing order that many customers can pay, with a link and an HTML button")
     .argument("<amount>", AMOUNT)
     .argument("[text]", TEXT)
     .requiredOption("--app <url>", APP)
-    .option("--days <n>", "for how long it can be paid", whole(1, 3650), 365)
+    .option("--days <n>", "how long the order can be paid", whole(1, 3650), 365)
     .action(act(async () => (await import("./link.ts")).linkCommand));
-  command("watch", "print each sale as it comes, until ctrl-C")
-    .option("--after <number>", "begin behind this sale (default: the last one that it knows)", whole(0, 2 ** 48))
+  command("watch", "print each new sale, until ctrl-C")
+    .option("--after <number>", "start after this sale (default: the last known sale)", whole(0, 2 ** 48))
     .action(act(async () => (await import("./books.ts")).watchCommand));
-  command("status", "say what the till has taken and can still take, and list its last sales")
+  command("status", "show the terminal's takings, remaining capacity and recent sales")
     .option("--offline", OFFLINE)
-    .option("--limit <n>", "so many sales", whole(0, 10_000), 10)
+    .option("--limit <n>", "number of sales to list", whole(0, 10_000), 10)
     .action(act(async () => (await import("./books.ts")).statusCommand));
   command("day", "print a day's sales and refunds as CSV")
-    .argument("[day]", "like 2026-12-24 (default: today)")
-    .option("--time-zone <name>", "like Asia/Seoul (default: this machine's)")
+    .argument("[day]", "date, such as 2026-12-24 (default: today)")
+    .option("--time-zone <name>", "time zone, such as Asia/Seoul (default: this machine's)")
     .option("--offline", OFFLINE)
     .action(act(async () => (await import("./books.ts")).dayCommand));
-  command("refund", "pay a sale back to the customer's wallet: out of takings, else out of the merchant's wallet")
-    .argument("<sale>", "its number, or its id")
-    .option("--amount <amount>", "a part of it (default: all that is left)")
-    .option("--ref <text>", "names this refund, which is paid once; a second one of the same amount needs it")
-    .option("--without-hub", "the wallet sends it, which takes coins for gas")
+  command("refund", "refund a sale to the customer's wallet, from the takings or else from the merchant's wallet")
+    .argument("<sale>", "sale number or id")
+    .option("--amount <amount>", "amount to refund (default: all that is left)")
+    .option("--ref <text>", "idempotency key of the refund; required for a second refund of the same amount")
+    .option("--without-hub", "send the refund from the wallet, which costs gas")
     .action(act(async () => (await import("./refund.ts")).refundCommand));
-  command("export", "print the guarantee of all takings: with it anybody collects them for the merchant")
+  command("export", "print the guarantee for all takings; anyone can use it to collect them for the merchant")
     .option("--offline", OFFLINE)
     .action(act(async () => (await import("./collect.ts")).exportCommand));
-  command("collect", "have the takings paid to the merchant without the hub; any wallet with coins for gas can")
-    .argument("[code]", "what `export` printed (default: this machine's till)")
+  command("collect", "pay out the takings to the merchant without the hub; any wallet with gas can do this")
+    .argument("[code]", "output of `pay till export` (default: this machine's terminal)")
     .action(act(async () => (await import("./collect.ts")).collectCommand));
-  command("close", "end the till for good; the hub pays out its takings").action(
+  command("close", "close the terminal permanently; the hub pays out its takings").action(
     act(async () => (await import("./collect.ts")).closeCommand),
   );
 }
