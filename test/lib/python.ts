@@ -17,8 +17,8 @@ export interface Python {
   module(...args: string[]): Promise<Said>;
   /** Runs files of `python/tests`. */
   tests(pattern: string): Promise<void>;
-  /** Runs the examples of the manual that are marked so. */
-  examples(info: string): Promise<Said[]>;
+  /** Runs the code blocks of a page that are marked so; the page defaults to the Python guide. */
+  examples(info: string, page?: string): Promise<Said[]>;
 }
 
 /** The wheel, installed, and a local network, for the suite around the call; that is skipped without Python 3.11. */
@@ -61,9 +61,9 @@ export function installedPython(): Python {
       const { stderr } = await module("unittest", "discover", "--start-directory", "tests", "--pattern", pattern);
       if (!/^Ran [1-9]/m.test(stderr)) throw new Error(`No test is in ${pattern}.`);
     },
-    async examples(info) {
+    async examples(info, page = "docs/guides/python.md") {
       const said: Said[] = [];
-      for (const { code } of blocksOf("docs/guides/python.md").filter((block) => block.info === info)) {
+      for (const { code } of blocksOf(page).filter((block) => block.info === info)) {
         await writeFile(network.path("examples/example.py"), code);
         said.push(await python(network.path("examples/example.py")));
       }

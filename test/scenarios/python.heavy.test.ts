@@ -20,6 +20,11 @@ describe("the package for Python", function () {
     expect(powers?.stdout.trim().split("\n")).to.have.members(["0 1024", "1 81"]);
   });
 
+  it("runs the README's example", async () => {
+    const [primes] = await python.examples("python run", "README.md");
+    expect(primes?.stdout).to.equal("[4, 25, 168]\n");
+  });
+
   it("maps in a notebook, and refuses before anything is paid", () => python.tests("network_maps.py"));
 
   it("cancels in every way, and the money comes back", () => python.tests("network_cancelling.py"));
