@@ -88,7 +88,7 @@ export interface Pipeline {
  */
 export async function readPipeline(context: Context, path: string): Promise<Pipeline> {
   const fail = (message: string, cause?: unknown): Error =>
-    cliError("CONFIG_INVALID", message, { cause, hint: "Correct it; docs/guides/jobs.md has an example." });
+    cliError("CONFIG_INVALID", message, { cause, hint: "Correct it; docs/guides/pipelines.md has an example." });
   const parsed = fileSchema.safeParse(readToml(path, { mustExist: true, fail }));
   if (!parsed.success) throw fail(`In ${path}: ${problemsOf(parsed.error, keyName).join("; ")}.`);
   const { budget, out, key = "", step: steps, rows, header_line, all_rows, encoding, ...places } = parsed.data;
