@@ -1,4 +1,5 @@
-// Writes the pages of docs/ that are made from the code: `pnpm build:docs`. With `--check` it only says which are out of date.
+// Regenerates the pages of docs/ that come from the code and from bench/results: `pnpm build:docs`. With `--check` it
+// only lists the pages that are out of date.
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { PAGES } from "./docs/pages.ts";
 import { at } from "./lib/workspace.ts";
@@ -8,7 +9,7 @@ for (const { file, make } of PAGES) {
   const wanted = await make();
   const isCurrent = existsSync(at(file)) && readFileSync(at(file), "utf8") === wanted;
   if (isCurrent) continue;
-  process.stdout.write(`${file} ${check ? "is out of date: run `pnpm build:docs`" : "was written anew"}\n`);
+  process.stdout.write(`${file} ${check ? "is out of date: run `pnpm build:docs`" : "was updated"}\n`);
   if (check) process.exitCode = 1;
   else writeFileSync(at(file), wanted);
 }

@@ -16,7 +16,7 @@ describe("pages of the documentation", function () {
   this.timeout(300_000);
 
   for (const { file, make } of PAGES) {
-    it(`${file} says what the code does: else run \`pnpm build:docs\``, async () => {
+    it(`${file} is up to date: if not, run \`pnpm build:docs\``, async () => {
       expect(readFileSync(at(file), "utf8") === (await make())).to.equal(true);
     });
   }

@@ -5,8 +5,11 @@ import { optionsOf } from "../released/types/declarations.ts";
 import { entriesOf } from "../released/types/entries.ts";
 import { heading, type Page } from "./page.ts";
 
-const INTRODUCTION = `The functions, classes and values of \`@conun/sdk\`, by entry and by the folder of their sources. [sdk.md](sdk.md) is the guide.
-Signatures, types and comments are in the reference: \`npx -y pnpm@12 build:site\` makes it with TypeDoc, as \`site/index.html\`.
+const INTRODUCTION = `The functions, classes and constants that \`@conun/sdk\` exports, by entry point and source folder. To get started, read the
+[TypeScript guide](../guides/typescript.md). Signatures and types are under "API reference" on the documentation site, which
+\`npx -y pnpm@12 build:site\` builds in \`site/\`.
+
+Amounts, steps, batch numbers and task counts are \`bigint\`. Amounts are in wei (10^-18 CON) unless stated otherwise.
 `;
 
 /** The names that the SDK exports. */
@@ -27,7 +30,7 @@ export const apiPage: Page = {
       });
       return `## ${name}\n\n${lines.sort().join("")}`;
     });
-    return [heading("Exports of the SDK"), INTRODUCTION, ...sections].join("\n");
+    return [heading("SDK exports"), INTRODUCTION, ...sections].join("\n");
   },
 };
 

@@ -1,5 +1,5 @@
 import type { createProgram } from "@conun/cli";
-import { table } from "./page.ts";
+import { prose, table } from "./page.ts";
 
 type Command = ReturnType<typeof createProgram>;
 type Option = Command["options"][number];
@@ -10,8 +10,8 @@ export function commandsSection(program: Command): string {
   const index = commands.map(({ call, command }) => [`[\`${call}\`](#${anchorOf(call)})`, command.description()]);
   return [
     "## Commands\n",
-    table(["command", "does"], index),
-    "Every command also takes these options:\n",
+    table(["Command", "Description"], index),
+    "Every command also accepts these options:\n",
     optionsTable(program.options),
     ...commands.map(({ call, command }) => commandSection(call, command)),
   ].join("\n");
@@ -40,12 +40,12 @@ function commandSection(call: string, command: Command): string {
   return [
     `### ${call}\n`,
     `\`${usage}\`\n`,
-    `${sentence(command.description())}\n`,
+    `${prose(sentence(command.description()))}\n`,
     ...(described.length === 0
       ? []
       : [
           table(
-            ["argument", "meaning"],
+            ["Argument", "Description"],
             described.map((one) => [`\`${one.name()}\``, one.description]),
           ),
         ]),
@@ -55,7 +55,7 @@ function commandSection(call: string, command: Command): string {
 
 const optionsTable = (options: readonly Option[]): string =>
   table(
-    ["option", "meaning"],
+    ["Option", "Description"],
     options.filter(({ hidden }) => !hidden).map((option) => [`\`${option.flags}\``, meaningOf(option)]),
   );
 

@@ -12,22 +12,22 @@ import { entriesTold } from "./comments.ts";
 import { heading, type Page, table } from "./page.ts";
 
 const EXITS: Readonly<Record<keyof typeof exitCode, string>> = {
-  ok: "it worked",
-  unexpected: "something failed that should not have, or a program ended with a trap or an exit code other than 0",
-  usage: "the call is wrong: arguments, configuration, names",
-  noMatch: "no worker took the work, or no result was accepted",
-  budget: "the money named is not enough",
-  timeout: "time is over",
-  verification: "data does not match what the chain holds",
-  chain: "the chain or a contract refused, or no node answers",
-  storage: "data cannot be stored or fetched",
-  program: "the machine does not run the program",
-  wallet: "keys, passwords, signatures, gas",
-  detached: "the caller stopped waiting; the job goes on",
+  ok: "Success.",
+  unexpected: "An unexpected failure, or a program trapped or exited with a non-zero code.",
+  usage: "Invalid arguments, configuration or names.",
+  noMatch: "No worker took the job, or no result was accepted.",
+  budget: "The budget or amount is too small.",
+  timeout: "A timeout expired.",
+  verification: "Data does not match what is recorded on chain.",
+  chain: "The chain or a contract rejected the request, or no node responded.",
+  storage: "Data could not be stored or fetched.",
+  program: "The virtual machine rejected the program.",
+  wallet: "A problem with a key, password, signature or gas balance.",
+  detached: "The caller stopped waiting. The job continues.",
 };
 
-const INTRODUCTION = `Search this page for the code that you were shown. Codes never change their meaning. With \`--output json\` a command
-prints an error as \`{ "code", "message", "hint", "exitCode", "causes" }\`.
+const INTRODUCTION = `Search this page for your error code. A code never changes its meaning. With \`--output json\`, a command prints an error as
+\`{ "code", "message", "hint", "exitCode", "causes" }\`. For tasks and jobs that fail, see [failures and retries](../guides/failures.md).
 `;
 
 function section(
@@ -40,14 +40,14 @@ function section(
     const code = codeOf(name) === name ? `\`${name}\`` : `\`${codeOf(name)}\`<br>${name}`;
     return [code, String(exit), what, hint];
   });
-  return `## ${title}\n\n${about}\n\n${table(["code", "exit", "when", "what to do"], rows)}`;
+  return `## ${title}\n\n${about}\n\n${table(["Code", "Exit code", "Cause", "What to do"], rows)}`;
 }
 
 /** Why tasks trap: no error, but looked for where errors are. */
 function trapsSection(): string {
   const { entries } = entriesTold("vm/src/trap.ts", "TrapReason");
   const rows = Object.entries(TrapReason).map(([name, code]) => [String(code), `\`${name}\``, entries.get(name) ?? ""]);
-  return `## Traps\n\nA task that traps has a result, and is paid.\n\n${table(["trap", "name", "when"], rows)}`;
+  return `## Traps\n\nA trap is not an error of the market. It is the task's result, and the worker is paid for it.\n\n${table(["Trap", "Name", "Cause"], rows)}`;
 }
 
 export const errorsPage: Page = {
@@ -57,19 +57,19 @@ export const errorsPage: Page = {
     return [
       heading("Errors"),
       INTRODUCTION,
-      `## Exit codes\n\n${table(["exit", "meaning"], exits)}`,
+      `## Exit codes\n\n${table(["Exit code", "Meaning"], exits)}`,
       trapsSection(),
-      section("SDK", "Thrown by `@conun/sdk` and everything that stands on it.", sdkErrors),
-      section("Storage", "Thrown where data is stored or fetched.", storageErrors),
+      section("SDK", "Thrown by `@conun/sdk` and the packages that use it.", sdkErrors),
+      section("Storage", "Thrown when data is stored or fetched.", storageErrors),
       section(
         "Contracts",
-        "Reverts of the contracts, as `ContractError` with `errorName` and `values`.",
+        "Contract reverts, thrown as `ContractError` with `errorName` and `values`.",
         contractErrors,
         contractErrorCode,
       ),
       section(
         "Economy",
-        "Reverts of sale, vaults, fees, research, treasury and votes, once `@conun/sdk/economy` is imported.",
+        "Reverts of the sale, vault, fee, research, treasury and governance contracts. Import `@conun/sdk/economy` to decode them.",
         economyErrors,
         contractErrorCode,
       ),
@@ -80,7 +80,7 @@ export const errorsPage: Page = {
         ...payErrors,
         ...payNodeErrors,
       }),
-      section("Subgraph", "Thrown by what runs the subgraph in a checkout (`dev:graph`).", subgraphErrors),
+      section("Subgraph", "Thrown by `dev:graph`, which runs the subgraph in a checkout.", subgraphErrors),
     ].join("\n");
   },
 };

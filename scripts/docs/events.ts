@@ -5,17 +5,31 @@ import { at, ROOT } from "../lib/workspace.ts";
 import { heading, type Page, table } from "./page.ts";
 
 const CONTRACTS: readonly (readonly [name: string, about: string, abi: readonly AbiItem[]])[] = [
-  ["JobMarket", "Jobs, their batches and their money; governance of the market.", jobMarketAbi],
-  ["WorkerRegistry", "Stake, operators, slashes.", workerRegistryAbi],
-  ["DisputeGame", "Challenges, games and data requests.", disputeGameAbi],
+  ["JobMarket", "Jobs, batches, payments and market governance.", jobMarketAbi],
+  ["WorkerRegistry", "Stake, operators and slashing.", workerRegistryAbi],
+  ["DisputeGame", "Challenges, disputes and data requests.", disputeGameAbi],
 ];
 
 /** Events of standards that the contracts follow. */
 const STANDARD = new Set(["EIP712DomainChanged"]);
 
-const INTRODUCTION = `What the contracts tell. *Indexed* parameters can be filtered by. \`eventTopics\` of \`@conun/contracts\` has the topics,
-\`getMarketEvents\` and \`watchMarketEvents\` of \`@conun/sdk\` read events and survive reorganisations. The token's events are
-those of ERC-20, ERC-5267 and ERC-5805, the timelock's those of OpenZeppelin's \`TimelockController\`.
+const INTRODUCTION = `The events that the market's contracts emit. Parameters in *italics* are indexed, so you can filter by them. \`eventTopics\` in
+\`@conun/contracts\` lists the topics. \`getMarketEvents\` and \`watchMarketEvents\` in \`@conun/sdk\` read events and handle chain
+reorganisations. The token emits the events of ERC-20, ERC-5267 and ERC-5805, and the timelock those of OpenZeppelin's
+\`TimelockController\`.
+
+The descriptions are the contracts' own comments, which use these terms (see also the [glossary](glossary.md)):
+
+| In the contracts | In this manual |
+|---|---|
+| allotment | stake allocated to an operator |
+| demand | data request |
+| game, defender | dispute, the challenged worker |
+| judge | resolve a dispute |
+| keeper | storage attester |
+| refuted | proved wrong, or lost by timeout |
+| shown | revealed, or published on chain |
+| window | challenge window |
 `;
 
 /** The events of the contracts that are CONUN's own. */
@@ -30,9 +44,9 @@ export const eventsPage: Page = {
         if (notice === undefined) throw new Error(`no source says what the event ${event} means`);
         return [`\`${event}\``, notice, inputs.map(parameterText).join(", ")];
       });
-      return `## ${name}\n\n${about}\n\n${table(["event", "when", "parameters"], rows)}`;
+      return `## ${name}\n\n${about}\n\n${table(["Event", "Description", "Parameters"], rows)}`;
     });
-    return [heading("Events"), INTRODUCTION, ...sections].join("\n");
+    return [heading("Contract events"), INTRODUCTION, ...sections].join("\n");
   },
 };
 
@@ -51,7 +65,8 @@ function noticesOf(files: readonly string[]): ReadonlyMap<string, string> {
           name,
           text
             .replace(/^@notice /, "")
-            .replaceAll(/ @(?:dev|param) /g, " ")
+            .replaceAll(/ @param (\w+) /g, " `$1`: ")
+            .replaceAll(" @dev ", " ")
             .trim(),
         ] as const;
       },

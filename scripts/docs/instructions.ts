@@ -3,8 +3,8 @@ import { Flag, INSTRUCTIONS, type Instruction } from "../../vm/src/machine/table
 import { entriesTold } from "./comments.ts";
 import { heading, type Page, table } from "./page.ts";
 
-const INTRODUCTION = `Part of [the machine's specification](machine.md), which says how instructions are encoded, what a fault is, and what \`S\`,
-\`pc\`, \`u32\` and the other names mean.
+const INTRODUCTION = `This page is part of the [machine specification](machine.md), which defines the instruction encoding, faults, and names such
+as \`S\`, \`pc\` and \`u32\`.
 `;
 
 const FOLDER = "vm/src/machine/interpreter/instructions";
@@ -19,7 +19,7 @@ export const instructionsPage: Page = {
     const told = new Set(groups.flatMap(({ effects }) => [...effects.keys()]));
     const untold = INSTRUCTIONS.filter(({ op }) => !told.has(op)).map(({ name }) => name);
     if (untold.length > 0) throw new Error(`${FOLDER} does not have ${untold.join(", ")}`);
-    return [heading("The machine's instructions"), INTRODUCTION, `${about}\n`, ...groups.map(groupSection)].join("\n");
+    return [heading("Machine instructions"), INTRODUCTION, `${about}\n`, ...groups.map(groupSection)].join("\n");
   },
 };
 
@@ -49,7 +49,7 @@ function groupSection({ about, effects }: Group): string {
     flagsOf(row),
     effects.get(row.op) ?? "",
   ]);
-  const columns = ["op", "name", "flags", "effect"];
+  const columns = ["Opcode", "Name", "Flags", "Effect"];
   const width = rows.every(([, , , effect]) => effect === "") ? 3 : 4;
   const text = rules.length === 0 ? [] : [`${rules.join(". ")}\n`];
   const shown = rows.map((row) => row.slice(0, width));

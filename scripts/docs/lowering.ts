@@ -2,8 +2,9 @@ import ts from "typescript";
 import { commentOf, parse } from "./comments.ts";
 import { heading, type Page } from "./page.ts";
 
-const INTRODUCTION = `Part of [the machine's specification](machine.md#5-lowering), whose sections and regions are meant where numbers of such are
-named. One pass over each function of the pinned module. The rules are normative: two implementations give the same code.
+const INTRODUCTION = `Lowering translates a pinned WebAssembly module into the dispute machine's code, in one pass over each function. The rules
+are normative: two implementations must produce the same code. This page is part of the [machine specification](machine.md),
+and section and region numbers refer to that page.
 `;
 
 const FOLDER = "vm/src/machine/lower";

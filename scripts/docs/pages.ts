@@ -1,4 +1,5 @@
 import { apiPage } from "./api.ts";
+import { benchmarksPage } from "./benchmarks/page.ts";
 import { errorsPage } from "./errors.ts";
 import { eventsPage } from "./events.ts";
 import { instructionsPage } from "./instructions.ts";
@@ -20,5 +21,6 @@ export const PAGES: readonly Page[] = [
   loweringPage,
   networksPage,
   parametersPage,
+  benchmarksPage,
   scriptsPage,
 ];

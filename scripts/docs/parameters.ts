@@ -11,10 +11,11 @@ import { at } from "../lib/workspace.ts";
 import { fieldsOf } from "./comments.ts";
 import { heading, type Page, table } from "./page.ts";
 
-const INTRODUCTION = `What a deployment sets: the files of \`ignition/parameters\`, and who holds CON once there is [a sale](economy.md).
+const INTRODUCTION = `The values that a [deployment](../operate/deployment.md) sets on each chain, from the files in \`ignition/parameters\`, and
+the allocation of CON when there is a [token sale](../guides/token.md).
 `;
 
-const CHAINS = { local: "local", own: "one's own", baseSepolia: "Base Sepolia", sepolia: "Sepolia" } as const;
+const CHAINS = { local: "Local", own: "Private network", baseSepolia: "Base Sepolia", sepolia: "Sepolia" } as const;
 
 const SOURCE = "contracts/src/deploy/parameters.ts";
 
@@ -38,12 +39,12 @@ const GROUPS: readonly Group[] = [
     meanings: () => fieldsOf(SOURCE, "ConunParameters"),
   },
   {
-    title: "Terms, which governance may change for later jobs",
+    title: "Fees and penalties (governance can change these for later jobs)",
     of: (chain) => parametersOf[chain].terms,
     meanings: () => membersOf("contracts/interfaces/IMarketTypes.sol", "Terms"),
   },
   {
-    title: "The market, in seconds",
+    title: "Market timing (seconds)",
     of: (chain) => parametersOf[chain].chainParameters,
     meanings: () => membersOf("contracts/interfaces/IMarketTypes.sol", "ChainParameters"),
   },
@@ -53,7 +54,7 @@ const GROUPS: readonly Group[] = [
     meanings: () => fieldsOf(SOURCE, "ConunParameters"),
   },
   {
-    title: "Games about results",
+    title: "Disputes",
     of: (chain) => parametersOf[chain].gameParameters,
     meanings: () => membersOf("contracts/interfaces/IDisputeGame.sol", "Parameters"),
   },
@@ -63,7 +64,13 @@ const GROUPS: readonly Group[] = [
 export const parametersPage: Page = {
   file: "docs/reference/parameters.md",
   make: () =>
-    [heading("Parameters"), INTRODUCTION, holdersSection(), rolesSection(), ...GROUPS.map(groupSection)].join("\n"),
+    [
+      heading("Deployment parameters"),
+      INTRODUCTION,
+      holdersSection(),
+      rolesSection(),
+      ...GROUPS.map(groupSection),
+    ].join("\n"),
 };
 
 function groupSection({ title, of, meanings }: Group): string {
@@ -72,31 +79,31 @@ function groupSection({ title, of, meanings }: Group): string {
   const rows = Object.keys(of("local")).map((name) => {
     const meaning = known.get(name);
     if (meaning === undefined) throw new Error(`no comment says what ${name} means`);
-    return [`\`${name}\``, meaning, ...chains.map((chain) => of(chain)[name]?.toLocaleString("en-US") ?? "left out")];
+    return [`\`${name}\``, meaning, ...chains.map((chain) => of(chain)[name]?.toLocaleString("en-US") ?? "not set")];
   });
-  return `## ${title}\n\n${table(["name", "meaning", ...Object.values(CHAINS)], rows)}`;
+  return `## ${title}\n\n${table(["Name", "Description", ...Object.values(CHAINS)], rows)}`;
 }
 
 function holdersSection(): string {
   const held: [string, bigint, string][] = [
-    ["sale", SALE_CON, "to buyers, after listing and lock"],
-    ["foundation", FOUNDATION_CON, "by the [treasury](economy.md#treasury), payment by payment"],
+    ["sale", SALE_CON, "to buyers, after the listing and the lock-up period"],
+    ["foundation", FOUNDATION_CON, "by the [treasury](../guides/governance.md), one payment at a time"],
     ...Object.entries(ALLOCATIONS).map(([name, one]): [string, bigint, string] => [name, one.con, calendarOf(one)]),
   ];
   const rows = held
     .sort(([, a], [, b]) => (a < b ? 1 : a > b ? -1 : 0))
     .map(([name, con, released]) => [name, con.toLocaleString("en-US"), released]);
-  return `## Who holds CON\n\nMonths of 30 days count from the day on which CON is listed.\n\n${table(["", "CON", "released"], rows)}`;
+  return `## Who holds CON\n\nA month is 30 days. Schedules start on the day that CON is listed.\n\n${table(["Allocation", "CON", "Released"], rows)}`;
 }
 
 function rolesSection(): string {
   const rows = [...fieldsOf(SOURCE, "Roles")].map(([name, meaning]) => [`\`${name}\``, meaning]);
-  return `## Roles\n\nWhat is left out falls to the deploying account, but for \`feeReceiver\`.\n\n${table(["name", "is who"], rows)}`;
+  return `## Roles\n\nA role that is not set goes to the deploying account, except for \`feeReceiver\`.\n\n${table(["Role", "Description"], rows)}`;
 }
 
 /** When a locked allocation is released, in words. */
 function calendarOf({ after, months, steps }: Allocation): string {
-  if (steps === 0) return `${after === 0 ? "" : `nothing for ${after} months, then `}evenly in ${months} months`;
+  if (steps === 0) return `${after === 0 ? "" : `nothing for ${after} months, then `}linearly over ${months} months`;
   const times = Array.from({ length: steps }, (_, step) => after + ((step + 1) * months) / steps);
   return `in ${steps} equal parts, after ${times.join(", ")} months`;
 }

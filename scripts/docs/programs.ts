@@ -9,29 +9,30 @@ import { settingsIn } from "./settings.ts";
 
 const never = new AbortController().signal;
 
-const CONUN = `What \`conun\` takes, command by command. How to do things with it: [jobs.md](jobs.md), [disputes.md](disputes.md).
+const CONUN = `Every command and option of \`conun\`. For examples, see the guides to [jobs](../guides/jobs.md) and
+[disputes](../guides/disputes.md).
 `;
 
 const CONUN_SETTINGS = `## Configuration
 
-A TOML file at the platform's usual place (\`~/.config/conun/conun.toml\` on Linux), or the one that \`--config\` or
-\`CONUN_CONFIG\` names. Variables are stronger than the file, and flags stronger than variables. Unknown keys are errors.
+\`conun\` reads a TOML file from the platform's configuration folder (\`~/.config/conun/conun.toml\` on Linux), or from the path
+in \`--config\` or \`CONUN_CONFIG\`. Flags override environment variables, which override the file. Unknown keys are errors.
 `;
 
-const WORKER = `What \`conun-worker\` takes, command by command. How to run one: [run-worker.md](run-worker.md).
+const WORKER = `Every command, option and setting of \`conun-worker\`. For examples, see [running a worker](../operate/worker.md).
 `;
 
 const WORKER_SETTINGS = `## Configuration
 
-A TOML file: \`worker.toml\` in the platform's folder (\`~/.config/conun\` on Linux, \`~/Library/Application Support/conun\` on
-macOS, \`%APPDATA%\\conun\` on Windows), or the one that \`--config\` or \`CONUN_WORKER_CONFIG\` names. \`work.cores\` is the key
-\`cores\` in the section \`[work]\`. Variables are stronger than the file, and flags stronger than variables; lists in variables
-have commas. Unknown keys are errors.
+\`conun-worker\` reads \`worker.toml\` from the platform's configuration folder (\`~/.config/conun\` on Linux,
+\`~/Library/Application Support/conun\` on macOS, \`%APPDATA%\\conun\` on Windows), or the file given by \`--config\` or
+\`CONUN_WORKER_CONFIG\`. \`work.cores\` means the key \`cores\` in the section \`[work]\`. Flags override environment variables, which
+override the file. In a variable, separate list items with commas. Unknown keys are errors.
 `;
 
-const REASONS = `## Why a job is left alone
+const REASONS = `## Why a worker skips a job
 
-\`conun-worker why\` counts these reasons.
+\`conun-worker why\` reports how many jobs were skipped for each of these reasons.
 `;
 
 export const conunPage: Page = {
@@ -48,11 +49,11 @@ export const conunPage: Page = {
       ],
     );
     return [
-      heading("`conun`"),
+      heading("`conun` command reference"),
       CONUN,
       commandsSection(createConun(never)),
       CONUN_SETTINGS,
-      table(["key", "variable", "flag", "meaning", "default"], rows),
+      table(["Key", "Variable", "Flag", "Description", "Default"], rows),
     ].join("\n");
   },
 };
@@ -68,14 +69,14 @@ export const workerPage: Page = {
       setting.default,
     ]);
     return [
-      heading("`conun-worker`"),
+      heading("`conun-worker` command reference"),
       WORKER,
       commandsSection(createWorker(never, () => undefined)),
       WORKER_SETTINGS,
-      table(["key", "variable", "meaning", "default"], rows),
+      table(["Key", "Variable", "Description", "Default"], rows),
       REASONS,
       table(
-        ["reason", "what it means, and what to do"],
+        ["Reason", "Meaning and what to do"],
         Object.entries(REFUSALS).map(([reason, text]) => [`\`${reason}\``, text]),
       ),
     ].join("\n");

@@ -2,8 +2,9 @@ import { readFileSync } from "node:fs";
 import { at } from "../lib/workspace.ts";
 import { heading, type Page, table } from "./page.ts";
 
-const INTRODUCTION = `What the scripts of this repository do, as their sources say it. \`pnpm\` is \`npx -y pnpm@12\`. [\`conun\`](../cli.md) and
-[\`conun-worker\`](../worker.md) have pages of their own; \`demo\` and \`dev\` are commands of \`conun\`.
+const INTRODUCTION = `The scripts in the root \`package.json\`, described by the header comments of their sources. \`pnpm\` stands for
+\`npx -y pnpm@12\`. [\`conun\`](../reference/cli.md) and [\`conun-worker\`](../reference/worker.md) have their own pages, and \`demo\`
+and \`dev\` are commands of \`conun\`.
 `;
 
 /** The scripts of package.json, with the comments that their sources begin with. */
@@ -18,7 +19,7 @@ export const scriptsPage: Page = {
     }
     const rows = [...names].map(([source, called]) => [called.join(", "), headerOf(source)]);
     const told = rows.filter(([, header]) => header !== "");
-    return [heading("Commands of this repository"), INTRODUCTION, table(["command", "does"], told)].join("\n");
+    return [heading("Repository scripts"), INTRODUCTION, table(["Script", "Description"], told)].join("\n");
   },
 };
 

@@ -6,43 +6,43 @@ import { remembered } from "./remembered.ts";
 
 /** A network as `networks.json` beside the app names it: docs/reference/networks.md is made from this. */
 export interface Network {
-  /** Its short name. */
+  /** A short identifier. */
   readonly id: string;
-  /** What readers see. */
+  /** The display name. */
   readonly name: string;
-  /** The chain's number. */
+  /** The chain id. */
   readonly chainId: number;
-  /** Addresses of the chain's endpoints, a list. They have to allow requests from other origins. */
+  /** A list of RPC URLs. They must allow cross-origin requests (CORS). */
   readonly rpc: readonly string[];
-  /** Addresses of storage services, a list. */
+  /** A list of storage service URLs. */
   readonly storage: readonly string[];
-  /** GraphQL address; without it lists come from the chain, more slowly. */
+  /** The subgraph's GraphQL URL. Without it, the app reads lists from the chain, which is slower. */
   readonly subgraph?: string;
-  /** Addresses of the contracts, as `contracts:deploy` writes them. */
+  /** The contract addresses, as `contracts:deploy` writes them. */
   readonly deployment: ClientDeployment;
-  /** Of a network of one's own, each with `account`, `name`, `country` and `url`. They are asked who they are now, and stand in for `rpc`, `storage` and `subgraph`, the nearest first. */
+  /** The validators of a private network, each with `account`, `name`, `country` and `url`. The app asks them for the current validators and uses those, nearest first, for `rpc`, `storage` and `subgraph`. */
   readonly members?: readonly NetworkMember[];
-  /** Address of a page about a transaction; `{hash}` stands for its hash. */
+  /** The block explorer's URL for a transaction. `{hash}` is replaced by the transaction hash. */
   readonly explorer?: string;
-  /** Address of a [release's folder](install.md#offer-the-files), whose files "Earn" offers: http or https, or `release/` beside the app. Another origin has to allow requests. */
+  /** The URL of a [release folder](../start/install.md), whose files the "Earn" page offers: an HTTP(S) URL, or `release/` next to the app. Another origin must allow CORS. */
   readonly downloads?: string;
-  /** Address of the repository, for `git clone`: "Earn" names it to those for whose system there is no file. */
+  /** The repository URL for `git clone`. The "Earn" page shows it when there is no download for the visitor's system. */
   readonly source?: string;
-  /** Ids of jobs and programs, and addresses of requesters, whose outputs the front page shows beside those of the examples. */
+  /** Job ids, program ids and requester addresses whose outputs the front page shows in addition to the examples. */
   readonly showcase?: readonly string[];
-  /** What the chain's own coin is called. Where the deployment has an `exchange` it is CON, and worth one. */
+  /** The name of the chain's native token. If the deployment has an `exchange`, the native token is CON and `coinsPerCon` is 1. */
   readonly coin?: string;
-  /** On test networks: a page that gives away CON, or `local` for this machine's own chain. */
+  /** On test networks: the URL of a CON faucet, or `local` for the local development chain. */
   readonly faucet?: string;
-  /** What a CON is worth by currency, as `{"USD": 0.03}`; shown beside amounts. Without it prices of jobs are told at an assumed rate. */
+  /** The value of one CON by currency, such as `{"USD": 0.03}`, shown next to amounts. Without it, job prices use an assumed rate. */
   readonly price?: Readonly<Record<string, number>>;
-  /** CON for 10^9 steps that jobs pay while its market has no median; 0.00003. */
+  /** The price in CON per 10^9 steps that jobs offer while the market has no median price. The default is 0.00003. */
   readonly referencePrice?: number;
-  /** What a CON is worth in the chain's own coin: jobs pay their workers' gas by it. */
+  /** The value of one CON in the native token. Jobs use this rate to cover their workers' gas. */
   readonly coinsPerCon?: number;
-  /** Whether its CON is worth nothing; if left out, so it is on test chains and where there is a `faucet`. */
+  /** Whether the network's CON are test tokens without value. The default is true on test chains and when there is a `faucet`. */
   readonly playMoney?: boolean;
-  /** For payments, each an http(s) address that may be left out: `hub` of purses and tills, `gateway` that sells computing, `getCon` the page of a pool or an exchange that has its CON. */
+  /** Optional HTTP(S) URLs for payments: `hub` (the payment hub), `gateway` (an x402 gateway that sells computing) and `getCon` (a pool or exchange that sells CON). */
   readonly pay?: { readonly hub?: string; readonly gateway?: string; readonly getCon?: string };
 }
 

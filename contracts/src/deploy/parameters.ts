@@ -42,13 +42,13 @@ export interface GasParameters {
 export interface Roles {
   /** Receives the whole supply of CON. */
   readonly holder: string;
-  /** Proposes to the timelock, and may cancel. */
+  /** Proposes operations to the timelock, and can cancel them. */
   readonly proposer: string;
-  /** May cancel what was proposed. */
+  /** Can cancel proposed operations. */
   readonly vetoer: string;
-  /** May stop new claims once, for 30 days at most. */
+  /** Can pause new claims once, for at most 30 days. */
   readonly guardian: string;
-  /** Receives all protocol fees. Left out, they are shared among treasury, research and rewards. */
+  /** Receives all protocol fees. If it is not set, they are shared among treasury, research and rewards. */
   readonly feeReceiver: string;
 }
 
@@ -56,15 +56,15 @@ export const ROLES = ["holder", "proposer", "vetoer", "guardian", "feeReceiver"]
 
 /** Parameters of a deployment, times in seconds: a file `ignition/parameters/<chain>.json5` without its `Conun` level. */
 export interface ConunParameters extends Partial<Roles> {
-  /** Seconds that a decision waits in the timelock before it can be carried out. */
+  /** Seconds that an operation waits in the timelock before it can be executed. */
   readonly timelockDelay: number;
-  /** Seconds from taking stake out until it can be withdrawn. */
+  /** Seconds from unstaking until the stake can be withdrawn. */
   readonly unbonding: number;
-  /** Seconds that slashed stake rests before it is burned and shared. */
+  /** Seconds that slashed stake stays locked before it is burned or paid as a reward. */
   readonly quarantine: number;
   /**
-   * For chains with fast blocks: seconds that count as one of `lotteryBlocks`, however many blocks are made. Seeds can be
-   * kept then, and `fillTimeout` has to be shorter than a million blocks. Left out, blocks count.
+   * For chains with fast blocks: the seconds that count as one of `lotteryBlocks`, however many blocks are produced. Seeds
+   * can then be stored, and `fillTimeout` must be shorter than a million blocks. If it is not set, real blocks count.
    */
   readonly seedTick?: number;
   readonly terms: TermsParameters;

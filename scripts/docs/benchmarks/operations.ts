@@ -1,0 +1,115 @@
+import type { Benchmarks } from "./benchmark.ts";
+
+const INSTALLATIONS = {
+  installed: "Installed with npm",
+  installed_on_node_20: "Installed with npm, on Node 20",
+  file: "Single executable",
+  checkout: "From a checkout",
+  sources: "From TypeScript sources",
+};
+
+/** What it takes to run workers, networks and their services. */
+export const OPERATIONS: Benchmarks = {
+  footprint: {
+    title: "Worker memory and disk",
+    about: "The disk space of the npm packages, and the resident memory of all processes of an idle worker.",
+    labels: { disk_sdk: "SDK on disk", disk_worker: "Worker on disk", ...INSTALLATIONS },
+    outdated: /^before_/,
+    grids: [
+      {
+        about: "The time to a first result is a single measurement on a busy machine.",
+        key: "Worker",
+        columns: {
+          "20 s after start": "*_after_start",
+          "45 s after a job": "*_after_work",
+          "First result after idling": "*_first_result_after_idling",
+        },
+      },
+    ],
+  },
+  idle: {
+    title: "Effect on a desktop user",
+    about: "How much a worker delays the keystrokes and video frames of someone who uses the same machine.",
+    labels: {
+      idle_key_delay: "Change in key latency, with a worker that pauses for the user",
+      idle_frame_delay: "Change in frame latency, with the same worker",
+      idle_time_to_stop: "Time until that worker has paused",
+      always_key_delay: "Change in key latency, with a worker that never pauses",
+      always_frame_delay: "Change in frame latency, with the same worker",
+    },
+  },
+  rpc: {
+    title: "RPC requests of a worker",
+    about: "How many requests a worker sends to its RPC endpoint. Unless noted, the chain has a block every 2 s.",
+    labels: {
+      rpc_idle: "Idle",
+      rpc_job: "One batch",
+      rpc_one_job: "Waiting for a challenge window to end",
+      rpc_1000_jobs: "Waiting, in a large market",
+      rpc_defending: "In a dispute",
+      rpc_defending_lively: "In a dispute, in a busy market",
+      rpc_working: "Working continuously",
+      rpc_idle_own: "Idle, on a private network",
+      rpc_idle_dev: "Idle, on a development chain",
+      rpc_idle_on_demand: "Idle, on a development chain without empty blocks",
+    },
+  },
+  fleet: {
+    title: "Fleets",
+    about:
+      "A real fleet coordinator with 500 fleet nodes. The nodes are simulated: their tasks wait instead of computing.",
+    labels: {
+      fleet_efficiency: "Utilisation",
+      fleet_to_last_seat: "Ramp-up",
+      fleet_claims: "Claim rate",
+      fleet_requests: "RPC requests",
+      fleet_requests_growth: "Growth of RPC requests with fleet size",
+      fleet_transactions: "Transactions",
+      fleet_memory: "Memory",
+      fleet_10000_efficiency: "Utilisation of 10,000 machines",
+      fleet_10000_cpu: "CPU time with 10,000 machines",
+    },
+    atLeast: ["fleet_efficiency", "fleet_10000_efficiency"],
+  },
+  network: {
+    title: "Private networks",
+    about: "A private network of four validators, all on one machine.",
+    labels: {
+      final_ms: "Time until a transaction is final",
+      transfers_s: "Token transfers",
+      job_s: "`conun job run --early` with a task of one second",
+      catch_up_blocks_s: "Blocks that a validator catches up",
+      idle_mb_day: "Disk growth of an idle validator",
+      idle_cpu_percent: "CPU of an idle validator",
+      idle_cpu_percent_with_index: "The same with a subgraph index",
+    },
+    atLeast: ["transfers_s", "catch_up_blocks_s"],
+  },
+  copies: {
+    title: "Storage replication",
+    about: "A group of storage services that replicate each other's content, all in one process.",
+    labels: {
+      three_copies_ms: "Time until an upload has three copies",
+      refill_objects_s: "Refilling a lost disk",
+      start_cpu_s: "CPU time at start-up",
+      idle_cpu_percent: "Idle CPU",
+      memory_mb: "Memory",
+    },
+  },
+  subgraph: {
+    title: "Subgraph",
+    about: "Indexing and query speed on a real graph-node.",
+    labels: { events_per_s: "Indexing", lag_s: "Lag under load", query_ms_p95: "Query time, 95th percentile" },
+    atLeast: ["events_per_s"],
+  },
+  app: {
+    title: "Web app",
+    about: "The size, load time and idle cost of the web app's front page, in Chromium.",
+    labels: {
+      front_page_kb: "Size",
+      usable_s: "Time until it is usable on a simulated phone",
+      hidden_requests_per_h: "Requests per hour from a hidden tab",
+      heap_after_hour_mb: "Heap after an hour",
+    },
+  },
+};
