@@ -52,7 +52,7 @@ for (const assumptions of ASSUMPTIONS) {
     it("a record would pay for a lie if it took half off the audits: the check would say so", () => {
       const audits = watchedByAudits(courses);
       const names = paying(judge(courses, { ...audits, recorded: audits.fresh / 2n }));
-      expect(names.join()).to.match(/with a record that was earned/);
+      expect(names.join()).to.match(/with an earned track record/);
     });
 
     it("nothing that requester, workers, sponsors and challengers try together brings them anything", () => {
@@ -76,7 +76,7 @@ for (const assumptions of ASSUMPTIONS) {
       const { job } = courses;
       const { worker, watcher } = await knowing(job, job.work.lazy, { names: Number(names), isFirst: true });
       const worth = (profit: Profit) => Number(inCon(profit, assumptions.conPerCoin));
-      const said = Number(watchers.find(({ name }) => name.startsWith("had computed it"))?.profit);
+      const said = Number(watchers.find(({ name }) => name.startsWith("Knew the correct result"))?.profit);
       expect(Math.abs(worth(watcher) / said - 1) < SHARE, "the watcher").to.equal(true);
       expect(worth(worker) < Number(dishonest[0]?.found), "the liar").to.equal(true);
     });

@@ -53,25 +53,31 @@ function factsOf({ job, stage, rates }: Courses, { watched, names, feeRise, hone
   const both = ({ fresh, recorded }: typeof rates) => [fresh, recorded].map(percent).join("; ");
   return [
     {
-      name: "tasks, and 10^9 steps of each",
+      name: "Tasks; billions of steps per task",
       value: `${tasks.toLocaleString("en-US")}; ${digits(Number(taskSteps) / 1e9)}`,
     },
-    { name: "pays for these; at the limit", value: `${con(price)}; ${con(mostPaid(job))}` },
-    { name: "pays for an hour of a thread", value: con((price * STEPS_AN_HOUR) / work.honest.totalSteps) },
+    { name: "Payment for these steps; payment at the step limit", value: `${con(price)}; ${con(mostPaid(job))}` },
+    { name: "Payment per thread-hour", value: con((price * STEPS_AN_HOUR) / work.honest.totalSteps) },
     {
-      name: "gas and electricity take so much of a worker's pay",
+      name: "Share of a worker's payment spent on gas and electricity",
       value: percent((costs * MILLION) / (costs + honest.profit)),
     },
-    { name: "bond S", value: formatCon(spec.bond) },
-    { name: "window, in hours", value: digits(spec.challengeWindow / 3600) },
-    { name: "audits where nobody asks for any: no record; a full one", value: both(rates) },
-    { name: "a lie is found with p, likewise", value: both(watched) },
-    { name: "pledges n that pay best for a liar that is found", value: String(names) },
-    { name: "price of gas", value: gwei(fee) },
-    { name: "it may rise so many times in a game before an honest defender is out of pocket", value: digits(feeRise) },
-    { name: "CON for a coin", value: conPerCoin.toLocaleString("en-US") },
-    { name: "electricity for an hour of a thread", value: con((computing * STEPS_AN_HOUR) / 10n ** 9n) },
-    { name: "stake of a coalition, whose audits find nothing", value: percent(coalition) },
+    { name: "Bond S", value: formatCon(spec.bond) },
+    { name: "Challenge window, in hours", value: digits(spec.challengeWindow / 3600) },
+    {
+      name: "Audit rate if the requester asks for none: worker without a track record; with a full one",
+      value: both(rates),
+    },
+    { name: "Detection probability p: without a track record; with a full one", value: both(watched) },
+    { name: "Number n of challenger commitments that is best for a detected worker", value: String(names) },
+    { name: "Gas price", value: gwei(fee) },
+    {
+      name: "Factor by which the gas price can rise during a dispute before an honest worker loses money",
+      value: digits(feeRise),
+    },
+    { name: "CON per native token", value: conPerCoin.toLocaleString("en-US") },
+    { name: "Electricity per thread-hour", value: con((computing * STEPS_AN_HOUR) / 10n ** 9n) },
+    { name: "Stake held by a coalition whose audits report nothing", value: percent(coalition) },
   ];
 }
 
@@ -80,48 +86,49 @@ export function tablesOf(courses: Courses, verdicts: Verdicts): readonly Table[]
   const { dishonest, tried, honest, watchers, auditors, challenged, fleeced, paying } = verdicts;
   return [
     {
-      section: "What is assumed",
-      about: "S, p and n are those of [the formulas](economics.md#2-formulas).",
-      title: "a batch",
+      section: "Assumptions",
+      about: "S, p and n are defined in [economics](economics.md).",
+      title: "Per batch",
       rows: factsOf(courses, verdicts),
     },
     {
       section: "Dishonest strategies",
-      about: "On average over being found and not.",
-      title: "strategy",
+      about: "The expected profit of each strategy, averaged over being detected and not.",
+      title: "Strategy",
       rows: dishonest.map(({ name, expected }) => ({ name, value: con(expected) })),
     },
     {
-      section: "Lies",
+      section: "Wrong results",
       about:
-        "What each brings while it is not found; what it comes to when it is; the p below which it would pay; the S below which it would.",
-      title: "lie",
+        "Each cell has four values: the profit if undetected; the profit if detected; the detection probability p below which the strategy would pay; and the bond S below which it would pay.",
+      title: "Strategy",
       rows: dishonest.filter(({ breakEven }) => breakEven !== undefined).map(lie),
     },
     {
-      section: "Together",
+      section: "Collusion",
       about:
-        "What requester, workers, sponsors and challengers may try together. Nobody else loses more than gas by it, but for an honest voter who is left without a quorum.",
-      title: "attempt",
-      remarks: "because",
+        "The combined profit of a colluding requester, workers, sponsors and challengers. No one else loses more than gas, except an honest voter who is left without a quorum.",
+      title: "Attempt",
+      remarks: "Why it fails",
       rows: tried.map(attempt),
     },
     {
-      section: "Honesty",
-      about: "What is left to whoever does as agreed.",
-      title: "who is honest",
+      section: "Honest participants",
+      about: "The profit of participants who follow the protocol.",
+      title: "Participant",
       rows: [honest, ...auditors, ...challenged].map(reward),
     },
     {
       section: "Watchers",
-      about: "Those who look for the reward; behind it the price of gas at which nothing is left of it.",
-      title: "a watcher finds a lie, and the liar",
+      about:
+        "The profit of a watcher who detects a wrong result, by what the dishonest worker does. The second value is the gas price at which that profit falls to zero.",
+      title: "The dishonest worker",
       rows: [...watchers.map(challenge), ...fleeced.map(reward)],
     },
     {
-      section: "What pays",
-      about: "[Where it breaks](economics.md#3-where-it-breaks) says why.",
-      title: "what pays",
+      section: "Strategies that still pay",
+      about: "These are accepted limits. The [trust model](../concepts/trust-model.md) explains them.",
+      title: "Strategy",
       rows: paying.map(reward),
     },
   ];

@@ -20,11 +20,12 @@ export interface Row {
   readonly remark?: string;
 }
 
-const CHAINS: Readonly<Record<Network, string>> = { local: "local", baseSepolia: "Base Sepolia", sepolia: "Sepolia" };
+const CHAINS: Readonly<Record<Network, string>> = { local: "Local", baseSepolia: "Base Sepolia", sepolia: "Sepolia" };
 const NETWORKS = ASSUMPTIONS.map(({ network }) => network);
 
-const INTRODUCTION = `${heading("Economics: the figures", "`CONUN_UPDATE_SNAPSHOTS=1 npx -y pnpm@12 test economics`")}
-What [the economics](economics.md) come to on the real contracts with each chain's parameters, in CON, for one batch.
+const INTRODUCTION = `${heading("Economics: measured outcomes", "`CONUN_UPDATE_SNAPSHOTS=1 npx -y pnpm@12 test economics`")}
+The outcome of each strategy in [economics](economics.md), measured on the real contracts with each chain's parameters. Amounts
+are in CON for one batch, and a negative amount is a loss.
 `;
 
 const LINE = /^\| (.*) \|$/gm;

@@ -8,8 +8,8 @@ import { type Attempt, type Played, together } from "./attempt.ts";
 /** What may be tried with slots and audits of batches that are judged by proofs. */
 export const BATCHES: readonly Attempt[] = [
   {
-    name: "a result for nothing: the requester's worker says something else",
-    because: "the other worker's software challenges it",
+    name: "Get a result for free by having the requester's worker contradict it",
+    because: "The honest worker challenges the wrong result",
     play: ({ pair: job }) =>
       together(job, { own: ["requester", "second", "straw"], others: ["worker"] }, async () => {
         const { honest, lazy } = job.work;
@@ -25,8 +25,8 @@ export const BATCHES: readonly Attempt[] = [
       }),
   },
   {
-    name: "a claim that lapses, to keep the other worker from revealing",
-    because: "others can fill the slot, and nobody is refuted for having waited",
+    name: "Let a claim expire, to keep the other worker from revealing",
+    because: "Others can fill the slot, and no worker is slashed for waiting",
     play: ({ pair: job }) =>
       heldBack(job, async () => {
         await job.claim("second", 1);
@@ -34,8 +34,8 @@ export const BATCHES: readonly Attempt[] = [
       }),
   },
   {
-    name: "coming and leaving, to keep the other worker from revealing",
-    because: "a slot that is given back extends nothing but by the time that it was held",
+    name: "Claim and release repeatedly, to keep the other worker from revealing",
+    because: "A released slot extends deadlines only by the time that it was held",
     play: ({ pair: job }) =>
       heldBack(job, async () => {
         await job.claim("second", 1);
@@ -43,8 +43,8 @@ export const BATCHES: readonly Attempt[] = [
       }),
   },
   {
-    name: "an audit whose result is copied",
-    because: "nothing is shown while the audit can be taken",
+    name: "Copy the result in an audit",
+    because: "Nothing is revealed while the audit slot is open",
     refusal: "SlotOutOfRange",
     play: ({ drawn: job }, refused) =>
       together(job, { own: ["second"], others: ["worker"] }, async () => {
@@ -58,8 +58,8 @@ export const BATCHES: readonly Attempt[] = [
       }),
   },
   {
-    name: "waiting until the seed is gone, for an audit that a friend is paid for; beyond honest work",
-    because: "a batch whose seed is gone is spared",
+    name: "Wait for the seed to expire, to get an accomplice a paid audit (relative to honest work)",
+    because: "A batch whose seed has expired is not audited",
     refusal: "SlotOutOfRange",
     play: ({ proofs: job }, refused) =>
       beyond(
@@ -75,8 +75,8 @@ export const BATCHES: readonly Attempt[] = [
       ),
   },
   {
-    name: "a batch held and given back to a friend, to run its price up; beyond honest work",
-    because: "a price rests while a batch is held",
+    name: "Hold a batch while its price rises, then release it to an accomplice (relative to honest work)",
+    because: "The price does not rise while a batch is held",
     play: ({ ramp: job }) =>
       beyond(
         job,
@@ -91,8 +91,8 @@ export const BATCHES: readonly Attempt[] = [
       ),
   },
   {
-    name: "a worker's reveal, sent first with a place where no outputs are",
-    because: "the worker says where they are",
+    name: "Front-run a worker's reveal with a false output location",
+    because: "The worker announces the correct location",
     play: ({ proofs: job }) =>
       together(job, { own: ["requester", "watcher"], others: ["worker"] }, async () => {
         const { honest } = job.work;
@@ -103,8 +103,8 @@ export const BATCHES: readonly Attempt[] = [
       }),
   },
   {
-    name: "a batch held until its resolver is disabled",
-    because: "nobody is penalised for what nobody judges, nor paid",
+    name: "Hold a batch until its resolver is disabled",
+    because: "Work without a resolver is neither penalised nor paid",
     play: ({ proofs: job }) =>
       together(job, { own: ["second"], others: ["requester"] }, async () => {
         await job.claim("second");
@@ -115,8 +115,8 @@ export const BATCHES: readonly Attempt[] = [
       }),
   },
   {
-    name: "a resolver that is disabled while a right result waits in its window",
-    because: "what was begun is judged and paid as ever",
+    name: "Disable a resolver during a correct result's challenge window",
+    because: "Work that has started is resolved and paid as usual",
     play: ({ proofs: job }) =>
       together(job, { own: ["requester"], others: ["worker"] }, async () => {
         await job.commit("worker", job.work.honest);
@@ -126,8 +126,8 @@ export const BATCHES: readonly Attempt[] = [
       }),
   },
   {
-    name: "pay that was due, held back until the resolver is disabled",
-    because: "what could have been paid before still is",
+    name: "Delay a due payment until the resolver is disabled",
+    because: "A payment that was already due is still made",
     play: ({ proofs: job }) =>
       together(job, { own: ["requester"], others: ["worker"] }, async () => {
         await job.commit("worker", job.work.honest);

@@ -6,16 +6,16 @@ import { type Attempt, together } from "./attempt.ts";
 /** What may be tried where a job names who keeps its outputs. */
 export const DELIVERY: readonly Attempt[] = [
   {
-    name: "a right result whose outputs are not stored",
-    because: "its pay waits for the keeper's receipt",
+    name: "Submit a correct result without storing its outputs",
+    because: "Payment waits for the storage attester's receipt",
     play: ({ proofs }) => {
       const job = kept(proofs);
       return together(job, { own: ["worker"], others: [] }, () => undelivered(job));
     },
   },
   {
-    name: "outputs that were stored, and no receipt for them from the requester's keeper",
-    because: "the requester pays all the same",
+    name: "The requester's storage attester refuses a receipt for stored outputs",
+    because: "The requester still pays",
     play: ({ proofs }) => {
       const job = kept(proofs);
       return together(job, { own: ["requester"], others: ["worker"] }, () => undelivered(job));

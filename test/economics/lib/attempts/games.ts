@@ -14,8 +14,8 @@ const RESULTS = 4;
 /** What may be tried by challenging. */
 export const GAMES: readonly Attempt[] = [
   {
-    name: `${CHALLENGES} challenges under as many names, more than the worker has coins for`,
-    because: "its moves are paid out of the challengers' bonds",
+    name: `${CHALLENGES} challenges from as many accounts, more than the worker has gas for`,
+    because: "The challengers' bonds pay for the worker's moves",
     play: ({ proofs: job }) =>
       job.stage.aside(async () => {
         const { stage, work } = job;
@@ -33,8 +33,8 @@ export const GAMES: readonly Attempt[] = [
       }),
   },
   {
-    name: `one game against each of ${RESULTS} results, whose worker is as slow as clocks allow`,
-    because: "each game has the time for all before it",
+    name: `Open one dispute against each of ${RESULTS} results of a worker that is as slow as the clocks allow`,
+    because: "Each dispute's clock allows for the earlier disputes",
     play: ({ proofs: job }) =>
       together(job, { own: ["watcher"], others: ["worker"] }, async () => {
         const { stage, spec, work } = job;
@@ -58,13 +58,13 @@ export const GAMES: readonly Attempt[] = [
       }),
   },
   {
-    name: "a bot that copies a challenge of a lie, and is mined first",
-    because: "the reward is for whoever pledged the root on which the batch is then settled",
+    name: "A bot front-runs the challenge of a wrong result",
+    because: "The reward goes to the challenger who committed to the root that finally settles",
     play: ({ long: job }) => copied(job, true),
   },
   {
-    name: "the same, where nobody does the batch again",
-    because: "where several have contested and no pledge is opened, the reward is burned",
+    name: "The same, if the batch is not recomputed",
+    because: "With several challengers and no opened commitment, the reward is burned",
     play: ({ long: job }) => copied(job, false),
   },
 ];

@@ -3,8 +3,8 @@ import { type Attempt, together } from "./attempt.ts";
 /** What may be tried with the money of others. */
 export const PAYERS: readonly Attempt[] = [
   {
-    name: "a budget earned by the requester's worker, before a sponsor comes",
-    because: "a job's money is spent in the order in which it came",
+    name: "The requester's worker earns the budget before a sponsor adds to it",
+    because: "A job's funds are spent in the order of their deposit",
     play: ({ long: job }) =>
       together(job, { own: ["requester", "second"], others: ["stranger"] }, async () => {
         await job.commit("second", job.work.lazy);

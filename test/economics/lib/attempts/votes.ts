@@ -7,8 +7,8 @@ import { areOutputsOut } from "./outputs.ts";
 /** What may be tried where results are judged by votes. */
 export const VOTES: readonly Attempt[] = [
   {
-    name: "a lie, and a friend who breaks the tie once it sees the results",
-    because: "nobody comes once something is shown",
+    name: "Submit a wrong result, and have an accomplice break the tie after seeing the results",
+    because: "No worker can join after the first reveal",
     refusal: "FillIsOver",
     spoilsVote: true,
     play: ({ votes: job }, refused) =>
@@ -24,8 +24,8 @@ export const VOTES: readonly Attempt[] = [
       }),
   },
   {
-    name: "copying the dearer of two results",
-    because: "nobody comes once something is shown",
+    name: "Copy the more expensive of two results",
+    because: "No worker can join after the first reveal",
     refusal: "BatchNotOpen",
     spoilsVote: true,
     play: ({ two: job }, refused) =>
@@ -39,8 +39,8 @@ export const VOTES: readonly Attempt[] = [
       }),
   },
   {
-    name: "three results that differ, to copy one of them in the next round",
-    because: "a batch whose results differ ends",
+    name: "Cause three different results, to copy one in the next round",
+    because: "A batch whose results differ ends",
     refusal: "BatchNotOpen",
     spoilsVote: true,
     play: ({ votes: job }, refused) =>
@@ -51,14 +51,14 @@ export const VOTES: readonly Attempt[] = [
       }),
   },
   {
-    name: "a small result read from its root, beside two worthless votes of the requester's",
-    because: "without a quorum the requester pays for one, and every voter loses a price",
+    name: "The requester casts two worthless votes and recovers a small result from its root",
+    because: "Without a quorum, the requester pays for one result and every voter loses the batch price",
     spoilsVote: true,
     play: ({ votes: job }) => read(job, () => differ(job)),
   },
   {
-    name: "the same, beside two that agree on no steps at all",
-    because: "the requester pays for a result that is outvoted",
+    name: "The same, with two votes that agree on zero steps",
+    because: "The requester pays for an outvoted result",
     spoilsVote: true,
     play: ({ votes: job }) =>
       read(job, () =>
@@ -70,8 +70,8 @@ export const VOTES: readonly Attempt[] = [
       ),
   },
   {
-    name: "a silent worker of the requester's",
-    because: "silence costs the bond, and takes nothing from others",
+    name: "The requester's worker never reveals",
+    because: "That worker loses its bond, and others lose nothing",
     play: ({ two: job }) =>
       together(job, { own: ["requester", "second"], others: ["worker"] }, async () => {
         await job.commit("worker", job.work.honest);
@@ -83,8 +83,8 @@ export const VOTES: readonly Attempt[] = [
       }),
   },
   {
-    name: "a worthless vote of the requester's, which nobody has to be paid for",
-    because: "whoever is outvoted loses the price of the batch",
+    name: "The requester casts a worthless vote to avoid paying for a replica",
+    because: "An outvoted worker loses the batch price",
     play: ({ votes: job }) =>
       together(job, { own: ["requester", "third"], others: ["worker", "second"] }, async () => {
         const { honest, lazy } = job.work;
@@ -97,8 +97,8 @@ export const VOTES: readonly Attempt[] = [
       }),
   },
   {
-    name: "a posting deadline that leaves a worker alone",
-    because: "a batch that was begun can be filled to its end",
+    name: "Set a posting deadline that leaves a worker without a quorum",
+    because: "A started batch can still be filled",
     play: ({ votes: job }) =>
       filled(job, async () => {
         await job.passPosting();
@@ -106,8 +106,8 @@ export const VOTES: readonly Attempt[] = [
       }),
   },
   {
-    name: "the guardian's stop, while a worker is alone",
-    because: "a batch that was begun can be filled to its end",
+    name: "The guardian pauses claims while a worker is alone in a batch",
+    because: "A started batch can still be filled",
     play: ({ votes: job }) =>
       filled(job, async () => {
         await job.commit("worker", job.work.honest);
@@ -115,8 +115,8 @@ export const VOTES: readonly Attempt[] = [
       }),
   },
   {
-    name: "a lie alone in a batch, in the last second",
-    because: "nothing is shown or paid below a quorum",
+    name: "Submit a wrong result alone in a batch, at the last second",
+    because: "Nothing is revealed or paid without a quorum",
     refusal: "RevealNotOpen",
     play: ({ votes: job }, refused) =>
       together(job, { own: ["second"], others: ["requester"] }, async () => {
@@ -129,8 +129,8 @@ export const VOTES: readonly Attempt[] = [
       }),
   },
   {
-    name: "a sponsor's money, earned by the requester's workers with any result",
-    because: "only its requester adds to a job by votes",
+    name: "The requester's workers earn a sponsor's money with arbitrary results",
+    because: "Only the requester can fund a quorum job",
     refusal: "JobNotProvable",
     play: ({ votes: job }, refused) =>
       together(job, { own: ["requester", "second", "third"], others: ["stranger"] }, () =>
