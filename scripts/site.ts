@@ -1,33 +1,35 @@
-// Makes the reference of the SDK and of the subgraph's schema with TypeDoc, in site/: `pnpm build:site`.
-import { Application, Converter, ReflectionKind } from "typedoc";
+// Builds the documentation site in site/: the manual, the SDK's API reference and the GraphQL schema, with one search.
+// Fails on dead links. To read it, serve that folder over HTTP: `python3 -m http.server --bind 127.0.0.1 -d site`.
+import { cpSync } from "node:fs";
+import { createRequire } from "node:module";
 import { main } from "./lib/main.ts";
-import { at, ROOT } from "./lib/workspace.ts";
-import { entriesOf } from "./released/types/entries.ts";
+import { at } from "./lib/workspace.ts";
+import { convertApi } from "./site/api.ts";
+import { deadLinks } from "./site/dead-links.ts";
+import { MARKDOWN_OPTIONS } from "./site/markdown.ts";
+import { readManual } from "./site/pages.ts";
+import { writeSearchIndex } from "./site/search.ts";
+import { addManual } from "./site/theme.ts";
+
+const SITE = at("site");
+const MERMAID = createRequire(import.meta.url).resolve("@mermaid-js/tiny");
 
 await main(async () => {
-  const entries = entriesOf(ROOT, ["sdk"]).flatMap(({ modules }) => [...modules]);
-  const typedoc = await Application.bootstrap({
-    name: "CONUN",
-    entryPoints: entries.map(([, path]) => path),
-    tsconfig: at("scripts/site/tsconfig.json"),
-    readme: at("scripts/site/index.md"),
-    projectDocuments: [at("scripts/site/graphql.md")],
-    highlightLanguages: ["graphql", "typescript"],
-    // `pnpm typecheck` does that.
-    skipErrorChecking: true,
-    excludeExternals: true,
-    // Types that only describe a parameter need not be exported.
-    validation: { notExported: false },
+  const { pages, images } = readManual();
+  const { typedoc, project } = await convertApi({
+    ...MARKDOWN_OPTIONS,
+    customCss: at("scripts/site/style.css"),
+    // Markdown pages have their own titles.
+    headings: { readme: false, document: false },
+    navigation: { includeFolders: false },
   });
-  // An entry is called what one imports, not after its file.
-  typedoc.converter.on(Converter.EVENT_CREATE_DECLARATION, (context, reflection) => {
-    if (!reflection.kindOf(ReflectionKind.Module)) return;
-    const source = context.getSymbolFromReflection(reflection)?.valueDeclaration?.getSourceFile().fileName;
-    reflection.name = entries.find(([, path]) => path === source)?.[0] ?? reflection.name;
-  });
-  const project = await typedoc.convert();
-  if (project === undefined) return 1;
-  typedoc.validate(project);
-  await typedoc.generateDocs(project, at("site"));
-  return typedoc.logger.hasErrors() ? 1 : 0;
+  addManual(typedoc, project, pages);
+  await typedoc.generateDocs(project, SITE);
+  for (const image of images) cpSync(at(image), at("site", image));
+  cpSync(MERMAID, at("site/assets/mermaid.js"));
+  await writeSearchIndex(SITE);
+
+  const dead = deadLinks(SITE, pages);
+  for (const line of dead) process.stderr.write(`${line}\n`);
+  return dead.length > 0 || typedoc.logger.hasErrors() ? 1 : 0;
 });

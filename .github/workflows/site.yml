@@ -1,4 +1,4 @@
-# Publishes the reference. In the repository's settings, Pages has to be built by GitHub Actions.
+# Publishes the documentation site. In the repository's settings, set the source of Pages to GitHub Actions.
 name: site
 on:
   workflow_dispatch:
