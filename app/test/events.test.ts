@@ -96,6 +96,11 @@ const wordsIn = (code: "en" | "ko"): Record<string, string | undefined> => {
 };
 
 describe("events in words", () => {
+  // Test files share a process, and others expect English.
+  afterEach(() => {
+    language.value = "en";
+  });
+
   it("there are contracts with events", () => {
     expect(new Set(all.map(({ name }) => name)).size).to.be.greaterThan(100);
   });

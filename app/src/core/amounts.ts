@@ -1,4 +1,4 @@
-import { shortCon, toNumber } from "./format.ts";
+import { decimal, shortCon, toNumber, wholeNumber } from "./format.ts";
 
 /** Dollars out of their 18 decimals: whole from a hundred on, and all digits that a price has. */
 export function dollars(usd: bigint, language: string): string {
@@ -31,4 +31,10 @@ export function parseAmount(text: string, decimals = WEI_DECIMALS): bigint | und
   const digits = whole.replaceAll(",", "");
   if (digits + part === "" || part.length > decimals) return undefined;
   return BigInt(digits + part.padEnd(decimals, "0"));
+}
+
+/** An amount with every digit, and its thousands grouped: `1,234.5678`. For what somebody agrees to pay. */
+export function exactAmount(amount: bigint, decimals: number, language: string): string {
+  const [whole = "", fraction] = decimal(amount, decimals).split(".");
+  return `${wholeNumber(BigInt(whole), language)}${fraction === undefined ? "" : `.${fraction}`}`;
 }

@@ -1,43 +1,44 @@
 import { texts } from "./language.ts";
 
-const things = (n: string): string => (n === "1" ? "1 thing" : `${n} things`);
+const eventCount = (n: string): string => (n === "1" ? "1 event" : `${n} events`);
 
 /** Words of the page on which everything that happens is told. */
 export const activityWords = texts({
   en: {
-    lead: "Everything that happens on the network, while it happens. What stands here can never be changed or deleted.",
+    lead: "A live feed of everything that happens on the network, as recorded on the chain.",
     all: "Everything",
     jobs: "Jobs",
     results: "Results",
     disputes: "Disputes",
     stake: "Stakes",
     money: "Money",
-    votes: "Decisions",
-    kinds: "What happened",
+    votes: "Governance",
+    kinds: "Event type",
     now: "now",
-    count: (n: string) => things(n),
-    pulse: "How much happened when",
+    count: (n: string) => eventCount(n),
+    pulse: "Activity over time",
 
     about: "Account or job",
     aboutHint: "0x…",
-    aboutWrong: "That is no account and no job. Both begin with 0x; an account has 40 digits behind it, a job 64.",
+    aboutWrong:
+      "This is not an account address or a job ID. Enter 0x followed by 40 hexadecimal digits for an account, or 64 for a job.",
     from: "From",
     until: "Until",
-    clear: "Show everything",
-    only: "Only what is about",
+    clear: "Clear filters",
+    only: "Filter by",
 
     steps: (n: string) => `${n} steps`,
-    explorer: "In the explorer",
+    explorer: "View in explorer",
     fresh: (n: string) => `${n} new`,
-    end: "This is where it began.",
-    since: (time: string) => `What happened before ${time} cannot be shown here.`,
-    none: "Nothing like this has happened.",
-    noneYet: "Nothing has happened here yet. Post the first job.",
+    end: "There are no earlier events.",
+    since: (time: string) => `Events before ${time} are not available here.`,
+    none: "No events match these filters.",
+    noneYet: "No activity yet. Post the first job.",
 
-    save: "Save as a table",
+    save: "Export as CSV",
     saving: (n: string) => `${n} so far …`,
     saved: (n: string) => `${n} saved.`,
-    savedMost: (n: string) => `The newest ${n} are saved. Choose a shorter time for older ones.`,
+    savedMost: (n: string) => `Saved the newest ${n}. To export older events, choose a shorter time range.`,
     time: "Time (UTC)",
     what: "What happened",
     job: "Job",

@@ -4,11 +4,11 @@ import { texts } from "./language.ts";
 export const cellWords = texts({
   en: {
     waiting: "waiting",
-    working: "being computed",
-    shown: "open to objections",
+    working: "running",
+    shown: "open to challenge",
     done: "final",
     wrong: "wrong",
-    returned: "paid back",
+    returned: "refunded",
   },
   ko: {
     waiting: "대기 중",

@@ -3,11 +3,11 @@ import { texts } from "./language.ts";
 /** Why this browser gave no result. */
 export const computerWords = texts({
   en: {
-    DOES_NOT_FIT: "This task needs more memory than this browser gives a page.",
-    DOES_NOT_FIT_HINT: "It was given up, not answered wrongly. A larger computer can do it.",
-    PROGRAM_REFUSED: "This program does not run here.",
-    COMPUTER_BROKEN: "The browser ended the computation.",
-    COMPUTER_BROKEN_HINT: "There is no result, right or wrong. Try again, with fewer other pages open.",
+    DOES_NOT_FIT: "This task needs more memory than this browser allows.",
+    DOES_NOT_FIT_HINT: "The task was cancelled without a result. A computer with more memory can run it.",
+    PROGRAM_REFUSED: "This program cannot run here.",
+    COMPUTER_BROKEN: "The browser stopped the computation.",
+    COMPUTER_BROKEN_HINT: "No result was produced. Close some other tabs and try again.",
   },
   ko: {
     DOES_NOT_FIT: "이 일감은 브라우저가 한 페이지에 주는 것보다 많은 메모리가 필요합니다.",

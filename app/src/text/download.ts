@@ -3,22 +3,21 @@ import { texts } from "./language.ts";
 /** Words for taking a job's results home. */
 export const downloadWords = texts({
   en: {
-    png: "Download the picture",
+    png: "Download the image",
     csv: "Download as one table",
     zip: "Download all files",
     packing: (done: string, all: string) => `${done} of ${all} packed`,
     stop: "Stop",
     someMissing: (n: number) =>
-      n === 1 ? "1 result could not be had and is left out." : `${n} results could not be had and are left out.`,
-    noPieces: "None of the results is a picture that this browser can draw.",
-    tooLarge: (width: number, height: number) =>
-      `A picture of ${width} by ${height} pixels is too large for a browser.`,
-    takeAll: "“Download all files” gives each result by itself.",
+      n === 1 ? "1 result was unavailable and is left out." : `${n} results were unavailable and are left out.`,
+    noPieces: "None of the results is an image that this browser can display.",
+    tooLarge: (width: number, height: number) => `An image of ${width} by ${height} pixels is too large for a browser.`,
+    takeAll: "“Download all files” saves each result as a separate file.",
     input: "input",
     result: "result",
     remark: "remark",
     missing: "no result",
-    elsewhere: "does not fit into a cell: see “Download all files”",
+    elsewhere: "does not fit in a cell: see “Download all files”",
   },
   ko: {
     png: "그림 내려받기",

@@ -3,11 +3,11 @@ import { texts } from "./language.ts";
 /** Words by which the front page offers what it loads on demand; all others come with that. */
 export const offerWords = texts({
   en: {
-    lie: "One of these tiles is a lie. Find it.",
-    lieLead: "Your browser paints this landscape as 24 computers would, a tile each. One of them cheats.",
+    lie: "One of these tiles is wrong. Find it.",
+    lieLead: "Your browser paints this landscape as 24 workers would, one tile each. One worker is dishonest.",
     landscape: "Mountains and lakes, computed",
     play: "Paint it and play",
-    lately: "What came out lately",
+    lately: "Recent outputs",
   },
   ko: {
     lie: "이 조각 중 하나는 거짓입니다. 찾아보세요.",

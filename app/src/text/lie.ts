@@ -4,25 +4,25 @@ import { texts } from "./language.ts";
 export const lieWords = texts({
   en: {
     tile: (n: number) => `Tile ${n}`,
-    sound: "right",
-    forged: "the lie",
+    sound: "correct",
+    forged: "wrong",
     painting: (done: number, all: number) => `Your browser is painting: ${done} of ${all} tiles.`,
-    pick: "Pick the tile that you do not trust. Your browser computes it again and compares, bit by bit.",
-    checking: (n: number) => `Computing tile ${n} again …`,
+    pick: "Pick the tile that you do not trust. Your browser recomputes it and compares the two, bit by bit.",
+    checking: (n: number) => `Recomputing tile ${n} …`,
     right: (n: number, steps: string, took: string) =>
-      `Tile ${n} is right: ${steps} steps in ${took} gave the very same bits. Try another one.`,
+      `Tile ${n} is correct: ${steps} steps in ${took} gave exactly the same image. Try another one.`,
     found: (n: number, steps: string, took: string) =>
-      `Tile ${n} is the lie: ${steps} steps in ${took} gave another picture.`,
-    handedIn: "Handed in",
+      `Tile ${n} is wrong: ${steps} steps in ${took} gave a different image.`,
+    handedIn: "Submitted",
     search: "Let my browser find it",
     moral:
-      "The cheat handed in its neighbour's tile, mirrored. This one was staged in your browser. On the market anybody can check a result in the same way, and a computer that is caught pays from its stake.",
+      "The dishonest worker submitted a mirrored copy of the neighbouring tile. This was a simulation in your browser. On the market, anyone can check a result in the same way, and a worker that is caught loses stake.",
     disputes: "See real disputes",
-    share: "Share the picture",
+    share: "Share the image",
     again: "Play again",
     boast: (tries: number, took: string) =>
-      `I found it ${tries === 1 ? "at the first try" : `in ${tries} tries`}, and my browser proved it in ${took}.`,
-    searched: (tiles: number) => `My browser found it by computing ${tiles} of them again.`,
+      `I found it ${tries === 1 ? "on the first try" : `in ${tries} tries`}, and my browser proved it in ${took}.`,
+    searched: (tiles: number) => `My browser found it by recomputing ${tiles} of them.`,
   },
   ko: {
     tile: (n: number) => `${n}번 조각`,

@@ -7,36 +7,37 @@ export const machineWords = texts({
   en: {
     title: "This machine",
     off: "off",
-    silent: "does not answer",
-    stopping: "is stopping",
-    watching: "checks others",
-    working: "at work",
-    idle: "no task now",
+    silent: "not responding",
+    stopping: "stopping",
+    watching: "checking others' results",
+    working: "working",
+    idle: "idle",
     cores: (running: number, limit: number) => `${running}/${limit} cores`,
     week: "Earned in the last 7 days",
-    weekNote: "All pay of this worker, in the wallet or not. The newest can take some minutes to show here.",
+    weekNote:
+      "All of this worker's earnings, including those not yet in the wallet. Recent payments can take a few minutes to appear.",
     after: (costs: string) => `, after ${costs}`,
     and: " and ",
     gas: "network fees",
     electricity: "electricity",
     byDay: "By day",
     byHour: "By hour of the day",
-    why: "Why it does not earn more",
+    why: "Why it is not earning more",
     waits: (needs: string, pays: string) =>
-      `It waits for jobs above ${needs} an hour of a core; the best now pays ${pays}.`,
-    gone: "The worker's page is closed. A worker that runs goes on. To see it again, double-click the program, or run conun-worker page --open.",
+      `It is waiting for jobs that pay more than ${needs} per core-hour. The best job now pays ${pays}.`,
+    gone: "The worker's page is closed. If the worker was running, it continues. To reopen the page, double-click the program, or run conun-worker page --open.",
     readOnly:
-      "Here you can only look. To set up or change anything, double-click the program again, or run conun-worker page --open.",
-    fleet: (free: number, all: number) => `${free}/${all} machines can work`,
-    fleetNote: "The pay above, by the machine that computed for it, and before costs.",
-    waitsForWork: "waits for work",
+      "This view is read-only. To set up or change anything, double-click the program again, or run conun-worker page --open.",
+    fleet: (free: number, all: number) => `${free}/${all} machines available`,
+    fleetNote: "The earnings above, split by machine, before costs.",
+    waitsForWork: "waiting for work",
     machine: "Machine",
-    now: "Now",
+    now: "Status",
     absentSince: (time: string) => `since ${time}`,
-    admit: "It is repaired: let it in again",
-    earned: "Its part, last 7 days",
+    admit: "Readmit after repair",
+    earned: "Earned, last 7 days",
     daysAgo: (days: number) => new Intl.RelativeTimeFormat("en", { numeric: "auto" }).format(-days, "day"),
-    computes: (tasks: number) => `computes, ${tasks} tasks in hand`,
+    computes: (tasks: number) => `computing ${tasks} tasks`,
   },
   ko: {
     title: "이 컴퓨터",
@@ -170,7 +171,7 @@ const KOREAN_REASONS: ReadonlyMap<string, string> = new Map(
 
 /** Where the worker's own words are about one job, and say nothing without it. */
 const ENGLISH_REASONS: ReadonlyMap<string, string> = new Map([
-  ["all-done", "Posted jobs have no task left to take. Nothing is wrong: it takes new ones as they come."],
+  ["all-done", "No posted job has any tasks left. Nothing is wrong: the worker takes new jobs as they arrive."],
 ]);
 
 /** A reason by its code, whole with what to do; undefined where the worker's own words stand, which are English. */

@@ -4,20 +4,20 @@ import { texts } from "./language.ts";
 export const repostWords = texts({
   en: {
     cut: (n: number, text: string) => `${n === 1 ? "One task" : `${text} tasks`} ran out of steps.`,
-    offer: "This browser can measure what is needed, and names the price before you agree.",
+    offer: "This browser can measure the steps needed and show you the price before you confirm.",
     post: "Post again with more steps",
-    measuring: "Measuring here, which can take some minutes …",
-    endless: "Not even the most steps that a task gets unasked are enough.",
+    measuring: "Measuring in this browser. This can take a few minutes …",
+    endless: "The tasks did not finish even with the highest automatic step limit.",
     endlessHint:
-      "See whether the program ends for these inputs; if it does, post them anew and allow more seconds in the settings.",
-    poor: "This account has too little CON for it.",
+      "Check that the program finishes for these inputs. If it does, post them again with a higher time limit in the settings.",
+    poor: "This account does not have enough CON.",
     tasks: "Tasks",
-    someOf: (some: string, all: string) => `${some} of ${all}; the others did not end here either`,
+    someOf: (some: string, all: string) => `${some} of ${all}; the others did not finish here either`,
     posted: "Tasks that ran out of steps were posted again.",
     here: (some: string, all: string) =>
-      `${some} of ${all} have their results from there, on this page and in downloads.`,
-    see: "See that job",
-    fromThere: "This task ran out of steps. This is its result from the job in which it was posted again.",
+      `${some} of ${all} now have results from the new job, on this page and in downloads.`,
+    see: "View the new job",
+    fromThere: "This task ran out of steps. This result is from the job in which it was posted again.",
   },
   ko: {
     cut: (_: number, text: string) => `일감 ${text}개가 허용된 단계를 모두 써서 중단되었습니다.`,

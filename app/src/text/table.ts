@@ -3,23 +3,23 @@ import { texts } from "./language.ts";
 /** Words for how a table of inputs is read. Lines are those of its file, from 1. */
 export const tableWords = texts({
   en: {
-    headerLine: "Line with the names of the columns",
-    allRows: "Rows of units and totals are tasks, too",
+    headerLine: "Header line number",
+    allRows: "Include unit and total rows as tasks",
     titles: (line: number) => `Left out: the title above line ${line}.`,
     units: (line: string) => `Left out: the units in line ${line}.`,
     totals: (n: number, lines: string) => `Left out: the totals in ${n === 1 ? "line" : "lines"} ${lines}.`,
     doubtful: (n: number, lines: string) =>
-      `Called a total, but no sum of the rows above, and so a task: ${n === 1 ? "line" : "lines"} ${lines}.`,
-    footnote: (line: number) => `Line ${line} has one cell only, like a note, and is a task.`,
+      `Labelled as a total but not the sum of the rows above, so kept as a task: ${n === 1 ? "line" : "lines"} ${lines}.`,
+    footnote: (line: number) => `Line ${line} has only one cell and may be a note. It is kept as a task.`,
     more: (lines: string, n: string) => `${lines} and ${n} more`,
-    noNames: (line: number) => `Line ${line} has no names of columns.`,
-    noNamesHint: "Lines are counted from 1, empty ones too.",
+    noNames: (line: number) => `Line ${line} has no column names.`,
+    noNamesHint: "Lines are counted from 1, including empty lines.",
     quotes: (line: number) => `The quotes in line ${line} of the table do not match.`,
-    quotesHint: "Quotes come in pairs, and double inside of cells. If this is no table, take it line by line.",
+    quotesHint: "Quotes must come in pairs, and be doubled inside a cell. If this is not a table, choose “Lines”.",
     wide: (line: number, cells: number, columns: number) =>
       `Line ${line} has ${cells} cells, and the table has ${columns === 1 ? "one column" : `${columns} columns`}.`,
-    wideHint: "A cell with a separator in it needs quotes. If this is no table, take it line by line.",
-    doubt: (line: number) => `The names seem to be in line ${line}: say so below the table.`,
+    wideHint: "A cell that contains a separator must be quoted. If this is not a table, choose “Lines”.",
+    doubt: (line: number) => `The header seems to be in line ${line}. Enter that number below the table.`,
   },
   ko: {
     headerLine: "열 이름이 있는 줄",

@@ -3,14 +3,14 @@ import { texts } from "./language.ts";
 /** Words of the page about those who compute. */
 export const workersWords = texts({
   en: {
-    lead: "Who computes here. Everybody puts up a stake first, and loses it for wrong results.",
-    join: "Earn with yours",
+    lead: "The workers on this network, by owner. Every worker needs a stake, and loses stake for wrong results.",
+    join: "Earn with your computer",
     people: "Owners",
-    active: "At work in the last hour",
-    deposits: "Staked in all",
-    earnedAll: "Earned in all",
+    active: "Active in the last hour",
+    deposits: "Total staked",
+    earnedAll: "Total earned",
 
-    spread: "Who has how much of it",
+    spread: "Distribution",
     half: (few: string, all: string) =>
       few === "1" ? `Half of all earnings went to 1 of ${all}.` : `Half of all earnings went to ${few} of ${all}.`,
     notYet: "Nobody has earned anything yet.",
@@ -18,15 +18,15 @@ export const workersWords = texts({
     accepted: "Final results",
     earned: "Earned",
     refuted: "Proved wrong",
-    last: "Last work",
+    last: "Last active",
     others: (n: string) => `${n} others`,
     share: (who: string, share: string) => `${who}: ${share}`,
 
-    everybody: "Everybody",
+    everybody: "All owners",
     owner: "Owner",
     seek: "Find an address",
-    none: "No address here has that in it.",
-    nobody: "Nobody computes here yet. The first one gets all the work.",
+    none: "No address matches your search.",
+    nobody: "There are no workers yet. The first one gets all the work.",
     lost: "lost",
     never: "not yet",
     hour: "in the last hour",

@@ -5,11 +5,11 @@ export const worthWords = texts({
   en: {
     job: (worth: string) => `This job: about ${worth}.`,
     spent: (worth: string) => `Paid so far: about ${worth}.`,
-    hour: (con: string, worth: string) => `An hour of a core: ${con} CON, about ${worth}.`,
-    gas: (con: string) => `${con} CON of the price cover the computers' network fees.`,
-    assumed: (worth: string) => `Reckoned with ${worth} for a CON: an assumption, not a market's rate.`,
-    named: (worth: string) => `Reckoned with ${worth} for a CON, the rate that this network names.`,
-    playMoney: "CON on this network is play money.",
+    hour: (con: string, worth: string) => `One core-hour: ${con} CON, about ${worth}.`,
+    gas: (con: string) => `${con} CON of the price covers the workers' network fees.`,
+    assumed: (worth: string) => `Based on ${worth} per CON, an assumption and not a market rate.`,
+    named: (worth: string) => `Based on ${worth} per CON, the rate published by this network.`,
+    playMoney: "CON on this network is a test token with no value.",
   },
   ko: {
     job: (worth: string) => `이 작업: 약 ${worth}.`,

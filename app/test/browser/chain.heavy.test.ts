@@ -53,14 +53,14 @@ describe("an open page, while the chain is not as it should be", function () {
       await ask("anvil_reorg", Number(await ask("eth_blockNumber")) - Number(posted?.blockNumber) + 1, []);
     }
     // The page takes the node for one that lags first, which lasts 40 seconds.
-    await page.getByRole("heading", { name: "The network does not know this job yet." }).waitFor({ timeout: 200_000 });
+    await page.getByRole("heading", { name: "This job is not on the network yet." }).waitFor({ timeout: 200_000 });
     expect(await ask("eth_sendRawTransaction", raw)).to.equal(posted?.transactionHash);
     await page.getByRole("heading", { name: "Now you see me" }).waitFor();
 
     await page.route(`${chain.rpc}/**`, (route) => route.abort());
-    await page.getByText("Nobody answers right now.").waitFor();
+    await page.getByText("The network is not responding. This data is from").waitFor();
     expect(await page.getByRole("heading", { name: "Now you see me" }).isVisible()).to.equal(true);
     await page.unroute(`${chain.rpc}/**`);
-    await page.getByText("Nobody answers right now.").waitFor({ state: "detached" });
+    await page.getByText("The network is not responding. This data is from").waitFor({ state: "detached" });
   });
 });

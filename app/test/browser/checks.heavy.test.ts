@@ -45,7 +45,7 @@ describe("a job that a liar works on, in a real browser", function () {
     await page.locator("dialog .terms").waitFor();
     await page.locator("dialog .button").first().click();
 
-    await page.getByText("All 3 results are here, 3 of them handed in wrong.").waitFor();
+    await page.getByText("All 3 results are here. Wrong submissions: 3.").waitFor();
     await page.locator(".answers .line", { hasText: "430" }).waitFor();
     expect(await barriers(page)).to.deep.equal([]);
     await page.reload();
@@ -54,18 +54,18 @@ describe("a job that a liar works on, in a real browser", function () {
     const table = await readFile(await (await saving).path(), "utf8");
     expect(table.split("\r\n").slice(1, -1)).to.deep.equal(ROWS);
 
-    await page.getByRole("button", { name: "Object to all 3" }).click();
-    await page.locator("dialog .terms", { hasText: "Costs you even if you win" }).waitFor();
+    await page.getByRole("button", { name: "Challenge all 3" }).click();
+    await page.locator("dialog .terms", { hasText: "Your cost even if you win" }).waitFor();
     await page.locator("dialog .actions .button").first().click();
-    await page.locator(".objections").getByText("3 objections: 3 won.").waitFor({ timeout: 180_000 });
-    await page.getByText("Thrown out, and not paid: 3.").waitFor();
+    await page.locator(".objections").getByText("3 challenges: 3 won.").waitFor({ timeout: 180_000 });
+    await page.getByText("Rejected and not paid: 3.").waitFor();
 
     await page.goto(`${app.url}#/me`);
     await page.locator("main").getByText("Your reward").first().waitFor();
     expect(await page.getByText("Nothing is waiting for you").count()).to.equal(0);
 
     // The rewards are on the chain: a browser that knows nothing of the objections counts them, too.
-    const listed = page.locator("ul.due li", { hasText: "Reward for an objection" });
+    const listed = page.locator("ul.due li", { hasText: "Reward for a challenge" });
     expect(await listed.count(), "each is told once").to.equal(0);
     await page.addInitScript(() => localStorage.removeItem("conun.objections"));
     await page.reload();

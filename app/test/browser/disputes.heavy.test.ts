@@ -50,11 +50,11 @@ describe("a wrong result in a real browser", function () {
     expect(await job.pledge(lie), "the requester knows it too").to.equal(true);
 
     const { page, errors } = await visit(`${app.url}#/job/${job.id}?task=0`, { width: 360 });
-    await page.getByRole("button", { name: "Compute it again here" }).click();
+    await page.getByRole("button", { name: "Recompute it here" }).click();
     await page.locator(".verdict.wrong").waitFor();
-    await page.getByRole("button", { name: "Object to this result" }).click();
+    await page.getByRole("button", { name: "Challenge this result" }).click();
     await page.locator(".wallets button").first().click();
-    await page.locator("dialog .terms", { hasText: "Your deposit" }).waitFor();
+    await page.locator("dialog .terms", { hasText: "Your bond" }).waitFor();
     await page.locator("dialog .actions .button").first().click();
     const objection = page.locator(".objections");
     await objection.getByText("open it again before").waitFor();
@@ -64,9 +64,9 @@ describe("a wrong result in a real browser", function () {
     await objection.getByText("틀린 결과는 이제 인정되지 않습니다.").waitFor();
     await speak("en");
     await page.reload();
-    await objection.getByText("Came back to you").waitFor();
+    await objection.getByText("Returned to you").waitFor();
     expect((await job.state()).batches.get(0n)?.assignments[0]?.status).to.equal("refuted");
-    await objection.getByText("Show it before").waitFor();
+    await objection.getByText("Reveal it before").waitFor();
 
     // Pledges wait for a window, and on a real node that takes its ten minutes.
     if (!isOnGeth) {
@@ -94,7 +94,7 @@ describe("a wrong result in a real browser", function () {
       const own = JSON.stringify([{ ...kept, account: requester, pledged: "sealed" }]);
       await other.page.evaluate(([key, value]) => localStorage.setItem(key, value), [KEPT, own] as const);
       await other.page.reload();
-      const open = other.page.locator(".objections").getByRole("button", { name: "Show that I knew it" });
+      const open = other.page.locator(".objections").getByRole("button", { name: "Reveal my commitment" });
       await open.waitFor();
       expect(await walletOf(other.page).calls()).not.to.include("eth_sendTransaction");
       await open.click();
@@ -105,7 +105,7 @@ describe("a wrong result in a real browser", function () {
       // A pocket that is open needs no question.
       await page.reload();
       await objection.getByText("Your reward").waitFor();
-      await objection.getByText("Show it before").waitFor({ state: "detached" });
+      await objection.getByText("Reveal it before").waitFor({ state: "detached" });
       expect(await claimOf(kept.account)).to.equal("none");
       const rewards = await getRestingRewards(client, { accounts: [requester, kept.account] });
       expect(rewards.map(({ beneficiary }) => beneficiary)).to.have.members([requester, kept.account]);

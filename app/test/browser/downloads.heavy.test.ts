@@ -31,7 +31,7 @@ describe("what was computed, taken home from a real browser", function () {
     const job = await conun.map(LANDSCAPE, ["1", "2", "3"], options);
     const { page, errors } = await stage.page(`#/job/${job.id}`);
     await page.locator(".pictures img").nth(2).waitFor();
-    const png = await download(page, "Download the picture");
+    const png = await download(page, "Download the image");
     expect(png.toString("latin1", 1, 4)).to.equal("PNG");
     const found = await page.evaluate(async (bytes) => {
       const pixels = (picture: CanvasImageSource, x: number, y: number): string => {

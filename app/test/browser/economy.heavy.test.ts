@@ -45,13 +45,13 @@ describe("the token's economy, by somebody with a wallet", function () {
     await page.getByRole("button", { name: /Test Wallet/ }).click();
     await page.getByRole("button", { name: "Vote with my CON" }).click();
     await agree(page, "Vote with my CON");
-    await page.getByText("votes with you").waitFor();
+    await page.getByText("counts toward your votes").waitFor();
 
     await page.getByRole("button", { name: "Write a proposal" }).click();
     await page.getByLabel("Percent for research").fill("30");
     await page.getByLabel("Title").fill("More for research");
     await page.getByLabel(/^Why/).fill("- **Folding** is slow\n- <b>[see](javascript:alert(1))</b>");
-    await page.getByText("Gives research more of all fees: 30% in place of 20%.").waitFor();
+    await page.getByText("Raises the research share of fees from 20% to 30%.").waitFor();
     expect(await barriers(page)).to.deep.equal([]);
     await page.getByRole("button", { name: "Propose it" }).click();
     await agree(page, "Propose it");
@@ -75,12 +75,12 @@ describe("the token's economy, by somebody with a wallet", function () {
     await page.goto(`${stage.url}#/economy/sale`);
     await page.getByLabel("What you pay").fill("1.5");
     await page.getByText("for $3,000").waitFor();
-    await page.getByRole("button", { name: "Make one to try it" }).click();
+    await page.getByRole("button", { name: "Create a test permit" }).click();
     await page.getByText(/^You may still spend/).waitFor();
     await page.getByRole("button", { name: "Buy CON" }).click();
-    await page.getByRole("dialog").getByText("all of it comes back").waitFor();
+    await page.getByRole("dialog").getByText("you get a full refund").waitFor();
     await agree(page, "Buy CON");
-    await page.getByText("Whether you get them or your money back").waitFor();
+    await page.getByText("whether you get the CON or a refund").waitFor();
     expect(await page.getByText("100K").count()).to.be.above(0);
     expect(await barriers(page)).to.deep.equal([]);
     await page.goto(`${stage.url}#/me`);
@@ -90,12 +90,14 @@ describe("the token's economy, by somebody with a wallet", function () {
 
   it("gives CON to research", async () => {
     await page.goto(`${stage.url}#/economy/research`);
-    await page.getByLabel("How much (CON)").fill("12,5");
+    await page.getByLabel("Amount (CON)").fill("12,5");
     await page.getByText("Please type an amount above zero, like 1.5.").waitFor();
-    await page.getByLabel("How much (CON)").fill("12.5");
-    await page.getByRole("button", { name: "Give to all" }).click();
-    await agree(page, "Give");
-    await page.locator(".large").getByText("12.5").waitFor();
+    await page.getByLabel("Amount (CON)").fill("12.5001");
+    await page.getByRole("button", { name: "Donate to all" }).click();
+    // The confirmation has every digit; the fund's balance is rounded.
+    await page.getByRole("dialog").getByText("12.5001 CON").waitFor();
+    await agree(page, "Donate");
+    await page.locator(".large").getByText("12.5 CON").waitFor();
   });
 
   itWithAnvil("posts work that a research project pays for", async () => {

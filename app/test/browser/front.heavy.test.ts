@@ -35,7 +35,7 @@ describe("the front page in a real browser", function () {
     await page.locator(".lately").scrollIntoViewIfNeeded();
     await page.locator(".lately > ul a[href*='task=']").first().waitFor();
     await page.getByRole("button", { name: "Check a result" }).click();
-    await page.getByText("The result is right.").waitFor();
+    await page.getByText("The result is correct.").waitFor();
     // Other tests may have posted work on the same market: any result may have been drawn.
     await page.locator(".check-answer dd").last().waitFor();
     expect(await barriers(page)).to.deep.equal([]);
@@ -69,7 +69,7 @@ describe("the front page in a real browser", function () {
       const shown = await page.locator(".lately > ul :is(div, small)").allTextContents();
       expect(shown.filter((text) => text !== "")).to.deep.equal(["303"]);
       await page.getByRole("button", { name: "Check a result" }).click();
-      await page.getByText("The result is right.").waitFor();
+      await page.getByText("The result is correct.").waitFor();
       expect(await page.locator(".check-answer").count()).to.equal(0);
       expect(errors).to.deep.equal([]);
       await page.context().close();
@@ -97,7 +97,7 @@ describe("the front page in a real browser", function () {
     expect(pair).to.have.length(2);
     const honest = pair.includes(0) ? 2 : 0;
     await tiles.nth(honest).click();
-    await page.getByText(`Tile ${honest + 1} is right`).waitFor();
+    await page.getByText(`Tile ${honest + 1} is correct`).waitFor();
     await page.locator(".lie .hashes.equal").waitFor();
     await page.getByRole("button", { name: "Let my browser find it" }).click();
     await page.locator(".lie .hashes.different").waitFor();
@@ -105,7 +105,7 @@ describe("the front page in a real browser", function () {
     expect(states.indexOf("forged")).to.be.oneOf(pair);
     expect(await barriers(page)).to.deep.equal([]);
     const saving = page.waitForEvent("download");
-    await page.getByRole("button", { name: "Share the picture" }).click();
+    await page.getByRole("button", { name: "Share the image" }).click();
     const card = readFileSync(await (await saving).path());
     expect([card.toString("latin1", 1, 4), card.readUInt32BE(16)]).to.deep.equal(["PNG", 1080]);
     expect(errors).to.deep.equal([]);

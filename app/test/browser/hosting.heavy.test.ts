@@ -58,7 +58,7 @@ describe("the web app as a folder of files", function () {
     await page.getByLabel("Network").selectOption("Work alone");
     for (const place of PLACES) {
       await page.goto(`${folder.url}#/${place}`);
-      await page.getByText("This network does not have this.").first().waitFor();
+      await page.getByText("This feature is not available on this network.").first().waitFor();
       expect(await page.locator("h1").count(), place).to.equal(1);
       expect(await barriers(page), place).to.deep.equal([]);
     }

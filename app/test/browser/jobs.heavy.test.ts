@@ -64,9 +64,9 @@ describe("jobs, in a real browser", function () {
     await page.keyboard.press("Escape");
 
     const before = await getBalance(conun.client, { address: conun.address ?? "0x" });
-    await page.getByRole("button", { name: "Have the rest back" }).click();
-    await page.getByRole("dialog").getByRole("button", { name: "Have the rest back" }).click();
-    await page.getByText("given back").waitFor({ timeout: 60_000 });
+    await page.getByRole("button", { name: "Refund unspent budget" }).click();
+    await page.getByRole("dialog").getByRole("button", { name: "Refund unspent budget" }).click();
+    await page.locator(".money-parts", { hasText: "refunded" }).waitFor({ timeout: 60_000 });
     const after = await getBalance(conun.client, { address: conun.address ?? "0x" });
     const { funded, spent } = await job.state();
     expect(after - before).to.equal(funded - spent);
@@ -142,7 +142,7 @@ describe("jobs, in a real browser", function () {
       },
     });
     await page.getByText("100,000 jobs").waitFor();
-    await page.getByText("Shown as it was 6 minutes ago").waitFor();
+    await page.getByText("Last updated 6 minutes ago").waitFor();
     for (const [part, name] of [
       [0.5, /^Number [45]\d{4}$/],
       [1, "Number 1"],

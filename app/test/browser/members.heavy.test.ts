@@ -23,8 +23,8 @@ describeWithEngines("the web app on a network of one's own", () => {
     const { page, errors } = await visit(url, {});
     stack.defer(() => page.context().close());
 
-    await page.getByRole("link", { name: "Members" }).click();
-    await page.getByText("At work: 2 of 2. New blocks need 2. None may fail.").waitFor();
+    await page.getByRole("link", { name: "Validators" }).click();
+    await page.getByText("Active: 2 of 2. New blocks need 2. One failure would halt the chain.").waitFor();
     for (const country of ["South Korea", "Singapore"]) await rowOf(page, country).getByText(USED).waitFor();
     expect(await page.locator(".world .member-shape").count()).to.equal(2);
     expect(await barriers(page)).to.deep.equal([]);
@@ -48,8 +48,8 @@ describeWithEngines("the web app on a network of one's own", () => {
     await page.reload();
     await rowOf(page, "South Korea").getByText(USED).waitFor();
     await first?.stop();
-    await rowOf(page, "South Korea").getByText("Does not answer").waitFor();
-    await page.getByText("the chain stands still").waitFor();
+    await rowOf(page, "South Korea").getByText("Not responding").waitFor();
+    await page.getByText("the chain is halted").waitFor();
     await rowOf(page, "Singapore").getByText(USED).waitFor();
     expect(await page.locator(".world [data-state=silent]").count()).to.equal(1);
     expect(await rowOf(page, "South Korea").getByText(USED).count()).to.equal(0);

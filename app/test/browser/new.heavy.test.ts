@@ -50,9 +50,9 @@ describe("posting work, in a real browser", function () {
     expect(await page.locator(".new-table p").allTextContents()).to.have.length(3);
     expect(await page.locator(".new-seen").textContent()).to.match(/^2 tasks.*Kim,100,2$/);
     expect(await barriers(page)).to.deep.equal([]);
-    await page.getByLabel("Rows of units and totals are tasks, too").check();
+    await page.getByLabel("Include unit and total rows as tasks").check();
     await page.locator(".new-seen", { hasText: "4 tasks" }).waitFor();
-    await page.getByLabel("Line with the names of the columns").fill("1");
+    await page.getByLabel("Header line number").fill("1");
     await page.getByText("Line 3 has 3 cells, and the table has one column.").waitFor();
     expect(errors).to.deep.equal([]);
     await page.context().close();

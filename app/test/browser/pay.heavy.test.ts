@@ -20,7 +20,7 @@ const MARKUP = "<img src=x>";
 
 const press = (page: Page | Locator, name: string): Promise<void> =>
   page.getByRole("button", { name, exact: true }).click();
-const code = (page: Page, of: string): Locator => page.getByRole("img", { name: `Code of the ${of}` });
+const code = (page: Page, of: string): Locator => page.getByRole("img", { name: `${of} code` });
 const paid = (page: Page): Promise<void> => page.getByRole("heading", { name: "Paid", exact: true }).waitFor();
 
 /** What a page's button copies of the code that it shows. */
@@ -33,7 +33,7 @@ async function copied(page: Page): Promise<string> {
 /** A phone's guarantee, which is out of sight until it is asked for. */
 async function guaranteeOf(phone: Page): Promise<string> {
   expect(await code(phone, "guarantee").isVisible()).to.equal(false);
-  await phone.getByText("At a till without a connection?").click();
+  await phone.getByText("Is the shop's terminal offline?").click();
   return copied(phone);
 }
 
@@ -65,7 +65,7 @@ describe("a purse and a till, in a real browser", function () {
 
   async function charge(amount: string, text: string): Promise<void> {
     for (const key of amount) await press(till, key);
-    await till.getByLabel("For what").fill(text);
+    await till.getByLabel("Description").fill(text);
     await press(till, "Show the code");
     await code(till, "order").waitFor();
   }
@@ -90,11 +90,11 @@ describe("a purse and a till, in a real browser", function () {
   after(() => all.disposeAsync());
 
   it("opens a till that never has the merchant's wallet", async () => {
-    await till.getByLabel("Name of the shop").fill("Café 다온");
-    await till.getByRole("button", { name: "Make or connect an account" }).waitFor();
+    await till.getByLabel("Shop name").fill("Café 다온");
+    await till.getByRole("button", { name: "Create or connect an account" }).waitFor();
     await till.getByLabel("Merchant's account").fill(MERCHANT);
     await isWhole(till);
-    await press(till, "Open the till");
+    await press(till, "Open the terminal");
     const merchant = await open(new URL(await copied(till)).hash, 360, MERCHANT);
     await press(merchant, "Approve");
     await merchant.locator(".wallets button", { hasText: "Test" }).first().click();
@@ -113,11 +113,11 @@ describe("a purse and a till, in a real browser", function () {
     await holdBefore(phone, code(till, "order"));
     await press(phone, "Scan a code");
     await phone.getByText(MARKUP).waitFor();
-    await press(phone, "Fill a purse");
+    await press(phone, "Open a payment channel");
     await phone.locator(".wallets button", { hasText: "Test" }).first().click();
     await phone.getByLabel("Amount").fill("20");
     await isWhole(phone);
-    await press(phone, "Fill");
+    await press(phone, "Add funds");
     await phone.locator("dialog").waitFor({ state: "detached" });
     await isWhole(phone);
     await press(phone, "Pay 3.5 CON");
@@ -129,9 +129,9 @@ describe("a purse and a till, in a real browser", function () {
 
   it("pays at a till that opens without a connection, and by the code of this order alone", async () => {
     const earlier = await guaranteeOf(phone);
-    await till.getByText("opens without a connection").waitFor();
+    await till.getByText("also works offline").waitFor();
     await phone.goto(`${app.url}#/pay`);
-    await phone.getByText("opens without a connection").waitFor();
+    await phone.getByText("also works offline").waitFor();
     await phone.reload();
     // From here on both have only the files that they have kept.
     await app.stop();
@@ -162,9 +162,9 @@ describe("a purse and a till, in a real browser", function () {
     await press(till, "Scan the phone's code");
     await paid(till);
     await holdBefore(phone, code(till, "guarantee"));
-    await press(phone, "Scan the till's answer");
+    await press(phone, "Scan the terminal's reply");
     await paid(phone);
-    await phone.getByRole("link", { name: "My purse" }).click();
+    await phone.getByRole("link", { name: "My payment channel" }).click();
     await phone.locator(".purse", { hasText: "13.5 CON" }).waitFor();
     await isWhole(phone);
     await press(till, "Next customer");
@@ -173,7 +173,7 @@ describe("a purse and a till, in a real browser", function () {
 
   it("sells by a button, twice, and leads back to a shop only by http(s)", async () => {
     await press(till, "1");
-    await press(till, "Make a link or a button for this");
+    await press(till, "Create a payment link or button");
     const link = await till.getByRole("textbox", { name: "Link" }).inputValue();
     expect(await till.getByLabel("Button, as HTML").inputValue()).to.include(link.replaceAll("&", "&#38;"));
     await press(till, "Close");
@@ -182,7 +182,7 @@ describe("a purse and a till, in a real browser", function () {
     await paid(phone);
     expect(await phone.getByRole("link", { name: "Back to" }).count()).to.equal(0);
     await phone.goto(`${link}&back=https://shop.example/thanks`);
-    await press(phone, "Pay it once more");
+    await press(phone, "Pay again");
     await phone.getByText("Afterwards you can go back to shop.example.").waitFor();
     await press(phone, "Pay 1 CON");
     await phone.getByRole("link", { name: "Back to shop.example" }).waitFor();
@@ -194,10 +194,10 @@ describe("a purse and a till, in a real browser", function () {
     await press(sale, "Refund");
     await till.locator("dialog").getByLabel("Amount").fill("3,5");
     await press(till.locator("dialog"), "Refund");
-    await till.getByText("Write the amount with a point").waitFor();
+    await till.getByText("Enter the amount with a decimal point").waitFor();
     await till.locator("dialog").getByLabel("Amount").fill("4");
     await press(till.locator("dialog"), "Refund");
-    await till.getByText("So much of this sale cannot be refunded.").waitFor();
+    await till.getByText("This refund exceeds the limit for this sale.").waitFor();
     await till.locator("dialog").getByLabel("Amount").fill("1");
     await press(till.locator("dialog"), "Refund");
     await sale.getByText("Refunded: 1 CON").waitFor();
@@ -247,18 +247,18 @@ describe("a purse and a till, in a real browser", function () {
   it("gives a purse's rest back: by its wallet as for a lost phone, and by the phone", async () => {
     await phone.goto(`${app.url}#/pay`);
     await phone.getByText("Lost a phone?").click();
-    await press(phone, "Find my purses");
+    await press(phone, "Find my channels");
     await press(phone, "Next");
-    await press(phone.locator("dialog"), "Get the rest back");
+    await press(phone.locator("dialog"), "Withdraw the balance");
     await phone.getByText("11.5 CON is back in the wallet.").waitFor();
     expect(await shop.balance(CUSTOMER)).to.equal(con("50"));
     await phone.reload();
-    await press(phone, "Fill a purse");
+    await press(phone, "Open a payment channel");
     await phone.getByLabel("Amount").fill("2");
-    await press(phone, "Fill");
+    await press(phone, "Add funds");
     await phone.locator(".purse", { hasText: "2 CON" }).waitFor();
-    await press(phone, "Get the rest back");
-    await press(phone, "Close the purse");
+    await press(phone, "Withdraw the balance");
+    await press(phone, "Close the channel");
     await phone.getByText("2 CON is back in the wallet.").waitFor();
   });
 
@@ -266,13 +266,13 @@ describe("a purse and a till, in a real browser", function () {
     const [line] = (await shop.hub.status()).tills;
     await shop.hub.giveNotice(line?.id ?? "0x");
     await till.reload();
-    await till.getByText("This till takes no more payments").waitFor();
-    await press(till, "Close the till for good");
-    await press(till.locator("dialog"), "Close the till for good");
-    await till.getByRole("link", { name: "Set up a new till" }).click();
+    await till.getByText("This terminal no longer accepts payments").waitFor();
+    await press(till, "Close the terminal permanently");
+    await press(till.locator("dialog"), "Close the terminal permanently");
+    await till.getByRole("link", { name: "Set up a new terminal" }).click();
     await till.getByLabel("Merchant's account").fill("");
-    await press(till, "Make or connect an account");
-    await till.getByRole("button", { name: "Make or connect an account" }).waitFor({ state: "detached" });
+    await press(till, "Create or connect an account");
+    await till.getByRole("button", { name: "Create or connect an account" }).waitFor({ state: "detached" });
     expect(await till.getByLabel("Merchant's account").inputValue()).to.equal(CLERK);
     // Browsers complain of each request that fails for want of a connection.
     expect(complaints.flat().filter((text) => !text.startsWith("Failed to load resource"))).to.deep.equal([]);

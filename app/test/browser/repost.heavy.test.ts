@@ -29,11 +29,11 @@ describe("a task that ran out of steps, in a real browser", function () {
     await page.getByText("One task ran out of steps.").waitFor();
     expect(await barriers(page)).to.deep.equal([]);
     await page.getByRole("button", { name: "Post again with more steps" }).click();
-    await page.locator("dialog .terms", { hasText: "Set aside" }).waitFor();
+    await page.locator("dialog .terms", { hasText: "Budget" }).waitFor();
     await page.locator("dialog .button").first().click();
     await page.getByText("were posted again").waitFor();
     await page.reload();
-    await page.getByText("1 of 1 have their results from there").waitFor();
+    await page.getByText("1 of 1 now have results from the new job").waitFor();
     await page.locator(".answers .line", { hasText: "78498" }).waitFor();
     const saving = page.waitForEvent("download");
     await page.getByRole("button", { name: "Download as one table" }).click();

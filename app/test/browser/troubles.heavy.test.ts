@@ -58,14 +58,14 @@ describe("the front page, where things are not as they should be", function () {
     await page.route(`${stage.market.chain.rpc}/**`, () => undefined);
     await page.reload();
     await named(page).waitFor();
-    await page.getByText("Nobody answers right now.").first().waitFor();
+    await page.getByText("The network is not responding. This data is from").first().waitFor();
     expect(await named(page).isVisible()).to.equal(true);
     await page.context().close();
   });
 
   it("leads on to what a computer would earn, and how it gets the program", async () => {
     const { page, errors } = await stage.page("#/compute");
-    await page.getByText(/all computers together were paid for .* was paid [\d.]+ CON/).waitFor();
+    await page.getByText(/all workers together were paid for .* earned [\d.]+ CON/).waitFor();
     expect(await page.locator(".from-source pre").textContent()).to.match(/^git clone /);
     expect(errors).to.deep.equal([]);
     await page.context().close();

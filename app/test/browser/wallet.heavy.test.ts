@@ -35,10 +35,10 @@ describe("the wallet of the web app, in a real browser", function () {
     await page.getByText("All of your CON").waitFor();
     await press(page, "Send");
     await fill(page, { To: deployment.token, Amount: "2.5" }, "Next");
-    await page.getByText("This belongs to CONUN itself.").waitFor();
+    await page.getByText("This is one of CONUN's contracts.").waitFor();
     expect(await barriers(page)).to.deep.equal([]);
     await fill(page, { To: to }, "Next");
-    await page.getByText("Nobody can bring it back").waitFor();
+    await page.getByText("A transfer cannot be undone").waitFor();
     expect(await barriers(page)).to.deep.equal([]);
     await press(page.locator("dialog"), "Send");
     await page
@@ -93,7 +93,7 @@ describe("the wallet of the web app, in a real browser", function () {
     await press(page, "Choose an account");
     await wallet.refuse(true);
     await page.getByText("Test Wallet").click();
-    await page.getByText("You said no in your wallet.").waitFor();
+    await page.getByText("You declined the request in your wallet.").waitFor();
     await wallet.refuse(false);
     await page.getByText("Test Wallet").click();
     await press(page, "Send");
@@ -112,20 +112,20 @@ describe("the wallet of the web app, in a real browser", function () {
     await fill(page, { To: stage.market.account(6).address, Amount: "1" }, "Next");
     await dialog.locator(".terms").waitFor();
     await wallet.useAccount(stage.market.account(3).address);
-    await page.getByText("Begin again to see what that one would pay.").waitFor();
+    await page.getByText("Start again to see what that account would pay.").waitFor();
     expect(await dialog.count()).to.equal(0);
     await wallet.useAccount(second);
     await page.locator(`header [title="${second}"]`).waitFor();
     await wallet.useAccount(undefined);
-    await page.getByText("Your wallet has closed its account to this page.").waitFor();
+    await page.getByText("Your wallet disconnected from this page.").waitFor();
   });
 
   it("a pocket shows its address only once its backup is proved, and opens by its passphrase", async () => {
     const { page, errors } = await stage.page("#/me");
     await press(page, "Choose an account");
-    await page.getByText("Make a pocket").click();
+    await page.getByText("Create a pocket wallet").click();
     await fill(page, { "Choose a passphrase": PASSPHRASE, "Type it again": "some good worms" }, "Next");
-    await page.getByText("The two are not the same.").waitFor();
+    await page.getByText("The passphrases do not match.").waitFor();
     await page.getByLabel("Show what I type").check();
     await page.locator("dialog input[type=password]").first().waitFor({ state: "detached" });
     await fill(page, { "Type it again": PASSPHRASE }, "Next");
@@ -140,27 +140,27 @@ describe("the wallet of the web app, in a real browser", function () {
       const number = Number((await field.locator("label").textContent())?.match(/\d+/)?.[0]);
       await field.locator("input").fill(words[number - 1] ?? "");
     }
-    await press(page, "Open my pocket");
+    await press(page, "Open my wallet");
     await page.getByText("All of your CON").waitFor();
     const address = (await page.locator("main .account").first().getAttribute("title")) ?? "";
     await press(page, "Get test CON");
     await page.getByText("1,000").first().waitFor();
     await page.reload();
     await press(page, "Send");
-    await fill(page, { Passphrase: "another one" }, "Open");
-    await page.getByText("This passphrase does not open the pocket.").waitFor();
-    await fill(page, { Passphrase: PASSPHRASE }, "Open");
+    await fill(page, { Passphrase: "another one" }, "Unlock");
+    await page.getByText("This passphrase is wrong.").waitFor();
+    await fill(page, { Passphrase: PASSPHRASE }, "Unlock");
     await page.locator("dialog").getByLabel("To", { exact: true }).waitFor();
     expect(errors).to.deep.equal([]);
 
     const { page: other } = await stage.page("#/me");
     await press(other, "Choose an account");
-    await other.getByText("Bring back a pocket").click();
+    await other.getByText("Restore a pocket wallet").click();
     const typed = words.join(" ").toUpperCase();
     await fill(
       other,
       { "Your twelve words": typed, "Choose a passphrase": PASSPHRASE, "Type it again": PASSPHRASE },
-      "Open my pocket",
+      "Open my wallet",
     );
     await other.locator(`main [title="${address}"]`).waitFor();
   });

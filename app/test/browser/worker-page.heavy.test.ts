@@ -72,7 +72,7 @@ describe("the page of a worker", function () {
       await page.getByText("off", { exact: true }).waitFor();
       state = "working";
       await page.clock.fastForward(5_000);
-      await page.getByText("at work · 0/4 cores").waitFor();
+      await page.getByText("working · 0/4 cores").waitFor();
       await own.stop();
       await page.clock.fastForward(5_000);
       await page.getByText("The worker's page is closed.").waitFor();

@@ -9,6 +9,7 @@ import { Con } from "../../parts/amount.tsx";
 import { jobWords as t } from "../../text/job.ts";
 import { language } from "../../text/language.ts";
 import { account } from "../../wallet/account.ts";
+import { Exact } from "../../wallet/exact.tsx";
 
 interface OwnerProps {
   readonly job: JobView;
@@ -65,7 +66,7 @@ async function addBudget({ id, postedBlock }: JobView): Promise<void> {
     import("../../wallet/approve.tsx"),
   ]);
   const amount = await askAmount({ title: t.addBudget, lead: t.addLead });
-  const lines = [[t.addBudget, <Con key="add" wei={amount} />]] as const;
+  const lines = [[t.addBudget, <Exact key="add" amount={amount} />]] as const;
   await approve({ title: t.addBudget, lines, note: t.addLead, act: t.addBudget }, async (conun) =>
     (await conun.attach(id as `0x${string}`, { fromBlock: postedBlock })).fund(amount),
   );

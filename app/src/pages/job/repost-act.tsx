@@ -11,6 +11,7 @@ import { newWords } from "../../text/new.ts";
 import { repostWords as t } from "../../text/repost.ts";
 import { Closed } from "../../wallet/account.ts";
 import { approve } from "../../wallet/approve.tsx";
+import { Exact } from "../../wallet/exact.tsx";
 import { ProblemNote } from "../new/problem.tsx";
 import { WishFailed, Workshop } from "../new/workshop.ts";
 
@@ -77,7 +78,7 @@ export async function repost(
   const lines = [
     [t.tasks, some === all ? all : t.someOf(some, all)],
     [newWords.steps, number(spec.limits.steps)],
-    [newWords.yourBudget, <Con wei={spec.budget} />],
+    [newWords.yourBudget, <Exact amount={spec.budget} />],
     [newWords.likely, <Con wei={cost.expected} />],
     [newWords.back, newWords.backNote],
   ] as const;

@@ -11,6 +11,7 @@ import { meWords as t } from "../../text/me.ts";
 import { account, signer } from "../../wallet/account.ts";
 import { approve } from "../../wallet/approve.tsx";
 import { askAmount } from "../../wallet/ask-amount.tsx";
+import { Exact } from "../../wallet/exact.tsx";
 
 /** The registry counts in millionths of a CON: what is beyond them stays where it is. */
 async function inUnits(wei: bigint): Promise<bigint> {
@@ -23,7 +24,7 @@ async function putIn(wait: number): Promise<void> {
   const most = await inUnits(await conun.balance());
   const amount = await inUnits(await askAmount({ title: t.putIn, lead: t.putInLead, most }));
   const lines = [
-    [t.vouch, <Con wei={amount} />],
+    [t.vouch, <Exact amount={amount} />],
     [t.comesBack, t.within(duration(wait, language.value))],
     [t.risk, t.riskNote],
   ] as const;
@@ -39,7 +40,7 @@ async function takeOut(wait: number): Promise<void> {
   const most = sdk.fromUnits((await sdk.getAccount(client, { owner })).free);
   const amount = await inUnits(await askAmount({ title: t.takeOut, lead: t.takeOutLead, most }));
   const lines = [
-    [t.youGet, <Con wei={amount} />],
+    [t.youGet, <Exact amount={amount} />],
     [t.arrives, t.in(duration(wait, language.value))],
   ] as const;
   await approve({ title: t.takeOut, lines, note: t.takeOutLead, act: t.takeOut }, async (conun) =>
@@ -50,7 +51,7 @@ async function takeOut(wait: number): Promise<void> {
 async function stop({ id, operator, amount }: Machine): Promise<void> {
   const lines = [
     [t.machine, <Account address={operator} />],
-    [t.amount, <Con wei={amount} />],
+    [t.amount, <Exact amount={amount} />],
   ] as const;
   await approve({ title: t.stopTitle, lines, note: t.stopNote, act: t.stop }, async ({ client }) => {
     const { allotmentId, revoke } = await import("@conun/sdk");

@@ -5,12 +5,11 @@ import { useId } from "preact/hooks";
 import { FOR_FEES, paysInCon } from "../../core/gas.ts";
 import { refusalOf } from "../../core/receiver.ts";
 import { network } from "../../data/network.ts";
-import { Con } from "../../parts/amount.tsx";
-import { Coin } from "../../parts/coin.tsx";
 import { meWords as t } from "../../text/me.ts";
 import { signer } from "../../wallet/account.ts";
 import { AmountField, readAmount } from "../../wallet/amount-field.tsx";
 import { approve } from "../../wallet/approve.tsx";
+import { Exact } from "../../wallet/exact.tsx";
 import { Field } from "../../wallet/field.tsx";
 import { Form } from "../../wallet/form.tsx";
 import { ask, type ModalProps } from "../../wallet/modal.tsx";
@@ -114,7 +113,7 @@ export async function send(): Promise<void> {
 
 async function dispatch({ to, amount, isCoin, isProgram }: Parcel, text: string): Promise<void> {
   const lines = [
-    [t.amount, isCoin ? <Coin wei={amount} /> : <Con wei={amount} />],
+    [t.amount, isCoin ? <Exact amount={amount} of="coin" /> : <Exact amount={amount} />],
     [t.to, <code>{to}</code>],
   ] as const;
   const approval = { title: t.sendTitle(text), lines, note: isProgram ? t.toProgram : t.noBack, act: t.send };

@@ -16,6 +16,7 @@ import { common } from "../../text/common.ts";
 import { language } from "../../text/language.ts";
 import { newWords as t } from "../../text/new.ts";
 import { signer, unlessClosed } from "../../wallet/account.ts";
+import { Exact } from "../../wallet/exact.tsx";
 import type { Desk } from "./desk.ts";
 import { DoubtNote } from "./doubt.tsx";
 import { keep } from "./kept.ts";
@@ -128,7 +129,7 @@ export function PostPart({ desk }: { readonly desk: Desk }): JSX.Element {
       {
         title: t.approveTitle,
         lines: [
-          [isSponsored ? t.payerPays : t.yourBudget, <Con wei={budget} />],
+          [isSponsored ? t.payerPays : t.yourBudget, <Exact amount={budget} />],
           // Of tasks that did not end nobody knows what they take.
           ...(estimate?.measured?.cut ? [] : [[t.likely, <Con wei={estimate?.expected ?? budget} />] as const]),
           [t.back, isSponsored ? t.payerBack : t.backNote],

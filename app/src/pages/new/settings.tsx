@@ -1,7 +1,8 @@
 import type { Estimate } from "@conun/sdk";
 import type { JSX } from "preact";
-import { toNumber } from "../../core/format.ts";
+import { shortCon } from "../../core/format.ts";
 import { SETTINGS, type Setting } from "../../core/new-draft.ts";
+import { language } from "../../text/language.ts";
 import { newWords as t } from "../../text/new.ts";
 import type { Desk } from "./desk.ts";
 
@@ -11,7 +12,7 @@ const MIB_PAGES = 16;
 function chosen(setting: Exclude<Setting, "resolver">, { spec, measured }: Estimate): string {
   switch (setting) {
     case "budget":
-      return String(toNumber(spec.budget));
+      return shortCon(spec.budget, language.value);
     case "replicas":
       return String(spec.replicas);
     case "batch-size":
@@ -78,6 +79,7 @@ export function SettingsPart({ desk }: { readonly desk: Desk }): JSX.Element | n
           </label>
         ))}
       </div>
+      {settings.resolver === "votes" ? <p class="note">{t.agreeNote}</p> : null}
     </details>
   );
 }

@@ -10,6 +10,7 @@ import { sale as t } from "../../text/economy/sale.ts";
 import { language } from "../../text/language.ts";
 import { account } from "../../wallet/account.ts";
 import { approve } from "../../wallet/approve.tsx";
+import { Exact } from "../../wallet/exact.tsx";
 import { Act } from "../act.tsx";
 import { Con } from "../amount.tsx";
 import { messageOf } from "../message.ts";
@@ -18,7 +19,6 @@ import { type Found, useFound } from "./found.ts";
 import { Amount, Choice, held } from "./inputs.tsx";
 import { Mine } from "./mine.tsx";
 import { Permit } from "./permit.tsx";
-import { Sum } from "./sum.tsx";
 import "./sale.css";
 
 const MEMORY = "permit";
@@ -134,7 +134,7 @@ interface Order {
 /** Says what is taken, what comes back and from when, and buys for that price or one per cent more at most. */
 function buy({ sale, signed, asset, quoted: { con, taken } }: Order): Promise<unknown> {
   const lines = [
-    [t.pay, <Sum key="pay" amount={taken} of={asset} />],
+    [t.pay, <Exact key="pay" amount={taken} of={asset} />],
     [t.get, <Con key="get" wei={con} bare />],
     [t.from, t.atLatest(day(sale.claimableFrom, language.value))],
     [t.missed, t.allBack],

@@ -4,8 +4,8 @@ import type { JSX } from "preact";
 import { parseAmount } from "../../core/amounts.ts";
 import { research as t } from "../../text/economy/research.ts";
 import { approve } from "../../wallet/approve.tsx";
+import { Exact } from "../../wallet/exact.tsx";
 import { Act } from "../act.tsx";
-import { Con } from "../amount.tsx";
 import { Amount } from "./inputs.tsx";
 import "./research.css";
 
@@ -23,7 +23,7 @@ export function Give({ to, done }: GiveProps): JSX.Element {
   const title = to === undefined ? t.giveAllTitle : t.giveTitle(to.name);
   const give = () =>
     approve(
-      { title, lines: [[t.gift, <Con key="gift" wei={amount} />]], note: t.giftNote, act: t.give },
+      { title, lines: [[t.gift, <Exact key="gift" amount={amount} />]], note: t.giftNote, act: t.give },
       async ({ client }) => (await import("@conun/sdk/economy")).donate(client, { id: to?.id, amount }),
     );
   if (!open.value) {

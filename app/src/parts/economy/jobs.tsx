@@ -9,6 +9,7 @@ import { href } from "../../frame/place.ts";
 import { research as t } from "../../text/economy/research.ts";
 import { language } from "../../text/language.ts";
 import { approve } from "../../wallet/approve.tsx";
+import { Exact } from "../../wallet/exact.tsx";
 import { Act } from "../act.tsx";
 import { again } from "../again.ts";
 import { Con } from "../amount.tsx";
@@ -58,7 +59,7 @@ function Announced({ of, done }: { readonly of: Sponsorship; readonly done: () =
   const { jobId, waiting, readyAt, isDue } = of;
   const sum = `${shortCon(waiting, language.value)} CON`;
   if (!isDue) return <>· {t.announced(sum, day(readyAt, language.value))}</>;
-  const lines = [[t.fromProject, <Con key="waiting" wei={waiting} bare />]] as const;
+  const lines = [[t.fromProject, <Exact key="waiting" amount={waiting} />]] as const;
   const pay = () =>
     approve({ title: t.sponsorTitle, lines, note: t.payAnnouncedNote, act: t.sponsor }, async ({ client }) => {
       const [{ getJobSpec }, { paySponsorship }] = await Promise.all([

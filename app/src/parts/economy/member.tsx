@@ -12,9 +12,9 @@ import { href } from "../../frame/place.ts";
 import { research as t } from "../../text/economy/research.ts";
 import { account } from "../../wallet/account.ts";
 import { approve } from "../../wallet/approve.tsx";
+import { Exact } from "../../wallet/exact.tsx";
 import { Account } from "../account.tsx";
 import { Act } from "../act.tsx";
-import { Con } from "../amount.tsx";
 import { Amount, held, Text } from "./inputs.tsx";
 import "./research.css";
 
@@ -47,7 +47,7 @@ function Sponsor({ of: { id }, done }: MemberProps): JSX.Element {
     const jobId = job.value.trim();
     const lines = [
       [t.jobId, <code key="job">{shortHex(jobId)}</code>],
-      [t.fromProject, <Con key="amount" wei={amount} />],
+      [t.fromProject, <Exact key="amount" amount={amount} />],
     ] as const;
     return approve({ title: t.sponsorTitle, lines, note: t.sponsorNote, act: t.sponsor }, async ({ client }) => {
       const [{ getJobSpec, jobId: checked }, { sponsorJob }] = await Promise.all([

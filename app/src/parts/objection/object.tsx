@@ -10,9 +10,9 @@ import { language } from "../../text/language.ts";
 import { objectionWords as t } from "../../text/objection.ts";
 import { account, signer } from "../../wallet/account.ts";
 import { approve, typicalGas } from "../../wallet/approve.tsx";
+import { Exact } from "../../wallet/exact.tsx";
 import { Account } from "../account.tsx";
 import { Act } from "../act.tsx";
-import { Coin } from "../coin.tsx";
 import { playHere } from "./hand.ts";
 import { Lines } from "./line.tsx";
 import { see, seen } from "./play.ts";
@@ -119,7 +119,7 @@ export async function object(id: string, found: readonly Found[]): Promise<void>
       title: games === 1 ? t.title : t.titleMany(games),
       lines: [
         [t.whose, owners.flatMap((owner) => [<Account key={owner} address={owner} />, " "])],
-        [t.deposit, <Coin wei={each.bonds * BigInt(games)} />],
+        [t.deposit, <Exact amount={each.bonds * BigInt(games)} of="coin" />],
         [t.cost, t.atMost(text(cost))],
         [t.rewardLater, t.atMost(`${shortCon(reward * BigInt(games), language.value)} CON`)],
         ...(challengeUntil === 0 ? [] : [[t.until, fullTime(challengeUntil, language.value)] as const]),

@@ -3,14 +3,14 @@ import { texts } from "../language.ts";
 /** Words about what unlocks for one account. */
 export const mine = texts({
   en: {
-    title: "What unlocks for you",
-    picture: (now: string, all: string) => `${now} of ${all} are unlocked now. The list below says the same.`,
+    title: "Your unlock schedule",
+    picture: (now: string, all: string) => `${now} of ${all} are unlocked now. The list below has the same figures.`,
     unlocked: "unlocked now",
     bought: "Bought in the sale",
-    release: "Have it sent",
-    releaseTitle: (con: string) => `Have ${con} sent to you`,
+    release: "Release",
+    releaseTitle: (con: string) => `Release ${con} to your account`,
     amount: "Unlocked",
-    releaseNote: "It goes to the account that it belongs to. Anybody can do this.",
+    releaseNote: "The CON goes to the account that owns it. Anyone can do this.",
   },
   ko: {
     title: "나에게 풀리는 CON",

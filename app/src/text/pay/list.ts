@@ -3,18 +3,18 @@ import { texts } from "../language.ts";
 /** A row of a list that somebody has paid. */
 export const listWords = texts({
   en: {
-    title: "A payment from a list",
+    title: "A payment from a payout list",
     from: "From",
     to: "To",
     readMessage: "Read the message",
-    due: (when: string) => `It is waiting. Claim it before ${when}: then its payer may take it back.`,
+    due: (when: string) => `This payment is ready. Claim it before ${when}; after that, the payer can take it back.`,
     claimed: "It has arrived in that account.",
-    gone: "Its time is over, and its payer has taken it back.",
+    gone: "This payment expired, and the payer took it back.",
     claim: "Claim",
     claimMyself: "Claim, and pay the fee myself",
     findMine: "Find my row",
     noRow: "This list has no row for your account.",
-    noCode: "This is no code of a list. Copy all of it.",
+    noCode: "This is not a valid payout code. Copy the whole code.",
   },
   ko: {
     title: "명단으로 받은 지급",
