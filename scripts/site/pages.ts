@@ -32,19 +32,15 @@ const IMAGE = /\.(png|jpe?g|gif|svg|webp)$/;
 const SCHEMA_INTRODUCTION = `The entities of the subgraph. graph-node generates two queries for each: for \`Job\`, these are \`job(id: ...)\` and
 \`jobs(where: ..., orderBy: ..., first: ...)\`. Ids are lower-case hexadecimal.`;
 
-/**
- * Reads the Markdown files, and every repository file that they link to, so that the site needs no code host.
- * Pages come in the order in which the index links to them.
- */
+/** Reads the Markdown files, and every repository file that they link to, so that the site needs no code host. */
 export function readManual(): Manual {
   // Reading a page adds its links to this set, and the loop below reaches them too.
-  const files = new Set([INDEX]);
+  const files = new Set([...globSync(MARKDOWN, { cwd: ROOT }).sort(), SCHEMA]);
   const pages: SitePage[] = [];
   const images = new Set<string>();
   const link = (path: string): void => void (IMAGE.test(path) ? images : files).add(path);
   for (const file of files) {
     pages.push(file.endsWith(".md") ? markdownPage(file, link) : file === SCHEMA ? schemaPage() : sourcePage(file));
-    if (file === INDEX) for (const other of [...globSync(MARKDOWN, { cwd: ROOT }).sort(), SCHEMA]) files.add(other);
   }
   return { pages, images };
 }

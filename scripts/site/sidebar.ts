@@ -1,3 +1,4 @@
+import { posix } from "node:path";
 import type { NavigationElement } from "typedoc";
 import { HOME, INDEX, SCHEMA, type SitePage } from "./pages.ts";
 
@@ -13,7 +14,7 @@ const SECTIONS: Readonly<Record<string, RegExp>> = {
   "Design decisions": /^docs\/design\/decisions\//,
   Packages: /^(?!docs|examples)[^/]+\/README\.md$/,
   Contributing: /^docs\/contributing\/|^(CONTRIBUTING|SECURITY)\.md$/,
-  한국어: /^docs\/ko\//,
+  "한국어 (Korean)": /^docs\/ko\//,
 };
 
 /**
@@ -27,8 +28,9 @@ export function sidebarOf(pages: readonly SitePage[], modules: readonly Navigati
   const lost = pages.find(({ file, isSource }) => !isSource && file.startsWith("docs/") && !isListed(file));
   if (lost !== undefined) throw new Error(`${lost.file} is in no section: add one in scripts/site/sidebar.ts`);
 
+  const ordered = inIndexOrder(pages);
   const entries = (has: (file: string) => boolean, text?: string): NavigationElement[] =>
-    pages
+    ordered
       .filter(({ file, isSource }) => !isSource && has(file))
       .map(({ title, url }) => ({ text: text ?? title, path: url }));
   return [
@@ -37,4 +39,14 @@ export function sidebarOf(pages: readonly SitePage[], modules: readonly Navigati
     ...Object.entries(SECTIONS).map(([text, files]) => ({ text, children: entries((file) => files.test(file)) })),
     { text: "API reference", children: [...modules, ...entries((file) => file === SCHEMA)] },
   ];
+}
+
+/** Sorts pages by their last link in the index, which ends with the list of all pages. Pages without one come last. */
+function inIndexOrder(pages: readonly SitePage[]): SitePage[] {
+  const index = pages.find(({ file }) => file === INDEX)?.markdown ?? "";
+  const placeOf = ({ url }: SitePage): number => {
+    const place = index.lastIndexOf(`](${posix.relative(posix.dirname(INDEX), url)})`);
+    return place < 0 ? index.length : place;
+  };
+  return pages.toSorted((a, b) => placeOf(a) - placeOf(b));
 }
