@@ -91,7 +91,7 @@ describe("conun gateway and conun pay fetch", function () {
     expect((await fetched(2)).log).to.match(/CONFIRMATION_MISSING.*Pay up to 0\.0\d+ CON .* deposit of 1 CON/);
     const { result, payment } = JSON.parse((await fetched(0, "--max", "1", "--yes")).out);
     expect(result).to.include({ output: "42\n" });
-    expect((await fetched(0, "--refund")).out).to.match(/^0\.99\d+ CON came back/);
+    expect((await fetched(0, "--refund")).out).to.match(/^0\.99\d+ CON refunded/);
     expect(await getBalance(pay.client, { address: address as Address })).to.equal(5n * CON - BigInt(payment.units));
     expect(await gateway.end("SIGINT")).to.equal(0);
     expect(gateway.log).to.match(/earned .* 2 sales brought/);

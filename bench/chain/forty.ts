@@ -51,7 +51,7 @@ async function mapOnce(dev: DevNetwork, out: string): Promise<Waited> {
   ]);
   let shown = Number.NaN;
   command.stderr?.on("data", (said: Buffer) => {
-    if (said.includes("results are here")) shown = seconds(Date.now());
+    if (said.includes("results have arrived")) shown = seconds(Date.now());
   });
   const { code, stderr } = await endOf(command);
   if (code !== 0) throw new Error(`conun job map ended with ${code}:\n${stderr}`);

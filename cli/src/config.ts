@@ -85,7 +85,7 @@ function check(
     if (wallet === undefined || signer === undefined) return result.data;
     throw cliError(
       "CONFIG_INVALID",
-      `In ${source}: both a wallet and a signer are named; name the one that is to sign.`,
+      `In ${source}: both a wallet and a signer are set; keep only the one that should sign.`,
     );
   }
   const flagged = result.error.issues.find((issue) => flags[String(issue.path[0])] !== undefined);

@@ -64,8 +64,8 @@ const found = new WeakMap<Context["config"], NetworkDefinition>();
 /** The network of the configuration: a known one, with what the configuration says in its place. */
 export async function networkOf({ config, out, signal }: Context): Promise<NetworkDefinition> {
   if (config.deployment !== undefined && config.rpc.length === 0) {
-    throw cliError("USAGE", "A deployment is given, but no endpoint of its chain.", {
-      hint: "Give --rpc besides --deployment.",
+    throw cliError("USAGE", "--deployment needs an endpoint of its chain.", {
+      hint: "Add --rpc.",
     });
   }
   // Its members are asked once for a command; the local network may be started meanwhile.

@@ -4,7 +4,11 @@ import { decodeText } from "@conun/sdk/node";
 import { cliError } from "./errors.ts";
 
 /** Reads a file that somebody named. Throws CliError USAGE. @param what Says what it should be: `program`. */
-export async function readNamed(what: string, path: string, hint = "Name an existing file."): Promise<Buffer> {
+export async function readNamed(
+  what: string,
+  path: string,
+  hint = "Give the path of an existing file.",
+): Promise<Buffer> {
   return readFile(path).catch((cause: unknown) => {
     throw cliError("USAGE", `The ${what} ${path} cannot be read.`, { cause, hint });
   });
@@ -25,9 +29,9 @@ export async function writeNew(path: string, content: Uint8Array | string): Prom
 /** Writes a file that somebody named. Throws CliError OUTPUT_EXISTS if it holds something else, USAGE. */
 export async function writeNamed(path: string, content: Uint8Array | string): Promise<void> {
   const isWritten = await writeNew(path, content).catch((cause: unknown) => {
-    throw cliError("USAGE", `${path} cannot be written.`, { cause, hint: "Name a file in a folder that exists." });
+    throw cliError("USAGE", `${path} cannot be written.`, { cause, hint: "Give a path in an existing folder." });
   });
-  if (!isWritten) throw cliError("OUTPUT_EXISTS", `${path} exists and holds something else.`);
+  if (!isWritten) throw cliError("OUTPUT_EXISTS", `${path} already exists with different content.`);
 }
 
 /** The bearer token of a storage service, from its file. Throws CliError USAGE. */
@@ -45,7 +49,7 @@ export async function readToken(file: string): Promise<string> {
 export async function readInput(signal: AbortSignal, file: string | undefined): Promise<Uint8Array> {
   if (file === undefined && !isRedirected()) return new Uint8Array(0);
   if (file === undefined || file === "-") return readStandardInput(signal);
-  return readNamed("input", file, "Name an existing file, or - for standard input.");
+  return readNamed("input", file, "Give the path of an existing file, or - for standard input.");
 }
 
 function isRedirected(): boolean {

@@ -40,7 +40,7 @@ export function anvilProgram(): string {
     return near.resolve(`${name}/bin/${ANVIL}`);
   } catch (cause) {
     throw cliError("CHAIN_NOT_STARTED", `The local chain is not installed for this platform: ${name} is missing.`, {
-      hint: "Install again without leaving out optional dependencies, or use another chain with --rpc.",
+      hint: "Reinstall with optional dependencies, or use another chain with --rpc.",
       cause,
     });
   }
@@ -61,7 +61,7 @@ function unpacked(asset: string, name: string): string {
   } catch (cause) {
     rmSync(temporary, { force: true });
     throw cliError("CHAIN_NOT_STARTED", `${name} cannot be unpacked into ${folder}.`, {
-      hint: "Make room there, or name another folder for caches: XDG_CACHE_HOME on Linux.",
+      hint: "Free some space there, or choose another cache folder (XDG_CACHE_HOME on Linux).",
       cause,
     });
   }

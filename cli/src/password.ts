@@ -17,7 +17,7 @@ export function passwordSources(context: Context): PasswordSource[] {
 export function newPasswordSources(context: Context): PasswordSource[] {
   const twice = async (ask: Ask) => {
     const first = await ask("Password for the new wallet");
-    const second = await ask("Once more");
+    const second = await ask("Repeat the password");
     if (first !== second) throw cliError("USAGE", "The two passwords differ.", { hint: "Run the command again." });
     return first;
   };

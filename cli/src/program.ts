@@ -270,7 +270,9 @@ export function createProgram(signal: AbortSignal, serve?: ServeSubgraph, exit?:
 
 function hintingAtArg(error: string, write: (text: string) => void): void {
   const [, option] = /unknown option '(.*)'/.exec(error) ?? [];
-  write(option ? `${error}If it is the program's, write --arg=${option}, and --arg again for its value.\n` : error);
+  write(
+    option ? `${error}To pass it to the program, write --arg=${option}, and another --arg for its value.\n` : error,
+  );
 }
 
 function addInputs(command: Command): Command {

@@ -51,14 +51,14 @@ describe("work that is run again", function () {
     expect(again.code, again.stderr).to.equal(exitCode.ok);
     const [earlier, ...later] = again.stderr.split("posting 1 of 3 tasks again");
     expect(later).to.have.length(1);
-    expect(earlier, "before anything is posted").not.to.contain("you can go");
+    expect(earlier, "before anything is posted").not.to.contain("you can exit");
     expect(JSON.parse(again.stdout)).to.include({ ok: true, jobId, written: 3, out: path("counts") });
     expect(await text("counts.csv")).to.equal("\uFEFFlimit,result,status\n10,4,ok\nword,word,ok\n1000,168,ok\n");
     expect(await readdir(path("counts"))).to.have.members(["0.out", "1.out", "2.out"]);
 
     expect((await command("job", "get", jobId, "--out", path("fetched"))).code).to.equal(exitCode.ok);
     expect(await text("fetched", "1.out")).to.equal("word");
-    expect((await command("job", "retry", jobId, "--failed")).stderr).to.contain("all tasks ended well");
+    expect((await command("job", "retry", jobId, "--failed")).stderr).to.contain("all tasks succeeded");
   });
 
   it("retry posts what has no result, with the job's own program and each task's arguments", async () => {

@@ -47,7 +47,7 @@ describe("arguments and exit codes", () => {
     ["two sources of inputs", ["job", "map", PRIMES, "--lines", "a", "--inputs", "b"], /exactly one of/],
     ["a program that is not there", ["validate", "nowhere.wasm"], /cannot be read/],
     ["an input that is not there", ["job", "run", PRIMES, "--input", "nowhere"], /cannot be read/],
-    ["a deployment without endpoint", ["job", "list", "--deployment", "somewhere.json"], /no endpoint/],
+    ["a deployment without endpoint", ["job", "list", "--deployment", "somewhere.json"], /needs an endpoint/],
     ["an unknown network", ["job", "list", "--network", "nowhere"], /no network "nowhere"/],
     ["a local network that does not run", ["job", "list"], /conun dev/],
   ] as const) {

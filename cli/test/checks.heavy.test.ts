@@ -61,7 +61,7 @@ describe("a map with one liar among three workers", function () {
       const isAudited = answers.some(({ slot }) => slot > 0);
       hasLied =
         !isAudited && answers.some(({ owner, resultRoot }) => sameAddress(owner, liar) && resultRoot !== undefined);
-      if (hasLied) expect(stderr).to.include(`${liar} gave wrong results`);
+      if (hasLied) expect(stderr).to.include(`${liar} returned wrong results`);
     }
   });
 
@@ -71,12 +71,12 @@ describe("a map with one liar among three workers", function () {
     let said = "";
     child.stderr?.on("data", (piece: Buffer) => {
       said += piece.toString();
-      if (said.includes("you can go") && !child.killed) child.kill("SIGINT");
+      if (said.includes("you can exit") && !child.killed) child.kill("SIGINT");
     });
     const code = await new Promise((resolve) => child.once("close", resolve));
     expect(code, said).to.equal(130);
     expect(said).to.match(
-      /All 40 results are here and checked.*\. The money settles by \d\d:\d\d.* by itself; you can go/,
+      /All 40 results have arrived and passed .*\. The job settles automatically by \d\d:\d\d.*; you can exit/,
     );
     expect(said).to.include("Goodbye. Your results are in");
     expect(await files("left")).to.deep.equal({ texts: RIGHT, isMarked: true });
@@ -105,7 +105,7 @@ describe("a map that only a liar works for", function () {
     const { code, stdout, stderr } = await endOf(map("thrifty", ...SLOW, "--max-coins", "0"));
     expect(code, stderr).to.equal(0);
     expect(await files("thrifty")).to.deep.equal({ texts: RIGHT, isMarked: true });
-    expect(stdout).to.match(/corrected +40 wrong results, of 0x\w+\nfinal by/);
+    expect(stdout).to.match(/corrected +40 wrong results, from 0x\w+\nfinal by/);
     const job = await jobIn(stderr);
     expect((await job.state()).timeline.map(({ name }) => name)).not.to.include("ResultContested");
     const named =

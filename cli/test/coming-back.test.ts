@@ -39,14 +39,16 @@ describe("leaving a job and coming back to it", function () {
     child.stderr?.on("data", (piece) => {
       said += piece;
     });
-    await until("one can go", () => said.includes("you can go"), { seconds: 90, context: () => said });
+    await until("one can go", () => said.includes("you can exit"), { seconds: 90, context: () => said });
     child.kill("SIGINT");
     expect((await ended)[0], "0 would say that they are final").to.equal(exitCode.detached);
     expect(said).to.match(
       /\nfinal +60 min after [\s\S]*\nGoodbye\. Your results are in .*counts, and become final by /,
     );
     expect(said).not.to.match(/error|what to do/);
-    expect(said, "one time").to.contain(`final by ${/settles by (.+) by itself/.exec(said)?.[1]} without you`);
+    expect(said, "one time").to.contain(
+      `final by ${/settles automatically by (.+); you can/.exec(said)?.[1]} automatically`,
+    );
 
     const [, id = ""] = /in one table: .*job get (\w+) --out \S+counts --join results\.csv/.exec(said) ?? [];
     expect(await stateOf(id), said).to.equal("not final");
@@ -75,7 +77,7 @@ describe("leaving a job and coming back to it", function () {
     }
     expect(await stateOf(id)).to.equal("cancelled");
     expect((await command("job", "explain", short, "0")).code).to.equal(exitCode.ok);
-    expect((await command("dispute", "list", "--job", short)).stdout).to.equal("no games\n");
+    expect((await command("dispute", "list", "--job", short)).stdout).to.equal("no disputes\n");
     expect((await command("job", "describe", "primes")).stderr).to.match(/ARGUMENT_INVALID[\s\S]*job list/);
     expect((await command("job", "describe", "0".repeat(40))).stderr).to.match(/JOB_UNKNOWN: No job .* begins with/);
   });

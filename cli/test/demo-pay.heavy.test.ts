@@ -48,7 +48,7 @@ describe("conun demo pay", function () {
   });
 
   it("interrupted while the scenes play: exit 130, no report, nothing left behind", async () => {
-    await until("all of it runs", () => demo.log.includes("all of it runs"));
+    await until("everything is running", () => demo.log.includes("everything is running"));
     expect(await demo.end("SIGINT"), demo.log).to.equal(130);
     expect(demo.out).not.to.include("checks");
     expect(await readdir(temporary)).to.deep.equal([]);

@@ -43,9 +43,9 @@ describe("conun demo", function () {
     expect(code, said).to.equal(0);
     expect(out.trimEnd().split("\n")).to.have.length(1);
     expect(demoProblems(out)).to.deep.equal([]);
-    expect(said).to.match(/Vera draws tile \d+ again[\s\S]*round 7 of 7/);
+    expect(said).to.match(/Vera recomputes tile \d+,[\s\S]*round 7 of 7/);
     // The same transaction ends both: the market's events and the game's are told as they are read.
-    expect(said).to.match(/Vera draws tile \d+ again[\s\S]*Mallory is refuted/);
+    expect(said).to.match(/Vera recomputes tile \d+,[\s\S]*Mallory is refuted/);
     expect(said).to.include((JSON.parse(out) as { decidedAt: string }).decidedAt);
     expect(await readdir(join(folder, "tmp"))).to.deep.equal([]);
     expect(await readdir(join(folder, "out"))).to.have.members(["picture.png", "evidence.json"]);

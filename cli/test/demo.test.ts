@@ -48,8 +48,8 @@ describe("demonstration", () => {
     const story = beginStory(CHARACTERS, 2);
     const lines = EVENTS.map((one) => story.tell(one)).filter((line) => line !== undefined);
     expect(lines).to.deep.equal([
-      "batch 0: drawn for an audit; one more worker is asked before anything is revealed",
-      "batch 0: Mallory is refuted and loses 1.5 CON of stake; others draw it again",
+      "batch 0: selected for an audit; one more worker computes it before any result is revealed",
+      "batch 0: Mallory is refuted and loses 1.5 CON of stake; other workers recompute the batch",
     ]);
     expect(story.deeds.map(({ claimed: batches, revealed, paid }) => [batches, revealed, paid])).to.deep.equal([
       [1, 1, 2n * CON],
@@ -96,7 +96,7 @@ describe("demonstration", () => {
   const wronged = event("AssignmentRefuted", { batch: 0n, owner: owner("a"), slashedUnits: 1n });
   for (const [what, findings, problem] of [
     ["a batch is not settled", { ...good, state: { ...state, batches: openBatch } }, /100 tasks were not settled/],
-    ["the picture differs", { ...good, samePicture: false }, /picture differs/],
+    ["the picture differs", { ...good, samePicture: false }, /image differs/],
     [
       "the forger loses nothing",
       { ...good, state: { ...state, timeline: without("AssignmentRefuted") } },
@@ -107,7 +107,7 @@ describe("demonstration", () => {
       { ...good, state: { ...state, timeline: [...EVENTS, wronged] } },
       /Ada was refuted/,
     ],
-    ["no step decided", { ...good, decidedAt: undefined }, /no instruction/],
+    ["no step decided", { ...good, decidedAt: undefined }, /no one-step proof/],
     ["the contracts hold more than they owe", { ...good, solvency: { delta: 1n } }, /1 wei more/],
   ] as const) {
     it(`is not ok if ${what}`, () => {
@@ -173,7 +173,7 @@ describe("demonstration", () => {
       { name: "GameOver", id: "0x1" },
     ].map((one) => trial.tell(one as unknown as DisputeEvent));
     expect(told).to.deep.equal([
-      "batch 3: Vera draws tile 17 again, sees something else, and challenges it",
+      "batch 3: Vera recomputes tile 17, gets a different result, and challenges it",
       "batch 3: round 1 of 7, 2^34 steps of 2^40 left in question",
       undefined,
       "batch 3: round 7 of 7, one step of 2^40 left in question",

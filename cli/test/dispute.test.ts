@@ -91,7 +91,7 @@ describe("conun audit-job and conun dispute", function () {
     await stage.pass(CLOCKS.answer + 600);
     const refuted = await challenging;
     expect(refuted.code, refuted.stderr).to.equal(0);
-    expect(refuted.stderr).to.include("refuted, it was not shown");
+    expect(refuted.stderr).to.include("refuted, because the data was not published");
     expect(refuted.json).to.deep.include({ ok: true, games: [] });
   });
 
@@ -152,7 +152,7 @@ describe("conun audit-job and conun dispute", function () {
     expect(BigInt(priced.json.bonds as string) > 0n).to.equal(true);
     const right = await open(0, "--yes");
     expect(right.code).to.equal(2);
-    expect(right.stderr).to.include("Position 0 is right").and.to.include("wrong are positions 1");
+    expect(right.stderr).to.include("Position 0 is right").and.to.include("wrong positions: 1");
     expect((await open(2, "--yes", "--force")).stderr).to.include("Batch 0 has 2 tasks: there is no position 2");
     expect((await open(1, "--slot", "3", "--yes")).stderr).to.include("no result in slot 3");
     const challenger = (await stage.client(0)).address as Address;
@@ -231,7 +231,7 @@ describe("conun audit-job and conun dispute", function () {
     const tampered = await conun(["dispute", "verify-evidence", file, "--fast"], folder.env());
     expect(tampered.code).to.equal(6);
     expect(tampered.stderr).to.include("EVIDENCE_INVALID").and.to.include("leaf");
-    expect(tampered.stdout).to.include("shows nothing").and.not.to.include("is wrong");
+    expect(tampered.stdout).to.include("proves nothing").and.not.to.include("is wrong");
     await writeFile(file, "{}");
     expect((await conun(["dispute", "verify-evidence", file], folder.env())).code).to.equal(6);
 
@@ -247,7 +247,9 @@ describe("conun audit-job and conun dispute", function () {
     await settle(worker, { spec: wrong.spec, batches: [0n] });
     const got = await getting;
     expect(got.json, got.stderr).to.include({ ok: true, written: 3 });
-    expect(got.stderr).to.include("batch 0, slot 0: opened your pledge").and.to.include(timeText(releaseAt));
+    expect(got.stderr)
+      .to.include("batch 0, slot 0: opened your challenger commitment")
+      .and.to.include(timeText(releaseAt));
     const { json: again } = await run("dispute", "reward", jobId);
     expect(again.results).to.deep.equal([{ jobId, batch: 0, slot: 0, turn: 0, found: "none" }]);
 

@@ -169,7 +169,7 @@ describe("sale, vesting, fees, research, treasury and votes", function () {
   });
 
   it("fees are shared by anybody", async () => {
-    expect(await say("fees", "show")).to.match(/40 % +to those who work/);
+    expect(await say("fees", "show")).to.match(/40 % +to workers and stakers/);
     expect(await ask("fees", "split")).to.include({ rewards: "0", research: "0", treasury: "0" });
   });
 
@@ -215,7 +215,7 @@ describe("sale, vesting, fees, research, treasury and votes", function () {
     const unknown = await run(["vote", "propose", "splitter", "setShare", "1", "--description", "no"]);
     expect(unknown.stderr).to.match(/setResearchShare/);
     const many = await run(["vote", "propose", "splitter", "setResearchShare", "1", "2", "--description", "no"]);
-    expect(many.stderr).to.match(/It is setResearchShare\(uint32 parts\)/);
+    expect(many.stderr).to.match(/Its signature is setResearchShare\(uint32 parts\)/);
     const share = ["vote", "propose", "splitter", "setResearchShare"];
     const impossible = await fail(...share, "900000", "--description", "no");
     expect(impossible, "what could never hold").to.equal("SHARE_OUT_OF_BOUNDS");

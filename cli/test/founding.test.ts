@@ -21,7 +21,7 @@ describe("conun network new", () => {
   });
 
   for (const [words, said] of [
-    ["campus", "No member is named"],
+    ["campus", "No validator was given"],
     ["local --here 4", "cannot name a network"],
     ["campus --here 21", "to 20"],
     ["campus --here 4 --chain-id 11155111", "another chain's"],

@@ -157,7 +157,7 @@ describe("inputs of a map", () => {
 
   it("a table that can be read in two ways is refused, with line and cause", async () => {
     for (const [content, message] of [
-      ["1000\n2000\n", /line 1: it holds numbers, and not the names of the columns/],
+      ["1000\n2000\n", /line 1: expected column names, but found numbers/],
       ["Report 2024\na,b\nx,y\n", /line 2: it has 2 cells, and line 1 names 1 column/],
       ["n\n1,5\n2,5\n", /line 2: it has 2 cells, and line 1 names 1 column/],
       ['a,b\n1,"2\n', /line 2: .*quote/],
@@ -222,7 +222,7 @@ describe("inputs of a map", () => {
       [{ jsonl: folder.path("none") }, "none", /There is no file/],
       [{ inputs: folder.path("none") }, "none", /There is no folder/],
       [{ lines: folder.path("folder") }, "folder", /is a folder.*--inputs/],
-      [{ inputs: folder.path("file") }, "file", /is no folder.*--lines/],
+      [{ inputs: folder.path("file") }, "file", /is not a folder.*--lines/],
     ] as const) {
       const error = await failureOf(source);
       expect(error).to.have.property("code", "INPUTS_UNREADABLE");
@@ -324,6 +324,6 @@ describe("inputs of a map", () => {
     expect(await failureOf({ folder: folder.path("in") }))
       .to.include({ code: "USAGE" })
       .with.property("message")
-      .that.matches(/^large has 301 MiB; one input has at most 256 MiB/);
+      .that.matches(/^large is 301 MiB; the limit for one input is 256 MiB/);
   });
 });

@@ -64,7 +64,7 @@ describe("one table of inputs and results", () => {
     const { path, write } = await joined(["1"]);
     expect(await write()).to.match(/^inputs and results/);
     await writeFile(path, "mine");
-    expect(await write()).to.match(/^warning: .* is left as it is/);
+    expect(await write()).to.match(/^warning: .* was not overwritten/);
     expect(await readFile(path, "utf8")).to.equal("mine");
     expect(await checkTable(path, false).catch(({ code }: ConunError) => code)).to.equal("OUTPUT_EXISTS");
   });

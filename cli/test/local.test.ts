@@ -155,7 +155,7 @@ describe("job commands on a local network", function () {
     let said = "";
     child.stderr?.on("data", (chunk: Buffer) => {
       said += chunk.toString();
-      if (/task 0 is long: .* at most 1,099,511,626,751 steps/.test(said) && !child.killed) child.kill("SIGINT");
+      if (/task 0 is slow: .* at most 1,099,511,626,751 steps/.test(said) && !child.killed) child.kill("SIGINT");
     });
     const [code] = (await once(child, "exit")) as [number];
     expect(code).to.equal(130);
@@ -175,7 +175,7 @@ describe("job commands on a local network", function () {
     const { code, value, stderr } = await json("job", "map", path("picky.wasm"), ...options);
     expect(code, stderr).to.equal(1);
     expect(value).to.include({ ok: false, tasks: 4, written: 4 });
-    expect(stderr).to.match(/task 2 ended with exit code 3 here; it wrote to standard error:[\s\S]*no x, please/);
+    expect(stderr).to.match(/task 2 ended with exit code 3 locally; it wrote to standard error:[\s\S]*no x, please/);
     expect(stderr).to.match(/Task 2 \(file10\.txt\) ended with exit code 3/);
     const written = (await readdir(path("mirror"), { recursive: true })).sort();
     expect(written).to.deep.equal(["=1+1.txt", "file2.txt", "index.csv", "sub", "sub/서울.txt"]);
@@ -198,7 +198,7 @@ describe("job commands on a local network", function () {
     const full = await command("job", "map", path("picky.wasm"), ...options);
     expect(full.stderr).to.match(/OUTPUT_EXISTS/);
     const explained = await command("job", "explain", value.jobId, "2", "--replay");
-    expect(explained.stdout).to.match(/run here +exit code 3[\s\S]*no x, please/);
+    expect(explained.stdout).to.match(/local run +exit code 3[\s\S]*no x, please/);
   });
 
   it("a program that fails on its first input here: said by --dry-run, asked about, and warned of with --yes", async () => {
@@ -206,13 +206,13 @@ describe("job commands on a local network", function () {
     const run = async (...options: string[]) =>
       command("job", "map", path("picky.wasm"), "--lines", await lines("x", "1"), "--no-wait", ...options);
     const dry = await run("--dry-run");
-    expect(dry.stdout).to.match(/the first task ended with exit code 3 here[\s\S]*no x, please/);
+    expect(dry.stdout).to.match(/the first task ended with exit code 3 locally[\s\S]*no x, please/);
     const asked = await run();
-    expect(asked.stderr).to.match(/CONFIRMATION_MISSING: Not confirmed: Post this job all the same/);
-    const yes = /the first task ended with exit code 3 here[\s\S]*warning: it is posted all the same[\s\S]*job 0x/;
+    expect(asked.stderr).to.match(/CONFIRMATION_MISSING: Not confirmed: Post this job anyway/);
+    const yes = /the first task ended with exit code 3 locally[\s\S]*warning: posting anyway[\s\S]*job 0x/;
     expect((await run("--yes")).stderr).to.match(yes);
     const paid = await run("--yes", "--budget", "1");
-    expect(paid.stderr).to.match(/warning: the first task ended with exit code 3 here[\s\S]*job 0x/);
+    expect(paid.stderr).to.match(/warning: the first task ended with exit code 3 locally[\s\S]*job 0x/);
   });
 
   it("map posts a task again that ran out of steps, without a question, and get finds its result", async () => {
@@ -220,7 +220,7 @@ describe("job commands on a local network", function () {
     const { code, value, stderr } = await json("job", "map", PRIMES, "--lines", inputs, "--yes", "--out", path("cut"));
     expect(code, stderr).to.equal(0);
     expect(value).to.include({ ok: true, written: 11 });
-    const [, second = ""] = /1 task ran out of steps: posted again with .* as job (0x\w+)/.exec(stderr) ?? [];
+    const [, second = ""] = /1 task ran out of steps: reposted with .* as job (0x\w+)/.exec(stderr) ?? [];
     const spentBy = async (id: string) => BigInt((await json("job", "describe", id)).value.spent as string);
     expect(BigInt(value.spent as string)).to.equal((await spentBy(value.jobId)) + (await spentBy(second)));
     expect(stderr).not.to.include("replaced");
@@ -241,16 +241,16 @@ describe("job commands on a local network", function () {
     expect((await command(...argv, "--allow-failures")).stdout).to.match(/^posted 0x/);
   });
 
-  it("a program with which no task can work is refused, also with --yes", async () => {
+  it("a program with which no task can succeed is refused, also with --yes", async () => {
     const lines = { "socket.js": 'require("node:net")', "broken.js": "let = = 1" };
     for (const [name, text] of Object.entries(lines)) {
       await writeFile(path(name), text);
       for (const given of [["--budget", "1"], []]) {
         const { code, stderr } = await command("job", "run", path(name), "--yes", ...given);
         expect(code, stderr).to.equal(1);
-        expect(stderr).to.match(/PROGRAM_FAILED: Nothing was posted: no task can work/);
+        expect(stderr).to.match(/PROGRAM_FAILED: Nothing was posted: no task can succeed/);
         expect(stderr).to.match(
-          name === "socket.js" ? /Programs have no network/ : /broken\.js:1[\s\S]*Mend the script/,
+          name === "socket.js" ? /Programs have no network/ : /broken\.js:1[\s\S]*Fix the error that the script/,
         );
       }
     }
@@ -291,7 +291,7 @@ describe("job commands on a local network", function () {
     expect(newest).to.match(/From the chain's events up to block \d+\. No subgraph is named\.\nOlder jobs/);
     const text = (await command("job", "describe", value.jobId)).stdout;
     expect(text).to.match(/posted +20\d\d-\d\d-\d\dT\d\d:\d\d:\d\dZ, in block \d+\n[\s\S]*closed[\s\S]*settled +1\/1/);
-    expect(text).to.match(/judged by +proofs, by 0x/);
+    expect(text).to.match(/verified by +fraud proofs, resolver 0x/);
     const explained = await json("job", "explain", value.jobId, "1");
     expect(explained.value).to.include({ ok: true, task: 1, stage: "settled" });
     const again = await json("job", "get", value.jobId, "--out", path("out"));
@@ -306,8 +306,8 @@ describe("job commands on a local network", function () {
     expect(stderr).to.match(/warning: .*colluding majority.*trust-model\.md[\s\S]*job 0x/);
     expect(value).to.include({ ok: true, written: 2, missing: 0 });
     const text = (await command("job", "describe", value.jobId)).stdout;
-    expect(text).to.match(/judged by +2 equal results of 3 workers/);
-    expect((await command("dispute", "list", "--job", value.jobId)).stdout).to.match(/no games: .*votes/);
+    expect(text).to.match(/verified by +2 equal results of 3 workers/);
+    expect((await command("dispute", "list", "--job", value.jobId)).stdout).to.match(/no disputes: .*quorum job/);
   });
 
   it("prepaid: a balance in the market pays for jobs, and has back what is left", async () => {
@@ -348,18 +348,18 @@ describe("job commands on a local network", function () {
     expect(value.windowEnd).to.be.greaterThan(Date.now() / 1000 + 1800);
     expect(await readFile(path("soon", "1.out"), "utf8")).to.equal("168\n");
     const text = (await command(...get, "--revealed")).stdout;
-    expect(text).to.match(/challengeable until +20\d\d-.*\n.*should check them.* audit-job 0x/);
+    expect(text).to.match(/challengeable until +20\d\d-.*\n.*check the results.* audit-job 0x/);
 
     const waiting = await command(...get, "--timeout", "1");
     expect(waiting.code).to.equal(5);
     const early = await json(...get, "--early");
-    expect(early.stderr).to.match(/All 2 results are here and checked.* you can go/);
+    expect(early.stderr).to.match(/All 2 results have arrived and passed .* you can exit/);
     expect(early.value).to.include({ ok: true, written: 2, windowEnd: value.windowEnd });
 
     await writeFile(path("soon", "1.out"), "what was refuted since");
     const replaced = await command(...get, "--revealed");
     expect(replaced.code).to.equal(2);
-    expect(replaced.stderr).to.match(/OUTPUT_EXISTS: .*1\.out exists[\s\S]*replaced by another one/);
+    expect(replaced.stderr).to.match(/OUTPUT_EXISTS: .*1\.out exists[\s\S]*has been replaced/);
     expect(await readFile(path("soon", "1.out"), "utf8")).to.equal("what was refuted since");
   });
 
@@ -380,19 +380,18 @@ describe("job commands on a local network", function () {
 
   it("whoever asks for more than workers take by default hears it before anything is paid, and what to change", async () => {
     const options = ["job", "map", PRIMES, "--lines", await lines("10"), "--window", String(667 * 3600)];
-    const told = /leave this job alone: its window is too long \(667\.0 h of 336\.0 h\); lower --batch-size or --steps/;
+    const told =
+      /will skip this job: its challenge window is too long \(667\.0 h of 336\.0 h\); lower --batch-size or --steps/;
     const [, , ...same] = options;
     expect((await command("job", "estimate", ...same)).stdout).to.match(told);
     expect((await command(...options, "--dry-run")).stdout).to.match(told);
     const asked = await command(...options);
     expect(asked.stderr)
       .to.match(told)
-      .and.to.match(/CONFIRMATION_MISSING: Not confirmed: Post this job all the same/);
+      .and.to.match(/CONFIRMATION_MISSING: Not confirmed: Post this job anyway/);
     const paid = await command(...options, "--yes", "--budget", "1", "--no-wait");
     expect(paid.stderr).to.match(new RegExp(`warning: .*${told.source}[^]*job 0x`));
-    expect((await command("job", "estimate", PRIMES, "--lines", path("lines"))).stdout).not.to.include(
-      "leave this job",
-    );
+    expect((await command("job", "estimate", PRIMES, "--lines", path("lines"))).stdout).not.to.include("skip this job");
   });
 
   it("the same key never posts twice, and refuses other work", async () => {
@@ -432,7 +431,7 @@ describe("job commands on a local network", function () {
     );
     expect(value).to.include({ ok: false, written: 0, missing: 2, spent: "0", refunded: con("1").toString() });
     expect(stderr).to.match(/NO_MATCH/);
-    expect(stderr).to.match(/warning: its time is too short for any worker: 12 s/);
+    expect(stderr).to.match(/warning: the match timeout is too short for any worker: 12 s/);
     expect(code).to.equal(3);
     const explained = await json("job", "explain", value.jobId, "0");
     expect(explained.value).to.include({ stage: "waiting" });
@@ -443,7 +442,7 @@ describe("job commands on a local network", function () {
   it("a price that others do not work for is named where a task waits", async () => {
     const { value } = await map(...NOBODY_TAKES, "--step-price", "0.0000001", "--budget", "1", "--no-wait");
     const { stdout } = await command("job", "explain", value.jobId, "0");
-    expect(stdout).to.match(/waits for +A worker to claim it[\s\S]*too much memory[\s\S]*raise --step-price/);
+    expect(stdout).to.match(/waiting for +A worker to claim it[\s\S]*too much memory[\s\S]*raise --step-price/);
     await json("job", "cancel", value.jobId, "--yes");
   });
 
@@ -486,7 +485,7 @@ describe("job commands on a local network", function () {
     const budget = formatCon((BigInt(String(value.worstCase)) * 3n) / 2n);
     const out = ["--out", path("by-one")];
     const ended = await json("job", "map", PRIMES, ...inputs, ...chosen, "--budget", budget, "--yes", ...out);
-    expect(ended.stderr).to.match(/Some tasks wait: 0\.\d+ CON of the budget.*larger --budget/);
+    expect(ended.stderr).to.match(/Some tasks are waiting: 0\.\d+ CON of the budget.*larger --budget/);
     expect(ended.value).to.include({ ok: true, written: 2 });
   });
 
@@ -503,7 +502,7 @@ describe("job commands on a local network", function () {
       seconds: 90,
       context: () => said,
     });
-    expect(said).to.match(/warning: the budget will not reach to the last batch: .*give 0\.\d+ CON at least/);
+    expect(said).to.match(/warning: the budget will run out before the last batch: .*give at least 0\.\d+ CON/);
     let explained = "";
     for (const task of ["0", "1"]) explained += (await command("job", "explain", cancel, task)).stdout;
     expect(explained).to.include("the budget is used up");
@@ -567,7 +566,7 @@ describe("job commands on a local network", function () {
     const ended = once(second, "close");
     process.kill(await childNamed("anvil", second.pid), "SIGKILL");
     expect((await ended)[0]).to.equal(1);
-    expect(said).to.match(/^starting a local network[\s\S]*"local" means this network now[\s\S]*CHAIN_ENDED/);
+    expect(said).to.match(/^starting a local network[\s\S]*"local" now refers to this network[\s\S]*CHAIN_ENDED/);
     expect(await named()).to.equal(network.rpc);
   });
 

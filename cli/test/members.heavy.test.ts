@@ -116,7 +116,7 @@ describeWithEngines("members that decide who is a member", function () {
     expect(other.stdout).to.contain(`network replace ${a.settings.name} ${accountOf(e.keys)}`);
     newcomers.push(await network.start(d));
 
-    expect(await refused(d, "add", account)).to.contain("has no seat");
+    expect(await refused(d, "add", account)).to.contain("is not in the validator set");
     expect(await refused(a, "add", account.toLowerCase())).to.contain("has no checksum");
     expect(await by(a, "add", account)).to.contain("needs 1 more vote");
     expect(await by(b, "add", account)).to.contain("It was sent 1 CON for gas");
@@ -130,14 +130,14 @@ describeWithEngines("members that decide who is a member", function () {
     await by(a, "pay", FRIEND, "7", "--yes");
     await by(d, "pay", FRIEND, "7", "--yes");
     const listed = await by(c, "members");
-    expect(listed).to.contain(`pay 7 CON of the members' common CON to ${FRIEND}`);
+    expect(listed).to.contain(`pay 7 CON of the validators' shared CON to ${FRIEND}`);
     expect(listed).to.contain(`for it: ${a.settings.name}, berlin; it needs 1 more vote`);
     const id = /network agree (\w+)/.exec(listed)?.[1] as string;
     expect(await refused(b, "agree", id)).to.contain("Vote to pay 7 CON");
     await by(d, "withdraw");
     expect(await by(b, "agree", id, "--yes")).to.contain("needs 1 more vote");
     expect(await by(c, "agree", id, "--yes")).to.contain("Passed");
-    expect(await by(d, "pay", FRIEND, "7", "--yes")).to.contain("has passed already");
+    expect(await by(d, "pay", FRIEND, "7", "--yes")).to.contain("has already passed");
     const token = new Contract(a.genesis.deployment.token, conunTokenAbi, provider);
     expect(await token.getFunction("balanceOf")(FRIEND)).to.equal(con("7"));
   });
@@ -150,14 +150,16 @@ describeWithEngines("members that decide who is a member", function () {
     const { id } = await members.getFunction("tallyOf")(motion);
     await (await members.getFunction("vote")(motion, id)).wait();
     const said = await by(a, "agree", id, "--dry-run");
-    expect(said).to.contain("No command makes such a motion").and.contain(`call ${deployment.token} with 0x12345678`);
+    expect(said)
+      .to.contain("No command creates this kind of motion")
+      .and.contain(`call ${deployment.token} with 0x12345678`);
   });
 
   it("lets a removal wait that would stop the chain, and votes out a member that is away", async () => {
     await network.members[2]?.stop();
     // Its command goes through another member's node.
-    expect(await by(c, "remove", b.settings.name, "--yes")).to.contain("With 3 members none may fail");
-    expect(await by(a, "remove", b.settings.name, "--yes")).to.contain("keeps its seat for now");
+    expect(await by(c, "remove", b.settings.name, "--yes")).to.contain("With 3 validators none may fail");
+    expect(await by(a, "remove", b.settings.name, "--yes")).to.contain("remains a validator for now");
     await eventually("all but one have answered", async () =>
       (await by(d, "members")).includes(`no answer from ${c.settings.name}.`),
     );
@@ -165,7 +167,7 @@ describeWithEngines("members that decide who is a member", function () {
 
     await by(a, "remove", c.settings.name, "--yes");
     expect(await by(d, "remove", c.settings.name, "--yes")).to.contain("Passed");
-    await hasTold(b, "no member any more");
+    await hasTold(b, "no longer a validator");
     expect(await seats()).to.have.members(accounts(a, d));
   });
 
@@ -197,7 +199,7 @@ describeWithEngines("members that decide who is a member", function () {
     await roster.set([...roster.seats, seatOf({ ...a.settings, host: NOWHERE }, newKeys())]);
     newcomers.push(await network.start(e));
     expect(await by(d, "replace", a.settings.name, accountOf(e.keys))).to.contain("Passed");
-    await hasTold(a, "no member any more");
+    await hasTold(a, "no longer a validator");
     const last = await provider.getBlockNumber();
     await eventually("the old key has signed its last block", async () => (await provider.getBlockNumber()) > last + 1);
     await Promise.all(network.members.slice(0, 2).map((member) => member.stop()));

@@ -44,7 +44,7 @@ describe("work that is given no option", function () {
       'for (const row of text.trim().split("\\n").slice(1)) console.log(String(2n * BigInt(row.split(",")[1])));';
     const table = await file("masses.csv", "name,kg\na,1\n\nb,heavy\nc,3\n");
     const work = [await file("twice.js", READ + rows), table];
-    const told = "each task reads its row below a line with the names of the columns (--rows header)";
+    const told = "each task reads its row below a header line (--rows header)";
     expect((await command("job", "estimate", ...work)).stderr)
       .to.contain(told)
       .and.not.contain("--rows objects");
@@ -52,7 +52,7 @@ describe("work that is given no option", function () {
     const first = await command(...map, "--window", "3600", "--timeout", "1", "--memory", "2048");
     expect(first.stderr).to.contain("task 1 is line 4: b,heavy").and.contain("TIMED_OUT");
     const second = await command(...map, "--window", "3600", "--timeout", "1", "--memory", "2048");
-    expect(second.stderr).to.contain("going on with the job that it posted");
+    expect(second.stderr).to.contain("resuming the job that it posted");
 
     const { stdout, stderr } = await command(...map, "--window", "3600", "--early");
     expect(stderr).to.contain("Task 1 (line 4: b,heavy) ended with exit code 1");
@@ -61,7 +61,7 @@ describe("work that is given no option", function () {
     expect(await text("twice", "2.out")).to.equal("6\n");
     expect(/final by +(.+)/.exec(stdout)?.[1])
       .to.be.a("string")
-      .and.equal(/settles by (.+) by/.exec(stderr)?.[1]);
+      .and.equal(/settles automatically by (.+); you can/.exec(stderr)?.[1]);
   });
 
   it("objects are tried last; one bad row changes no form; tasks that write nothing are warned of", async () => {
@@ -72,7 +72,7 @@ describe("work that is given no option", function () {
     expect(cells.stderr).to.contain("in this order: mark, n").and.not.contain("(--rows header)");
     expect(cells.stdout).not.to.contain("wrote nothing");
     const empty = await command("job", "map", json, table, "--rows", "cells");
-    expect(empty.stderr).to.match(/all 2 tasks that were run here wrote nothing[\s\S]*Post this job all the same/);
+    expect(empty.stderr).to.match(/all 2 tasks that were run locally wrote nothing[\s\S]*Post this job anyway/);
   });
 
   it("a file that lacks is named, though cells fail before it; with it, the table has what is printed beside a picture", async () => {
@@ -98,7 +98,9 @@ describe("work that is given no option", function () {
   it("who says no to a long job that was computed here has its results", async () => {
     const limit = await file("limit", "200000000");
     const run = await refused("job", "run", PRIMES, "--input", limit);
-    expect(run.stderr).to.match(/task 0 ran here for[\s\S]*computed here already.*answer no[\s\S]*Post this job/);
+    expect(run.stderr).to.match(
+      /task 0 has been running locally for[\s\S]*already computed locally.*answer no[\s\S]*Post this job/,
+    );
     expect(run.stderr).to.contain("nothing was posted or spent").and.not.contain("job 0x");
     expect([run.code, run.stdout]).to.deep.equal([exitCode.ok, "11078937\n"]);
     const map = await refused("job", "map", PRIMES, "--lines", limit, "--out", path("own"), "--join", path("own.csv"));

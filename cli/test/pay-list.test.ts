@@ -73,7 +73,7 @@ describe("conun pay list", function () {
     const link = first.split(";").at(-1) ?? "";
     match(link, /^https:\/\/app\.example\/#\/pay\?list=0x/);
     match((await run("claim", link)).stdout, /^sent: 1\.5 CON/);
-    match((await run("claim", link)).stdout, /^sent before/);
+    match((await run("claim", link)).stdout, /^already sent/);
     match((await run("show", file)).stdout, /claimed +1 of 2 rows\nleft +2 CON/);
     match((await run("reclaim", file, "--yes")).stderr, /LIST_NOT_OVER/);
 
@@ -113,7 +113,7 @@ describe("conun pay list", function () {
       /line 2: "1,250" may be 1250 or 1\.25\n.*line 3: .* is lost\n.*line 4: its address is in line 2.*--decimal.*--allow-repeats/s,
     );
     deepEqual(await written(), []);
-    match((await run("claim", path)).stderr, /is not the file of a list/);
+    match((await run("claim", path)).stderr, /is not a list file/);
     match((await run("show", `0x${"1".repeat(64)}`)).stderr, /LIST_UNKNOWN/);
   });
 
@@ -188,7 +188,7 @@ describe("conun pay list", function () {
   it("takes the rest back by a list's id", async () => {
     const { list, until } = await json("send", await table(`${somebody("late")},4\n`), "--days", "1", "--yes");
     await stage.node.request("evm_mine", until);
-    match((await run("reclaim", list, "--dry-run")).stdout, /^4 CON would come back/);
+    match((await run("reclaim", list, "--dry-run")).stdout, /^4 CON would be reclaimed/);
     equal((await json("reclaim", list, "--yes")).amount, `${4n * CON}`);
     match((await run("claim", `${list}-0`)).stderr, /LIST_CLOSED/);
   });

@@ -55,7 +55,7 @@ describe("conun pay shop, orders and door", function () {
     match((await orders("capture", `${mug.number}`)).stdout, /captured/);
     match((await orders("void", `${mug.number}`)).stderr, /SHOP_ORDER_REFUSED: Order 1 is captured/);
     const refund = (...args: string[]) => orders("refund", `${refunded.number}`, ...args);
-    match((await refund("--amount", "1")).stderr, /also of a part, ends the ticket.*CONFIRMATION_MISSING/s);
+    match((await refund("--amount", "1")).stderr, /partial refund revokes the ticket.*CONFIRMATION_MISSING/s);
     match((await refund("--amount", "1.5", "--yes")).stdout, /refunded 1.5 CON/);
     match((await refund("--amount", "1.5")).stdout, /refunded 1.5 CON/);
     for (const other of [[], ["--amount", "0.5"]]) {
@@ -76,12 +76,12 @@ describe("conun pay shop, orders and door", function () {
       "YES  seat 1",
       "NO   seat 2 goes to door south",
       "NO   seat 3 was refunded",
-      "NO   this is no ticket of this shop",
+      "NO   this is not a ticket of this shop",
       "",
     ]);
     const again = await door(`${north.ticket.toLowerCase()}\n${refunded.ticket}\n`, ...own);
     match(again.stdout, /^NO +seat 1 came in .* ago\nNO +seat 3 was refunded\n$/);
-    match((await door("", ...own, "--refunded", file)).stderr, /no list of this shop's refunded tickets/);
+    match((await door("", ...own, "--refunded", file)).stderr, /not a list of this shop's refunded tickets/);
     match((await door("", "--key", wallet.address)).stderr, /not the ticket key/);
   });
 });

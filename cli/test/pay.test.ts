@@ -87,8 +87,8 @@ describe("conun pay", function () {
 
   it("says where CON can be had, and what is missing first", async () => {
     expect((await pay("get")).stdout).to.match(/https:\/\/pool\.example\/con[\s\S]*wallet fund ADDRESS/);
-    expect(await refusal("balance")).to.match(/no purse[\s\S]*pay deposit/);
-    expect(await refusal("till", "charge", "1")).to.match(/no till[\s\S]*pay till open/);
+    expect(await refusal("balance")).to.match(/no payment channel[\s\S]*pay deposit/);
+    expect(await refusal("till", "charge", "1")).to.match(/no POS terminal[\s\S]*pay till open/);
     expect(await refusal("order", "nonsense")).to.contain("PAY_CODE_INVALID");
     expect(await refusal("deposit", "1,5")).to.contain("AMOUNT_INVALID");
     expect(await refusal("deposit", "99999999999")).to.match(/BALANCE_TOO_LOW[\s\S]*conun pay get/);
@@ -110,7 +110,7 @@ describe("conun pay", function () {
     const { stdout } = await pay("order", link, "--yes");
     expect(stdout).to.contain(`paid 3.5 CON for "Tea" to ${merchant}, who calls itself "Café"`);
     await till.says(new RegExp(`paid 3.5 CON for "Tea" by ${WALLET} .sale 1.`));
-    expect((await pay("order", link, "--yes")).stdout).to.contain("paid before");
+    expect((await pay("order", link, "--yes")).stdout).to.contain("already paid");
     expect(await balance()).to.equal(con("46.5"));
     expect(await refusal("order", await charge("47"))).to.match(/PAY_FUNDS_SHORT[\s\S]*pay deposit.*pay get/);
   });
@@ -121,9 +121,9 @@ describe("conun pay", function () {
     const { payment } = await json("order", order, "--offline", ...away);
     expect(payment.state).to.equal("open");
     till.type("something else\n");
-    await till.says(/not taken/);
+    await till.says(/not accepted/);
     till.type(`${payment.code}\n`);
-    const [, guarantee = ""] = await till.says(/without a connection:\n(.+)\npaid 1 CON/);
+    const [, guarantee = ""] = await till.says(/is offline:\n(.+)\npaid 1 CON/);
     expect((await json("confirm", guarantee, ...away)).payment.state).to.equal("paid");
     expect(await balance("--offline")).to.equal(con("45.5"));
   });
@@ -131,7 +131,7 @@ describe("conun pay", function () {
   it("pays without the till's connection, and cancels what reached nobody", async () => {
     const { payment } = await json("order", await charge("2", ...away));
     expect(await json("till", "take", payment.guarantee, ...away)).to.include({ repeated: false });
-    expect((await pay("till", "take", payment.guarantee)).stdout).to.contain("known already");
+    expect((await pay("till", "take", payment.guarantee)).stdout).to.contain("already recorded");
     expect(await refusal("cancel", String(payment.number))).to.contain("has arrived");
 
     const lost = await pay("order", await charge("4"), "--yes", ...away);
@@ -170,7 +170,7 @@ describe("conun pay", function () {
     const before = await chain.balance(merchant);
     const { code, takings } = await json("till", "export");
     expect(await json("till", "collect", code, "--till", path("none"))).to.include({ merchant, collected: takings });
-    expect((await pay("till", "collect", "--yes")).stdout).to.contain("has had it all");
+    expect((await pay("till", "collect", "--yes")).stdout).to.contain("has already received everything");
     await json("till", "refund", "2", ...ofMerchant());
     expect((await chain.balance(merchant)) - before).to.equal(BigInt(takings as string) - con("1"));
 
@@ -187,7 +187,7 @@ describe("conun pay", function () {
     const approve = async (request: string) => (await json("till", "approve", request)).approval as string;
     const terms = { store: new MemoryPayStore(), client: chain.client, hub: local.hub.url };
     const { id } = await Till.open({ ...terms, merchant: { address: WALLET, approve } });
-    expect((await pay("lost", id, "--yes")).stdout).to.contain("the till takes no more");
+    expect((await pay("lost", id, "--yes")).stdout).to.contain("the terminal is closed");
   });
 
   it("brings rests back: of this purse, and of a lost phone", async () => {
@@ -201,7 +201,7 @@ describe("conun pay", function () {
   });
 
   it("runs a hub within its owner's limits, and winds it down", async () => {
-    expect(await refusal("hub", "--stablecoin", `${local.dollar},risk=1`)).to.contain('"risk=1" is no limit');
+    expect(await refusal("hub", "--stablecoin", `${local.dollar},risk=1`)).to.contain('"risk=1" is not a valid limit');
     const limits = ["--fee", "2", "--cover", "5", "--total-cover", "5", "--merchant", WALLET];
     await using hub = running(env(), (context) =>
       hubCommand({ ...context, yes: true }, optionsOf(["pay", "hub"], [...limits, "--port", "0"])),

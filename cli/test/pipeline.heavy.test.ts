@@ -29,7 +29,7 @@ describe("a pipeline on a local network", function () {
     const run = () => command("pipeline", "run", path("uneven.toml"));
     const { code, stderr } = await run();
     expect(code, stderr).to.equal(exitCode.ok);
-    expect(stderr).to.match(/step 1: final .* need not stay[\s\S]*step 1: 1 task ran out of steps: posted again/);
+    expect(stderr).to.match(/step 1: final .* do not need to wait[\s\S]*step 1: 1 task ran out of steps: reposted/);
     expect(await text("all", "0.out")).to.equal(`${"4\n".repeat(9)}148933\n4\n`);
 
     const later = await run();

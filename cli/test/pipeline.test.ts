@@ -22,12 +22,16 @@ describe("a pipeline's file", () => {
   });
 
   for (const [what, steps, message] of [
-    ["itself", ['name = "a"\nfrom = "a"'], /Step 1 reads outputs from "a". There is none above it/],
-    ["one below it", ['name = "a"', 'from = "c"', 'name = "c"'], /Step 2 reads outputs from "c". Above it are a\./],
+    ["itself", ['name = "a"\nfrom = "a"'], /Step 1 reads outputs from "a". There is no earlier step/],
+    [
+      "one below it",
+      ['name = "a"', 'from = "c"', 'name = "c"'],
+      /Step 2 reads outputs from "c". The earlier steps are a\./,
+    ],
     [
       "one of several with its name",
       ["", "", `from = "${PRIMES}"`],
-      /Several above it are called so: give them a name/,
+      /Several earlier steps have that name: give them unique names/,
     ],
     ["one of two that share a name", ['name = "a"', 'name = "A"'], /Two steps have the name "a"/],
   ] as const) {
@@ -61,7 +65,7 @@ describe("a pipeline's file", () => {
     await writeFile(file, `lines = "inputs.txt"\n${steps}`);
     const { code, stderr } = await conun(["pipeline", "run", file], folder.env());
     expect([code, stderr]).to.deep.equal([exitCode.usage, stderr.match(/CONFIG_INVALID[\s\S]*/) && stderr]);
-    expect(stderr).to.contain('step 2\'s group: must be a whole number from 1 on, or "all"');
+    expect(stderr).to.contain('step 2\'s group: must be a positive whole number, or "all"');
     expect(stderr).to.contain("step 2's lnag");
   });
 
@@ -120,7 +124,7 @@ describe("a pipeline's file", () => {
     await see(0, 1);
     expect([said.length, windows.isNamed]).to.deep.equal([0, false]);
     await Promise.all([see(0, 2), see(0, 2)]);
-    expect(said.join("\n")).to.match(/^step 1: all results are in, and final by \d\d:\d\d.*goes on then$/);
+    expect(said.join("\n")).to.match(/^step 1: all results are in, and final by \d\d:\d\d.*then continues$/);
     expect(windows.isNamed).to.equal(true);
     await see(1, 0);
     expect(windows.isNamed, "another step is computed").to.equal(false);

@@ -27,13 +27,15 @@ describe("the plan before a job", () => {
   it("has four lines with few digits: price, when results come and are final, what may go wrong", () => {
     const [price, when, final, risk, ...more] = lines();
     expect(price).to.equal(
-      "price  about 0.0005613 CON (0.000017 USD); a thread's hour 0.324 CON (0.0097 USD); play money, at an assumed rate",
+      "price  about 0.0005613 CON (0.000017 USD); per thread-hour 0.324 CON (0.0097 USD); test tokens, at an assumed rate",
     );
     expect(when).to.match(
-      /^when +12 tasks, 6 s on one thread, shared by up to 4 workers; the first results come 2 s after/,
+      /^when +12 tasks, 6 s on one thread, shared by up to 4 workers; the first results arrive 2 s after/,
     );
-    expect(final).to.match(/^final +12 h after a result is there: the contracts .* refute it; you need not stay$/);
-    expect(risk).to.match(/^risk +.*checked by samples.* the budget, 0\.001235 CON$/);
+    expect(final).to.match(
+      /^final +12 h after a result is revealed: the challenge window .* challenge it; you do not need to wait$/,
+    );
+    expect(risk).to.match(/^risk +.*spot-checked.* the budget, 0\.001235 CON$/);
     expect(more).to.deep.equal([]);
   });
 
@@ -47,14 +49,14 @@ describe("the plan before a job", () => {
   it("says what of the price is gas, that a task did not end, and that one worker is believed", () => {
     expect(lines({ price: { ...PRICE, workersGas: con("0.0005") } })[0]).to.include("0.0005 CON for workers' gas");
     const cut = lines({ measured: { ...MEASURED, cut: true } }).join("\n");
-    expect(cut).to.match(/at least 0\.0005613 CON[\s\S]*more than 6 s[\s\S]*did not end here/);
-    expect(lines({ spec: { ...SPEC, resolver: NOBODY } })[3]).to.include("one worker is believed");
+    expect(cut).to.match(/at least 0\.0005613 CON[\s\S]*more than 6 s[\s\S]*did not finish locally/);
+    expect(lines({ spec: { ...SPEC, resolver: NOBODY } })[3]).to.include("a single worker is trusted");
   });
 
   it("warns where the longest task took more time than workers give one", () => {
     const measured = { ...MEASURED, seconds: 40, meanSteps: 10n ** 11n };
     expect(describeSlowness({ ...measured, maxSteps: 7n * 10n ** 11n })).to.equal(undefined);
-    expect(describeSlowness({ ...measured, maxSteps: 9n * 10n ** 11n })).to.match(/took 6 min here.* after 5 min/);
+    expect(describeSlowness({ ...measured, maxSteps: 9n * 10n ** 11n })).to.match(/took 6 min locally.* after 5 min/);
   });
 
   it("rounds amounts up, so that a budget can be copied", () => {

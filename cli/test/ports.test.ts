@@ -27,8 +27,8 @@ describe("ports that somebody else has", () => {
       const ended = await conun([...argv, String(port), ...options], folder.env());
       expect(ended.code).not.to.equal(exitCode.ok);
       expect(ended.stderr).to.contain(code);
-      expect(ended.stderr).to.contain(`Another program has port ${port}`);
-      expect(ended.stderr).to.contain(`take free ports: ${argv.at(-1)} 0`);
+      expect(ended.stderr).to.contain(`Another program is using port ${port}`);
+      expect(ended.stderr).to.contain(`use free ports: ${argv.at(-1)} 0`);
     });
   }
 });

@@ -42,7 +42,7 @@ describe("conun program", function () {
       expect(made.stdout).to.contain(`program check ${folder.path("mean", program)} --input`);
       const { code, stdout, stderr } = await check("mean", program);
       expect(code, stderr).to.equal(exitCode.ok);
-      expect(stdout).to.match(/tried +ok, \d+ steps, 2 bytes\ncosts +about 0\.000\d+ CON a task/);
+      expect(stdout).to.match(/tried +ok, \d+ steps, 2 bytes\ncosts +about 0\.000\d+ CON per task/);
     });
   }
 
@@ -70,7 +70,7 @@ describe("conun program", function () {
   it("a package with compiled parts is said not to run, and another one how it is brought", () => {
     for (const name of ["torch", "torch._C"]) {
       expect(adviceOn(`ModuleNotFoundError: No module named '${name}'`)).to.match(
-        /^torch does not run here, and --files/,
+        /^torch is not supported, even with --files/,
       );
     }
     expect(adviceOn("ModuleNotFoundError: No module named 'numpy'")).to.match(/^Write `import numpy`/);
@@ -91,7 +91,7 @@ describe("conun program", function () {
     const { code, stderr, stdout } = await check("mean", "mean.js", "--output", "json");
     expect(code).to.equal(exitCode.unexpected);
     expect(JSON.parse(stdout)).to.include({ ok: false });
-    expect(stderr).to.contain("but: 3");
+    expect(stderr).to.contain("It printed: 3");
   });
 
   it("check: warns of files in /out whose names not every system takes", async () => {
@@ -111,7 +111,7 @@ describe("conun program", function () {
     expect(code, stderr).to.equal(exitCode.ok);
     expect(Number(/ok, (\d+) steps/.exec(stdout)?.[1])).to.be.above(1e10);
     expect(stderr).to.contain("Ctrl-C");
-    expect((await run(...long, "--steps", "1000")).stderr).to.match(/outOfSteps.*allow more with --steps/s);
+    expect((await run(...long, "--steps", "1000")).stderr).to.match(/outOfSteps.*raise --steps/s);
   });
 
   it("pack: one file that needs neither script nor folder", async () => {

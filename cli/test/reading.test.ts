@@ -56,7 +56,7 @@ describe("files of inputs as people and programs write them", () => {
       const { tasks } = await lines({ seed: 255 }, { seed: "255" }, { seed: "0xFF" });
       expect(tasks).to.deep.equal(Array(3).fill({ stdin: "", seed: `0x${"ff".padStart(64, "0")}` }));
       for (const seed of [-1, 1.5, "one"]) {
-        expect(await refusal(lines({ seed }))).to.match(/line 1: seed must be a whole number from 0 on, or "0x"/);
+        expect(await refusal(lines({ seed }))).to.match(/line 1: seed must be a non-negative whole number, or "0x"/);
       }
     });
 
@@ -77,8 +77,8 @@ describe("files of inputs as people and programs write them", () => {
       }
       expect((await read("a.json", '[1.0, "two",\n{"n":\n3}]')).tasks).to.deep.equal(["1.0", "two", '{"n": 3}']);
       expect(await refusal(read("a.json", '[\n{},\n{"stdin": 1}\n]'))).to.match(/line 3: stdin/);
-      expect(await refusal(read("a.json", "[\n1,\n2"))).to.match(/ends before its array does/);
-      expect(await refusal(read("a.json", "[\n1] 2"))).to.match(/line 2: more follows/);
+      expect(await refusal(read("a.json", "[\n1,\n2"))).to.match(/ends in the middle of its array/);
+      expect(await refusal(read("a.json", "[\n1] 2"))).to.match(/line 2: unexpected text/);
       expect(await refusal(read("a.json", "[]"))).to.match(/^INPUTS_EMPTY/);
     });
   });
@@ -97,28 +97,28 @@ describe("files of inputs as people and programs write them", () => {
       expect(objects).to.include({ notes: "", variant: "objects" });
       expect((await table(BODY, { rows: "header" })).tasks[2]).to.equal("city,mass,price\nDaegu,3,30\n");
       expect(await refusal(table("a,a\n1,2", { rows: "objects" }))).to.match(/line 1: two columns are called "a"/);
-      expect(await refusal(read("a.jsonl", "{}", { rows: "objects" }))).to.match(/are about tables/);
+      expect(await refusal(read("a.jsonl", "{}", { rows: "objects" }))).to.match(/apply only to tables/);
     });
 
     it("titles above the names are guessed, and told", async () => {
       for (const title of ["Prices;;\n;;\n", "Prices, 2026\n\n", "Prices\nMade on;2026-01-02\n"]) {
         const { tasks, notes } = await table(title + BODY);
         expect(tasks, title).to.deep.equal(ROWS);
-        expect(notes).to.contain("the names of the columns seem to be in line 3");
+        expect(notes).to.contain("the header seems to be in line 3");
       }
       expect((await table("Prices\n\na;b\n1;2\n")).tasks).to.deep.equal(["1,2"]);
       expect((await table(",,value\na,b,c\nx,y,1\n")).tasks).to.have.length(2);
       const words = "Names\nfirst,last\nMin,Kim\n";
-      expect(await refusal(table(words))).to.contain("The names seem to be in line 2: give --header-line 2.");
+      expect(await refusal(table(words))).to.contain("The header seems to be in line 2: give --header-line 2.");
       expect((await table(words, { headerLine: 2 })).tasks).to.deep.equal(["Min,Kim"]);
-      expect(await refusal(table(words, { headerLine: 9 }))).to.match(/no names of columns in line 9/);
+      expect(await refusal(table(words, { headerLine: 9 }))).to.match(/no header in line 9/);
     });
 
     it("units and totals are no tasks, which is told", async () => {
       const whole = `${BODY.replace("\n", "\n;kg;원\n")}Total;6,75;60\nMean;2,25;20\n`;
       const { tasks, notes } = await table(whole);
       expect(tasks).to.deep.equal(ROWS);
-      expect(notes).to.contain("left out: units in line 2, totals in lines 6, 7 (--all-rows");
+      expect(notes).to.contain("skipped: units in line 2, totals in lines 6, 7 (--all-rows");
       expect((await table(whole, { allRows: true })).tasks).to.have.length(6);
       expect((await table(BODY.replace("\n", "\n;-;-\n"))).tasks).to.deep.equal(ROWS);
       for (const last of ["합계;;61", ";6,75;60", "Sum;;60"]) {
@@ -136,8 +136,8 @@ describe("files of inputs as people and programs write them", () => {
         expect((await table(`a,b,c\n${rows.join("\n")}`)).tasks).to.deep.equal(rows);
       }
       expect((await table("word\nsum\n합계")).tasks).to.deep.equal(["sum", "합계"]);
-      expect((await table(`${BODY}Total;1;2`)).notes).to.match(/warning: line 5: called a total, but no sum/);
-      expect((await table(`${BODY}Source: our own`)).notes).to.match(/warning: line 5 has one cell only/);
+      expect((await table(`${BODY}Total;1;2`)).notes).to.match(/warning: line 5: labelled as a total but not the sum/);
+      expect((await table(`${BODY}Source: our own`)).notes).to.match(/warning: line 5 has only one cell/);
     });
 
     it("an encoding is named, and cp949 has all its syllables", async () => {
@@ -149,7 +149,7 @@ describe("files of inputs as people and programs write them", () => {
       expect((await table("\uFEFF도시\n서울", { encoding: "cp949" })).tasks).to.deep.equal(["서울"]);
       const cut = Buffer.from("610abc", "hex");
       expect(await refusal(table(cut, { encoding: "cp949" }))).to.match(/line 2 is not text in cp949/);
-      expect(await refusal(table("a\n1", { encoding: "korean!!1" }))).to.match(/is no encoding/);
+      expect(await refusal(table("a\n1", { encoding: "korean!!1" }))).to.match(/is not a known encoding/);
     });
   });
 });

@@ -55,8 +55,8 @@ describe("conun network takeover", function () {
   it("makes a file, and says what comes of it", () => {
     expect(made).to.match(/supply +4999999877 CON/);
     expect(made).to.match(/600 CON +0x\w{40} +treasury: balance/);
-    expect(made).to.contain("The old token goes on existing.");
-    expect(founded).to.contain("1 CON for each of 1 founder comes out of the members' pot");
+    expect(made).to.contain("The old token continues to exist.");
+    expect(founded).to.contain("1 CON for each of 1 founder comes out of the validators' shared funds");
   });
 
   it("checks it offline, against the chain, and against the genesis", async () => {
@@ -64,7 +64,7 @@ describe("conun network takeover", function () {
     const offline = await say("network", "takeover", "check", "con.json", "--account", old.buyer);
     expect(offline).to.contain(hash).and.contain("gets 5 CON, and locked 100000 CON").and.contain("any explorer");
     const all = await say("network", "takeover", "check", "con.json", "--rpc", old.node.url, "--genesis", GENESIS);
-    expect(all).to.contain("The block is this chain's").and.contain("gives out exactly these amounts");
+    expect(all).to.contain("The block belongs to this chain").and.contain("allocates exactly these amounts");
   });
 
   it("refuses a genesis that is of other balances, or was changed", async () => {
@@ -95,7 +95,7 @@ describe("conun network takeover", function () {
     const make = ["network", "takeover", "make"];
     expect(await fail(...make, ...source(), "--out", "con.json")).to.match(/^OUTPUT_EXISTS/);
     expect(await fail(...make, ...source(), "--out", "no/con.json")).to.contain("no folder");
-    expect(await fail(...make, "--token", old.buyer, "--out", "x.json")).to.contain("no endpoint");
+    expect(await fail(...make, "--token", old.buyer, "--out", "x.json")).to.contain("needs an endpoint");
     expect(await fail(...make, ...source(), "--token", old.buyer, "--out", "x.json")).to.contain("deployment's token");
     expect(await fail("network", "takeover", "check", "old.json")).to.contain("no takeover file");
     writeFileSync("half.json", readFileSync("con.json").subarray(0, 5000));

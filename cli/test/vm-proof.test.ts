@@ -89,7 +89,7 @@ describe("conun vm prove, verify", function () {
       expect(Number((receipt as { gasUsed: string }).gasUsed)).to.equal(found.gasUsed);
     }
     const { stdout } = await ended("verify", "--step", "500", ...network());
-    expect(stdout).to.match(/state there +0x[0-9a-f]{64}, the same\ngas +\d+, transaction 0x[0-9a-f]{64}\n$/);
+    expect(stdout).to.match(/state on chain +0x[0-9a-f]{64}, the same\ngas +\d+, transaction 0x[0-9a-f]{64}\n$/);
     const dry = await json("verify", "--step", "500", "--dry-run", ...network());
     expect(dry).to.include({ agrees: true }).and.to.not.have.any.keys("gasUsed", "transaction");
   });
@@ -138,7 +138,7 @@ describe("conun vm prove, verify", function () {
   it("verify: on a chain of its own where no network runs", async () => {
     const { code, stdout, stderr } = await ended("verify", "--step", "3", "--output", "json");
     expect(code, stderr).to.equal(exitCode.ok);
-    expect(stderr).to.match(/a chain is started/);
+    expect(stderr).to.match(/starting a temporary chain/);
     expect(JSON.parse(stdout)).to.include({ agrees: true, chainId: 31_337, step: 3 });
     const named = await ended("verify", "--step", "3", "--network", "elsewhere");
     expect(named.stderr).to.match(/NETWORK_UNKNOWN/);

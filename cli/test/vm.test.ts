@@ -111,7 +111,7 @@ describe("conun vm", function () {
     expect(stdout)
       .to.match(/\n\d+ +\d+ +_start +0xc8 +i32\.store /)
       .and.to.match(/\d +wasi\.fd_read +mov /);
-    expect(stdout).to.match(/\n\n\* added [^\n]+\n$/);
+    expect(stdout).to.match(/\n\n\* inserted [^\n]+\n$/);
     const after = await json("trace", PRIMES, "--input", folder.path("input"), "--from", "1000000000");
     expect(after).to.deep.include({ ended: true, trace: [] });
   });

@@ -18,9 +18,9 @@ import { temporaryFolder } from "./lib/cli.ts";
 describe("what is said while one waits", () => {
   it("tasks that nobody has claimed may be running", () => {
     const counts = { tasks: 12, settled: 0, revealed: 0, refunded: 0, spent: 0n };
-    expect(progressText(counts)).to.equal("0/12 results in, 0 final, 12 being computed or waiting, spent 0 CON");
+    expect(progressText(counts)).to.equal("0/12 results in, 0 final, 12 running or waiting, spent 0 CON");
     expect(progressText({ ...counts, settled: 2, revealed: 9, refunded: 1 })).to.equal(
-      "11/12 results in, 2 final, 1 ended without one, spent 0 CON",
+      "11/12 results in, 2 final, 1 ended without a result, spent 0 CON",
     );
   });
 
@@ -75,7 +75,7 @@ describe("what is said while one waits", () => {
     silence.heard();
     await until("it is told", () => said.length > 0);
     silence.heard();
-    expect(said).to.deep.equal([SILENT, "The network answers again."]);
+    expect(said).to.deep.equal([SILENT, "The network is responding again."]);
   });
 
   it("the line that lets one go promises only what is so", () => {
@@ -90,15 +90,19 @@ describe("what is said while one waits", () => {
       stays: false,
     };
     const line = (other: Partial<Standing>) => leavingText({ ...standing, ...other }, now);
-    expect(line({})).to.equal("All 12 results are here and checked. The money settles by 15:03 by itself; you can go.");
-    expect(line({ failed: 2 })).to.include("here and checked; 2 tasks failed. The money");
-    expect(line({ paidBy: standing.paidBy + 43_200 })).to.include("by 03:03 on 7 May by itself");
-    expect(line({ rest: "requester" })).to.match(
-      /Workers are paid by 15:03; .*job get 0x12` then brings back the rest/,
+    expect(line({})).to.equal(
+      "All 12 results have arrived and passed a full check. The job settles automatically by 15:03; you can exit.",
     );
-    expect(line({ checked: { ...checked, recomputed: 3 } })).to.include("here and checked (3 computed again).");
-    expect(line({ checked: { ...checked, recomputed: 0 } })).to.include("here, unchecked.");
-    expect(line({ checked: { ...checked, unchecked: 4 } })).to.include("here; 4 could not be checked.");
+    expect(line({ failed: 2 })).to.include("passed a full check; 2 tasks failed. The job");
+    expect(line({ paidBy: standing.paidBy + 43_200 })).to.include("automatically by 03:03 on 7 May;");
+    expect(line({ rest: "requester" })).to.match(
+      /Workers are paid by 15:03; .*job get 0x12` afterwards to refund the unspent budget/,
+    );
+    expect(line({ checked: { ...checked, recomputed: 3 } })).to.include(
+      "arrived and passed spot checks (3 recomputed).",
+    );
+    expect(line({ checked: { ...checked, recomputed: 0 } })).to.include("arrived, unchecked.");
+    expect(line({ checked: { ...checked, unchecked: 4 } })).to.include("arrived; 4 could not be checked.");
   });
 });
 

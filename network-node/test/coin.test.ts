@@ -187,8 +187,8 @@ describeWithEngines("somebody who has nothing but CON", () => {
     expect((await typed("wallet", "fund")).stderr).to.contain(`${member.folder.settings.name} (${member.url})`);
     writeFileSync(join(home, "networks", "test.json"), JSON.stringify([join(home, "gone"), member.folder.path]));
     expect((await typed("wallet", "fund", "--amount", "2000000")).stderr).to.contain("Give a smaller --amount");
-    expect(await done("wallet", "fund", "--amount", "150")).to.contain("got 150 CON from the member");
-    expect((await typed("wallet", "send", deployment.exchange, "1", "--yes")).stderr).to.contain("is lost");
+    expect(await done("wallet", "fund", "--amount", "150")).to.contain("got 150 CON from the validator");
+    expect((await typed("wallet", "send", deployment.exchange, "1", "--yes")).stderr).to.contain("would be lost");
     expect(await done("wallet", "send", owner.address, "102", "--yes")).to.contain("are set aside for gas");
     // So that the job, too, is posted without any.
     await done("wallet", "exchange", "back");

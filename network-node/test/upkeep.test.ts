@@ -57,7 +57,7 @@ describeWithEngines("keeping a network of two members", () => {
     for (const from of [`--member=${at("test")}`, `--network=${second.url}`]) {
       const { code, stdout, stderr } = await run("status", from);
       expect(stdout.match(/^member-\d+ +KR +\d+ +1 +1\.\d+\.\d+ +0\.\d+\.\d+ /gm), stderr).to.have.length(2);
-      expect(stdout).to.contain("2 of 2 are at work, and blocks need 2: none may stop.");
+      expect(stdout).to.contain("2 of 2 are running, and blocks need 2: none may stop.");
       // This machine's disk may be nearly full.
       expect(code).to.equal(stdout.includes("of its disk") ? 7 : 0);
     }
@@ -79,7 +79,7 @@ describeWithEngines("keeping a network of two members", () => {
     const snapshot = ["snapshot", at("chain.tgz"), "--member", first.folder.path];
     expect((await run(...snapshot)).stderr)
       .to.contain("CONFIRMATION_MISSING")
-      .and.contain("makes no blocks");
+      .and.contain("produces no blocks");
     const uninvited = await fetch(`http://127.0.0.1:${portsOf(first.folder.settings).metrics}/copy?copy-x`, {
       method: "POST",
     });

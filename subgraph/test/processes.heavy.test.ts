@@ -122,7 +122,7 @@ else
         const nobody = ["--rpc", provider.url, "--subgraph", "http://127.0.0.1:9"];
         const [text, json] = [await estimate(...nobody), await estimate(...nobody, "--output", "json")];
         await provider.stop();
-        expect(text).to.match(/^suggested budget .* CON$[\s\S]*^market pays +not known: .*no logs here/m);
+        expect(text).to.match(/^suggested budget .* CON$[\s\S]*^market pays +unknown: .*no logs here/m);
         expect(JSON.parse(json).prices.unknown).to.match(/no logs here/);
       });
     });

@@ -39,7 +39,7 @@ const BATCH_SIZE = 5;
 /** What a worker risks with each batch, and all that the forger has. */
 const BOND = con("50");
 const JOB = {
-  name: "A picture in 100 tiles",
+  name: "An image in 100 tiles",
   mediaType: "application/octet-stream",
   budget: BUDGET,
   resolver: "proofs",
@@ -58,7 +58,7 @@ export async function demoCommand(context: Context, options: DemoOptions): Promi
     await perform(context, options, view);
   } catch (error) {
     if (!context.signal.aborted) throw error;
-    throw cliError("INTERRUPTED", "The demonstration was interrupted; nothing of it is left running.");
+    throw cliError("INTERRUPTED", "The demo was interrupted; all of its processes were stopped.");
   } finally {
     view.end();
   }
@@ -72,7 +72,7 @@ async function perform(context: Context, options: DemoOptions, view: View): Prom
 
   const market = await startLocalMarket({ signal });
   stage.defer(() => market.stop());
-  view.line(`a chain, the contracts and a storage service run on this machine (${seconds().toFixed(1)} s)`);
+  view.line(`a chain, the contracts and a storage service are running on this machine (${seconds().toFixed(1)} s)`);
   const app = await startApp(market);
   stage.defer(() => app?.stop());
   if (app !== undefined) view.line(`watch it in the web app: ${app.url}`);
@@ -88,7 +88,7 @@ async function perform(context: Context, options: DemoOptions, view: View): Prom
   const crew = await hireCrew(market, [...applicants, watching], { logLevel: "silent", shares: true, signal });
   stage.defer(() => crew.stop());
   view.line(
-    `${NAMES.join(", ")} staked CON and wait for work; ${NAMES[FORGER]} forges results; ${WATCHER} looks at everybody's (${seconds().toFixed(1)} s)`,
+    `${NAMES.join(", ")} staked CON and are waiting for work; ${NAMES[FORGER]} forges results; ${WATCHER} checks everyone's results (${seconds().toFixed(1)} s)`,
   );
 
   const conun = await hireRequester(market, signal);
@@ -134,9 +134,9 @@ async function perform(context: Context, options: DemoOptions, view: View): Prom
   const { report, problems } = judge(findings, story, characters, characters[FORGER] as Character);
   view.end();
   context.out.result(report, describe(report, state, story, solvency, join(options.out, EVIDENCE)));
-  if (!report.ok) throw cliError("DEMO_FAILED", `The demonstration did not end as it must: ${problems.join("; ")}.`);
+  if (!report.ok) throw cliError("DEMO_FAILED", `The demo did not end as expected: ${problems.join("; ")}.`);
   if (stays === undefined) return;
-  context.out.note(`\nLook around in it: ${stays.url}#/job/${job.id}\nCtrl-C ends all of it.`);
+  context.out.note(`\nExplore it in the web app: ${stays.url}#/job/${job.id}\nPress Ctrl-C to stop.`);
   await untilAborted(signal);
 }
 
@@ -162,19 +162,22 @@ function describe(
     workerTable(story),
     "",
     pairs([
-      ["picture", `${picture}${report.ok ? " (the same, byte for byte, as drawn on this machine alone)" : ""}`],
+      ["image", `${picture}${report.ok ? " (byte for byte the same as a local render)" : ""}`],
       ["tasks", `${report.settled} of ${report.tasks} settled in ${report.seconds} s`],
       [
         "budget",
         `${roughCon(state.funded)}: ${roughAmount(state.spent)} spent, ${roughAmount(report.refunded)} refunded`,
       ],
-      ["workers", `earned ${roughCon(report.paid)}; the forger lost ${roughCon(report.slashed)} of its stake`],
+      [
+        "workers",
+        `earned ${roughCon(report.paid)}; the dishonest worker lost ${roughCon(report.slashed)} of its stake`,
+      ],
       ["decided at", report.decidedAt],
       ["solvency", `the contracts hold ${roughCon(held)} and owe ${roughCon(owed)}: difference ${delta} wei`],
     ]),
     "",
     "Try next:",
-    `  ${COMMAND} dispute verify-evidence ${bundle}    # needs no chain: shows that the forger was wrong`,
+    `  ${COMMAND} dispute verify-evidence ${bundle}    # verifies the fraud proof offline`,
     `  ${COMMAND} dev`,
     `  ${COMMAND} validate ${primesPath()}`,
     `  echo 1000000 | ${COMMAND} job run ${primesPath()} --input - --yes    # while dev runs`,

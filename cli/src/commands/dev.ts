@@ -99,7 +99,7 @@ export const devCommand =
       }));
       const liars = Array.from({ length: forgers }, (_, index) => market.account(FIRST_OWNER + workers + index));
       const onError = (error: unknown) =>
-        context.out.note(`a forger failed in a game: ${describeError(error).message}`);
+        context.out.note(`a dishonest worker failed during a dispute: ${describeError(error).message}`);
       const hireAll = (signal: AbortSignal) =>
         startTogether(stage, signal, [
           // Honest workers leave forgers some of each job: these are there to be found.
@@ -107,8 +107,7 @@ export const devCommand =
             hireCrew(market, applicants, { logLevel: "warn", shares: forgers > 0, memoryMiB: memory, signal }),
           async (signal) => (forgers === 0 ? undefined : startForgers(market, liars, { signal, onError })),
         ]);
-      if (workers + forgers > 0)
-        context.out.note(`the contracts are there; starting ${count(workers + forgers, "worker")}`);
+      if (workers + forgers > 0) context.out.note(`contracts deployed; starting ${count(workers + forgers, "worker")}`);
       if (serve !== undefined) context.out.note("starting the subgraph");
       const onPayError = (error: unknown) => context.out.note(`payments: ${describeError(error).message}`);
       const [graph, , { hub, gateway, dollar }] = await startTogether(stage, signal, [
@@ -123,7 +122,9 @@ export const devCommand =
       const name = await takeLocalName({ rpc: [chain.rpc], storage: [storage.url], deployment, pay, ...subgraph });
       stage.defer(() => name.release());
       if (name.taken !== undefined) {
-        context.out.note(`"local" means this network now, and the one at ${name.taken} again once this one has ended`);
+        context.out.note(
+          `"local" now refers to this network; after it stops, "local" refers to the one at ${name.taken} again`,
+        );
       }
 
       const { token, registry, market: jobs } = deployment;
@@ -153,15 +154,15 @@ export const devCommand =
             ...Object.entries(subgraph),
             ...Object.entries(pay),
             ["token", token],
-            ["play dollar", dollar],
+            ["test dollar", dollar],
             ["registry", registry],
             ["market", jobs],
             ["workers", String(workers)],
             ...applicants.map(({ owner }) => ["", `owner ${owner.address}`] as const),
-            ...liars.map(({ address }) => ["forger", `owner ${address}`] as const),
+            ...liars.map(({ address }) => ["dishonest worker", `owner ${address}`] as const),
             ...accounts.map((address, index) => [`account ${index}`, address] as const),
             ...fund.map(
-              (address) => ["funded", `${address}, ${conText(GIFT)}, play dollars and coins for gas`] as const,
+              (address) => ["funded", `${address}, ${conText(GIFT)}, test dollars and native tokens for gas`] as const,
             ),
             ["keys", `the accounts' keys are public: mnemonic "${chain.mnemonic}"`],
           ]),
@@ -175,7 +176,7 @@ export const devCommand =
           ...(forgers === 0 ? [] : practice()),
           ...(graph === undefined ? [] : [`  ${graph.example}`]),
           "",
-          "Ctrl-C ends all of it.",
+          "Press Ctrl-C to stop.",
         ].join("\n"),
       );
       const lost = AbortSignal.any([chain.lost, ...(graph === undefined ? [] : [graph.lost])]);

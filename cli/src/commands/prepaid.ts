@@ -23,11 +23,11 @@ export async function prepaidShow(context: Context): Promise<void> {
 /** `conun prepaid deposit CON`: moves CON of the account into its prepaid balance. */
 export function prepaidDeposit(context: Context, amount: bigint): Promise<void> {
   return move(context, amount, {
-    question: `Deposit ${conText(amount)} in the market, to post jobs from?`,
+    question: `Deposit ${conText(amount)} in the market to pay for jobs?`,
     after: ({ prepaid }) => prepaid + amount,
     require: ({ con }, address) => {
       if (con >= amount) return;
-      const message = `${address} holds ${conText(con)}, ${conText(amount)} are needed.`;
+      const message = `${address} holds ${conText(con)}, but needs ${conText(amount)}.`;
       throw failure("BALANCE_TOO_LOW", message, { details: { address, balance: con, needed: amount } });
     },
     send: (conun) => conun.deposit(amount, { signal: context.signal }),
@@ -37,12 +37,12 @@ export function prepaidDeposit(context: Context, amount: bigint): Promise<void> 
 /** `conun prepaid withdraw CON`: moves CON of the prepaid balance back to the account. */
 export function prepaidWithdraw(context: Context, amount: bigint): Promise<void> {
   return move(context, amount, {
-    question: `Withdraw ${conText(amount)} of the prepaid balance?`,
+    question: `Withdraw ${conText(amount)} from the prepaid balance?`,
     after: ({ prepaid }) => prepaid - amount,
     require: ({ prepaid }, address) => {
       if (prepaid >= amount) return;
       const message = `${address} has ${conText(prepaid)} prepaid, which is less than ${conText(amount)}.`;
-      const hint = "Withdraw less; what jobs still hold comes back when they are settled.";
+      const hint = "Withdraw less; funds reserved by jobs return when the jobs are settled.";
       throw failure("PREPAID_TOO_LOW", message, { hint, details: { address, balance: prepaid, needed: amount } });
     },
     send: (conun) => conun.withdrawPrepaid(amount, { signal: context.signal }),
@@ -71,13 +71,13 @@ async function move(context: Context, amount: bigint, { question, after, require
   require(before, address);
   if (dryRun) {
     const prepaid = after(before);
-    const text = `${conText(prepaid)} would be prepaid then\nnothing was sent (--dry-run)`;
+    const text = `the prepaid balance would be ${conText(prepaid)}\nnothing was sent (--dry-run)`;
     return out.result({ ok: true, dryRun, address, amount, prepaid }, text);
   }
   await confirmSpending(context, question);
   await send(conun);
   const prepaid = await conun.prepaid(address);
-  out.result({ ok: true, address, amount, prepaid }, `${conText(prepaid)} are prepaid`);
+  out.result({ ok: true, address, amount, prepaid }, `prepaid balance: ${conText(prepaid)}`);
 }
 
 async function holdings(conun: Conun, address: Address): Promise<Holdings> {

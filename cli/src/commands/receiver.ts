@@ -13,7 +13,7 @@ export function contractsOf(deployment: object): [name: string, address: string]
 export function requireReceiver(deployment: object, to: Address): void {
   const found = contractsOf(deployment).find(([, at]) => sameAddress(at, to));
   if (found === undefined) return;
-  throw cliError("USAGE", `${to} is the network's contract "${found[0]}": CON that is sent there is lost.`, {
-    hint: "Name the address of an account.",
+  throw cliError("USAGE", `${to} is the network's contract "${found[0]}": CON sent there would be lost.`, {
+    hint: "Give the address of an account.",
   });
 }

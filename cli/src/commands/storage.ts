@@ -74,7 +74,7 @@ export async function storageCommand(context: Context, options: StorageOptions):
       pairs([
         ["http", service.url],
         ...service.multiaddrs.map((address) => ["libp2p", address] as const),
-        ["keeper", service.keeper],
+        ["attester", service.keeper],
       ]),
     );
     await untilAborted(context.signal);

@@ -48,7 +48,7 @@ export async function validateCommand(
       const { problems } = error.report;
       const lines = problems.map((problem) => `${problem.where}: ${problem.what}\n    ${problem.hint}`);
       context.out.result({ ok: false, path, problems }, lines.join("\n"));
-      throw cliError("PROGRAM_REFUSED", `${path} does not run: ${problems.length} problem(s).`);
+      throw cliError("PROGRAM_REFUSED", `${path} cannot run on CONUN: ${problems.length} problem(s).`);
     });
   const ended = stdin && (await runTrial(context, pool, { path, programId, stdin, arg, steps }));
   const tried = ended && { ...ended, log: await ownWords(ended.log, bytes), trap: trapOf(ended) };
@@ -70,11 +70,11 @@ export async function validateCommand(
       pairs([
         ["program", `${path} runs on CONUN`],
         ["program id", programId],
-        ["size", `${bytes.length} bytes, ${module.length} with its meter`],
+        ["size", `${bytes.length} bytes, ${module.length} with metering`],
         ["tried", tried && `${how}, ${tried.steps} steps, ${tried.outputLength} bytes`],
-        ["costs", tried && `about ${aboutCon(usualPrice(tried.steps))} a task, at the usual prices`],
+        ["costs", tried && `about ${aboutCon(usualPrice(tried.steps))} per task at typical prices`],
         ["files", left.files.size === 0 ? undefined : [...left.files.keys()].join(", ")],
-        ["not tried", tried === undefined ? "--input FILE runs it here, too" : undefined],
+        ["not tried", tried === undefined ? "add --input FILE to also run it locally" : undefined],
       ]),
       ...(stdout.length === 0 ? [] : ["", preview(stdout)]),
     ].join("\n"),
@@ -86,15 +86,15 @@ export async function validateCommand(
   const words = quoted(tried.log);
   if (words !== "") context.out.note(words);
   if (how === "ok" && !isExpected) {
-    throw cliError("PROGRAM_FAILED", `${path} did not print what ${expect} holds, but: ${preview(stdout)}`, {
-      hint: "Mend the program, or what is expected of it.",
+    throw cliError("PROGRAM_FAILED", `The output of ${path} does not match ${expect}. It printed: ${preview(stdout)}`, {
+      hint: "Fix the program or the expected output.",
     });
   }
   if (how !== "ok") {
-    const more = steps === undefined ? "cut the work into more inputs" : "allow more with --steps";
+    const more = steps === undefined ? "split the work into more inputs" : "raise --steps";
     const limited =
-      tried.trap === "outOfSteps" ? `It did not end: look for a loop without end, or ${more}.` : undefined;
-    const hint = limited ?? adviceOn(words) ?? "Mend what its words to standard error name, and check it again.";
+      tried.trap === "outOfSteps" ? `It did not finish: look for an infinite loop, or ${more}.` : undefined;
+    const hint = limited ?? adviceOn(words) ?? "Fix the problem that its standard error reports, and check it again.";
     throw cliError("PROGRAM_FAILED", `${path} ended with ${how}.`, { hint });
   }
 }

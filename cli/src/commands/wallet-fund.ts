@@ -9,7 +9,7 @@ import { COMMAND } from "../name.ts";
 import { conText } from "../output/output.ts";
 import { passwordSources } from "../password.ts";
 
-const giftText = (amount: bigint): string => `${conText(amount)} and coins for gas`;
+const giftText = (amount: bigint): string => `${conText(amount)} and native tokens for gas`;
 const WHAT = giftText(GIFT);
 
 /**
@@ -24,8 +24,8 @@ export async function walletFund(
   const network = await networkOf(context);
   const { chainId, exchange } = network.deployment;
   if (chainId !== LOCAL_CHAIN_ID && exchange === undefined) {
-    throw cliError("USAGE", `Only a local network gives money away, and this is chain ${chainId}.`, {
-      hint: "Have CON and coins sent to the address that `conun wallet show` tells.",
+    throw cliError("USAGE", `Only a local network gives away test tokens, and this is chain ${chainId}.`, {
+      hint: "Send CON and native tokens to the address that `conun wallet show` prints.",
     });
   }
   const to = named === undefined ? await walletAddress(context) : address(named);
@@ -42,8 +42,8 @@ export async function welcome(context: Context, to: Address): Promise<void> {
   if (context.dryRun) return;
   if (network !== "local" || rpc.length > 0 || deployment !== undefined) {
     if ((await networkOf(context).catch(() => undefined))?.deployment.exchange === undefined) return;
-    const how = `\`${COMMAND} wallet fund ${to}\` on a member's machine gives it some`;
-    return context.out.note(`It needs nothing but CON, which pays for gas too: ${how}.`);
+    const how = `run \`${COMMAND} wallet fund ${to}\` on a validator's machine to fund it`;
+    return context.out.note(`The wallet needs only CON, which also pays for gas: ${how}.`);
   }
   const later = `\`${COMMAND} wallet fund ${to}\` gives it ${WHAT}`;
   if ((await runningNetwork())?.deployment.chainId !== LOCAL_CHAIN_ID) {
@@ -52,7 +52,7 @@ export async function welcome(context: Context, to: Address): Promise<void> {
   }
   await fund(context, to, GIFT).then(
     () => context.out.note(`The local network gave it ${WHAT}.`),
-    (error: unknown) => context.out.note(`It got no money: ${describeError(error).message} ${later}.`),
+    (error: unknown) => context.out.note(`The wallet was not funded: ${describeError(error).message} ${later}.`),
   );
 }
 

@@ -62,7 +62,7 @@ async function firstThatOpens(
   passwords: readonly PasswordSource[],
 ): Promise<{ readonly key: Wallet; readonly password: string } | undefined> {
   const hint = "Put its password in a line before it: `cat password.txt keystore.json | conun wallet import`.";
-  let last = failure("PASSWORD_MISSING", "Nothing gave the password of the keystore.", { hint });
+  let last = failure("PASSWORD_MISSING", "No password was given for the keystore.", { hint });
   for (const source of passwords) {
     let password = "";
     try {
@@ -83,7 +83,7 @@ function keyOf(secret: string): Imported["key"] {
     if (words.length > 1) return HDNodeWallet.fromPhrase(words.join(" "));
     return new Wallet(secret.startsWith("0x") ? secret : `0x${secret}`);
   } catch {
-    throw cliError("USAGE", "What was read is neither a private key nor a mnemonic nor a version 3 JSON keystore.", {
+    throw cliError("USAGE", "The input is not a private key, a mnemonic or a version 3 JSON keystore.", {
       hint: "A private key has 64 hexadecimal digits, a mnemonic 12 to 24 English words; a keystore is a JSON file.",
     });
   }

@@ -13,13 +13,13 @@ import { balancesOf, ownAddress } from "./wallet.ts";
 export async function walletSend(context: Context, named: string, amount: bigint): Promise<void> {
   const { dryRun, out, signal } = context;
   const to = address(named);
-  if (amount === 0n) throw failure("AMOUNT_INVALID", "An amount of zero does nothing.");
+  if (amount === 0n) throw failure("AMOUNT_INVALID", "The amount must be greater than zero.");
   await using conun = await connect(context, { signer: dryRun ? "optional" : "required" });
   const from = conun.address ?? (await ownAddress(context));
   requireReceiver(conun.client.deployment, to);
   await requireHeld(conun, from, amount);
   if (dryRun) return out.result({ ok: true, dryRun, from, to, amount }, `${to} would get ${conText(amount)}`);
-  await confirmSpending(context, `Send ${conText(amount)} to ${to}? That cannot be taken back.`);
+  await confirmSpending(context, `Send ${conText(amount)} to ${to}? This cannot be undone.`);
   const { receipt } = await transfer(conun.client, { to, amount, signal });
   out.result({ ok: true, from, to, amount, transaction: receipt.hash }, `${to} got ${conText(amount)}`);
 }
@@ -28,7 +28,9 @@ export async function walletSend(context: Context, named: string, amount: bigint
 export async function walletExchange(context: Context, way: "gas" | "back", wanted: bigint | undefined): Promise<void> {
   const { dryRun, out, signal } = context;
   if (way === "gas" && wanted === undefined) {
-    throw cliError("USAGE", "How much is to be for gas?", { hint: `Say it: ${COMMAND} wallet exchange gas 1` });
+    throw cliError("USAGE", "The amount to convert to gas is missing.", {
+      hint: `For example: ${COMMAND} wallet exchange gas 1`,
+    });
   }
   await using conun = await connect(context, { signer: dryRun ? "optional" : "required" });
   const { client } = conun;
@@ -36,7 +38,7 @@ export async function walletExchange(context: Context, way: "gas" | "back", want
   const done = way === "gas" ? "set aside for gas" : "taken back from gas";
   if (client.deployment.exchange === undefined) {
     throw cliError("USAGE", `CON does not pay for gas on chain ${client.chainId}: there is nothing to exchange.`, {
-      hint: "That is for a network of one's own. Here the chain's own coin pays.",
+      hint: "Only private networks have an exchange. On this chain, the native token pays for gas.",
     });
   }
   if (dryRun) {
@@ -56,6 +58,6 @@ export async function walletExchange(context: Context, way: "gas" | "back", want
 async function requireHeld(conun: Conun, holder: Address, needed: bigint): Promise<void> {
   const balance = await conun.balance(holder);
   if (balance >= needed) return;
-  const message = `${holder} holds ${conText(balance)}, ${conText(needed)} are needed.`;
+  const message = `${holder} holds ${conText(balance)}, but needs ${conText(needed)}.`;
   throw failure("BALANCE_TOO_LOW", message, { details: { address: holder, balance, needed } });
 }

@@ -23,7 +23,7 @@ export async function walletShow(context: Context): Promise<void> {
   const beside = await walletBeside(context);
   if (beside !== undefined) {
     context.out.note(
-      `The local network's first development account is used, not the wallet ${beside}; --wallet ${config.walletFile} uses that.`,
+      `Using the local network's first development account, not the wallet ${beside}; pass --wallet ${config.walletFile} to use the wallet.`,
     );
   }
   const holds = await balances(context, address).catch((error: unknown) => {
@@ -74,8 +74,8 @@ interface Balances {
 
 const gasText = ({ gas, paysInCon }: Balances): string =>
   paysInCon
-    ? `${roughCon(gas, "down")} besides; more of what it holds is set aside whenever that is needed`
-    : `${roughAmount(gas, "down")} of the chain's own coin`;
+    ? `${roughCon(gas, "down")} in addition; more CON is set aside automatically when needed`
+    : `${roughAmount(gas, "down")} native tokens`;
 
 async function balances(context: Context, address: Address): Promise<Balances> {
   await using conun = await connect(context, { signer: "optional" });
@@ -94,10 +94,12 @@ export function showWallet(context: Context, address: string): void {
     { ok: true, address, path },
     pairs([
       ["address", address],
-      ["wallet", `${path} (encrypted; keep a copy of it, and its password)`],
+      ["wallet", `${path} (encrypted; back up this file and its password)`],
     ]),
   );
   if (context.config.wallet === undefined && context.config.network === "local") {
-    context.out.note(`On the local network a development account signs; --wallet ${path} uses this one.`);
+    context.out.note(
+      `On the local network, a development account signs by default; pass --wallet ${path} to use this wallet.`,
+    );
   }
 }

@@ -22,5 +22,5 @@ export function conclude({ out }: Context, checks: readonly Check[], seconds: nu
     ...next.map((command) => `  ${command}`),
   ].join("\n");
   out.result({ ok: wrong.length === 0, seconds, checks }, text);
-  if (wrong.length > 0) throw cliError("DEMO_FAILED", `It did not come out that ${wrong.join("; that ")}.`);
+  if (wrong.length > 0) throw cliError("DEMO_FAILED", `These checks failed: ${wrong.join("; ")}.`);
 }

@@ -18,8 +18,8 @@ export class Pulse {
     if (seen !== this.#seen) this.#since = now;
     this.#seen = seen;
     if (now - this.#since < STALL_SECONDS) return undefined;
-    return failure("TIMED_OUT", `Nothing moved in the demonstration for ${STALL_SECONDS} s; it was ended.`, {
-      hint: "This machine may be too busy: run it again when it has less to do. Nothing of it is left running.",
+    return failure("TIMED_OUT", `The demo made no progress for ${STALL_SECONDS} s and was stopped.`, {
+      hint: "This machine may be too busy; try again when it has less load. All of the demo's processes were stopped.",
       ...(details === undefined ? {} : { details: details() }),
     });
   }

@@ -55,9 +55,9 @@ export function judge(
   const wronged = story.deeds.filter(({ refuted }, index) => index !== at && refuted > 0);
   const problems = [
     ...(settled === tasks ? [] : [`${tasks - settled} tasks were not settled`]),
-    ...(samePicture ? [] : ["the picture differs from the one drawn here"]),
-    ...(slashed > 0n ? [] : ["the forger lost nothing"]),
-    ...(decidedAt === "" ? ["no instruction decided against the forger"] : []),
+    ...(samePicture ? [] : ["the image differs from the local render"]),
+    ...(slashed > 0n ? [] : ["the dishonest worker lost nothing"]),
+    ...(decidedAt === "" ? ["no one-step proof refuted the dishonest worker"] : []),
     ...wronged.map(({ name }) => `${name} was refuted without having forged anything`),
     ...(solvency.delta === 0n ? [] : [`the contracts hold ${solvency.delta} wei more than they owe`]),
   ];

@@ -144,7 +144,7 @@ async function hurry(
     const now = (await conun.client.provider.getBlock("latest"))?.timestamp ?? 0;
     if (last <= now) return;
     view.line(
-      `nobody has anything to say against the rest: the window of ${job.spec.challengeWindow} s is over, because the chain's clock is set forward`,
+      `no other result is challenged; the chain's clock is advanced past the challenge window of ${job.spec.challengeWindow} s`,
     );
     return market.pass(last - now + 1);
   }

@@ -53,13 +53,13 @@ export function beginStory(characters: readonly Character[], batches: number): S
         if (who !== undefined) who.paid += event.earned;
       } else if (event.name === "AuditOpened") {
         story.audited++;
-        return `batch ${event.batch}: drawn for an audit; one more worker is asked before anything is revealed`;
+        return `batch ${event.batch}: selected for an audit; one more worker computes it before any result is revealed`;
       } else if (event.name === "AssignmentRefuted") {
         const who = of(event.owner);
         if (who === undefined) return undefined;
         who.refuted++;
         who.slashed += fromUnits(event.slashedUnits);
-        return `batch ${event.batch}: ${who.name} is refuted and loses ${roughAmount(fromUnits(event.slashedUnits))} CON of stake; others draw it again`;
+        return `batch ${event.batch}: ${who.name} is refuted and loses ${roughAmount(fromUnits(event.slashedUnits))} CON of stake; other workers recompute the batch`;
       } else if (event.name === "BatchSettled") {
         story.settled++;
       } else if (event.name === "BatchRefunded") {

@@ -25,7 +25,7 @@ export function beginTrial(watcher: { readonly name: string; readonly address: A
       if (event.name === "PositionChallenged") {
         batches.set(event.id, event.batch);
         const tile = event.batch * BigInt(batchSize) + event.position;
-        return `batch ${event.batch}: ${nameOf(event.challenger)} draws tile ${tile} again, sees something else, and challenges it`;
+        return `batch ${event.batch}: ${nameOf(event.challenger)} recomputes tile ${tile}, gets a different result, and challenges it`;
       }
       const batch = "id" in event ? batches.get(event.id) : undefined;
       if (batch === undefined) return undefined;
@@ -47,7 +47,7 @@ export function verdictOf(
   { number, place, text, effect }: NonNullable<Evidence["step"]>,
 ): readonly string[] {
   return [
-    `batch ${batch}: the chain carries out step ${number.toLocaleString("en-US")}, ${place}`,
-    `    ${text}: ${effect}; not what the forger said`,
+    `batch ${batch}: the chain executes step ${number.toLocaleString("en-US")}, ${place}`,
+    `    ${text}: ${effect}; not what the dishonest worker claimed`,
   ];
 }

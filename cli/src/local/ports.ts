@@ -26,8 +26,8 @@ export async function requireFreePorts(wanted: readonly WantedPort[], host = "12
   const isLocal = taken.every(({ port }) => local.has(port));
   const ports = taken.map(({ port, purpose }) => `port ${port} (${purpose})`).join(" and ");
   const options = taken.map(({ option }) => `${option} 0`).join(" ");
-  throw cliError(first.code, `${isLocal ? "The local network that runs already" : "Another program"} has ${ports}.`, {
-    hint: `End it, or take free ports: ${options}`,
+  throw cliError(first.code, `${isLocal ? "A running local network" : "Another program"} is using ${ports}.`, {
+    hint: `Stop it, or use free ports: ${options}`,
   });
 }
 

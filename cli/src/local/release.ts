@@ -14,12 +14,12 @@ const BUILD = "npx -y pnpm@12 release:build";
 export function releaseOffer(named: string | undefined): string {
   const folder = named ?? cloneRelease();
   const { length } = releasedIn(folder);
-  if (folder !== undefined && length > 0) return `"Earn" offers ${count(length, "file")} of ${pathText(folder)}`;
+  if (folder !== undefined && length > 0) return `"Earn" offers ${count(length, "file")} from ${pathText(folder)}`;
   if (named !== undefined) {
-    throw cliError("USAGE", `${named} holds no release: no SHA256SUMS there lists a file.`, {
-      hint: `Name the folder that \`${BUILD}\` makes in a clone, or leave out --release.`,
+    throw cliError("USAGE", `${named} contains no release: it has no SHA256SUMS that lists a file.`, {
+      hint: `Give the folder that \`${BUILD}\` creates in a clone, or omit --release.`,
     });
   }
-  const how = folder === undefined ? "name a release's folder with --release" : `${BUILD} makes them, in some minutes`;
+  const how = folder === undefined ? "give a release folder with --release" : `${BUILD} builds them in a few minutes`;
   return `none for "Earn" yet: ${how}`;
 }

@@ -21,5 +21,5 @@ export function withWorth(wei: bigint, rates: Rates, { language }: Reader): stri
 /** Whose rate that is, and whether the money is real. */
 export function describeRates({ assumed, playMoney }: Rates, { hasOwnRate }: Reader): string {
   const rate = hasOwnRate ? "your rate" : assumed ? "an assumed rate" : "the network's rate";
-  return `${playMoney ? "play money, " : ""}at ${rate}`;
+  return `${playMoney ? "test tokens, " : ""}at ${rate}`;
 }

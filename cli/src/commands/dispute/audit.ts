@@ -63,8 +63,8 @@ export async function auditCommand(
       }),
       "",
       pairs([
-        ["computed again", `${count(found.recomputed, "task")}, ${found.steps} steps, ${found.seconds.toFixed(1)} s`],
-        ...games.map(({ id: gameId, end }): Row => ["game", `${gameId} ${end?.won === true ? "won" : "lost"}`]),
+        ["recomputed", `${count(found.recomputed, "task")}, ${found.steps} steps, ${found.seconds.toFixed(1)} s`],
+        ...games.map(({ id: gameId, end }): Row => ["dispute", `${gameId} ${end?.won === true ? "won" : "lost"}`]),
       ]),
     ].join("\n"),
   );
@@ -85,7 +85,7 @@ function batchesOf({ batches }: JobState, owners: readonly Address[]): bigint[] 
 
 const SAID: Readonly<Record<VerifiedResult["verdict"], string>> = {
   right: "right",
-  sampled: "right, as far as it was looked at",
+  sampled: "right, as far as checked",
   wrong: "WRONG",
   ask: "WRONG, its leaves are withheld",
   withheld: "not served",
@@ -111,5 +111,5 @@ function tell({ out }: Context, progress: VerifyProgress): void {
 function untilText({ challengeUntil }: VerifiedResult): string {
   if (challengeUntil === undefined) return "-";
   // Other results of the batch are not there yet.
-  return challengeUntil === 0 ? "not begun" : timeText(challengeUntil);
+  return challengeUntil === 0 ? "not started" : timeText(challengeUntil);
 }

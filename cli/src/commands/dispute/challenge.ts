@@ -21,10 +21,10 @@ import { tellRewardNeeds } from "./claims.ts";
 
 /** Why nothing happens that a person can change or has to know. */
 const RESTS: Partial<Record<Rest, string>> = {
-  poor: "waits: the account's coins do not reach for bond and gas; send it some (CON, where that pays for gas)",
-  late: "too late: its time is over",
-  dear: "waits: it costs more than it brings at today's price of gas",
-  lost: "nothing that was computed here fits what was challenged",
+  poor: "waiting: the account has too few native tokens for the bond and gas; send it some (CON, where that pays for gas)",
+  late: "too late: the deadline has passed",
+  dear: "waiting: at the current gas price, it costs more than it earns",
+  lost: "no local result matches the challenged one",
 };
 
 export async function tellCapital(
@@ -39,9 +39,11 @@ export async function tellCapital(
   ]);
   const { bonds, gas, total } = capital;
   const short = coins !== undefined && coins < total;
-  const held = short ? `; the account holds ${formatCon(coins)}, which does not reach for all at a time` : "";
+  const held = short ? `; the account holds ${formatCon(coins)}, which is not enough for all of them at once` : "";
   const taken = `bonds ${formatCon(bonds)} ${coinName(client.deployment)}`;
-  out.note(`${taken} (back if won, less what the other side's moves cost), gas at most ${formatCon(gas)}${held}`);
+  out.note(
+    `${taken} (returned if you win, less the cost of the other side's moves), gas at most ${formatCon(gas)}${held}`,
+  );
   return capital;
 }
 
@@ -89,26 +91,27 @@ export async function playGames(
 /** What becomes of a game that nobody plays on. @param now Unix seconds. */
 export function leftAlone({ id, clock }: PlayedGame, now = Date.now() / 1000): string {
   const due = clock.movedAt + clock.challengerLeft;
-  const when = due > now ? `before ${timeText(due)}` : "at once";
+  const when = due > now ? `before ${timeText(due)}` : "immediately";
   const bond = formatCon(clock.challengerBond);
-  return `game ${id} goes on: run the same command again ${when}, or its bond of ${bond} may be lost`;
+  return `dispute ${id} is still open: run the same command again ${when}, or its bond of ${bond} may be lost`;
 }
 
 export function tellChallenge({ out }: Context, progress: VerifyProgress): void {
   if (progress.stage === "searching") {
     const { result, step } = progress;
     const place = `batch ${result.batch}, slot ${result.slot}`;
-    if (step.kind === "asked") out.note(`${place}: its leaves are withheld; paid to see position ${step.position}`);
+    if (step.kind === "asked")
+      out.note(`${place}: its leaves are withheld; paid to have position ${step.position} published`);
     if (step.kind === "wrong") out.note(`${place}: position ${step.position} is wrong`);
-    if (step.kind === "refuted") out.note(`${place}: refuted, it was not shown`);
+    if (step.kind === "refuted") out.note(`${place}: refuted, because the data was not published`);
   }
   if (progress.stage === "playing") tellGame(out, progress.event);
 }
 
 function tellGame(out: Context["out"], event: PlayerEvent): void {
   if (event.type === "game")
-    out.note(`game ${event.game.id}: ${event.game.clock.state}, round ${event.game.clock.round}`);
-  if (event.type === "over") out.note(`game ${event.game.id}: ${event.won ? "won" : "lost"}, by ${event.ending}`);
+    out.note(`dispute ${event.game.id}: ${event.game.clock.state}, round ${event.game.clock.round}`);
+  if (event.type === "over") out.note(`dispute ${event.game.id}: ${event.won ? "won" : "lost"}, by ${event.ending}`);
   const error = event.type === "trouble" || event.type === "failed" ? event.error : undefined;
   if (error !== undefined) out.note(error.message);
   if (event.type === "rest" && RESTS[event.rest] !== undefined) out.note(`${nameOf(event.key)}: ${RESTS[event.rest]}`);
@@ -117,5 +120,5 @@ function tellGame(out: Context["out"], event: PlayerEvent): void {
 /** A game by its id; a finding is `jobId/batch/slot/turn`. */
 function nameOf(key: string): string {
   const [, batch, slot] = key.split("/");
-  return batch === undefined ? `game ${key}` : `batch ${batch}, slot ${slot}`;
+  return batch === undefined ? `dispute ${key}` : `batch ${batch}, slot ${slot}`;
 }

@@ -10,8 +10,10 @@ const rewardOf = ({ jobId }: AssignmentRef): string => `\`${COMMAND} dispute rew
 export function tellClaims({ out }: Context): Pick<ClaimOptions, "onClaim"> {
   return {
     onClaim: (claimed) => {
-      const what = claimed.kind === "pledged" ? "opened your pledge" : "your refuted result was right";
-      out.note(`${placeOf(claimed)}: ${what}; ${rewardOf(claimed)} pays from ${timeText(claimed.releaseAt)} on`);
+      const what = claimed.kind === "pledged" ? "opened your challenger commitment" : "your refuted result was right";
+      out.note(
+        `${placeOf(claimed)}: ${what}; claim the reward with ${rewardOf(claimed)} from ${timeText(claimed.releaseAt)}`,
+      );
     },
   };
 }
@@ -29,10 +31,10 @@ export async function tellRewardNeeds(
   const [time, get] = [timeText(releaseAt), `\`${COMMAND} job get ${result.jobId}\``];
   const needs =
     isPledged && kind !== "none"
-      ? `to be sure of the reward, your pledge has to be opened once the batch is settled, and before ${time}: ` +
-        `${get} waits for that and does it; ${rewardOf(result)} does it too, and pays from then on`
-      : "no pledge of yours can be opened, so the reward is yours only if you alone challenged and nobody opens a pledge, " +
-        "and a worker that was only silent may bring none: " +
-        `${rewardOf(result)} pays from ${time} on`;
+      ? `to secure the reward, open your challenger commitment after the batch is settled and before ${time}: ` +
+        `${get} waits and opens it; ${rewardOf(result)} also opens it, and claims the reward from that time`
+      : "you have no challenger commitment to open, so you get the reward only if you were the only challenger and nobody opens one, " +
+        "and there may be no reward if the worker merely failed to respond: " +
+        `claim it with ${rewardOf(result)} from ${time}`;
   out.note(`${placeOf(result)}: ${needs}`);
 }

@@ -27,7 +27,7 @@ export async function dataRequestCommand(context: Context, id: string, options: 
   await using conun = await connect(context, { signer: context.dryRun ? "optional" : "required" });
   const job = await attachJob(context, conun, id);
   if (context.dryRun) {
-    if (job.spec.resolver === NOBODY) throw cliError("USAGE", "Results of this job are judged by votes.");
+    if (job.spec.resolver === NOBODY) throw cliError("USAGE", "This is a quorum job, which has no data requests.");
     const payment = await getDemandPayment(conun.client, { resolver: job.spec.resolver, signal });
     const text = `the answer costs ${formatCon(payment)} ${coinName(conun.client.deployment)} at most`;
     out.result({ ok: true, dryRun: true, jobId: job.id, payment }, text);
@@ -38,7 +38,7 @@ export async function dataRequestCommand(context: Context, id: string, options: 
     confirm: (payment) =>
       confirmSpending(context, `Pay up to ${formatCon(payment)} ${coinName(conun.client.deployment)} for the answer?`),
     onWait: (until) =>
-      out.note(`waiting for the answer; if none comes until ${timeText(until)}, the result is refuted`),
+      out.note(`waiting for the answer; if there is none by ${timeText(until)}, the result is refuted`),
   });
   const chunk = shown.kind === "chunk" ? shown : undefined;
   const text = TEXT[shown.kind];
@@ -56,7 +56,7 @@ export async function dataRequestCommand(context: Context, id: string, options: 
 
 const TEXT: Readonly<Record<RequestedData["kind"], string>> = {
   chunk: "shown",
-  empty: "nothing belongs at this position, and nothing is there",
-  refuted: "it was not shown: the result is refuted",
-  void: "nobody has to answer any more: whoever judges this job is disabled",
+  empty: "this position is empty, as it should be",
+  refuted: "the data was not published: the result is refuted",
+  void: "no answer is required any more: this job's dispute resolver is disabled",
 };

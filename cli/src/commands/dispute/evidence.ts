@@ -8,7 +8,7 @@ import { STEP_COLUMNS } from "../vm/step-columns.ts";
 /** `conun dispute evidence GAME`: a bundle that shows offline what a game was about. */
 export async function evidenceCommand(context: Context, id: string, { out }: { readonly out?: string }): Promise<void> {
   await using conun = await connect(context, { signer: "optional" });
-  const evidence = await conun.collectEvidence(hash(id, "game id"), { signal: context.signal });
+  const evidence = await conun.collectEvidence(hash(id, "dispute id"), { signal: context.signal });
   const text = `${JSON.stringify(evidence, undefined, 2)}\n`;
   if (out === undefined) {
     await context.out.raw(new TextEncoder().encode(text));
@@ -43,13 +43,13 @@ export async function verifyEvidenceCommand(
       "",
       holds
         ? pairs([
-            ["game", `${gameId} on chain ${chainId}`],
+            ["dispute", `${gameId} on chain ${chainId}`],
             ["result", wrong === undefined ? "was never opened" : wrong ? "is wrong" : "is right"],
-            ["decided at", step === null ? "no step: the game ended before" : `step ${step.number}, ${step.place}`],
+            ["decided at", step === null ? "no step: the dispute ended earlier" : `step ${step.number}, ${step.place}`],
             ["instruction", place ?? "none"],
             ...unchecked.map((what): Row => ["not checked", `that ${what}`]),
           ])
-        : "result  unknown: the bundle does not hold, so it shows nothing",
+        : "result  unknown: the bundle is invalid, so it proves nothing",
       ...(steps.length === 0 ? [] : ["", table(steps, STEP_COLUMNS)]),
     ].join("\n"),
   );

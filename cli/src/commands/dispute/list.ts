@@ -14,7 +14,7 @@ export async function listDisputesCommand(
   const job = options.job === undefined ? undefined : await attachJob(context, conun, options.job);
   const resolver = job?.spec.resolver;
   if (resolver === NOBODY) {
-    const text = "no games: results of this job are judged by votes, and nobody can challenge them";
+    const text = "no disputes: this is a quorum job, whose results cannot be challenged";
     context.out.result({ ok: true, games: [] }, text);
     return;
   }
@@ -32,9 +32,9 @@ export async function listDisputesCommand(
       games: games.map(({ id, game, clock, block }) => ({ gameId: id, ...game, state: clock.state, block })),
     },
     games.length === 0
-      ? "no games"
+      ? "no disputes"
       : table(games, {
-          game: ({ id }) => id,
+          dispute: ({ id }) => id,
           state: ({ clock }) => clock.state,
           job: ({ game }) => game.jobId,
           "batch/slot/turn": ({ game }) => `${game.batch}/${game.slot}/${game.turn}`,

@@ -25,13 +25,13 @@ export async function openDisputeCommand(context: Context, id: string, options: 
   const [batch, wrong] = [BigInt(options.batch), [BigInt(position)]];
   const place = `slot ${slot} of batch ${batch}`;
   if (job.spec.resolver === NOBODY) {
-    throw cliError("USAGE", "Results of this job are judged by votes: nobody can challenge them.");
+    throw cliError("USAGE", "This is a quorum job: its results cannot be challenged.");
   }
   const turns = async () => (await job.state({ signal })).batches.get(batch)?.assignments ?? [];
   const found = (await turns()).filter((one) => one.slot === slot).at(-1);
   if (found?.status !== "revealed") {
     throw cliError("USAGE", `There is no result in ${place} that can be challenged.`, {
-      hint: "`conun audit-job JOB` lists results, and until when each can be challenged.",
+      hint: "`conun audit-job JOB` lists the results and their challenge deadlines.",
     });
   }
   const truth = options.force === true ? undefined : await requireWrong(context, job, options);
@@ -48,7 +48,7 @@ export async function openDisputeCommand(context: Context, id: string, options: 
   out.result(
     { ok: refuted, ...ref, position, refuted, gameId: game?.id ?? null, ending: by },
     pairs([
-      ["game", game?.id ?? "none was played"],
+      ["dispute", game?.id ?? "none was opened"],
       ["ended by", by ?? "-"],
       ["result", refuted ? "refuted" : "stands"],
     ]),
@@ -56,7 +56,7 @@ export async function openDisputeCommand(context: Context, id: string, options: 
   if (refuted) return;
   const bond = game === undefined ? "" : `; the bond of ${formatCon(game.clock.challengerBond)} is lost`;
   throw cliError("CHALLENGE_LOST", `The result in ${place} of job ${job.id} was not refuted${bond}.`, {
-    ...(game === undefined ? {} : { hint: `\`conun dispute explain ${game.id}\` tells what decided.` }),
+    ...(game === undefined ? {} : { hint: `\`conun dispute explain ${game.id}\` shows what decided the dispute.` }),
   });
 }
 
@@ -67,15 +67,15 @@ async function requireWrong(
   { batch, slot, position }: OpenOptions,
 ): Promise<VerifiedResult["truth"]> {
   const { count } = batchRange(job.spec, BigInt(batch));
-  out.note(`computing batch ${batch} again, ${count === 1 ? "its one task" : `all ${count} tasks`}`);
+  out.note(`recomputing batch ${batch}, ${count === 1 ? "its one task" : `all ${count} tasks`}`);
   const { results } = await job.verify({ batches: [BigInt(batch)], signal });
   const result = results.find((one): one is VerifiedResult => one.slot === slot);
   // Where its leaves are withheld nobody knows yet which of its positions are wrong.
   if (result === undefined || result.withheld !== undefined || result.wrong.includes(BigInt(position))) {
     return result?.truth ?? result?.withheld?.truth;
   }
-  const others = result.wrong.length === 0 ? "" : `; wrong are positions ${result.wrong.join(", ")}`;
-  throw cliError("USAGE", `Position ${position} is right: this machine computes the same${others}.`, {
-    hint: "Challenging it would lose the bond. --force does it all the same, and computes nothing before.",
+  const others = result.wrong.length === 0 ? "" : `; wrong positions: ${result.wrong.join(", ")}`;
+  throw cliError("USAGE", `Position ${position} is right: this machine computes the same result${others}.`, {
+    hint: "A challenge would lose the bond. --force challenges anyway, without recomputing first.",
   });
 }

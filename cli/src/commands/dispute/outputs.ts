@@ -17,9 +17,9 @@ export interface OutputsOptions {
 }
 
 const WHY: Readonly<Record<Unshown, string>> = {
-  refuted: "its result is refuted; others compute it again",
-  late: "it is too late to ask",
-  coins: "--max-coins does not reach; what was shown is not paid for again",
+  refuted: "its result is refuted; other workers will recompute it",
+  late: "it is too late to request it",
+  coins: "--max-coins is too low; data that was already published is not paid for again",
 };
 
 /**
@@ -31,7 +31,7 @@ export async function outputsCommand(context: Context, id: string, options: Outp
   const { maxCoins } = options;
   await using conun = await connect(context, { signer: context.dryRun ? "optional" : "required" });
   const job = await attachJob(context, conun, id);
-  if (job.spec.resolver === NOBODY) throw cliError("USAGE", "Results of this job are judged by votes.");
+  if (job.spec.resolver === NOBODY) throw cliError("USAGE", "This is a quorum job, which has no data requests.");
   const most = `${formatCon(maxCoins)} ${coinName(conun.client.deployment)} at most`;
   if (context.dryRun) {
     out.result({ ok: true, dryRun: true, jobId: job.id, maxCoins }, `the answers cost ${most}`);
@@ -39,7 +39,7 @@ export async function outputsCommand(context: Context, id: string, options: Outp
   }
   const to = options.out ?? folderOf(job.id);
   const folder = await ResultFolder.open(to, Number(job.spec.taskCount), await recallNames(job.id));
-  await confirmSpending(context, `Pay ${most} for outputs that no storage serves?`);
+  await confirmSpending(context, `Pay ${most} for outputs that are missing from storage?`);
   const { results, unshown, spent } = await job.requestOutputs({
     maxCoins,
     signal,
@@ -54,5 +54,6 @@ export async function outputsCommand(context: Context, id: string, options: Outp
       ...unshown.map(({ batch, reason }) => [`batch ${batch}`, WHY[reason]] as const),
     ]),
   );
-  if (unshown.length > 0) throw cliError("OUTPUTS_UNSHOWN", `The outputs of ${unshown.length} batches were not shown.`);
+  if (unshown.length > 0)
+    throw cliError("OUTPUTS_UNSHOWN", `The outputs of ${unshown.length} batches were not published.`);
 }

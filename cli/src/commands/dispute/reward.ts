@@ -17,7 +17,7 @@ import { attachJob } from "../job/job-id.ts";
 
 const SAID: Readonly<Record<RewardClaim["kind"], string>> = {
   none: "nothing to do",
-  waiting: "the batch is not settled yet: come again",
+  waiting: "the batch is not settled yet; try again later",
   pledged: "you knew the right result",
   right: "your result was right",
 };
@@ -30,7 +30,7 @@ export async function rewardCommand(context: Context, id: string): Promise<void>
   const { signal, out, dryRun } = context;
   await using conun = await connect(context, { signer: "required" });
   const { client, address: account } = conun;
-  if (account === undefined) throw cliError("USAGE", "Rewards are those of an account: name one.");
+  if (account === undefined) throw cliError("USAGE", "Rewards belong to an account: give a wallet or a signer.");
   const job = await attachJob(context, conun, id);
   const { batches, postedBlock } = await job.state({ signal });
   const write = { signal, ...feeCap(context) };
@@ -67,8 +67,8 @@ export async function rewardCommand(context: Context, id: string): Promise<void>
     [
       results.length === 0 ? "No result of this job was refuted." : refuted,
       rewards.length === 0
-        ? "No reward rests for this account."
-        : `Your rewards, of any job since this one:\n${resting}`,
+        ? "This account has no pending rewards."
+        : `Your rewards, from this job and later ones:\n${resting}`,
     ].join("\n\n"),
   );
 }

@@ -16,7 +16,7 @@ export async function showDisputeCommand(
 ): Promise<void> {
   await using conun = await connect(context, { signer: "optional" });
   const { signal, out } = context;
-  const query = { id: hash(id, "game id"), signal };
+  const query = { id: hash(id, "dispute id"), signal };
   let explanation = await explainDispute(conun.client, query);
   for (let told = 0; follow; explanation = await explainDispute(conun.client, query)) {
     for (const { time, text } of explanation.entries.slice(told)) out.note(`${timeText(time)} ${text}`);
@@ -31,7 +31,7 @@ export async function showDisputeCommand(
 export async function explainDisputeCommand(context: Context, id: string): Promise<void> {
   await using conun = await connect(context, { signer: "optional" });
   const { signal } = context;
-  const game = { id: hash(id, "game id"), signal };
+  const game = { id: hash(id, "dispute id"), signal };
   // Who said what stands on the chain, whatever has become of program and input.
   const { explanation, missing } = await conun.explainDispute(game.id, { signal }).then(
     (found) => ({ explanation: found, missing: undefined }),
@@ -55,15 +55,15 @@ function decidingRows({ decision }: DisputeExplanation, missing: string | undefi
     ["decided at", `step ${decision.step}, ${decision.place}`],
     ["instruction", `${decision.text}: ${decision.effect}`],
     ["state before", decision.before],
-    ["after, as said", decision.said],
-    ["after, in truth", `${decision.truth}${decision.right ? ", the same" : ""}`],
+    ["after, claimed", decision.said],
+    ["after, correct", `${decision.truth}${decision.right ? ", the same" : ""}`],
   ];
 }
 
 function linesOf({ record, task, state, gasUsed, segment, said, truth }: DisputeExplanation): Row[] {
   const { id, game, opened } = record;
   return [
-    ["game", id],
+    ["dispute", id],
     ["job", game.jobId],
     ["position", `${game.position} of batch ${game.batch}, slot ${game.slot}, attempt ${game.turn}`],
     ["task", task === undefined ? "none: beyond the batch's tasks" : String(task)],
@@ -71,8 +71,8 @@ function linesOf({ record, task, state, gasUsed, segment, said, truth }: Dispute
     ["defender", opened?.defender ?? "has not moved"],
     ["state", state],
     ["in question", segment && `${segment.steps} steps from ${segment.start}`],
-    ["said", said && leafText(said)],
-    ["truth", truth && leafText(truth)],
+    ["claimed", said && leafText(said)],
+    ["correct", truth && leafText(truth)],
     ["gas so far", String(gasUsed)],
   ];
 }

@@ -9,6 +9,6 @@ export async function withdrawCommand(context: Context): Promise<void> {
   await using conun = await connect(context, { signer: "required" });
   const amount = await getBondCredit(conun.client, { account: conun.address as Address, signal });
   if (amount > 0n && !dryRun) await withdrawBonds(conun.client, { signal });
-  const text = `${formatCon(amount)} ${coinName(conun.client.deployment)} ${dryRun ? "can be taken out" : "taken out"}`;
+  const text = `${formatCon(amount)} ${coinName(conun.client.deployment)} ${dryRun ? "can be withdrawn" : "withdrawn"}`;
   out.result({ ok: true, ...(dryRun ? { dryRun } : {}), amount }, text);
 }

@@ -63,5 +63,5 @@ export const lineOf = (text: string, most = SHOWN): string => {
 /** An id of 32 bytes. @throws ConunError `ARGUMENT_INVALID`. */
 export function idOf(text: string, what: string): Hex {
   if (/^0x[0-9a-fA-F]{64}$/.test(text)) return text as Hex;
-  throw failure("ARGUMENT_INVALID", `"${text}" is no id of a ${what}: 0x and 64 hexadecimal digits.`);
+  throw failure("ARGUMENT_INVALID", `"${text}" is not a ${what} id: expected 0x and 64 hexadecimal digits.`);
 }

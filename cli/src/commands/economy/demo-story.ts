@@ -85,10 +85,10 @@ export async function failedSale(cast: Cast): Promise<readonly Check[]> {
   const { status } = await getSale(founder);
   const back = await refundPurchase(buyer);
   const refunded = back.reduce((sum, { amount }) => sum + amount, 0n);
-  say(`a sale ended below its soft cap: ${formatEther(refunded)} ETH for ${roughCon(bought)} went back to the buyer`);
+  say(`a sale ended below its soft cap: the buyer was refunded ${formatEther(refunded)} ETH for ${roughCon(bought)}`);
   return [
     { what: "the sale failed", holds: status === "failed" },
-    { what: "the buyer had back what it paid", holds: refunded === HALF },
+    { what: "the buyer was refunded in full", holds: refunded === HALF },
   ];
 }
 
@@ -107,7 +107,7 @@ export async function secondSale(cast: Cast): Promise<{ readonly cast: Cast; rea
   await passUntil(next, opens);
   const bought = await buyWith(next.founder, next.buyer, ENOUGH);
   await passUntil(next, closes);
-  say(`another one reached it: the buyer has ${roughCon(bought)} after listing and lock`);
+  say(`a second sale reached its soft cap: the buyer gets ${roughCon(bought)} after listing and lock-up`);
   return { cast: next, con: bought };
 }
 
@@ -135,7 +135,7 @@ export async function vote(cast: Cast, project: `0x${string}`): Promise<readonly
   say(
     `${roughCon(proposal.votes.for)} voted: CON is listed, research gets three tenths of all fees, a project is approved`,
   );
-  return [{ what: "the vote changed research's part", holds: parts === RESEARCH_PARTS }];
+  return [{ what: "the vote changed the research share", holds: parts === RESEARCH_PARTS }];
 }
 
 /** Sends the buyer its CON and what was raised to the treasury. */
@@ -192,10 +192,10 @@ export async function feesAndRewards(cast: Cast): Promise<readonly Check[]> {
   const { events } = await claimReward(founder, { owner, month });
   const claimed = events.find((event) => event.name === "RewardClaimed");
   const reward = (claimed?.work ?? 0n) + (claimed?.base ?? 0n);
-  say(`a month later its worker had ${roughCon(reward)} back`);
+  say(`a month later its worker received ${roughCon(reward)} as a reward`);
   return [
     { what: "two fifths of the fees are for workers", holds: rewards === (all * 2n) / 5n },
-    { what: "the worker had a reward, and less than that", holds: reward > 0n && reward <= rewards },
+    { what: "the worker received a reward smaller than that", holds: reward > 0n && reward <= rewards },
   ];
 }
 
@@ -207,7 +207,7 @@ export async function researchJob(cast: Cast, project: `0x${string}`): Promise<r
   const spent = await work(cast, { project, budget: 0n, bond: undefined }, con("5"));
   const { funds } = await getProject(requester.client, { id: project });
   const { rewards, research, treasury } = await splitFees(founder);
-  say(`a job for research cost ${roughCon(spent)}, out of a donation, and no fees; ${roughCon(funds)} are left`);
+  say(`a research job cost ${roughCon(spent)}, paid from a donation and without fees; ${roughCon(funds)} is left`);
   return [
     { what: "the project paid its job and no more", holds: spent > 0n && funds === gift - spent },
     { what: "it paid no fees", holds: rewards + research + treasury === 0n },

@@ -54,7 +54,9 @@ export async function demoEconomyCommand(context: Context): Promise<void> {
     signal,
     say: (text) => out.note(`${text} (${seconds()} s)`),
   };
-  cast.say("a chain with sale, locked CON, treasury, research fund and votes runs on this machine, and a worker");
+  cast.say(
+    "a chain with the sale, vesting, treasury, research fund and governance is running on this machine, with one worker",
+  );
 
   const failed = await failedSale(cast);
   const { cast: next, con: bought } = await secondSale(cast);

@@ -30,7 +30,7 @@ export async function researchList(context: Context): Promise<void> {
   const projects = await getProjects(conun.client, { signal: context.signal });
   const pot = await getBalance(conun.client, { address: conun.client.deployment.research as Address });
   const list = projects.length === 0 ? "no projects" : table(projects, COLUMNS);
-  const common = `${roughCon(pot)} are there for all: a 24th of it is granted each month`;
+  const common = `the grant balance for all projects is ${roughCon(pot)}; 1/24 of it is granted each month`;
   context.out.result({ ok: true, projects, pot }, `${list}\n\n${common}`);
 }
 
@@ -56,8 +56,8 @@ export async function researchShow(context: Context, text: string): Promise<void
       "approved",
       project.until === 0 ? "no" : `until ${timeText(project.until)}${project.active ? "" : ", not active now"}`,
     ],
-    ["has", roughCon(project.funds)],
-    ["grants", `${project.weight / 10_000} % of each month's`],
+    ["balance", roughCon(project.funds)],
+    ["grants", `${project.weight / 10_000} % of each month's grants`],
     ...announced.map(({ jobId, waiting, readyAt }, i) => {
       return [i === 0 ? "announced" : "", `${conText(waiting)} for ${jobId}, from ${timeText(readyAt)}`] as const;
     }),
@@ -70,7 +70,7 @@ export function researchRegister(context: Context, about: string): Promise<void>
   return act(context, { would: `a project would be registered: ${lineOf(about)}` }, async ({ client }) => {
     const { id } = await registerProject(client, { about, signal: context.signal });
     const approve = `vote propose research approve ${id} ${nextYear()} --description "${APPROVE}"`;
-    const text = `registered as ${id}\nIt can have money for jobs once votes have approved it. Who has enough votes proposes that:`;
+    const text = `registered as ${id}\nThe project can fund jobs once governance approves it. Anyone with enough votes can propose that:`;
     return { value: { id }, text: `${text}\n  ${COMMAND} ${approve}` };
   });
 }
@@ -87,7 +87,7 @@ export function researchMember(
   options: { readonly remove?: true },
 ): Promise<void> {
   const member = options.remove !== true;
-  const said = member ? "may post jobs for the project" : "may not post jobs for the project any more";
+  const said = member ? "may post jobs for the project" : "may no longer post jobs for the project";
   return act(context, { would: `then ${requester} ${said}` }, async ({ client }) => {
     await setMember(client, { id: idOf(text, "project"), requester, member, signal: context.signal });
     return { value: { requester, member }, text: `${requester} ${said}` };
@@ -102,23 +102,23 @@ export function researchDonate(
 ): Promise<void> {
   const id = options.project === undefined ? undefined : idOf(options.project, "project");
   const gift = `${conText(amount)} to ${id === undefined ? "all research projects" : `the project ${id}`}`;
-  return act(context, { question: `Give ${gift}?`, would: `${gift} would be given` }, async ({ client }) => {
+  return act(context, { question: `Donate ${gift}?`, would: `would donate ${gift}` }, async ({ client }) => {
     await donate(client, { id, amount, signal: context.signal });
-    return { value: { project: id, amount }, text: `gave ${gift}` };
+    return { value: { project: id, amount }, text: `donated ${gift}` };
   });
 }
 
 /** `conun research sponsor JOB CON`: announces that a project pays for a job of its. */
 export function researchSponsor(context: Context, text: string, amount: bigint): Promise<void> {
   const { signal } = context;
-  const would = `${conText(amount)} of the project would pay for the job`;
+  const would = `the project would pay ${conText(amount)} for the job`;
   return act(context, { would }, async (conun) => {
     const { id: job, spec } = await attachJob(context, conun, text);
     const { events } = await sponsorJob(conun.client, { spec, amount, signal });
     const readyAt = events.find((event) => event.name === "SponsorshipAnnounced")?.readyAt;
-    const pays = `${conText(amount)} of the project pay for the job`;
+    const pays = `the project pays ${conText(amount)} for the job`;
     if (readyAt === undefined) return { value: { job, amount }, text: pays };
-    const next = `From ${timeText(readyAt)} on anybody has them paid:\n  ${COMMAND} research pay ${job}`;
+    const next = `From ${timeText(readyAt)}, anyone can execute the payment:\n  ${COMMAND} research pay ${job}`;
     return { value: { job, amount, readyAt }, text: `announced: ${pays}\n${next}` };
   });
 }
@@ -132,7 +132,10 @@ export function researchPay(context: Context, text: string): Promise<void> {
     const { amount } = await paySponsorship(client, { spec, signal });
     const [rest] = await getSponsorships(client, { id: spec.project, known: [job], signal });
     const waiting = rest?.waiting ?? 0n;
-    const later = waiting === 0n ? "" : `; ${conText(waiting)} wait, as it pays a quarter of its money a week at most`;
+    const later =
+      waiting === 0n
+        ? ""
+        : `; ${conText(waiting)} is pending, because a project pays at most a quarter of its balance per week`;
     return { value: { job, amount, waiting }, text: `the project paid ${conText(amount)} for the job${later}` };
   });
 }
@@ -149,17 +152,20 @@ export function researchCancel(context: Context, text: string): Promise<void> {
 /** `conun research suspend PROJECT`: stops a project until votes approve it again. */
 export function researchSuspend(context: Context, text: string): Promise<void> {
   const id = idOf(text, "project");
-  const asked = { question: `Stop ${id} until votes approve it again?`, would: "the project would be stopped" };
+  const asked = {
+    question: `Suspend ${id} until governance approves it again?`,
+    would: "the project would be suspended",
+  };
   return act(context, asked, async ({ client }) => {
     await suspendProject(client, { id, signal: context.signal });
-    return { value: { id }, text: "the project is stopped: it pays for no batch that has not begun" };
+    return { value: { id }, text: "the project is suspended: it pays for no batch that has not started" };
   });
 }
 
 /** `conun research reclaim JOB`: brings back to a project what its closed job did not spend. */
 export function researchReclaim(context: Context, text: string): Promise<void> {
   const { signal } = context;
-  return act(context, { would: "what the job did not spend would go back to its project" }, async (conun) => {
+  return act(context, { would: "the job's unspent budget would return to its project" }, async (conun) => {
     const { id: job, spec } = await attachJob(context, conun, text);
     const { amount } = await reclaimGrant(conun.client, { spec, signal });
     return { value: { job, amount }, text: `${conText(amount)} went back to the project` };

@@ -61,16 +61,16 @@ function describe(sale: Sale, { buyer, purchase, permit }: Buyer): string {
       ({ from, price }, i) =>
         [
           i === 0 ? "price" : "",
-          `${dollarText(price)} for 1 CON${i === 0 ? "" : `, of what you pay above ${dollarText(from)}`}`,
+          `${dollarText(price)} for 1 CON${i === 0 ? "" : `, for the amount above ${dollarText(from)}`}`,
         ] as const,
     ),
-    ["raised", `${dollarText(sale.raised)}; everybody is paid back below ${dollarText(sale.softCap)}`],
-    ["at most", dollarText(sale.hardCap)],
+    ["raised", `${dollarText(sale.raised)}; all buyers are refunded below ${dollarText(sale.softCap)}`],
+    ["hard cap", dollarText(sale.hardCap)],
     ["sold", `${roughCon(sale.sold)} of ${roughCon(sale.tokens)}`],
     ...sale.regions.map(({ left }, region) => [`region ${region}`, `${roughCon(left, "down")} left now`] as const),
-    ["second round", `from ${timeText(sale.secondRound)} on regions have no parts of their own`],
+    ["second round", `from ${timeText(sale.secondRound)}, regional quotas no longer apply`],
     ["paid with", sale.assets.map(({ symbol }) => symbol).join(", ")],
-    ["CON to have", sale.status === "failed" ? undefined : `from ${timeText(sale.claimableFrom)} on, at the latest`],
+    ["claimable", sale.status === "failed" ? undefined : `from ${timeText(sale.claimableFrom)} at the latest`],
     ["terms", sale.terms],
     ...(purchase === undefined || purchase.usd === 0n
       ? []
@@ -108,11 +108,9 @@ export async function saleBuy(context: Context, text: string, options: BuyOption
   const { con, usd, taken } = await quote(client, { permit, asset: asset.address, amount, signal });
   await requireHolding(client, { asset: asset.address, account: permit.buyer, amount: taken });
   const rest =
-    taken === amount
-      ? ""
-      : `; ${amountText(asset, amount - taken)} stay with you: ${await whyLess(client, permit, usd)}`;
+    taken === amount ? "" : `; you keep ${amountText(asset, amount - taken)}: ${await whyLess(client, permit, usd)}`;
   const terms = `${conText(con)} for ${amountText(asset, taken)} (${dollarText(usd)})${rest}`;
-  const later = `You can have them from ${timeText(sale.claimableFrom)} on at the latest, or all you paid if ${dollarText(sale.softCap)} are not reached.`;
+  const later = `You can claim the CON from ${timeText(sale.claimableFrom)} at the latest, or a full refund if the sale does not reach ${dollarText(sale.softCap)}.`;
   if (dryRun) {
     const value = { ok: true, dryRun, con, usd, taken, asset, claimableFrom: sale.claimableFrom };
     return out.result(value, `${terms}\n${later}\nnothing was sent (--dry-run)`);
@@ -132,7 +130,7 @@ async function whyLess(client: Client, { buyer, limitUsd }: SalePermit, usd: big
   const { usd: spent } = await getPurchase(client, { buyer });
   return spent + usd >= limitUsd
     ? `the permit allows ${dollarText(limitUsd)} in all`
-    : "no more is left for your region";
+    : "your region's quota is used up";
 }
 
 function assetNamed({ assets }: Sale, name: string): Asset {
@@ -141,7 +139,7 @@ function assetNamed({ assets }: Sale, name: string): Asset {
   );
   if (found[0] !== undefined && found.length === 1) return found[0];
   const known = assets.map(({ symbol, address }) => `${symbol} (${address})`).join(", ");
-  throw cliError("USAGE", `The sale does not take "${name}".`, { hint: `It takes ${known}.` });
+  throw cliError("USAGE", `The sale does not accept "${name}".`, { hint: `It accepts ${known}.` });
 }
 
 function amountOf(text: string, { symbol, decimals }: Asset): bigint {
@@ -151,7 +149,7 @@ function amountOf(text: string, { symbol, decimals }: Asset): bigint {
   } catch {
     // said below
   }
-  throw cliError("USAGE", `"${text}" is no amount of ${symbol}, which has ${decimals} decimals.`, {
+  throw cliError("USAGE", `"${text}" is not an amount of ${symbol}, which has ${decimals} decimals.`, {
     hint: 'Write it like "1.5".',
   });
 }
@@ -160,8 +158,8 @@ function amountOf(text: string, { symbol, decimals }: Asset): bigint {
 async function ownPermit(client: Client, sale: Sale): Promise<SignedPermit> {
   const buyer = client.address as Address;
   if (!sameAddress(buyer, sale.signer)) {
-    throw cliError("USAGE", "Buying takes a permit.", {
-      hint: "Ask whoever runs the sale for one, and name its file with --permit.",
+    throw cliError("USAGE", "Buying requires a permit.", {
+      hint: "Ask the sale's operator for one, and pass its file with --permit.",
     });
   }
   const permit = { buyer, region: 0, limitUsd: sale.hardCap, until: sale.closes, nonce: 1n, terms: sale.terms };
@@ -185,7 +183,9 @@ export async function salePermit(context: Context, buyer: readonly Address[], op
   const { client } = conun;
   const sale = await getSale(client, { signal: context.signal });
   if (!sameAddress(client.address as Address, sale.signer)) {
-    throw cliError("USAGE", `Only ${sale.signer} permits purchases of this sale.`, { hint: "Sign with that account." });
+    throw cliError("USAGE", `Only ${sale.signer} can issue permits for this sale.`, {
+      hint: "Sign with that account.",
+    });
   }
   const now = (await client.provider.getBlock("latest"))?.timestamp ?? Math.floor(Date.now() / 1000);
   const permit = {
@@ -208,7 +208,7 @@ export function saleRevoke(
   [buyer]: readonly [Address],
   { nonce }: { readonly nonce: number },
 ): Promise<void> {
-  const would = `permits of ${buyer} with numbers up to ${nonce} would end`;
+  const would = `permits of ${buyer} with numbers up to ${nonce} would be revoked`;
   return act(context, { would }, async ({ client }) => {
     const { events } = await revokeSalePermits(client, {
       buyer,
@@ -226,11 +226,11 @@ export function saleRevoke(
 /** `conun sale claim`: sends a buyer its CON, once listing and lock are over. */
 export function saleClaim(context: Context, options: { readonly buyer?: readonly Address[] }): Promise<void> {
   const { signal } = context;
-  return act(context, { would: "what was bought would be sent to its buyer" }, async ({ client }) => {
+  return act(context, { would: "the purchased CON would be sent to its buyer" }, async ({ client }) => {
     const buyer = options.buyer?.[0] ?? (client.address as Address);
     const { events } = await claimPurchase(client, { buyer, signal });
     const con = events.find((event) => event.name === "Claimed")?.con ?? 0n;
-    const text = `${buyer} has received ${conText(con)}; CON that it holds votes once \`conun vote delegate\` was run`;
+    const text = `${buyer} has received ${conText(con)}; run \`conun vote delegate\` to vote with it`;
     return { value: { buyer, con }, text };
   });
 }
@@ -238,9 +238,9 @@ export function saleClaim(context: Context, options: { readonly buyer?: readonly
 /** `conun sale refund`: brings back all that the account paid into a sale that failed. */
 export function saleRefund(context: Context): Promise<void> {
   const { signal } = context;
-  return act(context, { would: "all that the account paid would come back" }, async ({ client }) => {
+  return act(context, { would: "the account would be refunded in full" }, async ({ client }) => {
     const paid = await refundPurchase(client, { signal });
     const text = paid.map(({ asset, amount }) => amountText(asset, amount)).join(", ");
-    return { value: { refunded: paid }, text: paid.length === 0 ? "the account paid nothing" : `${text} came back` };
+    return { value: { refunded: paid }, text: paid.length === 0 ? "the account paid nothing" : `${text} refunded` };
   });
 }

@@ -53,7 +53,7 @@ export async function treasuryShow(context: Context): Promise<void> {
           status: ({ status }) => status,
           amount: ({ amount, asset }) => (asset === undefined ? amount : amountText(asset, amount)),
           to: ({ to }) => to,
-          "can be made from": ({ readyAt }) => timeText(readyAt),
+          "payable from": ({ readyAt }) => timeText(readyAt),
           document: ({ digest, hint }) => `${lineOf(hint)} (${digest})`,
         }),
   ];
@@ -86,7 +86,7 @@ export function treasuryAnnounce(
       throw cliError("USAGE", `There is no budget ${budget}.`, { hint: "`conun treasury show` lists them." });
     const amount = parseUnits(text, from.asset.decimals);
     const { id } = await announcePayment(client, { budget: from.id, to, amount, digest, hint, signal });
-    const said = `payment ${id} is announced: anybody can have it made in a week\ndocument ${digest} (SHA-256)`;
+    const said = `payment ${id} is announced: anyone can execute it in a week\ndocument ${digest} (SHA-256)`;
     return { value: { id, digest }, text: said };
   });
 }

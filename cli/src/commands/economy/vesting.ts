@@ -13,7 +13,7 @@ export interface VestingOptions {
   readonly holder?: Address;
 }
 
-const AWAITING = "nothing vests before another sale has succeeded";
+const AWAITING = "nothing vests until another sale succeeds";
 
 /** `conun vesting show`: who holds locked CON, and what unlocks when. */
 export async function vestingShow(context: Context, { holder }: VestingOptions): Promise<void> {
@@ -34,7 +34,7 @@ export async function vestingShow(context: Context, { holder }: VestingOptions):
   ]);
   const note = vaults.some(awaitsSale)
     ? `The sale has failed: ${AWAITING}.`
-    : "Times count from the listing of CON. Until that is set they are the latest possible.";
+    : "Times count from the listing of CON. Until the listing date is set, the latest possible dates are shown.";
   context.out.result({ ok: true, vaults, inSale, inTreasury }, `${table(vaults, COLUMNS)}\n\n${beside}\n\n${note}`);
 }
 
@@ -66,7 +66,7 @@ function vaultRelease(context: Context, name: VaultName): Promise<void> {
     if (releasable === 0n) {
       const text = awaitsSale(vault)
         ? AWAITING
-        : `nothing has vested since the last time; the first comes at ${timeText(first)} at the latest`;
+        : `nothing has vested since the last release; the first part vests by ${timeText(first)}`;
       return { value: { name, amount: 0n, first }, text };
     }
     const { events } = await releaseVault(client, { name, signal });

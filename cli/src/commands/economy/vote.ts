@@ -68,7 +68,7 @@ export async function voteList(context: Context): Promise<void> {
 }
 
 const hintOf = (to: Address | undefined): string =>
-  to === undefined ? "; CON that it holds votes once `conun vote delegate` was run" : "";
+  to === undefined ? "; run `conun vote delegate` to vote with the CON that it holds" : "";
 
 /** `conun vote show PROPOSAL`: what it would do, and how the vote stands. */
 export async function voteShow(context: Context, id: bigint): Promise<void> {
@@ -83,7 +83,7 @@ function describe(proposal: Proposal, calls: readonly { readonly does: string }[
   const { votes, readyAt } = proposal;
   return pairs([
     ["proposal", `${proposal.id}`],
-    ["says", lineOf(proposal.description, 2_000)],
+    ["description", lineOf(proposal.description, 2_000)],
     ...calls.map(({ does }, i) => [i === 0 ? "does" : "", does] as const),
     ["state", proposal.state],
     ["vote", `${timeText(proposal.opens)} to ${timeText(proposal.closes)}`],
@@ -96,7 +96,7 @@ function describe(proposal: Proposal, calls: readonly { readonly does: string }[
         ? "known once the vote opens"
         : `${roughCon(proposal.quorum, "up")} for or abstaining`,
     ],
-    ["carried out", readyAt === undefined ? undefined : `from ${timeText(readyAt)} on`],
+    ["executable", readyAt === undefined ? undefined : `from ${timeText(readyAt)}`],
     ["proposed by", proposal.proposer],
   ]);
 }
@@ -119,7 +119,7 @@ export function voteCast(
     const address = client.address as Address;
     if ((await weightOf(client, address)) === 0n) {
       throw cliError("USAGE", `${address} has no votes on this proposal.`, {
-        hint: "CON counts if it was delegated (`conun vote delegate`) or staked, or its sale had ended, before the vote began.",
+        hint: "CON counts only if, before the vote began, it was delegated (`conun vote delegate`) or staked, or its sale had ended.",
       });
     }
     const { events } = await castVote(client, { id, choice, reason, signal });
@@ -144,7 +144,7 @@ function argumentOf(text: string): unknown {
   try {
     return JSON.parse(text);
   } catch (cause) {
-    throw cliError("USAGE", `This argument is no JSON: ${text}`, {
+    throw cliError("USAGE", `This argument is not JSON: ${text}`, {
       cause,
       hint: "Quote it as a whole for your shell.",
     });
@@ -169,7 +169,9 @@ export function votePropose(
     const known = proposable(client);
     const asked = known.find((one) => one === contract);
     if (asked === undefined) {
-      throw cliError("USAGE", `Nothing can be proposed for "${contract}".`, { hint: `Name ${known.join(", ")}.` });
+      throw cliError("USAGE", `Nothing can be proposed for "${contract}".`, {
+        hint: `Choose one of: ${known.join(", ")}.`,
+      });
     }
     const data = dataOf(asked, name, args);
     const to = client.deployment[asked];
@@ -185,20 +187,20 @@ function dataOf(contract: Parameters<typeof encodeCall>[0], name: string, args: 
   const functions = functionsOf(contract);
   const wanted = functions.get(name);
   if (wanted === undefined) {
-    const hint = `Votes can make it do ${[...functions.keys()].join(", ")}.`;
-    throw cliError("USAGE", `"${contract}" has no function "${name}" that changes something.`, { hint });
+    const hint = `Proposals can call ${[...functions.keys()].join(", ")}.`;
+    throw cliError("USAGE", `"${contract}" has no state-changing function "${name}".`, { hint });
   }
   try {
     return encodeCall(contract, name, args.map(argumentOf));
   } catch (cause) {
-    throw cliError("USAGE", `These are no arguments of ${name}.`, { cause, hint: `It is ${wanted}.` });
+    throw cliError("USAGE", `These arguments do not match ${name}.`, { cause, hint: `Its signature is ${wanted}.` });
   }
 }
 
 /** `conun vote execute PROPOSAL`: hands a proposal that won to the timelock, or carries out what has waited there. */
 export function voteExecute(context: Context, id: bigint): Promise<void> {
   const { signal } = context;
-  return act(context, { would: "the proposal would be moved on" }, async ({ client }) => {
+  return act(context, { would: "the proposal would be queued or executed" }, async ({ client }) => {
     const proposal = await getProposal(client, { id, signal });
     // Anybody may do it, and all who want it do so at the same time.
     const moveOn = (step: typeof queueProposal, ...done: Proposal["state"][]) =>
@@ -209,18 +211,18 @@ export function voteExecute(context: Context, id: bigint): Promise<void> {
     if (proposal.state === "succeeded") {
       await moveOn(queueProposal, "queued", "executed");
       const { readyAt } = await getProposal(client, { id, signal });
-      const text = `it waits in the timelock; run this again from ${timeText(readyAt ?? 0)} on`;
+      const text = `the proposal is queued in the timelock; run this again from ${timeText(readyAt ?? 0)}`;
       return { value: { proposal: id, state: "queued", readyAt }, text };
     }
     if (proposal.state !== "queued" && proposal.state !== "executed") {
-      throw cliError("USAGE", `The proposal is ${proposal.state}: there is nothing to carry out now.`, {
+      throw cliError("USAGE", `The proposal is ${proposal.state}: there is nothing to execute now.`, {
         hint:
           proposal.state === "expired"
-            ? "What nobody moves on for 30 days lapses. Propose it again, with another description."
-            : "`conun vote show` says how the vote stands, and when it closes.",
+            ? "A proposal expires if nobody queues or executes it for 30 days. Propose it again with a different description."
+            : "`conun vote show` shows the vote count and when voting closes.",
       });
     }
     if (proposal.state === "queued") await moveOn(executeProposal, "executed");
-    return { value: { proposal: id, state: "executed" }, text: "carried out" };
+    return { value: { proposal: id, state: "executed" }, text: "executable" };
   });
 }

@@ -108,9 +108,9 @@ export async function agreeOnBudget(
   requireAble(estimate.measured, isUnseen);
   warn(describeShortfall(estimate.spec, estimate, estimate.measured));
   const isSound = warningsOf(estimate, client).length === 0;
-  if (!isSound && context.yes) context.out.note("warning: it is posted all the same (--yes)");
-  const all = isSound ? "" : " all the same";
-  const question = `Post this job${all} with a budget of ${conText(budget)}? (--dry-run tells more)`;
+  if (!isSound && context.yes) context.out.note("warning: posting anyway (--yes)");
+  const all = isSound ? "" : " anyway";
+  const question = `Post this job${all} with a budget of ${conText(budget)}? (--dry-run shows details)`;
   const agreed = { budget, measured: estimate.measured };
   const own = doneHere(estimate);
   if (own === undefined || takeOwn === undefined) {

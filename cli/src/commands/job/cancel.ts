@@ -16,15 +16,15 @@ export async function cancelCommand(context: Context, id: string): Promise<void>
   if (context.dryRun) {
     const { free, reserved } = await getJob(conun.client, { jobId: job.id, signal: context.signal });
     const text = [
-      before.closed ? "was closed already" : `would be closed; ${conText(free)} would come back at once`,
-      `${conText(reserved)} are reserved for batches that run`,
+      before.closed ? "was already closed" : `would be closed; ${conText(free)} would be refunded immediately`,
+      `${conText(reserved)} is reserved for running batches`,
       "nothing was sent (--dry-run)",
     ].join("\n");
     const refunded = before.closed ? 0n : free;
     context.out.result({ ok: true, dryRun: true, jobId: job.id, closed: before.closed, refunded, reserved }, text);
     return;
   }
-  if (!before.closed) await confirmSpending(context, `Close job ${job.id}? Batches that run are still paid.`);
+  if (!before.closed) await confirmSpending(context, `Close job ${job.id}? Running batches are still paid.`);
   const { value, text } = await cancelJob(context, job);
   context.out.result(value, text);
 }
@@ -36,9 +36,10 @@ export async function cancelJob(context: Context, job: Job) {
   await forgetJob(job.id);
   const { running } = after;
   const refunded = after.refunded - [...before.refunded.values()].reduce((sum, amount) => sum + amount, 0n);
-  const rest = running === 0 ? "" : `; ${running} tasks still run, settle them with: ${COMMAND} job get ${job.id}`;
+  const rest =
+    running === 0 ? "" : `; ${running} tasks are still running; settle them with: ${COMMAND} job get ${job.id}`;
   return {
     value: { ok: true, jobId: job.id, alreadyClosed: before.closed, refunded, running },
-    text: `${before.closed ? "was closed already" : "closed"}; ${conText(refunded)} refunded${before.closed ? " now" : ""}${rest}`,
+    text: `${before.closed ? "was already closed" : "closed"}; ${conText(refunded)} refunded${before.closed ? " now" : ""}${rest}`,
   };
 }

@@ -137,7 +137,7 @@ export async function writeResults(
   };
   const finalBy = (end: number): Row => ["final by", clockText(settledBy(conun.client, end))];
   const rows: Row[] = [
-    ["results", `${written} of ${tasks} in ${out}${failures === 0 ? "" : `, ${failures} of them not ok`}`],
+    ["results", `${written} of ${tasks} in ${out}${failures === 0 ? "" : `, ${failures} of them failed`}`],
     ...failed.slice(0, NAMED_TASKS).map(failureRow),
     ...(checked === undefined ? [] : checkedRows(checked)),
     ["spent", settled && roughCon(settled.spent)],
@@ -182,8 +182,8 @@ export async function settleOne(
 /** A failure while a job goes on, with how to come back to it. */
 export function left(error: unknown, job: Job, ours: boolean): ConunError {
   const { code, message, hint, exitCode } = describeError(error);
-  const settles = ours ? ", which also settles it and gives back what is left of its budget" : "";
-  const back = `Job ${job.id} goes on: come back with \`${COMMAND} job get ${job.id} --out FOLDER\`${settles}.`;
+  const settles = ours ? ", which also settles it and refunds the unspent budget" : "";
+  const back = `Job ${job.id} is still running: resume with \`${COMMAND} job get ${job.id} --out FOLDER\`${settles}.`;
   const details = { ...(error instanceof ConunError ? error.details : {}), jobId: job.id };
   return new ConunError({
     code,
@@ -210,7 +210,7 @@ export function postingFailed(
   const jobId = known?.details.jobId;
   if (known !== undefined && known.code !== "KEY_REUSED" && typeof jobId === "string") {
     const [get, cancel] = ["get", "cancel"].map((verb) => `\`${COMMAND} job ${verb} ${jobId}\``);
-    return withHint(known, `If it stands on the chain, ${get} fetches its results, ${cancel} ends it.`);
+    return withHint(known, `If the job was posted, ${get} fetches its results and ${cancel} cancels it.`);
   }
   if (context.signal.aborted)
     return cliError("INTERRUPTED", "Interrupted before the job was posted; nothing was spent.");
@@ -219,11 +219,11 @@ export function postingFailed(
   if (client.deployment?.exchange !== undefined) {
     return withHint(
       known,
-      `Give a smaller --budget, or get CON from a member: ${COMMAND} wallet fund ${client.address}`,
+      `Give a smaller --budget, or get CON from a validator: ${COMMAND} wallet fund ${client.address}`,
     );
   }
   if (client.chainId !== LOCAL_CHAIN_ID) return error;
-  return withHint(known, `The local network gives it CON and coins: ${COMMAND} wallet fund ${client.address}`);
+  return withHint(known, `Get CON and gas from the local network: ${COMMAND} wallet fund ${client.address}`);
 }
 
 interface Waiting {
@@ -265,10 +265,10 @@ function detached({ id: jobId }: Job, out: string | undefined, finalAt: number |
   const get = `\`${COMMAND} job get ${shortId(jobId)}${out === undefined ? "" : ` --out ${argumentText(out)}`}\``;
   const parts = { code: "DETACHED", exitCode: exitCode.detached, details: { jobId } };
   if (finalAt === undefined) {
-    const hint = `Fetch its results with ${get}, or end it with \`${COMMAND} job cancel ${shortId(jobId)}\`.`;
-    return new ConunError({ ...parts, message: `Detached from job ${jobId}; it goes on.`, hint });
+    const hint = `Fetch its results with ${get}, or cancel it with \`${COMMAND} job cancel ${shortId(jobId)}\`.`;
+    return new ConunError({ ...parts, message: `Detached from job ${jobId}; it keeps running.`, hint });
   }
   const here = out === undefined ? "The result becomes" : `Your results are in ${out}, and become`;
-  const hint = `Later ${get} says what it has cost, and replaces a result if one was refuted.`;
-  return new Farewell({ ...parts, message: `Goodbye. ${here} final by ${clockText(finalAt)} without you.`, hint });
+  const hint = `Run ${get} later to see the cost and to replace any refuted result.`;
+  return new Farewell({ ...parts, message: `Goodbye. ${here} final by ${clockText(finalAt)} automatically.`, hint });
 }

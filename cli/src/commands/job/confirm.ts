@@ -52,17 +52,20 @@ export function describeEstimate(estimate: Estimate, client: Client, reader: Rea
   const rows = pairs([
     ["tasks", `${estimate.tasks} in ${count(estimate.batches, "batch", "batches")}`],
     ["one task", measured === undefined ? "not measured" : describeMeasurement(measured)],
-    ["expected cost", `${aboutCon(estimate.expected)}, of it ${aboutCon(estimate.fees)} fees`],
-    ["priced by", `${SOURCES[estimate.price.source]}; ${aboutCon(estimate.spec.taskFee)} for each task besides`],
-    ["tied up at most", `${aboutCon(estimate.tiedUp)} while all batches run; ${aboutCon(estimate.worstCase)} for one`],
+    ["expected cost", `${aboutCon(estimate.expected)}, including ${aboutCon(estimate.fees)} in fees`],
+    ["priced by", `${SOURCES[estimate.price.source]}; plus ${aboutCon(estimate.spec.taskFee)} per task`],
+    [
+      "reserved at most",
+      `${aboutCon(estimate.tiedUp)} while all batches run; ${aboutCon(estimate.worstCase)} for one batch`,
+    ],
     ["suggested budget", aboutCon(estimate.suggestedBudget)],
-    ["judged by", describeJudge(estimate)],
+    ["verified by", describeJudge(estimate)],
     ["a wrong result", describeOdds(estimate)],
-    ["checking helps", estimate.spec.resolver === NOBODY ? undefined : describeChecking(estimate.spec)],
-    ["stake of a worker", `${aboutCon(estimate.spec.bond)} for each batch`],
+    ["spot checks", estimate.spec.resolver === NOBODY ? undefined : describeChecking(estimate.spec)],
+    ["worker's stake", `${aboutCon(estimate.spec.bond)} per batch`],
     [
       "paid",
-      `${estimate.spec.challengeWindow} s after a batch's last result; use results before (job get --revealed) if you check them`,
+      `${estimate.spec.challengeWindow} s after a batch's last result; to use results earlier, run job get --revealed and check them yourself`,
     ],
     ["gas to post", `${estimate.gas.units} (${roughAmount(estimate.gas.cost, "up")} ${coinName(client.deployment)})`],
     ...(prices === undefined ? [] : priceRows(estimate.spec.maxStepPrice, prices)),
@@ -73,8 +76,8 @@ export function describeEstimate(estimate: Estimate, client: Client, reader: Rea
 function priceRows(own: bigint, prices: Prices): Row[] {
   if ("unknown" in prices) {
     return [
-      ["step price", `${roughCon(own)} for 10^9 steps`],
-      ["market pays", `not known: ${prices.unknown}`],
+      ["step price", `${roughCon(own)} per 10^9 steps`],
+      ["market pays", `unknown: ${prices.unknown}`],
     ];
   }
   return [
@@ -88,13 +91,13 @@ function describeJudge({ spec, auditShare, odds }: Estimate): string {
   if (spec.resolver === NOBODY) return judgeOf(spec);
   const least = odds.foundBy.audit;
   const shares = least < auditShare ? `${percent(least)} to ${percent(auditShare)}` : percent(auditShare);
-  return `${judgeOf(spec)}; ${auditShare === 0 ? "no audits" : `${shares} of batches audited, by the worker's record`}`;
+  return `${judgeOf(spec)}; ${auditShare === 0 ? "no audits" : `${shares} of batches audited, depending on the worker's record`}`;
 }
 
 export function judgeOf(spec: JobSpec): string {
   const { resolver, replicas } = spec;
-  if (resolver !== NOBODY) return `proofs, by ${resolver}`;
-  if (replicas === 1) return "nobody: one worker is believed";
+  if (resolver !== NOBODY) return `fraud proofs, resolver ${resolver}`;
+  if (replicas === 1) return "nobody: a single worker is trusted";
   const asked = firstSlots(spec);
   return `${replicas} equal results${asked === replicas ? "" : ` of ${asked} workers`}`;
 }
@@ -103,10 +106,10 @@ export function judgeOf(spec: JobSpec): string {
 function describeOdds({ spec, odds }: Estimate): string {
   if (spec.resolver === NOBODY) {
     const isOutvoted = odds.survives === 0;
-    return isOutvoted ? "is outvoted, unless others tell the same lie" : "is paid: nobody checks the one worker";
+    return isOutvoted ? "is outvoted, unless a majority colludes on it" : "is paid: nobody checks the single worker";
   }
-  const found = `without them, ${percent(1 - odds.survives)} of such results are found`;
-  return `is refuted by whoever computes it again, who earns a part of the stake: a watcher, or audit-job; ${found}`;
+  const found = `without either, ${percent(1 - odds.survives)} of wrong results are found`;
+  return `is refuted by anyone who recomputes it (a watcher, or audit-job), for a share of the stake; ${found}`;
 }
 
 /** Share of tasks in the example of what checking helps. */
@@ -116,9 +119,9 @@ const CHECKED = 0.05;
 function describeChecking(spec: JobSpec): string {
   const paid = (wrongTasks: number) => percent(oddsOfJob(spec, { rechecked: CHECKED, wrongTasks }).survives);
   const tasks = Number(batchRange(spec, 0n).count);
-  const whole = tasks === 1 ? "" : `, a batch of ${tasks} wrong ones with ${paid(tasks)}`;
+  const whole = tasks === 1 ? "" : `, a batch of ${tasks} wrong tasks with probability ${paid(tasks)}`;
   const audit = `audit-job --share ${CHECKED} --challenge`;
-  return `if you run \`${audit}\`, one wrong task is paid with ${paid(1)}${whole}; without --share, none is`;
+  return `if you run \`${audit}\`, one wrong task is paid with probability ${paid(1)}${whole}; without --share, none is`;
 }
 
 /** A share in percent, to two digits of what is missing to none or to all: 99.87 % is not 100 %. */
@@ -130,7 +133,7 @@ export function percent(share: number): string {
 function describeMeasurement({ tasks, meanSteps, maxSteps, seconds, cut }: NonNullable<Estimate["measured"]>): string {
   const most = maxSteps === meanSteps ? "" : `, ${maxSteps} at most`;
   const figures = `${meanSteps} steps${most}, ${seconds.toFixed(3)} s here`;
-  return `${figures} (by ${count(tasks, "task")}${cut ? "; cut short: it may be more" : ""})`;
+  return `${figures} (measured on ${count(tasks, "task")}${cut ? "; stopped early, so it may take more" : ""})`;
 }
 
 /**
@@ -141,7 +144,7 @@ function describeMeasurement({ tasks, meanSteps, maxSteps, seconds, cut }: NonNu
  */
 export async function confirmSpending(context: Context, question: string, expected = true): Promise<void> {
   if (await askSpending(context, question, expected)) return;
-  throw cliError("USAGE", "Not confirmed; nothing was sent.", { hint: "Run it again when you want it." });
+  throw cliError("USAGE", "Not confirmed; nothing was sent.", { hint: "Run the command again to confirm." });
 }
 
 /** As {@link confirmSpending}, where no is an answer like yes. */

@@ -50,14 +50,14 @@ function describeState(state: JobState, postedTime: number, windowEnd: number | 
       ],
       ["posted", `${timeText(postedTime)}, in block ${state.postedBlock}`],
       ["claimable until", timeText(spec.postingDeadline)],
-      ["judged by", judgeOf(spec)],
+      ["verified by", judgeOf(spec)],
       [
         spec.resolver === NOBODY ? "paid after" : "challengeable until",
         windowEnd === undefined ? undefined : timeText(windowEnd),
       ],
       ["funded", `${roughCon(state.funded)}, spent ${roughCon(state.spent)}`],
       ["state", state.closed ? "closed" : "open"],
-      ["untouched batches", String(untouched)],
+      ["unclaimed batches", String(untouched)],
     ]),
     ...(batches.length === 0 ? [] : ["", table(batches, BATCH_COLUMNS)]),
   ].join("\n");

@@ -12,7 +12,7 @@ import { failureRow, ResultFolder, requireAllOk } from "./results.ts";
 
 export type OwnResult = Computed & Pick<Outcome, "trap">;
 
-export const NOT_POSTED = "computed here; nothing was posted or spent";
+export const NOT_POSTED = "computed locally; nothing was posted or spent";
 
 /** What stands for the id of a job that was never posted. */
 export const ownName = (): string => `here-${randomBytes(4).toString("hex")}`;
@@ -34,8 +34,8 @@ export function doneHere({ tasks, measured }: Pick<Estimate, "tasks" | "measured
 export function doneHereText({ tasks, measured }: Pick<Estimate, "tasks" | "measured">, isAsked: boolean): string {
   const [what, it] = tasks === 1 ? ["The task was", "the result"] : [`All ${tasks} tasks were`, "the results"];
   const took = duration(Math.max(1, (measured?.seconds ?? 0) * tasks));
-  const choice = isAsked ? `answer no, and you have ${it} at no cost` : "workers are paid to compute the same";
-  return `${what} computed here already, in ${took}, to know the price: ${choice}.`;
+  const choice = isAsked ? `answer no to keep ${it} at no cost` : "workers will be paid to compute the same";
+  return `${what} already computed locally in ${took} to estimate the price: ${choice}.`;
 }
 
 /**

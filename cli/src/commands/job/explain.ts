@@ -31,10 +31,10 @@ export async function explainCommand(
       pairs([
         ["task", `${task}, in batch ${batch.batch} of ${count(batch.count, "task")}`],
         ["stage", stage],
-        ["waits for", waitsFor],
-        ...obstacles.map((text, i) => [i === 0 ? "may keep workers away" : "", text] as const),
+        ["waiting for", waitsFor],
+        ...obstacles.map((text, i) => [i === 0 ? "may deter workers" : "", text] as const),
         ["paid", `${roughCon(paid)} for the batch`],
-        ["run here", replayed && `${outcome(replayed)}, ${replayed.steps} steps`],
+        ["local run", replayed && `${outcome(replayed)}, ${replayed.steps} steps`],
       ]),
       ...(replayed === undefined ? [] : ["", quoted(replayed.log) || "it wrote nothing to standard error"]),
       "",

@@ -40,7 +40,7 @@ export class JobScreen {
 
   /** Says, once, why results that are in are not written yet. */
   checking(): void {
-    if (!this.#isChecking) this.note("checking: some tasks are computed here too, before their results are written");
+    if (!this.#isChecking) this.note("spot checks: some tasks are recomputed locally before their results are written");
     this.#isChecking = true;
   }
 
@@ -95,7 +95,7 @@ export class JobScreen {
     const { results, recomputed } = this.#checked;
     // What was refuted is missing on the chain, and here all the same.
     const revealed = Math.max(progress.revealed, results - progress.settled - progress.refunded);
-    const checked = recomputed === 0 ? "" : `, ${recomputed} computed here too`;
+    const checked = recomputed === 0 ? "" : `, ${recomputed} recomputed locally`;
     this.#bar.tell(
       shareOf(progress) + revealed / progress.tasks,
       `${progressText({ ...progress, revealed })}${checked}`,
@@ -111,7 +111,7 @@ export class JobScreen {
     await sleep(UNCLAIMED_MS, undefined, { signal });
     if (!isUnclaimed()) return;
     const obstacles = await obstaclesOf(conun, job, 0n, signal);
-    const usual = `workers compute before they claim, or none is free. More: ${COMMAND} job explain ${job.id} 0`;
+    const usual = `workers compute before they claim, or none is available. For details: ${COMMAND} job explain ${job.id} 0`;
     this.note(`No task is claimed yet: ${obstacles.length === 0 ? usual : obstacles.join("; ")}`);
   }
 }
@@ -134,8 +134,8 @@ export function progressText({ settled, tasks, revealed, refunded, spent }: Coun
   return [
     `${settled + revealed}/${tasks} results in`,
     `${settled} final`,
-    ...(open === 0 ? [] : [`${open} being computed or waiting`]),
-    ...(refunded === 0 ? [] : [`${refunded} ended without one`]),
+    ...(open === 0 ? [] : [`${open} running or waiting`]),
+    ...(refunded === 0 ? [] : [`${refunded} ended without a result`]),
     `spent ${roughCon(spent)}`,
   ].join(", ");
 }

@@ -192,15 +192,17 @@ async function requireFitting({
   allRows,
 }: InputSource): Promise<void> {
   if (csv === undefined && (rows ?? headerLine ?? allRows) !== undefined) {
-    throw cliError("USAGE", "--rows, --header-line and --all-rows are about tables.", { hint: "Name one with --csv." });
+    throw cliError("USAGE", "--rows, --header-line and --all-rows apply only to tables.", {
+      hint: "Give a table with --csv.",
+    });
   }
   if (encoding === undefined) return;
   if ((folder ?? inputs) === undefined) return requireEncoding(encoding);
   throw cliError(
     "USAGE",
-    "--encoding is about --lines, --csv and --jsonl: files of a folder are given byte for byte.",
+    "--encoding applies only to --lines, --csv and --jsonl: files in a folder are passed byte for byte.",
     {
-      hint: "Let the program decode what it reads.",
+      hint: "Decode the input in the program.",
     },
   );
 }
@@ -224,6 +226,6 @@ function sizeOf(input: TaskInput, name: number): number {
 
 function tooLarge(what: string, bytes: number): Error {
   const mib = (size: number) => Math.ceil(size / 2 ** 20);
-  const message = `${what} has ${mib(bytes)} MiB; one input has at most ${mib(MAX_REGION_BYTES)} MiB.`;
-  return cliError("USAGE", message, { hint: "Cut it into several inputs." });
+  const message = `${what} is ${mib(bytes)} MiB; the limit for one input is ${mib(MAX_REGION_BYTES)} MiB.`;
+  return cliError("USAGE", message, { hint: "Split it into several inputs." });
 }

@@ -34,8 +34,8 @@ export async function meantJob(
 ): Promise<{ readonly jobId: JobId; readonly fromBlock?: number }> {
   const digits = /^(?:0x)?([0-9a-f]{1,64})$/i.exec(text)?.[1];
   if (digits === undefined) {
-    const hint = `Give its beginning, as \`${COMMAND} job list\` prints it, or all of it: 0x and 64 hexadecimal digits.`;
-    throw failure("ARGUMENT_INVALID", `${JSON.stringify(text)} is no job id.`, { hint });
+    const hint = `Give an id prefix as printed by \`${COMMAND} job list\`, or the full id: 0x and 64 hexadecimal digits.`;
+    throw failure("ARGUMENT_INVALID", `${JSON.stringify(text)} is not a job id.`, { hint });
   }
   const beginning = `0x${digits.toLowerCase()}`;
   if (digits.length === 64) return { jobId: beginning as JobId };
@@ -43,7 +43,7 @@ export async function meantJob(
   for await (const job of conun.jobs({ signal: context.signal })) if (job.jobId.startsWith(beginning)) found.push(job);
   const [job, ...others] = found.length > 1 ? await oursFirst(context, conun, found) : found;
   if (job === undefined) {
-    const hint = `Check the network; \`${COMMAND} job list\` lists your jobs, and with --all everybody's.`;
+    const hint = `Check the network; \`${COMMAND} job list\` lists your jobs, and --all lists everyone's.`;
     throw failure("JOB_UNKNOWN", `No job on chain ${conun.client.chainId} begins with ${beginning}.`, { hint });
   }
   if (others.length > 0)
@@ -63,6 +63,6 @@ async function oursFirst(context: Context, conun: Conun, jobs: readonly PostedJo
 
 function ambiguous(beginning: string, jobIds: readonly JobId[]): Error {
   const named = jobIds.slice(-NAMED);
-  const message = `${jobIds.length} jobs begin with ${beginning}, last of all ${named.join(", ")}.`;
+  const message = `${jobIds.length} jobs begin with ${beginning}; the newest are ${named.join(", ")}.`;
   return cliError("JOB_AMBIGUOUS", message, { details: { jobIds: named } });
 }

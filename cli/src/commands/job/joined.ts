@@ -75,7 +75,7 @@ export async function writeTable(jobId: string, results: Pick<ResultFolder, "wri
   const there = await digestOf(path).catch(() => undefined);
   const ours = await readFile(jobFile(jobId, "table.sha256"), "utf8").catch(() => undefined);
   if (there !== undefined && there !== ours) {
-    return `warning: ${path} was changed or written by somebody else, and is left as it is; move it away to get a new one`;
+    return `warning: ${path} was changed or written by another program and was not overwritten; move it away to get a new one`;
   }
   const draft = `${path}.${process.pid}.tmp`;
   await mkdir(dirname(path), { recursive: true });

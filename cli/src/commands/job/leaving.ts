@@ -46,22 +46,24 @@ interface Leaving extends Pick<Standing, "stays"> {
 
 /** "All 12 results are here and checked", as far as that is so. */
 function hereText({ results, recomputed, unchecked }: CheckProgress): string {
-  const here = results === 1 ? "The result is here" : `All ${results} results are here`;
+  const here = results === 1 ? "The result has arrived" : `All ${results} results have arrived`;
   if (unchecked > 0) return `${here}; ${unchecked} could not be checked`;
   if (recomputed === 0) return `${here}, unchecked`;
-  return recomputed < results ? `${here} and checked (${recomputed} computed again)` : `${here} and checked`;
+  return recomputed < results
+    ? `${here} and passed spot checks (${recomputed} recomputed)`
+    : `${here} and passed a full check`;
 }
 
 /** The line that lets a requester go. */
 export function leavingText({ jobId, checked, failed, paidBy, rest, stays }: Standing, now: Date = new Date()): string {
   const by = clockText(paidBy, now);
-  const go = stays ? "you can go (ctrl-C)" : "you can go";
+  const go = stays ? "you can exit (ctrl-C)" : "you can exit";
   const money =
     rest === "workers"
-      ? `The money settles by ${by} by itself; ${go}.`
+      ? `The job settles automatically by ${by}; ${go}.`
       : rest === "requester"
-        ? `Workers are paid by ${by}; ${go}, and \`${COMMAND} job get ${jobId}\` then brings back the rest of the budget.`
-        : `That is final by ${by}; ${go}.`;
+        ? `Workers are paid by ${by}; ${go}, and run \`${COMMAND} job get ${jobId}\` afterwards to refund the unspent budget.`
+        : `The job is final by ${by}; ${go}.`;
   return `${hereText(checked)}${failed === 0 ? "" : `; ${count(failed, "task")} failed`}. ${money}`;
 }
 
@@ -94,8 +96,10 @@ export async function takeLeave(
   const first = await until(job, () => true, signal);
   if (first.done && reposts.size === 0) return undefined;
   if (first.waiting > 0 && !first.closed && !first.done && stays) {
-    const again = "Refuted ones wait for another worker, whose results show who earns the reward";
-    out.note(`${hereText(checked())}. ${again}; if you go now, \`${COMMAND} job get ${job.id}\` ends the job later.`);
+    const again = "Refuted batches are waiting for another worker, whose results decide who earns the reward";
+    out.note(
+      `${hereText(checked())}. ${again}; if you exit now, run \`${COMMAND} job get ${job.id}\` later to finish the job.`,
+    );
     await claimedOrTired(job, signal);
   }
   if (ours) await job.leave({ signal });

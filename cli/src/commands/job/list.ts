@@ -32,7 +32,7 @@ export async function listCommand(
     }),
   );
   signal.throwIfAborted();
-  const older = jobs.length < options.limit ? "" : `\nOlder jobs are left out: --limit says how many are listed.`;
+  const older = jobs.length < options.limit ? "" : "\nOlder jobs are omitted; raise --limit to list more.";
   const list = jobs.length === 0 ? "no jobs" : describeJobs(jobs, { requesters: requester === undefined });
   context.out.result(
     {

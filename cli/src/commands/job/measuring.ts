@@ -12,11 +12,13 @@ export function showMeasuring({ out }: Pick<Context, "out">): (progress: Measuri
   const bar = progressBar(out, LINE_EVERY);
   return ({ task, seconds, mostSteps, isOver }) => {
     if (isOver) {
-      if (!out.live) out.note(`task ${task} ran here for ${Math.round(seconds)} s`);
+      if (!out.live) out.note(`task ${task} has been running locally for ${Math.round(seconds)} s`);
       return bar.end();
     }
     if (seconds > 0) return bar.tell(0, `measuring task ${task}: ${Math.round(seconds)} s`);
     const bound = `at most ${mostSteps.toLocaleString("en")} steps`;
-    out.note(`task ${task} is long: it is run here to its end to know its price, ${bound}; ctrl-C stops that`);
+    out.note(
+      `task ${task} is slow: running it locally to completion to estimate the price, ${bound}; press Ctrl-C to stop`,
+    );
   };
 }

@@ -56,7 +56,7 @@ export class NotFinalFolder {
     const isLeftOver = this.#folder.written(index) === undefined && (await this.#wasAnother(result));
     if (isLeftOver && !this.#told.has(batch) && result.check !== "corrected") {
       this.#told.add(batch);
-      this.#note(`warning: batch ${batch} has had another result; its files are written anew`);
+      this.#note(`warning: batch ${batch} has a new result; rewriting its files`);
     }
     if (isLeftOver || this.#folder.written(index) !== undefined) await this.#folder.remove(index);
     await this.#folder.write(result);
@@ -82,14 +82,14 @@ export class NotFinalFolder {
   async #mark(): Promise<void> {
     const { id } = this.#job;
     const lines = [
-      "The results in this folder are not final: until their windows are over, anybody can show that one is wrong.",
-      "This command waits for that, replaces the files of such results, and removes this note:",
+      "The results in this folder are not final: until their challenge windows end, anyone can prove one wrong.",
+      "This command waits for the windows to end, replaces any refuted results, and removes this note:",
       `${COMMAND} job get ${id} --out ${argumentText(this.#out)}`,
     ];
     await writeFile(markOf(this.#out, id), `${lines.join("\n")}\n`);
     this.#isMarked = true;
     this.#note(
-      `Results are written to ${this.#out} as they come; they are not final while ${markOf(this.#out, id)} lies there.`,
+      `Results are written to ${this.#out} as they arrive; they are not final while ${markOf(this.#out, id)} exists.`,
     );
   }
 }

@@ -87,14 +87,16 @@ export class Objections {
     if (!this.#signs) return this.#leave(open, "This command signs nothing.");
     const { client } = this.#conun;
     const { bonds, gas, total } = await workingCapital(client, { resolver: this.#job.spec.resolver });
-    const each = `each takes a bond of ${formatCon(bonds)} ${coinName(client.deployment)}, which comes back, and at most ${roughAmount(gas, "up")} for gas`;
+    const each = `each challenge needs a refundable bond of ${formatCon(bonds)} ${coinName(client.deployment)} and at most ${roughAmount(gas, "up")} for gas`;
     let allowed = allowedChallenges(open.length, total, this.#left, client.chainId);
     if (allowed === 0 && this.#left === undefined && (await this.#ask(each))) allowed = open.length;
     if (this.#left !== undefined) this.#left -= BigInt(allowed) * total;
-    if (allowed < open.length) this.#leave(open.slice(allowed), `That is not allowed (--max-coins): ${each}.`);
+    if (allowed < open.length) this.#leave(open.slice(allowed), `--max-coins does not allow it: ${each}.`);
     if (allowed === 0) return;
     const { context } = this.#screen;
-    context.out.note(`Challenging ${count(allowed, "batch", "batches")}; ${each}. Stay until that is decided.`);
+    context.out.note(
+      `Challenging ${count(allowed, "batch", "batches")}; ${each}. Keep this command running until the disputes end.`,
+    );
     const chosen = open.slice(0, allowed);
     const signal = this.#signal;
     await playGames({ ...context, signal }, this.#job, chosen, { atOnce: true }, (told, progress) => {
@@ -105,14 +107,15 @@ export class Objections {
     const refuted = chosen.filter(({ batch, slot, turn }) =>
       batches.get(batch)?.assignments.some((one) => one.slot === slot && one.turn === turn && one.status === "refuted"),
     );
-    const late = refuted.length === allowed ? "" : `; ${allowed - refuted.length} could not be, and will be paid`;
-    const reward = refuted.length === 0 ? "" : ` Your reward: ${COMMAND} dispute reward ${this.#job.id}`;
+    const late =
+      refuted.length === allowed ? "" : `; ${allowed - refuted.length} could not be refuted and will be paid`;
+    const reward = refuted.length === 0 ? "" : ` Claim your reward with: ${COMMAND} dispute reward ${this.#job.id}`;
     context.out.note(`Refuted ${count(refuted.length, "batch", "batches")}${late}.${reward}`);
   }
 
   #ask(each: string): Promise<boolean> {
     if (this.#screen.context.yes || !hasTerminal()) return Promise.resolve(false);
-    const question = `Challenge the wrong results of this job, so that they are not paid? Of the batches, ${each}.`;
+    const question = `Challenge this job's wrong results so that they are not paid? There is one challenge per batch, and ${each}.`;
     const signal = AbortSignal.any([this.#signal, this.#tooLate.signal]);
     this.#answer ??= this.#screen.alone(() => confirm(question, true, { signal })).catch(() => false);
     return this.#answer;
@@ -122,6 +125,6 @@ export class Objections {
     const owners = new Set<Address>(open.map(({ owner }) => owner));
     const command = `${COMMAND} audit-job ${this.#job.id} ${[...owners].map((one) => `--worker ${one}`).join(" ")}`;
     const left = `${count(open.length, "wrong batch", "wrong batches")} will be paid unless challenged`;
-    this.#screen.note(`${left}. ${why} To do it before the window ends: ${command} --challenge`);
+    this.#screen.note(`${left}. ${why} To challenge before the challenge window ends: ${command} --challenge`);
   }
 }

@@ -18,12 +18,12 @@ export async function obstaclesOf(
     getWorstCase(client, { spec, batch, signal }),
   ]);
   const isShort = seed !== 0 && free < needed;
-  const short = `${roughCon(free, "down")} of the budget are free, and this batch needs ${roughCon(needed, "up")}`;
+  const short = `${roughCon(free, "down")} of the budget is free, and this batch needs ${roughCon(needed, "up")}`;
   const waits =
     reserved > 0n
-      ? `it waits until others are paid: ${short}; with a larger --budget all run at once`
+      ? `waiting until other batches are paid: ${short}; a larger --budget runs all batches at once`
       : spec.budget === 0n && BigInt(spec.project) !== 0n
-        ? `it waits for its project's money: ${short}. \`${COMMAND} research show ${spec.project}\` says what is announced`
+        ? `waiting for its project's funds: ${short}. \`${COMMAND} research show ${spec.project}\` lists the announced payments`
         : `the budget is used up: ${short}. ${usedUpAdvice(id)}`;
   const found = [
     describeRefusal(spec, client),
@@ -44,6 +44,6 @@ async function lowPrice(
   signal.throwIfAborted();
   const usual = paid?.percentiles?.p10 ?? referencePriceOf(client.money);
   if (maxStepPrice >= usual || BigInt(project) !== 0n) return undefined; // who works for a project asks for nothing
-  const own = `${roughAmount(maxStepPrice)} CON for 10^9 steps`;
-  return `workers may ask for more: it pays ${own}, where ${roughAmount(usual)} are usual; raise --step-price`;
+  const own = `${roughAmount(maxStepPrice)} CON per 10^9 steps`;
+  return `the price may be too low for workers: the job pays ${own}, and ${roughAmount(usual)} is typical; raise --step-price`;
 }

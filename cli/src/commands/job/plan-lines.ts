@@ -18,39 +18,39 @@ export function planLines(estimate: Estimate, reader: Reader): string {
 function describePrice({ expected, measured, price, spec }: Estimate, reader: Reader): string {
   const { perHour, rates, workersGas } = price;
   const how = measured === undefined ? "up to" : measured.cut ? "at least" : "about";
-  const gas = workersGas === 0n ? "" : `, of it ${aboutCon(workersGas)} for workers' gas`;
+  const gas = workersGas === 0n ? "" : `, including ${aboutCon(workersGas)} for workers' gas`;
   // A job that pays by the task alone has no price by the hour.
-  const hour = spec.maxStepPrice === 0n ? "" : `; a thread's hour ${withWorth(perHour, rates, reader)}`;
+  const hour = spec.maxStepPrice === 0n ? "" : `; per thread-hour ${withWorth(perHour, rates, reader)}`;
   return `${how} ${withWorth(expected, rates, reader)}${gas}${hour}; ${describeRates(rates, reader)}`;
 }
 
 /** When results come, and when they are final. @param staying Whether anybody has to stay for that. */
-export function timeRows(plan: Pick<Estimate, "spec" | "measured">, staying = "you need not stay"): Row[] {
+export function timeRows(plan: Pick<Estimate, "spec" | "measured">, staying = "you do not need to wait"): Row[] {
   const { challengeWindow, resolver } = plan.spec;
-  const why = resolver === NOBODY ? "" : ": the contracts give a slow machine time to compute it again and refute it";
+  const why = resolver === NOBODY ? "" : ": the challenge window lets a slow machine recompute and challenge it";
   return [
     ["when", describeTime(plan)],
-    ["final", `${duration(challengeWindow)} after a result is there${why}; ${staying}`],
+    ["final", `${duration(challengeWindow)} after a result is revealed${why}; ${staying}`],
   ];
 }
 
 function describeTime({ measured, spec }: Pick<Estimate, "spec" | "measured">): string {
   const [tasks, batches] = [Number(spec.taskCount), batchCount(spec)];
   const shared = batches > 1n ? `, shared by up to ${batches} workers` : "";
-  if (measured === undefined) return `${count(tasks, "task")}${shared}; results come as they are computed`;
+  if (measured === undefined) return `${count(tasks, "task")}${shared}; results arrive as they are computed`;
   const timeOf = (some: number): string => {
     const seconds = measured.seconds * some;
     return `${measured.cut ? "more than " : ""}${seconds < 1 ? "a moment" : duration(seconds)}`;
   };
-  const first = tasks === 1 ? "its result comes" : batches > 1n ? "the first results come" : "results come";
+  const first = tasks === 1 ? "its result arrives" : batches > 1n ? "the first results arrive" : "results arrive";
   const after = `${timeOf(Math.min(tasks, spec.batchSize))} after a worker has the program`;
   return `${count(tasks, "task")}, ${timeOf(tasks)} on one thread${shared}; ${first} ${after}`;
 }
 
 function describeRisk({ spec, measured }: Estimate): string {
   const cap = spec.budget === 0n ? "its project pays" : `never more than the budget, ${aboutCon(spec.budget)}`;
-  if (measured?.cut) return `a task did not end here, and may use up its steps and be paid; ${cap}`;
-  if (spec.resolver !== NOBODY) return `results are checked by samples, so a rare wrong one may stay; ${cap}`;
-  if (spec.replicas === 1) return `one worker is believed, and a wrong result of it is paid; ${cap}`;
-  return `${spec.replicas} workers who tell the same lie are believed; ${cap}`;
+  if (measured?.cut) return `a task did not finish locally; it may reach its step limit and still be paid; ${cap}`;
+  if (spec.resolver !== NOBODY) return `results are spot-checked, so a rare wrong one may go undetected; ${cap}`;
+  if (spec.replicas === 1) return `a single worker is trusted, and is paid even for a wrong result; ${cap}`;
+  return `${spec.replicas} colluding workers can get a wrong result accepted; ${cap}`;
 }

@@ -102,25 +102,25 @@ async function takeUp(
   const same = before.stamp === stampOf(inputs) || (await conun.isSameWork(before, program, inputs.read(), { signal }));
   const job = await conun.resume(before, { signal });
   if (same && job !== undefined) {
-    out.note("this command was interrupted before: going on with the job that it posted");
+    out.note("this command was interrupted earlier: resuming the job that it posted");
     return job;
   }
   if (same && before.spec.postingDeadline > Date.now() / 1000) {
     try {
       const posted = await submit(conun, unfinished, before, { prepaid: options.prepaid, signal });
-      out.note("this command was interrupted before: the job that it had stored is posted now");
+      out.note("this command was interrupted earlier: the job that it had stored is now posted");
       return posted;
     } catch (error) {
       // Local networks cannot be told apart by chain and market, and each begins with an empty storage.
       if (!(error instanceof ConunError) || error.code !== "HINT_UNREACHABLE") throw error;
       out.note(
-        "this command was interrupted before, but this network has neither its job nor its data: beginning anew",
+        "this command was interrupted earlier, but this network has neither its job nor its data: starting over",
       );
     }
   }
   if (same) return "anew";
   if (job !== undefined) {
-    out.note(`the inputs have changed since this command posted job ${job.id}, which goes on; this is another job`);
+    out.note(`the inputs have changed since this command posted job ${job.id}, which keeps running; this is a new job`);
   }
   await unfinished.forget();
   return undefined;

@@ -15,7 +15,7 @@ export const isLarge = (program: Program): boolean =>
 
 /** Loads a program, and says so. Throws as `conun.load`. */
 export function loadTold({ out, signal }: Context, conun: Conun, program: Program): Promise<LoadedProgram> {
-  const what = `${typeof program === "string" ? "fetching and " : ""}checking the program, and adding the meter of steps`;
+  const what = `${typeof program === "string" ? "fetching and " : ""}checking the program and adding step metering`;
   return doing(out, what, isLarge(program), () => conun.load(program, signal));
 }
 
@@ -25,8 +25,8 @@ export function showPreparing(out: Output, program: LoadedProgram, prefix = "") 
   const begin = (text: string, holdsThread = isLarge(program)): void => shown.begin(prefix + text, holdsThread);
   const size = isLarge(program) ? ` (${mibText(program.bytes.length)})` : "";
   return {
-    measuring: () => begin("compiling the program and running some tasks here, to know the price"),
-    storing: () => begin(`storing the program${size} and the inputs where workers fetch them`),
+    measuring: () => begin("compiling the program and running some tasks locally to estimate the price"),
+    storing: () => begin(`uploading the program${size} and the inputs to storage`),
     posting: () => begin("posting the job: waiting for the chain", false),
     [Symbol.dispose]: shown[Symbol.dispose],
   };

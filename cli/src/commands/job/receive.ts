@@ -108,7 +108,7 @@ export async function receive(
       const { batch, root, repost } = result;
       if (repost !== undefined) reposts.add(repost);
       if (repost !== undefined && result.check === "corrected") {
-        screen.note(`warning: task ${result.index} had a wrong result in job ${repost}; it is computed here instead`);
+        screen.note(`warning: task ${result.index} had a wrong result in job ${repost}; computing it locally instead`);
       }
       const place = `${repost} ${batch}`;
       if ((roots.get(place) ?? root) !== root && result.check !== "corrected") {
@@ -136,7 +136,7 @@ export async function receive(
     const windowEnd = await takeLeave(context, conun, job, leaving).catch((error: unknown) => {
       if (!stays || signal.aborted) throw error;
       screen.note(
-        `warning: all results are here, but stay for the rest of the budget: ${describeError(error).message}`,
+        `warning: all results have arrived, but keep this command running to get the unspent budget back: ${describeError(error).message}`,
       );
       return undefined;
     });
@@ -168,14 +168,14 @@ function liesText(wrong: readonly WrongResult[]): string {
   const named = `${tasks.slice(0, NAMED).join(", ")}${tasks.length > NAMED ? ", ..." : ""}`;
   const which = tasks.length === 0 ? "" : ` for ${count(tasks.length, "task")} (${named})`;
   const who = `${owners.length === 1 ? "worker" : "workers"} ${owners.join(", ")}`;
-  return `warning: ${who} gave wrong results${which}. All of theirs are computed here instead: you have the right ones.`;
+  return `warning: ${who} returned wrong results${which}. All their tasks are recomputed locally, so your results are correct.`;
 }
 
 /** What was checked, in a summary. */
 export function checkedRows({ recomputed, corrected, unchecked, liars }: Checked): Row[] {
   const not = unchecked === 0 ? "" : `; ${unchecked} could not be checked`;
   return [
-    ["checked", `${count(recomputed, "task")} computed here too${not}`],
-    ["corrected", corrected === 0 ? undefined : `${count(corrected, "wrong result")}, of ${liars.join(", ")}`],
+    ["checked", `${count(recomputed, "task")} recomputed locally${not}`],
+    ["corrected", corrected === 0 ? undefined : `${count(corrected, "wrong result")}, from ${liars.join(", ")}`],
   ];
 }

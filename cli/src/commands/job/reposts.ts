@@ -28,16 +28,16 @@ export function describeRepost(repost: Repost): string {
   const cut = `${count(repost.tasks.length, "task")} ran out of steps`;
   switch (repost.kind) {
     case "measuring":
-      return `${cut}: measuring here how many it takes`;
+      return `${cut}: measuring locally how many steps are needed`;
     case "waiting":
-      return `${cut}: posting again waits until the other results are final, for they hold the budget`;
+      return `${cut}: reposting waits until the other results are final, because they reserve the budget`;
     case "posted": {
       const final = `final ${duration(repost.challengeWindow)} after its results`;
-      return `${cut}: posted again with ${repost.steps.toLocaleString("en")}, within the budget, as job ${repost.jobId}; ${final}`;
+      return `${cut}: reposted with a limit of ${repost.steps.toLocaleString("en")} steps, within the budget, as job ${repost.jobId}; ${final}`;
     }
     case "endless":
-      return `warning: ${cut} and did not end here either: look for a loop without end, or cut the work into more inputs`;
+      return `warning: ${cut} and did not finish locally either: look for an infinite loop, or split the work into more inputs`;
     case "tooDear":
-      return `warning: ${cut}; posting again takes ${roughCon(repost.needed, "up")}, and ${roughCon(repost.left, "down")} are left of the budget`;
+      return `warning: ${cut}; reposting needs ${roughCon(repost.needed, "up")}, but only ${roughCon(repost.left, "down")} of the budget is left`;
   }
 }

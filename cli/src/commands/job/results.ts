@@ -23,10 +23,10 @@ export const LISTED = 10_000;
 
 /** What to do about a file that holds another result. */
 const REPLACED =
-  "If it is an earlier result of this job, that was wrong, or replaced by another one since: do not use it. Write all of them to another folder with --out, or move the file away.";
+  "If it is an earlier result of this job, it was wrong or has been replaced: do not use it. Write all results to another folder with --out, or move the file away.";
 
 const OUT_OF_STEPS =
-  "It needs more steps than the job allows: `conun job retry JOB --failed` runs it here to its end, and posts it again with what it takes.";
+  "It needs more steps than the job allows: `conun job retry JOB --failed` measures it locally and reposts it with a higher limit.";
 
 /** Name of the table that stands beside outputs named after their inputs. */
 export const INDEX = "index.csv";
@@ -114,7 +114,7 @@ export class ResultFolder {
     }
     this.unreadable ??= whyUnreadable(output);
     if (await writeNew(path, output)) return;
-    const message = `${path} exists and holds something else than task ${index} wrote.`;
+    const message = `${path} already exists and differs from the output of task ${index}.`;
     throw cliError("OUTPUT_EXISTS", message, { hint: REPLACED });
   }
 }
@@ -195,6 +195,6 @@ export function tasksFailed(first: Ended, failed: number, tasks: number, details
   if (failed === 1) {
     return cliError("TASKS_FAILED", `Task ${taskName(first)} ended with ${outcome(first)}.`, more);
   }
-  const which = `${failed} of ${tasks} tasks ended with a trap or an exit code other than 0`;
+  const which = `${failed} of ${tasks} tasks ended with a trap or a non-zero exit code`;
   return cliError("TASKS_FAILED", `${which}; task ${taskName(first)}: ${outcome(first)}.`, more);
 }

@@ -38,7 +38,7 @@ export async function retryCommand(
 ): Promise<void> {
   const { signal } = context;
   if (mended === undefined && (options.files ?? options.lang) !== undefined) {
-    throw cliError("USAGE", "--files and --lang are about a program.", { hint: "Name it behind the job." });
+    throw cliError("USAGE", "--files and --lang need a program.", { hint: "Give the program after the job id." });
   }
   const given = mended === undefined ? undefined : await programAt(context, mended, options);
   await using conun = await connect(context, { signer: "required" });
@@ -58,12 +58,12 @@ export async function retryCommand(
   }
   if (tasks.length === 0) {
     const failed = `every task has a result; --failed posts the ${count(folder.outcomes.failed, "task")} that failed`;
-    context.out.note(`nothing is posted: ${before.failure === undefined ? "all tasks ended well" : failed}`);
+    context.out.note(`nothing is posted: ${before.failure === undefined ? "all tasks succeeded" : failed}`);
     context.out.result(before.value, before.text);
     if (before.failure !== undefined) throw before.failure;
     return;
   }
-  const which = mended === undefined ? ", with the program as it was posted; name a mended one behind the job" : "";
+  const which = mended === undefined ? ", with the original program; to use a fixed one, give it after the job id" : "";
   context.out.note(`posting ${tasks.length} of ${count(Number(job.spec.taskCount), "task")} again${which}`);
   const program = await loadTold(
     context,

@@ -15,7 +15,7 @@ import { describeFailures } from "./warnings.ts";
 const TRIED_ROWS = 4;
 
 const FORMS = [
-  ["header", "below a line with the names of the columns"],
+  ["header", "below a header line"],
   ["objects", "as a JSON object"],
 ] as const;
 
@@ -58,7 +58,7 @@ export async function findRowForm(
   };
   const found = await doing(
     out,
-    "trying the first row here, to see how the program reads it",
+    "running the first row locally to detect how the program reads it",
     isLarge(program),
     async () => {
       // Briefly: the usual form must not cost a long task twice.

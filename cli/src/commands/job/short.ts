@@ -25,8 +25,8 @@ export async function shortText(
   const last = timeline.findLast((event) => event.name === "BatchClaimed");
   const { free, reserved } = await getJob(client, { jobId: job.id, signal });
   if (last?.name !== "BatchClaimed" || free >= last.reserved) return undefined;
-  const held = `${roughAmount(reserved)} CON of the budget are held for results until they are paid`;
-  return `Some tasks wait: ${held}. With a larger --budget all run at once, and what is left of it comes back.`;
+  const held = `${roughAmount(reserved)} CON of the budget is reserved for results that are not paid yet`;
+  return `Some tasks are waiting: ${held}. A larger --budget runs all of them at once, and the unspent part is refunded.`;
 }
 
 /** What a requester hears where nothing runs and what is left of the budget holds no further batch; else undefined. */
@@ -46,12 +46,12 @@ export async function usedUpText(
     getWorstCase(client, { spec, batch: isLastOpen ? last : 0n, signal }),
   ]);
   if (reserved > 0n || free >= needed) return undefined;
-  const short = `${roughCon(free, "down")} are left, and a batch begins only with ${roughCon(needed, "up")}`;
+  const short = `${roughCon(free, "down")} is left, and a batch needs ${roughCon(needed, "up")} to start`;
   return `The budget is used up: ${short}. ${usedUpAdvice(jobId)}.`;
 }
 
 export const usedUpAdvice = (jobId: string): string =>
-  `End the job with \`${COMMAND} job cancel ${jobId}\` and post the rest with a larger --budget, or add money in the web app`;
+  `Cancel the job with \`${COMMAND} job cancel ${jobId}\` and post the rest with a larger --budget, or add funds in the web app`;
 
 /** Why a budget will be used up before the last batch can begin; undefined if it will not, or nobody knows. */
 export function describeShortfall(
@@ -66,6 +66,6 @@ export function describeShortfall(
   ];
   const needed = (expected * (spec.taskCount - last)) / spec.taskCount + (worstCase * last) / full;
   if (spec.budget >= needed) return undefined;
-  const why = "a batch begins only while all that it may cost is free";
-  return `the budget will not reach to the last batch: ${why}; give ${roughCon(needed, "up")} at least`;
+  const why = "a batch starts only when its maximum cost is available";
+  return `the budget will run out before the last batch: ${why}; give at least ${roughCon(needed, "up")}`;
 }

@@ -2,7 +2,7 @@
 const PATIENCE = 8;
 
 export const SILENT =
-  "The network does not answer. It is asked for two more minutes; the job and the results that were written are safe.";
+  "The network is not responding. Retrying for two more minutes; the job and the results already written are safe.";
 
 /**
  * Tells when the chain stops answering, and when it is back.
@@ -22,7 +22,7 @@ export function watchSilence(
   }, secondMs);
   return {
     heard: () => {
-      if (ticks >= limit) note("The network answers again.");
+      if (ticks >= limit) note("The network is responding again.");
       ticks = 0;
     },
     [Symbol.dispose]: () => clearInterval(timer),

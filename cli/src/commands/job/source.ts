@@ -73,16 +73,20 @@ export async function joinLater(jobId: string, path: string, signal: AbortSignal
   if ((await tablePath(jobId)) === resolve(path)) return;
   await checkTable(path, false);
   const { source, stamp } = (await recallSource(jobId)) ?? {};
-  const hint = "Leave out --join: each result is written to a file of its own.";
+  const hint = "Omit --join: each result is written to its own file.";
   if (source === undefined) {
-    throw cliError("USAGE", "--join needs the job's inputs, and it was not posted from a file or folder here.", {
-      hint,
-    });
+    throw cliError(
+      "USAGE",
+      "--join needs the job's inputs, but the job was not posted from a file or folder on this machine.",
+      {
+        hint,
+      },
+    );
   }
   const inputs = await openInputs(source, { ...source, signal });
   try {
     if (inputs.stamp(0, inputs.count) !== stamp) {
-      throw cliError("USAGE", "--join needs the job's inputs, and they have changed since it was posted.", { hint });
+      throw cliError("USAGE", "--join needs the job's inputs, but they have changed since it was posted.", { hint });
     }
     await rememberTable(jobId, path, inputs.rows);
   } finally {

@@ -11,7 +11,7 @@ import { outcome } from "./results.ts";
 export const QUORUM_WARNING =
   "this is a quorum job: a colluding majority of a batch's workers can get a wrong result accepted, and no fraud proof stands behind it (see docs/concepts/trust-model.md)";
 
-const ENDLESS = "look for a loop without end; if it only takes long, leave out --seconds and --steps";
+const ENDLESS = "look for an infinite loop; if the task is just slow, omit --seconds and --steps";
 
 /**
  * What went wrong with tasks that were run here, with the words of the first one; undefined if all ended well.
@@ -26,7 +26,7 @@ export function describeFailures(measured: Measurement | undefined): string | un
   const how = first.kind === "trapped" ? `a ${outcome(first)}` : outcome(first);
   const words = quoted(first.log);
   const advice = first.trap === "outOfSteps" ? ENDLESS : adviceOn(words);
-  return [`${name} ended with ${how} here${more}`, advice ?? "", words].filter((part) => part !== "").join("; ");
+  return [`${name} ended with ${how} locally${more}`, advice ?? "", words].filter((part) => part !== "").join("; ");
 }
 
 /** That the tasks which were run here gave nothing, where no failure says why; undefined if one wrote something. */
@@ -35,8 +35,8 @@ export function describeEmptiness(measured: Measurement | undefined): string | u
   if (cut || results.some(({ output }) => output.length > 0)) return undefined;
   if (!results.some((result) => outcome(result) === "ok")) return undefined;
   const which = results.length === 1 ? "the task that was" : `all ${results.length} tasks that were`;
-  const how = "a program reads its input from standard input, and prints its result or leaves files in /out";
-  return `${which} run here wrote nothing, and empty results are paid, too; ${how}`;
+  const how = "a program reads standard input, and prints its result or writes files to /out";
+  return `${which} run locally wrote nothing, and empty results are paid too; ${how}`;
 }
 
 /** What engines say of a script that is none. */
@@ -58,12 +58,13 @@ export function requireAble(measured: Measurement | undefined, isUnseen: boolean
   const details = { task: first.task, outcome: outcome(first), log: wordsOf(first.log), missing: missingIn(words) };
   if (advice === undefined && !NO_SCRIPT.test(words)) {
     if (!isUnseen) return;
-    const hint = "Mend the program or its inputs. If these failures are expected, add --allow-failures: they are paid.";
-    const message = `Nothing was posted: every task that was tried here failed; ${describeFailures(measured)}`;
+    const hint =
+      "Fix the program or its inputs. If these failures are expected, add --allow-failures; failed tasks are paid too.";
+    const message = `Nothing was posted: every task that was tried locally failed; ${describeFailures(measured)}`;
     throw cliError("PROGRAM_FAILED", message, { hint, details });
   }
-  const hint = advice ?? "Mend the script where its message says.";
-  throw cliError("PROGRAM_FAILED", `Nothing was posted: no task can work. ${outcome(first)}; ${words}`, {
+  const hint = advice ?? "Fix the error that the script reports.";
+  throw cliError("PROGRAM_FAILED", `Nothing was posted: no task can succeed. ${outcome(first)}; ${words}`, {
     hint,
     details,
   });
@@ -72,16 +73,16 @@ export function requireAble(measured: Measurement | undefined, isUnseen: boolean
 /** What is too much for workers with default settings, and what the requester can change about it. */
 const CHANGES: Partial<Record<RefusalReason, readonly [what: string, todo: string]>> = {
   "window-too-long": [
-    "its window is too long",
-    "lower --batch-size or --steps: it has room for computing a batch again",
+    "its challenge window is too long",
+    "lower --batch-size or --steps, since the window must allow for recomputing a batch",
   ],
   "memory-too-large": [
     "a task may use too much memory",
-    "lower --memory, or have workers that allow more: `conun dev --memory`, or their `work.max_memory_mib`",
+    "lower --memory, or raise the workers' limit with `conun dev --memory` or `work.max_memory_mib`",
   ],
-  "output-too-large": ["a task may write too much", "lower --max-output"],
-  "no-spare-replica": ["a single false result spoils a batch", "let --retries be 1 or more"],
-  "resolver-not-accepted": ["they do not know who judges it", "leave --resolver out"],
+  "output-too-large": ["a task may write too much output", "lower --max-output"],
+  "no-spare-replica": ["a single wrong result makes a batch fail", "set --retries to 1 or more"],
+  "resolver-not-accepted": ["they do not accept its dispute resolver", "omit --resolver"],
 };
 
 /** Why workers leave a job alone unless their owners changed the settings; undefined if they take it. */
@@ -89,7 +90,7 @@ export function describeRefusal(spec: JobSpec, { deployment }: Pick<Client, "dep
   const refusal = refusedByDefault(spec, deployment);
   if (refusal === undefined) return undefined;
   const [what, todo] = CHANGES[refusal.reason] ?? [refusal.reason, "see docs/reference/worker.md"];
-  return `workers with default settings leave this job alone: ${what} (${refusal.detail}); ${todo}`;
+  return `workers with default settings will skip this job: ${what} (${refusal.detail}); ${todo}`;
 }
 
 /** Why workers that are no faster than this machine give the job up; undefined if they do not, or nobody knows. */
@@ -101,7 +102,7 @@ export function describeSlowness(measured: Measurement | undefined): string | un
   ];
   if (!(longest > most)) return undefined;
   const given = `workers with default settings give up after ${duration(most)}`;
-  return `a task took ${duration(longest)} here, and ${given}: only faster ones take this job; cut its work into more inputs`;
+  return `a task took ${duration(longest)} locally, and ${given}: only faster workers will take this job; split its work into more inputs`;
 }
 
 /** Seconds in which no worker can see a job, compute a task and claim it: a lottery comes before the first claims. */
@@ -111,5 +112,5 @@ const HURRY_SECONDS = 20;
 export function describeHurry(seconds: number | undefined): string | undefined {
   if (seconds === undefined || seconds >= HURRY_SECONDS) return undefined;
   const time = `${seconds} s to find the job, compute a task and claim it`;
-  return `its time is too short for any worker: ${time}; let --match-timeout be a minute or more`;
+  return `the match timeout is too short for any worker: ${time}; set --match-timeout to a minute or more`;
 }

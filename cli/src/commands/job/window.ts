@@ -22,6 +22,6 @@ const finalRow = (end: number): Row => ["final after", timeText(end)];
 export function windowRows({ id, spec }: Job, end: number): Row[] {
   const settle: Row = ["afterwards", `the requester settles the job with: ${COMMAND} job get ${id}`];
   if (spec.resolver === NOBODY) return [finalRow(end), settle];
-  const check = `somebody should check them before that: ${COMMAND} audit-job ${id} --challenge`;
+  const check = `check the results before then with: ${COMMAND} audit-job ${id} --challenge`;
   return [["challengeable until", timeText(end)], ["not checked yet", check], settle];
 }

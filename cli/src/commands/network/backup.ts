@@ -19,13 +19,13 @@ type SaveOptions = MemberOption & { readonly chain?: boolean };
 
 async function requireConsent({ yes, signal, out }: Context, warning: string): Promise<void> {
   if (yes) return out.note(warning);
-  if (hasTerminal() && (await confirm(`${warning} Go on?`, false, { signal }))) return;
-  throw cliError("CONFIRMATION_MISSING", `Not confirmed: ${warning}`, { hint: "Give --yes if that is all right." });
+  if (hasTerminal() && (await confirm(`${warning} Continue?`, false, { signal }))) return;
+  throw cliError("CONFIRMATION_MISSING", `Not confirmed: ${warning}`, { hint: "Add --yes to confirm." });
 }
 
 const AFTERWARDS = {
-  backup: "It holds the member's keys, not encrypted: keep it secret, and away from this machine.",
-  snapshot: `It holds no key. Another member starts from it after: ${COMMAND} network restore FILE FOLDER`,
+  backup: "It contains the validator's keys, unencrypted: keep it secret, and store it off this machine.",
+  snapshot: `It contains no keys. To start another validator from it, run: ${COMMAND} network restore FILE FOLDER`,
 } as const;
 
 async function save(context: Context, kind: Kind, file: string, { member, chain }: SaveOptions): Promise<void> {
@@ -35,7 +35,7 @@ async function save(context: Context, kind: Kind, file: string, { member, chain 
   if (dryRun) return out.result({ ok: true, dryRun, kind, file }, `would write a ${kind} of "${name}" to ${file}`);
   const beforePause = async (stopsNetwork: boolean): Promise<void> => {
     if (stopsNetwork)
-      await requireConsent(context, `The network makes no blocks in the seconds that "${name}" pauses.`);
+      await requireConsent(context, `The network produces no blocks for the few seconds that "${name}" is paused.`);
     out.note(`"${name}" pauses while its chain is copied; the copy is packed afterwards`);
   };
   await saveArchive(folder, file, { kind, chain, beforePause, signal });
@@ -67,7 +67,7 @@ export async function restoreCommand(context: Context, file: string, path: strin
   const next =
     kind === "backup"
       ? `"${name}" is restored. Its old folder must never be started again.`
-      : `"${name}" has the snapshot's chain. At its start the other members have to confirm the newest block.`;
+      : `"${name}" now has the snapshot's chain. When it starts, the other validators must confirm its latest block.`;
   const start = `Start it: ${COMMAND} network start ${pathText(folder.path)}`;
   out.result({ ok: true, kind, name, folder: folder.path }, `${next}\n${start}`);
 }

@@ -38,10 +38,10 @@ function withMember(members: readonly SettingsInput[], text: string, usualPort: 
 }
 
 async function askMembers(context: Context, port: number): Promise<SettingsInput[]> {
-  context.out.note(`Name each member as ${FORM}; an empty line ends the list. Of four members one may fail.`);
+  context.out.note(`Enter each validator as ${FORM}; an empty line ends the list. With four validators, one may fail.`);
   for (let members: SettingsInput[] = []; ; ) {
     const read = (text: string) => (text === "" && members.length > 0 ? members : withMember(members, text, port));
-    const next = await askUntilRight(context, `Member ${members.length + 1}:`, read);
+    const next = await askUntilRight(context, `Validator ${members.length + 1}:`, read);
     if (next === members) return members;
     members = next;
   }
@@ -54,5 +54,7 @@ export async function foundersOf(context: Context, options: FounderOptions): Pro
   if (here !== undefined) return checkFounders(membersHere(here, port));
   if (member.length > 0) return member.reduce<SettingsInput[]>((members, text) => withMember(members, text, port), []);
   if (hasTerminal()) return askMembers(context, port);
-  throw cliError("USAGE", "No member is named.", { hint: `Give --member ${FORM}, for each; or --here 4 to try it.` });
+  throw cliError("USAGE", "No validator was given.", {
+    hint: `Give --member ${FORM} for each validator, or --here 4 for a local test.`,
+  });
 }

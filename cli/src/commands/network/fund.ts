@@ -28,7 +28,7 @@ export async function fundByMember(
   const folder = folders.find((_, index) => (held[index] as bigint) >= amount);
   if (folder === undefined) {
     const has = folders.map(({ settings }, index) => `"${settings.name}" holds ${conText(held[index] as bigint)}`);
-    throw failure("BALANCE_TOO_LOW", `${conText(amount)} are needed, and ${has.join(", ")}.`, {
+    throw failure("BALANCE_TOO_LOW", `${conText(amount)} is needed, but ${has.join(", ")}.`, {
       hint: "Give a smaller --amount.",
     });
   }
@@ -39,7 +39,7 @@ export async function fundByMember(
   const { name } = folder.settings;
   out.result(
     { ok: true, address: to, con: amount, gas: 0n, member: name, ...(dryRun && { dryRun }) },
-    `${to} ${dryRun ? "would get" : "got"} ${conText(amount)} from the member "${name}"; CON pays for gas too`,
+    `${to} ${dryRun ? "would get" : "got"} ${conText(amount)} from the validator "${name}"; CON also pays for gas`,
   );
 }
 
@@ -70,7 +70,11 @@ async function whomToAsk({ signal }: Context, network: NetworkDefinition, to: Ad
   const answer = await withClient({ ...network, signal }, async ({ rpc }) => rpc?.ask(asked));
   const members = membersIn(answer?.result) ?? [];
   const named = members.map(({ name, url }) => `${name} (${url})`).join(", ");
-  return cliError("USAGE", "Only a member gives CON away on this network, and no member's folder is on this machine.", {
-    hint: `Ask whoever runs ${named || "a member"} to type \`${COMMAND} wallet fund ${to}\`, or anybody who has CON to send you some.`,
-  });
+  return cliError(
+    "USAGE",
+    "On this network, only a validator can fund accounts, and no validator's folder is on this machine.",
+    {
+      hint: `Ask the operator of ${named || "a validator"} to run \`${COMMAND} wallet fund ${to}\`, or ask any CON holder to send you some.`,
+    },
+  );
 }

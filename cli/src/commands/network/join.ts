@@ -15,16 +15,16 @@ export interface JoinOptions {
 }
 
 const QUESTIONS = {
-  name: "Name of the new member, such as seoul:",
+  name: "Name of the new validator, such as seoul:",
   country: "Its country, such as KR:",
-  host: "Where the others reach it, such as node.example.org:",
+  host: "Its host name or IPv4 address, such as node.example.org:",
 } as const;
 
 async function answerTo({ signal }: Context, options: JoinOptions, what: keyof typeof QUESTIONS): Promise<string> {
   const given = options[what];
   if (given !== undefined) return given;
   if (hasTerminal()) return ask(QUESTIONS[what], { signal });
-  throw cliError("USAGE", `The new member's ${what} is missing.`, { hint: "Give --name, --country and --host." });
+  throw cliError("USAGE", `The new validator's ${what} is missing.`, { hint: "Give --name, --country and --host." });
 }
 
 /** `conun network join URL`: writes the folder of a new member, and says what to tell the others. */
@@ -32,7 +32,7 @@ export async function joinCommand(context: Context, url: string, options: JoinOp
   const { out, signal, dryRun } = context;
   const told = await learnNetwork(url, signal);
   const { genesis, seats, witness } = told;
-  const checked = witness === undefined ? "there is no second member to confirm it" : `${witness} confirms it`;
+  const checked = witness === undefined ? "there is no second validator to confirm it" : `${witness} confirms it`;
   const names = seats.map((seat) => lineOf(seat.name)).join(", ");
   out.note(`the network "${genesis.name}", chain ${genesis.deployment.chainId}, of ${names}; ${checked}`);
 
@@ -51,13 +51,13 @@ export async function joinCommand(context: Context, url: string, options: JoinOp
   const vote = `${COMMAND} network ${isTaken ? `replace ${name}` : "add"} ${account}`;
   const { port } = folder.settings;
   const text = [
-    `Wrote ${path}, with new keys. Open the ports ${port} to ${port + 2}, and let it follow the chain:`,
+    `Wrote ${path}, with new keys. Open ports ${port} to ${port + 2}, and start it to sync the chain:`,
     `  ${COMMAND} network start ${path}`,
     isTaken
-      ? `There is a member "${name}": to take its place, ask the others to vote for that:`
-      : "Ask the members to vote for it:",
+      ? `A validator named "${name}" exists. To replace it, ask the others to vote with:`
+      : "Ask the validators to vote for it:",
     `  ${vote}`,
-    "When most have, and it has caught up, it takes its seat by itself.",
+    "Once a majority has voted and it has caught up, it joins the validator set automatically.",
   ];
   out.result({ ok: true, network: genesis.name, name, account, folder: folder.path, witness, vote }, text.join("\n"));
 }

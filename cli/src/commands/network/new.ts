@@ -39,7 +39,7 @@ function grantOf(text: string): Grant {
 
 async function askGrants(context: Context): Promise<Grant[]> {
   context.out.note(
-    "Each member gets a million CON to hand out; the rest is the members' together. Who else gets some?",
+    "Each validator gets a million CON to hand out; the validators share the rest. Allocate CON to other accounts?",
   );
   const read = (text: string) => (text === "" ? undefined : grantOf(text));
   for (const grants: Grant[] = []; ; ) {
@@ -52,9 +52,9 @@ async function askGrants(context: Context): Promise<Grant[]> {
 function nextSteps(name: string, folders: readonly MemberFolder[], isHere: boolean): string {
   if (isHere) return `Start it: ${COMMAND} network start ${name}`;
   return [
-    "Each folder holds that member's keys: bring it to its machine in secret, and keep no copy of the others'.",
-    `There, open its port and the next two, and give in the folder: ${COMMAND} network start`,
-    `Blocks are made while ${quorumOf(folders.length)} of ${count(folders.length, "member")} run.`,
+    "Each folder contains that validator's keys: transfer it securely to its machine, and keep no copy of the others.",
+    `On each machine, open the validator's port and the next two, and run in its folder: ${COMMAND} network start`,
+    `The network produces blocks while ${quorumOf(folders.length)} of ${count(folders.length, "validator")} are running.`,
   ].join("\n");
 }
 
@@ -73,17 +73,17 @@ export async function newCommand(context: Context, name: string, options: NewOpt
   const chainId = asksId
     ? await askUntilRight(context, `Chain id (${drawn}):`, readId)
     : checkChainId(options.chainId ?? drawn);
-  const founding = `"${name}", chain ${chainId}, with ${count(members.length, "member")}`;
-  if (dryRun) return out.result({ ok: true, dryRun, name, chainId, members }, `would found ${founding}`);
+  const founding = `"${name}", chain ${chainId}, with ${count(members.length, "validator")}`;
+  if (dryRun) return out.result({ ok: true, dryRun, name, chainId, members }, `would create ${founding}`);
 
-  out.note(`founding ${founding}: keys, contracts, genesis`);
+  out.note(`creating ${founding}: keys, contracts, genesis`);
   const startAnvil = (hardfork: string) => startChain({ hardfork, signal });
   const folders = await foundNetwork({ name, path: name, chainId, members, grants, takeover, startAnvil, signal });
   const rows = folders.map(({ path, settings, keys }) => {
     return { name: settings.name, url: urlOf(settings), account: accountOf(keys), folder: path };
   });
   const list = table(rows, {
-    member: (row) => row.name,
+    validator: (row) => row.name,
     address: (row) => row.url,
     folder: (row) => pathText(row.folder),
   });

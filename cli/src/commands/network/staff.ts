@@ -32,7 +32,8 @@ export async function startStaff(
   };
   const owners = (count: number) => Array.from({ length: count }, () => Wallet.createRandom());
   const applicants = owners(workers).map((owner) => ({ owner }));
-  const onError = (error: unknown) => out.note(`a forger failed in a game: ${describeError(error).message}`);
+  const onError = (error: unknown) =>
+    out.note(`a dishonest worker failed during a dispute: ${describeError(error).message}`);
   await startTogether(stage, signal, [
     async (signal) => {
       await Promise.all(applicants.map(({ owner }) => place.giveCoins(owner.address, OWNERS_COINS)));

@@ -53,19 +53,19 @@ function loggerOf({ out }: Context, name: string): Logger {
 async function foldersIn(path: string | undefined): Promise<Some<MemberFolder>> {
   const [first, ...others] = await Promise.all((await findFolders(path ?? ".")).map(openFolder));
   if (first === undefined) {
-    const hint = `Name the folder that \`${COMMAND} network new\` or \`network join\` has written.`;
-    throw cliError("USAGE", `There is no member's folder in ${path ?? "this folder"}.`, { hint });
+    const hint = `Give the folder written by \`${COMMAND} network new\` or \`network join\`.`;
+    throw cliError("USAGE", `There is no validator folder in ${path ?? "this folder"}.`, { hint });
   }
   const other = others.find(({ genesis }) => genesis.deployment.market !== first.genesis.deployment.market);
   if (other !== undefined) {
-    const hint = `Name one: ${COMMAND} network start ${first.genesis.name}`;
-    throw cliError("USAGE", `Here are two networks, "${first.genesis.name}" and "${other.genesis.name}".`, { hint });
+    const hint = `Choose one: ${COMMAND} network start ${first.genesis.name}`;
+    throw cliError("USAGE", `Found two networks, "${first.genesis.name}" and "${other.genesis.name}".`, { hint });
   }
   const elsewhere = others.find(({ settings }) => settings.host !== first.settings.host);
   if (elsewhere !== undefined) {
-    const hint = `Name the folder of this machine's member: ${COMMAND} network start FOLDER`;
+    const hint = `Give the folder of this machine's validator: ${COMMAND} network start FOLDER`;
     const hosts = `${first.settings.host} and ${elsewhere.settings.host}`;
-    throw cliError("USAGE", `These members are for different machines, ${hosts}.`, { hint });
+    throw cliError("USAGE", `These validators are for different machines, ${hosts}.`, { hint });
   }
   return [first, ...others];
 }
@@ -73,8 +73,8 @@ async function foldersIn(path: string | undefined): Promise<Some<MemberFolder>> 
 /** Waits for the blocks that make the contracts, and says what for if that takes long. */
 async function untilFounded({ out, signal }: Context, members: Some<Member>): Promise<void> {
   const seats = members[0].roster.seats.length;
-  const why = `waiting for the first blocks, which need ${quorumOf(seats)} of ${count(seats, "member")}`;
-  const hint = `if they run, look whether their ports are open: ${COMMAND} network status`;
+  const why = `waiting for the first blocks, which need ${quorumOf(seats)} of ${count(seats, "validator")}`;
+  const hint = `if they are running, check that their ports are open: ${COMMAND} network status`;
   const telling = setTimeout(() => out.note(`${why}; ${hint}`), PATIENCE_MS);
   await Promise.all(members.map((member) => member.founded(signal))).finally(() => clearTimeout(telling));
 }
@@ -85,7 +85,7 @@ function tell({ out }: Context, members: Some<Member>, network: string, workers:
   const text = [
     pairs([
       ["network", `${name}, chain id ${deployment.chainId}`],
-      ...rows.map((row) => [row.name, `${row.url}   web app, and --network for anybody`] as const),
+      ...rows.map((row) => [row.name, `${row.url}   web app, and the URL for --network`] as const),
       ["workers", workers === 0 ? undefined : String(workers)],
     ]),
     "",
@@ -95,7 +95,7 @@ function tell({ out }: Context, members: Some<Member>, network: string, workers:
     `  echo 1000000 | ${COMMAND} job run ${primesPath()} --input - --yes`,
     `  ${COMMAND} network status`,
     "",
-    "Ctrl-C ends it; the next start goes on where it was.",
+    "Press Ctrl-C to stop; the next start resumes the chain.",
   ];
   out.result({ ok: true, name, network, deployment, members: rows, workers }, text.join("\n"));
 }
@@ -122,7 +122,7 @@ export async function startCommand(context: Context, path: string | undefined, o
     const network = await remember(members);
     await untilFounded(context, members);
     if (workers + forgers > 0) {
-      out.note(`the contracts are there; starting ${count(workers + forgers, "worker")}`);
+      out.note(`contracts deployed; starting ${count(workers + forgers, "worker")}`);
       const staff = await (await import("./staff.ts")).startStaff(context, members[0], { workers, forgers });
       stage.defer(() => staff.stop());
     }

@@ -24,7 +24,7 @@ async function surveyOf(context: Context, { member }: MemberOption): Promise<Sur
 function stateOf(status: Status | undefined): string {
   if (status === undefined) return "unreachable";
   const notes = [
-    ...(status.isMember ? [] : ["has no seat"]),
+    ...(status.isMember ? [] : ["not in the validator set"]),
     ...(status.isCatchingUp ? ["catching up"] : []),
     ...new Set(status.alerts.map(({ kind }) => kind)),
   ];
@@ -32,21 +32,21 @@ function stateOf(status: Status | undefined): string {
 }
 
 function adviceOf({ name, url, status }: Surveyed): string[] {
-  if (status === undefined) return [`${name}: No answer at ${url}. Have it started, or its first port opened.`];
+  if (status === undefined) return [`${name}: No answer at ${url}. Start it, or open its first port.`];
   return status.alerts.map(({ text }) => `${name}: ${text}`);
 }
 
 /** Whether one more may go, for an upgrade say. */
 function marginText({ members, working, needed, mayStop }: Margin): string {
   const end = working < needed ? "" : `: ${mayStop === 0 ? "none" : mayStop} may stop`;
-  return `${working} of ${members} are at work, and blocks need ${needed}${end}.`;
+  return `${working} of ${members} are running, and blocks need ${needed}${end}.`;
 }
 
 /** `conun network status`: how all members are. Its exit code is not 0 if one has an alert, or does not answer. */
 export async function statusCommand(context: Context, options: MemberOption): Promise<number> {
   const members = await surveyOf(context, options);
   const list = table(members, {
-    member: ({ name }) => name,
+    validator: ({ name }) => name,
     country: ({ country }) => country,
     block: ({ status }) => status?.block ?? "-",
     peers: ({ status }) => status?.peers ?? "-",

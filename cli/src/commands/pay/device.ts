@@ -44,8 +44,8 @@ export class Device implements AsyncDisposable {
   async hub(named: string | undefined): Promise<string> {
     const hub = named ?? (await networkOf(this.#context)).pay?.hub;
     if (hub !== undefined) return hub;
-    throw cliError("USAGE", "This network names no hub.", {
-      hint: "Name one with --hub URL; `conun pay hub` runs one.",
+    throw cliError("USAGE", "This network has no default payment hub.", {
+      hint: "Give one with --hub URL; `conun pay hub` runs one.",
     });
   }
 
@@ -77,7 +77,7 @@ export class Device implements AsyncDisposable {
       return true;
     } catch (error) {
       if (!isAway(error)) throw error;
-      this.#context.out.note(`${describeError(error).message} What follows is what this machine knows.`);
+      this.#context.out.note(`${describeError(error).message} Showing local data only.`);
       return false;
     }
   }

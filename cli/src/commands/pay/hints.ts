@@ -4,10 +4,10 @@ import type { Context } from "../../globals.ts";
 
 /** The SDK's hints speak of functions; here they name commands. */
 const HINTS: Readonly<Record<string, (hint: string) => string>> = {
-  BALANCE_TOO_LOW: (hint) => `${hint} \`conun pay get\` tells where CON can be had.`,
-  PAY_FUNDS_SHORT: () => "Top it up with `conun pay deposit AMOUNT`; `conun pay get` tells where CON can be had.",
-  PAY_TOO_MANY_OPEN: () => "With a connection `conun pay balance` learns what became of them.",
-  PAY_STORE_UNUSABLE: (hint) => `${hint} --purse or --till names another file.`,
+  BALANCE_TOO_LOW: (hint) => `${hint} \`conun pay get\` shows where to get CON.`,
+  PAY_FUNDS_SHORT: () => "Top it up with `conun pay deposit AMOUNT`; `conun pay get` shows where to get CON.",
+  PAY_TOO_MANY_OPEN: () => "Run `conun pay balance` with a connection to update their status.",
+  PAY_STORE_UNUSABLE: (hint) => `${hint} Choose another file with --purse or --till.`,
 };
 
 /** Actions whose errors say which command of `conun pay` helps. */

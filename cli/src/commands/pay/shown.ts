@@ -15,7 +15,7 @@ export const amountText = (amount: bigint, token: PayToken): string =>
 /** An amount above zero, as it was typed. */
 export function amountOf(text: string, token: PayToken): bigint {
   const amount = parseAmount(text, { ...token, symbol: symbolOf(token) });
-  if (amount === 0n) throw cliError("USAGE", "The amount is zero.", { hint: 'Name one above it, like "1.5".' });
+  if (amount === 0n) throw cliError("USAGE", "The amount is zero.", { hint: 'Give a positive amount, such as "1.5".' });
   return amount;
 }
 

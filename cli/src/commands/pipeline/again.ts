@@ -33,7 +33,7 @@ export class AgainQuestions {
 
   async #ask({ step, job, tasks, paid }: GoneOutputs): Promise<void> {
     const which = `the outputs of ${tasks} of its ${count(Number(job.spec.taskCount), "task")}`;
-    const what = `step ${step + 1}, ${this.#names[step]}: ${which} are needed, and gone from storage`;
+    const what = `step ${step + 1}, ${this.#names[step]}: ${which} are needed but no longer in storage`;
     this.#context.out.note(`${what}; running these again costs about ${roughCon(paid)}`);
     const question = `Run ${count(tasks, "task")} again, within the budget of ${conText(this.#budget)}?`;
     await confirmSpending(this.#context, question);

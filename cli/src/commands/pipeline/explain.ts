@@ -32,7 +32,7 @@ export async function explainCommand(context: Context, path: string): Promise<vo
   for (const [place, [job, ...again]] of (await conun.pipelineJobs(steps, { key, signal })).entries()) {
     const step = { step: place + 1, program: names[place], from: (steps[place]?.from ?? []).map((one) => one + 1) };
     if (job === undefined) {
-      waiting.push(`step ${step.step}, ${step.program}, has not begun`);
+      waiting.push(`step ${step.step}, ${step.program}, has not started`);
       continue;
     }
     const now = Math.floor(Date.now() / 1000);
@@ -44,7 +44,7 @@ export async function explainCommand(context: Context, path: string): Promise<vo
   }
   const [failure] = found.filter(({ failed }) => failed.length > 0);
   const why =
-    failure && `why a task failed: ${COMMAND} job explain ${failure.jobId} ${failure.failed[0]?.task} --replay`;
+    failure && `to see why a task failed: ${COMMAND} job explain ${failure.jobId} ${failure.failed[0]?.task} --replay`;
   const lines = [found.length === 0 ? undefined : table(found, COLUMNS), ...waiting, why];
   const value = { ok: true, steps: found, waiting: waiting.length };
   out.result(value, lines.filter((line) => line !== undefined).join("\n"));

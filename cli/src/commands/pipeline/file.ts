@@ -25,7 +25,7 @@ const stepSchema = z.strictObject({
   /** What other steps call it, and a folder of results; its program where there is none. */
   name: z
     .string()
-    .regex(/^[^/\\<>:"|?*]*[^/\\<>:"|?*. ]$/, "must be one that a folder can have")
+    .regex(/^[^/\\<>:"|?*]*[^/\\<>:"|?*. ]$/, "must be a valid folder name")
     .optional(),
   /** A .wasm file, a script, or an http(s) address. */
   program: z.string(),
@@ -35,7 +35,7 @@ const stepSchema = z.strictObject({
   files: z.string().optional(),
   lang: z.enum(LANGUAGES).optional(),
   /** Outputs of other steps that one task reads, one behind another, or `all` of them. Default: 1. */
-  group: z.union([whole, z.literal("all")], 'must be a whole number from 1 on, or "all"').optional(),
+  group: z.union([whole, z.literal("all")], 'must be a positive whole number, or "all"').optional(),
   /** As the options of `conun job map`. */
   resolver: z.enum(["votes", "proofs"]).optional(),
   replicas: whole.max(15).optional(),
@@ -61,7 +61,7 @@ const fileSchema = z.strictObject({
   header_line: whole.optional(),
   all_rows: z.boolean().optional(),
   encoding: z.string().optional(),
-  step: z.array(stepSchema).min(1, "must be there: a pipeline has at least one [[step]]"),
+  step: z.array(stepSchema).min(1, "is required: a pipeline needs at least one [[step]]"),
 });
 
 /** A key as messages name it: who reads them counts steps from 1. */
@@ -88,7 +88,7 @@ export interface Pipeline {
  */
 export async function readPipeline(context: Context, path: string): Promise<Pipeline> {
   const fail = (message: string, cause?: unknown): Error =>
-    cliError("CONFIG_INVALID", message, { cause, hint: "Correct it; docs/guides/pipelines.md has an example." });
+    cliError("CONFIG_INVALID", message, { cause, hint: "Fix the file; docs/guides/pipelines.md has an example." });
   const parsed = fileSchema.safeParse(readToml(path, { mustExist: true, fail }));
   if (!parsed.success) throw fail(`In ${path}: ${problemsOf(parsed.error, keyName).join("; ")}.`);
   const { budget, out, key = "", step: steps, rows, header_line, all_rows, encoding, ...places } = parsed.data;

@@ -6,7 +6,7 @@ import { showPreparing } from "../job/preparing.ts";
 import { describeRepost } from "../job/reposts.ts";
 import { describeEmptiness } from "../job/warnings.ts";
 
-const STAYING = "the pipeline goes on then. You need not stay: the same command takes it up";
+const STAYING = "the pipeline then continues. You do not need to wait: the same command resumes it";
 
 /** Says of each step of a pipeline what it waits for. */
 export class StepNotes implements Disposable {

@@ -42,8 +42,8 @@ export async function runCommand(
     const named = given.budget ?? pipeline.budget;
     const budget = named ?? DEFAULT_BUDGET;
     if (named === undefined) {
-      const rest = "each step takes what it needs, and what it does not spend comes back";
-      out.note(`budget: at most ${conText(budget)} for all steps (--budget says otherwise); ${rest}`);
+      const rest = "each step spends what it needs, and the rest is refunded";
+      out.note(`budget: at most ${conText(budget)} for all steps (override with --budget); ${rest}`);
     }
     for (const note of inputs.notes) out.note(note);
     const target = given.out ?? pipeline.out;
@@ -69,7 +69,7 @@ export async function runCommand(
     );
     let [all, missed] = [0n, 0];
     for (const [step, { job, spent, leftOut }] of [...stages].sort(([a], [b]) => a - b)) {
-      const without = leftOut === 0 ? "" : `; without ${count(leftOut, "output")} of steps above, where tasks failed`;
+      const without = leftOut === 0 ? "" : `; missing ${count(leftOut, "output")} of earlier steps, whose tasks failed`;
       out.note(`step ${step + 1}: job ${job.id}, ${roughCon(spent)}${without}`);
       all += spent;
       missed += leftOut;
@@ -78,8 +78,8 @@ export async function runCommand(
     await writeEnds(context, conun, pipeline, stages, { out: target, isWhole: missed === 0, spent: all });
     if (stopped !== undefined) throw stopped;
     if (missed > 0) {
-      const hint = `Which ones, and why: ${COMMAND} pipeline explain ${argumentText(path)}`;
-      throw cliError("TASKS_FAILED", `The results are without ${count(missed, "output")}, where tasks failed.`, {
+      const hint = `For details: ${COMMAND} pipeline explain ${argumentText(path)}`;
+      throw cliError("TASKS_FAILED", `The results are missing ${count(missed, "output")} because tasks failed.`, {
         hint,
       });
     }
@@ -208,7 +208,7 @@ async function writeEnds(
 const detached = (path: string): Error =>
   new ConunError({
     code: "DETACHED",
-    message: "Stopped here; a job that was posted goes on.",
-    hint: `Go on with the same command: ${COMMAND} pipeline run ${argumentText(path)}`,
+    message: "The pipeline was interrupted; jobs already posted keep running.",
+    hint: `Resume with the same command: ${COMMAND} pipeline run ${argumentText(path)}`,
     exitCode: exitCode.detached,
   });

@@ -23,8 +23,8 @@ export function sourcesOf(steps: readonly NamedStep[], fail: (message: string) =
     return [from].flat().map((name) => {
       const [found, ...others] = above.flatMap((one, at) => (one === name ? [at] : []));
       if (found !== undefined && others.length === 0) return found;
-      const known = above.length === 0 ? "There is none above it" : `Above it are ${above.join(", ")}`;
-      const why = found === undefined ? `${known}.` : `Several above it are called so: give them a name.`;
+      const known = above.length === 0 ? "There is no earlier step" : `The earlier steps are ${above.join(", ")}`;
+      const why = found === undefined ? `${known}.` : "Several earlier steps have that name: give them unique names.";
       throw fail(`Step ${place + 1} reads outputs from "${name}". ${why}`);
     });
   });

@@ -30,7 +30,7 @@ export class StepWindows {
     const at = isAsked ? await this.#endOf(job).catch(() => undefined) : undefined;
     if (at === undefined || this.#ends.get(job.id) !== end) return;
     end.at = at;
-    this.#note(`step ${step + 1}: all results are in, and final by ${clockText(at)}; the pipeline goes on then`);
+    this.#note(`step ${step + 1}: all results are in, and final by ${clockText(at)}; the pipeline then continues`);
   }
 
   /** A job is over, whether or not its last progress was seen. */

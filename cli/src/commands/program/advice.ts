@@ -2,12 +2,12 @@ import { type Missing, missingIn, SCIENCE } from "@conun/sdk/scripts";
 
 /** What to do where a program wants something that is not there. */
 const ADVICE: Readonly<Record<Missing, string>> = {
-  network: "Programs have no network: give them what they need as input, or in --files.",
-  threads: "Programs have one thread, and start no others: cut the work into tasks.",
-  writable: "Write files to /out: they come back with the result.",
-  file: "Put files that it reads into a folder, and give that with --files: the program finds them below /data. The folder's own name is not kept: for prices/a.csv, give a folder that holds prices.",
+  network: "Programs have no network access: pass the data they need as input, or with --files.",
+  threads: "Programs are single-threaded and cannot start processes: split the work into tasks.",
+  writable: "Write files to /out: they are returned with the result.",
+  file: "Put the files that the program reads into a folder and pass it with --files; they appear under /data. The folder's own name is dropped: for prices/a.csv, pass the folder that contains prices.",
   module:
-    "Not all modules are there (docs/guides/programs.md). Your own go with a script if they lie beside it. Put packages without compiled parts into --files, and add /data to the path in Python or Ruby.",
+    "Not all modules are available (docs/guides/programs.md). Your own modules are included if they are next to the script. Put packages without compiled code into --files, and add /data to the module path in Python or Ruby.",
 };
 
 /** Packages for Python with compiled parts that no engine has, by the names that they are imported by. */
@@ -24,9 +24,9 @@ const ON_PILLOW =
 function adviceOnModule(words: string): string {
   const [, name = ""] = /No module named '(\w+)/.exec(words) ?? [];
   if (SCIENCE.packages.includes(name))
-    return `Write \`import ${name}\` in the script, outside of any \`try\`: that chooses the Python which has it.`;
+    return `Write \`import ${name}\` in the script, outside any \`try\` block: that selects the Python build that includes it.`;
   if (!COMPILED.has(name)) return ADVICE.module;
-  return `${name} does not run here, and --files cannot bring it: it needs code that is compiled for a processor. numpy, pandas, scipy and scikit-learn do run: docs/guides/python-packages.md.`;
+  return `${name} is not supported, even with --files, because it needs native code. numpy, pandas, scipy and scikit-learn are supported: see docs/guides/python-packages.md.`;
 }
 
 /** What to do about a program that failed, by what it wrote to standard error; undefined if that is not known. */

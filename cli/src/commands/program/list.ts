@@ -27,12 +27,12 @@ export async function listCommand({ out }: Context): Promise<void> {
     pairs([
       [name, about],
       ["  licence", licence],
-      ["  costs", `about ${aboutCon(cost.price)} for ${cost.of}, at the usual prices`],
+      ["  costs", `about ${aboutCon(cost.price)} for ${cost.of}, at typical prices`],
       [
         "  here",
         built
           ? "built"
-          : `built when it is first used: ${Math.ceil(sourceBytes / 1e6)} MB to fetch, ${buildMinutes} min of one core`,
+          : `built on first use: ${Math.ceil(sourceBytes / 1e6)} MB to download, ${buildMinutes} min on one core`,
       ],
       ["  try", example],
     ]),

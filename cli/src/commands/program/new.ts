@@ -15,7 +15,7 @@ export async function newCommand(
 ): Promise<void> {
   const there = await readdir(folder).catch(() => []);
   if (there.length > 0) {
-    throw cliError("OUTPUT_EXISTS", `${folder} holds files already.`, { hint: "Name a folder that is new or empty." });
+    throw cliError("OUTPUT_EXISTS", `${folder} is not empty.`, { hint: "Choose a new or empty folder." });
   }
   const template: Template = TEMPLATES[lang];
   const at = (name: string): string => argumentText(join(folder, name));
@@ -24,7 +24,7 @@ export async function newCommand(
     `${COMMAND} program check ${at(template.program)} --input ${at("inputs/1.txt")} --expect ${at("expected.txt")}`,
     `${COMMAND} job map ${at(template.program)} ${at("inputs")}`,
   ];
-  const what = "Prints the mean of the numbers that it reads. Where this folder was made, run:";
+  const what = "Prints the mean of the numbers that it reads. From the folder in which you created this one, run:";
   const readme = `# Mean\n\n${what}\n\n\`\`\`sh\n${steps.join("\n")}\n\`\`\`\n`;
   const files = Object.entries({ ...template.files, ...SAMPLES, "README.md": readme });
   for (const [name, text] of files) {
@@ -33,6 +33,6 @@ export async function newCommand(
   }
   context.out.result(
     { ok: true, folder, files: files.map(([name]) => name), steps },
-    [`made ${folder}; go on with:`, ...steps.map((step) => `  ${step}`)].join("\n"),
+    [`created ${folder}; next steps:`, ...steps.map((step) => `  ${step}`)].join("\n"),
   );
 }

@@ -15,7 +15,7 @@ export async function packCommand(
   const { problems } = validate(bytes);
   const [first] = problems;
   if (first !== undefined) {
-    throw cliError("PROGRAM_REFUSED", `${place} does not run: ${first.what}.`, {
+    throw cliError("PROGRAM_REFUSED", `${place} cannot run on CONUN: ${first.what}.`, {
       hint: first.hint,
       details: { problems },
     });

@@ -18,8 +18,8 @@ export async function snapshotCommand(context: Context, place: string, { out, ..
   if (language !== undefined) {
     if (language !== "ruby" && (options.prepare ?? options.start) === undefined)
       return packCommand(context, place, { ...options, out });
-    const hint = "Scripts in Python and JavaScript begin with their imports done, without being asked.";
-    throw cliError("USAGE", `${place} has no functions that could be named as its preparation.`, { hint });
+    const hint = "Python and JavaScript scripts are snapshotted automatically after their imports.";
+    throw cliError("USAGE", `${place} has no functions to use for initialization.`, { hint });
   }
   using shown = following(context);
   const { program, steps, printed } = await buildSnapshot(place, { ...options, ...shown }).catch((cause: unknown) => {
@@ -28,7 +28,8 @@ export async function snapshotCommand(context: Context, place: string, { out, ..
     if (hasRun && cause.log.length > 0) context.out.note(quoted(cause.log));
     throw cliError(hasRun ? "PROGRAM_FAILED" : "PROGRAM_REFUSED", cause.message, { cause, hint: cause.hint });
   });
-  if (printed.length > 0) context.out.note(`the preparation has printed what no task will:\n${quoted(printed)}`);
+  if (printed.length > 0)
+    context.out.note(`initialization printed output that tasks will not repeat:\n${quoted(printed)}`);
   await writeNamed(out, program);
   context.out.result(
     { ok: true, out, size: program.length, preparationSteps: steps },

@@ -60,10 +60,10 @@ export async function readProgram(
     files,
     language: lang,
     snapshot,
-    onFetch: ({ name, version }) => out.note(`fetching ${name} (${version}), once for this machine`),
+    onFetch: ({ name, version }) => out.note(`downloading ${name} (${version}), once for this machine`),
     onModules: (paths) => {
       const more = paths.length > NAMED_MODULES ? ` and ${paths.length - NAMED_MODULES} more` : "";
-      out.note(`${place} takes along what it imports: ${paths.slice(0, NAMED_MODULES).join(", ")}${more}`);
+      out.note(`${place} is packed with its imports: ${paths.slice(0, NAMED_MODULES).join(", ")}${more}`);
     },
   };
   try {
@@ -81,8 +81,8 @@ export async function readProgram(
       () => false,
     );
     const hint = isThere
-      ? "Make the file readable. A folder needs sources in C or C++, or a recipe."
-      : "Name an existing .wasm file, script or source, or one of `conun program list`; or give --lang with a script's text.";
+      ? "Make the file readable. A folder needs C or C++ sources, or a recipe."
+      : "Give an existing .wasm file, script or source file, or a name from `conun program list`; or give a script's text with --lang.";
     throw cliError("USAGE", `The program ${place} cannot be read.`, { cause: error, hint });
   }
 }
@@ -95,13 +95,12 @@ export async function programAt(
 ): Promise<NamedProgram | string> {
   if (!/^https?:/.test(place)) {
     const language = options.lang ?? languageOf(place);
-    const what =
-      language === undefined ? "getting the program and its files ready" : "packing the script with its engine";
+    const what = language === undefined ? "preparing the program and its files" : "packing the script with its engine";
     const hasLargeEngine = language === "python" || language === "ruby";
     return doing(context.out, what, hasLargeEngine, () => readProgram(context, place, options));
   }
   if (options.files === undefined && options.lang === undefined) return place;
-  throw cliError("USAGE", "Files and scripts are packed with programs that lie here, not at an address.", {
+  throw cliError("USAGE", "Files and scripts can be packed only with a local program, not with a URL.", {
     hint: "Download the program first.",
   });
 }

@@ -29,6 +29,8 @@ export async function runTrial({ signal, out }: Context, pool: Pool, trial: Tria
   if (trial.steps !== undefined) return run(trial.steps);
   const short = await run(SHORT.steps);
   if (trapOf(short) !== "outOfSteps") return short;
-  out.note("it takes more than 10^10 steps, and is run to its end: that may be minutes. Ctrl-C stops it");
+  out.note(
+    "the program takes more than 10^10 steps and runs to completion, which may take minutes; press Ctrl-C to stop",
+  );
   return run(Number(PROVABLE_STEPS));
 }

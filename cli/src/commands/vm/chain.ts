@@ -36,7 +36,7 @@ async function namedNetwork(context: Context): Promise<NetworkDefinition | undef
 }
 
 async function onOwnChain<T>({ out, signal }: Context, use: (client: Client) => Promise<T>): Promise<T> {
-  out.note("no local network runs: a chain is started for this step alone");
+  out.note("no local network is running; starting a temporary chain for this step");
   await using started = new AsyncDisposableStack();
   const chain = await startChain({ signal });
   started.defer(() => chain.stop());

@@ -2,7 +2,7 @@ import type { Origin, TracedStep } from "@conun/vm";
 import type { Columns } from "../../output/output.ts";
 
 /** What a `*` behind an offset means. */
-export const ADDED = "* added in front of or behind that instruction: meter, call depth, canonical NaNs";
+export const ADDED = "* inserted before or after that instruction: metering, call depth, canonical NaNs";
 
 /** Place in the program's file; none for code that is not of the program. */
 export function offsetText(origin: Origin | undefined): string {

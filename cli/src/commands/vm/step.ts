@@ -83,7 +83,7 @@ function placeText(origin: Origin | undefined): string {
   if (origin === undefined) return "beyond the code";
   const offset = offsetText(origin);
   const where = offset === "" ? "" : ` at ${offset.replace(" *", "")}`;
-  return `${origin.function ?? "a function without a name"}${where}${offset.endsWith("*") ? ` (${ADDED.slice(2)})` : ""}`;
+  return `${origin.function ?? "an unnamed function"}${where}${offset.endsWith("*") ? ` (${ADDED.slice(2)})` : ""}`;
 }
 
 export function proofText({ bytes, tape: { leaves } }: ProvenStep): string {

@@ -82,9 +82,9 @@ function pinned(path: string, bytes: Uint8Array): ReturnType<typeof pinWithOrigi
     return pinWithOrigins(bytes);
   } catch (cause) {
     if (!(cause instanceof ProgramRefused)) throw cause;
-    throw cliError("PROGRAM_REFUSED", `${path} does not run.`, {
+    throw cliError("PROGRAM_REFUSED", `${path} cannot run on CONUN.`, {
       cause,
-      hint: "`conun validate` names each problem and how to build the program without it.",
+      hint: "`conun validate` lists each problem and how to fix it.",
       details: { problems: cause.report.problems },
     });
   }

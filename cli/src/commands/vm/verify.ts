@@ -30,15 +30,15 @@ export async function vmVerifyCommand(
     { ok: agrees, ...stepFields(proven), tape: bytes, tapeBytes: bytes.length, ...answer, agrees },
     pairs([
       ...stepLines(proven, given === undefined ? proofText(proven) : `${bytes.length} bytes of ${file}`),
-      ["judged by", `${answer.machine} on chain ${answer.chainId}`],
-      ["state there", `${answer.next}${agrees ? ", the same" : ", which DIFFERS"}`],
+      ["verified by", `${answer.machine} on chain ${answer.chainId}`],
+      ["state on chain", `${answer.next}${agrees ? ", the same" : ", which DIFFERS"}`],
       ["gas", gasText(answer)],
     ]),
   );
   if (agrees) return;
   throw cliError(
     "STEP_DIFFERS",
-    `The contract comes to ${answer.next} after step ${options.step}, the interpreter to ${toHex(proven.after)}.`,
+    `The contract reaches ${answer.next} after step ${options.step}, but the interpreter reaches ${toHex(proven.after)}.`,
   );
 }
 
@@ -48,7 +48,7 @@ export async function vmVerifyCommand(
  * @throws CliError USAGE if the file cannot be read.
  */
 async function readProof(path: string): Promise<Uint8Array> {
-  const hint = "Name a file that `conun vm prove --out` wrote, or one with hexadecimal text after 0x.";
+  const hint = "Give a file written by `conun vm prove --out`, or one with 0x-prefixed hexadecimal text.";
   const bytes = await readNamed("step proof", path, hint);
   if (bytes.toString("latin1", 0, 2) !== "0x") return new Uint8Array(bytes);
   const text = bytes.toString("latin1").trim();

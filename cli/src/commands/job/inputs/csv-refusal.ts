@@ -9,31 +9,31 @@ export function refuseTable(name: string, error: unknown): never {
 
 function refusalOf(name: string, problem: TableProblem): Error {
   if (problem.kind === "empty") {
-    return cliError("INPUTS_EMPTY", `${name} has no row${problem.hasNames ? " below the names of its columns" : ""}.`);
+    return cliError("INPUTS_EMPTY", `${name} has no rows${problem.hasNames ? " below its header" : ""}.`);
   }
   const { line } = problem;
   switch (problem.kind) {
     case "noNames":
-      return cliError("USAGE", `${name} has no names of columns in line ${line}.`, {
-        hint: "Lines are counted from 1, empty ones too.",
+      return cliError("USAGE", `${name} has no header in line ${line}.`, {
+        hint: "Lines are counted from 1, including empty ones.",
       });
     case "numbers":
-      return cliError("USAGE", `${name}, line ${line}: it holds numbers, and not the names of the columns.`, {
-        hint: `Put a row with names above the first one; if these are the names, give --header-line ${line}.`,
+      return cliError("USAGE", `${name}, line ${line}: expected column names, but found numbers.`, {
+        hint: `Add a header row; if these are the column names, give --header-line ${line}.`,
       });
     case "quotes":
       return cliError("USAGE", `${name}, line ${line}: ${problem.cause}.`, {
         hint: problem.inNames
-          ? "Mend the quotes in the names of the columns."
-          : "Quotes come in pairs, and double inside of cells.",
+          ? "Fix the quotes in the header."
+          : "Quotes must come in pairs, and be doubled inside cells.",
       });
     case "wide": {
       const { cells, namesLine, columns, doubt } = problem;
       const named = `line ${namesLine} names ${count(columns, "column")}`;
       const hint =
         doubt === undefined
-          ? "One row names all columns; --header-line says which. A cell with a separator in it needs quotes."
-          : `The names seem to be in line ${doubt}: give --header-line ${doubt}.`;
+          ? "The header must name all columns; select it with --header-line. Quote cells that contain the separator."
+          : `The header seems to be in line ${doubt}: give --header-line ${doubt}.`;
       return cliError("USAGE", `${name}, line ${line}: it has ${cells} cells, and ${named}.`, { hint });
     }
   }

@@ -59,7 +59,7 @@ export async function readTable(text: Text, options: TableOptions): Promise<Read
 /** What is said of rows that tasks read as cells, where nobody has asked for that. */
 export function cellsNote(columns: readonly string[]): string {
   const order = `each task reads the cells of a row without their names, in this order: ${excerpt(columns.join(", "))}`;
-  return `${order} (--rows objects or header gives the names, too)`;
+  return `${order} (--rows objects or --rows header includes the names)`;
 }
 
 function writerOf(form: RowForm, columns: readonly string[], where: string): (cells: readonly string[]) => string {
@@ -67,14 +67,14 @@ function writerOf(form: RowForm, columns: readonly string[], where: string): (ce
   const twice = columns.find((name, at) => columns.indexOf(name) !== at);
   if (twice !== undefined) {
     const which = twice === "" ? "have no name" : `are called "${excerpt(twice)}"`;
-    throw cliError("USAGE", `${where}: two columns ${which}.`, { hint: "Give each column a name of its own." });
+    throw cliError("USAGE", `${where}: two columns ${which}.`, { hint: "Give each column a unique name." });
   }
   if (form === "header") return (cells) => `${Papa.unparse([columns, cells], { newline: "\n" })}\n`;
   return (cells) => JSON.stringify(Object.fromEntries(columns.map((name, column) => [name, cells[column]])));
 }
 
 function guessNote({ name }: Text, { names }: TableHead): string {
-  return `${name}: the names of the columns seem to be in line ${names.line}, below a title (--header-line says otherwise)`;
+  return `${name}: the header seems to be in line ${names.line}, below a title (override with --header-line)`;
 }
 
 function summaryNotes({ units, totals, doubtful, footnote }: SummaryLines): readonly string[] {
@@ -85,10 +85,14 @@ function summaryNotes({ units, totals, doubtful, footnote }: SummaryLines): read
   const left = Object.entries({ units, totals }).filter(([, lines]) => lines.length > 0);
   const which = left.map(([what, lines]) => `${what} in ${linesText(lines)}`).join(", ");
   return [
-    ...(left.length === 0 ? [] : [`left out: ${which} (--all-rows makes tasks of them)`]),
+    ...(left.length === 0 ? [] : [`skipped: ${which} (--all-rows includes them as tasks)`]),
     ...(doubtful.length === 0
       ? []
-      : [`warning: ${linesText(doubtful)}: called a total, but no sum of the rows above, so it is a task`]),
-    ...(footnote === undefined ? [] : [`warning: line ${footnote} has one cell only, like a note, and is a task`]),
+      : [
+          `warning: ${linesText(doubtful)}: labelled as a total but not the sum of the rows above, so it is treated as a task`,
+        ]),
+    ...(footnote === undefined
+      ? []
+      : [`warning: line ${footnote} has only one cell and may be a note, but is treated as a task`]),
   ];
 }

@@ -12,7 +12,7 @@ const iconv = async () => (await import("iconv-lite")).default;
 /** Throws CliError USAGE if there is no such encoding. */
 export async function requireEncoding(name: string): Promise<void> {
   if ((await iconv()).encodingExists(name) && !/^(base64|hex)$/i.test(name)) return;
-  throw cliError("USAGE", `--encoding: "${name}" is no encoding that is known here.`, {
+  throw cliError("USAGE", `--encoding: "${name}" is not a known encoding.`, {
     hint: "Korean Windows saves cp949, Western Windows cp1252, Japanese shift_jis, Chinese gbk or big5; or utf-16.",
   });
 }
@@ -36,7 +36,7 @@ export async function decoderFor(start: Buffer, named: string | undefined): Prom
 export async function encodingAdvice(line: Buffer): Promise<string> {
   const text = (await iconv()).decode(line, "cp949");
   if (/[가-힣]{2}/.test(text) && !text.includes("\uFFFD")) {
-    return "It seems to be Korean as Excel and Windows save it: give --encoding cp949.";
+    return "It looks like Korean text saved by Excel or Windows: give --encoding cp949.";
   }
-  return "Name its encoding, as in --encoding cp1252, cp949 or utf-16, or save it as UTF-8; data that is no text goes into files of its own (--inputs).";
+  return "Give its encoding, such as --encoding cp1252, cp949 or utf-16, or save it as UTF-8. For binary data, use one file per task (--inputs).";
 }

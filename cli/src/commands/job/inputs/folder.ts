@@ -41,7 +41,7 @@ export async function listFiles(folder: string, out?: string): Promise<string[]>
   await walk("").catch((cause: unknown) => {
     throw unreadable("folder", folder, cause);
   });
-  if (files.length === 0) throw cliError("INPUTS_EMPTY", `The folder ${folder} holds no file.`);
+  if (files.length === 0) throw cliError("INPUTS_EMPTY", `The folder ${folder} contains no files.`);
   return files;
 }
 
@@ -57,8 +57,8 @@ export async function listOwnFiles(folder: string): Promise<string[]> {
   });
   const files = entries.filter((entry) => entry.isFile()).map(({ name }) => name);
   if (files.length > 0) return files.sort();
-  throw cliError("INPUTS_EMPTY", `The folder ${folder} itself holds no file.`, {
-    hint: "Name the folder behind the program, without --inputs, to have the files of its subfolders too.",
+  throw cliError("INPUTS_EMPTY", `The folder ${folder} has no files at its top level.`, {
+    hint: "To include subfolders, give the folder after the program, without --inputs.",
   });
 }
 

@@ -13,7 +13,7 @@ export interface JsonValue {
 /** Strings, and the signs that give JSON its form. */
 const TOKEN = /"[^"\\]*(?:\\.[^"\\]*)*"|[[\]{},]/g;
 const FORMS =
-  'Write one value a line, or one array of them: [{"args": ["1"]}, {"args": ["2"]}]. For plain text give --lines.';
+  'Write one value per line, or one array of values: [{"args": ["1"]}, {"args": ["2"]}]. For plain text, use --lines.';
 
 /** The values of a file that has one a line, or one array of them. Throws CliError USAGE naming the line. */
 export async function* jsonValues(text: Text): AsyncGenerator<JsonValue> {
@@ -61,7 +61,8 @@ async function* elementsOf(text: Text): AsyncGenerator<readonly [number, string]
   let begin = 0;
   const keep = (part: string, number: number): void => {
     if (part.trim() === "") return;
-    if (closed) throw cliError("USAGE", `${text.name}, line ${number}: more follows the array.`, { hint: FORMS });
+    if (closed)
+      throw cliError("USAGE", `${text.name}, line ${number}: unexpected text after the array.`, { hint: FORMS });
     if (parts.push(part.trim()) === 1) begin = number;
   };
   for await (const [number, line] of filledLines(text)) {
@@ -78,5 +79,5 @@ async function* elementsOf(text: Text): AsyncGenerator<readonly [number, string]
     }
     keep(line.slice(from), number);
   }
-  if (!closed) throw cliError("USAGE", `${text.name} ends before its array does.`, { hint: FORMS });
+  if (!closed) throw cliError("USAGE", `${text.name} ends in the middle of its array.`, { hint: FORMS });
 }

@@ -6,7 +6,7 @@ import { isNameOf, sharedName } from "./arguments.ts";
 import { type JsonValue, jsonValues } from "./json-values.ts";
 import { excerpt, type Reading, type Text } from "./reading.ts";
 
-const SEED = 'must be a whole number from 0 on, or "0x" and up to 64 hexadecimal digits';
+const SEED = 'must be a non-negative whole number, or "0x" and up to 64 hexadecimal digits';
 const ARGUMENT = "must be text or a number; write numbers of more than 15 digits in quotes";
 
 const exact = z.number().refine((value) => !Number.isInteger(value) || Number.isSafeInteger(value), ARGUMENT);
@@ -42,7 +42,7 @@ export async function readJson(text: Text, program: string): Promise<Reading> {
     const reading = isTask(value) ? await readTasks(text, program) : readValues(text);
     return { ...reading, rows: { columns: ["input"], read: rows } };
   }
-  throw cliError("INPUTS_EMPTY", `${text.name} holds no task.`);
+  throw cliError("INPUTS_EMPTY", `${text.name} contains no tasks.`);
 }
 
 /** Parameters have a seed, too: by itself it makes a task only where there is nothing else. */
@@ -88,8 +88,8 @@ async function readTasks(text: Text, program: string): Promise<Omit<Reading, "ro
   const notes = (): readonly string[] => {
     if (completed !== undefined) return [`tasks run like this one: ${excerpt([name, ...completed].join(" "))}`];
     if (shared === undefined || isNameOf(program, shared)) return [];
-    const taken = `all "args" begin with "${excerpt(shared)}", which is taken for the program's name and is no argument`;
-    return [`warning: ${taken}; if it is one, write "${excerpt(name)}" before it`];
+    const taken = `all "args" begin with "${excerpt(shared)}", which is treated as the program's name, not as an argument`;
+    return [`warning: ${taken}; if it is an argument, write "${excerpt(name)}" before it`];
   };
   return { read, notes, variant: () => (completed === undefined ? [] : [name]) };
 }
@@ -99,7 +99,7 @@ function parseTask({ value, where }: JsonValue): z.infer<typeof jsonTask> {
   if (!result.success) {
     const problems = result.error.issues.map(({ path, message }) => `${path.join(".")} ${message}`.trim());
     throw cliError("USAGE", `${where}: ${excerpt(problems.join("; "))}.`, {
-      hint: 'A task is an object like {"stdin": "text", "args": ["--depth", "3"], "seed": 1}, with any of these. With --lines in place of --jsonl, the program reads each line as it stands.',
+      hint: 'A task is an object like {"stdin": "text", "args": ["--depth", "3"], "seed": 1}, with any of these fields. With --lines instead of --jsonl, the program reads each line unchanged.',
     });
   }
   for (const [one, other] of [

@@ -22,8 +22,8 @@ export function unreadable(kind: "file" | "folder", path: string, cause: unknown
   const code = cause instanceof Error && "code" in cause ? cause.code : undefined;
   if (code === "ENOENT") return cliError("INPUTS_UNREADABLE", `There is no ${kind} ${path}.`, { cause });
   const other = {
-    EISDIR: "a folder; name it with --inputs",
-    ENOTDIR: "no folder; name a file with --lines, --csv or --jsonl",
+    EISDIR: "a folder; use --inputs",
+    ENOTDIR: "not a folder; for a file, use --lines, --csv or --jsonl",
   };
   const why = Object.hasOwn(other, String(code))
     ? `It is ${other[code as keyof typeof other]}.`

@@ -59,7 +59,8 @@ export async function* textLines(path: string, { name, encoding, signal }: Lines
   }
   signal?.throwIfAborted(); // it closes what is read, which looks like the end
   if (refused !== undefined) {
-    const hint = encoding === undefined ? await encodingAdvice(refused) : "Name another --encoding, or none for UTF-8.";
+    const hint =
+      encoding === undefined ? await encodingAdvice(refused) : "Give another --encoding, or omit it for UTF-8.";
     throw cliError("USAGE", `${textName(name)}, line ${number} is not text in ${encoding ?? "UTF-8"}.`, { hint });
   }
   if (count === 0) {

@@ -48,14 +48,14 @@ export async function checkCommand(context: Context, path: string, options: Opti
   if (isOnChain) await checkChain(takeover, { rpc: config.rpc, signal });
   const { value, text } = summaryOf(takeover, options.account);
   const verdicts = [
-    "All proofs hold, and the balances add up to the supply.",
+    "All proofs are valid, and the balances add up to the supply.",
     isOnChain
-      ? "The block is this chain's, and the token keeps its balances where the file says."
+      ? "The block belongs to this chain, and the token stores its balances where the file says."
       : "Compare hash, token, decimals and supply with any explorer, or give --rpc.",
     ...(genesis === undefined
       ? []
       : [
-          `The genesis gives out exactly these amounts, by the contract ${genesis.deployment.takeover}.`,
+          `The genesis allocates exactly these amounts, through the contract ${genesis.deployment.takeover}.`,
           coinsText(takeover, genesis.founders.length),
         ]),
   ];

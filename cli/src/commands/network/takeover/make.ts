@@ -23,7 +23,7 @@ async function sourceOf(context: Context, token: Address | undefined) {
   const { config } = context;
   if (token !== undefined && config.deployment === undefined) {
     if (config.rpc.length > 0) return { rpc: config.rpc, token };
-    throw cliError("USAGE", "A token is given, but no endpoint of its chain.", { hint: "Give --rpc besides --token." });
+    throw cliError("USAGE", "--token needs an endpoint of its chain.", { hint: "Add --rpc." });
   }
   const { rpc, deployment } = await networkOf(context);
   if (token === undefined || sameAddress(token, deployment.token)) return { rpc, token: deployment.token, deployment };
@@ -35,17 +35,17 @@ export async function makeCommand(context: Context, options: Options): Promise<v
   const { out, signal, dryRun } = context;
   const { out: path, block, fromBlock, holder: holders } = options;
   // Said before the reading, which may take long.
-  if (existsSync(path)) throw cliError("OUTPUT_EXISTS", `${path} exists.`, { hint: "Name another file." });
+  if (existsSync(path)) throw cliError("OUTPUT_EXISTS", `${path} exists.`, { hint: "Choose another file." });
   if (!existsSync(dirname(path))) throw cliError("USAGE", `There is no folder ${dirname(path)}.`);
   const source = await sourceOf(context, options.token);
   const bar = progressBar(out, PAUSE_MS);
   const onProgress: MakeOptions["onProgress"] = (what, done, of) =>
-    bar.tell(done / Math.max(1, of), `${done} of ${of} ${what} are read`);
+    bar.tell(done / Math.max(1, of), `read ${done} of ${of} ${what}`);
   const making = makeTakeover({ ...source, block, fromBlock, holders, onProgress, signal });
   const { file, takeover } = await making.finally(() => bar.end());
   if (!dryRun) await writeNamed(path, formatTakeover(file));
   const { value, text } = summaryOf(takeover);
-  const next = `Publish ${path}, and found the network: ${COMMAND} network new NAME --takeover ${path}`;
-  const end = `The old token goes on existing.\n${dryRun ? "nothing was written (--dry-run)" : next}`;
+  const next = `Publish ${path}, and create the network: ${COMMAND} network new NAME --takeover ${path}`;
+  const end = `The old token continues to exist.\n${dryRun ? "nothing was written (--dry-run)" : next}`;
   out.result({ ok: true, ...(dryRun ? { dryRun } : { file: path }), ...value }, `${text}\n\n${end}`);
 }

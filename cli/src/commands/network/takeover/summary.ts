@@ -24,7 +24,7 @@ function sumsText({ free, locked }: ReturnType<typeof sumsOf>): string {
 function potText({ potted }: Takeover): string {
   if (potted.length === 0) return "";
   const lines = table(potted.slice(0, SHOWN), {
-    "to the members' pot": ({ amount }) => conText(amount),
+    "to the validators' shared funds": ({ amount }) => conText(amount),
     of: ({ address }) => address,
     what: ({ what }) => what,
   });
@@ -45,7 +45,7 @@ export function summaryOf(takeover: Takeover, asked: readonly Address[] = []) {
     ["token", `${token}, ${decimals} decimals`],
     ["supply", conText(supply)],
     [count(owners.accounts, "account"), sumsText(owners)],
-    ["members' pot", sumsText(pot)],
+    ["shared funds", sumsText(pot)],
   ]);
   const each = accounts.map((one) => `\n${one.account} gets ${sumsText(one)}`).join("");
   const value = { chainId, block, token, decimals, supply, owners, pot, potted, accounts };
@@ -55,6 +55,6 @@ export function summaryOf(takeover: Takeover, asked: readonly Address[] = []) {
 /** Where the founders' gas comes from. Throws `FOUNDING_INVALID` if from nowhere. */
 export function coinsText(takeover: Takeover, founders: number): string {
   const { to } = payerOfCoins(takeover, founders);
-  const from = to === "members" ? "the members' pot" : `the balance of the largest holder, ${to}`;
+  const from = to === "members" ? "the validators' shared funds" : `the balance of the largest holder, ${to}`;
   return `For gas, ${conText(FOUNDERS_COINS)} for each of ${count(founders, "founder")} comes out of ${from}.`;
 }

@@ -39,23 +39,23 @@ export async function membersCommand(context: Context, options: MemberOption): P
   const mayFail = members.length - quorumOf(members.length);
   const sections = [
     table(members, {
-      member: ({ name }) => lineOf(name),
+      validator: ({ name }) => lineOf(name),
       country: ({ country }) => lineOf(country),
       address: ({ url }) => lineOf(url),
       account: ({ account }) => account,
     }),
-    `${count(members.length, "member")}, of which ${mayFail || "none"} may fail. Together they have ${roughCon(common, "down")}.`,
-    ...members.filter(({ isLeaving }) => isLeaving).map(({ name }) => `${lineOf(name)} is to leave, but ${waiting}.`),
+    `${count(members.length, "validator")}, of which ${mayFail || "none"} may fail. Their shared funds are ${roughCon(common, "down")}.`,
+    ...members
+      .filter(({ isLeaving }) => isLeaving)
+      .map(({ name }) => `${lineOf(name)} is due to leave, but ${waiting}.`),
     ...invitations.map(({ account, replaces, until }) => {
-      const seat = replaces === NOBODY ? "" : ` to the seat of ${nameOf(voter, replaces)}`;
+      const seat = replaces === NOBODY ? "" : ` to replace ${nameOf(voter, replaces)}`;
       return `${account} is invited${seat} until ${timeText(until)}.`;
     }),
     ...motions.map((one) => {
       const voters = one.voters.map((account) => nameOf(voter, account)).join(", ");
       const needed =
-        one.missing === 0
-          ? "any vote passes it, also one that is repeated"
-          : `it needs ${count(one.missing, "more vote")}`;
+        one.missing === 0 ? "any vote passes it, even a repeated one" : `it needs ${count(one.missing, "more vote")}`;
       return `Motion to ${one.does}\n  for it: ${voters}; ${needed}\n  ${agreeLine(one)}`;
     }),
     ...(motions.length === 0 ? ["No motion is open."] : []),
@@ -75,13 +75,13 @@ export async function withdrawCommand(context: Context, id: string | undefined, 
   const { open } = await agendaOf(voter);
   const own = (id === undefined ? open : [openNamed(open, id)]).filter(({ voters }) => voters.includes(voter.account));
   const [only] = own;
-  if (only === undefined) throw cliError("USAGE", "This member has no such vote to take back.", { hint: LIST_HINT });
+  if (only === undefined) throw cliError("USAGE", "This validator has no such vote to withdraw.", { hint: LIST_HINT });
   if (own.length > 1) {
     const listed = await Promise.all(
       own.map(async (one) => `${shortId(one)} to ${(await inWords(voter, one.motion)).text}`),
     );
-    throw cliError("USAGE", `This member has voted for ${own.length} motions.`, {
-      hint: `Name one:\n${listed.join("\n")}`,
+    throw cliError("USAGE", `This validator has voted for ${own.length} motions.`, {
+      hint: `Choose one:\n${listed.join("\n")}`,
     });
   }
   const { text: does } = await inWords(voter, only.motion);
@@ -89,6 +89,6 @@ export async function withdrawCommand(context: Context, id: string | undefined, 
   if (!dryRun) await sendToMembers(voter.client, voter.deployment.members, ["withdraw", only.id], signal);
   out.result(
     { ok: true, id: only.id, does, ...(dryRun && { dryRun }) },
-    `${dryRun ? "It would take" : "Took"} back the vote to ${does}.`,
+    `${dryRun ? "Would withdraw" : "Withdrew"} the vote to ${does}.`,
   );
 }

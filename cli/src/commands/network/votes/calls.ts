@@ -16,7 +16,7 @@ export async function payCommand(
   amount: bigint,
   options: MemberOption & { readonly again?: true },
 ) {
-  if (amount === 0n) throw cliError("USAGE", "A payment of nothing needs no vote.");
+  if (amount === 0n) throw cliError("USAGE", "The amount must be greater than zero.");
   await using voter = await connectVoter(context, options);
   const { client, deployment } = voter;
   const motion = paymentMotion(deployment, address(to), amount);
@@ -25,10 +25,10 @@ export async function payCommand(
   // Who agrees too late must not begin a second payment.
   if (made !== undefined && !options.again && !open.some((one) => isSameMotion(one.motion, motion))) {
     const time = timeText((await client.provider.getBlock(made.block))?.timestamp ?? 0);
-    const text = `This payment has passed already, and was made at ${time}. For a second one give --again.`;
+    const text = `This payment has already passed, and was made at ${time}. To pay a second time, add --again.`;
     return context.out.result({ ok: true, passed: true, missing: 0, block: made.block }, text);
   }
-  const second = made === undefined ? [] : ["The same payment was made lately; this is a second one."];
+  const second = made === undefined ? [] : ["The same payment was made recently; this is a second one."];
   await cast(voter, motion, { warnings: [...slipWarnings(to), ...second], asks: true });
 }
 
@@ -44,7 +44,10 @@ export async function termsCommand(context: Context, options: TermsOptions): Pro
   const { number, ...now } = await getTerms(voter.client, { signal: context.signal });
   if (Object.entries(changes).every(([name, value]) => now[name as keyof Terms] === value)) {
     const text = pairs(termsRows(now));
-    return context.out.result({ ok: true, number, terms: now }, isAsking ? text : `The terms are so already.\n${text}`);
+    return context.out.result(
+      { ok: true, number, terms: now },
+      isAsking ? text : `These terms are already in effect.\n${text}`,
+    );
   }
   await cast(voter, marketMotion(voter.deployment, "setTerms", { ...now, ...changes }, number), { asks: true });
 }
@@ -60,7 +63,7 @@ export async function disableResolverCommand(context: Context, game: string, opt
   await using voter = await connectVoter(context, options);
   const isUsual = sameAddress(game, voter.deployment.disputeGame);
   const warnings = isUsual
-    ? ["Jobs name this game unless they choose another: they could not be posted any more."]
+    ? ["This is the default dispute resolver: jobs that do not choose another could no longer be posted."]
     : [];
   await cast(voter, marketMotion(voter.deployment, "voidResolver", address(game, "game")), { warnings, asks: true });
 }

@@ -22,7 +22,7 @@ export const agreeLine = (tally: Tally): string => `${COMMAND} network agree ${s
 
 /** An address with capitals has a checksum, which a slip would break. */
 export const slipWarnings = (typed: string): string[] =>
-  /[a-f]/.test(typed) && /[A-F]/.test(typed) ? [] : [`${typed} has no checksum: a slip in it would not be noticed.`];
+  /[a-f]/.test(typed) && /[A-F]/.test(typed) ? [] : [`${typed} has no checksum, so a typo in it would go unnoticed.`];
 
 async function sizeWarnings({ seats, view }: Voter, { leaving, joining }: Motion): Promise<string[]> {
   const goes = seats.some(({ account }) => account === leaving);
@@ -30,7 +30,7 @@ async function sizeWarnings({ seats, view }: Voter, { leaving, joining }: Motion
   const areLeaving = await Promise.all(seats.map(({ account }) => view.isLeaving(account)));
   const size = areLeaving.filter((is) => !is).length + (goes ? -1 : 1);
   return size === quorumOf(size)
-    ? [`With ${count(size, "member")} none may fail: while one is away, the chain stands still.`]
+    ? [`With ${count(size, "validator")} none may fail: the chain halts while one is offline.`]
     : [];
 }
 
@@ -47,7 +47,7 @@ async function afterPassing(voter: Voter, { leaving, joining }: Motion): Promise
   if (joining !== NOBODY) return welcome(voter, joining);
   return voter.seats.some(({ account }) => sameAddress(account, leaving))
     ? seeOff(voter, leaving)
-    : "It is carried out.";
+    : "It has been executed.";
 }
 
 /** Votes for a motion, and says what has come of it. */
@@ -60,7 +60,9 @@ export async function cast(
   const tally = await view.tallyOf(motion);
   await tryCall(voter, motion);
   const { text: does, isPlain } = await inWords(voter, motion);
-  const unusual = isPlain ? [] : ["No command makes such a motion: agree only if you understand each of its calls."];
+  const unusual = isPlain
+    ? []
+    : ["No command creates this kind of motion: agree only if you understand each of its calls."];
   const warnings = [...given, ...unusual, ...(await sizeWarnings(voter, motion))];
   for (const warning of warnings) out.note(warning);
   const about = { ok: true, id: tally.id, does, warnings };
@@ -76,6 +78,6 @@ export async function cast(
     return out.result({ ...about, passed, missing: now.missing }, `Voted to ${does}.\n${needed}`);
   }
   if (!passed)
-    return out.result({ ...about, passed }, `Voted to ${does}.\n\`${COMMAND} network members\` shows how it stands.`);
+    return out.result({ ...about, passed }, `Voted to ${does}.\n\`${COMMAND} network members\` shows its status.`);
   out.result({ ...about, passed, missing: 0 }, `Passed: to ${does}.\n${await afterPassing(voter, motion)}`);
 }

@@ -7,7 +7,7 @@ import { memberCommand } from "../member-option.ts";
 /** Per cent, as parts of a million. */
 function percent(text: string): number {
   const number = /^(\d{1,3}(?:\.\d{1,4})?) ?%?$/.exec(text)?.[1];
-  if (number === undefined) throw new InvalidArgumentError("It must be per cent, such as 2.5.");
+  if (number === undefined) throw new InvalidArgumentError("It must be a percentage, such as 2.5.");
   return Math.round(Number(number) * 10_000);
 }
 

@@ -13,7 +13,8 @@ const PATIENCE_MS = 60_000;
 
 /** Gives a newcomer coins for gas, unless it has some: one, or a tenth of the voter's. */
 export async function welcome({ client, account, signal }: Voter, newcomer: Address): Promise<string> {
-  const invited = "It is invited for two weeks, and takes its seat by itself when its node has caught up.";
+  const invited =
+    "The invitation is valid for two weeks; it joins the validator set automatically once its node has caught up.";
   const [own, its] = await Promise.all([client.provider.getBalance(account), client.provider.getBalance(newcomer)]);
   const value = own / 10n < CON ? own / 10n : CON;
   if (2n * its >= value) return invited;
@@ -35,16 +36,17 @@ async function within({ client, signal }: Voter, blocks: number, isSo = async ()
 export async function waitingText(voter: Voter): Promise<string> {
   const areCalled = await Promise.all(voter.seats.map(({ account }) => voter.view.isCalled(account)));
   const silent = voter.seats.filter((_, place) => areCalled[place]).map(({ account }) => nameOf(voter, account));
-  return `the chain would stop without it until more members run; no answer from ${silent.join(", ")}`;
+  return `the chain would halt without it until more validators are running; no answer from ${silent.join(", ")}`;
 }
 
 /** Waits until a member's seat is given up, and its node not needed. */
 export async function seeOff(voter: Voter, leaving: Address): Promise<string> {
   const name = nameOf(voter, leaving);
   const isGone = async () => (await voter.view.seats()).every(({ account }) => account !== leaving);
-  voter.out.note("the motion has passed; the other members' nodes are asked whether they run");
+  voter.out.note("the motion has passed; checking that the other validators are running");
   await within(voter, ANSWERING_BLOCKS, isGone);
-  if (!(await isGone())) return `${name} keeps its seat for now: ${await waitingText(voter)}. This lapses after a day.`;
+  if (!(await isGone()))
+    return `${name} remains a validator for now: ${await waitingText(voter)}. The removal expires after a day.`;
   const isFree = await within(voter, LAST_BLOCKS);
-  return `${name} is no member any more; its node ${isFree ? "can be stopped" : "is needed until blocks come again"}.`;
+  return `${name} is no longer a validator; its node ${isFree ? "can be stopped" : "is needed until block production resumes"}.`;
 }

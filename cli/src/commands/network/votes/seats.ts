@@ -13,18 +13,18 @@ function accountNamed({ seats }: Voter, text: string): Address {
   const seat = seats.find(({ name, account }) => name === text.toLowerCase() || sameAddress(account, text));
   if (seat !== undefined) return seat.account;
   if (text.startsWith("0x") && address(text) !== NOBODY) return address(text);
-  throw cliError("USAGE", `No member is called "${text}".`, { hint: LIST_HINT });
+  throw cliError("USAGE", `No validator is named "${text}".`, { hint: LIST_HINT });
 }
 
 async function invite(voter: Voter, typed: string, more: Partial<Motion> = {}): Promise<void> {
   const { provider } = voter.client;
   const joining = address(typed, "account");
   if (joining === NOBODY || (await provider.getCode(joining)) !== "0x") {
-    const hint = `Take the one that \`${COMMAND} network join\` has printed for the newcomer.`;
+    const hint = `Use the account that \`${COMMAND} network join\` printed for the new validator.`;
     throw cliError("USAGE", `${joining} is not the account of a node.`, { hint });
   }
   const isUsed = (await provider.getTransactionCount(joining)) > 0;
-  const used = `${joining} has sent transactions, and a newcomer's account has not: is it somebody's wallet?`;
+  const used = `${joining} has sent transactions, unlike a new validator's account. Is it someone's wallet?`;
   try {
     await cast(voter, motionOf({ ...more, joining }), {
       warnings: [...slipWarnings(typed), ...(isUsed ? [used] : [])],
@@ -34,7 +34,7 @@ async function invite(voter: Voter, typed: string, more: Partial<Motion> = {}): 
     // Who passed it may have been interrupted before the coins were sent.
     voter.out.result(
       { ok: true, passed: true, missing: 0 },
-      `That has passed already. ${await welcome(voter, joining)}`,
+      `That motion has already passed. ${await welcome(voter, joining)}`,
     );
   }
 }

@@ -49,8 +49,8 @@ export async function connectVoter(context: Context, { member }: MemberOption): 
   const voter = await connectAs(context, folder);
   if (voter.seats.some(({ account }) => account === voter.account)) return voter;
   await voter[Symbol.asyncDispose]();
-  const hint = `The members give it one by: ${COMMAND} network add ${voter.account}`;
-  throw cliError("USAGE", `"${folder.settings.name}" has no seat, and so no vote.`, { hint });
+  const hint = `The validators can add it with: ${COMMAND} network add ${voter.account}`;
+  throw cliError("USAGE", `"${folder.settings.name}" is not in the validator set, so it cannot vote.`, { hint });
 }
 
 /** A member's name; any other account as it is. */

@@ -32,20 +32,20 @@ async function termsInWords({ client, signal }: Voter, terms: Terms): Promise<st
   const now = new Map(termsRows(await getTerms(client, { signal })));
   const changes = termsRows(terms).filter(([name, value]) => now.get(name) !== value);
   const listed = changes.map(([name, value]) => `the ${name} from ${now.get(name)} to ${value}`);
-  return changes.length === 0 ? "set the market's terms as they are" : `change ${listed.join(", and ")}`;
+  return changes.length === 0 ? "leave the market's terms unchanged" : `change ${listed.join(", and ")}`;
 }
 
 async function plainWords(voter: Voter, { contract, name, args }: DescribedCall, from: Address) {
   const isTimelock = from === voter.deployment.timelock;
   switch (`${isTimelock ? "timelock" : "members"}: ${contract}.${name}`) {
     case "members: token.transfer":
-      return `pay ${conText(args.value as bigint)} of the members' common CON to ${args.to}`;
+      return `pay ${conText(args.value as bigint)} of the validators' shared CON to ${args.to}`;
     case "timelock: market.setTerms":
       return termsInWords(voter, args.values as Terms);
     case "timelock: market.addResolver":
-      return `let the game ${args.resolver} judge results, and take the stake that is given to it`;
+      return `let the dispute resolver ${args.resolver} decide results and slash the stake allocated to it`;
     case "timelock: market.voidResolver":
-      return `give the game ${args.resolver} no new work, for good`;
+      return `permanently disable the dispute resolver ${args.resolver} for new work`;
     default:
       return undefined;
   }
@@ -67,10 +67,10 @@ async function callInWords(voter: Voter, call: ReturnType<typeof effectsOf>[numb
 }
 
 function seatsInWords(voter: Voter, { leaving, joining }: Motion): string {
-  if (leaving === NOBODY) return `give ${joining} a seat`;
-  if (joining !== NOBODY) return `give the seat of ${nameOf(voter, leaving)} to ${joining}`;
+  if (leaving === NOBODY) return `add ${joining} as a validator`;
+  if (joining !== NOBODY) return `replace the validator ${nameOf(voter, leaving)} with ${joining}`;
   const isMember = voter.seats.some(({ account }) => account === leaving);
-  return isMember ? `end the seat of ${nameOf(voter, leaving)}` : `end the invitation of ${leaving}`;
+  return isMember ? `remove the validator ${nameOf(voter, leaving)}` : `cancel the invitation of ${leaving}`;
 }
 
 export async function inWords(voter: Voter, motion: Motion): Promise<Words> {

@@ -26,8 +26,8 @@ function primesUpTo(bound: number): number[] {
 export const agent: Scene = async ({ pay, folder, clientOf, signal, say }) => {
   const client = await clientOf("agent");
   const [token, before] = await Promise.all([getPayToken(client, pay.dollar), fundsOf(client, pay.dollar)]);
-  const dollars = (amount: bigint): string => `${formatAmount(amount, token)} play dollars`;
-  say(`an agent has ${dollars(before)}, no CON and no coins for gas`);
+  const dollars = (amount: bigint): string => `${formatAmount(amount, token)} test dollars`;
+  say(`an agent has ${dollars(before)}, no CON and no native tokens for gas`);
 
   const max = parseAmount("1", token);
   const payer = await createPayer({
@@ -48,11 +48,11 @@ export const agent: Scene = async ({ pay, folder, clientOf, signal, say }) => {
 
   await payer.refund(url, request);
   const cost = before - (await fundsOf(client, token.address));
-  say(`it takes back the rest of its deposit: they cost ${dollars(cost)}`);
+  say(`it withdraws the rest of its deposit; the results cost ${dollars(cost)}`);
   const hasNoMore = (await fundsOf(client)) === 0n && (await hasNoCoins(client));
   return [
     { what: `the agent has ${BOUNDS.length} right results`, holds: right.length === BOUNDS.length },
     { what: "the agent paid what its answer says", holds: cost > 0n && cost === BigInt(payment.units) },
-    { what: "the agent needed neither CON nor coins", holds: hasNoMore },
+    { what: "the agent needed neither CON nor native tokens", holds: hasNoMore },
   ];
 };

@@ -31,7 +31,7 @@ export const concert: Scene = async (cast) => {
   const { shop, say } = cast;
   const fan = await cast.clientOf("fan");
   const purse = await fillPurse(cast, fan);
-  say(`Mina has no coins for gas; she signs, and ${conText(DEPOSIT)} are in her purse`);
+  say(`Mina has no native tokens for gas; she signs, and her payment channel holds ${conText(DEPOSIT)}`);
   const [hers, his] = [await buyTicket(cast, purse), await buyTicket(cast, purse)];
   const { spent, balance } = await purse.sync({ signal: cast.signal });
   say(`she buys seats ${hers.seat} and ${his.seat} on the web for ${conText(spent)}; ${conText(balance)} are left`);
@@ -44,7 +44,7 @@ export const concert: Scene = async (cast) => {
   const price = 2n * con(CONCERT.price);
   const isPaid = spent === price && balance === DEPOSIT - price && (await hasNoCoins(fan));
   return [
-    { what: "two tickets cost their price, and no coins", holds: isPaid },
+    { what: "two tickets cost their price, and no gas", holds: isPaid },
     { what: "the door let both in", holds: first === "admitted" && second === "admitted" },
     { what: "the door refused a ticket the second time", holds: again === "used" },
   ];

@@ -41,9 +41,9 @@ export async function demoPayCommand(context: Context): Promise<void> {
   const began = performance.now();
   const seconds = () => Number(((performance.now() - began) / 1000).toFixed(1));
   await using parts = new AsyncDisposableStack();
-  out.note("starting a chain, two workers, a hub, a gateway and a web shop on this machine");
+  out.note("starting a chain, two workers, a payment hub, a gateway and a web shop on this machine");
   const stage = await setUp(parts, context);
-  out.note(`all of it runs, with play money (${seconds()} s)`);
+  out.note(`everything is running, with test tokens (${seconds()} s)`);
   const checks = await play(stage, (text) => out.note(text));
   out.note("");
   await parts.disposeAsync();

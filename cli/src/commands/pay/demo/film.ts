@@ -31,8 +31,8 @@ export const film: Scene = async ({ shop, folder, clientOf, signal, say }) => {
   say(`she skips ahead: ${sought.status}, ${sought.headers.get("content-range")}; all of it cost her ${conText(cost)}`);
   return [
     { what: "the film was refused without a payment", holds: unpaid.status === 402 },
-    { what: "the film came whole", holds: whole.equals(original) },
-    { what: "a range of it came as asked", holds: part.equals(original.subarray(FROM, FROM + LENGTH)) },
+    { what: "the whole film arrived", holds: whole.equals(original) },
+    { what: "the requested range arrived", holds: part.equals(original.subarray(FROM, FROM + LENGTH)) },
     { what: "the film was paid once", holds: cost === price },
   ];
 };

@@ -31,15 +31,15 @@ export const survey: Scene = async ({ market, pay, clientOf, signal, say }) => {
   const paidAtOnce = { what: "one transaction paid the whole list", holds: sent === 1 && paid === REWARDS };
 
   const [hers] = (await new PayLists(sora, { storage }).inbox(sora.address as Address, { signal })).found;
-  if (hers === undefined) return [paidAtOnce, { what: "a receiver found its row", holds: false }];
+  if (hers === undefined) return [paidAtOnce, { what: "a recipient found its row", holds: false }];
   const message = await hers.list.message(hers.row.index, { signal });
   say(`Sora finds her row, with a message that only she can read: "${message}"`);
   await hers.list.relay(hers.row.index, pay.hub.url, { signal });
   const arrived = await fundsOf(sora);
-  say(`she has no coins for gas, so the hub sends her claim: her account has ${conText(arrived)}`);
+  say(`she has no native tokens for gas, so the hub sends her claim: her account has ${conText(arrived)}`);
   return [
     paidAtOnce,
-    { what: "a receiver read its message", holds: message === MESSAGE },
-    { what: "a receiver without coins has its money", holds: arrived === REWARD && (await hasNoCoins(sora)) },
+    { what: "a recipient read its message", holds: message === MESSAGE },
+    { what: "a recipient without gas was paid", holds: arrived === REWARD && (await hasNoCoins(sora)) },
   ];
 };

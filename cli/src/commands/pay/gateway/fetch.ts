@@ -34,9 +34,9 @@ export async function payFetchCommand(context: Context, url: string, options: Op
   const { out, yes, dryRun } = context;
   const init = await requestOf(context, url, options);
   if (yes && options.max === undefined && !options.refund) {
-    throw cliError("USAGE", "--yes would pay whatever the seller asks.", { hint: "Name a limit with --max." });
+    throw cliError("USAGE", "--yes would pay whatever the seller asks.", { hint: "Set a limit with --max." });
   }
-  if (dryRun && options.refund) throw cliError("USAGE", "--refund has no dry run: it only brings money back.");
+  if (dryRun && options.refund) throw cliError("USAGE", "--refund has no dry run: it only returns money.");
   await using conun = await connect(context, { signer: "required" });
   const { client } = conun;
   const token = await getPayToken(client, options.token === undefined ? undefined : address(options.token, "--token"));
@@ -49,7 +49,8 @@ export async function payFetchCommand(context: Context, url: string, options: Op
     scheme: options.scheme,
     confirm: async (quote) => {
       const { scheme, amount, deposit, payTo } = quote;
-      const how = deposit > 0n ? `out of a deposit of ${told(deposit)}, whose rest --refund asks back` : `by ${scheme}`;
+      const how =
+        deposit > 0n ? `from a deposit of ${told(deposit)}, whose remainder --refund returns` : `by ${scheme}`;
       const what = `${scheme === "exact" ? "" : "up to "}${told(amount)} to ${payTo}, ${how}`;
       if (dryRun) {
         out.result({ ok: true, dryRun, ...quote }, `would pay ${what}\nnothing was signed (--dry-run)`);
@@ -61,7 +62,7 @@ export async function payFetchCommand(context: Context, url: string, options: Op
   });
   if (options.refund) {
     const amount = await payer.refund(url, init);
-    return out.result({ ok: true, amount, token: token.address }, `${told(amount)} came back`);
+    return out.result({ ok: true, amount, token: token.address }, `${told(amount)} refunded`);
   }
   const answer = await payer.fetch(url, init).catch((error: unknown) => {
     if (error !== NOT_PAID) throw error;
@@ -88,7 +89,7 @@ async function requestOf(
     new Request(url, init); // throws at what HTTP does not take
     return init;
   } catch (cause) {
-    throw cliError("USAGE", "No request can be made of these arguments.", { cause });
+    throw cliError("USAGE", "These arguments do not form a valid request.", { cause });
   }
 }
 

@@ -29,7 +29,7 @@ const TELL_MS = 60_000;
 /** `conun gateway`: sells computing until it is interrupted. */
 export async function gatewayCommand(context: Context, options: Options): Promise<void> {
   const { out, signal } = context;
-  if (context.dryRun) throw cliError("USAGE", "A gateway has no dry run: it posts jobs for whoever pays.");
+  if (context.dryRun) throw cliError("USAGE", "A gateway has no dry run: it posts jobs for anyone who pays.");
   const stablecoins = (options.stablecoin ?? []).map(stablecoinOf);
   const programs = await programsOf(context, options.program ?? [`primes=${primesPath()}`]);
   const gateway = await startGateway({
@@ -56,12 +56,12 @@ export async function gatewayCommand(context: Context, options: Options): Promis
       ["gateway", url],
       ["account", account],
       ["programs", names.join(", ")],
-      ["takes", tokens.map(({ symbol }) => symbol).join(", ")],
+      ["accepts", tokens.map(({ symbol }) => symbol).join(", ")],
     ] as const;
     out.result({ ok: true, url, address: account, programs: names, tokens }, pairs(rows));
     tell();
     await untilAborted(signal);
-    out.note("stopping: requests that run are answered, or get their payments back");
+    out.note("stopping: running requests are completed or refunded");
   } finally {
     clearInterval(timer);
     await gateway.stop();
@@ -73,12 +73,12 @@ function earningsText({ tokens, gas, settled, open, earned }: Earnings): string 
   const sales = tokens.reduce((sum, one) => sum + one.sales, 0);
   const taken = tokens.map(({ token, amount }) => `${formatAmount(amount, token)} ${token.symbol}`).join(" and ");
   const jobs = `${settled.jobs} settled jobs cost ${roughAmount(settled.spent)} CON, ${open.jobs} are open`;
-  return `earned ${roughAmount(earned)} CON: ${sales} sales brought ${taken}; ${jobs}; gas took ${roughAmount(gas)} coins`;
+  return `earned ${roughAmount(earned)} CON: ${sales} sales brought ${taken}; ${jobs}; gas cost ${roughAmount(gas)} native tokens`;
 }
 
 function stablecoinOf(text: string) {
   const [, at, rate] = /^(0x[0-9a-f]{40})(?:=(\d+(?:\.\d+)?))?$/i.exec(text) ?? [];
-  if (at === undefined) throw cliError("USAGE", `--stablecoin: "${text}" is not like ADDRESS or ADDRESS=0.03.`);
+  if (at === undefined) throw cliError("USAGE", `--stablecoin: "${text}" is not of the form ADDRESS or ADDRESS=0.03.`);
   return { address: address(at, "--stablecoin"), perCon: rate === undefined ? undefined : Number(rate) };
 }
 
@@ -87,8 +87,8 @@ async function programsOf(context: Context, given: readonly string[]): Promise<R
   for (const text of given) {
     const [, name, file] = /^([^=]+)=(.+)$/.exec(text) ?? [];
     if (name === undefined || file === undefined)
-      throw cliError("USAGE", `--program: "${text}" is not like NAME=FILE.`);
-    if (programs.has(name)) throw cliError("USAGE", `--program: two are called ${name}.`);
+      throw cliError("USAGE", `--program: "${text}" is not of the form NAME=FILE.`);
+    if (programs.has(name)) throw cliError("USAGE", `--program: two programs are named ${name}.`);
     programs.set(name, await readProgram(context, file));
   }
   return Object.fromEntries(programs);

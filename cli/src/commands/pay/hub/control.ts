@@ -17,20 +17,20 @@ export const statusCommand = (context: Context, options: Options): Promise<void>
 
 /** `conun pay hub settle` */
 export async function settleCommand(context: Context, options: Options): Promise<void> {
-  const what = "pay the gas to claim from all purses and to pay all merchants now";
+  const what = "pay the gas to claim from all payment channels and to pay all merchants now";
   if (await goesAhead(context, what, {}, true)) await control(context, options, { action: "settle" });
 }
 
 /** `conun pay hub notice TILL` */
 export async function noticeCommand(context: Context, till: string, options: Options): Promise<void> {
-  const line = idOf(till, "till");
-  const what = `take no more payments for the till ${line}, for good`;
+  const line = idOf(till, "terminal");
+  const what = `permanently stop accepting payments for the terminal ${line}`;
   if (await goesAhead(context, what, { till: line })) await control(context, options, { action: "notice", line });
 }
 
 /** `conun pay hub wind-down` */
 export async function windDownCommand(context: Context, options: Options): Promise<void> {
-  const what = "end the hub for good: close all purses, and give all tills notice";
+  const what = "shut down the hub permanently: close all payment channels, and give all terminals notice";
   if (await goesAhead(context, what, {})) await control(context, options, { action: "windDown" });
 }
 
@@ -47,22 +47,25 @@ export async function statusRows(client: Client, status: HubStatus): Promise<Row
   const money = status.tokens.map(async ({ address, held, unclaimed, uncollected, bound }): Promise<Row[]> => {
     const token = await getPayToken(client, address);
     const told = (amount: bigint): string => amountText(amount, token);
-    const owed = `purses owe it ${told(unclaimed)}, it owes merchants ${told(uncollected)}`;
+    const owed = `payment channels owe it ${told(unclaimed)}, it owes merchants ${told(uncollected)}`;
     const lines = tills.filter(({ line }) => line.token === address);
     return [
       ["holds", `${told(held)}, and ${told(bound)} as cover; ${owed}`],
       ...lines.map(({ id, line, total, room, stopped, endsAt }): Row => {
         const state = endsAt !== 0 ? `ends ${timeText(endsAt)}` : stopped ? "stopped" : `room for ${told(room)}`;
-        return ["till", `${id} of ${line.merchant}: took ${told(total)}, ${state}`];
+        return ["terminal", `${id} of ${line.merchant}: took ${told(total)}, ${state}`];
       }),
     ];
   });
   const isDone = tills.length === 0 && status.problems.length === 0;
-  const ending = isDone ? "wound down: it may be stopped" : "winding down: let it run until it lists no till";
+  const ending = isDone ? "wound down: you can stop it" : "winding down: keep it running until it lists no terminals";
   return [
     ["account", status.address],
     ["state", windingDown ? ending : `open; it pays merchants next at ${timeText(status.settlesAt)}`],
-    ["serves", `${count(purses, "purse")} and ${count(tills.length, "till")}; ${count(payments, "payment")} so far`],
+    [
+      "serves",
+      `${count(purses, "payment channel")} and ${count(tills.length, "terminal")}; ${count(payments, "payment")} so far`,
+    ],
     ["gas", `${roughAmount(status.coins, "down")} ${coinName(client.deployment)}`],
     ...(await Promise.all(money)).flat(),
     ...status.problems.map((problem): Row => ["problem", lineOf(problem)]),

@@ -51,8 +51,8 @@ export async function hubCommand(context: Context, options: Options): Promise<vo
   const taken = await Promise.all(given.map(([at, limits]) => tokenOf(client, at, limits)));
   const tokens = taken.map(({ limits }) => limits);
   const most = taken.map(({ token, limits }) => amountText(limits.totalCover ?? 0n, token)).join(" and ");
-  const whose = merchants === undefined ? "anybody's tills" : "the tills of the merchants that are named";
-  const what = `run a hub that pays gas, and binds up to ${most} of ${client.address} for ${whose}`;
+  const whose = merchants === undefined ? "any merchant's terminals" : "the listed merchants' terminals";
+  const what = `run a payment hub that pays gas, and locks up to ${most} of ${client.address} for ${whose}`;
   if (!(await goesAhead(context, what, { tokens }))) return;
 
   const folder = options.dataDir ?? join(await device.folder(), `hub-${client.address?.toLowerCase()}`);
@@ -68,7 +68,7 @@ export async function hubCommand(context: Context, options: Options): Promise<vo
   out.result({ ok: true, url, folder, ...status }, pairs([["hub", url], ["journal", folder], ...rows]));
   const error = await Promise.race([untilAborted(signal), hub.stopped]);
   if (error !== undefined) throw error;
-  out.note("stopping; start it again within 30 days, or purses can take back what they have spent");
+  out.note("stopping; restart the hub within 30 days, or payment channels can take back what they have spent");
 }
 
 /** Tells of each transaction, and of each problem once for as long as it stays the same. */
@@ -80,7 +80,7 @@ function eventsTo({ out }: Context): (event: HubEvent) => void {
       return out.note(`${event.what} for ${event.count}: ${event.gas} gas, ${event.hash}`);
     }
     const message = lineOf(describeError(event.error).message);
-    if (told.get(event.what) !== message) out.note(`${event.what} failed, and is tried again: ${message}`);
+    if (told.get(event.what) !== message) out.note(`${event.what} failed and will be retried: ${message}`);
     told.set(event.what, message);
   };
 }
@@ -100,7 +100,7 @@ function stablecoinOf(text: string): readonly [string, Limits] {
     const [, name = "", amount] = /^(.+)=(.+)$/.exec(part) ?? [];
     if (Object.hasOwn(LIMITS, name)) return [LIMITS[name as keyof typeof LIMITS], amount];
     const hint = `Write NAME=AMOUNT, with one of ${Object.keys(LIMITS).join(", ")}.`;
-    throw cliError("USAGE", `--stablecoin: "${part}" is no limit.`, { hint });
+    throw cliError("USAGE", `--stablecoin: "${part}" is not a valid limit.`, { hint });
   });
   return [at, Object.fromEntries(limits)];
 }

@@ -27,15 +27,15 @@ export async function listClaim(context: Context, name: string | undefined, opti
   await using session = await openSession(context, dryRun || hub !== undefined ? "none" : "required");
   if (all) {
     if (name === undefined || options.address !== undefined)
-      throw cliError("USAGE", "--all takes a list, and no --address.");
+      throw cliError("USAGE", "--all needs a list, and cannot be used with --address.");
     return await claimAll(context, session, (await openList(session, name, signal)).list); // before it is disconnected
   }
   const [claims, lines, refused]: [object[], string[], Found[]] = [[], [], []];
   for (const { list, row, state } of await standingOf(await chosenRows(context, session, name, options), signal)) {
     const what = `${(await session.money(list.terms.token))(row.amount)} to ${row.to}`;
     if (state !== "open" && name === undefined) continue;
-    if (state === "claimed") lines.push(`sent before: ${what}`);
-    else if (dryRun) lines.push(`${state === "open" ? "would be sent" : "was taken back"}: ${what}`);
+    if (state === "claimed") lines.push(`already sent: ${what}`);
+    else if (dryRun) lines.push(`${state === "open" ? "would be sent" : "was reclaimed"}: ${what}`);
     else {
       const done =
         hub === undefined ? await list.claim([row.index], { signal }) : await list.relay(row.index, hub, { signal });
@@ -71,14 +71,14 @@ async function chosenRows(
       sameAddress(list.terms.token, options.token ?? session.client.deployment.token),
     );
     if (wanted.length < found.length)
-      context.out.note("Rows in other tokens are claimed by their codes, or by --token: see `conun pay list inbox`.");
+      context.out.note("Claim rows in other tokens with their codes or with --token: see `conun pay list inbox`.");
     return wanted;
   }
   const { list } = opened;
   const rows = await list.rowsOf(account, { signal });
   if (rows.length > 0) return rows.map((row) => ({ list, row }));
   throw cliError("USAGE", `List ${list.id} has no row for ${account}.`, {
-    hint: "Name another --address, or send --all rows.",
+    hint: "Give another --address, or claim every row with --all.",
   });
 }
 
@@ -87,11 +87,11 @@ async function claimAll(context: Context, session: Session, list: PayList): Prom
   const { rows, transactions, gas } = await list.estimateClaim("all", { signal });
   const cost = `${count(transactions, "transaction")}${gas ? ` and about ${gas.toLocaleString("en")} gas` : ""}`;
   if (dryRun) {
-    const text = `${count(rows, "row")} would be sent, by ${cost}\nnothing was sent (--dry-run)`;
+    const text = `${count(rows, "row")} would be sent, using ${cost}\nnothing was sent (--dry-run)`;
     out.result({ ok: true, dryRun, list: list.id, rows, transactions, gas }, text);
     return exitCode.ok;
   }
-  if (rows > 0) await confirmSpending(context, `Send ${count(rows, "row")} their money, by ${cost} of yours?`);
+  if (rows > 0) await confirmSpending(context, `Pay out ${count(rows, "row")}, using ${cost} at your expense?`);
   let done: ClaimedRows;
   {
     using shown = activity(out);

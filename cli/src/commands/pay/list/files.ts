@@ -71,7 +71,7 @@ export class ListFiles {
 
   #save(path: string, text: string): Promise<void> {
     return writePrivate(path, text, true).catch((cause: unknown) => {
-      throw cliError("USAGE", `${path} cannot be written.`, { cause, hint: "Name another folder by --out." });
+      throw cliError("USAGE", `${path} cannot be written.`, { cause, hint: "Choose another folder with --out." });
     });
   }
 }

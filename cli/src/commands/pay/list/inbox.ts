@@ -19,11 +19,11 @@ export async function inboxOf(
   account: Address,
   days?: number,
 ): Promise<ListInbox> {
-  const inbox = await doing(out, "looking into lists", false, () => lists.inbox(account, { days, signal }));
+  const inbox = await doing(out, "searching payout lists", false, () => lists.inbox(account, { days, signal }));
   const { length } = inbox.unread;
   if (length > 0)
     out.note(
-      `warning: the rows of ${count(length, "list")} cannot be had now. If you expect money, ask its payer for the list's file.`,
+      `warning: the rows of ${count(length, "list")} are unavailable. If you expect a payment, ask the payer for the list file.`,
     );
   return inbox;
 }

@@ -12,7 +12,7 @@ const PAUSE = { least: 1, afterFailure: 60, most: 86_400 };
 /** How long rows are stored, and what to do where that is too short. @param name What the list is called in a command. */
 export function keptText({ until }: KeptList, { terms }: PayList, name: string): string {
   if (until >= terms.until) return `until ${timeText(until)}`;
-  return `only until ${timeText(until)}: before that, run \`conun pay list keep ${argumentText(name)}\`; --watch goes on doing so`;
+  return `only until ${timeText(until)}: before then, run \`conun pay list keep ${argumentText(name)}\`; --watch renews it automatically`;
 }
 
 /** `conun pay list keep`. */
@@ -43,7 +43,7 @@ export async function listKeep(context: Context, name: string, { watch }: { read
       pause = pauseBefore(await keep());
     } catch (error) {
       if (signal.aborted) return;
-      out.note(`warning: ${describeError(error).message} It is tried again.`);
+      out.note(`warning: ${describeError(error).message} Retrying.`);
       pause = Math.min(pause, PAUSE.afterFailure);
     }
   }

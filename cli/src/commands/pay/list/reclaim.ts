@@ -12,9 +12,13 @@ export async function listReclaim(context: Context, name: string): Promise<void>
   if (dryRun)
     return out.result(
       { ok: true, dryRun, list, amount: left },
-      `${money(left)} would come back\nnothing was sent (--dry-run)`,
+      `${money(left)} would be reclaimed\nnothing was sent (--dry-run)`,
     );
-  await confirmSpending(context, `Take back ${money(left)}? Whoever has not claimed yet gets nothing then.`, false);
+  await confirmSpending(
+    context,
+    `Reclaim ${money(left)}? Recipients who have not claimed yet will get nothing.`,
+    false,
+  );
   const { amount, receipt } = await session.lists.reclaim(terms, { signal });
-  out.result({ ok: true, list, amount, transaction: receipt?.hash }, `${money(amount)} came back`);
+  out.result({ ok: true, list, amount, transaction: receipt?.hash }, `${money(amount)} reclaimed`);
 }

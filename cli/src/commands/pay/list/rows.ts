@@ -43,7 +43,7 @@ export async function describeRows(context: Context, session: Session, found: re
       reader && isOurs(one)
         ? await list.message(row.index, { reader: reader.client, signal }).catch(unreadable)
         : undefined;
-    const closed = isOurs(one) ? "not for this wallet's key" : "for its receiver alone";
+    const closed = isOurs(one) ? "not encrypted for this wallet's key" : "readable only by its recipient";
     rows.push({ ...row, list: list.id, payer, token, state, postedAt, until, message });
     texts.push(
       pairs([

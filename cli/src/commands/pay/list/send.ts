@@ -22,9 +22,9 @@ export interface SendOptions extends TableOptions {
 }
 
 const STEPS = { building: "encrypting and hashing the rows", storing: "storing the rows", paying: "paying" };
-const AGAIN = "To pay this table once more, give it a --key that it has not had, such as the month.";
+const AGAIN = "To pay this table again, give a new --key, such as the month.";
 const NEW_PAYMENT =
-  "If this is a new payment to everybody, say so by a new --key, such as the month. To correct an amount, pay only what is missing, from a table of another name.";
+  "If this is a new payment to everyone, give a new --key, such as the month. To correct an amount, pay only the difference, from a table with another name.";
 
 /** `conun pay list send`. */
 export async function listSend(context: Context, name: string, options: SendOptions): Promise<void> {
@@ -80,10 +80,10 @@ export async function listSend(context: Context, name: string, options: SendOpti
       receipt === undefined ? "before; nothing was sent now" : `${money(plan.total)}, for ${receipt.gasUsed} gas`,
     ],
     ["list", list.id],
-    ["to claim", `until ${timeText(until)}`],
+    ["claimable", `until ${timeText(until)}`],
     ["stored", keptText(kept, list, pathText(file))],
-    ["its file", `${pathText(file)}: keep it, for no row is claimed without the rows`],
-    ["codes", `${pathText(codes)}: give each receiver its own`],
+    ["its file", `${pathText(file)}: keep it, because claiming needs the rows`],
+    ["codes", `${pathText(codes)}: give each recipient their own`],
     ["or send it", `conun pay list claim ${argumentText(pathText(file))} --all`],
   ]);
   out.result({ ok: true, ...value, ...facts, until, keptUntil: kept.until, file, codes }, text);
@@ -122,16 +122,16 @@ async function summaryOf(session: Session, { table, plan, days, earlier }: Plann
   return pairs([
     ["pays", `${money(plan.total)} to ${count(payments.length, "row")}`],
     ["from", `${plan.payer}, which holds ${plan.balance < plan.total ? "only " : ""}${money(plan.balance)}`],
-    ["least", rowText(byAmount[0])],
-    ["most", rowText(byAmount.at(-1))],
+    ["smallest", rowText(byAmount[0])],
+    ["largest", rowText(byAmount.at(-1))],
     ["columns", `${called(columns.address)} gets ${called(columns.amount)}`],
     ["not read", unread.length === 0 ? undefined : unread.slice(0, 20).map(called).join(", ")],
     [
       "messages",
-      messages === 0 ? "none" : `${messages} from ${called(columns.message)}, each read by its receiver alone`,
+      messages === 0 ? "none" : `${messages} from ${called(columns.message)}, each readable only by its recipient`,
     ],
     ["public", "all addresses and amounts, and which rows have a message"],
-    ["to claim", `${count(days, "day")}; only then can you take back what is left`],
+    ["claimable", `${count(days, "day")}; only then can you reclaim what is left`],
     ...table.notes.map((note) => ["note", note] as const),
     ["note", earlier],
   ]);

@@ -61,8 +61,8 @@ export async function openList(
   }
   const file = (await readNamed("list", text)).toString().trimStart();
   if (file.startsWith("{")) return { list: await lists.openFile(file, { signal }) };
-  throw cliError("USAGE", `${text} is not the file of a list.`, {
-    hint: "Name the one ending in .list that `conun pay list send` wrote beside the table.",
+  throw cliError("USAGE", `${text} is not a list file.`, {
+    hint: "Give the .list file that `conun pay list send` wrote next to the table.",
   });
 }
 

@@ -24,8 +24,8 @@ export async function listShow(context: Context, name: string | undefined): Prom
     ["list", list.id],
     ["paid", `${money(total)} by ${payer}, on ${timeText(postedAt)}`],
     ["claimed", `${paid} of ${count(list.rows, "row")}`],
-    ["left", left === 0n && paid < list.rows ? "nothing: the payer has taken the rest back" : money(left)],
-    ["to claim", `until ${timeText(until)}`],
+    ["left", left === 0n && paid < list.rows ? "nothing: the payer has reclaimed the rest" : money(left)],
+    ["claimable", `until ${timeText(until)}`],
   ]);
   const value = { list: list.id, payer, token, total, left, rows: list.rows, claimed: paid, postedAt, until };
   out.result({ ok: true, ...value, own: ours.rows }, `${text}\n\n${ours.text}`.trimEnd());

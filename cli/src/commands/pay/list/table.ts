@@ -21,7 +21,9 @@ export async function readTableFile(
   signal: AbortSignal,
 ): Promise<PayTable> {
   if (/\.(xls[xmb]?|ods|numbers)$/i.test(name)) {
-    throw cliError("USAGE", `${name} is a spreadsheet's own file.`, { hint: 'Save it as "CSV UTF-8", and name that.' });
+    throw cliError("USAGE", `${name} is a spreadsheet file, not CSV.`, {
+      hint: 'Save it as "CSV UTF-8", and give that file.',
+    });
   }
   if (encoding !== undefined) await requireEncoding(encoding);
   const text = await openText(name, signal);

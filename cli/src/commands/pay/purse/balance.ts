@@ -8,7 +8,7 @@ interface Options extends PurseChoice {
   readonly offline?: boolean;
 }
 
-const STATES = { open: undefined, closing: "closing: `conun pay withdraw` brings its rest back", closed: "closed" };
+const STATES = { open: undefined, closing: "closing: `conun pay withdraw` returns its balance", closed: "closed" };
 
 /** `conun pay balance` */
 export async function balanceCommand(context: Context, options: Options): Promise<void> {
@@ -23,13 +23,13 @@ export async function balanceCommand(context: Context, options: Options): Promis
     pairs([
       ["balance", amountText(status.balance, token)],
       ["state", STATES[status.state]],
-      ["reserved", unlessZero(status.reserved, " besides, for payments that are signed and may still arrive")],
-      ["depositing", unlessZero(status.depositing, ", which does not count yet")],
-      ["overcharged", unlessZero(status.overcharged, " by the hub: take the rest with `conun pay withdraw`")],
+      ["reserved", unlessZero(status.reserved, " in addition, for signed payments that may still arrive")],
+      ["depositing", unlessZero(status.depositing, ", not available yet")],
+      ["overcharged", unlessZero(status.overcharged, " by the hub: withdraw the rest with `conun pay withdraw`")],
       ["spent", amountText(status.spent, token)],
       ["wallet", channel.payer],
       ["hub", hub],
-      ["purse", id],
+      ["channel", id],
     ]),
   );
 }

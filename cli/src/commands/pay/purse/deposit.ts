@@ -21,19 +21,19 @@ export async function depositCommand(context: Context, given: string, options: P
   const token = await getPayToken(await device.reader(), named, { signal });
   const amount = amountOf(given, token);
   const { address: receiver } = await getHubInfo({ hub, signal });
-  const what = `deposit ${amountText(amount, token)} in a purse for the hub at ${hub} (${receiver})`;
+  const what = `deposit ${amountText(amount, token)} in a payment channel with the hub at ${hub} (${receiver})`;
   if (!(await goesAhead(context, what, { amount, token, hub }, true))) return;
 
   const wallet = await device.wallet();
   const store = stored ?? (await device.store(file));
   const purse = await Purse.open({ store, client: wallet, hub, token: token.address, signal });
-  context.out.note("waiting until the deposit is safe on the chain");
+  context.out.note("waiting for the deposit to be confirmed on chain");
   const status = await purse.deposit(wallet, amount, { signal }).catch((error: unknown) => {
     if (!isAway(error) && !hasCode(error, "INTERRUPTED")) throw error;
-    throw withHint(error, "It may still arrive: look at `conun pay balance` before you deposit again.");
+    throw withHint(error, "It may still arrive: check `conun pay balance` before you deposit again.");
   });
   context.out.result(
     { ok: true, purse: purse.id, file, hub, token, amount, ...status },
-    `deposited ${amountText(amount, token)}; the purse holds ${amountText(status.balance, token)}`,
+    `deposited ${amountText(amount, token)}; the payment channel holds ${amountText(status.balance, token)}`,
   );
 }

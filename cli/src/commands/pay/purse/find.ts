@@ -20,7 +20,7 @@ export async function findPurse(device: Device, choice: PurseChoice, deposit = "
   const store = await device.existing(file);
   const purse = store && (await Purse.load({ store, client: device.reader, hub: choice.hub }));
   if (purse !== undefined) return purse;
-  throw payError("PAY_UNKNOWN", `There is no purse in ${file}.`, {
-    hint: `\`conun pay deposit AMOUNT${deposit}\` makes one; \`conun pay get\` tells where CON can be had.`,
+  throw payError("PAY_UNKNOWN", `There is no payment channel in ${file}.`, {
+    hint: `\`conun pay deposit AMOUNT${deposit}\` opens one; \`conun pay get\` shows where to get CON.`,
   });
 }

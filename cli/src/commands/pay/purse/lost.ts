@@ -32,7 +32,7 @@ export async function lostCommand(
   const found = withoutHub
     ? await onChain(wallet, signal)
     : await atHub(wallet, await device.hub(hub), signal).catch((error: unknown) => {
-        throw isAway(error) ? withHint(error, "Ask again; --without-hub finds purses on the chain.") : error;
+        throw isAway(error) ? withHint(error, "Try again; --without-hub finds payment channels on chain.") : error;
       });
   const tokens = new Map<Address, PayToken>();
   for (const { token } of found) tokens.set(token, tokens.get(token) ?? (await getPayToken(wallet, token, { signal })));
@@ -43,18 +43,27 @@ export async function lostCommand(
       id: (one) => one.id,
       amount: ({ kind, amount, token }) => `${kind === "till" ? "has taken" : "holds"} ${amountText(amount, token)}`,
     });
-    const text = all.length === 0 ? `${wallet.address} has none` : `${rows}\n\nThe same command with an id closes one.`;
+    const text =
+      all.length === 0 ? `${wallet.address} has none` : `${rows}\n\nTo close one, run the same command with its id.`;
     const devices = all.map(({ kind, id, amount, token }) => ({ kind, id, amount, token }));
     return context.out.result({ ok: true, devices }, text);
   }
 
   const [one, other] = all.filter((each) => each.id.startsWith(`0x${id.toLowerCase().replace(/^0x/, "")}`));
-  const hint = "The same command without an id lists them.";
-  if (one === undefined) throw payError("PAY_UNKNOWN", "The wallet has no open purse or till with this id.", { hint });
-  if (other !== undefined) throw cliError("USAGE", "Several ids begin like this.", { hint: "Give more digits." });
+  const hint = "Run the same command without an id to list them.";
+  if (one === undefined)
+    throw payError("PAY_UNKNOWN", "The wallet has no open payment channel or POS terminal with this id.", { hint });
+  if (other !== undefined) throw cliError("USAGE", "Several ids match this prefix.", { hint: "Give more digits." });
   const { kind, token, terms } = one;
   const named = { kind, id: one.id, token };
-  if (!(await goesAhead(context, `close the ${kind} ${one.id} for good${terms}`, named))) return;
+  if (
+    !(await goesAhead(
+      context,
+      `close the ${kind === "till" ? "terminal" : "payment channel"} ${one.id} permanently${terms}`,
+      named,
+    ))
+  )
+    return;
   const [value, text] = await one.close(token);
   context.out.result({ ok: true, ...named, ...value }, text);
 }
@@ -74,7 +83,7 @@ async function atHub(wallet: Client, hub: string, signal: AbortSignal): Promise<
     ...tills.map(({ id, line, total }): Owned => {
       const close: Owned["close"] = async (token) => {
         const paid = await account.stopTill(id, { signal });
-        return [{ paid }, `the till takes no more; it has paid ${amountText(paid, token)} in all`];
+        return [{ paid }, `the terminal is closed; it has paid out ${amountText(paid, token)} in total`];
       };
       return { kind: "till", id, token: line.token, amount: total, terms: "", close };
     }),

@@ -30,8 +30,8 @@ export async function orderCommand(context: Context, given: string, options: Opt
   }
   const payment = await purse.pay(order, { again: again && !signed, signal: device.signal }).catch((error: unknown) => {
     if (signed === undefined || !(isAway(error) || hasCode(error, "INTERRUPTED"))) throw error;
-    context.out.note(`for a till that has a connection:\n${codeText(context, signed.code)}`);
-    const hint = `It is signed, and may be paid. Show its code to the till, or ask again: that never pays twice. \`conun pay cancel ${signed.number}\` takes it back.`;
+    context.out.note(`for a terminal that is online:\n${codeText(context, signed.code)}`);
+    const hint = `The payment is signed and may still go through. Show its code to the terminal, or retry, which never pays twice. \`conun pay cancel ${signed.number}\` cancels it.`;
     throw withHint(error, hint);
   });
   await tell(context, purse, payment);
@@ -41,7 +41,7 @@ export async function orderCommand(context: Context, given: string, options: Opt
 export async function confirmCommand(context: Context, code: string, options: PurseChoice): Promise<void> {
   await using device = new Device(context, { offline: true });
   const purse = await findPurse(device, options);
-  if (!isDryRun(context, "check the guarantee, and keep it", {})) await tell(context, purse, await purse.confirm(code));
+  if (!isDryRun(context, "verify and save the guarantee", {})) await tell(context, purse, await purse.confirm(code));
 }
 
 /** `conun pay cancel NUMBER` */
@@ -50,7 +50,9 @@ export async function cancelCommand(context: Context, number: number, options: P
   const purse = await findPurse(device, options);
   const [found] = await purse.history({ before: number + 1, limit: 1 });
   if (found?.number !== number) {
-    throw payError("PAY_UNKNOWN", `The purse has no payment ${number}.`, { hint: "See `conun pay history`." });
+    throw payError("PAY_UNKNOWN", `The payment channel has no payment ${number}.`, {
+      hint: "See `conun pay history`.",
+    });
   }
   const what = orderText(found.order, purse.token);
   if (isDryRun(context, `cancel the payment of ${what}`, { payment: found })) return;
@@ -66,15 +68,15 @@ async function tell(context: Context, purse: Purse, payment: Payment, repeated =
   const { token } = purse;
   const { balance } = await purse.status();
   const what = `${orderText(order, token)} to ${merchantText(order)}`;
-  const holds = `the purse holds ${amountText(balance, token)}`;
+  const holds = `the payment channel holds ${amountText(balance, token)}`;
   const once = `nothing more was charged${order.standing ? "; --again pays it once more" : ""}`;
   const lines =
     guarantee === undefined
-      ? ["show this to the till:", codeText(context, code), `signed, not paid yet: ${what}`, holds]
+      ? ["show this to the terminal:", codeText(context, code), `signed, not paid yet: ${what}`, holds]
       : [
-          "for a till without a connection:",
+          "for a terminal that is offline:",
           codeText(context, guarantee),
-          ...(repeated ? [`paid before, at ${momentText(at)}: ${what}`, once] : [`paid ${what}`, holds]),
+          ...(repeated ? [`already paid at ${momentText(at)}: ${what}`, once] : [`paid ${what}`, holds]),
         ];
   context.out.result({ ok: true, payment, repeated, token, balance }, lines.join("\n"));
 }

@@ -17,7 +17,7 @@ interface Options {
 }
 
 function textOf(admission: Admission): string {
-  if (admission.verdict === "invalid") return "NO   this is no ticket of this shop";
+  if (admission.verdict === "invalid") return "NO   this is not a ticket of this shop";
   const { event, seat, door } = admission.ticket;
   switch (admission.verdict) {
     case "admitted":
@@ -46,7 +46,7 @@ function listReader({ out }: Context, door: Door, path: string | undefined): () 
       const hint = "Write it with `conun pay orders refunded` on the shop's machine.";
       // JSON's errors quote the file.
       const why = cause instanceof SyntaxError ? {} : { cause };
-      throw cliError("USAGE", `${path} is no list of this shop's refunded tickets.`, { ...why, hint });
+      throw cliError("USAGE", `${path} is not a list of this shop's refunded tickets.`, { ...why, hint });
     }
   };
 }
@@ -59,7 +59,7 @@ export async function doorCommand(context: Context, options: Options): Promise<v
   const door = new Door({ ...options, store });
   const readList = listReader(context, door, options.refunded);
   await readList();
-  out.note(`door ${options.door} of ${options.event}: scan a ticket; ctrl-C ends`);
+  out.note(`door ${options.door} of ${options.event}: scan a ticket; press Ctrl-C to stop`);
   for await (const line of createInterface({ input: process.stdin, signal })) {
     if (line.trim() === "") continue;
     // A list that is being copied does not stop the queue: the door has kept the last one.

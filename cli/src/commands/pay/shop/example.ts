@@ -42,7 +42,7 @@ export async function writeExample(file: string): Promise<void> {
       if (error.code !== "EEXIST") throw error;
     });
   } catch (cause) {
-    const hint = "Name a file that is not there yet, in a folder that you may write.";
+    const hint = "Choose a new file in a writable folder.";
     throw cliError("USAGE", `No example can be written to ${file}.`, { cause, hint });
   }
 }

@@ -33,7 +33,7 @@ function tableOf(orders: readonly ShopOrder[], { token }: Office): string {
 export async function listOrders(context: Context, options: Options): Promise<void> {
   const office = await reach(context, options);
   const orders = await office.orders.list(options.all);
-  const none = options.all ? "nothing has been bought" : "no order waits for you; --all lists the others";
+  const none = options.all ? "nothing has been bought" : "no order needs action; --all lists the others";
   context.out.result({ ok: true, orders }, orders.length === 0 ? none : tableOf(orders, office));
 }
 
@@ -41,8 +41,10 @@ export async function listOrders(context: Context, options: Options): Promise<vo
 async function confirmEndOfTicket(context: Context, office: Office, number: number): Promise<void> {
   const order = (await office.orders.list(true)).find((one) => one.number === number);
   if (order?.seat === undefined || order.refund !== undefined) return;
-  context.out.note("Any refund, also of a part, ends the ticket: the door refuses it. An order is refunded only once.");
-  await confirmSpending(context, `Refund order ${number}, and end the ticket for seat ${order.seat}?`, false);
+  context.out.note(
+    "Even a partial refund revokes the ticket, so the door refuses it. An order can be refunded only once.",
+  );
+  await confirmSpending(context, `Refund order ${number}, and revoke the ticket for seat ${order.seat}?`, false);
 }
 
 const acting =

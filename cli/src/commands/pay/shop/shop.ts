@@ -30,8 +30,8 @@ export async function shopCommand(context: Context, file: string, options: Optio
     errorsOf(payNodeErrors, PayNodeError)("SHOP_FILE_INVALID", message, { cause });
   const catalogue = readToml(file, { mustExist: true, fail }) as Catalogue;
   const purses = await pursesOf(context, options);
-  if (purses === undefined) out.note("only x402's clients can pay: --app lets people pay with a purse");
-  else out.note(`the shop is a till at ${purses.hub}; at its first start it waits for that hub's cover`);
+  if (purses === undefined) out.note("only x402 clients can pay: --app lets people pay from a payment channel");
+  else out.note(`the shop is a POS terminal at ${purses.hub}; on its first start it waits for that hub's cover`);
   const shop = await startShop({
     ...options,
     catalogue,
@@ -48,7 +48,7 @@ export async function shopCommand(context: Context, file: string, options: Optio
     const rows = [["shop", url], ["account", address], ["ticket key", ticketKey], ...Object.entries(links)] as const;
     out.result({ ok: true, url, address, ticketKey, links }, pairs(rows));
     await untilAborted(signal);
-    out.note("stopping: payments that are on their way are ended");
+    out.note("stopping: finishing payments in progress");
   } finally {
     await shop.stop();
   }
@@ -58,6 +58,7 @@ async function pursesOf(context: Context, { app, hub: named }: Options) {
   if (app === undefined && named === undefined) return undefined;
   const hub = named ?? (await networkOf(context)).pay?.hub;
   if (app !== undefined && hub !== undefined) return { app, hub };
-  const lacking = app === undefined ? "the web app's address with --app" : "a hub with --hub: the network names none";
-  throw cliError("USAGE", "Purses need a hub and the web app.", { hint: `Name ${lacking}.` });
+  const lacking =
+    app === undefined ? "the web app's URL with --app" : "a payment hub with --hub, since the network has no default";
+  throw cliError("USAGE", "Payment channels need a payment hub and the web app.", { hint: `Give ${lacking}.` });
 }

@@ -6,7 +6,11 @@ import { Device } from "../device.ts";
 import { amountText, feeText, merchantText, momentText, quotedText } from "../shown.ts";
 import { findTill, saleText, type TillChoice } from "./find.ts";
 
-const STATES = { open: "open", ending: "ending: it takes no more; `conun pay till close` ends it", closed: "closed" };
+const STATES = {
+  open: "open",
+  ending: "closing: it accepts no more payments; `conun pay till close` closes it",
+  closed: "closed",
+};
 
 export function statusRows({ id, line, name, token, hubUrl }: Till, status: TillStatus): Row[] {
   const { state, sales, total, takings, room, until, collectBy } = status;
@@ -18,7 +22,7 @@ export function statusRows({ id, line, name, token, hubUrl }: Till, status: Till
     ["not paid out", amountText(takings, token) + safe],
     ["offline", state === "open" ? `it can take ${amountText(room, token)} until ${timeText(until)}` : undefined],
     ["hub", `${hubUrl}, which keeps ${feeText(line.feeBps)}`],
-    ["till", id],
+    ["terminal", id],
   ];
 }
 
@@ -68,11 +72,11 @@ export async function watchCommand(context: Context, options: TillChoice & { rea
   let told = "";
   const onProblem = (error: unknown): void => {
     const { message } = describeError(error);
-    if (message !== told) out.note(`${message} It is asked again.`);
+    if (message !== told) out.note(`${message} Retrying.`);
     told = message;
   };
   const after = options.after ?? (await till.status()).sales;
-  out.note(`waiting for sales after number ${after}; ctrl-C ends it`);
+  out.note(`waiting for sales after number ${after}; press Ctrl-C to stop`);
   try {
     for await (const sale of till.watch({ after, signal, onProblem })) {
       told = "";

@@ -55,7 +55,7 @@ export async function chargeCommand(
 export async function takeCommand(context: Context, code: string, options: TillChoice): Promise<void> {
   await using device = new Device(context, options);
   const till = await findTill(device, options);
-  if (isDryRun(context, "take the code", {})) return;
+  if (isDryRun(context, "accept the code", {})) return;
   tell(context, till, await till.take(code, { signal: device.signal }), true);
 }
 
@@ -68,7 +68,7 @@ function scanFor({ out }: Context, till: Till, order: Order, signal: AbortSignal
     wasUsed = true;
     till.take(line, { order, signal }).catch((error: unknown) => {
       const { message, hint } = describeError(error);
-      if (!signal.aborted) out.note(`not taken: ${message} ${hint}`);
+      if (!signal.aborted) out.note(`not accepted: ${message} ${hint}`);
     });
   });
   return { wasUsed: () => wasUsed, [Symbol.dispose]: () => lines.close() };
@@ -77,8 +77,8 @@ function scanFor({ out }: Context, till: Till, order: Order, signal: AbortSignal
 /** @param isAwaited Whether the phone may have no other way to learn of it. */
 function tell(context: Context, till: Till, taken: Sale & { readonly repeated: boolean }, isAwaited: boolean): void {
   const { repeated, ...sale } = taken;
-  const forPhone = isAwaited ? ["for a phone without a connection:", codeText(context, sale.guarantee)] : [];
-  const paid = repeated ? `known already, since ${momentText(sale.at)}:` : "paid";
+  const forPhone = isAwaited ? ["for a phone that is offline:", codeText(context, sale.guarantee)] : [];
+  const paid = repeated ? `already recorded at ${momentText(sale.at)}:` : "paid";
   const text = [...forPhone, `${paid} ${saleText(till, sale)}`].join("\n");
   context.out.result({ ok: true, sale, repeated, token: till.token }, text);
 }

@@ -14,8 +14,8 @@ export async function exportCommand(context: Context, options: TillChoice): Prom
   await device.refresh(till);
   const code = await takingsOf(till);
   const { takings, collectBy } = await till.status();
-  const due = `${amountText(takings, till.token)} are not paid out yet, and safe until ${timeText(collectBy)}`;
-  context.out.note(`${due}. \`conun pay till collect CODE\` pays nobody but the merchant.`);
+  const due = `${amountText(takings, till.token)} is not paid out yet, and is safe until ${timeText(collectBy)}`;
+  context.out.note(`${due}. \`conun pay till collect CODE\` pays only the merchant.`);
   context.out.result({ ok: true, code, takings, collectBy, token: till.token }, codeText(context, code));
 }
 
@@ -27,11 +27,14 @@ export async function collectCommand(context: Context, given: string | undefined
   if (till !== undefined) await device.refresh(till);
   const code = given ?? (await takingsOf(till as Till));
   const { merchant, token: at } = decodeTakings(code);
-  if (!(await goesAhead(context, `pay the gas that brings the takings to ${merchant}`, { merchant }, true))) return;
+  if (!(await goesAhead(context, `pay the gas to send the takings to ${merchant}`, { merchant }, true))) return;
   const sender = await device.wallet();
   const collected = await (till?.collect(sender, { signal }) ?? collectTakings(sender, code, { signal }));
   const token = till?.token ?? (await getPayToken(sender, at, { signal }));
-  const text = collected === 0n ? `${merchant} has had it all` : `${amountText(collected, token)} went to ${merchant}`;
+  const text =
+    collected === 0n
+      ? `${merchant} has already received everything`
+      : `${amountText(collected, token)} went to ${merchant}`;
   context.out.result({ ok: true, merchant, collected, token }, text);
 }
 
@@ -40,17 +43,17 @@ export async function closeCommand(context: Context, options: TillChoice): Promi
   await using device = new Device(context);
   const till = await findTill(device, options);
   const { id, token, line } = till;
-  if (!(await goesAhead(context, "close the till for good, with all its links", { till: id }))) return;
+  if (!(await goesAhead(context, "close the terminal permanently, with all its links", { till: id }))) return;
   const status = await till.close({ signal: device.signal }).catch((error: unknown) => {
     if (!isAway(error)) throw error;
-    throw withHint(error, "Ask again; `conun pay till collect` brings the takings without the hub.");
+    throw withHint(error, "Try again; `conun pay till collect` collects the takings without the hub.");
   });
-  const text = `the till is closed; all that it took, ${amountText(status.total, token)}, is paid out for ${line.merchant}`;
+  const text = `the terminal is closed; all its takings, ${amountText(status.total, token)}, are paid out to ${line.merchant}`;
   context.out.result({ ok: true, till: id, token, ...status }, text);
 }
 
 async function takingsOf(till: Till): Promise<string> {
   const code = await till.exportTakings();
   if (code !== undefined) return code;
-  throw payError("PAY_UNKNOWN", "The till has taken nothing yet.", { hint: "There is nothing to collect." });
+  throw payError("PAY_UNKNOWN", "The terminal has no takings yet.", { hint: "There is nothing to collect." });
 }

@@ -18,7 +18,7 @@ export async function findTill(device: Device, choice: TillChoice): Promise<Till
   const store = await device.existing(file);
   const till = store && (await Till.load({ store, client: device.reader, hub: choice.hub }));
   if (till !== undefined) return till;
-  throw payError("PAY_UNKNOWN", `There is no till in ${file}.`, { hint: "`conun pay till open` makes one." });
+  throw payError("PAY_UNKNOWN", `There is no POS terminal in ${file}.`, { hint: "`conun pay till open` opens one." });
 }
 
 export const saleText = ({ token }: Till, { number, order, payer }: Sale): string =>

@@ -28,6 +28,6 @@ export async function linkCommand(
   const label = `Pay ${amountText(amount, token)}${order.text === "" ? "" : `: ${lineOf(order.text)}`}`;
   const button = `<a href="${html(link)}" style="${STYLE}">${html(label)}</a>`;
   const lasts = `Anybody can pay ${orderText(order, token)} until ${timeText(order.expires)}.`;
-  const lines = [codeText(context, link), "", button, "", `${lasts} \`conun pay till watch\` tells of each sale.`];
+  const lines = [codeText(context, link), "", button, "", `${lasts} \`conun pay till watch\` reports each sale.`];
   context.out.result({ ok: true, order, link, button, token }, lines.join("\n"));
 }

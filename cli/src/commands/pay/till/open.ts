@@ -28,15 +28,15 @@ export async function openCommand(context: Context, options: Options): Promise<v
   const client = await device.wallet();
   const token = await getPayToken(client, named, { signal });
   const { feeBps } = kept?.line ?? (await getHubInfo({ hub, signal }));
-  const what = `open a till that pays ${symbolOf(token)} to ${client.address}; the hub at ${hub} keeps ${feeText(feeBps)}`;
+  const what = `open a POS terminal that pays ${symbolOf(token)} to ${client.address}; the hub at ${hub} keeps ${feeText(feeBps)}`;
   if (!(await goesAhead(context, what, { hub, token, feeBps }, true))) return;
 
   if (before?.isClosed && options.till === undefined) {
     const aside = join(dirname(file), `till-${before.till.id.slice(0, 18)}.sqlite`);
     await rename(file, aside);
-    context.out.note(`the books of the till that was closed are now at --till ${aside}`);
+    context.out.note(`the records of the closed terminal are now at --till ${aside}`);
   }
-  context.out.note("waiting until the hub's cover is safe on the chain");
+  context.out.note("waiting for the hub's cover to be confirmed on chain");
   const store = await device.store(file);
   const { name } = options;
   const till = await Till.open({ store, client, merchant: client, hub, name, token: token.address, signal });

@@ -30,16 +30,17 @@ export async function refundCommand(context: Context, named: string, options: Op
     .refund(sale.id, terms)
     .catch(async (error: unknown) => {
       if (!hasCode(error, "PAY_TAKINGS_SHORT")) throw error;
-      await confirmSpending(context, "What the till has not paid out yet does not reach. Take it from the wallet?");
+      await confirmSpending(context, "The terminal's unpaid takings do not cover the refund. Pay it from the wallet?");
       return till.refund(sale.id, { ...terms, wallet: await device.wallet() });
     })
     .catch((error: unknown) => {
       if (!isAway(error) && !hasCode(error, "INTERRUPTED")) throw error;
-      const hint = "It may be on its way: do not pay it in cash. Run the same again, with --without-hub if need be.";
+      const hint =
+        "The refund may be in progress: do not pay it in cash. Run the same command again, with --without-hub if necessary.";
       throw withHint(error, hint);
     });
   const what = `${amountText(refund.amount, token)} to ${refund.to}`;
-  const text = repeated ? `refunded before: ${what}; another refund of this amount needs --ref` : `refunded ${what}`;
+  const text = repeated ? `already refunded: ${what}; another refund of this amount needs --ref` : `refunded ${what}`;
   context.out.result({ ok: true, sale: sale.id, refund, repeated, token }, text);
 }
 
@@ -48,7 +49,7 @@ async function saleOf(till: Till, named: string): Promise<Sale> {
     ? await till.sales({ after: Number(named) - 1, limit: 1 })
     : [await till.sale(named.toLowerCase() as Hex)];
   if (sale !== undefined) return sale;
-  throw payError("PAY_UNKNOWN", "The till has no such sale.", {
+  throw payError("PAY_UNKNOWN", "The terminal has no such sale.", {
     hint: "`conun pay till status` lists their numbers, `conun pay till day` their ids.",
   });
 }
