@@ -60,7 +60,8 @@ export async function rewardCommand(context: Context, id: string): Promise<void>
   });
   const resting = table(rewards, {
     reward: ({ amount }) => `${formatCon(amount)} CON`,
-    state: ({ paid, releaseAt }) => (paid ? "paid just now" : releaseAt === 0 ? "rests" : `due ${timeText(releaseAt)}`),
+    state: ({ paid, releaseAt }) =>
+      paid ? "paid just now" : releaseAt === 0 ? "pending" : `due ${timeText(releaseAt)}`,
   });
   out.result(
     { ok: true, dryRun, jobId: job.id, results, rewards },
