@@ -26,7 +26,7 @@ describe("conun network new", () => {
     ["campus --here 21", "to 20"],
     ["campus --here 4 --chain-id 11155111", "another chain's"],
     ["campus --member library,Korea,a.example", "two capital letters"],
-    ["campus --member a,KR,a.example --member a,KR,b.example", "Two members are called"],
+    ["campus --member a,KR,a.example --member a,KR,b.example", "Two validators are called"],
     ["campus --member a,KR,a.example:8600 --member b,KR,a.example:8605", "share a host"],
     ["campus --here 1 --give 0xAaC1150Bc61897223441100421846B39f5E321aE=5", "a character is mistyped"],
   ] as const) {

@@ -589,7 +589,7 @@ describe("job commands on a local network", function () {
       expect(found).to.deep.include({ owner: forger, verdict: "wrong", wrongTasks: [0, 1], refuted: true });
       const [game] = (await json("dispute", "list")).value.games as [{ gameId: string }];
       const explained = (await command("dispute", "explain", game.gameId)).stdout;
-      expect(explained).to.match(/the contract carried out the step that was left[\s\S]*decided at +step \d+/);
+      expect(explained).to.match(/the one-step proof decided it[\s\S]*decided at +step \d+/);
     } finally {
       other.kill("SIGINT");
       expect((await ended)[0]).to.equal(0);

@@ -120,7 +120,7 @@ describeWithEngines("members that decide who is a member", function () {
     expect(await refused(a, "add", account.toLowerCase())).to.contain("has no checksum");
     expect(await by(a, "add", account)).to.contain("needs 1 more vote");
     expect(await by(b, "add", account)).to.contain("It was sent 1 CON for gas");
-    await hasTold(d, "has taken its seat");
+    await hasTold(d, "has joined the validator set");
     expect(await seats()).to.have.members(accounts(a, b, c, d));
     await makesBlock(d);
   });
@@ -211,7 +211,7 @@ describeWithEngines("members that decide who is a member", function () {
   it("lets a member leave, but not the last one", async () => {
     expect(await by(e, "leave", "--yes")).to.contain("Passed");
     await eventually("it has left", async () => (await seats()).length === 1);
-    expect(await refused(d, "leave", "--yes")).to.contain("The last member cannot leave");
+    expect(await refused(d, "leave", "--yes")).to.contain("The last validator cannot leave");
     expect(newcomers.map(({ chain }) => chain.crashes)).to.deep.equal([0, 0]);
   });
 });

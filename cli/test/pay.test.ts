@@ -210,7 +210,7 @@ describe("conun pay", function () {
     const open = (name: string) => ["till", "open", "--till", path(name), "--hub", url];
     expect(await refusal(...open("stranger"), ...ofMerchant())).to.contain("owner's list");
     expect((await pay(...open("first"), "--yes")).stdout).to.match(/can take 5 CON[\s\S]*keeps 2 %/);
-    expect(await refusal(...open("second"))).to.contain("no money left");
+    expect(await refusal(...open("second"))).to.contain("no collateral left");
     expect((await pay("hub", "wind-down", "--hub", url, "--yes")).stdout).to.match(/winding down[\s\S]*0 CON, ends/);
     await json("till", "close", "--till", path("first"));
     expect((await pay("hub", "status", "--hub", url)).stdout).to.contain("wound down");

@@ -98,7 +98,7 @@ describe("conun program", function () {
     await writeFile(folder.path("x.js"), 'require("fs").writeFileSync("/out/12:00.csv", "a");');
     const { code, stderr } = await run("check", folder.path("x.js"), "--input", folder.path("x.js"));
     expect(code, stderr).to.equal(exitCode.ok);
-    expect(stderr).to.match(/warning: .*"12:00\.csv" is no name of a file\. Name files in \/out without colons/);
+    expect(stderr).to.match(/warning: .*"12:00\.csv" is not a valid file name\. Name files in \/out without colons/);
   });
 
   it("check: runs a long task to its end, unless --steps says where to stop", async () => {

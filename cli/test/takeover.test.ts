@@ -81,7 +81,7 @@ describe("conun network takeover", function () {
     for (const [change, why] of [
       [{ transactions: transactions.slice(0, -1) }, "do not give out the list"],
       [{ transactions: [...transactions, added] }, "not those of its founder"],
-      [{ execution: { ...execution, alloc } }, "other coins"],
+      [{ execution: { ...execution, alloc } }, "different balances"],
       [{ deployment: { ...deployment, token: deployment.market } }, "ConunToken is another one"],
       [{ deployment: { ...deployment, takeover: undefined } }, "takes over no token"],
       [{ transactions: ["0x00"] }, "damaged"],
@@ -97,9 +97,11 @@ describe("conun network takeover", function () {
     expect(await fail(...make, ...source(), "--out", "no/con.json")).to.contain("no folder");
     expect(await fail(...make, "--token", old.buyer, "--out", "x.json")).to.contain("needs an endpoint");
     expect(await fail(...make, ...source(), "--token", old.buyer, "--out", "x.json")).to.contain("deployment's token");
-    expect(await fail("network", "takeover", "check", "old.json")).to.contain("no takeover file");
+    expect(await fail("network", "takeover", "check", "old.json")).to.contain("not a takeover file");
     writeFileSync("half.json", readFileSync("con.json").subarray(0, 5000));
-    expect(await fail("network", "new", "other", "--here", "1", "--takeover", "half.json")).to.contain("only a part");
+    expect(await fail("network", "new", "other", "--here", "1", "--takeover", "half.json")).to.contain(
+      "it is incomplete",
+    );
     const giving = ["--takeover", "con.json", "--give", `${old.buyer}=1`];
     expect(await fail("network", "new", "other", "--here", "1", ...giving)).to.contain("no CON to give");
     expect(await fail("vesting", "release", ...source())).to.contain("Name an allocation");

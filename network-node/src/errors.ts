@@ -10,32 +10,32 @@ export const networkErrors = {
   },
   ENGINE_FAILED: {
     exit: exitCode.unexpected,
-    what: "geth or CometBFT did not start, ended by itself, or refused what a member has to ask of it.",
-    hint: "Read its log in the member's folder, under data/logs.",
+    what: "geth or CometBFT did not start, exited unexpectedly, or rejected a request from the validator.",
+    hint: "Read its log in the validator's folder, under data/logs.",
   },
   FOUNDING_INVALID: {
     exit: exitCode.usage,
-    what: "A network cannot be founded with these members, or these amounts.",
-    hint: "Correct what the message names.",
+    what: "A network cannot be founded with these validators, or these amounts.",
+    hint: "Fix the problem named in the message.",
   },
   JOIN_FAILED: {
     exit: exitCode.usage,
-    what: "An address is not that of a member, no second member confirms what it says, or the newcomer's settings do not fit.",
-    hint: "Ask a member for the address of its web app.",
+    what: "The address is not a validator's, no second validator confirms its data, or the joining node's settings do not match.",
+    hint: "Ask a validator for the address of its web app.",
   },
   MEMBER_FOLDER_INVALID: {
     exit: exitCode.usage,
-    what: "A folder is not that of a member, or one of its files is missing or damaged.",
-    hint: "Name a folder that `conun network new` has written, or put the file back from a backup.",
+    what: "The folder is not a validator folder, or one of its files is missing or damaged.",
+    hint: "Use a folder created by `conun network new`, or restore the file from a backup.",
   },
   MEMBER_PORT_TAKEN: {
     exit: exitCode.usage,
-    what: "Another program has one of a member's ports.",
-    hint: "Perhaps this member runs already. If not, choose another `port` in its member.toml.",
+    what: "Another program is using one of the validator's ports.",
+    hint: "Check whether this validator is already running. If not, choose another `port` in its member.toml.",
   },
   TAKEOVER_INVALID: {
     exit: exitCode.verification,
-    what: "A takeover file is damaged, does not prove what it says, or does not fit the chain or genesis that it is held against.",
+    what: "The takeover file is damaged, its proofs are invalid, or it does not match the chain or genesis.",
     hint: "Do not rely on it. `conun network takeover make` makes one from the chain.",
   },
   TOKEN_UNFIT: {
@@ -45,33 +45,33 @@ export const networkErrors = {
   },
   MEMBER_UNREACHABLE: {
     exit: exitCode.chain,
-    what: "No member of the network answers.",
-    hint: "Look at this machine's connection, or name another member by --network.",
+    what: "No validator of the network answers.",
+    hint: "Check this machine's connection, or choose another validator with --network.",
   },
   MEMBER_MAY_SIGN_TWICE: {
     exit: exitCode.usage,
-    what: "A member is not started, because its key signs elsewhere, or may have signed the next block already.",
-    hint: "Stop it on its old machine for good, wait a minute, and start it here again.",
+    what: "The validator was not started because its key is signing elsewhere, or may already have signed the next block.",
+    hint: "Stop it permanently on its old machine, wait a minute, and start it here again.",
   },
   ARCHIVE_INVALID: {
     exit: exitCode.usage,
-    what: "A backup or snapshot is damaged, is of another network, or holds what does not belong there.",
-    hint: "Take a file that `conun network backup` or `snapshot` has written. Nothing was changed.",
+    what: "The backup or snapshot is damaged, belongs to another network, or contains unexpected files.",
+    hint: "Use a file written by `conun network backup` or `snapshot`. Nothing was changed.",
   },
   ARCHIVE_IN_THE_WAY: {
     exit: exitCode.usage,
-    what: "A backup, a snapshot or a restored member cannot be written where it was asked for.",
-    hint: "Name a new place in a folder that exists: nothing is overwritten.",
+    what: "The backup, snapshot or restored validator cannot be written to the given path.",
+    hint: "Choose a new path in an existing folder: nothing is overwritten.",
   },
   SNAPSHOT_UNCONFIRMED: {
     exit: exitCode.verification,
-    what: "Too few of the other members confirm the newest block of the snapshot that a member is to start from.",
+    what: "Too few other validators confirm the snapshot's latest block.",
     hint: "Start it again when more of them answer: `conun network status` shows them.",
   },
   MEMBERS_REFUSED: {
     exit: exitCode.chain,
-    what: "The members' contract does not take a vote, a seat or a profile, as things stand.",
-    hint: "`conun network members` shows how they stand.",
+    what: "The validator contract rejects the vote, admission or profile in its current state.",
+    hint: "Run `conun network members` to see the current state.",
   },
 } as const satisfies ErrorTable;
 

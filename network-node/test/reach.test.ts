@@ -177,7 +177,9 @@ describeWithEngines("clients of three members, each behind a proxy", () => {
 
     it("neither of two that differ", async () => {
       const client = await connect(lying("eth_call", toBeHex(1, 32)), [a, b]);
-      expect((await failureOf(getBalance(client, { address: FRIEND }))).message).to.contain("No other member confirms");
+      expect((await failureOf(getBalance(client, { address: FRIEND }))).message).to.contain(
+        "No other validator confirms",
+      );
     });
 
     it("the only one that answers, and say so", async () => {

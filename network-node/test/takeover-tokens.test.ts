@@ -111,7 +111,7 @@ describe("taking over other tokens", function () {
     expect(takeover.shares.map(({ to }) => to)).to.have.members(receivers);
     const elsewhere = () =>
       checkChain({ ...takeover, layout: { ...file.layout, supply: 4n } }, { rpc: [node.url], signal });
-    expect(await refusalOf("TAKEOVER_INVALID", elsewhere)).to.contain("tells other amounts");
+    expect(await refusalOf("TAKEOVER_INVALID", elsewhere)).to.contain("reports amounts that differ");
   });
 
   it("asks for fewer proofs at once where a service wants that, and stops when it is told to", async () => {
@@ -150,8 +150,8 @@ describe("taking over other tokens", function () {
     const token = await dollar();
     await token.send(minter, "mint", ANN, 5n * 10n ** 15n + 1n);
     expect(await unfit(token.address)).to.contain("5000000000.000001 CON");
-    expect(await unfit(ANN)).to.contain("is no ERC-20");
-    expect(await unfit(await place("0x5f5ffd"))).to.contain("is no ERC-20");
+    expect(await unfit(ANN)).to.contain("is not an ERC-20");
+    expect(await unfit(await place("0x5f5ffd"))).to.contain("is not an ERC-20");
     expect(await refusalOf("ARGUMENT_INVALID", () => make(token.address, { block: 10 ** 6 }))).to.contain("no block");
   });
 });

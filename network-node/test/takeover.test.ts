@@ -138,7 +138,7 @@ describe("taking over CON with all that its contracts keep", function () {
 
   it("refuses a file that calls an account a contract, or a stranger's contract CONUN's", async () => {
     expect(await refusal({ contracts: [old.deployer] })).to.contain("said to be a contract, and is none");
-    expect(await refusal({ inside: [{ contract: POOL, accounts: [], jobs: [] }] })).to.contain("is no sale, vault");
+    expect(await refusal({ inside: [{ contract: POOL, accounts: [], jobs: [] }] })).to.contain("is not a sale, vault");
     const unnamed = await verifyTakeover(changed({ contracts: [] }));
     expect(locksOf(unnamed, "members"), "a large owner is known without being named").to.have.length(1);
   });

@@ -138,7 +138,7 @@ describeWithEngines("keeping a network of two members", () => {
   it("lets a restored key sign only blocks that the others have yet to make", async () => {
     await succeeds("restore", at("keys.tgz"), at("later"));
     const later = await openFolder(at("later"));
-    expect(await failure(network.start(later))).to.contain("may have signed the next block");
+    expect(await failure(network.start(later))).to.contain("may already have signed the next block");
     // As if the first made blocks without it.
     await signOnce(later, first.roster.seats.slice(0, 1), signal);
     const { height } = JSON.parse(readFileSync(at("later", SIGNED), "utf8"));
@@ -159,7 +159,7 @@ describeWithEngines("keeping a network of two members", () => {
       };
       return failure(confirmSnapshot(later, { ...options, head: { number, hash: "0x01" } }));
     };
-    expect(await confirm(1e6)).to.contain("0 of the other members confirm");
+    expect(await confirm(1e6)).to.contain("0 of the other validators confirm");
     expect(await confirm(1)).to.contain("It is removed");
     expect(existsSync(at("later", "data/execution/geth/chaindata"))).to.equal(false);
   });

@@ -103,7 +103,7 @@ class Travel(unittest.TestCase):
             for words, function, inputs in [
                 ("The function cannot be sent.*`lock`", lambda _: lock, [1]),
                 ("Input 1 cannot be sent: an open file", str, [1, file]),
-                ("text of <lambda> cannot be found", eval("lambda x: x"), [1]),
+                ("source of <lambda> cannot be found", eval("lambda x: x"), [1]),
                 ("without `async`", waiting, [1]),
             ]:
                 self.assertRaisesRegex(conun.CannotTravel, words, conun.map, function, inputs)

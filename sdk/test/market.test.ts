@@ -401,7 +401,7 @@ describe("SDK on a real chain", function () {
     expect(early).to.deep.equal([]);
     const error = (await rejected(job.gather())) as ConunError;
     expect(error.code).to.equal("TASKS_UNSOLVED");
-    expect(error.message).to.include("No 2 of its workers agreed. Post its tasks again");
+    expect(error.message).to.include("No 2 of its workers agreed. Post it again");
     const { stage, waitsFor } = await job.explain(0);
     expect(stage).to.equal("refunded");
     expect(waitsFor).to.include("No 2 of its workers agreed.");

@@ -144,7 +144,7 @@ describe("programs of scripts and files", function () {
     for (const [to, why] of [
       ["../out/c", /link out of the folder/],
       [".", /link to a folder above it/],
-      ["nowhere", /leads nowhere/],
+      ["nowhere", /is a broken link/],
     ] as const) {
       await symlink(to, join(folder, "in/link"));
       expect(await failureOf(build({ files: join(folder, "in") }))).to.match(why);

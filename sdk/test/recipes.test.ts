@@ -85,7 +85,12 @@ describe("recipes", () => {
   });
 
   it("take no other file than that of the digest", async () => {
-    const reasons = { other: "another file", shorter: "another file", longer: "longer than", none: "answered 404" };
+    const reasons = {
+      other: "not the expected file",
+      shorter: "not the expected file",
+      longer: "longer than",
+      none: "answered 404",
+    };
     for (const [file, reason] of Object.entries(reasons)) {
       const { code, message } = await errorOf(fetchFromHub(onHub(file), {}));
       expect(code).to.equal("PACKAGE_MISSING");

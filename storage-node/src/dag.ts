@@ -34,7 +34,7 @@ export async function walkFile(root: CID, getBlock: GetBlock, options: WalkOptio
     try {
       return decode(block);
     } catch (error) {
-      throw storageError("STORAGE_CORRUPT", `Block ${cid} is no dag-pb node.`, error);
+      throw storageError("STORAGE_CORRUPT", `Block ${cid} is not a dag-pb node.`, error);
     }
   };
   const seen = new Map<string, CID>();
@@ -74,7 +74,7 @@ function fileSize(cid: CID, node: PBNode): number {
     const file = UnixFS.unmarshal(node.Data ?? new Uint8Array());
     if (!file.isDirectory()) return Number(file.fileSize());
   } catch (error) {
-    throw storageError("STORAGE_CORRUPT", `${cid} is no file.`, error);
+    throw storageError("STORAGE_CORRUPT", `${cid} is not a file.`, error);
   }
   throw storageError("STORAGE_CORRUPT", `${cid} is a folder, not a file.`);
 }

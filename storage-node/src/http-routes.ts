@@ -120,7 +120,7 @@ async function pinObject({ node, request, response, rest, signal }: Call): Promi
 
 async function unpinObject({ node, options, response, rest }: Call): Promise<void> {
   if (options.group !== undefined) {
-    const hint = "It goes when its time is over.";
+    const hint = "It is removed when it expires.";
     throw storageError(
       "STORAGE_DENIED",
       "Nothing is unpinned in a group: others may need the same content.",
@@ -130,7 +130,7 @@ async function unpinObject({ node, options, response, rest }: Call): Promise<voi
   }
   // Without a token the caller may be the worker, who has its receipt.
   if (options.token === undefined && options.keeper?.vouchesFor(parseCid(rest).toString())) {
-    const hint = "It goes when its time is over. Only a service with a token drops it before.";
+    const hint = "It is removed when it expires. Only a service with a token can remove it earlier.";
     throw storageError("STORAGE_DENIED", `A receipt was signed for ${rest}.`, undefined, hint);
   }
   await node.unpin(rest);

@@ -27,7 +27,7 @@ export async function expectJob({ options, request, response, rest }: Call): Pro
   if (options.group !== undefined && options.token === undefined) {
     // Anybody could rewrite a job, or have content kept beyond the retention by it.
     const hint = "Its workers store their outputs as everybody does.";
-    throw storageError("STORAGE_DENIED", "A group without a token keeps no book of jobs.", undefined, hint);
+    throw storageError("STORAGE_DENIED", "A group without a token keeps no list of jobs.", undefined, hint);
   }
   const jobId = jobOf(rest);
   const parsed = expectRequest.safeParse(await readJsonBody(request));
@@ -60,12 +60,12 @@ export async function takeOutputs({ options, request, response, rest, signal }: 
 /** A job id in a path. Throws StorageError `STORAGE_BAD_INPUT`. */
 export function jobOf(text: string): Hex {
   if (HASH.test(text)) return text as Hex;
-  throw storageError("STORAGE_BAD_INPUT", `"${text.slice(0, 80)}" is no job id.`);
+  throw storageError("STORAGE_BAD_INPUT", `"${text.slice(0, 80)}" is not a job id.`);
 }
 
 /** A number in a path. Throws StorageError `STORAGE_BAD_INPUT`. */
 export function whole(text: string | undefined, what: string): number {
   const value = Number(text);
   if (text !== undefined && /^\d{1,16}$/.test(text) && Number.isSafeInteger(value)) return value;
-  throw storageError("STORAGE_BAD_INPUT", `"${text?.slice(0, 80)}" is no number of a ${what}.`);
+  throw storageError("STORAGE_BAD_INPUT", `"${text?.slice(0, 80)}" is not a valid ${what} number.`);
 }

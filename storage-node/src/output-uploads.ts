@@ -152,7 +152,7 @@ export class OutputUploads {
     const { jobId, batch, slot, turn } = push;
     const held = await this.#questions(() => lookup({ chainId, market, jobId, batch, slot }, signal)).catch((error) => {
       if (error instanceof StorageError) throw error;
-      const hint = "Try again; if it stays so, the operator of the storage service has to look.";
+      const hint = "Try again; if it keeps failing, contact the operator of the storage service.";
       throw storageError("STORAGE_UNREACHABLE", `The chain does not answer: ${reasonOf(error)}.`, error, hint);
     });
     if (held === undefined || held.turn !== turn || held.operator.toLowerCase() !== signer.toLowerCase()) {

@@ -9,7 +9,12 @@ const receiptRequest = z.strictObject(jobDomain);
 /** `PUT /v0/receipts/JOB/BATCH/CID`: the keeper's signature over the root of outputs that it holds. */
 export async function signOutputs({ options: { keeper }, request, response, rest }: Call): Promise<void> {
   if (keeper === undefined) {
-    throw storageError("STORAGE_DENIED", "This service signs no receipts.", undefined, "Ask the job's keeper.");
+    throw storageError(
+      "STORAGE_DENIED",
+      "This service signs no receipts.",
+      undefined,
+      "Ask the job's storage attester.",
+    );
   }
   const [job = "", batch, cid = "", ...more] = rest.split("/");
   if (more.length > 0) throw storageError("STORAGE_BAD_INPUT", `There is no /v0/receipts/${rest}.`);

@@ -40,7 +40,7 @@ export async function reckon(cafe: Cafe, unpaid: readonly Job[]): Promise<readon
 
 /** Seats that were put out though they have never computed wrongly. */
 function wronglyOut({ hubs, seats }: Cafe): readonly string[] {
-  const named = hubs.flatMap(({ log }) => [...log.matchAll(/the seat (\S+) computed wrongly/g)]);
+  const named = hubs.flatMap(({ log }) => [...log.matchAll(/the fleet node (\S+) computed a wrong result/g)]);
   return named.flatMap(([, name = ""]) => (seats.suspects.has(name) ? [] : [`${name} was right, and is out`]));
 }
 

@@ -133,7 +133,7 @@ describe("the market at a block a second, with the defaults that everybody has",
   it("nobody was told of an error, and next to no transaction failed, none but in a race of workers", async () => {
     const told = [...said].flatMap(([command, { log }]) => errorsIn(log).map((line) => `conun ${command}: ${line}`));
     // This chain names no price of its coin, and workers rightly warn of that at their start.
-    const wrongIn = (log: string) => errorsIn(log).filter((line) => !line.includes("cannot tell a loss"));
+    const wrongIn = (log: string) => errorsIn(log).filter((line) => !line.includes("cannot detect a loss"));
     const logged = workers.flatMap(({ name, log }) => wrongIn(log).map((line) => `${name}: ${line}`));
     const entries = await ledger.close();
     const isRace = ({ call, failure = "" }: Entry) => call.startsWith("claim") && TAKEN.includes(failure);

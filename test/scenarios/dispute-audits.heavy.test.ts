@@ -21,7 +21,7 @@ describeDisputes(
       honest.signal("SIGCONT");
       const seat = { job, batch: 0n, slot: Number(lie?.slot), turn: Number(lie?.turn) };
       expect((await firstGame(requester.client, seat)).game.challenger).to.equal(honest.operator);
-      expect((await job.explain(0)).waitsFor).to.include("open against a result");
+      expect((await job.explain(0)).waitsFor).to.include("open challenges and data requests");
       await travel(market, CLOCKS.answerFloor + 60);
       await whenEvents(job, "AssignmentRefuted", 1, market);
 
@@ -31,7 +31,7 @@ describeDisputes(
       await settleExactly(requester, job);
       expect((await eventsOf(job, "AssignmentPaid")).map(({ owner }) => owner)).to.deep.equal([honest.owner]);
       const history = (await job.explain(0)).timeline.map(({ text }) => text);
-      expect(history.join("\n")).to.include(`${liar.owner} was refuted or silent in slot ${seat.slot}`);
+      expect(history.join("\n")).to.include(`${liar.owner} was disproved or silent in slot ${seat.slot}`);
       await whenRewarded(requester.client, honest.operator);
       await expectRefuted(stage(), seat, { owner: liar.owner, by: honest.operator, stake: STAKE });
     });

@@ -113,7 +113,7 @@ describeScenarios("an operator without coins for gas", con("1000"), (stage) => {
     });
     expect(why.live).to.equal(true);
     expect(why.obstacles.map(({ what }) => what).join(" ")).to.match(/cannot pay for transactions/);
-    expect(why.obstacles.map(({ todo }) => todo).join(" ")).to.match(/Send it some/);
+    expect(why.obstacles.map(({ todo }) => todo).join(" ")).to.match(/Send it native tokens/);
     expect((await worker.status())?.account.gas).to.equal(String(10n ** 12n));
     expect(await eventsOf(job, "BatchClaimed")).to.be.empty;
 

@@ -22,7 +22,7 @@ const FEATURE_HINT: Readonly<Record<Feature, string>> = {
     "Build without threads: target wasm32-wasip1 (not wasm32-wasip1-threads), no -pthread, no shared memory, no atomics; " +
     "a job runs many tasks at once instead.",
   exceptions:
-    "Exceptions as C, C++ and Rust throw them run. Link statically, keep no exceptions in tables, and let those that are thrown again carry 12 bytes of numbers at most.",
+    "Exceptions as thrown by C, C++ and Rust are supported. Link statically, keep no exceptions in tables, and limit rethrown exceptions to 12 bytes of numbers.",
   gc: "Garbage-collected languages must bring their own collector in linear memory; build for wasm32-wasip1 (for example TinyGo, AssemblyScript).",
   "typed-references": `${WITHOUT}: typed function references are not supported; clang and Rust do not need them.`,
   "tail-calls": "Build without tail calls: clang -mno-tail-call, Rust RUSTFLAGS=-Ctarget-feature=-tail-call.",
@@ -45,7 +45,7 @@ const KINDS = {
   ],
   malformed: [
     "malformed",
-    "The file is no complete WebAssembly binary. Check that it is the compiler's output, in binary form, fully copied.",
+    "The file is not a complete WebAssembly binary. Check that it is the compiler's output, in binary form, fully copied.",
   ],
   invalid: [
     "invalid",

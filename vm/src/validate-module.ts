@@ -62,7 +62,7 @@ function importHint(module: string, name: string): string {
     return "Emscripten: build with -sSTANDALONE_WASM, without file system, and exceptions only by -fwasm-exceptions; or with clang --target=wasm32-wasi.";
   }
   if (module === "env" && name.startsWith("__")) {
-    return `Nothing gives \`${name}\`: a library is missing at link time, or the module was built as a shared library (drop -shared, -fPIC).`;
+    return `Nothing provides \`${name}\`: a library is missing at link time, or the module was built as a shared library (drop -shared, -fPIC).`;
   }
   return `Programs get ${WASI} and nothing else: remove the import, or define \`${name}\` in the program (a missing library shows like this too).`;
 }
@@ -77,7 +77,7 @@ const IMPORTED = {
     "A table is imported; a program must define its own.",
     "Link without --import-table (AssemblyScript: without --importTable).",
   ],
-  global: ["A global is imported; nothing gives it.", "Link statically: no -shared, -fPIC or dynamic linking."],
+  global: ["A global is imported; nothing provides it.", "Link statically: no -shared, -fPIC or dynamic linking."],
 } as const;
 
 function importProblem(module: Module, { module: from, name, desc }: Import): Problem | undefined {
@@ -89,7 +89,7 @@ function importProblem(module: Module, { module: from, name, desc }: Import): Pr
   const known = shimType(calleesOf, `${from}.${name}`);
   const type = module.types[desc.type] as FuncType;
   if (known === undefined) {
-    const what = `Nothing gives the function ${from}.${name}.`;
+    const what = `Nothing provides the function ${from}.${name}.`;
     return { code: "import-unknown", what, where, hint: importHint(from, name) };
   }
   if (typeKey(known) === typeKey(type)) return undefined;
@@ -136,7 +136,7 @@ export function entryProblems(module: Module, problems: Problem[]): number | und
   if (type === undefined || type.params.length + type.results.length > 0) {
     problems.push({
       code: "start-signature",
-      what: "The export `_start` is no function without parameters and results.",
+      what: "The export `_start` is not a function without parameters and results.",
       where: "export _start",
       hint: "Export the program's entry as `_start`, taking and returning nothing; exit codes go through proc_exit.",
     });

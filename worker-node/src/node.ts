@@ -24,7 +24,7 @@ import type { Worker, WorkerModules, WorkerOptions } from "./worker.ts";
 type Parts = ReturnType<typeof compose>;
 
 const DRAIN_SECONDS = 30;
-const KILLED = "It goes on with what it owes. If nobody did that, look at the system's log: memory may be short.";
+const KILLED = "It continues with its open obligations. If nobody stopped it, check the system log: memory may be low.";
 
 /**
  * Puts a worker together. Everything it owes is in its journal and on chain: it may be killed at any moment.
@@ -44,7 +44,7 @@ export async function createWorker(options: WorkerOptions, modules: WorkerModule
   const operator = (await options.operator.getAddress()) as Address;
   const lock = lockOperator(options.lockDir, operator);
   if (lock.wasLeft)
-    log.warn({ hint: KILLED }, "the last run did not end as it should: it was killed, or the machine stopped");
+    log.warn({ hint: KILLED }, "the last run did not shut down cleanly: it was killed, or the machine stopped");
   const journalFile = join(dataDir, "worker.db");
   const keeper = await openKeeper({ path: journalFile, operator, config, log }).catch((error) => {
     lock.release();
@@ -66,7 +66,7 @@ export async function createWorker(options: WorkerOptions, modules: WorkerModule
   const start = async (asked?: AbortSignal): Promise<void> => {
     const until = asked === undefined ? signal : AbortSignal.any([signal, asked]);
     await Promise.all([monitor.start(), alerts.start()]);
-    if (config.store.postgres !== undefined) monitor.waitsFor = "Another hub is active; it would take over.";
+    if (config.store.postgres !== undefined) monitor.waitsFor = "Another coordinator is active; it would take over.";
     const database = await keeper.open(until);
     monitor.waitsFor = "The chain has not been reached yet.";
     alerts.seeksChain = true;

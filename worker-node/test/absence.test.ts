@@ -88,7 +88,7 @@ describe("a worker that was away", function () {
     const late = await start();
     await until("it says that it is late", () => (errors().length > 0 ? true : undefined));
     await later(late);
-    expect(errors()).to.deep.equal(["a data request was not answered in time: anybody can have the result refuted"]);
+    expect(errors()).to.deep.equal(["a data request was not answered in time: anyone can have the result overturned"]);
     expect(lines.filter(({ level }) => level === 40)).to.deep.equal([]);
     await late.stop();
 
@@ -97,7 +97,7 @@ describe("a worker that was away", function () {
     }
     const told = await start();
     await until("it says what it lost", () => (errors().length > 0 ? true : undefined));
-    expect(errors()).to.deep.equal(["a result of ours was refuted: its bond is slashed, and rests in quarantine"]);
+    expect(errors()).to.deep.equal(["a result of ours was proven wrong: its bond is slashed and held in quarantine"]);
     expect(told.status().refuted).to.have.length(1);
     expect(told.status().refuted[0]).to.include({ job: jobId, batch: "0", slashed: String(10n ** 19n) });
     await told.stop();
@@ -123,7 +123,7 @@ describe("a worker that was away", function () {
     });
     await until("the game is booked", () => (first.status().disputes.defended.running === "0" ? undefined : true));
     await first.drain();
-    expect(lines.map(({ msg }) => msg).join()).to.match(/a game about a result of yours .*: start again before .*Z/);
+    expect(lines.map(({ msg }) => msg).join()).to.match(/a dispute over your result .*: start again before .*Z/);
 
     const segment = trail.segment as Segment;
     await pickPart(attacker, { game, segment, pick: pickOf(trail.midpoints as Hex[], segment, 0) });

@@ -39,7 +39,7 @@ describe("an owner with results open", function () {
   after(() => scene?.close());
 
   it("was told what can be lost before it staked, and needed to name no amount", async () => {
-    const line = /^Can be lost: 10 CON at most: by wrong .*; taking stake out takes 60 s after/m;
+    const line = /^Can be lost: 10 CON at most: through wrong .*; unbonding takes 60 s after/m;
     expect(await scene.said(simulateCommand))
       .to.match(/stake setup stakes 10 CON/)
       .and.match(line);

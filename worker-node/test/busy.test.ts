@@ -60,7 +60,7 @@ describe("a busy worker", function () {
       const status = worker.status();
       return status.replays?.results === RESULTS ? replayRows(status) : undefined;
     });
-    expect(row?.[1]).to.match(/^8 results; games about all their tasks would take [1-9]\d* s of replays at worst$/);
+    expect(row?.[1]).to.match(/^8 results; disputes over all their tasks would take [1-9]\d* s of replays at worst$/);
 
     const games = await Promise.all(inputs.map((_, batch) => attack(attacker, spec, jobId, BigInt(batch))));
     const [played, ...left] = games as [(typeof games)[number], ...typeof games];

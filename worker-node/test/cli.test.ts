@@ -151,7 +151,7 @@ describe("conun-worker, the command", function () {
   it("answers why there is no work before the worker ever ran", async () => {
     const why = (await json("why")) as { obstacles: { todo: string }[] };
     const todo = why.obstacles.map((obstacle) => obstacle.todo).join("\n");
-    expect(todo).to.contain("conun-worker start").and.contain("init --owner").and.contain("coin");
+    expect(todo).to.contain("conun-worker start").and.contain("init --owner").and.contain("native tokens");
     expect(await json("status")).to.include({ running: false });
   });
 

@@ -63,10 +63,10 @@ describe("a machine whose memory fails", function () {
     const { jobId } = await stage.post({ program: echo, inputs: echoInputs(60), batchSize: 60, commitTimeout: 600 });
     await until("the batch is given back", async () => (await statusOf(jobId)) === "released" || undefined);
 
-    const told = /This machine computed wrongly .* in task \d+ of job .*resume --repaired/;
+    const told = /This machine computed a wrong result .* in task \d+ of job .*resume --repaired/;
     expect(obstaclesIn(worker.status(), 0n).map(({ what, todo }) => `${what} ${todo}`)[0]).to.match(told);
     expect(alerts().join()).to.match(told);
-    expect(logged.join()).to.contain("this machine computed wrongly");
+    expect(logged.join()).to.contain("this machine computed a wrong result");
     const loaded = { config: parseConfig({}), stateDir };
     const [, selfTest] = await poolCheck(loaded as never, new AbortController().signal).run();
     expect(selfTest).to.include({ name: "self-test", level: "fail" });
@@ -76,7 +76,7 @@ describe("a machine whose memory fails", function () {
     await until("it knows", () => worker.status().wrong?.[0]);
     // By votes a wrong result costs the price of its batch, not the bond.
     expect(alerts().join()).to.match(
-      /wrong result. It is shown, which can cost 0\.2\d* CON; silence would cost 10 CON/,
+      /wrong result. It is revealed anyway, which can cost 0\.2\d* CON; not revealing it would cost 10 CON/,
     );
     expect(logged.filter((line) => line.includes("a result of ours is wrong"))).to.have.length(1);
     const next = await stage.post({ program: echo, inputs: echoInputs(2) });

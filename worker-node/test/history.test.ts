@@ -32,7 +32,7 @@ describe("answers about the past, for people", () => {
     );
     expect(describePrices(none)).to.equal("no batch got a result in the last 24 hours");
     expect(describeStanding(3n * MILLI, prices)).to.match(
-      /^0.003 CON .*: 75 % of batches or more were paid no better$/,
+      /^0.003 CON .*: 75 % of batches or more were paid this or less$/,
     );
     expect(describeStanding(1n, prices)).to.match(/: more than 90 % of batches were paid better$/);
     expect(describeStanding(MILLI, none)).to.equal("0.001 CON for 10^9 steps");

@@ -93,7 +93,7 @@ describe("a worker that knows what gas is worth", function () {
     expect(waits).to.include({ currency: "USD", batches: 2 });
     expect(waits.needsPerHour / waits.paysPerHour).to.be.above(100);
     const { msg } = await said(jobId, "waits");
-    expect(msg).to.match(/^waits for jobs above [\d.]+ USD an hour of a core; the best now pays [\d.]+$/);
+    expect(msg).to.match(/^waits for jobs above [\d.]+ USD per core-hour; the best now pays [\d.]+$/);
     expect(worker.status().refusals[0]?.examples[0]?.detail).to.match(/^2 batches would bring .* CON: gas /);
     expect(await coins()).to.equal(coinsBefore);
     await close(stage.requester, { spec });

@@ -63,7 +63,7 @@ describe("somebody who starts a worker without stake", function () {
     worker.stderr.on("data", (some) => (err += some));
     await until("it says that nobody was paid", () => /no worker of this market was paid/.test(err) || undefined);
     expect(out).to.match(/^The worker 0x\w{40} runs\.\n$/);
-    expect(err).to.match(/has no stake.*begins by itself.*nothing to stake for yet/s);
+    expect(err).to.match(/has no stake.*starts automatically.*no reason to stake yet/s);
     await stage.staff(OWNER, OPERATOR);
     const { jobId } = await stage.post({ inputs: primesUpTo(10, 100, 1000, 2000) });
     await until("its results are paid", async () => {

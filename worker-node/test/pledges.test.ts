@@ -96,14 +96,14 @@ describe("rewards for what a worker knew", function () {
     const { game } = await attack(bot, spec, jobId);
     const folder = stage.folder();
     const watcher = await start(WATCHER, { folder });
-    await heard("pledged the right result");
+    await heard("sent a challenger commitment to the correct result");
     await stop(watcher);
     await stage.pass(GAMES.answerFloor + 60);
     await timeoutGame(bot, { game, spec });
 
     await redo(jobId, HONEST);
     await start(WATCHER, { folder });
-    await heard("opened a pledge");
+    await heard("revealed a challenger commitment");
     expect([await resting(BOT), await resting(WATCHER)]).to.deep.equal([[], [spec.bond / 2n]]);
     await stage.pass(QUARANTINE);
     await heard("a reward was paid out");
@@ -123,7 +123,7 @@ describe("rewards for what a worker knew", function () {
 
     await redo(jobId, OTHER);
     await start(HONEST, { folder });
-    await heard("a refuted result of ours was right");
+    await heard("an overturned result of ours was correct");
     expect([await resting(BOT), await resting(HONEST - 1)]).to.deep.equal([[], [PRICE]]);
     await stage.pass(QUARANTINE);
     await heard("a reward was paid out");

@@ -203,7 +203,7 @@ describe("worker", function () {
     expect(count(released, "AssignmentExpired")).to.equal(0);
     await until(
       "it is logged",
-      () => lines.some((line) => line.includes("gave a batch back") && line.includes("no memory")) || undefined,
+      () => lines.some((line) => line.includes("released a batch") && line.includes("no memory")) || undefined,
     );
     await hire(1);
     const state = await ended(jobId, 1);

@@ -25,7 +25,7 @@ export const OWN_FILES: readonly string[] = [
 
 const VERSION = 1;
 const MOST_FILES = 1_000_000;
-const NO_ROOM = { hint: "Make room, or take a larger disk." };
+const NO_ROOM = { hint: "Free disk space, or use a larger disk." };
 const labelOf = (kind: Kind): string => `conun-${kind}.v${VERSION}`;
 const invalid = (file: string, why: string, cause?: unknown): Error =>
   networkError("ARCHIVE_INVALID", `${file} ${why}.`, { cause });
@@ -72,7 +72,7 @@ export async function kindOf(file: string): Promise<Kind> {
     // Then it has no label.
   }
   const [, kind, version] = /^conun-(backup|snapshot)\.v(\d+)/.exec(name) ?? [];
-  if (kind === undefined) throw invalid(file, "is neither a backup nor a snapshot of a member");
+  if (kind === undefined) throw invalid(file, "is neither a backup nor a snapshot of a validator");
   if (Number(version) !== VERSION) throw invalid(file, `has version ${version} of the format: it needs a newer conun`);
   return kind as Kind;
 }

@@ -43,16 +43,16 @@ export async function confirmSnapshot({ path }: MemberFolder, options: ConfirmOp
   const needed = peers.length + 1 - quorumOf(peers.length + 1) + 1;
   const block = `the snapshot's block ${head.number}`;
   if (agreeing >= needed) {
-    options.logger.info(`${block} is confirmed by ${agreeing} of the other members`);
+    options.logger.info(`${block} is confirmed by ${agreeing} of the other validators`);
     return rm(mark);
   }
   if (hashes.length - agreeing < needed) {
-    throw networkError("SNAPSHOT_UNCONFIRMED", `${agreeing} of the other members confirm ${block}; ${needed} must.`);
+    throw networkError("SNAPSHOT_UNCONFIRMED", `${agreeing} of the other validators confirm ${block}; ${needed} must.`);
   }
   await options.stopGeth();
   await removeChain(path);
   await rm(mark);
-  throw networkError("SNAPSHOT_UNCONFIRMED", `The other members' chain does not have ${block}. It is removed.`, {
-    hint: "Restore another member's snapshot, or start again: then all blocks are fetched from the others.",
+  throw networkError("SNAPSHOT_UNCONFIRMED", `The other validators' chain does not have ${block}. It is removed.`, {
+    hint: "Restore another validator's snapshot, or start again: then all blocks are fetched from the others.",
   });
 }

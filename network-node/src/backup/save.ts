@@ -31,7 +31,7 @@ export async function saveArchive(folder: MemberFolder, file: string, options: S
   const own = names.map((name) => [path, name] as const);
   if (kind === "backup" && options.chain !== true) return pack(file, { kind, genesis, files: own }, signal);
   if (!hasChain(path)) {
-    throw networkError("MEMBER_FOLDER_INVALID", `${path} has no chain yet.`, { hint: "Start its member first." });
+    throw networkError("MEMBER_FOLDER_INVALID", `${path} has no chain yet.`, { hint: "Start its validator first." });
   }
   const copy = await mkdtemp(dataPath(folder, "copy-"));
   try {

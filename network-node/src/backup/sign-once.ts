@@ -40,12 +40,12 @@ export async function signOnce(folder: MemberFolder, seats: readonly Seat[], sig
   const answers = await Promise.all(reachableMembers(seats).map((member) => askStatus(member, signal)));
   const told = answers.filter((status) => status !== undefined);
   const witness = told.find(({ account, connected }) => [account, ...connected].includes(own.account));
-  if (witness !== undefined) throw refuse(`"${own.name}" still runs elsewhere, as "${witness.name}" tells.`);
+  if (witness !== undefined) throw refuse(`"${own.name}" still runs elsewhere, as "${witness.name}" reports.`);
   const blocks = told.filter(({ isCatchingUp }) => !isCatchingUp).map(({ block }) => block);
   const needed = quorumOf(seats.length);
   if (blocks.length < needed) {
-    const message = `"${own.name}" is restored, and may have signed the next block before. It could pass that over if ${needed} other members made it, but ${blocks.length} can.`;
-    const hint = `Have the others started. If the chain cannot go on without this member, make sure that its old machine never runs it again, and delete ${mark}: then it signs at once.`;
+    const message = `"${own.name}" was restored, and may already have signed the next block. It could skip that block if ${needed} other validators produced it, but only ${blocks.length} can.`;
+    const hint = `Start the other validators. If the chain cannot continue without this one, make sure that its old machine never runs it again, and delete ${mark}: it then signs immediately.`;
     throw refuse(message, { hint });
   }
   const height = firstUnsigned(blocks);

@@ -54,7 +54,7 @@ async function problemOf(name: EngineName, path: string | undefined): Promise<st
   const version = /\d+\.\d+\.\d+/.exec(told?.stdout ?? "")?.[0];
   if (version === undefined) return `${path} does not run.`;
   const fits = !isBefore(version, ENGINES[name].least) && isBefore(version, BEYOND[name] ?? "9999");
-  return fits ? undefined : `${path} is version ${version}, with which no member can run.`;
+  return fits ? undefined : `${path} is version ${version}, which validators do not support.`;
 }
 
 /** Finds geth and CometBFT. Throws NetworkError `ENGINE_MISSING`, which says how to get what is missing. */

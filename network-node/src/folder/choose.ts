@@ -12,9 +12,10 @@ export async function foldersNamed(wanted?: string): Promise<[string, ...string[
   const there = await findFolders(wanted ?? ".");
   const [first, ...more] = there.length > 0 ? there : (await findFolders(".")).filter((at) => basename(at) === wanted);
   if (first !== undefined) return [first, ...more];
-  const message = wanted === undefined ? "This is no member's folder." : `There is no member's folder "${wanted}".`;
+  const message =
+    wanted === undefined ? "This is not a validator folder." : `There is no validator folder "${wanted}".`;
   throw networkError("MEMBER_FOLDER_INVALID", message, {
-    hint: "Go into your member's folder, or give --member FOLDER.",
+    hint: "Go into your validator's folder, or give --member FOLDER.",
   });
 }
 
@@ -23,5 +24,5 @@ export async function chooseFolder(wanted?: string): Promise<MemberFolder> {
   const paths = await foldersNamed(wanted);
   if (paths.length === 1) return openFolder(paths[0]);
   const hint = `Name one (votes and backups by --member): ${paths.map((path) => relative(".", path)).join(", ")}.`;
-  throw networkError("MEMBER_FOLDER_INVALID", `There are ${paths.length} members here.`, { hint });
+  throw networkError("MEMBER_FOLDER_INVALID", `There are ${paths.length} validators here.`, { hint });
 }

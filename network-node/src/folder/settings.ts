@@ -42,10 +42,10 @@ export type Settings = z.output<typeof schema>;
 export type SettingsInput = z.input<typeof schema>;
 
 const MEANINGS: Readonly<Record<keyof Settings, string>> = {
-  name: "What people call this member.",
-  country: "Where it stands.",
-  host: "Where the other members reach it.",
-  url: "Where people reach it, if not by http at host and port: behind a proxy with a certificate, say.",
+  name: "The validator's display name.",
+  country: "The country that it is in.",
+  host: "The host at which other validators reach it.",
+  url: "Its public URL, if that is not http at host and port: behind a TLS proxy, for example.",
   port: `The first of ${PORTS.length} ports. Open it and the next two (TCP); the others stay on this machine.`,
   listen: "The interface that those three listen on.",
   storage_gib: "Disk for programs, inputs and outputs.",

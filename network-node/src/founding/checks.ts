@@ -24,12 +24,14 @@ export function checkChainId(chainId: number): number {
 
 export function checkFounders(members: readonly SettingsInput[]): Settings[] {
   if (members.length < 1 || members.length > MOST_FOUNDERS) {
-    throw invalid(`A network begins with 1 to ${MOST_FOUNDERS} members.`);
+    throw invalid(`A network begins with 1 to ${MOST_FOUNDERS} validators.`);
   }
-  const all = members.map((one) => parseSettings(one, (problems) => invalid(`The member "${one.name}": ${problems}.`)));
+  const all = members.map((one) =>
+    parseSettings(one, (problems) => invalid(`The validator "${one.name}": ${problems}.`)),
+  );
   for (const [index, one] of all.entries()) {
     for (const other of all.slice(0, index)) {
-      if (other.name === one.name) throw invalid(`Two members are called "${one.name}".`);
+      if (other.name === one.name) throw invalid(`Two validators are called "${one.name}".`);
       if (other.host !== one.host || Math.abs(other.port - one.port) >= PORTS_OF_A_MEMBER) continue;
       throw invalid(`"${other.name}" and "${one.name}" share a host: their ports must be ${PORTS_OF_A_MEMBER} apart.`);
     }

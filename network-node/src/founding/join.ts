@@ -58,7 +58,7 @@ function parseGenesis(bytes: Buffer): Genesis {
   } catch {
     // As below.
   }
-  throw new Error("what it sends is no genesis");
+  throw new Error("its answer is not a genesis");
 }
 
 async function askMember(url: string, signal: AbortSignal): Promise<Told> {
@@ -74,7 +74,7 @@ async function askMember(url: string, signal: AbortSignal): Promise<Told> {
     signal.throwIfAborted();
     const why = error instanceof TypeError && error.cause !== undefined ? error.cause : error;
     throw failed(
-      `${url} tells of no network: ${describeError(why)
+      `${url} does not describe a network: ${describeError(why)
         .message.replace(/\p{C}+/gu, " ")
         .slice(0, 300)}`,
     );
@@ -92,7 +92,7 @@ export async function learnNetwork(
   signal: AbortSignal,
 ): Promise<Told & { readonly witness?: string }> {
   const url = memberUrl(address);
-  if (url === undefined) throw failed(`"${address}" is no address of a member, such as http://node.example.org:8600.`);
+  if (url === undefined) throw failed(`"${address}" is not a validator's URL, such as http://node.example.org:8600.`);
   const told = await askMember(url, signal);
   if (told.seats.length === 1 && told.seats[0]?.account === told.account) return told;
   const others = reachableMembers(told.seats).filter((other) => other.account !== told.account && other.url !== url);
@@ -101,10 +101,16 @@ export async function learnNetwork(
     if (second === undefined || second.account !== other.account) continue;
     const differs = (["genesis", "seats"] as const).find((part) => !isDeepStrictEqual(told[part], second[part]));
     if (differs === undefined) return { ...told, witness: other.name };
-    const what = differs === "seats" ? "who the members are" : "the genesis";
-    throw failed(`${url} and ${other.url} disagree about ${what}.`, "Try again. If it stays so, ask the members why.");
+    const what = differs === "seats" ? "who the validators are" : "the genesis";
+    throw failed(
+      `${url} and ${other.url} disagree about ${what}.`,
+      "Try again. If it stays so, ask the validators why.",
+    );
   }
-  throw failed(`No second member confirms what ${url} says.`, "Ask the members whether their web ports are open.");
+  throw failed(
+    `No second validator confirms what ${url} says.`,
+    "Ask the validators whether their web ports are open.",
+  );
 }
 
 /** The usual port, unless a member on the same host has it. */
@@ -118,7 +124,7 @@ function freePort(seats: readonly Seat[], host: string): number {
 /** A newcomer's folder with new keys, before it is written. Throws `JOIN_FAILED`. */
 export function newcomerOf({ genesis, seats }: Told, given: SettingsInput, path: string): MemberFolder {
   const values = { ...given, port: given.port ?? freePort(seats, given.host) };
-  const settings = parseSettings(values, (problems) => failed(`${problems}.`, "Correct what the message names."));
+  const settings = parseSettings(values, (problems) => failed(`${problems}.`, "Fix the problem named in the message."));
   if (existsSync(path) && readdirSync(path).length > 0) {
     throw failed(`${path} is there already, and not empty.`, "Choose another name, or another place with --folder.");
   }

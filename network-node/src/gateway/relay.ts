@@ -67,7 +67,7 @@ export class Relay {
     } catch (error) {
       if (error instanceof Refusal) return refused(id, error.code, error.message);
       if (!isCallException(error))
-        return refused(id, CODES.down, "this member's exchanges are temporarily unavailable");
+        return refused(id, CODES.down, "this validator's exchanges are temporarily unavailable");
       const reverted = { code: REVERTED, message: "execution reverted", data: error.data ?? "0x" };
       return { jsonrpc: "2.0", id, error: reverted };
     }
@@ -109,7 +109,7 @@ export class Relay {
     const earlier = this.#running.get(holder);
     if (earlier !== undefined) return earlier.then(() => this.#exchange(client, permit));
     if (this.#running.size >= AT_ONCE || !this.#budget.take(MOST_GAS * fee, own)) {
-      throw new Refusal(CODES.limit, "too many requests: this member pays for no more exchanges now");
+      throw new Refusal(CODES.limit, "too many requests: this validator pays for no more exchanges now");
     }
     const sent = tx.send({ ...call, kind }, { gasLimit: MOST_GAS }).finally(() => this.#running.delete(holder));
     this.#running.set(

@@ -30,7 +30,7 @@ export async function answerRpc(request: IncomingMessage, response: ServerRespon
     return refuse(response, 413, CODES.limit, `the request is limited to ${LIMITS.requestBytes} bytes`);
   if (chain === undefined || !(await chain.isCaughtUp())) {
     const why = chain === undefined ? "its chain is started again" : "it catches up with the chain";
-    return refuse(response, 503, CODES.down, `this member is temporarily unavailable: ${why}`);
+    return refuse(response, 503, CODES.down, `this validator is temporarily unavailable: ${why}`);
   }
   const asked = parsed(body);
   if (asked === undefined) return refuse(response, 400, CODES.parse, "the request is not JSON");
@@ -57,7 +57,7 @@ export async function answerRpc(request: IncomingMessage, response: ServerRespon
     answer = await askGeth(port, question, response);
   } catch {
     // No 503: a transaction may have reached the pool.
-    return refuse(response, 504, CODES.down, "this member's chain gave an invalid response, or none in time");
+    return refuse(response, 504, CODES.down, "this validator's chain gave an invalid response, or none in time");
   }
   spend((answer?.length ?? LIMITS.answerBytes) / LIMITS.bytesPerPoint);
   if (answer === undefined) {

@@ -55,7 +55,7 @@ const RULES: Readonly<Record<Alert["kind"], (readings: Readings) => Iterable<str
   *behind(readings) {
     const blocks = blocksBehind(readings);
     if (blocks > LIMITS.blocks) {
-      yield `It is ${blocks} blocks behind the others. If that does not shrink, start it again, or from a snapshot.`;
+      yield `It is ${blocks} blocks behind the others. If the gap does not shrink, restart it, or restore it from a snapshot.`;
     } else if (readings.silence > LIMITS.silence) {
       yield `No block has come for ${duration(readings.silence)}. See who is missing: conun network status`;
     }
@@ -71,23 +71,23 @@ const RULES: Readonly<Record<Alert["kind"], (readings: Readings) => Iterable<str
   *clock(readings) {
     const ahead = clockAhead(readings);
     if (Math.abs(ahead) <= LIMITS.clock) return;
-    yield `Its clock is ${duration(Math.abs(ahead))} ${ahead > 0 ? "ahead of" : "behind"} the others'. Have it set by the network (NTP).`;
+    yield `Its clock is ${duration(Math.abs(ahead))} ${ahead > 0 ? "ahead of" : "behind"} the others'. Synchronise it with NTP.`;
   },
   *peers({ members, missing }) {
     const spare = members - missing.length - quorumOf(members);
     if (missing.length === 0 || spare > 0) return;
     const state = spare < 0 ? `blocks need ${quorumOf(members)}` : "one more failure stops the chain";
     const names = missing.slice(0, 4).join(", ") + (missing.length > 4 ? " and more" : "");
-    yield `${members - missing.length} of ${members} members are in touch, and ${state}. Have ${names} started, or the ports between you opened.`;
+    yield `${members - missing.length} of ${members} validators are connected, and ${state}. Start ${names}, or open the ports between you.`;
   },
   *crashes({ parts }) {
     for (const { name, crashes } of parts.filter(({ isShaky }) => isShaky)) {
-      yield `Its ${name} has ended by itself lately, ${count(crashes, "time")} since the start. Read the member's log, and those in data/logs.`;
+      yield `Its ${name} crashed recently, ${count(crashes, "time")} since the start. Read the validator's log, and those in data/logs.`;
     }
   },
   *copies({ underCopied: { objects, seconds } }) {
     if (seconds <= LIMITS.underCopied) return;
-    yield `Copies of ${count(objects, "object")} have been lacking for ${duration(seconds)}. See whether other members are away, or their storage is full.`;
+    yield `Copies of ${count(objects, "object")} have been missing for ${duration(seconds)}. Check whether other validators are down, or their storage is full.`;
   },
 };
 

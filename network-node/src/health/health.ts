@@ -120,7 +120,7 @@ export class Health {
   async #watch(): Promise<void> {
     const { signal } = this.#ending;
     while (!signal.aborted) {
-      await this.look().catch((error: unknown) => this.#options.logger.debug("a look has failed", { error }));
+      await this.look().catch((error: unknown) => this.#options.logger.debug("a health check failed", { error }));
       const seconds = this.#isSettling() ? SECONDS.often : SECONDS.near;
       await sleep(seconds * 1000, undefined, { signal }).catch(() => undefined);
     }

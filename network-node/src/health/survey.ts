@@ -34,12 +34,12 @@ export async function surveyFromEndpoints(rpc: readonly string[], signal: AbortS
   const listing = rpc.map(async (endpoint) => {
     const told = await askMember(endpoint.replace(/(\/rpc)?\/*$/, "/networks.json"), signal);
     const members = reachableMembers((told as { networks?: { members?: unknown }[] })?.networks?.[0]?.members);
-    if (members.length === 0) throw new Error(`${endpoint} names no members`);
+    if (members.length === 0) throw new Error(`${endpoint} names no validators`);
     return members;
   });
   const members = await Promise.any(listing).catch(() => {
     signal.throwIfAborted();
-    throw networkError("MEMBER_UNREACHABLE", `No member answers: ${rpc.join(", ")}.`);
+    throw networkError("MEMBER_UNREACHABLE", `No validator answers: ${rpc.join(", ")}.`);
   });
   return survey(members, signal);
 }

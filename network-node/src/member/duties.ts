@@ -42,30 +42,33 @@ export class Duties {
 
   async #asGuest(chain: Chain, view: MembersView, signal: AbortSignal): Promise<boolean> {
     const { account } = this.#own;
-    if (this.#wasMember) this.#logger.warn("it is no member any more: it was voted out or replaced, or has left");
+    if (this.#wasMember) this.#logger.warn("it is no longer a validator: it was voted out or replaced, or has left");
     this.#wasMember = false;
     if ((await view.invitationOf(account)) === undefined) {
-      this.#tell(`it follows the chain without a seat; members give it one by: conun network add ${account}`);
+      this.#tell(
+        `it follows the chain but is not a validator yet; validators admit it with: conun network add ${account}`,
+      );
       return true;
     }
     if (BigInt(await chain.rpc.ask<string>("eth_getBalance", account, "latest")) === 0n) {
-      this.#tell("it is invited, and waits for coins for gas; if none come in a minute, a member repeats its vote");
+      this.#tell("it is invited, and waits for gas; if none arrives in a minute, a validator should repeat its vote");
       return true;
     }
-    this.#tell("it is invited, and takes its seat as soon as it is in step with the members");
+    this.#tell("it is invited, and joins the validator set as soon as it has caught up");
     if (!(await this.#isReady(chain))) return false;
     await this.#send(["takeSeat", await runningKey(this.#folder.settings), toStruct(this.#own).profile], signal);
-    this.#tell("it has taken its seat, and makes blocks");
+    this.#tell("it has joined the validator set, and produces blocks");
     return true;
   }
 
   async #asMember(seat: Seat, chain: Chain, view: MembersView, signal: AbortSignal): Promise<boolean> {
     this.#wasMember = true;
     if (await view.isCalled(seat.account)) {
-      if (await view.isLeaving(seat.account)) this.#tell("it is to leave, and needed until its seat is given up");
+      if (await view.isLeaving(seat.account))
+        this.#tell("it is leaving, and must keep running until it is removed from the validator set");
       if (!(await this.#isReady(chain))) return false;
       if ((await runningKey(this.#folder.settings)) === seat.key) await this.#send(["attend"], signal);
-      else this.#tell("it signs with another key than that of its seat: put keys.json back, or have it replaced");
+      else this.#tell("its signing key is not the registered one: restore keys.json, or have the validator replaced");
       return true;
     }
     const { profile } = toStruct(this.#own);

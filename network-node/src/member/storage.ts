@@ -46,7 +46,7 @@ export async function startStorage(folder: MemberFolder, roster: Roster, logger:
   const ending = new AbortController();
   const lost = new Promise((resolve) => {
     if (keys.keeper !== undefined) return;
-    const reason = new Error("it has been given the members' key, and signs receipts from now on");
+    const reason = new Error("it has received the validators' storage attester key, and signs receipts from now on");
     getKeeperKey(folder, roster, ending.signal).then(() => resolve(reason), resolve);
   });
   const stop = (): Promise<void> => {

@@ -36,6 +36,6 @@ async function checkLayout(client: Client, { token, decimals, layout, balances }
   const told = await askToken(chain, token, holders);
   if (told.decimals !== decimals) throw unproved(`The token has ${told.decimals} decimals, not ${decimals}.`);
   if (told.supply !== (await state.word(token, layout.supply)) || !(await keepsAt(state, told, layout))) {
-    throw unproved(`At block ${block.number} the token tells other amounts than stand in the file's slots.`);
+    throw unproved(`At block ${block.number} the token reports amounts that differ from the file's slots.`);
   }
 }

@@ -49,7 +49,8 @@ export function checkGenesis(takeover: Takeover, text: string): Genesis {
 
   const { alloc, extraData } = executionGenesis({ deployment, transactions, founder: deployer, funds: fundsFor(sent) });
   const isSame = isDeepStrictEqual([alloc, extraData], [execution.alloc, execution.extraData]);
-  if (!isSame || sum(sent.map(({ value }) => value)) !== plan.supply) throw differs("it has other coins or code");
+  if (!isSame || sum(sent.map(({ value }) => value)) !== plan.supply)
+    throw differs("it has different balances or code");
   return genesis;
 }
 

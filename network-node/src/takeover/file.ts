@@ -49,12 +49,12 @@ export function parseTakeover(text: string): TakeoverFile {
   try {
     value = JSON.parse(text);
   } catch {
-    throw unproved("That is no takeover file, or only a part of one.");
+    throw unproved("That is not a takeover file, or it is incomplete.");
   }
   const { data, error } = schema.safeParse(value);
   if (data !== undefined) return data;
   const [place = "kind"] = error.issues[0]?.path ?? [];
-  if (place === "kind") throw unproved("That is no takeover file.");
+  if (place === "kind") throw unproved("That is not a takeover file.");
   if (place === "version") throw unproved("The takeover file has a version that this release does not know.");
   throw unproved(`The takeover file is damaged in "${String(place)}".`);
 }

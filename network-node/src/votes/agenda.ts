@@ -37,7 +37,7 @@ function motionIn({ leaving, joining, calls }: Result): Motion {
 
 export async function readAgenda(client: Client, members: Address, signal: AbortSignal): Promise<Agenda> {
   const logs = await recentLogs(client, members, signal).catch((error: unknown) => {
-    throw chainError(error, "Reading the members' votes");
+    throw chainError(error, "Reading the validators' votes");
   });
   const byId = new Map<string, Motion>();
   const passed: { motion: Motion; block: number }[] = [];

@@ -30,23 +30,26 @@ const GAS = 8_000_000n;
 
 const LIST = "`conun network members` shows how things stand.";
 const REFUSALS: Readonly<Record<string, (value: unknown) => readonly [what: string, hint: string]>> = {
-  AlreadyInvited: (account) => [`${account} is invited already.`, "It takes its seat when its node has caught up."],
+  AlreadyInvited: (account) => [
+    `${account} is invited already.`,
+    "It joins the validator set when its node has caught up.",
+  ],
   AlreadyLeaving: (account) => [`${account} is to leave already.`, LIST],
-  AlreadyMember: (account) => [`${account} is a member already.`, LIST],
-  KeyUnfit: () => ["Another member has this key for blocks.", "Make a new folder with `conun network join`."],
-  LastMember: () => ["The last member cannot leave.", "Add another one first, or just stop the node."],
+  AlreadyMember: (account) => [`${account} is a validator already.`, LIST],
+  KeyUnfit: () => ["Another validator has this key for blocks.", "Make a new folder with `conun network join`."],
+  LastMember: () => ["The last validator cannot leave.", "Add another one first, or just stop the node."],
   MotionOver: () => ["The motion has just ended without this vote.", LIST],
-  MotionUnfit: () => ["That account cannot be a member.", "Take the one that `conun network join` has printed."],
-  NameTaken: () => ["Another member has this name.", "Choose another `name` in member.toml, and start again."],
-  NotInvited: (account) => [`${account} is not invited.`, "Ask the members to vote again."],
-  NotMember: (account) => [`${account} is no member.`, LIST],
+  MotionUnfit: () => ["That account cannot be a validator.", "Take the one that `conun network join` has printed."],
+  NameTaken: () => ["Another validator has this name.", "Choose another `name` in member.toml, and start again."],
+  NotInvited: (account) => [`${account} is not invited.`, "Ask the validators to vote again."],
+  NotMember: (account) => [`${account} is not a validator.`, LIST],
   ProfileUnfit: () => ["An address has characters beyond ASCII.", "Correct `url` in member.toml, and start again."],
-  SeatsFull: (seats) => [`All ${seats} seats are taken.`, "Replace a member, or remove one first."],
+  SeatsFull: (seats) => [`All ${seats} validator slots are taken.`, "Replace a validator, or remove one first."],
 };
 
 /** Throws what the contract has refused as `MEMBERS_REFUSED`, with the error's name as `refusal` in its details. */
 function explain(cause: unknown): never {
-  const error = chainError(cause, "Asking the members' contract");
+  const error = chainError(cause, "Asking the validators' contract");
   const data = error instanceof ConunError ? String(error.details.data ?? "") : "";
   const refusal = /^0x[\da-f]{8}/.test(data) ? MEMBERS.parseError(data) : null;
   const words = refusal && REFUSALS[refusal.name]?.(refusal.args.toArray()[0]);

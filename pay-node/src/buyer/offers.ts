@@ -32,7 +32,7 @@ function requiredBy({ headers }: Response): PaymentRequired {
     PaymentRequiredV2Schema.parse(asked);
     return asked;
   } catch {
-    const hint = "Pay it in the way that its page tells.";
+    const hint = "Pay it as its page describes.";
     throw payNodeError("X402_NOT_PAYABLE", "The seller asks for a payment, but not by x402 in version 2.", { hint });
   }
 }

@@ -32,7 +32,9 @@ export class Checks {
       onWrong: (results) => {
         for (const { owner, jobId, batch } of results) {
           this.#liars.add(owner);
-          this.#onError(payNodeError("GATEWAY_RESULT_WRONG", `${owner} has lied in batch ${batch} of job ${jobId}.`));
+          this.#onError(
+            payNodeError("GATEWAY_RESULT_WRONG", `${owner} returned a wrong result in batch ${batch} of job ${jobId}.`),
+          );
         }
       },
       [Symbol.dispose]: () => {

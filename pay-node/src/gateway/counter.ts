@@ -123,7 +123,7 @@ export class Counter {
     });
     if (part?.results.some((one) => one !== undefined)) return part;
     const headers = { ...(await held.giveBack()), "retry-after": "60" };
-    throw new Problem(502, "JOB_FAILED", "No worker has brought a result. The payment is given back.", headers);
+    throw new Problem(502, "JOB_FAILED", "No worker produced a result. The payment is refunded.", headers);
   }
 }
 

@@ -53,7 +53,7 @@ const BODIES = {
 /** What the machine would refuse must not get into a job that others share. */
 const argument = z
   .union([z.string(), z.number().transform(String)])
-  .refine((text) => text.isWellFormed() && !text.includes("\0"), "is no text without the character 0");
+  .refine((text) => text.isWellFormed() && !text.includes("\0"), "must be text without NUL characters");
 const task = z.object({
   stdin: z.string().optional(),
   stdinBase64: base64.optional(),
@@ -88,7 +88,7 @@ function bounded(asked: z.infer<typeof program>): z.infer<typeof program> {
     "wasm" in asked ? [asked.wasm.length, LIMITS.wasmBytes] : [Buffer.byteLength(asked.source), LIMITS.scriptBytes];
   if (bytes > most) throw new Problem(413, "TOO_LARGE", `program: has ${bytes} bytes, and may have ${most}.`);
   if ("wasm" in asked && !WASM.equals(asked.wasm.subarray(0, WASM.length)))
-    throw invalid("program: is no WebAssembly.");
+    throw invalid("program: is not WebAssembly.");
   return asked;
 }
 
@@ -117,7 +117,7 @@ function jsonOf(body: Uint8Array): unknown {
   try {
     return JSON.parse(new TextDecoder("utf-8", { fatal: true }).decode(body));
   } catch {
-    throw invalid('The body is no JSON. Send one like {"program": "primes", "input": "1000"}; GET / tells more.');
+    throw invalid('The body is not JSON. Send one like {"program": "primes", "input": "1000"}; GET / has details.');
   }
 }
 

@@ -39,7 +39,7 @@ export class Programs {
       if (!NAME.test(name)) {
         throw failure(
           "ARGUMENT_INVALID",
-          `"${name}" is no name for a program: up to 64 letters, digits, ".", "_", "-".`,
+          `"${name}" is not a name for a program: up to 64 letters, digits, ".", "_", "-".`,
         );
       }
       named.set(name, await conun.load(program));

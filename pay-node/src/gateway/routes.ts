@@ -26,7 +26,7 @@ export function routesOf(parts: CounterParts, programs: Programs): Hono {
       counter.sell(req.raw, orderOf(route, await bodies.read(req.raw), programs)),
     );
     app.all(`/${route}`, () =>
-      new Problem(405, "METHOD_INVALID", "POST a request; GET / tells how.", { allow: "POST" }).answer(),
+      new Problem(405, "METHOD_INVALID", "POST a request; GET / explains how.", { allow: "POST" }).answer(),
     );
   }
   app.get("/refund", async ({ req }) => {

@@ -199,7 +199,7 @@ export class Keeper {
       ["cover", till.line, covers.get(till), "0x"],
     ]);
     if (isShort && covers.size === 0)
-      throw new Error("The hub's account holds too little for the cover that tills need.");
+      throw new Error("The hub's account cannot fund the collateral that its POS terminals need.");
   }
 
   /** Whether a transaction of an earlier process is on its way: all else may be sent twice, but not cover. */

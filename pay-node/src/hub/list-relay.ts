@@ -114,7 +114,7 @@ export function listRelay({ client, tokens, claimsPerDay = 500, onError }: ListR
   const limit = bodyLimit({ maxSize: MOST_BYTES, onError: (c) => refuse(c, 413, "This is too long for a claim.") });
   return new Hono().use("/lists/*", cors()).post("/lists/claims", limit, async (c) => {
     const { data: claim } = claimSchema.safeParse(await c.req.json().catch(() => undefined));
-    const given = claim === undefined ? ([400, "This is no claim of a list."] as const) : await answer(claim);
+    const given = claim === undefined ? ([400, "This is not a list claim."] as const) : await answer(claim);
     return "transaction" in given ? c.json(given) : refuse(c, given[0], given[1]);
   });
 }

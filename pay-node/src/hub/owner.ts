@@ -31,7 +31,7 @@ export async function statusOf(hub: HubParts): Promise<HubStatus> {
     block: head.number,
     settlesAt: keeper.settlesAt,
     coins: await client.provider.getBalance(address).catch((error: unknown) => {
-      throw chainError(error, "Reading the hub's coins");
+      throw chainError(error, "Reading the hub's gas balance");
     }),
     problems: keeper.batches.problems(),
     tills: tills

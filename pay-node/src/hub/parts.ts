@@ -37,13 +37,13 @@ export type Handlers<P extends Path> = {
 
 export function purseOf({ journal }: HubParts, id: Hex): PurseRow {
   const purse = journal.purses.get(id);
-  if (purse === undefined) throw payError("PAY_UNKNOWN", "It knows no such purse.");
+  if (purse === undefined) throw payError("PAY_UNKNOWN", "It knows no such payment channel.");
   return purse;
 }
 
 export function tillOf({ journal }: HubParts, id: Hex): TillRow {
   const till = journal.tills.get(id);
-  if (till === undefined) throw payError("PAY_UNKNOWN", "It knows no such till.");
+  if (till === undefined) throw payError("PAY_UNKNOWN", "It knows no such POS terminal.");
   return till;
 }
 

@@ -29,7 +29,7 @@ export const takePayment: Handlers<"/payments">["/payments"] = (hub, request) =>
   const { payer, token } = purse.channel;
   const id = paymentId(till.id, order, payer, payment.nonce);
   if (!isSameTag(order.stamp, stampOf(secretWith(hub, till), order.id))) {
-    throw payError("PAY_DENIED", "The order is not as its till made it.");
+    throw payError("PAY_DENIED", "The order is not as its POS terminal made it.");
   }
   if (payment.order !== order.id || !isSameTag(payment.seal, sealOf(secretWith(hub, purse), id, payment.ceiling))) {
     throw payError("PAY_DENIED", "The payment was not made for this order.");
@@ -41,10 +41,10 @@ export const takePayment: Handlers<"/payments">["/payments"] = (hub, request) =>
   if (journal.isCancelled(purse.id, id)) throw payError("PAY_CANCELLED", "The payment was cancelled.");
   if (known !== undefined || journal.isPaid(order.id)) throw payError("PAY_ORDER_PAID", "The order is paid already.");
   if (order.expires * 1000 <= now) throw payError("PAY_ORDER_EXPIRED", "The order has expired.");
-  if (!isPurseOpen(purse)) throw payError("PAY_CLOSED", "The purse is closed.");
-  if (!isTillOpen(till)) throw payError("PAY_CLOSED", "The till is closed.");
+  if (!isPurseOpen(purse)) throw payError("PAY_CLOSED", "The payment channel is closed.");
+  if (!isTillOpen(till)) throw payError("PAY_CLOSED", "The POS terminal is closed.");
   if (order.token !== token || order.chainId !== venue.chainId) {
-    throw payError("PAY_HUB_REFUSED", "The order is for another token or chain than the purse.");
+    throw payError("PAY_HUB_REFUSED", "The order is for another token or chain than the payment channel.");
   }
   const { leastPayment } = limitsOf(hub, token);
   if (order.amount < leastPayment) {
@@ -57,18 +57,18 @@ export const takePayment: Handlers<"/payments">["/payments"] = (hub, request) =>
     throw payError("PAY_HUB_BUSY", "It has not seen the chain for a week.");
   }
   const charged = purse.charged + order.amount;
-  if (charged > fundsOf(purse)) throw payError("PAY_FUNDS_SHORT", "The purse holds less than that.");
+  if (charged > fundsOf(purse)) throw payError("PAY_FUNDS_SHORT", "The payment channel holds less than that.");
   // A later payment that has arrived first has signed for this one too.
   if (charged > max(payment.ceiling, purse.ceiling)) {
-    throw payError("PAY_TOTAL_STALE", "The purse has signed for less than its payments add up to.");
+    throw payError("PAY_TOTAL_STALE", "The payment channel has signed for less than its payments add up to.");
   }
   if (!isSignedWith(purse.publicKey, voucherMessage(venue.chainId, purse.id, payment.ceiling), payment.signature)) {
-    throw payError("PAY_DENIED", "The voucher is not signed by this purse.");
+    throw payError("PAY_DENIED", "The voucher is not signed by this payment channel.");
   }
   const net = lessFee(order.amount, order.feeBps);
   if (net > roomOf(till)) {
     askRoom(hub, till, net);
-    throw payError("PAY_COVER_SHORT", "Its cover for this till does not reach yet.");
+    throw payError("PAY_COVER_SHORT", "Its collateral for this POS terminal is not sufficient yet.");
   }
 
   const total = totalOf(till) + net;

@@ -15,7 +15,7 @@ export const purseRoutes: Handlers<"/purse/deposit" | "/purse/sync" | "/purse/cl
     if (!isHubs || channel.withdrawDelay !== WITHDRAW_DELAY || !isKeyOf(publicKey, channel.payerAuthorizer)) {
       throw payError(
         "PAY_HUB_REFUSED",
-        "A purse is a channel to this hub, with a delay of 30 days and a key of its own.",
+        "A payment channel must be to this hub, with a delay of 30 days and its own key.",
       );
     }
     const { leastDeposit } = limitsOf(hub, channel.token);
@@ -26,7 +26,7 @@ export const purseRoutes: Handlers<"/purse/deposit" | "/purse/sync" | "/purse/cl
       );
     }
     const id = channelId(hub.venue.chainId, channel);
-    if (journal.purses.get(id)?.closed) throw payError("PAY_CLOSED", "The purse is closed.");
+    if (journal.purses.get(id)?.closed) throw payError("PAY_CLOSED", "The payment channel is closed.");
     await hub.relay.send({
       contract: channelsContract(hub.client),
       name: "deposit",
@@ -70,7 +70,7 @@ export const purseRoutes: Handlers<"/purse/deposit" | "/purse/sync" | "/purse/cl
     const returned = restOf(purse);
     await hub.keeper.run();
     if (restOf(purse) > 0n)
-      throw payError("PAY_HUB_BUSY", "The purse is closed. Its rest is sent as soon as the hub can.");
+      throw payError("PAY_HUB_BUSY", "The payment channel is closed. The hub refunds its balance as soon as it can.");
     return { returned };
   },
 };

@@ -43,14 +43,14 @@ function admit(hub: HubParts, line: Line, free: bigint): void {
   const limits = limitsOf(hub, line.token);
   const all = [...journal.tills.values()];
   if (all.filter(({ openedAt }) => openedAt > settings.now() - DAY_SECONDS * 1000).length >= settings.tillsPerDay) {
-    throw payError("PAY_HUB_REFUSED", `It opens ${settings.tillsPerDay} tills in a day, and has done so.`);
+    throw payError("PAY_HUB_REFUSED", `It opens ${settings.tillsPerDay} POS terminals in a day, and has done so.`);
   }
   const tills = all.filter((till) => till.line.token === line.token);
   const due = sum([...journal.purses.values()].filter(({ channel }) => channel.token === line.token).map(claimableOf));
   const promised =
     sum(coversFor(tills, limits).values()) + limits.cover * BigInt(tills.filter(({ seen }) => !seen).length);
   if (boundBy(tills, limits) + limits.cover > limits.totalCover || free + due < promised + limits.cover) {
-    throw payError("PAY_HUB_REFUSED", "It has no money left to cover another till.");
+    throw payError("PAY_HUB_REFUSED", "It has no collateral left for another POS terminal.");
   }
 }
 
@@ -72,14 +72,17 @@ export const tillRoutes: Handlers<"/till/open" | "/till/sync" | "/till/refund" |
     const id = message.digest;
     if (!journal.tills.has(id)) {
       if (line.hub !== hub.address || line.feeBps !== settings.feeBps || !isKeyOf(publicKey, line.till)) {
-        throw payError("PAY_HUB_REFUSED", `A line names this hub, its fee of ${settings.feeBps}, and the till's key.`);
+        throw payError(
+          "PAY_HUB_REFUSED",
+          `A line must name this hub, its fee of ${settings.feeBps}, and the POS terminal's key.`,
+        );
       }
       if (settings.merchants?.has(line.merchant) === false) {
-        throw payError("PAY_HUB_REFUSED", "It serves the merchants on its owner's list, and this is none of them.");
+        throw payError("PAY_HUB_REFUSED", "This merchant is not on its owner's list.");
       }
       limitsOf(hub, line.token);
       if (!(await hasSigned(hub, line.merchant, message, approval))) {
-        throw payError("PAY_DENIED", "The merchant has not approved this till.");
+        throw payError("PAY_DENIED", "The merchant has not approved this POS terminal.");
       }
       const [seen] = await readLines(client, [id], await heightsOf(client, 0, signal), signal);
       const free = await hub.keeper.free(line.token);
@@ -94,7 +97,8 @@ export const tillRoutes: Handlers<"/till/open" | "/till/sync" | "/till/refund" |
     const till = tillOf(hub, id);
     await hub.watcher.look([till]);
     await hub.keeper.run();
-    if (till.seen?.covered === 0n) throw payError("PAY_HUB_BUSY", "It has taken the till, and cannot cover it yet.");
+    if (till.seen?.covered === 0n)
+      throw payError("PAY_HUB_BUSY", "It has registered the POS terminal, but cannot provide collateral yet.");
     return {};
   },
 
@@ -108,7 +112,8 @@ export const tillRoutes: Handlers<"/till/open" | "/till/sync" | "/till/refund" |
       await hub.keeper.run();
     }
     if (wait && till.payments <= after) {
-      if (hub.paid.listenerCount(id) >= MOST_WAITING) throw payError("PAY_HUB_BUSY", "Too many wait for this till.");
+      if (hub.paid.listenerCount(id) >= MOST_WAITING)
+        throw payError("PAY_HUB_BUSY", "Too many requests are waiting for this POS terminal.");
       const signal = AbortSignal.any([hub.signal, asker.gone()]);
       const timer = setTimeout(() => hub.paid.emit(id), WAIT_SECONDS * 1000);
       await once(hub.paid, id, { signal }).catch(() => undefined);
@@ -123,7 +128,7 @@ export const tillRoutes: Handlers<"/till/open" | "/till/sync" | "/till/refund" |
     const paid = hub.journal.payment(payment);
     const isBack = paid?.till === id && decodeGuarantee(paid.guarantee).payer === refund.to;
     if (!isBack || refund.amount > decodeOrder(paid.order).amount) {
-      throw payError("PAY_HUB_REFUSED", "It sends refunds of this till's payments, to their payers.");
+      throw payError("PAY_HUB_REFUSED", "It sends refunds of this POS terminal's payments, to their payers.");
     }
     const { line, best } = till;
     await hub.journal.durable();
@@ -149,20 +154,23 @@ export const tillRoutes: Handlers<"/till/open" | "/till/sync" | "/till/refund" |
     const till = tillOf(hub, id);
     await requireOwner(hub, till, asker);
     if (!till.stopped || total !== totalOf(till)) {
-      throw payError("PAY_HUB_REFUSED", `A till is stopped first, and closed at its total of ${totalOf(till)}.`);
+      throw payError(
+        "PAY_HUB_REFUSED",
+        `A POS terminal is stopped first, and closed at its total of ${totalOf(till)}.`,
+      );
     }
     const message = closeMessage(hub.venue, id, total);
     if (
       !isSignedBy(till.line.till, message, consent) &&
       !(await hasSigned(hub, till.line.merchant, message, consent))
     ) {
-      throw payError("PAY_DENIED", "Neither the till nor its merchant has signed this.");
+      throw payError("PAY_DENIED", "Neither the POS terminal nor its merchant has signed this.");
     }
     till.consent = consent;
     hub.journal.putTill(till);
     await hub.keeper.run();
     if (!hasEnded(till))
-      throw payError("PAY_HUB_BUSY", "The till is stopped. Its line is closed as soon as the hub can.");
+      throw payError("PAY_HUB_BUSY", "The POS terminal is stopped. Its line is closed as soon as the hub can.");
     return {};
   },
 };

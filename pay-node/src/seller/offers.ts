@@ -50,7 +50,7 @@ export class Offers {
     return (terms.schemes ?? SCHEMES).flatMap((scheme) =>
       terms.prices.map(({ token: at, amount }) => {
         const token = this.#tokens.find(({ address }) => sameAddress(address, at));
-        if (token === undefined) throw failure("ARGUMENT_INVALID", `prices: ${at} is no token of this seller.`);
+        if (token === undefined) throw failure("ARGUMENT_INVALID", `prices: ${at} is not a token of this seller.`);
         return { scheme, token, amount: this.withGas({ scheme, token, amount }, terms) };
       }),
     );

@@ -29,7 +29,7 @@ async function getToken(client: Client, { address: at, perCon = dollarsPerCon(cl
     throw payNodeError("SELLER_TOKEN_UNFIT", `Nobody has said what a CON is worth in the token at ${at}.`);
   }
   const units = Math.round(perCon * 10 ** token.decimals);
-  if (!(Number.isFinite(units) && units >= 1)) throw failure("ARGUMENT_INVALID", `${perCon} is no rate of ${at}.`);
+  if (!(Number.isFinite(units) && units >= 1)) throw failure("ARGUMENT_INVALID", `${perCon} is not a rate of ${at}.`);
   return { ...token, perCon: BigInt(units) };
 }
 

@@ -62,7 +62,8 @@ export async function checkCatalogue(given: unknown, folder: string): Promise<Ch
   const problems = ids.filter((id, at) => ids.indexOf(id) < at).map((id) => `two things are called ${id}`);
   if (ids.length === 0) problems.push("it names no files, tickets or goods");
   for (const { id, path } of data.files) {
-    if ((await findFile(folder, path)) === undefined) problems.push(`${id}: ${path} is no readable file in ${folder}`);
+    if ((await findFile(folder, path)) === undefined)
+      problems.push(`${id}: ${path} is not a readable file in ${folder}`);
   }
   if (problems.length > 0) throw invalid(problems);
   return data as Checked & { token?: Address };

@@ -46,7 +46,7 @@ export class Checkout {
       .order({ amount, text: title, seconds: this.#options.seconds, signal })
       .catch((error: unknown) => {
         onError(error);
-        throw comeBack(60, "SHOP_UNAVAILABLE", "The shop cannot take payments from purses now.");
+        throw comeBack(60, "SHOP_UNAVAILABLE", "The shop cannot take payments from payment channels now.");
       })
       .finally(() => this.#opening.splice(this.#opening.indexOf(visitor), 1));
     const asked = { claim: order.id, link: this.#till.link(order, this.#options.app), until: order.expires, visitor };

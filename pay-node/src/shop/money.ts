@@ -43,7 +43,7 @@ export async function payBack(shop: ShopParts, till: Till | undefined, purchase:
   const { refund: amount, payer, way } = purchase;
   if (way === "purse") {
     if (till === undefined)
-      throw payNodeError("SHOP_ORDER_REFUSED", "A purse has paid this: start the shop with its hub.");
+      throw payNodeError("SHOP_ORDER_REFUSED", "A payment channel has paid this: start the shop with its hub.");
     await till.refund(purchase.payment as Hex, { amount, ref: "shop", wallet: client, signal });
     return;
   }

@@ -50,9 +50,7 @@ export class Pages {
 
   /** @param last What this browser bought of it last. */
   item(item: Item, takesPurses: boolean, last?: Purchase): Promise<Response> {
-    const address = html`<p><label>Name and address to send it to
-      <textarea name="note" rows="4" maxlength="${NOTE_LENGTH}" required></textarea></label></p>
-      <p>A purse pays at once, without an escrow. If the merchant cancels, you are refunded.</p>`;
+    const address = html`<p><label>Name and address to send it to\n      <textarea name="note" rows="4" maxlength="${NOTE_LENGTH}" required></textarea></label></p>\n      <p>A payment channel pays at once, without an escrow. If the merchant cancels, you are refunded.</p>`;
     const form = html`<form method="post">${item.kind === "goods" && address}<button>Buy</button></form>`;
     const how = takesPurses ? form : html`<p>This shop is paid by programs that speak x402, at this address.</p>`;
     const before = last && html`<p><a href="${this.root}/bought/${last.pass}">Your order ${last.number}</a></p>`;

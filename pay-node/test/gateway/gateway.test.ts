@@ -78,7 +78,7 @@ describe("a gateway", function () {
       const wrong: [object, number, RegExp][] = [
         [{ program: "/etc/passwd" }, 404, /There are: primes/],
         [{ program: { url: "file:///etc/passwd" } }, 400, /^program: /],
-        [{ program: { wasm: "AAAA" } }, 400, /no WebAssembly/],
+        [{ program: { wasm: "AAAA" } }, 400, /not WebAssembly/],
         [{ program: { language: "python", source: "#".repeat(300_000) } }, 413, /may have 262144/],
         [{ ...RUN, seconds: 1 }, 400, /not both/],
         [{ ...RUN, steps: 1e12 }, 400, /^steps: /],

@@ -39,7 +39,7 @@ describe("a hub and the chain", function () {
     const owner = await chain.account({ con: con("10"), coins: con("1") });
     const options = { client: owner.client, tokens: [limits], feeBps: 0, now: () => Date.now() + ahead };
     const [{ purse }, { till, address }] = await open(options);
-    await rejects(shop.merchant(), { code: "PAY_HUB_REFUSED", message: /no money left/ });
+    await rejects(shop.merchant(), { code: "PAY_HUB_REFUSED", message: /no collateral left/ });
     await rejects(till.order({ amount: con("11") }), { code: "PAY_COVER_SHORT" });
     await purse.pay(await till.order({ amount: con("6") }));
     await until(async () => (await till.sync()).room === con("10"));

@@ -94,7 +94,7 @@ describe("a shop, to x402's own client", function () {
   it("says what is wrong with its file", async () => {
     const file = { id: "a", title: "A", price: "1", path: "owls.txt" };
     const faults: [object, RegExp][] = [
-      [{ files: [{ ...file, path: "../private.txt" }] }, /no readable file/],
+      [{ files: [{ ...file, path: "../private.txt" }] }, /not a readable file/],
       [{ files: [file, file] }, /two things are called a/],
       [{ files: [{ ...file, price: 1 }] }, /in quotes/],
       [{ files: [{ ...file, title: "\x1b[2J" }] }, /one line/],

@@ -76,7 +76,7 @@ class Decoder:
                 kind = inspect.getattr_static(kind, part, None)
         if isinstance(kind, type) and kind.__module__ == module and is_plain_own(kind, self.own):
             return kind
-        raise ValueError(f"{module}.{name} is no class of yours that is defined or imported outside of the function")
+        raise ValueError(f"{module}.{name} is not one of your classes defined or imported outside of the function")
 
 
 def object_of(kind: type, state: Any) -> Any:

@@ -10,10 +10,10 @@ from .errors import CannotTravel, ConunError, TaskFailed, UnreadableResult
 LIMITS = 'If it needs more room: options=["--memory", "2048"], "--max-output" or "--steps".'
 MISSING = {
     "module": "Workers have the standard library and the packages of docs/guides/python-packages.md. "
-    "Another one travels if it has no compiled parts, and lies beside your script.",
+    "Another module is sent along if it is pure Python and is next to your script.",
     "file": 'Name the folder that it reads with files="folder": it finds those files below /data.',
     "writable": "Return what it would write.",
-    "network": "Tasks have no network: fetch here what they need, and hand it to them as input.",
+    "network": "Tasks have no network: fetch what they need locally, and pass it as input.",
 }
 
 
@@ -34,7 +34,7 @@ def answer_of(index: int, outcome: str, output: bytes, decoder: Decoder) -> tupl
                 return decoder.value(value), as_text(printed)
             case None, str(words), str(printed):
                 return TaskFailed(index, as_text(words)), as_text(printed)
-        raise ValueError("it is no answer of this function")
+        raise ValueError("it is not an answer of this function")
     except Exception as error:
         if outcome != "ok":
             return TaskFailed(index, ended_with(outcome)), ""

@@ -6,7 +6,7 @@ from typing import Any
 def named(values: dict[Any, Any], name: str) -> Any:
     # Libraries obey names with an underscore in front, and these are a stranger's.
     if name.startswith("_") or name not in values:
-        raise AttributeError(f"The result has no {name}: its values have come back, and not its methods.")
+        raise AttributeError(f"The result has no {name}: only its values were returned, not its methods.")
     return values[name]
 
 

@@ -78,7 +78,7 @@ class Run:
     def _failure(self) -> ConunError:
         error, self._error = self._error, None
         job = f" `conun job cancel {self.job}` ends its job." if self.job else ""
-        return error or ConunError(f"The command `conun` has ended before all results were here.{job}")
+        return error or ConunError(f"The command `conun` exited before all results arrived.{job}")
 
     def _hear(self, command: Command) -> None:
         for event in command.events():

@@ -47,7 +47,7 @@ class Sender(cloudpickle.Pickler):  # type: ignore[misc]
         except CannotTravel:
             raise
         except Exception as error:
-            advice = "Open files, locks, generators and connections stay at home: hand over their data instead."
+            advice = "Open files, locks, generators and connections cannot be serialised: pass their data instead."
             raise CannotTravel(f"{what} cannot be sent: {error}{self._culprit(value)}. {advice}") from error
         return self.file.getvalue()
 
@@ -68,7 +68,7 @@ class Sender(cloudpickle.Pickler):  # type: ignore[misc]
             if found := self._read(value):
                 return compiled, text_of(value, *found)
             advice = "define it in a file, or in a notebook's cell without %%time"
-            raise CannotTravel(f"The text of {value.co_name} cannot be found: {advice}.")
+            raise CannotTravel(f"The source of {value.co_name} cannot be found: {advice}.")
         if isinstance(value, types.ModuleType):
             self._need(value.__name__)
         elif parts := library_parts(value):

@@ -6,8 +6,8 @@ import type { Client } from "./client.ts";
 
 /** What the deployment lacks, where it names no contract of a kind. */
 const MISSING: Partial<Record<ContractName, readonly [SdkErrorCode, what: string]>> = {
-  machine: ["MACHINE_UNKNOWN", "contract that judges steps"],
-  disputeGame: ["RESOLVER_MISSING", "game that judges results"],
+  machine: ["MACHINE_UNKNOWN", "one-step verifier"],
+  disputeGame: ["RESOLVER_MISSING", "dispute resolver"],
 };
 
 /** Where a contract is. Throws `MACHINE_UNKNOWN`, `RESOLVER_MISSING` or `DEPLOYMENT_UNKNOWN` if the deployment has none. */

@@ -82,7 +82,7 @@ export async function readContract<C extends ContractName, F extends FunctionNam
     const only = outputs.length === 1 ? outputs[0] : undefined;
     return (only === undefined ? decodeFields(outputs, values) : decodeValue(only, values[0])) as ReadResult<C, F>;
   } catch (cause) {
-    throw failure("DEPLOYMENT_MISMATCH", `What answers as ${kind} is not the contract that this SDK knows.`, {
+    throw failure("DEPLOYMENT_MISMATCH", `The ${kind} is not the contract that this SDK knows.`, {
       cause,
     });
   }

@@ -87,13 +87,13 @@ export function parseSalePermit(text: string): SignedPermit {
     const { permit, signature } = JSON.parse(text);
     const { buyer, region, limitUsd, until, nonce, terms } = permit;
     if (!isHexString(signature) || !isHexString(terms, 32)) throw new TypeError("Signature or terms are missing.");
-    if (!Number.isSafeInteger(region) || !Number.isSafeInteger(until)) throw new TypeError("These are no numbers.");
+    if (!Number.isSafeInteger(region) || !Number.isSafeInteger(until)) throw new TypeError("Invalid numbers.");
     const numbers = { region, limitUsd: BigInt(limitUsd), until, nonce: BigInt(nonce) };
     return { permit: { buyer: getAddress(buyer) as Address, ...numbers, terms: terms as Hex }, signature };
   } catch (cause) {
-    throw failure("ARGUMENT_INVALID", "This is no permit for a sale.", {
+    throw failure("ARGUMENT_INVALID", "This is not a sale permit.", {
       cause,
-      hint: "Whoever runs the sale gives out such texts, made with `conun sale permit`.",
+      hint: "The sale's operator issues permits with `conun sale permit`.",
     });
   }
 }

@@ -160,7 +160,7 @@ export async function propose(
   const { description, calls, simulate } = parameters;
   const known = await readContract(client, "governor", "getProposalId", named({ calls, description }));
   const before = await readContract(client, "governor", "proposalSnapshot", [known]);
-  if (before !== 0n) throw failure("ARGUMENT_INVALID", `This very proposal was made before: it is ${known}.`);
+  if (before !== 0n) throw failure("ARGUMENT_INVALID", `This proposal already exists: it is ${known}.`);
   if (simulate !== false) await tryCalls(client, calls);
   const written = await writeContract(client, "governor", "propose", { ...lists(calls), description }, parameters);
   return { ...written, id: requireEvent(written.events, "ProposalCreated").proposalId };

@@ -50,7 +50,7 @@ export async function earnings(client: Client, question: EarningsQuestion): Prom
   if (operator !== undefined) address(operator, "operator");
   if (question.owner !== undefined) address(question.owner, "owner");
   if (from !== undefined && !(from >= 0 && from < TOO_LATE)) {
-    throw failure("ARGUMENT_INVALID", `from: ${from} is no time in unix seconds.`);
+    throw failure("ARGUMENT_INVALID", `from: ${from} is not a time in unix seconds.`);
   }
   const owner = question.owner ?? (operator && (await getOwnerOf(client, { operator, signal })));
   if (owner === undefined) {

@@ -48,7 +48,7 @@ export async function findNetwork(address: string | undefined, options: FindOpti
   if (named === undefined && (address !== undefined || known === undefined)) {
     throw failure(
       "ARGUMENT_INVALID",
-      "network: a member's address is like https://node.example.org, without user or query.",
+      "network: use a validator URL like https://node.example.org, without user or query.",
     );
   }
   const { deployment, members: before } = known ?? (await introduce(named as string, signal));
@@ -78,7 +78,7 @@ export async function findNetwork(address: string | undefined, options: FindOpti
     const who = [...votes(reports), ...strangers].map(({ url }) => url).join(" and ");
     throw failure(
       "NETWORK_DISPUTED",
-      `${who} differ about the network's contracts or members, and no other member decides.`,
+      `${who} disagree on the network's contracts or validators, and no other one decides.`,
     );
   }
   for (const { url } of strangers)
@@ -94,7 +94,7 @@ export async function findNetwork(address: string | undefined, options: FindOpti
   const only =
     well.length === 0 ? reports.find((report) => report.url === named && report.members !== undefined) : undefined;
   if (only !== undefined) {
-    const message = `No member answers at the address that it has published: nobody checks what ${only.url} says.`;
+    const message = `No validator answers at its published address: the answers of ${only.url} are unchecked.`;
     onNotice?.({ kind: "alone", url: only.url, message });
   }
   const index = (only === undefined ? well : [only]).find(({ hasIndex }) => hasIndex);
@@ -113,7 +113,7 @@ async function introduce(url: string, signal: AbortSignal | undefined): Promise<
         : (cause.cause as Error | undefined)?.message || cause.message;
       // What OpenSSL says of an answer in plain text.
       const told = /wrong version number/.test(why) ? "it speaks http, not https" : why;
-      throw failure("NETWORK_UNREACHABLE", `${url} tells no network: ${told}.`, { cause });
+      throw failure("NETWORK_UNREACHABLE", `${url} serves no network: ${told}.`, { cause });
     },
   );
   const { chainId } = told.deployment;

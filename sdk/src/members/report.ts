@@ -34,7 +34,7 @@ export async function describe(url: string, signal: AbortSignal): Promise<Descri
   } catch {
     // What is wrong with it would be told in a stranger's words.
   }
-  throw new Error("what answers there is no member of a network");
+  throw new Error("it is not a validator");
 }
 
 /** An answer's text, cut off where it is too long. */

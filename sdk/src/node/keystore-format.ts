@@ -104,6 +104,6 @@ function walletOf(key: Buffer): Wallet {
   try {
     return new Wallet(`0x${key.toString("hex").padStart(64, "0")}`); // some wallets leave out zeros in front
   } catch {
-    throw new RangeError("what it holds is no private key"); // the cause would hold it
+    throw new RangeError("what it holds is not a private key"); // the cause would hold it
   }
 }

@@ -31,7 +31,7 @@ export async function openNetwork(network: string, options: OpenOptions = {}): P
   if (isMemberAddress(network)) {
     const name = memberUrl(network) ?? network;
     const file = fileOf(name, options);
-    const hint = `If its members have founded it anew, delete ${file}. If not, do not use this address.`;
+    const hint = `If its validators have recreated it, delete ${file}. If not, do not use this address.`;
     const found = await find(name, { ...options, known: await recall(file) }, hint);
     await rememberMembers({ name, ...found }, options);
     return { name, ...found, money: { coinsPerCon: 1 } };
@@ -43,7 +43,7 @@ export async function openNetwork(network: string, options: OpenOptions = {}): P
   );
   if (!hasMembers(deployment) || listed.length === 0) return saved;
   const members = (await recall(fileOf(keyOf(saved), options)))?.members ?? listed;
-  const hint = `If its members have founded it anew, name one by its address, or correct "${network}" in networks.json.`;
+  const hint = `If its validators have recreated it, name one by its address, or correct "${network}" in networks.json.`;
   const found = await find(undefined, { ...options, known: { deployment, members } }, hint);
   if (found.members !== members) await rememberMembers({ name: network, ...found }, options);
   // Other addresses are their writer's own, and stay in front.

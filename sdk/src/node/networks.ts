@@ -79,7 +79,7 @@ export async function loadNetwork(name: string, options: NetworkOptions = {}): P
     const hint =
       name === "local"
         ? await localHint(paths)
-        : `Name local, a member's address with http:// or https://, or one that ${listed(path, known)}.`;
+        : `Name local, a validator's address with http:// or https://, or one that ${listed(path, known)}.`;
     throw failure("NETWORK_UNKNOWN", `There is no network "${name}".`, { hint, details: { name, known, path } });
   }
   const { rpc, storage = [], deployment, subgraph, pay, ...money } = found;

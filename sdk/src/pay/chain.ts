@@ -80,7 +80,7 @@ export function connector(access: ChainAccess, chainId: number): () => Promise<C
 /** @throws ConunError `ARGUMENT_INVALID`. */
 export function checkConfirmations(confirmations = 0): void {
   if (Number.isSafeInteger(confirmations) && confirmations >= 0) return;
-  throw failure("ARGUMENT_INVALID", `confirmations: ${confirmations} is no number of blocks.`);
+  throw failure("ARGUMENT_INVALID", `confirmations: ${confirmations} is not a number of blocks.`);
 }
 
 /** A node keeps the states of its last 128 blocks, and makes more of them while it is asked. */

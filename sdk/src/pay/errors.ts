@@ -14,10 +14,7 @@ export const payErrors = {
     ],
   }),
   ...errorTable(exitCode.chain, {
-    PAY_REVERTED: [
-      "A contract for payments refused, with the error that is named.",
-      "Read the state again: somebody may have been quicker.",
-    ],
+    PAY_REVERTED: ["A payment contract reverted with the named error.", "Read the state again: it may have changed."],
   }),
 } as const;
 

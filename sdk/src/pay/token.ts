@@ -107,7 +107,7 @@ export function parseAmount(text: string, { symbol, decimals }: Pick<PayToken, "
   const [number, fraction = ""] = /^\d{1,20}(?:\.(\d+))?$/.exec(text.trim()) ?? [];
   if (number === undefined || fraction.length > decimals) {
     const hint = `Write it like "1.5", with ${decimals} decimals at most.`;
-    throw failure("AMOUNT_INVALID", `${JSON.stringify(text.slice(0, 40))} is no amount of ${symbol}.`, { hint });
+    throw failure("AMOUNT_INVALID", `${JSON.stringify(text.slice(0, 40))} is not an amount of ${symbol}.`, { hint });
   }
   return parseUnits(number, decimals);
 }

@@ -158,8 +158,8 @@ async function pledge(
     await pledgeAgainst(client, source, result, { known, signal, maxFeePerGas: play?.maxFeePerGas });
   } catch (thrown) {
     signal?.throwIfAborted();
-    const error = chainError(thrown, "Pledging the right result");
-    onProgress?.({ stage: "playing", event: { type: "trouble", doing: "pledging the right result", error } });
+    const error = chainError(thrown, "Sending the commitment");
+    onProgress?.({ stage: "playing", event: { type: "trouble", doing: "sending the commitment", error } });
   }
 }
 

@@ -56,7 +56,7 @@ export async function requestData(
   const [batch, position] = [BigInt(options.batch), BigInt(options.position ?? 0)];
   const { slot, signal, maxFeePerGas } = options;
   const { resolver } = spec;
-  if (resolver === NOBODY) throw invalid(`Results of job ${jobId} are judged by votes: nobody has to show anything.`);
+  if (resolver === NOBODY) throw invalid(`Job ${jobId} is a quorum job: it has no data requests.`);
   const held = await getAssignment(client, { jobId, batch, slot, signal });
   const asked: Demand = { jobId, batch, slot, turn: held.turn, kind, position, index };
   const write = { resolver, signal, maxFeePerGas };

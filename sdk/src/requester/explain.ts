@@ -77,14 +77,14 @@ const WAITS_FOR: Readonly<Record<Stage, string>> = {
   waiting: "A worker to claim it.",
   claimed: "The worker that claimed it to commit, or its deadline.",
   committed: "All its workers to commit and reveal, or their deadlines.",
-  revealed: "The end of its window; then anyone settles it.",
+  revealed: "The end of its challenge window, then settlement.",
   settled: "Nothing: its result is final.",
   refunded: "Nothing: it ended without a result.",
 };
 
 function waitsFor(stage: Stage, batch: BatchState, { closed, spec }: JobState, now: number): string {
   if (current(batch).some(({ status, contests }) => status === "revealed" && contests > 0)) {
-    return "The end of what is open against a result: challenges, and data requests.";
+    return "The end of the open challenges and data requests.";
   }
   if (stage === "waiting" && isOver({ closed, spec }, now)) {
     const isLate = closed ? "the job was closed" : "the time to claim it was over";
@@ -117,8 +117,9 @@ const SENTENCES: Sentences = {
   ContestEnded: (event) =>
     `A challenge or data request against the result of slot ${event.slot} came to nothing; ${event.contests} open now.`,
   OutputsAnnounced: (event) => `The holder of slot ${event.slot} said where its outputs are: ${event.hint}.`,
-  OutputsDelivered: ({ by }) => (by === NOBODY ? "All outputs were shown." : `${by} said that the outputs are kept.`),
-  OutputShown: (event) => `Slot ${event.slot} showed chunk ${event.index} of output ${event.position}.`,
+  OutputsDelivered: ({ by }) =>
+    by === NOBODY ? "All outputs are public." : `${by} attested that the outputs are stored.`,
+  OutputShown: (event) => `Slot ${event.slot} published chunk ${event.index} of output ${event.position}.`,
   PayWithheld: (event) => `The pay of slot ${event.slot} is withheld until its outputs are delivered.`,
   PayReleased: (event) => `${event.owner} got the ${formatCon(event.amount)} CON that were withheld.`,
   ReplicaAdded: (event) => `Results differed: one more worker is asked, ${event.slots} in all.`,
@@ -128,7 +129,7 @@ const SENTENCES: Sentences = {
   BatchReopened: (event) => `Too few workers came to vote: the batch is tried again, round ${event.round}.`,
   BatchSettled: (event) => `Settled with ${event.totalSteps} steps for ${formatCon(event.paid)} CON.`,
   BatchRefunded: ({ paid }) =>
-    `Ended without a result; ${paid === 0n ? "nothing was paid for it" : `what was shown cost ${formatCon(paid)} CON`}.`,
+    `Ended without a result; ${paid === 0n ? "nothing was paid for it" : `revealed results cost ${formatCon(paid)} CON`}.`,
   CallbackNotified: (event) => `${event.callback} was notified${event.success ? "" : ", and failed"}.`,
 };
 
@@ -139,8 +140,8 @@ export function sentence(event: MarketEvent, judged?: boolean): string {
 }
 
 function lostBy(judged: boolean | undefined): string {
-  if (judged === undefined) return "outvoted, refuted or silent";
-  return judged ? "refuted or silent" : "outvoted or silent";
+  if (judged === undefined) return "outvoted, disproved or silent";
+  return judged ? "disproved or silent" : "outvoted or silent";
 }
 
 function units(amount: bigint): string {
@@ -154,7 +155,7 @@ export function whyUnsolved({ resolver, replicas }: JobSpec, batch: BatchState):
   if (resolver === NOBODY) {
     if (results.size === 0)
       return `Fewer than ${replicas} workers came to vote. Post its tasks again, at a higher price.`;
-    return `No ${replicas} of its workers agreed. Post its tasks again: by proofs, one right result is enough.`;
+    return `No ${replicas} of its workers agreed. Post it again as an optimistic job: one correct result is enough.`;
   }
   if (results.size > 1) return "Its results differed, and nobody challenged the wrong ones. Post its tasks again.";
   return "Its resolver was disabled. Post its tasks again, with another one.";

@@ -34,8 +34,8 @@ export function planResolver(
   if (available === undefined || wanted === "votes") return NOBODY;
   if (limits.steps <= PROVABLE_STEPS) return available;
   if (wanted === undefined) return NOBODY;
-  throw failure("ARGUMENT_INVALID", `limits.steps: ${limits.steps} is more than a game can judge.`, {
-    hint: `Give at most ${PROVABLE_STEPS} steps, or let results be judged by votes.`,
+  throw failure("ARGUMENT_INVALID", `limits.steps: ${limits.steps} is above the limit for disputes.`, {
+    hint: `Give at most ${PROVABLE_STEPS} steps, or use a quorum job.`,
   });
 }
 

@@ -102,7 +102,7 @@ async function* newestReceipts(
     };
     const receipt = await pollUntilFound(look, pollingMs, signal);
     if (receipt === undefined) {
-      throw failure("CHAIN_UNAVAILABLE", `No node tells what ${account} did in its transaction ${nonce}.`, {
+      throw failure("CHAIN_UNAVAILABLE", `No node knows what ${account} did in its transaction ${nonce}.`, {
         hint: "It may be the posting: try again in a minute, with the same key.",
       });
     }

@@ -75,7 +75,7 @@ export async function payAndFund(
   options: WriteOptions,
 ): Promise<Written<"market">> {
   if (spec.resolver === NOBODY && !sameAddress(signing(client).address, spec.requester)) {
-    throw failure("JOB_NOT_PROVABLE", `Only ${spec.requester} can fund this job: votes judge its results.`);
+    throw failure("JOB_NOT_PROVABLE", `Only ${spec.requester} can fund this job: it is a quorum job.`);
   }
   return pay(client, options, async (write) => {
     await approveOnce(client, amount, write.signal);

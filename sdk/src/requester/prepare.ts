@@ -80,7 +80,7 @@ async function resolverFor(
   const resolver = own ? client.deployment.disputeGame : address(wanted, "resolver");
   if (resolver === undefined) {
     if (wanted === undefined) return undefined;
-    throw failure("RESOLVER_MISSING", "The network has no game that judges results.");
+    throw failure("RESOLVER_MISSING", "The network has no dispute resolver.");
   }
   const asked = { resolver, signal };
   const [status, closed] = await Promise.all([getResolverStatus(client, asked), getResolverClosed(client, asked)]);
@@ -88,7 +88,7 @@ async function resolverFor(
   if (wanted === undefined) return undefined;
   const why = closed ? "is disabled: it takes no new jobs" : "is not one of the market's";
   throw failure("RESOLVER_MISSING", `The resolver ${resolver} ${why}.`, {
-    hint: "Name one that the market has added, or let results be judged by votes.",
+    hint: "Name one that the market has added, or use a quorum job.",
     details: { resolver, status },
   });
 }

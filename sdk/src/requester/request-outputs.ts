@@ -105,7 +105,7 @@ export async function requestOutputs(
   const { jobId, spec } = state;
   const { signal } = options;
   if (spec.resolver === NOBODY) {
-    throw failure("ARGUMENT_INVALID", `Results of job ${jobId} are judged by votes: nobody has to show anything.`);
+    throw failure("ARGUMENT_INVALID", `Job ${jobId} is a quorum job: it has no data requests.`);
   }
   const places = new Places(state.timeline);
   const results: TaskResult[] = [];

@@ -4,12 +4,12 @@ import { ConunError, errorTable, exitCode } from "../errors/error.ts";
 export const storageErrors = {
   ...errorTable(exitCode.storage, {
     STORAGE_NOT_FOUND: [
-      "Every place that was asked answered that it does not have the content.",
+      "No provider has the content.",
       "Check the CID, name more providers, or ask the publisher to store it again.",
     ],
-    STORAGE_TIMEOUT: ["A place asked for content did not answer in time.", "Allow more time, or name more providers."],
+    STORAGE_TIMEOUT: ["A provider did not answer in time.", "Allow more time, or name more providers."],
     STORAGE_CORRUPT: [
-      "Bytes came that do not hash to their CID, or that do not follow their format.",
+      "The received bytes do not match their CID or format.",
       "Do not use the bytes: ask another provider, or the publisher.",
     ],
     STORAGE_FULL: [
@@ -17,7 +17,7 @@ export const storageErrors = {
       "Free space, raise the quota of the storage service, or use another one.",
     ],
     STORAGE_UNREACHABLE: [
-      "There is no connection to a place that should have the content, or its service fails.",
+      "A provider is unreachable, or its service failed.",
       "Check that the storage service runs and that its address is right.",
     ],
     STORAGE_TOO_LARGE: ["The content is larger than caller or service allows.", "Store less, or raise the limit."],
@@ -25,7 +25,7 @@ export const storageErrors = {
   }),
   ...errorTable(exitCode.verification, {
     STORAGE_WRONG_ROOT: [
-      "The content of a CID does not hash to the root or digest that stands on chain.",
+      "The content of a CID does not hash to the root or digest on chain.",
       "The manifest URI leads to other content: do not use it, ask the publisher or another worker for the right one.",
     ],
   }),

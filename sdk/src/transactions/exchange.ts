@@ -30,7 +30,7 @@ export interface Purse {
 
 export async function purseOf(client: Client, market: Promise<FeeMarket>, signal?: AbortSignal): Promise<Purse> {
   const asked = Promise.all([client.provider.getBalance(signing(client).address), market.then(wishedFee)]);
-  const [coins, fee] = await answered(asked, "Reading the coins for gas", signal);
+  const [coins, fee] = await answered(asked, "Reading the gas balance", signal);
   return { coins, fee };
 }
 
@@ -90,14 +90,14 @@ function look(client: Client, signal: AbortSignal | undefined): Promise<Purse> {
 function exchangeOf({ chainId, deployment: { exchange } }: Client): Address {
   if (exchange !== undefined) return exchange;
   throw failure("DEPLOYMENT_UNKNOWN", `The deployment on chain ${chainId} names no exchange.`, {
-    hint: "Only on a network of one's own does CON pay for gas. Here the chain's own coin does.",
+    hint: "CON pays for gas only on private networks. Here the native token does.",
   });
 }
 
 async function relay(client: Client, permit: RelayedPermit, signal: AbortSignal | undefined): Promise<Hex> {
   const { provider, pollingMs } = client;
   const refusal = (why: string, cause?: unknown) =>
-    failure("RELAY_REFUSED", `No member has exchanged CON of ${permit.holder} for gas. ${why}`, { cause });
+    failure("RELAY_REFUSED", `No validator exchanged CON of ${permit.holder} for gas. ${why}`, { cause });
   if (!(provider instanceof JsonRpcApiProvider)) throw refusal("The provider does not speak JSON-RPC.");
   const hash: unknown = await answered(provider.send(RELAY_METHOD, [permit]), "Asking", signal).catch((error) => {
     throw error?.code === "CHAIN_REFUSED" ? refusal(error.message.replace(/\p{C}+/gu, " "), error) : error;

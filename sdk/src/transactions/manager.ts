@@ -448,13 +448,13 @@ class Manager implements TransactionManager {
     if (owner === undefined) return;
     const isOver = looks >= LOOKS_BEFORE_UNKNOWN;
     if (owner === "forgotten") {
-      const why = `its nonce ${nonce} was used so long ago that no node tells by what`;
+      const why = `its nonce ${nonce} was used so long ago that no node knows by what`;
       return isOver ? this.#giveUp(tracked, why) : undefined;
     }
     if (attempts.some(({ hash }) => hash === owner.hash)) {
       const found = await this.#chain.receiptInBlock(tracked.record, owner);
       if (found !== undefined) return this.#included(tracked, found);
-      const why = `it is in block ${owner.block}, and no node tells whether it succeeded`;
+      const why = `it is in block ${owner.block}, and no node knows whether it succeeded`;
       return isOver && this.#ageOf(tracked) >= RECEIPT_WITHIN_MS ? this.#giveUp(tracked, why) : undefined;
     }
     if ((await this.#chain.head()) >= owner.block + confirmations - 1) await this.#displaced(tracked);

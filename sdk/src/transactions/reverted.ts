@@ -29,7 +29,7 @@ export async function whyReverted(
       silent ??= reason;
     }
   }
-  const unknown = `Transaction ${kind} reverted in block ${blockNumber}, and no node tells why.`;
+  const unknown = `Transaction ${kind} reverted in block ${blockNumber} for an unknown reason.`;
   return (
     silent ?? failure("CONTRACT_REVERTED", unknown, { hint: "Another one in its block may be the cause: try again." })
   );

@@ -41,7 +41,7 @@ describe("disputes: what is told of a game afterwards", function () {
     const told = await explainDispute(reader, { id, source: sourceOf(staged) });
     const { decision, entries, said, truth, gasUsed, task } = told;
     expect(task).to.equal(1n);
-    expect(told.state).to.equal("The challenger won: the contract carried out the step that was left.");
+    expect(told.state).to.equal("The challenger won: the one-step proof decided it.");
     expect(decision).to.include({ step: FROM - 1, right: false });
     expect(decision?.place).to.match(/\+0x[0-9a-f]+: [a-z]/);
     expect(decision?.said).to.not.equal(decision?.truth);

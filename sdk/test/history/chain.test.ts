@@ -227,7 +227,7 @@ describe("history from the chain", function () {
     const job = { id: "0x00", requester: { id: "0x12" } };
 
     const WAYS: Readonly<Record<string, [RegExp, (query: string) => unknown]>> = {
-      "is not a subgraph": [/something else/, () => ({ hello: "world" })],
+      "is not a subgraph": [/unexpected answer/, () => ({ hello: "world" })],
       "does not speak JSON": [/not JSON/, () => "<html>"],
       refuses: [/refuses: no such field/, () => ({ errors: [{ message: "no\u001bsuch field" }] })],
       "failed at an event": [/failed at an event/, () => meta({ hasIndexingErrors: true })],
@@ -236,7 +236,7 @@ describe("history from the chain", function () {
       "has read nothing yet": [/no market yet/, () => ({ data: { ...status, market: null } })],
       lags: [/\d+ blocks behind/, () => meta({ block: { ...status._meta.block, number: 1, timestamp: 1 } })],
       "is on another chain": [/not on the chain/, () => meta({ block: { ...status._meta.block, hash: "0x12" } })],
-      "gives other fields": [/something else.*jobs\.0/, then({ data: { jobs: [job] } })],
+      "gives other fields": [/unexpected answer.*jobs\.0/, then({ data: { jobs: [job] } })],
       "loses the block": [/refuses: no block/, then({ errors: [{ message: "no block with that hash" }] })],
     };
     for (const [name, [reason, behaviour]] of Object.entries(WAYS)) {

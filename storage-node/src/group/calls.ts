@@ -60,7 +60,7 @@ export class Calls {
       // What was thrown may quote the key.
     }
     const hint = "Give the private key of that account as group.key, or a function group.sign that signs with it.";
-    throw storageError("STORAGE_BAD_INPUT", `This member cannot sign as ${roster.self}.`, undefined, hint);
+    throw storageError("STORAGE_BAD_INPUT", `This validator cannot sign as ${roster.self}.`, undefined, hint);
   }
 
   /** A member's digests of shards; undefined if it does not answer. */
@@ -77,16 +77,16 @@ export class Calls {
   sender(name: string, headers: IncomingHttpHeaders, body: Uint8Array): GroupMember {
     const time = Number(headers[TIME_HEADER]);
     if (!(Math.abs(time - this.#now() / 1000) <= CLOCK_SECONDS)) {
-      const message = `The request does not carry a time within ${CLOCK_SECONDS} s of this member's clock.`;
-      throw storageError("STORAGE_DENIED", message, undefined, "Set the clocks of both members.");
+      const message = `The request does not carry a time within ${CLOCK_SECONDS} s of this validator's clock.`;
+      throw storageError("STORAGE_DENIED", message, undefined, "Set the clocks of both validators.");
     }
     const digest = memberDigest({ to: this.#roster.self, name, time, body });
     const member = this.#roster.find(signerOfDigest(digest, String(headers[SIGNATURE_HEADER])));
     if (member !== undefined) return member;
-    const hint = "Both have to be on the list of members, with the right account and address.";
+    const hint = "Both have to be on the list of validators, with the right account and address.";
     throw storageError(
       "STORAGE_DENIED",
-      `No member has signed this request for ${this.#roster.self}.`,
+      `No validator has signed this request for ${this.#roster.self}.`,
       undefined,
       hint,
     );
@@ -108,7 +108,7 @@ export class Calls {
         const asked = { method: "POST", path: `v0/group/${name}`, body, headers, signal: limited } as const;
         const told = schema.safeParse(await readJson(await send(member, asked)));
         if (told.data?.answers.length === count) return told.data;
-        throw storageError("STORAGE_UNREACHABLE", `${member.url} does not answer as a member does.`, told.error);
+        throw storageError("STORAGE_UNREACHABLE", `${member.url} does not answer as a validator.`, told.error);
       });
       this.#roster.answered(member, start);
       return answers;

@@ -97,8 +97,8 @@ export class Group {
   requireMember(): void {
     const { roster } = this.#parts;
     if (roster.others.length === 0 || roster.find(roster.self) !== undefined) return;
-    const message = `${roster.self} is not a member of its group, and takes nothing.`;
-    throw storageError("STORAGE_UNREACHABLE", message, undefined, "Use the storage service of a member.");
+    const message = `${roster.self} is not a validator of its group, and takes nothing.`;
+    throw storageError("STORAGE_UNREACHABLE", message, undefined, "Use the storage service of a validator.");
   }
 
   /**
@@ -109,9 +109,10 @@ export class Group {
   async secure(cid: string): Promise<void> {
     const { logger, roster, signal } = this.#parts;
     if (roster.placement.copies < 2 || (await secondCopy(this.#parts, cid))) return;
-    if (signal.aborted) throw storageError("STORAGE_UNREACHABLE", "This member stops.", undefined, "Ask another one.");
+    if (signal.aborted)
+      throw storageError("STORAGE_UNREACHABLE", "This validator is stopping.", undefined, "Ask another one.");
     this.#loneReceipts++;
-    logger.warn("a receipt is signed for outputs that no other member has yet", { cid });
+    logger.warn("signed a receipt for outputs that no other validator has yet", { cid });
   }
 
   /** A block of another member. Throws StorageError. */

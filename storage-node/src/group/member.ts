@@ -53,14 +53,15 @@ export class Member implements Surroundings {
       return signerOfKey(keeperKey ?? "");
     } catch {
       // What was thrown may quote the key.
-      const hint = "Give all members the same one, 0x and 64 digits: each has to be able to sign any job's receipts.";
-      throw storageError("STORAGE_BAD_INPUT", "group.keeperKey is no private key.", undefined, hint);
+      const hint =
+        "Give all validators the same one, 0x and 64 digits: each has to be able to sign any job's receipts.";
+      throw storageError("STORAGE_BAD_INPUT", "group.keeperKey is not a private key.", undefined, hint);
     }
   }
 
   /** Its part in the group, once its node runs. Throws StorageError `STORAGE_BAD_INPUT` for wrong options. */
   async join(parts: Pick<GroupParts, "node" | "uploads" | "now">, options: StorageServiceOptions): Promise<Group> {
-    if (this.#opened === undefined) throw new Error("the node of this member does not run");
+    if (this.#opened === undefined) throw new Error("the node of this validator does not run");
     checkNumbers(this.#options);
     const [roster, reader, logger] = [this.#roster, this.#reader, this.#logger];
     const calls = await Calls.open(this.#options, roster, parts.now);

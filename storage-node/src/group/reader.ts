@@ -75,7 +75,7 @@ export class Reader {
     ask: (url: string, signal: AbortSignal) => Promise<T>,
   ): Promise<T> {
     if (this.#reads >= MAX_READS) {
-      throw storageError("STORAGE_UNREACHABLE", "Too much is read at once.", undefined, "Ask another member.");
+      throw storageError("STORAGE_UNREACHABLE", "Too much is read at once.", undefined, "Ask another validator.");
     }
     // One that has lied or failed is not waited for before all others have been asked.
     const first = new Set(likely.map(({ url }) => url).filter((url) => !this.#book.isBad(url)));
@@ -98,8 +98,8 @@ export class Reader {
     } catch (error) {
       signal?.throwIfAborted();
       if (unsure < this.#roster.placement.copies)
-        throw storageError("STORAGE_NOT_FOUND", `${what}: no member has it.`, error);
-      throw storageError("STORAGE_UNREACHABLE", `${what}: ${unsure} members who may have it do not deliver.`, error);
+        throw storageError("STORAGE_NOT_FOUND", `${what}: no validator has it.`, error);
+      throw storageError("STORAGE_UNREACHABLE", `${what}: ${unsure} validators who may have it do not deliver.`, error);
     } finally {
       this.#reads--;
     }

@@ -49,7 +49,7 @@ export class Roster {
     const members = new Map<Hex, GroupMember>();
     for (const { account, url } of given) {
       if (isHttpAddress(url)) members.set(lower(account), { account: lower(account), url });
-      else this.#logger.warn("a member has no http(s) address, and is left out", { account });
+      else this.#logger.warn("a validator has no http(s) address, and is left out", { account });
     }
     this.#placement = new Placement([...members.values()], this.#options.copies ?? COPIES);
     for (const known of [this.#silent, this.#starts]) {
@@ -74,13 +74,13 @@ export class Roster {
 
   answered({ account }: GroupMember, start: string): void {
     this.#starts.set(account, start);
-    if (this.#silent.delete(account)) this.#logger.info("a member is back", { account });
+    if (this.#silent.delete(account)) this.#logger.info("a validator is back", { account });
   }
 
   failed({ account, url }: GroupMember, error: unknown): void {
     if (this.#silent.has(account)) return;
     this.#silent.set(account, performance.now());
-    this.#logger.info("a member is away", { account, url, error });
+    this.#logger.info("a validator is unreachable", { account, url, error });
   }
 
   /** Notes that a member has asked this one; true if that shows that it has started anew. */

@@ -16,7 +16,7 @@ const MAX_BODY_BYTES = 256 * 1024;
 /** `POST /v0/group/compare` and `/offer`: what members ask of each other. */
 export async function answerMember({ options: { group }, request, response, rest }: Call): Promise<void> {
   if (group === undefined || (rest !== "compare" && rest !== "offer")) {
-    const hint = "Only members of a group ask this of each other.";
+    const hint = "Only validators of a group ask this of each other.";
     throw storageError("STORAGE_NOT_FOUND", `There is no /v0/group/${rest} here.`, undefined, hint);
   }
   const body = await readBody(request, MAX_BODY_BYTES);

@@ -55,7 +55,7 @@ export class Upkeep {
 
   #tick(): void {
     const { compareMs, inventory, logger, roster, scrub, signal } = this.#parts;
-    this.#run("reading the list of members", async () => roster.refresh());
+    this.#run("reading the list of validators", async () => roster.refresh());
     this.#run("taking stock", async () => {
       while (inventory.catchUp()) await yieldTurn(undefined, { signal });
     });
@@ -76,7 +76,7 @@ export class Upkeep {
     });
     this.#run("reading the disk", async () => {
       const blocks = await scrub.step(signal);
-      if (blocks > 0) logger.warn("the disk has lost blocks: the other members bring them back", { blocks });
+      if (blocks > 0) logger.warn("the disk has lost blocks: the other validators bring them back", { blocks });
       return compareMs;
     });
   }

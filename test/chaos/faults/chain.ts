@@ -66,7 +66,7 @@ export const chain: readonly Fault[] = [
   },
   {
     name: "endpoint lies",
-    said: /does not know it any more/,
+    said: /and then lost it/,
     mayPass: true,
     strike: ({ endpoint }) =>
       forAWhile(
@@ -94,7 +94,7 @@ export const chain: readonly Fault[] = [
   },
   {
     name: "gas above the cap",
-    said: /FEE_CAP_EXCEEDED|fee is raised/,
+    said: /FEE_CAP_EXCEEDED|raising its fee/,
     mayPass: true,
     strike: (cafe) => raiseGas(cafe, 400),
   },

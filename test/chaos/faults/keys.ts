@@ -8,7 +8,7 @@ const KNOCKING_SECONDS = 10;
 export const keys: readonly Fault[] = [
   {
     name: "new join code",
-    said: /another code was kept out/,
+    said: /rejected a machine with a different join code/,
     strike: async ({ hub, seats }) => {
       await hub.stop();
       await hub.forgetCode();

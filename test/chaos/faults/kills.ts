@@ -35,6 +35,6 @@ async function killAt(cafe: Cafe, moment: Moment, calls: readonly string[]): Pro
 
 export const kills: readonly Fault[] = STAGES.map(([name, moment, calls]) => ({
   name: `hub killed ${name}`,
-  said: /did not end as it should/,
+  said: /did not shut down cleanly/,
   strike: (cafe) => killAt(cafe, moment, calls),
 }));

@@ -12,7 +12,7 @@ const REPAIR_SECONDS = 10;
 export const machine: readonly Fault[] = [
   {
     name: "seats killed",
-    said: /gone without a word/,
+    said: /disconnected unexpectedly/,
     strike: async ({ seats }, random) => {
       const groups = [...new Set([0, 1].map(() => Math.floor(random() * seats.groups)))];
       for (const group of groups) seats.kill(group);
@@ -22,7 +22,7 @@ export const machine: readonly Fault[] = [
   },
   {
     name: "a seat turns faulty",
-    said: /computed wrongly/,
+    said: /computed a wrong result/,
     strike: async (cafe, random) => {
       const { faulty, count } = cafe.seats;
       // Not the one with the display, which has to compute.

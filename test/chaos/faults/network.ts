@@ -4,7 +4,7 @@ import { type Fault, forAWhile, pick } from "./fault.ts";
 export const network: readonly Fault[] = [
   {
     name: "half the seats cut off",
-    said: /gone without a word/,
+    said: /disconnected unexpectedly/,
     strike: async ({ seats }, random) => {
       const wire = pick(seats.switches, random);
       await forAWhile(wire.cut, wire.mend);
@@ -12,7 +12,7 @@ export const network: readonly Fault[] = [
   },
   {
     name: "connections dead without a word",
-    said: /gone without a word/,
+    said: /disconnected unexpectedly/,
     mayPass: true, // a hub that is killed meanwhile never hears of it
     strike: async ({ seats }, random) => forAWhile(pick(seats.switches, random).deaden, () => undefined),
   },

@@ -86,7 +86,7 @@ export function meterLike(meter: Meter, lowered: Body, body: Body): Meter {
   const { charges, counted } = meter;
   if (charges === undefined) return meter;
   const [from, to] = [controlOf(lowered), controlOf(body)];
-  if (from.length !== to.length) throw new RangeError("a function and its form without vectors branch differently");
+  if (from.length !== to.length) throw new RangeError("a function and its form without SIMD branch differently");
   const after = new Int32Array(body.code.length);
   const otherwise = new Int32Array(body.code.length);
   from.forEach((index, place) => {

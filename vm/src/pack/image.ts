@@ -162,7 +162,7 @@ function checkPath(path: string, names: readonly string[]): void {
   const bad = (why: string, hint: string) => new FormatError("BAD_PATH", `${JSON.stringify(path)} ${why}.`, hint);
   for (const name of names) {
     if (name === "" || name === "." || name === "..") {
-      throw bad("is no path below the root", "Write it like data/genome.fa, without a slash in front.");
+      throw bad("is not a path below the root", "Write it like data/genome.fa, without a slash in front.");
     }
     if (!name.isWellFormed() || name.includes("\0")) throw bad("holds no readable name", "Rename the file.");
     if (utf8.encode(name).length > LONGEST_NAME) throw bad("has a name of more than 255 bytes", "Shorten it.");

@@ -76,7 +76,7 @@ function checkPath(path: string): void {
   const names = path.split("/");
   // biome-ignore lint/suspicious/noControlCharactersInRegex: these are what no file may be called
   const isBad = names.some((name) => name === "" || name === "." || name === ".." || /[\\:\u0000-\u001f]/.test(name));
-  if (isBad) throw damaged(`${shown(path)} is no name of a file`);
+  if (isBad) throw damaged(`${shown(path)} is not a valid file name`);
 }
 
 const shown = (name: string): string => JSON.stringify(name.slice(0, 80));

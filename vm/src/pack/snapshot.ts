@@ -77,7 +77,7 @@ export function preparing(
   addition ??= checkModule(decode(toBytes(snapshotWasm as Hex)));
   const own = base.module.globals.slice(0, globals).flatMap((global, index) => (global.type.mutable ? [index] : []));
   if (own.length > MOST_VARIABLES || own.some((index) => !isVariable(base.module.globals[index] as Global))) {
-    const what = `The program has global variables that are no numbers, or more than ${MOST_VARIABLES}.`;
+    const what = `The program has global variables that are not numbers, or more than ${MOST_VARIABLES}.`;
     throw new FormatError("BAD_ARGUMENT", what, "Programs in C, C++, Rust and Zig have none such.");
   }
   const entry = base.module.globals.length + (addition.module.exports.find(({ name }) => name === "entry")?.index ?? 0);

@@ -12,11 +12,11 @@ import { VmError } from "../errors.ts";
 export type HostFailureCode = "host-memory" | "host-stack" | "host-timeout" | "host-killed" | "host-broken";
 
 const HINTS: Readonly<Record<HostFailureCode, string>> = {
-  "host-memory": "Give the task back, or allow more memory per process.",
-  "host-stack": "Give the task back; run the executor with its own flags.",
-  "host-timeout": "Give the task back, or allow more time per task.",
-  "host-killed": "Give the task back; look for a process that kills others, such as an out-of-memory killer.",
-  "host-broken": "Give the task back; see the cause.",
+  "host-memory": "Release the task, or allow more memory per process.",
+  "host-stack": "Release the task; run the executor with its own flags.",
+  "host-timeout": "Release the task, or allow more time per task.",
+  "host-killed": "Release the task; look for a process that kills others, such as an out-of-memory killer.",
+  "host-broken": "Release the task; see the cause.",
 };
 
 /** The machine failed, not the program: no result. The task is given back, never reported as trapped. */

@@ -97,7 +97,7 @@ function checked(module: WasmModule): WasmModule {
 }
 
 function notPinned(cause?: unknown): VmError {
-  return new VmError("not-pinned", "These bytes are no pinned module.", "Pass what pin() returns.", { cause });
+  return new VmError("not-pinned", "These bytes are not a pinned module.", "Pass what pin() returns.", { cause });
 }
 
 interface PinnedExports {

@@ -46,7 +46,7 @@ describe("outputs with files", () => {
 
   it("cannot lead out of the folder into which they are written", () => {
     for (const name of ["../a", "/a", "a/../../b", "a\\b", "C:x", "a//b", "", ".", "a/\0"]) {
-      expect(() => taskFiles(archive(name)), JSON.stringify(name)).to.throw(/no name of a file/);
+      expect(() => taskFiles(archive(name)), JSON.stringify(name)).to.throw(/not a valid file name/);
     }
   });
 

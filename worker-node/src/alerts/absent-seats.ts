@@ -27,7 +27,7 @@ export function absentSeats(
     known: [...here, ...away].slice(0, MOST),
     matters: away.map((name) => ({
       ...{ key: keyOf(name), patienceMs },
-      text: `${name} has not computed for the hub for ${duration(hours * 3600)}: it is not connected.`,
+      text: `${name} has been disconnected from the fleet coordinator for ${duration(hours * 3600)}.`,
       over: `${name} is back.`,
     })),
   };

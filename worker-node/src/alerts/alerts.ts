@@ -68,7 +68,7 @@ export class Alerts extends Component<AlertsParts> {
         this.#outbox = new AlertOutbox(config.alerts, log, letters);
       }
     } catch (error) {
-      log.warn({ error: describeError(error) }, "what was told before cannot be read: it may be told again");
+      log.warn({ error: describeError(error) }, "the alert history cannot be read: alerts may be repeated");
     }
     this.#started = true;
     this.#loop.start();
@@ -91,7 +91,8 @@ export class Alerts extends Component<AlertsParts> {
   async #round(): Promise<void> {
     const status = this.parts.status();
     if (status !== undefined) this.#look(status);
-    else if (this.seeksChain) this.#compare([noChain("The worker starts, and the chain does not answer.")], "chain");
+    else if (this.seeksChain)
+      this.#compare([noChain("The worker is starting, but the chain does not answer.")], "chain");
     await this.#write();
     await this.#outbox.send(this.#sending.signal);
     await this.#write();
@@ -135,7 +136,7 @@ export class Alerts extends Component<AlertsParts> {
       await writeWhole(this.#file, new TextEncoder().encode(text));
       this.#written = text;
     } catch (error) {
-      this.parts.log.warn({ error: describeError(error) }, "what was told cannot be written down");
+      this.parts.log.warn({ error: describeError(error) }, "the alert history cannot be saved");
     }
   }
 }

@@ -15,7 +15,7 @@ export function noChain(why: string, status?: WorkerStatus): Matter {
   // The time to answer runs from when it last saw the chain.
   const blind = status && { ...status, updatedAt: status.chain.seenAt };
   const text = [why, ...(blind === undefined ? [] : leftOpen(blind, undefined, "have it reach the chain"))].join(" ");
-  return { key: "chain", text, over: "The chain is read again.", patienceMs: 5 * MINUTE_MS };
+  return { key: "chain", text, over: "The chain is reachable again.", patienceMs: 5 * MINUTE_MS };
 }
 
 /** What needs the owner of a worker that runs. @param minGas Wei below which nothing is claimed. */
@@ -23,16 +23,21 @@ export function mattersOf(status: WorkerStatus, minGas: bigint): readonly Matter
   const found: Matter[] = [];
   for (const { code, what, todo } of obstaclesIn(status, minGas)) {
     if (code === "no-coins") {
-      found.push({ key: "gas", text: `${what} ${todo}`, over: "The operator has coins again.", patienceMs: 0 });
+      found.push({ key: "gas", text: `${what} ${todo}`, over: "The operator can pay for gas again.", patienceMs: 0 });
     } else if (code === "wrong") {
-      found.push({ key: "fault", text: `${what} ${todo}`, over: "This machine computes again.", patienceMs: 0 });
+      found.push({ key: "fault", text: `${what} ${todo}`, over: "This machine is computing again.", patienceMs: 0 });
     } else if (code === "unopened") {
-      found.push({ key: "unopened", text: `${what} ${todo}`, over: "No opening is missing any more.", patienceMs: 0 });
+      found.push({
+        key: "unopened",
+        text: `${what} ${todo}`,
+        over: "All commitments can be revealed again.",
+        patienceMs: 0,
+      });
     } else if (code === "endpoint-logs" && !found.some(({ key }) => key === "logs")) {
       found.push({
         key: "logs",
         text: `${what} ${todo}`,
-        over: "The endpoints tell all logs again.",
+        over: "The endpoints return all logs again.",
         patienceMs: 5 * MINUTE_MS,
       });
     } else if (code.startsWith("chain-") && !found.some(({ key }) => key === "chain")) {
@@ -50,16 +55,16 @@ export function mattersOf(status: WorkerStatus, minGas: bigint): readonly Matter
   }
   const late = status.commitments.filter(({ at, status: stage }) => stage === "committed" && at === undefined).length;
   if (late > 0) {
-    const text = `${count(late, "result")} should have been shown by now, or the bonds are lost: look at the log.`;
+    const text = `${count(late, "result")} should have been revealed by now, and the bonds are at risk: check the log.`;
     found.push({ key: "reveal", text, over: "No result is late any more.", patienceMs: 3 * MINUTE_MS });
   }
   for (const { job, batch, slot, slashed, tx } of status.refuted) {
-    const text = `A result did not stand (batch ${batch} of ${job.slice(0, 12)}..): ${roughAmount(BigInt(slashed))} CON are lost.`;
+    const text = `A result was overturned (batch ${batch} of ${job.slice(0, 12)}..): ${roughAmount(BigInt(slashed))} CON are lost.`;
     found.push({ key: `refuted:${tx}/${batch}/${slot}`, text, over: undefined, patienceMs: 0 });
   }
   for (const seat of status.fleet?.out ?? []) {
     const text = `${outText(seat)} ${outTodo(seat)}`;
-    found.push({ key: `out:${seat.seat}/${seat.at}`, text, over: `${seat.name} was let in again.`, patienceMs: 0 });
+    found.push({ key: `out:${seat.seat}/${seat.at}`, text, over: `${seat.name} was readmitted.`, patienceMs: 0 });
   }
   for (const wrong of status.wrong ?? []) {
     found.push({ key: `wrong:${wrong.job}/${wrong.batch}`, text: wrongText(wrong), over: undefined, patienceMs: 0 });
@@ -75,7 +80,7 @@ export function mattersOf(status: WorkerStatus, minGas: bigint): readonly Matter
 export function stopMatter(status: WorkerStatus, why: string | undefined): Matter | undefined {
   const open = leftOpen(status);
   if (open.length === 0 && status.fleet === undefined && why === undefined) return undefined;
-  const what = `The ${status.fleet === undefined ? "worker" : "hub"} stopped${why === undefined ? "" : `: ${why}`}`;
+  const what = `The ${status.fleet === undefined ? "worker" : "fleet coordinator"} stopped${why === undefined ? "" : `: ${why}`}`;
   const text = [what, ...open].map((sentence) => sentence.replace(/\.?$/, ".")).join(" ");
   return { key: "stopped", text, over: "It runs again.", patienceMs: 0 };
 }

@@ -70,7 +70,7 @@ async function checkChain(parts: ConnectParts, signal: AbortSignal): Promise<voi
     });
     const genesis = (first?.hash ?? undefined) as Hex | undefined;
     const aside = await beginChain(database, journalFile, { chainId: reader.chainId, genesis });
-    if (aside !== undefined) log.warn({ aside }, "the local network is a new one: the journal is begun anew");
+    if (aside !== undefined) log.warn({ aside }, "the local network was recreated: starting a new journal");
   } finally {
     await reader.close();
   }

@@ -4,7 +4,7 @@ import { Component } from "../component.ts";
 
 /** What to do about an endpoint that leaves out logs. */
 export const LACKS_LOGS =
-  "Work goes on: with the next endpoint, or without one by receipts, which takes far more requests. Replace this one, or add another to rpc in worker.toml.";
+  "Work continues with the next endpoint or, if there is none, by reading receipts, which takes far more requests. Replace this endpoint, or add another to rpc in worker.toml.";
 
 /** Names in the log an endpoint that leaves out logs, once, and says when that is over. */
 export class EndpointLog extends Component<{ readonly pool: RpcPool | undefined; readonly log: Logger }> {

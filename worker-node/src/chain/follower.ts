@@ -48,10 +48,10 @@ export interface FollowerOptions {
 }
 
 const RETRY_MS = 1_000;
-const REWOUND = "Chains do that; what was undone is sent again. If it happens often, look at the endpoints.";
+const REWOUND = "This is normal; reverted transactions are sent again. If it happens often, check the endpoints.";
 const SHORTER =
-  "It lags far behind, or a development chain was set back. What is missing is sent again. Look at the endpoints.";
-const MISSED = "A node lagged, or left logs out. If it happens often, look at the endpoints.";
+  "It lags far behind, or a development chain was reset. Missing transactions are sent again. Check the endpoints.";
+const MISSED = "A node lagged, or left logs out. If it happens often, check the endpoints.";
 /** Times that the newest blocks are read again for the events of a transaction: it may have been undone. */
 const LOOKS = 3;
 /** Seconds by which the time of a block that is not read may differ from what has passed since one was. */

@@ -13,8 +13,8 @@ export const commandErrors = {
   },
   INTERRUPTED: {
     exit: exitCode.detached,
-    what: "A command that leaves nothing behind was interrupted.",
-    hint: "Run it again when you want it.",
+    what: "The command was interrupted and changed nothing.",
+    hint: "Run it again.",
   },
 } as const satisfies ErrorTable;
 
@@ -22,7 +22,7 @@ export const commandErrors = {
 export function configInvalid<Manual extends string>(manual: Manual) {
   return {
     exit: exitCode.usage,
-    what: "The configuration holds an unknown key or a value that does not fit.",
+    what: "The configuration has an unknown key or an invalid value.",
     hint: `Correct the key that is named; ${manual} lists all of them.`,
   } as const;
 }

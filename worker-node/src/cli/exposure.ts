@@ -11,9 +11,9 @@ export function exposureText({ now, atOnce, inAll, unbondingSeconds }: Exposure)
     ...(atOnce === inAll ? [] : [`up to ${roughCon(atOnce, "up")} at a time`]),
     `${roughCon(inAll, "up")} at most`,
   ];
-  const causes = "by wrong or late results, by being off while results are open, or to a thief of the operator's key";
+  const causes = "through wrong or late results, downtime while results are open, or theft of the operator's key";
   const wait = unbondingSeconds === undefined ? "time" : spanText(unbondingSeconds);
-  return `${amounts.join(", ")}: ${causes}; taking stake out takes ${wait} after its last result is paid`;
+  return `${amounts.join(", ")}: ${causes}; unbonding takes ${wait} after its last result is paid`;
 }
 
 /** The same as a sentence. */

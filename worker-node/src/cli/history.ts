@@ -29,5 +29,5 @@ export function describeStanding(price: bigint, { percentiles }: PastPrices): st
   if (percentiles === undefined) return own;
   const reached = Object.entries(percentiles).findLast(([, paid]) => paid <= price);
   if (reached === undefined) return `${own}: more than 90 % of batches were paid better`;
-  return `${own}: ${reached[0].slice(1)} % of batches or more were paid no better`;
+  return `${own}: ${reached[0].slice(1)} % of batches or more were paid this or less`;
 }

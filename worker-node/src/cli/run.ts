@@ -41,7 +41,7 @@ export async function runProgram(
       if (isJson) out.error(fail("USAGE", usageText(thrown)));
       return exitCode.usage;
     }
-    const error = atQuestion(thrown) ? fail("INTERRUPTED", "Interrupted at a question; nothing was done.") : thrown;
+    const error = atQuestion(thrown) ? fail("INTERRUPTED", "Interrupted at a prompt; nothing was done.") : thrown;
     out.error(error);
     return exitCodeOf(error);
   } finally {

@@ -8,8 +8,8 @@ import type { CommandContext } from "./context.ts";
 export async function alertTestCommand({ loaded, out, signal }: CommandContext): Promise<void> {
   const { alerts } = loaded.config;
   const channels = channelsOf(alerts);
-  if (channels.length === 0) throw workerError("ALERTS_UNSET", "Nobody would be told of anything.");
-  const text = `CONUN on ${hostname()}: This is a test. What needs you will be told here.`;
+  if (channels.length === 0) throw workerError("ALERTS_UNSET", "No alert channel is configured.");
+  const text = `CONUN on ${hostname()}: This is a test. Alerts that need your attention will arrive here.`;
   const failed = await Promise.all(
     channels.map((channel) =>
       deliver(channel, alerts, text, signal).then(
@@ -20,5 +20,5 @@ export async function alertTestCommand({ loaded, out, signal }: CommandContext):
   );
   const problems = failed.flat();
   if (problems.length > 0) throw workerError("ALERT_UNDELIVERED", `Not delivered: ${problems.join("; ")}.`);
-  out.result({ delivered: channels }, `Delivered by ${channels.join(" and ")}. Look whether it arrived.`);
+  out.result({ delivered: channels }, `Delivered by ${channels.join(" and ")}. Check that it arrived.`);
 }

@@ -15,13 +15,13 @@ export interface CommandContext {
 }
 
 export function addGlobalOptions(command: Command): Command {
-  return addNetworkOptions(command, "earnings are read there")
-    .option("--state-dir <folder>", "where journal and outputs are kept")
-    .option("--key <file>", "the operator's encrypted key")
+  return addNetworkOptions(command, "the source of earnings history")
+    .option("--state-dir <folder>", "directory for the journal and outputs")
+    .option("--key <file>", "the operator's encrypted key file")
     .option("--password-file <file>", "file that holds the password of the operator's key")
-    .option("--signer <url>", "external signer that has the operator's key, in place of a file")
-    .option("--signer-account <address>", "the operator's account there, if it has several")
-    .addOption(new Option("--output <format>", "how results are printed").choices(["text", "json"]).default("text"))
+    .option("--signer <url>", "external signer that holds the operator's key, instead of a key file")
+    .option("--signer-account <address>", "the operator's account at the signer, if it has several")
+    .addOption(new Option("--output <format>", "output format").choices(["text", "json"]).default("text"))
     .option("--yes", "do not ask for confirmation");
 }
 

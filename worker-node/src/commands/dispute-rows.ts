@@ -8,7 +8,7 @@ import { refillText } from "../strategy/gas-supply.ts";
 
 type Row = [string, string];
 
-const coins = (wei: string): string => `${roughAmount(BigInt(wei))} coins`;
+const coins = (wei: string): string => `${roughAmount(BigInt(wei))} native tokens`;
 
 /** Results of this worker that did not stand. */
 export function refutedRows(refuted: WorkerStatus["refuted"]): Row[] {
@@ -16,7 +16,7 @@ export function refutedRows(refuted: WorkerStatus["refuted"]): Row[] {
   if (last === undefined) return [];
   const sum = refuted.reduce((total, { slashed }) => total + BigInt(slashed), 0n);
   const where = `the last: batch ${last.batch} of ${last.job.slice(0, 12)}.., transaction ${last.tx}`;
-  return [["refuted", `${refuted.length} results of yours, ${roughCon(sum)} slashed; ${where}`]];
+  return [["proven wrong", `${refuted.length} results of yours, ${roughCon(sum)} slashed; ${where}`]];
 }
 
 /** Batches of this worker whose time ran out. */
@@ -29,7 +29,7 @@ export function lateRows(status: Pick<WorkerStatus, "late">): Row[] {
 export function replayRows({ replays }: Pick<WorkerStatus, "replays">): Row[] {
   if (replays === undefined || (replays.results === 0 && !replays.full)) return [];
   const { results, seconds, full } = replays;
-  const load = `${count(results, "result")}; games about all their tasks would take ${duration(seconds)} of replays at worst`;
+  const load = `${count(results, "result")}; disputes over all their tasks would take ${duration(seconds)} of replays at worst`;
   return [["to defend", `${load}${full ? ", so it takes no more for now: see conun-worker why" : ""}`]];
 }
 
@@ -37,15 +37,15 @@ export function replayRows({ replays }: Pick<WorkerStatus, "replays">): Row[] {
 export function disputeRows({ disputes, watch }: WorkerStatus): Row[] {
   const { defended, challenged, running, purse, waiting, profit, gasSpent } = disputes;
   const rows: Row[] = running.map(({ side, job, batch, position, state, round, rest }) => [
-    "game",
-    `${side === "defender" ? "about a result of yours" : "against another's"}: batch ${batch} of ${job.slice(0, 12)}.., ` +
+    "dispute",
+    `${side === "defender" ? "over your result" : "over another worker's result"}: batch ${batch} of ${job.slice(0, 12)}.., ` +
       `position ${position}, ${state}, round ${round}${rest === undefined || rest === "wait" ? "" : `, ${rest}`}`,
   ]);
   if (played(defended)) rows.push(["defended", sideText(defended)]);
   if (played(challenged) || waiting > 0) {
     const rewards = BigInt(challenged.rewards);
     const more = rewards === 0n ? "" : `, rewards of ${roughCon(rewards)} when their quarantine is over`;
-    const held = waiting === 0 ? "" : `, ${waiting} wrong results wait for coins`;
+    const held = waiting === 0 ? "" : `, ${waiting} wrong results cannot be challenged for lack of gas`;
     rows.push(["challenged", `${sideText(challenged)}${more}${held}`]);
   }
   const challenges = watch.enabled || played(challenged) || waiting > 0;
@@ -53,7 +53,7 @@ export function disputeRows({ disputes, watch }: WorkerStatus): Row[] {
   if (purse !== undefined) {
     const { defence, missing, challenges: reach, perChallenge } = purse;
     const lack = missing === "0" ? "" : `, ${coins(missing)} of it missing: send some to the operator`;
-    rows.push(["kept aside", `${coins(defence)} for defending${lack}`]);
+    rows.push(["gas reserve", `${coins(defence)} for defending${lack}`]);
     if (challenges) rows.push(["capital", `${coins(perChallenge)} for a challenge; enough for ${reach} more`]);
   }
   return rows;
@@ -62,10 +62,10 @@ export function disputeRows({ disputes, watch }: WorkerStatus): Row[] {
 /** What to say to a watcher whose coins reach for no challenge; undefined if they reach. */
 export function poorWatcher({ operator, account, chain, disputes: { purse } }: WorkerStatus): string | undefined {
   if (purse === undefined || purse.challenges !== "0") return undefined;
-  const kept = purse.defence === "0" ? "" : `, beside ${coins(purse.defence)} kept aside for defending (defend.games)`;
+  const kept = purse.defence === "0" ? "" : `, besides ${coins(purse.defence)} reserved for defending (defend.games)`;
   const fund =
-    chain.chainId === LOCAL_CHAIN_ID ? `, or have the local network do so: \`conun wallet fund ${operator}\`` : "";
-  const todo = account.paysInCon ? refillText(operator) : `Send it some of the chain's own coin${fund}.`;
+    chain.chainId === LOCAL_CHAIN_ID ? `, or on the local network run \`conun wallet fund ${operator}\`` : "";
+  const todo = account.paysInCon ? refillText(operator) : `Send it native tokens for gas${fund}.`;
   return (
     `Wrong results cannot be challenged yet: ${operator} holds ${coins(account.gas)}, and a challenge takes ` +
     `${coins(purse.perChallenge)}${kept}. ${todo}`
@@ -76,10 +76,10 @@ export function watchRows({ watch }: WorkerStatus): Row[] {
   if (!watch.enabled && watch.looks.length === 0) return [];
   const looks = watch.looks.map(({ verdict, looks: number }) => `${number} ${verdict}`).join(", ");
   const seconds = watch.looks.reduce((sum, { coreSeconds }) => sum + coreSeconds, 0);
-  const now = `${watch.looking} now, ${watch.queued} to come, ${watch.passed} passed over`;
+  const now = `${watch.looking} now, ${watch.queued} queued, ${watch.passed} skipped`;
   return [
     ["watched", `${looks === "" ? "nothing yet" : looks}; ${now}`],
-    ["watching took", `${seconds.toFixed(1)} s of a core`],
+    ["verification time", `${seconds.toFixed(1)} s of a core`],
   ];
 }
 
@@ -88,5 +88,5 @@ function played({ running, won, lost, cancelled }: SideStatus): boolean {
 }
 
 function sideText({ running, won, lost, bonds, coinsWon, coinsLost }: SideStatus): string {
-  return `${won} games won (${coins(coinsWon)}), ${lost} lost (${coins(coinsLost)}), ${running} running with ${coins(bonds)}`;
+  return `${won} disputes won (${coins(coinsWon)}), ${lost} lost (${coins(coinsLost)}), ${running} running with ${coins(bonds)}`;
 }

@@ -23,7 +23,7 @@ export async function doctorCommand(context: CommandContext, { watch = false }: 
   }
   const count = (level: CheckResult["level"]) => results.filter((result) => result.level === level).length;
   const summary = { ok: count("ok"), warn: count("warn"), fail: count("fail") };
-  const last = `${summary.ok} ok, ${summary.warn} to look at, ${summary.fail} failed`;
+  const last = `${summary.ok} ok, ${summary.warn} with warnings, ${summary.fail} failed`;
   out.result({ ...summary, checks: results }, [...results.map(line), "", last].join("\n"));
   return summary.fail > 0 ? exitCode.unexpected : exitCode.ok;
 }

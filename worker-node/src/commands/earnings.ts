@@ -54,7 +54,7 @@ export async function recentEarnings(
     return { recent: { ...recent, costPrices: prices }, text: recentText(recent, prices, who) };
   } catch (error) {
     signal.throwIfAborted();
-    return { recent: undefined, text: `The last days cannot be told: ${describeError(error).message}` };
+    return { recent: undefined, text: `Recent earnings are unavailable: ${describeError(error).message}` };
   }
 }
 
@@ -76,8 +76,8 @@ function text(
     ["owner", owner],
     ["operator", operator ?? "all"],
     ["earned", `${roughCon(total.earned)} with ${total.batches} batches`],
-    ["slashed", `${roughCon(total.slashed)} for ${total.refuted} batches that were outvoted or refuted`],
-    ["penalties", `${roughCon(total.penalties)} for ${total.late} batches given back or too late`],
+    ["slashed", `${roughCon(total.slashed)} for ${total.refuted} batches that were outvoted or proven wrong`],
+    ["penalties", `${roughCon(total.penalties)} for ${total.late} batches released or late`],
     ["paid directly", direct === undefined ? undefined : `${roughCon(direct)} with settlements, all operators`],
     ["withdrawn", `${roughCon(withdrawn)} by the owner, all operators`],
     ["credited", `${roughCon(credit)}, not withdrawn yet`],

@@ -26,7 +26,10 @@ export async function editJournal(
     edit(await keeper.open(AbortSignal.any([signal, patience])));
   } catch (error) {
     if (!patience.aborted) throw error;
-    throw workerError("WORKER_LOCKED", "Another hub is active with this operator key, or PostgreSQL does not answer.");
+    throw workerError(
+      "WORKER_LOCKED",
+      "Another fleet coordinator is active with this operator key, or PostgreSQL does not answer.",
+    );
   } finally {
     await keeper.close();
   }

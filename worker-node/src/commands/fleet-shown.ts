@@ -29,10 +29,10 @@ export interface FleetShown {
 }
 
 /** In place of the code, where others may read it. */
-export const CODE_HINT = "The line with which machines join: conun-worker fleet --code";
+export const CODE_HINT = "To see the join command: conun-worker fleet --code";
 const HOW = "Start it with `conun-worker start --fleet ADDRESS`.";
 const NOBODY = `No machine has joined this worker. ${HOW}`;
-const ALONE = `The worker runs without its fleet: no other machine can compute for it. ${HOW}`;
+const ALONE = `The worker is running without --fleet, so no other machine can compute for it. ${HOW}`;
 
 /** A fleet for a terminal: the machines stand last, where they stay in sight. */
 export function fleetText(seats: readonly SeatReport[], { days, joinCode, problem, isAlone }: FleetShown): string {
@@ -50,9 +50,9 @@ export function fleetText(seats: readonly SeatReport[], { days, joinCode, proble
 export function joinText(joinCode: string): string {
   const line = joinLine(joinCode);
   const how = [
-    "Each machine that runs this line computes for the fleet; keep it to yourself:",
+    "Run this command on each machine that should join the fleet, and keep it secret:",
     `  ${line}`,
-    "To carry it there with a phone, scan it:",
+    "Or scan it with a phone:",
     qrText(line),
   ].join("\n\n");
   if (!isOwn(readJoinCode(joinCode).host)) return how;
@@ -61,12 +61,12 @@ export function joinText(joinCode: string): string {
 }
 
 function stateOf({ now, out, seenAt }: SeatReport): string {
-  if (out !== undefined) return "out: it computed wrongly";
+  if (out !== undefined) return "excluded: computed a wrong result";
   if (now === undefined) {
     if (seenAt === undefined) return "not connected";
     return `not connected since ${timeText(seenAt / 1000)} (${duration((Date.now() - seenAt) / 1000)})`;
   }
-  if (now.hold === undefined) return `computes, ${now.running} tasks in hand`;
+  if (now.hold === undefined) return `computing, ${now.running} tasks running`;
   return `${now.hold.text}, for ${duration((Date.now() - now.since) / 1000)}`;
 }
 
@@ -80,5 +80,5 @@ function todos(seats: readonly SeatReport[]): string[] {
 function totals(seats: readonly SeatReport[], days: number): string {
   const free = seats.filter(({ now }) => now !== undefined && now.hold === undefined).length;
   const earned = seats.reduce((sum, one) => sum + one.earned, 0n);
-  return `${free} of ${seats.length} machines compute. In ${days} days they earned ${roughCon(earned)}; pay for a result comes when its window is over.`;
+  return `${free} of ${seats.length} machines compute. In ${days} days they earned ${roughCon(earned)}; a result is paid when its challenge window closes.`;
 }

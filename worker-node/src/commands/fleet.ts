@@ -10,7 +10,7 @@ import { editJournal } from "./edit-journal.ts";
 import { fleetText } from "./fleet-shown.ts";
 import { localState } from "./status.ts";
 
-const NO_CODE = "There is a code only while the hub runs: conun-worker start --fleet ADDRESS";
+const NO_CODE = "The join code only exists while the coordinator is running: conun-worker start --fleet ADDRESS";
 
 interface FleetOptions {
   readonly days: number;
@@ -52,8 +52,10 @@ async function admitSeat({ loaded, out }: CommandContext, seats: readonly SeatRe
   if (one === undefined || more.length > 0) {
     const names = all.map(({ seat, name }) => `${name} (id ${seat})`).join(", ");
     const what =
-      one === undefined ? `No seat "${word}" is out.` : `Several seats "${word}" are out: name one by its id.`;
-    throw workerError("SEAT_NOT_OUT", all.length === 0 ? what : `${what} These are: ${names}.`);
+      one === undefined
+        ? `No fleet node named "${word}" is excluded.`
+        : `Several excluded fleet nodes are named "${word}": give the id instead.`;
+    throw workerError("SEAT_NOT_OUT", all.length === 0 ? what : `${what} Excluded nodes: ${names}.`);
   }
   await writeAdmitted(loaded.stateDir, [...admittedOf(loaded.stateDir, all), one]);
   out.result({ admitted: one.seat }, `${one.name} gets tasks again. At first all its answers are checked.`);
@@ -61,7 +63,7 @@ async function admitSeat({ loaded, out }: CommandContext, seats: readonly SeatRe
 
 /** For a code that others have seen. */
 async function forgetKey(context: CommandContext, running: boolean): Promise<void> {
-  if (running) throw workerError("WORKER_LOCKED", "The worker runs, and its machines with it.");
+  if (running) throw workerError("WORKER_LOCKED", "The worker is running, and its fleet uses the current code.");
   await editJournal(context, (database) => new Notes(database).set(KEY, null));
   context.out.result(
     { forgotten: true },

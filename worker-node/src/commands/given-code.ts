@@ -21,7 +21,7 @@ export async function givenCode(file: string | undefined, signal: AbortSignal): 
   }
   const code =
     process.env.CONUN_JOIN_CODE ||
-    (await (hasTerminal() ? askHidden("The hub's code (conun://...):", { signal }) : firstLine(process.stdin, signal)));
+    (await (hasTerminal() ? askHidden("Join code (conun://...):", { signal }) : firstLine(process.stdin, signal)));
   if (code.trim() !== "") return code;
   throw workerError(
     "JOIN_CODE_WRONG",

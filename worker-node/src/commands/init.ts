@@ -32,7 +32,7 @@ export async function initCommand(context: CommandContext, options: InitOptions)
   if (!madeConfig && keys.length > 0) await changeConfig(configFile, settings);
   const consent =
     options.owner === undefined ? undefined : await consentOf(withPrices(context, settings), options, options.owner);
-  const made = (fresh: boolean) => (fresh ? "written" : "was there");
+  const made = (fresh: boolean) => (fresh ? "written" : "already existed");
   const value = { operator, keyFile: loaded.keyFile, configFile, madeKey, madeConfig, ...consent };
   const rows = pairs([
     ["operator", operator],
@@ -88,8 +88,8 @@ export async function consentOf(context: CommandContext, options: InitOptions, g
 function nextSteps(operator: string): string {
   return [
     "Next, once conun-worker simulate says that it is worth it:",
-    "1. Send some of the chain's own coin to the operator: it pays for the transactions.",
-    "   Where CON pays for gas, as on a network of one's own, step 2 does that; to watch only, conun-worker stake gas.",
+    "1. Send native tokens to the operator: it needs them for gas.",
+    "   Where CON pays for gas, as on a private network, step 2 does that; to watch only, conun-worker stake gas.",
     "2. Let the owner of the stake authorise it. Print the owner's command with",
     "     conun-worker init --owner ADDRESS",
     "   or, if the owner's wallet is on this machine, do all of it with",
@@ -101,8 +101,8 @@ function nextSteps(operator: string): string {
 
 function consentText({ owner, deadline, command, stakeCommand }: Consent): string {
   return [
-    `The operator agrees to work for ${owner}; the signature holds until ${timeText(deadline)}.`,
-    "The owner runs this, where its wallet is (never its key on this machine); the first line unless so much stake is free:",
+    `The operator agrees to work for ${owner}; the signature is valid until ${timeText(deadline)}.`,
+    "The owner runs this on the machine with its wallet (keep that key off this machine). Skip the first line if enough stake is free:",
     "",
     stakeCommand,
     command,
@@ -119,7 +119,7 @@ async function askTwice(): Promise<string> {
   for (;;) {
     const first = await askHidden("New password of the operator's key");
     if (first === "") throw workerError("PASSWORD_EMPTY", "The password is empty.");
-    if (first === (await askHidden("Once more"))) return first;
-    process.stderr.write("They differ.\n");
+    if (first === (await askHidden("Repeat the password"))) return first;
+    process.stderr.write("The passwords do not match.\n");
   }
 }

@@ -18,7 +18,7 @@ interface JoinOptions {
   readonly name?: string;
 }
 
-const SEEN = `Warning: whoever uses this machine can read the code in the list of processes. Better: ${joinLine("CODE")}`;
+const SEEN = `Warning: other users of this machine can see the code in the process list. Use this instead: ${joinLine("CODE")}`;
 
 /** Computes for a hub, until ctrl-C. */
 export async function joinCommand(

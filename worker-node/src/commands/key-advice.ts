@@ -18,5 +18,5 @@ export function insteadOfNewKey({ stateDir }: Pick<LoadedConfig, "stateDir">): s
   const status = readStatus(stateDir);
   const [open] = status === undefined ? [] : leftOpen(status);
   if (open === undefined) return systemWorkerNote();
-  return `Put the key of ${status?.operator} back, or name it with --key: no new key can answer for its results. ${open}.`;
+  return `Restore the key of ${status?.operator}, or name it with --key: a new key cannot defend its results. ${open}.`;
 }

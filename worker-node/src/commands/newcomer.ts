@@ -8,12 +8,12 @@ import { simulate } from "./simulate.ts";
 export async function showNewcomer(context: CommandContext): Promise<void> {
   const { loaded, out, signal } = context;
   if (hasOperator(loaded)) {
-    out.note("This worker has no stake, so it can take on nothing yet. It begins by itself once it has some.");
+    out.note("This worker has no stake, so it cannot take work yet. It starts automatically once it has some.");
   }
   try {
     const { week, advice } = await simulate(context);
     out.note(`\n${shortText(week, advice)}\n`);
   } catch (error) {
-    if (!signal.aborted) out.note(`What it would have earned cannot be told: ${describeError(error).message}`);
+    if (!signal.aborted) out.note(`Potential earnings cannot be estimated: ${describeError(error).message}`);
   }
 }

@@ -27,10 +27,10 @@ const USUAL_PORT = 8559;
 const windowText = (url: string): string =>
   [
     "페이지가 열리지 않으면 이 컴퓨터의 브라우저에 아래 주소를 넣으세요.",
-    "If no page opens, give this address to a browser of this machine.",
+    "If no page opens, open this address in a browser on this machine.",
     `\n  ${url}\n`,
     "다 쓴 뒤에는 이 창을 닫아도 됩니다. 켜 둔 작업 프로그램은 계속 일합니다.",
-    "When you are done you may close this window. A worker that was started goes on.",
+    "You can close this window when you are done. A started worker keeps running.",
   ].join("\n");
 
 /** Serves a page about this machine to its own browsers until it is asked to stop. */
@@ -46,7 +46,7 @@ export async function pageCommand(
       (ticket) => `${url}#${ticket}`,
       () => url,
     );
-    const plain = `Open ${ownerUrl} in a browser of this machine. Ctrl-C closes it; a worker that it has started goes on.`;
+    const plain = `Open ${ownerUrl} in a browser on this machine. Ctrl-C closes the page; a worker started from it keeps running.`;
     out.result({ ready: true, url, ownerUrl, ...more }, open ? windowText(ownerUrl) : plain);
     if (open) openBrowser(ownerUrl);
   };
@@ -76,7 +76,7 @@ async function serve(desk: Desk, port: number, open: boolean): Promise<ServedPag
   return servePage(port, data, desk).catch((cause: Error) => {
     if (open && port === USUAL_PORT) return servePage(0, data, desk);
     const hint = "Name another port with --port, or 0 for any that is free.";
-    throw failure("ARGUMENT_INVALID", `Nothing can be served at port ${port}: ${cause.message}.`, { cause, hint });
+    throw failure("ARGUMENT_INVALID", `Cannot listen on port ${port}: ${cause.message}.`, { cause, hint });
   });
 }
 

@@ -14,11 +14,11 @@ export async function pauseCommand(context: CommandContext, words: readonly stri
   const until = time === "" ? undefined : Date.now() + secondsOf(time) * 1000;
   await setPause(loaded.stateDir, { until });
   const { running, seat } = await localState(context);
-  const who = running ? "Tasks stand still" : "The worker does not run; when it starts, tasks stand still";
+  const who = running ? "Tasks are paused" : "The worker is not running; when it starts, tasks are paused";
   const isSeat = !running && seat !== undefined;
   out.result(
     { paused: true, until, running, seat },
-    isSeat ? seatText(seat, loaded.stateDir) : `${who} ${pauseEnd({ until })}. What was promised on chain is kept.`,
+    isSeat ? seatText(seat, loaded.stateDir) : `${who} ${pauseEnd({ until })}. On-chain obligations are still met.`,
   );
 }
 
@@ -29,10 +29,10 @@ export async function resumeCommand(
   const wasFaulty = repaired && clearFault(loaded.stateDir);
   const ended = endPause(loaded.stateDir, Date.now());
   const { mode } = loaded.config.run;
-  const rules = mode === "always" ? "" : ` as run.mode = "${mode}" allows; \`conun-worker why\` tells what holds them`;
+  const rules = mode === "always" ? "" : ` as run.mode = "${mode}" allows; \`conun-worker why\` shows what blocks them`;
   const fault = readFault(loaded.stateDir);
-  const text = wasFaulty ? `If this machine passes its self-test, tasks go on${rules}.` : `Tasks go on${rules}.`;
-  const goesOn = ended || wasFaulty ? text : "There was no pause.";
+  const text = wasFaulty ? `If this machine passes its self-test, tasks resume${rules}.` : `Tasks resume${rules}.`;
+  const goesOn = ended || wasFaulty ? text : "The worker was not paused.";
   out.result({ paused: false, ended, mode, fault }, fault ? `${faultHold(fault).text}. ${REPAIR}` : goesOn);
 }
 
@@ -41,5 +41,5 @@ function secondsOf(time: string): number {
     /^(\d{1,6})\s*(s|m|h|d)(?:ec|econd|in|inute|our|ay)?s?$/.exec(time.trim().toLowerCase()) ?? [];
   const seconds = Number(number) * (SECONDS[unit] ?? 0);
   if (seconds > 0) return seconds;
-  throw workerError("PAUSE_WRONG", `"${time}" is no length of time.`);
+  throw workerError("PAUSE_WRONG", `"${time}" is not a duration.`);
 }

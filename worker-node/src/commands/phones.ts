@@ -28,10 +28,10 @@ export async function phonesCommand(context: CommandContext, options: { readonly
 
 /** For a code that others have seen, and for phones that were dropped and are sound again. */
 async function forget(context: CommandContext, running: boolean): Promise<void> {
-  if (running) throw workerError("WORKER_LOCKED", "The worker runs, and holds its phones in mind.");
+  if (running) throw workerError("WORKER_LOCKED", "The worker is running, so its phones cannot be removed.");
   await editJournal(context, (database) => {
     new PhoneBooks(database).forget();
     new Notes(database).set(TOKEN, null);
   });
-  context.out.result({ forgotten: true }, "All phones are forgotten. The next start shows a new code.");
+  context.out.result({ forgotten: true }, "All phones were removed. The next start shows a new code.");
 }

@@ -50,12 +50,11 @@ export async function askPrices(
 
   if (basis().coinsPerCon === undefined) {
     asked.note(
-      "The worker takes only work that pays its gas. For that it needs two prices, which this network does not name.",
+      "The worker only takes work that covers its gas. For that it needs two prices, which this network does not provide.",
     );
     const con = await conPrice();
     const coin =
-      con &&
-      (await askPrice("coin", "What is one of the chain's own coins worth, such as an ETH?", con.currency, asked));
+      con && (await askPrice("coin", "What is one native token worth, such as one ETH?", con.currency, asked));
     if (con === undefined || coin === undefined) return settings;
     settings["watch.coins_per_con"] = decimal(Number((con.amount / coin.amount).toPrecision(6)));
   }
@@ -76,13 +75,13 @@ async function askPrice(
 ): Promise<Price | undefined> {
   const how = wanted === undefined ? "with a currency: 0.25 USD, 150 KRW" : `in ${wanted || "your currency"}`;
   for (;;) {
-    const answer = await ask(`${question} (${how}; Enter leaves it out)`, kind);
+    const answer = await ask(`${question} (${how}; Enter to skip)`, kind);
     if (answer === "") return undefined;
     const [, digits = "", named] = PRICE.exec(answer) ?? [];
     const amount = Number(digits.replaceAll(",", ""));
     const currency = named === "원" || named === "₩" ? "KRW" : (named?.toUpperCase() ?? wanted);
     const fits = currency !== undefined && (wanted === undefined || currency.toUpperCase() === wanted.toUpperCase());
     if (fits && amount >= 1e-9 && amount <= 1e9) return { amount, currency: wanted ?? currency };
-    note(`That is no price above 0 ${how}.`);
+    note(`Enter a price above 0 ${how}.`);
   }
 }

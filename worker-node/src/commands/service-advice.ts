@@ -24,7 +24,7 @@ export function nextSteps(service: Service, running: boolean): readonly string[]
   return ["Next:", ...first, `  ${log}`, ...lasting];
 }
 
-const LINGER = "To let it run from the system's start on, and after you have logged out:";
+const LINGER = "To run it from boot, and after you log out:";
 
 const SYSTEM_SETUP = [
   "  sudo conun-worker-service init --network NAME --owner 0xYOURS",

@@ -73,7 +73,7 @@ async function define(context: CommandContext, service: Service, definition: Def
   if (isOurs && readNote(service)?.wanted === digestOf(steps)) return;
   if (!isOurs) await requireConsent(context, service);
   if ((await service.state()).running) {
-    context.out.note("The worker finishes or gives back what it holds, and starts anew...");
+    context.out.note("The worker is finishing or releasing its batches, and will restart...");
     await stopService(service);
   }
   await perform(steps, service.env);
@@ -87,14 +87,14 @@ async function startIfReady(context: CommandContext, service: Service): Promise<
   if (!hasOperator(loaded) && !isSavedSeat(loaded)) return "not started, it has no key yet";
   const other = await localState({ ...context, loaded });
   if (other.running)
-    return `not started, because a worker runs already as process ${other.pid ?? "unknown"}: end that first`;
+    return `not started, because a worker is already running as process ${other.pid ?? "unknown"}: stop that first`;
   const since = Date.now();
   await startService(service);
   try {
     await untilItWorks(service, loaded.stateDir, { ...WATCHED, since }, context.signal);
   } catch (error) {
     if (!(await service.state()).running) throw error;
-    return "started, but it does not say yet that it works";
+    return "started, but it has not reported ready yet";
   }
   return undefined;
 }
@@ -117,7 +117,7 @@ export async function serviceStart(context: CommandContext, { system }: Which): 
   const obstacle = await startIfReady(context, service);
   const { running, detail } = await service.state();
   if (!running) throw workerError("SERVICE_FAILED", `The worker was ${obstacle ?? detail}.`);
-  context.out.result({ service: service.title, running }, `The worker was ${obstacle ?? "started, and works"}.`);
+  context.out.result({ service: service.title, running }, `The worker was ${obstacle ?? "started, and is working"}.`);
 }
 
 export async function serviceStop({ out }: CommandContext, { system }: Which): Promise<void> {
@@ -184,6 +184,6 @@ function requireRoot({ ofSystem }: Service): void {
 }
 
 const packaged = (): Error =>
-  workerError("SERVICE_UNAVAILABLE", "The Debian package has brought a service of its own.", {
+  workerError("SERVICE_UNAVAILABLE", "The Debian package has installed its own service.", {
     hint: "Use that one: sudo conun-worker-service init, then sudo systemctl enable --now conun-worker.",
   });

@@ -42,7 +42,7 @@ async function isWithoutNetwork({ loaded }: CommandContext): Promise<boolean> {
 
 function measured({ loaded, out, signal }: CommandContext): Promise<Speed> {
   return speedOf(loaded.stateDir, loaded.config.work.cores, signal, () =>
-    out.note("Measuring how fast this machine is: some seconds, once."),
+    out.note("Measuring this machine's speed. This takes a few seconds, once."),
   );
 }
 
@@ -102,6 +102,6 @@ async function askWatts({ earned, prices }: SimulatedWeek, { live }: Output): Pr
   const { watts, perKwh, conPrice } = prices;
   const isUsed = earned > 0n && watts === undefined && perKwh !== undefined && conPrice !== undefined;
   if (!isUsed || !live || !hasTerminal()) return undefined;
-  const said = Number(await ask("How many watts more does this machine draw while it works? (Enter leaves it out)"));
+  const said = Number(await ask("How many watts more does this machine draw while it works? (Enter to skip)"));
   return said > 0 && Number.isFinite(said) ? said : undefined;
 }

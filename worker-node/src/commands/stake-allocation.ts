@@ -26,7 +26,7 @@ export function scopeNamed(deployment: ClientDeployment, given: string): Scope {
   if (known !== undefined) return known;
   if (/^0x[0-9a-fA-F]{40}$/.test(given)) return { name: given, address: given as Address };
   const names = scopes.map(({ name }) => name).join(", ");
-  throw failure("ARGUMENT_INVALID", `--for: "${given}" is none of ${names}, and no address of a resolver.`);
+  throw failure("ARGUMENT_INVALID", `--for: "${given}" is neither one of ${names} nor a resolver's address.`);
 }
 
 /**
@@ -49,11 +49,12 @@ export function divide(units: bigint, scopes: readonly Scope[], votes: string | 
 }
 
 export function scopedStakeText(parts: readonly ScopedStake[]): string {
-  const uses = { votes: "jobs by votes", proofs: "jobs whose results are judged" };
+  const uses = { votes: "quorum jobs", proofs: "optimistic jobs" };
   return parts
     .filter(({ units }) => units > 0n)
     .map(
-      ({ name, units }) => `${stakeAmount(units)} for ${uses[name as keyof typeof uses] ?? `jobs judged by ${name}`}`,
+      ({ name, units }) =>
+        `${stakeAmount(units)} for ${uses[name as keyof typeof uses] ?? `jobs with the resolver ${name}`}`,
     )
     .join(", ");
 }

@@ -27,9 +27,10 @@ const HINTS: Readonly<Record<string, string>> = {
   MarketCapExceeded: "Raise the cap with `conun-worker stake cap AMOUNT [--for proofs]`.",
   OperatorTaken: `${OTHER_KEY} Then its present owner may \`stake revoke\` it.`,
   OperatorSignatureInvalid:
-    "Run `conun-worker init --owner ADDRESS` where the operator is, with the address of this wallet, and copy the " +
-    "command that it prints whole: the consent holds for one owner, one deadline and one network.",
-  SignatureExpired: "Run `conun-worker init --owner ADDRESS` where the operator is once more.",
+    "Run `conun-worker init --owner ADDRESS` on the operator's machine with this wallet's address, and " +
+    "copy the whole command that it prints: the consent is valid for one owner, one deadline and one " +
+    "network.",
+  SignatureExpired: "Run `conun-worker init --owner ADDRESS` again on the operator's machine.",
   UnbondingNotReady: "Run it again when that time has come.",
   UnbondingUnknown: "`stake unbond` printed the number; each is paid out once.",
 };
@@ -47,7 +48,7 @@ export function forPeople(error: unknown): unknown {
 export function unitsOf(given: string): bigint {
   const units = toUnits(con(given));
   if (units > 0n) return units;
-  throw failure("AMOUNT_INVALID", "An amount of zero does nothing.", { hint: "Give an amount above zero." });
+  throw failure("AMOUNT_INVALID", "The amount is zero.", { hint: "Give an amount above zero." });
 }
 
 /** Whether the owner's wallet holds what shall be staked: nothing is approved before that is known. */
@@ -80,7 +81,7 @@ export async function checkAuthorisation(
     const ours = holder !== undefined && sameAddress(holder, owner);
     throw workerError("OPERATOR_KNOWN", `The operator ${operator} works for ${ours ? "you" : holder} already.`, {
       hint: ours
-        ? `Change its part with \`conun-worker stake allocate ${operator} AMOUNT --for ${known.name}\`.`
+        ? `Change its allocation with \`conun-worker stake allocate ${operator} AMOUNT --for ${known.name}\`.`
         : OTHER_KEY,
     });
   }

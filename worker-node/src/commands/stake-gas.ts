@@ -37,7 +37,7 @@ export async function planGas(
   if (client.deployment.exchange === undefined) {
     if (gas === undefined) return { amount: 0n, told: "", give: async () => undefined };
     throw workerError("USAGE", "CON does not pay for gas on this network.", {
-      hint: `Send some of the chain's own coin to ${operator}.`,
+      hint: `Send native tokens for gas to ${operator}.`,
     });
   }
   const [has, funds] = await Promise.all([
@@ -49,7 +49,7 @@ export async function planGas(
     const uses = `${staked === 0n ? "" : `${conText(staked)} are to be staked, `}${conText(amount)} are the operator's gas`;
     throw workerError(
       "BALANCE_TOO_LOW",
-      `The wallet ${owner} holds ${conText(funds)}; ${uses}, and a little is its own.`,
+      `The wallet ${owner} holds ${conText(funds)}; ${uses}, and the wallet needs a little for its own gas.`,
       {
         hint: `${conText(staked + amount + OWN_GAS - funds)} are missing: have them sent, or name a smaller amount.`,
       },
@@ -75,7 +75,7 @@ export function stakeGas(
     const operator = named === undefined ? await operatorAddress(loaded) : address(named, "--operator");
     const gas = given ?? formatCon(ampleGas(loaded.config.gas.min_balance));
     const { amount, give } = await planGas(context, owner, { operator, gas });
-    if (amount === 0n) throw failure("AMOUNT_INVALID", "An amount of zero does nothing.");
+    if (amount === 0n) throw failure("AMOUNT_INVALID", "The amount is zero.");
     await owner.agree(`Give ${operator} ${conText(amount)} for gas?`);
     await give();
     return { operator, gas: amount };

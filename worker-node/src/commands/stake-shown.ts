@@ -63,7 +63,7 @@ export async function readStake(client: Client, owner: Hex, signal: AbortSignal)
   };
 }
 
-const USES: Readonly<Record<string, string>> = { votes: "for votes", proofs: "for proofs" };
+const USES: Readonly<Record<string, string>> = { votes: "for quorum jobs", proofs: "for optimistic jobs" };
 
 export function stakeText({ owner, balance, stakeUnits, freeUnits, scopes, operators }: Shown): string {
   const head = pairs([
@@ -81,7 +81,8 @@ export function stakeText({ owner, balance, stakeUnits, freeUnits, scopes, opera
     ),
   ]);
   if (operators.length === 0) {
-    const next = "`conun-worker init --owner ADDRESS` where the operator is prints the command that authorises it.";
+    const next =
+      "Run `conun-worker init --owner ADDRESS` on the operator's machine to print the command that authorises it.";
     return `${head}\n\nNo operator works with it. ${next}`;
   }
   const rows = operators.map(

@@ -63,7 +63,7 @@ export function stakeAdd(context: CommandContext, given: string, options: OwnerO
   return asOwner(context, options, async ({ client, owner, signal, agree }) => {
     const wei = fromUnits(unitsOf(given));
     await checkBalance(client, owner, wei, signal);
-    await tellRisk(context, client, { units: toUnits(wei), lead: "Can be lost of it, once it is allocated" });
+    await tellRisk(context, client, { units: toUnits(wei), lead: "Can be lost once it is allocated" });
     await agree(`Stake ${conText(wei)}?`);
     await deposit(client, wei, signal);
   });
@@ -127,7 +127,7 @@ export function stakeRevoke(context: CommandContext, operator: string, options: 
     const { deployment } = client;
     const scopes = options.for === undefined ? scopesOf(deployment) : [scopeNamed(deployment, options.for)];
     const held = await allocationsOf(client, operator, scopes, options.for);
-    await agree(`End the authorisation of ${operator}? What it has begun goes on to its end.`);
+    await agree(`Revoke the authorisation of ${operator}? Work that it has started will be completed.`);
     for (const allotmentId of held) await revoke(client, { allotmentId, signal });
   });
 }
@@ -139,7 +139,7 @@ export function stakeDefender(context: CommandContext, given: string, options: O
     await agree(
       defender === NOBODY
         ? "Let nobody but you and your operators defend your results?"
-        : `Let ${defender} defend your results? It can lose a game about them, and so their bonds.`,
+        : `Let ${defender} defend your results? It can lose a dispute over them, and so their bonds.`,
     );
     await setDefender(client, { defender, signal });
   });
@@ -151,7 +151,7 @@ export function stakeUnbond(context: CommandContext, given: string, options: Own
     await agree(`Unbond ${stakeAmount(units)}?`);
     const { unbondingId, readyAt } = await unbond(client, { units, signal });
     const next = `conun-worker stake withdraw ${unbondingId}`;
-    context.out.note(`From ${timeText(readyAt)} on it can be taken out: ${next}`);
+    context.out.note(`You can withdraw it from ${timeText(readyAt)}: ${next}`);
     return { unbondingId, readyAt };
   });
 }

@@ -57,12 +57,11 @@ async function runWorker(
   const network = await networkOf(loaded, context);
   const { name, rpc, deployment, members } = network;
   if (watches && !works && resolversOf(loaded.config.accept.resolvers, deployment).length === 0) {
-    throw workerError("NOTHING_TO_WATCH", "No contract judges results on this network, or none is accepted.");
+    throw workerError("NOTHING_TO_WATCH", "This network has no dispute resolver, or none is accepted.");
   }
   const operator = await unlockOperator(loaded, deployment.chainId, signal);
   const log = createLog(loaded.config.log.level);
-  if (loaded.strangers.length > 0)
-    log.warn({ variables: loaded.strangers }, "these CONUN_* variables mean nothing here");
+  if (loaded.strangers.length > 0) log.warn({ variables: loaded.strangers }, "ignoring unknown CONUN_* variables");
   const { values } = loaded;
   const worker = await createWorker({
     operator,
@@ -116,7 +115,7 @@ async function runWorker(
     await Promise.all([page?.stop(), worker.stop()]);
     throw worker.lost.reason;
   }
-  log.info("stopping: finishing or giving back what is claimed; a second signal ends at once");
+  log.info("stopping: finishing or releasing claimed batches; a second signal exits immediately");
   await page?.stop();
   await worker.drain(drainSeconds);
   log.info("stopped");

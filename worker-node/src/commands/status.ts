@@ -52,7 +52,7 @@ export async function localState({ loaded }: CommandContext): Promise<LocalState
 export function absenceOf({ running, stuck, status }: LocalState): Obstacle | undefined {
   if (running && !stuck) return undefined;
   const [code, what, todo] = running
-    ? ["silent", "The worker has not reported lately", "Look at its log; start it again."]
+    ? ["silent", "The worker has not reported recently", "Check its log, and restart it."]
     : ["off", "The worker does not run", "conun-worker start"];
   return { code, what: `${[what, ...(status === undefined ? [] : leftOpen(status))].join("; ")}.`, todo };
 }
@@ -76,10 +76,11 @@ function statusText({ running, pid, operator, status, stuck, active }: LocalStat
     ["operator", operator ?? "none"],
     [
       "worker",
-      running ? `runs (process ${pid ?? "unknown"}${stuck ? ", but has not reported lately" : ""})` : "does not run",
+      running ? `runs (process ${pid ?? "unknown"}${stuck ? ", but has not reported recently" : ""})` : "does not run",
     ],
   ];
-  if (active !== undefined) return pairs([...head, ["state", `stands by, and takes over when the hub ${active} ends`]]);
+  if (active !== undefined)
+    return pairs([...head, ["state", `on standby; takes over when the coordinator ${active} stops`]]);
   if (status === undefined) return pairs([...head, ["state", "it never ran with this state directory"]]);
   const { account, chain, cores, drafts, commitments, refuted, run } = status;
   const count = (name: string) => commitments.filter((one) => one.status === name).length;
@@ -87,14 +88,14 @@ function statusText({ running, pid, operator, status, stuck, active }: LocalStat
   const working = Object.entries(drafts).map(([stage, number]) => `${number} ${stage}`);
   const unopened = unopenedText(status);
   const ago = `${duration((Date.now() - status.updatedAt) / 1000)} ago`;
-  const ended = status.state === "stopped" ? `stopped ${ago}` : `ended without a word ${ago}`;
+  const ended = status.state === "stopped" ? `stopped ${ago}` : `exited unexpectedly ${ago}`;
   return pairs([
     ...head,
     [
       "state",
       running
         ? `${run?.hold === undefined ? status.state : "resting"}, as of ${ago}`
-        : `${ended}; all below is as of then`,
+        : `${ended}; the values below are from that time`,
     ],
     ["owner", status.owner ?? "none: not authorised yet"],
     ["chain", `${chain.chainId}, block ${chain.block}${chain.error === undefined ? "" : `, ${chain.error}`}`],
@@ -102,18 +103,18 @@ function statusText({ running, pid, operator, status, stuck, active }: LocalStat
     ["tasks", running ? run && runText(run) : undefined],
     ["cores", running ? `${cores.running} of ${cores.limit} at work` : undefined],
     ["price", running && status.works ? status.profit && takesText(status.profit) : undefined],
-    ["batches", working.length === 0 ? "none in hand" : working.join(", ")],
+    ["batches", working.length === 0 ? "none in progress" : working.join(", ")],
     ["committed", `${count("committed")} wait for reveal, ${count("revealed")} for payment`],
     [
       "stake",
       `${roughCon(fromUnits(BigInt(account.reservedUnits)))} of ${roughCon(fromUnits(BigInt(account.allottedUnits)))} reserved`,
     ],
-    ["not shown", unopened && `${unopened}; see conun-worker why`],
+    ["not revealed", unopened && `${unopened}; see conun-worker why`],
     ["can be lost", status.exposure && exposureText(mapExposure(status.exposure, BigInt))],
-    ["put off", status.profit?.putOff ? putOffText(status.profit.putOff) : undefined],
+    ["deferred", status.profit?.putOff ? putOffText(status.profit.putOff) : undefined],
     ["credited", `${roughCon(BigInt(account.credit))}, not withdrawn`],
     ...withheldRows(status),
-    ["transactions", `${status.pendingTransactions} on their way`],
+    ["transactions", `${status.pendingTransactions} pending`],
     ["phones", status.phones && phonesText(status.phones.crew)],
     ...wrongRows(status),
     ...refutedRows(refuted),

@@ -28,9 +28,10 @@ const OTHERWISE: Readonly<Record<Exclude<Origin, "file">, string>> = {
 };
 
 const PROOFS: Readonly<Record<Proof, string>> = {
-  "digest beside it": "The archive is whole. Whoever could change it could change the digest beside it, too.",
+  "digest beside it":
+    "The archive is intact, but not authenticated: anyone who could change it could also change the digest beside it.",
   "digest given": "The archive has the digest that you gave.",
-  signature: "The archive is whole, and signed with the key that you named.",
+  signature: "The archive is intact, and signed with the key that you named.",
 };
 
 /** Replaces this program by another version of it, and the worker that runs as a service with it. */
@@ -71,7 +72,8 @@ export async function replaceProgram(
     const schema = source === undefined ? former?.schema : undefined;
     const settings = { version: VERSION, schema, seconds: options.wait, say: out.note };
     await exchange(versions, { service, loaded }, settings, signal);
-    const state = service === undefined ? "No worker ran; start it when you like." : "The worker runs, and works.";
+    const state =
+      service === undefined ? "No worker was running; start it when you like." : "The worker is running and ready.";
     const value = { version, before: VERSION, running: service !== undefined };
     out.result(value, `conun-worker is ${version} now, and was ${VERSION}. ${state}\nBack: conun-worker update --back`);
   } finally {
@@ -119,9 +121,9 @@ function requireNoOther(program: string, own: number | undefined): void {
 const elsewhere = (pid: number | undefined): Error =>
   workerError(
     "WORKER_LOCKED",
-    `A worker runs as process ${pid ?? "unknown"}, which nobody could start again from here.`,
+    `A worker is running as process ${pid ?? "unknown"}, and this command could not restart it.`,
     {
-      hint: "Have it stopped first: it finishes or gives back what it holds. Start it again after the update.",
+      hint: "Stop it first: it finishes or releases its batches. Start it again after the update.",
     },
   );
 
@@ -129,9 +131,13 @@ function requireWritable(program: string): void {
   try {
     accessSync(dirname(program), constants.W_OK);
   } catch (cause) {
-    throw workerError("UPDATE_ELSEWHERE", `You may not write in ${dirname(program)}, where the program is.`, {
-      cause,
-      hint: "Call this as whoever installed it, with sudo for example. In a container, build its image again.",
-    });
+    throw workerError(
+      "UPDATE_ELSEWHERE",
+      `You have no write permission for ${dirname(program)}, where the program is installed.`,
+      {
+        cause,
+        hint: "Run this as the user who installed it, for example with sudo. In a container, rebuild the image.",
+      },
+    );
   }
 }

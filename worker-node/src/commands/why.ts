@@ -24,8 +24,8 @@ import { absenceOf, type LocalState, localState } from "./status.ts";
 
 const WATCHES: Obstacle = {
   code: "watching",
-  what: "It only watches, and takes on no work; for that it needs coins, and no stake.",
-  todo: "conun-worker status says what it looked at; to work, stop it and run conun-worker start.",
+  what: "It only verifies results and takes no work, so it needs gas but no stake.",
+  todo: "conun-worker status shows what it verified; to work, stop it and run conun-worker start.",
 };
 
 /** Seconds for which a loss explains missing pay. */
@@ -68,7 +68,7 @@ export function obstaclesOf(state: LocalState, context: CommandContext): Obstacl
     found.push({
       code: "seat",
       what: seatText(seat, context.loaded.stateDir),
-      todo: "The hub gets work and pay: run conun-worker why there.",
+      todo: "The fleet coordinator gets the work and the pay: run conun-worker why there.",
     });
   } else if (operator === undefined) {
     const todo = insteadOfNewKey(context.loaded) ?? "conun-worker init";
@@ -160,12 +160,12 @@ function payOf({ status }: LocalState): Pay {
 function whyText(obstacles: readonly Obstacle[], refusals: readonly RefusalSummary[], pay: Pay, live: boolean): string {
   const parts: string[] = [];
   const headed = Map.groupBy(obstacles, ({ code }) =>
-    code === "endpoint-logs" || code === "no-prices" ? "To look at:" : "In the way of everything:",
+    code === "endpoint-logs" || code === "no-prices" ? "Warnings:" : "Blocking all work:",
   );
   for (const [heading, some] of headed) {
     parts.push([heading, ...some.map(({ what, todo }) => `  ${what}\n    -> ${todo}`)].join("\n"));
   }
-  const from = live ? "as the worker sees it now" : "judged from the chain alone; a running worker knows more";
+  const from = live ? "as the worker sees it now" : "based on the chain alone; a running worker knows more";
   if (refusals.length === 0 && obstacles.length === 0)
     parts.push("No job is held back: there is none on the market, or all are worked on.");
   if (refusals.length > 0)
@@ -175,10 +175,10 @@ function whyText(obstacles: readonly Obstacle[], refusals: readonly RefusalSumma
     const when = nextAt === undefined ? "" : left < 1 ? ", due now" : `, next in ${duration(left)}`;
     return [`  ${what}`, `${batches} batches${when}`];
   });
-  if (waits.length > 0) parts.push(`Pay that is on its way:\n${pairs(waits)}`);
+  if (waits.length > 0) parts.push(`Pending pay:\n${pairs(waits)}`);
   if (pay.credit > 0n) {
     parts.push(
-      `${roughCon(pay.credit)} are credited and are withdrawn when \`pay.withdraw_above\` is reached and gas takes no more than a hundredth.`,
+      `${roughCon(pay.credit)} are credited and are withdrawn when \`pay.withdraw_above\` is reached and gas costs at most 1% of the amount.`,
     );
   }
   return parts.join("\n\n");

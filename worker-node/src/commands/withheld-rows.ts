@@ -7,6 +7,6 @@ export function withheldRows(status: Pick<WorkerStatus, "undelivered"> | undefin
   return [...Map.groupBy(status?.undelivered ?? [], ({ keeper }) => keeper)].map(([keeper, results]) => {
     const sum = results.reduce((all, { withheld }) => all + BigInt(withheld ?? 0), 0n);
     const owes = `${keeper} owes the receipt for ${count(results.length, "result")}`;
-    return ["keeper", `${owes}${sum === 0n ? "" : `, ${roughCon(sum)} are withheld`}. ${results[0]?.why}`];
+    return ["attester", `${owes}${sum === 0n ? "" : `, ${roughCon(sum)} are withheld`}. ${results[0]?.why}`];
   });
 }

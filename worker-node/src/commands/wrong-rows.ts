@@ -6,7 +6,7 @@ import { wrongText } from "../strategy/wrong-result.ts";
 export function wrongRows({ fleet, wrong = [] }: WorkerStatus): Row[] {
   const names = (fleet?.out ?? []).map(({ name }) => name).join(", ");
   return [
-    ["seats out", names === "" ? undefined : `${names} computed wrongly; see conun-worker fleet`],
+    ["excluded nodes", names === "" ? undefined : `${names} computed a wrong result; see conun-worker fleet`],
     ...wrong.map((result): Row => ["wrong result", wrongText(result)]),
   ];
 }

@@ -51,17 +51,17 @@ const lower = (values: readonly string[]) => values.map((value) => value.toLower
 /** All keys of the configuration file, with their defaults. Unknown keys are errors. */
 export const configSchema = z
   .strictObject({
-    /** `local`, the address of any member of a network, or a name of networks.json in the configuration folder. */
+    /** `local`, the URL of any validator of a network, or a name from networks.json in the configuration folder. */
     network: z.string().min(1).default("local"),
-    /** Endpoints of the chain, HTTP or WebSocket; the next one is used when one fails or lags. Default: the network's own. */
+    /** RPC endpoints, HTTP or WebSocket. The next one is used when one fails or lags. Default: the network's own. */
     rpc: listOf(z.url({ protocol: /^(https?|wss?)$/ })).default([]),
-    /** GraphQL address of a subgraph, which `earnings` asks. Default: the network's own. */
+    /** GraphQL URL of a subgraph for `earnings` to query. Default: the network's own. */
     subgraph: z.url({ protocol: /^https?$/ }).optional(),
     /** File with the addresses of the contracts. Default: the network's own. */
     deployment: z.string().min(1).optional(),
-    /** Where journal, outputs and state are kept. Default: `worker` in the data folder. */
+    /** Directory for the journal, outputs and state. Default: `worker` in the data folder. */
     state_dir: z.string().min(1).optional(),
-    /** Where the locks are, one for each operator key. Default: `locks` in the data folder. */
+    /** Directory for lock files, one per operator key. Default: `locks` in the data folder. */
     lock_dir: z.string().min(1).optional(),
     key: z
       .strictObject({
@@ -69,74 +69,75 @@ export const configSchema = z
         file: z.string().min(1).optional(),
         /** File that holds the password. */
         password_file: z.string().min(1).optional(),
-        /** External signer that has the operator's key, in place of a file. */
+        /** External signer that holds the operator's key, instead of a key file. */
         signer: z.url({ protocol: /^https?$/ }).optional(),
-        /** The operator's account there. Default: the only one. */
+        /** The operator's account at the signer. Default: the only one. */
         account: address.optional(),
       })
       .prefault({}),
     run: z
       .strictObject({
         /**
-         * When tasks run: `always`, `never`, or `auto`, which is only while nobody uses the machine. What was promised on
-         * chain is kept all the same. `init` chooses `auto` on a machine with a display. Default: `always`.
+         * When tasks run: `always`, `never`, or `auto` (only while the machine is idle). On-chain obligations are met
+         * in every mode. `init` chooses `auto` on a machine with a display. Default: `always`.
          */
         mode: z.enum(["always", "auto", "never"]).default("always"),
-        /** Times in which tasks may run, by this machine's clock: `22:00-07:00`, `mon-fri 18:00-08:00`. Default: all. */
+        /** Hours in which tasks may run, in local time: `22:00-07:00`, `mon-fri 18:00-08:00`. Default: all. */
         hours: hours.default([]),
-        /** `auto`: minutes for which nobody has touched keyboard, pointer or a terminal. */
+        /** `auto`: minutes without keyboard, pointer or terminal input before the machine counts as idle. */
         idle_minutes: positive.default(3),
-        /** `auto`: also while a program fills the screen or keeps it awake, such as a film. */
+        /** `auto`: also run while a program is full-screen or keeps the screen awake, such as a video player. */
         while_full_screen: flag.default(false),
-        /** `auto`: also on battery. */
+        /** `auto`: also run on battery power. */
         on_battery: flag.default(false),
-        /** `auto`: share of the processors, 0 to 1, that other programs may use. */
+        /** `auto`: maximum CPU load from other programs, 0 to 1. */
         max_other_load: z.coerce.number().min(0).max(1).default(0.25),
-        /** `auto`: degrees Celsius that the processor may have, where a sensor can be read. */
+        /** `auto`: maximum CPU temperature in degrees Celsius, if a sensor is available. */
         max_temperature: positive.default(90),
       })
       .prefault({}),
     work: z
       .strictObject({
-        /** Tasks at a time. Default: half the processors. */
+        /** Number of tasks to run in parallel. Default: half the processors. */
         cores: count.default(Math.max(1, Math.floor(availableParallelism() / 2))),
-        /** A task that takes longer is not taken, or given back. */
+        /** Maximum run time of a task. The worker skips or releases longer ones. */
         max_task_seconds: positive.default(300),
-        /** Memory that a task may ask for. */
+        /** Maximum memory limit of a task. */
         max_memory_mib: count.default(512),
-        /** Output that a task may be allowed. */
+        /** Maximum output limit of a task. */
         max_output_mib: count.default(10),
-        /** Outputs of one batch together. */
+        /** Maximum total output of one batch. */
         max_batch_output_mib: count.default(1024),
-        /** Batches that take less are run first and claimed with their result in one transaction. */
+        /** Batches shorter than this are computed first, then claimed and committed in one transaction. */
         short_batch_seconds: z.coerce.number().nonnegative().default(20),
-        /** Work that is prepared ahead, so that no core waits. */
+        /** Seconds of work to prepare in advance, so that no core is idle. */
         lookahead_seconds: positive.default(15),
         /**
-         * Share of tasks, 0 to 1, that run a second time on the machine's interpreter before their result is committed to.
-         * It takes ten times a task's own time, fifty times below 512 MiB a process. If the two differ the batch is given
-         * back, and a report is written to `reports` in `state_dir`. Tasks of more than 2 * 10^10 steps are left out.
+         * Fraction of tasks, 0 to 1, to run again on the reference interpreter before committing to the result. A
+         * replay takes ten times as long as the task, or fifty times with less than 512 MiB per process. If the results
+         * differ, the worker releases the batch and writes a report to `reports` in `state_dir`. Tasks above 2 * 10^10
+         * steps are skipped.
          */
         replay_share: z.coerce.number().min(0).max(1).default(0),
       })
       .prefault({}),
     price: z
       .strictObject({
-        /** The least to work for: CON for 10^9 steps, protocol fee taken off. */
+        /** Minimum price in CON per 10^9 steps, after the protocol fee. */
         per_billion_steps: amount.default(0n),
-        /** And CON for each task, on top. */
+        /** Additional minimum price in CON per task. */
         per_task: amount.default(0n),
-        /** Work at a loss on purpose: also take what brings less than its gas, its electricity and its risk. */
+        /** Also accept work that pays less than its gas, electricity and risk. */
         at_a_loss: flag.default(false),
       })
       .prefault({}),
     stake: z
       .strictObject({
-        /** CON reserved for one batch, at most. */
+        /** Maximum CON reserved for one batch. */
         max_per_batch: limit,
         /**
-         * CON reserved for all batches together, at most: what one outage or one broken machine can cost. Or `unlimited`,
-         * or `half` of what is allocated to the operator, which allows 100 CON in any case. Default: `half`.
+         * Maximum CON reserved for all batches together, which limits what an outage or a faulty machine can cost. An
+         * amount, `unlimited`, or `half` of the operator's allocation (but at least 100 CON). Default: `half`.
          */
         max_at_risk: z
           .union([z.literal(["half", UNLIMITED]), amount])
@@ -150,13 +151,13 @@ export const configSchema = z
         requesters: listOf(address).default([]).transform(lower),
         /** Only run programs with these ids. Default: all. */
         programs: listOf(digest).default([]).transform(lower),
-        /** Take jobs that need several equal results and have no slot to spare: a single false one voids the batch, unpaid. */
+        /** Accept quorum jobs that have no spare slot. One wrong result voids such a batch, and nobody is paid. */
         without_spare: flag.default(false),
-        /** Contracts that may judge results; an empty list means jobs by votes alone. Default: the network's own. */
+        /** Accepted dispute resolvers. An empty list means quorum jobs only. Default: the network's own. */
         resolvers: listOf(address)
           .optional()
           .transform((values) => values && lower(values)),
-        /** Longest window of a job whose results are judged: so long the bond is bound after the reveal. */
+        /** Longest accepted challenge window. The bond stays locked for that long after the reveal. */
         max_window_hours: positive.default(336),
       })
       .prefault({}),
@@ -171,116 +172,145 @@ export const configSchema = z
     defend: z
       .strictObject({
         /**
-         * Any number but 0 keeps coins aside for defending results: those of one opening, which pays for all that follows.
-         * While the operator holds less, it takes on no result that can be challenged. Where the contract that judges asks
-         * defenders for a bond, it is the number of games whose bonds and gas are kept.
+         * Any value above 0 reserves gas for defending results: enough for one opening move, which pays for the later
+         * moves. With less, the operator accepts no optimistic jobs. If the resolver requires a bond from defenders,
+         * this is the number of disputes for which bonds and gas are reserved.
          */
         games: z.coerce.number().int().nonnegative().default(2),
-        /** Owners whose results are defended too; they name this key with `conun-worker stake defender`. */
+        /**
+         * Other owners whose results this worker defends. They authorise its key with `conun-worker stake defender`.
+         */
         for: listOf(address).default([]).transform(lower),
-        /** Challenge whoever reveals another result for a batch that this worker holds a slot of. */
+        /** Challenge any worker that reveals a different result for a batch in which this worker holds a slot. */
         rivals: flag.default(true),
       })
       .prefault({}),
     watch: z
       .strictObject({
-        /** Look at results of others: what `start --watch` turns on. */
+        /** Verify other workers' results. Same as `start --watch`. */
         enabled: flag.default(false),
-        /** Share of results that is looked at, 0 to 1; four times as often where four times as much is at stake. */
+        /**
+         * Fraction of results to verify, 0 to 1. A result with four times the stake is verified four times as often.
+         */
         share: z.coerce.number().min(0).max(1).default(0.25),
-        /** Share of their tasks that is run again. Below 1 a single wrong task may be missed. */
+        /** Fraction of a result's tasks to run again. Below 1, a single wrong task may be missed. */
         sample: z.coerce.number().gt(0).max(1).default(1),
-        /** Results for these requesters are looked at first, all of them, in full. */
+        /** Results for these requesters are verified first, always and in full. */
         requesters: listOf(address).default([]).transform(lower),
-        /** Tasks of looks at a time; they wait while any task of the worker's own does. Default: half of `work.cores`, all with `watch`. */
+        /**
+         * Verification tasks to run in parallel. The worker's own tasks have priority. Default: half of `work.cores`,
+         * all with `watch`.
+         */
         cores: count.optional(),
-        /** Results that take longer are left alone. */
+        /** Skip results that take longer than this to verify. */
         max_batch_seconds: positive.default(3600),
-        /** Coins that a challenge has to bring beyond its gas, unless the pay for an own result depends on it. */
+        /**
+         * Minimum profit of a challenge after gas, in the native token. Ignored if the worker's own pay depends on the
+         * challenge.
+         */
         min_profit: z
           .union([z.string(), z.number()])
           .transform((value) => String(value).trim())
-          .refine((value) => /^-?\d+(\.\d{1,18})?$/.test(value), "must be an amount of coins such as 0.01 or -0.5")
+          .refine(
+            (value) => /^-?\d+(\.\d{1,18})?$/.test(value),
+            "must be an amount of the native token such as 0.01 or -0.5",
+          )
           .transform((value) => (value.startsWith("-") ? -con(value.slice(1)) : con(value)))
           .default(0n),
         /**
-         * What a CON is worth in the chain's own coin. Set it: gas is paid in coins, pay and rewards come in CON. Without
-         * it work is judged by the network's rate, if there is one; in games a CON counts as a coin, they pay no more than
-         * `gas.max_fee_gwei`, and outputs are not shown on the chain in place of a receipt. Default: 1; where CON pays for
-         * gas, it is always set so.
+         * Value of one CON in the native token. Set it, because gas is paid in the native token while pay and rewards
+         * are in CON. If unset, work is priced at the network's rate, if there is one; disputes count one CON as one
+         * native token and pay at most `gas.max_fee_gwei`; and outputs are not published on chain when a receipt is
+         * missing. Default: 1; always 1 on networks where CON pays for gas.
          */
         coins_per_con: amount.optional(),
-        /** Coins that challenges may bind and spend at a time. Default: all but what `defend` keeps aside. */
+        /**
+         * Maximum native tokens locked or spent in challenges at a time. Default: everything except the `defend`
+         * reserve.
+         */
         capital: limit,
       })
       .prefault({}),
     phones: z
       .strictObject({
-        /** Let phones compute for this worker: what `start --phones` turns on. */
+        /** Let phones compute for this worker. Same as `start --phones`. */
         enabled: flag.default(false),
-        /** Address that phones reach this machine at: its own one, one of the local network, or `lan`, which finds that. */
+        /** Address to listen on for phones: loopback, a local network address, or `lan` to detect it. */
         host: z.string().min(1).default("127.0.0.1"),
-        /** Port that phones reach it at. */
+        /** Port to listen on for phones. */
         port: z.coerce.number().int().min(0).max(65_535).default(8556),
         /**
-         * CON that lying phones may cost you, all together and on average. More makes new phones useful sooner: without it
-         * each answer is computed again until the phone has earned its trust.
+         * Acceptable expected loss in CON from all dishonest phones together. A higher value makes new phones useful
+         * sooner. At 0, every answer is recomputed until the phone has earned trust.
          */
         risk: amount.default(0n),
-        /** Public https address that leads here, of a proxy or a tunnel; then phones anywhere can join. */
+        /** Public HTTPS URL of a proxy or tunnel to this port, so that phones can join from anywhere. */
         url: z.url({ protocol: /^https$/ }).optional(),
       })
       .prefault({}),
     fleet: z
       .strictObject({
-        /** Let other machines of yours compute for this worker: what `start --fleet` turns on. */
+        /** Act as a fleet coordinator for your other machines. Same as `start --fleet`. */
         enabled: flag.default(false),
-        /** Address that they reach this machine at: its own one, or one of the local network. */
+        /** Address to listen on for fleet nodes: loopback or a local network address. */
         host: z.string().min(1).default("127.0.0.1"),
-        /** Port that they reach it at. */
+        /** Port to listen on for fleet nodes. */
         port: z.coerce.number().int().min(0).max(65_535).default(8557),
         /**
-         * CON that a faulty seat may cost you, on average. More makes new seats useful sooner: without it each answer is computed
-         * again until the seat has earned its trust.
+         * Acceptable expected loss in CON from a faulty fleet node. A higher value makes new nodes useful sooner. At 0,
+         * every answer is recomputed until the node has earned trust.
          */
         risk: amount.default(0n),
-        /** Groups of machines, and when each may compute. Default: `fleet.toml` in the configuration folder. */
+        /**
+         * File that defines groups of machines and when each may compute. Default: `fleet.toml` in the configuration
+         * folder.
+         */
         file: z.string().min(1).optional(),
       })
       .prefault({}),
     store: z
       .strictObject({
         /**
-         * Where hubs with one operator key share their journal, `postgres://user@host/database`: one is active, the others
-         * take over when it ends. The password may stand in `PGPASSWORD` or `~/.pgpass`. Default: none; the worker is alone.
+         * Database in which fleet coordinators with the same operator key share their journal:
+         * `postgres://user@host/database`. One is active, and another takes over when it stops. The password can be in
+         * `PGPASSWORD` or `~/.pgpass`. Default: none; the worker runs alone.
          */
         postgres: z.url({ protocol: /^postgres(ql)?$/ }).optional(),
-        /** Seconds without a sign of life after which another hub takes over, and this one is silent. */
+        /** Seconds without a heartbeat after which another coordinator takes over and this one stops sending. */
         takeover_seconds: positive.default(10),
       })
       .prefault({}),
     pay: z
       .strictObject({
-        /** Be paid with every settlement; otherwise earnings are credited and withdrawn together, which costs less gas. */
+        /**
+         * Receive payment with every settlement. Otherwise earnings are credited and withdrawn together, which costs
+         * less gas.
+         */
         direct: flag.default(false),
         /**
-         * Withdraw credited earnings to the owner, and claim a month's reward, when they reach this many CON. A withdrawal
-         * waits while its gas is more than a hundredth of it. A reward that would lapse is claimed once it is worth more than its gas, if `watch.coins_per_con` is set.
+         * Withdraw credited earnings to the owner, and claim a monthly reward, once they reach this many CON. A
+         * withdrawal waits while its gas exceeds 1% of the amount. If `watch.coins_per_con` is set, a reward that is
+         * about to expire is claimed whenever it is worth more than its gas.
          */
         withdraw_above: amount.default(con("10")),
       })
       .prefault({}),
     cost: z
       .strictObject({
-        /** What a kilowatt hour costs you, in a currency of your choice. Without it electricity is not counted. */
+        /** Your electricity price per kWh, in any currency. If unset, electricity is not counted. */
         per_kwh: money.optional(),
-        /** Watts that this machine draws more while it works. Default: as `simulate` measured it, else 10.5 for each core. */
+        /** Extra power draw under load. Default: the value measured by `simulate`, or 10.5 per core. */
         watts: positive.optional(),
-        /** What a CON is worth to you, in the same currency. Default: the network's rate. */
+        /** Value of one CON, in the same currency. Default: the network's rate. */
         con_price: money.optional(),
-        /** Share by which gas may become dearer between claim and pay, and a batch still pays. */
+        /**
+         * Safety margin: the fraction by which gas may rise between claim and payment with the batch still profitable.
+         */
         gas_reserve: z.coerce.number().min(0).max(100).default(GAS_RESERVE),
-        /** Chance, 0 to 1, of losing the bond of a batch because this machine fails or is away. Counted where gas is. */
+        /**
+         * Probability, 0 to 1, of losing a batch's bond because this machine fails or is offline. Counted whenever gas
+         * is.
+         */
         risk: z.coerce.number().min(0).max(1).default(BOND_RISK),
       })
       .refine(
@@ -291,17 +321,20 @@ export const configSchema = z
       .prefault({}),
     gas: z
       .strictObject({
-        /** Never pay more for a unit of gas. Only what was promised and games about results may, up to what is at stake, if `watch.coins_per_con` is set. */
+        /**
+         * Maximum gas price. If `watch.coins_per_con` is set, on-chain obligations and disputes may exceed it, up to
+         * the amount at stake.
+         */
         max_fee_gwei: positive.default(500),
-        /** Below this balance of the chain's own coin nothing new is claimed. */
+        /** The worker claims nothing new while its native token balance is below this. */
         min_balance: amount.default(con("0.005")),
       })
       .prefault({}),
     storage: z
       .strictObject({
-        /** Longest wait for one object of a job. */
+        /** Timeout for fetching one object of a job. */
         timeout_seconds: positive.default(60),
-        /** More places to store outputs at, besides those that a job names. */
+        /** Additional storage providers for outputs, besides those that the job names. */
         publish: listOf(z.string().min(1)).default([]),
       })
       .prefault({}),
@@ -309,19 +342,25 @@ export const configSchema = z
       .strictObject({
         /** Serve `/metrics` for Prometheus, `/healthz` and `/readyz`. */
         enabled: flag.default(false),
-        /** Address that they are served at. Whoever reaches it sees state and earnings, and can change nothing. */
+        /** Address to listen on. Anyone who can reach it can read state and earnings, but cannot change anything. */
         host: z.string().min(1).default("127.0.0.1"),
-        /** Port that they are served at. */
+        /** Port to listen on. */
         port: z.coerce.number().int().min(0).max(65_535).default(8558),
       })
       .prefault({}),
     alerts: z
       .strictObject({
-        /** Address that gets `{"text": "...", "content": "..."}` by POST when something needs you: Slack, Discord, ntfy. */
+        /**
+         * URL that receives alerts as a POST of `{"text": "...", "content": "..."}`. Works with Slack, Discord and
+         * ntfy.
+         */
         webhook: z.url({ protocol: /^https?$/ }).optional(),
-        /** Program with its arguments that gets the text on standard input, such as `["mail", "-s", "CONUN", "me@example.org"]`. */
+        /**
+         * Command and arguments that receive alerts on standard input, such as `["mail", "-s", "CONUN",
+         * "me@example.org"]`.
+         */
         command: listOf(z.string().min(1)).default([]),
-        /** Hours after which a machine of the fleet that was there is missed. */
+        /** Send an alert when a known fleet node has been disconnected for this many hours. */
         seat_hours: positive.default(24),
       })
       .prefault({}),

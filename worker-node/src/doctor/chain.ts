@@ -58,7 +58,7 @@ async function contracts(network: NetworkDefinition, signal: AbortSignal): Promi
   const { chainId } = network.deployment;
   const todo =
     chainId === LOCAL_CHAIN_ID
-      ? "The local network was started anew, or is an older one: start `conun dev` again, which writes its addresses."
+      ? "The local network was restarted, or is an older one: run `conun dev` again, which writes its addresses."
       : "Correct `deployment` or `network`.";
   try {
     return await withClient({ ...network, signal }, async (client) => {
@@ -92,18 +92,16 @@ async function logs(client: Client, signal: AbortSignal): Promise<CheckResult[]>
   const lacking = (client.rpc?.health() ?? []).flatMap(({ url, lacksLogs }) =>
     lacksLogs === undefined ? [] : [warn("logs", `${new URL(url).origin} ${lacksLogs}`, LACKS_LOGS)],
   );
-  return lacking.length > 0 ? lacking : [ok("logs", `there from block ${block} on`)];
+  return lacking.length > 0 ? lacking : [ok("logs", `deployed at block ${block}`)];
 }
 
 async function gas({ config }: LoadedConfig, client: Client, operator: Hex): Promise<CheckResult[]> {
   if (client.chainId !== LOCAL_CHAIN_ID && isDevelopmentKey(operator)) {
-    return [
-      fail("key", `the key of ${operator} is known to everybody`, "Make one of your own with `conun-worker init`."),
-    ];
+    return [fail("key", `the key of ${operator} is publicly known`, "Make one of your own with `conun-worker init`.")];
   }
   const balance = await getGasFunds(client, { address: operator });
   const refill = refillOf(client, operator);
-  const shown = `${roughAmount(balance, "down")} ${refill === undefined ? "of the chain's own coin" : "CON"}`;
+  const shown = `${roughAmount(balance, "down")} ${refill === undefined ? "of the native token" : "CON"}`;
   const least = config.gas.min_balance;
   if (balance < least)
     return [fail("gas", `${shown}, less than gas.min_balance`, refill ?? `Send some to ${operator}.`)];
@@ -136,8 +134,8 @@ async function stake(client: Client, operator: Hex): Promise<CheckResult[]> {
 }
 
 const USES: Readonly<Record<string, string>> = {
-  votes: "for jobs by votes",
-  proofs: "for jobs whose results are judged",
+  votes: "for quorum jobs",
+  proofs: "for optimistic jobs",
 };
 
 async function allotted(
@@ -155,7 +153,7 @@ async function allotted(
   const { free, units } = await getAllotment(client, { allotmentId });
   const shown = `${roughAmount(fromUnits(free), "down")} of ${roughAmount(fromUnits(units), "down")} CON free ${use}, owner ${owner}`;
   const more = `conun-worker stake allocate ${operator} AMOUNT --for ${name}`;
-  if (units === 0n) return fail("stake", shown, `The owner raises the allotment: ${more}.`);
+  if (units === 0n) return fail("stake", shown, `The owner can raise the allocation: ${more}.`);
   if (free > 0n) return ok("stake", shown);
   return warn("stake", shown, `All of it is reserved: wait for payments, or the owner raises it: ${more}.`);
 }
@@ -187,17 +185,17 @@ async function disputes(
   const shortage = budget.shortage(balance);
   if (shortage === undefined) {
     const aside = budget.state(balance, 0n)?.defence ?? 0n;
-    return [...gone, ok("disputes", `${roughAmount(aside, "up")} coins kept aside for defending results`)];
+    return [...gone, ok("disputes", `${roughAmount(aside, "up")} native tokens reserved for defending results`)];
   }
-  return [...gone, warn("disputes", shortage, refill ?? `Send coins to ${operator}.`)];
+  return [...gone, warn("disputes", shortage, refill ?? `Send native tokens to ${operator}.`)];
 }
 
 function challenges(state: DisputeFunds | undefined, operator: Hex, refill: string | undefined): CheckResult[] {
   if (state === undefined) return [];
-  const takes = `a challenge takes ${roughAmount(state.perChallenge, "up")} coins`;
+  const takes = `a challenge takes ${roughAmount(state.perChallenge, "up")} native tokens`;
   if (state.challenges > 0) return [ok("disputes", `${takes}; enough for ${state.challenges}`)];
-  const kept = `beside ${roughAmount(state.defence, "up")} kept aside for defending`;
-  const todo = `Send coins to ${operator}, or, if this key never worked, set defend.games to 0: it has nothing to defend.`;
+  const kept = `besides ${roughAmount(state.defence, "up")} reserved for defending`;
+  const todo = `Send native tokens to ${operator}, or, if this key never worked, set defend.games to 0: it has nothing to defend.`;
   return [warn("disputes", `${takes}, ${kept}: not enough for one`, refill ?? todo)];
 }
 

@@ -24,7 +24,7 @@ export function membersCheck(endpoints: readonly Check[]): Check {
     const found = (await Promise.all(endpoints.map((endpoint) => endpoint.run()))).flat();
     const [clock] = found.filter(({ name }) => name === "clock");
     if (clock === undefined) return found;
-    const away = ({ detail }: CheckResult) => warn("rpc", detail, "The other members are asked instead.");
+    const away = ({ detail }: CheckResult) => warn("rpc", detail, "The other validators are used instead.");
     return [
       ...found.filter(({ name }) => name === "rpc").map((one) => (one.level === "fail" ? away(one) : one)),
       clock,
@@ -99,7 +99,7 @@ async function span(ask: Ask, origin: string, deployment: ClientDeployment, head
     const past = Math.ceil((head - block + 1) / blocks);
     const shown = `${origin}: logs of ${blocks} blocks at once; the first start reads the past in ${past} requests`;
     if (blocks >= LOG_SPAN.look) return ok("rpc", shown);
-    const todo = `Each look at the chain reads ${LOG_SPAN.look} blocks: take a plan that gives them at once, or another endpoint.`;
+    const todo = `Each poll reads ${LOG_SPAN.look} blocks: choose a plan that serves that many at once, or another endpoint.`;
     return warn("rpc", shown, todo);
   }
 }
@@ -110,7 +110,11 @@ async function burst(ask: Ask, origin: string): Promise<CheckResult> {
   const answered = asked.filter(({ status }) => status === "fulfilled").length;
   const shown = `${origin}: ${answered} of ${REQUESTS_A_SECOND} requests in one second were answered`;
   if (answered === REQUESTS_A_SECOND) return ok("rpc", shown);
-  return warn("rpc", shown, "The worker waits where it is told to, and is later: a larger plan, or a second endpoint.");
+  return warn(
+    "rpc",
+    shown,
+    "The worker obeys the rate limit and will be slower: choose a larger plan, or add a second endpoint.",
+  );
 }
 
 /** @param pace Seconds from one block to the next, as a rule. */
@@ -120,8 +124,8 @@ function age(origin: string, time: number, pace: number, deployment: ClientDeplo
   const quiet = Math.min(QUIET.most, Math.max(QUIET.least, QUIET.blocks * (isOwn ? OWN_CHAIN.idleSeconds : pace)));
   if (seconds <= quiet || deployment.chainId === LOCAL_CHAIN_ID) return [];
   const todo = isOwn
-    ? "The member lags, or the network stands still, or its time catches up after that: deadlines go by the chain."
-    : "It lags, or the chain stands still: name a second endpoint.";
+    ? "The validator lags, or the network has halted or is catching up after a halt. Deadlines follow the chain's time."
+    : "It lags, or the chain has halted: add a second endpoint.";
   return [warn("rpc", `${origin}: the newest block is ${seconds} s old`, todo)];
 }
 

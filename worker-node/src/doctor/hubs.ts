@@ -14,7 +14,7 @@ export function groupsCheck({ fleet }: Config): Check {
       const groups = new Groups(fleet.file ?? defaultPaths().fleet);
       groups.read();
       if (groups.problem === undefined) return [ok("fleet", "fleet.toml can be read")];
-      return [fail("fleet", groups.problem, "Correct the file; a hub that runs reads it again at once.")];
+      return [fail("fleet", groups.problem, "Correct the file; a running coordinator reloads it immediately.")];
     },
   };
 }
@@ -31,7 +31,7 @@ export function hubsCheck({ store }: Config): Check {
         await postgres.ask("SELECT 1", []);
         return [ok("hubs", "PostgreSQL answers")];
       } catch (error) {
-        const todo = "Look at store.postgres, and at the password in PGPASSWORD or ~/.pgpass.";
+        const todo = "Check store.postgres, and the password in PGPASSWORD or ~/.pgpass.";
         return [fail("hubs", `PostgreSQL: ${sayWhy(error)}`, todo)];
       } finally {
         await postgres.close();

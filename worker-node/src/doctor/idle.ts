@@ -13,7 +13,7 @@ export function idleCheck({ run }: Pick<Config, "run">, open: () => Machine = th
       const machine = open();
       try {
         const hold = judgeMachine(rulesOf(run), await machine.read([]), Date.now());
-        if (hold?.reason !== "unknown") return [ok("idle", "it can be seen when nobody uses this machine")];
+        if (hold?.reason !== "unknown") return [ok("idle", "idle detection works on this machine")];
         return [warn("idle", `no task ever runs: ${hold.text.toLowerCase()}`, hold.todo)];
       } finally {
         machine.close();

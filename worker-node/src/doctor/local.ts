@@ -23,7 +23,7 @@ export function localChecks(loaded: LoadedConfig, watch: boolean): readonly Chec
 function config({ file, strangers }: LoadedConfig): CheckResult[] {
   const where = file === undefined ? "no file, defaults only" : file;
   const rest = strangers.map((name) =>
-    warn("config", `${name} is set and means nothing to the worker`, "Correct its name or unset it."),
+    warn("config", `${name} is set, but the worker has no such setting`, "Correct its name or unset it."),
   );
   return [ok("config", where), ...rest];
 }

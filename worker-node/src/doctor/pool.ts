@@ -16,7 +16,7 @@ export function poolCheck({ config: { work }, stateDir }: LoadedConfig, signal: 
 }
 
 function selfTest(fault: Fault | undefined): CheckResult {
-  if (fault === undefined) return ok("self-test", "a known answer that takes memory, integers and floats is right");
+  if (fault === undefined) return ok("self-test", "the known-answer test of memory, integers and floats passed");
   const { text, todo } = faultHold(fault);
   return fail("self-test", text, todo);
 }
@@ -26,6 +26,6 @@ function sandbox(pool: Pool, cores: number): CheckResult {
   const facts = `runs programs; files: ${files}, memory: ${memory}, network: ${network}; ${cores} at a time`;
   if (network === "namespace") return ok("sandbox", facts);
   const todo =
-    "Programs still cannot open sockets, for they can import nothing; on Linux, allow user namespaces for a second wall.";
+    "Programs still cannot open sockets, because they can import nothing. On Linux, allow user namespaces for a second layer of isolation.";
   return warn("sandbox", facts, todo);
 }

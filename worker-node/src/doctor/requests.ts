@@ -9,8 +9,8 @@ const USUAL = 0.25;
 
 /** The plan that an RPC service has to give. */
 export function requests(deployment: ClientDeployment): CheckResult {
-  if (deployment.chainId === LOCAL_CHAIN_ID) return ok("requests", "the local chain needs no plan");
-  if (hasMembers(deployment)) return ok("requests", "members need no plan");
+  if (deployment.chainId === LOCAL_CHAIN_ID) return ok("requests", "the local chain needs no RPC plan");
+  if (hasMembers(deployment)) return ok("requests", "validators need no RPC plan");
   const { idle, defending, working } = REQUESTS_AN_HOUR;
   const month = (idle * (1 - USUAL) + working * USUAL) * HOURS_A_MONTH;
   const millions = (month / 1e6).toFixed(1);

@@ -31,7 +31,7 @@ export function stateChecks(places: Places): readonly Check[] {
 
 function withStake(result: CheckResult, { stateDir }: Places): CheckResult {
   const status = readStatus(stateDir);
-  const open = status === undefined ? [] : leftOpen(status, undefined, "mend it");
+  const open = status === undefined ? [] : leftOpen(status, undefined, "fix it");
   return { ...result, detail: [result.detail.replace(/\.$/, ""), ...open].join("; ") };
 }
 
@@ -46,7 +46,7 @@ async function state({ stateDir, databaseFile }: Places): Promise<CheckResult[]>
 
 /** Only writing tells: quotas and reserves are in no figure. */
 async function disk({ stateDir }: Places): Promise<CheckResult[]> {
-  const todo = `Make room on that disk, but delete nothing in ${stateDir}: it holds what opens your results.`;
+  const todo = `Free space on that disk, but delete nothing in ${stateDir}: it is needed to reveal your results.`;
   const probe = join(stateDir, `.doctor.${process.pid}`);
   try {
     await writeWhole(probe, randomBytes(PROBE_BYTES));

@@ -19,7 +19,11 @@ async function check(url: string, signal: AbortSignal): Promise<CheckResult[]> {
     signal.throwIfAborted();
     const { message } = describeError(error);
     return [
-      warn("storage", `${url}: ${message}`, "Jobs that keep program or inputs there cannot be taken while it is away."),
+      warn(
+        "storage",
+        `${url}: ${message}`,
+        "Jobs that store their program or inputs there cannot be taken while it is unreachable.",
+      ),
     ];
   } finally {
     await clients.stop();

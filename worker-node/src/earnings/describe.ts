@@ -9,7 +9,7 @@ import type { Income, RecentEarnings } from "./recent.ts";
 export function recentText({ week, days, hours }: RecentEarnings, prices: Prices, who: string): string {
   const amounts = (some: readonly Income[]) => some.map(({ kept }) => toNumber(kept));
   if (days.every(({ earned }) => earned === 0n)) {
-    return `${who} earned nothing in the last ${days.length} days; conun-worker why says what is in the way.`;
+    return `${who} earned nothing in the last ${days.length} days; conun-worker why explains why.`;
   }
   const worth =
     prices.conPrice === undefined ? "" : `, worth ${moneyText(toNumber(week.kept) * prices.conPrice, prices.currency)}`;

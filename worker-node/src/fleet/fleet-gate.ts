@@ -3,7 +3,7 @@ import type { Hold } from "../idle/rules.ts";
 
 const NOBODY: Hold = {
   ...{ reason: "no-seat", text: "No machine of the fleet is free" },
-  ...{ todo: "Each says why: conun-worker fleet", until: undefined },
+  ...{ todo: "See each machine's reason with: conun-worker fleet", until: undefined },
 };
 
 /** A fleet stands still while none of its machines is free. */

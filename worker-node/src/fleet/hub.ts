@@ -34,11 +34,11 @@ const BEAT_MS = 5000;
 const HELLO_MS = 10_000;
 /** How a connection ends that nobody closed. */
 const WITHOUT_A_WORD = 1006;
-const LOST = "It comes back by itself when it is on and reaches the hub.";
+const LOST = "It reconnects automatically when it is on and can reach the coordinator.";
 /** What a client with another key looks like to TLS. */
 const OTHER_KEY = "ERR_SSL_DECRYPTION_FAILED_OR_BAD_RECORD_MAC";
 const REFUSED_MS = 60_000;
-const JOIN_AGAIN = "If it is one of yours, run there what `conun-worker fleet --code` shows.";
+const JOIN_AGAIN = "If it is one of yours, run the command from `conun-worker fleet --code` on it.";
 
 /** Where seats come to. They need no key of the chain and no coins: the hub signs for all. */
 export class Hub {
@@ -140,7 +140,10 @@ export class Hub {
         else if (said.type === "state") this.#change(seat, said.hold);
         else seat.hear(said, payload);
       } catch {
-        socket.close(4001, "This cannot be read. Are seat and hub of the same version?");
+        socket.close(
+          4001,
+          "The message cannot be read. Check that the fleet node and the coordinator run the same version.",
+        );
       }
     });
     socket.once("close", (code) => {
@@ -153,13 +156,13 @@ export class Hub {
   #refused({ code }: NodeJS.ErrnoException, address: string | undefined): void {
     if (code !== OTHER_KEY || steadyNow() < this.#refusedAt + REFUSED_MS) return;
     this.#refusedAt = steadyNow();
-    this.#options.log.warn({ address, hint: JOIN_AGAIN }, "a machine with another code was kept out");
+    this.#options.log.warn({ address, hint: JOIN_AGAIN }, "rejected a machine with a different join code");
   }
 
   #join(hello: Hello, socket: WebSocket): SeatLink | undefined {
     const { log, policyOf, programs, roster } = this.#options;
     if (policyOf(hello.group) === undefined) {
-      socket.close(4002, `There is no group "${hello.group}": look at fleet.toml of the hub.`);
+      socket.close(4002, `There is no group "${hello.group}": check the coordinator's fleet.toml.`);
       return undefined;
     }
     const seat = new SeatLink(hello, socket, programs);
@@ -172,7 +175,7 @@ export class Hub {
     if (this.#rests) seat.rest(true);
     this.#apply(seat);
     seat.tell(this.#options.others());
-    log.info({ seat: hello.name, group: hello.group, cores: hello.cores }, "a seat joined");
+    log.info({ seat: hello.name, group: hello.group, cores: hello.cores }, "a fleet node joined");
     return seat;
   }
 
@@ -200,8 +203,9 @@ export class Hub {
     this.#seats.delete(seat.hello.seat);
     roster?.seen(seat.hello);
     const name = seat.hello.name;
-    if (isLost) log.info({ seat: name, hint: LOST }, "a seat is gone without a word: others take over what it had");
-    else log.info({ seat: name }, "a seat left");
+    if (isLost)
+      log.info({ seat: name, hint: LOST }, "a fleet node disconnected unexpectedly: other nodes take over its tasks");
+    else log.info({ seat: name }, "a fleet node left");
     onChange();
   }
 

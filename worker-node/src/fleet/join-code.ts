@@ -56,7 +56,7 @@ export function readJoinCode(text: string): JoinCode {
   const key = Buffer.from(parts.pop() ?? "", "base64url");
   const [hub, ...others] = parts.map(readPlace);
   if (protocol !== PROTOCOL || hub === undefined || others.includes(undefined) || key.length !== KEY_BYTES) {
-    throw workerError("JOIN_CODE_WRONG", "This is no code that a hub showed.");
+    throw workerError("JOIN_CODE_WRONG", "This is not a fleet join code.");
   }
   return { ...hub, key, ...(others.length === 0 ? {} : { others: others as HubPlace[] }) };
 }

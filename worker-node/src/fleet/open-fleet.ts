@@ -76,7 +76,8 @@ export function openFleet(given: Given) {
   });
   const readGroups = () => {
     if (!groups.read()) return;
-    if (groups.problem !== undefined) log.error({ problem: groups.problem }, "what fleet.toml said before holds on");
+    if (groups.problem !== undefined)
+      log.error({ problem: groups.problem }, "keeping the previous settings of fleet.toml");
     else hub.applyPolicies();
   };
   readGroups();
@@ -139,7 +140,7 @@ export function openFleet(given: Given) {
       look();
       const { host, port } = config.fleet;
       served = await hub.start(host, port).catch((cause: Error) => {
-        const message = `Nothing can be served at ${host}, port ${port}: ${cause.message}.`;
+        const message = `Cannot listen on ${host}, port ${port}: ${cause.message}.`;
         throw workerError("FLEET_UNREACHABLE", message, { cause });
       });
       return joinCode() as string;

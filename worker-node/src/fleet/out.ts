@@ -22,13 +22,13 @@ export function outOf({ seat, name, groupName: group, outAt: at, outFor: task = 
 }
 
 export function outText({ name, group, at, task }: OutSeat): string {
-  return `The seat ${name} (group ${group}) computed wrongly at ${timeText(at / 1000)}, in ${task}. It gets no tasks.`;
+  return `The fleet node ${name} (group ${group}) computed a wrong result at ${timeText(at / 1000)}, in ${task}. It gets no tasks.`;
 }
 
 export function outTodo({ seat, name }: OutSeat): string {
   // A seat chooses its name: only a plain word of it goes into a command.
   const word = /^\w[\w.-]*$/.test(name) ? name : seat;
-  return `Test its memory and its cooling. When it is repaired, run on the hub: conun-worker fleet --admit ${word}`;
+  return `Test its memory and its cooling. When it is repaired, run on the coordinator: conun-worker fleet --admit ${word}`;
 }
 
 /** Those of the seats that the owner has let in again. The hub hears of it here, whether it runs now or is started later. */

@@ -71,7 +71,7 @@ export class Roster extends Component<RosterParts> {
     const out = this.#out.get(seat);
     if (out === undefined) return;
     const facts = { seat: out.name, group: out.group, task, hint: outTodo(out) };
-    this.parts.log.error(facts, `the seat ${out.name} computed wrongly: it gets no more tasks`);
+    this.parts.log.error(facts, `the fleet node ${out.name} computed a wrong result: it gets no more tasks`);
     this.parts.onChange(seat);
     this.save();
   }
@@ -79,7 +79,7 @@ export class Roster extends Component<RosterParts> {
   /** Lets a seat in again, as one of which nothing is known. */
   admit({ seat, name }: OutSeat): void {
     this.#change(seat, () => STRANGER);
-    this.parts.log.info({ seat: name }, "a seat was let in again: all its answers are checked at first");
+    this.parts.log.info({ seat: name }, "a fleet node was readmitted: all its answers are checked at first");
     this.parts.onChange(seat);
     this.save();
   }

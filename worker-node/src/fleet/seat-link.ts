@@ -99,7 +99,7 @@ export class SeatLink implements Place {
   hear(said: Exclude<SeatSays, { type: "hello" | "state" }>, output: Uint8Array): void {
     const waiting = this.#waiting.get(said.task);
     if (waiting === undefined) return;
-    if (said.type === "back") waiting.reject(new HandedBack("the seat is in use"));
+    if (said.type === "back") waiting.reject(new HandedBack("the fleet node is in use"));
     else if (said.type === "failure")
       waiting.reject(workerError("HOST_FAILURE", `${this.hello.name}: ${said.message}`));
     else {
@@ -119,7 +119,7 @@ export class SeatLink implements Place {
     this.#say({ type: "out", isOut });
     for (const [task, { reject }] of this.#waiting) {
       this.#say({ type: "drop", task });
-      reject(new HandedBack("the seat is out"));
+      reject(new HandedBack("the fleet node is excluded"));
     }
   }
 
@@ -135,7 +135,7 @@ export class SeatLink implements Place {
   /** The seat is gone: others take over what it had. */
   close(): void {
     this.hold = { reason: "gone", text: "It is not connected" };
-    for (const { reject } of this.#waiting.values()) reject(new HandedBack("the seat left"));
+    for (const { reject } of this.#waiting.values()) reject(new HandedBack("the fleet node left"));
     this.#socket.terminate();
   }
 

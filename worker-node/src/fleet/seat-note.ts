@@ -24,7 +24,7 @@ export class SeatNote {
     this.#stateDir = stateDir;
     this.#hub = hub;
     this.#lock = attempt(() => lockOperator(stateDir, "seat"));
-    this.tell("It looks for its hub.");
+    this.tell("It is looking for its coordinator.");
   }
 
   tell(state: string, code?: string): void {

@@ -41,12 +41,12 @@ interface Parts extends Surroundings {
 const PATIENCE_MS = 5000;
 const RESTS: Hold = {
   ...{ reason: "paused", text: "The fleet is paused" },
-  ...{ todo: "On the hub: conun-worker resume", until: undefined },
+  ...{ todo: "On the coordinator: conun-worker resume", until: undefined },
 };
 
 const OUT: Hold = {
-  ...{ reason: "wrong", text: "It computed wrongly, and its hub gives it no tasks" },
-  ...{ todo: "On the hub: conun-worker fleet", until: undefined },
+  ...{ reason: "wrong", text: "It computed a wrong result, and its coordinator gives it no tasks" },
+  ...{ todo: "On the coordinator: conun-worker fleet", until: undefined },
 };
 
 /** What a seat does for its hub: holds programs, runs tasks, and stops when its user comes back. */
@@ -88,7 +88,7 @@ export class SeatTasks {
   async #close(): Promise<void> {
     clearTimeout(this.#patience);
     this.#gate?.stop();
-    for (const running of this.#running.values()) running.abort(new Error("the seat stops"));
+    for (const running of this.#running.values()) running.abort(new Error("the fleet node is stopping"));
     await this.#pool?.stop();
   }
 
@@ -112,7 +112,7 @@ export class SeatTasks {
     const { reason = "", text = "", until } = hold ?? {};
     say({ type: "state", ...(hold && { hold: { reason, text, ...(until !== undefined && { until }) } }) });
     const todo = reason === "unknown" ? ` ${unseenTodo(group)}` : "";
-    onState?.(hold === undefined ? "It computes." : `It stands still: ${text}.${todo}`, hold?.reason ?? "computes");
+    onState?.(hold === undefined ? "It is computing." : `It is paused: ${text}.${todo}`, hold?.reason ?? "computes");
     clearTimeout(this.#patience);
     if (hold !== undefined) this.#patience = setTimeout(() => this.#handBack(), PATIENCE_MS);
   }

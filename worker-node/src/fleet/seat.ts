@@ -23,13 +23,14 @@ const SILENCE_MS = 15_000;
 /** Largest program or input. */
 const MAX_BYTES = 2 ** 30;
 
-const WRONG_CODE = "This code is not the hub's, or not any more: run what `conun-worker fleet --code` shows there.";
+const WRONG_CODE =
+  "The coordinator does not accept this join code: get the current one there with `conun-worker fleet --code`.";
 
 /** Why a hub could not be reached, as a sentence. */
 function whyAbsent(error: unknown): string {
   const { message } = describeError(error);
   if (/bad record mac|decrypt/i.test(message)) return WRONG_CODE;
-  return `There is no hub (${message}).`;
+  return `The coordinator is unreachable (${message}).`;
 }
 
 /** A machine that computes for a hub. It has no key and no coins, and keeps nothing: whoever starts it again loses nothing. */
@@ -53,7 +54,7 @@ export class Seat {
       const hub = writePlace(this.#hubs[0] as HubPlace);
       const why = await this.#serve(signal).catch((error: unknown) => whyAbsent(error));
       if (signal.aborted) return;
-      log.warn({ hub, why }, "no hub; trying again");
+      log.warn({ hub, why }, "the coordinator is unreachable; trying again");
       onState?.(`${hub}: ${why} Trying again.`, why === WRONG_CODE ? "wrong-code" : "no-hub");
       this.#hubs = [...this.#hubs.slice(1), ...this.#hubs.slice(0, 1)];
       if (Date.now() - began > PAUSE_MS.most) pauseMs = PAUSE_MS.first;
@@ -69,7 +70,7 @@ export class Seat {
     const hub = this.#hubs[0] as HubPlace;
     const options = { ...seatSecurity(code.key), handshakeTimeout: SILENCE_MS, maxPayload: MAX_BYTES };
     const socket = new WebSocket(`wss://${writePlace(hub)}/`, options);
-    const end = () => socket.close(1000, "the seat stops");
+    const end = () => socket.close(1000, "the fleet node is stopping");
     signal.addEventListener("abort", end, { once: true });
     const say = (said: SeatSays, payload?: Uint8Array) => {
       if (socket.readyState === WebSocket.OPEN) socket.send(encodeMessage(said, payload));

@@ -30,7 +30,7 @@ export interface FleetStatus {
   readonly out?: readonly OutSeat[];
 }
 
-const WRONG: SeatHold = { reason: "wrong", text: "It computed wrongly" };
+const WRONG: SeatHold = { reason: "wrong", text: "It computed a wrong result" };
 
 export function seatStatus(seat: SeatLink): SeatStatus {
   const { hello, running, since } = seat;

@@ -5,6 +5,6 @@
  */
 export function unseenTodo(group: string): string {
   return group === ""
-    ? 'If nobody uses the hub\'s own machine, set mode = "always" in section [run] of its worker.toml, and start it again.'
-    : `If nobody uses machines of the group ${group}, set mode = "always" in [groups.${group}] of the hub's fleet.toml.`;
+    ? 'If nobody uses the coordinator\'s own machine, set mode = "always" in section [run] of its worker.toml, and start it again.'
+    : `If nobody uses machines of the group ${group}, set mode = "always" in [groups.${group}] of the coordinator's fleet.toml.`;
 }

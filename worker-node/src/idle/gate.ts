@@ -30,7 +30,7 @@ export interface GateOptions {
  */
 const LOOK_MS = { open: 200, held: 1000 } as const;
 const UNSEEN =
-  "That is usual after a log-out. It is asked again and again; tasks run as soon as the machine is seen to be free.";
+  "This is normal after a logout. The worker keeps checking, and runs tasks as soon as it detects that the machine is idle.";
 
 /** Whether tasks stand still, and for how long. */
 export interface Standstill {
@@ -114,10 +114,10 @@ export class RunGate implements Standstill {
     this.#reasonAt = now;
     if (next === undefined) {
       runner.resume();
-      log.info("tasks go on");
+      log.info("tasks resumed");
     } else {
       runner.pause();
-      log.info({ reason: next.reason }, `tasks stand still: ${next.text}`);
+      log.info({ reason: next.reason }, `tasks paused: ${next.text}`);
     }
   }
 
@@ -141,8 +141,8 @@ export class RunGate implements Standstill {
 
   #tell(unseen: readonly string[]): void {
     const { log } = this.#options;
-    for (const one of unseen) if (!this.#unseen.includes(one)) log.warn({ hint: UNSEEN }, `${one} cannot be seen`);
-    for (const one of this.#unseen) if (!unseen.includes(one)) log.info(`${one} is seen again`);
+    for (const one of unseen) if (!this.#unseen.includes(one)) log.warn({ hint: UNSEEN }, `cannot detect ${one}`);
+    for (const one of this.#unseen) if (!unseen.includes(one)) log.info(`can detect ${one} again`);
     this.#unseen = unseen;
   }
 

@@ -40,7 +40,7 @@ export interface Hold {
 /** Seconds for which a machine that was busy or hot is left alone, so that work does not start and stop all the time. */
 export const SETTLE_SECONDS = 30;
 
-const ANYWAY = 'Work all the same: set run.mode to "always".';
+const ANYWAY = 'To work anyway, set run.mode to "always".';
 
 /** What the rules say without a look at the machine. */
 export function judgeTimes({ mode, hours }: RunRules, now: number): Hold | undefined {
@@ -61,13 +61,13 @@ export function judgeMachine(rules: RunRules, reading: Reading, now: number): Ho
     until: seconds === undefined ? undefined : now + seconds * 1000,
   });
   const unseen = unseenOf(rules, reading);
-  if (unseen !== undefined) return hold("unknown", `It cannot be seen ${unseen}`, ANYWAY);
+  if (unseen !== undefined) return hold("unknown", `The worker cannot detect ${unseen}`, ANYWAY);
   const left = rules.idleMinutes * 60 - (inputIdle ?? 0);
   if (left > 0) return hold("in-use", `Somebody used this machine ${duration(inputIdle ?? 0)} ago`, ANYWAY, left);
   if (fullScreen && !rules.whileFullScreen) {
     return hold(
       "full-screen",
-      "A program fills the screen or keeps it awake",
+      "A program is full-screen or keeps the screen awake",
       "Close it, or set run.while_full_screen.",
     );
   }
@@ -84,14 +84,14 @@ export function judgeMachine(rules: RunRules, reading: Reading, now: number): Ho
     );
   }
   if ((temperature ?? 0) > rules.maxTemperature) {
-    return hold("hot", `The processor has ${Math.round(temperature ?? 0)} °C`, "Look at its fans.", SETTLE_SECONDS);
+    return hold("hot", `The processor is at ${Math.round(temperature ?? 0)} °C`, "Check its fans.", SETTLE_SECONDS);
   }
   return undefined;
 }
 
 function unseenOf(rules: RunRules, { inputIdle, fullScreen, onBattery, otherLoad }: Reading): string | undefined {
   if (inputIdle === undefined) return "whether somebody uses this machine";
-  if (fullScreen === undefined && !rules.whileFullScreen) return "whether a program fills the screen";
+  if (fullScreen === undefined && !rules.whileFullScreen) return "whether a program is full-screen";
   if (onBattery === undefined && !rules.onBattery) return "whether this machine runs on its battery";
   if (otherLoad === undefined && rules.maxOtherLoad < 1) return "how busy other programs keep this machine";
   return undefined;

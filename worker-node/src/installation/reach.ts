@@ -8,7 +8,7 @@ export function requireReachable({ command }: Program, byOthers: boolean): void 
   const files = command.filter((word) => !word.startsWith("-"));
   const fleeting = files.find((file) => /[\\/]_npx[\\/]/.test(file));
   if (fleeting !== undefined) {
-    throw workerError("SERVICE_UNAVAILABLE", `npx keeps ${fleeting} for a while only.`, {
+    throw workerError("SERVICE_UNAVAILABLE", `npx only keeps ${fleeting} temporarily.`, {
       hint: "Install the package, and call conun-worker from there.",
     });
   }

@@ -16,25 +16,24 @@ export class Counts {
   constructor(registry: Registry) {
     const counter = <T extends string>(name: string, help: string, labelNames: readonly T[] = []) =>
       new Counter<T>({ name, help, labelNames: [...labelNames], registers: [registry] });
-    this.#tasks = counter("conun_worker_tasks_total", "Tasks that were computed, for looks at others' results too.", [
-      "outcome",
-    ]);
+    this.#tasks = counter(
+      "conun_worker_tasks_total",
+      "Tasks computed, including verification of other workers' results.",
+      ["outcome"],
+    );
     // So that the first one of a kind is seen as a rise.
     for (const outcome of ["halted", "trapped", "failed"]) this.#tasks.inc({ outcome }, 0);
     this.#duration = new Summary({
       name: "conun_worker_task_duration_seconds",
-      help: "Seconds of a core that computed tasks took; a sum and a count.",
+      help: "Core seconds spent on computed tasks, as a sum and a count.",
       ...{ percentiles: [], registers: [registry] },
     });
     this.#steps = counter("conun_worker_steps_total", "Steps of the tasks that were computed.");
     this.#earned = counter("conun_earned_total", "CON that was paid for results while the worker ran.");
-    this.#transactions = counter("conun_tx_total", "Transactions that were sent, and what became of them.", [
-      "kind",
-      "status",
-    ]);
+    this.#transactions = counter("conun_tx_total", "Transactions sent, by outcome.", ["kind", "status"]);
     this.#replaced = counter("conun_tx_replaced_total", "Times that a transaction was sent again at a higher fee.");
-    this.#gas = counter("conun_gas_spent_total", "Coins that transactions took.");
-    this.#reorgs = counter("conun_reorgs_total", "Times that blocks were undone and the chain was read again.");
+    this.#gas = counter("conun_gas_spent_total", "Native tokens spent on transactions.");
+    this.#reorgs = counter("conun_reorgs_total", "Chain reorganisations seen.");
   }
 
   /** Tasks that have ended with results, and the seconds of a core that all of them took. */

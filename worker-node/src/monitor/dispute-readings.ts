@@ -24,53 +24,71 @@ function bySide(
 /** Standstill, disputes and looks. Coins are those of the chain. */
 export const DISPUTES: readonly Reading<WorkerStatus>[] = [
   {
-    ...{ name: "conun_worker_held", type: "gauge", help: "Whether tasks stand still", labels: ["reason"] },
+    ...{ name: "conun_worker_held", type: "gauge", help: "Whether tasks are paused", labels: ["reason"] },
     read: ({ run }) => [[{ reason: run?.hold ? reasonOf(run.hold) : "" }, run?.hold ? 1 : 0]],
   },
   {
     ...{ name: "conun_worker_held_seconds_total", type: "counter", labels: ["reason"] },
-    help: "Seconds for which tasks stood still",
+    help: "Seconds for which tasks were paused",
     read: ({ run }) => Object.entries(run?.heldSeconds ?? {}).map(([reason, seconds]) => [{ reason }, seconds]),
   },
-  bySide("conun_worker_disputes_running", "gauge", "Games that run", "running", Number),
-  bySide("conun_worker_disputes_won_total", "counter", "Games that were won", "won", Number),
-  bySide("conun_worker_disputes_lost_total", "counter", "Games that were lost", "lost", Number),
-  bySide("conun_worker_disputes_bonds_coins", "gauge", "Coins in games that run", "bonds", coins),
-  bySide("conun_worker_disputes_won_coins_total", "counter", "Coins that won games left", "coinsWon", coins),
-  bySide("conun_worker_disputes_lost_coins_total", "counter", "Coins that lost games took", "coinsLost", coins),
-  bySide("conun_worker_disputes_rewards_con_total", "counter", "CON that refutations bring", "rewards", coins),
+  bySide("conun_worker_disputes_running", "gauge", "Running disputes", "running", Number),
+  bySide("conun_worker_disputes_won_total", "counter", "Disputes won", "won", Number),
+  bySide("conun_worker_disputes_lost_total", "counter", "Disputes lost", "lost", Number),
+  bySide("conun_worker_disputes_bonds_coins", "gauge", "Native tokens locked in running disputes", "bonds", coins),
+  bySide("conun_worker_disputes_won_coins_total", "counter", "Native tokens gained in won disputes", "coinsWon", coins),
+  bySide(
+    "conun_worker_disputes_lost_coins_total",
+    "counter",
+    "Native tokens lost in lost disputes",
+    "coinsLost",
+    coins,
+  ),
+  bySide("conun_worker_disputes_rewards_con_total", "counter", "CON rewards from fraud proofs", "rewards", coins),
   {
-    ...{ name: "conun_worker_disputes_gas_coins_total", type: "counter", help: "Coins that moves took" },
+    ...{ name: "conun_worker_disputes_gas_coins_total", type: "counter", help: "Native tokens spent on dispute moves" },
     read: ({ disputes }) => [[{}, coins(disputes.gasSpent)]],
   },
   {
-    ...{ name: "conun_worker_disputes_waiting", type: "gauge", help: "Wrong results that wait for coins" },
+    ...{
+      name: "conun_worker_disputes_waiting",
+      type: "gauge",
+      help: "Wrong results that cannot be challenged for lack of gas",
+    },
     read: ({ disputes }) => [[{}, disputes.waiting]],
   },
   {
-    ...{ name: "conun_worker_defence_missing_coins", type: "gauge", help: "Coins that are missing for defending" },
+    ...{
+      name: "conun_worker_defence_missing_coins",
+      type: "gauge",
+      help: "Native tokens missing from the defence reserve",
+    },
     read: ({ disputes }) => [[{}, coins(disputes.purse?.missing ?? "0")]],
   },
   {
-    ...{ name: "conun_worker_challenge_coins", type: "gauge", help: "Coins that a challenge takes" },
+    ...{ name: "conun_worker_challenge_coins", type: "gauge", help: "Native tokens needed for one challenge" },
     read: ({ disputes }) => [[{}, coins(disputes.purse?.perChallenge ?? "0")]],
   },
   {
-    ...{ name: "conun_worker_refuted_total", type: "counter", help: "Own results that did not stand, the last 50" },
+    ...{
+      name: "conun_worker_refuted_total",
+      type: "counter",
+      help: "Own results that were overturned, up to the last 50",
+    },
     read: ({ refuted }) => [[{}, refuted.length]],
   },
   {
-    ...{ name: "conun_worker_watch_queued", type: "gauge", help: "Batches that wait for a look" },
+    ...{ name: "conun_worker_watch_queued", type: "gauge", help: "Batches queued for verification" },
     read: ({ watch }) => [[{}, watch.queued]],
   },
   {
     ...{ name: "conun_worker_watch_looks_total", type: "counter", labels: ["verdict"] },
-    help: "Results of others that were looked at",
+    help: "Results of other workers that were verified",
     read: ({ watch }) => watch.looks.map(({ verdict, looks }) => [{ verdict }, looks]),
   },
   {
     ...{ name: "conun_worker_watch_core_seconds_total", type: "counter", labels: ["verdict"] },
-    help: "Seconds of a core that looks took",
+    help: "Core seconds spent on verification",
     read: ({ watch }) => watch.looks.map(({ verdict, coreSeconds }) => [{ verdict }, coreSeconds]),
   },
 ];

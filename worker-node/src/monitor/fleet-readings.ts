@@ -28,17 +28,17 @@ function summed(seats: readonly SeatStatus[], label: string, of: (seat: SeatStat
 /** Other machines that compute for a worker. */
 export const FLEET: readonly Reading<FleetStatus>[] = [
   {
-    ...{ name: "conun_fleet_connected", type: "gauge", help: "Seats that are connected" },
+    ...{ name: "conun_fleet_connected", type: "gauge", help: "Connected fleet nodes" },
     read: ({ seats }) => [[{}, seats.length]],
   },
   {
     ...{ name: "conun_fleet_seats", type: "gauge", labels: ["group", "reason"] },
-    help: "Connected seats by why they do not compute; none: they may",
+    help: "Connected fleet nodes by the reason they are not computing; none: they may compute",
     read: ({ seats }) => summed(seats, "reason", (seat) => ({ [reasonOf(seat)]: 1 })),
   },
   {
     ...{ name: "conun_fleet_cores", type: "gauge", labels: ["group", "state"] },
-    help: "Cores that seats may use: at work, free, or held back for whoever uses the machine",
+    help: "Cores of fleet nodes: working, free, or held back for the machine's user",
     read: ({ seats }) =>
       summed(seats, "state", ({ cores, hold, running }) => {
         const atWork = hold === undefined ? Math.min(cores, running) : 0;
@@ -46,12 +46,12 @@ export const FLEET: readonly Reading<FleetStatus>[] = [
       }),
   },
   {
-    ...{ name: "conun_fleet_tasks", type: "gauge", help: "Tasks that seats have in hand" },
+    ...{ name: "conun_fleet_tasks", type: "gauge", help: "Tasks running on fleet nodes" },
     read: ({ seats }) => [[{}, seats.reduce((sum, { running }) => sum + running, 0)]],
   },
   {
     ...{ name: "conun_fleet_seat_free", type: "gauge", labels: ["seat", "name", "group"] },
-    help: "Whether a seat may compute now; absent if it is not connected",
+    help: "Whether a fleet node may compute now; absent if it is not connected",
     read: ({ seats }) =>
       seats
         .slice(0, MOST_SEATS)
@@ -59,7 +59,7 @@ export const FLEET: readonly Reading<FleetStatus>[] = [
   },
   {
     ...{ name: "conun_fleet_seat_out", type: "gauge", labels: ["seat", "name", "group"] },
-    help: "Seats that computed wrongly and get no tasks, connected or not",
+    help: "Fleet nodes excluded for a wrong result, connected or not",
     read: ({ out = [] }) => out.slice(0, MOST_SEATS).map(({ seat, name, group }) => [{ seat, name, group }, 1]),
   },
 ];

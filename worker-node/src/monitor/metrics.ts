@@ -15,18 +15,22 @@ const con = (units: string): number => toNumber(fromUnits(BigInt(units)));
 const means = (minimum: bigint): readonly Reading<WorkerStatus["account"]>[] => [
   {
     ...{ name: "conun_stake", type: "gauge", labels: ["state"] },
-    help: "CON that the operator may work with, and what of it is bound by batches",
+    help: "CON allocated to the operator, and the part reserved for batches",
     read: ({ allottedUnits, reservedUnits }) => [
       [{ state: "allocated" }, con(allottedUnits)],
       [{ state: "reserved" }, con(reservedUnits)],
     ],
   },
   {
-    ...{ name: "conun_gas_balance", type: "gauge", help: "Coins that the operator has for transactions" },
+    ...{ name: "conun_gas_balance", type: "gauge", help: "The operator's native token balance" },
     read: ({ gas }) => [[{}, toNumber(BigInt(gas))]],
   },
   {
-    ...{ name: "conun_gas_min_balance", type: "gauge", help: "Coins below which nothing new is claimed" },
+    ...{
+      name: "conun_gas_min_balance",
+      type: "gauge",
+      help: "Native token balance below which nothing new is claimed",
+    },
     read: () => [[{}, toNumber(minimum)]],
   },
 ];

@@ -16,7 +16,7 @@ export class Monitor extends Component<{
   readonly metrics: Metrics;
 }> {
   /** What a worker waits for that has no state yet. */
-  waitsFor = "It starts.";
+  waitsFor = "It is starting.";
   watched: Watched | undefined;
   #served: Serving | undefined;
   #retry: NodeJS.Timeout | undefined;

@@ -24,7 +24,7 @@ export interface Watched {
 export function checksOf({ status: ask, touch }: Watched, minGas: bigint): readonly Check[] {
   const status = ask();
   const { account, chain, fleet, run, state, works } = status;
-  if (state === "starting") return [{ name: "worker", ok: false, reason: "It starts, and reads the chain." }];
+  if (state === "starting") return [{ name: "worker", ok: false, reason: "It is starting and reading the chain." }];
   const obstacles = obstaclesIn(status, minGas);
   const check = (name: Check["name"], isMeant: (code: string) => boolean, fine: string): Check => {
     const found: Obstacle | undefined = obstacles.find(({ code }) => isMeant(code));
@@ -46,7 +46,7 @@ export function checksOf({ status: ask, touch }: Watched, minGas: bigint): reado
     );
   if (fleet !== undefined) {
     const free = fleet.seats.filter(({ hold }) => hold === undefined).length;
-    const reason = `${free} of ${fleet.seats.length} connected seats may compute.`;
+    const reason = `${free} of ${fleet.seats.length} connected fleet nodes may compute.`;
     // The hub's own machine may do without them.
     checks.push({ name: "seats", ok: free > 0 || run?.hold === undefined, reason });
   }

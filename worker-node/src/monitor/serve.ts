@@ -16,10 +16,10 @@ export async function serveMonitor(
   const answer = async (request: IncomingMessage): Promise<Answer> => {
     const text = (status: number, body: string): Answer => ({ status, type: "text/plain", body: `${body}\n` });
     if (isOwn(host) && !isAskedAsOwn(request)) return text(421, "Ask for this as 127.0.0.1 or localhost.");
-    if (request.method !== "GET" && request.method !== "HEAD") return text(405, "This is only read.");
+    if (request.method !== "GET" && request.method !== "HEAD") return text(405, "This endpoint is read-only.");
     const [path = ""] = (request.url ?? "").split("?");
     const page = Object.hasOwn(pages, path) ? pages[path] : undefined;
-    if (page === undefined) return text(404, `There is ${Object.keys(pages).join(", ")}.`);
+    if (page === undefined) return text(404, `Available paths: ${Object.keys(pages).join(", ")}.`);
     return page().catch(() => text(500, "The worker's state cannot be read."));
   };
   const server = createServer(async (request, response) => {

@@ -26,7 +26,7 @@ export const WORKER: readonly Reading<WorkerStatus>[] = [
   },
   {
     ...{ name: "conun_worker_state", type: "gauge", labels: ["reason"] },
-    help: "1 for what the worker is doing, or why its tasks stand still",
+    help: "1 for the worker's current activity, or the reason its tasks are paused",
     read: (status) => STATES.map((reason) => [{ reason }, reason === stateOf(status) ? 1 : 0]),
   },
   {
@@ -34,7 +34,7 @@ export const WORKER: readonly Reading<WorkerStatus>[] = [
     read: ({ updatedAt }) => [[{}, updatedAt / 1000]],
   },
   {
-    ...{ name: "conun_worker_tasks", type: "gauge", help: "Tasks in hand", labels: ["state"] },
+    ...{ name: "conun_worker_tasks", type: "gauge", help: "Tasks in progress", labels: ["state"] },
     read: ({ cores, waitingTasks = 0 }) => [
       [{ state: "running" }, cores.running],
       [{ state: "waiting" }, waitingTasks],
@@ -46,7 +46,7 @@ export const WORKER: readonly Reading<WorkerStatus>[] = [
   },
   {
     ...{ name: "conun_worker_results", type: "gauge", labels: ["state"] },
-    help: "Own results that are committed to and have to be shown, and that were revealed and can be challenged",
+    help: "Own results that are committed and await their reveal, or revealed and open to challenge",
     read: (status) => ["committed", "revealed"].map((state) => [{ state }, open(status, state).length]),
   },
   {
@@ -78,7 +78,7 @@ export const MONEY: readonly Reading<WorkerStatus>[] = [
     read: ({ account }) => [[{}, toNumber(BigInt(account.credit))]],
   },
   {
-    ...{ name: "conun_slashed_total", type: "counter", help: "CON that refuted and outvoted results cost" },
+    ...{ name: "conun_slashed_total", type: "counter", help: "CON lost to fraud proofs and outvoted results" },
     read: ({ slashed }) => (slashed === undefined ? [] : [[{}, toNumber(BigInt(slashed))]]),
   },
 ];
@@ -95,11 +95,11 @@ export const CHAIN: readonly Reading<WorkerStatus>[] = [
     read: ({ chain }) => chain.endpoints.map(({ origin, errors }) => [{ endpoint: origin }, errors]),
   },
   {
-    ...{ name: "conun_tx_pending", type: "gauge", help: "Transactions on their way" },
+    ...{ name: "conun_tx_pending", type: "gauge", help: "Pending transactions" },
     read: ({ pendingTransactions }) => [[{}, pendingTransactions]],
   },
   {
-    ...{ name: "conun_tx_oldest_pending_seconds", type: "gauge", help: "Age of the oldest one on its way, or 0" },
+    ...{ name: "conun_tx_oldest_pending_seconds", type: "gauge", help: "Age of the oldest pending transaction, or 0" },
     read: ({ pendingSince }) => [[{}, pendingSince === undefined ? 0 : (Date.now() - pendingSince) / 1000]],
   },
 ];

@@ -54,7 +54,7 @@ export async function findNetwork(given: string, stop: AbortSignal): Promise<Fou
     await withClient({ ...(await openNetwork(given, { signal })), signal }, async () => undefined);
     return { network: given };
   }
-  if (!URL.canParse(given)) throw failure("NETWORK_UNKNOWN", "This is no address.");
+  if (!URL.canParse(given)) throw failure("NETWORK_UNKNOWN", "This is not a valid address.");
   const url = new URL(given);
   const wanted = url.searchParams.get("network");
   const address = `${url.origin}${url.pathname.replace(/\/(index\.html|networks\.json)?$/, "")}`;
@@ -71,7 +71,7 @@ export async function findNetwork(given: string, stop: AbortSignal): Promise<Fou
       if (!(error instanceof ConunError) || error.code !== "NETWORK_UNREACHABLE") throw error;
     }
   }
-  throw failure("NETWORK_UNREACHABLE", `No member of the network at ${address} answers.`);
+  throw failure("NETWORK_UNREACHABLE", `No validator of the network at ${address} answers.`);
 }
 
 /** Keeps a web app's network under a name of its own, once its chain has answered. */

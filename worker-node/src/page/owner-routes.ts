@@ -46,12 +46,12 @@ export async function answerOwner(request: IncomingMessage, side: OwnerSide): Pr
   const body = await jsonOf(request);
   if (enters) {
     const secret = await side.access.enter(entry.safeParse(body).data?.ticket ?? "");
-    return secret === undefined ? refusal(401, "This address was used already, or is old.") : [200, { secret }];
+    return secret === undefined ? refusal(401, "This address has expired or was already used.") : [200, { secret }];
   }
   const { data } = ownerRequest.safeParse(body);
-  if (data === undefined) return refusal(400, "This is nothing that the page does.");
+  if (data === undefined) return refusal(400, "The page does not support this action.");
   const outcome = side.act(data);
-  return outcome === undefined ? refusal(409, "Something else is being done.") : [200, await outcome];
+  return outcome === undefined ? refusal(409, "Another action is in progress.") : [200, await outcome];
 }
 
 async function jsonOf(request: IncomingMessage): Promise<unknown> {

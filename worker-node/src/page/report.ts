@@ -12,7 +12,11 @@ import type { Earned, MachineReport, SeatRow } from "./machine-report.ts";
 
 /** Reasons against jobs that are told, the most frequent first. */
 const REFUSALS = 3;
-const WRONG: Obstacle = { code: "wrong", what: "It computed wrongly", todo: "Check its memory and its cooling." };
+const WRONG: Obstacle = {
+  code: "wrong",
+  what: "It computed a wrong result",
+  todo: "Check its memory and its cooling.",
+};
 
 /** This machine as the page shows it. @param obstacles What is in the way of everything. */
 export function reportOf(

@@ -51,7 +51,7 @@ export async function servePage(port: number, data: () => Promise<PageData>, own
       if (status !== 200) response.setHeader("connection", "close");
       return answer(status, "application/json", JSON.stringify(body));
     }
-    if (request.method !== "GET") return answer(405, "text/plain", "This page is only read.\n");
+    if (request.method !== "GET") return answer(405, "text/plain", "This page is read-only.\n");
     const file = files?.get(`${FOLDER}${request.url === "/" ? "/index.html" : request.url}`);
     if (file !== undefined) return answer(200, file.type, file.body);
     if (request.url === "/") return answer(503, "text/plain", NOT_BUILT);

@@ -14,11 +14,11 @@ export function phoneText(
   { name, since, seen, tasks, earned, awaited, here, checked, dropped }: PhoneStatus,
   now: number,
 ): string {
-  const state = here ? "computes" : `was here ${duration(now - seen)} ago`;
+  const state = here ? "computes" : `last seen ${duration(now - seen)} ago`;
   const share = checked === 1 ? "each answer" : `${Math.ceil(checked * 100)} % of its answers`;
   return [
     `${name}: ${dropped === undefined ? state : `dropped, ${dropped}`}`,
-    `  since ${duration(now - since)}, ${tasks} tasks, ${roughCon(BigInt(earned))} earned, ${roughCon(BigInt(awaited))} on its way`,
+    `  since ${duration(now - since)}, ${tasks} tasks, ${roughCon(BigInt(earned))} earned, ${roughCon(BigInt(awaited))} pending`,
     ...(dropped === undefined ? [`  trust: ${share} computed again by this worker`] : []),
   ].join("\n");
 }

@@ -63,7 +63,7 @@ async function answer(crew: Crew, request: IncomingMessage, url: URL, gone: Abor
   if (asked === "POST join") {
     const { name, memoryBytes, phone } = joinSchema.parse(JSON.parse((await read(request)).toString()));
     const joined = crew.join(name, memoryBytes, phone);
-    if (joined === undefined) throw new Refused(410, "The worker takes nothing from this phone any more.");
+    if (joined === undefined) throw new Refused(410, "The worker no longer accepts results from this phone.");
     return Response.json({ phone: joined });
   }
   if (asked === "GET program") {
@@ -72,7 +72,7 @@ async function answer(crew: Crew, request: IncomingMessage, url: URL, gone: Abor
     const headers = { "content-type": "application/wasm", "cache-control": "private, max-age=86400, immutable" };
     return new Response(program as Uint8Array<ArrayBuffer>, { headers });
   }
-  if (!crew.has(id)) throw new Refused(410, "The worker does not know this phone, or takes nothing from it any more.");
+  if (!crew.has(id)) throw new Refused(410, "The worker does not know this phone, or no longer accepts its results.");
   if (asked === "POST leave") {
     crew.leave(id);
     return new Response(undefined, { status: 204 });

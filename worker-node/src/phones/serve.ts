@@ -24,7 +24,7 @@ export async function servePhones(
     throw workerError("PHONES_UNREACHABLE", "This machine is in no local network. Connect it to that of the phones.");
   }
   if (url === undefined && !isNear(host)) {
-    const message = `phones.host: ${host} is no address of this machine or of a local network. Others come by https: set phones.url.`;
+    const message = `phones.host: ${host} is not an address of this machine or of a local network. Other phones must use https: set phones.url.`;
     throw workerError("CONFIG_INVALID", message);
   }
   const served = await serveApp({
@@ -33,7 +33,7 @@ export async function servePhones(
     networks: () => ({ networks: [shown(network)] }),
     route: phoneRoutes(crew),
   }).catch((cause: Error) => {
-    throw workerError("PHONES_UNREACHABLE", `Nothing can be served at ${host}, port ${port}: ${cause.message}.`, {
+    throw workerError("PHONES_UNREACHABLE", `Cannot listen on ${host}, port ${port}: ${cause.message}.`, {
       cause,
     });
   });

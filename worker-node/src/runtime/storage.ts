@@ -163,7 +163,10 @@ export class StorageClients {
       .flat();
     if (found.length > 0) return found;
     const why = asked.flatMap((one) => (one.status === "rejected" ? [describeError(one.reason).message] : []));
-    throw workerError("KEEPER_NOT_FOUND", [`No storage of the job answers as its keeper ${keeper}.`, ...why].join(" "));
+    throw workerError(
+      "KEEPER_NOT_FOUND",
+      [`None of the job's storage providers responds as its storage attester ${keeper}.`, ...why].join(" "),
+    );
   }
 
   /** A keeper's receipt, from any of the places. Throws as {@link placesOfKeeper}, and what they failed with. */

@@ -21,7 +21,7 @@ export class BlockMaker extends Component<Pick<Shared, "client" | "follower" | "
     const quietMs = follower.pace.quietMs * this.#patience;
     if (client.address === undefined || block === this.#madeAfter || Date.now() < seenAt + quietMs) return false;
     this.#madeAfter = block;
-    log.info({ block }, "the chain makes no block by itself, and work waits for one: a transaction makes it");
+    log.info({ block }, "work is waiting for a block and the chain is idle: sending a transaction to produce one");
     client.tx?.send({ to: client.address, data: "0x", kind: "block" }, { signal }).catch((error: unknown) => {
       if (!signal.aborted) log.warn({ error: describeError(error) }, "no block was made");
     });

@@ -6,7 +6,7 @@ import type { Service } from "./service.ts";
 /** Milliseconds by which clocks are set right without harm. */
 const LEAST_MS = 60_000;
 const HINT =
-  "Let the system keep the time, and keep the machine awake while results are open. Deadlines go by the chain.";
+  "Enable time synchronisation, and keep the machine awake while results are open. Deadlines follow the chain's time.";
 
 interface ClockWatchParts {
   readonly log: Pick<Logger, "warn">;
@@ -34,7 +34,7 @@ export class ClockWatch implements Service {
     if (Math.abs(jump) < LEAST_MS) return;
     this.#last = apart;
     const size = duration(Math.abs(jump) / 1000);
-    const what = jump > 0 ? `is ${size} ahead of before: it was set, or the machine slept` : `was set back by ${size}`;
+    const what = jump > 0 ? `jumped forward by ${size}: it was set, or the machine slept` : `was set back by ${size}`;
     this.#log.warn({ seconds: Math.round(jump / 1000), hint: HINT }, `this machine's clock ${what}`);
   }
 }

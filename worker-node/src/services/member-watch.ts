@@ -22,7 +22,9 @@ export class MemberWatch
     if (steadyNow() < this.#lookedAt + this.parts.polling.every(LOOK_MS)) return;
     this.#lookedAt = Number.POSITIVE_INFINITY;
     void this.#look()
-      .catch((error: unknown) => this.parts.log.debug({ error: describeError(error) }, "the members were not read"))
+      .catch((error: unknown) =>
+        this.parts.log.debug({ error: describeError(error) }, "the validator list could not be read"),
+      )
       .finally(() => {
         this.#lookedAt = steadyNow();
       });
@@ -34,7 +36,7 @@ export class MemberWatch
     if (members === undefined) return;
     this.#members = members;
     storages.useSpares(servicesOf(members).storage);
-    log.info({ members: members.map(({ url }) => url) }, "the members have changed");
+    log.info({ members: members.map(({ url }) => url) }, "the validators have changed");
     await onMembers?.(members);
   }
 }

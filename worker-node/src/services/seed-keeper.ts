@@ -78,7 +78,7 @@ export class SeedKeeper
     } catch (error) {
       waiting.notBefore = steadyNow() + RETRY_MS;
       const facts = { job: job.id, batch: `${batch}`, error: describeError(error) };
-      if (!signal.aborted) log.warn(facts, "the seed of an audit was not kept");
+      if (!signal.aborted) log.warn(facts, "the seed of an audit was not stored");
     }
   }
 
@@ -98,6 +98,6 @@ export class SeedKeeper
     const keep = async (_: Client, options: WriteOptions) => ({
       receipt: await tx.send({ ...call, kind: "keep" }, options),
     });
-    await outbox.send(keep, {}, "had the seed of an audit kept", { job: job.id, batch: `${batch}`, block });
+    await outbox.send(keep, {}, "stored the seed of an audit on chain", { job: job.id, batch: `${batch}`, block });
   }
 }

@@ -216,7 +216,7 @@ export class StateCheck extends Component<StateCheckParts> implements Service {
   async #mend(one: Watched, differs: string): Promise<void> {
     const { client, log } = this.parts;
     one.asked = true;
-    log.warn({ ...factsOf(one), differs, hint: MISSED }, "the market says more of a slot than its events did");
+    log.warn({ ...factsOf(one), differs, hint: MISSED }, "a slot's state in the market is ahead of its events");
     // Whoever told the logs of the last reading has left it out again.
     if (one.wasRead) distrustLogs(client, `left out events of batch ${one.batch} of job ${one.job}`);
     one.wasRead = false;

@@ -23,7 +23,7 @@ export function adviceOn(week: SimulatedWeek, { isStaked, hasKey }: { isStaked: 
   const { costs, earned, heldBack, kept, market, stake } = week;
   if (market.results === 0) {
     return {
-      text: "Nobody was paid here in these days, so there is nothing to stake for yet. Look again later.",
+      text: "Nobody was paid here in this period, so there is no reason to stake yet. Check again later.",
       command: AGAIN,
     };
   }
@@ -32,7 +32,7 @@ export function adviceOn(week: SimulatedWeek, { isStaked, hasKey }: { isStaked: 
   }
   if (earned === 0n) {
     return {
-      text: "Your worker would have taken nothing of this. Change what holds it back, then look again.",
+      text: "Your worker would have taken none of this work. Change what holds it back, then check again.",
       command: AGAIN,
     };
   }
@@ -43,10 +43,10 @@ export function adviceOn(week: SimulatedWeek, { isStaked, hasKey }: { isStaked: 
   const unknown = unknownCosts(costs);
   const stakeIf = unknown === "" ? "To earn this, stake" : `If ${unknown} cost you less than this, stake`;
   if (!hasKey) {
-    return { text: `${stakeIf}: ${enough} First make this machine a key:`, command: "conun-worker init" };
+    return { text: `${stakeIf}: ${enough} First create a key for this machine:`, command: "conun-worker init" };
   }
   const elsewhere =
-    "If the wallet is on another machine, conun-worker init --owner ADDRESS prints a command for there.";
+    "If the wallet is on another machine, conun-worker init --owner ADDRESS prints the command to run there.";
   return {
     text: `${stakeIf}: ${enough} ${elsewhere}`,
     command: `conun-worker stake setup ${all} --votes ${stake.votes}`,

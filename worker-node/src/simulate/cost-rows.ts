@@ -23,9 +23,9 @@ export function costRows(costs: Costs, prices: Prices): Row[] {
 
 function gasText({ coins, gas }: Costs): string {
   if (coins === 0n) return "none";
-  const paid = `${roughly(toNumber(coins))} of the chain's coins`;
+  const paid = `${roughly(toNumber(coins))} native tokens`;
   if (gas !== undefined) return `${roughCon(gas)}: ${paid}`;
-  return `${paid}, not taken off: say how many coins a CON is worth with --coins-per-con`;
+  return `${paid}, not deducted: give the value of a CON in the native token with --coins-per-con`;
 }
 
 function electricityText({ kwh, electricity, electricityPrice }: Costs, prices: Prices): string {
@@ -41,5 +41,5 @@ function electricityText({ kwh, electricity, electricityPrice }: Costs, prices: 
     perKwh === undefined && "what a kWh costs with --price-per-kwh",
     conPrice === undefined && "what a CON is worth with --con-price",
   ].filter((one) => one !== false);
-  return `${paid === "" ? "left out" : `${paid}, not taken off`}: say ${missing.join(" and ")}`;
+  return `${paid === "" ? "left out" : `${paid}, not deducted`}: say ${missing.join(" and ")}`;
 }

@@ -19,8 +19,8 @@ export function dayWithoutMarket(speed: Speed, prices: Prices) {
     `This machine runs ${count(speed.cores, "task")} at a time, ${roughly(speed.stepsPerSecond / 1e9)} * 10^9 steps a second each.`,
     `At the usual price a day of work without a pause would bring about ${roughCon(earned)}, before fees and gas. ${power}`,
     "",
-    "How much work there is, and whether to stake, only a network tells, and none is named yet. Name one, or try it with",
-    "play money: start `conun dev` in another terminal.",
+    "The amount of work, and whether to stake, depend on the network, and none is configured yet. Name one, or try it with",
+    "test tokens: start `conun dev` in another terminal.",
     "  conun-worker simulate --network ADDRESS",
   ].join("\n");
   return { value: { network: null, speed, prices, day: { earned, costs } }, text };

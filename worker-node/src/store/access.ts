@@ -63,9 +63,9 @@ function unusable(folder: string, path: string, code: string, names: readonly st
   const take = `\`sudo ${typed(["chown", "-R", thisUser(), folder])}\``;
   // Taking a folder from a worker that another user runs would stop that one.
   return owner === 0
-    ? fail(`belongs to root, as after a start with sudo`, `Take it back, and start without sudo: ${take}.`)
+    ? fail(`belongs to root, as after a start with sudo`, `Take ownership back, and start without sudo: ${take}.`)
     : fail(
         `belongs to another user (${owner})`,
-        `Call this as that user. Only if no worker runs as that one: ${take}.`,
+        `Run this as that user. Only if no worker runs as that user: ${take}.`,
       );
 }

@@ -9,8 +9,8 @@ const [ERROR, CORRUPT, NOT_A_DATABASE] = [1, 11, 26];
 /** What is told of a journal that was set aside, and the note that keeps where it is. */
 export const DAMAGED = {
   note: "set-aside",
-  what: "the journal was damaged: it is set aside, and the worker goes on with what can be read of it",
-  todo: "Keep that file while results are open, and look at the disk. `conun-worker why` says if an opening is missing.",
+  what: "the journal was damaged: it was moved aside, and the worker continues with the readable part",
+  todo: "Keep that file while results are open, and check the disk. `conun-worker why` says if an opening is missing.",
 } as const;
 
 const resultCode = (error: unknown): number | undefined =>
@@ -24,7 +24,7 @@ export function journalError(path: string, error: unknown): unknown {
   // What the system refuses damages nothing; who moved the journal away for that would lose what opens its commitments.
   return [ERROR, CORRUPT, NOT_A_DATABASE].includes(code)
     ? workerError("JOURNAL_DAMAGED", `The journal ${path} cannot be read: ${why}.`, { cause: error })
-    : workerError("STATE_UNUSABLE", `The system does not let the journal ${path} be used: ${why}.`, { cause: error });
+    : workerError("STATE_UNUSABLE", `The system denies access to the journal ${path}: ${why}.`, { cause: error });
 }
 
 /** Reads all of a database. Throws as SQLite does where it meets damage. */

@@ -18,7 +18,10 @@ export async function openKeeper(options: KeeperOptions): Promise<Keeper> {
     return new SharedKeeper({ ...options, postgres: config.store.postgres });
   }
   if ((await readMembership(dirname(path))).journal !== undefined) {
-    throw workerError("JOURNAL_SHARED", `Hubs share the journal ${path} in PostgreSQL, and store.postgres is not set.`);
+    throw workerError(
+      "JOURNAL_SHARED",
+      `Coordinators share the journal ${path} in PostgreSQL, and store.postgres is not set.`,
+    );
   }
   let isNew = !existsSync(path);
   const database = await openDatabase(path).catch((error: unknown) => {

@@ -16,4 +16,4 @@ export const usualGas = (has: bigint, minBalance: bigint): bigint =>
 
 /** What the owner does about an operator that has too little. */
 export const refillText = (operator: string): string =>
-  `Its owner refills it from the wallet's CON: conun-worker stake gas --operator ${operator}`;
+  `The owner can top it up with CON from the wallet: conun-worker stake gas --operator ${operator}`;

@@ -119,6 +119,6 @@ export function unfitToWatch(
   if (seconds > policy.maxBatchSeconds)
     return `${steps} steps take about ${seconds.toFixed(0)} s, more than watch.max_batch_seconds`;
   if (seconds > left)
-    return `about ${seconds.toFixed(0)} s are needed, its window is open for ${Math.max(0, left).toFixed(0)} s`;
+    return `about ${seconds.toFixed(0)} s are needed, its challenge window is open for ${Math.max(0, left).toFixed(0)} s`;
   return undefined;
 }

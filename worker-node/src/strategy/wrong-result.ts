@@ -28,7 +28,8 @@ export function wrongResultOf(
 
 export function wrongText({ job, batch, atMost, bond }: WrongResult): string {
   return (
-    `Batch ${batch} of job ${job.slice(0, 12)}.. was committed to with a wrong result. It is shown, which can cost ` +
-    `${formatCon(BigInt(atMost))} CON; silence would cost ${formatCon(BigInt(bond))} CON for certain. Tell its requester.`
+    `Batch ${batch} of job ${job.slice(0, 12)}.. was committed to with a wrong result. It is revealed ` +
+    `anyway, which can cost ${formatCon(BigInt(atMost))} CON; not revealing it would cost ` +
+    `${formatCon(BigInt(bond))} CON for certain. Tell its requester.`
   );
 }

@@ -91,7 +91,7 @@ describe("alerts", function () {
     await again.start();
     await until("the alert", () => got[0]);
     await again.stop(undefined, undefined);
-    expect(got[0]?.text).to.match(/The hub stopped\.$/);
+    expect(got[0]?.text).to.match(/The fleet coordinator stopped\.$/);
     expect(logged.join("")).not.to.include(SECRET);
     expect(readFileSync(join(dataDir, "alerts.json"), "utf8")).not.to.include(SECRET);
   });

@@ -59,7 +59,7 @@ describe("what the owner is told", () => {
       }
       return { lines, known };
     };
-    const gone = "desk 1 has not computed for the hub for 24 h: it is not connected.";
+    const gone = "desk 1 has been disconnected from the fleet coordinator for 24 h.";
     expect(run(20).lines).to.deep.equal([]);
     expect(run(30).lines).to.deep.equal([
       [25, gone],
@@ -89,10 +89,10 @@ describe("what the owner is told", () => {
     const late = { job: word(1), batch: "1", status: "committed", why: "reveal", at: undefined, bond: undefined };
     expect(stopMatter(statusOf(), undefined)).to.equal(undefined);
     expect(stopMatter(statusOf({ commitments: [late] }), undefined)?.text).to.equal(
-      "The worker stopped. 1 result is committed and not shown: start again at once, or bonds can be lost.",
+      "The worker stopped. 1 result is committed and not revealed: start again at once, or bonds can be lost.",
     );
     expect(stopMatter(statusOf({ fleet: { joinCode: "secret", seats: [] } }), undefined)?.text).to.equal(
-      "The hub stopped.",
+      "The fleet coordinator stopped.",
     );
     expect(stopMatter(statusOf(), "Another hub took over.")?.text).to.equal(
       "The worker stopped: Another hub took over.",

@@ -12,7 +12,7 @@ describe("what the log says of transactions", () => {
   it("is why one is held up, and nothing of those that are not", () => {
     for (const type of ["sent", "forgotten", "replaced", "confirmed"] as const) tellTransaction({ type, record }, log);
     expect(said).to.have.length(2);
-    expect(said[0]).to.match(/does not know it.*another address/);
+    expect(said[0]).to.match(/then lost it.*another address/);
   });
 
   it("is what a start waits for", () => {

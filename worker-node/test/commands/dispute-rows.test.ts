@@ -23,9 +23,9 @@ function statusOf(challenges: number, watches = true): WorkerStatus {
 describe("what status says of disputes", () => {
   it("tells a watcher what a challenge takes, how far its coins reach, and its profit, before any game", () => {
     const rows = new Map(disputeRows(statusOf(5)));
-    expect(rows.get("capital")).to.equal("0.003 coins for a challenge; enough for 5 more");
-    expect(rows.get("profit")).to.equal("0 coins, after 0 coins of gas");
-    expect([...new Map(disputeRows(statusOf(5, false))).keys()]).to.deep.equal(["kept aside"]);
+    expect(rows.get("capital")).to.equal("0.003 native tokens for a challenge; enough for 5 more");
+    expect(rows.get("profit")).to.equal("0 native tokens, after 0 native tokens of gas");
+    expect([...new Map(disputeRows(statusOf(5, false))).keys()]).to.deep.equal(["gas reserve"]);
   });
 
   it("names a game by its position in the batch, as `conun dispute` does", () => {
@@ -40,8 +40,8 @@ describe("what status says of disputes", () => {
     };
     const status = statusOf(5, false);
     const running = { ...status, disputes: { ...status.disputes, running: [game] } } as unknown as WorkerStatus;
-    expect(new Map(disputeRows(running)).get("game")).to.equal(
-      "about a result of yours: batch 1 of 0x0000000000.., position 0, picking, round 2",
+    expect(new Map(disputeRows(running)).get("dispute")).to.equal(
+      "over your result: batch 1 of 0x0000000000.., position 0, picking, round 2",
     );
   });
 
@@ -49,15 +49,17 @@ describe("what status says of disputes", () => {
     const status = statusOf(5, false);
     const defended = { ...NONE, rewards: "0", lost: "1", coinsLost: `${MILLI}` };
     const rows = new Map(disputeRows({ ...status, disputes: { ...status.disputes, defended } }));
-    expect(rows.get("defended")).to.equal("0 games won (0 coins), 1 lost (0.001 coins), 0 running with 0 coins");
+    expect(rows.get("defended")).to.equal(
+      "0 disputes won (0 native tokens), 1 lost (0.001 native tokens), 0 running with 0 native tokens",
+    );
   });
 
   it("warns a watcher that cannot pay for a challenge, with the sum and how to fund it", () => {
     expect(poorWatcher(statusOf(1))).to.equal(undefined);
     const said = poorWatcher(statusOf(0));
     expect(said)
-      .to.include("holds 0.001 coins")
-      .and.include("0.003 coins")
+      .to.include("holds 0.001 native tokens")
+      .and.include("0.003 native tokens")
       .and.include(`wallet fund ${account(7)}`);
   });
 });

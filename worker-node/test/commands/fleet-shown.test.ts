@@ -22,7 +22,7 @@ describe("what fleet says of the machines", () => {
   const shown = { days: 7, joinCode, problem: undefined, isAlone: false };
   const unseen = (seat: string, group: string): SeatStatus => ({
     ...{ seat, name: `pc-${seat}`, group, cores: 1, running: 0, since: Date.now() },
-    hold: { reason: "unknown", text: "It cannot be seen whether somebody uses this machine" },
+    hold: { reason: "unknown", text: "The worker cannot detect whether somebody uses this machine" },
   });
 
   it("shows the machines last, where the picture of the code does not push them away", () => {
@@ -38,7 +38,7 @@ describe("what fleet says of the machines", () => {
     const ways = text.split("\n").filter((line) => line.includes('mode = "always"'));
     expect(ways).to.have.length(3);
     expect(ways.join("\n"))
-      .to.match(/\[groups\.default\] of the hub's fleet\.toml/)
+      .to.match(/\[groups\.default\] of the coordinator's fleet\.toml/)
       .and.match(/\[groups\.vip\]/)
       .and.match(/\[run\] of its worker\.toml/);
   });
@@ -63,7 +63,7 @@ describe("what fleet says of the machines", () => {
     try {
       expect(await fleet())
         .to.match(/pc-1 +vip +not connected since \S+Z \(3 h\)/)
-        .and.match(/pc; rm +vip +out: it computed wrongly/)
+        .and.match(/pc; rm +vip +excluded: computed a wrong result/)
         .and.match(/in task 3.*\n.*fleet --admit 2$/m);
       expect(await fleet("pc-1").catch(({ code }) => code)).to.equal("SEAT_NOT_OUT");
       await fleet("2");
@@ -77,8 +77,8 @@ describe("what fleet says of the machines", () => {
     const status = statusOf({ cores: { limit: 2, running: 2 } });
     const text = fleetText(reportSeats(status, books, ""), { ...shown, joinCode: undefined, isAlone: true });
     expect(text)
-      .to.match(/runs without its fleet.*--fleet ADDRESS/)
-      .and.match(/this machine +computes, 2 tasks in hand/)
+      .to.match(/is running without --fleet.*--fleet ADDRESS/)
+      .and.match(/this machine +computing, 2 tasks running/)
       .and.match(/pc-1 +not connected/)
       .and.match(/1 of 2 machines compute/);
     expect(reportSeats(status, undefined, "")).to.deep.equal([]);

@@ -59,6 +59,6 @@ describe("conun-worker on a new machine", function () {
     const hidden = { job: word(1), batch: "0", status: "committed", why: "reveal", at: undefined, bond: "1" };
     const status = statusOf({ commitments: [hidden] });
     writeStatus(folder, status);
-    expect(insteadOfNewKey({ stateDir: folder })).to.include(`Put the key of ${status.operator} back`);
+    expect(insteadOfNewKey({ stateDir: folder })).to.include(`Restore the key of ${status.operator},`);
   });
 });

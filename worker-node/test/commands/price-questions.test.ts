@@ -39,6 +39,6 @@ describe("the questions for prices", () => {
     expect(await after(UNKNOWN, answers)).to.deep.equal({ "cost.con_price": "0.03 USD" });
     const found = prices(parseConfig({}), { deployment: { chainId: 1337 } } as never);
     expect(found.level).to.equal("warn");
-    expect(`${found.detail} ${found.todo}`).to.match(/cannot tell a loss.*watch\.coins_per_con/);
+    expect(`${found.detail} ${found.todo}`).to.match(/cannot detect a loss.*watch\.coins_per_con/);
   });
 });

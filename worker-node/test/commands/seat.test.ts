@@ -55,16 +55,16 @@ describe("commands on a seat", function () {
   }
 
   it("say whose seat it is and what it does, and ask for no key", async () => {
-    await until("it computes", async () => (await run("status")).out.includes("It computes.") || undefined, 60);
+    await until("it computes", async () => (await run("status")).out.includes("It is computing.") || undefined, 60);
     expect(await run("status")).to.deep.include({
       code: 0,
-      out: "This machine is a seat of 127.0.0.1. It computes.\n",
+      out: "This machine is a fleet node of 127.0.0.1. It is computing.\n",
     });
     expect((await run("why")).out)
-      .to.match(/seat of 127\.0\.0\.1/)
+      .to.match(/fleet node of 127\.0\.0\.1/)
       .and.not.match(/init/);
     expect((await run("pause", "2h")).out).to.match(
-      /^This machine is a seat of 127\.0\.0\.1\. It is paused until .+\.$/m,
+      /^This machine is a fleet node of 127\.0\.0\.1\. It is paused until .+\.$/m,
     );
     expect((await run("status")).out).to.match(/It is paused until/);
     const { seat: told } = JSON.parse((await run("status", "--output", "json")).out);
@@ -76,7 +76,7 @@ describe("commands on a seat", function () {
     await once(seat, "exit");
     expect(existsSync(join(folder, "worker", "seat.json"))).to.equal(true);
     expect(await run("status")).to.deep.include({ code: 10, out: "" });
-    expect((await run("pause")).out).to.match(/The worker does not run/);
+    expect((await run("pause")).out).to.match(/The worker is not running/);
   });
 
   it("take the code from a file or a variable too, and warn where it is an argument", async () => {

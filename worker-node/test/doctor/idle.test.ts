@@ -12,7 +12,7 @@ describe("doctor: a machine that is used by others", () => {
   it("is told where a display does not answer: the worker would never compute", async () => {
     const [result] = await look("auto", undefined);
     expect(result).to.include({ level: "warn" });
-    expect(result?.detail).to.equal("no task ever runs: it cannot be seen whether somebody uses this machine");
+    expect(result?.detail).to.equal("no task ever runs: the worker cannot detect whether somebody uses this machine");
     expect(result?.todo).to.match(/run\.mode/);
   });
 

@@ -107,8 +107,8 @@ describe("fleet: checks of seats", function () {
     expect(await wrongIn(10)).to.equal(0);
     expect(out()).to.deep.equal(["pc-2"]);
     expect(logged).to.have.length(1);
-    expect(logged[0]).to.match(/--admit pc-2.*pc-2 computed wrongly/);
-    await until("the seat knows it", () => bad.state.includes("computed wrongly") || undefined);
+    expect(logged[0]).to.match(/--admit pc-2.*pc-2 computed a wrong result/);
+    await until("the seat knows it", () => bad.state.includes("computed a wrong result") || undefined);
 
     await stopHub();
     await startHub();

@@ -73,7 +73,7 @@ describe("fleet: seats whose memory fails, on a market", function () {
     // The others may do a whole job without it.
     for (const sound = busiest.answers; busiest.answers === sound; ) await isPaidInFull();
     expect(out()).to.deep.equal([busiest.name]);
-    await until("it was computed again", () => logged.find((line) => line.includes("computed again: it is right")));
+    await until("it was computed again", () => logged.find((line) => line.includes("computed again: it is correct")));
   });
 
   it("nor does one that has earned no trust; it is named everywhere", async () => {
@@ -82,10 +82,10 @@ describe("fleet: seats whose memory fails, on a market", function () {
     second.isWrong = true;
     await isPaidInFull();
     expect(out()).to.have.length(2).and.include(name);
-    expect(logged.filter((line) => line.includes(`${name} computed wrongly`))).to.have.length(1);
+    expect(logged.filter((line) => line.includes(`${name} computed a wrong result`))).to.have.length(1);
     expect(logged.join()).to.not.contain(hub.joinCode?.split("/").at(-1));
     const alerts = mattersOf(hub.status(), 0n).map(({ text }) => text);
-    expect(alerts.join()).to.match(new RegExp(`${name} .*computed wrongly.*--admit ${name}`));
+    expect(alerts.join()).to.match(new RegExp(`${name} .*computed a wrong result.*--admit ${name}`));
     const named = new RegExp(`conun_fleet_seat_out\\{.*name="${name}".*\\} 1`);
     await until("metrics name it", () => named.test(readFileSync(join(dataDir, "metrics.prom"), "utf8")) || undefined);
   });

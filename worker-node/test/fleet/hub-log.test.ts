@@ -31,13 +31,13 @@ describe("what a hub says of its seats", () => {
     }
     await until("it is told", () => lines.length > 0 || undefined, 5);
     expect(lines).to.have.length(1);
-    expect(lines[0]).to.match(/another code was kept out.*conun-worker fleet/);
+    expect(lines[0]).to.match(/rejected a machine with a different join code.*conun-worker fleet/);
   });
 
   it("tells one that is gone from one that left", async () => {
     for (const [end, said] of [
-      ["terminate", /gone without a word.*comes back/],
-      ["close", /a seat left/],
+      ["terminate", /disconnected unexpectedly.*reconnects/],
+      ["close", /a fleet node left/],
     ] as const) {
       const seat = new WebSocket(`wss://127.0.0.1:${port}/`, seatSecurity(key));
       await once(seat, "open");

@@ -23,6 +23,6 @@ describe("what a seat says of itself", () => {
     tasks.hear({ type: "policy", policy: { rules, cores: 1, memoryMiB: 1 } }, Buffer.alloc(0));
     await until("it is told", () => said.length > 0 || undefined, 5);
     await tasks.stop();
-    expect(said[0]).to.match(/It stands still: .*mode = "always" in \[groups\.vip\] of the hub's fleet\.toml/);
+    expect(said[0]).to.match(/It is paused: .*mode = "always" in \[groups\.vip\] of the coordinator's fleet\.toml/);
   });
 });

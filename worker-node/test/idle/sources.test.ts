@@ -126,8 +126,8 @@ describe("idle: sources", function () {
       await Promise.all([once(server, "exit"), holds("unknown")]);
       ({ server } = await startDisplay(display));
       await holds();
-      const told = said.filter((line) => line.startsWith("the display")).slice(-2);
-      expect(told).to.deep.equal([`the display ${display} cannot be seen`, `the display ${display} is seen again`]);
+      const told = said.filter((line) => line.includes("detect the display")).slice(-2);
+      expect(told).to.deep.equal([`cannot detect the display ${display}`, `can detect the display ${display} again`]);
       await fillScreen(display);
       await holds("full-screen");
     } finally {

@@ -40,7 +40,7 @@ describe("a journal that goes back to an older worker", () => {
     expect(existsSync(`${path}.v1.newer`)).to.equal(false);
     const newer = await openDatabase(path, [FIRST, "ALTER TABLE promise DROP COLUMN salt"]);
     newer.close();
-    expect(() => returnJournal(path, 1)).to.throw(/cannot be made older without a loss/);
+    expect(() => returnJournal(path, 1)).to.throw(/cannot be downgraded without losing data/);
     expect(Number(new DatabaseSync(path).prepare("PRAGMA user_version").get()?.user_version)).to.equal(2);
     expect(existsSync(`${path}.returned`)).to.equal(false);
   });

@@ -50,7 +50,7 @@ describe("a release that is about to be installed", () => {
     expect((await take(archive, { signedBy })).proof).to.equal("signature");
     writeFileSync(archive, "another archive");
     writeSums(join(folder, "release"));
-    await expect(take(archive, { signedBy })).to.be.rejectedWith("no signature of SHA256SUMS by the key");
+    await expect(take(archive, { signedBy })).to.be.rejectedWith("not a signature of SHA256SUMS by the key");
   });
 
   it("is unpacked where the archive has the program under two names, as for Windows", async () => {

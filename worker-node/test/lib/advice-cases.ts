@@ -84,9 +84,9 @@ export const TRIALS: readonly Trial[] = [
       CONFIRMATION_MISSING: /give --yes/,
       BALANCE_TOO_LOW: /^Send CON to the wallet/,
       STAKE_TOO_LOW: /stake add/,
-      OPERATOR_KNOWN: /^Change its part with `conun-worker stake allocate`\.$/,
-      OPERATOR_UNKNOWN: /stake show`; authorise it/,
-      STAKE_NOT_ADVISED: /name an amount/,
+      OPERATOR_KNOWN: /^Change its allocation with `conun-worker stake allocate`\.$/,
+      OPERATOR_UNKNOWN: /stake show`, and authorise the operator/,
+      STAKE_NOT_ADVISED: /give an amount/,
     },
     async act(scene) {
       const { context, operator, owner, wallet } = scene;
@@ -116,7 +116,7 @@ export const TRIALS: readonly Trial[] = [
   {
     title: "stops it, and starts it again as it was: by hand, as a service would, or after an update",
     follows: {
-      WORKER_LOCKED: /^Let it run.*same state directory/,
+      WORKER_LOCKED: /^Leave it running.*same state directory/,
       INTERRUPTED: /^Run it again/,
       SERVICE_UNAVAILABLE: /run `conun-worker start`/,
       SERVICE_CHANGED: /key and state directory stay the same/,
@@ -126,7 +126,9 @@ export const TRIALS: readonly Trial[] = [
       await scene.fails("WORKER_LOCKED", () => scene.launch());
       await scene.stop();
       const [first] = (await scene.said(statusCommand)).split("\n");
-      expect(first).to.match(/^The worker does not run; 1 result stays open, 2 results are committed and not shown: /);
+      expect(first).to.match(
+        /^The worker does not run; 1 result stays open, 2 results are committed and not revealed: /,
+      );
       expect(DEADLINE.exec(first ?? "")?.[1]).to.equal("30");
       const env = { ...environmentOf(scene.loaded), CONUN_CONFIG_DIR: scene.folder, CONUN_DATA_DIR: scene.folder };
       await scene.start(loadConfig({ env }));
@@ -158,7 +160,7 @@ export const TRIALS: readonly Trial[] = [
     title: "goes back to the version and to the network that the journal is of",
     follows: {
       JOURNAL_NEWER: /^Install that version again, and keep/,
-      JOURNAL_OF_OTHER_CHAIN: /^Name the journal's network again/,
+      JOURNAL_OF_OTHER_CHAIN: /^Switch back to the journal's network/,
     },
     // There is one version and one chain here: it is the journal's marks that are changed, and changed back.
     async act(scene) {
@@ -182,7 +184,7 @@ export const TRIALS: readonly Trial[] = [
   },
   {
     title: "lets the worker use what it could not",
-    follows: { STATE_UNUSABLE: /Move and delete nothing/ },
+    follows: { STATE_UNUSABLE: /Do not move or delete anything/ },
     // Whoever runs the tests may be root, whom no mode holds back: see access.test.ts for those.
     async act(scene) {
       await scene.stop();
@@ -229,9 +231,9 @@ export const TRIALS: readonly Trial[] = [
     title: "shares the journal with other hubs, and goes on alone again",
     follows: {
       SHARED_STORE_REFUSED: /^Correct store\.postgres/,
-      JOURNAL_NOT_SHARED: /rename its journal in its folder to worker\.db\.old/,
+      JOURNAL_NOT_SHARED: /rename this one's journal in its folder to worker\.db\.old/,
       HUB_REPLACED: /^Start it again/,
-      JOURNAL_SHARED: /^Set store\.postgres\. To go on alone.*take over.*remove hub\.json/,
+      JOURNAL_SHARED: /^Set store\.postgres\. To run alone.*take over.*remove hub\.json/,
     },
     needsPostgres: true,
     async act(scene) {

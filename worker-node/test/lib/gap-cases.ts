@@ -170,7 +170,7 @@ export function describeGaps(
         await hire([service.url], dataDir);
         await (challenge === undefined ? isPaid(jobId) : isAnswered(challenge));
         const said = lines.map(({ msg }) => msg);
-        expect(said).to.include("the market says more of a slot than its events did");
+        expect(said).to.include("a slot's state in the market is ahead of its events");
         expect(said.join()).to.not.match(/reorganised|a transaction was not sent/);
       });
     }

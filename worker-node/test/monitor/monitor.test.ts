@@ -39,7 +39,7 @@ describe("monitor", () => {
     expect((await ask("/healthz")).status).to.equal(200);
     expect(await ask("/readyz")).to.deep.equal({
       status: 503,
-      text: '{"ready":false,"checks":[{"name":"worker","ok":false,"reason":"It starts."}]}\n',
+      text: '{"ready":false,"checks":[{"name":"worker","ok":false,"reason":"It is starting."}]}\n',
     });
     expect((await ask("/metrics")).text).not.to.match(/^conun_(gas_balance|stake|head_lag_seconds|worker_up)/m);
   });

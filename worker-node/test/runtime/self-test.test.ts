@@ -59,10 +59,10 @@ describe("a machine's test of itself", function () {
     const first = machine();
     expect([await first.run(1), await first.run(1), first.state.tests]).to.deep.equal(["done", "done", 1]);
     Object.assign(first.state, { now: 10_000, isSound: false });
-    expect(await first.run(1)).to.match(/computed wrongly .* in its self-test/);
+    expect(await first.run(1)).to.match(/computed a wrong result .* in its self-test/);
 
     const { state, soundness, run } = machine();
-    expect(await run(1)).to.match(/computed wrongly/);
+    expect(await run(1)).to.match(/computed a wrong result/);
     for (const isSound of [false, true]) {
       state.isSound = isSound;
       clearFault(dataDir);

@@ -13,7 +13,7 @@ describe("a machine's clock that is set", () => {
       watch.round();
     }
     expect(lines).to.have.length(2);
-    expect(lines[0]).to.match(/9 h.* ahead.*keep the time/);
+    expect(lines[0]).to.match(/jumped forward by 9 h.*time synchronisation/);
     expect(lines[1]).to.match(/set back by 9 h/);
   });
 

@@ -29,10 +29,10 @@ describe("what a worker leaves open", () => {
   it("is told of results that are committed and not shown, by votes too", () => {
     const hidden = { status: "committed", unshown: { bond: TENTH, due: NOON + 300 } };
     expect(leftOpen(statusOf([hidden, hidden]), NOON)).to.deep.equal([
-      "2 results are committed and not shown: start again before 2026-01-01T12:05:00Z, or up to 0.2 CON can be lost",
+      "2 results are committed and not revealed: start again before 2026-01-01T12:05:00Z, or up to 0.2 CON can be lost",
     ]);
     expect(leftOpen(statusOf([{ status: "committed" }]), NOON)).to.deep.equal([
-      "1 result is committed and not shown: start again at once, or bonds can be lost",
+      "1 result is committed and not revealed: start again at once, or bonds can be lost",
     ]);
   });
 
@@ -44,7 +44,7 @@ describe("what a worker leaves open", () => {
 
   it("is told with its end, one time to be back, and what can be lost", () => {
     const results = [...Array(8).fill(result), { ...result, at: NOON + 7200 }];
-    const about = "a game about a result of yours (batch 1 of 0x0000000000..) goes on";
+    const about = "a dispute over your result (batch 1 of 0x0000000000..) is running";
     expect(leftOpen(statusOf(results), NOON)).to.deep.equal([
       "9 results stay open until 2026-01-01T14:00:00Z: start again before 2026-01-01T12:30:00Z, or up to 0.9 CON can be lost",
     ]);

@@ -48,7 +48,7 @@ describe("a commitment that this worker did not make", () => {
     expect(lines[0]).to.include({ code: "OPENING_MISSING" });
     expect(lines[0]?.hint).to.match(/another machine uses this operator key/i);
     const [found] = obstaclesIn(statusOf({ unopened: commitments.unopened }), 0n);
-    expect(found?.what).to.match(/^1 result .* cannot be shown/);
+    expect(found?.what).to.match(/^1 result .* cannot be revealed/);
     expect(found?.todo).to.match(/another machine/i);
     jobs.length = 0;
     open();

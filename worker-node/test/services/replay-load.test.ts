@@ -40,7 +40,7 @@ describe("the load of replays", () => {
     const refusal = load.room(job, 16) as Refusal;
     expect(refusal).to.deep.equal({
       reason: "too-much-to-defend",
-      detail: "with one more result replays could take 110 min, games give 100 min",
+      detail: "with one more result replays could take 110 min, disputes allow 100 min",
     });
     expect(load.room(voted, 16)).to.deep.equal({ count: 16 });
     refusals.refused(job.id, refusal);

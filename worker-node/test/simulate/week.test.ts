@@ -101,6 +101,6 @@ describe("simulation of a week", () => {
     expect(textOf(week)).to.match(/about 30 CON would have been enough.*stake setup 30 --votes 30$/s);
     expect(textOf(week, { isStaked: false, hasKey: false })).to.match(/conun-worker init$/);
     expect(textOf(week, { isStaked: true, hasKey: true })).to.match(/conun-worker earnings$/);
-    expect(textOf(simulate([]))).to.match(/^In the last 7 days no worker.*nothing to stake for yet/s);
+    expect(textOf(simulate([]))).to.match(/^In the last 7 days no worker.*no reason to stake yet/s);
   });
 });

@@ -28,7 +28,7 @@ describe("what can be lost", () => {
 
   it("is one line: how much, by what, and how long it takes to get it out", () => {
     expect(exposureText(of(1000, undefined, 3))).to.match(
-      /^3 CON now, up to 500 CON at a time, 1000 CON at most: by wrong .*; taking stake out takes 7 days after [^\n]*$/,
+      /^3 CON now, up to 500 CON at a time, 1000 CON at most: through wrong .*; unbonding takes 7 days after [^\n]*$/,
     );
     expect(exposureText(of(1))).to.match(/^1 CON at most: /);
   });

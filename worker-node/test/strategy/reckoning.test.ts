@@ -81,7 +81,7 @@ describe("the reckoning of batches", () => {
     expect(reckoning).to.include({ gas: 0n, risk: 0n });
     expect(reckon(dealAt("0"), [load], basis, TARIFF).risk).to.equal(con("0.01"));
     expect(takesText(profitOf(basis, { job: ZERO_HASH, reckoning }))).to.equal(
-      "waits for jobs above 0.0105 USD an hour of a core; the best now pays 0.00291",
+      "waits for jobs above 0.0105 USD per core-hour; the best now pays 0.00291",
     );
   });
 

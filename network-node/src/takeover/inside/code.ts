@@ -44,5 +44,5 @@ export async function recognise(
   const code = await state.code(contract);
   const kind = kindOf(code);
   if (kind !== undefined && kind !== "token" && code.includes(toWord(BigInt(token)).slice(2))) return kind;
-  throw unproved(`${contract} is no sale, vault, registry or market of this token, as this release knows them.`);
+  throw unproved(`${contract} is not a sale, vault, registry or market of this token, as this release knows them.`);
 }

@@ -51,7 +51,7 @@ export async function saleClaims(holding: Holding): Promise<Claim[]> {
 
 /** As `TokenSale.listing`; undefined where a sale has failed and none follows it. */
 async function listingOf(holding: Holding, sale: Address): Promise<bigint | undefined> {
-  if ((await recognise(holding.state, sale, holding.token)) !== "sale") throw unproved(`${sale} is no sale.`);
+  if ((await recognise(holding.state, sale, holding.token)) !== "sale") throw unproved(`${sale} is not a sale.`);
   const { hasFailed, listing, successor, followedAt } = await saleAt(holding, sale);
   if (!hasFailed) return listing;
   const later = successor === 0n ? undefined : await listingOf(holding, addressIn(successor));

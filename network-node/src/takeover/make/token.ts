@@ -26,7 +26,7 @@ export async function askToken(chain: ChainAt, token: Address, holders: readonly
     const answer = await chain.number(token, erc20.encodeFunctionData(name, args));
     if (answer !== undefined) return answer;
     const hint = "Check the address and the chain. A token that is only minutes old needs --block.";
-    throw networkError("TOKEN_UNFIT", `${token} is no ERC-20 at this block: it has no ${name}().`, { hint });
+    throw networkError("TOKEN_UNFIT", `${token} is not an ERC-20 at this block: it has no ${name}().`, { hint });
   };
   const [supply, decimals] = [await call("totalSupply"), Number(await call("decimals"))];
   const asked = holders.slice(0, SAMPLES).map(async (holder) => [holder, await call("balanceOf", holder)] as const);

@@ -36,7 +36,7 @@ export async function toCon(client: Client, parameters: WriteParameters<never, "
 export async function getGasFunds(client: Client, parameters: ReadParameters<"address">): Promise<bigint> {
   const { address, block, signal } = parameters;
   const [coins, con] = await Promise.all([
-    answered(client.provider.getBalance(address, block), "Reading the coins for gas", signal),
+    answered(client.provider.getBalance(address, block), "Reading the gas balance", signal),
     client.deployment.exchange === undefined ? 0n : getBalance(client, parameters),
   ]);
   return coins + con;

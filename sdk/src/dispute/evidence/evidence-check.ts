@@ -86,7 +86,9 @@ function uncheckedOf({ result, said, step, end }: Evidence): string[] {
     ...(step === null ? [] : [`the defender named ${step.said} as the state after step ${step.number}`]),
     ...(end === null
       ? []
-      : [`transaction ${end.transaction} in block ${end.block} ended the game, with ${end.amount} wei for the winner`]),
+      : [
+          `transaction ${end.transaction} in block ${end.block} ended the dispute, with ${end.amount} wei for the winner`,
+        ]),
   ];
 }
 
@@ -117,7 +119,7 @@ async function verify(
     `Expected the specification of job ${game.jobId}, found ${jobId === game.jobId ? "another encoding" : `that of ${jobId}`}.`,
   );
   const id = gameId(chainId, resolver, game);
-  check("game", id === evidence.gameId, `The game is ${id}.`, expected(id, evidence.gameId));
+  check("game", id === evidence.gameId, `The dispute is ${id}.`, expected(id, evidence.gameId));
   const program = decodeBase64(evidence.program);
   const { id: programId, image, origins } = pinWithOrigins(program);
   const isProgram = programId === spec.programId;
@@ -224,7 +226,7 @@ const same = (a: string, b: string): boolean => a.toLowerCase() === b.toLowerCas
 export function requireEvidence({ checks }: EvidenceVerdict): void {
   const failed = checks.find(({ holds }) => !holds);
   if (failed === undefined) return;
-  throw failure("EVIDENCE_INVALID", `The bundle shows nothing; ${failed.name}: ${failed.text}`, {
+  throw failure("EVIDENCE_INVALID", `The bundle proves nothing; ${failed.name}: ${failed.text}`, {
     details: { checks },
   });
 }
@@ -240,7 +242,7 @@ export async function traceEvidence(
   count: number,
   signal?: AbortSignal,
 ): Promise<TracedStep[]> {
-  if (step === null) throw failure("EVIDENCE_INVALID", "No step decided this game.");
+  if (step === null) throw failure("EVIDENCE_INVALID", "No step decided this dispute.");
   const { pinWithOrigins, traceOf, traceStep } = await import("../machine.ts");
   const { image, origins } = pinWithOrigins(decodeBase64(program));
   const { limits } = decodeJobSpec(encoded);

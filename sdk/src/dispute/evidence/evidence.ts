@@ -111,7 +111,7 @@ export async function collectEvidence(
   const { game, spec, opened, over, trail, result } = record;
   const { firstTask, count } = batchRange(spec, game.batch);
   if (game.position >= BigInt(count)) {
-    throw failure("ARGUMENT_INVALID", `Game ${record.id} is about position ${game.position}, where no task is.`);
+    throw failure("ARGUMENT_INVALID", `Dispute ${record.id} is about position ${game.position}, where no task is.`);
   }
   const task = Number(firstTask + game.position);
   const material = await source.job(game.jobId, { signal });

@@ -117,7 +117,7 @@ async function entriesOf(client: Client, { events }: GameRecord, signal?: AbortS
     const own = events.filter(({ log }) => log.transactionHash === transaction);
     const block = own[0]?.log.blockNumber ?? 0;
     const read = Promise.all([client.provider.getTransactionReceipt(transaction), client.provider.getBlock(block)]);
-    const [receipt, found] = await answered(read, "Reading the game's transactions", signal);
+    const [receipt, found] = await answered(read, "Reading the dispute's transactions", signal);
     return {
       time: found?.timestamp ?? 0,
       transaction,
@@ -154,11 +154,11 @@ export function sentence(event: DisputeEvent): string {
 }
 
 const ENDED: Readonly<Record<Ending, string>> = {
-  step: "the contract carried out the step that was left",
+  step: "the one-step proof decided it",
   empty: "nothing belongs at the position, and nothing is there",
   timeout: "the other's clock ran out",
   conceded: "the other side gave up",
-  refutedElsewhere: "the result was refuted by another game",
+  refutedElsewhere: "another dispute overturned the result",
   cancelled: "the resolver is disabled, and what was left went back to the challenger",
 };
 
@@ -172,7 +172,7 @@ function stateOf({ over, game }: GameRecord, clock: GameClock, now: number): str
   const until = new Date(clockEnd(clock) * 1000).toISOString();
   if (now > clockEnd(clock)) {
     const late = clock.state === "picking" ? "challenger" : "defender";
-    return `The ${late} did not move until ${until}: anybody can end the game now, and the other side wins.`;
+    return `The ${late} did not move until ${until}: anybody can end the dispute now, and the other side wins.`;
   }
   const waits = WAITED_FOR[clock.state];
   return waits === undefined ? clock.state : `${waits} ${until}.`;
@@ -183,5 +183,5 @@ const WAITED_FOR: Readonly<Partial<Record<GameClock["state"], string>>> = {
   challenged: "The defender has to open the position until",
   dividing: "The defender has to divide the segment until",
   picking: "The challenger has to pick a part until",
-  proving: "Anyone can show the step that is left; the defender loses after",
+  proving: "Anyone can prove the remaining step; the defender loses after",
 };

@@ -40,7 +40,7 @@ export async function readGame(client: Client, { id, resolver, signal }: GameQue
   for await (const page of getDisputeEvents(client, { id, resolver, signal })) events.push(...page.events);
   const challenged = events.find((event) => event.name === "PositionChallenged");
   if (challenged === undefined) {
-    throw failure("GAME_UNKNOWN", `No game ${id} was begun on chain ${client.chainId}.`);
+    throw failure("GAME_UNKNOWN", `No dispute ${id} was begun on chain ${client.chainId}.`);
   }
   const game = gameOf(challenged);
   const { spec } = await getJobSpec(client, { jobId: game.jobId, signal });

@@ -9,7 +9,7 @@ export const ROUNDS: number = ROUND_PARTS.length;
 /** Parts of a round. Throws RangeError for a round that no game has. */
 export function partsOf(round: number): number {
   const parts = ROUND_PARTS[round];
-  if (parts === undefined) throw new RangeError(`a game has no round ${round}`);
+  if (parts === undefined) throw new RangeError(`a dispute has no round ${round}`);
   return parts;
 }
 

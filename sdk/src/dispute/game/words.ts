@@ -69,7 +69,7 @@ export function decodeClock(word: bigint): GameClock {
   });
   const [state, round, movedAt, defenderLeft, challengerLeft] = values.slice(0, 5).map(Number) as number[];
   const name = GAME_STATES[state as number];
-  if (name === undefined) throw new RangeError(`no game is in state ${state}`);
+  if (name === undefined) throw new RangeError(`no dispute is in state ${state}`);
   return {
     state: name,
     round: round as number,

@@ -98,7 +98,7 @@ export async function readEnd(
   span: GameSpan,
 ): Promise<GameEnd> {
   for await (const over of eventsNamed(client, ["GameOver"], { id, ...span })) return endFor(side, game, over);
-  throw failure("CHAIN_UNAVAILABLE", `The node does not know how game ${id} ended.`);
+  throw failure("CHAIN_UNAVAILABLE", `The node does not know how dispute ${id} ended.`);
 }
 
 /**

@@ -80,7 +80,7 @@ export class TraceProvider {
         const failures = (this.#failures.get(view.id) ?? 0) + 1;
         this.#failures.set(view.id, failures);
         const error = thrown instanceof Error ? thrown : new Error(String(thrown));
-        tell({ type: "trouble", doing: `finding out the ${need.kind} of game ${view.id}`, error });
+        tell({ type: "trouble", doing: `finding out the ${need.kind} of dispute ${view.id}`, error });
         await sleep(Math.min(LONGEST_PAUSE_MS, this.#pauseMs * 2 ** failures), signal).catch(() => undefined);
       }
     }
@@ -101,7 +101,7 @@ export class TraceProvider {
       return sleep(this.#pauseMs, signal);
     }
     const trail = await fallbacks.trail(view.id, block, (one) => fits(one, view.clock, view.segmentHash));
-    if (trail === undefined) throw failure("CHAIN_UNAVAILABLE", `No node tells the events of game ${view.id}.`);
+    if (trail === undefined) throw failure("CHAIN_UNAVAILABLE", `No node has the events of dispute ${view.id}.`);
     reader.offer(view.id, trail);
   }
 }

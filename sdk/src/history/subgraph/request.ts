@@ -27,5 +27,5 @@ export async function request<T>(
   const told = data.safeParse(answer);
   if (told.success) return told.data;
   const where = told.error.issues[0]?.path.join(".") ?? "";
-  throw unusable(`The subgraph answers something else than was asked${where && `, at ${where}`}.`, told.error);
+  throw unusable(`The subgraph gave an unexpected answer${where && `, at ${where}`}.`, told.error);
 }

@@ -93,7 +93,7 @@ export class SubgraphSource {
       blockAt("latest").catch(() => undefined),
     ]);
     if (!status?._meta?.block || (status.market !== null && typeof status.market?.address !== "string"))
-      throw new SubgraphUnusable("The subgraph answers something else than was asked.");
+      throw new SubgraphUnusable("The subgraph gave an unexpected answer.");
     const place = status._meta.block;
     const at = async (block: number) => (block === head?.number ? head : blockAt(block).catch(() => place));
     const why = whyForeign(status, deployment.market) ?? (head && (await whyAstray(place, head, at)));

@@ -46,11 +46,11 @@ export async function openRuntime(zig: Zig, isCxx: boolean, following: Following
     await rm(join(folder, "objects"), { recursive: true });
   };
   const own = await built(/\.c$/, (folder) =>
-    archive(folder, "the library of C", [{ folder, files: ["longjmp.c", "system.c", "threads.c"] }]),
+    archive(folder, "the C library", [{ folder, files: ["longjmp.c", "system.c", "threads.c"] }]),
   );
   if (!isCxx) return { headers, libraries: [join(own, "library.a")] };
   const cxx = await built(/\.cpp$/, async (folder) => {
-    following.onNotice?.("building the library of C++, once for this machine: a minute of one core");
+    following.onNotice?.("building the C++ library, once for this machine: a minute of one core");
     const sourcesIn = async (...folders: readonly string[]): Promise<string[]> => {
       const lists = await Promise.all(
         folders.map(async (one) => (await readdir(join(zig.lib, one))).map((name) => `${one}/${name}`)),
@@ -77,7 +77,7 @@ export async function openRuntime(zig: Zig, isCxx: boolean, following: Following
         cxxFlags: ["-std=c++23"],
       };
     };
-    await archive(folder, "the library of C++", [
+    await archive(folder, "the C++ library", [
       group(
         await sourcesIn("libcxx/src", "libcxx/src/filesystem", "libcxx/src/ryu"),
         "-DLIBCXX_BUILDING_LIBCXXABI",

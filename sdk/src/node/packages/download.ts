@@ -31,7 +31,7 @@ export async function download(
   following: Following,
 ): Promise<Uint8Array> {
   const silence = new AbortController();
-  const timer = setTimeout(() => silence.abort(new Error("nothing has come for two minutes")), SILENCE_MS);
+  const timer = setTimeout(() => silence.abort(new Error("no data received for two minutes")), SILENCE_MS);
   const signal = AbortSignal.any([silence.signal, ...(following.signal ? [following.signal] : [])]);
   try {
     const response = await answered(await address(signal), signal);
@@ -47,7 +47,7 @@ export async function download(
         length / bytes.length,
       );
     }
-    if (digestOf(bytes) !== wanted.sha256) throw new Error(`${response.url} is another file than expected`);
+    if (digestOf(bytes) !== wanted.sha256) throw new Error(`${response.url} is not the expected file`);
     return bytes;
   } catch (cause) {
     following.signal?.throwIfAborted();

@@ -46,7 +46,7 @@ export async function readFiles(folder: string, signal?: AbortSignal): Promise<M
 async function target(root: string, path: string): Promise<Pick<Dirent, "isFile" | "isDirectory">> {
   const hint = "Copy what it leads to into the folder, or remove it.";
   const to = await realpath(path).catch((cause: unknown) => {
-    throw refused(`${path} is a link that leads nowhere.`, hint, cause);
+    throw refused(`${path} is a broken link.`, hint, cause);
   });
   const inside = relative(root, to);
   if (inside === ".." || inside.startsWith(`..${sep}`)) throw refused(`${path} is a link out of the folder.`, hint);

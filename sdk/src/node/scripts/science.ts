@@ -38,7 +38,7 @@ export async function scienceFiles(following: Following): Promise<ScienceFiles> 
     if (bytes !== undefined && digestOf(bytes) === sha256) return bytes;
     await rm(folder, { recursive: true, force: true });
     throw failure("ENGINE_MISSING", `${join(folder, name)} was damaged, and is removed.`, {
-      hint: "Try again: it is fetched anew.",
+      hint: "Try again: it will be downloaded again.",
     });
   };
   const archive = await read(LIBRARY, SCIENCE.library);

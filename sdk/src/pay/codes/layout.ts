@@ -11,7 +11,7 @@ interface Field<T> {
 
 export type Layout<T> = { readonly [K in keyof T]: Field<T[K]> };
 
-const KINDS = { o: "an order", p: "a payment", g: "a guarantee", t: "a till's request", c: "takings" } as const;
+const KINDS = { o: "an order", p: "a payment", g: "a guarantee", t: "a terminal's request", c: "takings" } as const;
 export type Kind = keyof typeof KINDS;
 
 const CODE = /^conpay(\d{1,3})([a-z])\.([\w-]{1,600})$/;
@@ -136,7 +136,7 @@ export const kindOf = (text: string): string | undefined => CODE.exec(text.trim(
 export function unpack<T>(kind: Kind, layout: Layout<T>, text: string): { value: T; data: Hex } {
   const invalid = (why: string) => payError("PAY_CODE_INVALID", `This is not the code of ${KINDS[kind]}: ${why}.`);
   const [, version, found = "", body = ""] = CODE.exec(text.trim()) ?? [];
-  if (version === undefined) throw invalid("it is no code of CONPAY");
+  if (version === undefined) throw invalid("it is not a CONPAY code");
   if (version !== "1") throw invalid(`it is of version ${version}, and this program reads version 1`);
   if (found !== kind) throw invalid(`it is that of ${KINDS[found as Kind] ?? "something unknown"}`);
   if (body.length % 4 === 1) throw invalid("it is cut off");
@@ -152,6 +152,6 @@ export function unpack<T>(kind: Kind, layout: Layout<T>, text: string): { value:
     value[name] = layout[name].read(take);
   };
   inOrder(layout, read, invalid);
-  if (at !== data.length || base64url(data) !== body) throw invalid("there is more behind its end");
+  if (at !== data.length || base64url(data) !== body) throw invalid("it has trailing data");
   return { value, data };
 }

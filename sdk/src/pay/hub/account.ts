@@ -75,7 +75,7 @@ export class HubAccount {
       if (paid >= total) return paid;
       await sleep(this.#wallet.pollingMs, signal);
     }
-    throw payError("PAY_HUB_BUSY", "The till is stopped, and its takings have not arrived yet.");
+    throw payError("PAY_HUB_BUSY", "The terminal is stopped; its revenue has not arrived yet.");
   }
 
   /** For the hub's own key: its status, after settling, giving notice on a `line`, or winding down if that is asked. */

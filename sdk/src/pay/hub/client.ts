@@ -80,7 +80,7 @@ export class HubClient {
     }
     const answer = ROUTES[path].answer.safeParse(said);
     if (answer.success && code === undefined) return answer.data as AnswerOf<P>;
-    throw payError("PAY_HUB_UNREACHABLE", `What answers at ${this.url} is no hub of this version.`);
+    throw payError("PAY_HUB_UNREACHABLE", `${this.url} is not a payment hub of this version.`);
   }
 }
 

@@ -107,5 +107,5 @@ export async function* postedLists(
 export async function postedList(client: Client, id: Hex, signal?: AbortSignal): Promise<PostedList> {
   const { postedAt } = await accountOf(client, id, signal);
   for await (const posted of postedLists(client, { id, since: postedAt }, signal)) return posted;
-  throw payError("LIST_UNAVAILABLE", `List ${id} was paid, and the node does not tell where its rows are.`);
+  throw payError("LIST_UNAVAILABLE", `List ${id} was paid, but the node has no link to its rows.`);
 }

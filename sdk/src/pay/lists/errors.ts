@@ -4,17 +4,17 @@ import { errorTable, exitCode } from "../../errors/error.ts";
 export const listErrors = {
   ...errorTable(exitCode.usage, {
     LIST_COLUMNS_UNCLEAR: [
-      "It is not sure which columns of a table hold addresses, amounts and messages.",
+      "The table's address, amount and message columns cannot be identified.",
       "Call them address, amount and message, or name them by options.",
     ],
-    LIST_ROWS_INVALID: ["Rows of a list cannot be paid as they are; nothing was paid.", "Mend them, or take them out."],
+    LIST_ROWS_INVALID: ["Rows of a list cannot be paid as they are; nothing was paid.", "Fix or remove them."],
     LIST_KEY_REUSED: [
       "The key belongs to a list with other addresses or amounts.",
       "Give a new key to pay all of this table, or make a table of only those rows that are new.",
     ],
     LIST_UNKNOWN: ["This chain has no such list, or the list no such row.", "Check the code, and the network."],
-    LIST_NOT_OVER: ["A list's money cannot be taken back before its end.", "Come back then."],
-    LIST_CLOSED: ["A list's payer has taken back what nobody had claimed by its end.", "Ask the payer to pay again."],
+    LIST_NOT_OVER: ["A list cannot be refunded before it expires.", "Retry then."],
+    LIST_CLOSED: ["The list expired, and its payer took back the unclaimed money.", "Ask the payer to pay again."],
   }),
   ...errorTable(exitCode.verification, {
     LIST_INVALID: [
@@ -23,10 +23,10 @@ export const listErrors = {
     ],
   }),
   ...errorTable(exitCode.chain, {
-    LIST_TOKEN_UNFIT: ["A token does not move the amounts of a list as they are.", "Pay in another token."],
+    LIST_TOKEN_UNFIT: ["The token does not transfer exact amounts.", "Pay in another token."],
     LIST_RELAY_REFUSED: [
-      "A hub has not sent a claim: it does not answer, or the claim is beyond its limits.",
-      "Try later or at another hub, or ask the payer or anybody with coins to claim the row: the money goes to its receiver.",
+      "The payment hub did not relay the claim: it is unreachable, or the claim exceeds its limits.",
+      "Try later or at another hub, or ask the payer or anyone with gas to claim the row: the money goes to its receiver.",
     ],
   }),
   ...errorTable(exitCode.storage, {
@@ -42,7 +42,7 @@ export const listErrors = {
       "Use the wallet that made the pay code which the payer was given.",
     ],
     PAY_CODE_IMPOSSIBLE: [
-      "The wallet cannot make the same key again, as some that are contracts or split their key cannot.",
+      "The wallet cannot derive the same key twice, like some contract and split-key wallets.",
       "Be paid at its address, without messages, or use another wallet.",
     ],
   }),

@@ -39,7 +39,7 @@ export interface ListInbox {
 export function parseListCode(text: string): { readonly id: Hex; readonly index: number | undefined } {
   const [, id, index] = /(?:^|[?&]list=)(0x[0-9a-f]{64})(?:-(\d{1,6}))?(?:$|&)/.exec(text.trim().toLowerCase()) ?? [];
   if (id !== undefined) return { id: id as Hex, index: index === undefined ? undefined : Number(index) };
-  throw failure("ARGUMENT_INVALID", `${quote(text)} is no code or link of a list.`, {
+  throw failure("ARGUMENT_INVALID", `${quote(text)} is not a list code or link.`, {
     hint: "A code is 0x and 64 hexadecimal digits, and for a row a dash and its number. Copy all of it.",
   });
 }

@@ -13,7 +13,7 @@ export async function reclaimable(client: Client, terms: ListTerms, signal?: Abo
   // A chain that makes blocks only for transactions may be far behind the clock.
   if (left === 0n || Math.max(time, Date.now() / 1000) >= terms.until) return left;
   const end = new Date(terms.until * 1000).toISOString().replace(".000", "");
-  throw payError("LIST_NOT_OVER", `The money of list ${id} is its receivers' until ${end}.`);
+  throw payError("LIST_NOT_OVER", `List ${id} cannot be refunded until ${end}.`);
 }
 
 /** What came back; no transaction was sent where nothing was left. */

@@ -90,7 +90,7 @@ export async function sendList(
 async function placesOf(client: Client, storage: Storage, signal: AbortSignal | undefined): Promise<string[]> {
   const places = (await storage.addresses({ signal })).filter(isHttpAddress).slice(0, PLACES);
   if (places.length > 0 && !isOutOfReach(client, places)) return places;
-  throw failure("HINT_UNREACHABLE", "Receivers would not get at their rows: others cannot reach this storage.", {
+  throw failure("HINT_UNREACHABLE", "Receivers could not fetch their rows: this storage is not public.", {
     hint: "Give the storage service a public address (--host, --public-url), or use one that has it.",
   });
 }

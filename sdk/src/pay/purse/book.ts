@@ -92,7 +92,7 @@ export function dishonest({ overcharged, token }: PurseHead): Error {
 
 export function requireUsable(head: PurseHead): void {
   if (head.overcharged !== undefined) throw dishonest(head);
-  if (head.state !== "open") throw payError("PAY_CLOSED", `The purse is ${head.state}.`);
+  if (head.state !== "open") throw payError("PAY_CLOSED", `The channel is ${head.state}.`);
 }
 
 /**
@@ -102,10 +102,12 @@ export function requireUsable(head: PurseHead): void {
 export function signPayment(change: Change, head: PurseHead, device: Device, order: Order, at: number): StoredPayment {
   requireUsable(head);
   if (order.expires * 1000 <= at) throw payError("PAY_ORDER_EXPIRED", "The order has expired.");
-  if (head.open.length >= PAGE) throw payError("PAY_TOO_MANY_OPEN", `${PAGE} payments of this purse are open.`);
+  if (head.open.length >= PAGE) throw payError("PAY_TOO_MANY_OPEN", `${PAGE} channel payments are open.`);
   const { amount } = order;
   if (amount > restOf(head)) {
-    throw payError("PAY_FUNDS_SHORT", "The purse holds less than that.", { details: { amount, holds: restOf(head) } });
+    throw payError("PAY_FUNDS_SHORT", "The payment channel holds less than that.", {
+      details: { amount, holds: restOf(head) },
+    });
   }
   const nonce = randomHex(8);
   const id = paymentId(lineId(head, order), order, head.channel.payer, nonce);

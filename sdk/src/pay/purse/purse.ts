@@ -122,7 +122,7 @@ export class Purse {
         next = { ...next, count: was.count };
       } else if (was !== undefined) {
         if (was.channel.payer !== channel.payer || !isFor(was, { ...terms, hub: hub.address, token: token.address })) {
-          throw payError("PAY_STORE_UNUSABLE", "The store has a purse of another wallet, chain, hub or token.");
+          throw payError("PAY_STORE_UNUSABLE", "The store belongs to another wallet, chain, hub or token.");
         }
         next = { ...was, hub };
       }
@@ -225,7 +225,7 @@ export class Purse {
   async confirm(code: string): Promise<Payment> {
     const { order: id, nonce } = decodeGuarantee(code);
     const last = await read(this.#parts.store, orderKey(id));
-    if (last === undefined) throw payError("PAY_GUARANTEE_INVALID", "This purse has signed nothing for that order.");
+    if (last === undefined) throw payError("PAY_GUARANTEE_INVALID", "This channel has not signed that order.");
     const { order } = await loadPayment(this.#parts, last);
     const named = paymentId(lineId(this.#parts.first, order), order, this.channel.payer, nonce);
     // Where it is somebody else's, checking it against the last one says so.

@@ -31,7 +31,7 @@ export const hasCode = (error: unknown, code: string): boolean => error instance
 
 function stillThis({ first }: PurseParts, head: PurseHead | undefined): PurseHead {
   if (head?.id === first.id) return head;
-  throw payError("PAY_CLOSED", "This purse is closed, and its store has a new one.", { hint: "Load it again." });
+  throw payError("PAY_CLOSED", "This channel is closed; its store has a new one.", { hint: "Load it again." });
 }
 
 export const headOf = async (purse: PurseParts): Promise<PurseHead> => stillThis(purse, await read(purse.store, HEAD));
@@ -48,7 +48,7 @@ export function amend(purse: PurseParts, changes: (head: PurseHead) => Partial<P
 /** @throws ConunError `PAY_UNKNOWN`. */
 export async function loadPayment({ store }: PurseParts, id: Hex): Promise<Payment> {
   const stored = await read(store, paymentKey(id));
-  if (stored === undefined) throw payError("PAY_UNKNOWN", "This purse has no such payment.");
+  if (stored === undefined) throw payError("PAY_UNKNOWN", "This channel has no such payment.");
   return paymentOf(stored);
 }
 

@@ -66,7 +66,7 @@ export class Door {
   async refuse(list: RefundedTickets): Promise<number> {
     const { store, key, event } = this.#options;
     if (list?.format !== 1 || list.key !== key || !Array.isArray(list.tickets)) {
-      throw failure("ARGUMENT_INVALID", "This is no list of refunded tickets of the shop with this key.");
+      throw failure("ARGUMENT_INVALID", "This is not this shop's list of refunded tickets.");
     }
     const own = list.tickets.filter((one) => one?.event === event && Number.isSafeInteger(one.seat));
     await store.update([], () => Object.fromEntries(own.map((one) => [this.#keyOf("refunded", one), "yes"])));

@@ -106,6 +106,6 @@ export function amend({ store }: TillParts, changes: (head: TillHead) => Partial
 /** @throws ConunError `PAY_UNKNOWN`. */
 export async function loadSale({ store }: TillParts, id: Hex): Promise<Sale> {
   const stored = await read(store, saleKey(id));
-  if (stored === undefined) throw payError("PAY_UNKNOWN", "This till has no such sale.");
+  if (stored === undefined) throw payError("PAY_UNKNOWN", "This terminal has no such sale.");
   return saleOf(stored);
 }

@@ -20,7 +20,7 @@ function clockOf(timeZone: string | undefined): (at: number) => string {
   try {
     return new Intl.DateTimeFormat("sv-SE", { timeZone, dateStyle: "short", timeStyle: "medium" }).format;
   } catch (cause) {
-    const message = `timeZone: "${plainText(String(timeZone), 60)}" is no time zone like "Asia/Seoul".`;
+    const message = `timeZone: "${plainText(String(timeZone), 60)}" is not a time zone like "Asia/Seoul".`;
     throw failure("ARGUMENT_INVALID", message, { cause });
   }
 }
@@ -33,7 +33,7 @@ export async function dayCsv({ store, first: { token }, now }: TillParts, option
   const { day = clock(now()).slice(0, 10) } = options;
   const midnight = Date.parse(`${day}T00:00:00Z`);
   if (!(midnight >= 0) || new Date(midnight).toISOString().slice(0, 10) !== day) {
-    throw failure("ARGUMENT_INVALID", `day: "${plainText(day, 20)}" is no day like "2026-12-24".`);
+    throw failure("ARGUMENT_INVALID", `day: "${plainText(day, 20)}" is not a day like "2026-12-24".`);
   }
   // Whatever the zone, its day lies within these hours.
   const [from, to] = [timeKey(Math.max(0, midnight - 14 * HOUR_MS)), timeKey(midnight + 36 * HOUR_MS)];

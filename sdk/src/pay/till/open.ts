@@ -53,7 +53,7 @@ export async function prepareTill(terms: TillTerms): Promise<TillHead> {
     const line: Line = { hub: hub.address, merchant: owner, till, token: token.address, feeBps };
     const id = lineId(venue, line);
     if (kept !== undefined && kept.id !== id) {
-      throw payError("PAY_STORE_UNUSABLE", "The store has a till of another merchant, chain, hub or token.");
+      throw payError("PAY_STORE_UNUSABLE", "The store belongs to another merchant, chain, hub or token.");
     }
     const books = kept ?? { shown: 0n, sales: 0, heard: 0, stopped: false, refunding: [] };
     const head = { ...books, format: FORMAT, ...venue, key, hub, token, name: name ?? was?.name ?? "", id, line };
@@ -66,13 +66,13 @@ export async function prepareTill(terms: TillTerms): Promise<TillHead> {
 export async function openLine(till: TillParts, { client, merchant, signal }: TillTerms): Promise<void> {
   const { line, chainId, seen } = till.first;
   if (till.first.stopped || isEnding(till.first)) {
-    throw payError("PAY_CLOSED", "The store's till is closed.", { hint: "Open a new one in another store." });
+    throw payError("PAY_CLOSED", "The POS terminal is closed.", { hint: "Open a new one in another store." });
   }
   if ((seen?.safeCovered ?? 0n) > 0n) return;
   const request = encodeTillRequest({ ...line, chainId });
   const ask = () => ("approve" in merchant ? merchant.approve(request) : approveTill(merchant, request, { signal }));
   const approval = till.first.approval ?? ((await ask()).trim() as Hex);
-  if (!/^0x([0-9a-f]{2})+$/i.test(approval)) throw failure("ARGUMENT_INVALID", "The approval is no signature.");
+  if (!/^0x([0-9a-f]{2})+$/i.test(approval)) throw failure("ARGUMENT_INVALID", "The approval is not signed.");
   await amend(till, () => ({ approval }));
   const { hub, key } = till.device;
   await hub.ask("/till/open", { line, publicKey: key.publicKey as Hex, approval }, signal).catch(async (error) => {
@@ -81,7 +81,7 @@ export async function openLine(till: TillParts, { client, merchant, signal }: Ti
     throw error;
   });
   while ((await catchUp(till, signal)) === 0n || (await look(till, signal)).seen?.safeCovered === 0n) {
-    if ((await headOf(till)).stopped) throw payError("PAY_CLOSED", "The hub has stopped the till.");
+    if ((await headOf(till)).stopped) throw payError("PAY_CLOSED", "The hub stopped the terminal.");
     await sleep(client.pollingMs, signal);
   }
 }

@@ -46,7 +46,7 @@ function planned(sale: Sale, id: Hex, amount: bigint | undefined, at: number): R
   if (amount !== undefined && amount <= 0n) throw failure("ARGUMENT_INVALID", `amount: ${amount} cannot be refunded.`);
   const left = sale.order.amount - sum(sale.refunds.map((one) => one.amount));
   if (left === 0n || (amount ?? left) > left || sale.refunds.length >= MOST_REFUNDS) {
-    throw payError("PAY_REFUND_EXCEEDS", "So much of this sale cannot be refunded any more.", { details: { left } });
+    throw payError("PAY_REFUND_EXCEEDS", "This exceeds the refundable amount.", { details: { left } });
   }
   return { id, to: sale.payer, amount: amount ?? left, at, state: "open" };
 }
@@ -104,7 +104,7 @@ async function requireMeans(till: TillParts, amount: bigint, { wallet, sender, s
   const takings = takingsOf(head);
   if (amount <= takings) return;
   if (wallet !== undefined) return requireTokens(wallet, head.token, amount, signal);
-  throw payError("PAY_TAKINGS_SHORT", "The till's takings do not reach for this refund.", { details: { takings } });
+  throw payError("PAY_TAKINGS_SHORT", "Unsettled revenue is too low for this refund.", { details: { takings } });
 }
 
 /** Gives a customer money back. It is in the books before anybody sees a signature, and the contract pays its id once. */

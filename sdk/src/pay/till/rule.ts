@@ -33,17 +33,17 @@ export const takingsOf = ({ best, seen }: Books): bigint =>
 
 /** Why there is too little room. */
 export function whyShort(books: Books, now: number): Error {
-  if (isEnding(books) || books.stopped) return payError("PAY_CLOSED", "The till's line is ending, or has ended.");
-  if (!isFresh(books, now)) return payError("PAY_TILL_STALE", "The till has not seen the chain for too long.");
+  if (isEnding(books) || books.stopped) return payError("PAY_CLOSED", "The terminal is closing or closed.");
+  if (!isFresh(books, now)) return payError("PAY_TILL_STALE", "The terminal has been offline for too long.");
   const details = { room: roomOf(books, now) };
-  return payError("PAY_COVER_SHORT", "The cover that the till has seen does not reach for this.", { details });
+  return payError("PAY_COVER_SHORT", "The hub's known collateral does not cover this.", { details });
 }
 
 /** Why one more sale, of so much less the fee, must not be called paid; undefined if it may. */
 export function whyUnpaid(books: Books, net: bigint, now: number): Error | undefined {
   const shown = books.shown + net;
   if (shown > (books.best?.total ?? 0n)) {
-    return payError("PAY_GUARANTEE_INVALID", "The hub's highest total is less than this and the till's earlier sales.");
+    return payError("PAY_GUARANTEE_INVALID", "The hub's highest total is less than this plus earlier sales.");
   }
   return shown > sureUpTo(books, now) ? whyShort(books, now) : undefined;
 }

@@ -54,7 +54,7 @@ export function glance(till: TillParts, signal?: AbortSignal): Promise<TillHead>
 
 function requireHubs({ first }: TillParts, { total, payment, signature }: LineTotal): void {
   if (isSignedBy(first.line.hub, guaranteeMessage(first, first.id, total, payment), signature)) return;
-  throw payError("PAY_GUARANTEE_INVALID", "The guarantee is not the hub's for this till, order, payer and amount.");
+  throw payError("PAY_GUARANTEE_INVALID", "The guarantee does not match this terminal, order, payer and amount.");
 }
 
 const better = ({ best }: TillHead, other: LineTotal): LineTotal => (best && best.total >= other.total ? best : other);
@@ -62,8 +62,7 @@ const better = ({ best }: TillHead, other: LineTotal): LineTotal => (best && bes
 /** @throws ConunError `PAY_ORDER_FOREIGN`. */
 export async function ownOrder({ store }: TillParts, id: Hex): Promise<StoredOrder> {
   const stored = await read(store, orderKey(id));
-  if (stored === undefined)
-    throw payError("PAY_ORDER_FOREIGN", "The code is for an order that this till has not made.");
+  if (stored === undefined) throw payError("PAY_ORDER_FOREIGN", "The code is for another terminal's order.");
   return stored;
 }
 

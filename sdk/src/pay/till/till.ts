@@ -172,11 +172,11 @@ export class Till {
   async order({ amount, text = "", standing = false, seconds, signal }: OrderOptions): Promise<Order> {
     const till = this.#parts;
     const lasts = seconds ?? (standing ? 365 * 86_400 : 900);
-    if (!Number.isSafeInteger(lasts) || lasts < 1) throw failure("ARGUMENT_INVALID", `seconds: ${lasts} is no time.`);
+    if (!Number.isSafeInteger(lasts) || lasts < 1) throw failure("ARGUMENT_INVALID", `seconds: ${lasts} is invalid.`);
     const terms = { ...this.line, chainId: this.chainId, amount, standing, name: this.name, text };
     const order = makeOrder({ ...terms, expires: secondsOf(till) + lasts, nonce: randomHex(8) }, till.device.secret);
     const head = await requireRoom(till, lessFee(amount, this.line.feeBps), roomOf, signal);
-    if (head.stopped) throw payError("PAY_CLOSED", "The hub takes no more payments for this till.");
+    if (head.stopped) throw payError("PAY_CLOSED", "The hub no longer serves this terminal.");
     await change(till.store, [], (one) => one.put(orderKey(order.id), { code: order.code, at: till.now() }));
     return order;
   }
@@ -206,7 +206,7 @@ export class Till {
     } finally {
       clearTimeout(timer);
     }
-    throw payError("PAY_ORDER_EXPIRED", "The order has expired, and the till knows of no payment.");
+    throw payError("PAY_ORDER_EXPIRED", "The order has expired with no known payment.");
   }
 
   /** Every sale after the one with this `number`, or from now on, as it comes. It ends with the signal's reason. */

@@ -80,7 +80,7 @@ export async function ensureOutputs(
       if (!(error instanceof ConunError) || error.code !== "BUDGET_TOO_SMALL") throw error;
       const { budget = 0n, suggestedBudget = 0n } = error.details as { budget?: bigint; suggestedBudget?: bigint };
       const message = `${which}, and what is left of the budget, ${formatCon(budget)} CON, does not pay for running them again.`;
-      const hint = `Give the pipeline ${formatCon(suggestedBudget - budget)} CON more, and run it again: it goes on there.`;
+      const hint = `Give the pipeline ${formatCon(suggestedBudget - budget)} CON more, and run it again: it resumes there.`;
       throw failure("PIPELINE_STOPPED", message, { cause: error, hint, details: { jobId: job.id } });
     });
   const left = await restore(gone, resultsFrom(again, gone.length, signal));

@@ -83,14 +83,14 @@ export class MemberPool extends RpcPool {
     const truth = isAlone ? answers[0] : (agreed(answers) ?? answers.find((answer) => !isClaim(answer)));
     if (truth === undefined) {
       const who = [...heard.answers.keys()].map(({ url }) => withoutSecrets(url)).join(" and ");
-      throw failure("CHAIN_UNAVAILABLE", `No other member confirms what ${who} answer to ${payload.method}.`, {
-        hint: "Where two differ, one of them lies or is damaged: tell the members, and try again when a third one answers.",
+      throw failure("CHAIN_UNAVAILABLE", `No other validator confirms ${who}'s answer to ${payload.method}.`, {
+        hint: "One of the two is dishonest or faulty: tell the validators, and try again when a third one answers.",
         details: { method: payload.method, meaning: "down" },
       });
     }
     for (const [voice, answer] of heard.answers) {
       if (answer === truth || voice.lied !== undefined || !contradicts(answer, truth)) continue;
-      voice.lied = `answered ${payload.method} otherwise than two other members`;
+      voice.lied = `answered ${payload.method} unlike two other validators`;
       this.#say("lied", voice, `${voice.lied}, and is not asked any more`);
     }
     return truth;
@@ -118,7 +118,7 @@ export class MemberPool extends RpcPool {
     const lag = (this.#commonHead() ?? 0) - (voice.head || 0);
     if (lag <= LAG) return false;
     voice.isTroubled = true;
-    this.#say("behind", voice, `is ${lag} blocks behind two other members; they are asked instead`);
+    this.#say("behind", voice, `is ${lag} blocks behind two other validators; using those instead`);
     return true;
   }
 
@@ -153,7 +153,7 @@ export class MemberPool extends RpcPool {
       const later = isLimited ? "limited" : heard.silences.find((meaning) => meaning === "behind");
       if (first !== undefined && later === undefined) {
         if (believed.length > 1)
-          this.#say("alone", first, "is the only member that answers: nobody checks what it says");
+          this.#say("alone", first, "is the only validator that answers: its answers are unchecked");
         return heard;
       }
       const isOver = later === undefined ? ++round > rounds : ++waits > ROUNDS_BEHIND;

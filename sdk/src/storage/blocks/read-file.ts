@@ -54,7 +54,7 @@ export async function openFile(text: string, getBlock: GetBlock, options: ReadOp
   };
   const signal = options.signal === undefined ? {} : { signal: options.signal };
   const entry = await asStorageError(text, () => exporter(cid, blockstore, signal));
-  if (entry.type !== "file") throw storageError("STORAGE_CORRUPT", `${text} is no file but a ${entry.type}.`);
+  if (entry.type !== "file") throw storageError("STORAGE_CORRUPT", `${text} is not a file but a ${entry.type}.`);
   const size = Number(entry.size);
   checkSize(text, size, maxBytes);
   const length = Math.max(0, Math.min(options.length ?? size, size - offset));
@@ -98,7 +98,7 @@ async function asStorageError<T>(text: string, work: () => Promise<T>): Promise<
     const inner = storageErrorIn(error);
     if (inner !== undefined) throw inner;
     if (error instanceof Error && (error.name === "AbortError" || error.name === "TimeoutError")) throw error;
-    throw storageError("STORAGE_CORRUPT", `The blocks of ${text} are no file.`, error);
+    throw storageError("STORAGE_CORRUPT", `The blocks of ${text} are not a file.`, error);
   }
 }
 

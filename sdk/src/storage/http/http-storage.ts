@@ -244,7 +244,7 @@ class HttpStorage implements ServiceClient {
   async #json<T>(request: Request, schema: z.ZodMiniType<T>, signal?: AbortSignal, timeout?: number): Promise<T> {
     const parsed = schema.safeParse(await this.#ask(request, readJson, signal, timeout));
     if (parsed.success) return parsed.data;
-    throw storageError("STORAGE_UNREACHABLE", `${this.#endpoint.url} is no storage service.`, parsed.error);
+    throw storageError("STORAGE_UNREACHABLE", `${this.#endpoint.url} is not a storage service.`, parsed.error);
   }
 
   #send(request: Request, signal?: AbortSignal): Promise<void> {

@@ -41,7 +41,7 @@ export async function fetchReceipt(url: string, wanted: WantedReceipt, options: 
   }
   const receipt = { batch, resultRoot, signature: told.signature };
   if (signerOfReceipt(wanted, receipt)?.toLowerCase() === keeper.toLowerCase()) return receipt;
-  const hint = "Only the keeper that the job names can sign its receipts.";
+  const hint = "Only the job's storage attester can sign its receipts.";
   throw storageError("STORAGE_DENIED", `The receipt of ${url} is not signed by ${keeper}.`, undefined, hint);
 }
 
@@ -61,5 +61,5 @@ async function ask<T>(
   );
   const parsed = schema.safeParse(answer);
   if (parsed.success) return parsed.data;
-  throw storageError("STORAGE_UNREACHABLE", `${url} does not answer as a keeper does.`, parsed.error);
+  throw storageError("STORAGE_UNREACHABLE", `${url} is not a storage attester.`, parsed.error);
 }

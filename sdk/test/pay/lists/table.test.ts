@@ -58,7 +58,7 @@ describe("a table of payments", () => {
       [B.toLowerCase(), "1", /in line 5, too/],
       [somebody(1), "-1", /below zero/],
       [somebody(2), "1.2E+11", /rounded by a spreadsheet/],
-      [somebody(3), "$5", /no amount of "PLAY"/],
+      [somebody(3), "$5", /not an amount of "PLAY"/],
       [somebody(4), "0.0000001", /6 decimals/],
       [token.address, "1", /is lost/],
       [`0x${"0".repeat(40)}`, "1", /is lost/],
@@ -80,7 +80,7 @@ describe("a table of payments", () => {
     deepEqual(await problems(column("1,250", "7")), ['2: "1,250" may be 1250 or 1.25']);
     equal((await problems(column("1.000", "2.000", "2,5"))).length, 2);
     deepEqual(await problems(column("2.5", "3.5", "2,50")), [
-      '4: "2,50" is no number with a decimal point, as line 2 has one',
+      '4: "2,50" is not a number with a decimal point, as line 2 has one',
     ]);
     const amounts = async (text: string, options?: Partial<PayTableOptions>) =>
       (await paid(text, options)).map(([, n]) => n);

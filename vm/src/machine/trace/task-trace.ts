@@ -203,6 +203,6 @@ type MachineStart = ConstructorParameters<typeof Machine>[1];
 
 function check(step: number): void {
   if (!Number.isSafeInteger(step) || step < 0 || step > TRACE_STEPS) {
-    throw new RangeError(`${step} is no number of steps: a trace has 2^40`);
+    throw new RangeError(`${step} is not a number of steps: a trace has 2^40`);
   }
 }

@@ -42,7 +42,7 @@ export async function untilItWorks(
     if (pid === undefined) steady = undefined;
     else if (steady?.pid !== pid) steady = { pid, from: Date.now() };
     if (steady !== undefined && Date.now() >= steady.from + steadySeconds * 1000) return;
-    if (Date.now() > until) throw await failed(service, `The worker did not say within ${seconds} s that it works.`);
+    if (Date.now() > until) throw await failed(service, `The worker did not report ready within ${seconds} s.`);
   }
 }
 

@@ -25,7 +25,7 @@ export function services(platform: NodeJS.Platform = process.platform): readonly
 export function serviceFor({ system = false }: { readonly system?: boolean }): Service {
   const found = services().find(({ ofSystem }) => ofSystem === system);
   if (found !== undefined) return found;
-  throw workerError("SERVICE_UNAVAILABLE", "A service of the system's own is made on Linux only.", {
+  throw workerError("SERVICE_UNAVAILABLE", "A system-wide service can only be installed on Linux.", {
     hint: "Leave out --system.",
   });
 }

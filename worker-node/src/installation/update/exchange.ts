@@ -48,18 +48,18 @@ export async function exchange(
     await untilItWorks(service, loaded.stateDir, patience, until);
   };
   if (service !== undefined) {
-    say("The worker finishes or gives back what it holds...");
+    say("The worker is finishing or releasing its batches...");
     await stopService(service);
   }
   try {
     signal.throwIfAborted();
     if (schema !== undefined) returnJournal(loaded.databaseFile, schema);
     versions.exchange({ version, schema: SCHEMA_VERSION });
-    if (service !== undefined) say("The new version starts...");
+    if (service !== undefined) say("Starting the new version...");
     await begin(signal);
     versions.keep();
   } catch (cause) {
-    say("That did not work: the version before comes back...");
+    say("That failed: restoring the previous version...");
     if (service !== undefined) await stopService(service).catch(() => undefined);
     try {
       returnJournal(loaded.databaseFile, SCHEMA_VERSION);

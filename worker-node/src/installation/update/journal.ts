@@ -60,7 +60,7 @@ function carryOver(from: string, to: string): void {
 const lost = (path: string, version: number, why: string): Error =>
   workerError(
     "JOURNAL_NEWER",
-    `The journal ${path} of version ${version} cannot be made older without a loss: ${why}.`,
+    `The journal ${path} of version ${version} cannot be downgraded without losing data: ${why}.`,
     {
       hint: "Keep the newer version of the worker: the journal holds what your stake depends on.",
     },

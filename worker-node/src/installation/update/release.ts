@@ -46,7 +46,7 @@ export async function obtainRelease(
   const sums = sha256 === undefined || signedBy !== undefined ? await place.beside(SUMS) : undefined;
   if (sums !== undefined && key !== undefined) {
     if (!verify(null, sums, key, await place.beside(`${SUMS}.sig`))) {
-      throw refused(`${SUMS}.sig is no signature of ${SUMS} by the key in ${signedBy}.`);
+      throw refused(`${SUMS}.sig is not a signature of ${SUMS} by the key in ${signedBy}.`);
     }
   }
   const wanted = [sha256?.toLowerCase(), sums && listed(String(sums), place.name)].filter((one) => one !== undefined);
@@ -66,7 +66,7 @@ async function publicKey(file: string): Promise<KeyObject> {
   } catch (cause) {
     throw refused(`${file} holds no public key.`, cause);
   }
-  throw refused(`The key in ${file} is none of ed25519.`);
+  throw refused(`The key in ${file} is not an ed25519 key.`);
 }
 
 function listed(sums: string, name: string): string {
@@ -106,7 +106,7 @@ function onTheWeb(url: URL, signal: AbortSignal): Place {
       const { body } = await get(url);
       const bytes = Readable.fromWeb((body ?? new Blob().stream()) as never);
       await pipeline(bytes, createWriteStream(path), { signal }).catch((cause) => {
-        throw refused(`${url} was not fetched whole.`, cause);
+        throw refused(`The download of ${url} is incomplete.`, cause);
       });
       return path;
     },
@@ -116,7 +116,7 @@ function onTheWeb(url: URL, signal: AbortSignal): Place {
 
 function requireSecure({ protocol, hostname, href }: URL): void {
   if (protocol === "https:" || LOCAL.includes(hostname)) return;
-  throw refused(`${href} is not https: anybody on the way could change the program.`);
+  throw refused(`${href} is not https: the program could be modified in transit.`);
 }
 
 async function digestOf(file: string): Promise<string> {

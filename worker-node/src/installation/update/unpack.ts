@@ -28,6 +28,6 @@ export async function versionOf(program: string): Promise<string> {
   if (code === 0 && /^\d+\.\d+\.\d+/.test(version)) return version;
   const said = err.trim() || version;
   throw workerError("RELEASE_REFUSED", `The new program does not run on this machine (exit code ${code}): ${said}`, {
-    hint: "Nothing was changed. Look whether the archive is for this system.",
+    hint: "Nothing was changed. Check that the archive is for this system.",
   });
 }

@@ -15,7 +15,7 @@ const TERMS = { budget: con("5"), bond: con("0.1"), price: { taskFee: con("0.05"
 export async function practise(context: CommandContext): Promise<void> {
   const { signal } = context;
   const { network, isLocal } = await readStanding(context);
-  if (!isLocal) throw workerError("USAGE", "Only a local network has money to practise with.");
+  if (!isLocal) throw workerError("USAGE", "Only a local network has test tokens.");
   const scopes = (await localState(context)).status?.account.scopes ?? [];
   const market = scopes.find(({ scope }) => scope.toLowerCase() === network.deployment.market.toLowerCase());
   const resolver = BigInt(market?.allottedUnits ?? 0) > 0n ? "votes" : "proofs";

@@ -45,7 +45,7 @@ export async function prices(context: CommandContext, { answers }: Asked<"prices
   const ask = async (_: string, kind: PriceKind): Promise<string> => {
     const answer = answers[kind] ?? "";
     // A terminal asks again for what it cannot read.
-    if (given.has(kind) && answer !== "") throw failure("AMOUNT_INVALID", `"${answer}" is no price above 0.`);
+    if (given.has(kind) && answer !== "") throw failure("AMOUNT_INVALID", `"${answer}" is not a price above 0.`);
     given.add(kind);
     return answer;
   };

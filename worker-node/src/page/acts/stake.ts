@@ -34,7 +34,7 @@ const sendCoins = (client: Client, to: Address, value: bigint, signal: AbortSign
 export async function faucet(context: CommandContext): Promise<void> {
   const { loaded, signal } = context;
   const { network, isLocal, operator, holdings } = await readStanding(context);
-  if (!isLocal || holdings === undefined) throw workerError("USAGE", "Only a local network gives money away.");
+  if (!isLocal || holdings === undefined) throw workerError("USAGE", "Only a local network has test tokens.");
   const amount = GIFT.con + con(readProgress(loaded.stateDir).plan?.con ?? "0");
   await withClient({ ...network, signer: developmentSigner(0), signal }, async (client) => {
     for (const to of [operator, holdings.owner]) await sendCoins(client, to, GIFT.coins, signal);
@@ -111,5 +111,5 @@ async function requireSettled(context: CommandContext): Promise<void> {
         await provider.getTransactionCount(owner, "latest"),
       ] as const,
   );
-  if (pending > mined) throw workerError("OWNER_BUSY", `A transaction of ${owner} is on its way.`);
+  if (pending > mined) throw workerError("OWNER_BUSY", `A transaction of ${owner} is pending.`);
 }

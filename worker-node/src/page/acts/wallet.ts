@@ -26,7 +26,7 @@ export async function newWallet({ loaded }: CommandContext, { password }: Asked<
 export async function importWallet({ loaded }: CommandContext, asked: Asked<"importWallet">): Promise<void> {
   const password = [async () => asked.password];
   const key = await unlockKeystoreText(asked.keystore, password);
-  if (key === undefined) throw failure("KEYSTORE_INVALID", "This file is no backup of a wallet.");
+  if (key === undefined) throw failure("KEYSTORE_INVALID", "This file is not a wallet backup.");
   const here = await walletHere();
   const isHere = here !== undefined && sameAddress(here, key.address);
   const owner = isHere ? here : await writeKeystore(defaultPaths().wallet, key.privateKey, password);

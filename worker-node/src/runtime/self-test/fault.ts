@@ -20,7 +20,7 @@ export const REPAIR =
   "Leave it on until conun-worker status shows nothing committed, then test its memory and its cooling. When it is repaired: conun-worker resume --repaired";
 
 export function faultHold({ at, task }: Fault): Hold {
-  const text = `This machine computed wrongly at ${timeText(at / 1000)}, in ${task}`;
+  const text = `This machine computed a wrong result at ${timeText(at / 1000)}, in ${task}`;
   return { reason: "wrong", text, todo: REPAIR, until: undefined };
 }
 

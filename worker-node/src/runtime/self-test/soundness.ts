@@ -75,7 +75,7 @@ export class Soundness extends Component<SoundnessParts> {
       }
     } else if (readFault(dataDir) === undefined) {
       this.#fault = undefined;
-      log.info("this machine is said to be repaired: it tests itself");
+      log.info("this machine was marked as repaired: running the self-test");
       void this.#test();
     }
   }
@@ -128,7 +128,7 @@ export class Soundness extends Component<SoundnessParts> {
   }
 
   #tell({ task }: Fault): void {
-    const message = "this machine computed wrongly: it takes nothing new, and gives back what it holds";
+    const message = "this machine computed a wrong result: it takes nothing new, and releases its batches";
     this.parts.log.error({ task, hint: REPAIR }, message);
   }
 

@@ -160,7 +160,7 @@ export class Answerer extends Component<
       const ended = new Date(Number(until) * 1000).toISOString();
       log.error(
         { ...placeOf(asked), ended },
-        "a data request was not answered in time: anybody can have the result refuted",
+        "a data request was not answered in time: anyone can have the result overturned",
       );
       return this.#forget(id);
     }
@@ -172,8 +172,7 @@ export class Answerer extends Component<
     void doing
       .catch((error) => {
         this.#notBefore.set(id, steadyNow() + RETRY_MS);
-        if (!signal.aborted)
-          log.warn({ ...placeOf(asked), error: describeError(error) }, "a data request is looked at again");
+        if (!signal.aborted) log.warn({ ...placeOf(asked), error: describeError(error) }, "retrying a data request");
       })
       .finally(() => {
         this.#answering.delete(id);

@@ -50,7 +50,7 @@ export class Asker extends Component<
             return;
           }
           const facts = { ...factsOf(look), error: describeError(error) };
-          if (!signal.aborted) log.warn(facts, "a withheld result is held up; trying again");
+          if (!signal.aborted) log.warn(facts, "a data request for a withheld result is delayed; trying again");
         })
         .finally(() => {
           this.#working.delete(assignment);
@@ -65,7 +65,7 @@ export class Asker extends Component<
     const { account, client, log, signal } = this.parts;
     const options = { isVoid: account.isDisabled(spec), fromBlock: this.#postedIn(look), signal };
     const demands = await takeBackDemands(client, { ...refOf(look), spec }, options);
-    if (demands > 0) log.info({ ...factsOf(look), demands }, "took back what was paid for answers that never came");
+    if (demands > 0) log.info({ ...factsOf(look), demands }, "reclaimed the payment for unanswered data requests");
     this.#over.add(look.assignment);
   }
 
@@ -91,9 +91,9 @@ export class Asker extends Component<
       signal,
     });
     if (step.kind === "waiting") this.#waiting.set(look.assignment, { block, until: step.until });
-    if (step.kind === "asked")
-      log.info({ ...factsOf(look), position: `${step.position}` }, "asked for what is withheld");
-    if (step.kind === "refuted") log.info(factsOf(look), "a result was refuted: its holder did not show it");
+    if (step.kind === "asked") log.info({ ...factsOf(look), position: `${step.position}` }, "requested withheld data");
+    if (step.kind === "refuted")
+      log.info(factsOf(look), "a result was overturned: its worker did not reveal the requested data");
     if (step.kind !== "wrong") return;
     const detail = "found by what it had to show";
     verdicts.put({ ...look, verdict: "wrong", wrong: [step.position], coreMs: 0, detail });

@@ -23,7 +23,7 @@ export class Defence extends Component<Pick<Shared, "account" | "client" | "conf
         const key = await getDefender(client, { owner, resolver, signal });
         if (sameAddress(key, operator)) continue;
         const todo = `the owner runs: conun-worker stake defender ${operator}`;
-        log.warn({ owner, resolver, defender: key }, `this key may not play for an owner of defend.for; ${todo}`);
+        log.warn({ owner, resolver, defender: key }, `this key may not defend an owner listed in defend.for; ${todo}`);
       }
     }
   }

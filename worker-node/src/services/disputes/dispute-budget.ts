@@ -77,8 +77,8 @@ export class DisputeBudget {
     const state = this.state(balance, 0n);
     if (state === undefined || state.missing === 0n) return undefined;
     return (
-      `${formatCon(balance)} coins; defending results takes ${formatCon(state.defence)} beside gas.min_balance: ` +
-      `${formatCon(state.missing)} are missing`
+      `${formatCon(balance)} native tokens; defending results takes ${formatCon(state.defence)} besides ` +
+      `gas.min_balance: ${formatCon(state.missing)} are missing`
     );
   }
 }

@@ -3,10 +3,10 @@ import type { Logger } from "pino";
 
 /** What a rest means to the operator; rests that are not named are nothing to worry about. */
 const RESTS: Partial<Record<Rest, string>> = {
-  lost: "nothing that this machine has fits what was revealed: the game is lost",
+  lost: "this machine has no data that matches the revealed result: the dispute is lost",
   late: "the time to move ran out",
-  dear: "it costs more than it is worth at today's gas price; it is looked at again with each block",
-  poor: "the operator's coins do not reach: send it some",
+  dear: "it costs more than it is worth at the current gas price; it is reconsidered with each block",
+  poor: "the operator cannot pay for the gas: send it native tokens",
 };
 
 /** Says what a player does and meets, other than how games stand. */
@@ -34,7 +34,7 @@ export function tell(event: PlayerEvent, log: Logger): void {
       return;
     }
     case "trouble":
-      log.warn({ doing: event.doing, error: describeError(event.error) }, "a dispute is held up; trying again");
+      log.warn({ doing: event.doing, error: describeError(event.error) }, "a dispute is delayed; trying again");
       return;
     default:
   }
@@ -43,20 +43,20 @@ export function tell(event: PlayerEvent, log: Logger): void {
 export function tellGame({ id, side, game, clock }: PlayedGame, log: Logger): void {
   const place = { game: id, job: game.jobId, batch: `${game.batch}`, slot: game.slot, position: `${game.position}` };
   if (clock.state !== "challenged")
-    log.info({ ...place, side, state: clock.state, round: clock.round }, "a game goes on");
+    log.info({ ...place, side, state: clock.state, round: clock.round }, "a dispute continues");
   else if (side === "challenger") log.info(place, "challenged a result");
-  else log.warn({ ...place, challenger: game.challenger }, "a result that we answer for is challenged; defending it");
+  else log.warn({ ...place, challenger: game.challenger }, "a result that we defend was challenged; defending it");
 }
 
 export function tellEnd({ id, side, game, end }: PlayedGame, log: Logger): void {
   if (end === undefined) return;
-  const coins = end.won ? `${formatCon(end.amount)} coins` : "none";
+  const coins = end.won ? `${formatCon(end.amount)} native tokens` : "none";
   const facts = { game: id, job: game.jobId, batch: `${game.batch}`, slot: game.slot, ending: end.ending, coins };
-  if (end.ending === "cancelled") log.info(facts, "a game ended without a winner: its contract is disabled");
-  else if (end.won && side === "challenger") log.info(facts, "a wrong result was refuted");
-  else if (end.won) log.info(facts, "a challenge was fended off");
-  else if (side === "challenger") log.error(facts, "a challenge was lost: look whether this machine computes rightly");
-  else log.error(facts, "a game about a result that we answer for was lost");
+  if (end.ending === "cancelled") log.info(facts, "a dispute ended without a winner: its resolver is disabled");
+  else if (end.won && side === "challenger") log.info(facts, "won a dispute: the result was proven wrong");
+  else if (end.won) log.info(facts, "won a dispute as defender");
+  else if (side === "challenger") log.error(facts, "a challenge was lost: check that this machine computes correctly");
+  else log.error(facts, "lost a dispute as defender");
 }
 
 type Moved = Extract<PlayerEvent, { readonly move: unknown }>["move"];

@@ -257,6 +257,6 @@ export class Disputes extends Component<DisputesParts> implements Service {
     const why = proofs ? this.shortage : undefined;
     if (why === undefined || steadyNow() < this.#shortAt + WARN_MS) return;
     this.#shortAt = steadyNow();
-    log.warn({ operator: account.operator }, `not enough to defend results: ${why}`);
+    log.warn({ operator: account.operator }, `not enough gas to defend results: ${why}`);
   }
 }

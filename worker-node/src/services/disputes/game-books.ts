@@ -19,7 +19,7 @@ export class GameBooks extends Component<
       void this.#end(event.game).catch((error) => {
         log.warn(
           { game: event.game.id, error: describeError(error) },
-          "the end of a game is not in the books; it is read again at the next start",
+          "a dispute's outcome was not recorded; it is read again at the next start",
         );
       });
     } else {

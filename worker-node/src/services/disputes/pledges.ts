@@ -55,9 +55,10 @@ export class Pledges
       const receipt = await pledgeRoot(client, { ...ref, root, signal });
       if (receipt === undefined) return;
       ledger.spent(receipt.hash, "pledge", receipt.cost);
-      log.info({ ...facts, tx: receipt.hash }, "pledged the right result");
+      log.info({ ...facts, tx: receipt.hash }, "sent a challenger commitment to the correct result");
     } catch (error) {
-      if (!signal.aborted) log.warn({ ...facts, error: describeError(error) }, "the right result was not pledged");
+      if (!signal.aborted)
+        log.warn({ ...facts, error: describeError(error) }, "the challenger commitment was not sent");
     }
   }
 
@@ -111,7 +112,10 @@ export class Pledges
     if (receipt !== undefined) {
       ledger.spent(receipt.hash, kind === "pledged" ? "openPledge" : "vindicate", receipt.cost);
       if (kind === "pledged") ledger.pledged(ref, await rewards.book(receipt.hash, account.operator));
-      const what = kind === "pledged" ? "opened a pledge" : "a refuted result of ours was right: its price is paid";
+      const what =
+        kind === "pledged"
+          ? "revealed a challenger commitment"
+          : "an overturned result of ours was correct: its price is paid";
       log.info({ job, batch, slot, tx: receipt.hash }, what);
     }
     // Until then others may open pledges, and change under which number our part rests.

@@ -37,7 +37,7 @@ export class ReplayLoad extends Component<ReplayLoadParts> {
     const short = lacking(1);
     if (short !== undefined) {
       const [needed, given] = [short.needed, short.given].map(duration);
-      return refuse("too-much-to-defend", `with one more result replays could take ${needed}, games give ${given}`);
+      return refuse("too-much-to-defend", `with one more result replays could take ${needed}, disputes allow ${given}`);
     }
     let count = want;
     while (lacking(count) !== undefined) count--;

@@ -39,7 +39,10 @@ export class Silence
     } catch (error) {
       if (signal.aborted) return;
       this.#notBefore.set(allotmentId, clock.mined() + AGAIN);
-      log.warn({ allotmentId, error: describeError(error) }, "pledges could not be required; trying again");
+      log.warn(
+        { allotmentId, error: describeError(error) },
+        "challenger commitments could not be made mandatory; trying again",
+      );
     }
   }
 }

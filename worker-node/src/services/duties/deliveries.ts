@@ -135,7 +135,7 @@ export class Deliveries extends Component<DeliveriesParts> {
     const course = this.#courseOf(item);
     if (course === undefined || entry === undefined) return;
     const why = await this.parts.onChain.showNext(job, entry).catch((error: unknown) => {
-      return `Showing the outputs on the chain failed: ${describeError(error).message}`;
+      return `Publishing the outputs on chain failed: ${describeError(error).message}`;
     });
     if (why !== undefined) course.unshown = { why, until: steadyNow() + 4 * pauseOf(course) };
   }

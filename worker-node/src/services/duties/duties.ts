@@ -222,7 +222,7 @@ export class Duties extends Component<DutiesParts> implements Service {
     await this.parts.outbox.send(
       announce,
       { jobId: job as JobId, batch, slot, hint },
-      "said where the outputs are",
+      "announced the location of the outputs",
       facts,
     );
   }

@@ -37,11 +37,11 @@ export class LapsedClaims
     const { log, outbox, signal } = this.parts;
     const facts = { job: id, batch: `${batch}` };
     try {
-      await outbox.send(expire, { spec, batch, slot }, "ended a claim that had run out", facts, "warn");
+      await outbox.send(expire, { spec, batch, slot }, "ended an expired claim", facts, "warn");
     } catch (error) {
       // Somebody else took the slot, or ended the claim.
       const level = error instanceof ContractError ? "debug" : "warn";
-      if (!signal.aborted) log[level]({ ...facts, error: describeError(error) }, "a claim that ran out was not ended");
+      if (!signal.aborted) log[level]({ ...facts, error: describeError(error) }, "an expired claim was not ended");
     }
   }
 }

@@ -25,7 +25,7 @@ export class OutputsOnChain extends Component<
     const { batch, slot } = entry;
     // A guess could have a requester burn all coins of the operator for a few CON.
     const worth = config.watch.coins_per_con;
-    if (worth === undefined) return "Set watch.coins_per_con, and the outputs are shown on the chain where that pays.";
+    if (worth === undefined) return "Set watch.coins_per_con to publish the outputs on chain when that is profitable.";
     const [{ delivered, withheld, ...from }, { gasPrice, maxFeePerGas }] = await Promise.all([
       getDelivery(client, { jobId: id as JobId, batch, slot, signal }),
       client.provider.getFeeData(),
@@ -33,7 +33,7 @@ export class OutputsOnChain extends Component<
     if (delivered) return "The market says that they are delivered.";
     const price = gasPrice ?? maxFeePerGas ?? 0n;
     const objection = (gas: bigint): string | undefined => {
-      const cost = `Showing the outputs on the chain would cost ${formatCon(gas * price)} coins`;
+      const cost = `Publishing the outputs on chain would cost ${formatCon(gas * price)} native tokens`;
       if (gas * price >= valueIn(worth)(withheld)) return `${cost}, more than the pay is worth.`;
       const spare = account.state.gas - config.gas.min_balance;
       return gas * price > spare ? `${cost}: send the operator some.` : undefined;
@@ -51,13 +51,7 @@ export class OutputsOnChain extends Component<
     const late = objection(showing.gasOfAll(gas));
     if (late !== undefined) return late;
     const facts = { job: id, batch: `${batch}`, chunks: chunks.length };
-    await outbox.send(
-      showOutputs,
-      { spec, batch, slot, ...from, chunks },
-      "showed outputs on the chain",
-      facts,
-      "warn",
-    );
+    await outbox.send(showOutputs, { spec, batch, slot, ...from, chunks }, "published outputs on chain", facts, "warn");
     return undefined;
   }
 }

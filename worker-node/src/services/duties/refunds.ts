@@ -76,11 +76,11 @@ export class Refunds
       // Only its requester can have money go back to a prepaid balance.
       const state = await getJobState(client, { jobId: id as JobId, fromBlock: postedBlock, signal });
       if (await wasPrepaid(client, state, signal)) return;
-      await outbox.send(refund, { spec, payer }, "sent back what was left of a job's budget", { job: id });
+      await outbox.send(refund, { spec, payer }, "refunded the rest of a job's budget", { job: id });
     } catch (error) {
       const level = error instanceof ContractError ? "debug" : "warn"; // somebody else was faster
       if (!signal.aborted)
-        log[level]({ job: id, error: describeError(error) }, "the rest of a budget was not sent back");
+        log[level]({ job: id, error: describeError(error) }, "the rest of a budget was not refunded");
     }
   }
 }

@@ -27,17 +27,19 @@ export function leftOpen(status: WorkerStatus, now = Date.now() / 1000, act = "s
   const unseen = hidden.length + orphans.length;
   const games = disputes.running.map(
     ({ side, job, batch }) =>
-      `a game ${side === "defender" ? "about a result of yours" : "against another's"} (batch ${batch} of ` +
-      `${job.slice(0, 12)}..) goes on`,
+      `a dispute ${side === "defender" ? "over your result" : "over another worker's result"} (batch ` +
+      `${batch} of ${job.slice(0, 12)}..) is running`,
   );
   const what = [
     ...(open.length === 0 ? [] : [`${count(open.length, "result stays", "results stay")} open${until}`]),
-    ...(unseen === 0 ? [] : [`${count(unseen, "result is", "results are")} committed and not shown`]),
+    ...(unseen === 0 ? [] : [`${count(unseen, "result is", "results are")} committed and not revealed`]),
     ...(claimed === undefined ? [] : [`${count(claimed.batches, "batch is", "batches are")} claimed and not done`]),
     ...games,
   ];
   const challenges = disputes.running.some(({ side }) => side !== "defender");
-  return [`${what.join(", ")}: ${act} ${inTime(owed, today, challenges ? " and the coins of its challenges" : "")}`];
+  return [
+    `${what.join(", ")}: ${act} ${inTime(owed, today, challenges ? " and the native tokens in its challenges" : "")}`,
+  ];
 }
 
 /** The same in numbers: wei, and Unix seconds that may be past; undefined if nothing can be lost. */
@@ -70,8 +72,8 @@ export function unopenedText(
   now = Date.now() / 1000,
 ): string | undefined {
   if (unopened === 0) return undefined;
-  const what = `${count(unopened, "result")} that this operator committed to cannot be shown from here`;
-  return `${what}: bring the journal back ${inTime(orphans, Math.max(now, chain.blockTime))}`;
+  const what = `${count(unopened, "result")} that this operator committed to cannot be revealed from here`;
+  return `${what}: restore the journal ${inTime(orphans, Math.max(now, chain.blockTime))}`;
 }
 
 const bondsOf = (owed: readonly Owed[]): bigint => owed.reduce((sum, { bond }) => sum + BigInt(bond ?? 0), 0n);

@@ -21,8 +21,8 @@ const SILENT = 120;
 export function runText({ mode, hold }: NonNullable<WorkerStatus["run"]>): string {
   if (hold === undefined) return mode === "auto" ? "run, as nobody uses this machine" : "run";
   const left =
-    hold.until === undefined ? "" : `; they go on in ${duration((hold.until - Date.now()) / 1000)} at the soonest`;
-  return `stand still for ${duration(hold.seconds)}: ${hold.text}${left}`;
+    hold.until === undefined ? "" : `; they resume in ${duration((hold.until - Date.now()) / 1000)} at the earliest`;
+  return `paused for ${duration(hold.seconds)}: ${hold.text}${left}`;
 }
 
 /** What is in the way of a worker that runs. @param minGas Wei below which nothing is claimed. */
@@ -75,7 +75,7 @@ export function accountObstacles({ owner, works, gas, refill }: Standing, minGas
     found.push({ code: "no-owner", what: "No owner has authorised this operator.", todo });
   }
   if (gas < minGas) {
-    const todo = refill ?? "Send it some of the chain's own coin: open results need it too.";
+    const todo = refill ?? "Send it native tokens for gas: open results need them too.";
     found.push({ code: "no-coins", what: "The operator cannot pay for transactions.", todo });
   }
   return found;

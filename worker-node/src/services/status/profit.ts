@@ -49,17 +49,17 @@ export function profitOf(
 }
 
 export const waitsText = ({ currency, needsPerHour, paysPerHour }: Shortfall): string =>
-  `waits for jobs above ${moneyText(needsPerHour, currency)} an hour of a core; the best now pays ${roughly(paysPerHour)}`;
+  `waits for jobs above ${moneyText(needsPerHour, currency)} per core-hour; the best now pays ${roughly(paysPerHour)}`;
 
 export const putOffText = (batches: number): string =>
-  `${count(batches, "batch waits", "batches wait")} with the settlement until gas is cheaper; the pay is safe`;
+  `${count(batches, "batch waits", "batches wait")} for cheaper gas before settlement; the pay is safe`;
 
 /** What a worker takes, in a line. */
 export function takesText({ atALoss, counts, playMoney, waits }: ProfitStatus): string {
   if (waits !== undefined) return waitsText(waits);
   if (atALoss) return "also takes work at a loss, as price.at_a_loss says";
   if (!counts.gas && !counts.electricity)
-    return playMoney ? "takes any price: this is play money" : "cannot tell a loss";
+    return playMoney ? "takes any price: these are test tokens" : "cannot detect a loss";
   if (!counts.gas) return "takes what pays its electricity; gas and risk are not counted without watch.coins_per_con";
   if (counts.electricity) return "takes what pays its gas, electricity and risk";
   return "takes what pays its gas and risk; electricity is not counted without cost.per_kwh and cost.con_price";
@@ -72,7 +72,7 @@ export function cannotTell(
   if (profit === undefined || profit.counts.gas || profit.atALoss || profit.playMoney) return undefined;
   return {
     code: "no-prices",
-    what: "The worker cannot tell a loss: the network does not say what a CON is worth in the coin that pays for gas.",
+    what: "The worker cannot detect a loss: the network gives no price of CON in the native token.",
     todo: "Set watch.coins_per_con; for electricity, cost.per_kwh and cost.con_price too.",
   };
 }

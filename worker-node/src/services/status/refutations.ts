@@ -19,7 +19,7 @@ export interface Refutation {
 type Lost = MarketEvent<"AssignmentRefuted" | "AssignmentExpired">;
 
 const KEY = "refutations";
-const AWAKE = "Keep the machine awake while batches are claimed or results are to be shown.";
+const AWAKE = "Keep the machine awake while batches are claimed or results await their reveal.";
 const SHOWN = 50;
 /** The chain is read again from the oldest job that is open: what was told of must not be told again then. */
 const KEPT = 1000;
@@ -69,7 +69,7 @@ export class Refutations
       log.error(
         { ...one, slashed: `${formatCon(slashed)} CON` },
         isProvable(market.job(job)?.spec ?? { resolver: NOBODY })
-          ? "a result of ours was refuted: its bond is slashed, and rests in quarantine"
+          ? "a result of ours was proven wrong: its bond is slashed and held in quarantine"
           : "a result of ours was outvoted",
       );
     }

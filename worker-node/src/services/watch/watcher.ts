@@ -148,7 +148,7 @@ export class Watcher
         entry.notBefore = steadyNow() + RETRY_MS * 2 ** entry.attempts;
         const last = ++entry.attempts >= ATTEMPTS;
         const facts = { job: job.id, batch: `${batch.batch}`, error: describeError(error) };
-        log.warn(facts, last ? "a result could not be looked at" : "a look at a result failed; trying again");
+        log.warn(facts, last ? "a result could not be verified" : "verifying a result failed; trying again");
         // It is tried again all the same, ever less often: what fails may be back before the window is over.
         if (last) this.#conclude(suspect, { verdict: "skipped", detail: describeError(error).message });
       })
@@ -206,7 +206,7 @@ export class Watcher
         await pledges.pledge({ jobId: job.id as JobId, batch: batch.batch, slot, turn }, root);
     } catch (error) {
       const facts = { job: job.id, batch: `${batch.batch}`, error: describeError(error) };
-      if (!signal.aborted) log.warn(facts, "the right result was not pledged");
+      if (!signal.aborted) log.warn(facts, "the challenger commitment was not sent");
     }
   }
 
@@ -228,6 +228,6 @@ export class Watcher
     const facts = { job: job.id, batch: `${batch.batch}`, slots, verdict, seconds: Number(coreSeconds.toFixed(3)) };
     if (verdict === "wrong") log.warn({ ...facts, wrong: wrong.map(String), value: `${value}` }, "a result is wrong");
     else if (verdict === "withheld") log.warn({ ...facts, detail }, "a wrong result withholds its leaves");
-    else log.debug(detail === "" ? facts : { ...facts, detail }, "looked at a result");
+    else log.debug(detail === "" ? facts : { ...facts, detail }, "verified a result");
   }
 }

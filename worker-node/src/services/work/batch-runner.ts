@@ -59,7 +59,7 @@ export class BatchRunner extends Component<
     }
     if (signal.aborted || draft.stage !== "running") return;
     log.warn({ job: draft.job.id, batch: `${draft.batch}` }, "a claim cannot be worked on in time");
-    draft.drop("program or inputs are not to be had");
+    draft.drop("program or inputs are unavailable");
   }
 
   /** Runs a batch again whose outputs were lost; the result has to be what was committed to. */
@@ -147,7 +147,7 @@ export class BatchRunner extends Component<
       } catch (error) {
         const told = describeError(error);
         if (told.code !== "DISK_FULL") throw error;
-        this.parts.log.warn({ error: told }, "the outputs of a batch wait for room on the disk");
+        this.parts.log.warn({ error: told }, "the outputs of a batch are waiting for disk space");
         await sleep(pauseMs, undefined, { signal });
       }
     }

@@ -54,7 +54,7 @@ export class ClaimCheck
     const now = clock.now();
     if (now > held.deadline) {
       draft.loseHold();
-      draft.drop("the claim's time is over");
+      draft.drop("the claim has expired");
       return;
     }
     if (stage === "computed") return;
@@ -62,7 +62,7 @@ export class ClaimCheck
     const stands = Math.max(0, (standsUntil - Date.now()) / 1000);
     const left = stands + ((draft.tasks - draft.done) * (preparer.known(job)?.taskSeconds ?? 0)) / computer.cores;
     const isLate = mustRelease({ left, deadline: held.deadline, commitTimeout: job.spec.commitTimeout, now });
-    if (gate.standsMs > PATIENCE_SECONDS * 1000) draft.drop("tasks stand still for too long");
+    if (gate.standsMs > PATIENCE_SECONDS * 1000) draft.drop("tasks were paused for too long");
     else if (isLate) draft.drop(`${left.toFixed(0)} s of work left, ${held.deadline - now} s of time`);
   }
 

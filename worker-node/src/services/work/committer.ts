@@ -172,7 +172,7 @@ export class Committer
     const { job, batch, held, failure: reason } = draft;
     if (held !== undefined) {
       const facts = { job: job.id, batch: `${batch}`, reason };
-      await outbox.send(release, { spec: job.spec, batch, slot: held.slot }, "gave a batch back", facts, "warn");
+      await outbox.send(release, { spec: job.spec, batch, slot: held.slot }, "released a batch", facts, "warn");
     }
     draft.end();
   }

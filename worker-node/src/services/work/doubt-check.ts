@@ -78,11 +78,12 @@ export class DoubtCheck extends Component<DoubtCheckParts> implements Service {
     try {
       const isRight = (await runner.again(job, batch)).resultRoot === resultRoot;
       doubts.note(bundle, isRight ? "right" : "wrong");
-      if (isRight) log.info(facts, "a result that was in doubt was computed again: it is right");
+      if (isRight) log.info(facts, "a suspect result was computed again: it is correct");
       this.#notBefore.delete(bundle);
       wake();
     } catch (error) {
-      if (!signal.aborted) log.debug({ ...facts, error: describeError(error) }, "a result stays in doubt for now");
+      if (!signal.aborted)
+        log.debug({ ...facts, error: describeError(error) }, "a suspect result could not be checked yet");
       this.#notBefore.set(bundle, steadyNow() + RETRY_MS);
     }
   }

@@ -72,7 +72,7 @@ export class JobChoice extends Component<JobChoiceParts> {
     if (isOver) return refuse("resolver-void", spec.resolver);
     const provable = isProvable(spec);
     if (account.for(spec) === undefined) {
-      return provable ? refuse("no-resolver-stake", spec.resolver) : refuse("no-stake", "none for jobs by votes");
+      return provable ? refuse("no-resolver-stake", spec.resolver) : refuse("no-stake", "none for quorum jobs");
     }
     const short = provable ? shortage() : undefined;
     return short === undefined ? undefined : refuse("defence-short", short);

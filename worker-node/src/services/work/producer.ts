@@ -149,7 +149,7 @@ export class Producer extends Component<ProducerParts> implements Service {
       draft.hold(held);
       draft.run();
       if (known === undefined)
-        log.info({ job: job.id, batch: `${batch}`, slot, stored: stored !== undefined }, "took up a claim");
+        log.info({ job: job.id, batch: `${batch}`, slot, stored: stored !== undefined }, "resumed a claim");
       if (stored?.allotment === self.allotmentId) draft.finish(stored);
       else void runner.resume(draft);
     }

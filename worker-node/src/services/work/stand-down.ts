@@ -18,7 +18,7 @@ export class StandDown
     soundness.look();
     if (soundness.hold === undefined) return;
     for (const draft of drafts.all) {
-      if (draft.stage === "running" || draft.stage === "computed") draft.drop("this machine computed wrongly");
+      if (draft.stage === "running" || draft.stage === "computed") draft.drop("this machine computed a wrong result");
     }
     // Results of samples would go into batches after the repair.
     for (const job of market.jobs) preparer.known(job)?.known.clear();

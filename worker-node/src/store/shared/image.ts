@@ -54,10 +54,10 @@ export async function rebuild(whole: Uint8Array, changes: readonly Uint8Array[])
     return database;
   } catch (cause) {
     database.close();
-    const message = `The journal that hubs share cannot be put together: ${cause instanceof Error ? cause.message : cause}.`;
+    const message = `The coordinators' shared journal cannot be reassembled: ${cause instanceof Error ? cause.message : cause}.`;
     throw workerError("JOURNAL_DAMAGED", message, {
       cause,
-      hint: "Delete nothing on the hubs. Stop them; the one that was active last has the whole journal: remove hub.json there and start it without store.postgres.",
+      hint: "Delete nothing on the coordinators. Stop them; the one that was active last has the whole journal: remove hub.json there and start it without store.postgres.",
     });
   }
 }

@@ -63,7 +63,7 @@ export class SharedKeeper extends Component<KeeperOptions & { readonly postgres:
     this.#database = await openDatabase(path);
     await tenure.keep(this.#database, journal, next);
     await writeMembership(folder, { hub: self.id, journal });
-    log.info({ hub: self.name, epoch: `${epoch}` }, "this hub is the active one");
+    log.info({ hub: self.name, epoch: `${epoch}` }, "this coordinator is the active one");
     return this.#database;
   }
 
@@ -95,7 +95,10 @@ export class SharedKeeper extends Component<KeeperOptions & { readonly postgres:
       known = taken.epoch;
       const standsBy = { active: taken.name, pid: process.pid, since: Date.now() };
       await writeMembership(dirname(path), { ...membership, standsBy });
-      log.info({ active: taken.name }, "another hub is active; this one stands by and takes over when it ends");
+      log.info(
+        { active: taken.name },
+        "another coordinator is active; this one is on standby and takes over when it stops",
+      );
     }
   }
 
@@ -105,7 +108,7 @@ export class SharedKeeper extends Component<KeeperOptions & { readonly postgres:
     const stored = await this.#shelf.stored();
     if (stored === undefined) {
       if (membership.journal !== undefined)
-        log.warn({ path }, "PostgreSQL holds no journal: it begins with this hub's");
+        log.warn({ path }, "PostgreSQL holds no journal: it begins with this coordinator's");
       return { journal: randomUUID(), next: await this.#after(0n) };
     }
     const whole: Uint8Array[] = [];

@@ -109,7 +109,7 @@ export class Tenure {
       this.#lost.signal.throwIfAborted();
       const askedAt = performance.now();
       try {
-        if (!(await attempt())) return this.#lose("another hub took over");
+        if (!(await attempt())) return this.#lose("another coordinator took over");
         this.#heardAt = askedAt;
         return;
       } catch (error) {
@@ -125,7 +125,7 @@ export class Tenure {
 
   #lose(why: string): never {
     clearInterval(this.#beat);
-    this.#lost.abort(workerError("HUB_REPLACED", `This hub sends nothing more: ${why}.`));
+    this.#lost.abort(workerError("HUB_REPLACED", `This coordinator sends nothing more: ${why}.`));
     throw this.#lost.signal.reason;
   }
 }

@@ -47,7 +47,7 @@ export async function getJobSpec(client: Client, parameters: GetJobSpecParameter
     return postingIn(client, jobId, { fromBlock: first, toBlock: after - 1, signal });
   };
   const job = await pollUntilFound(() => look(postedAt), client.pollingMs / 4, signal);
-  if (job === undefined) throw lacking("logless", `Job ${jobId} was posted, and the node tells no log of that.`);
+  if (job === undefined) throw lacking("logless", `Job ${jobId} was posted, but the node has no log of it.`);
   return job;
 }
 

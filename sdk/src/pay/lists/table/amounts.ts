@@ -47,7 +47,7 @@ function whyNone(text: string, { symbol }: PayToken): string {
   if (text === "") return "it has no amount";
   if (/^[-−(]/.test(text)) return `${quote(text)} is below zero`;
   if (/\de[-+]?\d/i.test(text)) return `${quote(text)} may have been rounded by a spreadsheet: write all its digits`;
-  return `${quote(text)} is no amount of ${quote(symbol)}`;
+  return `${quote(text)} is not an amount of ${quote(symbol)}`;
 }
 
 /** Reads a column. Cells that are numbers by one mark alone decide for the doubtful ones, if they are at least as many. */
@@ -65,7 +65,7 @@ export function readAmounts(cells: readonly AmountCell[], token: PayToken, given
     const [{ text, point, comma }, number] = [cell, cell[mark]];
     if (point === undefined && comma === undefined) return whyNone(text, token);
     if (number === undefined) {
-      return `${quote(text)} is no number with a decimal ${mark}${given ? "" : `, as line ${sure[0]?.line} has one`}`;
+      return `${quote(text)} is not a number with a decimal ${mark}${given ? "" : `, as line ${sure[0]?.line} has one`}`;
     }
     if (needsMark && isDoubtful(cell)) return `${quote(text)} may be ${point} or ${comma}`;
     try {

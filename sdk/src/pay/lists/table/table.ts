@@ -37,7 +37,7 @@ export interface PayTable {
 /** Lines that a note names. */
 const NAMED = 5;
 const HINTS = {
-  rows: "Mend these rows, or take them out.",
+  rows: "Fix or remove these rows.",
   mark: "Say by --decimal point or --decimal comma what begins the decimals.",
   repeats: "--allow-repeats pays each row of an address.",
   messages: "Receivers get their pay codes by `conun pay list code`; --no-messages pays without messages.",

@@ -1,0 +1,36 @@
+/** Command lines that `--help` shows, each under the command that it runs. */
+export const EXAMPLES = [
+  "simulate --network https://validator.example.org",
+  'simulate --price-per-kwh "0.30 EUR" --con-price "0.03 EUR"',
+  "init --network https://validator.example.org",
+  "stake setup 100",
+  "stake show",
+  "stake add 50",
+  "stake unbond 50",
+  "stake withdraw 0",
+  "doctor",
+  "doctor --watch",
+  "page --open",
+  "start --cores 4",
+  "start --watch",
+  "start --fleet 192.168.1.10",
+  "watch --share 0.5",
+  "pause 2h",
+  "resume",
+  "status",
+  "status --output json",
+  "why",
+  "earnings",
+  "alert-test",
+  "join --code-file code.txt --group office",
+  "fleet --days 30",
+  "fleet --code",
+  "phones",
+  "service install",
+  "service status",
+  "update release.tar.gz",
+  "update --back",
+];
+
+/** The commands whose first example `conun-worker --help` shows. */
+export const OVERVIEW = ["simulate", "init", "stake setup", "doctor", "start", "status"];
