@@ -231,7 +231,7 @@ export const jobWords = texts({
     program: "프로그램",
     judge: "틀린 결과",
     byProofs: "누구나 결과가 틀렸음을 증명할 수 있습니다. 그러면 계산한 컴퓨터가 보증금을 잃습니다.",
-    byVotes: (n: number) => `컴퓨터 ${n}대의 결과가 같아야 합니다.`,
+    byVotes: (n: number) => `컴퓨터 ${n}대의 결과가 같아야 합니다. 과반수가 담합하면 틀린 결과가 확정될 수 있습니다.`,
     byTrust: "컴퓨터 한 대의 결과를 믿습니다.",
     until: "시작할 수 있는 때",
 

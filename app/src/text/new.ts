@@ -291,7 +291,7 @@ export const newWords = texts({
     anyone: "누구나",
     anyoneNote: "틀린 결과를 찾은 사람은 그 결과를 낸 쪽에서 보상을 받습니다.",
     agree: (count: string) => `컴퓨터 ${count}대`,
-    agreeNote: "서로 같은 결과가 나와야 합니다.",
+    agreeNote: "서로 같은 결과가 나와야 합니다. 과반수가 담합하면 틀린 결과가 확정될 수 있습니다.",
     nobody: "없음",
     nobodyNote: "컴퓨터 한 대의 결과를 그대로 믿습니다. 아래에서 여러 대가 일치하도록 바꿀 수 있습니다.",
 
