@@ -29,7 +29,7 @@ describe("a pipeline on a local network", function () {
     const run = () => command("pipeline", "run", path("uneven.toml"));
     const { code, stderr } = await run();
     expect(code, stderr).to.equal(exitCode.ok);
-    expect(stderr).to.match(/step 1: final .* need not stay[\s\S]*step 1: 1 task ran out of steps: posted again/);
+    expect(stderr).to.match(/step 1: final .* do not need to wait[\s\S]*step 1: 1 task ran out of steps: reposted/);
     expect(await text("all", "0.out")).to.equal(`${"4\n".repeat(9)}148933\n4\n`);
 
     const later = await run();
@@ -49,6 +49,7 @@ describe("a pipeline on a local network", function () {
     expect(stderr).to.match(/^budget: at most 5 CON for all steps/);
     const costs = [...stderr.matchAll(/step \d: job \w+, (\S+) CON/g)].map(([, cost = ""]) => con(cost));
     const [, spent = ""] = /spent +(\S+) CON for all 2 steps/.exec(stdout) ?? [];
-    expect(con(spent)).to.equal(costs.reduce((sum, cost) => sum + cost));
+    // Each amount on screen is rounded to four significant digits.
+    expect(Number(costs.reduce((sum, cost) => sum + cost)) / Number(con(spent))).to.be.closeTo(1, 0.0011);
   });
 });

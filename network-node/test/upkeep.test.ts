@@ -57,7 +57,7 @@ describeWithEngines("keeping a network of two members", () => {
     for (const from of [`--member=${at("test")}`, `--network=${second.url}`]) {
       const { code, stdout, stderr } = await run("status", from);
       expect(stdout.match(/^member-\d+ +KR +\d+ +1 +1\.\d+\.\d+ +0\.\d+\.\d+ /gm), stderr).to.have.length(2);
-      expect(stdout).to.contain("2 of 2 are at work, and blocks need 2: none may stop.");
+      expect(stdout).to.contain("2 of 2 are running, and blocks need 2: none may stop.");
       // This machine's disk may be nearly full.
       expect(code).to.equal(stdout.includes("of its disk") ? 7 : 0);
     }
@@ -79,7 +79,7 @@ describeWithEngines("keeping a network of two members", () => {
     const snapshot = ["snapshot", at("chain.tgz"), "--member", first.folder.path];
     expect((await run(...snapshot)).stderr)
       .to.contain("CONFIRMATION_MISSING")
-      .and.contain("makes no blocks");
+      .and.contain("produces no blocks");
     const uninvited = await fetch(`http://127.0.0.1:${portsOf(first.folder.settings).metrics}/copy?copy-x`, {
       method: "POST",
     });
@@ -138,7 +138,7 @@ describeWithEngines("keeping a network of two members", () => {
   it("lets a restored key sign only blocks that the others have yet to make", async () => {
     await succeeds("restore", at("keys.tgz"), at("later"));
     const later = await openFolder(at("later"));
-    expect(await failure(network.start(later))).to.contain("may have signed the next block");
+    expect(await failure(network.start(later))).to.contain("may already have signed the next block");
     // As if the first made blocks without it.
     await signOnce(later, first.roster.seats.slice(0, 1), signal);
     const { height } = JSON.parse(readFileSync(at("later", SIGNED), "utf8"));
@@ -159,7 +159,7 @@ describeWithEngines("keeping a network of two members", () => {
       };
       return failure(confirmSnapshot(later, { ...options, head: { number, hash: "0x01" } }));
     };
-    expect(await confirm(1e6)).to.contain("0 of the other members confirm");
+    expect(await confirm(1e6)).to.contain("0 of the other validators confirm");
     expect(await confirm(1)).to.contain("It is removed");
     expect(existsSync(at("later", "data/execution/geth/chaindata"))).to.equal(false);
   });

@@ -1,9 +1,9 @@
 import { mkdir, writeFile } from "node:fs/promises";
 import { join, resolve } from "node:path";
-import { type Address, con, createClient, formatCon, type JobState, type Solvency } from "@conun/sdk";
+import { type Address, con, createClient, type JobState, type Solvency } from "@conun/sdk";
 import { Conun } from "@conun/sdk/node";
 import type { Worker } from "@conun/worker-node";
-import { untilAborted } from "@conun/worker-node/cli";
+import { roughAmount, roughCon, untilAborted } from "@conun/worker-node/cli";
 import type { HDNodeWallet } from "ethers";
 import { writePng } from "../demo/picture.ts";
 import { type DemoReport, judge, storyOf } from "../demo/report.ts";
@@ -19,7 +19,7 @@ import { hireCrew } from "../local/crew.ts";
 import { Forger } from "../local/forger.ts";
 import { type LocalMarket, startLocalMarket } from "../local/market.ts";
 import { COMMAND } from "../name.ts";
-import { conText, pairs } from "../output/output.ts";
+import { pairs } from "../output/output.ts";
 
 export interface DemoOptions {
   /** Folder of the picture, and of the evidence against the forger. */
@@ -39,7 +39,7 @@ const BATCH_SIZE = 5;
 /** What a worker risks with each batch, and all that the forger has. */
 const BOND = con("50");
 const JOB = {
-  name: "A picture in 100 tiles",
+  name: "An image in 100 tiles",
   mediaType: "application/octet-stream",
   budget: BUDGET,
   resolver: "proofs",
@@ -58,7 +58,7 @@ export async function demoCommand(context: Context, options: DemoOptions): Promi
     await perform(context, options, view);
   } catch (error) {
     if (!context.signal.aborted) throw error;
-    throw cliError("INTERRUPTED", "The demonstration was interrupted; nothing of it is left running.");
+    throw cliError("INTERRUPTED", "The demo was interrupted; all of its processes were stopped.");
   } finally {
     view.end();
   }
@@ -72,7 +72,7 @@ async function perform(context: Context, options: DemoOptions, view: View): Prom
 
   const market = await startLocalMarket({ signal });
   stage.defer(() => market.stop());
-  view.line(`a chain, the contracts and a storage service run on this machine (${seconds().toFixed(1)} s)`);
+  view.line(`a chain, the contracts and a storage service are running on this machine (${seconds().toFixed(1)} s)`);
   const app = await startApp(market);
   stage.defer(() => app?.stop());
   if (app !== undefined) view.line(`watch it in the web app: ${app.url}`);
@@ -88,7 +88,7 @@ async function perform(context: Context, options: DemoOptions, view: View): Prom
   const crew = await hireCrew(market, [...applicants, watching], { logLevel: "silent", shares: true, signal });
   stage.defer(() => crew.stop());
   view.line(
-    `${NAMES.join(", ")} staked CON and wait for work; ${NAMES[FORGER]} forges results; ${WATCHER} looks at everybody's (${seconds().toFixed(1)} s)`,
+    `${NAMES.join(", ")} staked CON and are waiting for work; ${NAMES[FORGER]} forges results; ${WATCHER} checks everyone's results (${seconds().toFixed(1)} s)`,
   );
 
   const conun = await hireRequester(market, signal);
@@ -96,7 +96,7 @@ async function perform(context: Context, options: DemoOptions, view: View): Prom
   const program = await raytracer();
   const job = await conun.map(program, inputs(), { ...JOB, signal });
   view.line(
-    `posted: ${PICTURE.columns * PICTURE.rows} tiles, one worker each, ${conText(BUDGET)} in escrow (${seconds().toFixed(1)} s)`,
+    `posted: ${PICTURE.columns * PICTURE.rows} tiles, one worker each, ${roughCon(BUDGET)} in escrow (${seconds().toFixed(1)} s)`,
   );
   const liar = await createClient({
     rpc: market.chain.rpc,
@@ -134,9 +134,9 @@ async function perform(context: Context, options: DemoOptions, view: View): Prom
   const { report, problems } = judge(findings, story, characters, characters[FORGER] as Character);
   view.end();
   context.out.result(report, describe(report, state, story, solvency, join(options.out, EVIDENCE)));
-  if (!report.ok) throw cliError("DEMO_FAILED", `The demonstration did not end as it must: ${problems.join("; ")}.`);
+  if (!report.ok) throw cliError("DEMO_FAILED", `The demo did not end as expected: ${problems.join("; ")}.`);
   if (stays === undefined) return;
-  context.out.note(`\nLook around in it: ${stays.url}#/job/${job.id}\nCtrl-C ends all of it.`);
+  context.out.note(`\nExplore it in the web app: ${stays.url}#/job/${job.id}\nPress Ctrl-C to stop.`);
   await untilAborted(signal);
 }
 
@@ -162,16 +162,22 @@ function describe(
     workerTable(story),
     "",
     pairs([
-      ["picture", `${picture}${report.ok ? " (the same, byte for byte, as drawn on this machine alone)" : ""}`],
+      ["image", `${picture}${report.ok ? " (byte for byte the same as a local render)" : ""}`],
       ["tasks", `${report.settled} of ${report.tasks} settled in ${report.seconds} s`],
-      ["budget", `${conText(state.funded)}: ${formatCon(state.spent)} spent, ${formatCon(report.refunded)} refunded`],
-      ["workers", `earned ${conText(report.paid)}; the forger lost ${conText(report.slashed)} of its stake`],
+      [
+        "budget",
+        `${roughCon(state.funded)}: ${roughAmount(state.spent)} spent, ${roughAmount(report.refunded)} refunded`,
+      ],
+      [
+        "workers",
+        `earned ${roughCon(report.paid)}; the dishonest worker lost ${roughCon(report.slashed)} of its stake`,
+      ],
       ["decided at", report.decidedAt],
-      ["solvency", `the contracts hold ${conText(held)} and owe ${conText(owed)}: difference ${delta} wei`],
+      ["solvency", `the contracts hold ${roughCon(held)} and owe ${roughCon(owed)}: difference ${delta} wei`],
     ]),
     "",
     "Try next:",
-    `  ${COMMAND} dispute verify-evidence ${bundle}    # needs no chain: shows that the forger was wrong`,
+    `  ${COMMAND} dispute verify-evidence ${bundle}    # verifies the fraud proof offline`,
     `  ${COMMAND} dev`,
     `  ${COMMAND} validate ${primesPath()}`,
     `  echo 1000000 | ${COMMAND} job run ${primesPath()} --input - --yes    # while dev runs`,

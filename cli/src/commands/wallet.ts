@@ -1,10 +1,10 @@
 import { existsSync } from "node:fs";
 import { type Address, ConunError, LOCAL_CHAIN_ID } from "@conun/sdk";
 import { type Conun, createKeystore, developmentAddress, keystoreAddress } from "@conun/sdk/node";
-import { formatEther } from "ethers";
+import { roughAmount, roughCon } from "@conun/worker-node/cli";
 import { connect, externalSigner, networkOf } from "../connect.ts";
 import type { Context } from "../globals.ts";
-import { conText, pairs } from "../output/output.ts";
+import { pairs } from "../output/output.ts";
 import { newPasswordSources, passwordSources } from "../password.ts";
 import { welcome } from "./wallet-fund.ts";
 
@@ -23,7 +23,7 @@ export async function walletShow(context: Context): Promise<void> {
   const beside = await walletBeside(context);
   if (beside !== undefined) {
     context.out.note(
-      `The local network's first development account is used, not the wallet ${beside}; --wallet ${config.walletFile} uses that.`,
+      `Using the local network's first development account, not the wallet ${beside}; pass --wallet ${config.walletFile} to use the wallet.`,
     );
   }
   const holds = await balances(context, address).catch((error: unknown) => {
@@ -36,7 +36,7 @@ export async function walletShow(context: Context): Promise<void> {
     pairs([
       ["address", address],
       ["network", config.network],
-      ["holds", holds && conText(holds.con)],
+      ["holds", holds && roughCon(holds.con, "down")],
       ["for gas", holds && gasText(holds)],
     ]),
   );
@@ -74,8 +74,8 @@ interface Balances {
 
 const gasText = ({ gas, paysInCon }: Balances): string =>
   paysInCon
-    ? `${conText(gas)} besides; more of what it holds is set aside whenever that is needed`
-    : `${formatEther(gas)} of the chain's own coin`;
+    ? `${roughCon(gas, "down")} in addition; more CON is set aside automatically when needed`
+    : `${roughAmount(gas, "down")} native tokens`;
 
 async function balances(context: Context, address: Address): Promise<Balances> {
   await using conun = await connect(context, { signer: "optional" });
@@ -94,10 +94,12 @@ export function showWallet(context: Context, address: string): void {
     { ok: true, address, path },
     pairs([
       ["address", address],
-      ["wallet", `${path} (encrypted; keep a copy of it, and its password)`],
+      ["wallet", `${path} (encrypted; back up this file and its password)`],
     ]),
   );
   if (context.config.wallet === undefined && context.config.network === "local") {
-    context.out.note(`On the local network a development account signs; --wallet ${path} uses this one.`);
+    context.out.note(
+      `On the local network, a development account signs by default; pass --wallet ${path} to use this wallet.`,
+    );
   }
 }

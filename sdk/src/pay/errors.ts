@@ -10,14 +10,11 @@ export const payErrors = {
   ...errorTable(exitCode.usage, {
     PAY_CONTRACTS_MISSING: [
       "This chain lacks a contract that payments need.",
-      "Use a network that has them, or deploy them: docs/deployment.md.",
+      "Use a network that has them, or deploy them: docs/operate/deployment.md.",
     ],
   }),
   ...errorTable(exitCode.chain, {
-    PAY_REVERTED: [
-      "A contract for payments refused, with the error that is named.",
-      "Read the state again: somebody may have been quicker.",
-    ],
+    PAY_REVERTED: ["A payment contract reverted with the named error.", "Read the state again: it may have changed."],
   }),
 } as const;
 

@@ -30,7 +30,7 @@ describe("conun-worker on a new machine", function () {
   }
 
   it("does the first command of the page for homes", () => {
-    const [english = "", korean] = ["docs/home.md", "docs/ko/home.md"].map((page) => blocksOf(page)[0]?.code);
+    const [english = "", korean] = ["docs/operate/home.md", "docs/ko/home.md"].map((page) => blocksOf(page)[0]?.code);
     expect(korean?.replace(/".*"/, "")).to.equal(english.replace(/".*"/, ""));
     const { status, stdout, stderr } = type(english);
     expect(status, stderr).to.equal(0);
@@ -59,6 +59,6 @@ describe("conun-worker on a new machine", function () {
     const hidden = { job: word(1), batch: "0", status: "committed", why: "reveal", at: undefined, bond: "1" };
     const status = statusOf({ commitments: [hidden] });
     writeStatus(folder, status);
-    expect(insteadOfNewKey({ stateDir: folder })).to.include(`Put the key of ${status.operator} back`);
+    expect(insteadOfNewKey({ stateDir: folder })).to.include(`Restore the key of ${status.operator},`);
   });
 });

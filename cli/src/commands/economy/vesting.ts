@@ -1,6 +1,7 @@
 import { VAULT_NAMES, type VaultName } from "@conun/contracts";
 import { type Address, type Client, getBalance } from "@conun/sdk";
 import { awaitsSale, getVault, getVaults, releaseVault, type Vault } from "@conun/sdk/economy";
+import { roughCon } from "@conun/worker-node/cli";
 import { connect, networkOf } from "../../connect.ts";
 import { cliError } from "../../errors.ts";
 import type { Context } from "../../globals.ts";
@@ -12,7 +13,7 @@ export interface VestingOptions {
   readonly holder?: Address;
 }
 
-const AWAITING = "nothing vests before another sale has succeeded";
+const AWAITING = "nothing vests until another sale succeeds";
 
 /** `conun vesting show`: who holds locked CON, and what unlocks when. */
 export async function vestingShow(context: Context, { holder }: VestingOptions): Promise<void> {
@@ -28,20 +29,20 @@ export async function vestingShow(context: Context, { holder }: VestingOptions):
     holdingOf(client.deployment.treasury),
   ]);
   const beside = pairs([
-    ["sale", `${conText(inSale)}, for buyers`],
-    ["treasury", `${conText(inTreasury)}, spent by announced payments`],
+    ["sale", `${roughCon(inSale)}, for buyers`],
+    ["treasury", `${roughCon(inTreasury)}, spent by announced payments`],
   ]);
   const note = vaults.some(awaitsSale)
     ? `The sale has failed: ${AWAITING}.`
-    : "Times count from the listing of CON. Until that is set they are the latest possible.";
+    : "Times count from the listing of CON. Until the listing date is set, the latest possible dates are shown.";
   context.out.result({ ok: true, vaults, inSale, inTreasury }, `${table(vaults, COLUMNS)}\n\n${beside}\n\n${note}`);
 }
 
 const COLUMNS: Columns<Vault> = {
   name: ({ name }) => name,
-  holds: ({ total, released }) => conText(total - released),
-  released: ({ released }) => conText(released),
-  "can be released": ({ releasable }) => conText(releasable),
+  holds: ({ total, released }) => roughCon(total - released),
+  released: ({ released }) => roughCon(released),
+  "can be released": ({ releasable }) => roughCon(releasable),
   from: (vault) => (awaitsSale(vault) ? "-" : timeText(vault.first)),
   until: (vault) => (awaitsSale(vault) ? "-" : timeText(vault.end)),
   how: ({ steps }) => (steps === 0 ? "evenly" : `${steps} equal parts`),
@@ -65,7 +66,7 @@ function vaultRelease(context: Context, name: VaultName): Promise<void> {
     if (releasable === 0n) {
       const text = awaitsSale(vault)
         ? AWAITING
-        : `nothing has vested since the last time; the first comes at ${timeText(first)} at the latest`;
+        : `nothing has vested since the last release; the first part vests by ${timeText(first)}`;
       return { value: { name, amount: 0n, first }, text };
     }
     const { events } = await releaseVault(client, { name, signal });

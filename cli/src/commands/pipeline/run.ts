@@ -1,6 +1,7 @@
 import { join } from "node:path";
 import { ConunError, con, exitCode, type LoadedProgram, type PipelineStage } from "@conun/sdk";
 import type { Conun } from "@conun/sdk/node";
+import { roughCon } from "@conun/worker-node/cli";
 import { connect } from "../../connect.ts";
 import { cliError } from "../../errors.ts";
 import type { Context } from "../../globals.ts";
@@ -15,6 +16,7 @@ import { folderOf } from "../job/map.ts";
 import { showMeasuring } from "../job/measuring.ts";
 import { rememberNames } from "../job/names.ts";
 import { loadTold } from "../job/preparing.ts";
+import { QUORUM_WARNING } from "../job/warnings.ts";
 import { lastWindowEnd } from "../job/window.ts";
 import { AgainQuestions } from "./again.ts";
 import { moveEarlier, requireRoom } from "./earlier.ts";
@@ -40,14 +42,18 @@ export async function runCommand(
     const named = given.budget ?? pipeline.budget;
     const budget = named ?? DEFAULT_BUDGET;
     if (named === undefined) {
-      const rest = "each step takes what it needs, and what it does not spend comes back";
-      out.note(`budget: at most ${conText(budget)} for all steps (--budget says otherwise); ${rest}`);
+      const rest = "each step spends what it needs, and the rest is refunded";
+      out.note(`budget: at most ${conText(budget)} for all steps (override with --budget); ${rest}`);
     }
     for (const note of inputs.notes) out.note(note);
     const target = given.out ?? pipeline.out;
     for (const { folder } of endsOf(steps, target)) if (folder !== undefined) await requireRoom(folder);
     await using conun = await connect(context, { signer: "required" });
     const what = `${count(steps.length, "step")} on ${count(inputs.count, "input")} for at most ${conText(budget)}`;
+    const quorumSteps = steps.flatMap(({ resolver }, step) => (resolver === "votes" ? [step + 1] : []));
+    if (quorumSteps.length > 0) {
+      out.note(`warning: ${quorumSteps.length === 1 ? "step" : "steps"} ${quorumSteps.join(", ")}: ${QUORUM_WARNING}`);
+    }
     if (context.dryRun) {
       out.result(
         { ok: true, dryRun: true, steps: names, inputs: inputs.count, budget },
@@ -63,17 +69,17 @@ export async function runCommand(
     );
     let [all, missed] = [0n, 0];
     for (const [step, { job, spent, leftOut }] of [...stages].sort(([a], [b]) => a - b)) {
-      const without = leftOut === 0 ? "" : `; without ${count(leftOut, "output")} of steps above, where tasks failed`;
-      out.note(`step ${step + 1}: job ${job.id}, ${conText(spent)}${without}`);
+      const without = leftOut === 0 ? "" : `; missing ${count(leftOut, "output")} of earlier steps, whose tasks failed`;
+      out.note(`step ${step + 1}: job ${job.id}, ${roughCon(spent)}${without}`);
       all += spent;
       missed += leftOut;
     }
-    if (stages.size > 1) out.note(`all steps: ${conText(all)}`);
+    if (stages.size > 1) out.note(`all steps: ${roughCon(all)}`);
     await writeEnds(context, conun, pipeline, stages, { out: target, isWhole: missed === 0, spent: all });
     if (stopped !== undefined) throw stopped;
     if (missed > 0) {
-      const hint = `Which ones, and why: ${COMMAND} pipeline explain ${argumentText(path)}`;
-      throw cliError("TASKS_FAILED", `The results are without ${count(missed, "output")}, where tasks failed.`, {
+      const hint = `For details: ${COMMAND} pipeline explain ${argumentText(path)}`;
+      throw cliError("TASKS_FAILED", `The results are missing ${count(missed, "output")} because tasks failed.`, {
         hint,
       });
     }
@@ -186,7 +192,7 @@ async function writeEnds(
   const [only] = collected;
   // What one job of several has cost would be taken for the whole.
   const unbilled = ({ rows }: Collected) => rows.filter(([name]) => name !== "spent" && name !== "refunded");
-  const bill: Row = ["spent", `${conText(spent)}${stages.size > 1 ? ` for all ${stages.size} steps` : ""}`];
+  const bill: Row = ["spent", `${roughCon(spent)}${stages.size > 1 ? ` for all ${stages.size} steps` : ""}`];
   if (only !== undefined && ends.length === 1) {
     context.out.result({ ...only.value, ok, totalSpent: spent }, pairs([...unbilled(only), bill]));
   } else {
@@ -202,7 +208,7 @@ async function writeEnds(
 const detached = (path: string): Error =>
   new ConunError({
     code: "DETACHED",
-    message: "Stopped here; a job that was posted goes on.",
-    hint: `Go on with the same command: ${COMMAND} pipeline run ${argumentText(path)}`,
+    message: "The pipeline was interrupted; jobs already posted keep running.",
+    hint: `Resume with the same command: ${COMMAND} pipeline run ${argumentText(path)}`,
     exitCode: exitCode.detached,
   });

@@ -10,7 +10,7 @@ import { following } from "./following.ts";
 
 /** What a program argument may be. */
 export const PROGRAM =
-  "a .wasm file; a script: .js, .ts, .py, .rb; a file or folder in C or C++; or a name of `program list`";
+  "a .wasm file, a script (.js, .ts, .py, .rb), a C or C++ file or folder, or a name from `program list`";
 
 /** Names of sources that only their own compilers make programs of. */
 const SOURCES = /\.(rs|go|zig)$/i;
@@ -28,12 +28,13 @@ export interface SourceOptions {
 /** Adds the options of commands that take a program. */
 export function addSourceOptions(command: Command): Command {
   return command
-    .option("--files <folder>", "files that the program finds below /data; it may be one file")
-    .option("--no-snapshot", "have each task of a script start its engine, and import, by itself")
+    .option("--files <folder>", "folder or file that the program can read under /data")
+    .option("--no-snapshot", "start the script engine and run imports in every task, instead of using a snapshot")
     .addOption(
-      new Option("--lang <language>", "language of a script whose name does not tell; it may be given as text").choices(
-        LANGUAGES,
-      ),
+      new Option(
+        "--lang <language>",
+        "language of a script without a known extension; the script can then be given as text",
+      ).choices(LANGUAGES),
     );
 }
 
@@ -48,7 +49,7 @@ export async function readProgram(
   { files, lang, snapshot }: SourceOptions = {},
 ): Promise<NamedProgram> {
   if (lang === undefined && SOURCES.test(place)) {
-    const hint = "docs/compiled.md has the command for each language.";
+    const hint = "docs/guides/compiled.md has the command for each language.";
     throw cliError("USAGE", `${place} is source code: compile it to WebAssembly first, and give the .wasm file.`, {
       hint,
     });
@@ -59,10 +60,10 @@ export async function readProgram(
     files,
     language: lang,
     snapshot,
-    onFetch: ({ name, version }) => out.note(`fetching ${name} (${version}), once for this machine`),
+    onFetch: ({ name, version }) => out.note(`downloading ${name} (${version}), once for this machine`),
     onModules: (paths) => {
       const more = paths.length > NAMED_MODULES ? ` and ${paths.length - NAMED_MODULES} more` : "";
-      out.note(`${place} takes along what it imports: ${paths.slice(0, NAMED_MODULES).join(", ")}${more}`);
+      out.note(`${place} is packed with its imports: ${paths.slice(0, NAMED_MODULES).join(", ")}${more}`);
     },
   };
   try {
@@ -80,8 +81,8 @@ export async function readProgram(
       () => false,
     );
     const hint = isThere
-      ? "Make the file readable. A folder needs sources in C or C++, or a recipe."
-      : "Name an existing .wasm file, script or source, or one of `conun program list`; or give --lang with a script's text.";
+      ? "Make the file readable. A folder needs C or C++ sources, or a recipe."
+      : "Give an existing .wasm file, script or source file, or a name from `conun program list`; or give a script's text with --lang.";
     throw cliError("USAGE", `The program ${place} cannot be read.`, { cause: error, hint });
   }
 }
@@ -94,13 +95,12 @@ export async function programAt(
 ): Promise<NamedProgram | string> {
   if (!/^https?:/.test(place)) {
     const language = options.lang ?? languageOf(place);
-    const what =
-      language === undefined ? "getting the program and its files ready" : "packing the script with its engine";
+    const what = language === undefined ? "preparing the program and its files" : "packing the script with its engine";
     const hasLargeEngine = language === "python" || language === "ruby";
     return doing(context.out, what, hasLargeEngine, () => readProgram(context, place, options));
   }
   if (options.files === undefined && options.lang === undefined) return place;
-  throw cliError("USAGE", "Files and scripts are packed with programs that lie here, not at an address.", {
+  throw cliError("USAGE", "Files and scripts can be packed only with a local program, not with a URL.", {
     hint: "Download the program first.",
   });
 }

@@ -1,5 +1,4 @@
-import { formatCon } from "@conun/sdk";
-import { count } from "../../cli/amounts.ts";
+import { count, roughAmount } from "../../cli/amounts.ts";
 import { timeText } from "../../cli/output.ts";
 import type { WorkerStatus } from "./worker-status.ts";
 
@@ -28,17 +27,19 @@ export function leftOpen(status: WorkerStatus, now = Date.now() / 1000, act = "s
   const unseen = hidden.length + orphans.length;
   const games = disputes.running.map(
     ({ side, job, batch }) =>
-      `a game ${side === "defender" ? "about a result of yours" : "against another's"} (batch ${batch} of ` +
-      `${job.slice(0, 12)}..) goes on`,
+      `a dispute ${side === "defender" ? "over your result" : "over another worker's result"} (batch ` +
+      `${batch} of ${job.slice(0, 12)}..) is running`,
   );
   const what = [
     ...(open.length === 0 ? [] : [`${count(open.length, "result stays", "results stay")} open${until}`]),
-    ...(unseen === 0 ? [] : [`${count(unseen, "result is", "results are")} committed and not shown`]),
+    ...(unseen === 0 ? [] : [`${count(unseen, "result is", "results are")} committed and not revealed`]),
     ...(claimed === undefined ? [] : [`${count(claimed.batches, "batch is", "batches are")} claimed and not done`]),
     ...games,
   ];
   const challenges = disputes.running.some(({ side }) => side !== "defender");
-  return [`${what.join(", ")}: ${act} ${inTime(owed, today, challenges ? " and the coins of its challenges" : "")}`];
+  return [
+    `${what.join(", ")}: ${act} ${inTime(owed, today, challenges ? " and the native tokens in its challenges" : "")}`,
+  ];
 }
 
 /** The same in numbers: wei, and Unix seconds that may be past; undefined if nothing can be lost. */
@@ -71,8 +72,8 @@ export function unopenedText(
   now = Date.now() / 1000,
 ): string | undefined {
   if (unopened === 0) return undefined;
-  const what = `${count(unopened, "result")} that this operator committed to cannot be shown from here`;
-  return `${what}: bring the journal back ${inTime(orphans, Math.max(now, chain.blockTime))}`;
+  const what = `${count(unopened, "result")} that this operator committed to cannot be revealed from here`;
+  return `${what}: restore the journal ${inTime(orphans, Math.max(now, chain.blockTime))}`;
 }
 
 const bondsOf = (owed: readonly Owed[]): bigint => owed.reduce((sum, { bond }) => sum + BigInt(bond ?? 0), 0n);
@@ -84,7 +85,7 @@ const firstDue = (owed: readonly Owed[]): number =>
 function inTime(owed: readonly Owed[], today: number, besides = ""): string {
   const due = Math.floor(firstDue(owed));
   const bonds = bondsOf(owed);
-  const loss = bonds === 0n ? "bonds" : `up to ${formatCon(bonds)} CON${besides}`;
+  const loss = bonds === 0n ? "bonds" : `up to ${roughAmount(bonds, "up")} CON${besides}`;
   return `${due > today ? `before ${timeText(due)}` : "at once"}, or ${loss} can be lost`;
 }
 
@@ -94,5 +95,5 @@ export function ranOut({ late = [] }: Pick<WorkerStatus, "late">, since = 0): st
   if (lost.length === 0) return undefined;
   const sum = lost.reduce((total, { slashed }) => total + BigInt(slashed), 0n);
   const batches = lost.length === 1 ? "1 batch" : `${lost.length} batches`;
-  return `${batches} ran out of time, and ${formatCon(sum)} CON of the bonds are lost: the machine slept, or was too slow`;
+  return `${batches} ran out of time, and ${roughAmount(sum)} CON of the bonds are lost: the machine slept, or was too slow`;
 }
