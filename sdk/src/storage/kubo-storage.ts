@@ -106,7 +106,8 @@ class KuboStorage implements Storage {
 
   async addresses({ signal }: AbortOptions = {}): Promise<readonly string[]> {
     const { addresses } = await this.#ask(signal, (limited) => this.#client.id({ signal: limited }));
-    return addresses
+    // Despite the client's types, an offline node reports null.
+    return (addresses ?? [])
       .map(String)
       .filter((address) => !UNSPECIFIED.test(address))
       .sort((a, b) => Number(LOCAL.test(a)) - Number(LOCAL.test(b)))
