@@ -13,7 +13,7 @@ type Command = ReturnType<typeof createConun>;
 
 /** In the tree, so that packages resolve as in any project of this workspace. */
 const SCRATCH = at("test", ".tmp");
-const MUST_RUN = ["README.md", "docs/guides/typescript.md"];
+const MUST_RUN = ["README.md", "docs/guides/typescript.md", "docs/guides/typescript-chain.md", "docs/payments/x402.md"];
 /** Where documents find the gateway. Another network may have that port. */
 const USUAL_GATEWAY = `http://127.0.0.1:${GATEWAY_PORT}`;
 

@@ -21,7 +21,9 @@ describe("tests of what was changed", () => {
       "sdk/test/b.heavy.test.ts",
     ]);
     expect(testsOf(["contracts/X.sol"], imported)).to.deep.equal(["test/solidity/X.t.sol"]);
-    expect(testsOf(["sdk/test/new.test.ts", "docs/guides/typescript.md"], imported)).to.deep.equal(["sdk/test/new.test.ts"]);
+    expect(testsOf(["sdk/test/new.test.ts", "docs/guides/typescript.md"], imported)).to.deep.equal([
+      "sdk/test/new.test.ts",
+    ]);
   });
 
   it("are found through packages that are imported by name, and programs that are started by path", () => {
