@@ -132,7 +132,7 @@ describeWithEngines("keeping a network of two members", () => {
     const { code, stdout } = await run("status", "--member", first.folder.path);
     const { name } = second.folder.settings;
     expect(code).to.equal(7);
-    expect(stdout).to.contain(`${name}: No answer at ${second.url}`).and.contain(`blocks need 2. Have ${name} started`);
+    expect(stdout).to.contain(`${name}: No answer at ${second.url}`).and.contain(`blocks need 2. Start ${name}`);
   });
 
   it("lets a restored key sign only blocks that the others have yet to make", async () => {
