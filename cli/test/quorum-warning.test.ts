@@ -1,9 +1,11 @@
-import { CON, type LoadedProgram } from "@conun/sdk";
+import { CON, type Estimate, type LoadedProgram, NOBODY } from "@conun/sdk";
 import type { Conun } from "@conun/sdk/node";
 import { expect } from "chai";
 import { agreeOnBudget } from "../src/commands/job/budget.ts";
 import type { JobOptions } from "../src/commands/job/options.ts";
+import { StepNotes } from "../src/commands/pipeline/notes.ts";
 import type { Context } from "../src/globals.ts";
+import type { Output } from "../src/output/output.ts";
 
 /** What a command with --yes and --budget prints to standard error before it stores or pays anything. */
 async function notesBeforePosting(options: JobOptions): Promise<string[]> {
@@ -11,6 +13,15 @@ async function notesBeforePosting(options: JobOptions): Promise<string[]> {
   const context = { yes: true, dryRun: false, out: { note: (line: string) => notes.push(line) } } as unknown as Context;
   await agreeOnBudget(context, {} as Conun, {} as LoadedProgram, () => [], { budget: CON, ...options }, {});
   return notes;
+}
+
+/** The warnings that a pipeline prints when it has planned its second step, before it pays for that step. */
+function warningsOfStep(resolver: string, askedForQuorum: boolean): string[] {
+  const notes: string[] = [];
+  const out = { note: (line: string) => notes.push(line) } as unknown as Output;
+  const spec = { resolver, challengeWindow: 60, taskCount: 1n, batchSize: 1 };
+  new StepNotes(out, [], [false, askedForQuorum]).hooks.onPlanned?.(1, { spec } as unknown as Estimate);
+  return notes.filter((line) => line.startsWith("warning: "));
 }
 
 describe("the warning about quorum jobs", () => {
@@ -21,6 +32,14 @@ describe("the warning about quorum jobs", () => {
       expect(warning).to.include("docs/concepts/trust-model.md");
       expect(more).to.deep.equal([]);
     }
+  });
+
+  it("is shown for a pipeline step that falls back to a quorum, and not repeated for one that asks for it", () => {
+    const [warning, ...more] = warningsOfStep(NOBODY, false);
+    expect(warning).to.match(/^warning: step 2: .*colluding majority/);
+    expect(more).to.deep.equal([]);
+    expect(warningsOfStep(NOBODY, true)).to.deep.equal([]);
+    expect(warningsOfStep(`0x${"ab".repeat(20)}`, false)).to.deep.equal([]);
   });
 
   it("is not shown for optimistic jobs", async () => {

@@ -1,10 +1,10 @@
-import type { LoadedProgram, PipelineOptions } from "@conun/sdk";
+import { type LoadedProgram, NOBODY, type PipelineOptions } from "@conun/sdk";
 import { type Output, pairs } from "../../output/output.ts";
 import { workersText } from "../job/follow.ts";
 import { timeRows } from "../job/plan-lines.ts";
 import { showPreparing } from "../job/preparing.ts";
 import { describeRepost } from "../job/reposts.ts";
-import { describeEmptiness } from "../job/warnings.ts";
+import { describeEmptiness, QUORUM_WARNING } from "../job/warnings.ts";
 
 const STAYING = "the pipeline then continues. You do not need to wait: the same command resumes it";
 
@@ -12,12 +12,17 @@ const STAYING = "the pipeline then continues. You do not need to wait: the same 
 export class StepNotes implements Disposable {
   readonly #out: Output;
   readonly #programs: readonly LoadedProgram[];
+  readonly #askedForQuorum: readonly boolean[];
   readonly #preparing = new Map<number, ReturnType<typeof showPreparing>>();
 
-  /** @param programs Of all steps. */
-  constructor(out: Output, programs: readonly LoadedProgram[]) {
+  /**
+   * @param programs Of all steps.
+   * @param askedForQuorum For each step, whether it asks for a quorum job: the command has already warned about those.
+   */
+  constructor(out: Output, programs: readonly LoadedProgram[], askedForQuorum: readonly boolean[]) {
     this.#out = out;
     this.#programs = programs;
+    this.#askedForQuorum = askedForQuorum;
   }
 
   readonly hooks: Pick<PipelineOptions, "onPlanning" | "onPlanned" | "onRepost"> = {
@@ -28,6 +33,9 @@ export class StepNotes implements Disposable {
     },
     onPlanned: (step, estimate) => {
       this.#out.note(pairs(timeRows(estimate, STAYING)).replace(/^/gm, prefixOf(step)));
+      if (estimate.spec.resolver === NOBODY && !this.#askedForQuorum[step]) {
+        this.#out.note(`warning: ${prefixOf(step)}${QUORUM_WARNING}`);
+      }
       const empty = describeEmptiness(estimate.measured);
       if (empty !== undefined) this.#out.note(`warning: ${prefixOf(step)}${empty}`);
       this.#preparing.get(step)?.storing();

@@ -105,7 +105,8 @@ async function runSteps(
   const programs: LoadedProgram[] = [];
   for (const { program } of steps) programs.push(await loadTold(context, conun, program));
   const loaded = steps.map((step, place) => ({ ...step, program: programs[place] as LoadedProgram }));
-  using notes = new StepNotes(context.out, programs);
+  const askedForQuorum = steps.map(({ resolver }) => resolver === "votes");
+  using notes = new StepNotes(context.out, programs, askedForQuorum);
   const stages = new Map<number, PipelineStage>();
   const progress = new StepsProgress(names);
   const windows = new StepWindows(context.out.note, async (job) => {
