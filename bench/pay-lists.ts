@@ -67,7 +67,7 @@ export const run: Bench = async ({ args, signal, log }) => {
         note: `of ${size} rows`,
       },
       { name: "thousandth_from_rows", value: Math.ceil((1000 * posting) / sending), unit: "rows", goal: null },
-      gas("claim_gas", one?.gasUsed, "one row by itself, the first of its 256, to a new account"),
+      gas("claim_gas", one?.gasUsed, "a single row, the first of its 256, to a new account"),
       gas("pushed_row_gas", batch && batch.gasUsed / BigInt(BATCH), `each of ${BATCH} in one transaction`),
     ];
     return { rows: [...rows, ...times] };

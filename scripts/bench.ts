@@ -1,6 +1,6 @@
 // Runs a benchmark: `pnpm bench NAME [--json] [--save] [arguments of the benchmark]`. With --json, standard output is
-// the object { "rows": [ { "name", "value", "unit", "goal" } ] }, some rows with a "note", and nothing else; --save keeps
-// it in bench/results/, beside the figures of parts that did not run.
+// only the object { "rows": [ { "name", "value", "unit", "goal" } ] }; some rows also have a "note". --save writes the
+// result to bench/results/, and keeps the saved figures of parts that did not run.
 import { readdirSync } from "node:fs";
 import { format } from "node:util";
 import { type Bench, formatTable, type Report, writeResult } from "../bench/lib/report.ts";

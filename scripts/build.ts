@@ -1,5 +1,4 @@
-// Builds everything that is published: the contracts and the web app, then each package's dist/ in the order of their
-// dependencies.
+// Builds everything that is published: the contracts and the web app, then each package's dist/ in dependency order.
 import { main } from "./lib/main.ts";
 import { mustRun } from "./lib/run.ts";
 import { at, bin, PACKAGES } from "./lib/workspace.ts";

@@ -1,5 +1,5 @@
-// Checks the built packages as their users get them: packed, then publint, are-the-types-wrong, and every entry point
-// loaded by Node through its own name, as ESM and as CommonJS. Run `pnpm build` first.
+// Checks the built packages as users get them: packs them, runs publint and are-the-types-wrong, and loads every entry
+// point in Node by its package name, as ESM and as CommonJS. Run `pnpm build` first.
 import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";

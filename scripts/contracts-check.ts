@@ -1,6 +1,6 @@
-// Reads a deployment from its chain and compares it with its parameters and with this code:
-// `pnpm contracts:check (--network NAME | --rpc URL) [--deployment FILE] [--parameters FILE]`.
-// Exit code 0: all as it should be; 1: differences, one a line; 2: could not be checked.
+// Reads a deployment from its chain and compares it with its parameters and with this code: `pnpm contracts:check
+// (--network NAME | --rpc URL) [--deployment FILE] [--parameters FILE]`. The exit code is 0 if everything matches, 1 if
+// there are differences (printed one per line), and 2 if the check could not run.
 import { parseArgs } from "node:util";
 import { withRoles } from "@conun/contracts/deploy";
 import { BrowserProvider, type JsonRpcApiProvider, JsonRpcProvider } from "ethers";

@@ -1,6 +1,6 @@
-// Deploys CONUN with Hardhat Ignition and writes down where it is:
-// `pnpm contracts:deploy --network NAME [--parameters FILE] [--id ID] [--out FILE]`.
-// Without --out the deployment goes into contracts/deployments.json, which @conun/contracts publishes.
+// Deploys CONUN with Hardhat Ignition and records the addresses: `pnpm contracts:deploy --network NAME [--parameters
+// FILE] [--id ID] [--out FILE]`. Without --out the deployment goes into contracts/deployments.json, which
+// @conun/contracts publishes.
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";

@@ -1,6 +1,6 @@
-// Deploys sale, locked allocations and votes beside a deployment of the market:
-// `pnpm contracts:economy --network NAME --parameters FILE [--deployment FILE] [--id ID] [--out FILE]`.
-// The file holds all that a sale needs; nothing has a default. docs/operate/deployment.md lists what to supply.
+// Adds the token sale, locked allocations and voting to a deployment of the market: `pnpm contracts:economy --network
+// NAME --parameters FILE [--deployment FILE] [--id ID] [--out FILE]`. The parameters file must contain everything that
+// the sale needs; there are no defaults. docs/operate/deployment.md lists what to supply.
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname } from "node:path";
 import { parseArgs } from "node:util";

@@ -1,7 +1,7 @@
-// Hands governance over to votes, one step at a time:
-// `pnpm contracts:handover COUNCIL... --network NAME [--deployment FILE] [--send]`.
-// COUNCIL: who has proposed to the timelock and cancelled so far. Prints what to send next; --send sends it.
-// Run again when the delay is over. Exit code 0: said, sent, or nothing left to do; 2: it could not be found out.
+// Hands governance over to token voting, one step at a time: `pnpm contracts:handover COUNCIL... --network NAME
+// [--deployment FILE] [--send]`. COUNCIL lists the timelock's current proposers and cancellers. Prints the next
+// transaction; --send sends it. Run it again after the delay. The exit code is 0 if the step was printed or sent, or
+// none is left, and 2 if the next step could not be determined.
 import { parseArgs } from "node:util";
 import { type Address, conunGovernorAbi } from "@conun/contracts";
 import { handoverDecision } from "@conun/contracts/deploy";

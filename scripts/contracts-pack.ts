@@ -1,5 +1,5 @@
-// Compiles the contracts and writes contracts/compiled.json.br, which spares a new clone the compiler:
-// `pnpm contracts:pack`. With `--check` it only says whether that file holds what the sources compile to.
+// Compiles the contracts and writes contracts/compiled.json.br, so that a new clone needs no compiler: `pnpm
+// contracts:pack`. `--check` only reports whether that file matches the sources.
 import { parseArgs } from "node:util";
 import { cleanBuild } from "./contracts/clean-build.ts";
 import { cleanBuildProblem, pack } from "./contracts/compiled.ts";

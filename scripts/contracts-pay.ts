@@ -1,5 +1,5 @@
-// Deploys the contracts for payments beside a deployment of the market, and says which of x402's the chain lacks:
-// `pnpm contracts:pay --network NAME [--deployment FILE] [--id ID] [--out FILE]`.
+// Adds the payment contracts to a deployment of the market, and reports which x402 contracts the chain lacks: `pnpm
+// contracts:pay --network NAME [--deployment FILE] [--id ID] [--out FILE]`.
 import { parseArgs } from "node:util";
 import { parseDeployment } from "@conun/contracts";
 import { payModule } from "@conun/contracts/deploy";

@@ -1,7 +1,8 @@
-// The timelock's decisions about resolvers, one step at a time:
-// `pnpm contracts:resolver (add | disable | dismiss | overturn) ADDRESS [SLASH...] --network NAME [--deployment FILE] [--send]`.
-// Prints what to send to the timelock next, for whoever proposes; with --send the network's own account sends it.
-// Run again when the delay is over. Exit code 0: said, sent, or nothing left to do; 2: it could not be found out.
+// Manages dispute resolvers through the timelock, one step at a time: `pnpm contracts:resolver (add | disable | dismiss
+// | overturn) ADDRESS [SLASH...] --network NAME [--deployment FILE] [--send]`. Prints the next transaction for the
+// proposer to send to the timelock; --send sends it from the network's configured account. Run it again after the
+// delay. The exit code is 0 if the step was printed or sent, or none is left, and 2 if the next step could not be
+// determined.
 import { parseArgs } from "node:util";
 import type { Address } from "@conun/contracts";
 import { getAddress, isAddress } from "ethers";

@@ -1,5 +1,5 @@
-// Shows how much of the code the tests run: `pnpm coverage [suite or file ...]`, all suites without a name, which
-// takes longer than the tests. Prints a table by folder; coverage/ has a page for each file.
+// Measures test coverage: `pnpm coverage [suite or file ...]`, for all suites by default. It takes longer than the
+// tests. Prints a table by folder, and writes a page for each file to coverage/.
 import { existsSync, readFileSync, rmSync } from "node:fs";
 import { main } from "./lib/main.ts";
 import { mustRun, run } from "./lib/run.ts";

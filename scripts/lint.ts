@@ -1,4 +1,4 @@
-// Lints everything: `pnpm lint [--fix]` (`pnpm format` is `lint --fix`). Fails with what is wrong, per check.
+// Lints everything: `pnpm lint [--fix]` (`pnpm format` is `lint --fix`). Reports the problems that each check finds.
 import { STEPS } from "./lint/steps.ts";
 
 const fix = process.argv.includes("--fix");

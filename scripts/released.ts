@@ -1,5 +1,5 @@
-// Writes down what a commit offers to programs that are written against it, as an archive in test/released:
-// `pnpm released:take COMMIT [CHECKOUT]`. See docs/contributing/compatibility.md.
+// Records a commit's public interfaces as an archive in test/released: `pnpm released:take COMMIT [CHECKOUT]`. See
+// docs/contributing/compatibility.md.
 import { realpathSync } from "node:fs";
 import { main } from "./lib/main.ts";
 import { at, PACKAGES } from "./lib/workspace.ts";

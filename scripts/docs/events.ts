@@ -18,7 +18,8 @@ const INTRODUCTION = `The events that the market's contracts emit. Parameters in
 reorganisations. The token emits the events of ERC-20, ERC-5267 and ERC-5805, and the timelock those of OpenZeppelin's
 \`TimelockController\`.
 
-The descriptions are the contracts' own comments, which use these terms (see also the [glossary](glossary.md)):
+The descriptions are the contracts' own comments, which use older terms. The glossary's table of
+[released names](glossary.md#released-names) translates them; these are the most common:
 
 | In the contracts | In this manual |
 |---|---|

@@ -13,6 +13,9 @@ import { heading, type Page, table } from "./page.ts";
 
 const INTRODUCTION = `The values that a [deployment](../operate/deployment.md) sets on each chain, from the files in \`ignition/parameters\`, and
 the allocation of CON when there is a [token sale](../guides/token.md).
+
+Some descriptions are the contracts' own comments, whose older terms the glossary's table of
+[released names](glossary.md#released-names) translates.
 `;
 
 const CHAINS = { local: "Local", own: "Private network", baseSepolia: "Base Sepolia", sepolia: "Sepolia" } as const;

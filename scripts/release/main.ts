@@ -1,5 +1,5 @@
-// Makes what people download, in `release/`: `pnpm release:build [PLATFORM ...]`, all of it without a name.
-// With `CONUN_RELEASE_KEY`, a file with an ed25519 key in PEM, its list of digests is signed.
+// Builds the release downloads in `release/`: `pnpm release:build [PLATFORM ...]`, all of them by default. If
+// `CONUN_RELEASE_KEY` names a PEM file with an ed25519 key, the list of digests is signed.
 import { cpSync, linkSync, mkdirSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { main } from "../lib/main.ts";

@@ -1,4 +1,4 @@
-// `pnpm dev:graph`: what `conun dev` starts, and its subgraph.
+// Starts the local network of `conun dev` together with its subgraph: `pnpm dev:graph`.
 import { run } from "@conun/cli";
 import { startSubgraph } from "./subgraph.ts";
 

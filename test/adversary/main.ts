@@ -1,8 +1,8 @@
-// Looks for sequences of calls by which a coalition gains without honest work, or makes honest players lose:
-// `pnpm test:adversary [--minutes N] [--seed S] [--jobs N] [--commit C] [--world pay] [--broken RULE]`. Each job is a
-// process with the next seed. What a seed has learned is kept in cache/adversary, so that a later run goes on with it as
-// long as the contracts stay as they are; `--minutes 0` only says what all runs have found. With `--commit` it searches
-// the market of that commit; with `--world pay` the contracts for payments, and with `--broken` these without a rule.
+// Searches for call sequences by which a coalition profits without honest work, or causes honest players a loss: `pnpm
+// test:adversary [--minutes N] [--seed S] [--jobs N] [--commit C] [--world pay] [--broken RULE]`. Each job is a process
+// with the next seed. Each seed's progress is saved in cache/adversary, so a later run resumes as long as the contracts
+// are unchanged. `--minutes 0` only reports the findings of all runs. `--commit` searches the market of that commit,
+// `--world pay` searches the payment contracts, and `--broken` removes one of their rules.
 import { fork } from "node:child_process";
 import { once } from "node:events";
 import { inspect, parseArgs } from "node:util";

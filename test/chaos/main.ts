@@ -1,5 +1,6 @@
-// A fleet of fifty seats works while everything around it fails, loses no money, and its log says what is wrong and
-// what to do: `pnpm test:chaos [--minutes N] [--seed N]`. Ten minutes are a day of the chain's time; .ci/run plays one.
+// Checks that a fleet of fifty nodes keeps working while everything around it fails, loses no money, and logs what is
+// wrong and what to do: `pnpm test:chaos [--minutes N] [--seed N]`. Ten minutes simulate a day of chain time; .ci/run
+// simulates one.
 import { spawnSync } from "node:child_process";
 import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";

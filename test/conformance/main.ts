@@ -1,6 +1,6 @@
 // Runs the official WebAssembly test suite on V8, on pinned modules and on the interpreter: `pnpm test:conformance
-// [--json] [--engine NAME] [file ...]`. `WASM_TESTSUITE` names its folder; without it a subset runs. Fewer passes than
-// in floor.json are an error.
+// [--json] [--engine NAME] [file ...]`. Set `WASM_TESTSUITE` to the suite's folder; otherwise a subset runs. Fails if
+// fewer tests pass than floor.json records.
 import { parseArgs } from "node:util";
 import type { Engine } from "./engine.ts";
 import { engines } from "./engines.ts";

@@ -1,6 +1,5 @@
-// The machine's contract, as it is deployed, comes to the interpreter's state after every step of thousands of
-// programs, and refuses malformed proofs: `pnpm test:onchain [--json] [--steps N] [--floats N] [--malformed N] [--seed
-// S]`.
+// Checks that the deployed one-step verifier reaches the interpreter's state after every step of thousands of programs,
+// and rejects malformed proofs: `pnpm test:onchain [--json] [--steps N] [--floats N] [--malformed N] [--seed S]`.
 import { type ChildProcess, fork } from "node:child_process";
 import { parseArgs } from "node:util";
 import { floatJobs, type Job, malformedJobs, type Report } from "./lib/jobs.ts";

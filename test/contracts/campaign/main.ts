@@ -1,7 +1,7 @@
-// Random actors on all contracts together, against the numbered properties of test/PROPERTIES.md: `pnpm test:invariants
-// [--calls N] [--seed S] [--jobs N] [--json]`, or one episode again, with every call: `--episode 0x... [--steps N]`.
-// What was done is kept in cache/invariants, so that a run that was broken off goes on where it was, as long as
-// contracts and campaign stay as they are.
+// Runs random actors against all contracts and checks the numbered properties of test/PROPERTIES.md: `pnpm
+// test:invariants [--calls N] [--seed S] [--jobs N] [--json]`. `--episode 0x... [--steps N]` replays one episode and
+// logs every call. Progress is saved in cache/invariants, so an interrupted run resumes as long as the contracts and
+// the campaign are unchanged.
 import { parseArgs } from "node:util";
 import { COUNTS, type CountName } from "./counts.ts";
 import { prepareCampaign, replay, runCampaign } from "./run.ts";

@@ -1,6 +1,5 @@
-// Changes the machine's contract in thousands of places, one at a time, and tells which changes no test notices: `pnpm
-// test:mutation [--json] [--sample N] [--seed S] [--file NAME]`. Tests have to notice 95 of 100; known.ts explains the
-// others.
+// Applies thousands of mutations to the one-step verifier, one at a time, and reports those that no test detects: `pnpm
+// test:mutation [--json] [--sample N] [--seed S] [--file NAME]`. The tests must detect 95%; known.ts explains the rest.
 import { parseArgs } from "node:util";
 import { equalBytes } from "../../../vm/src/formats/bytes.ts";
 import { Random } from "../../../vm/test/fuzz/random.ts";

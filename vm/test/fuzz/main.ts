@@ -1,6 +1,6 @@
-// Random modules give the same on V8's two compilers, both interpreters and, now and then, the machine's contract:
-// `pnpm fuzz vm [--minutes N] [--modules N] [--jobs N] [--seed S] [--resume FILE]`. 100,000 modules take one core less
-// than an hour. Programs on which engines differ are saved in cache/fuzz.
+// Checks that random modules give the same results on V8's two compilers, both interpreters and, for a sample, the
+// one-step verifier: `pnpm fuzz vm [--minutes N] [--modules N] [--jobs N] [--seed S] [--resume FILE]`. 100,000 modules
+// take less than an hour on one core. Programs on which the engines differ are saved in cache/fuzz.
 import { dirname } from "node:path";
 import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";

@@ -1,7 +1,7 @@
 import { WasmError } from "../../wasm/error.ts";
 import { INSTRUCTION_BYTES } from "../encoding.ts";
 
-/** More than 2^25 instructions are refused: this bounds what lowering takes. */
+/** Code of more than 2^25 instructions is rejected, which bounds the cost of lowering. */
 export const MAX_INSTRUCTIONS = 2 ** 25;
 
 /** Machine code in the making: 16 bytes an instruction, and for each the place in the module that it comes from. */
@@ -49,7 +49,7 @@ export class Assembler {
   }
 
   /**
-   * The **last instruction** is the one that was emitted last, if no label stands behind it.
+   * The **last instruction** is the one that was emitted last, if no label follows it.
    *
    * @returns Its number; -1 if there is none.
    */

@@ -6,7 +6,7 @@ import type { Operands } from "./operands.ts";
 /**
  * `call`: arguments are brought home in ascending order; `a` is the slot of the first one (or where it would be), `b`
  * is `max(p, r)` of the callee. Results are home. A call of `conun.input_word` and `conun.output_word` is the
- * instruction of that name; one of `conun.log_word` takes its operands away.
+ * instruction of that name; one of `conun.log_word` pops its operands.
  */
 export function lowerCall({ asm, layout, refer }: Target, operands: Operands, func: number): void {
   const top = operands.height - 1;
@@ -34,7 +34,7 @@ export function lowerCall({ asm, layout, refer }: Target, operands: Operands, fu
   operands.reset(first + type.results.length);
 }
 
-/** `call_indirect` uses the index first, then does as `call`. */
+/** `call_indirect` uses the index first, then proceeds like `call`. */
 export function lowerCallIndirect({ asm, layout }: Target, operands: Operands, typeIndex: number, table: number): void {
   const type = layout.module.types[typeIndex] as FuncType;
   const top = operands.height - 1;

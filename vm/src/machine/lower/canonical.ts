@@ -39,10 +39,10 @@ export function canonicalisation(code: Code, index: number): number {
 }
 
 /**
- * They become `local.tee t`; and, unless the operand had a maker that computes (gives a float and is no load, `abs`,
- * `neg` or `copysign`), the operand is used and brought home, `ge` of the used slot with itself and `IF` goes to behind
- * the next instruction, `mov` writes the NaN to the operand's home, and a label stands behind it. The machine's own
- * arithmetic gives canonical NaNs only.
+ * They become `local.tee t`; and, unless the operand had a maker that computes (produces a float and is not a load,
+ * `abs`, `neg` or `copysign`), the operand is used and brought home, `ge` of the used slot with itself and `IF` skips
+ * the next instruction, `mov` writes the NaN to the operand's home, and a label follows it. The machine's own
+ * arithmetic produces only canonical NaNs.
  */
 export function makeCanonical(asm: Assembler, operands: Operands, type: number, slot: number): void {
   const made = producer(asm, operands);

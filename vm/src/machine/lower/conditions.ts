@@ -19,11 +19,11 @@ const WIDE = new Uint8Array(256);
 for (const { op, left } of INSTRUCTIONS) if (isComparison(op) && isWide(left)) WIDE[op] = 1;
 
 /**
- * The **condition** of `if` and `br_if` is used first of all. If it is home and the last instruction is a comparison or
- * test (`0x45` to `0x66`) that wrote it, that instruction is taken back: `i32.eqz` of a slot turns the branch round,
- * and the rule is applied again to its operand if that is the same slot; any other branches itself with `IF` or
- * `UNLESS`, its constant moved to the upper half of `imm`, unless it compares 64 bits and its constant is not the sign
- * extension of its low half (then it stays). Without such an instruction the branch is `br_if`, or `br_unless`.
+ * The **condition** of `if` and `br_if` is used first. If it is home and the last instruction is a comparison or test
+ * (`0x45` to `0x66`) that wrote it, that instruction is removed: `i32.eqz` of a slot inverts the branch, and the rule
+ * is applied again to its operand if that is the same slot; any other branches itself with `IF` or `UNLESS`, its
+ * constant moved to the upper half of `imm`, unless it compares 64 bits and its constant is not the sign extension of
+ * its low half (then it stays). Without such an instruction the branch is `br_if`, or `br_unless`.
  */
 export function takeCondition(asm: Assembler, operands: Operands): Condition {
   const index = operands.height - 1;

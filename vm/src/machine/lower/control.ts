@@ -64,8 +64,8 @@ export class Control {
   }
 
   /**
-   * Instructions that cannot be reached give nothing: those behind an unconditional branch up to the `else` or `end` of
-   * their block, and those behind an `end` that neither control nor a branch reaches.
+   * Unreachable instructions emit nothing: those after an unconditional branch up to the `else` or `end` of their
+   * block, and those after an `end` that neither control nor a branch reaches.
    */
   skip(op: number): void {
     if (op === Op.block || op === Op.loop || op === Op.if) this.depth++;
@@ -99,7 +99,7 @@ export class Control {
   }
 
   /**
-   * `else`: the arm before it ends with what `br` to the block's label gives, if its end is reached. A label stands
+   * `else`: the arm before it ends with what `br` to the block's label emits, if its end is reached. A label is placed
    * here.
    */
   else(): void {
@@ -115,9 +115,9 @@ export class Control {
 
   /**
    * `end`: if a branch leads to the block's label, or it is an `if` without `else`, the results are brought into place
-   * if the end is reached, and a label stands here; they are home from here on. Otherwise operands stay what they are.
-   * The function's own `end` brings results into place if it is reached, and is followed by `ret` (`stop`) if it is
-   * reached in any way.
+   * if the end is reached, and a label is placed here; they are home from here on. Otherwise operands stay what they
+   * are. The function's own `end` brings results into place if it is reached, and is followed by `ret` (`stop`) if it
+   * is reached in any way.
    */
   end(): void {
     const { asm, operands } = this;
@@ -204,7 +204,7 @@ export class Control {
 
   /**
    * `br_if`: if all are in place, a branch to the label (for the function's: to its final `ret`). Otherwise a branch,
-   * if the condition does not hold, around what `br` gives; a label stands behind it.
+   * if the condition does not hold, around what `br` emits; a label follows it.
    */
   brIf(depth: number): void {
     const { asm, operands } = this;
@@ -221,8 +221,8 @@ export class Control {
 
   /**
    * `br_table`: the operand is used; `br_table` with the next instruction as first target; then for each label in order
-   * one instruction: what `br` gives if its values are in place, else `br` to a pad. The pads follow, one for each such
-   * label in the order of first mention: a label, then what `br` gives.
+   * one instruction: what `br` emits if its values are in place, else `br` to a pad. The pads follow, one for each such
+   * label in the order of first mention: a label, then what `br` emits.
    *
    * @returns Its steps on the longest way.
    */

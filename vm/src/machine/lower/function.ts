@@ -30,7 +30,7 @@ export interface Source {
 const MAX_FRAME = 65_536;
 
 /**
- * A function whose frame would take 65,536 slots is one `stop`.
+ * A function whose frame would need 65,536 slots is one `stop`.
  *
  * @returns The slots of its frame.
  */

@@ -49,10 +49,9 @@ export function tableSizeWord(table: number): number {
 }
 
 /**
- * The global `conun_status` and the three behind it are words 0 to 3 of globals; without such an export these words are
- * 0 and all globals follow the table sizes. Table sizes are the least sizes at the start. Only passive segments have a
- * size and a place in region 6; an active one is applied to memory or tables in the order of the module, and its size
- * is 0.
+ * The global `conun_status` and the three after it are words 0 to 3 of globals; without such an export these words are
+ * 0 and all globals follow the table sizes. Tables start at their minimum sizes. Only passive segments have a size and
+ * a place in region 6; an active one is applied to memory or tables in the order of the module, and its size is 0.
  *
  * @param status Index of the global `conun_status`; `undefined` if the module has none.
  */

@@ -5,9 +5,9 @@ import { Op } from "../../wasm/opcodes.ts";
 
 /**
  * Before the first instruction of a function, each declared local that is read where it is not certainly set gets `mov`
- * 0, by ascending index. Certainly set is what `local.set` or `local.tee` wrote before, in the order of the code; at
- * `else` and `end`, what was set since the block (or arm) began counts as not set again. Dead code takes part in this
- * rule only.
+ * 0, by ascending index. A local is certainly set if a `local.set` or `local.tee` earlier in the code wrote it. At
+ * `else` and `end`, locals that were set since the block (or arm) began count as unset again. This is the only rule
+ * that considers dead code.
  */
 export function unsetLocals(code: Code, params: number, count: number): number[] {
   const { length, op, a } = code;

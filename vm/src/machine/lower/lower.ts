@@ -77,7 +77,7 @@ export function stateOf(layout: Layout, entries: Int32Array): ImageState {
 
 /**
  * The code is one `stop` at index 0, then the functions in the order of their indices. A function without a body that
- * is no host word is one `stop`.
+ * is not a host word function is one `stop`.
  */
 function lowerFunctions(target: Target, run: number | undefined): LoweredFunction[] {
   const { asm, layout } = target;

@@ -22,7 +22,7 @@ export type FunctionFixup = (pc: number, func: number) => void;
  * **alias** of a local; a **constant**; a **reference** to a function. To *bring it home* is to copy it into its slot:
  * `mov` from the local, or `mov` with `IMM_B` of the constant or the function's word; nothing if it is home. To *use*
  * an operand is to take the local's slot of an alias, and the own slot of any other, which is brought home first.
- * Unless said otherwise an instruction uses its operands in the order of pushing, takes them away, and pushes its
+ * Unless stated otherwise, an instruction uses its operands in the order they were pushed, pops them, and pushes its
  * result as home, written there.
  */
 export class Operands {
@@ -197,7 +197,7 @@ export class Operands {
 
   /**
    * To *bring values into place* is to copy them in ascending order to where they are not yet; an alias of a parameter
-   * that an earlier one of them overwrites is brought home before all.
+   * that an earlier one of them overwrites is brought home first.
    */
   copyTo(first: number, target: number): void {
     const count = this.height - first;

@@ -9,7 +9,7 @@ import type { Operands } from "./operands.ts";
 /**
  * `ref.is_null` is `i64.eqz`; `table.size` is `global_get` of the size's word; `global.get` and `global.set` name
  * words; `data.drop` and `elem.drop` push the constant 0 and `global_set` the size's word to it. `memory.grow` has as
- * `imm` the memory's greatest size (65,536 without one), `table.grow` the table's (1,000,000 without one, never more).
+ * `imm` the memory's maximum size (65,536 without one), `table.grow` the table's (1,000,000 without one, never more).
  *
  * @param a Field `a` of the instruction, as `Code` has it; so is `b`.
  */
@@ -123,7 +123,7 @@ function lowerBulk(asm: Assembler, operands: Operands, layout: Layout, op: numbe
 /**
  * `table.grow` of a constant (null) is `table_grow`. Otherwise, with `h` the height of the value: copy the value to the
  * slot of height `h + 3` and the number to that of `h + 4`, use the number, `table_grow` to `h`, `i32.eq` of it with -1
- * and `IF` to behind what follows, `mov` from `h` to `h + 2`, `table_fill` at `h + 2`. A label stands behind it.
+ * and `IF` to the end of this sequence, `mov` from `h` to `h + 2`, `table_fill` at `h + 2`. A label follows it.
  */
 function lowerTableGrow(asm: Assembler, operands: Operands, table: number, limit: number): void {
   const first = operands.height - 2;

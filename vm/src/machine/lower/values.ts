@@ -16,8 +16,8 @@ for (const row of INSTRUCTIONS) {
 
 /**
  * Numeric instructions: if the second operand is a constant it becomes the immediate (`IMM_C`), else if the first one
- * is (`IMM_B`; of one operand, that one). The other is used. `i64.extend_i32_u` and the reinterpretations leave the
- * operand as it is.
+ * is (`IMM_B`, which also applies to a sole operand). The other is used. `i64.extend_i32_u` and the reinterpretations
+ * leave the operand as it is.
  */
 export function lowerPlain(asm: Assembler, operands: Operands, wasmOp: number): void {
   const op = machineOp(wasmOp);
@@ -93,9 +93,9 @@ export function producer(asm: Assembler, operands: Operands): number {
  * `local.set x` of an alias of `x` emits nothing. Otherwise let the *maker* be the last instruction if the operand is
  * home and that instruction wrote it (`select`, `mov`, `global_get`, numeric, load, `memory_size`, `memory_grow`,
  * `table_get`, `table_grow`, `input_word`, `output_word`). With a maker and no alias of `x` among the other operands,
- * the maker writes `x` instead. With a maker other than `mov`, it is taken back, the aliases of `x` are brought home,
- * highest first, and it is emitted again, writing `x`. Else the aliases of `x` are brought home, highest first, and the
- * operand is copied to `x`.
+ * the maker writes `x` instead. With a maker other than `mov`, the maker is removed, the aliases of `x` are brought
+ * home, highest first, and it is emitted again, writing `x`. Else the aliases of `x` are brought home, highest first,
+ * and the operand is copied to `x`.
  */
 export function setLocal(asm: Assembler, operands: Operands, slot: number): void {
   const top = operands.height - 1;

@@ -10,13 +10,13 @@ import { repeating } from "./repeating.ts";
 import { tables } from "./tables.ts";
 
 /**
- * What each instruction does, by number. WebAssembly's own numbers are used where it has the instruction (`0xfc00 + n` of
+ * The effect of each instruction, by opcode. Instructions that exist in WebAssembly keep their opcodes (`0xfc00 + n` of
  * saturating conversions becomes `0xc5 + n`).
  *
- * What is told by WebAssembly's name alone does as WebAssembly says: with `x = S[b]`, or the immediate if `IMM_B` is set, and
- * `y = S[c]`, or the immediate if `IMM_C` is; never both. `S[a] =` the result, and the immediate is `imm`. With `IF` (or
- * `UNLESS`) nothing is written, and `pc = u32(imm)` if the result is 1 (is 0); the immediate is then `imm >> 32`,
- * sign-extended to 64 bits, its low 32 bits for f32 and i32 operands.
+ * An instruction that is listed only by its WebAssembly name has WebAssembly's semantics, with `x = S[b]`, or the
+ * immediate if `IMM_B` is set, and `y = S[c]`, or the immediate if `IMM_C` is; never both. `S[a] =` the result, and the
+ * immediate is `imm`. With `IF` (or `UNLESS`) nothing is written, and `pc = u32(imm)` if the result is 1 (is 0); the
+ * immediate is then `imm >> 32`, sign-extended to 64 bits, its low 32 bits for f32 and i32 operands.
  */
 export const SEMANTICS: Instructions = {
   ...control,

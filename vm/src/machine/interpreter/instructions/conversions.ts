@@ -66,8 +66,8 @@ const saturatedU64 = (m: State, pc: number, x: number): number => {
 const EXACT = 2 ** 21;
 
 /**
- * Conversions. What has no integer is a fault; a NaN becomes the canonical one, as in arithmetic. `reinterpret` and
- * `i64.extend_i32_u` have no instruction: the word is the same.
+ * Conversions. A value that has no integer representation causes a fault; a NaN becomes the canonical one, as in
+ * arithmetic. `reinterpret` and `i64.extend_i32_u` have no instruction: the word is the same.
  */
 export const conversions: Instructions = {
   [MachineOp.i32TruncF32S]: (m, pc) => {

@@ -73,9 +73,9 @@ function store64(m: State, pc: number): number {
 }
 
 /**
- * Linear memory. The address is `e = (IMM_B ? 0 : u32(S[b])) + u32(imm)` (33 bits); fault if `e + size > pages * 65536`. Loads:
- * `S[a] =` the value, extended as WebAssembly says. Stores write the low bytes of `S[c]`, or with `IMM_C` of `imm >> 32`,
- * sign-extended; they may have `IMM_B` as well.
+ * Linear memory. The address is `e = (IMM_B ? 0 : u32(S[b])) + u32(imm)` (33 bits); fault if `e + size > pages *
+ * 65536`. Loads: `S[a] =` the value, extended as in WebAssembly. Stores write the low bytes of `S[c]`, or with `IMM_C`
+ * of `imm >> 32`, sign-extended; they may have `IMM_B` as well.
  */
 export const memory: Instructions = {
   [MachineOp.i32Load]: (m, pc) => load32(m, pc, false),

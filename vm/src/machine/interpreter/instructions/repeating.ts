@@ -37,9 +37,10 @@ function advance(m: State, pc: number, d: number, s: number | undefined, n: numb
 }
 
 /**
- * Instructions that repeat. `d, s, n` are the low 32 bits of `S[a], S[a+1], S[a+2]`; what a step changes of them is written
- * back mod 2^32 with a zero upper half, the rest is not written. Each step first checks the bounds of all that is left. With
- * `n = 0` it only moves `pc` on; all others leave `pc`, and move `k = min(8, n)` bytes or one entry.
+ * Instructions that repeat. `d, s, n` are the low 32 bits of `S[a], S[a+1], S[a+2]`; those that a step changes are
+ * written back mod 2^32 with a zero upper half, and the others are not written. Each step first checks the bounds of
+ * the whole remaining range. With `n = 0` it only advances `pc`; all other steps leave `pc` unchanged, and move `k =
+ * min(8, n)` bytes or one entry.
  */
 export const repeating: Instructions = {
   /**
