@@ -2,10 +2,11 @@
 // after the parent disconnects, only a leaked handle keeps it alive.
 import { readFileSync } from "node:fs";
 import { pathToFileURL } from "node:url";
+import { Assertion } from "chai";
 import Mocha from "mocha";
 import { at } from "../lib/workspace.ts";
 import { broken, type Failure, type Outcome } from "./outcome.ts";
-import type { TestRequest } from "./test-process.ts";
+import type { TestReply, TestRequest } from "./test-process.ts";
 
 interface Settings {
   readonly require: readonly string[];
@@ -57,5 +58,5 @@ process.on("message", async (request: TestRequest) => {
     process.stderr.write(`${error instanceof Error ? error.stack : String(error)}\n`);
     return broken("loading", messageOf(error));
   });
-  process.send?.(outcome);
+  process.send?.({ outcome, hasHardhatMatchers: "emit" in Assertion.prototype } satisfies TestReply);
 });

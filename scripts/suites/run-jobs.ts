@@ -50,7 +50,9 @@ export async function runJobs(jobs: readonly TestJob[], options: RunOptions): Pr
     slot.jobs.push(job);
     let outcome = await slot.tests.run({ files: job.files, grep: grep ?? job.grep, bail });
     const output = slot.tests.takeOutput();
-    if (pool !== undefined && outcome.failed.length === 0) idle[pool].push(slot);
+    // A file may load Hardhat through a script, which its imports do not show.
+    const next = slot.tests.hasHardhatMatchers ? "hardhat" : "plain";
+    if (pool !== undefined && outcome.failed.length === 0) idle[next].push(slot);
     else outcome = add(outcome, await close(slot));
     onResult({ job, outcome, output, seconds: (Date.now() - began) / 1000 });
     return !bail || outcome.failed.length === 0;

@@ -15,6 +15,11 @@ export interface TestRequest {
   readonly bail?: boolean | undefined;
 }
 
+export interface TestReply {
+  readonly outcome: Outcome;
+  readonly hasHardhatMatchers: boolean;
+}
+
 export interface ProcessOptions {
   /** Prints the output as it comes instead of capturing it. */
   readonly stream?: boolean;
@@ -50,6 +55,8 @@ export class TestProcess {
   #child: ChildProcess | undefined;
   #hasFailed = false;
   #bytesTaken = 0;
+  /** Whether a file has loaded Hardhat's Chai matchers into the process. */
+  hasHardhatMatchers = false;
 
   constructor(mode: Mode, options: ProcessOptions = {}) {
     this.#mode = mode;
@@ -60,7 +67,10 @@ export class TestProcess {
     const request = { ...given, files: given.files.map((file) => resolve(ROOT, file)) };
     this.#child ??= this.#spawn(request);
     const reply = Promise.withResolvers<Outcome>();
-    this.#child.once("message", (outcome) => reply.resolve(outcome as Outcome));
+    this.#child.once("message", ({ outcome, hasHardhatMatchers }: TestReply) => {
+      this.hasHardhatMatchers = hasHardhatMatchers;
+      reply.resolve(outcome);
+    });
     // If sending fails, the exit is reported.
     if (this.#child.connected) this.#child.send(request, () => undefined);
     const ended = await Promise.race([reply.promise, this.#exit.promise]);

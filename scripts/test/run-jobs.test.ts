@@ -51,6 +51,17 @@ describe("running test files", function () {
     expect(pids[1]).to.equal(pids[0]).and.not.equal(pids[2]);
   });
 
+  it("gives no ordinary file a process in which Hardhat has changed Chai", async () => {
+    const chai = `import { Assertion } from ${JSON.stringify(import.meta.resolve("chai"))};`;
+    const { failed, passed } = totalOf(
+      await resultsOf([
+        `${chai} it("a", () => void Assertion.addMethod("emit", () => {}));`,
+        `${chai} it("b", () => void new Assertion("emit" in Assertion.prototype).equal(false));`,
+      ]),
+    );
+    expect({ failed, passed }).to.deep.equal({ failed: [], passed: 2 });
+  });
+
   it("starts no further file after a failure with --bail", async () => {
     expect(await resultsOf([FAILS, FAILS], { bail: true })).to.have.length(1);
   });
