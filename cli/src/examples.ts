@@ -1,10 +1,7 @@
-import { everyCommand } from "@conun/worker-node/cli";
-import type { Command } from "commander";
-
 const ADDRESS = "0x70997970C51812dc3A010C7d01b50e0d17dc79C8";
 
 /** Command lines, without `conun`. The help of a command shows those that begin with its name. */
-const EXAMPLES = [
+export const EXAMPLES = [
   "demo",
   "demo --out my-demo --no-wait",
   "job run mean.py --input numbers.txt",
@@ -59,21 +56,13 @@ const EXAMPLES = [
 ];
 
 /** The commands whose first example `conun --help` shows. */
-const OVERVIEW = ["demo", "dev", "program new", "job run", "job map", "network new", "wallet show", "pay deposit"];
-
-const examplesOf = (name: string): string[] => EXAMPLES.filter((line) => `${line} `.startsWith(`${name} `));
-
-/** The name of a command below the root, such as `job map`. */
-const nameOf = (command: Command): string =>
-  command.parent === null ? "" : `${nameOf(command.parent)} ${command.name()}`.trim();
-
-/** Appends examples to the help of the program and of each command that has some. */
-export function addExamples(program: Command): void {
-  const overview = OVERVIEW.flatMap((name) => examplesOf(name).slice(0, 1));
-  for (const command of everyCommand(program)) {
-    const lines = command === program ? overview : examplesOf(nameOf(command));
-    if (lines.length === 0) continue;
-    command.addHelpText("after", `\nExamples:\n${lines.map((line) => `  ${program.name()} ${line}`).join("\n")}`);
-  }
-  program.addHelpText("after", `\nRun \`${program.name()} COMMAND --help\` for a command's options and examples.`);
-}
+export const OVERVIEW = [
+  "demo",
+  "dev",
+  "program new",
+  "job run",
+  "job map",
+  "network new",
+  "wallet show",
+  "pay deposit",
+];

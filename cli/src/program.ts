@@ -1,4 +1,4 @@
-import { actions, commandLine, everyCommand } from "@conun/worker-node/cli";
+import { actions, addExamples, commandLine, everyCommand } from "@conun/worker-node/cli";
 import { Argument, type Command, Option } from "commander";
 import { addDisputeCommands } from "./commands/dispute/commands.ts";
 import { addEconomyCommands } from "./commands/economy/commands.ts";
@@ -9,7 +9,7 @@ import { addPipelineCommands } from "./commands/pipeline/commands.ts";
 import { addProgramCommands } from "./commands/program/commands.ts";
 import { addSourceOptions, PROGRAM } from "./commands/program/source.ts";
 import { addVmCommands } from "./commands/vm/commands.ts";
-import { addExamples } from "./examples.ts";
+import { EXAMPLES, OVERVIEW } from "./examples.ts";
 import { addGlobalOptions, type Context, collect, contextOf } from "./globals.ts";
 import { VERSION } from "./installed.ts";
 import type { ServeSubgraph } from "./local/subgraph.ts";
@@ -190,7 +190,12 @@ export function createProgram(signal: AbortSignal, serve?: ServeSubgraph, exit?:
     .option("--libp2p-port <n>", "libp2p port", whole(0, 65535), 4050)
     .option("--public-url <url>", "public HTTP URL, if it differs from the listening address")
     .option("--quota <mib>", "maximum disk space, in MiB", whole(1, 2 ** 40), 5120)
-    .option("--retention <hours>", "how long outputs are kept after settlement", whole(0, 24 * 3650), 168)
+    .option(
+      "--retention <hours>",
+      "how long outputs are kept: after settlement, or without an access token after upload",
+      whole(0, 24 * 3650),
+      168,
+    )
     .option("--token-file <file>", "file with the access token required for uploads")
     .option(
       "--no-keeper",
@@ -260,7 +265,7 @@ export function createProgram(signal: AbortSignal, serve?: ServeSubgraph, exit?:
   addPayCommands(program, act);
 
   program.commandsGroup("Help:").helpCommand(true);
-  addExamples(program);
+  addExamples(program, EXAMPLES, OVERVIEW);
 
   for (const command of everyCommand(program)) {
     if (command.options.some(({ long }) => long === "--arg")) command.configureOutput({ outputError: hintingAtArg });

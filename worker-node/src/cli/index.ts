@@ -11,6 +11,7 @@ export { addNetworkOptions, collect, whole } from "./arguments.ts";
 export { coinName, topUpText } from "./coins.ts";
 export { listOf, overlay, readConfigFile, readVariables } from "./config.ts";
 export { commandErrors, configInvalid, errorsOf, Farewell, withHint } from "./errors.ts";
+export { addExamples } from "./examples.ts";
 export { describePrices, describeSource, describeStanding, withoutCursor } from "./history.ts";
 export { configuredNetwork, noticesTo, withClient } from "./network.ts";
 export { conText, duration, type Output, pairs, processOutput, type Row, timeText, toJson } from "./output.ts";
