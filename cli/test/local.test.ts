@@ -359,7 +359,7 @@ describe("job commands on a local network", function () {
     await writeFile(path("soon", "1.out"), "what was refuted since");
     const replaced = await command(...get, "--revealed");
     expect(replaced.code).to.equal(2);
-    expect(replaced.stderr).to.match(/OUTPUT_EXISTS: .*1\.out exists[\s\S]*has been replaced/);
+    expect(replaced.stderr).to.match(/OUTPUT_EXISTS: .*1\.out already exists[\s\S]*has been replaced/);
     expect(await readFile(path("soon", "1.out"), "utf8")).to.equal("what was refuted since");
   });
 

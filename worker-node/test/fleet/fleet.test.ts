@@ -159,7 +159,7 @@ describe("fleet", function () {
       "https://a:1/AAAA",
       writeJoinCode({ host: "a", port: 1, key: newFleetKey() }).slice(0, -2),
     ]) {
-      expect(() => readJoinCode(wrong), wrong).to.throw("no code");
+      expect(() => readJoinCode(wrong), wrong).to.throw("not a fleet join code");
     }
   });
 });
