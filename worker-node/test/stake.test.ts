@@ -123,7 +123,7 @@ describe("conun-worker stake", function () {
     expect(shown.value.operators).to.deep.equal([]);
     await stakeUnbond(context, "500", options);
     const id = String(shown.value.unbondingId);
-    expect(notes.at(-1)).to.match(new RegExp(`^From 20.*stake withdraw ${id}$`));
+    expect(notes.at(-1)).to.match(new RegExp(`^You can withdraw it from 20.*stake withdraw ${id}$`));
     const early = await failure(stakeWithdraw(context, id, options));
     expect(early).to.include({ code: "UNBONDING_NOT_READY", exitCode: 7 });
     expect(early.message).to.match(/readyAt 20\d\d-\d\d-\d\dT/);
