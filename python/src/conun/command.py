@@ -22,7 +22,9 @@ class Command:
     def __init__(self, parcel: Parcel, options: list[str]) -> None:
         program = shutil.which(os.environ.get("CONUN_COMMAND") or "conun")
         if program is None:
-            raise ConunError("The command `conun` was not found: install it (docs/start/install.md), or set CONUN_COMMAND.")
+            raise ConunError(
+                "The command `conun` was not found: install it (docs/start/install.md), or set CONUN_COMMAND."
+            )
         self._folder = tempfile.TemporaryDirectory(prefix="conun-")
         arguments = [*parcel.write(Path(self._folder.name)), "--stream", "--early", "--log-format", "json", *options]
         self._process = subprocess.Popen(
