@@ -114,8 +114,6 @@ describe("a café's owner who reads Korean and has no terminal", function () {
     seat = new PageMachine(join(folder, "seat"));
     await hub.knowSpeed();
     ({ page, errors } = await visit((await hub.click()).ownerUrl, look));
-    // The first pay may take several jobs: the other workers can get all batches of one.
-    page.setDefaultTimeout(300_000);
   });
   after(async () => {
     await Promise.all([hub?.switchOff(), seat?.switchOff()]);

@@ -95,8 +95,8 @@ export async function visit(
     ...context,
   });
   const page = await profile.newPage();
-  // Opening a pocket takes a busy machine its time, as it should take a thief's.
-  page.setDefaultTimeout(90_000);
+  // This only catches hangs: one wait may cover a whole dispute on geth, while other files share the core.
+  page.setDefaultTimeout(300_000);
   const errors: string[] = [];
   page.on("pageerror", (error) => errors.push(String(error.stack ?? error)));
   page.on("console", (message) => {
