@@ -104,11 +104,10 @@ export class DisputeReader {
     const at = { block, signal };
     const keys = new Set(findings.map(keyOf));
     const listed = this.#book.games.filter((game) => !this.#book.isDone(game) || keys.has(keyOf(game.game)));
-    const [status, bonds] = await Promise.all([
+    const [status, seats] = await Promise.all([
       getResolverStatus(client, { resolver, ...at }),
-      getBonds(client, { resolver, ...at }),
+      mapAtOnce(READS_AT_ONCE, listed, (game) => this.#seat(game, keys, at)),
     ]);
-    const seats = await mapAtOnce(READS_AT_ONCE, listed, (game) => this.#seat(game, keys, at));
     const found = await mapAtOnce(READS_AT_ONCE, findings, (finding) => this.#finding(finding, at));
     const games = new Map<Hex, Seat>();
     const defends = new Set<Hex>();
@@ -118,6 +117,9 @@ export class DisputeReader {
       if (seat.defended) defends.add(seat.view.id);
     }
     const views = [...games.values()].map(({ view }) => view);
+    // Only a new challenge or an opening move pays a bond, so later rounds save these requests.
+    const mayPayBond = found.length > 0 || views.some(({ clock }) => clock.state === "challenged");
+    const bonds = mayPayBond ? await getBonds(client, { resolver, ...at }) : { challenger: 0n, defender: 0n };
     return { view: { void: status === "void", games: views, findings: found, bonds }, defends, games };
   }
 
