@@ -530,6 +530,12 @@ importers:
       '@conun/vm':
         specifier: workspace:*
         version: link:../vm
+      '@hono/node-server':
+        specifier: 2.2.0
+        version: 2.2.0(hono@5.0.5)
+      hono:
+        specifier: 5.0.5
+        version: 5.0.5
       multiformats:
         specifier: 14.0.5
         version: 14.0.5
