@@ -2,7 +2,15 @@ import { actions, addExamples, commandLine, everyCommand } from "@conun/worker-n
 import { Argument, type Command, Option } from "commander";
 import { addDisputeCommands } from "./commands/dispute/commands.ts";
 import { addEconomyCommands } from "./commands/economy/commands.ts";
-import { addJobOptions, addresses, addWaitingOptions, amount, JOB, whole } from "./commands/job/options.ts";
+import {
+  addJobOptions,
+  addresses,
+  addSeedOption,
+  addWaitingOptions,
+  amount,
+  JOB,
+  whole,
+} from "./commands/job/options.ts";
 import { addNetworkCommands } from "./commands/network/commands.ts";
 import { addPayCommands } from "./commands/pay/commands.ts";
 import { addPipelineCommands } from "./commands/pipeline/commands.ts";
@@ -59,7 +67,7 @@ export function createProgram(signal: AbortSignal, serve?: ServeSubgraph, exit?:
     .action(act(async () => (await import("./commands/pay/demo/demo.ts")).demoPayCommand));
 
   const job = program.command("job").description("post, follow and cancel jobs");
-  addWaitingOptions(addJobOptions(addSourceOptions(job.command("run"))))
+  addWaitingOptions(addSeedOption(addJobOptions(addSourceOptions(job.command("run")))))
     .description("run a program once and print its output")
     .argument("<program>", `${PROGRAM}; also an http(s) URL`)
     .option(
@@ -69,7 +77,7 @@ export function createProgram(signal: AbortSignal, serve?: ServeSubgraph, exit?:
     .option("--arg <text>", "argument for the program (repeatable)", collect)
     .option("--out <folder>", "folder for the files that the program writes to /out")
     .action(act(async () => (await jobs()).runCommand));
-  addWaitingOptions(addInputs(addJobOptions(addSourceOptions(job.command("map")))))
+  addWaitingOptions(addInputs(addSeedOption(addJobOptions(addSourceOptions(job.command("map"))))))
     .description("run a program on many inputs")
     .argument("<program>", `${PROGRAM}; also an http(s) URL`)
     .argument("[folder]", FOLDER)
@@ -83,7 +91,7 @@ export function createProgram(signal: AbortSignal, serve?: ServeSubgraph, exit?:
       ).conflicts(["out", "join", "wait", "key"]),
     )
     .action(act(async () => (await jobs()).mapCommand));
-  addInputs(addJobOptions(addSourceOptions(job.command("estimate"))))
+  addInputs(addSeedOption(addJobOptions(addSourceOptions(job.command("estimate")))))
     .description("estimate the cost of `job map`")
     .argument("<program>", `${PROGRAM}; also an http(s) URL`)
     .argument("[folder]", FOLDER)

@@ -2,7 +2,7 @@ import { readdir, readFile, writeFile } from "node:fs/promises";
 import { PassThrough } from "node:stream";
 import { exitCode } from "@conun/sdk";
 import { expect } from "chai";
-import { picky } from "../../test/lib/programs.ts";
+import { dice, picky } from "../../test/lib/programs.ts";
 import { conun } from "./lib/cli.ts";
 import { type DevNetwork, startDev } from "./lib/network.ts";
 
@@ -62,6 +62,34 @@ describe("work that is given no option", function () {
     expect(/final by +(.+)/.exec(stdout)?.[1])
       .to.be.a("string")
       .and.equal(/settles automatically by (.+); you can/.exec(stderr)?.[1]);
+  });
+
+  it("tasks draw independent numbers, also in a second map, and a seed repeats them", async () => {
+    const program = await file("dice.wasm", dice);
+    const draws = async (name: string, lines: string, ...more: string[]) => {
+      const work = [program, "--lines", await file(`${name}.txt`, lines), "--out", path(name), ...more];
+      const { stderr } = await command("job", "map", ...work, "--yes", "--early");
+      expect(stderr).not.to.contain("the same output");
+      return Promise.all(["0.out", "1.out"].map((out) => readFile(path(name, out), "hex")));
+    };
+    const seeded = await draws("seeded", "1\n1\n", "--seed", "7");
+    const all = [...seeded, ...(await draws("first", "1\n1\n")), ...(await draws("second", "2\n3\n"))];
+    expect(new Set(all).size).to.equal(6);
+    expect(await draws("again", "1\n1\n", "--seed", "7")).to.deep.equal(seeded);
+    expect((await command("job", "map", program, "--seed", "-1")).stderr).to.contain("a whole number from 0");
+  });
+
+  it("replicates that are seeded from the clock are warned of", async () => {
+    const program = await file("clock.js", "let seed = Date.now();\nconsole.log((seed * 48271) % 2147483647);");
+    const { stdout, stderr } = await command(
+      "job",
+      "estimate",
+      program,
+      "--lines",
+      await file("same.txt", "1\n2\n3\n"),
+    );
+    expect(stderr).to.contain("clock.js, line 1, gives every task the same random numbers");
+    expect(stdout).to.match(/all 3 tasks that were run locally gave the same output.*the clock and the process id/);
   });
 
   it("objects are tried last; one bad row changes no form; tasks that write nothing are warned of", async () => {

@@ -213,7 +213,7 @@ export class Conun {
     const posted = await this.#posted(key, signal);
     if (posted !== undefined) {
       const { requireSameWork } = await onDemand();
-      await requireSameWork(posted, loaded, inputs);
+      await requireSameWork(posted, loaded, inputs, options);
       return new Job(this.client, this.#storages, posted);
     }
     return this.submit(await this.#prepare(loaded, inputs, options), submitting(options));
@@ -302,11 +302,11 @@ export class Conun {
     job: Pick<PreparedJob, "spec">,
     program: Program,
     inputs: TaskInputs,
-    options: { signal?: AbortSignal | undefined } = {},
+    options: Pick<MapOptions, "seed" | "signal"> = {},
   ): Promise<boolean> {
     const loaded = await this.load(program, options.signal);
-    const { hasInputs } = await onDemand();
-    return job.spec.programId === loaded.id && hasInputs(job.spec, loaded, inputs, options.signal);
+    const { seedingOf } = await onDemand();
+    return job.spec.programId === loaded.id && (await seedingOf(job.spec, loaded, inputs, options)) !== undefined;
   }
 
   /**

@@ -60,7 +60,7 @@ export async function estimateJob(
 ): Promise<Estimate> {
   const { signal } = options;
   const chain = await viewChain(client, options);
-  const { first, all, sizes } = await peekInputs(inputs, MEASURED_TASKS, program.name);
+  const { first, all, sizes } = await peekInputs(inputs, MEASURED_TASKS, program.name, options.seed);
   const measuring = measuringFor(client, program, options);
   await measuring.first(first);
   await lookAt(

@@ -1,5 +1,8 @@
+import type { TaskInput as Task } from "@conun/vm";
+import { failure } from "../errors/failure.ts";
 import type { Hex } from "../protocol/primitives.ts";
 import type { PublishedTask } from "../storage/publish/regions.ts";
+import { deriveSeed } from "../storage/publish/seeds.ts";
 
 /** Bytes that are read when their task's turn comes: a browser's `File`, a `Blob`, or something like them. */
 export type LazyBytes = Pick<Blob, "size" | "arrayBuffer">;
@@ -14,7 +17,7 @@ export type TaskInput =
       readonly stdin?: Stdin | undefined;
       /** As `argv` in C: the first one stands for the program's name, as in `["fit.py", "--depth", "3"]`. */
       readonly args?: readonly string[] | undefined;
-      /** 32 bytes; the task's index if left out. */
+      /** 32 bytes; if left out, derived from the task's index, its input and the job's `seed`. */
       readonly seed?: Hex | Uint8Array | undefined;
     };
 
@@ -36,6 +39,12 @@ export function toTask(input: TaskInput, program?: string): PublishedTask {
   if (typeof stdin === "string") return { stdin: utf8.encode(stdin), ...rest };
   if (stdin instanceof Uint8Array) return { stdin, ...rest };
   return async () => ({ stdin: new Uint8Array(await stdin.arrayBuffer()), ...rest });
+}
+
+/** A task with the seed that it has at an index of a job. */
+export function seeded(task: PublishedTask, index: number, jobSeed: bigint | number | undefined): PublishedTask {
+  const withSeed = (read: Task): Task => ({ ...read, seed: read.seed ?? deriveSeed(read, index, jobSeed) });
+  return typeof task === "function" ? async () => withSeed(await task()) : withSeed(task);
 }
 
 function isStdin(input: TaskInput): input is Stdin {
@@ -69,12 +78,22 @@ export interface PeekedInputs {
  * Reads the first `count` inputs ahead. What is synchronous stays so: awaiting a million inputs costs seconds.
  *
  * @param program Name of the program, for tasks without arguments.
+ * @param seed That of the job.
  */
-export async function peekInputs(inputs: TaskInputs, count: number, program: string): Promise<PeekedInputs> {
+export async function peekInputs(
+  inputs: TaskInputs,
+  count: number,
+  program: string,
+  seed: bigint | number = 0,
+): Promise<PeekedInputs> {
+  const isWhole = typeof seed === "bigint" ? seed < 2n ** 256n : Number.isSafeInteger(seed);
+  if (!isWhole || seed < 0)
+    throw failure("ARGUMENT_INVALID", `seed: ${seed} is not a whole number from 0 to 2^256 - 1.`);
   let [seen, bytes] = [0, 0];
   let largest: SizedTask | undefined;
   const see = (input: TaskInput): SizedTask => {
-    const sized = { index: seen++, size: sizeOf(input), task: toTask(input, program) };
+    const index = seen++;
+    const sized = { index, size: sizeOf(input), task: seeded(toTask(input, program), index, seed) };
     bytes += sized.size;
     if (sized.size >= (largest?.size ?? 0)) largest = sized;
     return sized;

@@ -22,9 +22,11 @@ import type { MarketEvent } from "../protocol/events.ts";
 import type { JobSpec } from "../protocol/market.ts";
 import type { Address, Hex, JobId } from "../protocol/primitives.ts";
 import { MAX_POLLS, pollUntilFound } from "../rpc/poll.ts";
+import { deriveSeed } from "../storage/publish/seeds.ts";
 import { TxChain } from "../transactions/chain.ts";
 import type { TxLogs } from "../transactions/record.ts";
 import { type TaskInputs, toTask } from "./inputs.ts";
+import type { MapOptions } from "./options.ts";
 import { othersMined } from "./pending.ts";
 import type { LoadedProgram } from "./program.ts";
 
@@ -132,30 +134,42 @@ async function nothingPending(client: Client, account: Address, signal?: AbortSi
  *
  * @throws ConunError `KEY_REUSED` if its program or its inputs are others.
  */
-export async function requireSameWork(job: PostedJob, program: LoadedProgram, inputs: TaskInputs): Promise<void> {
+export async function requireSameWork(
+  job: PostedJob,
+  program: LoadedProgram,
+  inputs: TaskInputs,
+  options: Pick<MapOptions, "seed" | "signal"> = {},
+): Promise<void> {
   if (job.spec.programId !== program.id) throw reused(job, "program");
-  if (!(await hasInputs(job.spec, program, inputs))) throw reused(job, "inputs");
+  if ((await seedingOf(job.spec, program, inputs, options)) === undefined) throw reused(job, "inputs or seed");
 }
 
-/** Whether a job of a program has these inputs: they are read and hashed. */
-export async function hasInputs(
+/**
+ * How a job's tasks were seeded, if it has these inputs: they are read and hashed. Earlier releases seeded a task with its
+ * index, and the first ones gave it no program name; such jobs are the same work, too.
+ */
+export async function seedingOf(
   spec: JobSpec,
   program: Pick<LoadedProgram, "name">,
   inputs: TaskInputs,
-  signal?: AbortSignal,
-): Promise<boolean> {
+  { seed: jobSeed, signal }: Pick<MapOptions, "seed" | "signal">,
+): Promise<"derived" | "index" | undefined> {
   const taskCount = Number(spec.taskCount);
-  // Jobs that were posted without the program's name before their arguments are the same work, too.
-  const forms = [[program.name], []].map((unnamed) => ({
-    unnamed,
-    tree: new TasksTree({ taskCount, chunkTasks: HASHED_AT_ONCE }),
-  }));
+  const form = (seeding: "derived" | "index", unnamed: readonly string[]) => {
+    return { seeding, unnamed, tree: new TasksTree({ taskCount, chunkTasks: HASHED_AT_ONCE }) };
+  };
+  const earlier = jobSeed === undefined ? [form("index", [program.name]), form("index", [])] : [];
+  const forms = [form("derived", [program.name]), ...earlier];
   let tasks: Task[] = [];
   let [added, bytes] = [0, 0];
   const flush = () => {
-    for (const { unnamed, tree } of forms) {
+    for (const { seeding, unnamed, tree } of forms) {
       const region = ({ stdin, args = unnamed, seed }: Task, i: number) =>
-        inputRegion({ stdin, args, seed: seed ?? taskSeed(added + i) });
+        inputRegion({
+          stdin,
+          args,
+          seed: seed ?? (seeding === "index" ? taskSeed(added + i) : deriveSeed({ stdin, args }, added + i, jobSeed)),
+        });
       tree.add(inputRoots(tasks.map(region)));
     }
     added += tasks.length;
@@ -163,14 +177,14 @@ export async function hasInputs(
   };
   for await (const input of inputs) {
     signal?.throwIfAborted();
-    if (added + tasks.length === taskCount) return false;
+    if (added + tasks.length === taskCount) return undefined;
     const task = toTask(input);
     const read = typeof task === "function" ? await task() : task;
     bytes += read.stdin.length;
     if (tasks.push(read) === HASHED_AT_ONCE || bytes >= HASHED_BYTES) flush();
   }
   if (tasks.length > 0) flush();
-  return added === taskCount && forms.some(({ tree }) => toHex(tree.root()) === spec.tasksRoot);
+  return added === taskCount ? forms.find(({ tree }) => toHex(tree.root()) === spec.tasksRoot)?.seeding : undefined;
 }
 
 function reused({ jobId }: PostedJob, what: string): Error {

@@ -9,7 +9,7 @@ export { contestable } from "./contest.ts";
 export { requestData } from "./data-request.ts";
 export { deliveredOutputs } from "./delivered-outputs.ts";
 export { estimateJob } from "./estimate.ts";
-export { findBySalt, hasInputs, isPosted, requireSameWork, saltOf } from "./key.ts";
+export { findBySalt, isPosted, requireSameWork, saltOf, seedingOf } from "./key.ts";
 export { pledgeAgainst } from "./pledge.ts";
 export { prepareJob } from "./prepare.ts";
 export { requireReachable } from "./reach.ts";

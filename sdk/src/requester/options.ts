@@ -60,6 +60,11 @@ export interface JobOptions {
    * Left out: proofs, if the network has a game and it can judge tasks as long as these; else votes.
    */
   readonly resolver?: "votes" | "proofs" | Address | undefined;
+  /**
+   * A whole number below 2^256 from which, with each task's index and input, the tasks' random streams are derived; 0.
+   * The same seed and inputs give the same results, and another seed gives a new sample.
+   */
+  readonly seed?: bigint | number | undefined;
   /** Workers that have to agree on a batch; 1. */
   readonly replicas?: number | undefined;
   /**

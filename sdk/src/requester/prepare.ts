@@ -111,7 +111,7 @@ export async function prepareJob(
   const requireFunds = options.prepaid ? requirePrepaid : requireBalance;
   if (options.budget !== undefined) await requireFunds(client, options.budget, signal); // before anything is uploaded
   const chain = await viewChain(client, options);
-  const { first, all, sizes } = await peekInputs(inputs, MEASURED_TASKS, program.name);
+  const { first, all, sizes } = await peekInputs(inputs, MEASURED_TASKS, program.name, options.seed);
   if (first.length === 0) throw failure("ARGUMENT_INVALID", "inputs: there is no task.");
   const planned = options.limits?.steps !== undefined && options.batchSize !== undefined && options.bond !== undefined;
   const measuring = planned ? undefined : measuringFor(client, program, options);

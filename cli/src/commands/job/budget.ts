@@ -27,6 +27,7 @@ import {
   describeFailures,
   describeHurry,
   describeRefusal,
+  describeSameness,
   describeSlowness,
   QUORUM_WARNING,
   requireAble,
@@ -83,6 +84,7 @@ export async function agreeOnBudget(
         context.out.note(pairs(timeRows({ spec, measured })));
         if (!isQuorumAsked && spec.resolver === NOBODY) warn(QUORUM_WARNING);
         warn(describeEmptiness(measured));
+        warn(describeSameness(measured));
         warn(describeRefusal(spec, client));
         warn(describeSlowness(measured));
         warn(describeShortfall(spec, cost, measured));

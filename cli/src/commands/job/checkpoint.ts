@@ -24,13 +24,14 @@ interface Line extends InputsChunk {
  * then on. Inputs that have changed since are stored again.
  *
  * @param program Its file: inputs are stored with the program's name.
+ * @param seed That of the job: inputs are stored with their seeds, too.
  */
-export async function openCheckpoint(inputs: Inputs, program: string): Promise<InputsCheckpoint> {
+export async function openCheckpoint(inputs: Inputs, program: string, seed?: bigint): Promise<InputsCheckpoint> {
   const path = pathOf(inputs, program);
   await mkdir(dirname(path), { recursive: true, mode: 0o700 });
   await removeForgotten(dirname(path));
   const { chunkTasks } = inputs;
-  const stampOf = (place: number) => inputs.stamp(place * chunkTasks, chunkTasks);
+  const stampOf = (place: number) => inputs.stamp(place * chunkTasks, chunkTasks) + (seed ? ` seed ${seed}` : "");
   const stored = new Map<number, InputsChunk>();
   for await (const line of linesOf(path)) {
     const { place, cid, size, root } = line;

@@ -23,7 +23,13 @@ import type { Context } from "../../globals.ts";
 import { aboutCon, type Reader } from "../../output/money.ts";
 import { count, pairs, type Row } from "../../output/output.ts";
 import { planLines } from "./plan-lines.ts";
-import { describeEmptiness, describeFailures, describeRefusal, describeSlowness } from "./warnings.ts";
+import {
+  describeEmptiness,
+  describeFailures,
+  describeRefusal,
+  describeSameness,
+  describeSlowness,
+} from "./warnings.ts";
 
 /** What the market paid of late, or why that is not known. */
 type Prices = (PastPrices & Provenance) | { readonly unknown: string };
@@ -33,6 +39,7 @@ export function warningsOf({ measured, spec }: Pick<Estimate, "measured" | "spec
   const found = [
     describeFailures(measured),
     describeEmptiness(measured),
+    describeSameness(measured),
     describeRefusal(spec, client),
     describeSlowness(measured),
   ];

@@ -83,6 +83,15 @@ export function addJobOptions(command: Command): Command {
     .option("--prepaid", "pay from the prepaid balance; the unspent budget returns to it");
 }
 
+/** Adds the option of the commands that make new tasks. */
+export function addSeedOption(command: Command): Command {
+  return command.option(
+    "--seed <n>",
+    "seed for the tasks' random numbers: the same seed repeats a run, and another one draws a new sample (default: 0)",
+    seed,
+  );
+}
+
 export interface JobOptions
   extends Pick<EstimateOptions, "budget" | "resolver" | "replicas" | "retries" | "batchSize" | "bond" | "auditRate">,
     Pick<EstimateOptions, "key" | "name" | "onNoQuorum" | "prepaid" | "project" | "keeper"> {
@@ -90,6 +99,7 @@ export interface JobOptions
   readonly like?: JobSpec;
   readonly votes?: true;
   readonly allowFailures?: true;
+  readonly seed?: bigint;
   readonly taskFee?: bigint;
   readonly stepPrice?: bigint;
   readonly steps?: bigint;
@@ -147,6 +157,7 @@ export function estimateOptions(options: JobOptions): EstimateOptions {
     price: { taskFee, stepPrice },
     timeouts: { match, execute, verify },
     ...(options.keeper === false && { keeper: false }),
+    ...(options.seed !== undefined && { seed: options.seed }),
   };
   return options.like === undefined ? chosen : sameSettings(options.like, chosen);
 }
@@ -191,6 +202,11 @@ function project(text: string): Hex {
 export function big(text: string): bigint {
   if (!/^\d+$/.test(text)) throw new InvalidArgumentError("It must be a whole number.");
   return BigInt(text);
+}
+
+function seed(text: string): bigint {
+  if (/^\d{1,78}$/.test(text) && BigInt(text) < 2n ** 256n) return BigInt(text);
+  throw new InvalidArgumentError("It must be a whole number from 0 to 2^256 - 1.");
 }
 
 function share(text: string): number {

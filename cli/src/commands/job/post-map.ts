@@ -51,7 +51,7 @@ export async function postMap(
   const known = { taskCount: inputs.count, rows: order.rows, takeOwn: order.takeOwn };
   const agreed = await agreeOnBudget(context, conun, program, inputs.read, options, known);
   if (agreed === undefined) return undefined;
-  const checkpoint = await openCheckpoint(inputs, program.name);
+  const checkpoint = await openCheckpoint(inputs, program.name, options.seed);
   const onStored: typeof chosen.onStored = (progress) => bar.storing(progress, inputs.count);
   const posting = { ...chosen, ...agreed, checkpoint, onStored, signal };
   try {
@@ -99,7 +99,9 @@ async function takeUp(
   before: UnfinishedJob,
 ): Promise<Job | "anew" | undefined> {
   const { signal, out } = context;
-  const same = before.stamp === stampOf(inputs) || (await conun.isSameWork(before, program, inputs.read(), { signal }));
+  const same =
+    before.stamp === stampOf(inputs) ||
+    (await conun.isSameWork(before, program, inputs.read(), { seed: options.seed, signal }));
   const job = await conun.resume(before, { signal });
   if (same && job !== undefined) {
     out.note("this command was interrupted earlier: resuming the job that it posted");

@@ -11,6 +11,9 @@ import { outcome } from "./results.ts";
 export const QUORUM_WARNING =
   "this is a quorum job: a colluding majority of a batch's workers can get a wrong result accepted, and no fraud proof stands behind it (see docs/concepts/trust-model.md)";
 
+export const SAME_CLOCK =
+  "the clock and the process id are the same in every task, so seed from the system (no seed in Python, getentropy() in C, std::random_device in C++)";
+
 const ENDLESS = "look for an infinite loop; if the task is just slow, omit --seconds and --steps";
 
 /**
@@ -37,6 +40,15 @@ export function describeEmptiness(measured: Measurement | undefined): string | u
   const which = results.length === 1 ? "the task that was" : `all ${results.length} tasks that were`;
   const how = "a program reads standard input, and prints its result or writes files to /out";
   return `${which} run locally wrote nothing, and empty results are paid too; ${how}`;
+}
+
+/** That tasks which were run here all gave the same output, as replicates do that are seeded from the clock. */
+export function describeSameness(measured: Measurement | undefined): string | undefined {
+  const results = measured?.results ?? [];
+  const [first] = results;
+  if (first === undefined || first.output.length === 0 || results.length < 2) return undefined;
+  if (results.some((one) => outcome(one) !== "ok" || Buffer.compare(one.output, first.output) !== 0)) return undefined;
+  return `all ${results.length} tasks that were run locally gave the same output; if they should differ, check that the program reads its input and does not use a fixed seed: ${SAME_CLOCK}`;
 }
 
 /** What engines say of a script that is none. */

@@ -4,7 +4,7 @@ import { workersText } from "../job/follow.ts";
 import { timeRows } from "../job/plan-lines.ts";
 import { showPreparing } from "../job/preparing.ts";
 import { describeRepost } from "../job/reposts.ts";
-import { describeEmptiness, QUORUM_WARNING } from "../job/warnings.ts";
+import { describeEmptiness, describeSameness, QUORUM_WARNING } from "../job/warnings.ts";
 
 const STAYING = "the pipeline then continues. You do not need to wait: the same command resumes it";
 
@@ -36,8 +36,8 @@ export class StepNotes implements Disposable {
       if (estimate.spec.resolver === NOBODY && !this.#askedForQuorum[step]) {
         this.#out.note(`warning: ${prefixOf(step)}${QUORUM_WARNING}`);
       }
-      const empty = describeEmptiness(estimate.measured);
-      if (empty !== undefined) this.#out.note(`warning: ${prefixOf(step)}${empty}`);
+      const doubt = describeEmptiness(estimate.measured) ?? describeSameness(estimate.measured);
+      if (doubt !== undefined) this.#out.note(`warning: ${prefixOf(step)}${doubt}`);
       this.#preparing.get(step)?.storing();
     },
     onRepost: (step, repost) => this.#out.note(describeRepost(repost).replace(/^(warning: )?/, `$1${prefixOf(step)}`)),

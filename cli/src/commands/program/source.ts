@@ -6,6 +6,7 @@ import { type Command, Option } from "commander";
 import { cliError } from "../../errors.ts";
 import type { Context } from "../../globals.ts";
 import { doing } from "../../output/activity.ts";
+import { describeClockSeed } from "../job/clock-seed.ts";
 import { following } from "./following.ts";
 
 /** What a program argument may be. */
@@ -67,7 +68,10 @@ export async function readProgram(
     },
   };
   try {
-    return await buildProgram(place, options);
+    const program = await buildProgram(place, options);
+    const clock = await describeClockSeed(place);
+    if (clock !== undefined) out.note(`warning: ${clock}`);
+    return program;
   } catch (error) {
     signal.throwIfAborted();
     if (

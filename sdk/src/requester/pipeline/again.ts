@@ -6,7 +6,8 @@ import { batchCount } from "../../protocol/spec.ts";
 import { pollUntilFound } from "../../rpc/poll.ts";
 import type { TaskResult } from "../../storage/codec/outputs-bundle.ts";
 import { StorageError } from "../../storage/errors.ts";
-import { type TaskInputs, toTask } from "../inputs.ts";
+import { seeded, type TaskInputs, toTask } from "../inputs.ts";
+import { seedingOf } from "../key.ts";
 import type { Job } from "../job.ts";
 import type { Candidate } from "../outputs.ts";
 import { sameSettings } from "../repost/same.ts";
@@ -163,12 +164,13 @@ async function inputsOf(
     if (!(error instanceof StorageError)) throw error;
   }
   const read = await inputs();
+  const isByIndex = (await seedingOf(job.spec, { name: program }, read(), { signal })) === "index";
   return async function* () {
     let [index, at] = [0, 0];
     for await (const input of read()) {
       const [first = Number.POSITIVE_INFINITY, end = 0] = spans[at] ?? [];
       if (index >= first) {
-        const task = toTask(input, program);
+        const task = isByIndex ? toTask(input, program) : seeded(toTask(input, program), index, undefined);
         yield { seed: taskSeed(index), ...(typeof task === "function" ? await task() : task) };
         if (index + 1 === end) at++;
       }

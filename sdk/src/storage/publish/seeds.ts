@@ -1,0 +1,16 @@
+import { concat, type TaskInput, taskSeed } from "@conun/vm";
+import { sha256 } from "ethers";
+import type { Hex } from "../../protocol/primitives.ts";
+
+const utf8 = new TextEncoder();
+
+/**
+ * The seed of a task that names none. It depends on the task's index and input, so that neither two tasks of a job nor two
+ * jobs over other inputs share a random stream. The program's name, the first argument, does not count.
+ *
+ * @param jobSeed Below 2^256. Another one gives every task a new stream.
+ */
+export function deriveSeed({ stdin, args = [] }: TaskInput, index: number, jobSeed: bigint | number = 0): Hex {
+  const own = utf8.encode(JSON.stringify(args.slice(1)));
+  return sha256(concat([taskSeed(jobSeed), taskSeed(index), own, stdin])) as Hex;
+}
