@@ -107,6 +107,91 @@ describe("a table of payments", () => {
     deepEqual(await problems(`address,amount\n,(EUR)\n${A},7`), ['2: amounts are in "(EUR)", not in "PLAY"']);
   });
 
+  const refusal = (text: string, options?: Partial<PayTableOptions>): Promise<string> =>
+    paid(text, options).then(
+      (payments) => `paid ${payments.map(([, amount]) => amount)}`,
+      (error: ConunError) => `${error.message} ${error.hint}`,
+    );
+
+  it("is refused if more than one column may be the amount, until one is named", async () => {
+    for (const [names, row, chosen, amount] of [
+      ["Salary,Tax amount,Net pay", "1000,200,800", "Net pay", 800],
+      ["급여,공제금액,실지급액", "1000,200,800", "실지급액", 800],
+      ["Gross amount,Tax,Net pay", "1000,200,800", "Net pay", 800],
+      ["Gross amount,Tax,Net pay", "1000,200,800", "Gross amount", 1000],
+      ["Purchase amount,PLAY", "50000,5", "PLAY", 5],
+      ["Purchase amount (KRW),PLAY", "50000,5", "PLAY", 5],
+      ["Betrag,Auszahlung", "1000,800", "Auszahlung", 800],
+      ["amount,Day pay", "1000,80", "Day pay", 80],
+      ["amount,total", "#REF!,80", "total", 80],
+      ["amount,,name", "1000,800,Kim", "", 800],
+    ] as const) {
+      const text = `address,${names}\n${A},${row}`;
+      match(await refusal(text), /the amount may be in .*--amount-column/, text);
+      equal(await refusal(text, { amountColumn: chosen }), `paid ${amount}`, text);
+    }
+    const late = Array.from({ length: 150 }, (_, i) => `${somebody(i)};5;${i === 140 ? 4 : ""}`);
+    match(await refusal(`address;amount;corrected\n${late.join("\n")}`), /may be in "amount", "corrected"/);
+  });
+
+  it("is paid where its other numbers and words are no money", async () => {
+    const text = [
+      ",Employee no,name,ETH address,Pay date,amount,hours,phone,Payment,e-mail,note",
+      `0,1042,Bob Won,${A},2026-12-24,12,40,01012345678,by list,eur@example.org,won first prize`,
+      `1,1043,Ron,${B},20261224,7,38,01087654321,by list,dai@example.org,all of it`,
+    ];
+    equal(await refusal(`All staff, 2026\n\n${text.join("\n")}`), "paid 12,7");
+  });
+
+  it("is refused if it names another currency anywhere, until the token is confirmed", async () => {
+    for (const text of [
+      `Wages (in KRW)\n\naddress,amount\n${A},50`,
+      `(단위: 원)\n\n주소,금액\n${A},50`,
+      `(단위:백만원)\n\n주소,금액\n${A},50`,
+      `"All figures in €",,\n\nname,address,amount\nKim,${A},50`,
+      `address,amount,Currency code\n${A},50,USD`,
+      `Adresse;Betrag;Währung\n${A};50,00;EUR`,
+      `address,amount,valuta\n${A},50,SEK`,
+      `address,amount,valuta\n${A},50,usd`,
+      `address,amount,note\n${A},50,paid in dollars`,
+      `address,amount,note\n${A},50,50원`,
+      `address,amount,USD rate\n${A},50,1.1`,
+      `address,amount,note\n${A},50,\nTotal,50,GBP`,
+      `address,Gross (USD),Net (USD)\n${A},60,50`,
+    ]) {
+      const amountColumn = text.includes("Net") ? "Net (USD)" : undefined;
+      match(await refusal(text, { amountColumn }), /not in "PLAY".*--currency/s, text);
+      equal(await refusal(text, { amountColumn, currency: "play" }), "paid 50", text);
+    }
+    const titled = `Wages in KRW\n\naddress,amount\n${A},50`;
+    match(await refusal(titled, { amountColumn: "amount" }), /--currency/);
+    match(await refusal(titled, { headerLine: 3 }), /--currency/);
+    match(await refusal(titled, { currency: "KRW" }), /the payment is in "PLAY"/);
+    equal(await refusal(`address,Amount (USD)\n${A},50`, { amountColumn: "Amount (USD)" }), "paid 50");
+  });
+
+  it("is refused if an amount may have been split at its comma", async () => {
+    for (const [names, row, amount] of [
+      ["amount,note", "1,250,", 1],
+      ["amount,note", "12,50", 12],
+      ["amount,note,name", "1,250,000", 1],
+      ["amount,note", "1,250.75 PLAY", 1],
+      ["amount,Bemerkung", "12,5", 12],
+      ["amount,date", "12,50", 12],
+      ["amount,hours", "1,250,", 1],
+      ["gross,amount,hours", "1,200,800,", 200],
+      ["gross,amount,hours", "1,050,800", 50],
+    ] as const) {
+      const [text, amountColumn] = [`address,${names}\n${A},${row}`, "amount"];
+      match(await refusal(text), /may be/, text);
+      match(await refusal(text, { amountColumn, decimal: "point" }), /may be one number.*--separate-numbers/s, text);
+      equal(await refusal(text, { amountColumn, separateNumbers: true }), `paid ${amount}`, text);
+    }
+    match(await refusal(`address,amount,hours\n${A},900,8\n${B},1,250\n${C},700`), /"1,250", split/);
+    equal(await refusal(`address,amount,note\n${A},"1,250.5",2nd prize`), "paid 1250.5");
+    equal(await refusal(`address;amount;note\n${A};12;50`), "paid 12");
+  });
+
   it("has messages only for pay codes that are right", async () => {
     const signer = Wallet.createRandom();
     const code = await getPayCode({ signer, address: signer.address, tx: {} } as unknown as Client);

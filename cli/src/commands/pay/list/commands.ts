@@ -31,6 +31,14 @@ export function addListCommands(pay: Command, act: Actions<Context>): void {
         "comma",
       ]),
     )
+    .option(
+      "--currency <symbol>",
+      "confirm that the amounts are in the paid token, although the table names another currency",
+    )
+    .option(
+      "--separate-numbers",
+      "confirm that a number beside the amount is a separate value, not the rest of 1,250 or 12,50",
+    )
     .option("--allow-repeats", "allow several rows for the same address, and pay each")
     .option(
       "--header-line <n>",

@@ -1,5 +1,6 @@
 import type { Client } from "@conun/sdk";
 import { type PayTable, type PayTableOptions, readPayTable } from "@conun/sdk/pay";
+import { TableError } from "@conun/sdk/tables";
 import { cliError } from "../../../errors.ts";
 import { refuseTable } from "../../job/inputs/csv-refusal.ts";
 import { requireEncoding } from "../../job/inputs/encoding.ts";
@@ -34,6 +35,11 @@ export async function readTableFile(
       refused: contractsOf(client.deployment).map(([, address]) => address),
     });
   } catch (error) {
+    if (error instanceof TableError && error.problem.kind === "empty") {
+      throw cliError("INPUTS_EMPTY", `${textName(name)} has no payments.`, {
+        hint: "Give a CSV file with the header address,amount and one row for each payment.",
+      });
+    }
     return refuseTable(textName(name), error);
   } finally {
     await text.close();

@@ -33,11 +33,18 @@ function reading(text: string, mark: DecimalMark): string | undefined {
   return `${whole.replace(/\D/g, "") || "0"}${decimals && `.${decimals}`}`;
 }
 
-function readingsOf(text: string, symbol: string): Readings {
+function readingsOf(text: string, token: PayToken): Readings {
+  const symbol = token.symbol.toLowerCase() || " ";
   let number = text.toLowerCase();
   if (number.endsWith(symbol)) number = number.slice(0, -symbol.length).trim();
   else if (number.startsWith(symbol)) number = number.slice(symbol.length).trim();
   return { point: reading(number, "point"), comma: reading(number, "comma") };
+}
+
+/** Whether a text is an amount by either decimal mark. */
+export function isAmount(text: string, token: PayToken): boolean {
+  const { point, comma } = readingsOf(text, token);
+  return (point ?? comma) !== undefined;
 }
 
 const isDoubtful = ({ point, comma }: Readings): boolean =>
@@ -52,8 +59,7 @@ function whyNone(text: string, { symbol }: PayToken): string {
 
 /** Reads a column. Cells that are numbers by one mark alone decide for the doubtful ones, if they are at least as many. */
 export function readAmounts(cells: readonly AmountCell[], token: PayToken, given: DecimalMark | undefined): Amounts {
-  const symbol = token.symbol.toLowerCase() || " ";
-  const read = cells.map((cell) => ({ ...cell, ...readingsOf(cell.text, symbol) }));
+  const read = cells.map((cell) => ({ ...cell, ...readingsOf(cell.text, token) }));
   const points = read.filter(({ point, comma }) => point !== undefined && comma === undefined);
   const commas = read.filter(({ point, comma }) => point === undefined && comma !== undefined);
   const doubtful = read.filter(isDoubtful);

@@ -1,12 +1,16 @@
 /** Which columns of a table hold addresses, amounts and messages. Where that is in doubt, it is asked. */
-import type { TableHead } from "../../../tables/head.ts";
+import type { CsvRecord } from "../../../tables/records.ts";
 import { payError } from "../../errors.ts";
 import type { PayToken } from "../../token.ts";
 import { looksLikeReceiver } from "../pay-code.ts";
 import { quote } from "../payment.ts";
+import { currencyHint, isInOtherUnit } from "./currency.ts";
+import { bareCell, wordsOf } from "./words.ts";
 
 /** Names of columns, where they are not to be found by themselves. */
 export interface ColumnNames {
+  /** The token's symbol: states that the amounts are in it, whatever other currency the table names. */
+  readonly currency?: string | undefined;
   readonly addressColumn?: string | undefined;
   readonly amountColumn?: string | undefined;
   /** False: no messages are sent. */
@@ -27,43 +31,33 @@ export interface Columns {
 const ADDRESS = /\b(address|addr|adresse|wallet|account|receiver|recipient|payee|to)\b|주소|지갑|받는|수신|수취/;
 const OTHER_ADDRESS = /\b(token|contract|from|sender|payer|referr\w+)\b|토큰|보내는|발신/;
 const CODE = /\bpay ?code\b|페이 ?코드/;
-/** The first of these that any column fits decides. */
-const AMOUNTS = [
-  /\b(amount|amt|betrag)\b|금액/,
-  /\b(sum|total|value|pay|payment|payout|wages?|salary|reward|prize|bonus|quantity|tokens)\b|수량|급여|상금|보상|지급액/,
-];
-const NO_AMOUNT = /\b(id|no|nr|number|date|day|ref|reference|status|method|code|hours|points|rate)\b|번호|일자|날짜/;
+const AMOUNT = /\b(amount|amt|betrag)\b|금액/;
+/** Names that also stand over text, as "Payment" does. */
+const PAYMENT =
+  /\b(sum|total|value|pay|payment|payout|wages?|salary|reward|prize|bonus|quantity|tokens)\b|수량|급여|상금|보상|지급액/;
+const OTHER_MONEY = /\b(tax(es)?|fees?|deductions?|gross|net|brutto|netto|steuer|price|cost)\b|공제|세금|세액/;
+/** These decide as the last word of a name: "Pay day" is no amount, but "Day pay" is one. */
+const COUNT =
+  /(^| )(id|no|nr|number|index|rank|age|year|month|week|days|hours|points|score|rate)$|번호$|순위$|연번$|사번$|시간$/;
+const LABEL = /(^| )(date|day|ref|reference|status|method|code|phone|tel|mobile|zip)$|일자$|날짜$|지급일$|연락처$/;
+const REMARK = /^(notes?|memo|comments?|remarks?|name|비고|메모|이름|성명)$/;
+/** Digits with marks between them, and perhaps a sign and a currency. */
+const NUMBER = /^[-−(]?(\p{Sc}|\p{L}{3,4} )?\s*[-−]?[.,]?\d[\d.,'’\s]*(\p{Sc}|\p{L}{1,4})?\)?$/u;
 /** Not "note" or "memo": those are often for the payer's eyes. */
 const MESSAGE = /\b(message|msg|nachricht)\b|메[시세]지/;
-const CURRENCY = /^(currency|token|token address|asset|coin|symbol|unit|통화|토큰|단위)$/;
-const UNITS = /^(con|eth|btc|usdc|usdt|dai|g?wei|cents?|dollars?|euros?|won|thousands?|millions?|[천만억]?원|달러)$/;
+const CURRENCY =
+  /^(token|token address|asset|coin|symbol|unit|토큰|단위)$|(^| )(currency( code)?|ccy|währung|waehrung|devise|moneda)$|통화|화폐/;
 
-/** A name as words in lower case. */
-const wordsOf = (name: string): string =>
-  name
-    .replace(/(\p{Ll})(\p{Lu})/gu, "$1 $2")
-    .toLowerCase()
-    .replace(/[^\p{L}\p{N}]+/gu, " ")
-    .trim();
+/** Whether a column's name says that it holds numbers. */
+export const expectsNumbers = (name: string): boolean =>
+  !LABEL.test(wordsOf(name)) && [AMOUNT, PAYMENT, OTHER_MONEY, COUNT].some((pattern) => pattern.test(wordsOf(name)));
 
-/** A cell without what is not seen, and without what keeps a spreadsheet from taking it for a number. */
-export const bareCell = (cell: string): string =>
-  cell
-    .replace(/\p{Cf}/gu, "")
-    .trim()
-    .replace(/^'|^="(.*)"$/, "$1");
-
-/** Whether a text, such as "Amount (USD)", says that amounts are in something else than the token. */
-export function namesOtherUnit(text: string, { symbol }: PayToken): boolean {
-  const others = wordsOf(text)
-    .split(" ")
-    .filter((word) => word !== wordsOf(symbol));
-  const currencies = Intl.supportedValuesOf("currency");
-  return /\p{Sc}|%/u.test(text) || others.some((word) => UNITS.test(word) || currencies.includes(word.toUpperCase()));
-}
+/** Whether a column numbers the rows, as the unnamed first one of a data frame does. */
+const isRowNumber = (rows: readonly CsvRecord[], at: number): boolean =>
+  [0, 1].some((first) => rows.every(({ cells }, row) => cells[at] === String(first + row)));
 
 /** @throws ConunError `LIST_COLUMNS_UNCLEAR`. */
-export function columnsOf({ names, below }: TableHead, token: PayToken, given: ColumnNames): Columns {
+export function columnsOf(names: CsvRecord, rows: readonly CsvRecord[], token: PayToken, given: ColumnNames): Columns {
   const words = names.cells.map(wordsOf);
   const all = [...words.keys()];
   const named = (pattern: RegExp, among = all) => among.filter((at) => pattern.test(words[at] ?? ""));
@@ -94,22 +88,37 @@ export function columnsOf({ names, below }: TableHead, token: PayToken, given: C
 
   const [code] = named(CODE);
   const ours = unless(OTHER_ADDRESS).filter((at) => at !== code);
-  const holding = ours.filter((at) => below.some(({ cells }) => looksLikeReceiver(bareCell(cells[at] ?? ""))));
+  const holding = ours.filter((at) =>
+    rows.slice(0, 100).some(({ cells }) => looksLikeReceiver(bareCell(cells[at] ?? ""))),
+  );
   const guesses = [named(ADDRESS, holding), holding, named(CODE), named(ADDRESS, ours)];
   const address = pick("address", given.addressColumn, ...guesses) ?? missing("address");
-  const amounts = AMOUNTS.map((pattern) => named(pattern, unless(NO_AMOUNT)).filter((at) => at !== address));
-  const bySymbol = all.filter((at) => words[at] === wordsOf(token.symbol));
-  const amount = pick("amount", given.amountColumn, ...amounts, bySymbol) ?? missing("amount");
-  if (given.amountColumn === undefined && namesOtherUnit(names.cells[amount] ?? "", token)) {
-    throw payError(
-      "LIST_COLUMNS_UNCLEAR",
-      `Line ${names.line}: ${listed([amount])} is not in ${quote(token.symbol)}.`,
-      {
-        hint: "Name the token by --token. If these numbers are to be paid in this one, name their column by --amount-column.",
-      },
-    );
-  }
   const message = given.messageColumn === false ? undefined : pick("message", given.messageColumn, named(MESSAGE));
+
+  // Whatever its language, a column of numbers may be the amount unless its name says that it is something else.
+  const isCalled = (at: number, ...patterns: RegExp[]) => patterns.some((pattern) => pattern.test(words[at] ?? ""));
+  const isAmount = (at: number) => isCalled(at, AMOUNT) || words[at] === wordsOf(token.symbol);
+  const hasNumbers = (at: number) => rows.some(({ cells }) => NUMBER.test(bareCell(cells[at] ?? "")));
+  const possible = all.filter((at) => {
+    if (at === address || at === code || isCalled(at, COUNT, LABEL, REMARK, MESSAGE, CURRENCY))
+      return isCalled(at, AMOUNT) && hasNumbers(at);
+    return isAmount(at) || (hasNumbers(at) && !(words[at] === "" && isRowNumber(rows, at)));
+  });
+  const known = possible.some((at) => isAmount(at) || isCalled(at, PAYMENT)) ? possible : [];
+  const amount =
+    pick(
+      "amount",
+      given.amountColumn,
+      known,
+      named(PAYMENT, unless(COUNT)).filter((at) => at !== address && !isCalled(at, LABEL)),
+    ) ?? missing("amount");
+  // Naming the only possible column, unit and all, can have no other purpose than to confirm it.
+  const isConfirmed =
+    given.currency !== undefined || (given.amountColumn !== undefined && possible.every((at) => at === amount));
+  if (!isConfirmed && isInOtherUnit(names.cells[amount] ?? "", token)) {
+    const text = `Line ${names.line}: ${listed([amount])} is not in ${quote(token.symbol)}.`;
+    throw payError("LIST_COLUMNS_UNCLEAR", text, { hint: currencyHint(token) });
+  }
   const [currency] = named(CURRENCY).filter((at) => at !== amount && at !== address);
   return { address, code: code === address ? undefined : code, amount, message, currency };
 }

@@ -1,6 +1,6 @@
 import type { Client } from "../../../client/client.ts";
 import { type TableHead, tableHead } from "../../../tables/head.ts";
-import type { CsvRecord, TableLines } from "../../../tables/records.ts";
+import { type CsvRecord, parseBlock, type TableLines } from "../../../tables/records.ts";
 import { type SummaryLines, tableRows } from "../../../tables/rows.ts";
 import { payError } from "../../errors.ts";
 import type { PayToken } from "../../token.ts";
@@ -9,7 +9,10 @@ import { looksLikeReceiver } from "../pay-code.ts";
 import { deadEnds, type ListPayment, quote, type RowProblem, receiverOf, refuseRows } from "../payment.ts";
 import { tooManyRows } from "../plan.ts";
 import { type DecimalMark, readAmounts } from "./amounts.ts";
-import { bareCell, type ColumnNames, type Columns, columnsOf, namesOtherUnit } from "./columns.ts";
+import { type ColumnNames, type Columns, columnsOf } from "./columns.ts";
+import { currencyHint, currencyProblems } from "./currency.ts";
+import { splitProblems } from "./split.ts";
+import { bareCell, wordsOf } from "./words.ts";
 
 export interface PayTableOptions extends ColumnNames {
   readonly token: PayToken;
@@ -17,6 +20,8 @@ export interface PayTableOptions extends ColumnNames {
   readonly headerLine?: number | undefined;
   /** What begins the decimals; told by the amounts themselves where they do tell. */
   readonly decimal?: DecimalMark | undefined;
+  /** Whether a number beside the amount is a value of its own, and not the rest of an amount with a comma. */
+  readonly separateNumbers?: boolean | undefined;
   /** Whether an address may have several rows; each is paid. */
   readonly allowRepeats?: boolean | undefined;
   /** Further addresses that no row may pay. */
@@ -39,6 +44,7 @@ const NAMED = 5;
 const HINTS = {
   rows: "Fix or remove these rows.",
   mark: "Say by --decimal point or --decimal comma what begins the decimals.",
+  split: 'Put such an amount in quotes, as in "1,250". If the cells are separate values, add --separate-numbers.',
   repeats: "--allow-repeats pays each row of an address.",
   messages: "Receivers get their pay codes by `conun pay list code`; --no-messages pays without messages.",
 };
@@ -53,18 +59,38 @@ export async function readPayTable(
   lines: TableLines,
   options: PayTableOptions,
 ): Promise<PayTable> {
-  const { token } = options;
+  const { token, currency } = options;
+  if (currency !== undefined && currency.toLowerCase() !== token.symbol.toLowerCase()) {
+    const text = `The currency is given as ${quote(currency)}, but the payment is in ${quote(token.symbol)}.`;
+    throw payError("LIST_COLUMNS_UNCLEAR", text, { hint: currencyHint(token) });
+  }
   const { head, names } = await headOf(lines, options.headerLine);
-  const columns = columnsOf({ ...head, names }, token, options);
   const { rows, left } = await rowsOf(lines, head);
+  const columns = columnsOf(names, rows, token, options);
   const cells = rows.map(({ line, cells }) => ({ line, text: bareCell(cells[columns.amount] ?? "") }));
   const read = readAmounts(cells, token, options.decimal);
   const problems: RowProblem[] = [...read.problems];
   const hints = new Set([HINTS.rows, ...(read.needsMark ? [HINTS.mark] : [])]);
-  const units = head.below.find(({ line }) => line === left.units[0]);
-  const unit = units?.cells[columns.amount] ?? "";
-  if (units && options.amountColumn === undefined && namesOtherUnit(unit, token)) {
-    problems.push({ line: units.line, text: `amounts are in ${quote(unit)}, not in ${quote(token.symbol)}` });
+  const text: string[] = [];
+  for await (const line of lines()) text.push(line);
+  const refuse = (found: readonly RowProblem[], hint: string): void => {
+    for (const problem of found) problems.push(problem);
+    if (found.length > 0) hints.add(hint);
+  };
+  if (head.separator === "," && !options.separateNumbers) {
+    refuse(splitProblems(names, rows, text, columns.amount, token), HINTS.split);
+  }
+  if (currency === undefined) {
+    const titles = text
+      .slice(0, Math.max(0, head.names.line - 1))
+      .map((title, at) => ({ line: at + 1, cells: [title] }));
+    const summaries = [...left.units, ...left.totals].flatMap(
+      (line) => parseBlock(`${text[line - 1]}\n`, head.separator, line).records,
+    );
+    // A column that was chosen by name and is called by the token is in that token, whatever the others are in.
+    const heading = wordsOf(options.amountColumn ?? "").split(" ");
+    const isOwn = heading.includes(wordsOf(token.symbol)) && columns.currency === undefined;
+    if (!isOwn) refuse(currencyProblems({ titles, names, summaries, rows }, columns, token), currencyHint(token));
   }
 
   const dead = deadEnds(client, token);
@@ -73,7 +99,7 @@ export async function readPayTable(
   const firstLines = new Map<string, number>();
   for (const [at, { line, cells }] of rows.entries()) {
     const amount = read.amounts[at];
-    const row = amount === 0n ? void zeros.push(line) : paymentOf(cells, columns, token, dead);
+    const row = amount === 0n ? void zeros.push(line) : paymentOf(cells, columns, dead);
     if (typeof row === "string") {
       problems.push({ line, text: row });
       if (row.includes("encrypted")) hints.add(HINTS.messages);
@@ -134,14 +160,10 @@ async function rowsOf(lines: TableLines, head: TableHead): Promise<{ rows: CsvRe
 function paymentOf(
   cells: readonly string[],
   columns: Columns,
-  token: PayToken,
   dead: ReadonlySet<string>,
 ): Omit<ListPayment, "amount"> | string {
   const cell = (at: number | undefined): string => (at === undefined ? "" : (cells[at] ?? ""));
-  const [address, code, currency] = [columns.address, columns.code, columns.currency].map((at) => bareCell(cell(at)));
-  if (currency && ![token.symbol, token.address].some((name) => name.toLowerCase() === currency.toLowerCase())) {
-    return `it is in ${quote(currency)}, not in ${quote(token.symbol)}`;
-  }
+  const [address, code] = [columns.address, columns.code].map((at) => bareCell(cell(at)));
   const payment = { to: code || address || "", message: cell(columns.message) || undefined };
   const receiver = receiverOf(payment, dead);
   if (typeof receiver === "string") return receiver;
