@@ -26,6 +26,7 @@ function configOf(settings: Settings, peers: readonly string[]) {
     moniker: settings.name,
     proxy_app: `tcp://127.0.0.1:${ports.abci}`,
     log_level: "error",
+    log_format: "json",
     // "Unsafe" lets this machine have peers dialled.
     rpc: { laddr: `tcp://127.0.0.1:${ports.consensusRpc}`, unsafe: true },
     p2p: {

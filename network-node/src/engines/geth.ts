@@ -62,7 +62,11 @@ export async function startGeth(options: GethOptions): Promise<{ geth: EnginePro
     cache: 256,
     // It would end itself where little disk is left, and no member gains by that: alerts tell it earlier.
     "datadir.minfreedisk": 0,
-    verbosity: 2,
+    // Errors, and warnings except those of `rpc`, which repeats each failed call in the client's own words.
+    verbosity: 1,
+    "log.vmodule": ["cmd", "core", "eth", "ethdb", "miner", "node", "p2p", "triedb"]
+      .map((part) => `${part}/*=2`)
+      .join(),
   };
   const args = Object.entries(flags).map(([name, value]) => `--${name}=${value}`);
   return { geth: run([...args, "--http", "--ws", "--nodiscover"]), secret };

@@ -2,6 +2,8 @@ import { type ChildProcess, spawn } from "node:child_process";
 import { appendFileSync, renameSync, statSync } from "node:fs";
 import { setTimeout as sleep } from "node:timers/promises";
 import { networkError } from "../errors.ts";
+import type { EngineName } from "./find.ts";
+import { consensusFailureOf, readLines } from "./output.ts";
 
 /** Sees to it that a child ends when this process is killed. */
 export type Guard = (child: ChildProcess, signal: NodeJS.Signals) => void;
@@ -16,24 +18,20 @@ export interface EngineProcess {
 }
 
 export interface ProcessOptions {
-  readonly name: string;
+  readonly name: EngineName;
   /** File for what it prints; one older file is kept beside it. */
   readonly log: string;
   readonly guard?: Guard | undefined;
 }
 
-const LOG_BYTES = 4 * 2 ** 20;
+export const LOG_BYTES = 4 * 2 ** 20;
 /** geth writes its state when it is asked to end; killed, it executes blocks again at the next start. */
 export const STOP_MS = 60_000;
 const RETRY_MS = 100;
 /** Characters of its last words that errors repeat. */
 const TOLD = 300;
 
-/** CometBFT says this, of a full disk for one, and then runs on without deciding anything. */
-export const GIVEN_UP = "CONSENSUS FAILURE";
-const BROKEN = new RegExp(`${GIVEN_UP}.*`);
-
-function append(log: string, text: Buffer): void {
+function append(log: string, text: string): void {
   try {
     appendFileSync(log, text);
     if (statSync(log).size > LOG_BYTES) renameSync(log, `${log}.1`);
@@ -68,12 +66,12 @@ export function startProcess(
   guard?.(child, "SIGTERM");
   let last = "";
   for (const stream of [child.stdout, child.stderr]) {
-    stream.on("data", (text: Buffer) => {
-      append(log, text);
-      const broken = BROKEN.exec(String(text));
-      last = (broken ?? /^(?:panic|Fatal|CRIT|ERROR).*/m.exec(String(text)))?.[0].slice(0, TOLD) ?? last;
-      if (broken !== null) child.kill("SIGKILL");
+    readLines(stream, (line) => {
+      const failure = name === "cometbft" ? consensusFailureOf(line) : undefined;
+      if (failure !== undefined) child.kill("SIGKILL");
+      if (failure !== undefined || /^(?:panic|Fatal|CRIT|ERROR)/.test(line)) last = (failure ?? line).slice(0, TOLD);
     });
+    stream.on("data", (text: string) => append(log, text));
   }
   const ended = new Promise<string>((resolve) => {
     child.once("error", (error) => resolve(error.message));

@@ -2,7 +2,11 @@
 // in data/run say what it is to do: NAME.asked holds arguments; the script renames it to NAME.taken while the engine runs,
 // ends the engine when NAME.stop is there, and leaves the exit code in NAME.ended.
 
-import { GIVEN_UP, STOP_MS } from "./process.ts";
+import { CONSENSUS_FAILURE } from "./output.ts";
+import { STOP_MS } from "./process.ts";
+
+/** A shell pattern for the engine's name followed by a line. CometBFT sorts its keys, and JSON escapes quotes in text. */
+const FAILED = `'cometbft{"_msg":"${CONSENSUS_FAILURE._msg}",'*'"level":"${CONSENSUS_FAILURE.level}"'*`;
 
 /** For any `sh`, in the member's folder; `$0` is the engine. */
 export const ENGINE_SCRIPT = `run=data/run/$0
@@ -19,7 +23,7 @@ until [ "$over" ]; do
     engine=$!
     while read -r line; do
       printf '%s\\n' "$line"
-      case $line in *"${GIVEN_UP}"*) kill -9 $engine ;; esac
+      case $0$line in ${FAILED}) kill -9 $engine ;; esac
     done < "$run.out" &
     while runs && [ ! -e "$run.stop" ] && [ ! "$over" ]; do sleep 1; done
     runs && kill $engine
