@@ -117,6 +117,23 @@ describe("conun pay list", function () {
     match((await run("show", `0x${"1".repeat(64)}`)).stderr, /LIST_UNKNOWN/);
   });
 
+  it("guesses no column, currency or split number, also with --yes", async () => {
+    for (const [text, why, ...settling] of [
+      ["address,급여,공제금액,실지급액\nTO,10,2,8", /--amount-column/, "--amount-column", "실지급액"],
+      ["Wages (in KRW)\n\naddress,amount\nTO,8", /--currency/, "--currency", "CON"],
+      ["address,amount,note\nTO,8,250", /--separate-numbers/, "--separate-numbers"],
+    ] as const) {
+      const path = await table(text.replace("TO", somebody(1)));
+      const refused = await run("send", path, "--yes");
+      equal(refused.code, 2);
+      match(refused.stderr, why);
+      const { stdout, stderr } = await run("send", path, "--dry-run", ...settling);
+      match(stdout + stderr, /\b8 CON/);
+    }
+    deepEqual(await written(), []);
+    match((await run("send", await table("address,amount\n"))).stderr, /has no payments.*one row for each payment/s);
+  });
+
   it("pays nothing twice after a kill, with the transaction on its way and its files lost", async () => {
     const send = ["send", await table(`address,amount\n${somebody("killed")},1\n`), "--yes"];
     const before = await held(me);

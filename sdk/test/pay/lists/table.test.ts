@@ -156,7 +156,7 @@ describe("a table of payments", () => {
       `address,amount,note\n${A},50,paid in dollars`,
       `address,amount,note\n${A},50,50원`,
       `address,amount,USD rate\n${A},50,1.1`,
-      `address,amount,note\n${A},50,\nTotal,50,GBP`,
+      `address,rate,amount\n,(GBP),\n${A},2,50`,
       `address,Gross (USD),Net (USD)\n${A},60,50`,
     ]) {
       const amountColumn = text.includes("Net") ? "Net (USD)" : undefined;
