@@ -16,7 +16,7 @@ import {
   readLines,
   WAIT_SECONDS,
 } from "@conun/sdk/pay/parts";
-import { max, sum } from "../amounts.ts";
+import { max, min, sum } from "../amounts.ts";
 import { hasSigned, requireOwner } from "./access.ts";
 import { type Handlers, type HubParts, limitsOf, requireOpen, tillOf } from "./parts.ts";
 import { boundBy, claimableOf, coversFor } from "./plan.ts";
@@ -54,12 +54,24 @@ function admit(hub: HubParts, line: Line, free: bigint): void {
   }
 }
 
+/** The largest sale that a terminal can get collateral for, within the operator's limits for one and for all. */
+function saleLimit(hub: HubParts, till: TillRow): bigint {
+  const limits = limitsOf(hub, till.line.token);
+  const own = hub.settings.merchants?.has(till.line.merchant) ? limits.mostCover : limits.cover;
+  const others = [...hub.journal.tills.values()].filter(
+    ({ id, line }) => id !== till.id && line.token === till.line.token,
+  );
+  return max(spareOf(till), min(own, max(limits.cover, limits.totalCover - boundBy(others, limits))));
+}
+
 /** Has the next round add cover for one order, as far as the till may have it for the asking. */
 export function askRoom(hub: HubParts, till: TillRow, need: bigint): void {
-  const { cover, mostCover } = limitsOf(hub, till.line.token);
   const { merchant } = till.line;
-  const most = hub.settings.merchants?.has(merchant) ? mostCover : cover;
-  if (need > max(spareOf(till), till.need ?? 0n) && need <= most && hub.allowances.merchants.allows(merchant)) {
+  if (
+    need > max(spareOf(till), till.need ?? 0n) &&
+    need <= saleLimit(hub, till) &&
+    hub.allowances.merchants.allows(merchant)
+  ) {
     hub.allowances.merchants.use(merchant);
     till.need = need;
   }
@@ -119,7 +131,8 @@ export const tillRoutes: Handlers<"/till/open" | "/till/sync" | "/till/refund" |
       await once(hub.paid, id, { signal }).catch(() => undefined);
       clearTimeout(timer);
     }
-    return { ...stateOf(hub, till), payments: hub.journal.paymentsOf(id, after, PAGE) };
+    const limit = need === undefined || !isTillOpen(till) ? undefined : saleLimit(hub, till);
+    return { ...stateOf(hub, till), limit, payments: hub.journal.paymentsOf(id, after, PAGE) };
   },
 
   async "/till/refund"(hub, { line: id, payment, refund, signature, permit }, asker) {

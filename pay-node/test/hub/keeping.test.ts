@@ -40,7 +40,9 @@ describe("a hub and the chain", function () {
     const options = { client: owner.client, tokens: [limits], feeBps: 0, now: () => Date.now() + ahead };
     const [{ purse }, { till, address }] = await open(options);
     await rejects(shop.merchant(), { code: "PAY_HUB_REFUSED", message: /no collateral left/ });
-    await rejects(till.order({ amount: con("11") }), { code: "PAY_COVER_SHORT" });
+    const above = { code: "PAY_COVER_SHORT", message: /at most 10 CON in one sale/, hint: /not help.*--merchant/ };
+    await rejects(till.order({ amount: con("11") }), above);
+    await rejects(till.order({ amount: con("10.000001"), standing: true }), above);
     await purse.pay(await till.order({ amount: con("6") }));
     await until(async () => (await till.sync()).room === con("10"));
     await purse.pay(await till.order({ amount: con("4") }));

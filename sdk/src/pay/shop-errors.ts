@@ -24,7 +24,7 @@ export const hubRefusals = {
     PAY_FUNDS_SHORT: ["The payment channel's balance is too low.", "Top it up, or cancel payments that are open."],
     PAY_COVER_SHORT: [
       "The hub's collateral for the POS terminal is too low.",
-      "Online, the hub tops it up within minutes. For larger amounts ask the hub's owner.",
+      "Connect the terminal and try again: the hub adds collateral if it has funds. If this persists, ask the hub's operator.",
     ],
   }),
   ...errorTable(exitCode.timeout, {

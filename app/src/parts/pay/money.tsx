@@ -31,7 +31,8 @@ export function Money({ amount, token }: { readonly amount: bigint; readonly tok
 
 /** The amount that was typed. Throws what is wrong with it. */
 export function typedAmount(text: string, { decimals }: PayToken): bigint {
-  const amount = parseAmount(text, decimals) ?? 0n;
+  // 4,500 is a thousand times less where the comma is the decimal mark.
+  const amount = text.includes(",") ? 0n : (parseAmount(text, decimals) ?? 0n);
   if (amount !== 0n) return amount;
   throw Object.assign(new Error(text.includes(",") ? payWords.noComma : meWords.amountWrong), { hint: "" });
 }

@@ -1,6 +1,7 @@
 import { useSignal } from "@preact/signals";
 import type { JSX } from "preact";
 import { payFailures } from "../../text/pay/failures.ts";
+import { payWords } from "../../text/pay/shared.ts";
 import { Closed } from "../../wallet/account.ts";
 import { inWords } from "../../wallet/failure.ts";
 
@@ -12,6 +13,8 @@ export const said = (message: string, hint = ""): Error => Object.assign(new Err
 /** What a purse, a till or a list threw, in the reader's language; anything else as it is. */
 export function worded(error: unknown): unknown {
   const code = String(codeOf(error));
+  const limit: unknown = Object(Object(error).details).limitText;
+  if (typeof limit === "string") return said(payWords.aboveLimit(limit), payWords.aboveLimitHint);
   const words = payFailures as Readonly<Record<string, string | undefined>>;
   const known = words[code];
   // Where there is no advice, the details are in what was thrown.

@@ -21,7 +21,7 @@ export const payFailures = texts({
     PAY_FUNDS_SHORT_hint: "Top it up, or cancel pending payments.",
     PAY_COVER_SHORT: "The hub's collateral for this terminal does not cover this amount.",
     PAY_COVER_SHORT_hint:
-      "While the terminal is online, the hub adds collateral within minutes. For a higher limit, ask the hub's operator.",
+      "Connect the terminal and try again: the hub adds collateral if it has funds. If this persists, ask the hub's operator.",
     PAY_HUB_UNREACHABLE: "The payment hub is not responding.",
     PAY_HUB_UNREACHABLE_hint: "Try again. Retrying never pays twice.",
     PAY_HUB_BUSY: "The payment hub is busy.",
@@ -66,7 +66,8 @@ export const payFailures = texts({
     PAY_FUNDS_SHORT: "페이머니 잔액이 부족합니다.",
     PAY_FUNDS_SHORT_hint: "충전하거나 확인 중인 결제를 취소하세요.",
     PAY_COVER_SHORT: "이 계산대의 지급 준비금이 부족합니다.",
-    PAY_COVER_SHORT_hint: "연결되면 몇 분 안에 허브가 채웁니다. 더 큰 금액은 허브 운영자에게 문의하세요.",
+    PAY_COVER_SHORT_hint:
+      "계산대를 연결하고 다시 시도하세요. 허브에 자금이 있으면 채워집니다. 계속되면 허브 운영자에게 문의하세요.",
     PAY_HUB_UNREACHABLE: "허브가 응답하지 않습니다.",
     PAY_HUB_UNREACHABLE_hint: "다시 시도하세요. 두 번 결제되는 일은 없습니다.",
     PAY_HUB_BUSY: "허브가 지금은 처리할 수 없습니다.",

@@ -5,6 +5,8 @@ export const payWords = texts({
   en: {
     paid: "Paid",
     amount: "Amount",
+    aboveLimit: (most: string) => `The hub covers at most ${most} in one sale at this terminal.`,
+    aboveLimitHint: "Split the sale, or ask the hub's operator for a higher limit.",
     noComma: "Enter the amount with a decimal point and no commas, like 3.5.",
     token: "Token",
     hub: "Hub",
@@ -31,6 +33,8 @@ export const payWords = texts({
   ko: {
     paid: "결제 완료",
     amount: "금액",
+    aboveLimit: (most: string) => `이 계산대에서는 한 번에 ${most}까지 받을 수 있습니다.`,
+    aboveLimitHint: "나누어 결제하거나 허브 운영자에게 한도를 올려 달라고 요청하세요.",
     noComma: "금액은 3.5처럼 쉼표 없이 소수점으로 입력하세요.",
     token: "토큰",
     hub: "허브",

@@ -60,7 +60,7 @@ export const tillWords = texts({
     fromWallet: "Pay it from the wallet",
     money: "Funds",
     takings: "Guaranteed, not paid out yet",
-    room: "Offline payment limit",
+    room: "Covered by the hub now",
     takingsNote:
       "The hub pays out your revenue automatically. If it does not, anyone can collect it for you, here or with the saved proof.",
     collectTitle: "Collect without the hub",
@@ -134,7 +134,7 @@ export const tillWords = texts({
     fromWallet: "지갑에서 환불",
     money: "정산",
     takings: "보증된 미정산 매출",
-    room: "연결 없이 받을 수 있는 금액",
+    room: "지금 받을 수 있는 금액",
     takingsNote: "매출은 허브가 알아서 정산합니다. 그러지 않으면 누구든 대신 정산할 수 있고, 저장한 증빙으로도 됩니다.",
     collectTitle: "허브 없이 정산",
     collect: "정산",

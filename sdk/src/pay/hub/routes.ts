@@ -97,6 +97,8 @@ export const ROUTES = {
   "/till/sync": {
     request: z.object({ line: id, after: count, wait: z.optional(z.boolean()), need: z.optional(amount) }),
     answer: z.extend(tillState, {
+      /** With a `need`: the largest sale for which the hub would add collateral, less its fee. */
+      limit: z.optional(amount),
       /** `at`: milliseconds since 1970. */
       payments: z.array(z.object({ order: code, guarantee: code, at: count })).check(z.maxLength(PAGE)),
     }),

@@ -7,6 +7,7 @@ import { payError } from "../errors.ts";
 import { type AnswerOf, PAGE, type RequestOf } from "../hub/routes.ts";
 import { guaranteeMessage, isSignedBy, type LineTotal, lessFee, paymentId } from "../messages.ts";
 import { change, read } from "../store/records.ts";
+import { formatAmount } from "../token.ts";
 import {
   amend,
   HEAD,
@@ -123,13 +124,13 @@ export async function hearState(till: TillParts, { takings, stopped }: AnswerOf<
 /**
  * Takes the payments that the hub has after so many. One that cannot be called paid yet is asked for again the next time.
  *
- * @returns What the hub would still guarantee.
+ * @returns What the hub would still guarantee, and its limit for one sale if the request has a `need`.
  */
 export async function hearHub(
   till: TillParts,
   request: Omit<RequestOf<"/till/sync">, "line">,
   signal?: AbortSignal,
-): Promise<bigint> {
+): Promise<Pick<AnswerOf<"/till/sync">, "room" | "limit">> {
   const said = await till.device.hub.ask("/till/sync", { line: till.first.id, ...request }, signal);
   let heard = request.after;
   try {
@@ -143,7 +144,7 @@ export async function hearHub(
     if (heard > request.after) await amend(till, (head) => ({ heard: Math.max(head.heard, heard) }));
     await hearState(till, said);
   }
-  return said.payments.length < PAGE ? said.room : hearHub(till, { after: heard }, signal);
+  return said.payments.length < PAGE ? said : { ...(await hearHub(till, { after: heard }, signal)), limit: said.limit };
 }
 
 /**
@@ -162,13 +163,22 @@ export async function requireRoom(
   let head = await headOf(till);
   if (isShort(head)) head = await glance(till, signal);
   if (isShort(head) && !isEnding(head)) {
-    await hearHub(till, { after: head.heard, need }, signal).catch(() => signal?.throwIfAborted());
+    const said = await hearHub(till, { after: head.heard, need }, signal).catch(() => signal?.throwIfAborted());
     head = await glance(till, signal);
+    if (isShort(head) && said?.limit !== undefined && need > said.limit) throw aboveLimit(till.first, said.limit);
   }
   if (isShort(head)) throw whyShort(head, secondsOf(till));
   return head;
 }
 
+function aboveLimit({ token }: TillHead, limit: bigint): Error {
+  const most = `${formatAmount(limit, token)} ${token.symbol}`;
+  return payError("PAY_COVER_SHORT", `The hub covers at most ${most} in one sale at this terminal.`, {
+    hint: "Waiting does not help. Split the sale, or ask the hub's operator to list you with --merchant and to raise --most-cover or --total-cover.",
+    details: { room: limit, limit, limitText: most },
+  });
+}
+
 /** Takes all that the hub has and the till has not had. */
 export const catchUp = async (till: TillParts, signal?: AbortSignal): Promise<bigint> =>
-  hearHub(till, { after: (await headOf(till)).heard }, signal);
+  (await hearHub(till, { after: (await headOf(till)).heard }, signal)).room;

@@ -20,7 +20,12 @@ export function statusRows({ id, line, name, token, hubUrl }: Till, status: Till
     ["merchant", merchantText({ merchant: line.merchant, name })],
     ["taken", `${amountText(total, token)} in ${count(sales, "sale")}, less the fee`],
     ["not paid out", amountText(takings, token) + safe],
-    ["offline", state === "open" ? `it can take ${amountText(room, token)} until ${timeText(until)}` : undefined],
+    [
+      "covered",
+      state === "open"
+        ? `it can take ${amountText(room, token)} now, also offline until ${timeText(until)}`
+        : undefined,
+    ],
     ["hub", `${hubUrl}, which keeps ${feeText(line.feeBps)}`],
     ["terminal", id],
   ];
