@@ -62,8 +62,9 @@ export class BlockFiles {
   async put(cid: CID, bytes: Uint8Array): Promise<void> {
     const hash = hashOf(cid);
     await this.#alone(hash, async () => {
-      if (!this.#ledger.hasBlock(hash)) await this.#write(cid, bytes);
-      this.#ledger.addBlock(hash, bytes.length, this.#settings.now());
+      const enter = (): void => this.#ledger.addBlock(hash, bytes.length, this.#settings.now());
+      if (this.#ledger.hasBlock(hash)) enter();
+      else await this.withRoom(bytes.length, () => this.#write(cid, bytes).then(enter));
     });
   }
 
@@ -132,23 +133,29 @@ export class BlockFiles {
     return removed;
   }
 
-  async #write(cid: CID, bytes: Uint8Array): Promise<void> {
+  /** Runs work that adds `bytes` to the quota. Throws StorageError `STORAGE_FULL` if they do not fit. */
+  async withRoom<T>(bytes: number, work: () => Promise<T> | T): Promise<T> {
     const { quotaBytes, makeRoom } = this.#settings;
-    const fits = (): boolean => this.#ledger.bytes + this.#reserved + bytes.length <= quotaBytes;
+    const fits = (): boolean => this.#ledger.bytes + this.#reserved + bytes <= quotaBytes;
     if (!fits()) await makeRoom();
     if (!fits()) {
-      const message = `No room for ${bytes.length} bytes: the quota of ${quotaBytes} bytes is used up.`;
-      throw storageError("STORAGE_FULL", message);
+      throw storageError("STORAGE_FULL", `No room for ${bytes} bytes: the quota of ${quotaBytes} bytes is used up.`);
     }
-    this.#reserved += bytes.length;
+    this.#reserved += bytes;
+    try {
+      return await work();
+    } finally {
+      this.#reserved -= bytes;
+    }
+  }
+
+  async #write(cid: CID, bytes: Uint8Array): Promise<void> {
     try {
       await this.#store.put(cid, bytes);
     } catch (error) {
       const free = await this.#freeBytes();
       if (free !== undefined && free < 2 * bytes.length) throw storageError("STORAGE_FULL", "The disk is full.", error);
       throw error;
-    } finally {
-      this.#reserved -= bytes.length;
     }
   }
 

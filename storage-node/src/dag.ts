@@ -1,80 +1,68 @@
-import { DAG_PB, type GetBlock, parseCid, storageError } from "@conun/sdk/storage/parts";
-import type { PBNode } from "@ipld/dag-pb";
-import { UnixFS } from "ipfs-unixfs";
+import { decodeFileNode, type GetBlock, MAX_DEPTH, parseCid, storageError } from "@conun/sdk/storage/parts";
 import type { CID } from "multiformats/cid";
+import { hashOf } from "./block-files.ts";
 
 export interface WalkOptions {
-  /** Most bytes of all blocks together. */
+  /** Most bytes that the file may declare, and that its blocks may have together. */
   readonly maxBytes: number;
   readonly signal?: AbortSignal | undefined;
 }
 
 export interface WalkedFile {
-  /** Bytes of the file. */
+  /** Bytes of the file, as its root declares them. */
   readonly size: number;
-  /** All blocks, each once, the root first. */
-  readonly cids: readonly CID[];
+  /** Ledger keys of all its blocks. */
+  readonly hashes: readonly string[];
 }
 
 /** Leaves that are read at once. */
 const AT_ONCE = 4;
-/** A block may be empty: without a limit on their number, a small file could be walked for ever. */
-const BYTES_OF_EMPTY = 64;
+/** A file may have this many distinct blocks, and one more for each `BYTES_PER_BLOCK` of its size. */
+const SPARE_BLOCKS = 4096;
+const BYTES_PER_BLOCK = 128 * 1024;
 
 /**
  * Visits every block of a file once, so that all of them are where `getBlock` leaves them.
  *
  * @throws StorageError `STORAGE_CORRUPT` if it is no file, `STORAGE_TOO_LARGE`, and whatever `getBlock` throws.
  */
-export async function walkFile(root: CID, getBlock: GetBlock, options: WalkOptions): Promise<WalkedFile> {
-  const { maxBytes, signal } = options;
-  const { decode } = await import("@ipld/dag-pb");
-  const nodeOf = (cid: CID, block: Uint8Array): PBNode | null => {
-    if (cid.code !== DAG_PB) return null;
-    try {
-      return decode(block);
-    } catch (error) {
-      throw storageError("STORAGE_CORRUPT", `Block ${cid} is not a dag-pb node.`, error);
-    }
-  };
-  const seen = new Map<string, CID>();
-  let bytes = 0;
-  let size = 0;
-  let level: CID[] = [root];
-  const visit = async (cid: CID, next: CID[]): Promise<void> => {
+export async function walkFile(root: CID, getBlock: GetBlock, { maxBytes, signal }: WalkOptions): Promise<WalkedFile> {
+  const corrupt = (why: string): Error => storageError("STORAGE_CORRUPT", `File ${root} ${why}.`);
+  /** The size that each block's parents declare for it. Keys are text: a CID object would keep its parent block in memory. */
+  const sizes = new Map<string, number>();
+  const hashes: string[] = [];
+  let [bytes, size] = [0, 0];
+  const visit = async (text: string, next: string[]): Promise<void> => {
     signal?.throwIfAborted();
+    const cid = parseCid(text);
     const block = await getBlock(cid, signal);
-    bytes += Math.max(block.length, BYTES_OF_EMPTY);
-    if (bytes > maxBytes) throw storageError("STORAGE_TOO_LARGE", `${root} is larger than ${maxBytes} bytes.`);
-    const node = nodeOf(cid, block);
-    if (cid.equals(root)) size = node === null ? block.length : fileSize(cid, node);
-    for (const { Hash: child } of node?.Links ?? []) {
-      const key = parseCid(child.toString()).toString();
-      if (seen.has(key)) continue;
-      seen.set(key, child);
-      next.push(child);
+    const node = await decodeFileNode(cid, block);
+    if (hashes.push(hashOf(cid)) === 1) size = node.size;
+    else if (node.size !== sizes.get(text)) throw corrupt("does not have the size that it claims");
+    bytes += block.length;
+    if (Math.max(size, bytes) > maxBytes) {
+      throw storageError("STORAGE_TOO_LARGE", `${root} is larger than ${maxBytes} bytes.`);
+    }
+    for (const child of node.children) {
+      const key = child.cid.toString();
+      if (!sizes.has(key)) next.push(key);
+      else if (sizes.get(key) !== child.size) throw corrupt("does not have the size that it claims");
+      if (sizes.set(key, child.size).size > SPARE_BLOCKS + size / BYTES_PER_BLOCK) throw corrupt("has too many blocks");
     }
   };
-  seen.set(root.toString(), root);
-  while (level.length > 0) {
-    const next: CID[] = [];
-    const queue = level.values();
+  for (let level = [root.toString()], depth = 0; level.length > 0; depth++) {
+    if (depth > MAX_DEPTH) throw corrupt("is nested too deeply");
+    const next: string[] = [];
+    // A generator, so that the first failure ends the other loops too.
+    const queue = (function* (texts) {
+      yield* texts;
+    })(level);
     await Promise.all(
       Array.from({ length: AT_ONCE }, async () => {
-        for (const cid of queue) await visit(cid, next);
+        for (const text of queue) await visit(text, next);
       }),
     );
     level = next;
   }
-  return { size, cids: [...seen.values()] };
-}
-
-function fileSize(cid: CID, node: PBNode): number {
-  try {
-    const file = UnixFS.unmarshal(node.Data ?? new Uint8Array());
-    if (!file.isDirectory()) return Number(file.fileSize());
-  } catch (error) {
-    throw storageError("STORAGE_CORRUPT", `${cid} is not a file.`, error);
-  }
-  throw storageError("STORAGE_CORRUPT", `${cid} is a folder, not a file.`);
+  return { size, hashes };
 }

@@ -115,14 +115,14 @@ export class HeliaStorage implements StorageNode {
   }
 
   async put(content: Content, { until, signal }: PutOptions = {}): Promise<Stored> {
-    const { files, ledger, pins } = this.#started();
+    const { files, pins } = this.#started();
     const cids: CID[] = [];
     const put = async (cid: CID, bytes: Uint8Array): Promise<void> => {
       await files.put(cid, bytes);
       cids.push(cid);
     };
     const stored = await writeFile(content, put, { signal, maxBytes: this.#quotaBytes });
-    const pin = ledger.pin({ ...stored, until: pins.until(until) }, cids.map(hashOf));
+    const pin = await pins.enter({ ...stored, until: pins.until(until) }, cids.map(hashOf));
     if (pin === null)
       throw storageError("STORAGE_UNREACHABLE", `Blocks of ${stored.cid} were removed while it was stored.`);
     return stored;
@@ -136,9 +136,12 @@ export class HeliaStorage implements StorageNode {
     });
   }
 
-  /** Opens a file of which all blocks are here, or in the group, to be read in parts. */
+  /** Opens a file of which all blocks are here, or in the group, to be read in parts. Its declared size is capped. */
   async open(cid: string, options: ReadOptions = {}): Promise<OpenFile> {
-    return openFile(cid, this.#reading(), { maxBytes: Number.MAX_SAFE_INTEGER, ...options });
+    // Content may have been pinned under a larger quota: an earlier one, or that of another service of the group.
+    const isVetted = this.#group !== undefined || this.#started().ledger.getPin(cid) !== null;
+    const maxBytes = Math.max(this.#quotaBytes, isVetted ? DEFAULT_QUOTA : 0);
+    return openFile(cid, this.#reading(), { maxBytes, concurrency: 1, ...options });
   }
 
   /** One block that is here. Throws StorageError `STORAGE_NOT_FOUND`. */

@@ -87,8 +87,7 @@ async function sendContent({ node, options, request, response, url, rest, signal
   const partial = range === undefined ? {} : { "content-range": `bytes ${first}-${first + length - 1}/${size}` };
   response.writeHead(range === undefined ? 200 : 206, { ...headers, ...partial, "content-length": length });
   if (!body) return void response.end();
-  const file = range === undefined ? whole : await node.open(rest, { offset: first, length, signal });
-  await pipeline(file.content(), response);
+  await pipeline(whole.content(first, length), response);
 }
 
 async function storeBlock({ node, request, response, url, rest, signal }: Call): Promise<void> {

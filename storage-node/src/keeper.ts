@@ -1,7 +1,7 @@
 import { type Receipt, type ReceiptPlace, StorageError, signReceipt, storageError } from "@conun/sdk/storage/parts";
 import type { Hex } from "@conun/vm";
-import pLimit from "p-limit";
 import { bundleRoot } from "./bundle-root.ts";
+import { Gate } from "./gate.ts";
 import type { Group } from "./group/group.ts";
 import type { HeliaStorage } from "./helia-storage.ts";
 import type { KeeperKey } from "./keeper-key.ts";
@@ -22,6 +22,10 @@ export interface KeeperOptions {
   readonly now: () => number;
 }
 
+/** Bundles that are hashed at once, of those up to `SMALL_BYTES` and of larger ones each. */
+const HASHING = { client: 2, total: 8 } as const;
+const SMALL_BYTES = 4 * 2 ** 20;
+
 /**
  * Signs receipts: only for a bundle that is here whole, with the root that its bytes have, and it keeps the bundle from
  * then on, whatever time its worker asked for. `docs/design/formats.md`, section 9.
@@ -29,8 +33,10 @@ export interface KeeperOptions {
 export class Keeper {
   readonly #node: HeliaStorage;
   readonly #options: KeeperOptions;
-  /** Bundles are hashed one at a time: strangers ask for it. */
-  readonly #inTurn = pLimit(1);
+  /** Separate gates, so that no small bundle waits for a large one. */
+  readonly #gates = { small: new Gate(HASHING), large: new Gate(HASHING) };
+  /** Roots that are being computed, by CID: the replicas of a batch ask for the same one. */
+  readonly #hashing = new Map<string, Promise<Hex>>();
 
   constructor(node: HeliaStorage, options: KeeperOptions) {
     this.#node = node;
@@ -40,10 +46,11 @@ export class Keeper {
   /**
    * The receipt for the outputs of a batch.
    *
+   * @param client Who asks: clients share the hashing fairly.
    * @throws StorageError `STORAGE_NOT_FOUND` if they are not here, `STORAGE_CORRUPT` if they are no bundle,
    *   `STORAGE_DENIED` for a job that is not kept.
    */
-  async sign(place: ReceiptPlace, cid: string): Promise<Receipt> {
+  async sign(place: ReceiptPlace, cid: string, client: string): Promise<Receipt> {
     const { book, group, key } = this.#options;
     const until = await this.#until(place, cid);
     if (!(await this.#node.has(cid))) {
@@ -53,8 +60,7 @@ export class Keeper {
         throw error instanceof StorageError && error.code !== "STORAGE_FULL" ? notHere(cid) : error;
       });
     }
-    const known = () => book.find("cid", cid)?.root;
-    const root = known() ?? (await this.#inTurn(() => known() ?? bundleRoot(this.#node, cid)));
+    const root = book.find("cid", cid)?.root ?? (await this.#rootOf(cid, client));
     await this.#node.keep(cid, until);
     book.enter({ root, cid, until });
     await group?.secure(cid);
@@ -69,6 +75,20 @@ export class Keeper {
   /** Whether a receipt still vouches for some content. */
   vouchesFor(cid: string): boolean {
     return (this.#options.book.find("cid", cid)?.until ?? 0) >= this.#options.now() / 1000;
+  }
+
+  async #rootOf(cid: string, client: string): Promise<Hex> {
+    const { size } = await this.#node.open(cid);
+    const running = this.#hashing.get(cid);
+    if (running !== undefined) return running;
+    // It goes on when the client leaves: a worker that gave up waiting finds the root when it asks again.
+    return this.#gates[size > SMALL_BYTES ? "large" : "small"].run(client, async () => {
+      const known = this.#options.book.find("cid", cid)?.root ?? this.#hashing.get(cid);
+      if (known !== undefined) return known;
+      const hashing = bundleRoot(this.#node, cid).finally(() => this.#hashing.delete(cid));
+      this.#hashing.set(cid, hashing);
+      return hashing;
+    });
   }
 
   /** Unix time in seconds until which the outputs are kept. */

@@ -21,7 +21,11 @@ const SCHEMA: readonly string[] = [
   CREATE INDEX pins_until ON pins (until) WHERE until IS NOT NULL;
   CREATE INDEX blocks_added ON blocks (added);
   ${INVENTORY_TABLES}`,
+  "CREATE TABLE surcharges (cid TEXT PRIMARY KEY, bytes INTEGER NOT NULL) WITHOUT ROWID;",
 ];
+
+/** About what the database needs to record that a pin holds a block. */
+const PINNED_ROW_BYTES = 256;
 
 /** Blocks that a pin has let go of since the last collection. */
 const RELEASED = `
@@ -97,7 +101,8 @@ export class Ledger {
     this.#db.exec(RELEASED);
     const { blocks, bytes, pins } = {
       ...this.statement(
-        "SELECT count(*) AS blocks, total(size) AS bytes, (SELECT count(*) FROM pins) AS pins FROM blocks",
+        "SELECT count(*) AS blocks, total(size) + (SELECT total(bytes) FROM surcharges) AS bytes, " +
+          "(SELECT count(*) FROM pins) AS pins FROM blocks",
       ).get(),
     };
     this.#totals = { blocks: Number(blocks), pins: Number(pins), bytes: Number(bytes) };
@@ -169,11 +174,23 @@ export class Ledger {
   }
 
   /**
+   * What a new pin adds to the quota beyond its blocks: the bytes that the file repeats, and the pin's rows. Blocks that it
+   * shares with other files are counted once.
+   */
+  surcharge({ cid, size }: Pin, hashes: ReadonlySet<string>): number {
+    if (hashes.size < 2 || this.getPin(cid) !== null) return 0;
+    const block = this.statement("SELECT size FROM blocks WHERE hash = ?");
+    let repeated = size;
+    for (const hash of hashes) repeated -= Number(block.get(hash)?.size ?? 0);
+    return Math.max(0, repeated) + PINNED_ROW_BYTES * hashes.size;
+  }
+
+  /**
    * Pins content, or prolongs its pin: null (until unpinned) outlasts every time.
    *
    * @returns The pin, or null if a block is no longer there.
    */
-  pin(pin: Pin, hashes: Iterable<string>): Pin | null {
+  pin(pin: Pin, hashes: Iterable<string>, surcharge = 0): Pin | null {
     const isNew = this.getPin(pin.cid) === null;
     const pinned = this.transaction(() => {
       const unique = new Set(hashes);
@@ -184,9 +201,13 @@ export class Ledger {
       ).run(pin.cid, pin.size, pin.until);
       const insert = this.statement("INSERT OR IGNORE INTO pinned VALUES (?, ?)");
       for (const hash of unique) insert.run(pin.cid, hash);
+      if (isNew && surcharge > 0) this.statement("INSERT INTO surcharges VALUES (?, ?)").run(pin.cid, surcharge);
       return this.getPin(pin.cid);
     });
-    if (isNew && pinned !== null) this.#totals.pins++;
+    if (isNew && pinned !== null) {
+      this.#totals.pins++;
+      this.#totals.bytes += surcharge;
+    }
     return pinned;
   }
 
@@ -261,13 +282,15 @@ export class Ledger {
   }
 
   #dropPins(which: string, value: string | number): number {
-    const dropped = this.transaction(() => {
-      for (const table of ["pinned", "receipts"]) {
-        this.statement(`DELETE FROM ${table} WHERE cid IN (SELECT cid FROM pins WHERE ${which})`).run(value);
-      }
-      return Number(this.statement(`DELETE FROM pins WHERE ${which}`).run(value).changes);
+    const ofPins = `WHERE cid IN (SELECT cid FROM pins WHERE ${which})`;
+    const [refund, dropped] = this.transaction((): [number, number] => {
+      const surcharges = this.statement(`SELECT total(bytes) AS bytes FROM surcharges ${ofPins}`).get(value);
+      for (const table of ["pinned", "receipts", "surcharges"])
+        this.statement(`DELETE FROM ${table} ${ofPins}`).run(value);
+      return [Number(surcharges?.bytes), Number(this.statement(`DELETE FROM pins WHERE ${which}`).run(value).changes)];
     });
     this.#totals.pins -= dropped;
+    this.#totals.bytes -= refund;
     return dropped;
   }
 

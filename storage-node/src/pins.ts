@@ -51,12 +51,21 @@ export class Pins {
     return within(`Pin ${cid}`, options.timeout ?? DEFAULT_TIMEOUT, options.signal, async (signal) => {
       const get = fetcher(options.providers ?? [], signal);
       for (;;) {
-        const { size, cids } = await walkFile(root, get, { maxBytes, signal });
+        const { size, hashes } = await walkFile(root, get, { maxBytes, signal });
         // Null if a block was collected in the meantime: fetch it again.
-        const pin = ledger.pin({ cid: root.toString(), size, until }, cids.map(hashOf));
+        const pin = await this.enter({ cid: root.toString(), size, until }, hashes);
         if (pin !== null) return pin;
       }
     });
+  }
+
+  /** Pins a file whose blocks are here; null if one no longer is. Throws StorageError `STORAGE_FULL`. */
+  async enter(pin: Pin, blocks: readonly string[]): Promise<Pin | null> {
+    const { ledger, files } = this.#parts;
+    const hashes = new Set(blocks);
+    const surcharge = ledger.surcharge(pin, hashes);
+    const enter = (): Pin | null => ledger.pin(pin, hashes, surcharge);
+    return surcharge === 0 ? enter() : files.withRoom(surcharge, enter);
   }
 
   /** What is here of some content, and its pin if there is one. */
@@ -85,7 +94,7 @@ export class Pins {
 export async function storeChecked(
   content: AsyncIterable<Uint8Array>,
   { cid, maxBytes, until, signal }: UploadTerms,
-  { files, ledger }: { readonly files: BlockFiles; readonly ledger: Ledger },
+  { files, ledger, pins }: Omit<Parts, "fetcher"> & { readonly pins: Pins },
 ): Promise<Pin> {
   const cids: CID[] = [];
   const put = async (block: CID, bytes: Uint8Array): Promise<void> => {
@@ -95,7 +104,7 @@ export async function storeChecked(
   try {
     const stored = await writeFile(content, put, { signal, maxBytes });
     if (stored.cid !== cid) throw storageError("STORAGE_CORRUPT", `The bytes have the CID ${stored.cid}, not ${cid}.`);
-    const pin = ledger.pin({ ...stored, until }, cids.map(hashOf));
+    const pin = await pins.enter({ ...stored, until }, cids.map(hashOf));
     if (pin !== null) return pin;
     throw storageError("STORAGE_UNREACHABLE", `Blocks of ${cid} were removed while it was stored.`);
   } catch (error) {

@@ -27,7 +27,11 @@ export async function signOutputs({ options: { keeper }, request, response, rest
     jobId: jobOf(job),
     batch: BigInt(whole(batch, "batch")),
   };
-  const { resultRoot, signature } = await keeper.sign(place, parseCid(cid).toString());
+  const { resultRoot, signature } = await keeper.sign(
+    place,
+    parseCid(cid).toString(),
+    request.socket.remoteAddress ?? "",
+  );
   sendJson(response, 200, { resultRoot, signature });
 }
 

@@ -84,6 +84,7 @@ export {
   regionChunk,
   rootOfChunk,
 } from "./trees/chunks.ts";
+export { outputRootOfParts, RESULT_GROUP, resultRootOfGroups } from "./trees/incremental.ts";
 export { inputRoot, inputRoots, outputRoot, outputRoots, regionDepth } from "./trees/region.ts";
 export {
   RESULT_KINDS,

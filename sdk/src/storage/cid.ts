@@ -10,6 +10,7 @@ export const LEAF_BYTES: number = 2 ** 20;
 /** Multicodec of dag-pb, which holds the inner nodes of a file. */
 export const DAG_PB = 0x70;
 const SHA2_256 = 0x12;
+const MAX_CID_LENGTH = 128;
 
 /**
  * A CID from its text.
@@ -20,13 +21,20 @@ const SHA2_256 = 0x12;
 export function parseCid(text: string): CID {
   let cid: CID;
   try {
+    // Decoding base 58 takes quadratic time.
+    if (text.length > MAX_CID_LENGTH) throw new RangeError(`it has ${text.length} characters`);
     cid = CID.parse(text);
   } catch (error) {
     throw storageError("STORAGE_BAD_INPUT", `"${text.slice(0, 80)}" is not a CID.`, error);
   }
+  return checkCid(cid);
+}
+
+/** Throws StorageError `STORAGE_BAD_INPUT` unless a CID is of a kind that is stored. */
+export function checkCid(cid: CID): CID {
   const known = cid.code === raw.code || cid.code === DAG_PB;
   if (!known || cid.multihash.code !== SHA2_256 || cid.multihash.digest.length !== 32) {
-    throw storageError("STORAGE_BAD_INPUT", `${text} names no file: only raw and dag-pb with SHA2-256 do.`);
+    throw storageError("STORAGE_BAD_INPUT", `${cid} names no file: only raw and dag-pb with SHA2-256 do.`);
   }
   return cid;
 }

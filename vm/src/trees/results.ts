@@ -40,7 +40,7 @@ export interface ResultTree {
 
 const LEAF_BYTES = 7 * 32;
 const NODE_BYTES = 5 * 32;
-const EMPTY: SumNode = { hash: keccak(TAGS.resultEmpty), sum: 0n };
+export const EMPTY: SumNode = { hash: keccak(TAGS.resultEmpty), sum: 0n };
 
 /** Hash of a leaf: `keccak(TAG_LEAF, taskIndex, kind, code, outputRoot, outputLength, steps)`. */
 export function resultLeafHash(leaf: ResultLeaf): Uint8Array {
@@ -149,7 +149,7 @@ function nodeAt(level: Level, index: number, empty: SumNode): SumNode {
   return sum === undefined ? empty : { hash: level.hashes.slice(32 * index, 32 * index + 32), sum };
 }
 
-function nodeAbove(left: SumNode, right: SumNode): SumNode {
+export function nodeAbove(left: SumNode, right: SumNode): SumNode {
   const preimage = new Uint8Array(NODE_BYTES);
   writeNode(preimage, 0, left, right);
   return { hash: keccak(preimage), sum: left.sum + right.sum };

@@ -9,6 +9,8 @@ const FIRST_PAUSE = 1_000;
 const LONGEST_PAUSE = 300_000;
 /** A place that served wrong bytes is asked last for this long. */
 const CORRUPT_PAUSE = 3_600_000;
+/** Places that are remembered: untrusted clients name them. */
+const MAX_PLACES = 4096;
 
 interface Entry {
   readonly failures: number;
@@ -51,6 +53,7 @@ export class ProviderBook {
     const pause =
       code === "STORAGE_CORRUPT" ? CORRUPT_PAUSE : Math.min(LONGEST_PAUSE, FIRST_PAUSE * 2 ** (failures - 1));
     this.#entries.set(name, { failures, badUntil: this.#now() + pause });
+    if (this.#entries.size > MAX_PLACES) this.#entries.delete(this.#entries.keys().next().value as string);
   }
 }
 

@@ -2,6 +2,7 @@ import { type Hex, keccak, toBytes, toHex } from "@conun/vm";
 import * as z from "zod/mini";
 import { parseCid } from "../cid.ts";
 import { storageError } from "../errors.ts";
+import { checkJsonSize, listOf } from "./json.ts";
 
 /** Largest job manifest that is read. */
 export const MAX_MANIFEST_BYTES = 65_536;
@@ -29,7 +30,7 @@ const inputsIndexSchema = z
     version: z.literal(1),
     taskCount: z.int().check(z.gte(1)),
     chunkTasks: z.int().check(z.gte(1), z.refine(isPowerOfTwo, "not a power of two")),
-    chunks: z.array(z.strictObject({ cid, size, root })),
+    chunks: listOf(z.strictObject({ cid, size, root })),
   })
   .check(
     z.refine(({ taskCount, chunkTasks, chunks }) => chunks.length === Math.ceil(taskCount / chunkTasks), {
@@ -83,6 +84,7 @@ function decode(bytes: Uint8Array, maxBytes: number): unknown {
   if (bytes.length > maxBytes) {
     throw storageError("STORAGE_TOO_LARGE", `A manifest of ${bytes.length} bytes is not read: ${maxBytes} at most.`);
   }
+  checkJsonSize(bytes);
   try {
     return JSON.parse(new TextDecoder("utf-8", { fatal: true }).decode(bytes));
   } catch (error) {

@@ -79,6 +79,15 @@ export function decodeBundleHeader(
   bytes: Uint8Array,
   { open = false }: { readonly open?: boolean } = {},
 ): BundleHeader {
+  const { firstTask, count } = decodeBundleStart(bytes);
+  const recordsEnd = outputsBundleSize(count, 0);
+  if (recordsEnd > bytes.length) throw malformed(`it has no room for ${count} results`);
+  const room = (open ? Number.MAX_SAFE_INTEGER : bytes.length) - recordsEnd;
+  return { firstTask, ...decodeRecords(bytes.subarray(HEADER_BYTES, recordsEnd), room) };
+}
+
+/** The fields in front of a bundle's records. Throws StorageError `STORAGE_CORRUPT`. */
+export function decodeBundleStart(bytes: Uint8Array): { readonly firstTask: number; readonly count: number } {
   if (bytes.length < HEADER_BYTES) throw malformed("it is shorter than its header");
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
   if (MAGIC.some((byte, i) => bytes[i] !== byte)) throw malformed("it does not begin with CONUNOUT");
@@ -86,23 +95,30 @@ export function decodeBundleHeader(
   if (version !== VERSION) throw malformed(`its version is ${version}`);
   const firstTask = view.getBigUint64(12, true);
   const count = view.getUint32(20, true);
-  let at = outputsBundleSize(count, 0);
-  if (at > bytes.length) throw malformed(`it has no room for ${count} results`);
   if (firstTask + BigInt(count) > BigInt(Number.MAX_SAFE_INTEGER)) throw malformed("its task numbers are out of range");
+  return { firstTask: Number(firstTask), count };
+}
+
+/**
+ * Consecutive records of a bundle. Throws StorageError `STORAGE_CORRUPT`.
+ *
+ * @param room Most bytes that their outputs may have together.
+ * @param first Position of the first one in the bundle, for messages.
+ */
+export function decodeRecords(bytes: Uint8Array, room: number, first = 0): Omit<BundleHeader, "firstTask"> {
+  const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
   const records: Omit<TaskResult, "output">[] = [];
   const lengths: number[] = [];
-  for (let i = 0; i < count; i++) {
-    const record = HEADER_BYTES + RECORD_BYTES * i;
+  for (let record = 0, left = room; record < bytes.length; record += RECORD_BYTES) {
     const kind = KINDS.get(view.getUint8(record));
-    if (kind === undefined) throw malformed(`result ${i} is of no known kind`);
+    if (kind === undefined) throw malformed(`result ${first + records.length} is of no known kind`);
     const length = view.getBigUint64(record + 5, true);
-    const room = open ? Number.MAX_SAFE_INTEGER - at : bytes.length - at;
-    if (length > BigInt(room)) throw malformed(`output ${i} ends beyond it`);
+    if (length > BigInt(left)) throw malformed(`output ${first + records.length} ends beyond it`);
     records.push({ kind, code: view.getUint32(record + 1, true), steps: view.getBigUint64(record + 13, true) });
     lengths.push(Number(length));
-    at += Number(length);
+    left -= Number(length);
   }
-  return { firstTask: Number(firstTask), records, lengths };
+  return { records, lengths };
 }
 
 /**
@@ -180,7 +196,7 @@ export async function* checkedBundle(
     }
     if (expected === undefined) head.push(part);
     if (expected === undefined && received >= headBytes) {
-      const header = decodeBundleHeader(concat(head), { open: true });
+      const header = decodeBundleHeader(concat(head.splice(0)), { open: true });
       if (header.firstTask !== firstTask || header.lengths.length !== count) {
         throw malformed(`it does not hold tasks ${firstTask}+${count}`);
       }
@@ -194,6 +210,7 @@ export async function* checkedBundle(
   if (expected === undefined || received !== expected) throw malformed("it ends too early");
 }
 
-function malformed(why: string): Error {
+/** The error for bytes that are not a bundle. */
+export function malformed(why: string): Error {
   return storageError("STORAGE_CORRUPT", `Not a bundle of outputs: ${why}.`);
 }

@@ -37,15 +37,19 @@ const CODE_OF_STATUS: ReadonlyMap<number, StorageErrorCode> = new Map([
 ]);
 /** Milliseconds before a request whose connection broke is sent again. */
 const BROKEN_PAUSES_MS = [0, 100, 1000];
+/** A busy service is asked again this often; one that is down, and does not say for how long, less often. */
+const RETRIES = { busy: 6, down: 2 } as const;
+/** Milliseconds before the first of these retries, doubled each time; and the longest `Retry-After` that is waited for. */
+const BACKOFF_MS = { first: 200, longest: 30_000 } as const;
 /** Longest answer that is read where a small one is expected. */
 const MAX_JSON_BYTES = 65_536;
 
 /**
- * Sends one request; redirects are followed only where the request says so.
+ * Sends one request; redirects are followed only where the request says so. After 429 or 503 it backs off and asks again.
  *
  * @throws StorageError for every answer that is not 2xx. A failing connection throws what `fetch` throws.
  */
-export async function send(endpoint: HttpEndpoint, request: HttpRequest): Promise<Response> {
+export async function send(endpoint: HttpEndpoint, request: HttpRequest, retried = 0): Promise<Response> {
   const { url, token, fetch = globalThis.fetch } = endpoint;
   const headers: Record<string, string> = { ...request.headers };
   if (token !== undefined) headers.authorization = `Bearer ${token}`;
@@ -65,8 +69,24 @@ export async function send(endpoint: HttpEndpoint, request: HttpRequest): Promis
     await response.body?.cancel();
     return send({ url: to.origin, fetch }, { ...rest, path: `${to.pathname}${to.search}`.slice(1) });
   }
-  if (!response.ok) throw await readFailure(url, request, response);
-  return response;
+  if (response.ok) return response;
+  const failure = await readFailure(url, request, response);
+  const pause = backoff(response, retried);
+  if (pause === undefined) throw failure;
+  // If time runs out meanwhile, the refusal says more than a time-out.
+  await sleep(pause, request.signal).catch(() => Promise.reject(failure));
+  return send(endpoint, request, retried + 1);
+}
+
+/** Milliseconds before a refused request is sent again; undefined if it is not. */
+function backoff({ status, headers }: Response, retried: number): number | undefined {
+  if (status !== 429 && status !== 503) return undefined;
+  const asked = headers.get("retry-after");
+  if (retried >= (status === 429 || asked !== null ? RETRIES.busy : RETRIES.down)) return undefined;
+  const askedMs = (/^\d+$/.test(asked ?? "") ? 1000 * Number(asked) : Date.parse(asked ?? "") - Date.now()) || 0;
+  if (askedMs > BACKOFF_MS.longest) return undefined;
+  // Random, so that clients that were refused together do not return together.
+  return Math.max(askedMs, BACKOFF_MS.first * 2 ** retried) * (1 + Math.random() / 2);
 }
 
 /** Where an answer points to, if that is at the expected host. Browsers only tell that it points somewhere. */

@@ -1,28 +1,23 @@
-import { outputRoots, type ResultLeaf } from "@conun/vm";
+import { concat, type ResultLeaf } from "@conun/vm";
 import { sleep } from "../../abort.ts";
-import { decodeBundleHeader, decodeOutputsBundle, outputsBundleSize } from "../codec/outputs-bundle.ts";
+import { decodeBundleHeader, outputsBundleSize } from "../codec/outputs-bundle.ts";
 import { storageError } from "../errors.ts";
+import { StoredBundle } from "./stored-bundle.ts";
 
 const ROOT_BYTES = 32;
-/** Bytes that are hashed before others have their turn. */
-const HASHED_AT_ONCE = 4 * 2 ** 20;
 
 /** What a bundle says of its outputs, without them: its beginning up to the first output, then the root of each. */
 export async function outputsHead(bundle: Uint8Array): Promise<Uint8Array> {
-  const { results } = decodeOutputsBundle(bundle);
-  const recordsEnd = outputsBundleSize(results.length, 0);
-  const head = new Uint8Array(recordsEnd + ROOT_BYTES * results.length);
-  head.set(bundle.subarray(0, recordsEnd));
-  let [hashed, bytes] = [0, 0];
-  for (const [i, { output }] of results.entries()) {
-    bytes += output.length;
-    if (bytes < HASHED_AT_ONCE && i + 1 < results.length) continue;
-    const roots = outputRoots(results.slice(hashed, i + 1).map((result) => result.output));
-    head.set(roots, recordsEnd + ROOT_BYTES * hashed);
-    [hashed, bytes] = [i + 1, 0];
-    await sleep(0);
-  }
-  return head;
+  const read = (offset: number, length: number) => sleep(0).then(() => bundle.subarray(offset, offset + length));
+  const parts: Uint8Array[] = [];
+  for await (const part of streamOutputsHead(await StoredBundle.open(bundle.length, read))) parts.push(part);
+  return concat(parts);
+}
+
+/** The same in parts, for a bundle that is not in memory. */
+export async function* streamOutputsHead(bundle: StoredBundle): AsyncGenerator<Uint8Array> {
+  yield* bundle.header();
+  for await (const leaves of bundle.leaves()) yield concat(leaves.map(({ outputRoot }) => outputRoot));
 }
 
 /** Bytes of the head of so many results. */

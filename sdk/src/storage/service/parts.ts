@@ -1,20 +1,22 @@
 // What `@conun/storage-node` is built of, beside its own sources. Programs use `@conun/sdk/storage`.
 export { LONGEST_QUEUE } from "../../protocol/queue.ts";
-export { type GetBlock, type OpenFile, openFile, type ReadOptions, readFile } from "../blocks/read-file.ts";
+export { decodeFileNode, MAX_DEPTH } from "../blocks/file-node.ts";
+export { type GetBlock, type OpenFile, openFile, type ReadOptions, readFile, readRange } from "../blocks/read-file.ts";
 export { type BlockSource, fetchBlock, ProviderBook } from "../blocks/source.ts";
 export { contentCid, writeFile } from "../blocks/write-file.ts";
 export { checkBlock, DAG_PB, LEAF_BYTES, MAX_BLOCK_BYTES, parseCid } from "../cid.ts";
+export { checkJsonSize, listOf } from "../codec/json.ts";
 export { decodeInputsIndex, decodeJobManifest, MAX_INDEX_BYTES, MAX_MANIFEST_BYTES } from "../codec/manifest.ts";
 export { bundleLimits, checkedBundle } from "../codec/outputs-bundle.ts";
 export { StorageError, type StorageErrorCode, storageError } from "../errors.ts";
 export { firstOf } from "../first-of.ts";
 export { httpBlockSource, readBytes, readJson, send } from "../http/requests.ts";
 export { isHttpAddress, isPeerAddress, MAX_PROVIDERS } from "../manifest-uri.ts";
-export { outputsHead } from "../outputs/head.ts";
+export { outputsHead, outputsHeadSize, streamOutputsHead } from "../outputs/head.ts";
 export { MAX_JOINED_BUNDLE, storeJoined } from "../outputs/join.ts";
 export { type ExpectedJob, type OutputsPush, SIGNATURE_HEADER, signerOfPush } from "../outputs/push.ts";
 export { type Receipt, type ReceiptPlace, type SignedBundle, signerOfKey, signReceipt } from "../outputs/receipt.ts";
-export { storedRoot } from "../outputs/stored-root.ts";
+export { StoredBundle, storedRoot } from "../outputs/stored-bundle.ts";
 export { DEFAULT_MAX_BYTES, DEFAULT_TIMEOUT, reasonOf, storageErrorIn, within } from "../signals.ts";
 export type {
   AbortOptions,
