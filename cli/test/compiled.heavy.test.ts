@@ -57,6 +57,16 @@ describe("C and C++ from source", function () {
     expect(code, stderr).to.equal(0);
   });
 
+  it("a program's own rand replaces the library's, and a long in a header gets a warning", async () => {
+    await write({
+      "own.c": '#include "count.h"\nint rand(void) { return 4; }\nint main() { count n = rand(); return n - 4; }',
+      "count.h": "typedef long count;",
+    });
+    const { code, stderr } = await conun(["program", "check", path("own.c"), "--input", path("count.h")], env());
+    expect(code, stderr).to.equal(0);
+    expect(stderr).to.contain("warning: count.h:1 uses `long`");
+  });
+
   it("a mistake is told by its line", async () => {
     await write({ "wrong.c": "\nint main() { return nothing; }" });
     expect((await conun(["program", "check", path("wrong.c")], env())).stderr).to.contain("wrong.c:2:");

@@ -27,15 +27,18 @@ export async function compile(
 ): Promise<Uint8Array> {
   const zig = await openZig(options);
   const isCxx = sources.files.some((file) => !IS_C.test(file));
-  const { headers, libraries, guard } = await openRuntime(zig, isCxx, options);
+  const { headers, libraries, guard, linux } = await openRuntime(zig, isCxx, options);
   return withFolder(async (to) => {
     const objects = await compileObjects(zig, sources, { ...options, to, headers });
+    for (const warning of sources.own?.warnings ?? []) options.onNotice?.(`warning: ${warning}`);
     options.onProgress?.(`linking ${options.name}`, 1);
     // A command line has room for few paths on Windows.
     await writeFile(join(to, "objects"), objects.map((path) => path.slice(to.length + 1)).join("\n"));
     const kind = isLibrary ? ["-mexec-model=reactor"] : guard === undefined ? [] : [guard];
     const imitated = IMITATED.map((what) => `-lwasi-emulated-${what}`);
-    const linked = ["@objects", ...libraries, ...imitated, `-Wl,-z,stack-size=${STACK_BYTES}`, ...kind];
+    // Its weak definitions must be known before an object's reference loads the C library's.
+    const first = sources.own ? [linux] : [];
+    const linked = [...first, "@objects", ...libraries, ...imitated, `-Wl,-z,stack-size=${STACK_BYTES}`, ...kind];
     await zig.run(["cc", ...targetOf(false), "-s", ...linked, "-o", "program.wasm"], to);
     return readFile(join(to, "program.wasm"));
   });

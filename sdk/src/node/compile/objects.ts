@@ -47,6 +47,8 @@ export interface Sources {
   readonly flags?: readonly string[] | undefined;
   readonly cxxFlags?: readonly string[] | undefined;
   readonly vectors?: boolean | undefined;
+  /** Set for a user's own sources, which are linked with `runtime/linux`: where they may still differ from a native build. */
+  readonly own?: { readonly warnings: readonly string[] } | undefined;
 }
 
 /**

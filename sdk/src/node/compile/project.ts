@@ -1,6 +1,7 @@
 import { readdir, readFile, stat } from "node:fs/promises";
 import { basename, dirname, join, posix, relative, resolve, sep } from "node:path";
 import { IS_SOURCE, type Sources } from "./objects.ts";
+import { portabilityWarnings } from "./portability.ts";
 
 const INCLUDE = /^[ \t]*#[ \t]*include[ \t]*"([^"\n]+)"/gm;
 const ENDINGS = ["c", "cpp", "cc", "cxx"];
@@ -19,9 +20,12 @@ export async function projectAt(path: string): Promise<Sources | undefined> {
   const found = await stat(path).catch(() => undefined);
   if (found === undefined || (found.isFile() && !IS_SOURCE.test(path))) return undefined;
   const folder = resolve(found.isFile() ? dirname(path) : path);
-  const files = found.isFile() ? await withCompanions(folder, basename(path)) : await allIn(folder);
+  const named = found.isFile() ? [basename(path)] : await allIn(folder);
+  if (named.length === 0) return undefined;
+  const { sources, texts } = await withCompanions(folder, named);
+  const files = found.isFile() ? sources : named;
   const flags = [...HEADERS.map((one) => `-I${one}`), ...ownFlags(folder)];
-  return files.length === 0 ? undefined : { folder, files, flags, vectors: flags.includes("-msimd128") };
+  return { folder, files, flags, vectors: flags.includes("-msimd128"), own: { warnings: portabilityWarnings(texts) } };
 }
 
 /** The compiler runs in the sources' folder; whoever names one of headers may mean it from where they are, too. */
@@ -37,13 +41,19 @@ async function allIn(folder: string): Promise<string[]> {
   return names.filter((name) => IS_SOURCE.test(name) && !ASIDE.test(name)).sort();
 }
 
-async function withCompanions(folder: string, first: string): Promise<string[]> {
-  const sources = new Set([first]);
+/** The sources to compile with the given ones, and the texts of these and of the headers that they include. */
+async function withCompanions(
+  folder: string,
+  first: readonly string[],
+): Promise<{ sources: string[]; texts: Map<string, string> }> {
+  const sources = new Set(first);
+  const texts = new Map<string, string>();
   const included = new Set<string>();
-  const wanted = new Set([first]);
+  const wanted = new Set(first);
   for (const name of wanted) {
     const text = await readFile(join(folder, name), "latin1").catch(() => undefined);
     if (text === undefined) continue;
+    texts.set(name, text);
     if (IS_SOURCE.test(name)) sources.add(name);
     else for (const ending of ENDINGS) wanted.add(name.replace(/\.\w+$/, `.${ending}`));
     for (const [, header = ""] of text.matchAll(INCLUDE)) {
@@ -53,5 +63,5 @@ async function withCompanions(folder: string, first: string): Promise<string[]> 
       }
     }
   }
-  return [...sources].filter((name) => !included.has(name));
+  return { sources: [...sources].filter((name) => !included.has(name)), texts };
 }

@@ -10,6 +10,10 @@ import { ZIG_VERSION, type Zig } from "./zig.ts";
 /** Stands for the compiler and these files: what other versions have built is not found. Raise the number where flags change. */
 export const versionOf = (files: unknown): string => digestOf(JSON.stringify([1, ZIG_VERSION, targetOf(false), files]));
 
+const LINUX = "linux/libc.c";
+/** What every program is built with. Programs by name keep their results, and so their C library. */
+export const COMMON_FILES = Object.fromEntries(Object.entries(RUNTIME_FILES).filter(([path]) => path !== LINUX));
+
 /** Of the libraries' sources: what is for other systems, or would be there twice. */
 const LEFT_OUT = /(^|\/)(cxa_noexception|cxa_thread_atexit|new|int128_builtins)\.cpp$/;
 
@@ -19,6 +23,8 @@ export interface Runtime {
   readonly libraries: readonly string[];
   /** The object that tells of exceptions that leave `main`. */
   readonly guard?: string;
+  /** The object that makes the C library behave as on Linux. */
+  readonly linux: string;
 }
 
 /**
@@ -45,10 +51,14 @@ export async function openRuntime(zig: Zig, isCxx: boolean, following: Following
     await zig.run(["ar", "qcsD", "library.a", ...objects], folder);
     await rm(join(folder, "objects"), { recursive: true });
   };
-  const own = await built(/\.c$/, (folder) =>
+  const own = await built(/^\w+\.c$/, (folder) =>
     archive(folder, "the C library", [{ folder, files: ["longjmp.c", "system.c", "threads.c"] }]),
   );
-  if (!isCxx) return { headers, libraries: [join(own, "library.a")] };
+  const compat = await built(/^linux\//, async (folder) => {
+    await compileObjects(zig, { folder, files: [LINUX] }, { to: folder, headers, name: LINUX });
+  });
+  const linux = join(compat, "0.o");
+  if (!isCxx) return { headers, linux, libraries: [join(own, "library.a")] };
   const cxx = await built(/\.cpp$/, async (folder) => {
     following.onNotice?.("building the C++ library, once for this machine: a minute of one core");
     const sourcesIn = async (...folders: readonly string[]): Promise<string[]> => {
@@ -88,5 +98,5 @@ export async function openRuntime(zig: Zig, isCxx: boolean, following: Following
     ]);
     await compileObjects(zig, { folder, files: ["terminate.cpp"] }, { to: folder, headers, name: "terminate.cpp" });
   });
-  return { headers, libraries: [join(cxx, "library.a"), join(own, "library.a")], guard: join(cxx, "0.o") };
+  return { headers, linux, libraries: [join(cxx, "library.a"), join(own, "library.a")], guard: join(cxx, "0.o") };
 }

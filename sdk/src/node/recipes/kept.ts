@@ -1,7 +1,6 @@
 import { join } from "node:path";
 import type { DiskCache } from "@conun/vm/pool";
-import { RUNTIME_FILES } from "../compile/embedded.ts";
-import { versionOf } from "../compile/runtime.ts";
+import { COMMON_FILES, versionOf } from "../compile/runtime.ts";
 import { conunPaths } from "../paths.ts";
 import type { Recipe } from "./recipe.ts";
 
@@ -16,7 +15,7 @@ const cacheOf = async ({ ending, mostBytes }: typeof PROGRAMS): Promise<DiskCach
 /** What the build depends on: not what is said of the program. */
 function keyOf({ sources, compile: pattern, except, flags, cxxFlags, vectors, files }: Recipe): string {
   const own = Object.entries(files).filter(([path]) => path !== "recipe.json" && !path.startsWith("test/"));
-  return versionOf([RUNTIME_FILES, sources, pattern, except, flags, cxxFlags, vectors, own]);
+  return versionOf([COMMON_FILES, sources, pattern, except, flags, cxxFlags, vectors, own]);
 }
 
 /** Whether this machine has built it. */
