@@ -13,6 +13,8 @@ import { trapOf } from "./job/outcomes.ts";
 import { outcome } from "./job/results.ts";
 import { whyUnreadable, writeFiles } from "./job/task-files.ts";
 import { adviceOn } from "./program/advice.ts";
+import { checkNatively, requireSame, summaryOf } from "./program/native/check.ts";
+import { nativeProgramAt } from "./program/native/program.ts";
 import { usualPrice } from "./program/price.ts";
 import { readProgram, type SourceOptions } from "./program/source.ts";
 import { runTrial } from "./program/trial.ts";
@@ -25,7 +27,13 @@ export interface CheckOptions extends SourceOptions {
   readonly steps?: number;
   /** Folder for what it leaves in /out. */
   readonly out?: string;
+  /** Whether to run it outside the sandbox too, and compare. */
+  readonly native?: boolean;
+  readonly interpreter?: string;
+  readonly nativeSeconds?: number;
 }
+
+const NATIVE_SECONDS = 60;
 
 /**
  * `conun validate PROGRAM`: says whether a program runs, and if not, why and how to build it so that it does. With an input
@@ -34,11 +42,18 @@ export interface CheckOptions extends SourceOptions {
 export async function validateCommand(
   context: Context,
   path: string,
-  { input, expect, arg, out, steps, ...source }: CheckOptions,
+  { input, expect, arg, out, steps, native, interpreter, nativeSeconds, ...source }: CheckOptions,
 ): Promise<void> {
+  if (!native && (interpreter ?? nativeSeconds) !== undefined)
+    throw cliError("USAGE", "--interpreter and --native-seconds need --native.", {
+      hint: "Add --native, or omit them.",
+    });
+  const program = native ? await nativeProgramAt(path, source) : undefined;
   const expected = expect === undefined ? undefined : await readNamed("expected output", expect);
-  const stdin = input === undefined && expected === undefined ? undefined : await readInput(context.signal, input);
-  const { bytes } = await readProgram(context, path, source);
+  const stdin =
+    input === undefined && expected === undefined && !native ? undefined : await readInput(context.signal, input);
+  const modules: string[] = [];
+  const { bytes } = await readProgram(context, path, source, (paths) => modules.push(...paths));
   await using pool = createPool({ size: 1, lowPriority: false, cache: conunPaths().pinnedCode });
   const { signal } = context;
   const { programId, module, info } = await pool
@@ -56,15 +71,24 @@ export async function validateCommand(
   const output = tried?.output ?? new Uint8Array(0);
   const { stdout, ...left } = splitOutput(output);
   const isExpected = expected === undefined || tried === undefined || expected.equals(stdout);
+  const seconds = nativeSeconds ?? NATIVE_SECONDS;
+  const report =
+    program &&
+    tried &&
+    (await checkNatively(
+      { program, modules, files: source.files, args: arg ?? [], stdin, interpreter, seconds, signal },
+      { exit: tried.kind === "halted" ? tried.code % 256 : "crash", stdout, files: left.files },
+    ));
   context.out.result(
     {
-      ok: how === undefined || (how === "ok" && isExpected),
+      ok: how === undefined || (how === "ok" && isExpected && report?.difference === undefined),
       path,
       programId,
       size: bytes.length,
       pinnedSize: module.length,
       info,
       ...(tried === undefined ? {} : { tried }),
+      ...(report === undefined ? {} : { native: report }),
     },
     [
       pairs([
@@ -74,6 +98,7 @@ export async function validateCommand(
         ["tried", tried && `${how}, ${tried.steps} steps, ${tried.outputLength} bytes`],
         ["costs", tried && `about ${aboutCon(usualPrice(tried.steps))} per task at typical prices`],
         ["files", left.files.size === 0 ? undefined : [...left.files.keys()].join(", ")],
+        ["native", report && summaryOf(report)],
         ["not tried", tried === undefined ? "add --input FILE to also run it locally" : undefined],
       ]),
       ...(stdout.length === 0 ? [] : ["", preview(stdout)]),
@@ -85,16 +110,17 @@ export async function validateCommand(
   if (out !== undefined) await writeFiles(out, left);
   const words = quoted(tried.log);
   if (words !== "") context.out.note(words);
+  const more = steps === undefined ? "split the work into more inputs" : "raise --steps";
+  const limited = tried.trap === "outOfSteps" ? `It did not finish: look for an infinite loop, or ${more}.` : undefined;
+  const advice = how === "ok" ? undefined : (limited ?? adviceOn(words));
+  if (report !== undefined) requireSame(path, report, advice);
   if (how === "ok" && !isExpected) {
     throw cliError("PROGRAM_FAILED", `The output of ${path} does not match ${expect}. It printed: ${preview(stdout)}`, {
       hint: "Fix the program or the expected output.",
     });
   }
   if (how !== "ok") {
-    const more = steps === undefined ? "split the work into more inputs" : "raise --steps";
-    const limited =
-      tried.trap === "outOfSteps" ? `It did not finish: look for an infinite loop, or ${more}.` : undefined;
-    const hint = limited ?? adviceOn(words) ?? "Fix the problem that its standard error reports, and check it again.";
+    const hint = advice ?? "Fix the problem that its standard error reports, and check it again.";
     throw cliError("PROGRAM_FAILED", `${path} ended with ${how}.`, { hint });
   }
 }

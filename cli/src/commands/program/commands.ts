@@ -25,6 +25,12 @@ export function addProgramCommands(program: Command, act: Actions<Context>): voi
     .option("--out <folder>", "folder for the files that the program writes to /out")
     .option("--arg <text>", "argument for the program (repeatable)", collect)
     .option("--steps <n>", "step limit of the run (default: the maximum for a task)", whole(1, Number.MAX_SAFE_INTEGER))
+    .option(
+      "--native",
+      "also run the source UNSANDBOXED, up to 8 times, with your own interpreter or compiler, and fail if the results differ; only for code that you trust",
+    )
+    .option("--interpreter <path>", "interpreter or compiler for --native (default: python3, node, ruby, cc or c++)")
+    .option("--native-seconds <n>", "time limit of each native run (default: 60)", whole(1, 86_400))
     .action(act(async () => (await import("../validate.ts")).validateCommand));
   addSourceOptions(group.command("pack"))
     .description("pack a script, or a program and its files, into one .wasm file")

@@ -48,6 +48,7 @@ export async function readProgram(
   { out, signal }: Pick<Context, "out" | "signal">,
   place: string,
   { files, lang, snapshot }: SourceOptions = {},
+  onModules?: BuildOptions["onModules"],
 ): Promise<NamedProgram> {
   if (lang === undefined && SOURCES.test(place)) {
     const hint = "docs/guides/compiled.md has the command for each language.";
@@ -63,6 +64,7 @@ export async function readProgram(
     snapshot,
     onFetch: ({ name, version }) => out.note(`downloading ${name} (${version}), once for this machine`),
     onModules: (paths) => {
+      onModules?.(paths);
       const more = paths.length > NAMED_MODULES ? ` and ${paths.length - NAMED_MODULES} more` : "";
       out.note(`${place} is packed with its imports: ${paths.slice(0, NAMED_MODULES).join(", ")}${more}`);
     },
