@@ -1,6 +1,6 @@
 export { type Kind, kindOf } from "./backup/archive.ts";
 export { hasChain } from "./backup/chain-files.ts";
-export { restoreBackup, restoreSnapshot } from "./backup/restore.ts";
+export { isRestored, restoreBackup, restoreSnapshot } from "./backup/restore.ts";
 export { saveArchive } from "./backup/save.ts";
 export { ENGINES, type EngineName, type Engines, findEngines, howToGet, locate } from "./engines/find.ts";
 export { NetworkError, networkErrors } from "./errors.ts";

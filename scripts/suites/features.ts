@@ -56,7 +56,7 @@ export const FEATURES: Readonly<Record<string, readonly Entry[]>> = {
   ],
   "operate/phones": [browser("phones")],
   "operate/private-network": [
-    scenario("own-network"),
+    [scenario("own-network"), "is founded|pays a new worker|resumes after"],
     "cli/test/takeover.test.ts",
     ...["chain", "coin", "gateway", "reach"].map((name) => `network-node/test/${name}.test.ts`),
   ],

@@ -1,4 +1,4 @@
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { delimiter, join } from "node:path";
 import { expect } from "chai";
@@ -50,6 +50,7 @@ describeWithEngines("a network of one's own on one machine, typed as its page sa
     network = start("conun network start --workers 0 --forgers 1");
     await Promise.all([network.line(), type("conun wallet new"), type("conun-worker init")]);
     await type("conun wallet fund");
+    expect(network.log).to.match(/gave the workers [\d,.]+ CON/);
   });
 
   it("pays a new worker, once a forger's lie is refuted", async () => {
@@ -64,8 +65,12 @@ describeWithEngines("a network of one's own on one machine, typed as its page sa
     expect(readFileSync(join(folder, "right", "0.out"), "utf8")).to.equal("168\n");
   });
 
-  it("goes on where it was after ctrl-C, and does the quick start's job", async () => {
+  it("resumes after ctrl-C, also with a restored validator, and does the quick start's job", async () => {
     expect(await network.end("SIGINT"), network.log).to.equal(0);
+    const lost = `demo/${readdirSync(join(folder, "demo"), { withFileTypes: true }).findLast((one) => one.isDirectory())?.name}`;
+    await type(`conun network backup lost.tgz --member ${lost}`);
+    rmSync(join(folder, lost), { recursive: true });
+    await type(`conun network restore lost.tgz ${lost}`);
     network = start("conun network start demo --workers 0");
     await network.line();
     await type(`conun job map ${PRIMES} --lines - --out results --yes`, "1000\n1000000\n10000000\n");
@@ -74,5 +79,22 @@ describeWithEngines("a network of one's own on one machine, typed as its page sa
     expect(await type("conun job list")).to.contain(lied.slice(0, 10));
     expect(await type("conun-worker earnings")).to.match(/0\.0*[1-9]\d* CON/);
     await until("it says how its index is", () => /index has caught up|no index/.test(network.log));
+  });
+
+  it("has the same demo workers after it was killed, and funds them once", async () => {
+    const restart = async (signal: "SIGINT" | "SIGKILL") => {
+      await network.end(signal);
+      const ports = async () => (await start("conun network status --member demo").ended) !== 0;
+      await until("the engines have ended", ports);
+      network = start("conun network start demo --workers 1 --forgers 1 --no-index");
+      await network.line();
+      return /gave the workers ([\d,.]+) CON/.exec(network.log)?.[1];
+    };
+    // The forger has its stake from the first start.
+    expect(await restart("SIGINT")).to.equal("2020");
+    const posted = await type(`conun job map ${PRIMES} --lines - --votes --no-wait --yes`, "1000\n2000\n");
+    expect(await restart("SIGKILL")).to.equal(undefined);
+    await type(`conun job get ${/0x[0-9a-f]{64}/.exec(posted)?.[0]} --out resumed`);
+    expect(readFileSync(join(folder, "resumed", "1.out"), "utf8")).to.equal("303\n");
   });
 });

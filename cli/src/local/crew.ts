@@ -1,8 +1,20 @@
 import { join } from "node:path";
-import { type Address, con, createClient, fromUnits, toUnits } from "@conun/sdk";
+import {
+  type Address,
+  type Client,
+  con,
+  createClient,
+  fromUnits,
+  getAccount,
+  getAllotment,
+  getAllotmentOf,
+  getBalance,
+  setAllotment,
+  toUnits,
+} from "@conun/sdk";
 import { conunPaths } from "@conun/sdk/node";
 import { createWorker, type Worker, type WorkerModules, type WorkerStatus } from "@conun/worker-node";
-import { deposit, employ } from "@conun/worker-node/cli";
+import { deposit, employ, raiseCap } from "@conun/worker-node/cli";
 import { type HDNodeWallet, parseEther, Wallet } from "ethers";
 import { pino } from "pino";
 import { temporaryFolder } from "./folder.ts";
@@ -18,6 +30,8 @@ const ONE_BATCH = 0.001;
 
 export interface Applicant {
   readonly owner: HDNodeWallet;
+  /** Its operator's key; a new one if left out. */
+  readonly operator?: Wallet | undefined;
   /** What it does otherwise than an honest worker. */
   readonly modules?: WorkerModules;
   /** Wei of CON that it stakes for jobs whose results are judged, and nothing for others; if left out, plenty for both. */
@@ -44,10 +58,12 @@ export interface CrewOptions {
   readonly shares?: boolean;
   /** Memory that a task may ask for; a worker's default if left out. */
   readonly memoryMiB?: number | undefined;
+  /** Where the journals are kept for the next start; if left out, a temporary folder that goes with the crew. */
+  readonly path?: string | undefined;
   readonly signal: AbortSignal;
 }
 
-/** Stakes for each applicant and starts its worker. Journals are in a temporary folder, which goes with the crew. */
+/** Stakes for each applicant what it lacks, and starts its worker. */
 export async function hireCrew(
   market: Workplace,
   applicants: readonly Applicant[],
@@ -59,7 +75,8 @@ export async function hireCrew(
     ...(shares ? { lookahead_seconds: ONE_BATCH } : {}),
     ...(memoryMiB === undefined ? {} : { max_memory_mib: memoryMiB }),
   };
-  const folder = temporaryFolder("conun-workers-");
+  const folder =
+    options.path === undefined ? temporaryFolder("conun-workers-") : { path: options.path, remove: () => undefined };
   const workers: Worker[] = [];
   const stop = async (seconds = 0) => {
     await Promise.allSettled(workers.map((worker) => (seconds > 0 ? worker.drain(seconds) : worker.stop())));
@@ -85,8 +102,7 @@ export async function hireCrew(
   try {
     const employAll = () =>
       applicants.map(async (applicant, index) => {
-        const { modules, phones = false, watches } = applicant;
-        const operator = new Wallet(Wallet.createRandom().privateKey);
+        const { modules, phones = false, watches, operator = new Wallet(Wallet.createRandom().privateKey) } = applicant;
         await hire(market, applicant, operator, signal);
         const watch = watches === undefined ? {} : { watch: { enabled: true, share: 1, requesters: [watches] } };
         const worker = await createWorker(
@@ -122,22 +138,54 @@ export async function hireCrew(
   }
 }
 
-/** Gives an operator coins for gas, and its owner's stake to work with if it is to work. */
+/** Gives an operator gas, and its owner's stake if it is to work, unless it has them from an earlier start. */
 async function hire(market: Workplace, applicant: Applicant, operator: Wallet, signal: AbortSignal): Promise<void> {
   const { chain, deployment } = market;
   const { owner, proofs, watches } = applicant;
   const client = await createClient({ rpc: chain.rpc, deployment, signer: owner, signal });
   try {
-    const gas = client.tx?.send({ to: operator.address as Address, data: "0x", value: GAS, kind: "gas" }, { signal });
+    const to = operator.address as Address;
+    const isKnown = applicant.operator !== undefined;
+    const hasGas = isKnown && (await client.provider.getBalance(to)) > GAS / 2n;
+    const gas = hasGas ? undefined : client.tx?.send({ to, data: "0x", value: GAS, kind: "gas" }, { signal });
     if (watches !== undefined) return void (await gas);
     const votes = proofs === undefined ? [{ market: deployment.market, units: toUnits(STAKE) }] : [];
     const judged = deployment.disputeGame;
     const stakes = judged === undefined ? votes : [...votes, { market: judged, units: toUnits(proofs ?? STAKE) }];
-    const amount = fromUnits(stakes.reduce((sum, { units }) => sum + units, 0n));
-    await Promise.all([market.give(owner.address, amount), gas]);
-    await deposit(client, amount, signal);
-    for (const one of stakes) await employ(client, operator, one, signal);
+    const lacking = isKnown
+      ? await lackingOf(client, to, stakes, signal)
+      : stakes.map((one) => ({ ...one, allotmentId: undefined }));
+    // An earlier start may have ended between these steps.
+    const asked = { owner: owner.address as Address, address: owner.address as Address, signal };
+    const [free, held] = isKnown ? [(await getAccount(client, asked)).free, await getBalance(client, asked)] : [0n, 0n];
+    const amount = fromUnits(lacking.reduce((sum, { units }) => sum + units, 0n)) - fromUnits(free);
+    await Promise.all([amount > held && market.give(owner.address, amount - held), gas]);
+    if (amount > 0n) await deposit(client, amount, signal);
+    for (const { allotmentId, ...one } of lacking) {
+      if (allotmentId === undefined) await employ(client, operator, one, signal);
+      else {
+        await raiseCap(client, one.market, one.units, signal);
+        const { units } = await getAllotment(client, { allotmentId, signal });
+        await setAllotment(client, { allotmentId, units: units + one.units, signal });
+      }
+    }
   } finally {
     await client.close();
   }
+}
+
+/** The stakes that an operator does not have yet, or has lost half of, with the units that are missing. */
+async function lackingOf(
+  client: Client,
+  operator: Address,
+  stakes: readonly { readonly market: Address; readonly units: bigint }[],
+  signal: AbortSignal,
+) {
+  const found = stakes.map(async ({ market, units }) => {
+    const allotmentId = await getAllotmentOf(client, { operator, market, signal });
+    if (BigInt(allotmentId) === 0n) return [{ market, units, allotmentId: undefined }];
+    const has = (await getAllotment(client, { allotmentId, signal })).units;
+    return 2n * has < units ? [{ market, units: units - has, allotmentId }] : [];
+  });
+  return (await Promise.all(found)).flat();
 }

@@ -1,7 +1,7 @@
 import { con, createClient, storageSource } from "@conun/sdk";
 import { httpStorage } from "@conun/sdk/storage";
-import { type HDNodeWallet, parseEther } from "ethers";
-import { hireCrew } from "./crew.ts";
+import { type HDNodeWallet, parseEther, type Wallet } from "ethers";
+import { type CrewOptions, hireCrew } from "./crew.ts";
 import { deny } from "./denial.ts";
 import { Forger, firstHalf } from "./forger.ts";
 import type { Workplace } from "./market.ts";
@@ -12,23 +12,31 @@ const STAKE = con("1000");
 /** Coins of its owner, for bonds and gas of games. */
 const COINS = parseEther("100");
 
-/**
- * Starts a forger for each owner. They take any program of jobs whose results are judged, and stand by what they say.
- *
- * @param onError Hears why a move in a game failed.
- */
+export interface ForgerOptions extends Pick<CrewOptions, "signal" | "path"> {
+  /** Hears why a move in a game failed. */
+  readonly onError: (error: unknown) => void;
+  /** The owners' operator keys, in their order; new ones if left out. */
+  readonly operators?: readonly Wallet[];
+}
+
+/** Starts a forger for each owner. They take any program of jobs whose results are judged, and stand by what they say. */
 export async function startForgers(
   market: Workplace,
   owners: readonly HDNodeWallet[],
-  { signal, onError }: { readonly signal: AbortSignal; readonly onError: (error: unknown) => void },
+  { signal, onError, path, operators = [] }: ForgerOptions,
 ): Promise<Running> {
   await using stage = new AsyncDisposableStack();
   const { chain, deployment, storage } = market;
   const forgers = owners.map((owner) => ({ owner, forger: new Forger(firstHalf) }));
   for (const { address } of owners) await market.giveCoins(address, COINS);
-  const applicants = forgers.map(({ owner, forger }) => ({ owner, modules: forger.modules, proofs: STAKE }));
+  const applicants = forgers.map(({ owner, forger }, at) => ({
+    owner,
+    operator: operators[at],
+    modules: forger.modules,
+    proofs: STAKE,
+  }));
   // What an honest worker would have to say of its lost games is nobody's concern.
-  const crew = await hireCrew(market, applicants, { logLevel: "silent", signal });
+  const crew = await hireCrew(market, applicants, { logLevel: "silent", path, signal });
   stage.defer(() => crew.stop());
   for (const { owner, forger } of forgers) {
     const client = await createClient({ rpc: chain.rpc, deployment, signer: owner, signal });

@@ -57,3 +57,7 @@ export async function restoreSnapshot(file: string, folder: MemberFolder, signal
     }
   });
 }
+
+/** Whether a validator can start only once the others run, because they have to confirm what it was restored from. */
+export const isRestored = ({ path }: Pick<MemberFolder, "path">): boolean =>
+  [RESTORED, UNCONFIRMED].some((mark) => existsSync(join(path, mark)));

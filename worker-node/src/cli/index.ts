@@ -29,6 +29,6 @@ export {
   untilAborted,
   usageText,
 } from "./run.ts";
-export { deposit, employ } from "./stake.ts";
+export { deposit, employ, raiseCap } from "./stake.ts";
 export { type Columns, table } from "./table.ts";
 export { problemsOf, readToml } from "./toml.ts";

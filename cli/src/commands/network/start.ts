@@ -1,6 +1,7 @@
 import {
   findEngines,
   findFolders,
+  isRestored,
   type Logger,
   type Member,
   type MemberFolder,
@@ -79,6 +80,12 @@ async function untilFounded({ out, signal }: Context, members: Some<Member>): Pr
   await Promise.all(members.map((member) => member.founded(signal))).finally(() => clearTimeout(telling));
 }
 
+/** Restored validators, if the others on this machine can make the blocks that those wait for. */
+function startedLast(folders: Some<MemberFolder>): readonly MemberFolder[] {
+  const restored = folders.filter(isRestored);
+  return folders.length - restored.length >= quorumOf(folders.length) ? restored : [];
+}
+
 function tell({ out }: Context, members: Some<Member>, network: string, workers: number): void {
   const { name, deployment } = members[0].folder.genesis;
   const rows = members.map(({ folder, url }) => ({ name: folder.settings.name, url }));
@@ -112,13 +119,22 @@ export async function startCommand(context: Context, path: string | undefined, o
   stage.defer(() => void (signal.aborted && out.note("stopped")));
   try {
     out.note(`starting ${folders.map(({ settings }) => settings.name).join(", ")}: geth, CometBFT, storage, web app`);
-    const starts = folders.map((folder, place) => (signal: AbortSignal) => {
-      const logger = loggerOf(context, folder.settings.name);
-      // One index is enough for a machine.
-      const index = options.index && place === 0 ? startIndex : undefined;
-      return startMember({ folder, engines, guard, appRoute: serveEngine, startIndex: index, logger, signal });
-    });
-    const members = (await startTogether(stage, signal, starts)) as unknown as Some<Member>;
+    const start = (some: readonly MemberFolder[]): Promise<readonly Member[]> => {
+      const starts = some.map((folder) => (signal: AbortSignal) => {
+        const logger = loggerOf(context, folder.settings.name);
+        // One index is enough for a machine.
+        const index = options.index && folder === folders[0] ? startIndex : undefined;
+        return startMember({ folder, engines, guard, appRoute: serveEngine, startIndex: index, logger, signal });
+      });
+      return startTogether(stage, signal, starts);
+    };
+    const late = startedLast(folders);
+    const first = (await start(folders.filter((folder) => !late.includes(folder)))) as Some<Member>;
+    if (late.length > 0) await untilFounded(context, first);
+    const started = [...first, ...(await start(late))];
+    const members = started.sort(
+      (a, b) => folders.indexOf(a.folder) - folders.indexOf(b.folder),
+    ) as unknown as Some<Member>;
     const network = await remember(members);
     await untilFounded(context, members);
     if (workers + forgers > 0) {
