@@ -1,8 +1,6 @@
 import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { zipSync } from "fflate";
-import { LAUNCHERS } from "../../app/src/core/earn/launchers.ts";
-import { PLAIN_LAUNCHER } from "./launchers.ts";
 
 /**
  * Packs the folder for Windows so that Explorer opens it, the same whenever its files are. The program is in it once, as
@@ -14,7 +12,7 @@ export function zipForWindows(folder: string, file: string, time: string): void 
   const files = readdirSync(folder)
     .filter((name) => name !== "conun.exe")
     .sort()
-    .map((name) => [name === PLAIN_LAUNCHER ? LAUNCHERS["win-x64"] : name, readFileSync(join(folder, name))] as const);
+    .map((name) => [name, readFileSync(join(folder, name))] as const);
   // A ZIP file holds what the clock on the wall shows: without its Z, the time is that of UTC in every zone.
   const mtime = new Date(Number(time) * 1000).toISOString().slice(0, -1);
   writeFileSync(file, zipSync(Object.fromEntries(files), { mtime }));

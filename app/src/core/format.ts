@@ -55,6 +55,10 @@ export const percent = (share: number, language: string, digits = 0): string =>
 export const money = (value: number, currency: string, language: string): string =>
   formatter(language, { style: "currency", currency, maximumSignificantDigits: 3 }).format(value);
 
+/** For a column of sums: three significant digits, and always the currency's usual decimals. */
+export const columnMoney = (value: number, currency: string, language: string): string =>
+  formatter(language, { style: "currency", currency }).format(Number(value.toPrecision(3)));
+
 /** Bytes as people count them: `640 KB`, `1.2 MB`. */
 export function bytes(size: number, language: string): string {
   const units = ["byte", "kilobyte", "megabyte", "gigabyte"] as const;

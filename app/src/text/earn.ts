@@ -22,6 +22,7 @@ export const earnWords = texts({
       "This download is not encrypted. If your browser blocks it, choose “Keep”, but only on a network that you trust.",
     noFiles: "No downloads are available here yet.",
     noFile: (system: string) => `No download for ${system} is available here yet.`,
+    orSource: "You can also start now from the source code, as described below the steps.",
     makeThem:
       "The person who started this network can build the files with one command in the CONUN folder. It takes a few minutes; then reload this page.",
     askForThem:
@@ -56,7 +57,7 @@ export const earnWords = texts({
       "The computer takes work automatically while nobody is using it, and is paid once a result is final. Its page shows your earnings.",
     practice: "On this network, the page posts small practice jobs.",
     postOne: "No work available? Post an example yourself, with test tokens:",
-    sourceTitle: "Other systems: install from source",
+    sourceTitle: "Install from source, on any system",
     getIt: "Get the source code. You need Git and Node 20 or newer; the first command that you run installs the rest.",
     noSource: "Replace ADDRESS with the URL of the CONUN repository. Ask this site's operator for it.",
     picture: (count: string) => `The last ${count} results on the market`,
@@ -92,6 +93,7 @@ export const earnWords = texts({
       "암호화되지 않은 연결로 받습니다. 브라우저가 막으면 “계속” 또는 “유지”를 누르되, 믿을 수 있는 네트워크에서만 그렇게 하세요.",
     noFiles: "여기에는 아직 내려받을 프로그램이 없습니다.",
     noFile: (system: string) => `여기에는 아직 ${system}용 프로그램이 없습니다.`,
+    orSource: "단계 아래의 안내대로 소스에서 바로 시작할 수도 있습니다.",
     makeThem:
       "이 네트워크를 켠 사람이 CONUN 폴더에서 아래 명령으로 파일을 만들면 됩니다. 몇 분 걸리며, 끝나면 이 페이지를 새로 고치세요.",
     askForThem:
@@ -126,7 +128,7 @@ export const earnWords = texts({
       "컴퓨터가 아무도 쓰지 않는 동안 스스로 일을 찾고, 결과가 확정되면 돈을 받습니다. 번 금액은 그 페이지에 나옵니다.",
     practice: "이 네트워크에서는 그 페이지가 작은 연습용 작업도 올려 줍니다.",
     postOne: "일이 없나요? 연습용 돈으로 예제를 직접 올려 보세요.",
-    sourceTitle: "그 밖의 운영체제: 터미널에서 소스로 시작하기",
+    sourceTitle: "터미널에서 소스로 시작하기(모든 운영체제)",
     getIt: "프로그램을 받으세요. Git과 Node 20 이상이 필요하고, 나머지는 첫 명령이 설치합니다.",
     noSource: "ADDRESS는 CONUN 저장소의 주소입니다. 이 페이지의 운영자에게 물어보세요.",
     picture: (count: string) => `시장의 최근 결과 ${count}개`,

@@ -48,7 +48,7 @@ describe("earning, in a real browser", function () {
     expect(await page.locator("footer").textContent()).to.contain("이 컴퓨터");
     await page.getByRole("button", { name: "Linux(x64)" }).click();
     await page.getByText("여기에는 아직 Linux(x64)용 프로그램이 없습니다.").waitFor();
-    await page.getByText("시작-Start.sh").waitFor();
+    await page.getByText("Start.sh").waitFor();
 
     await page.getByText("연습용 돈이라 쓸 수 없고").waitFor();
     await page.getByRole("button", { name: "50석 PC방" }).click();

@@ -170,7 +170,7 @@ describe("a café's owner who reads Korean and has no terminal", function () {
   it("joins a seat after a slip of the finger, makes a new line, and sees that the seat is gone", async () => {
     const opening = seat.click();
     await press("좌석 안내문 보기");
-    await see("시작-Start.cmd");
+    await see("Start.cmd");
     await see("아직 좌석을 연결할 수 없습니다");
     const slip = String(await page.locator(".sheet code").textContent()).replace(/.$/, (last) =>
       last === "O" ? "0" : "O",

@@ -17,7 +17,7 @@ function Missing({ what }: { readonly what: string }): JSX.Element {
   return (
     <div class="notice stale">
       <p>
-        <strong>{what}</strong> {isOwnNetwork(network()) ? t.makeThem : t.askForThem}
+        <strong>{what}</strong> {isOwnNetwork(network()) ? t.makeThem : t.askForThem} {t.orSource}
       </p>
       <details class="for-experts">
         <summary>{t.forHost}</summary>

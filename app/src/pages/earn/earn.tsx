@@ -9,10 +9,16 @@ import { Steps } from "./steps.tsx";
 import { Browsers, FromSource } from "./ways.tsx";
 import { Yield } from "./yield.tsx";
 
-/** How people begin to earn, and what it would bring. A phone reads first what phones can do. */
+/** What earning would bring, and how to begin. A phone cannot follow the steps, so they are collapsed there. */
 export default function Earn(): JSX.Element {
   const system = systemOf(navigator);
   const isComputer = system !== undefined;
+  const steps = (
+    <div>
+      <Steps own={system} />
+      <FromSource />
+    </div>
+  );
   return (
     <Page title={t.title} lead={isComputer ? t.lead : t.phoneLead}>
       {remembered.get("join") ? (
@@ -22,15 +28,18 @@ export default function Earn(): JSX.Element {
           </a>
         </p>
       ) : null}
-      {isComputer ? null : <Browsers />}
       <div class="halves">
-        <div>
-          <Steps own={system} />
-          <FromSource />
-        </div>
         <Yield isComputer={isComputer} />
+        {isComputer ? (
+          steps
+        ) : (
+          <details>
+            <summary>{t.stepsTitle}</summary>
+            {steps}
+          </details>
+        )}
       </div>
-      {isComputer ? <Browsers /> : null}
+      <Browsers />
     </Page>
   );
 }

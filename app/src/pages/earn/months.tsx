@@ -3,7 +3,7 @@ import type { JSX } from "preact";
 import type { Demand } from "../../core/earn/demand.ts";
 import type { Currency } from "../../core/earn/entries.ts";
 import { type Computers, type Month, monthOf } from "../../core/earn/month.ts";
-import { duration, money, percent, shortCon, wholeNumber } from "../../core/format.ts";
+import { columnMoney, duration, percent, shortCon, wholeNumber } from "../../core/format.ts";
 import { moneyOf } from "../../core/money.ts";
 import { coreSeconds, pricePerCoreHour } from "../../core/speed.ts";
 import { network } from "../../data/network.ts";
@@ -29,8 +29,8 @@ export function Months({ computers, demand, providerFee, rates, currency }: Mont
   const full = monthOf(computers, { stepPrice, providerFee, stepsPerDay: Number.POSITIVE_INFINITY });
   const sum = (amount: number): string =>
     amount > 0 && amount < LEAST[currency]
-      ? t.below(money(LEAST[currency], currency, language.value))
-      : money(amount, currency, language.value);
+      ? t.below(columnMoney(LEAST[currency], currency, language.value))
+      : columnMoney(amount, currency, language.value);
   const row = (name: string, cell: (month: Month) => JSX.Element | string): JSX.Element => (
     <tr key={name}>
       <th scope="row">{name}</th>
