@@ -3,13 +3,16 @@
  * before the script, which is the second argument: `node /fit.js ...`.
  */
 import { Buffer, TextDecoder, TextEncoder } from "./bytes.ts";
-import * as fs from "./files.ts";
+import * as files from "./files.ts";
 import { errorText, format, inspect } from "./inspect.ts";
 import * as path from "./path.ts";
 import { process } from "./process.ts";
 import * as readline from "./readline.ts";
 import { argumentsOf, encode, evaluate, exit, listen, random, world, write } from "./system.ts";
 import { clearTimeout, runNext, setImmediate, setInterval, setTimeout } from "./timers.ts";
+import { createWriteStream } from "./write-stream.ts";
+
+const fs = { ...files, createWriteStream };
 
 const print =
   (fd: number) =>
@@ -103,10 +106,12 @@ for (const [name, value] of Object.entries(given)) {
 /** Promises that were rejected and that nobody listens to. */
 const rejected = new Map<unknown, unknown>();
 
-function fail(reason: unknown): never {
+/** Ends the task for an uncaught error, unless the script listens for such errors. */
+function fail(reason: unknown): void {
+  if (phase === "running" && process.emit("uncaughtException", reason)) return;
   const text = reason instanceof Error ? errorText(reason) : `Uncaught ${inspect(reason)}`;
   write(2, encode(`${text}\n`));
-  return exit(1);
+  process.exit(1);
 }
 
 /** The name of a module as it is known here, or its text: Node's, or a packed file. */
@@ -128,6 +133,8 @@ function moduleOf(name: string, from?: string): string {
 }
 
 let phase: "new" | "preparing" | "running" = "new";
+/** Whether `beforeExit` was emitted, and no timer has run since. */
+let isDrained = false;
 
 /** Runs the script; or, as `node --prepare MODULE ...`, imports modules for the scripts to come. */
 function begin(): void {
@@ -149,17 +156,25 @@ function idle(promise?: unknown, reason?: unknown, handled?: number): number {
       begin();
       return 1;
     }
-    for (const unheard of rejected.values()) fail(unheard);
+    for (const [unheard, error] of rejected) {
+      rejected.delete(unheard);
+      if (!process.emit("unhandledRejection", error, unheard)) fail(error);
+      return 1;
+    }
     if (phase === "preparing") {
       if (world.calls > 0 || runNext()) exit(1);
       phase = "new";
       return 0;
     }
-    if (runNext()) return 1;
+    if (runNext()) isDrained = false;
+    else if (isDrained) process.exit();
+    else {
+      isDrained = true;
+      process.emit("beforeExit", process.exitCode ?? 0);
+    }
   } catch (reason) {
     fail(reason);
   }
-  if (process.exitCode) exit(process.exitCode);
-  return 0;
+  return 1;
 }
 listen(idle, moduleOf);

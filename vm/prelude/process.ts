@@ -1,8 +1,7 @@
 import { Buffer } from "./bytes.ts";
+import { Emitter, type Listener } from "./events.ts";
 import { readFileSync } from "./files.ts";
 import * as system from "./system.ts";
-
-type Listener = (...values: unknown[]) => void;
 
 interface Stream {
   readonly fd: number;
@@ -64,7 +63,20 @@ const nothing = (): void => {};
 /** Read when they are first asked for: a snapshot has none yet. */
 let argv: string[] | undefined;
 
-export const process = {
+const events = new Emitter();
+let isExiting = false;
+
+/** Ends the task, after the listeners of `exit`, which may change the exit code. */
+function exit(code?: number): never {
+  if (code !== undefined) process.exitCode = code;
+  if (!isExiting) {
+    isExiting = true;
+    events.emit("exit", process.exitCode ?? 0);
+  }
+  return system.exit(process.exitCode ?? 0);
+}
+
+const properties = {
   get argv(): string[] {
     argv ??= system.argumentsOf();
     return argv;
@@ -85,13 +97,13 @@ export const process = {
   stdout: stream(1),
   stderr: stream(2),
   cwd: () => "/",
-  exit: (code?: number): never => system.exit(code ?? process.exitCode ?? 0),
+  exit,
   nextTick: (callback: Listener, ...values: unknown[]) => {
     Promise.resolve().then(() => callback(...values));
   },
   hrtime: Object.assign(() => [0, 0], { bigint: () => 0n }),
   memoryUsage: () => ({ rss: 0, heapTotal: 0, heapUsed: 0, external: 0 }),
-  on: nothing,
-  once: nothing,
   emitWarning: nothing,
 };
+
+export const process: Emitter & typeof properties = Object.setPrototypeOf(properties, events);

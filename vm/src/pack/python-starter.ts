@@ -1,5 +1,6 @@
 import { AFTER_IMPORT } from "./python/after-import.ts";
 import { CLOCK } from "./python/clock.ts";
+import { FINALIZE } from "./python/finalize.ts";
 import { FOLDERS } from "./python/folders.ts";
 import { INSTEAD } from "./python/instead.ts";
 import { INTEGERS } from "./python/integers.ts";
@@ -45,25 +46,6 @@ def run(main):
         return 1
     return 0
 
-def flush():
-    for stream in sys.stdout, sys.stderr, *streams:
-        if not getattr(stream, "closed", False) and hasattr(stream, "flush"):
-            stream.flush()
-
-def finish(main):
-    """Closes what the script has left open. The library is not taken apart: that costs more than most scripts."""
-    atexit._run_exitfuncs()
-    flush()
-    later = [module for name, module in sys.modules.items() if name not in prepared] if len(sys.modules) != len(prepared) else []
-    own = [module for module in later if type(module) is Module and not (vars(module).get("__file__") or "/usr/").startswith("/usr/")]
-    kinds = Module, type, type(flush), type(len)
-    for names in [vars(module) for module in (main, *own)]:
-        for name in [name for name, value in names.items() if not isinstance(value, kinds) and name != "__builtins__"][::-1]:
-            if hasattr(type(names[name]), "__del__") or isinstance(names[name], (list, dict, tuple)) or hasattr(names[name], "__dict__"):
-                names[name] = None
-    gc.collect()
-    flush()
-
 class Task:
     def __repr__(self):
         code = 120
@@ -79,7 +61,7 @@ class Task:
             path = sys.argv[0]
             vars(main).update(__file__=path, __cached__=None, __builtins__=builtins, __loader__=loaders.SourceFileLoader("__main__", path))
             ended = run(main)
-            finish(main)
+            finalize()
             code = ended
         except BaseException:
             sys.excepthook(*sys.exc_info())
@@ -87,7 +69,6 @@ class Task:
             os._exit(code)
 
 starter = sys.modules["__main__"]
-streams = sys.stdout, sys.stderr
 sys.path[:] = [path for path in sys.path if path]
 for wanted in sys.argv[1:]:
     module, _, name = wanted.partition(":")
@@ -104,5 +85,5 @@ gc.freeze()
 os._exit(id(task))
 `;
 
-export const PYTHON_STARTER = starter(INSTEAD, CLOCK);
-export const SCIENCE_STARTER = starter(INSTEAD, CLOCK, AFTER_IMPORT, FOLDERS, INTEGERS, PICTURES, POOLS);
+export const PYTHON_STARTER = starter(FINALIZE, INSTEAD, CLOCK);
+export const SCIENCE_STARTER = starter(FINALIZE, INSTEAD, CLOCK, AFTER_IMPORT, FOLDERS, INTEGERS, PICTURES, POOLS);

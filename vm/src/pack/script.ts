@@ -42,6 +42,7 @@ export function scriptProgram({ language, engine, name, source, places, packed =
     args,
     env: { ...env, ...packed.env },
     deepStack: true,
+    asAtHome: true,
     ...(stackPages && { stackPages }),
   });
   return places === undefined ? made : withPlaces(made, places);
@@ -69,19 +70,24 @@ const STARTS: Readonly<Record<ScriptLanguage, (engine: Uint8Array) => Start>> = 
   }),
 };
 
-/** Runs the script as Ruby itself would: with its message where it fails, and its exit code. */
-const RUBY_TEXT = `begin
-  $0 = ARGV.shift
-  load $0
-  status = 0
-rescue SystemExit => e
-  status = e.status
-rescue Exception => e
-  status = 1
-  $stderr.write((e.full_message(highlight: false) rescue "#{e.message} (#{e.class})\n"))
-end
-$stdout.flush
-exit! status`;
+/** Runs the script as Ruby itself would: with its error message, `at_exit` blocks, flushed files and exit code. */
+const RUBY_TEXT = `->(handlers, status) do
+  Kernel.module_eval do
+    define_method(:at_exit) { |&handler| handlers.push(handler).last }
+    module_function :at_exit
+  end
+  run = ->(part) do
+    part.call
+  rescue Exception => e
+    status = SystemExit === e ? e.status : 1
+    $stderr.write((e.full_message(highlight: false) rescue "#{e.message} (#{e.class})\n")) unless SystemExit === e
+    run.(handlers.pop) until handlers.empty? # here, so that they find the error in $!
+  end
+  run.(-> { load($0 = ARGV.shift) })
+  run.(handlers.pop) until handlers.empty?
+  run.(-> { ObjectSpace.each_object(IO) { |io| begin io.flush; rescue IOError, Errno::EBADF; end } })
+  exit! status
+end.([], 0)`;
 
 /** A command from Ruby's library. Its functions for JavaScript are left out. */
 function rubyEngine(engine: Uint8Array): Uint8Array {
