@@ -1,4 +1,5 @@
 import { once } from "node:events";
+import { readFileSync } from "node:fs";
 import { createServer } from "node:http";
 import { listen, type Serving } from "@conun/worker-node/cli";
 import { expect } from "chai";
@@ -6,10 +7,12 @@ import { id, Wallet } from "ethers";
 import WebSocket from "ws";
 import { until } from "../../test/lib/until.ts";
 import { admit } from "../src/gateway/calls.ts";
+import { dataPath } from "../src/folder/folder.ts";
 import { descriptionOf } from "../src/gateway/description.ts";
 import { type GatewayOptions, startGateway } from "../src/gateway/gateway.ts";
-import { Allowances, LIMITS } from "../src/gateway/limits.ts";
+import { LIMITS } from "../src/gateway/limits.ts";
 import type { Member, Seat } from "../src/index.ts";
+import { describeBounds } from "./lib/bounds.ts";
 import { describeWithEngines, membersHere, startNetwork, type TestNetwork } from "./lib/network.ts";
 
 const call = (method: string, params: unknown[] = [], id = 1) => ({ jsonrpc: "2.0", id, method, params });
@@ -26,17 +29,6 @@ describe("what a gateway lets through", () => {
     expect([{ fromBlock: "0x1" }, { fromBlock: "0x0", toBlock: "0x270f" }, {}].filter(isAdmitted)).to.have.length(3);
     const wide = [{ fromBlock: "0x0" }, { fromBlock: "earliest", toBlock: "latest" }, { fromBlock: "0X0" }];
     expect(wide.filter(isAdmitted)).to.deep.equal([]);
-  });
-
-  it("is so much a second for each client, and more after a rest", () => {
-    let now = 100;
-    const allowances = new Allowances(() => now);
-    allowances.spend("a", LIMITS.pointsAtOnce);
-    expect(allowances.wait("a")).to.equal(0);
-    allowances.spend("a", 2 * LIMITS.pointsPerSecond);
-    expect([allowances.wait("a"), allowances.wait("b")]).to.deep.equal([2, 0]);
-    now += 2;
-    expect(allowances.wait("a")).to.equal(0);
   });
 });
 
@@ -127,15 +119,26 @@ describeWithEngines("a member's gateway", () => {
 
   it("has one client wait who asks too much, and not the others behind the same proxy", async () => {
     const from = (address: string) => ({ headers: { "x-forwarded-for": `198.51.100.1, ${address}` } });
-    const heavy = Array(LIMITS.batch).fill(call("eth_feeHistory"));
+    const exchanges = await answer(Array(LIMITS.batch).fill(call("conun_toCoins")), from("192.0.2.1"));
+    // The batch is cut off where the allowance ends: 500 points each.
+    expect(exchanges.filter(({ error }) => error.code === -32602).length).to.be.within(40, 100);
     const waiting = await until("it has to wait", async () => {
-      const answers = await Promise.all(Array.from({ length: 8 }, () => post(heavy, from("192.0.2.1"))));
-      await Promise.all(answers.map((one) => one.text()));
-      return answers.find(({ status }) => status === 429);
+      const response = await post(Array(LIMITS.batch).fill(7), from("192.0.2.1"));
+      await response.text();
+      return response.status === 429 && response;
     });
     expect(Number(waiting.headers.get("retry-after"))).to.be.above(0);
     expect((await post(call("eth_chainId"), from("192.0.2.2"))).status).to.equal(200);
   });
+
+  it("logs nothing of a client's failed calls, and keeps its engines", async () => {
+    await answer({ ...call("eth_getBalance"), id: "CONSENSUS FAILURE" });
+    await (await network.wallet().sendTransaction({ to: Wallet.createRandom().address, value: 1 })).wait();
+    expect(readFileSync(dataPath(member.folder, "logs", "geth.log"), "utf8")).not.to.contain("CONSENSUS");
+    expect(member.chain.crashes).to.equal(0);
+  });
+
+  describeBounds(() => network);
 
   it("answers any page, and stores only for those of members", async () => {
     const origin = "https://elsewhere.example";
@@ -193,7 +196,7 @@ describeWithEngines("a member's gateway", () => {
     const { url, stop } = await another({ chain });
     try {
       expect((await post(call("eth_blockNumber"), { url })).status).to.equal(503);
-      chain.current = { head: () => member.chain.current?.head() as never, isCaughtUp: async () => false };
+      chain.current = { ...member.chain.current, isCaughtUp: async () => false };
       const behind = await post(call("eth_blockNumber"), { url });
       expect(behind.status).to.equal(503);
       expect(await behind.text()).to.contain("catches up");

@@ -58,6 +58,20 @@ const SETTINGS = {
   GRAPH_LOG: "info",
 } as const;
 
+/** What one query may cost: a validator lets anybody ask. */
+const QUERY_LIMITS = {
+  /** Seconds; the database's own time-out ends the work behind the query. */
+  GRAPH_GRAPHQL_QUERY_TIMEOUT: "10",
+  GRAPH_SQL_STATEMENT_TIMEOUT: "10",
+  /** Entities that it could return. The SDK's largest query counts about 200,000. */
+  GRAPH_GRAPHQL_MAX_COMPLEXITY: "1000000",
+  GRAPH_GRAPHQL_MAX_DEPTH: "16",
+  /** Bytes of its result in memory. */
+  GRAPH_GRAPHQL_ERROR_RESULT_SIZE: String(32 * 2 ** 20),
+  /** Megabytes of cached results. */
+  GRAPH_QUERY_CACHE_MAX_MEM: "64",
+} as const;
+
 /** What `gnd dev` calls its first subgraph. */
 const NAME = "subgraph-0";
 
@@ -77,7 +91,13 @@ export async function startGraphNode(options: GraphNodeOptions): Promise<GraphNo
   const node = startChild(gnd, ["dev", ...args], {
     name: "graph-node",
     atOnce: "SIGKILL",
-    env: { ...SETTINGS, ...buildFence(gnd), ETHEREUM_POLLING_INTERVAL: String(pollingMs), POSTGRES_URL: postgres },
+    env: {
+      ...SETTINGS,
+      ...QUERY_LIMITS,
+      ...buildFence(gnd),
+      ETHEREUM_POLLING_INTERVAL: String(pollingMs),
+      POSTGRES_URL: postgres,
+    },
     log,
   });
   try {

@@ -1,7 +1,8 @@
 // The wire between CometBFT and its application: messages of protobuf behind their length, answered in their order.
 import { once } from "node:events";
 import { createServer, type Socket } from "node:net";
-import { Request, Response } from "./messages.ts";
+import { Response } from "./messages.ts";
+import { type Asked, requestsOf } from "./requests.ts";
 
 /** A key that begins to sign blocks, or ends to. */
 export interface SeatChange {
@@ -29,15 +30,6 @@ export interface AbciServer {
   stop(): Promise<void>;
 }
 
-/** A request of the kind that `kind` names. */
-interface Asked {
-  readonly kind: string;
-  readonly echo: unknown;
-  readonly checkTx: { readonly tx: Uint8Array };
-  readonly processProposal: { readonly txs: readonly Uint8Array[] };
-  readonly finalizeBlock: { readonly txs: readonly [Uint8Array] };
-}
-
 /**
  * The weight of every seat. Not 1: CometBFT rounds a third of the sum down, would take one member of four for one without
  * which no block is made, and have it catch up block by block through the consensus, ten times more slowly.
@@ -60,11 +52,11 @@ async function answer(application: Application, asked: Asked): Promise<unknown> 
     case "prepareProposal":
       return { txs: [await application.propose()] };
     case "processProposal": {
-      const [block, ...more] = asked.processProposal.txs;
+      const [block, ...more] = asked.txs;
       return { status: block !== undefined && more.length === 0 && (await application.judge(block)) ? ACCEPT : REJECT };
     }
     case "finalizeBlock": {
-      const changes = await application.finalize(asked.finalizeBlock.txs[0]);
+      const changes = await application.finalize(asked.txs[0] as Uint8Array);
       const validatorUpdates = changes.map(({ key, isTaken }) => ({
         pubKey: { ed25519: key },
         power: isTaken ? SEAT_POWER : 0,
@@ -79,40 +71,12 @@ async function answer(application: Application, asked: Asked): Promise<unknown> 
   }
 }
 
-/** Where the first message of some bytes lies; undefined while its length is not whole. */
-function placeOfMessage(bytes: Uint8Array): { readonly from: number; readonly to: number } | undefined {
-  let length = 0;
-  for (const [index, byte] of bytes.entries()) {
-    length += (byte & 0x7f) * 128 ** index;
-    if (byte < 0x80) return { from: index + 1, to: index + 1 + length };
-  }
-  return undefined;
-}
-
-async function* messagesOf(socket: Socket): AsyncGenerator<Uint8Array> {
-  let parts: Buffer[] = [];
-  let [have, need] = [0, 0];
-  for await (const part of socket as AsyncIterable<Buffer>) {
-    parts.push(part);
-    have += part.length;
-    if (have < need) continue;
-    let bytes = Buffer.concat(parts);
-    let place = placeOfMessage(bytes);
-    for (; place !== undefined && place.to <= bytes.length; place = placeOfMessage(bytes)) {
-      yield bytes.subarray(place.from, place.to);
-      bytes = bytes.subarray(place.to);
-    }
-    [parts, have, need] = [[bytes], bytes.length, place?.to ?? 0];
-  }
-}
-
 /** Serves an application on the loopback interface. */
 export async function serveAbci(application: Application, port: number): Promise<AbciServer> {
   const failure = Promise.withResolvers<unknown>();
   const sockets = new Set<Socket>();
   const serve = async (socket: Socket): Promise<void> => {
-    for await (const message of messagesOf(socket)) {
-      const asked = Request.decode(message) as unknown as Asked;
+    for await (const asked of requestsOf(socket)) {
       const answered = await answer(application, asked).catch((error: unknown) => {
         failure.resolve(error);
         throw error;

@@ -26,6 +26,9 @@ interface Modules {
   readonly logger: Logger;
 }
 
+/** geth accepts 8 MiB (EIP-7934), and would close its connection on a far larger proposal. */
+const MAX_PROPOSAL_BYTES = 10 * 2 ** 20;
+
 /** Has CometBFT decide on blocks that geth builds and executes. Block `n` of the one is block `n` of the other. */
 export class ChainApplication implements Application {
   readonly appHash: Uint8Array;
@@ -96,12 +99,15 @@ export class ChainApplication implements Application {
   }
 
   async #faultOf(block: Uint8Array): Promise<string | undefined> {
+    if (block.length > MAX_PROPOSAL_BYTES) return `it has more than ${MAX_PROPOSAL_BYTES} bytes`;
     let proposal: Proposal;
     try {
       proposal = decodeProposal(block, this.#head);
     } catch {
       return "it cannot be read";
     }
+    // Only a vote, not a rule of validity: a block with blobs that was decided all the same is executed.
+    if (proposal.blobHashes.length > 0) return "it has blob transactions";
     const time = Number(proposal.payload.timestamp);
     if (!this.#modules.clock.accepts(time)) return `its time, ${time}, does not fit this machine's clock`;
     return this.#modules.execution.execute(proposal);

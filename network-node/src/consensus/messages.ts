@@ -3,7 +3,7 @@ import protobuf from "protobufjs";
 /**
  * As much of ABCI 2.0 (CometBFT 0.38 to 0.40) as the application reads and writes, by the numbers of its fields; what
  * is left out is skipped. `Block` is ours: the one transaction of each block of the consensus. It is stored, so its
- * numbers stay.
+ * numbers stay. The two requests that carry a proposer's transactions are read with {@link valuesOf}.
  */
 const { root } = protobuf.parse(`
   syntax = "proto3";
@@ -15,7 +15,7 @@ const { root } = protobuf.parse(`
     oneof kind {
       Echo echo = 1; Empty flush = 2; Empty info = 3; Empty initChain = 5; Empty query = 6; Checking checkTx = 8;
       Empty commit = 11; Empty listSnapshots = 12; Empty offerSnapshot = 13; Empty loadSnapshotChunk = 14;
-      Empty prepareProposal = 16; Transactions processProposal = 17; Transactions finalizeBlock = 20;
+      Empty prepareProposal = 16; bytes processProposal = 17; bytes finalizeBlock = 20;
     }
   }
 
@@ -45,3 +45,27 @@ const { root } = protobuf.parse(`
 export const Request: protobuf.Type = root.lookupType("Request");
 export const Response: protobuf.Type = root.lookupType("Response");
 export const Block: protobuf.Type = root.lookupType("Block");
+
+/** Bytes from the consensus are not the message that they should be. */
+export class MalformedMessage extends Error {}
+
+/** Runs a decoder. @throws MalformedMessage, whatever the decoder throws. */
+export function decoding<T>(what: string, decode: () => T): T {
+  try {
+    return decode();
+  } catch (cause) {
+    throw new MalformedMessage(`${what} cannot be read: ${(cause as Error).message}`, { cause });
+  }
+}
+
+/**
+ * The values of repeated `bytes` fields, one at a time. An empty value has two bytes and takes a hundred when it is
+ * decoded, so a proposer's lists are counted before that.
+ */
+export function* valuesOf(message: Uint8Array, ...fields: readonly number[]): Generator<Uint8Array> {
+  for (const reader = protobuf.Reader.create(message); reader.pos < reader.len; ) {
+    const tag = reader.uint32();
+    if (fields.includes(tag >>> 3) && (tag & 7) === 2) yield reader.bytes();
+    else reader.skipType(tag & 7);
+  }
+}

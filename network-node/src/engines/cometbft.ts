@@ -17,6 +17,9 @@ export interface CometOptions {
   readonly run: (args: readonly string[]) => EngineProcess;
 }
 
+/** Peers that are not validators, such as nodes that catch up before they join. */
+export const FOLLOWERS = 8;
+
 const typed = (type: string, bytes: Buffer) => ({ type: `tendermint/${type}Ed25519`, value: bytes.toString("base64") });
 const secretOf = (pair: string) => ({ priv_key: typed("PrivKey", Buffer.from(pair.slice(2), "hex")) });
 
@@ -34,6 +37,7 @@ function configOf(settings: Settings, peers: readonly string[]) {
       persistent_peers: peers.join(","),
       // Strangers may follow the chain, and cannot take a member's place among the connections.
       unconditional_peer_ids: peers.map((peer) => peer.split("@")[0]).join(","),
+      max_num_inbound_peers: FOLLOWERS,
       persistent_peers_max_dial_period: "5s",
       pex: false,
       addr_book_strict: false,
@@ -50,6 +54,8 @@ function configOf(settings: Settings, peers: readonly string[]) {
       block_time_tolerance: "87600h",
       peer_gossip_sleep_duration: "50ms",
     },
+    // It only ever holds the number of the next block.
+    mempool: { max_tx_bytes: 64, size: 16 },
     storage: { discard_abci_responses: true },
     tx_index: { indexer: "null" },
   };

@@ -1,12 +1,13 @@
 import { randomBytes } from "node:crypto";
 import { existsSync } from "node:fs";
-import { mkdir, rename, writeFile } from "node:fs/promises";
+import { mkdir, rename, rm, writeFile } from "node:fs/promises";
 import { writePrivate } from "@conun/sdk/node";
 import { stringify } from "smol-toml";
 import { dataPath, type MemberFolder } from "../folder/folder.ts";
 import type { Seat } from "../folder/seat.ts";
 import { portsOf } from "../folder/settings.ts";
 import { LEAST_TIP } from "../founding/rehearsal.ts";
+import { LIMITS } from "../gateway/limits.ts";
 import { executionPeers } from "./addresses.ts";
 import type { EngineProcess } from "./process.ts";
 
@@ -37,7 +38,13 @@ export async function startGeth(options: GethOptions): Promise<{ geth: EnginePro
   await writePrivate(at("engine.secret"), secret.toString("hex"), true);
   await writePrivate(at("peer.key"), keys.executionPeer.slice(2), true);
   const enodes = executionPeers(peers);
-  const P2P = { ListenAddr: `${settings.listen}:${ports.execution}`, StaticNodes: enodes, TrustedNodes: enodes };
+  const P2P = {
+    ...{ ListenAddr: `${settings.listen}:${ports.execution}`, StaticNodes: enodes, TrustedNodes: enodes },
+    // All places are for peers that it dials, so it accepts only the trusted ones: the validators.
+    DialRatio: 1,
+  };
+  // The journal of local transactions, which earlier releases let anybody fill.
+  await rm(at("geth/transactions.rlp"), { force: true });
   await writeFile(at("config.toml"), stringify({ Node: { P2P } }));
   const flags = {
     config: at("config.toml"),
@@ -57,6 +64,16 @@ export async function startGeth(options: GethOptions): Promise<{ geth: EnginePro
     "miner.gasprice": LEAST_TIP,
     "miner.recommit": "500ms",
     "txpool.pricelimit": LEAST_TIP,
+    // Otherwise every transaction from a client is kept outside the pool's limits until it is mined.
+    "txpool.nolocals": true,
+    "txpool.lifetime": "10m",
+    "txpool.globalqueue": 256,
+    // A blob transaction is evicted as it arrives, so none is ever built into a block.
+    "blobpool.datacap": 1,
+    // One client's high tips must not raise the tip that others are quoted. The base fee handles congestion.
+    "gpo.maxprice": LEAST_TIP,
+    "rpc.gascap": LIMITS.callGas,
+    "rpc.evmtimeout": `${LIMITS.evmSeconds}s`,
     // All of them, so that old receipts and events are found.
     "history.transactions": 0,
     cache: 256,

@@ -28,6 +28,7 @@ const schema = z.strictObject({
     .url({ protocol: /^https?$/ })
     .max(256)
     .optional(),
+  proxies: z.array(z.ipv4()).max(32).optional(),
   port: z
     .int()
     .min(1024)
@@ -46,6 +47,7 @@ const MEANINGS: Readonly<Record<keyof Settings, string>> = {
   country: "The country that it is in.",
   host: "The host at which other validators reach it.",
   url: "Its public URL, if that is not http at host and port: behind a TLS proxy, for example.",
+  proxies: "Addresses of reverse proxies on other machines. Only they and this machine may set X-Forwarded-For.",
   port: `The first of ${PORTS.length} ports. Open it and the next two (TCP); the others stay on this machine.`,
   listen: "The interface that those three listen on.",
   storage_gib: "Disk for programs, inputs and outputs.",
@@ -76,7 +78,8 @@ export function readSettings(path: string): Settings {
 export function settingsText(settings: Settings): string {
   const lines = Object.entries(MEANINGS).map(([key, meaning]) => {
     const value = settings[key as keyof Settings];
-    const line = value === undefined ? `# ${key} = "https://${settings.host}"` : `${key} = ${JSON.stringify(value)}`;
+    const example = key === "url" ? `"https://${settings.host}"` : '["10.0.0.5"]';
+    const line = value === undefined ? `# ${key} = ${example}` : `${key} = ${JSON.stringify(value)}`;
     return `# ${meaning}\n${line}\n`;
   });
   return lines.join("\n");

@@ -3,6 +3,9 @@ import { LIMITS } from "./limits.ts";
 
 const costing = (points: number, methods: readonly string[]) => methods.map((method) => [method, points] as const);
 
+/** Methods that execute code or search. */
+const COSTLY = ["eth_call", "eth_estimateGas", "eth_getLogs", "eth_getBlockReceipts", "eth_feeHistory", "eth_getProof"];
+
 /** What clients, wallets and explorers need, with its points. Nothing of it leaves anything in geth but a transaction. */
 const METHODS: ReadonlyMap<string, number> = new Map([
   ...costing(1, ["web3_clientVersion", "net_version", "net_listening", "eth_chainId", "eth_syncing", "eth_accounts"]),
@@ -12,18 +15,12 @@ const METHODS: ReadonlyMap<string, number> = new Map([
   ...costing(1, ["eth_sendRawTransaction", "eth_getTransactionByHash", "eth_getTransactionReceipt"]),
   ...costing(1, ["eth_getBalance", "eth_getTransactionCount", "eth_getCode", "eth_getStorageAt"]),
   ...costing(1, ["eth_gasPrice", "eth_maxPriorityFeePerGas"]),
-  ...costing(5, [
-    "eth_call",
-    "eth_estimateGas",
-    "eth_getLogs",
-    "eth_getBlockReceipts",
-    "eth_feeHistory",
-    "eth_getProof",
-  ]),
-  ...costing(500, [RELAY_METHOD]),
+  ...costing(5, COSTLY),
+  // The relay charges for itself.
+  ...costing(1, [RELAY_METHOD]),
 ]);
 
-type Id = string | number | null;
+export type Id = string | number | null;
 
 export interface Call {
   readonly jsonrpc: "2.0";
@@ -39,7 +36,15 @@ export interface Refused {
 }
 
 /** The codes of JSON-RPC and of EIP-1474. */
-export const CODES = { parse: -32700, request: -32600, method: -32601, params: -32602, limit: -32005, down: -32002 };
+export const CODES = {
+  parse: -32700,
+  request: -32600,
+  method: -32601,
+  params: -32602,
+  limit: -32005,
+  down: -32002,
+  rejected: -32003,
+};
 
 export const refused = (id: Id, code: number, message: string): Refused => ({
   jsonrpc: "2.0",
@@ -48,6 +53,10 @@ export const refused = (id: Id, code: number, message: string): Refused => ({
 });
 
 export const pointsOf = (one: Call | Refused): number => ("method" in one ? (METHODS.get(one.method) as number) : 1);
+
+/** Whether a call may keep geth busy for long. A block with all its transactions can have megabytes. */
+export const isCostly = ({ method, params }: Call): boolean =>
+  COSTLY.includes(method) || (method.startsWith("eth_getBlockBy") && params[1] === true);
 
 /**
  * A stranger's call as geth gets it, or why not. It is made anew of what was checked: geth would take `Method` for `method`.

@@ -1,18 +1,47 @@
 import { Agent, type IncomingMessage, type ServerResponse, request as send } from "node:http";
-import { pipeline } from "node:stream";
+import { pipeline, Transform } from "node:stream";
+import type { Usage } from "./usage.ts";
 
 /** Connections to the parts of this member. One that rests is closed before geth would close it. */
 export const agent = new Agent({ keepAlive: true, timeout: 60_000 });
 
-/** Hands a request to a part of this member, and its answer back. */
-export function forward(request: IncomingMessage, response: ServerResponse, to: URL): void {
-  const { connection: _, host: __, ...headers } = request.headers;
-  const onward = send(to, { method: request.method, headers, agent }, (answer) => {
-    const { "keep-alive": _, ...told } = answer.headers;
-    response.writeHead(answer.statusCode ?? 502, told);
-    pipeline(answer, response, () => undefined);
+type Payer = Pick<Usage, "client" | "transfer">;
+
+/** Charges for the bytes that pass, and pauses while the client is over its allowance. */
+function paced({ transfer }: Payer): Transform {
+  return new Transform({
+    transform(part: Buffer, _, done) {
+      const seconds = transfer(part.length);
+      if (seconds > 0) setTimeout(done, seconds * 1000, null, part).unref();
+      else done(null, part);
+    },
   });
+}
+
+/** Streams a backend's response to the client, no faster than the client reads it. */
+export function passOn(answer: IncomingMessage, response: ServerResponse, payer: Payer): void {
+  const { "keep-alive": _, ...headers } = answer.headers;
+  response.writeHead(answer.statusCode ?? 502, headers);
+  pipeline(answer, paced(payer), response, () => undefined);
+}
+
+/** Streams a request to a part of this member, and its response back. That part learns the client's address. */
+export function forward(request: IncomingMessage, response: ServerResponse, to: URL, payer: Payer): void {
+  const { connection: _, host: _host, forwarded: _forwarded, "x-real-ip": _ip, ...given } = request.headers;
+  const headers = { ...given, "x-forwarded-for": payer.client };
+  const onward = send(to, { method: request.method, headers, agent }, (answer) => passOn(answer, response, payer));
   onward.on("error", () => (response.headersSent ? response.destroy() : response.writeHead(503).end()));
   response.once("close", () => response.writableFinished || onward.destroy());
-  request.pipe(onward);
+  request.pipe(paced(payer)).pipe(onward);
+}
+
+/** Posts JSON to a part of this member. Resolves when its response begins; throws if it is silent for `seconds`. */
+export function post(to: string, body: string | Buffer, seconds: number): Promise<IncomingMessage> {
+  const headers = { "content-type": "application/json", "content-length": Buffer.byteLength(body) };
+  return new Promise((resolve, reject) => {
+    const onward = send(to, { method: "POST", headers, agent }, resolve);
+    const late = setTimeout(() => onward.destroy(new Error("too slow")), seconds * 1000);
+    for (const event of ["response", "close"]) onward.once(event, () => clearTimeout(late));
+    onward.on("error", reject).end(body);
+  });
 }

@@ -2,19 +2,29 @@ import { createServer, type IncomingMessage, type ServerResponse } from "node:ht
 import { join } from "node:path";
 import { appFiles, cloneRelease, listen, placeOf, readApp, type Serving } from "@conun/worker-node/cli";
 import type { MemberFolder } from "../folder/folder.ts";
+import { accountOf } from "../folder/keys.ts";
 import { portsOf } from "../folder/settings.ts";
 import type { Status } from "../health/status.ts";
+import type { Chain } from "../member/chain.ts";
+import { ownRpcOf } from "../member/client.ts";
 import { KEEPER_PATH, sealKeeperKey } from "../member/keeper-key.ts";
 import type { Roster } from "../member/roster.ts";
 import { CODES } from "./calls.ts";
+import { clientOf } from "./client-address.ts";
+import { inTurn, limitConnections } from "./connections.ts";
 import { descriptionOf } from "./description.ts";
+import { DiskBudget, type Receipt } from "./disk-budget.ts";
 import { forward } from "./forward.ts";
 import { sendGenesis } from "./genesis.ts";
+import { GethCalls } from "./geth-calls.ts";
 import { Heads } from "./heads.ts";
-import { allowPages, sendJson } from "./http.ts";
-import { Allowances, clientOf, LIMITS } from "./limits.ts";
+import { allowPages, refuse, sendJson } from "./http.ts";
+import { answerIndex } from "./index-queries.ts";
+import { LIMITS } from "./limits.ts";
 import { Relay } from "./relay.ts";
-import { answerRpc, type RpcParts, refuse } from "./rpc.ts";
+import { answerRpc } from "./rpc.ts";
+import { Scheduler } from "./scheduler.ts";
+import { LimitError, Meter, type Usage } from "./usage.ts";
 
 /** Answers requests of its own, and says whether it did. */
 export type AppRoute = (request: IncomingMessage, response: ServerResponse) => boolean;
@@ -22,7 +32,7 @@ export type AppRoute = (request: IncomingMessage, response: ServerResponse) => b
 export interface GatewayOptions {
   readonly folder: MemberFolder;
   readonly roster: Pick<Roster, "seats">;
-  readonly chain: { readonly current: RpcParts["chain"] };
+  readonly chain: { readonly current: Pick<Chain, "head" | "isCaughtUp" | "rpc"> | undefined };
   /** The local address of a GraphQL server, while one runs. */
   readonly index?: (() => string | undefined) | undefined;
   /** How the member is. */
@@ -30,10 +40,8 @@ export interface GatewayOptions {
   readonly appRoute?: AppRoute | undefined;
 }
 
-/** Points of a question to the index. */
-const INDEX_POINTS = 25;
-/** Points of a subscription to new blocks. */
-const LISTEN_POINTS = 100;
+/** Points of a query to the index, of a subscription to new blocks, and of sealing the storage attester key. */
+const POINTS = { index: 25, listen: 100, key: 100 } as const;
 /** A resting connection outlasts a worker's longest pause; an upload has as long as the storage service gives it. */
 const TIMES = { keepAliveTimeout: 65_000, headersTimeout: LIMITS.seconds * 1000, requestTimeout: 600_000 } as const;
 
@@ -42,12 +50,18 @@ export async function startGateway(options: GatewayOptions): Promise<Serving> {
   const { folder, roster, chain, index, appRoute } = options;
   const { settings } = folder;
   const ports = portsOf(settings);
-  const allowances = new Allowances();
-  const relay = new Relay(folder);
+  const meter = new Meter();
+  const disk = new DiskBudget(async (hash) =>
+    chain.current?.rpc.ask<Receipt | null>("eth_getTransactionReceipt", hash),
+  );
+  const self = accountOf(folder.keys);
+  const geth = new GethCalls(ownRpcOf(folder), disk, () => roster.seats.some(({ account }) => account === self));
+  const indexScheduler = new Scheduler(LIMITS.indexQueries);
+  const relay = new Relay(folder, disk);
   const described = () => descriptionOf(folder, roster.seats, index?.() !== undefined);
   const sendFile = appFiles(await readApp(), described, [join(folder.path, "release"), cloneRelease()]);
 
-  const route = async (request: IncomingMessage, response: ServerResponse): Promise<void> => {
+  const route = async (request: IncomingMessage, response: ServerResponse, usage: Usage): Promise<void> => {
     const place = placeOf(request);
     if (place === undefined) return void response.writeHead(400).end();
     const { pathname: path, search } = place;
@@ -57,22 +71,24 @@ export async function startGateway(options: GatewayOptions): Promise<Serving> {
       if (allowPages(request, response, isStorage ? "GET, HEAD, PUT, POST, DELETE" : "GET, POST")) return;
       if (isStorage) delete request.headers.origin;
     }
-    const client = clientOf(request, settings.url !== undefined);
-    const wait = allowances.wait(client);
-    if (wait > 0) return refuse(response.setHeader("retry-after", wait), 429, CODES.limit, "too many requests");
-    const spend = (points: number): void => allowances.spend(client, points);
+    if (usage.wait() > 0) throw new LimitError("this address has used its allowance", usage.wait());
+    usage.hold(LIMITS.requestOverhead);
+    const { spend } = usage;
+    spend(path === "/index" ? POINTS.index : 1);
 
     if (request.method === "POST" && (path === "/rpc" || path === "/")) {
-      return answerRpc(request, response, { chain: chain.current, port: ports.rpc, relay, spend });
+      return answerRpc(request, response, { chain: chain.current, geth, relay, usage });
     }
-    spend(path === "/index" ? INDEX_POINTS : 1);
+    if (path === "/index")
+      return answerIndex(request, response, { address: index?.(), scheduler: indexScheduler, usage });
+    usage.hold(LIMITS.streamOverhead);
     if (path === "/rpc") refuse(response.setHeader("allow", "POST"), 405, CODES.request, "JSON-RPC is sent by POST");
     else if (isStorage)
-      forward(request, response, new URL(`http://127.0.0.1:${ports.storage}${path.slice(8)}${search}`));
+      forward(request, response, new URL(`http://127.0.0.1:${ports.storage}${path.slice(8)}${search}`), usage);
     else if (path === "/status") sendJson(response, 200, JSON.stringify(options.status()));
-    else if (path === "/index") askIndex(request, response, index?.());
     else if (path === "/genesis.json") await sendGenesis(response, folder, spend);
     else if (path.startsWith(KEEPER_PATH)) {
+      spend(POINTS.key);
       const sealed = sealKeeperKey(folder.keys, roster.seats, path.slice(KEEPER_PATH.length));
       sendJson(response, sealed === undefined ? 404 : 200, JSON.stringify(sealed ?? {}));
     } else if (!appRoute?.(request, response)) {
@@ -80,24 +96,38 @@ export async function startGateway(options: GatewayOptions): Promise<Serving> {
     }
   };
   // Nothing that a stranger sends ends the process.
-  const server = createServer(
-    { ...TIMES, shouldUpgradeCallback: isForHeads },
-    (request, response) => void route(request, response).catch(() => response.destroy()),
+  const serve = async (request: IncomingMessage, response: ServerResponse): Promise<void> => {
+    using usage = meter.open(clientOf(request, settings.proxies));
+    const closed = new Promise((resolve) => response.once("close", resolve));
+    try {
+      await route(request, response, usage);
+    } catch (error) {
+      if (!(error instanceof LimitError)) response.destroy();
+      else refuse(response.setHeader("retry-after", error.retryAfter), 429, CODES.limit, error.message);
+    }
+    await closed;
+  };
+  const server = createServer({ ...TIMES, shouldUpgradeCallback: isForHeads }, (request, response) =>
+    inTurn(request, response, () => void serve(request, response).catch(() => response.destroy())),
   );
-  server.maxConnections = LIMITS.connections;
+  limitConnections(server, settings.proxies);
   const heads = new Heads(ports.rpc);
   server.on("upgrade", (request, socket, head) => {
     socket.on("error", () => undefined); // it is closed then
-    const client = clientOf(request, settings.url !== undefined);
-    const isServed = allowances.wait(client) === 0 && chain.current !== undefined;
-    if (isServed) allowances.spend(client, LISTEN_POINTS);
-    if (isServed && heads.take(request, socket, head)) return;
+    const usage = meter.open(clientOf(request, settings.proxies));
+    const isServed = usage.wait() === 0 && chain.current !== undefined;
+    if (isServed) usage.spend(POINTS.listen);
+    if (isServed && heads.take(request, socket, head, usage)) return;
     socket.end("HTTP/1.1 503 Service Unavailable\r\nconnection: close\r\n\r\n", () => socket.destroy());
   });
   const serving = await listen(server, ports.web, settings.listen);
   return {
     ...serving,
-    stop: () => relay.stop().then(async () => void (await Promise.all([serving.stop(), heads.stop()]))),
+    async stop() {
+      await relay.stop();
+      await Promise.all([serving.stop(), heads.stop()]);
+      disk.stop();
+    },
   };
 }
 
@@ -112,13 +142,4 @@ function isMembersPage({ headers: { origin, host } }: IncomingMessage, { seats }
   if (origin === undefined) return false;
   const isIts = (url: string): boolean => /^https?:/.test(url) && URL.canParse(url) && new URL(url).origin === origin;
   return origin === `http://${host}` || origin === `https://${host}` || seats.some(({ url }) => isIts(url));
-}
-
-function askIndex(request: IncomingMessage, response: ServerResponse, address: string | undefined): void {
-  const length = request.headers["content-length"];
-  if (address === undefined) response.writeHead(503).end();
-  else if (request.method !== "POST") response.writeHead(405, { allow: "POST" }).end();
-  else if (length === undefined) response.writeHead(411).end();
-  else if (Number(length) > LIMITS.requestBytes) response.writeHead(413).end();
-  else forward(request, response, new URL(address));
 }

@@ -4,18 +4,23 @@ import { type WebSocket, WebSocketServer } from "ws";
 import { Rpc } from "../consensus/rpc.ts";
 import { CODES, refused } from "./calls.ts";
 import { LIMITS } from "./limits.ts";
+import { Quota } from "./quota.ts";
+import type { Usage } from "./usage.ts";
 
 /** The one subscription that there is. */
 const SUBSCRIPTION = "0x1";
 const QUESTION_BYTES = 1_024;
 /** Bytes that may wait for a listener who does not read. */
 const BEHIND_BYTES = 2 ** 16;
+/** Bytes from a listener that count as a point: a ping, about. */
+const BYTES_PER_POINT = 8;
 const ONLY = 'only eth_subscribe of "newHeads" is served by WebSocket: all else is sent by POST';
 
 /** Tells listeners of each new block, by `eth_subscribe`: workers need not ask then. geth has one subscription for them all. */
 export class Heads {
   readonly #server = new WebSocketServer({ noServer: true, maxPayload: QUESTION_BYTES, perMessageDeflate: false });
   readonly #listeners = new Set<WebSocket>();
+  readonly #quota = new Quota(LIMITS.listeners);
   readonly #port: number;
   #geth: Promise<Rpc> | undefined;
 
@@ -25,9 +30,14 @@ export class Heads {
   }
 
   /** Takes a connection, on which one question may be asked; false where there are too many. */
-  take(request: IncomingMessage, socket: Duplex, head: Buffer): boolean {
-    if (this.#server.clients.size >= LIMITS.listeners) return false;
+  take(request: IncomingMessage, socket: Duplex, head: Buffer, usage: Usage): boolean {
+    if (!this.#quota.take(usage.client)) return false;
+    socket.once("close", () => this.#quota.release(usage.client));
     this.#server.handleUpgrade(request, socket, head, (client) => {
+      socket.on("data", (part: Buffer) => {
+        usage.spend(part.length / BYTES_PER_POINT);
+        if (usage.wait() > 1) client.terminate();
+      });
       const late = setTimeout(() => client.terminate(), LIMITS.seconds * 1000);
       client.on("error", () => undefined); // it is closed then
       client.once("close", () => {

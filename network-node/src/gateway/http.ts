@@ -1,23 +1,52 @@
 import type { IncomingMessage, ServerResponse } from "node:http";
+import { refused } from "./calls.ts";
 import { LIMITS } from "./limits.ts";
+import type { Usage } from "./usage.ts";
+
+/** Bytes of a refused body that are read, so that its sender gets the refusal and not a reset connection. */
+const DRAINED_BYTES = 2 * LIMITS.requestBytes;
 
 export function sendJson(response: ServerResponse, status: number, body: string | Buffer): void {
   const headers = { "content-type": "application/json", "content-length": Buffer.byteLength(body) };
   response.writeHead(status, headers).end(body);
 }
 
-/** A whole body; undefined as soon as it is larger. Throws if it breaks off, or takes too long. */
-export function readBody(message: IncomingMessage, mostBytes: number): Promise<Buffer | undefined> {
+/** Ends a request with an error that is about all of it. */
+export function refuse(response: ServerResponse, status: number, code: number, message: string): void {
+  let drained = 0;
+  response.req.on("data", (part: Buffer) => {
+    drained += part.length;
+    if (drained > DRAINED_BYTES) response.req.destroy();
+  });
+  sendJson(response, status, JSON.stringify(refused(null, code, message)));
+}
+
+/**
+ * A whole body, charged to a client; undefined as soon as it is larger.
+ *
+ * @throws LimitError, or an Error if it breaks off or takes too long.
+ */
+export function readBody(message: IncomingMessage, mostBytes: number, usage?: Usage): Promise<Buffer | undefined> {
   return new Promise((resolve, reject) => {
     const parts: Buffer[] = [];
     let size = 0;
     const late = setTimeout(() => message.destroy(new Error("too slow")), LIMITS.seconds * 1000);
-    message.on("data", (part: Buffer) => {
+    const collect = (part: Buffer): void => {
       size += part.length;
-      if (size <= mostBytes) parts.push(part);
-      else resolve(undefined);
-    });
-    message.once("end", () => resolve(Buffer.concat(parts))).once("error", reject);
+      usage?.spend(part.length / LIMITS.bytesPerPoint);
+      try {
+        // Each part has an overhead, which a sender of single bytes must not get for free.
+        usage?.hold(Math.max(part.length, 512));
+        if (size <= mostBytes) return void parts.push(part);
+        resolve(undefined);
+      } catch (error) {
+        reject(error);
+      }
+      parts.length = 0;
+      message.off("data", collect);
+    };
+    message.on("data", collect).once("error", reject);
+    message.once("end", () => resolve(Buffer.concat(parts.splice(0))));
     message.once("close", () => clearTimeout(late));
   });
 }

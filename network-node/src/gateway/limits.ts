@@ -1,64 +1,46 @@
-import type { IncomingMessage } from "node:http";
-import { isNear, isOwn } from "@conun/worker-node/cli";
+const [KIB, MIB] = [2 ** 10, 2 ** 20];
 
-/** What a member does for a stranger at most. */
+/** What a validator's public port does for its clients at most. docs/operate/private-network.md states these figures. */
 export const LIMITS = {
-  /** Of a question to the chain or the index. */
-  requestBytes: 2 * 2 ** 20,
-  /** Of the chain's answer. */
-  answerBytes: 32 * 2 ** 20,
+  /** Of a request to the chain or the index. */
+  requestBytes: 2 * MIB,
+  /** Of the chain's response. */
+  answerBytes: 32 * MIB,
   /** Calls in one request. */
   batch: 1_000,
-  /** Blocks of one question about logs. */
+  /** Blocks of one log query. */
   logBlocks: 10_000,
-  /** For a question to arrive, and for the chain to answer it. */
+  /** For a request to arrive, and for its calls to get their turn. */
   seconds: 30,
-  /** A plain call is one point, and so are `bytesPerPoint` of a question or an answer. */
-  pointsPerSecond: 5_000,
-  /** What a client that has rested may spend at once. */
-  pointsAtOnce: 25_000,
-  bytesPerPoint: 4_096,
-  connections: 10_000,
-  /** Those of them that listen for new blocks; who finds no room asks for blocks instead. */
-  listeners: 5_000,
+  /** For geth or the index to respond. */
+  callSeconds: 10,
+  /** Gas of a simulated call: the most that a transaction may use (EIP-7825). */
+  callGas: 2 ** 24,
+  /** For the EVM to run an `eth_call`. */
+  evmSeconds: 2,
+
+  /** A simple call is one point, and so are `bytesPerPoint` of a request or a response. */
+  points: { perSecond: 5_000, burst: 25_000 },
+  bytesPerPoint: 4 * KIB,
+  /** Bytes to and from the storage service and the index. Beyond this, streams slow down. */
+  transfer: { perSecond: 32 * MIB, burst: 512 * MIB },
+  /** Seconds spent on one client's calls of one kind. Beyond this, they run in the scheduler's slow lane. */
+  time: { perSecond: 0.2, burst: 5 },
+  /** Bytes that transactions add to the chain at the lowest tip: those of one client, and those of all together. */
+  disk: { perSecond: 512, burst: 64 * MIB },
+  totalDisk: { perSecond: KIB, burst: 256 * MIB },
+  /** The tip beyond that, in wei. A stored byte takes at least 8 gas, so one CON pays for 125 MB at most. */
+  storageTip: 10n ** 9n,
+
+  /** Calls that run at the same time. */
+  simpleCalls: { perClient: 4, total: 8 },
+  costlyCalls: { perClient: 2, total: 4 },
+  indexQueries: { perClient: 2, total: 4 },
+  /** Bytes held for open requests: their bodies, and the overheads below. */
+  memory: { perClient: 64 * MIB, total: 256 * MIB },
+  requestOverhead: 32 * KIB,
+  streamOverhead: 224 * KIB,
+  connections: { perClient: 2_000, total: 10_000 },
+  /** Connections that listen for new blocks. A client that finds no room polls instead. */
+  listeners: { perClient: 1_000, total: 5_000 },
 } as const;
-
-/** Clients that are remembered; the oldest is forgotten for one more. */
-const CLIENTS = 50_000;
-
-/** How much each client has asked lately. */
-export class Allowances {
-  /** By client: the second by which all that it has spent is made up for. */
-  readonly #clear = new Map<string, number>();
-  readonly #now: () => number;
-
-  constructor(now = (): number => performance.now() / 1000) {
-    this.#now = now;
-  }
-
-  /** Seconds that a client has to wait before it is served again; zero for most. */
-  wait(client: string): number {
-    const owed = (this.#clear.get(client) ?? 0) - this.#now();
-    return Math.max(0, Math.ceil(owed - LIMITS.pointsAtOnce / LIMITS.pointsPerSecond));
-  }
-
-  spend(client: string, points: number): void {
-    const clear = Math.max(this.#clear.get(client) ?? 0, this.#now()) + points / LIMITS.pointsPerSecond;
-    this.#clear.set(client, clear);
-    if (this.#clear.size > CLIENTS) this.#clear.delete(this.#clear.keys().next().value as string);
-  }
-}
-
-/**
- * Who asks. A proxy adds that to `X-Forwarded-For`; what stands before it, or comes from anybody else, is the client's own word.
- *
- * @param hasProxy Whether one may stand in the local network, as beside a container.
- */
-export function clientOf({ socket, headers }: IncomingMessage, hasProxy: boolean): string {
-  const peer = socket.remoteAddress ?? "";
-  const told = headers["x-forwarded-for"];
-  if (typeof told !== "string" || !(hasProxy ? isNear(peer) : isOwn(peer))) return peer;
-  const address = told.slice(told.lastIndexOf(",") + 1).trim();
-  // Whoever has one address of IPv6 has all that begin like it.
-  return address.includes(".") ? address.slice(0, 64) : address.split(":", 4).join(":").slice(0, 64);
-}

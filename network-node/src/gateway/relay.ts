@@ -4,8 +4,9 @@ import { EXCHANGE_GAS, type RelayedPermit } from "@conun/sdk/protocol";
 import { Interface, isCallException } from "ethers";
 import { z } from "zod";
 import type { MemberFolder } from "../folder/folder.ts";
-import { connectMember, ownRpcOf } from "../member/client.ts";
+import { connectMember, sendersOf } from "../member/client.ts";
 import { type Call, CODES, type Refused, refused } from "./calls.ts";
+import type { DiskBudget } from "./disk-budget.ts";
 import { RelayBudget } from "./relay-budget.ts";
 
 const EXCHANGE = new Interface(coinExchangeAbi);
@@ -15,8 +16,12 @@ const MOST_GAS = 250_000n;
 const SHORT_BELOW = 4n;
 /** Exchanges that are on their way at a time. */
 const AT_ONCE = 64;
-/** Of EIP-1474, and what nodes say of a call that reverts. */
-const [REJECTED, REVERTED] = [-32003, 3];
+/** What a request for an exchange costs its client. */
+export const RELAY_POINTS = 500;
+/** What an exchange adds to the chain. */
+const EXCHANGE_BYTES = 3_000;
+/** What nodes say of a call that reverts. */
+const REVERTED = 3;
 
 const hex = (digits: string) =>
   z.custom<Hex>((text) => typeof text === "string" && RegExp(`^0x${digits}$`, "i").test(text));
@@ -48,22 +53,24 @@ class Refusal extends Error {
 /** Exchanges CON for coins on behalf of accounts that have none to pay for that with. The member pays the gas. */
 export class Relay {
   readonly #folder: MemberFolder;
+  readonly #disk: DiskBudget;
   readonly #budget = new RelayBudget();
   readonly #stopping = new AbortController();
   /** By holder. */
   readonly #running = new Map<string, Promise<unknown>>();
   #client: Promise<Client> | undefined;
 
-  constructor(folder: MemberFolder) {
+  constructor(folder: MemberFolder, disk: DiskBudget) {
+    this.#disk = disk;
     this.#folder = folder;
   }
 
   /** Answers when the exchange is in a block. What another member might do, it refuses so that clients ask the next. */
-  async answer({ id, params }: Call): Promise<Relayed> {
+  async answer({ id, params }: Call, caller: string): Promise<Relayed> {
     const [permit] = parameters.safeParse(params).data ?? [];
     if (permit === undefined) return refused(id, CODES.params, "a permit has holder, amount, deadline, v, r and s");
     try {
-      return { jsonrpc: "2.0", id, result: await this.#exchange(await this.#connected(), permit) };
+      return { jsonrpc: "2.0", id, result: await this.#exchange(await this.#connected(), permit, caller) };
     } catch (error) {
       if (error instanceof Refusal) return refused(id, error.code, error.message);
       if (!isCallException(error))
@@ -80,14 +87,14 @@ export class Relay {
 
   /** When somebody first asks: the contracts are there by then. */
   #connected(): Promise<Client> {
-    this.#client ??= connectMember(this.#folder, this.#stopping.signal, [ownRpcOf(this.#folder)]).catch((error) => {
+    this.#client ??= connectMember(this.#folder, this.#stopping.signal, sendersOf(this.#folder)).catch((error) => {
       this.#client = undefined;
       throw error;
     });
     return this.#client;
   }
 
-  async #exchange(client: Client, permit: RelayedPermit): Promise<Hex> {
+  async #exchange(client: Client, permit: RelayedPermit, caller: string): Promise<Hex> {
     const { holder, amount, deadline, v, r, s } = permit;
     const { provider, address: member, tx } = client as Signing;
     const kind = "toCoinsByPermit";
@@ -99,18 +106,21 @@ export class Relay {
       provider.getFeeData(),
     ]);
     const fee = maxFeePerGas ?? 0n;
-    if (coins >= SHORT_BELOW * EXCHANGE_GAS * fee) throw new Refusal(REJECTED, "the account can pay for this itself");
-    if (coins + BigInt(amount) < EXCHANGE_GAS * fee) {
-      throw new Refusal(REJECTED, "the amount would not pay for the gas of one transaction");
+    const quoted = fee + (this.#disk.quote(caller) ?? 0n);
+    if (coins >= SHORT_BELOW * EXCHANGE_GAS * quoted)
+      throw new Refusal(CODES.rejected, "the account can pay for this itself");
+    if (coins + BigInt(amount) < EXCHANGE_GAS * quoted) {
+      throw new Refusal(CODES.rejected, "the amount would not pay for the gas of one transaction");
     }
     await provider.call({ ...call, from: member, gasLimit: MOST_GAS });
 
     // Only now: a permit that does not hold keeps nobody waiting, and costs nothing.
     const earlier = this.#running.get(holder);
-    if (earlier !== undefined) return earlier.then(() => this.#exchange(client, permit));
+    if (earlier !== undefined) return earlier.then(() => this.#exchange(client, permit, caller));
     if (this.#running.size >= AT_ONCE || !this.#budget.take(MOST_GAS * fee, own)) {
       throw new Refusal(CODES.limit, "too many requests: this validator pays for no more exchanges now");
     }
+    this.#disk.spend(caller, EXCHANGE_BYTES);
     const sent = tx.send({ ...call, kind }, { gasLimit: MOST_GAS }).finally(() => this.#running.delete(holder));
     this.#running.set(
       holder,

@@ -11,11 +11,23 @@ export const isWebAddress = (url: string): boolean => /^https?:\/\/[!-~]+$/.test
 /** A member's geth, on its own machine. */
 export const ownRpcOf = ({ settings }: MemberFolder): string => `http://127.0.0.1:${portsOf(settings).rpc}`;
 
-/** Where a member's commands find the chain: at its own node, then at the others that it knew last. */
+/**
+ * Where a member's commands find the chain: at its own node, then at the others that it knew last. A node that is not a
+ * validator has no peers to pass transactions to, so it uses only the others.
+ */
 export function endpointsOf(folder: MemberFolder): string[] {
   const own = accountOf(folder.keys);
-  const others = new Roster(folder).seats.filter(({ account, url }) => account !== own && isWebAddress(url));
-  return [ownRpcOf(folder), ...others.map(({ url }) => `${url}/rpc`)];
+  const { seats } = new Roster(folder);
+  const others = seats
+    .filter(({ account, url }) => account !== own && isWebAddress(url))
+    .map(({ url }) => `${url}/rpc`);
+  return seats.some(({ account }) => account === own) || others.length === 0 ? [ownRpcOf(folder), ...others] : others;
+}
+
+/** Where a node sends its own transactions: to its geth alone if it is a validator. */
+export function sendersOf(folder: MemberFolder): string[] {
+  const endpoints = endpointsOf(folder);
+  return endpoints[0] === ownRpcOf(folder) ? endpoints.slice(0, 1) : endpoints;
 }
 
 /** A client that signs with a member's account; close it. Throws `CHAIN_UNAVAILABLE` if no node answers. */

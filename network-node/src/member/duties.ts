@@ -4,7 +4,7 @@ import { type Seat, seatOf, toStruct } from "../folder/seat.ts";
 import type { Logger } from "../log.ts";
 import { type MembersCall, MembersView, sendToMembers } from "../votes/contract.ts";
 import type { Chain } from "./chain.ts";
-import { connectMember, ownRpcOf } from "./client.ts";
+import { connectMember, sendersOf } from "./client.ts";
 import { isInStep, runningKey } from "./peers.ts";
 import type { Roster } from "./roster.ts";
 
@@ -55,7 +55,8 @@ export class Duties {
       return true;
     }
     this.#tell("it is invited, and joins the validator set as soon as it has caught up");
-    if (!(await this.#isReady(chain))) return false;
+    // Its geth gets peers only once it has joined.
+    if (!(await isInStep(this.#folder.settings, this.#others()))) return false;
     await this.#send(["takeSeat", await runningKey(this.#folder.settings), toStruct(this.#own).profile], signal);
     this.#tell("it has joined the validator set, and produces blocks");
     return true;
@@ -85,7 +86,7 @@ export class Duties {
   }
 
   async #send(call: MembersCall, signal: AbortSignal): Promise<void> {
-    const client = await connectMember(this.#folder, signal, [ownRpcOf(this.#folder)]);
+    const client = await connectMember(this.#folder, signal, sendersOf(this.#folder));
     await sendToMembers(client, this.#folder.genesis.deployment.members, call, signal).finally(() => client.close());
   }
 

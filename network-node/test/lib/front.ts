@@ -2,6 +2,7 @@ import { createServer, type IncomingMessage, type ServerResponse } from "node:ht
 import { text } from "node:stream/consumers";
 import { listen } from "@conun/worker-node/cli";
 import { forward } from "../../src/gateway/forward.ts";
+import { Meter } from "../../src/gateway/usage.ts";
 
 export interface Question {
   readonly method: string;
@@ -36,7 +37,8 @@ export async function openFront(port: number): Promise<Front> {
     if (fails !== undefined) return fails === "refuses" && request.socket.resetAndDestroy();
     if (request.url === "/networks.json")
       return response.end(describes(await (await fetch(gateway + request.url)).text()));
-    if (request.url !== "/rpc") return forward(request, response, new URL(gateway + request.url));
+    if (request.url !== "/rpc")
+      return forward(request, response, new URL(gateway + request.url), new Meter().open("127.0.0.1"));
     const answer = async (question: Question & { id: unknown }) => {
       return { ...((await says?.(question, ask)) ?? (await ask(question))), id: question.id };
     };

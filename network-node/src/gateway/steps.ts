@@ -1,0 +1,56 @@
+import { RELAY_METHOD } from "@conun/sdk/protocol";
+import { admit, type Call, type Id, isCostly, pointsOf, type Refused } from "./calls.ts";
+import { type Terms, termsOf } from "./transaction-terms.ts";
+
+/** A call that waits for its turn. It is kept as text, because parsed JSON can be many times larger. */
+export interface Queued {
+  readonly id: Id;
+  readonly json: string;
+  /** Of a transaction. */
+  readonly terms?: Terms;
+}
+
+/** Calls that go to geth in one request. */
+export interface Step {
+  readonly kind: "simple" | "costly" | "send" | "price";
+  readonly calls: Queued[];
+}
+
+/** A request, divided by who answers its calls. */
+export interface Plan {
+  readonly steps: readonly Step[];
+  readonly relayed: readonly Queued[];
+  readonly refused: readonly Refused[];
+  readonly points: number;
+}
+
+/** Calls in one step, so that a batch cannot keep its turn for long. */
+const STEP_CALLS = { simple: 100, send: 100, price: 100, costly: 1 } as const;
+
+function kindOf(call: Call): Step["kind"] {
+  if (call.method === "eth_sendRawTransaction") return "send";
+  if (call.method === "eth_gasPrice" || call.method === "eth_maxPriorityFeePerGas") return "price";
+  return isCostly(call) ? "costly" : "simple";
+}
+
+/** @param head Number of the newest block. @throws RangeError for parameters that are nested too deeply. */
+export function planOf(list: readonly unknown[], head: number): Plan {
+  const plan = { steps: [] as Step[], relayed: [] as Queued[], refused: [] as Refused[], points: 0 };
+  for (const value of list) {
+    const call = admit(value, head);
+    plan.points += pointsOf(call);
+    if ("error" in call) {
+      plan.refused.push(call);
+      continue;
+    }
+    const kind = kindOf(call);
+    const [raw] = call.params;
+    const terms = kind === "send" ? { terms: termsOf(typeof raw === "string" ? raw : "") } : {};
+    const queued = { id: call.id, json: JSON.stringify(call), ...terms };
+    const last = plan.steps.at(-1);
+    if (call.method === RELAY_METHOD) plan.relayed.push(queued);
+    else if (last?.kind === kind && last.calls.length < STEP_CALLS[kind]) last.calls.push(queued);
+    else plan.steps.push({ kind, calls: [queued] });
+  }
+  return plan;
+}

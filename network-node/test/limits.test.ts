@@ -1,0 +1,191 @@
+import { setImmediate as tick } from "node:timers/promises";
+import { expect } from "chai";
+import { Signature, Transaction, ZeroAddress } from "ethers";
+import fc from "fast-check";
+import "../../test/lib/seed.ts";
+import { until } from "../../test/lib/until.ts";
+import { Allowances } from "../src/gateway/allowances.ts";
+import { clientOf } from "../src/gateway/client-address.ts";
+import { DiskBudget } from "../src/gateway/disk-budget.ts";
+import { LIMITS } from "../src/gateway/limits.ts";
+import { Quota } from "../src/gateway/quota.ts";
+import { Scheduler } from "../src/gateway/scheduler.ts";
+import { termsOf } from "../src/gateway/transaction-terms.ts";
+import { Meter } from "../src/gateway/usage.ts";
+
+const MIB = 2 ** 20;
+
+describe("a validator's limits for clients", () => {
+  it("allow so much a second for each client, and more after a rest", () => {
+    let now = 100;
+    const allowances = new Allowances(LIMITS.points, () => now);
+    allowances.spend("a", LIMITS.points.burst);
+    expect(allowances.wait("a")).to.equal(0);
+    allowances.spend("a", 2 * LIMITS.points.perSecond);
+    expect(allowances.wait("a")).to.be.closeTo(2, 1e-9);
+    expect(allowances.wait("b")).to.equal(0);
+    now += 2;
+    expect(allowances.wait("a")).to.equal(0);
+  });
+
+  it("pause a client's streams beyond its bytes, and leave its calls alone", () => {
+    const meter = new Meter();
+    expect(meter.open("a").transfer(LIMITS.transfer.burst)).to.be.closeTo(0, 1e-6);
+    expect(meter.open("a").transfer(100 * LIMITS.transfer.perSecond)).to.be.within(50, 100);
+    expect([meter.open("a").wait(), meter.open("b").transfer(MIB)]).to.deep.equal([0, 0]);
+  });
+
+  for (const name of ["memory", "connections", "listeners"]) {
+    it(`keep ${name} for small clients when large ones have taken all they can`, () => {
+      const { perClient, total } = LIMITS[name];
+      const [quota, unit] = [new Quota(LIMITS[name]), Math.floor(perClient / 64)];
+      const fill = (client) => {
+        let held = 0;
+        while (quota.take(client, unit)) held += unit;
+        return held;
+      };
+      const large = ["a", "b", "c", "d", "e", "f"].map(fill);
+      expect(large[0]).to.be.within(perClient - unit, perClient);
+      expect(quota.take("small", unit)).to.equal(true);
+      const all = [unit, ...large, ...Array.from({ length: 1000 }, (_, index) => fill(`many${index}`))];
+      expect(all.reduce((sum, held) => sum + held)).to.be.within(total - unit, total);
+      quota.release("a", large[0]);
+      expect(quota.take("late", unit)).to.equal(true);
+    });
+  }
+
+  describe("on time", () => {
+    const stage = (caps) => {
+      const clock = { now: 0 };
+      const scheduler = new Scheduler(caps, () => clock.now);
+      const running = [];
+      const start = (client) => scheduler.run(client, () => new Promise((end) => running.push({ client, end })));
+      const use = (client, seconds) => scheduler.run(client, async () => (clock.now += seconds));
+      return { running, start, use, clients: () => tick().then(() => running.map(({ client }) => client)) };
+    };
+
+    it("give the next turn to the client that has used least", async () => {
+      const { running, start, use, clients } = stage({ perClient: 1, total: 1 });
+      await use("busy", 2);
+      for (const client of ["first", "busy", "busy", "idle"]) start(client);
+      await tick();
+      running[0].end();
+      expect(await clients()).to.deep.equal(["first", "idle"]);
+    });
+
+    it("run one call at a time for all clients that have exceeded their share", async () => {
+      const { running, start, use, clients } = stage(LIMITS.costlyCalls);
+      await use("a", 3 * LIMITS.time.burst);
+      await use("b", 2 * LIMITS.time.burst);
+      for (const client of ["a", "a", "b", "b", "honest", "honest"]) start(client);
+      expect(await clients()).to.deep.equal(["a", "honest", "honest"]);
+      running[0].end();
+      expect(await clients()).to.have.length(4);
+    });
+
+    it("pause that lane after a long call, and free the turn of a call that fails", async () => {
+      const { start, use, clients, running } = stage({ perClient: 1, total: 1 });
+      await use("a", 2 * LIMITS.time.burst);
+      await use("a", 0.1);
+      start("a");
+      await Promise.resolve();
+      expect(running).to.deep.equal([]);
+      await until("the lane is free", async () => (await clients()).length === 1);
+      const scheduler = new Scheduler({ perClient: 1, total: 1 });
+      await scheduler.run("a", () => Promise.reject(new Error("down"))).catch(() => undefined);
+      expect(await scheduler.run("a", async () => 1)).to.equal(1);
+    });
+  });
+
+  describe("on disk", () => {
+    const cheap = (bytes, gas) => ({ bytes, gas, tip: 1_000_000n });
+    /** Sends until a transaction is refused. @returns How many were accepted. */
+    const flood = async (budget, client, terms, most = 10_000) => {
+      for (let count = 0; count < most; count++) {
+        const done = budget.admit(client, terms);
+        if (done === undefined) return count;
+        done("0x1");
+        await budget.settle();
+      }
+      return most;
+    };
+    const budgetWith = (receipt, now = () => 0) => new DiskBudget(async () => receipt, now);
+
+    for (const [kind, bytes, terms, receipt] of [
+      ["calldata", 240_000, cheap(120_000, 4.9e6), { gasUsed: "4821000", logs: [] }],
+      ["events", MIB, cheap(120, 11e6), { gasUsed: "10600000", logs: [{ topics: [], data: "00".repeat(MIB) }] }],
+      ["code", 72_000, cheap(300, 16e6), { gasUsed: "15000000", logs: [] }],
+    ]) {
+      it(`bound cheap ${kind} for one client and for all, and recover at the sustained rate`, async () => {
+        let now = 0;
+        const budget = budgetWith(receipt, () => now);
+        let stored = bytes * (await flood(budget, "a", terms));
+        expect(stored).to.be.within(0.85 * LIMITS.disk.burst, LIMITS.disk.burst + bytes);
+        expect([budget.quote("a"), budget.quote("b")]).to.deep.equal([LIMITS.storageTip, undefined]);
+        for (const client of "bcdefgh") stored += bytes * (await flood(budget, client, terms));
+        expect(stored).to.be.at.most(LIMITS.totalDisk.burst + bytes);
+        expect(budget.quote("new")).to.equal(LIMITS.storageTip);
+        expect(budget.admit("new", { ...terms, tip: LIMITS.storageTip })).to.be.a("function");
+        now += 86_400;
+        const daily = bytes * ((await flood(budget, "a", terms)) + (await flood(budget, "new", terms)));
+        expect(daily).to.be.within(60e6, 86_400 * LIMITS.totalDisk.perSecond + bytes);
+        budget.stop();
+      });
+    }
+
+    it("leave room for thousands of ordinary transactions, and charge nothing for refused ones", async () => {
+      const logs = Array(3).fill({ topics: ["", "", ""], data: "00".repeat(200) });
+      const budget = budgetWith({ gasUsed: "200000", logs });
+      for (let count = 0; count < 1_000; count++) budget.admit("a", cheap(120_000, 16e6))(undefined);
+      expect(await flood(budget, "a", cheap(500, 2e6))).to.equal(10_000);
+      expect(budget.quote("a")).to.equal(undefined);
+      budget.stop();
+    });
+
+    it("read tip and gas of every kind of transaction", () => {
+      const amount = fc.bigInt(0n, 2n ** 200n);
+      const signature = Signature.from({ r: `0x${"11".repeat(32)}`, s: `0x${"11".repeat(32)}`, v: 27 });
+      const fields = [
+        fc.constantFrom(0, 1, 2, 4),
+        fc.nat(),
+        fc.nat(),
+        amount,
+        amount,
+        fc.uint8Array({ size: "large" }),
+      ];
+      fc.assert(
+        fc.property(...fields, (type, nonce, gas, tip, more, data) => {
+          const fees = type < 2 ? { gasPrice: tip } : { maxPriorityFeePerGas: tip, maxFeePerGas: tip + more };
+          const common = { type, chainId: 4021, nonce, gasLimit: gas, to: ZeroAddress, data, signature };
+          const { serialized } = Transaction.from({ ...common, ...fees });
+          expect(termsOf(serialized)).to.include({ gas, tip });
+        }),
+      );
+      fc.assert(fc.property(fc.uint8Array(), (bytes) => termsOf(`0x${Buffer.from(bytes).toString("hex")}`).tip >= 0n));
+    });
+  });
+
+  describe("apply to the address", () => {
+    const of = (remoteAddress, forwarded, proxies) =>
+      clientOf(
+        { socket: { remoteAddress, localAddress: "10.0.0.1" }, headers: { "x-forwarded-for": forwarded } },
+        proxies,
+      );
+
+    it("that a trusted proxy appends, and never to one that the client names", () => {
+      expect(of("127.0.0.1", "1.1.1.1, 192.0.2.1")).to.equal("192.0.2.1");
+      expect(of("10.0.0.1", "192.0.2.1")).to.equal("192.0.2.1");
+      expect(of("10.0.0.5", "192.0.2.1", ["10.0.0.5"])).to.equal("192.0.2.1");
+      for (const peer of ["10.0.0.6", "127.0.0.2", "203.0.113.9"])
+        expect(of(peer, "192.0.2.1", ["10.0.0.5"])).to.equal(peer);
+      for (const junk of ["", "unknown", "1.2.3", "fe80::1%x"]) expect(of("127.0.0.1", junk)).to.equal("127.0.0.1");
+    });
+
+    it("however it is spelled", () => {
+      const all = (...spellings) => [...new Set(spellings.map((one) => of("127.0.0.1", one)))];
+      expect(all("192.0.2.1:5001", "192.0.2.1:5002", "::ffff:192.0.2.1", "[::ffff:c000:201]:80")).to.eql(["192.0.2.1"]);
+      expect(all("2001:db8::1", "2001:DB8::2:3", "[2001:0db8:0:0:5::]:443")).to.deep.equal(["2001:db8:0:0::"]);
+      expect(all("2001:db8:0:1::1", "2001:db8::1")).to.have.length(2);
+    });
+  });
+});
