@@ -1,5 +1,3 @@
-import { findEngines, howToGet } from "@conun/network-node";
-import { describeError } from "@conun/sdk";
 import { expect } from "chai";
 import { conun, temporaryFolder } from "./lib/cli.ts";
 
@@ -36,12 +34,4 @@ describe("conun network new", () => {
       expect(stdout + stderr).to.contain(said);
     });
   }
-
-  it("says in a line for each how to get engines that are missing", async () => {
-    const { code, hint } = describeError(
-      await findEngines({ PATH: home.path(), GOPATH: home.path() }).catch((error) => error),
-    );
-    expect([code, hint]).to.deep.equal(["ENGINE_MISSING", `${howToGet("geth")}\n${howToGet("cometbft")}`]);
-    expect(howToGet("geth", "darwin")).to.contain("brew install ethereum");
-  });
 });

@@ -5,7 +5,7 @@ import { errorsOf } from "@conun/worker-node/cli";
 export const networkErrors = {
   ENGINE_MISSING: {
     exit: exitCode.usage,
-    what: "geth or CometBFT is not on the search path, or too old.",
+    what: "geth or CometBFT is not installed, or has an unsupported version.",
     hint: "Install it as the message says.",
   },
   ENGINE_FAILED: {

@@ -29,6 +29,10 @@ export function addNetworkCommands(program: Command, act: Actions<Context>): voi
     .action(act(async () => (await import("./new.ts")).newCommand));
   addTakeoverCommands(group, act);
   group
+    .command("install-engines")
+    .description("build the tested versions of geth and CometBFT into your cache, unless usable ones exist (needs Go)")
+    .action(act(async () => (await import("./engines.ts")).installEnginesCommand));
+  group
     .command("start")
     .description("run a validator (chain, storage, index and web app) until ctrl-C")
     .argument("[folder]", "a validator's folder, or a folder that contains several (default: the current folder)")

@@ -89,5 +89,8 @@ export async function newCommand(context: Context, name: string, options: NewOpt
   });
   const next = nextSteps(name, folders, options.here !== undefined);
   out.result({ ok: true, name, chainId, members: rows }, `${list}\n\n${next}`);
-  await findEngines().catch((error: unknown) => out.note(describeError(error).hint));
+  await findEngines().catch((error: unknown) => {
+    const { message, hint } = describeError(error);
+    out.note(`${message}\n${hint}`);
+  });
 }

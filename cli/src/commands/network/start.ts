@@ -1,5 +1,4 @@
 import {
-  findEngines,
   findFolders,
   isRestored,
   type Logger,
@@ -18,6 +17,7 @@ import { guard } from "../../local/guard.ts";
 import { startTogether } from "../../local/together.ts";
 import { COMMAND } from "../../name.ts";
 import { count, pairs } from "../../output/output.ts";
+import { requireEngines } from "./engines.ts";
 import { startIndex } from "./index-process.ts";
 import { remember } from "./known.ts";
 
@@ -114,7 +114,7 @@ export async function startCommand(context: Context, path: string | undefined, o
   // The founders of a network that took over a token have no CON for their workers' stake.
   const isTried = folders.length > 1 && folders[0].genesis.deployment.takeover === undefined;
   const { forgers, workers = isTried ? WORKERS_TO_TRY : 0 } = options;
-  const engines = options.externalEngines ? "external" : await findEngines();
+  const engines = options.externalEngines ? "external" : await requireEngines(context);
   await using stage = new AsyncDisposableStack();
   stage.defer(() => void (signal.aborted && out.note("stopped")));
   try {
