@@ -12,6 +12,7 @@ import { openNetwork } from "./members.ts";
 import type { NetworkDefinition } from "./networks.ts";
 import { paymentTurn } from "./payment-turn.ts";
 import { pinCached } from "./pin-cached.ts";
+import { useProxy } from "./proxy.ts";
 import { runInProcess } from "./run-apart.ts";
 import { buildProgram } from "./scripts/program.ts";
 
@@ -44,6 +45,7 @@ export class Conun extends BrowserConun {
    * const job = await conun.map("./primes.wasm", inputs, { budget: con("5"), replicas: 1, retries: 2 });
    */
   static override async connect(options: NodeConnectOptions): Promise<Conun> {
+    await useProxy();
     const resolved = "network" in options ? await resolve(options) : options;
     const signer: Signer | Eip1193Provider | undefined = resolved.signer;
     const client = await createClient(resolved);

@@ -13,6 +13,7 @@ export { askPassword, credentialPassword, filePassword, type PasswordSource, pro
 export { conunPaths, type Paths, type UsualPaths } from "./paths.ts";
 export { openPayStore, type PayFile } from "./pay-store.ts";
 export { paymentTurn } from "./payment-turn.ts";
+export { type ProxyOptions, proxyAgentFor, useProxy } from "./proxy.ts";
 export { isBuilt } from "./recipes/kept.ts";
 export { type Recipe, recipes } from "./recipes/recipe.ts";
 export { type EngineOptions, engineOf } from "./scripts/engines.ts";

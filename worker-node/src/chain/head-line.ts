@@ -1,3 +1,4 @@
+import { proxyAgentFor } from "@conun/sdk/node";
 import WebSocket from "ws";
 
 /** What a node tells of a block as it comes. */
@@ -30,7 +31,8 @@ export class HeadLine {
    * @param hear Is told undefined where blocks may have gone by unheard: at the beginning.
    */
   constructor(url: string, mayRest: boolean, hear: (head: Head | undefined) => void) {
-    const socket = new WebSocket(url.replace(/#.*/, ""), { maxPayload: MAX_BYTES, perMessageDeflate: false });
+    const options = { maxPayload: MAX_BYTES, perMessageDeflate: false, agent: proxyAgentFor(url) };
+    const socket = new WebSocket(url.replace(/#.*/, ""), options);
     this.#socket = socket;
     this.#ping = mayRest ? setTimeout(() => this.#isOpen && socket.ping(), PING_MS).unref() : undefined;
     if (mayRest) socket.on("pong", () => this.#heard());

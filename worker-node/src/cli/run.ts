@@ -1,4 +1,5 @@
 import { type ConunError, exitCode, exitCodeOf } from "@conun/sdk";
+import { useProxy } from "@conun/sdk/node";
 import { Command, CommanderError, Help, type HelpConfiguration } from "commander";
 import type { commandErrors } from "./errors.ts";
 import { processOutput } from "./output.ts";
@@ -32,6 +33,7 @@ export async function runProgram(
   const out = processOutput(isJson ? "json" : "text");
   if (isJson) quietUsage(program);
   try {
+    await useProxy({ onProblem: (message) => out.note(`warning: ${message}`) });
     await program.parseAsync([...argv], { from: "user" });
     return code;
   } catch (thrown) {

@@ -1,4 +1,5 @@
-import { download, type KnownFile } from "./download.ts";
+import { download, type KnownFile, type Location } from "./download.ts";
+import { mirrorAt, urlIn } from "./mirrors.ts";
 import type { Following } from "./progress.ts";
 
 const HUB = "https://huggingface.co";
@@ -19,12 +20,14 @@ export async function fetchFromHub(
   { repository, revision, files }: HubFiles,
   following: Following,
 ): Promise<Map<string, Uint8Array>> {
-  const folder = `${(process.env.HF_ENDPOINT || HUB).replace(/\/+$/, "")}/${repository}/resolve/${revision}`;
   const hint = "Connect to the Internet once, or set HF_ENDPOINT to a mirror of Hugging Face.";
   const fetched = new Map<string, Uint8Array>();
   for (const one of files) {
-    const address = () => new URL(`${folder}/${one.file}`);
-    fetched.set(one.file, await download(one, { name: one.file, address, hint }, following));
+    const locate = (): Location => {
+      const mirror = mirrorAt(process.env.HF_ENDPOINT || HUB, "HF_ENDPOINT");
+      return { mirror, url: urlIn(mirror, `${repository}/resolve/${revision}/${one.file}`) };
+    };
+    fetched.set(one.file, await download(one, { name: one.file, locate, hint }, following));
   }
   return fetched;
 }
