@@ -21,7 +21,7 @@ linkWorkspacePackages: true
 # The SDK names the storage node as an optional peer; `scripts/build.ts` knows the order, `lint` stops other cycles.
 ignoreWorkspaceCycles: true
 
-# Tests and scripts use our packages. Named in package.json, they would make npm fail before `preinstall` can say what to do.
+# Tests and scripts use our packages. Named in package.json, they would make npm fail before `prepare` runs.
 packageExtensions:
   conun:
     dependencies:
@@ -45,6 +45,8 @@ overrides:
   "@bytecodealliance/jco-transpile>binaryen": "-"
   "@bytecodealliance/jco-transpile>oxc-minify": "-"
   "@bytecodealliance/jco-transpile>@bytecodealliance/preview3-shim": "-"
+  # package.json names the folder that exists only after an install from the git address: scripts/npm-prepare.mjs.
+  "conun>@conun/sdk": workspace:*
 
 # No dependency adds instructions of its own to this repository.
 permissions:

@@ -62,8 +62,13 @@ interface Manifest {
   readonly optionalDependencies?: Readonly<Record<string, string>>;
 }
 
+/** The root's link to the SDK, for installs from the git address. pnpm-workspace.yaml overrides it. */
+const SDK_LINK = "file:dist/sdk";
+
 const dependenciesOf = (manifest: Manifest): [name: string, version: string][] =>
-  Object.entries({ ...manifest.dependencies, ...manifest.devDependencies, ...manifest.optionalDependencies });
+  Object.entries({ ...manifest.dependencies, ...manifest.devDependencies, ...manifest.optionalDependencies }).filter(
+    ([, version]) => version !== SDK_LINK,
+  );
 
 /** pnpm would run its own command instead of a script with one of these names. */
 const PNPM_COMMANDS = new Set(

@@ -33,7 +33,7 @@ describe("guard", () => {
   }
 
   it("starts every root script", () => {
-    const { preinstall: _beforeThereIsANode, ...scripts } = manifest.scripts;
+    const { prepare: _beforeThereIsANode, ...scripts } = manifest.scripts;
     for (const [name, script] of Object.entries(scripts)) {
       expect(script, name).to.match(/^node scripts\/guard\.mjs && node /);
     }
@@ -41,12 +41,33 @@ describe("guard", () => {
 });
 
 describe("an install of the repository itself", () => {
-  it("by npm, as from a git address, ends with what to do", function () {
+  const prepare = (env: object) =>
+    spawnSync(process.execPath, [at("scripts/npm-prepare.mjs")], { encoding: "utf8", env: { ...env } });
+
+  it("by npm in a clone ends with what to do", function () {
     this.timeout(60_000);
     // With one of these npm would fail before it runs any script.
     expect(JSON.stringify(manifest)).to.not.include("workspace:");
-    const { status, stderr } = spawnSync("npm run preinstall", { cwd: at(), encoding: "utf8", shell: true });
+    const { status, stderr } = spawnSync("npm run prepare", { cwd: at(), encoding: "utf8", shell: true });
     expect(status).to.equal(1);
-    expect(stderr).to.include("git clone").and.include("npx -y pnpm@12 pack:all");
+    expect(stderr).to.include("npx -y pnpm@12 demo").and.include(`npm install git+file://${at()}`);
+  });
+
+  it("by npm from a git address refuses --global, which would leave a broken link", () => {
+    const { status, stderr } = prepare({
+      npm_execpath: "npm-cli.js",
+      _PACOTE_NO_PREPARE_: "x",
+      npm_config_global: "true",
+    });
+    expect(status).to.equal(1);
+    expect(stderr).to.include("without --global");
+  });
+
+  it("by pnpm builds nothing, also inside the build that npm started", () => {
+    expect(prepare({ npm_execpath: "pnpm", _PACOTE_NO_PREPARE_: "x" })).to.include({
+      status: 0,
+      stdout: "",
+      stderr: "",
+    });
   });
 });

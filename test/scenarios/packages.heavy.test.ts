@@ -1,13 +1,15 @@
-import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { delimiter, dirname, join } from "node:path";
 import { expect } from "chai";
+import { writeEntryPoints } from "../../scripts/bundle/installation.ts";
 import { demoProblems } from "../../scripts/check-demo.ts";
 import { pack } from "../../scripts/lib/pack.ts";
 import { run } from "../../scripts/lib/run.ts";
 import { at, PACKAGES } from "../../scripts/lib/workspace.ts";
 import { blocksOf } from "../lib/documents.ts";
 import { type Program, startCommand } from "../lib/process.ts";
+import { userPath } from "../lib/user-path.ts";
 
 const { devDependencies } = JSON.parse(readFileSync(at("package.json"), "utf8")) as {
   devDependencies: Record<string, string>;
@@ -90,12 +92,6 @@ const codeOf = (info: string, text: string): string => {
   if (block === undefined) throw new Error(`docs/guides/solidity.md shows no ${info} with ${text}`);
   return block.code;
 };
-
-/** The search path of a user: without the programs that this checkout brings, its Node among them. */
-const userPath = (process.env.PATH ?? "")
-  .split(delimiter)
-  .filter((folder) => !/[\\/]node_modules[\\/]/.test(`${folder}/`) && folder !== dirname(process.execPath))
-  .join(delimiter);
 
 describe("packages, installed by npm outside of the checkout", function () {
   this.timeout(900_000);
@@ -182,6 +178,27 @@ describe("packages, installed by npm outside of the checkout", function () {
     await command(
       "npx tsc --noEmit --skipLibCheck --strict --target es2024 --module nodenext --types node types.mts types.cts",
     );
+  });
+
+  it("the entry points of an install from the git address lead to both commands and every entry of the SDK", async () => {
+    const { bin, dependencies } = JSON.parse(readFileSync(at("package.json"), "utf8"));
+    const dist = join(home, "git/node_modules/conun/dist");
+    for (const folder of [dist, join(home, "git/node_modules/@conun")]) mkdirSync(folder, { recursive: true });
+    symlinkSync(join(project, "node_modules"), join(dist, "node_modules"));
+    writeEntryPoints(dist);
+    // The link that npm makes for this dependency.
+    symlinkSync(
+      `../conun/${dependencies["@conun/sdk"].replace("file:", "")}`,
+      join(home, "git/node_modules/@conun/sdk"),
+    );
+    for (const name of Object.keys(bin)) {
+      expect(await command(`node ${dist}/${name}.mjs --help`, onOurNode())).to.include(`Usage: ${name} `);
+    }
+    const names = JSON.stringify([...EVERY_ENTRY.matchAll(/entry\d+ from "(.+)"/g)].map(([, name]) => name));
+    const script = `for (const name of ${names}) import(name).then((all) => console.log(name, Object.keys(all).join(), Object.keys(require(name)).length));`;
+    for (const file of ["entries.cjs", "../git/entries.cjs"]) write(file, script);
+    const entries = async (file: string) => (await command(`node ${file}`)).split("\n").sort();
+    expect(await entries("../git/entries.cjs")).to.deep.equal(await entries("entries.cjs"));
   });
 
   it("the SDK alone compiles with tsc's defaults: versions 5 and 6, import and require, each resolution", async () => {

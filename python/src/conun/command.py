@@ -3,8 +3,6 @@
 import collections
 import contextlib
 import json
-import os
-import shutil
 import subprocess
 import tempfile
 import threading
@@ -12,7 +10,7 @@ from collections.abc import Iterator
 from pathlib import Path
 from typing import IO, Any
 
-from .errors import ConunError
+from .launcher import find_command
 from .parcel import Parcel
 
 
@@ -20,15 +18,11 @@ class Command:
     """Its lines are read as they come, so that it goes on checking while the loop's body runs."""
 
     def __init__(self, parcel: Parcel, options: list[str]) -> None:
-        program = shutil.which(os.environ.get("CONUN_COMMAND") or "conun")
-        if program is None:
-            raise ConunError(
-                "The command `conun` was not found: install it (docs/start/install.md), or set CONUN_COMMAND."
-            )
+        program = find_command()
         self._folder = tempfile.TemporaryDirectory(prefix="conun-")
         arguments = [*parcel.write(Path(self._folder.name)), "--stream", "--early", "--log-format", "json", *options]
         self._process = subprocess.Popen(
-            [program, "job", "map", *arguments],
+            [*program, "job", "map", *arguments],
             stdin=subprocess.PIPE,
             stdout=subprocess.PIPE,
             stderr=subprocess.PIPE,
