@@ -1,6 +1,6 @@
 import { expect } from "chai";
 import * as fc from "fast-check";
-import { type LazyBytes, toTask } from "../src/requester/inputs.ts";
+import { type LazyBytes, seeded, toTask } from "../src/requester/inputs.ts";
 import type { Job } from "../src/requester/job.ts";
 import { joinOutputs } from "../src/requester/pipeline/outputs.ts";
 import { outputSource } from "../src/requester/pipeline/source.ts";
@@ -23,7 +23,8 @@ async function bundleOf(job: Job): Promise<string> {
   return revealed?.name === "ResultRevealed" ? (revealed.hint.split(" ")[0] ?? "") : "";
 }
 
-const tasksOf = (inputs: Iterable<Uint8Array | LazyBytes>) => [...inputs].map((input) => toTask(input, PROGRAM));
+const tasksOf = (inputs: Iterable<Uint8Array | LazyBytes>) =>
+  [...inputs].map((input, index) => seeded(toTask(input, PROGRAM), index, undefined));
 
 describe("outputs that become inputs where they are stored", () => {
   let url: string;

@@ -8,6 +8,7 @@ import { CID } from "multiformats/cid";
 import * as raw from "multiformats/codecs/raw";
 import * as Digest from "multiformats/hashes/digest";
 import type { Ledger } from "./ledger.ts";
+import { QuotaShares } from "./quota-shares.ts";
 import type { NodeSettings } from "./settings.ts";
 
 /** Key of a block in the ledger: blocks of the same bytes are one, whatever their codec. */
@@ -15,6 +16,10 @@ export const hashOf = (cid: CID): string => Buffer.from(cid.multihash.bytes).toS
 
 /** A CID for such a key. */
 export const cidOf = (hash: string): CID => CID.createV1(raw.code, Digest.decode(Buffer.from(hash, "base64url")));
+
+/** The least that a file takes on disk. The quota allows one block for each of these, and `SPARE_BLOCKS` more. */
+const FILE_BYTES = 4096;
+const SPARE_BLOCKS = 256;
 
 /** Ending of the files of `blockstore-fs`, whose names are multihashes in base 32. */
 const EXTENSION = ".data";
@@ -37,6 +42,7 @@ export class BlockFiles {
   readonly #ledger: Ledger;
   readonly #settings: NodeSettings;
   readonly #store: Blockstore;
+  readonly #shares: QuotaShares;
   readonly #busy = new Map<string, Promise<unknown>>();
   readonly #since = Date.now();
   #reserved = 0;
@@ -45,6 +51,7 @@ export class BlockFiles {
     this.#ledger = ledger;
     this.#settings = settings;
     this.#store = store;
+    this.#shares = new QuotaShares(settings.quotaBytes, settings.now);
   }
 
   /** Opens the folder, created if missing. */
@@ -136,11 +143,17 @@ export class BlockFiles {
   /** Runs work that adds `bytes` to the quota. Throws StorageError `STORAGE_FULL` if they do not fit. */
   async withRoom<T>(bytes: number, work: () => Promise<T> | T): Promise<T> {
     const { quotaBytes, makeRoom } = this.#settings;
-    const fits = (): boolean => this.#ledger.bytes + this.#reserved + bytes <= quotaBytes;
-    if (!fits()) await makeRoom();
-    if (!fits()) {
-      throw storageError("STORAGE_FULL", `No room for ${bytes} bytes: the quota of ${quotaBytes} bytes is used up.`);
+    const freeBytes = (): number => quotaBytes - this.#ledger.bytes - this.#reserved;
+    const freeFiles = (): number => SPARE_BLOCKS + Math.floor(quotaBytes / FILE_BYTES) - this.#ledger.totals().blocks;
+    if (freeBytes() < bytes || freeFiles() < 1) await makeRoom();
+    if (freeBytes() < bytes || freeFiles() < 1) {
+      const how = freeFiles() < 1 ? `, as each block takes at least ${FILE_BYTES} on disk` : "";
+      throw storageError(
+        "STORAGE_FULL",
+        `No room for ${bytes} bytes: the quota of ${quotaBytes} bytes is used up${how}.`,
+      );
     }
+    this.#shares.spend(Math.max(bytes, FILE_BYTES), Math.min(freeBytes(), freeFiles() * FILE_BYTES));
     this.#reserved += bytes;
     try {
       return await work();

@@ -31,7 +31,7 @@ import { BlockFiles, hashOf } from "./block-files.ts";
 import { Collector } from "./collector.ts";
 import type { JobBook } from "./job-book.ts";
 import { Ledger } from "./ledger.ts";
-import { ledgerDatastore, type PeerNode, startPeerNode } from "./libp2p.ts";
+import { ledgerDatastore, type PeerNode, peerIdOf, startPeerNode } from "./libp2p.ts";
 import { type BlockFetcher, blockFetcher, hereOr, Peers, storing } from "./peers.ts";
 import { Pins, storeChecked } from "./pins.ts";
 import type { ReceiptBook } from "./receipt-book.ts";
@@ -46,7 +46,9 @@ export interface Opened {
 
 /** What a running node consists of. */
 interface NodeParts extends Opened {
-  readonly peerNode: PeerNode;
+  readonly peerId: string;
+  /** Undefined in a group, which speaks only HTTP. */
+  readonly peerNode: PeerNode | undefined;
   readonly fetcher: BlockFetcher;
   readonly collector: Collector;
 }
@@ -91,14 +93,17 @@ export class HeliaStorage implements StorageNode {
     try {
       const files = await BlockFiles.open(ledger, settings);
       const datastore = await ledgerDatastore(ledger);
-      const peerNode = await startPeerNode({ blockstore: files, datastore, listen, announce });
+      const peerId = await peerIdOf(datastore);
       const group = this.#group;
-      const fetcher: BlockFetcher =
-        group === undefined
-          ? blockFetcher(files, new Peers(peerNode))
-          : (named, signal) => storing(files, (cid) => group.block(cid, named, signal));
+      let peerNode: PeerNode | undefined;
+      let fetcher: BlockFetcher;
+      if (group === undefined) {
+        peerNode = await startPeerNode({ blockstore: files, datastore, listen, announce });
+        fetcher = blockFetcher(files, new Peers(peerNode));
+      } else fetcher = (named, signal) => storing(files, (cid) => group.block(cid, named, signal));
       const pins = new Pins({ ledger, files, fetcher }, settings);
-      this.#running = { ledger, files, peerNode, fetcher, pins, collector: new Collector(ledger, files, settings) };
+      const collector = new Collector(ledger, files, settings);
+      this.#running = { ledger, files, peerId, peerNode, fetcher, pins, collector };
       group?.opened(this.#running);
     } catch (error) {
       ledger.close();
@@ -110,7 +115,7 @@ export class HeliaStorage implements StorageNode {
     const running = this.#running;
     this.#running = undefined;
     await running?.collector.stop();
-    await running?.peerNode.stop();
+    await running?.peerNode?.stop();
     running?.ledger.close();
   }
 
@@ -213,15 +218,15 @@ export class HeliaStorage implements StorageNode {
 
   /** Multiaddrs under which peers reach this node, with its peer id. */
   get multiaddrs(): readonly string[] {
-    return this.#started().peerNode.libp2p.getMultiaddrs().map(String);
+    return this.#started().peerNode?.libp2p.getMultiaddrs().map(String) ?? [];
   }
 
   status(): NodeStatus {
-    const { ledger, peerNode } = this.#started();
+    const { ledger, peerId, peerNode } = this.#started();
     return {
-      peerId: peerNode.libp2p.peerId.toString(),
+      peerId,
       addresses: [...this.multiaddrs, ...(this.#options.otherAddresses?.() ?? [])].slice(0, MAX_PROVIDERS),
-      connections: peerNode.libp2p.getConnections().length,
+      connections: peerNode?.libp2p.getConnections().length ?? 0,
       quotaBytes: this.#quotaBytes,
       ...ledger.totals(),
     };

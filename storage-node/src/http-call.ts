@@ -1,11 +1,22 @@
-import type { IncomingMessage, ServerResponse } from "node:http";
-import { type NodeStatus, type StorageError, type StorageLogger, storageError } from "@conun/sdk/storage/parts";
+import type { IncomingMessage } from "node:http";
+import { ReadableStream as NodeStream } from "node:stream/web";
+import {
+  checkJsonSize,
+  type NodeStatus,
+  type StorageError,
+  type StorageLogger,
+  storageError,
+} from "@conun/sdk/storage/parts";
+import type { HttpBindings } from "@hono/node-server";
+import type { Context } from "hono";
+import * as z from "zod/mini";
 import type { Group } from "./group/group.ts";
 import type { HeliaStorage } from "./helia-storage.ts";
 import type { Keeper } from "./keeper.ts";
 import type { OutputUploads } from "./output-uploads.ts";
 
 export interface HttpServerOptions {
+  readonly node: HeliaStorage;
   readonly host: string;
   readonly port: number;
   /** Bearer token for storing, pinning and unpinning; without one anybody who reaches the port may. */
@@ -27,69 +38,69 @@ export interface HttpServerOptions {
 export const REQUEST_TIMEOUT = 600_000;
 const MAX_JSON_BYTES = 16_384;
 
-/** One request on its way through a route. */
-export interface Call {
-  readonly node: HeliaStorage;
-  readonly options: HttpServerOptions;
-  readonly request: IncomingMessage;
-  readonly response: ServerResponse;
-  readonly url: URL;
-  /** What follows the route's prefix. */
-  readonly rest: string;
-  /** Fires when the client goes away. */
-  readonly signal: AbortSignal;
+/** What every route is given. `signal` fires when the response has been sent, or the client has gone. */
+export interface Env {
+  Bindings: HttpBindings & HttpServerOptions & { readonly client: string; readonly signal: AbortSignal };
 }
 
-/** Throws StorageError `STORAGE_TOO_LARGE` for a body that is announced to be larger. */
-export function checkLength({ headers }: IncomingMessage, maxBytes: number): void {
-  if (Number(headers["content-length"] ?? 0) > maxBytes) throw tooLarge(maxBytes);
-}
+/** One request. Its parameter `rest` is what follows the route's prefix. */
+export type Call = Context<Env, "/:rest">;
 
 const tooLarge = (maxBytes: number): StorageError =>
   storageError("STORAGE_TOO_LARGE", `The service takes at most ${maxBytes} bytes here.`);
 
-/** A body as it comes, of at most `maxBytes` bytes. Throws StorageError `STORAGE_TOO_LARGE`. */
-export async function* limited(request: IncomingMessage, maxBytes: number): AsyncGenerator<Uint8Array> {
-  let size = 0;
-  for await (const part of request as AsyncIterable<Buffer>) {
-    size += part.length;
-    if (size > maxBytes) throw tooLarge(maxBytes);
-    yield part;
-  }
+/** A body as it comes, of at most `maxBytes` bytes. Throws StorageError `STORAGE_TOO_LARGE`, at once if that is announced. */
+export function limited(request: IncomingMessage, maxBytes: number): AsyncIterable<Uint8Array> {
+  if (Number(request.headers["content-length"] ?? 0) > maxBytes) throw tooLarge(maxBytes);
+  return (async function* () {
+    let size = 0;
+    for await (const part of request as AsyncIterable<Buffer>) {
+      size += part.length;
+      if (size > maxBytes) throw tooLarge(maxBytes);
+      yield part;
+    }
+  })();
 }
 
 /** A whole body. Throws StorageError `STORAGE_TOO_LARGE`. */
-export async function readBody(request: IncomingMessage, maxBytes: number): Promise<Uint8Array> {
-  checkLength(request, maxBytes);
+export async function readBody({ env }: Call, maxBytes: number = MAX_JSON_BYTES): Promise<Uint8Array> {
   const parts: Uint8Array[] = [];
-  for await (const part of limited(request, maxBytes)) parts.push(part);
+  for await (const part of limited(env.incoming, maxBytes)) parts.push(part);
   return Buffer.concat(parts);
 }
 
-/** The JSON value of a body, a small one if nothing is said; an empty object if there is none. Throws StorageError. */
-export async function readJsonBody(request: IncomingMessage, maxBytes: number = MAX_JSON_BYTES): Promise<unknown> {
-  const bytes = await readBody(request, maxBytes);
-  return bytes.length === 0 ? {} : parseJson(bytes);
-}
-
-/** Throws StorageError `STORAGE_BAD_INPUT`. */
-export function parseJson(bytes: Uint8Array): unknown {
+/** The value of a JSON body; none counts as an empty object. Throws StorageError `STORAGE_BAD_INPUT`, `STORAGE_TOO_LARGE`. */
+export function parseBody<T>(body: Uint8Array, schema: z.ZodMiniType<T>, what: string): T {
+  checkJsonSize(body);
+  let value: unknown;
   try {
-    return JSON.parse(new TextDecoder().decode(bytes));
+    value = body.length === 0 ? {} : JSON.parse(new TextDecoder().decode(body));
   } catch (error) {
     throw storageError("STORAGE_BAD_INPUT", "The body is not JSON.", error);
   }
+  const { data, error } = schema.safeParse(value);
+  if (error === undefined) return data;
+  throw storageError("STORAGE_BAD_INPUT", `Malformed ${what}: ${z.prettifyError(error).slice(0, 500)}`);
 }
 
 /** Whether a request asks only for what is here. */
-export function wantsOnlyCached({ headers }: IncomingMessage): boolean {
-  return /\bonly-if-cached\b/i.test(headers["cache-control"] ?? "");
-}
+export const wantsOnlyCached = ({ req }: Context): boolean =>
+  /\bonly-if-cached\b/i.test(req.header("cache-control") ?? "");
 
-/** Ends an answer with a JSON value. */
-export function sendJson(response: ServerResponse, status: number, value: unknown): void {
-  const body = JSON.stringify(value);
-  response
-    .writeHead(status, { "content-type": "application/json", "content-length": Buffer.byteLength(body) })
-    .end(body);
+/** Bytes that are handed to a socket at a time, so that a slow client's progress shows. */
+const WRITE_BYTES = 64 * 1024;
+
+/** A response body that is read as the client takes it. A failure closes the connection: the status has been sent. */
+export function streamed({ env }: Call, parts: Iterable<Uint8Array> | AsyncIterable<Uint8Array>): ReadableStream {
+  async function* pieces(): AsyncGenerator<Uint8Array> {
+    try {
+      for await (const part of parts) {
+        for (let at = 0; at < part.length; at += WRITE_BYTES) yield part.subarray(at, at + WRITE_BYTES);
+      }
+    } catch (error) {
+      if (!env.signal.aborted) env.logger.debug("response failed", { url: env.incoming.url, error });
+      env.outgoing.destroy();
+    }
+  }
+  return NodeStream.from(pieces()) as ReadableStream;
 }

@@ -1,20 +1,6 @@
-import { pipeline } from "node:stream/promises";
 import { DEFAULT_TIMEOUT, MAX_BLOCK_BYTES, MAX_PROVIDERS, parseCid, storageError } from "@conun/sdk/storage/parts";
 import * as z from "zod/mini";
-import { answerMember, sendOwnBlock } from "./group/routes.ts";
-import {
-  type Call,
-  checkLength,
-  limited,
-  REQUEST_TIMEOUT,
-  readBody,
-  readJsonBody,
-  sendJson,
-  wantsOnlyCached,
-} from "./http-call.ts";
-import { describeJob, expectJob, takeOutputs } from "./job-routes.ts";
-import { describeOutputs, joinOutputs } from "./join-routes.ts";
-import { findOutputs, findOwnOutputs, signOutputs } from "./receipt-routes.ts";
+import { type Call, limited, parseBody, REQUEST_TIMEOUT, readBody, streamed, wantsOnlyCached } from "./http-call.ts";
 
 const pinRequest = z.strictObject({
   until: z.optional(z.int().check(z.nonnegative())),
@@ -22,102 +8,67 @@ const pinRequest = z.strictObject({
   timeout: z.optional(z.int().check(z.gte(1), z.lte(REQUEST_TIMEOUT))),
 });
 
-export interface Route {
-  readonly methods: readonly string[];
-  readonly prefix: string;
-  /** What else the path has to hold; routes that ask for more stand in front. */
-  readonly part?: string;
-  /** Whether only those who may store may ask it. */
-  readonly writes?: true;
-  readonly handle: (call: Call) => Promise<void> | void;
+/** Whether a request for content asks for one block. */
+export const wantsBlock = ({ req }: Pick<Call, "req">): boolean =>
+  req.query("format") === "raw" || req.header("accept") === "application/vnd.ipld.raw";
+
+/** The answer that is one block. */
+export function sendBlock(c: Call, block: Uint8Array, headers: Readonly<Record<string, string>> = {}): Response {
+  const own = { "content-type": "application/vnd.ipld.raw", "content-length": `${block.length}` };
+  return c.body(streamed(c, [block]), 200, { ...headers, ...own });
 }
 
-/** What a storage service answers: `docs/operate/storage.md`. */
-export const ROUTES: readonly Route[] = [
-  { methods: ["GET", "HEAD"], prefix: "/ipfs/", handle: sendContent },
-  { methods: ["GET"], prefix: "/healthz", handle: ({ response }) => sendJson(response, 200, { ok: true }) },
-  {
-    methods: ["GET"],
-    prefix: "/v0/status",
-    handle: ({ response, options }) => sendJson(response, 200, options.status()),
-  },
-  { methods: ["PUT"], prefix: "/v0/blocks/", writes: true, handle: storeBlock },
-  { methods: ["POST"], prefix: "/v0/objects", writes: true, handle: storeObject },
-  { methods: ["GET"], prefix: "/v0/objects/", handle: describeObject },
-  { methods: ["PUT"], prefix: "/v0/pins/", writes: true, handle: pinObject },
-  { methods: ["DELETE"], prefix: "/v0/pins/", writes: true, handle: unpinObject },
-  { methods: ["GET"], prefix: "/v0/outputs/", writes: true, handle: describeOutputs },
-  { methods: ["POST"], prefix: "/v0/inputs", writes: true, handle: joinOutputs },
-  { methods: ["GET"], prefix: "/v0/jobs/", handle: describeJob },
-  { methods: ["PUT"], prefix: "/v0/jobs/", part: "/outputs/", handle: takeOutputs },
-  { methods: ["PUT"], prefix: "/v0/jobs/", writes: true, handle: expectJob },
-  { methods: ["PUT"], prefix: "/v0/receipts/", handle: signOutputs },
-  { methods: ["GET"], prefix: "/v0/results/", handle: findOutputs },
-  { methods: ["GET"], prefix: "/v0/group/blocks/", handle: sendOwnBlock },
-  { methods: ["GET"], prefix: "/v0/group/results/", handle: findOwnOutputs },
-  { methods: ["POST"], prefix: "/v0/group/", handle: answerMember },
-];
-
-async function sendContent({ node, options, request, response, url, rest, signal }: Call): Promise<void> {
-  const cid = parseCid(rest);
-  const format = url.searchParams.get("format");
-  if ((format !== null && format !== "raw") || request.headers.accept === "application/vnd.ipld.car") {
+export async function sendContent(c: Call): Promise<Response> {
+  const { node, group, signal } = c.env;
+  const [cid, format] = [parseCid(c.req.param("rest")), c.req.query("format")];
+  if ((format ?? "raw") !== "raw" || c.req.header("accept") === "application/vnd.ipld.car") {
     throw storageError("STORAGE_BAD_INPUT", "Files and single blocks (format=raw) are served, no archives.");
   }
-  if (options.group !== undefined && wantsOnlyCached(request)) await node.readBlock(cid);
-  const body = request.method === "HEAD" ? undefined : true;
-  response.setHeader("etag", `"${cid}${format === "raw" ? ".raw" : ""}"`);
-  response.setHeader("cache-control", "public, max-age=29030400, immutable");
-  response.setHeader("x-content-type-options", "nosniff");
-  if (format === "raw" || request.headers.accept === "application/vnd.ipld.raw") {
-    const block = await node
-      .readBlock(cid)
-      .catch((error: unknown) => options.group?.findBlock(cid, signal) ?? Promise.reject(error));
-    response.writeHead(200, { "content-type": "application/vnd.ipld.raw", "content-length": block.length });
-    return void response.end(body && block);
+  if (group !== undefined && wantsOnlyCached(c)) await node.readBlock(cid);
+  const caching = {
+    etag: `"${cid}${format === "raw" ? ".raw" : ""}"`,
+    "cache-control": "public, max-age=29030400, immutable",
+  };
+  c.header("x-content-type-options", "nosniff");
+  if (wantsBlock(c)) {
+    const elsewhere = (error: unknown) => group?.findBlock(cid, signal) ?? Promise.reject(error);
+    return sendBlock(c, await node.readBlock(cid).catch(elsewhere), caching);
   }
-  const whole = await node.open(rest, { signal });
-  const { size } = whole;
-  const range = parseRange(request.headers.range, size);
-  const headers = { "content-type": "application/octet-stream", "accept-ranges": "bytes" };
-  if (range === "unsatisfiable") {
-    return void response.writeHead(416, { ...headers, "content-range": `bytes */${size}` }).end();
-  }
+  const { size, content } = await node.open(`${cid}`, { signal });
+  const range = parseRange(c.req.header("range"), size);
+  const headers = { ...caching, "content-type": "application/octet-stream", "accept-ranges": "bytes" };
+  if (range === "unsatisfiable") return c.body(null, 416, { ...headers, "content-range": `bytes */${size}` });
   const { first, length } = range ?? { first: 0, length: size };
-  const partial = range === undefined ? {} : { "content-range": `bytes ${first}-${first + length - 1}/${size}` };
-  response.writeHead(range === undefined ? 200 : 206, { ...headers, ...partial, "content-length": length });
-  if (!body) return void response.end();
-  await pipeline(whole.content(first, length), response);
+  if (range !== undefined) c.header("content-range", `bytes ${first}-${first + length - 1}/${size}`);
+  return c.body(streamed(c, content(first, length)), range ? 206 : 200, { ...headers, "content-length": `${length}` });
 }
 
-async function storeBlock({ node, request, response, url, rest, signal }: Call): Promise<void> {
-  const cid = parseCid(rest);
-  const bytes = await readBody(request, MAX_BLOCK_BYTES);
-  if (url.searchParams.get("pin") === "true") {
-    return sendJson(response, 201, await node.putPinned(cid, bytes, { until: untilOf(url), signal }));
-  }
+export async function storeBlock(c: Call): Promise<Response> {
+  const [{ node, signal }, cid] = [c.env, parseCid(c.req.param("rest"))];
+  const bytes = await readBody(c, MAX_BLOCK_BYTES);
+  if (c.req.query("pin") === "true")
+    return c.json(await node.putPinned(cid, bytes, { until: untilOf(c), signal }), 201);
   await node.putBlock(cid, bytes);
-  sendJson(response, 201, { cid: rest, size: bytes.length });
+  return c.json({ cid: c.req.param("rest"), size: bytes.length }, 201);
 }
 
-async function storeObject({ node, options, request, response, url, signal }: Call): Promise<void> {
-  checkLength(request, options.maxObjectBytes);
-  sendJson(response, 201, await node.put(limited(request, options.maxObjectBytes), { until: untilOf(url), signal }));
+export async function storeObject(c: Call): Promise<Response> {
+  const { node, incoming, maxObjectBytes, signal } = c.env;
+  return c.json(await node.put(limited(incoming, maxObjectBytes), { until: untilOf(c), signal }), 201);
 }
 
-async function describeObject({ node, response, rest, signal }: Call): Promise<void> {
-  const { complete, pin } = await node.describe(rest, { signal });
-  sendJson(response, 200, { cid: rest, complete, pin });
+export async function describeObject(c: Call): Promise<Response> {
+  const [{ node, signal }, cid] = [c.env, c.req.param("rest")];
+  return c.json({ cid, ...(await node.describe(cid, { signal })) });
 }
 
-async function pinObject({ node, request, response, rest, signal }: Call): Promise<void> {
-  const parsed = pinRequest.safeParse(await readJsonBody(request));
-  if (!parsed.success) throw storageError("STORAGE_BAD_INPUT", `Malformed pin: ${z.prettifyError(parsed.error)}`);
-  const { timeout = DEFAULT_TIMEOUT, until, providers } = parsed.data;
-  sendJson(response, 200, await node.pin(rest, { until, providers, timeout, signal }));
+export async function pinObject(c: Call): Promise<Response> {
+  const { timeout = DEFAULT_TIMEOUT, until, providers } = parseBody(await readBody(c), pinRequest, "pin");
+  return c.json(await c.env.node.pin(c.req.param("rest"), { until, providers, timeout, signal: c.env.signal }));
 }
 
-async function unpinObject({ node, options, response, rest }: Call): Promise<void> {
+export async function unpinObject(c: Call): Promise<Response> {
+  const [options, rest] = [c.env, c.req.param("rest")];
   if (options.group !== undefined) {
     const hint = "It is removed when it expires.";
     throw storageError(
@@ -132,13 +83,13 @@ async function unpinObject({ node, options, response, rest }: Call): Promise<voi
     const hint = "It is removed when it expires. Only a service with a token can remove it earlier.";
     throw storageError("STORAGE_DENIED", `A receipt was signed for ${rest}.`, undefined, hint);
   }
-  await node.unpin(rest);
-  response.writeHead(204).end();
+  await options.node.unpin(rest);
+  return c.body(null, 204);
 }
 
-function untilOf(url: URL): number | undefined {
-  const text = url.searchParams.get("until");
-  if (text === null) return undefined;
+function untilOf({ req }: Call): number | undefined {
+  const text = req.query("until");
+  if (text === undefined) return undefined;
   const until = Number(text);
   if (/^\d+$/.test(text) && Number.isSafeInteger(until)) return until;
   throw storageError("STORAGE_BAD_INPUT", `"${text}" is not a time in Unix seconds.`);

@@ -43,6 +43,10 @@ export class JobBook {
     return row && ({ ...row } as unknown as ExpectedJob);
   }
 
+  get size(): number {
+    return Number(this.#db.prepare("SELECT count(*) AS jobs FROM jobs").get()?.jobs);
+  }
+
   /** The jobs that were to be settled before a time. */
   endingBefore(time: number): Hex[] {
     return this.#db

@@ -1,7 +1,7 @@
 import { parseCid, SIGNATURE_HEADER, storageError } from "@conun/sdk/storage/parts";
 import type { Hex } from "@conun/vm";
 import * as z from "zod/mini";
-import { type Call, checkLength, limited, readJsonBody, sendJson } from "./http-call.ts";
+import { type Call, limited, parseBody, readBody } from "./http-call.ts";
 
 const HASH = /^0x[0-9a-f]{64}$/;
 const ADDRESS = /^0x[0-9a-fA-F]{40}$/;
@@ -23,38 +23,35 @@ const expectRequest = z.strictObject({
 });
 
 /** `PUT /v0/jobs/JOB`: outputs of this job are taken from now on. */
-export async function expectJob({ options, request, response, rest }: Call): Promise<void> {
-  if (options.group !== undefined && options.token === undefined) {
+export async function expectJob(c: Call): Promise<Response> {
+  if (c.env.group !== undefined && c.env.token === undefined) {
     // Anybody could rewrite a job, or have content kept beyond the retention by it.
     const hint = "Its workers store their outputs as everybody does.";
     throw storageError("STORAGE_DENIED", "A group without a token keeps no list of jobs.", undefined, hint);
   }
-  const jobId = jobOf(rest);
-  const parsed = expectRequest.safeParse(await readJsonBody(request));
-  if (!parsed.success) throw storageError("STORAGE_BAD_INPUT", `Malformed job: ${z.prettifyError(parsed.error)}`);
-  const { market, manifest, ...numbers } = parsed.data;
+  const jobId = jobOf(c.req.param("rest"));
+  const { market, manifest, ...numbers } = parseBody(await readBody(c), expectRequest, "job");
   const job = { ...numbers, jobId, market: market as Hex, manifest: parseCid(manifest).toString() };
-  sendJson(response, 200, await options.uploads.expect(job));
+  return c.json(await c.env.uploads.expect(job));
 }
 
 /** `GET /v0/jobs/JOB`: what was said of it; 404 if its outputs are not taken. */
-export async function describeJob({ options, response, rest }: Call): Promise<void> {
-  const job = await options.uploads.find(jobOf(rest));
+export async function describeJob(c: Call): Promise<Response> {
+  const rest = c.req.param("rest");
+  const job = await c.env.uploads.find(jobOf(rest));
   if (job === undefined) throw storageError("STORAGE_NOT_FOUND", `The outputs of job ${rest} are not kept here.`);
-  sendJson(response, 200, job);
+  return c.json(job);
 }
 
 /** `PUT /v0/jobs/JOB/outputs/BATCH/SLOT/TURN/CID`: the outputs of one assignment, from its operator. */
-export async function takeOutputs({ options, request, response, rest, signal }: Call): Promise<void> {
-  const [job = "", outputs, batch, slot, turn, cid = "", ...more] = rest.split("/");
-  if (outputs !== "outputs" || more.length > 0)
-    throw storageError("STORAGE_BAD_INPUT", `There is no /v0/jobs/${rest}.`);
+export async function takeOutputs(c: Call): Promise<Response> {
+  const { incoming, maxObjectBytes, signal, uploads } = c.env;
+  const [batch, slot, turn, cid = "", ...more] = c.req.param("rest").split("/");
+  if (more.length > 0) throw storageError("STORAGE_BAD_INPUT", `There is no ${c.req.path}.`);
   const numbers = { batch: whole(batch, "batch"), slot: whole(slot, "slot"), turn: whole(turn, "turn") };
-  const push = { jobId: jobOf(job), ...numbers, cid: parseCid(cid).toString() };
-  const signature = String(request.headers[SIGNATURE_HEADER] ?? "");
-  checkLength(request, options.maxObjectBytes);
-  const body = limited(request, options.maxObjectBytes);
-  sendJson(response, 201, await options.uploads.take(push, signature, body, signal));
+  const push = { jobId: jobOf(c.req.param("job") ?? ""), ...numbers, cid: parseCid(cid).toString() };
+  const signature = c.req.header(SIGNATURE_HEADER) ?? "";
+  return c.json(await uploads.take(push, signature, limited(incoming, maxObjectBytes), signal), 201);
 }
 
 /** A job id in a path. Throws StorageError `STORAGE_BAD_INPUT`. */

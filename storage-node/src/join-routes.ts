@@ -1,23 +1,25 @@
-import { pipeline } from "node:stream/promises";
 import {
-  checkJsonSize,
   listOf,
   MAX_JOINED_BUNDLE,
   outputsHeadSize,
+  type StoredBundle,
   storageError,
+  within,
   storeJoined,
   streamOutputsHead,
 } from "@conun/sdk/storage/parts";
+import { FormatError } from "@conun/vm";
 import pLimit from "p-limit";
 import * as z from "zod/mini";
 import { openBundle } from "./bundle-root.ts";
-import { type Call, parseJson, readBody, sendJson } from "./http-call.ts";
+import { type Call, parseBody, REQUEST_TIMEOUT, readBody, streamed } from "./http-call.ts";
 
 const whole = z.int().check(z.nonnegative());
 const joinRequest = z.strictObject({
   taskCount: z.int().check(z.gte(1)),
   chunkTasks: z.int().check(z.gte(1)),
   firstTask: whole,
+  seeding: z.optional(z.literal("derived")),
   args: listOf(z.string()),
   bundles: listOf(z.string()),
   inputs: listOf(z.tuple([whole, z.int().check(z.gte(1))])).check(z.minLength(1)),
@@ -29,25 +31,26 @@ const MAX_JOIN_BYTES = 16 * 2 ** 20;
 const inTurn = pLimit(1);
 
 /** `GET /v0/outputs/CID`: what a bundle says of its outputs, and their roots. */
-export async function describeOutputs({ node, response, rest, signal }: Call): Promise<void> {
-  const bundle = await openBundle(node, rest, { maxBytes: MAX_JOINED_BUNDLE, signal });
-  response.writeHead(200, {
-    "content-type": "application/octet-stream",
-    "content-length": outputsHeadSize(bundle.count),
-  });
-  await pipeline(streamOutputsHead(bundle), response);
+export async function describeOutputs(c: Call): Promise<Response> {
+  const bundle = await open(c, c.req.param("rest"));
+  const headers = { "content-type": "application/octet-stream", "content-length": `${outputsHeadSize(bundle.count)}` };
+  return c.body(streamed(c, streamOutputsHead(bundle)), 200, headers);
 }
 
 /** `POST /v0/inputs`: chunks of a job's inputs, made of outputs that are here. */
-export async function joinOutputs({ node, request, response, signal }: Call): Promise<void> {
-  const body = await readBody(request, MAX_JOIN_BYTES);
-  checkJsonSize(body);
-  const parsed = joinRequest.safeParse(parseJson(body));
-  if (!parsed.success) throw storageError("STORAGE_BAD_INPUT", `Malformed inputs: ${z.prettifyError(parsed.error)}`);
-  const { chunkTasks, firstTask } = parsed.data;
-  if (!Number.isInteger(Math.log2(chunkTasks)) || firstTask % chunkTasks !== 0) {
+export async function joinOutputs(c: Call): Promise<Response> {
+  const join = parseBody(await readBody(c, MAX_JOIN_BYTES), joinRequest, "inputs");
+  if (!Number.isInteger(Math.log2(join.chunkTasks)) || join.firstTask % join.chunkTasks !== 0) {
     throw storageError("STORAGE_BAD_INPUT", "chunkTasks is a power of two, and firstTask begins a chunk.");
   }
-  const open = (cid: string) => openBundle(node, cid, { maxBytes: MAX_JOINED_BUNDLE, signal });
-  sendJson(response, 201, { chunks: await inTurn(() => storeJoined(parsed.data, node, { signal }, open)) });
+  const store = (signal: AbortSignal) =>
+    storeJoined(join, c.env.node, { signal }, (cid) => open(c, cid, signal)).catch((error: unknown) => {
+      if (!(error instanceof FormatError || error instanceof RangeError)) throw error;
+      throw storageError("STORAGE_BAD_INPUT", `Malformed inputs: ${error.message.slice(0, 500)}`, error);
+    });
+  return c.json({ chunks: await inTurn(() => within("Joining outputs", REQUEST_TIMEOUT, c.env.signal, store)) }, 201);
+}
+
+function open({ env }: Call, cid: string, signal: AbortSignal = env.signal): Promise<StoredBundle> {
+  return openBundle(env.node, cid, { maxBytes: MAX_JOINED_BUNDLE, signal });
 }

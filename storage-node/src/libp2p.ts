@@ -28,6 +28,10 @@ const MAX_CONNECTIONS = 500;
 /** A reader asks for many blocks as soon as it is connected: with the usual 10, libp2p would break the connection. */
 const EARLY_STREAMS = 256;
 
+/** Where libp2p keeps what it knows of each peer, and how many of those entries stay. */
+const PEERS = "/peers/";
+const MAX_PEERS = 2 * MAX_CONNECTIONS;
+
 /** Finds nobody: blocks are asked of those alone whom a manifest URI names. */
 const noRouting = {
   name: "none",
@@ -100,6 +104,12 @@ export async function startPeerNode(options: PeerNodeOptions): Promise<PeerNode>
   }
 }
 
+/** The id that {@link startPeerNode} would have, without loading libp2p. */
+export async function peerIdOf(datastore: Datastore): Promise<string> {
+  const { loadOrCreateSelfKey } = await import("@libp2p/config");
+  return (await loadOrCreateSelfKey(datastore)).publicKey.toString();
+}
+
 /**
  * Helia's and libp2p's own entries (the node's key, known peers) in its ledger. The modules are loaded here because
  * they have no entry point for CommonJS.
@@ -107,9 +117,20 @@ export async function startPeerNode(options: PeerNodeOptions): Promise<PeerNode>
 export async function ledgerDatastore(ledger: Ledger): Promise<Datastore> {
   const [{ BaseDatastore }, keys] = await Promise.all([import("datastore-core"), import("interface-datastore")]);
 
+  /** Keys of the peers' entries, the least recently written first. Anybody can connect with ever new peer ids. */
+  const peers = new Set(ledger.entries().flatMap(({ key }) => (key.startsWith(PEERS) ? [key] : [])));
+
   class LedgerDatastore extends BaseDatastore {
     override async put(key: Key, value: Uint8Array): Promise<Key> {
-      ledger.putEntry(key.toString(), value);
+      const name = key.toString();
+      ledger.putEntry(name, value);
+      peers.delete(name);
+      if (name.startsWith(PEERS)) peers.add(name);
+      for (const oldest of peers) {
+        if (peers.size <= MAX_PEERS) break;
+        peers.delete(oldest);
+        ledger.dropEntry(oldest);
+      }
       return key;
     }
 
@@ -125,6 +146,7 @@ export async function ledgerDatastore(ledger: Ledger): Promise<Datastore> {
     }
 
     override async delete(key: Key): Promise<void> {
+      peers.delete(key.toString());
       ledger.dropEntry(key.toString());
     }
 

@@ -24,14 +24,16 @@ export interface OutputUploadsOptions {
   readonly isMember: boolean;
   /** Longest time that a job may be kept after its end; null for any. */
   readonly maxSeconds: number | null | undefined;
+  readonly quotaBytes: number;
   /** Milliseconds since 1970. */
   readonly now: () => number;
 }
 
 /** Questions to the chain at once: strangers cause them. */
 const QUESTIONS_AT_ONCE = 8;
-/** Questions that wait for their turn; more pushes than that are sent away. */
-const MAX_WAITING = 256;
+/** The job book holds one job for each `QUOTA_PER_JOB` bytes of the quota, and `SPARE_JOBS` more. */
+const QUOTA_PER_JOB = 32 * 1024;
+const SPARE_JOBS = 64;
 
 /**
  * Takes the outputs of kept jobs from those who do not have the service's token. A push is taken from the operator who
@@ -62,6 +64,11 @@ export class OutputUploads {
     if (!complete || pin === null) {
       const hint = "Store and pin the job's manifest first.";
       throw storageError("STORAGE_NOT_FOUND", `The manifest ${job.manifest} is not kept here.`, undefined, hint);
+    }
+    const { jobs } = this.#node;
+    const most = SPARE_JOBS + Math.floor(this.#options.quotaBytes / QUOTA_PER_JOB);
+    if (jobs.find(job.jobId) === undefined && jobs.size >= most) {
+      throw storageError("STORAGE_FULL", `The service keeps ${most} jobs, the most that its quota allows.`);
     }
     return this.#keep(job);
   }
@@ -144,9 +151,6 @@ export class OutputUploads {
     if (lookup === undefined) {
       const hint = "Start the storage service with a way to the chain, or use its token.";
       throw denied("This service cannot ask the chain whose outputs these are.", hint);
-    }
-    if (this.#questions.pendingCount >= MAX_WAITING) {
-      throw storageError("STORAGE_UNREACHABLE", "Too many outputs come at once.", undefined, "Try again soon.");
     }
     const { chainId, market } = job;
     const { jobId, batch, slot, turn } = push;

@@ -49,7 +49,7 @@ class Service implements StorageService {
     const listen = [`${base}/${libp2pPort}`, ...(webSocketPort === undefined ? [] : [`${base}/${webSocketPort}/ws`])];
     this.#member = options.group && new Member(options.group, this.#logger);
     const otherAddresses = () => this.#group?.addresses() ?? this.#publicUrls();
-    this.#node = new HeliaStorage({ ...options, listen: this.#member ? [] : listen, otherAddresses }, this.#member);
+    this.#node = new HeliaStorage({ ...options, listen, otherAddresses }, this.#member);
   }
 
   get url(): string {
@@ -93,14 +93,15 @@ class Service implements StorageService {
     await this.#node.start();
     try {
       const keeping = { maxSeconds: retention?.maxSeconds, now };
-      const uploads = new OutputUploads(this.#node, { lookup, isMember: member !== undefined, ...keeping });
+      const uploads = new OutputUploads(this.#node, { lookup, isMember: member !== undefined, quotaBytes, ...keeping });
       const isKeeper = this.#options.keeper === true;
       if (member !== undefined) this.#key = member.keeperKey(isKeeper);
       else if (isKeeper) this.#key ??= openKeeperKey(dataDir);
       const group = await member?.join({ node: this.#node, uploads, now }, this.#options);
       const signing = { book: this.#node.receipts, uploads: token === undefined ? undefined : uploads, ...keeping };
       const offered = { service: "conun-storage", version: 1, writes, keeper: this.keeper };
-      this.#server = await startHttpServer(this.#node, {
+      this.#server = await startHttpServer({
+        node: this.#node,
         host: this.#host,
         port: httpPort,
         token,

@@ -55,6 +55,8 @@ export interface OutputsJoin {
   readonly chunkTasks: number;
   /** Index of the first task that is made, which begins a chunk. */
   readonly firstTask: number;
+  /** "derived": each task's seed depends on its input and index, as in a posted job. By default it is the index. */
+  readonly seeding?: "derived" | undefined;
   /** Arguments of each task. */
   readonly args: readonly string[];
   /** CIDs of outputs bundles. */

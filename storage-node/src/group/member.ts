@@ -19,7 +19,7 @@ const MAX_SECONDS = 120 * 86_400;
 /** The options of a member, with what is usual in a group. */
 export function asMember(options: StorageServiceOptions): StorageServiceOptions {
   const { maxSeconds = MAX_SECONDS } = options.retention ?? {};
-  return { ...options, announce: undefined, retention: { ...options.retention, maxSeconds } };
+  return { ...options, retention: { ...options.retention, maxSeconds } };
 }
 
 /** What a member is before its service starts: its node is made with it. */

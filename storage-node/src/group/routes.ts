@@ -1,6 +1,7 @@
 import { parseCid, storageError } from "@conun/sdk/storage/parts";
 import * as z from "zod/mini";
-import { type Call, parseJson, readBody, sendJson } from "../http-call.ts";
+import { type Call, parseBody, readBody } from "../http-call.ts";
+import { sendBlock } from "../http-routes.ts";
 import { entrySchema } from "./entries.ts";
 import { PAGE } from "./inventory.ts";
 import { SHARDS } from "./placement.ts";
@@ -14,26 +15,20 @@ const offerRequest = z.object({ entries: z.array(entrySchema).check(z.maxLength(
 const MAX_BODY_BYTES = 256 * 1024;
 
 /** `POST /v0/group/compare` and `/offer`: what members ask of each other. */
-export async function answerMember({ options: { group }, request, response, rest }: Call): Promise<void> {
+export async function answerMember(c: Call): Promise<Response> {
+  const [{ group, incoming }, rest] = [c.env, c.req.param("rest")];
   if (group === undefined || (rest !== "compare" && rest !== "offer")) {
     const hint = "Only validators of a group ask this of each other.";
     throw storageError("STORAGE_NOT_FOUND", `There is no /v0/group/${rest} here.`, undefined, hint);
   }
-  const body = await readBody(request, MAX_BODY_BYTES);
-  const from = group.sender(rest, request.headers, body);
-  if (rest === "offer") return sendJson(response, 200, await group.offered(from, parsed(offerRequest, body).entries));
-  const { start, shards } = parsed(compareRequest, body);
-  sendJson(response, 200, group.digests(from, start, shards));
+  const body = await readBody(c, MAX_BODY_BYTES);
+  const from = group.sender(rest, incoming.headers, body);
+  if (rest === "offer") return c.json(await group.offered(from, parseBody(body, offerRequest, "request").entries));
+  const { start, shards } = parseBody(body, compareRequest, "request");
+  return c.json(group.digests(from, start, shards));
 }
 
 /** `GET /v0/group/blocks/CID`: a block that is on this disk. Nobody else is asked, so no question goes round in a circle. */
-export async function sendOwnBlock({ node, response, rest }: Call): Promise<void> {
-  const block = await node.readBlock(parseCid(rest));
-  response.writeHead(200, { "content-type": "application/vnd.ipld.raw", "content-length": block.length }).end(block);
-}
-
-function parsed<T>(schema: z.ZodMiniType<T>, body: Uint8Array): T {
-  const { data, error } = schema.safeParse(parseJson(body));
-  if (error === undefined) return data;
-  throw storageError("STORAGE_BAD_INPUT", `Malformed request: ${z.prettifyError(error).slice(0, 500)}`);
+export async function sendOwnBlock(c: Call): Promise<Response> {
+  return sendBlock(c, await c.env.node.readBlock(parseCid(c.req.param("rest"))));
 }

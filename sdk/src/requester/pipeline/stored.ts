@@ -1,9 +1,10 @@
-import { chunkRoot, inputRegion, inputRoots, taskSeed, toHex } from "@conun/vm";
+import { chunkRoot, inputRegion, inputRoots, toHex } from "@conun/vm";
 import { decodeInputsChunk } from "../../storage/codec/inputs-chunk.ts";
 import { storageError } from "../../storage/errors.ts";
 import { joinedOutputs } from "../../storage/outputs/join.ts";
 import { ChunkPlan } from "../../storage/publish/chunk-plan.ts";
 import { regionBytes } from "../../storage/publish/regions.ts";
+import { deriveSeed } from "../../storage/publish/seeds.ts";
 import type { InputsCheckpoint, InputsChunk } from "../../storage/publish/uploads.ts";
 import type { OutputsJoin } from "../../storage/storage.ts";
 import type { Storages } from "../../storage/storages.ts";
@@ -90,7 +91,7 @@ export class StoredOutputs {
       const { chunkTasks } = plan;
       const stored = new Map<number, InputsChunk>();
       for (const part of this.#parts(chunkTasks)) {
-        const chunks = await this.#joiner.joinOutputs({ ...part, args: [program] }, { signal });
+        const chunks = await this.#joiner.joinOutputs({ ...part, args: [program], seeding: "derived" }, { signal });
         for (const chunk of chunks) stored.set(stored.size, chunk);
       }
       return { chunkTasks, stored, onChunk: () => undefined };
@@ -160,8 +161,8 @@ export class StoredOutputs {
     if (group !== undefined && chunk !== undefined) {
       const made = decodeInputsChunk(await this.#storages.storage.get(chunk.cid, { maxBytes: chunk.size, signal }));
       const root = toHex(chunkRoot({ taskCount: this.count, chunkTasks }, inputRoots(made)));
-      const stdin = await this.#read(group, signal);
-      const expected = inputRegion({ stdin, args: [program], seed: taskSeed(index) });
+      const task = { stdin: await this.#read(group, signal), args: [program] };
+      const expected = inputRegion({ ...task, seed: deriveSeed(task, index) });
       const input = made[index % chunkTasks];
       const isEqual = input?.length === expected.length && input.every((byte, i) => byte === expected[i]);
       if (isEqual && root === chunk.root) return;

@@ -112,5 +112,5 @@ function isCid(text: string): boolean {
 }
 
 function isPowerOfTwo(value: number): boolean {
-  return Number.isInteger(Math.log2(value));
+  return 2 ** Math.round(Math.log2(value)) === value;
 }

@@ -3,6 +3,7 @@ import { splitOutput } from "@conun/vm/pack";
 import { inputsChunkSize } from "../codec/inputs-chunk.ts";
 import { storageError } from "../errors.ts";
 import { MAX_CHUNK_BYTES, MAX_REGION_BYTES } from "../publish/chunk-plan.ts";
+import { deriveSeed } from "../publish/seeds.ts";
 import { ChunkUploads, type InputsChunk } from "../publish/uploads.ts";
 import type { OutputsJoin, PutOptions, Storage } from "../storage.ts";
 import { StoredBundle } from "./stored-bundle.ts";
@@ -43,7 +44,7 @@ const LOOSE_OUTPUTS = 4096;
  * in one bundle or chunk, `STORAGE_CORRUPT` for what is no bundle, and what the storage throws.
  */
 export async function storeJoined(
-  { taskCount, chunkTasks, firstTask, args, bundles, inputs }: OutputsJoin,
+  { taskCount, chunkTasks, firstTask, seeding, args, bundles, inputs }: OutputsJoin,
   storage: Storage,
   options: PutOptions = {},
   open: (cid: string) => Promise<StoredBundle> = async (cid) => {
@@ -76,7 +77,11 @@ export async function storeJoined(
       let bytes = 0;
       for (const [i, [first, count]] of inputs.slice(from, from + chunkTasks).entries()) {
         if (first < next) throw storageError("STORAGE_BAD_INPUT", `Output ${first} is asked for out of order.`);
-        const region = inputRegion({ stdin: await read(first, count), args, seed: taskSeed(firstTask + from + i) });
+        const [task, index] = [{ stdin: await read(first, count), args }, firstTask + from + i];
+        const region = inputRegion({
+          ...task,
+          seed: seeding === "derived" ? deriveSeed(task, index) : taskSeed(index),
+        });
         bytes += region.length;
         if (inputsChunkSize(regions.push(region), bytes) > MAX_CHUNK_BYTES) {
           throw storageError("STORAGE_TOO_LARGE", `A chunk of inputs has more than ${MAX_CHUNK_BYTES} bytes.`);

@@ -1,0 +1,103 @@
+// What one client, and all of them together, may hold of the HTTP server: `docs/operate/storage.md`, "Limits".
+import { once } from "node:events";
+import type { IncomingMessage, Server } from "node:http";
+import { isIPv6, type Socket } from "node:net";
+import type { HttpBindings } from "@hono/node-server";
+import type { MiddlewareHandler } from "hono";
+import { Gate, type GateLimits } from "./gate.ts";
+import type { Env } from "./http-call.ts";
+
+/** Requests in progress, by kind. Each kind has its own gate, so that no block waits for a download. */
+export const REQUESTS = {
+  blocks: { client: 32, total: 128 },
+  files: { client: 16, total: 64 },
+  receipts: { client: 32, total: 128 },
+  joins: { client: 1, total: 4 },
+  jobs: { client: 2, total: 4 },
+  group: { client: 16, total: 64 },
+} as const;
+const CONNECTIONS: GateLimits = { client: 1024, total: 4096 };
+/** A client that keeps the service waiting must move this much in this time. */
+export const SLOW_CLIENT = { bytes: 64 * 1024, milliseconds: 60_000 } as const;
+
+const CLIENT_GONE = new Error("the client went away");
+/** Requests that wait at a gate: there it is the service that keeps the client waiting. */
+const queued = new WeakSet<IncomingMessage>();
+/** What ends each open request of a connection. Node does not close the responses of pipelined ones. */
+const openRequests = new WeakMap<Socket, Set<() => void>>();
+
+export const isLoopback = (client: string): boolean => client.startsWith("127.") || client === "0:0:0:0";
+
+/** An IPv4 address, or the /64 of an IPv6 address: one host has all of those. */
+function networkOf(address = ""): string {
+  if (!isIPv6(address) || address.includes(".")) return address.replace(/^::ffff:/i, "").slice(0, 64);
+  const [front = [], back = []] = address.split("::").map((half) => half.split(":").filter(Boolean));
+  const groups = [...front, ...Array<string>(8 - front.length - back.length).fill("0"), ...back];
+  return groups.slice(0, 4).join(":");
+}
+
+/** Who a request counts against. Only a proxy on this machine may name the client, as the last of `X-Forwarded-For`. */
+export function clientOf({ socket, headers }: IncomingMessage): string {
+  const peer = networkOf(socket.remoteAddress);
+  const forwarded = headers["x-forwarded-for"];
+  return isLoopback(peer) && typeof forwarded === "string" ? networkOf(forwarded.split(",").at(-1)?.trim()) : peer;
+}
+
+/** Closes connections beyond the limits. A proxy on this machine speaks for many clients, and may use all. */
+export function limitConnections(server: Server, limits: GateLimits = CONNECTIONS): void {
+  const counts = new Map<string, number>();
+  server.maxConnections = limits.total;
+  server.on("connection", (socket) => {
+    const peer = networkOf(socket.remoteAddress);
+    const count = (counts.get(peer) ?? 0) + 1;
+    if (count > limits.client && !isLoopback(peer)) return void socket.destroy();
+    counts.set(peer, count);
+    openRequests.set(socket, new Set());
+    socket.once("close", () => {
+      const left = (counts.get(peer) ?? 1) - 1;
+      if (left === 0) counts.delete(peer);
+      else counts.set(peer, left);
+      for (const end of openRequests.get(socket) ?? []) end();
+    });
+  });
+}
+
+/** Closes the connection of a client that is too slow. The signal fires when the request is over, in any way. */
+export function watchRequest({ incoming, outgoing }: HttpBindings): AbortSignal {
+  const { socket } = incoming;
+  const over = new AbortController();
+  /** Bytes moved by the previous check, if the service was waiting for the client then. */
+  let before: number | undefined;
+  const timer = setInterval(() => {
+    const isWaiting = !queued.has(incoming) && (!incoming.complete || socket.writableLength > 0);
+    const moved = socket.bytesRead + socket.bytesWritten;
+    if (isWaiting && before !== undefined && moved - before < SLOW_CLIENT.bytes) socket.destroy();
+    before = isWaiting ? moved : undefined;
+  }, SLOW_CLIENT.milliseconds).unref();
+  const end = (): void => {
+    clearInterval(timer);
+    openRequests.get(socket)?.delete(end);
+    over.abort(CLIENT_GONE);
+  };
+  openRequests.get(socket)?.add(end);
+  outgoing.once("close", end);
+  return over.signal;
+}
+
+/** Lets requests through a gate. Each keeps its place until its handler has ended and its response is sent. */
+export function admit(limits: GateLimits): MiddlewareHandler<Env> {
+  const gate = new Gate(limits);
+  return ({ env: { client, incoming, signal } }, next) =>
+    new Promise((resolve, reject) => {
+      const serve = async (): Promise<void> => {
+        queued.delete(incoming);
+        resolve(await next());
+        if (!signal.aborted) await once(signal, "abort");
+      };
+      queued.add(incoming);
+      gate.run(client, serve, signal).catch((error: unknown) => {
+        queued.delete(incoming);
+        reject(error);
+      });
+    });
+}

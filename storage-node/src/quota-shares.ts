@@ -1,0 +1,46 @@
+import { AsyncLocalStorage } from "node:async_hooks";
+import { storageError } from "@conun/sdk/storage/parts";
+
+/** The part of the quota that is shared out: until the rest is used, nobody is limited. */
+const RESERVE = 0.1;
+/** Milliseconds after which all clients start from zero. */
+const PERIOD_MS = 7 * 86_400_000;
+/** Clients that are remembered; the one that stored longest ago is forgotten for one more. */
+const MAX_CLIENTS = 50_000;
+
+const storing = new AsyncLocalStorage<string>();
+
+/** Runs work whose writes count against an anonymous client's share. */
+export const storeAs = <T>(client: string, work: () => T): T => storing.run(client, work);
+
+/** Keeps one anonymous client from taking the end of the quota: there, each may have stored only as much as is still free. */
+export class QuotaShares {
+  readonly #quotaBytes: number;
+  readonly #now: () => number;
+  readonly #stored = new Map<string, number>();
+  #since: number;
+
+  constructor(quotaBytes: number, now: () => number) {
+    this.#quotaBytes = quotaBytes;
+    this.#now = now;
+    this.#since = now();
+  }
+
+  /** Counts bytes against the client that is storing, if there is one. Throws StorageError `STORAGE_FULL`. */
+  spend(bytes: number, free: number): void {
+    const client = storing.getStore();
+    if (client === undefined) return;
+    if (this.#now() - this.#since > PERIOD_MS) {
+      this.#stored.clear();
+      this.#since = this.#now();
+    }
+    const stored = this.#stored.get(client) ?? 0;
+    if (free - bytes < RESERVE * this.#quotaBytes && stored + bytes > free) {
+      const message = `The quota is nearly used up, and this address has stored ${stored} bytes this week: the rest is kept for others.`;
+      throw storageError("STORAGE_FULL", message);
+    }
+    this.#stored.delete(client);
+    this.#stored.set(client, stored + bytes);
+    if (this.#stored.size > MAX_CLIENTS) this.#stored.delete(this.#stored.keys().next().value as string);
+  }
+}
