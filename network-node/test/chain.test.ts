@@ -2,11 +2,12 @@ import { execFileSync } from "node:child_process";
 import { conunTimelockAbi, conunTokenAbi } from "@conun/contracts";
 import { SUPPLY } from "@conun/contracts/deploy";
 import { con } from "@conun/sdk";
+import { httpStorage } from "@conun/sdk/storage";
 import { expect } from "chai";
 import { Contract, id, Wallet } from "ethers";
 import { until } from "../../test/lib/until.ts";
 import { headOf } from "../src/consensus/head.ts";
-import type { MemberFolder, OwnDeployment } from "../src/index.ts";
+import type { Member, MemberFolder, OwnDeployment } from "../src/index.ts";
 import { describeWithEngines, startNetwork, type TestNetwork } from "./lib/network.ts";
 
 const FRIEND = Wallet.createRandom().address as `0x${string}`;
@@ -46,6 +47,20 @@ describeWithEngines("a network of two members", () => {
     // Less than a gwei of what the founder has paid came with a member's first fees.
     expect(Number(outside.reduce((sum, coins) => sum + coins, burned) - held)).to.be.within(0, 1e9);
     expect((await coinsOf(deployment.exchange)) + held >= SUPPLY).to.equal(true);
+  });
+
+  it("makes blocks while a member's storage process is stuck, and has its content again after it is killed", async () => {
+    const member = network.members[0] as Member;
+    const storage = httpStorage({ url: `${member.url}/storage` });
+    const { cid } = await storage.put(Uint8Array.of(1, 2, 3));
+    const pid = member.storage.current?.pid as number;
+    process.kill(pid, "SIGSTOP");
+    const receipt = await pay(0).finally(() => process.kill(pid, "SIGKILL"));
+    expect(receipt?.status).to.equal(1);
+    await until("it runs again", () => member.storage.crashes === 1 && member.storage.current !== undefined);
+    expect([...(await storage.get(cid))]).to.deep.equal([1, 2, 3]);
+    expect(member.chain.crashes).to.equal(0);
+    expect(network.log.join("\n")).to.contain("The storage process has ended (SIGKILL)");
   });
 
   for (const engine of ["geth", "cometbft"]) {

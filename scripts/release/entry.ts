@@ -3,6 +3,7 @@
 import { basename } from "node:path";
 import { runInThisContext } from "node:vm";
 import { EVAL } from "../../cli/src/eval.ts";
+import { STORAGE_PROCESS } from "../../network-node/src/member/storage-entry.ts";
 import { EXECUTOR } from "../../vm/src/pool/entry.ts";
 
 const [, called = "", part, code = ""] = process.argv;
@@ -10,5 +11,6 @@ if (part === EXECUTOR) {
   process.argv.splice(2, 1);
   void import("../../vm/src/pool/executor.ts");
 } else if (part === EVAL) runInThisContext(code);
+else if (part === STORAGE_PROCESS) void import("../../network-node/src/member/storage-main.ts");
 else if (basename(called).startsWith("conun-worker")) void import("../../worker-node/src/main.ts");
 else void import("../../cli/src/main.ts");

@@ -19,7 +19,8 @@ import { OnNews } from "./on-news.ts";
 import { requirePorts } from "./ports.ts";
 import { redialInSilence } from "./redial.ts";
 import { Roster } from "./roster.ts";
-import { type Storage, startStorage } from "./storage.ts";
+import { startStorage } from "./storage.ts";
+import type { StorageProcess } from "./storage-process.ts";
 import { type Supervised, supervise } from "./supervise.ts";
 
 export interface MemberOptions {
@@ -41,7 +42,7 @@ export interface Member {
   /** Where people reach it. */
   readonly url: string;
   readonly chain: Supervised<Chain>;
-  readonly storage: Supervised<Storage>;
+  readonly storage: Supervised<StorageProcess>;
   readonly roster: Roster;
   readonly health: Health;
   /** Resolves when it has caught up, and has the contracts, for which more than two thirds of the members have to run. */
@@ -76,14 +77,15 @@ export async function startMember(options: MemberOptions): Promise<Member> {
   news.start((signal) => duties.fulfil(chain.current, signal), logger);
   started.defer(() => news.stop());
 
-  const storage = await supervise("storage", () => startStorage(folder, roster, logger), { logger, signal });
+  const startOwnStorage = (signal: AbortSignal) => startStorage(folder, roster, { guard, logger, signal });
+  const storage = await supervise("storage", startOwnStorage, { logger, signal });
   started.defer(() => storage.stop());
   const founded = async (signal: AbortSignal): Promise<void> => {
     while (!(await chain.current?.isCaughtUp())) await sleep(100, undefined, { signal });
   };
   const index = startIndex && keepIndex(folder, { start: startIndex, ready: founded, logger });
   started.defer(() => index?.stop());
-  const crashes = () => ({ index: index?.crashes() ?? 0 });
+  const crashes = () => ({ storage: storage.crashes, index: index?.crashes() ?? 0 });
   const health = new Health({ folder, roster, chain, crashes, group: () => storage.current?.service.group, logger });
   started.defer(() => health.stop());
   const monitor = await serveMonitor(folder.settings, health, (name) => copyInPause(folder, chain, name));

@@ -10,6 +10,9 @@ export interface Running {
   stop(): Promise<void>;
 }
 
+/** A reason for `lost` that does not count as a crash. */
+export class PlannedRestart extends Error {}
+
 /** A part of a member, which is started again whenever it is lost. */
 export interface Supervised<T extends Running> {
   /** Undefined while it is started again. */
@@ -57,7 +60,7 @@ export async function supervise<T extends Running>(
         state.current = undefined;
         await running.stop().catch(fail);
         if (work !== undefined) await work();
-        else if (!ending.signal.aborted) state.crashes++;
+        else if (!ending.signal.aborted && !(why instanceof PlannedRestart)) state.crashes++;
         if (work !== undefined || performance.now() - since > PAUSE.last) pause = PAUSE.first;
       }
       try {

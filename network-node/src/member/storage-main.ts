@@ -1,0 +1,64 @@
+// A validator's storage process. It ends when its standard input does, so also when the validator is killed.
+import { writeFile } from "node:fs/promises";
+import { createInterface } from "node:readline";
+import { StorageError } from "@conun/sdk/storage/parts";
+import { createStorageService, type GroupMember, type StorageService } from "@conun/storage-node";
+import type { Logger } from "../log.ts";
+import type { FromStorage, StorageSettings, ToStorage } from "./storage-entry.ts";
+
+const STATUS_MS = 2_000;
+/** Milliseconds for a clean stop. The data folder survives any other. */
+const STOP_MS = 5_000;
+
+const plain = (_: string, value: unknown): unknown =>
+  value instanceof Error || typeof value === "bigint" ? String(value) : value;
+const send = (message: FromStorage): void => void process.stdout.write(`${JSON.stringify(message, plain)}\n`);
+const log =
+  (level: keyof Logger): Logger["info"] =>
+  (message, fields) =>
+    send({ kind: "log", level, message, fields });
+
+let members: readonly GroupMember[] = [];
+
+async function start({ group, ...settings }: StorageSettings): Promise<StorageService> {
+  // Where memory runs out, Linux then ends this process rather than consensus.
+  if (process.platform === "linux") await writeFile("/proc/self/oom_score_adj", "1000").catch(() => undefined);
+  const logger = { debug: log("debug"), info: log("debug"), warn: log("warn") };
+  const service = createStorageService({ ...settings, group: { ...group, members: () => members }, logger });
+  await service.start();
+  const report = (): void => send({ kind: "status", group: service.group });
+  report();
+  setInterval(report, STATUS_MS);
+  send({ kind: "started", peerId: service.peerId, keeper: service.keeper });
+  return service;
+}
+
+async function serve(): Promise<void> {
+  let service: StorageService | undefined;
+  for await (const line of createInterface(process.stdin)) {
+    const message = JSON.parse(line) as ToStorage;
+    if (message.kind === "members") members = message.members;
+    else if (message.kind === "start") service = await start(message.settings);
+    else {
+      await service?.collect().then(
+        () => send({ kind: "collected" }),
+        (error: unknown) => send({ kind: "collected", error: String(error) }),
+      );
+    }
+  }
+  setTimeout(() => process.exit(1), STOP_MS);
+  await service?.stop();
+}
+
+// Nobody reads after the validator was killed.
+process.stdout.on("error", () => undefined);
+// A service manager signals the whole process tree, and the validator then ends its parts in order.
+process.on("SIGTERM", () => undefined).on("SIGINT", () => undefined);
+serve().then(
+  () => process.exit(0),
+  (error: unknown) => {
+    const known = error instanceof StorageError ? { code: error.code, hint: error.hint } : {};
+    send({ kind: "failed", message: error instanceof Error ? error.message : String(error), ...known });
+    process.stdout.write("", () => process.exit(1));
+  },
+);
