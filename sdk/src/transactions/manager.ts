@@ -195,7 +195,8 @@ class Manager implements TransactionManager {
     const { signer, chainId, store } = this.#settings;
     const state = options.onPending ? "contested" : this.#open.size > 0 ? "pending" : "latest";
     const request = { from: this.address, to: call.to, data: call.data, value: call.value ?? 0n };
-    const simulate = () => (options.simulate === false ? undefined : this.#chain.simulate(request, state));
+    const trial = options.gasLimit === undefined ? request : { ...request, gasLimit: options.gasLimit };
+    const simulate = () => (options.simulate === false ? undefined : this.#chain.simulate(trial, state));
     if (options.gasLimit !== undefined) await simulate();
     const gas =
       options.gasLimit ??
