@@ -24,7 +24,8 @@ describe("conun gateway and conun pay fetch", function () {
   const conun = (...args: string[]): Program =>
     start("cli/src/main.ts", [...args, ...network], { name: args[0] ?? "", folder: pay.market.folder });
   async function open(): Promise<void> {
-    gateway = conun("gateway", "--port", "0", "--stablecoin", `${pay.dollar}=0.05`, "--output", "json");
+    const proxy = ["--url", "https://run.example.org", "--trusted-proxy", "127.0.0.1"];
+    gateway = conun("gateway", "--port", "0", "--stablecoin", `${pay.dollar}=0.05`, ...proxy, "--output", "json");
     ({ url } = JSON.parse(await gateway.line()));
   }
   async function buyer(scheme: "exact" | "auth-capture") {
@@ -46,6 +47,11 @@ describe("conun gateway and conun pay fetch", function () {
   after(async () => {
     await gateway?.end("SIGKILL");
     await pay?.close();
+  });
+
+  it("names its public address in its offers", async () => {
+    const { resource } = await (await fetch(`${url}/run`, post(RUN))).json();
+    expect(resource.url).to.equal("https://run.example.org/run");
   });
 
   it("gives payments back and closes their job after it was killed", async () => {

@@ -26,7 +26,7 @@ export const payNodeErrors = {
   X402_UNREACHABLE: {
     exit: exitCode.unexpected,
     what: "The URL to fetch or pay did not respond.",
-    hint: "Check the address and try again. If a payment was in flight, it may have been taken.",
+    hint: "Check the address and try again. If a payment was sent, the error names an Idempotency-Key to send with the retry.",
   },
   X402_NOT_PAYABLE: {
     exit: exitCode.usage,

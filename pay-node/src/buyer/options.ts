@@ -28,4 +28,6 @@ export interface PayerOptions {
   readonly scheme?: Quote["scheme"] | undefined;
   /** Is asked before anything is signed; what it throws ends the request. */
   readonly confirm?: ((quote: Quote) => void | Promise<void>) | undefined;
+  /** Called before each attempt to send a paid request, from 1. All attempts have the same key and payment. */
+  readonly onAttempt?: ((attempt: number, idempotencyKey: string) => void) | undefined;
 }

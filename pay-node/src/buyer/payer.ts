@@ -6,7 +6,12 @@ import { Paying } from "./paying.ts";
 
 /** Pays sellers that take x402, in version 2. Redirections are not followed: a payment goes to whom it was meant for. */
 export interface Payer {
-  /** As `fetch`, and pays a 402. @throws ConunError `X402_NOT_PAYABLE`, `X402_REFUSED`, `X402_UNREACHABLE`. */
+  /**
+   * As `fetch`, and pays a 402, once. A paid request gets an `Idempotency-Key` unless it has one, and is sent again if its
+   * response is lost, until the offer's time is over.
+   *
+   * @throws ConunError `X402_NOT_PAYABLE`, `X402_REFUSED`; `X402_UNREACHABLE`, with `details.idempotencyKey` if a payment was sent.
+   */
   fetch(url: string | URL, init?: RequestInit): Promise<Response>;
   /**
    * Asks the seller of a request for what is left in the channel with it.

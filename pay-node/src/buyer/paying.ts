@@ -15,8 +15,8 @@ import { ExactEvmScheme } from "@x402/evm/exact/client";
 import { payNodeError } from "../errors.ts";
 import { networkOf, x402Signer } from "../signer.ts";
 import { narrowed, offersOf, quoted } from "./offers.ts";
-
 import { type PayerOptions, type Quote, SCHEMES } from "./options.ts";
+import { send, sendPaid } from "./resend.ts";
 
 /** A deposit is at most so many times the limit, as with x402's own clients. */
 const DEPOSIT_TIMES_MAX = 5n;
@@ -88,14 +88,23 @@ export class Paying {
     if (agreed?.scheme !== quote.scheme || agreed.deposit < quote.deposit) await this.#options.confirm?.(quote);
     await this.#approve(quote, asked, offer);
     const payment = await this.#sign({ ...asked, accepts: [offer] });
-    const answer = await send(request, this.#x402.encodePaymentSignatureHeader(payment));
+    // What is kept of the channel may be wrong after a failure: the next payment begins with what the chain says.
+    const forgetChannel = async (): Promise<void> => {
+      if (quote.scheme === "batch-settlement") await this.#storage.delete(this.#channelOf(offer));
+    };
+    const resending = { seconds: offer.maxTimeoutSeconds, onAttempt: this.#options.onAttempt };
+    const answer = await sendPaid(request, this.#x402.encodePaymentSignatureHeader(payment), resending).catch(
+      async (error: unknown) => {
+        await forgetChannel();
+        throw error;
+      },
+    );
     const headers = this.#headersOf(answer);
     const { recovered } = await this.#x402.processPaymentResult(payment, (name) => headers.get(name), answer.status);
     if (answer.status !== 402) return answer;
     await answer.body?.cancel();
     if (recovered && agreed === undefined) return this.#pay(request, asked, quote);
-    // What is kept of the channel may be why: the next payment begins with what the chain says.
-    if (quote.scheme === "batch-settlement") await this.#storage.delete(this.#channelOf(offer));
+    await forgetChannel();
     const why = headers.has("payment-required")
       ? offersOf(answer, this.#network, this.#token.address).error
       : undefined;
@@ -166,14 +175,4 @@ export class Paying {
     const [allowed] = await contract.read("allowance", [client.address, X402_ADDRESSES.permit2]);
     if (allowed < needed) await contract.write("approve", [X402_ADDRESSES.permit2, needed]);
   }
-}
-
-async function send(request: Request, more: Readonly<Record<string, string>> = {}): Promise<Response> {
-  const sent = request.clone();
-  for (const [name, value] of Object.entries(more)) sent.headers.set(name, value);
-  // A clone's own signal may be collected as garbage before it aborts.
-  return fetch(sent, { signal: request.signal }).catch((cause: unknown) => {
-    request.signal.throwIfAborted();
-    throw payNodeError("X402_UNREACHABLE", `${new URL(request.url).origin} did not answer.`, { cause });
-  });
 }

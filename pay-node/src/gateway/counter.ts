@@ -1,13 +1,17 @@
-import { createHash } from "node:crypto";
 import { ConunError, formatCon } from "@conun/sdk";
 import { payNodeError } from "../errors.ts";
+import type { Caller } from "../http/admission.ts";
+import { POINTS, QUOTAS } from "../http/limits.ts";
+import { Quota } from "../http/quota.ts";
 import { comeBack, Problem } from "../problem.ts";
 import type { Allowance } from "../seller/allowance.ts";
+import { InFlight, idempotencyKeyOf } from "../seller/idempotency.ts";
 import { isPaying } from "../seller/payment.ts";
 import type { Seller } from "../seller/seller.ts";
 import { inToken } from "../seller/tokens.ts";
 import type { Held, Sold, Terms } from "../seller/types.ts";
 import { bodyOf, paidAnswer } from "./answer.ts";
+import { SMALL_RESPONSE_BYTES } from "./limits.ts";
 import type { Order } from "./order.ts";
 import type { Part, Place, Queue } from "./queue.ts";
 import type { Records } from "./records.ts";
@@ -31,7 +35,6 @@ export interface CounterParts {
   readonly onError: (error: unknown) => void;
 }
 
-const KEY = /^[\x21-\x7e]{16,255}$/;
 /** A job's budget holds two workers for each batch, and some more. */
 const BUDGET_TIMES_PRICE = 3n;
 const BUSY_SECONDS = 5;
@@ -43,8 +46,8 @@ export const originOf = ({ source }: Order): string => (source.isSent ? "sent" :
 /** Sells the results of orders. */
 export class Counter {
   readonly #parts: CounterParts;
-  /** Keys of the requests that are being computed. */
-  readonly #running = new Set<string>();
+  readonly #inFlight = new InFlight();
+  readonly #unread = new Quota(QUOTAS.responseBytes);
   #poorAt = Number.NEGATIVE_INFINITY;
 
   constructor(parts: CounterParts) {
@@ -52,39 +55,48 @@ export class Counter {
   }
 
   /** @throws Problem */
-  async sell(request: Request, order: Order): Promise<Response> {
-    const { seller, queue } = this.#parts;
+  async sell(request: Request, order: Order, caller: Caller): Promise<Response> {
+    const { seller, queue, records } = this.#parts;
     const key = keyOf(request, order);
-    const again = this.#paidBefore(request, order, key);
+    const again = this.#paidBefore(request, order, key, caller);
     if (again !== undefined) return again;
-    if (key !== undefined && this.#running.has(key)) {
-      throw comeBack(BUSY_SECONDS, "STILL_RUNNING", "This request is being computed: ask again with the same key.");
-    }
+    using _running = this.#inFlight.enter(request, order.subject);
     const { tariff } = this.#parts.standing;
     this.#requireRoom(order);
+    this.#requireReaders(order.tasks.length * order.outputBytes, caller);
     const terms = this.#termsOf(order, tariff);
     if (!isPaying(request)) return (await seller.hold(request, terms)) as Response;
     using place = queue.place(order);
-    if (key !== undefined) this.#running.add(key);
-    try {
-      const held = await seller.hold(request, terms);
-      if (held instanceof Response) return held;
-      await using _ = held;
-      const part = await this.#compute(place, held, tariff);
-      const body = bodyOf(order, part, seller.conun.client);
-      this.#parts.records.addAnswer(held.id, key, body);
-      return paidAnswer(body, await take(held, order, part, tariff), seller.tokens);
-    } finally {
-      if (key !== undefined) this.#running.delete(key);
-    }
+    const held = await seller.hold(request, terms);
+    if (held instanceof Response) return held;
+    await using _ = held;
+    const part = await this.#compute(place, held, tariff);
+    const body = bodyOf(order, part, seller.conun.client);
+    records.addAnswer(held.id, key, body);
+    return this.#answer(body, await take(held, order, part, tariff), caller);
   }
 
-  #paidBefore(request: Request, { subject }: Order, key: string | undefined): Response | undefined {
+  #paidBefore(request: Request, { subject }: Order, key: string | undefined, caller: Caller): Response | undefined {
     const { seller, records } = this.#parts;
     const byKey = key === undefined ? undefined : seller.sold(records.saleOf(key) ?? "");
     const sold = byKey ?? (isPaying(request) ? seller.soldTo(request, subject) : undefined);
-    const body = sold && records.answerOf(sold.id);
-    return sold && body ? paidAnswer(body, sold, seller.tokens) : undefined;
+    const bytes = sold && records.bytesOf(sold.id);
+    if (sold === undefined || bytes === undefined) return undefined;
+    this.#requireReaders(bytes, caller);
+    return this.#answer(records.answerOf(sold.id) as string, sold, caller);
+  }
+
+  /** A response stays in memory until its client has read it. @throws Problem */
+  #requireReaders(bytes: number, { key }: Caller): void {
+    if (bytes <= SMALL_RESPONSE_BYTES || this.#unread.hasRoom(key)) return;
+    throw comeBack(BUSY_SECONDS, "BUSY", "Too many large responses have not been read yet.");
+  }
+
+  #answer(body: string, sold: Sold, caller: Caller): Response {
+    const bytes = Buffer.byteLength(body);
+    caller.charge(bytes * POINTS.perResponseByte);
+    if (bytes > SMALL_RESPONSE_BYTES) caller.hold(this.#unread, bytes);
+    return paidAnswer(body, sold, this.#parts.seller.tokens);
   }
 
   #requireRoom(order: Order): void {
@@ -110,6 +122,7 @@ export class Counter {
       subject,
       description: `Computing on CONUN: ${tasks.length} x up to ${steps} steps`,
       addsGas: true,
+      isPublic: true,
     };
   }
 
@@ -138,11 +151,8 @@ function take(held: Held, { steps: limit }: Order, { job, results }: Part, tarif
   return held.take(inToken(used, held.token), done.length < results.length);
 }
 
-/** Stands for a caller's key together with its request; the key itself is a secret, and is not kept. */
-function keyOf({ headers }: Request, { subject }: Order): string | undefined {
-  const key = headers.get("idempotency-key");
-  if (key === null) return undefined;
-  if (!KEY.test(key))
-    throw new Problem(400, "REQUEST_INVALID", "Idempotency-Key: send a UUID, or 16 to 255 characters.");
-  return createHash("sha256").update(`${key} ${subject}`).digest("hex");
+function keyOf(request: Request, { subject }: Order): string | undefined {
+  const key = idempotencyKeyOf(request, subject);
+  if (key !== undefined || !request.headers.has("idempotency-key")) return key;
+  throw new Problem(400, "REQUEST_INVALID", "Idempotency-Key: send a UUID, or 16 to 255 characters.");
 }

@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { type Address, failure, type Program } from "@conun/sdk";
-import { type ListenOptions, listen } from "../listen.ts";
+import { type ListenOptions, listen } from "../http/listen.ts";
 import { repeat } from "../repeat.ts";
 import { Allowance } from "../seller/allowance.ts";
 import { type SellerOptions, startSeller } from "../seller/seller.ts";

@@ -21,8 +21,10 @@ export const LIMITS = {
 /** For a request that names none. */
 export const DEFAULTS = { seconds: 10, outputBytes: 64 * KIB } as const;
 
-/** Of the bodies that are being read, all together. */
-export const READING_BYTES = 64 * MIB;
+/** Levels of arrays and objects in a body. */
+export const JSON_DEPTH = 1000;
+/** A response up to this size counts against no quota. */
+export const SMALL_RESPONSE_BYTES = 128 * KIB;
 /** Of the inputs of all paid requests, and of the outputs that they may have. */
 export const HELD_BYTES = 256 * MIB;
 /** Steps of a batch by its tasks' limits: what a worker can do within a claim's five minutes. */

@@ -3,7 +3,7 @@ import type { TaskInput } from "@conun/sdk";
 import { taskSeed } from "@conun/vm";
 import { z } from "zod";
 import { Problem } from "../problem.ts";
-import { DEFAULTS, LIMITS, STEPS_A_SECOND } from "./limits.ts";
+import { DEFAULTS, JSON_DEPTH, LIMITS, STEPS_A_SECOND } from "./limits.ts";
 import type { Programs, Source } from "./programs.ts";
 
 export const LANGUAGES = ["javascript", "python", "ruby"] as const;
@@ -96,7 +96,7 @@ function bounded(asked: z.infer<typeof program>): z.infer<typeof program> {
 function taskOf(input: unknown, index: number, name: string, place: readonly PropertyKey[]): TaskInput {
   const keys = typeof input === "object" && input !== null ? Object.keys(input) : [];
   if (keys.length === 0 || !keys.every((key) => Object.hasOwn(task.shape, key))) {
-    return { stdin: typeof input === "string" ? input : textOf(input), seed: taskSeed(index) };
+    return { stdin: typeof input === "string" ? input : JSON.stringify(input), seed: taskSeed(index) };
   }
   const { stdin, stdinBase64, args, seed = index } = checked(task, input, place);
   if (stdin !== undefined && stdinBase64 !== undefined) throw invalid("A task has stdin or stdinBase64, not both.");
@@ -105,15 +105,22 @@ function taskOf(input: unknown, index: number, name: string, place: readonly Pro
 
 const invalid = (message: string): Problem => new Problem(400, "REQUEST_INVALID", message);
 
-function textOf(value: unknown): string {
-  try {
-    return JSON.stringify(value);
-  } catch {
-    throw invalid("An input is nested too deeply: send it as a text.");
+/** Before parsing, which would build every level first. */
+function isTooDeep(json: Uint8Array): boolean {
+  const [quote, backslash, ...brackets] = Buffer.from('"\\[{]}');
+  let [depth, isInString] = [0, false];
+  for (let at = 0; at < json.length && depth <= JSON_DEPTH; at++) {
+    const byte = json[at];
+    if (byte === quote) isInString = !isInString;
+    else if (isInString) at += byte === backslash ? 1 : 0;
+    else if (byte === brackets[0] || byte === brackets[1]) depth++;
+    else if (byte === brackets[2] || byte === brackets[3]) depth--;
   }
+  return depth > JSON_DEPTH;
 }
 
 function jsonOf(body: Uint8Array): unknown {
+  if (isTooDeep(body)) throw invalid(`The body is nested more than ${JSON_DEPTH} levels deep: send the input as text.`);
   try {
     return JSON.parse(new TextDecoder("utf-8", { fatal: true }).decode(body));
   } catch {

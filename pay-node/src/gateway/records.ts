@@ -78,6 +78,10 @@ export class Records {
     return row?.sale as string | undefined;
   }
 
+  bytesOf(sale: string): number | undefined {
+    return this.#database.prepare("SELECT bytes FROM answer WHERE sale = ?").get(sale)?.bytes as number | undefined;
+  }
+
   answerOf(sale: string): string | undefined {
     return this.#database.prepare("SELECT body FROM answer WHERE sale = ?").get(sale)?.body as string | undefined;
   }

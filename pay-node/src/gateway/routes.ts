@@ -1,6 +1,7 @@
 import { sameAddress } from "@conun/sdk";
 import { Hono } from "hono";
 import { cors } from "hono/cors";
+import { callerOf } from "../http/admission.ts";
 import { Problem } from "../problem.ts";
 import { refundRoute } from "../seller/refund-route.ts";
 import { about } from "./about.ts";
@@ -22,9 +23,10 @@ export function routesOf(parts: CounterParts, programs: Programs): Hono {
     }),
   );
   for (const route of ["run", "map"] as const) {
-    app.post(`/${route}`, async ({ req }) =>
-      counter.sell(req.raw, orderOf(route, await bodies.read(req.raw), programs)),
-    );
+    app.post(`/${route}`, async (c) => {
+      const [request, caller] = [c.req.raw, callerOf(c)];
+      return counter.sell(request, orderOf(route, await bodies.read(request, caller), programs), caller);
+    });
     app.all(`/${route}`, () =>
       new Problem(405, "METHOD_INVALID", "POST a request; GET / explains how.", { allow: "POST" }).answer(),
     );

@@ -1,15 +1,6 @@
-import {
-  type Client,
-  ContractError,
-  ConunError,
-  describeError,
-  failure,
-  type Hex,
-  sameAddress,
-  type TxReceipt,
-  type TxRecord,
-} from "@conun/sdk";
+import { type Client, describeError, failure, type Hex, sameAddress, type TxReceipt, type TxRecord } from "@conun/sdk";
 import type { PayContract } from "@conun/sdk/pay";
+import { isRevert } from "../gas-limit.ts";
 import type { HubEvent } from "./settings.ts";
 import type { Watcher } from "./watcher.ts";
 
@@ -17,10 +8,6 @@ import type { Watcher } from "./watcher.ts";
 const REST_MS = 60_000;
 /** Rows of one transaction. */
 const MOST_ROWS = 100;
-
-export const isRevert = (error: unknown): boolean =>
-  error instanceof ContractError ||
-  (error instanceof ConunError && ["PAY_REVERTED", "CONTRACT_REVERTED"].includes(error.code));
 
 interface Sending {
   readonly client: Client;
@@ -69,12 +56,19 @@ export class Batches {
     }
   }
 
-  async write(what: string, count: number, contract: PayContract, name: string, args: unknown[]): Promise<TxReceipt> {
+  async write(
+    what: string,
+    count: number,
+    contract: PayContract,
+    name: string,
+    args: unknown[],
+    gasLimit?: bigint,
+  ): Promise<TxReceipt> {
     // One that is stuck is still mined some time: the same work must not pile up behind it.
     const isEarlier = ({ to, kind }: TxRecord): boolean => sameAddress(to, contract.address) && kind === name;
     if (this.#hub.client.tx?.pending().some(isEarlier))
       throw failure("TX_STUCK", "An earlier transaction is not mined yet.");
-    const receipt = await contract.write(name, args, { signal: this.#hub.signal });
+    const receipt = await contract.write(name, args, { signal: this.#hub.signal, gasLimit });
     this.#hub.watcher.expect(receipt.blockNumber);
     this.#hub.onEvent({ type: "sent", what, count, hash: receipt.hash, gas: receipt.gasUsed });
     return receipt;

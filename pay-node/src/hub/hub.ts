@@ -3,10 +3,10 @@ import type { Address, Hex } from "@conun/sdk";
 import { type HubStatus, payError } from "@conun/sdk/pay";
 import { heightsOf, readChannels, readLines, venueOf } from "@conun/sdk/pay/parts";
 import { ZeroHash } from "ethers";
-import { listen } from "../listen.ts";
+import { listen } from "../http/listen.ts";
 import { repeat } from "../repeat.ts";
 import { Allowance } from "../seller/allowance.ts";
-import { hubApp } from "./app.ts";
+import { hubApp, hubRefusal } from "./app.ts";
 import { Journal } from "./journal.ts";
 import { Keeper, type KeeperParts } from "./keeper.ts";
 import { HubKey } from "./key.ts";
@@ -14,6 +14,7 @@ import { listRelay } from "./list-relay.ts";
 import { giveNotice, settle, statusOf, windDown } from "./owner.ts";
 import type { HubParts } from "./parts.ts";
 import { Relay } from "./relay.ts";
+import { prune } from "./retention.ts";
 import { type HubOptions, settingsOf } from "./settings.ts";
 import { Watcher } from "./watcher.ts";
 
@@ -37,6 +38,8 @@ export interface Hub extends AsyncDisposable {
 /** Milliseconds between looks at the chain, at least. */
 const LEAST_PAUSE_MS = 250;
 const CANCELLATIONS_PER_DAY = 1_000_000;
+const SMALL_PAYMENTS_PER_DAY = 1_000_000;
+const PRUNE_MS = 86_400_000;
 
 /**
  * Starts a hub between purses and tills.
@@ -69,6 +72,7 @@ export async function startHub(options: HubOptions): Promise<Hub> {
     payers: new Allowance(settings.sendsPerDay),
     merchants: new Allowance(settings.sendsPerDay),
     cancellations: new Allowance(CANCELLATIONS_PER_DAY),
+    smallPayments: new Allowance(SMALL_PAYMENTS_PER_DAY),
   };
   const paid = new EventEmitter().setMaxListeners(0);
   const hub: HubParts = { ...base, venue, key, keeper, relay: new Relay(base), allowances, paid };
@@ -80,7 +84,7 @@ export async function startHub(options: HubOptions): Promise<Hub> {
   const onError = (error: unknown) => onEvent({ type: "problem", what: "a list's claim", error });
   app.route("/", listRelay({ client, tokens, claimsPerDay: settings.listClaimsPerDay, onError }));
   options.extend?.(app);
-  const server = await listen(app, options);
+  const server = await listen(app, options, { refuse: hubRefusal(options.origins) });
   all.defer(async () => {
     stopping.abort(payError("PAY_HUB_BUSY", "It is stopping."));
     // Those who wait are answered before their connections end.
@@ -95,6 +99,7 @@ export async function startHub(options: HubOptions): Promise<Hub> {
   });
   repeat(pause, async () => void (await watcher.look()), telling("reading"));
   repeat(pause, () => keeper.run(), telling("sending"));
+  repeat(PRUNE_MS, () => prune(base), telling("pruning"));
 
   const kept = all.move();
   const ended = Promise.withResolvers<Error | undefined>();

@@ -31,7 +31,7 @@ export interface PaymentRow {
   readonly at: number;
 }
 
-type Note = "identity" | "windingDown" | "settledAt" | "settlements";
+type Note = "identity" | "windingDown" | "settledAt" | "settlements" | `${"synced" | "pruned"} ${Hex}`;
 /** A row of a table, by its columns. */
 type Stored<Texts extends string, Numbers extends string> = Record<Texts, Hex> & Record<Numbers, number>;
 
@@ -119,6 +119,30 @@ export class Journal {
   paymentsOf(till: Hex, after: number, limit: number): Pick<PaymentRow, "order" | "guarantee" | "at">[] {
     const sql = 'SELECT "order", guarantee, at FROM payment WHERE till = ? AND number > ? ORDER BY number LIMIT ?';
     return this.#prepared(sql).all(till, after, limit) as ReturnType<Journal["paymentsOf"]>;
+  }
+
+  /** In the order in which they were made. */
+  oldestPayments(afterRowid: number, limit: number): (PaymentRow & { readonly rowid: number })[] {
+    const rows = this.#prepared("SELECT rowid, * FROM payment WHERE rowid > ? ORDER BY rowid LIMIT ?");
+    return rows.all(afterRowid, limit) as unknown as ReturnType<Journal["oldestPayments"]>;
+  }
+
+  dropPayment(id: Hex): void {
+    this.#write("DELETE FROM payment WHERE id = ?", id);
+  }
+
+  cancellationsOf(purse: Hex): number {
+    return this.#prepared("SELECT count(*) AS count FROM cancelled WHERE purse = ?").get(purse)?.count as number;
+  }
+
+  channelsWithCancellations(): Hex[] {
+    return this.#prepared("SELECT DISTINCT purse FROM cancelled")
+      .all()
+      .map(({ purse }) => purse as Hex);
+  }
+
+  dropCancellations(purse: Hex): void {
+    this.#write("DELETE FROM cancelled WHERE purse = ?", purse);
   }
 
   cancel(purse: Hex, id: Hex): void {

@@ -3,6 +3,7 @@ import { type PayContract, tokenContract } from "@conun/sdk/pay";
 import { abortable, channelsContract, linesContract } from "@conun/sdk/pay/parts";
 import { MaxUint256 } from "ethers";
 import { max, min, sum } from "../amounts.ts";
+import { gasLimitOf, isRevert, TooMuchGas } from "../gas-limit.ts";
 import { Batches } from "./batches.ts";
 import type { Journal } from "./journal.ts";
 import { actsOn, claimableOf, coversFor, type Due, type LineAct, mustClaim, mustGiveBack } from "./plan.ts";
@@ -30,6 +31,9 @@ const RESETTLE_MS = 60_000;
 const FOR_GAS = CON / 100n;
 /** Milliseconds for which transactions of an earlier process are waited for. */
 const INHERITED_MS = 300_000;
+
+/** Reverted attempts to close one line by consent, after which it ends by notice. */
+const MAX_FAILED_CLOSES = 3;
 
 /** Sends what the plan has, one round after the other. */
 export class Keeper {
@@ -228,15 +232,39 @@ export class Keeper {
     const acts = (till: TillRow): LineAct[] =>
       actsOn(till, due, settings.tokens.get(till.line.token), watcher.at?.head.timestamp ?? 0);
     const tills = await this.#chosen("collect", journal.tills.values(), (till) => acts(till).length > 0);
-    await this.#send("collect", this.#lines, tills, (till) => {
-      const more = { collect: [till.best], close: [totalOf(till), till.consent], giveNotice: [], withdraw: [] };
-      return acts(till).map((act) => [act, till.line, ...more[act]]);
-    });
-    // A wallet that is a contract can take its consent back. Then the line is collected, and ends by notice.
-    for (const till of tills.filter(({ id, consent }) => consent && this.batches.isResting("collect", id))) {
-      till.consent = undefined;
-      journal.putTill(till);
+    const { closing = [], others = [] } = Object.groupBy(tills, (till) =>
+      acts(till).includes("close") ? "closing" : "others",
+    );
+    await this.#send("collect", this.#lines, others, (till) =>
+      acts(till).map((act) => (act === "collect" ? [act, till.line, till.best] : [act, till.line])),
+    );
+    for (const till of closing) await this.#close(till);
+  }
+
+  /** In a transaction of its own with a gas limit, because checking the consent may run the merchant's contract. */
+  async #close(till: TillRow): Promise<void> {
+    const { client, journal, watcher, signal } = this.#hub;
+    const args = [till.line, totalOf(till), till.consent];
+    await journal.durable();
+    try {
+      if ((till.failedCloses ?? 0) < MAX_FAILED_CLOSES) {
+        const call = { to: this.#lines.address, data: this.#lines.encode("close", args), kind: "close" };
+        const gasLimit = await abortable(gasLimitOf(client, call), signal);
+        await this.batches.write("collect", 1, this.#lines, "close", args, gasLimit).catch((error: unknown) => {
+          if (isRevert(error)) till.failedCloses = (till.failedCloses ?? 0) + 1;
+          throw error;
+        });
+        return;
+      }
+    } catch (error) {
+      if (!(isRevert(error) || error instanceof TooMuchGas)) throw error;
+      await this.batches.attempt("collect", till.id, () => Promise.reject(error));
+    } finally {
+      await watcher.look([till]);
     }
+    // A wallet that is a contract can take its consent back. Then the line is collected, and ends by notice.
+    till.consent = undefined;
+    journal.putTill(till);
   }
 }
 

@@ -2,12 +2,14 @@
 import { payListsAbi } from "@conun/contracts";
 import { type Address, type Client, describeError, type Hex, sameAddress } from "@conun/sdk";
 import { PayContract, payAddresses, payError } from "@conun/sdk/pay";
-import { isError } from "ethers";
 import { type Context, Hono } from "hono";
 import { bodyLimit } from "hono/body-limit";
 import { cors } from "hono/cors";
 import type { ContentfulStatusCode } from "hono/utils/http-status";
 import { z } from "zod";
+import { gasLimitOf, isRevert, TooMuchGas } from "../gas-limit.ts";
+import { callerOf } from "../http/admission.ts";
+import { POINTS } from "../http/limits.ts";
 import { Allowance } from "../seller/allowance.ts";
 
 export interface ListRelayOptions {
@@ -78,17 +80,17 @@ export function listRelay({ client, tokens, claimsPerDay = 500, onError }: ListR
     const [id] = await lists.read("listId", [terms]);
     if ((await lists.read("isClaimed", [id, row.index]))[0]) return { transaction: null };
     const args = [terms, row, siblings];
-    const gas = await client.provider
-      .estimateGas({ to: lists.address, data: lists.encode("claim", args) })
-      .catch((error) => {
-        if (!isError(error, "CALL_EXCEPTION")) throw error;
-      });
-    if (gas === undefined) return [422, "The chain refuses this claim."];
-    if (gas > MOST_GAS) return [422, `The claim takes more than ${MOST_GAS} gas.`];
+    const call = { to: lists.address, data: lists.encode("claim", args), kind: "claim" };
+    const gasLimit = await gasLimitOf(client, call, MOST_GAS).catch((error: unknown): Answer => {
+      if (error instanceof TooMuchGas) return [422, error.message];
+      if (isRevert(error)) return [422, "The chain refuses this claim."];
+      throw error;
+    });
+    if (typeof gasLimit !== "bigint") return gasLimit;
     // Others have come while the chain was asked. One that fails counts too: it may have been mined.
     if (!allowance.allows(terms.payer)) return spent;
     allowance.use(terms.payer);
-    return { transaction: (await lists.write("claim", args, { gasLimit: MOST_GAS })).hash };
+    return { transaction: (await lists.write("claim", args, { gasLimit })).hash };
   }
 
   function answer(claim: Claim): Promise<Answer> | Answer {
@@ -113,6 +115,7 @@ export function listRelay({ client, tokens, claimsPerDay = 500, onError }: ListR
 
   const limit = bodyLimit({ maxSize: MOST_BYTES, onError: (c) => refuse(c, 413, "This is too long for a claim.") });
   return new Hono().use("/lists/*", cors()).post("/lists/claims", limit, async (c) => {
+    callerOf(c).charge(POINTS.verification);
     const { data: claim } = claimSchema.safeParse(await c.req.json().catch(() => undefined));
     const given = claim === undefined ? ([400, "This is not a list claim."] as const) : await answer(claim);
     return "transaction" in given ? c.json(given) : refuse(c, given[0], given[1]);

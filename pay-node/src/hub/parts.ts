@@ -15,8 +15,8 @@ export interface HubParts extends KeeperParts {
   readonly key: HubKey;
   readonly keeper: Keeper;
   readonly relay: Relay;
-  /** Transactions for payers and for merchants; cancellations, which take the disk. */
-  readonly allowances: Readonly<Record<"payers" | "merchants" | "cancellations", Allowance>>;
+  /** Transactions for payers and for merchants; cancellations and small payments, which take the disk. */
+  readonly allowances: Readonly<Record<"payers" | "merchants" | "cancellations" | "smallPayments", Allowance>>;
   /** Emits a till's id when it has a new payment. */
   readonly paid: EventEmitter;
 }

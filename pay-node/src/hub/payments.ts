@@ -20,6 +20,8 @@ import { askRoom } from "./tills.ts";
 
 /** How long it goes on without the chain. A withdrawal that it has not seen takes 30 days. */
 const BLIND_SECONDS = 7 * DAY_SECONDS;
+/** A payment below the minimum deposit divided by this is small: its fee does not pay for storing it. */
+const SMALL_PARTS = 100n;
 
 /** One step without an `await`, and without the chain. The same request again gives the same guarantee. */
 export const takePayment: Handlers<"/payments">["/payments"] = (hub, request) => {
@@ -46,7 +48,7 @@ export const takePayment: Handlers<"/payments">["/payments"] = (hub, request) =>
   if (order.token !== token || order.chainId !== venue.chainId) {
     throw payError("PAY_HUB_REFUSED", "The order is for another token or chain than the payment channel.");
   }
-  const { leastPayment } = limitsOf(hub, token);
+  const { leastPayment, leastDeposit } = limitsOf(hub, token);
   if (order.amount < leastPayment) {
     throw payError(
       "PAY_HUB_REFUSED",
@@ -69,6 +71,12 @@ export const takePayment: Handlers<"/payments">["/payments"] = (hub, request) =>
   if (net > roomOf(till)) {
     askRoom(hub, till, net);
     throw payError("PAY_COVER_SHORT", "Its collateral for this POS terminal is not sufficient yet.");
+  }
+  if (order.amount < leastDeposit / SMALL_PARTS) {
+    const { smallPayments } = hub.allowances;
+    if (!smallPayments.allows(payer))
+      throw payError("PAY_HUB_BUSY", "It has reached its daily limit of small payments.");
+    smallPayments.use(payer);
   }
 
   const total = totalOf(till) + net;

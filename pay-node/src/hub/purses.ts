@@ -1,11 +1,15 @@
 import { X402_ADDRESSES } from "@conun/contracts";
 import { payError } from "@conun/sdk/pay";
 import { channelId, channelsContract, isKeyOf, WITHDRAW_DELAY } from "@conun/sdk/pay/parts";
-import { requireOwner } from "./access.ts";
+import { isDevice, requireOwner } from "./access.ts";
 import { type Handlers, isWindingDown, limitsOf, purseOf, requireOpen } from "./parts.ts";
+import { noteSync } from "./retention.ts";
 import { fundsOf, isPurseOpen, restOf } from "./rows.ts";
 
 const COLLECTORS = { eip3009: X402_ADDRESSES.channelCollector3009, permit2: X402_ADDRESSES.channelCollectorPermit2 };
+
+/** A cancellation must be kept while its channel is open. A channel with more is closed, which refunds its balance. */
+const MAX_CANCELLATIONS = 10_000;
 
 export const purseRoutes: Handlers<"/purse/deposit" | "/purse/sync" | "/purse/close"> = {
   async "/purse/deposit"(hub, { channel, publicKey, amount, by, data }) {
@@ -57,7 +61,12 @@ export const purseRoutes: Handlers<"/purse/deposit" | "/purse/sync" | "/purse/cl
       }
       allowances.cancellations.use(purse.channel.payer, lapsed.length);
       for (const one of lapsed) journal.cancel(id, one);
+      if (journal.cancellationsOf(id) > MAX_CANCELLATIONS) {
+        purse.closed = true;
+        journal.putPurse(purse);
+      }
     }
+    if (isDevice(asker)) noteSync(hub, id, { open: ask });
     return { funds: fundsOf(purse), charged: purse.charged, closed: !isPurseOpen(purse), guarantees };
   },
 

@@ -1,12 +1,9 @@
-import { type Address, chainError } from "@conun/sdk";
+import type { Address } from "@conun/sdk";
 import { type PayContract, payError } from "@conun/sdk/pay";
 import { abortable } from "@conun/sdk/pay/parts";
+import { gasLimitOf, isRevert, TooMuchGas } from "../gas-limit.ts";
 import type { Allowance } from "../seller/allowance.ts";
-import { isRevert } from "./batches.ts";
 import type { KeeperParts } from "./keeper.ts";
-
-/** A wallet that is a contract could burn any amount. Enough where new storage costs five times the usual. */
-const MOST_GAS = 1_500_000n;
 
 export interface Errand {
   readonly contract: PayContract;
@@ -39,25 +36,22 @@ export class Relay {
   }
 
   async #send({ contract, name, args, account, allowance, before }: Errand): Promise<void> {
-    const { client, address: from, onEvent, signal } = this.#hub;
+    const { client, onEvent, signal } = this.#hub;
     const requireAllowance = (): void => {
       if (!allowance.allows(account)) throw payError("PAY_HUB_BUSY", "It has sent all that it pays the gas of today.");
     };
     const refused = (error: unknown): never => {
+      if (error instanceof TooMuchGas) throw payError("PAY_HUB_REFUSED", error.message);
       throw isRevert(error) ? payError("PAY_HUB_REFUSED", `The chain refuses this ${name}.`) : error;
     };
     requireAllowance();
-    const asked = client.provider.estimateGas({ from, to: contract.address, data: contract.encode(name, args) });
-    const gas = await abortable(asked, signal).catch((error) => refused(chainError(error, `Trying out a ${name}`)));
-    if (gas > MOST_GAS) throw payError("PAY_HUB_REFUSED", `This ${name} takes more than ${MOST_GAS} gas.`);
+    const call = { to: contract.address, data: contract.encode(name, args), kind: name };
+    const gasLimit = await abortable(gasLimitOf(client, call), signal).catch(refused);
     // Others have come while the chain was asked.
     requireAllowance();
     allowance.use(account);
     await before?.();
-    // With room for what others change meanwhile.
-    const { hash, gasUsed, blockNumber } = await contract
-      .write(name, args, { gasLimit: 2n * gas, signal })
-      .catch(refused);
+    const { hash, gasUsed, blockNumber } = await contract.write(name, args, { gasLimit, signal }).catch(refused);
     this.#hub.watcher.expect(blockNumber);
     onEvent({ type: "sent", what: name, count: 1, hash, gas: gasUsed });
   }

@@ -37,6 +37,8 @@ export interface TillRow extends Row<LineView> {
   consent: Hex | undefined;
   /** Not stored: room that was asked for. */
   need?: bigint;
+  /** Not stored: transactions to close it that were estimated and then reverted. */
+  failedCloses?: number;
 }
 
 export const totalOf = ({ best }: TillRow): bigint => best?.total ?? 0n;

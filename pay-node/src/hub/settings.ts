@@ -3,7 +3,7 @@ import { getPayToken } from "@conun/sdk/pay";
 import { checkConfirmations, MOST_AMOUNT } from "@conun/sdk/pay/parts";
 import type { Hono } from "hono";
 import { max } from "../amounts.ts";
-import type { ListenOptions } from "../listen.ts";
+import type { ListenOptions } from "../http/listen.ts";
 
 /** A token that a hub takes, and what it risks in it. Amounts are in its smallest units. */
 export interface HubToken {
@@ -50,6 +50,8 @@ export interface HubOptions extends ListenOptions {
   readonly listClaimsPerDay?: number | undefined;
   /** Seconds between the times at which it claims all and pays all merchants; a day, at most a week. */
   readonly settleSeconds?: number | undefined;
+  /** Days for which it keeps a payment, and so can refund it; 400, at least 100. */
+  readonly keepDays?: number | undefined;
   /** Blocks on top of what it believes. If left out: none on a local chain and one of members, else 64 to 96. */
   readonly confirmations?: number | undefined;
   /** Web pages that may ask it, like "https://app.example"; all if left out, since nothing goes by cookies. */
@@ -71,6 +73,7 @@ export interface Settings {
   readonly sendsPerDay: number;
   readonly listClaimsPerDay: number;
   readonly settleSeconds: number;
+  readonly keepDays: number;
   readonly confirmations: number | undefined;
   readonly now: () => number;
 }
@@ -110,6 +113,7 @@ export async function settingsOf(options: HubOptions): Promise<Settings> {
     sendsPerDay: within("sendsPerDay", options.sendsPerDay ?? 2_000, 0, 1_000_000_000),
     listClaimsPerDay: within("listClaimsPerDay", options.listClaimsPerDay ?? 500, 0, 1_000_000_000),
     settleSeconds: within("settleSeconds", options.settleSeconds ?? DAY_SECONDS, 1, 7 * DAY_SECONDS),
+    keepDays: within("keepDays", options.keepDays ?? 400, 100, 36_500),
     confirmations,
     now: options.now ?? Date.now,
     tokens: new Map((await Promise.all(tokens.map((one) => limitsOf(client, one)))).map((one) => [one.address, one])),

@@ -63,6 +63,20 @@ export class Books {
     return { ...rest, amount: BigInt(amount as string), headers: JSON.parse(response ?? "{}") } as Sold;
   }
 
+  /**
+   * Deletes up to a thousand sales that are `ms` older than the newest; the totals keep them. The newest and not the clock
+   * counts, so that a seller which was off for long still knows what it sold last. @returns Whether it found any.
+   */
+  dropOldSales(ms: number): boolean {
+    const { changes } = this.database
+      .prepare(
+        `DELETE FROM sale WHERE rowid IN (SELECT rowid FROM sale ORDER BY rowid LIMIT 1000)
+           AND at < (SELECT at FROM sale ORDER BY rowid DESC LIMIT 1) - ?`,
+      )
+      .run(ms);
+    return changes > 0;
+  }
+
   putHold({ id, scheme, token, payer, amount, due }: Hold): void {
     this.database
       .prepare("INSERT OR REPLACE INTO hold VALUES (?, ?, ?, ?, ?, ?)")

@@ -1,7 +1,6 @@
 import { randomUUID } from "node:crypto";
 import { ConunError, failure } from "@conun/sdk";
 import { formatAmount } from "@conun/sdk/pay";
-import { encodePaymentRequiredHeader } from "@x402/core/http";
 import type { PaymentPayload } from "@x402/core/types";
 import { min } from "../amounts.ts";
 import { comeBack } from "../problem.ts";
@@ -10,6 +9,7 @@ import { isOfDatabase } from "./database.ts";
 import type { Desk } from "./desk.ts";
 import type { Offer } from "./offers.ts";
 import { authorizationOf, idOf, isPaying, type Payment, paymentOf } from "./payment.ts";
+import { requiredHeader } from "./required-header.ts";
 import type { Transfers } from "./transfers.ts";
 import { type Held, type Holding, NoGasForNow, Refusal, type Sold, type Terms } from "./types.ts";
 
@@ -32,9 +32,11 @@ export class Cashier {
     if (!isPaying(request)) return this.#ask(request, terms);
     const { offers, onError } = this.#desk;
     let sent: PaymentPayload | undefined;
+    let asset: string | undefined;
     try {
       const payment = paymentOf(request);
       const { payload } = payment;
+      asset = payment.accepted.asset;
       const offer = offers.answeredBy(payment, terms);
       const accepted = await offers.requirements(offer, terms, payment);
       const rest = { x402Version: 2, accepted, extensions: payment.extensions ?? {} };
@@ -50,7 +52,7 @@ export class Cashier {
       const holding = await this.#channels.hold(paying, offer.token);
       return this.#held(holding, offer, terms, this.#freeId(payment, terms), payload.channelConfig.payer);
     } catch (error) {
-      if (error instanceof Refusal) return this.#ask(request, terms, error, sent);
+      if (error instanceof Refusal) return this.#ask(request, terms, error, asset, sent);
       if (error instanceof NoGasForNow) return comeBack(600, "SELLER_OUT_OF_GAS", error.message).answer();
       // x402's schemes throw plain errors at fields that they cannot read.
       if (!(error instanceof ConunError || isOfDatabase(error))) {
@@ -110,15 +112,25 @@ export class Cashier {
     };
   }
 
-  /** @param sent A channel's payment that was refused: its client may be told where the channel stands. */
-  async #ask(request: Request, terms: Terms, refusal?: Refusal, sent?: PaymentPayload): Promise<Response> {
-    const { offers, server } = this.#desk;
+  /**
+   * @param asset The token of the payment that was refused.
+   * @param sent That payment, if it is a channel's: its client may be told where the channel stands.
+   */
+  async #ask(
+    request: Request,
+    terms: Terms,
+    refusal?: Refusal,
+    asset?: string,
+    sent?: PaymentPayload,
+  ): Promise<Response> {
+    const { offers, server, url } = this.#desk;
     // Both sides of x402 take the first offer of that scheme for the channel's.
     const rank = ({ scheme, token }: Offer): number =>
       scheme === sent?.accepted.scheme && token.address === sent.accepted.asset ? 0 : 1;
     const all = offers.of(terms).sort((a, b) => rank(a) - rank(b));
     const accepts = await Promise.all(all.map((offer) => offers.requirements(offer, terms)));
-    const resource = { url: request.url.slice(0, 1000), description: terms.description };
+    const { origin, pathname } = new URL(request.url);
+    const resource = { url: `${url ?? origin}${pathname}`.slice(0, 300), description: terms.description };
     const error = refusal?.reason ?? "payment_required";
     const asked = await server.createPaymentRequiredResponse(accepts, resource, error, GASLESS, undefined, sent);
     const prices = all.map(({ scheme, token, amount }) => ({
@@ -127,7 +139,8 @@ export class Cashier {
       amount: formatAmount(amount, token),
     }));
     const usual = refusal === undefined ? "Pay by x402, as one of `accepts` says." : "The payment was refused.";
-    const headers = { "payment-required": encodePaymentRequiredHeader(asked), "cache-control": "no-store" };
+    const header = requiredHeader(asked, terms.isPublic === true, asset);
+    const headers = { "payment-required": header, "cache-control": "no-store" };
     return Response.json({ ...asked, message: refusal?.message || usual, prices }, { status: 402, headers });
   }
 }

@@ -2,6 +2,7 @@ import type { PaymentPayload, PaymentRequirements, SettleResponse } from "@x402/
 import { ErrDepositBelowMinDeposit } from "@x402/evm/batch-settlement/server";
 import { type Desk, headersOf } from "./desk.ts";
 import { type Errand, onErrand } from "./facilitator.ts";
+import { getGasBudget } from "./gas.ts";
 import type { ChannelPayload } from "./payment.ts";
 import { inToken } from "./tokens.ts";
 import { type Holding, NoGasForNow, type PaymentHeaders, Refusal, type SellerToken } from "./types.ts";
@@ -75,10 +76,10 @@ export class Channels {
   }
 
   async #sendForFree(payment: Paying): Promise<SettleResponse> {
-    const { free } = this.#desk;
+    const { free, client } = this.#desk;
+    const errand: Errand = { gasCap: (await getGasBudget(client, "channel")).cap };
     const { payer } = payment.payload.channelConfig;
     if (!free.allows(payer)) throw new NoGasForNow("No more deposits and refunds are sent for now.");
-    const errand: Errand = {};
     free.use(payer);
     try {
       return await onErrand(errand, () => this.#verify(payment).then(() => this.#settle(payment, 0n)));

@@ -11,6 +11,9 @@ const AT_ONCE = 100;
 /** A channel is claimed when it owes so many times what that costs; less waits for its payer's withdrawal or refund. */
 const CLAIM_TIMES_GAS = 20n;
 
+/** A channel that is used up and fully claimed is forgotten so long after its last request. The chain has its total. */
+const IDLE_MS = 30 * 86_400_000;
+
 const claimable = ({ chargedCumulativeAmount, balance }: Channel): bigint =>
   min(BigInt(chargedCumulativeAmount), BigInt(balance));
 /** What a channel owes and holds, and is not claimed yet. */
@@ -102,6 +105,10 @@ export class Claims {
         const isVoid = balance === "0" && now.chargedCumulativeAmount === "0" && now.pendingRequest === undefined;
         if (isVoid) return undefined;
         const isSame = Object.entries(found).every(([name, value]) => now[name as keyof Channel] === value);
+        const isUsedUp =
+          balance === claimed && claimed === now.chargedCumulativeAmount && now.pendingRequest === undefined;
+        // Only at a later look than the one that saw the claim, which a reorganisation may still undo.
+        if (isSame && isUsedUp && now.lastRequestTimestamp < Date.now() - IDLE_MS) return undefined;
         // With that time x402 asks the chain itself before it takes the next voucher.
         return isSame ? now : { ...now, ...found, ...(balance !== known && { onchainSyncedAt: 0 }) };
       });

@@ -21,6 +21,8 @@ const WITHDRAW_DELAY = 7 * 86_400;
 export interface Desk {
   readonly client: Client;
   readonly address: Address;
+  /** Where the public reaches the seller, if that is a proxy. */
+  readonly url: string | undefined;
   readonly tokens: readonly SellerToken[];
   readonly books: Books;
   readonly channels: ChannelStore;
@@ -31,6 +33,8 @@ export interface Desk {
   readonly free: Allowance;
   /** Of payments that failed on the chain, though they were good when they were tried out. */
   readonly failed: Allowance;
+  /** Of gas that payments used beyond what their price covered, counted in ordinary payments. */
+  readonly excess: Allowance;
   readonly onError: (error: unknown) => void;
 }
 
@@ -42,7 +46,7 @@ const NOT_KEPT: AuthorizedPaymentStorage = {
 };
 
 export async function openDesk(
-  parts: Pick<Desk, "client" | "tokens" | "books" | "onError">,
+  parts: Pick<Desk, "client" | "url" | "tokens" | "books" | "onError">,
   freeTransactions: number,
 ): Promise<Desk> {
   const { client, tokens, books } = parts;
@@ -58,8 +62,9 @@ export async function openDesk(
     .register(network, new ExactEvmScheme());
   await server.initialize();
   const offers = new Offers(server, { network, payTo: address }, tokens, await getGasCosts(client));
-  const [free, failed] = [new Allowance(freeTransactions), new Allowance(freeTransactions)];
-  return { ...parts, address, channels, server, facilitator, offers, free, failed };
+  const allowance = () => new Allowance(freeTransactions);
+  const allowances = { free: allowance(), failed: allowance(), excess: allowance() };
+  return { ...parts, address, channels, server, facilitator, offers, ...allowances };
 }
 
 export const headersOf = (settled: SettleResponse): PaymentHeaders => ({

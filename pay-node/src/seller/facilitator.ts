@@ -1,14 +1,5 @@
 import { AsyncLocalStorage } from "node:async_hooks";
-import {
-  type Client,
-  ContractError,
-  ConunError,
-  chainError,
-  failure,
-  type Hex,
-  silenceOf,
-  type TxReceipt,
-} from "@conun/sdk";
+import { type Client, chainError, failure, type Hex, silenceOf, type TxReceipt } from "@conun/sdk";
 import { x402Facilitator } from "@x402/core/facilitator";
 import type { FacilitatorClient } from "@x402/core/server";
 import type { SupportedResponse } from "@x402/core/types";
@@ -17,19 +8,20 @@ import { AuthCaptureEvmScheme } from "@x402/evm/auth-capture/facilitator";
 import { BatchSettlementEvmScheme } from "@x402/evm/batch-settlement/facilitator";
 import { ExactEvmScheme } from "@x402/evm/exact/facilitator";
 import type { Log } from "viem";
+import { gasLimitOf, isRevert, MAX_GAS, TooMuchGas } from "../gas-limit.ts";
 import { encodeCall, networkOf, x402Signer } from "../signer.ts";
-
-/** A payment that takes more is refused: its payer may be a contract that burns gas when it is asked for its signature. */
-const MOST_GAS = 1_500_000n;
+import { Refusal } from "./types.ts";
 
 /** What the facilitator did on the chain for one payment. x402's schemes tell neither, and take every failure for the payer's. */
 export interface Errand {
   /** Under which its transaction is kept. */
   readonly ref?: string;
+  /** The most gas that its transaction may use. */
+  readonly gasCap?: bigint;
   receipt?: TxReceipt;
   /** Whether its transaction was mined and failed: gas was spent for nothing. */
   wasReverted?: boolean;
-  /** What went wrong on the seller's side. */
+  /** What went wrong on the seller's side, or the seller's own reason to refuse. */
   trouble?: unknown;
 }
 
@@ -59,7 +51,7 @@ export function facilitatorOf(client: Client): FacilitatorClient {
 }
 
 function facilitatorSigner(client: Client): FacilitatorEvmSigner {
-  const { address, readContract } = x402Signer(client, MOST_GAS);
+  const { address, readContract } = x402Signer(client, MAX_GAS);
   const errand = (): Errand => errands.getStore() ?? {};
   /** The schemes hand messages on to the payer, and those of a node may hold its address with a key. */
   const fail = (error: unknown, isOwn: boolean): never => {
@@ -78,12 +70,14 @@ function facilitatorSigner(client: Client): FacilitatorEvmSigner {
     readContract: (call) => readContract(call).catch(failedRead),
     getCode: ({ address: of }) => client.provider.getCode(of).then((code) => code as Hex, failedRead),
     writeContract: async (call) => {
-      const { ref = crypto.randomUUID() } = errand();
+      const { ref = crypto.randomUUID(), gasCap } = errand();
       try {
         const sent = { to: call.address, data: encodeCall(call), kind: call.functionName };
-        errand().receipt = (await client.tx?.send(sent, { ref })) as TxReceipt;
+        const gasLimit = await gasLimitOf(client, sent, gasCap);
+        errand().receipt = (await client.tx?.send(sent, { ref, gasLimit })) as TxReceipt;
         return errand().receipt?.hash as Hex;
       } catch (error) {
+        if (error instanceof TooMuchGas) return fail(new Refusal("gas_limit_exceeded", error.message), true);
         errand().wasReverted = (await client.tx?.record(ref))?.status === "reverted";
         return fail(error, errand().wasReverted !== true && !isRevert(error));
       }
@@ -93,7 +87,3 @@ function facilitatorSigner(client: Client): FacilitatorEvmSigner {
     sendTransaction: unused,
   };
 }
-
-/** Whether a contract has said no. A token's errors may have the names, and so the codes, of CON's. */
-const isRevert = (error: unknown): boolean =>
-  error instanceof ContractError || (error instanceof ConunError && error.code === "CONTRACT_REVERTED");

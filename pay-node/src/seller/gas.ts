@@ -1,4 +1,4 @@
-import { type Client, CON, getGasTariff } from "@conun/sdk";
+import { type Client, CON, getGasTariff, getWordGas } from "@conun/sdk";
 import { coinsPerConOf, gasInCon } from "@conun/sdk/protocol";
 
 /** Gas of a seller's transactions: units beside new words of storage, and these words. */
@@ -14,6 +14,20 @@ const GAS = {
   /** Posting a job, and closing it. */
   job: [165_000n, 3n],
 } as const;
+
+/** New words of storage that only a first payment writes: a permit, an allowance, a balance. */
+const FIRST_WORDS = 4n;
+
+/** The gas that the price of a payment covers, and the most that its transaction may use. */
+export interface GasBudget {
+  readonly priced: bigint;
+  readonly cap: bigint;
+}
+
+export async function getGasBudget(client: Client, kind: "exact" | "auth-capture" | "channel"): Promise<GasBudget> {
+  const [[units, words], wordGas] = [GAS[kind], await getWordGas(client)];
+  return { priced: units + words * wordGas, cap: 2n * units + (words + FIRST_WORDS) * wordGas };
+}
 
 /** Wei of CON that each costs. */
 export type GasCosts = Readonly<Record<keyof typeof GAS, bigint>>;

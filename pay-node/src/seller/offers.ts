@@ -12,7 +12,7 @@ import { Refusal, SCHEMES, type Scheme, type SellerToken, type Terms } from "./t
 const PAYMENT_SECONDS = 600;
 /** After which a payer takes back by itself what an escrow holds. */
 const ESCROW_SECONDS = 86_400;
-const QUOTE_MS = 300_000;
+const QUOTE_SECONDS = 300;
 /** A deposit is at least so many times the gas that it and its refund take. */
 const DEPOSIT_TIMES_GAS = 10n;
 /** It is asked to last for so many requests, as x402's clients have it by themselves. */
@@ -76,8 +76,8 @@ export class Offers {
     }
     if ("voucher" in payload !== (offer.scheme === "batch-settlement")) throw new Refusal("invalid_payload");
     const told = { ...offer, amount: BigInt(accepted.amount) };
-    const until = Number.parseInt(accepted.extra.quote ?? "", 10);
-    const holds = until > Date.now() && accepted.extra.quote === this.#quote(told, terms, until);
+    const until = Number.parseInt(accepted.extra.quote ?? "", 36);
+    const holds = until > Date.now() / 1000 && accepted.extra.quote === this.#quote(told, terms, until);
     if (holds || told.amount === offer.amount || ("voucher" in payload && payload.type === "refund")) return told;
     throw new Refusal("invalid_payment_requirements", "The price is another one now.");
   }
@@ -89,7 +89,7 @@ export class Offers {
       name: token.name,
       version: token.version,
       assetTransferMethod: token.authorizes ? "eip3009" : "permit2",
-      quote: this.#quote(offer, terms, Date.now() + QUOTE_MS),
+      quote: this.#quote(offer, terms, Math.ceil(Date.now() / 1000) + QUOTE_SECONDS),
       // Comes back with the payment, and never goes on the chain: it tells the payer from who reads its signature there.
       asker: randomBytes(12).toString("base64url"),
       ...this.#extraOf(offer, terms, answer),
@@ -120,6 +120,6 @@ export class Offers {
   /** Shows that this process has told a price, so that it need not remember what it told strangers. */
   #quote({ scheme, token, amount }: Offer, { subject }: Terms, until: number): string {
     const mac = createHmac("sha256", this.#secret).update([scheme, token.address, amount, until, subject].join(" "));
-    return `${until}.${mac.digest("base64url").slice(0, 22)}`;
+    return `${until.toString(36)}.${mac.digest("base64url").slice(0, 16)}`;
   }
 }

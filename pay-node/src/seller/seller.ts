@@ -1,9 +1,11 @@
 import { join } from "node:path";
+import { setImmediate as nextTurn } from "node:timers/promises";
 import { X402_ADDRESSES } from "@conun/contracts";
 import type { Address, Client } from "@conun/sdk";
 import { Conun, type NodeConnectOptions } from "@conun/sdk/node";
 import { payError } from "@conun/sdk/pay";
 import { folderOf } from "../folder.ts";
+import { checkUrl } from "../http/listen.ts";
 import { repeat, within } from "../repeat.ts";
 import { Books } from "./books.ts";
 import { Cashier } from "./cashier.ts";
@@ -20,6 +22,8 @@ export interface SellerOptions {
   readonly connection: NodeConnectOptions;
   /** Where the books are, in a folder for each chain and account. Vouchers that are lost with them are lost money. */
   readonly dataDir: string;
+  /** Where the public reaches it, if that is a proxy. */
+  readonly url?: string | undefined;
   /** What is taken beside CON. */
   readonly stablecoins?: readonly Stablecoin[] | undefined;
   /** Deposits and refunds that are sent in a day beyond those that sales have paid for, a fifth for one payer; 1,000. */
@@ -49,6 +53,8 @@ export interface Seller {
   /** The account's connection, for whatever else it does. */
   readonly conun: Conun;
   readonly address: Address;
+  /** Its public URL without a final slash, if one was given. */
+  readonly url: string | undefined;
   /** The stablecoins, and CON last. */
   readonly tokens: readonly SellerToken[];
   /** That of this chain and account, for what else belongs to them. */
@@ -77,10 +83,14 @@ const GAS_MS = 30_000;
 const SWEEP_MS = 30_000;
 const CLAIM_MS = 600_000;
 const STOP_MS = 30_000;
+const PRUNE_MS = 3_600_000;
+const SALES_KEPT_MS = 90 * 86_400_000;
 
 /** @throws ConunError `PAY_CONTRACTS_MISSING`, `SELLER_BOOKS_UNUSABLE`, `SELLER_TOKEN_UNFIT`, and as `Conun.connect`. */
 export async function startSeller(options: SellerOptions): Promise<Seller> {
   const { connection, stablecoins = [], freeTransactions = 1000 } = options;
+  checkUrl("url", options.url);
+  const url = options.url?.replace(/\/+$/, "");
   await using parts = new AsyncDisposableStack();
   const folder = join(options.dataDir, await placeOf(connection));
   const books = new Books(join(folder, "seller.sqlite"));
@@ -91,7 +101,7 @@ export async function startSeller(options: SellerOptions): Promise<Seller> {
   const stopping = new AbortController();
   const { signal } = stopping;
   const onError = (error: unknown): void => void (error === signal.reason || options.onError?.(error));
-  const desk = await openDesk({ client, tokens, books, onError }, freeTransactions);
+  const desk = await openDesk({ client, url, tokens, books, onError }, freeTransactions);
   const transfers = new Transfers(desk);
   const cashier = new Cashier(desk, transfers);
   const claims = new Claims(desk, await client.provider.getBlockNumber());
@@ -108,6 +118,10 @@ export async function startSeller(options: SellerOptions): Promise<Seller> {
   repeat(URGENT_LOOKS * client.pollingMs, () => inTurn(() => claims.urgent(signal)), upkeep);
   repeat(CLAIM_MS, () => inTurn(() => claims.all()), upkeep);
   repeat(SWEEP_MS, () => transfers.sweep(), upkeep);
+  const prune = async (): Promise<void> => {
+    while (books.dropOldSales(SALES_KEPT_MS)) await nextTurn(undefined, { signal });
+  };
+  repeat(PRUNE_MS, prune, upkeep);
   repeat(GAS_MS, async () => void Object.assign(desk.offers, { gas: await getGasCosts(client) }), upkeep);
   parts.defer(async () => {
     stopping.abort();
@@ -118,6 +132,7 @@ export async function startSeller(options: SellerOptions): Promise<Seller> {
   return {
     conun,
     address: desk.address,
+    url,
     tokens,
     folder,
     hold: (request, terms) => cashier.hold(request, terms),

@@ -4,6 +4,7 @@ import type { Hold } from "./books.ts";
 import { atomically } from "./database.ts";
 import { type Desk, headersOf } from "./desk.ts";
 import { type Errand, onErrand } from "./facilitator.ts";
+import { getGasBudget } from "./gas.ts";
 import type { Offer } from "./offers.ts";
 import { refOf } from "./outbox.ts";
 import { authorizationOf, type TransferPayload } from "./payment.ts";
@@ -55,16 +56,23 @@ export class Transfers {
   }
 
   async #bring(payment: PaymentPayload, hold: Hold) {
-    const { facilitator, server, books, failed } = this.#desk;
+    const { facilitator, server, books, failed, excess, client } = this.#desk;
     const verified = await onErrand({}, () => facilitator.verify(payment, payment.accepted));
     if (!verified.isValid) throw new Refusal(verified.invalidReason);
-    const errand: Errand = { ref: refOf(hold.id, BRING) };
+    // An ordinary account exceeds the priced gas only with its first payments; a contract can do so every time.
+    if (!excess.allows(hold.payer) && (await client.provider.getCode(hold.payer)) !== "0x") {
+      throw new NoGasForNow("Contract wallets have used too much gas today. Pay from an ordinary account.");
+    }
+    const { priced, cap } = await getGasBudget(client, hold.scheme === "exact" ? "exact" : "auth-capture");
+    const errand: Errand = { ref: refOf(hold.id, BRING), gasCap: cap };
     books.putHold(hold);
     this.#taken.set(hold.id, undefined);
     try {
       const bring = () => server.settlePayment(payment, payment.accepted, {}, undefined, undefined, "before-handler");
       const brought = await onErrand(errand, bring);
       if (!brought.success) throw new Refusal(brought.errorReason);
+      const unpaid = (errand.receipt?.gasUsed ?? 0n) - priced;
+      if (unpaid > 0n) excess.use(hold.payer, Number(unpaid) / Number(priced));
       return brought;
     } catch (error) {
       if (errand.wasReverted) failed.use(hold.payer);

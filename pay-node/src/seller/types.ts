@@ -21,6 +21,8 @@ export interface Terms {
   readonly description: string;
   /** Whether the gas of a scheme is added to the price. If not, it is only the least that the scheme costs. */
   readonly addsGas?: boolean | undefined;
+  /** Whether what is sold is public, so that anybody who knows the payment may get it again. */
+  readonly isPublic?: boolean | undefined;
   /** All if left out. */
   readonly schemes?: readonly Scheme[] | undefined;
   /**

@@ -6,8 +6,8 @@ import type { Purchase } from "./purchases.ts";
 
 /** Purchases that wait to be paid, of one address and of all: each keeps a seat from others. */
 const MOST_WAITING = { visitor: 20, all: 5000 };
-/** Seconds after an order's end: until the hub is asked a last time, until its silence ends the wait, until it is forgotten. */
-const AFTER = { grace: 2, silence: 3600, forgotten: 86_400 };
+/** Seconds after an order's end: until the hub is asked a last time, until its silence ends the wait. */
+const AFTER = { grace: 2, silence: 3600 };
 
 export interface CheckoutOptions {
   /** Of the web app. */
@@ -62,25 +62,23 @@ export class Checkout {
   /** Frees the seats of orders that nobody has paid in time. */
   async lapse(): Promise<void> {
     const { purchases, signal } = this.#shop;
-    const past = (state: "waiting" | "lapsed", seconds: number): Purchase[] =>
-      purchases.in(state).filter(({ until = 0 }) => until + seconds < now);
     const now = Date.now() / 1000;
+    const past = (seconds: number): Purchase[] => purchases.overdue(now - seconds);
     const free = (all: readonly Purchase[]): void =>
       purchases.atomically(() => {
         for (const one of all)
           purchases.change(one, { state: "lapsed", takes: 0, visitor: undefined, link: undefined });
       });
-    for (const one of past("lapsed", AFTER.forgotten)) purchases.drop(one);
-    if (past("waiting", AFTER.grace).length === 0) return;
+    if (past(AFTER.grace).length === 0) return;
     try {
       await this.#till.sync({ signal });
     } catch (error) {
-      free(past("waiting", AFTER.silence));
+      free(past(AFTER.silence));
       throw error;
     }
     for (const sale of await this.#till.sales({ after: this.#booked(), limit: MOST_WAITING.all }))
       await this.#book(sale);
-    free(past("waiting", AFTER.grace));
+    free(past(AFTER.grace));
   }
 
   #booked(): number {

@@ -1,5 +1,6 @@
 import { createHash } from "node:crypto";
 import { comeBack } from "../problem.ts";
+import { InFlight, idempotencyKeyOf } from "../seller/idempotency.ts";
 import type { Held, PaymentHeaders, Terms } from "../seller/types.ts";
 import type { Item } from "./catalogue.ts";
 import { rangeOf } from "./files.ts";
@@ -20,6 +21,7 @@ export interface Bought {
 export class Counter {
   readonly #shop: ShopParts;
   readonly #running = new Set<Promise<unknown>>();
+  readonly #inFlight = new InFlight();
 
   /** Ends the purchases that a crash has left in the middle. */
   constructor(shop: ShopParts) {
@@ -45,10 +47,15 @@ export class Counter {
     // By the whole header: the signature in it is soon on the chain, for everybody to read.
     const header = request.headers.get("payment-signature");
     const claim = createHash("sha256").update(`${item.id} ${header}`).digest("hex");
-    const known = header === null ? undefined : purchases.by("claim", claim);
+    const subject = `${item.id} ${note}`;
+    const idempotency = idempotencyKeyOf(request, subject);
+    const known =
+      (header === null ? undefined : purchases.by("claim", claim)) ??
+      (idempotency === undefined ? undefined : purchases.by("idempotency", idempotency));
     if (known !== undefined && known.state !== "paying") {
       return { purchase: known, headers: seller.sold(known.payment as string)?.headers ?? {} };
     }
+    using _running = this.#inFlight.enter(request, subject);
     const check = async (): Promise<void> =>
       void (item.kind === "files" && rangeOf(request, await stock.file(item.id)));
     await check();
@@ -59,7 +66,7 @@ export class Counter {
     if (held instanceof Response) return held;
     await using _ = held;
     await check();
-    const purchase = this.#begin(held, item, { note, claim });
+    const purchase = this.#begin(held, item, { note, claim, idempotency });
     kept.dispose();
     const [taken] = await Promise.allSettled([held.take()]);
     const ended = this.#end(purchase);
@@ -75,7 +82,11 @@ export class Counter {
     return { ...terms, schemes: ["auth-capture"], escrow: { seconds: item.days * DAY, refundSeconds: REFUND_SECONDS } };
   }
 
-  #begin({ id: payment, payer, escrow }: Held, item: Item, more: { note: string; claim: string }): Purchase {
+  #begin(
+    { id: payment, payer, escrow }: Held,
+    item: Item,
+    more: Pick<Purchase, "note" | "claim" | "idempotency">,
+  ): Purchase {
     const { id, kind, title, amount } = item;
     const money = { amount, payment, payer, escrow: escrow?.call, until: escrow?.until };
     return this.#shop.purchases.add({ item: id, kind, title, ...money, ...more, state: "paying", takes: 1 });

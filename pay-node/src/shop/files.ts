@@ -5,6 +5,9 @@ import { Readable } from "node:stream";
 import { getMimeType } from "hono/utils/mime";
 import { Problem } from "../problem.ts";
 
+/** A download reads ahead of its socket by one chunk. */
+const ONE_CHUNK = { strategy: { highWaterMark: 1 } };
+
 export interface ShopFile {
   readonly path: string;
   readonly size: number;
@@ -48,6 +51,6 @@ export function fileAnswer(request: Request, file: ShopFile): Response {
     ...(range && { "content-range": `bytes ${start}-${end}/${size}` }),
   };
   const isEmpty = size === 0 || request.method === "HEAD";
-  const body = isEmpty ? null : (Readable.toWeb(createReadStream(path, { start, end })) as ReadableStream);
+  const body = isEmpty ? null : (Readable.toWeb(createReadStream(path, { start, end }), ONE_CHUNK) as ReadableStream);
   return new Response(body, { status: range ? 206 : 200, headers });
 }

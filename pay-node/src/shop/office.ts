@@ -7,7 +7,7 @@ import { toJson } from "@conun/worker-node/cli";
 import { Hono } from "hono";
 import { bearerAuth } from "hono/bearer-auth";
 import { payNodeError } from "../errors.ts";
-import { listen } from "../listen.ts";
+import { listen } from "../http/listen.ts";
 import type { Orders } from "./orders.ts";
 
 const ACTS = ["list", "capture", "void", "refund", "refunded"] as const;

@@ -17,6 +17,10 @@ const MIGRATIONS = [
   CREATE INDEX purchase_by_state ON purchase (state);
   CREATE TABLE setting (name TEXT PRIMARY KEY, value TEXT NOT NULL) STRICT;
   `,
+  `
+  ALTER TABLE purchase ADD COLUMN idempotency TEXT;
+  CREATE INDEX purchase_by_idempotency ON purchase (idempotency) WHERE idempotency IS NOT NULL;
+  `,
 ];
 
 /** A browser's is `waiting` until it is paid or has `lapsed`. Other states in -ing are written before money moves. */
@@ -64,6 +68,8 @@ export interface Purchase extends ShopOrder {
   readonly payment?: string | undefined;
   /** Knows its payment when that comes: the id of the till's order, or the hash of x402's header. */
   readonly claim?: string | undefined;
+  /** Stands for the `Idempotency-Key` of the request that paid it. */
+  readonly idempotency?: string | undefined;
   /** To the app that pays it. */
   readonly link?: string | undefined;
   /** The address that asked for it, as long as it waits. */
@@ -107,7 +113,22 @@ export class Purchases implements Disposable {
     this.#database.prepare("DELETE FROM purchase WHERE number = ?").run(number);
   }
 
-  by(key: "number" | "pass" | "claim", value: string | number): Purchase | undefined {
+  /** Deletes unpaid orders that expired before a time in Unix seconds, and all but the newest `kept`. */
+  dropLapsed(before: number, kept: number): void {
+    this.#database
+      .prepare(
+        `DELETE FROM purchase WHERE state = 'lapsed' AND (until < ? OR number <=
+           (SELECT number FROM purchase WHERE state = 'lapsed' ORDER BY number DESC LIMIT 1 OFFSET ?))`,
+      )
+      .run(before, kept);
+  }
+
+  /** Those that wait for a payment, although they expired before a time in Unix seconds. */
+  overdue(before: number): Purchase[] {
+    return this.#where("state = 'waiting' AND coalesce(until, 0) < ?", before);
+  }
+
+  by(key: "number" | "pass" | "claim" | "idempotency", value: string | number): Purchase | undefined {
     return this.#where(`${key} = ?`, value)[0];
   }
 

@@ -1,9 +1,11 @@
 import { formatAmount, ticketKeyOf } from "@conun/sdk/pay";
-import type { HttpBindings } from "@hono/node-server";
 import { type Context, Hono } from "hono";
 import { bodyLimit } from "hono/body-limit";
 import { getCookie } from "hono/cookie";
-import { Problem } from "../problem.ts";
+import { callerOf } from "../http/admission.ts";
+import { POINTS, QUOTAS } from "../http/limits.ts";
+import { Quota } from "../http/quota.ts";
+import { comeBack, isDisconnect, Problem } from "../problem.ts";
 import { refundRoute } from "../seller/refund-route.ts";
 import { type Item, showable } from "./catalogue.ts";
 import type { Checkout } from "./checkout.ts";
@@ -27,16 +29,18 @@ function noteOf(text: string | null | undefined): string {
   return note;
 }
 
-/** A proxy on this machine says whom it speaks for. Of IPv6 one visitor has a whole network. */
-function visitorOf({ env, req }: Context): string {
-  const peer = ((env as HttpBindings).incoming.socket.remoteAddress ?? "").replace(/^::ffff:/, "");
-  const forwarded = /^(127\.|::1$)/.test(peer) ? req.header("x-forwarded-for")?.split(",").at(-1) : undefined;
-  return (forwarded?.trim() ?? peer).slice(0, 45).split(":").slice(0, 4).join(":");
-}
+const visitorOf = (c: Context): string => callerOf(c).key ?? "local";
 
 export function routesOf(shop: ShopParts, counter: Counter, checkout: Checkout | undefined): Hono {
   const { name, seller, token, purchases, stock } = shop;
   const pages = new Pages(shop);
+  const downloads = new Quota(QUOTAS.downloads);
+  /** Before any payment, so that none is taken for a file that is then not sent. */
+  const admitDownload = (c: Context): void => {
+    const caller = callerOf(c);
+    if (!downloads.hasRoom(caller.key)) throw comeBack(10, "SHOP_BUSY", "Too many downloads are running.");
+    caller.hold(downloads);
+  };
   const itemOf = ({ req }: Context): Item => {
     const item = stock.items.get(req.param("id") ?? "");
     if (item === undefined) throw new Problem(404, "SHOP_ITEM_UNKNOWN", "The shop does not sell this.");
@@ -61,6 +65,7 @@ export function routesOf(shop: ShopParts, counter: Counter, checkout: Checkout |
   };
   const answerOf = (error: unknown): Response => {
     if (error instanceof Problem) return error.answer();
+    if (isDisconnect(error)) return new Problem(408, "BODY_INCOMPLETE", "The form did not arrive.").answer();
     shop.onError(error);
     return new Problem(500, "UNEXPECTED", "The shop has failed. Ask again with the same payment.").answer();
   };
@@ -85,6 +90,7 @@ export function routesOf(shop: ShopParts, counter: Counter, checkout: Checkout |
     const [request, item] = [c.req.raw, itemOf(c)];
     const last = lastOf(c, item);
     const isFile = item.kind === "files";
+    if (isFile) admitDownload(c);
     if (isFile && last?.state === "paid") return deliver(shop, pages, request, last);
     if (!isBrowser(request)) {
       const bought = await counter.sell(request, item, item.kind === "goods" ? noteOf(c.req.query("note")) : "");
@@ -109,9 +115,16 @@ export function routesOf(shop: ShopParts, counter: Counter, checkout: Checkout |
     return remember(c.req.raw, new Response(null, { status: 303, headers: { location } }), purchase);
   });
 
-  app.get("/bought/:pass", (c) => deliver(shop, pages, c.req.raw, purchaseOf(c)));
+  app.get("/bought/:pass", (c) => {
+    const purchase = purchaseOf(c);
+    if (purchase.kind === "files") admitDownload(c);
+    return deliver(shop, pages, c.req.raw, purchase);
+  });
   app.get("/bought/:pass/state", (c) => c.json({ state: purchaseOf(c).state }));
-  app.get("/bought/:pass/qr.gif", (c) => picture(shop, purchaseOf(c)));
+  app.get("/bought/:pass/qr.gif", (c) => {
+    callerOf(c).charge(POINTS.qrCode);
+    return picture(shop, purchaseOf(c));
+  });
   app.get("/refund", (c) => refundRoute(seller, c.req.raw, token));
 
   const failed = (error: unknown, { req }: Context): Response | Promise<Response> => {

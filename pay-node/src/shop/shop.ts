@@ -1,10 +1,10 @@
 import { randomBytes } from "node:crypto";
 import { join } from "node:path";
-import { type Address, failure, type Hex } from "@conun/sdk";
+import type { Address, Hex } from "@conun/sdk";
 import { openPayStore } from "@conun/sdk/node";
 import { type PayToken, Till, ticketKeyOf } from "@conun/sdk/pay";
 import { payNodeError } from "../errors.ts";
-import { type ListenOptions, listen } from "../listen.ts";
+import { checkUrl, type ListenOptions, listen } from "../http/listen.ts";
 import { repeat, within } from "../repeat.ts";
 import { type SellerOptions, startSeller } from "../seller/seller.ts";
 import { type Catalogue, checkCatalogue, itemsOf, showable } from "./catalogue.ts";
@@ -16,15 +16,14 @@ import type { ShopParts } from "./parts.ts";
 import { Purchases } from "./purchases.ts";
 import { routesOf } from "./routes.ts";
 import { Stock } from "./stock.ts";
+import { dropUnpaidOrders } from "./till-orders.ts";
 
-export interface ShopOptions extends Pick<SellerOptions, "connection" | "dataDir" | "onError">, ListenOptions {
+export interface ShopOptions extends Pick<SellerOptions, "connection" | "dataDir" | "url" | "onError">, ListenOptions {
   readonly catalogue: Catalogue;
   /** Where its files are. Nothing outside of it is served. */
   readonly folder: string;
   /** Lets people pay with a purse: the addresses of a hub and of the web app, and the seconds that they have; 300. */
   readonly purses?: { readonly hub: string; readonly app: string; readonly seconds?: number | undefined } | undefined;
-  /** Where the public reaches it, if that is a proxy. */
-  readonly url?: string | undefined;
   /** A file by which {@link reachShop} finds it as long as it runs. */
   readonly office?: string | undefined;
   /** Ends the wait for the hub at the first start. */
@@ -50,11 +49,8 @@ const LAPSE_MS = 2000;
 const SWEEP_MS = 60_000;
 const SYNC_MS = 600_000;
 const STOP_MS = 30_000;
-
-function checkUrl(name: string, text: string | undefined): void {
-  if (text === undefined || (/^https?:\/\/[^\s;]+$/.test(text) && URL.canParse(text))) return;
-  throw failure("ARGUMENT_INVALID", `${name}: it is not an http(s) address.`);
-}
+/** How long an order that nobody paid is kept, and how many of them. */
+const LAPSED = { seconds: 86_400, kept: 50_000 } as const;
 
 /**
  * Sells files, tickets and goods to x402's clients and to people with a purse.
@@ -67,7 +63,6 @@ function checkUrl(name: string, text: string | undefined): void {
  */
 export async function startShop(options: ShopOptions): Promise<Shop> {
   const { connection, dataDir, folder, purses } = options;
-  checkUrl("url", options.url);
   checkUrl("app", purses?.app);
   const catalogue = await checkCatalogue(options.catalogue, folder);
   const stopping = new AbortController();
@@ -76,7 +71,7 @@ export async function startShop(options: ShopOptions): Promise<Shop> {
 
   await using parts = new AsyncDisposableStack();
   const stablecoins = catalogue.token === undefined ? [] : [{ address: catalogue.token, perCon: catalogue.per_con }];
-  const seller = await startSeller({ connection, dataDir, stablecoins, onError: options.onError });
+  const seller = await startSeller({ connection, dataDir, stablecoins, url: options.url, onError: options.onError });
   parts.defer(() => seller.stop());
   const taken = seller.tokens[0] as PayToken;
   const token = { ...taken, symbol: showable(taken.symbol) };
@@ -92,23 +87,24 @@ export async function startShop(options: ShopOptions): Promise<Shop> {
     purchases,
     stock: new Stock(itemsOf(catalogue, token), purchases, folder),
     ticketSecret: purchases.setting("ticket key", `0x${randomBytes(32).toString("hex")}`) as Hex,
-    url: options.url?.replace(/\/+$/, ""),
+    url: seller.url,
     signal,
     onError,
   };
 
+  const tillPath = join(seller.folder, `till-${token.address}.sqlite`);
+  const seconds = purses?.seconds ?? 300;
   let till: Till | undefined;
   if (purses !== undefined) {
     const { client } = seller.conun;
-    const store = parts.use(await openPayStore(join(seller.folder, `till-${token.address}.sqlite`)));
+    const store = parts.use(await openPayStore(tillPath));
     const access = { store, client, hub: purses.hub };
     const terms = { merchant: client, name: shop.name, token: token.address, signal: options.signal };
     till = (await Till.load(access)) ?? (await Till.open({ ...access, ...terms }));
   }
   const [counter, orders] = [new Counter(shop), new OrderDesk(shop, till)];
   const onOwed = (): void => void orders.sweep().catch(onError);
-  const checkout =
-    till && purses && new Checkout(shop, till, { app: purses.app, seconds: purses.seconds ?? 300, onOwed });
+  const checkout = till && purses && new Checkout(shop, till, { app: purses.app, seconds, onOwed });
   const { url } = parts.adopt(await listen(routesOf(shop, counter, checkout), options), (one) => one.close());
   if (options.office !== undefined) parts.use(await openOffice({ orders, token }, options.office));
   parts.defer(async () => {
@@ -118,12 +114,19 @@ export async function startShop(options: ShopOptions): Promise<Shop> {
 
   const upkeep = { signal, onError };
   repeat(SWEEP_MS, () => orders.sweep(), upkeep);
+  repeat(SWEEP_MS, async () => purchases.dropLapsed(Date.now() / 1000 - LAPSED.seconds, LAPSED.kept), upkeep);
   if (checkout === undefined) {
     for (const one of purchases.in("waiting")) purchases.change(one, { state: "lapsed", takes: 0, link: undefined });
   } else {
     repeat(LAPSE_MS, () => checkout.follow(), upkeep);
     repeat(LAPSE_MS, () => checkout.lapse(), upkeep);
-    repeat(SYNC_MS, async () => void (await till?.sync({ signal })), upkeep);
+    const sync = async (): Promise<void> => {
+      const before = Date.now() - (seconds + LAPSED.seconds) * 1000;
+      await till?.sync({ signal });
+      signal.throwIfAborted();
+      dropUnpaidOrders(tillPath, before);
+    };
+    repeat(SYNC_MS, sync, upkeep);
   }
   const running = parts.move();
   return {

@@ -1,12 +1,15 @@
 import { deepEqual, equal, match, ok, rejects } from "node:assert/strict";
-import { randomUUID } from "node:crypto";
-import { readFileSync } from "node:fs";
+import { randomBytes, randomUUID } from "node:crypto";
+import { once } from "node:events";
+import { globSync, readFileSync } from "node:fs";
+import { get } from "node:https";
 import { join } from "node:path";
+import { DatabaseSync } from "node:sqlite";
 import { X402_ADDRESSES } from "@conun/contracts";
 import { type Address, CON, type ConunError, createClient } from "@conun/sdk";
 import { tokenContract } from "@conun/sdk/pay";
 import { wrapAxiosWithPayment } from "@x402/axios";
-import { decodePaymentSignatureHeader } from "@x402/core/http";
+import { decodePaymentRequiredHeader, decodePaymentSignatureHeader } from "@x402/core/http";
 import { wrapFetchWithPayment, x402HTTPClient } from "@x402/fetch";
 import axios from "axios";
 import { at } from "../../../scripts/lib/workspace.ts";
@@ -16,6 +19,10 @@ import { createPayer, type Gateway, type GatewayOptions, type Quote, startGatewa
 import { SCHEMES, type Scheme } from "../../src/seller/types.ts";
 import { balanceOf, signedPost, x402Buyer } from "../lib/buyer.ts";
 import { gatewayOptions, post } from "../lib/gateway.ts";
+import { forwardedFor, requestFrom } from "../lib/http.ts";
+import { type Loss, lossyProxy } from "../lib/lossy.ts";
+import { garbage, mutationsOf } from "../lib/mutations.ts";
+import { itWithNginx, startNginx } from "../lib/nginx.ts";
 
 const DOLLARS = 1_000_000n;
 /** Few steps make a short window. */
@@ -84,6 +91,7 @@ describe("a gateway", function () {
         [{ ...RUN, steps: 1e12 }, 400, /^steps: /],
         [{ ...RUN, input: { args: ["\ud800"] } }, 400, /^input.args.0: /],
         [{ ...RUN, input: "1".repeat(5_000_000) }, 413, /body/],
+        [{ ...RUN, input: JSON.parse(`${"[".repeat(1000)}${"]".repeat(1000)}`) }, 400, /more than 1000 levels/],
       ];
       for (const [body, status, message] of wrong) {
         const answer = await unpaid(body);
@@ -92,6 +100,16 @@ describe("a gateway", function () {
       }
       equal((await unpaid({ ...PRIMES, inputs: [] }, "map")).status, 400);
       equal((await fetch(`${gateway.url}/run`, { method: "POST", body: "{" })).status, 400);
+    });
+
+    it("answers mutated requests and payment headers without a failure of its own", async () => {
+      const valid = { ...PRIMES, outputBytes: 100, inputs: ["1", { args: ["a"], seed: 1, stdinBase64: "AAAA" }] };
+      for (const { mutant } of mutationsOf(valid, 100))
+        ok([400, 402, 404].includes((await unpaid(mutant, "map")).status));
+      for (const header of garbage(20)) {
+        equal((await fetch(`${gateway.url}/run`, post(RUN, { "payment-signature": header }))).status, 402);
+      }
+      equal((await unpaid({ ...RUN, input: `\\"${"[".repeat(2000)}` })).status, 402);
     });
 
     it("gives payments back whose job failed, and tells those to come back for whom it has no room", async () => {
@@ -118,7 +136,7 @@ describe("a gateway", function () {
   });
 
   describe("with a worker", () => {
-    before(() => Promise.all([restart(), pay.hire()]));
+    before(() => Promise.all([restart({ url: "https://run.example.org/" }), pay.hire()]));
 
     it("sells to @x402/fetch and @x402/axios, by each scheme and in both tokens", async () => {
       const con = pay.market.deployment.token;
@@ -215,6 +233,90 @@ describe("a gateway", function () {
       equal(await (await payer("b")).refund(url, init), CON - paid);
       equal(await balanceOf(client, deployment.token), 10n * CON - paid);
       await client.close();
+    });
+
+    itWithNginx(
+      "sells for a stablecoin behind nginx, with the shipped configuration and with the defaults",
+      async () => {
+        await using nginx = await startNginx({ run: gateway.url });
+        const [long, plain] = await Promise.all([buyer("exact"), buyer("batch-settlement")]);
+        const answers = await Promise.all([
+          long.fetch(`${nginx.run}/run`, post(RUN, { long: "x".repeat(9000) })),
+          plain.fetch(`${nginx.plain}/run`, post(RUN)),
+        ]);
+        for (const answer of answers) equal((await answer.json()).result.output, "168\n");
+        // A client that has lost its channel's state is told it in a longer header.
+        const forgetful = x402Buyer(plain.wallet.privateKey, pay.market.node.url, "batch-settlement", pay.dollar);
+        await forgetful.channel.refund(`${nginx.plain}/refund`);
+
+        const asked = await fetch(`${nginx.plain}/run`, post(RUN));
+        const { resource, accepts } = decodePaymentRequiredHeader(`${asked.headers.get("payment-required")}`);
+        deepEqual([asked.status, resource.url, accepts.length], [402, "https://run.example.org/run", 6]);
+        equal((await fetch(`${nginx.run}/run`, post({ ...RUN, input: "1".repeat(3_000_000) }))).status, 402);
+        const [secure] = await once(get({ ...nginx.tls, servername: "run.example.org", agent: false }), "response");
+        equal(secure.resume().statusCode, 200);
+      },
+    );
+
+    itWithNginx("has its storage take an upload above 1 MiB through nginx, and send it back", async () => {
+      await using nginx = await startNginx({ storage: pay.market.storage.url });
+      const body = randomBytes(3 * 2 ** 20);
+      const { cid } = await (await fetch(`${nginx.storage}/v0/objects`, { method: "POST", body })).json();
+      ok(body.equals(Buffer.from(await (await fetch(`${nginx.storage}/ipfs/${cid}`)).arrayBuffer())));
+    });
+
+    it("is paid once by a payer of ours whose request or response is lost", async () => {
+      const { node, deployment, folder } = pay.market;
+      const cases: [Scheme, Loss[]][] = [
+        ["exact", ["early"]],
+        ["exact", ["request", "body"]],
+        ["auth-capture", [504, 502]],
+        ["batch-settlement", ["response"]],
+      ];
+      const sales = () => gateway.earnings().tokens[0]?.sales ?? 0;
+      const before = sales();
+      const buy = async ([scheme, losses]: (typeof cases)[number]) => {
+        const client = await createClient({
+          rpc: node.url,
+          deployment,
+          signer: await pay.account({ dollars: DOLLARS }),
+        });
+        using proxy = await lossyProxy(gateway.url, losses);
+        const payer = await createPayer({ client, dataDir: folder, token: pay.dollar, max: DOLLARS, scheme });
+        const answer = await payer.fetch(`${proxy.url}/run`, post(RUN)).finally(() => client.close());
+        equal((await answer.json()).result.output, "168\n");
+        ok(proxy.paid.length > 1 && proxy.paid[0]?.key);
+        for (const sent of proxy.paid) deepEqual(sent, proxy.paid[0]);
+      };
+      await Promise.all(cases.map(buy));
+      equal(sales(), before + cases.length);
+    });
+
+    it("keeps a bounded amount of paid responses for a client that does not read them", async () => {
+      const key = { "idempotency-key": randomUUID() };
+      await (await buyer("exact")).ask("run", RUN, key);
+      await gateway.stop();
+      const [file] = globSync(join(options.dataDir, `*${gateway.address}/gateway.sqlite`));
+      {
+        using database = new DatabaseSync(file as string);
+        database.exec(`UPDATE answer SET bytes = 33554432, body = format('{"result":"%.*c"}', 33554432, 'x')
+          WHERE rowid = (SELECT max(rowid) FROM answer)`);
+      }
+      await restart();
+      const ask = (client: string) =>
+        requestFrom(
+          "127.0.0.1",
+          `${gateway.url}/run`,
+          { method: "POST", headers: { ...key, ...forwardedFor(client) } },
+          JSON.stringify(RUN),
+        );
+      const unread = [];
+      for (const client of ["192.0.2.1", "192.0.2.1", "192.0.2.1", "192.0.2.2"]) unread.push(await ask(client));
+      deepEqual(
+        unread.map((one) => one.destroy().statusCode),
+        [200, 200, 503, 200],
+      );
+      await until("room", async () => (await ask("192.0.2.1")).destroy().statusCode === 200);
     });
 
     it("gives a paid answer again and settles its jobs, after a restart too, and has earned", async () => {

@@ -3,8 +3,8 @@ import { CON, getBalance } from "@conun/sdk";
 import { getPayToken, type PayList } from "@conun/sdk/pay";
 import { Hono } from "hono";
 import { type ListStage, openListStage, paymentsTo } from "../../../test/lib/pay-lists.ts";
+import { type Listening, listen } from "../../src/http/listen.ts";
 import { listRelay } from "../../src/hub/list-relay.ts";
-import { type Listening, listen } from "../../src/listen.ts";
 
 describe("a hub that relays claims of lists", function () {
   this.timeout(120_000);

@@ -1,5 +1,5 @@
 import { deepEqual, equal, match, ok, rejects } from "node:assert/strict";
-import { cpSync, mkdtempSync, rmSync } from "node:fs";
+import { cpSync, mkdtempSync, rmSync, statSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { batchSettlementAbi, X402_ADDRESSES } from "@conun/contracts";
@@ -9,12 +9,16 @@ import { decodePaymentRequiredHeader, encodePaymentSignatureHeader } from "@x402
 import type { PaymentPayload } from "@x402/core/types";
 import type { BatchSettlementDepositPayload } from "@x402/evm";
 import { wrapFetchWithPayment } from "@x402/fetch";
+import { itWithAnvil } from "../../../test/lib/chosen-node.ts";
 import { openPayChain, type PayChain } from "../../../test/lib/pay-chain.ts";
 import { until } from "../../../test/lib/until.ts";
 import { Allowance } from "../../src/seller/allowance.ts";
+import { Books } from "../../src/seller/books.ts";
 import { type Seller, type SellerOptions, startSeller } from "../../src/seller/seller.ts";
 import { type Held, SCHEMES, type Scheme, type Terms } from "../../src/seller/types.ts";
 import { balanceOf, x402Buyer } from "../lib/buyer.ts";
+import { garbage, meansTheSame, mutationsOf, valueAt } from "../lib/mutations.ts";
+import { gasUsedSince, makeWallet } from "../lib/wallets.ts";
 
 const URL = "http://shop.example/article";
 const [PRICE, USED, MEANS] = [10_000n, 4_000n, 1_000_000n];
@@ -63,6 +67,7 @@ describe("a seller", function () {
       ...x402,
       conun: account.client,
       buy: () => wrapFetchWithPayment(taking, x402.client)(URL),
+      through: (end: Parameters<typeof shop>[0]) => wrapFetchWithPayment(shop(end), x402.client)(URL),
       fail: () =>
         wrapFetchWithPayment(
           shop((held) => held.giveBack()),
@@ -175,6 +180,96 @@ describe("a seller", function () {
     equal(asked(await payer.buy()).error, "channel_withdrawal_pending");
   });
 
+  /** Has a contract wallet pay once in CON. @returns The refusal or status, and the gas of the seller's transactions. */
+  async function paidByWallet(scheme: Scheme, gas: number, cheap: Parameters<typeof makeWallet>[3], times = 1) {
+    const con = chain.deployment.token;
+    const payer = await buyer(scheme, con, { con: 100n * CON, coins: CON });
+    await tokenContract(payer.conun, con).write("approve", [X402_ADDRESSES.permit2, 100n * CON]);
+    await makeWallet(chain, payer.address, gas, cheap);
+    await seller.collect();
+    const block = Number(await chain.node.request("eth_blockNumber"));
+    let answer = new Response();
+    for (let i = 0; i < times; i++) answer = await payer.buy();
+    await seller.collect();
+    const used = await gasUsedSince(chain, seller.address, block);
+    return { outcome: answer.status === 402 ? asked(answer).error : answer.status, gas: Math.max(0, ...used) };
+  }
+
+  for (const scheme of SCHEMES) {
+    itWithAnvil(`caps the gas that a contract wallet can burn by ${scheme}`, async () => {
+      const sly = await paidByWallet(scheme, 10_000_000, "gasIsLow");
+      ok(sly.outcome === 200 && sly.gas < 300_000, JSON.stringify(sly));
+      deepEqual(await paidByWallet(scheme, 700_000, "never"), { outcome: "gas_limit_exceeded", gas: 0 });
+      const twoFaced = await paidByWallet(scheme, 10_000_000, "simulated");
+      ok(twoFaced.outcome !== 200 && twoFaced.gas > 0 && twoFaced.gas < 660_000, JSON.stringify(twoFaced));
+    });
+
+    it(`takes no mutation of a payment by ${scheme} that changes what was signed, and stores nothing for it`, async () => {
+      const payer = await buyer(scheme);
+      const messages = [await payer.sign()];
+      if (scheme === "batch-settlement") {
+        const funded = await buyer(scheme);
+        await funded.buy();
+        messages.push(await funded.sign());
+      }
+      await seller.collect();
+      const before = [seller.takings(), statSync(join(seller.folder, "seller.sqlite-wal")).mtimeMs];
+      for (const payment of messages) {
+        const { scheme, network, asset, amount } = payment.accepted;
+        const signed = { x402Version: 2, accepted: { scheme, network, asset, amount }, payload: payment.payload };
+        for (const { path, mutant } of mutationsOf(signed, 80)) {
+          if (meansTheSame(valueAt(mutant, path), valueAt(signed, path))) continue;
+          const accepted = typeof mutant.accepted === "object" && { ...mutant.accepted, extra: payment.accepted.extra };
+          const answer = await hold({ ...mutant, accepted } as PaymentPayload);
+          equal((answer as Response).status, 402, `${path.join(".")} = ${JSON.stringify(valueAt(mutant, path))}`);
+        }
+      }
+      for (const header of garbage(20))
+        asked(await seller.hold(new Request(URL, { headers: { "payment-signature": header } }), terms));
+      deepEqual([seller.takings(), statSync(join(seller.folder, "seller.sqlite-wal")).mtimeMs], before);
+      for (const payment of messages) await ((await hold(payment)) as Held).giveBack();
+    });
+  }
+
+  itWithAnvil("stops paying for contract wallets that use more gas than their price covers", async () => {
+    await seller.stop();
+    seller = await startSeller({ ...options, freeTransactions: 5 });
+    equal((await paidByWallet("exact", 170_000, "never", 2)).outcome, 503);
+    equal((await (await buyer("exact")).buy()).status, 200);
+    await seller.stop();
+    seller = await startSeller(options);
+  });
+
+  it("forgets a channel that is used up and idle, and neither takes its voucher again nor loses its total", async () => {
+    const [payer, owing] = [await buyer("batch-settlement"), await buyer("batch-settlement")];
+    await owing.buy();
+    let last = await payer.sign();
+    const ids = [last, await owing.sign()].map(({ payload }) => Object(payload.voucher).channelId);
+    const deposit = BigInt(Object(last.payload.deposit).amount);
+    const spend = async (held: Held) => (await held.take()).headers;
+    for (let paid = 0n; paid < deposit; paid += PRICE) {
+      last = await payer.sign();
+      await payer.through(spend);
+    }
+    await seller.collect();
+    const path = join(seller.folder, "seller.sqlite");
+    const stopped = async <T>(use: (books: Books) => T): Promise<T> => {
+      await seller.stop();
+      const books = new Books(path);
+      const result = use(books);
+      books.database.close();
+      seller = await startSeller(options);
+      return result;
+    };
+    const known = ({ database }: Books) =>
+      ids.map((id) => database.prepare("SELECT 1 FROM channel WHERE id = ?").get(id) !== undefined);
+    const age = "UPDATE channel SET record = json_set(record, '$.lastRequestTimestamp', 0)";
+    deepEqual(await stopped((books) => books.database.exec(age) ?? known(books)), [true, true]);
+    deepEqual(await stopped(known), [false, true]);
+    asked(await hold(last));
+    equal((await payer.buy()).status, 200);
+  });
+
   it("gives back after a crash what it held, and knows its channels", async () => {
     const payers = await Promise.all(SCHEMES.map((scheme) => buyer(scheme)));
     await payers[0]?.buy();
@@ -191,6 +286,18 @@ describe("a seller", function () {
     // That refund was all that is sent for one payer in a day.
     const refused = await payers[0]?.buy();
     deepEqual([refused?.status, refused?.headers.get("retry-after")], [503, "600"]);
+  });
+});
+
+describe("a seller's books", () => {
+  it("drop sales that are much older than the newest, and keep their totals", () => {
+    const books = new Books(":memory:");
+    const sale = { subject: "a", scheme: "exact", token: "0x1", payer: "0x2", amount: 3n } as const;
+    for (let at = 0; at < 1200; at++) books.addSale({ ...sale, id: `${at}`, at });
+    while (books.dropOldSales(99));
+    deepEqual([books.sale("1099"), books.sale("1100")?.at], [undefined, 1100]);
+    deepEqual(books.total("0x1"), { count: 1200, amount: 3600n });
+    books.database.close();
   });
 });
 

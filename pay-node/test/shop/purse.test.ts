@@ -1,11 +1,15 @@
 import { deepEqual, doesNotMatch, equal, match, ok } from "node:assert/strict";
-import { rmSync, writeFileSync } from "node:fs";
+import { globSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { DatabaseSync } from "node:sqlite";
 import { type Purse, readTicket } from "@conun/sdk/pay";
 import { openPayHub, type PayHub } from "../../../test/lib/pay-hub.ts";
 import { until } from "../../../test/lib/until.ts";
 import type { Shop } from "../../src/index.ts";
+import { Purchases } from "../../src/shop/purchases.ts";
 import { x402Buyer } from "../lib/buyer.ts";
+import { forwardedFor, statusFrom } from "../lib/http.ts";
+import { itWithNginx, startNginx } from "../lib/nginx.ts";
 import { DOLLAR, FILM, openStage, type Stage } from "./stage.ts";
 
 const APP = "https://app.example/";
@@ -71,6 +75,7 @@ describe("a shop, to a person with a browser and a purse", function () {
   it("keeps a note as text, and refunds goods that are voided", async () => {
     const { pay, next } = await linksOf(await press("mug", "<script>alert(1)</script>"));
     equal((await press("mug", "x".repeat(501))).status, 413);
+    equal((await press("gig", "x".repeat(9000))).status, 413);
     await purse.pay(pay);
     await becomes(next, "paid");
     const page = await (await browse(next)).text();
@@ -130,5 +135,65 @@ describe("a shop, to a person with a browser and a purse", function () {
     shop = await start();
     const answers = await Promise.all(Array.from({ length: 22 }, () => browse("/buy/article")));
     equal(answers.filter(({ status }) => status === 503).length, 2);
+  });
+
+  itWithNginx("sells with its hub behind nginx, and limits the real client whatever it forges", async () => {
+    await using hubProxy = await startNginx({ hub: hub.hub.url });
+    await shop.stop();
+    shop = await stage.start({ purses: { hub: hubProxy.hub, app: APP } });
+    await using nginx = await startNginx({ shop: shop.url });
+    const accept = "text/html";
+    const { pay, next } = await linksOf(await fetch(`${nginx.shop}/buy/film`, { headers: { accept } }));
+    const customer = await hub.customer({ token: stage.chain.dollar, hub: hubProxy.hub, fetch });
+    await customer.purse.pay(pay);
+    await becomes(next, "paid");
+    deepEqual(Buffer.from(await (await fetch(nginx.shop + next)).arrayBuffer()), FILM);
+
+    const visit = (from: string, forged: number) =>
+      statusFrom(from, `${nginx.shop}/buy/article`, { headers: { accept, ...forwardedFor(`192.0.2.${forged}`) } });
+    const statuses = await Promise.all(Array.from({ length: 22 }, (_, at) => visit("127.0.0.2", at)));
+    deepEqual([statuses.filter((status) => status === 503).length, await visit("127.0.0.3", 0)], [2, 200]);
+    await shop.stop();
+  });
+
+  it("deletes old orders that nobody paid, here and in its POS terminal, and keeps the paid ones", async () => {
+    await shop.stop();
+    const newest = (name: string) => globSync(join(stage.root, "books+", "*", name))[0] as string;
+    const sql = (name: string, text: string) => {
+      using database = new DatabaseSync(newest(name));
+      return { ...database.prepare(text).get() };
+    };
+    const count = () => [
+      sql("shop.sqlite", "SELECT count(*) - count(way) AS unpaid, count(way) AS paid FROM purchase"),
+      sql(
+        "till-*.sqlite",
+        "SELECT count(*) - count(value ->> 'sale') AS unpaid, count(value ->> 'sale') AS paid FROM pay WHERE key LIKE 'till/order/%'",
+      ),
+    ];
+    const before = count();
+    ok(before.every(({ paid, unpaid }) => Number(paid) > 0 && Number(unpaid) > 0));
+    sql("shop.sqlite", "UPDATE purchase SET until = 1, state = 'lapsed' WHERE way IS NULL");
+    sql("till-*.sqlite", "UPDATE pay SET value = json_set(value, '$.at', 1) WHERE key LIKE 'till/order/%'");
+    shop = await start();
+    await until(
+      "the terminal",
+      () => sql("till-*.sqlite", "SELECT count(*) AS n FROM pay WHERE key LIKE 'till/order/%'").n === before[1]?.paid,
+    );
+    await shop.stop();
+    deepEqual(
+      count(),
+      before.map(({ paid }) => ({ unpaid: 0, paid })),
+    );
+  });
+
+  it("keeps only so many orders that have lapsed", () => {
+    using purchases = new Purchases(":memory:");
+    const order = { item: "a", kind: "files", title: "", note: "", amount: 1n, takes: 0, until: 9 } as const;
+    for (const state of ["paid", "lapsed", "waiting", "lapsed", "lapsed"] as const) purchases.add({ ...order, state });
+    purchases.dropLapsed(0, 2);
+    deepEqual(
+      purchases.in("paid", "waiting", "lapsed").map(({ number }) => number),
+      [1, 3, 4, 5],
+    );
   });
 });

@@ -1,14 +1,18 @@
 import { deepEqual, equal, match, notEqual, ok, rejects } from "node:assert/strict";
-import { rmSync, symlinkSync, writeFileSync } from "node:fs";
+import { rmSync, symlinkSync, truncateSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { readTicket } from "@conun/sdk/pay";
 import { decodePaymentSignatureHeader, encodePaymentSignatureHeader } from "@x402/core/http";
 import { x402HTTPClient } from "@x402/fetch";
 import { until } from "../../../test/lib/until.ts";
-import type { Catalogue, Shop } from "../../src/index.ts";
+import { sendPaid } from "../../src/buyer/resend.ts";
+import { type Catalogue, createPayer, type Shop } from "../../src/index.ts";
 import { SCHEMES, type Scheme } from "../../src/seller/types.ts";
 import { Purchases } from "../../src/shop/purchases.ts";
 import { balanceOf, x402Buyer } from "../lib/buyer.ts";
+import { forwardedFor, requestFrom } from "../lib/http.ts";
+import { lossyProxy } from "../lib/lossy.ts";
+import { garbage } from "../lib/mutations.ts";
 import { DOLLAR, FILM, openStage, type Stage } from "./stage.ts";
 
 const MEANS = 20n * DOLLAR;
@@ -74,6 +78,79 @@ describe("a shop, to x402's own client", function () {
     const rebuilt = encodePaymentSignatureHeader({ ...payment, accepted: offer });
     equal(await linkOf({ headers: { "payment-signature": rebuilt } }), null);
     equal(await payer.spent(), DOLLAR);
+  });
+
+  it("is paid once by a payer of ours whose response is lost", async () => {
+    const { client } = await stage.chain.account({ dollars: MEANS });
+    const payer = await createPayer({
+      client,
+      dataDir: stage.root,
+      token: stage.chain.dollar,
+      max: DOLLAR,
+      scheme: "exact",
+    });
+    using proxy = await lossyProxy(shop.url, ["response", 504]);
+    equal(await (await payer.fetch(`${proxy.url}/buy/article`)).text(), "Owls");
+    deepEqual([proxy.paid.length, await balanceOf(client, stage.chain.dollar)], [3, MEANS - DOLLAR]);
+  });
+
+  it("gives a purchase for the key that a payer names when the offer's time is over", async () => {
+    const payer = await buyer("exact");
+    const { headers } = await payer.sign("article");
+    using proxy = await lossyProxy(shop.url, ["response", "request"]);
+    const error = await sendPaid(new Request(`${proxy.url}/buy/article`), headers, { seconds: 0 }).catch((one) => one);
+    const key = { "idempotency-key": error.details.idempotencyKey };
+    deepEqual([error.code, proxy.paid.length], ["X402_UNREACHABLE", 2]);
+    ok(error.hint.includes(`"Idempotency-Key: ${key["idempotency-key"]}"`));
+    equal(await (await payer.fetch(at("article"), { headers: key })).text(), "Owls");
+    deepEqual([(await fetch(at("film"), { headers: key })).status, await payer.spent()], [402, DOLLAR]);
+  });
+
+  it("gets no second payment where a resent one is refused", async () => {
+    const { client } = await stage.chain.account({ dollars: MEANS });
+    // The price of this address is that of a refund, which the shop gives back: a resent deposit then finds its nonce used.
+    using proxy = await lossyProxy(shop.url, ["response"]);
+    const payer = await createPayer({ client, dataDir: stage.root, token: stage.chain.dollar, max: DOLLAR });
+    await rejects(payer.fetch(`${proxy.url}/refund`), {
+      code: "X402_UNREACHABLE",
+      message: /refuses the same payment/,
+    });
+    deepEqual(proxy.paid, [proxy.paid[0], proxy.paid[0]]);
+  });
+
+  it("tells a payment that is sent again while it is being taken to wait", async () => {
+    const payer = await buyer("exact");
+    const paying = await payer.sign("article");
+    const answers = await Promise.all([fetch(at("article"), paying), fetch(at("article"), paying)]);
+    deepEqual([answers.map(({ status }) => status).sort(), await payer.spent()], [[200, 503], DOLLAR]);
+  });
+
+  it("limits one client's downloads, and reads no further ahead than they do", async () => {
+    const link = `${(await (await buyer("exact")).fetch(at("film"))).headers.get("content-location")}`;
+    const path = join(stage.folder, "film.mp4");
+    truncateSync(path, 2 ** 30);
+    const ask = (client: string) => requestFrom("127.0.0.1", link, { headers: forwardedFor(client) });
+    const before = process.memoryUsage().arrayBuffers;
+    const unread = await Promise.all(Array.from({ length: 33 }, () => ask("192.0.2.1")));
+    unread.push(await ask("192.0.2.2"));
+    for (const header of garbage(40))
+      equal(
+        (await fetch(at("gig"), { headers: { "payment-signature": header, range: header, cookie: header } })).status,
+        402,
+      );
+    const grown = process.memoryUsage().arrayBuffers - before;
+    const refused = unread.map((one) => one.destroy().statusCode).filter((status) => status !== 200);
+    writeFileSync(path, FILM);
+    deepEqual([refused, unread.at(-1)?.statusCode], [[503], 200]);
+    ok(grown < 200 * 2 ** 20, `${grown}`);
+  });
+
+  it("charges a client's rate for QR codes", async () => {
+    const ask = async () => (await fetch(`${shop.url}/bought/a/qr.gif`, { headers: forwardedFor("192.0.2.3") })).status;
+    const refused = async () => (await Promise.all(Array.from({ length: 50 }, ask))).includes(429);
+    // At one point each, it would take 4,000.
+    let rounds = 1;
+    while (!(await refused())) ok(++rounds < 40);
   });
 
   it("charges nothing for a file that is gone, or leads out of its folder", async () => {

@@ -2,6 +2,7 @@ import { type Actions, collect, whole } from "@conun/worker-node/cli";
 import { type Command, InvalidArgumentError, Option } from "commander";
 import type { Context } from "../../../globals.ts";
 import { GATEWAY_PORT } from "../defaults.ts";
+import { trustedProxyOption } from "./proxy-option.ts";
 
 function upTo(most: number): (text: string) => number {
   return (text) => {
@@ -30,6 +31,8 @@ export function addGatewayCommands(program: Command, pay: Command, act: Actions<
       whole(1, 10_000),
       256,
     )
+    .option("--url <url>", "public URL of the gateway, if it is behind a proxy")
+    .addOption(trustedProxyOption())
     .option("--host <address>", "address to listen on", "127.0.0.1")
     .option("--port <n>", "HTTP port", whole(0, 65535), GATEWAY_PORT)
     .option("--data-dir <folder>", "folder for the gateway's records")

@@ -41,12 +41,17 @@ export async function payFetchCommand(context: Context, url: string, options: Op
   const { client } = conun;
   const token = await getPayToken(client, options.token === undefined ? undefined : address(options.token, "--token"));
   const told = (amount: bigint): string => `${formatAmount(amount, token)} ${harmless(token.symbol)}`;
+  let sentKey: string | undefined;
   const payer = await createPayer({
     client,
     dataDir: join(conunPaths().data, "x402"),
     token: token.address,
     max: options.max === undefined ? ANY : parseAmount(options.max, token),
     scheme: options.scheme,
+    onAttempt: (attempt, key) => {
+      sentKey = key;
+      if (attempt === 2) out.note("no response yet; sending the same payment again, which cannot be charged twice");
+    },
     confirm: async (quote) => {
       const { scheme, amount, deposit, payTo } = quote;
       const how =
@@ -64,10 +69,17 @@ export async function payFetchCommand(context: Context, url: string, options: Op
     const amount = await payer.refund(url, init);
     return out.result({ ok: true, amount, token: token.address }, `${told(amount)} refunded`);
   }
-  const answer = await payer.fetch(url, init).catch((error: unknown) => {
-    if (error !== NOT_PAID) throw error;
-  });
-  if (answer !== undefined) await print(context, answer);
+  try {
+    await print(context, await payer.fetch(url, init));
+  } catch (error) {
+    if (error === NOT_PAID) return;
+    // Interrupted, or the body broke off. The payer's own errors have their hints.
+    if (sentKey !== undefined && !(error instanceof PayNodeError)) {
+      const retry = `repeat the command with --header "Idempotency-Key: ${sentKey}"`;
+      out.note(`the payment may have been taken; to get a CONUN seller's response without paying again, ${retry}`);
+    }
+    throw error;
+  }
 }
 
 async function requestOf(

@@ -19,6 +19,8 @@ interface Options {
   readonly stablecoin?: readonly string[];
   readonly check?: number;
   readonly capacity: number;
+  readonly url?: string;
+  readonly trustedProxy?: readonly string[];
   readonly host: string;
   readonly port: number;
   readonly dataDir?: string;
@@ -34,6 +36,7 @@ export async function gatewayCommand(context: Context, options: Options): Promis
   const programs = await programsOf(context, options.program ?? [`primes=${primesPath()}`]);
   const gateway = await startGateway({
     ...options,
+    trustedProxies: options.trustedProxy,
     connection: await connectionOf(context, { signer: "required" }),
     dataDir: options.dataDir ?? join(conunPaths().data, "gateway"),
     margin: options.margin / 100,

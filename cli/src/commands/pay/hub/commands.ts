@@ -2,6 +2,7 @@ import { type Actions, collect, whole } from "@conun/worker-node/cli";
 import { type Command, InvalidArgumentError } from "commander";
 import type { Context } from "../../../globals.ts";
 import { HUB_PORT, TOTAL_COVER } from "../defaults.ts";
+import { trustedProxyOption } from "../gateway/proxy-option.ts";
 
 /** Hundredths of a percent. */
 function feeIn(text: string): number {
@@ -50,7 +51,13 @@ export function addHubCommands(pay: Command, act: Actions<Context>): void {
       whole(0, 1e9),
     )
     .option("--settle <hours>", "interval between payouts to merchants", whole(1, 168), 24)
+    .option(
+      "--keep-days <n>",
+      "days for which a payment is kept and can be refunded (default: 400)",
+      whole(100, 36_500),
+    )
     .option("--origin <url>", "web origin that may call the hub (repeatable; default: all)", collect)
+    .addOption(trustedProxyOption())
     .option("--host <address>", "address to listen on", "127.0.0.1")
     .option("--port <n>", "HTTP port", whole(0, 65535), HUB_PORT)
     .option(

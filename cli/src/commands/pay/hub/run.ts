@@ -34,6 +34,8 @@ interface Options extends Limits {
   /** Hours. */
   readonly settle: number;
   readonly origin?: readonly string[];
+  readonly keepDays?: number;
+  readonly trustedProxy?: readonly string[];
   readonly host: string;
   readonly port: number;
   readonly dataDir?: string;
@@ -59,6 +61,8 @@ export async function hubCommand(context: Context, options: Options): Promise<vo
   const { fee: feeBps, tillsPerDay, sendsPerDay, listClaimsPerDay, host, port } = options;
   await using hub = await startHub({
     ...{ client, folder, tokens, feeBps, merchants, tillsPerDay, sendsPerDay, listClaimsPerDay, origins, host, port },
+    keepDays: options.keepDays,
+    trustedProxies: options.trustedProxy,
     settleSeconds: options.settle * 3600,
     onEvent: eventsTo(context),
   });

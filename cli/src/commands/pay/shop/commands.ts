@@ -1,6 +1,7 @@
 import { type Actions, whole } from "@conun/worker-node/cli";
 import type { Command } from "commander";
 import type { Context } from "../../../globals.ts";
+import { trustedProxyOption } from "../gateway/proxy-option.ts";
 
 /** Adds `conun pay shop`, `conun pay orders` and `conun pay door`. */
 export function addShopCommands(pay: Command, act: Actions<Context>): void {
@@ -12,6 +13,7 @@ export function addShopCommands(pay: Command, act: Actions<Context>): void {
     .option("--app <url>", "URL of the web app; lets customers pay from a payment channel")
     .option("--hub <url>", "payment hub at which the shop acts as a POS terminal (default: the network's)")
     .option("--url <url>", "public URL of the shop, if it is behind a proxy")
+    .addOption(trustedProxyOption())
     .option("--host <address>", "address to listen on", "127.0.0.1")
     .option("--port <n>", "HTTP port", whole(0, 65535), 8404)
     .option("--data-dir <folder>", "folder for the shop's records")

@@ -13,6 +13,7 @@ interface Options {
   readonly app?: string;
   readonly hub?: string;
   readonly url?: string;
+  readonly trustedProxy?: readonly string[];
   readonly host: string;
   readonly port: number;
   readonly dataDir?: string;
@@ -34,6 +35,7 @@ export async function shopCommand(context: Context, file: string, options: Optio
   else out.note(`the shop is a POS terminal at ${purses.hub}; on its first start it waits for that hub's cover`);
   const shop = await startShop({
     ...options,
+    trustedProxies: options.trustedProxy,
     catalogue,
     purses,
     signal,

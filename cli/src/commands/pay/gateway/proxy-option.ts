@@ -1,0 +1,9 @@
+import { collect } from "@conun/worker-node/cli";
+import { Option } from "commander";
+
+/** For gateway, hub and shop. */
+export const trustedProxyOption = (): Option =>
+  new Option(
+    "--trusted-proxy <address>",
+    "address or subnet of a reverse proxy whose X-Forwarded-For names the client (repeatable; default: loopback)",
+  ).argParser(collect);
