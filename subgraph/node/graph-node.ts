@@ -63,8 +63,8 @@ const QUERY_LIMITS = {
   /** Seconds; the database's own time-out ends the work behind the query. */
   GRAPH_GRAPHQL_QUERY_TIMEOUT: "10",
   GRAPH_SQL_STATEMENT_TIMEOUT: "10",
-  /** Entities that it could return. The SDK's largest query counts about 200,000. */
-  GRAPH_GRAPHQL_MAX_COMPLEXITY: "1000000",
+  /** Entities that it could return. Three nested lists without `first` count a million. */
+  GRAPH_GRAPHQL_MAX_COMPLEXITY: "10000000",
   GRAPH_GRAPHQL_MAX_DEPTH: "16",
   /** Bytes of its result in memory. */
   GRAPH_GRAPHQL_ERROR_RESULT_SIZE: String(32 * 2 ** 20),

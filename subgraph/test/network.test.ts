@@ -130,8 +130,8 @@ describe("The subgraph of a network", function () {
 
   it("refuses a query that is too complex or too deep, and names the limit", async () => {
     const refusal = async (query: string) => (await ask(await indexed.url, query)).errors?.[0]?.message;
-    const wide = "jobs(first: 1000) { batches(first: 1000) { id } }";
-    expect(await refusal(`{ ${wide} }`)).to.contain("exceeds the limit of `1000000`");
+    const wide = "jobs(first: 1000) { batches(first: 1000) { assignments { id } } }";
+    expect(await refusal(`{ ${wide} }`)).to.contain("exceeds the limit of `10000000`");
     expect(await refusal(`{ ...all } fragment all on Query { ${wide} }`)).to.contain("exceeds the limit");
     const deep = `{ ${"jobs(first: 1) { requester { ".repeat(9)} id ${"} }".repeat(9)} }`;
     expect(await refusal(deep)).to.contain("depth");
