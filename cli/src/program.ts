@@ -90,6 +90,12 @@ export function createProgram(signal: AbortSignal, serve?: ServeSubgraph, exit?:
         "for scripts: print results as JSON lines, and cancel when standard input closes; test tokens need no --yes",
       ).conflicts(["out", "join", "wait", "key"]),
     )
+    .addOption(
+      new Option(
+        "--review",
+        "like --stream, but print the results of the local trial run first, and post only after `y` on standard input",
+      ).implies({ stream: true }),
+    )
     .action(act(async () => (await jobs()).mapCommand));
   addInputs(addSeedOption(addJobOptions(addSourceOptions(job.command("estimate")))))
     .description("estimate the cost of `job map`")

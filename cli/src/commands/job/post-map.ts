@@ -1,5 +1,5 @@
 import { resolve } from "node:path";
-import { ConunError, isContractError, type Job, type LoadedProgram } from "@conun/sdk";
+import { ConunError, isContractError, type Job, type LoadedProgram, type PreparedJob } from "@conun/sdk";
 import type { Conun } from "@conun/sdk/node";
 import type { Context } from "../../globals.ts";
 import { agreeOnBudget, type Known } from "./budget.ts";
@@ -23,6 +23,8 @@ export interface MapOrder extends Pick<Known, "rows" | "takeOwn"> {
   readonly table?: string | undefined;
   /** Alone interrupts the transaction that posts it: whoever is to cancel a job has to hear that it is there. */
   readonly sending?: AbortSignal;
+  /** Gets the results of the tasks that were run locally. Nothing is posted before it resolves, or if it rejects. */
+  readonly review?: ((tried: NonNullable<PreparedJob["tried"]>) => Promise<void>) | undefined;
 }
 
 /**
@@ -57,6 +59,7 @@ export async function postMap(
   try {
     return await postAgreed(context, conun, { program, inputs: inputs.read() }, posting, async (prepared) => {
       bar.end();
+      await order.review?.(prepared.tried ?? []);
       if (before !== undefined && job === "anew") {
         await forgetJob(before.jobId);
         if (out !== undefined) await unmark(out, before.jobId);

@@ -13,7 +13,7 @@ import { forgetCheckpoint } from "./checkpoint.ts";
 import { left, postingFailed, waitFor } from "./collect.ts";
 import type { InputSource } from "./inputs.ts";
 import type { JobOptions, WaitingOptions } from "./options.ts";
-import { postMap } from "./post-map.ts";
+import { type MapOrder, postMap } from "./post-map.ts";
 import { loadTold } from "./preparing.ts";
 import { rememberProgram } from "./program-name.ts";
 import { receive } from "./receive.ts";
@@ -23,7 +23,7 @@ import { findRowForm } from "./row-form.ts";
 import { forgetJob } from "./unfinished.ts";
 import { withInputs } from "./with-inputs.ts";
 
-type StreamOptions = JobOptions & InputSource & WaitingOptions & SourceOptions;
+type StreamOptions = JobOptions & InputSource & WaitingOptions & SourceOptions & { readonly review?: boolean };
 
 export async function streamCommand(given: Context, program: string, options: StreamOptions): Promise<void> {
   if ([options.lines, options.csv, options.jsonl].includes("-")) {
@@ -37,7 +37,12 @@ export async function streamCommand(given: Context, program: string, options: St
     const yes = context.yes || ratesOf(conun.client.chainId, conun.client.money).playMoney;
     const loaded = await loadTold(context, conun, await programAt(context, program, options));
     const { inputs } = await findRowForm(context, conun, loaded, opened, options);
-    const order = { program: loaded, inputs, options, out: undefined, sending: given.signal };
+    const review: MapOrder["review"] = async (tried) => {
+      if (options.review !== true) return;
+      const results = tried.map((one) => resultFields(one.task, one));
+      await Promise.all([reader.approval(context.signal), tell(context, { event: "trial", results })]);
+    };
+    const order = { program: loaded, inputs, options, out: undefined, sending: given.signal, review };
     const job = await postMap({ ...context, yes }, conun, order, bar).catch((error: unknown) => {
       throw postingFailed(context, conun, error);
     });
@@ -66,10 +71,8 @@ export async function streamCommand(given: Context, program: string, options: St
 async function tellResults(context: Context, conun: Conun, job: Job, options: StreamOptions): Promise<void> {
   const told = new Set<number>();
   const write = (result: TaskResult): Promise<void> => {
-    const { index, steps } = result;
-    const stdoutBase64 = Buffer.from(splitOutput(result.output).stdout).toString("base64");
-    told.add(index);
-    return tell(context, { event: "result", index, outcome: outcome(result), steps, stdoutBase64 });
+    told.add(result.index);
+    return tell(context, { event: "result", ...resultFields(result.index, result) });
   };
   const bar = {
     tell: (_: number, text: string) => void tell(context, { event: "progress", text }),
@@ -84,15 +87,37 @@ async function tellResults(context: Context, conun: Conun, job: Job, options: St
   await tell(context, { event: "done", checked });
 }
 
+function resultFields(index: number, result: Pick<TaskResult, "kind" | "code" | "steps" | "output">) {
+  const stdoutBase64 = Buffer.from(splitOutput(result.output).stdout).toString("base64");
+  return { index, outcome: outcome(result), steps: result.steps, stdoutBase64 };
+}
+
 /** That nobody reads any more is heard by {@link watchReader}. */
 const tell = ({ out }: Context, event: Readonly<Record<string, unknown>>): Promise<void> =>
   out.raw(Buffer.from(`${toJson(event)}\n`)).catch(() => undefined);
 
+interface Reader extends Disposable {
+  readonly gone: AbortSignal;
+  /** Resolves when the reader writes `y`, which at any other time cancels like every byte. */
+  approval(signal: AbortSignal): Promise<void>;
+}
+
 /** Hears when the reader wants no more, or has died. A broken pipe does not end this command, which has a job to cancel. */
-function watchReader(): { readonly gone: AbortSignal } & Disposable {
+function watchReader(): Reader {
   const gone = new AbortController();
   const leave = (): void => gone.abort(cliError("INTERRUPTED", "Cancelled through standard input; nothing was spent."));
-  process.stdin.on("data", leave).on("end", leave).on("error", leave);
+  let approve: (() => void) | undefined;
+  const hear = (data: Buffer): void => {
+    (data.toString() === "y" && approve !== undefined ? approve : leave)();
+    approve = undefined;
+  };
+  const approval = (signal: AbortSignal): Promise<void> =>
+    new Promise((resolve, reject) => {
+      signal.throwIfAborted();
+      signal.addEventListener("abort", () => reject(signal.reason), { once: true });
+      approve = resolve;
+    });
+  process.stdin.on("data", hear).on("end", leave).on("error", leave);
   for (const stream of [process.stdout, process.stderr]) stream.removeAllListeners("error").on("error", leave);
-  return { gone: gone.signal, [Symbol.dispose]: () => void process.stdin.destroy() };
+  return { gone: gone.signal, approval, [Symbol.dispose]: () => void process.stdin.destroy() };
 }
