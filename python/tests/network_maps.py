@@ -2,7 +2,9 @@
 
 import json
 import os
+import sys
 import unittest
+import warnings
 from pathlib import Path
 from unittest import mock
 
@@ -35,6 +37,8 @@ class Maps(unittest.TestCase):
         NotebookClient(notebook).execute(cwd=HERE)
         printed = [one.text for one in notebook.cells[1].outputs if one.get("name") == "stdout"]
         self.assertEqual("".join(printed), "seed 1\nseed 2\n")
+        warned = [one.text for one in notebook.cells[1].outputs if one.get("name") == "stderr"]
+        self.assertRegex("".join(warned), "(?s)ResultMayDiffer: Input 0.*here: .*workers: ")
         [widgets] = notebook.metadata.widgets.values()
         [bar] = [one["state"] for one in widgets["state"].values() if one["model_name"] == "FloatProgressModel"]
         self.assertEqual((bar["value"], bar["max"], bar["bar_style"]), (2, 2, "success"))
@@ -47,6 +51,12 @@ class Maps(unittest.TestCase):
                 return torch.ones(x)
 
         self.refusal(conun.CannotTravel, "'torch'", conun.map(train, range(100), return_exceptions=True))
+
+    def test_warnings_come_before_payment_also_without_progress(self):
+        results = conun.map(lambda x: min(sys.maxsize, x), [2**40], progress=False, budget=1)
+        with warnings.catch_warnings():
+            warnings.simplefilter("error", conun.ResultMayDiffer)
+            self.refusal(conun.ResultMayDiffer, f"(?s){2**40}.*{2**31 - 1}.*32-bit", results)
 
     def test_a_function_that_always_fails_is_not_posted(self):
         self.refusal(conun.TaskFailed, "ZeroDivisionError", conun.map(lambda x: 1 / x, [0]))

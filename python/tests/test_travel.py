@@ -9,8 +9,6 @@ import os
 import pickle
 import random
 import runpy
-import subprocess
-import sys
 import tempfile
 import threading
 import unittest
@@ -20,18 +18,10 @@ from pathlib import Path
 
 import numpy
 from tables import TABLES, assert_same_tables
+from tasks import called
 
 import conun
 from conun.parcel import Parcel
-from conun.receiving import answer_of
-
-
-def called(function, *arguments):
-    parcel = Parcel(function, [arguments])
-    with tempfile.TemporaryDirectory() as folder:
-        script, *_ = parcel.write(Path(folder))
-        task = subprocess.run([sys.executable, script], input=parcel.inputs[0], capture_output=True)
-    return answer_of(0, task.stderr.decode() if task.returncode else "ok", task.stdout, parcel.decoder)[0]
 
 
 class Travel(unittest.TestCase):
@@ -78,7 +68,7 @@ class Travel(unittest.TestCase):
 
     def test_tasks_draw_from_their_own_generators(self):
         for draw in random.random, numpy.random.normal:
-            self.assertGreater(abs(called(draw) - called(draw)), 0)
+            self.assertGreater(abs(called(draw) - called(draw, seed=1)), 0)
 
     def test_arrays_and_frames(self):
         assert_same_tables(*called(lambda one: one, TABLES))

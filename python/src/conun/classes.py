@@ -12,25 +12,57 @@ from .remote import making
 ANNOTATIONS = {"__annotations__", "__annotate_func__", "__annotations_cache__", "__classdictcell__"}
 OF_DATACLASSES = {"__dataclass_fields__", "__dataclass_params__", "__slots__", "_abc_impl"}
 FIELD = "default", "default_factory", "init", "repr", "hash", "compare", "kw_only", "metadata"
+OF_MEMBERS = {"_name_", "_value_", "_sort_order_", "_inverted_", "__objclass__"}
 OPTIONS = "init", "repr", "eq", "order", "unsafe_hash", "frozen"
 
 
-def portable(kind: type, reduced: tuple[Any, ...]) -> tuple[Any, ...]:
-    """reduced: how cloudpickle would send it."""
+def portable(kind: type, reduced: tuple[Any, ...], hints: dict[str, Any]) -> tuple[Any, ...]:
+    """reduced: how cloudpickle would send it. hints: what is sent for its annotations."""
     make, arguments, (written, slots), _, _, fill = reduced
     attributes = {name: one for name, one in written.items() if name not in ANNOTATIONS and not is_generated(one)}
     attributes["__qualname__"] = kind.__qualname__
     if "__dataclass_fields__" in vars(kind):
-        return make, arguments, dataclass_state(kind, attributes), None, None, making.fill_dataclass
+        return make, arguments, (*dataclass_state(kind, attributes), hints), None, None, making.fill_dataclass
+    if hints:
+        attributes["__annotations__"] = hints
     if issubclass(kind, tuple) and "_fields" in vars(kind):
         fields, defaults = written["_fields"], list(written["_field_defaults"].values())
         added = {name: one for name, one in attributes.items() if name not in (*fields, "__orig_bases__")}
         definition = kind.__name__, fields, defaults, kind.__module__
         return making.named_tuple, definition, added, None, None, making.fill_class
     if issubclass(kind, enum.Enum):
-        methods = types.FunctionType, classmethod, staticmethod, property
-        attributes = {name: one for name, one in attributes.items() if name[0] != "_" or isinstance(one, methods)}
+        # cloudpickle leaves out aliases, and the names of combined flags.
+        values = {name: member._value_ for name, member in kind.__members__.items()}
+        return (
+            make,
+            (*arguments[:3], values, *arguments[4:]),
+            enum_state(kind, attributes),
+            None,
+            None,
+            making.fill_enum,
+        )
     return make, arguments, (attributes, slots), None, None, fill
+
+
+def annotations_of(value: Any) -> dict[str, Any]:
+    try:
+        return dict(inspect.get_annotations(value))
+    except NameError:  # from Python 3.14 on they are evaluated only now
+        return {}
+
+
+def enum_state(kind: type[enum.Enum], attributes: dict[str, Any]) -> tuple[Any, ...]:
+    methods = types.FunctionType, classmethod, staticmethod, property
+    kept = {
+        name: one
+        for name, one in attributes.items()
+        if name not in kind.__members__ and (name[0] != "_" or name == "_boundary_" or isinstance(one, methods))
+    }
+    members = {
+        name: {key: one for key, one in vars(member).items() if key not in OF_MEMBERS}
+        for name, member in kind.__members__.items()
+    }
+    return kept, members
 
 
 def is_generated(attribute: Any) -> bool:

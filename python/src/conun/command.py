@@ -48,6 +48,17 @@ class Command:
         while self._events:
             yield self._events.popleft()
 
+    def wake(self) -> None:
+        """Ends `wait`."""
+        self._news.set()
+
+    def post(self) -> None:
+        """Answers the event `trial`."""
+        assert self._process.stdin
+        with contextlib.suppress(OSError, ValueError):
+            self._process.stdin.write(b"y")
+            self._process.stdin.flush()
+
     def cancel(self) -> None:
         """Closing the pipe is not enough: a forked process may hold it too."""
         assert self._process.stdin

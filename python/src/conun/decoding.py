@@ -15,18 +15,24 @@ from collections.abc import Callable
 from dataclasses import dataclass
 from typing import Any
 
+from .limits import MAX_FLAG_BITS, checked_keys, checked_numbers
 from .records import Bunch, record_of
 from .remote.making import library_value
 from .remote.objects import is_plain_own
 
-CONTAINERS = {"list": list, "tuple": tuple, "set": set, "frozenset": frozenset}
+CONTAINERS: dict[str, Callable[[list[Any]], Any]] = {
+    "list": list,
+    "tuple": tuple,
+    "set": lambda items: set(checked_keys(items)),
+    "frozenset": lambda items: frozenset(checked_keys(items)),
+}
 # What makes a kind, and of which parts.
 MAKERS: dict[str, tuple[Callable[..., Any], list[Any]]] = {
     "int": (lambda digits: int(digits, 16), [str]),
     "bytes": (base64.b64decode, [str]),
     "bytearray": (bytearray, [bytes]),
     "complex": (complex, [float, float]),
-    "range": (range, [int, int, int]),
+    "range": (lambda *ends: range(*checked_numbers(*ends)), [int, int, int]),
     "deque": (collections.deque, [list, int | None]),
     "Counter": (collections.Counter, [dict]),
     "OrderedDict": (collections.OrderedDict, [dict]),
@@ -37,7 +43,7 @@ MAKERS: dict[str, tuple[Callable[..., Any], list[Any]]] = {
     "datetime": (datetime.datetime.fromisoformat, [str]),
     "timedelta": (datetime.timedelta, [int, int, int]),
     "Decimal": (decimal.Decimal, [str]),
-    "Fraction": (fractions.Fraction, [int, int]),
+    "Fraction": (lambda *terms: fractions.Fraction(*checked_numbers(*terms)), [int, int]),
     "Path": (pathlib.Path, [str]),
     "UUID": (uuid.UUID, [str]),
 }
@@ -51,9 +57,11 @@ class Decoder:
     sent: dict[tuple[str, str], type]
 
     def value(self, written: Any) -> Any:
+        if isinstance(written, dict):
+            raise ValueError("it holds an unknown kind of value")
         if not isinstance(written, list):
             return written
-        match [self.value(part) for part in written]:
+        match list(map(self.value, written)):
             case str(kind), *parts if kind in CONTAINERS:
                 return CONTAINERS[kind](parts)
             case str(kind), *parts if kind in MAKERS:
@@ -61,7 +69,7 @@ class Decoder:
                 if len(parts) == len(wanted) and all(map(isinstance, parts, wanted)):
                     return make(*parts)
             case str("dict"), *parts:
-                return dict(zip(parts[::2], parts[1::2], strict=True))
+                return dict(zip(checked_keys(parts[::2]), parts[1::2], strict=True))
             case str("numpy" | "pandas" as library), str(kind), *parts:
                 return library_value(library, kind, *parts)
             case str("own"), str(module), str(name), state:
@@ -81,10 +89,17 @@ class Decoder:
 
 def object_of(kind: type, state: Any) -> Any:
     """Calls neither a constructor nor a setter."""
-    if issubclass(kind, enum.Enum):
+    if issubclass(kind, enum.Flag) and type(state) is int and state.bit_length() <= MAX_FLAG_BITS:
+        # The class may have a `_missing_` of its own.
+        combine = inspect.getattr_static(enum.Flag, "_missing_").__func__
+        flag = kind._value2member_map_.get(state)
+        return combine(kind, state) if flag is None else flag
+    if issubclass(kind, enum.Enum) and type(state) is str:
         return kind.__members__[state]
-    if issubclass(kind, tuple) and type(state) is tuple:
+    if issubclass(kind, tuple) and type(state) is tuple and len(state) == len(getattr(kind, "_fields", state)):
         return tuple.__new__(kind, state)
+    if issubclass(kind, (enum.Enum, tuple)):
+        raise ValueError(f"it is no {kind.__name__}")
     made: object = object.__new__(kind)
     for name, value in dict.items(state):
         # Libraries obey such names: numpy takes `__array_interface__` for an address.

@@ -17,10 +17,14 @@ class Display:
         has_bar = is_wanted and (sys.stderr.isatty() or self._is_notebook)
         self._bar = tqdm(total=total, unit="result", disable=not has_bar)
         self._is_wanted, self._last_line = is_wanted, time.monotonic()
-        self.standing = ""
+        self.standing = self._withheld = ""
 
     def note(self, text: str) -> None:
-        if self._is_wanted or text.startswith("warning:"):
+        if text.startswith("warning: posting anyway"):  # the reasons are in the plan, which came just before
+            text = f"{text}\n{self._withheld}".rstrip()
+        if not self._is_wanted and not text.startswith("warning:"):
+            self._withheld = text
+        else:
             self._bar.write(f"conun: {as_text(text)}".replace("\n", "\n       "), file=sys.stderr)
             self._last_line = time.monotonic()
 

@@ -1,5 +1,8 @@
 """What can go wrong."""
 
+import sys
+import warnings
+
 
 class ConunError(Exception):
     """A map has failed. Where the command `conun` says so, `code` is one of docs/reference/errors.md."""
@@ -24,6 +27,21 @@ class TaskFailed(ConunError):
 
 class UnreadableResult(TaskFailed):
     """Something has come for input `index` that cannot be made a value here."""
+
+
+class ResultMayDiffer(UserWarning):
+    """Tasks may not give what the function gives in this process. Nothing has been paid yet."""
+
+
+class Caller:
+    """The line that has called `map`. Python would show only the first of equal warnings, but each map is paid."""
+
+    def __init__(self) -> None:
+        frame = sys._getframe(2)
+        self._place = frame.f_code.co_filename, frame.f_lineno, frame.f_globals.get("__name__")
+
+    def warn(self, text: str) -> None:
+        warnings.warn_explicit(text, ResultMayDiffer, *self._place)
 
 
 class ResultReplaced(UserWarning):

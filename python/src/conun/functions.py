@@ -5,18 +5,20 @@ import __future__
 import ast
 import copy
 import functools
-import linecache
 import os
 from collections.abc import Iterator
 from types import CodeType
 from typing import Any
+
+from .edits import source_of
 
 Function = ast.FunctionDef | ast.AsyncFunctionDef | ast.Lambda
 
 
 def definition_of(code: CodeType) -> tuple[Function, str] | None:
     """With the name of the class that it stands in."""
-    found = [one for one in functions_in("".join(linecache.getlines(code.co_filename))) if is_at(one[0], code)]
+    source, placed = source_of(code)
+    found = [one for one in functions_in(source) if is_at(one[0], placed)]
     return found[-1] if found else None
 
 

@@ -1,20 +1,26 @@
 """`conun.map`."""
 
 import inspect
+import operator
 import os
+import secrets
 from collections.abc import Callable, Iterable, Sequence
 from decimal import Decimal
 from pathlib import Path
 from typing import Any, Literal, TypedDict, TypeVar, Unpack, overload
 
-from .errors import CannotTravel, TaskFailed
+from .errors import Caller, CannotTravel, TaskFailed
+from .generators import describe_seeded
 from .parcel import Parcel
 from .results import Results
-from .run import Run
+from .run import Choices, Run
+from .trial import DEFAULT_SECONDS
 
 A = TypeVar("A")
 B = TypeVar("B")
 R = TypeVar("R")
+SEED_BITS = 256
+MAX_TRIAL_SECONDS = 86_400
 
 
 class Options(TypedDict, total=False):
@@ -24,6 +30,8 @@ class Options(TypedDict, total=False):
     ordered: bool
     progress: bool
     options: Sequence[str]
+    seed: int | None
+    trial: bool | float
 
 
 @overload
@@ -77,6 +85,8 @@ def map(
     return_exceptions: bool = False,
     progress: bool = True,
     options: Sequence[str] = (),
+    seed: int | None = None,
+    trial: bool | float = True,
 ) -> Results[Any]:
     """As Python's `map`, on other people's machines. The function, all that it uses, and the inputs are public.
 
@@ -87,6 +97,9 @@ def map(
     return_exceptions: a `TaskFailed` is given in the place of a result, and not raised.
     progress: False shows nothing but warnings.
     options: further ones of `conun job map`, such as ["--memory", "2048"].
+    seed: makes random numbers reproducible; else each map draws new ones.
+    trial: before paying, the function runs on the first two inputs in a fork of this process, side effects included,
+        and a `ResultMayDiffer` warns if the sandbox gives other results. False for none, or a time limit in seconds.
     """
     if not callable(function):
         raise TypeError("The function comes first: conun.map(function, inputs).")
@@ -94,7 +107,14 @@ def map(
         raise TypeError('Give options as a list of words: options=["--memory", "2048"].')
     if inspect.iscoroutinefunction(function):
         raise CannotTravel("Tasks have no event loop: define the function without `async`. The loop may keep it.")
-    flags = list(options)
+    if any(str(one).partition("=")[0] == "--seed" for one in options):
+        raise TypeError("Give the seed as an argument of its own: seed=7.")
+    chosen = secrets.randbits(SEED_BITS) if seed is None else operator.index(seed)
+    if not 0 <= chosen < 2**SEED_BITS:
+        raise ValueError(f"seed must be an integer from 0 to 2**{SEED_BITS} - 1.")
+    if not 0 <= trial <= MAX_TRIAL_SECONDS:
+        raise ValueError(f"trial must be True, False, or a time limit of at most {MAX_TRIAL_SECONDS} seconds.")
+    flags = [*options, "--seed", str(chosen)]
     if budget is not None:
         flags += ["--budget", f"{Decimal(str(budget)):.18f}", "--yes"]
     if network is not None:
@@ -102,5 +122,10 @@ def map(
     if return_exceptions:
         flags.append("--allow-failures")
     data = None if files is None else Path(files).resolve(strict=True)
-    parcel = Parcel(function, zip(first, *more, strict=False), data)
-    return Results(Run(parcel, flags, ordered, not return_exceptions, progress), lambda _, value: value)
+    parcel = Parcel(function, zip(first, *more, strict=False), data, chosen)
+    caller = Caller()
+    for text in filter(None, [*parcel.warnings, describe_seeded(parcel.generators) if seed is None else None]):
+        caller.warn(text)
+    seconds = DEFAULT_SECONDS if trial is True else float(trial)
+    choices = Choices(flags, ordered, not return_exceptions, progress, chosen, seconds)
+    return Results(Run(parcel, choices, caller), lambda _, value: value)

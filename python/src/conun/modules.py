@@ -1,15 +1,39 @@
 """Finds the requester's own modules: those that Python can import, and nobody has installed."""
 
+import ast
+import dataclasses
 import os
 import sys
+from collections.abc import Iterable, Iterator
 from pathlib import Path
+
+from .errors import CannotTravel
+
+IMPORTERS = "import_module", "__import__"
+
+
+@dataclasses.dataclass(frozen=True)
+class Source:
+    """A module's file. path: relative to the folder that it is imported from."""
+
+    path: Path
+    content: bytes
+    tree: ast.Module
+
+    @property
+    def module(self) -> str:
+        return ".".join(self.path.with_suffix("").parts).removesuffix(".__init__")
+
+
+def own_folders() -> list[Path]:
+    return [folder for folder in (Path(entry).resolve() for entry in sys.path) if not is_library(folder)]
 
 
 def own_modules() -> dict[str, Path]:
     """Files and folders, by the names that they are imported by."""
     found: dict[str, Path] = {}
-    for folder in (Path(entry).resolve() for entry in sys.path):
-        for path in () if is_library(folder) else folder.glob("*"):
+    for folder in own_folders():
+        for path in folder.glob("*"):
             if path.stem.isidentifier() and is_module(path):
                 found.setdefault(path.stem, path)
     return {name: path for name, path in found.items() if name not in ("__main__", "conun", "cloudpickle")}
@@ -24,4 +48,48 @@ def is_module(path: Path) -> bool:
     if path.suffix:
         return path.suffix == ".py" and os.path.isfile(path)
     imported = getattr(sys.modules.get(path.name), "__path__", ())
-    return os.path.isfile(path / "__init__.py") or any(Path(one).resolve() == path for one in imported)
+    return os.path.isfile(path / "__init__.py") or any(Path(one).resolve() == path.resolve() for one in imported)
+
+
+def imported_sources(statements: Iterable[str], modules: dict[str, Path]) -> list[Source]:
+    """The requester's files that these statements import, and those that they import in turn."""
+    found: dict[Path, Source] = {}
+    folders = own_folders()
+    wanted = list(imported_by(ast.parse("\n".join(statements)), ()))
+    for parts in wanted:
+        if parts[0] not in modules:
+            continue
+        folder = modules[parts[0]].parent
+        places = [Path(*parts[: last + 1]) for last in range(len(parts))]
+        for path in (one for place in places for one in (Path(f"{place}.py"), place / "__init__.py")):
+            if path not in found and os.path.isfile(folder / path):
+                found[path] = read_source(folder, path, folders)
+                wanted.extend(imported_by(found[path].tree, path.parent.parts))
+    return list(found.values())
+
+
+def read_source(folder: Path, path: Path, allowed: list[Path]) -> Source:
+    file = (folder / path).resolve()
+    if not any(file.is_relative_to(one) for one in allowed):
+        advice = "Modules are public: to send it, copy it into the folder, or add its real folder to sys.path."
+        raise CannotTravel(f"{folder / path} leads out of its folder through a link, to {file}. {advice}")
+    content = file.read_bytes()
+    try:
+        tree = ast.parse(content)
+    except (SyntaxError, ValueError):  # the task reports it, if it imports the module
+        tree = ast.parse("")
+    return Source(path, content, tree)
+
+
+def imported_by(tree: ast.AST, package: tuple[str, ...]) -> Iterator[tuple[str, ...]]:
+    """The parts of dotted names that may be modules."""
+    for node in ast.walk(tree):
+        match node:
+            case ast.Import(names=names):
+                yield from (tuple(one.name.split(".")) for one in names)
+            case ast.ImportFrom(module=module, names=names, level=level):
+                base = package[: max(0, len(package) + 1 - level)] if level else ()
+                yield from ((*base, *(module.split(".") if module else ()), one.name) for one in names)
+            case ast.Call(ast.Name(id=call) | ast.Attribute(attr=call), [ast.Constant(str(name)), *_]):
+                if call in IMPORTERS and all(part.isidentifier() for part in name.split(".")):
+                    yield tuple(name.split("."))

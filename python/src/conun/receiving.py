@@ -1,11 +1,11 @@
 """Says in Python's terms what a task has answered, and why the command has failed."""
 
-import json
 import re
 from typing import Any
 
 from .decoding import Decoder
 from .errors import CannotTravel, ConunError, TaskFailed, UnreadableResult
+from .limits import parsed
 
 LIMITS = 'If it needs more room: options=["--memory", "2048"], "--max-output" or "--steps".'
 MISSING = {
@@ -29,7 +29,7 @@ def ended_with(outcome: str) -> str:
 def answer_of(index: int, outcome: str, output: bytes, decoder: Decoder) -> tuple[Any, str]:
     """A task's value or its `TaskFailed`, and what it has printed."""
     try:
-        match json.loads(output):
+        match parsed(output):
             case value, None, str(printed) if outcome == "ok":
                 return decoder.value(value), as_text(printed)
             case None, str(words), str(printed):

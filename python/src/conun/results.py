@@ -22,6 +22,11 @@ class Results(Generic[Result]):
         return self._run.job
 
     @property
+    def seed(self) -> int:
+        """Pass it as `seed=` to draw the same random numbers again."""
+        return self._run.choices.seed
+
+    @property
     def replaced(self) -> dict[int, Any]:
         """By the input's index, the right result where the loop has given one that was found wrong since."""
         return self._run.replaced

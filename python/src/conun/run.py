@@ -1,23 +1,40 @@
 """A map while it runs: makes results of the command's events. It never waits, so both kinds of loop can use it."""
 
 import base64
+import dataclasses
 import sys
 import warnings
 from collections.abc import Iterator
 from typing import Any
 
-from .arrivals import Arrivals
+from .arrivals import Answer, Arrivals
 from .command import Command
 from .display import Display
-from .errors import ConunError, ResultReplaced, TaskFailed
+from .errors import Caller, ConunError, ResultReplaced, TaskFailed
 from .parcel import Parcel
 from .receiving import answer_of, error_of
+from .trial import Trial
+from .verdict import describe_difference, obstacle_in
+
+
+@dataclasses.dataclass(frozen=True)
+class Choices:
+    flags: list[str]
+    ordered: bool
+    raises: bool
+    progress: bool
+    seed: int
+    # 0 for no local trial.
+    trial_seconds: float
 
 
 class Run:
-    def __init__(self, parcel: Parcel, options: list[str], ordered: bool, raises: bool, progress: bool) -> None:
-        self._parcel, self._options, self._raises, self._progress = parcel, options, raises, progress
-        self._arrivals = Arrivals(ordered)
+    def __init__(self, parcel: Parcel, choices: Choices, caller: Caller) -> None:
+        self._parcel, self.choices, self._caller = parcel, choices, caller
+        self._arrivals = Arrivals(choices.ordered)
+        self._trial: Trial | None = None
+        # The results of the command's own trial, while it waits for leave to post.
+        self._tried: dict[int, Answer] | None = None
         self._command: Command | None = None
         self._error: ConunError | None = None
         self._is_cancelled = False
@@ -29,21 +46,32 @@ class Run:
         """None where there is nothing to do."""
         if self._command:
             raise ConunError("These results have been read, and another loop would pay again: keep them in a list.")
+        if Trial.is_child:
+            raise ConunError("A task cannot start a map of its own.")
         if self.total and not self._is_cancelled:
-            self._command = Command(self._parcel, self._options)
-            self._display = Display(self.total, self._progress)
+            seconds = self.choices.trial_seconds
+            self._command = Command(self._parcel, [*self.choices.flags, *(["--review"] if seconds else [])])
+            if seconds:
+                self._trial = Trial(self._parcel, seconds, self._command.wake)
+            self._display = Display(self.total, self.choices.progress)
         return self._command
 
     def cancel(self) -> None:
         self._is_cancelled = True
         if self._command:
             self._command.cancel()
+        if self._trial:
+            self._trial.stop()
 
     def results(self, command: Command) -> Iterator[tuple[int, Any] | None]:
         """With their indexes; None where the command has to be waited for."""
         while self._arrivals.given < self.total and not self._is_cancelled:
             is_over = command.is_over
             self._hear(command)
+            if self._tried is not None and self._trial and self._trial.is_over:
+                self._review(self._trial, self._tried)
+                self._tried = None
+                command.post()
             # `zip` never asks for more than the last one, which so waits for the last checks.
             is_held = self._arrivals.given == self.total - 1 and not is_over
             if not is_held and (taken := self._arrivals.take()):
@@ -51,7 +79,7 @@ class Run:
                 value, printed = answer_of(index, *answer, self._parcel.decoder)
                 self._display.make_room()
                 sys.stdout.write(printed)
-                if self._raises and isinstance(value, TaskFailed):
+                if self.choices.raises and isinstance(value, TaskFailed):
                     raise value
                 yield index, value
             elif is_over:
@@ -75,6 +103,22 @@ class Run:
         finally:
             self._display.close()
 
+    def _review(self, trial: Trial, tried: dict[int, Answer]) -> None:
+        """Warns of the first difference. If the requester has made that an error, nothing is posted."""
+        obstacle = None if 0 in trial.reports else trial.obstacle
+        if 0 not in tried:
+            obstacle = "no task ran to its end in the sandbox on this machine"
+        for index in sorted(tried.keys() & trial.reports.keys()):
+            result, _ = answer_of(index, *tried[index], self._parcel.decoder)
+            if difference := describe_difference(trial.reports[index], result, self._parcel):
+                obstacle = obstacle_in(trial.reports[index], self._parcel)
+                if obstacle is None:
+                    self._display.make_room()
+                    self._caller.warn(difference)
+                break
+        if obstacle:
+            self._display.note(f"the local trial could not compare results: {obstacle}")
+
     def _failure(self) -> ConunError:
         error, self._error = self._error, None
         job = f" `conun job cancel {self.job}` ends its job." if self.job else ""
@@ -85,6 +129,10 @@ class Run:
             match event:
                 case {"event": "result", "index": index, "outcome": outcome, "stdoutBase64": output}:
                     self._arrived(index, outcome, base64.b64decode(output))
+                case {"event": "trial", "results": results}:
+                    self._tried = {
+                        one["index"]: (one["outcome"], base64.b64decode(one["stdoutBase64"])) for one in results
+                    }
                 case {"event": "posted", "jobId": job}:
                     self.job = job
                     self._display.note(f"job {job}")

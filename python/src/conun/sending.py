@@ -1,25 +1,32 @@
 """Pickles a function and its inputs for another version of Python, and takes down what they need there."""
 
+import ast
 import dataclasses
+import enum
 import functools
 import inspect
 import io
 import os
 import pathlib
 import pickle
+import random
+import re
 import sys
 import types
 import typing
+from collections.abc import Container
 from typing import Any
 
 import cloudpickle
 
-from .classes import portable
+from .classes import annotations_of, portable
+from .edits import SourceChanged, nested
 from .errors import CannotTravel
 from .functions import definition_of, imports_in, text_of
-from .remote import making
+from .generators import is_generator, module_generator
+from .remote import making, restoring
 from .remote.code import compiled
-from .remote.objects import attributes_of, library_parts
+from .remote.objects import attributes_of, is_plain_own, library_parts
 
 
 @dataclasses.dataclass
@@ -32,8 +39,42 @@ class Needs:
     helpers: set[str] = dataclasses.field(default_factory=set)
     # Classes that travel whole, by module and name.
     classes: dict[tuple[str, str], type] = dataclasses.field(default_factory=dict)
-    # Classes of inputs: they go once, with the function, and inputs have their numbers.
-    shared: dict[type, int] = dataclasses.field(default_factory=dict)
+    # Classes of inputs, and objects that inputs share: they go once, with the function, and inputs have their numbers.
+    shared: dict[int, tuple[int, Any]] = dataclasses.field(default_factory=dict)
+    # Random generators that travel with the function. This and the next are keyed by id, as is `shared`.
+    generators: dict[int, Any] = dataclasses.field(default_factory=dict)
+    # Functions and classes that tasks import from the requester's modules.
+    by_name: dict[int, Any] = dataclasses.field(default_factory=dict)
+    # The definitions of all functions, and the names of variables and attributes in them.
+    definitions: set[ast.AST] = dataclasses.field(default_factory=set)
+    names: set[str] = dataclasses.field(default_factory=set)
+    # The ids of the objects within a value that was probed.
+    held: set[int] = dataclasses.field(default_factory=set)
+    warnings: set[str] = dataclasses.field(default_factory=set)
+    # Whether type hints are sent. They would publish classes that the function does not otherwise use.
+    has_hints: bool = False
+
+    def packages(self) -> set[str]:
+        return {re.split(r"[ .,]", statement)[1] for statement, _ in self.imports}
+
+    def libraries(self) -> set[str]:
+        """Packages that are neither the requester's nor Python's."""
+        return self.packages() - self.own - sys.stdlib_module_names
+
+    def share(self, value: Any) -> int:
+        return self.shared.setdefault(id(value), (len(self.shared), value))[0]
+
+    @functools.cached_property
+    def variables(self) -> dict[int, list[restoring.Place]]:
+        return restoring.variables_of(self.own)
+
+
+@dataclasses.dataclass(frozen=True)
+class Reference:
+    """Arrives as the result of this call."""
+
+    function: Any
+    arguments: tuple[Any, ...]
 
 
 class Sender(cloudpickle.Pickler):  # type: ignore[misc]
@@ -52,7 +93,7 @@ class Sender(cloudpickle.Pickler):  # type: ignore[misc]
         return self.file.getvalue()
 
     def _culprit(self, value: Any) -> str:
-        if isinstance(value[0], types.FunctionType):
+        if value and isinstance(value[0], types.FunctionType):
             used = inspect.getclosurevars(value[0])
             for name, one in {**used.globals, **used.nonlocals}.items():
                 try:
@@ -62,6 +103,8 @@ class Sender(cloudpickle.Pickler):  # type: ignore[misc]
         return ""
 
     def reducer_override(self, value: Any) -> Any:
+        if isinstance(value, Reference):
+            return value.function, value.arguments
         if isinstance(value, (type, types.FunctionType)):
             return self._definition(value)
         if isinstance(value, types.CodeType):
@@ -73,7 +116,17 @@ class Sender(cloudpickle.Pickler):  # type: ignore[misc]
             self._need(value.__name__)
         elif parts := library_parts(value):
             self._need(parts[0])
+            if parts[1] == "column" and not hasattr(value, "_ndarray"):
+                self.needs.warnings.add(f"Tasks get a column of type {value.dtype} as {parts[2].dtype}.")
             return making.library_value, parts
+        elif isinstance(value, random.SystemRandom):
+            return type(value), ()
+        elif is_generator(value):
+            if place := module_generator(value):
+                return getattr, place
+            self._generator(value)
+        elif is_bare(value, self.needs.own) and (places := self.needs.variables.get(id(value))):
+            return restoring.module_object, (places, type(value)), attributes_of(value), None, None, making.fill_object
         elif isinstance(value, functools._lru_cache_wrapper) and value.__module__ == "__main__":
             return making.cached, (value.__wrapped__, value.cache_parameters())
         elif callable(value) and isinstance(name := getattr(value, "__name__", None), str):
@@ -83,9 +136,26 @@ class Sender(cloudpickle.Pickler):  # type: ignore[misc]
                     return getattr, (module, name)
             if isinstance(home := getattr(value, "__module__", None), str):
                 self._need(home)
+                if isinstance(value, functools._lru_cache_wrapper) and home.partition(".")[0] in self.needs.own:
+                    self.needs.by_name[id(value)] = value
             elif type(value).__name__ == "ufunc":
                 self._need(pickle.whichmodule(value, name))  # type: ignore[attr-defined]
         return plainly(value)
+
+    def _generator(self, value: Any) -> None:
+        self.needs.generators[id(value)] = value
+
+    def _hints(self, value: Any) -> dict[str, Any]:
+        return {name: self._hint(one) for name, one in annotations_of(value).items()} if self.needs.has_hints else {}
+
+    def _hint(self, hint: Any) -> Any:
+        """A type hint must not make tasks import a package that nothing else uses: its name is sent instead."""
+        if isinstance(hint, type) and hint.__module__ != "__main__":
+            return Reference(restoring.loaded_class, (hint.__module__.split("._")[0], hint.__name__))
+        probe = Needs(self.needs.own)
+        if probed(hint, probe) is not None and probe.packages() <= sys.stdlib_module_names | self.needs.packages():
+            return hint
+        return hint.__name__ if isinstance(hint, type) else repr(hint)
 
     def _definition(self, value: Any) -> Any:
         if typing.is_typeddict(value):
@@ -95,13 +165,12 @@ class Sender(cloudpickle.Pickler):  # type: ignore[misc]
             return self._by_name(value)
         if isinstance(value, types.FunctionType):
             _, (_, names, *_), (_, slots), *_ = reduced
-            # Annotations would have modules imported that nothing uses.
-            slots["__annotations__"] = {}
+            slots["__annotations__"] = self._hints(value)
             if "__file__" in names:
                 names["__file__"] = os.path.basename(names["__file__"])
         elif len(reduced) > 2:
             self.needs.classes[value.__module__, value.__qualname__] = value
-            return portable(value, reduced)
+            return portable(value, reduced, self._hints(value))
         return reduced
 
     def _by_name(self, value: Any) -> Any:
@@ -110,6 +179,7 @@ class Sender(cloudpickle.Pickler):  # type: ignore[misc]
         if root == "cloudpickle":
             self.needs.helpers.add(value.__name__)
         elif root in self.needs.own:
+            self.needs.by_name[id(value)] = value
             if isinstance(value, types.FunctionType):
                 self._read(value.__code__)
         elif "._" in module:
@@ -119,7 +189,9 @@ class Sender(cloudpickle.Pickler):  # type: ignore[misc]
         return NotImplemented
 
     def _read(self, code: types.CodeType) -> Any:
+        self.needs.names.update(name for one in nested(code) for name in one.co_names)
         if found := definition_of(code):
+            self.needs.definitions.add(found[0])
             self.needs.imports.update(imports_in(found[0]))
         return found
 
@@ -132,8 +204,54 @@ class Sender(cloudpickle.Pickler):  # type: ignore[misc]
 
 
 class InputSender(Sender):
+    """common: ids of objects that the input refers to, and does not hold."""
+
+    def __init__(self, needs: Needs, common: Container[int] = ()) -> None:
+        super().__init__(needs)
+        self._common = common
+        # Objects whose identity may matter, by id.
+        self.objects: dict[int, Any] = {}
+
     def persistent_id(self, value: Any) -> int | None:
-        return self.needs.shared.setdefault(value, len(self.needs.shared)) if isinstance(value, type) else None
+        return self.needs.share(value) if isinstance(value, type) or id(value) in self._common else None
+
+    def reducer_override(self, value: Any) -> Any:
+        kind, reduced = type(value), super().reducer_override(value)
+        if kind is types.FunctionType:
+            has_identity = reduced is not NotImplemented
+        else:
+            has_identity = (
+                inspect.getattr_static(kind, "__eq__") is vars(object)["__eq__"]
+                or kind.__module__.partition(".")[0] in self.needs.own
+            )
+        if has_identity and not isinstance(value, (enum.Enum, Reference, types.CellType, types.ModuleType)):
+            self.objects[id(value)] = value
+        return reduced
+
+    def _generator(self, value: Any) -> None:
+        """One that belongs to a single input keeps its state."""
+
+
+def probed(value: Any, needs: Needs) -> bytes | None:
+    """Takes down what a value would need, as far as it can be pickled. None if it cannot be sent."""
+    sender = Sender(needs)
+    try:
+        pickled = sender.pickled((value,), "It")
+    except SourceChanged:
+        raise
+    except Exception:
+        return None
+    needs.held.update(sender.memo.copy())
+    return pickled
+
+
+def is_bare(value: object, own: set[str]) -> bool:
+    """Whether it is no more than its attributes, also by its own account."""
+    kind = type(value)
+    if kind is not object and (isinstance(value, (tuple, enum.Enum)) or not is_plain_own(kind, own)):
+        return False
+    methods = "__reduce_ex__", "__reduce__", "__getstate__", "__setstate__"
+    return all(getattr(kind, name, None) is getattr(object, name, None) for name in methods)
 
 
 def plainly(value: Any) -> Any:

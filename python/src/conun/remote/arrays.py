@@ -2,6 +2,7 @@
 
 import importlib
 import io
+import math
 from typing import Any
 
 # A statement would choose the engine with numpy for every map.
@@ -9,6 +10,14 @@ numpy = importlib.import_module("numpy")
 
 
 def array_parts(value: Any) -> tuple[Any, ...] | None:
+    kind = type(value).__name__
+    if kind == "MaskedConstant":
+        return "numpy", "masked"
+    if kind == "MaskedArray":
+        fill = numpy.asarray(value.fill_value)
+        return "numpy", "masked", value.data, numpy.asarray(value.mask), fill, bool(value.hardmask)
+    if kind in ("matrix", "recarray"):
+        return "numpy", kind, numpy.asarray(value)
     if type(value) is not numpy.ndarray and not isinstance(value, numpy.generic):
         return None
     if value.dtype == object:
@@ -18,12 +27,32 @@ def array_parts(value: Any) -> tuple[Any, ...] | None:
     return "numpy", "scalar" if isinstance(value, numpy.generic) else "array", file.getvalue()
 
 
+def is_complete(data: bytes) -> bool:
+    """Whether the data holds what its header declares: numpy reserves that much memory before it reads."""
+    file, npy = io.BytesIO(data), numpy.lib.format
+    is_first_version = npy.read_magic(file) == (1, 0)
+    shape, _, dtype = (npy.read_array_header_1_0 if is_first_version else npy.read_array_header_2_0)(file)
+    return (
+        min(shape, default=0) >= 0
+        and math.prod(shape) * max(1, dtype.itemsize) <= len(data)
+        and dtype.itemsize <= max(len(data), 2**16)
+    )
+
+
 def array_of(*parts: Any) -> Any:
     match parts:
-        case "array", bytes(data):
-            array = numpy.lib.format.read_array(io.BytesIO(data), allow_pickle=False)
-            if array.size <= len(data):
-                return array
+        case "array", bytes(data) if is_complete(data):
+            return numpy.lib.format.read_array(io.BytesIO(data), allow_pickle=False)
+        case ["masked"]:
+            return numpy.ma.masked
+        case "masked", numpy.ndarray() as data, numpy.ndarray() as mask, numpy.ndarray(ndim=0) as fill, bool(is_hard):
+            if mask.dtype == numpy.ma.make_mask_descr(data.dtype) and mask.shape in ((), data.shape):
+                # The default fill value of a narrow type does not fit into that type.
+                made = numpy.ma.MaskedArray(data, mask if mask.ndim else mask[()], hard_mask=is_hard)
+                made._fill_value = fill
+                return made
+        case "matrix" | "recarray" as kind, numpy.ndarray() as array:
+            return array.view(getattr(numpy, kind))
         case "scalar", data:
             return array_of("array", data)[()]
         case "objects", tuple(shape), list(values) if all(type(size) is int for size in shape):

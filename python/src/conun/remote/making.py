@@ -26,10 +26,19 @@ def fill_class(kind: type, attributes: dict[str, Any]) -> None:
 
 
 def fill_dataclass(kind: type, state: Any) -> None:
-    attributes, fields, passing, options = state
+    attributes, fields, passing, options, types = state
     fill_class(kind, attributes | {name: dataclasses.field(**field) for name, field in fields.items()})
     kind.__annotations__ = {name: dataclasses.InitVar if name in passing else object for name in fields}
-    dataclasses.dataclass(**options)(kind)
+    made: Any = dataclasses.dataclass(**options)(kind)
+    for name in fields.keys() - passing:
+        made.__annotations__[name] = made.__dataclass_fields__[name].type = types.get(name, object)
+
+
+def fill_enum(kind: Any, state: Any) -> None:
+    attributes, members = state
+    fill_class(kind, attributes)
+    for name, own in members.items():
+        vars(kind[name]).update(own)
 
 
 def fill_object(value: object, attributes: dict[str, Any]) -> None:

@@ -39,8 +39,13 @@ def parts_of(value: Any, own: set[str]) -> tuple[Any, ...]:
     kind = type(value)
     if is_plain_own(kind, own):
         name = kind.__module__, kind.__qualname__
+        if isinstance(value, enum.Flag):
+            return "own", *name, value._value_
         if isinstance(value, enum.Enum):
-            return "own", *name, value.name
+            # `_missing_` may make a member that the class does not list.
+            if value._name_ not in kind.__members__:
+                raise TypeError(f"{value!r} cannot come back, because its enum does not declare it: return its value.")
+            return "own", *name, value._name_
         return "own", *name, tuple(value) if isinstance(value, tuple) else attributes_of(value)
     if parts := library_parts(value):
         return parts

@@ -4,29 +4,59 @@ import io
 import json
 import os
 import pickle
+import random
 import sys
 import traceback
+from typing import Any
 
 from .values import encoded
 
 FUNCTION = "conun-function.pickle"
 LAST_FRAMES = 10
+# An input is a seed of this length, and the pickled arguments.
+SEED_BYTES = 16
+
+
+def seed_generators(seed: bytes, generators: list[Any]) -> None:
+    """Gives each generator a stream of its own."""
+    random.seed(seed)
+    sympy = getattr(sys.modules.get("sympy.core.random"), "rng", None)
+    others: list[Any] = [sys.modules.get("numpy.random"), sympy, *generators]
+    for place, one in enumerate(others):
+        key = seed + place.to_bytes(4)
+        if isinstance(one, random.Random):
+            one.seed(key)
+        elif hasattr(one, "set_state"):  # numpy.random, or a RandomState
+            one.seed(list(key))
+        elif one is not None:  # a BitGenerator
+            one.__init__(list(key))
+
+
+def own_names() -> set[str]:
+    """The requester's modules, which are next to this package."""
+    folder = os.path.dirname(os.path.dirname(os.path.dirname(__file__)))
+    return {name.removesuffix(".py") for name in os.listdir(folder)} | {"__main__"}
 
 
 def main(script: str) -> None:
     folder = os.path.dirname(script)
-    own = {name.removesuffix(".py") for name in os.listdir(folder)} | {"__main__"}
     stdout, value, words = sys.stdout, None, None
     printed = sys.stdout = io.StringIO()
     try:
         with open(os.path.join(os.path.dirname(folder), "data", FUNCTION), "rb") as file:
-            function, classes = pickle.load(file)
+            load = pickle.Unpickler(file).load
+            function, _ = load()
+            for apply, *setting in load():
+                apply(*setting)
+            shared, generators = load(), load()
 
         class Arguments(pickle.Unpickler):
             def persistent_load(self, number: int) -> object:
-                return classes[number]
+                return shared[number]
 
-        value = encoded(function(*Arguments(sys.stdin.buffer).load()), own)
+        seed, arguments = sys.stdin.buffer.read(SEED_BYTES), Arguments(sys.stdin.buffer).load()
+        seed_generators(seed, generators)
+        value = encoded(function(*arguments), own_names())
     except BaseException as error:
         # Python's own report costs so many steps that a small task would run out of them.
         places = [(frame.f_code, line) for frame, line in traceback.walk_tb(error.__traceback__)]

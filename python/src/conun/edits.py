@@ -1,0 +1,104 @@
+"""Finds the source that a loaded function was compiled from: its file may have been saved again since."""
+
+import __future__
+
+import ast
+import bisect
+import dis
+import functools
+import importlib.util
+import linecache
+import marshal
+import sys
+import warnings
+from collections.abc import Iterator
+from pathlib import Path
+from types import CodeType
+from typing import Any
+
+from .errors import CannotTravel
+from .modules import Source
+
+# The script as it was when it imported this package, so that it can be edited while it runs.
+SCRIPT = getattr(sys.modules.get("__main__"), "__file__", None) or ""
+SCRIPT_SOURCE = "".join(linecache.getlines(SCRIPT))
+# These differ between a whole file and a cell of it, or with the layout of lines.
+IGNORED = {"NOP", "EXTENDED_ARG", "PUSH_NULL"}
+BYTECODE_HEADER = 16
+ADVICE = "Restart Python or reload the module, so that tasks run the same code as this process."
+
+
+class SourceChanged(CannotTravel):
+    """The file of a function no longer holds the code that is loaded."""
+
+
+def source_of(code: CodeType) -> tuple[str, CodeType]:
+    """The text of its file, and the same code with the line numbers that it has there."""
+    file = code.co_filename
+    linecache.checkcache(file)
+    current = "".join(linecache.getlines(file))
+    entry: Any = linecache.cache.get(file, ())
+    is_on_disk = len(entry) == 4 and entry[1] is not None
+    # pytest rewrites functions that assert, and gives them names that no source can have.
+    is_rewritten = any(name.startswith("@") for one in nested(code) for name in one.co_names)
+    if not is_on_disk or is_rewritten:
+        return current, code
+    for source in [SCRIPT_SOURCE, current] if file == SCRIPT else [current]:
+        codes = codes_in(source, code.co_flags & __future__.annotations.compiler_flag)
+        named = [one for one in codes if one.co_qualname == code.co_qualname]
+        if code in named:
+            return source, code
+        wanted = fingerprint(code)
+        if same := [one for one in named if fingerprint(one) == wanted]:
+            return source, min(same, key=lambda one: abs(one.co_firstlineno - code.co_firstlineno))
+    raise SourceChanged(f"{file} has been edited since {code.co_qualname} was loaded. {ADVICE}")
+
+
+def describe_edit(source: Source) -> str | None:
+    """A warning of edits outside of functions. Only the bytecode that Python cached on import shows those."""
+    try:
+        cached = Path(vars(sys.modules[source.module])["__cached__"]).read_bytes()
+    except (KeyError, OSError, TypeError):
+        return None
+    if not cached.startswith(importlib.util.MAGIC_NUMBER):
+        return None
+    loaded, current = marshal.loads(cached[BYTECODE_HEADER:]), codes_in(source.content, 0)[:1]
+    if loaded in current or fingerprint(loaded) in map(fingerprint, current):
+        return None
+    return f"{source.path} has been edited since it was imported, and tasks get the new text. {ADVICE}"
+
+
+def nested(code: CodeType) -> Iterator[CodeType]:
+    """The code, and that of the functions and classes within it."""
+    yield code
+    for one in code.co_consts:
+        if isinstance(one, CodeType):
+            yield from nested(one)
+
+
+@functools.lru_cache(maxsize=16)
+def codes_in(source: str | bytes, flags: int) -> list[CodeType]:
+    try:
+        with warnings.catch_warnings(action="ignore"):
+            return list(nested(compile(source, "", "exec", flags | ast.PyCF_ALLOW_TOP_LEVEL_AWAIT, dont_inherit=True)))
+    except (SyntaxError, ValueError):
+        return []
+
+
+def fingerprint(code: CodeType) -> list[object]:
+    """What code does, wherever it is in its file."""
+    kept = [one for one in dis.get_instructions(code) if one.opname not in IGNORED]
+    offsets = [one.offset for one in kept]
+
+    def argument(one: dis.Instruction) -> object:
+        if one.opcode in dis.hasjrel:
+            return bisect.bisect_left(offsets, one.argval)
+        if isinstance(one.argval, CodeType):
+            return fingerprint(one.argval)
+        return type(one.argval), one.argval if isinstance(one.argval, (int, frozenset)) else repr(one.argval)
+
+    return [
+        code.co_varnames,
+        code.co_argcount,
+        *[(one.opname.replace("METHOD", "ATTR"), argument(one)) for one in kept],
+    ]

@@ -1,0 +1,85 @@
+"""Compares results of two interpreters, allowing for rounding. An outline is a value as plain JSON."""
+
+import collections
+import enum
+import json
+import math
+import sys
+from collections.abc import Iterator
+from typing import Any
+
+from .remote.objects import attributes_of, is_plain_own
+
+# Relative, by the kind of number.
+TOLERANCES = {"float": 1e-6, "float32": 1e-3}
+# Rounding errors of results that should be zero.
+NEGLIGIBLE = 1e-12
+
+
+def outline(value: Any, own: set[str]) -> Any:
+    """Does not use the encoding of results, so that it also shows what gets lost in that."""
+
+    def each(values: Any) -> list[Any]:
+        return [outline(one, own) for one in values]
+
+    kind, numpy, pandas = type(value), sys.modules.get("numpy"), sys.modules.get("pandas")
+    if value is None or kind in (bool, str):
+        return value
+    if isinstance(value, enum.Enum):
+        return ["enum", kind.__name__, repr(value._value_)]
+    if numpy and isinstance(value, (numpy.ndarray, numpy.generic)):
+        # Versions of pandas choose different units of time.
+        uniform = value.astype(f"{value.dtype.kind}8[ns]") if value.dtype.kind in "mM" else value
+        items = each(uniform.ravel().tolist())
+        if value.dtype.kind in "fc" and numpy.finfo(value.dtype).bits < 64:
+            items = narrowed(items)
+        return ["array", str(value.shape), *items] if value.ndim else items[0]
+    if pandas and isinstance(value, pandas.DataFrame):
+        return [
+            "frame",
+            *each([value.index, value.columns, value.attrs, *[one.to_numpy() for _, one in value.items()]]),
+        ]
+    if pandas and isinstance(value, pandas.Series):
+        return ["series", *each([value.index, value.name, value.attrs, value.to_numpy()])]
+    if pandas and isinstance(value, (pandas.Index, pandas.api.extensions.ExtensionArray)):
+        return ["index", outline(value.to_numpy(), own)]
+    match value:
+        case int():
+            return value if value.bit_length() <= 64 else ["int", hex(value)]
+        case float():
+            return ["float", float(value)]
+        case complex():
+            return ["complex", *each([value.real, value.imag])]
+        case set() | frozenset():
+            return ["set", *sorted(each(value), key=json.dumps)]
+        case dict():
+            return ["dict", *sorted(each(value.items()), key=lambda pair: json.dumps(pair[1]))]
+        case list() | tuple() | collections.deque():
+            return ["sequence", *each(value)]
+    return ["object", kind.__name__, outline(attributes_of(value), own) if is_plain_own(kind, own) else str(value)]
+
+
+def narrowed(items: list[Any]) -> list[Any]:
+    return ["float32" if one == "float" else narrowed(one) if isinstance(one, list) else one for one in items]
+
+
+def differences(here: Any, there: Any) -> Iterator[tuple[Any, Any]]:
+    """The smallest parts of two outlines that differ."""
+    match here, there:
+        case [str(first), float(one)], [str(second), float(other)]:
+            tolerance = max(TOLERANCES[first], TOLERANCES[second])
+            is_close = math.isclose(one, other, rel_tol=tolerance, abs_tol=NEGLIGIBLE)
+            if not is_close and not (math.isnan(one) and math.isnan(other)):
+                yield one, other
+        case list(), list() if len(here) == len(there) and here[0] == there[0]:
+            for pair in zip(here, there, strict=True):
+                yield from differences(*pair)
+        case _ if here != there:
+            yield here, there
+
+
+def is_reordered(here: Any, there: Any) -> bool:
+    def unordered(one: Any) -> Any:
+        return sorted(map(unordered, one), key=json.dumps) if isinstance(one, list) else one
+
+    return json.dumps(unordered(here)) == json.dumps(unordered(there))

@@ -1,0 +1,124 @@
+"""The child process of the local trial: calls the function, and notes what the result may depend on."""
+
+import contextlib
+import dataclasses
+import json
+import os
+import random
+import signal
+import sys
+import time
+from collections.abc import Callable
+from typing import IO, Any, NoReturn
+
+from .outline import outline
+from .parcel import Call, Parcel
+from .remote.task import SEED_BYTES, seed_generators
+
+SHOWN_CHARACTERS = 400
+CLOCKS = "time", "time_ns", "monotonic", "perf_counter", "process_time"
+
+
+@dataclasses.dataclass
+class Report:
+    """One call of the function in the requester's interpreter."""
+
+    index: int
+    outline: Any = None
+    shown: str = ""
+    # The name of the exception that it raised.
+    error: str | None = None
+    # Whether it drew random numbers that do not follow from the task's seed.
+    is_random: bool = False
+    reads_clock: bool = False
+    variables: list[str] = dataclasses.field(default_factory=list)
+    files: list[str] = dataclasses.field(default_factory=list)
+
+
+def shown(value: object) -> str:
+    try:
+        text = repr(value)
+    except Exception:
+        text = f"<{type(value).__name__}>"
+    return text if len(text) <= SHOWN_CHARACTERS else f"{text[:SHOWN_CHARACTERS]}..."
+
+
+def run_child(parcel: Parcel, calls: dict[int, Call], seconds: float, reports: IO[bytes]) -> NoReturn:
+    """Never returns into the requester's script, and runs none of its exit handlers."""
+    try:
+        isolate(seconds)
+        observer, process = Observer(), os.getpid()
+        for index, call in calls.items():
+            seed_generators(parcel.inputs[index][:SEED_BYTES], parcel.generators)
+            report = observer.report = Report(index)
+            try:
+                value = parcel.function(*call)
+            except BaseException as error:
+                report.error, report.shown = type(error).__name__, shown(error)
+            observer.report = Report(index)
+            if os.getpid() != process:  # the function has forked
+                break
+            if report.error is None:
+                report.outline, report.shown = outline(value, parcel.decoder.own), shown(value)
+            reports.write(json.dumps(vars(report)).encode() + b"\n")
+            reports.flush()
+    finally:
+        os._exit(0)
+
+
+def isolate(seconds: float) -> None:
+    """The alarm ends this process also if the requester's has been killed."""
+    os.setsid()
+    signal.set_wakeup_fd(-1)
+    signal.signal(signal.SIGALRM, signal.SIG_DFL)
+    signal.setitimer(signal.ITIMER_REAL, seconds)
+    null = os.open(os.devnull, os.O_RDWR)
+    for descriptor in range(3):
+        os.dup2(null, descriptor)
+    # A notebook's streams do not use those descriptors.
+    sys.stdin = sys.stdout = sys.stderr = open(os.devnull, "r+", errors="replace")  # noqa: SIM115
+
+
+class Observer:
+    """Replaces functions of the standard library for the rest of this process."""
+
+    def __init__(self) -> None:
+        self.report = Report(0)
+        for holder, name in (os, "urandom"), (random, "_urandom"):
+            watch(holder, name, self._draws)
+        watch(random.Random, "seed", self._seeds)
+        watch(random, "seed", lambda *arguments, **named: self._seeds(None, *arguments, **named))
+        watch(type(os.environ), "__getitem__", self._reads)
+        for name in CLOCKS:
+            watch(time, name, self._times)
+        sys.addaudithook(self._opens)
+
+    def _draws(self, *_: Any) -> None:
+        self.report.is_random = True
+
+    def _seeds(self, _: Any, a: Any = None, version: int = 2) -> None:
+        self.report.is_random |= a is None
+
+    def _times(self) -> None:
+        self.report.reads_clock = True
+
+    def _reads(self, _: Any, name: str) -> None:
+        if name not in self.report.variables and name in list(os.environ):
+            self.report.variables.append(name)
+
+    def _opens(self, event: str, arguments: tuple[Any, ...]) -> None:
+        if event == "open" and not isinstance(arguments[0], int):
+            path = os.fsdecode(arguments[0])
+            if not path.endswith((".py", ".pyc")) and path not in self.report.files:
+                self.report.files.append(path)
+
+
+def watch(holder: Any, name: str, notice: Callable[..., None]) -> None:
+    original = getattr(holder, name)
+
+    def watched(*arguments: Any, **named: Any) -> Any:
+        with contextlib.suppress(TypeError):  # the original reports wrong arguments
+            notice(*arguments, **named)
+        return original(*arguments, **named)
+
+    setattr(holder, name, watched)

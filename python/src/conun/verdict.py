@@ -1,0 +1,79 @@
+"""Says how a task's result differs from that of the local trial, and why."""
+
+import re
+import sys
+from collections.abc import Iterator
+from typing import Any
+
+from .errors import TaskFailed
+from .outline import differences, is_reordered, outline
+from .parcel import Parcel
+from .receiving import as_text
+from .trial_child import Report, shown
+
+INT32_LIMITS = 2**31 - 1, -(2**31)
+NAMED = 5
+
+
+def obstacle_in(report: Report, parcel: Parcel) -> str | None:
+    """Why a difference would say nothing about the task."""
+    if report.is_random:
+        return "the function draws random numbers from the operating system"
+    if report.error == "ModuleNotFoundError":
+        return f"this interpreter lacks a module: {report.shown}"
+    if report.error == "FileNotFoundError" and parcel.files:
+        return "the function does not find the files of files= outside the sandbox"
+    return None
+
+
+def describe_difference(report: Report, result: Any, parcel: Parcel) -> str | None:
+    """result: what the task gave in the sandbox."""
+    if isinstance(result, TaskFailed):
+        there = re.sub(r'(?m)^  File ".*\n', "", result.args[1])
+        if there.startswith(f"{report.error}:"):
+            return None
+        details, found = [], []
+    else:
+        there, outlined = shown(result), outline(result, parcel.decoder.own)
+        found = [] if report.error else list(differences(report.outline, outlined))
+        if not found and not report.error:
+            return None
+        # Large values may look the same.
+        details = [
+            f"  first difference: {shown(one)} and {shown(other)}"
+            for one, other in found[:1]
+            if shown(one) != report.shown
+        ]
+        if found and is_reordered(report.outline, outlined):
+            return message(report, there, details, ["the order of a set or of a folder's files; sort them"])
+    return message(report, there, details, list(causes(report, found, there, parcel)))
+
+
+def message(report: Report, there: str, details: list[str], likely: list[str]) -> str:
+    lines = [
+        f"Input {report.index} gives another result on workers than in this process.",
+        f"  here:    {'raises ' if report.error else ''}{report.shown}",
+        f"  workers: {there}",
+        *details,
+        f"Likely cause: {'; or '.join(likely)}.",
+    ]
+    return as_text("\n".join(lines))
+
+
+def causes(report: Report, found: list[tuple[Any, Any]], there: str, parcel: Parcel) -> Iterator[str]:
+    integers = [(one, other) for one, other in found if type(one) is int and type(other) is int]
+    if "OverflowError" in there or any((one - other) % 2**32 == 0 or other in INT32_LIMITS for one, other in integers):
+        yield "workers are 32-bit machines, where sys.maxsize, hash() and some numpy integers have 32 bits"
+        return
+    if report.variables:
+        yield f"tasks do not get your environment ({', '.join(report.variables[:NAMED])})"
+    if report.files:
+        yield f"tasks do not have this machine's files ({', '.join(report.files[:NAMED])})"
+    if report.reads_clock:
+        yield "the clock of tasks starts in the year 2000, and does not measure time"
+    if report.index > 0:
+        yield "the function keeps state between calls, while each task starts afresh"
+    if parcel.unverified:
+        yield f"tasks import your modules afresh, without changes to {', '.join(parcel.unverified[:NAMED])}"
+    version = f"{sys.version_info.major}.{sys.version_info.minor}"
+    yield f"workers have other library settings, versions, clock or hash() than this Python {version}"

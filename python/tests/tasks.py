@@ -1,0 +1,48 @@
+"""Runs tasks, with other processes of this Python as workers."""
+
+import importlib
+import os
+import subprocess
+import sys
+import tempfile
+import textwrap
+import unittest
+from pathlib import Path
+from unittest import mock
+
+from conun.parcel import Parcel
+from conun.receiving import answer_of
+
+
+def results_of(parcel):
+    environment = {name: os.environ[name] for name in ("LD_LIBRARY_PATH", "SYSTEMROOT") if name in os.environ}
+    with tempfile.TemporaryDirectory() as folder:
+        script, *_ = parcel.write(Path(folder))
+        command = [sys.executable, script]
+        tasks = [subprocess.run(command, input=one, capture_output=True, env=environment) for one in parcel.inputs]
+    outcomes = [(task.stderr.decode() if task.returncode else "ok", task.stdout) for task in tasks]
+    return [answer_of(index, *one, parcel.decoder)[0] for index, one in enumerate(outcomes)]
+
+
+def mapped(function, inputs, seed=0):
+    return results_of(Parcel(function, zip(inputs), seed=seed))
+
+
+def called(function, *arguments, seed=0):
+    return results_of(Parcel(function, [arguments], seed=seed))[0]
+
+
+class Project(unittest.TestCase):
+    """Tests with a folder of the requester's modules."""
+
+    def setUp(self):
+        self.outside = Path(self.enterContext(tempfile.TemporaryDirectory())).resolve()
+        self.folder = self.outside / "project"
+        self.folder.mkdir()
+        self.enterContext(mock.patch.object(sys, "path", [str(self.folder), *sys.path]))
+
+    def module(self, name, source):
+        (self.folder / f"{name}.py").write_text(textwrap.dedent(source))
+        importlib.invalidate_caches()
+        self.addCleanup(sys.modules.pop, name, None)
+        return importlib.import_module(name)

@@ -1,0 +1,83 @@
+"""What is published of the requester's folders."""
+
+import contextlib
+import io
+import os
+import sys
+import tempfile
+from pathlib import Path
+
+from tasks import Project, called
+
+from conun import CannotTravel
+from conun.display import Display
+from conun.files import MAX_BYTES
+from conun.parcel import Parcel
+
+
+class Files(Project):
+    def setUp(self):
+        super().setUp()
+        (self.outside / "private").mkdir()
+        (self.outside / "private/__init__.py").write_text("KEY = 7")
+        (self.folder / "inner").mkdir()
+        (self.folder / "inner/a.txt").write_text("a")
+
+    def published(self, part, function=abs, files=None):
+        folder = Path(self.enterContext(tempfile.TemporaryDirectory()))
+        Parcel(function, [], files).write(folder)
+        return sorted(path.relative_to(folder / part).as_posix() for path in (folder / part).rglob("*.*"))
+
+    def test_links_that_leave_the_folder_or_lead_nowhere_are_refused(self):
+        link = self.folder / "inner/link"
+        for target, words in [
+            (self.outside / "private", "out of the folder"),
+            ("../../private/__init__.py", "out of the folder"),
+            ("..", "folder above it"),
+            ("missing", "broken link"),
+            ("link", "broken link"),
+        ]:
+            link.symlink_to(target)
+            self.assertRaisesRegex(
+                CannotTravel, f"inner/link is a.* {words}", self.published, "data", files=self.folder
+            )
+            link.unlink()
+
+    def test_links_within_the_folder_and_hidden_files_are_copied(self):
+        (self.folder / "again").symlink_to(self.folder / "inner")
+        (self.folder / ".env").symlink_to("inner/a.txt")
+        wanted = [".env", "again/a.txt", "conun-function.pickle", "inner/a.txt"]
+        self.assertEqual(self.published("data", files=self.folder), wanted)
+
+    def test_too_much_is_refused_before_it_is_copied(self):
+        (self.folder / "large").touch()
+        os.truncate(self.folder / "large", MAX_BYTES + 1)
+        for files in self.folder, self.folder / "large":
+            self.assertRaisesRegex(CannotTravel, f"{files} has more than 600 MiB", self.published, "data", files=files)
+
+    def test_a_pipe_and_the_reserved_name_are_refused(self):
+        (self.folder / "conun-function.pickle").touch()
+        self.assertRaisesRegex(CannotTravel, "is reserved", self.published, "data", files=self.folder)
+        os.mkfifo(self.folder / "pipe")
+        self.assertRaisesRegex(CannotTravel, "neither a file nor", self.published, "data", files=self.folder)
+
+    def test_modules_behind_links_are_refused_only_if_they_are_imported(self):
+        (self.folder / "linked.py").symlink_to("../private/__init__.py")
+        (self.folder / "private").symlink_to("../private")
+        (self.folder / "inner/__init__.py").write_text("from . import part")
+        (self.folder / "inner/part.py").symlink_to("../../private/__init__.py")
+        self.assertNotIn("linked.py", self.published("program"))
+        for name in "linked", "private", "inner":
+            user = self.module(f"uses_{name}", f"def key():\n    import {name}\n    return {name}.KEY")
+            self.assertRaisesRegex(
+                CannotTravel, f"project/{name}.* through a link", self.published, "program", user.key
+            )
+        sys.path.append(str(self.outside))
+        self.assertEqual(called(sys.modules["uses_private"].key), 7)
+
+    def test_warnings_are_shown_without_progress(self):
+        with contextlib.redirect_stderr(io.StringIO()) as shown:
+            display = Display(1, False)
+            for note in "packing", "warning: possible secrets", "plan\n\ntask 3 failed", "warning: posting anyway":
+                display.note(note)
+        self.assertRegex(shown.getvalue(), "(?s)^conun: warning: possible secrets.*posting anyway.*task 3 failed")
