@@ -119,6 +119,8 @@ class Generators(Project):
     def test_a_generators_own_seed_is_not_dropped_in_silence(self):
         seeded, unseeded = numpy.random.default_rng(1), numpy.random.default_rng()
         self.assertIn("pass seed=", warnings_of(lambda _: seeded.random()))
+        module = self.module("seeding", "import random\nrandom.seed(1)\ndef draw(_):\n    return random.random()")
+        self.assertIn("random.seed is called outside", warnings_of(module.draw))
         self.assertEqual(warnings_of(lambda _: seeded.random(), seed=1) + warnings_of(lambda _: unseeded.random()), "")
 
 
@@ -133,7 +135,16 @@ class Settings(Project):
         s.TABLE["a"], s.CONFIG.depth, s.cost = 4, 6, lambda: 7
 
         def read():
-            return s.RATE, s.Model().size(), s.lookup(), s.CONFIG.depth, s.cost(), s.ADDED, s.FIRST, s.ORIGINAL
+            return (
+                s.RATE,
+                s.Model().size(),
+                s.lookup(),
+                s.CONFIG.depth,
+                s.cost(),
+                getattr(s, "ADDED", 0),
+                s.FIRST,
+                s.ORIGINAL,
+            )
 
         self.assertEqual(called(read), (5, 6, (4, "FAST"), 6, 7, 8, [2], [1]))
 

@@ -2,9 +2,12 @@
 
 import hashlib
 import random
+import re
 import sys
 from typing import Any
 
+from .edits import SCRIPT_SOURCE
+from .modules import Source
 from .remote.task import SEED_BYTES
 
 # numpy takes 128 bits from the system for a generator without a seed.
@@ -30,12 +33,23 @@ def module_generator(value: object) -> tuple[Any, str] | None:
     return None
 
 
-def describe_seeded(generators: list[Any]) -> str | None:
-    """A warning, unless all are known to have no seed."""
+def describe_seeded(generators: list[Any], names: set[str], modules: list[Source]) -> str | None:
+    """A warning if the requester may count on a seed that tasks replace. names: those in the function's code."""
     entropies = [getattr(getattr(one, "_seed_seq", None), "entropy", None) for one in generators]
-    if all(isinstance(one, int) and one.bit_length() > UNSEEDED_BITS for one in entropies):
+    if not all(isinstance(one, int) and one.bit_length() > UNSEEDED_BITS for one in entropies):
+        what = "A random generator is created outside the function"
+    elif "random" in names and "seed" not in names and is_seeded_outside(modules):
+        what = "random.seed is called outside the function"
+    else:
         return None
     return (
-        "A random generator is created outside the function. Each task gets its own stream from it, so a seed that "
-        "you gave the generator has no effect: pass seed= to conun.map for reproducible numbers."
+        f"{what}. Each task gets its own stream, so a seed given there has no effect: "
+        "pass seed= to conun.map for reproducible numbers."
     )
+
+
+def is_seeded_outside(modules: list[Source]) -> bool:
+    """A generator's state does not tell whether it was seeded, so this reads the script, notebook and modules."""
+    cells = getattr(sys.modules.get("__main__"), "_ih", [])
+    texts = [SCRIPT_SOURCE, *cells, *[one.content.decode(errors="replace") for one in modules]]
+    return any(re.search(r"(?m)^[^#\n]*\brandom\.seed\([^)]", text) for text in texts)

@@ -10,7 +10,6 @@ from pathlib import Path
 from typing import Any, Literal, TypedDict, TypeVar, Unpack, overload
 
 from .errors import Caller, CannotTravel, TaskFailed
-from .generators import describe_seeded
 from .parcel import Parcel
 from .results import Results
 from .run import Choices, Run
@@ -124,7 +123,7 @@ def map(
     data = None if files is None else Path(files).resolve(strict=True)
     parcel = Parcel(function, zip(first, *more, strict=False), data, chosen)
     caller = Caller()
-    for text in filter(None, [*parcel.warnings, describe_seeded(parcel.generators) if seed is None else None]):
+    for text in filter(None, [*parcel.warnings, parcel.seed_warning if seed is None else None]):
         caller.warn(text)
     seconds = DEFAULT_SECONDS if trial is True else float(trial)
     choices = Choices(flags, ordered, not return_exceptions, progress, chosen, seconds)

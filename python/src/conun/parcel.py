@@ -18,7 +18,7 @@ from .environment import describe_environment
 from .errors import CannotTravel
 from .excerpt import excerpt
 from .files import copy_files
-from .generators import is_generator, task_seed
+from .generators import describe_seeded, is_generator, task_seed
 from .modules import Source, imported_sources, own_modules
 from .remote.task import FUNCTION
 from .sending import InputSender, Needs, Sender
@@ -52,6 +52,8 @@ class Parcel:
         self._sources = self._imported()
         self.inputs = [task_seed(seed, index, one) + one for index, one in enumerate(pickles)]
         self.decoder = Decoder(needs.own, needs.classes)
+        # For maps without `seed=`.
+        self.seed_warning = describe_seeded(self.generators, settings.names, self._sources)
         self.unverified, self._names = settings.unverified, settings.names
         trees = [*needs.definitions, *[one.tree for one in self._sources]]
         environment = describe_environment(trees, [self._function, *pickles])

@@ -189,7 +189,9 @@ class Sender(cloudpickle.Pickler):  # type: ignore[misc]
         return NotImplemented
 
     def _read(self, code: types.CodeType) -> Any:
-        self.needs.names.update(name for one in nested(code) for name in one.co_names)
+        for one in nested(code):
+            texts = [text for text in one.co_consts if isinstance(text, str)] if "getattr" in one.co_names else []
+            self.needs.names.update(one.co_names, texts)
         if found := definition_of(code):
             self.needs.definitions.add(found[0])
             self.needs.imports.update(imports_in(found[0]))
