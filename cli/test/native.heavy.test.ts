@@ -94,12 +94,13 @@ if "PATH" in os.environ:
       );
   });
 
-  it("explains a missing interpreter, and a program that is already compiled", async () => {
+  it("explains a missing interpreter or file, and a program that is already compiled", async () => {
     const missing = await check({ "a.js": "" }, "--native", "--interpreter", path("absent"));
     expect(missing.code).to.equal(exitCode.usage);
     expect(missing.stderr).to.match(/absent, which cannot be started.*--interpreter/s);
     const compiled = await check({ "a.wasm": "" }, "--native");
     expect(compiled.code).to.equal(exitCode.usage);
     expect(compiled.stderr).to.match(/already compiled to WebAssembly.*--expect/s);
+    expect((await conun(["program", "check", path("b.py"), "--native"], env())).stderr).to.contain("does not exist");
   });
 });

@@ -5,7 +5,7 @@ const usesIn = (code: string) =>
   portabilityWarnings(new Map([["a.c", code]])).map((warning) => /uses `(.*?)`/.exec(warning)[1]);
 
 describe("warnings about C and C++", () => {
-  it("name what has 32 bits, and what reads the clock or a missing device", () => {
+  it("name 32-bit integers, the clock, a missing device and random distributions", () => {
     const uses = {
       "long long a; unsigned long int b;": "long",
       "std::vector<long> v;": "long",
@@ -14,6 +14,7 @@ describe("warnings about C and C++", () => {
       "x = std::stol(text);": "stol",
       "best = LONG_MAX;": "LONG_MAX",
       'open("/dev/random", 0);': "/dev/random",
+      "std::normal_distribution<double> noise;": "normal_distribution",
       "srand(time(NULL));": "time",
       "while (clock () < end);": "clock",
       "auto t = std::chrono::steady_clock::now();": "steady_clock::now",

@@ -13,6 +13,10 @@ const RULES: readonly (readonly [pattern: RegExp, consequence: string])[] = [
     /(?<![\w.>])(?:clock|gettimeofday|clock_gettime)(?=\s*\()|(?<![\w.>])time(?=\s*\(\s*(?:0|NULL|nullptr|&\w+)\s*\))|\b\w+_clock::now\b/,
     "the clock does not advance while a task computes, and starts at the same time in every task. Timings are zero, a loop with a time limit never ends, and a seed from the clock repeats: seed with `getentropy` or `std::random_device`",
   ],
+  [
+    /\b(?:uniform_int|normal|lognormal|poisson|binomial|gamma|discrete)_distribution\b|\bdefault_random_engine\b|\bstd::shuffle\b/,
+    "CONUN uses libc++, which draws other random values from the same seed than GCC's library. They have the same distribution",
+  ],
   [DEVICE, "that file does not exist on CONUN. Use `getentropy` or `std::random_device`"],
 ];
 

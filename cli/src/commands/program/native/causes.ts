@@ -15,6 +15,10 @@ const IN_SOURCE: readonly (readonly [RegExp, string])[] = [
     "The sandbox's clock starts on 1 January 2000 and does not measure real time.",
   ],
   [/\b(environ|getenv|process\.env|ENV)\b/, "Tasks do not receive your environment variables: pass arguments instead."],
+  [
+    /_distribution\b|\bunordered_(map|set)\b|\bstd::hash\b/,
+    "Random distributions, hashes and unordered containers differ between C++ libraries.",
+  ],
   [/\bhash\(/, "Python's hash() has 32 bits in the sandbox: use hashlib or zlib.crc32."],
   [/\b(toLocale\w+|localeCompare|Intl|setlocale)\b/, "The sandbox has no locale data."],
 ];

@@ -31,7 +31,8 @@ export async function nativeProgramAt(place: string, { lang }: SourceOptions): P
   const language = lang ?? languageOf(place) ?? (extname(place) === ".c" ? "c" : isCxx ? "cxx" : undefined);
   if (isFile && language !== undefined)
     return { language, name: basename(place), folder: dirname(resolve(place)), source: await readFile(place) };
-  const what = place.endsWith(".wasm") ? "is already compiled to WebAssembly" : "is not a script or a C or C++ file";
+  const kind = place.endsWith(".wasm") ? "is already compiled to WebAssembly" : "is not a script or a C or C++ file";
+  const what = language === undefined ? kind : "does not exist";
   throw cliError("USAGE", `--native needs source code, and ${place} ${what}.`, {
     hint: "Give a .py, .js, .ts, .rb, .c or .cpp file. For any other program, run your native build yourself and pass its output with --expect.",
   });
