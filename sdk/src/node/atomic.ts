@@ -1,44 +1,68 @@
 import { randomBytes } from "node:crypto";
-import { link, mkdir, open, readFile, rename, rm, stat } from "node:fs/promises";
+import { link, lstat, mkdir, readFile, rename, rm, stat, writeFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { failure } from "../errors/failure.ts";
 
-/** Owner reads and writes, nobody else. */
-const PRIVATE = 0o600;
+export type FileContent = string | Uint8Array | Iterable<string> | AsyncIterable<string>;
+
+export interface AtomicOptions {
+  /** Whether an existing file is replaced. Default: true. */
+  readonly replace?: boolean;
+  /** Permissions of the file, before the umask. */
+  readonly mode?: number;
+  /** Whether to wait until the content is on the disk, which takes milliseconds. Default: true. */
+  readonly flush?: boolean;
+}
+
+/** A unique name beside a path, for what is renamed to that path once it is complete. */
+export const temporaryBeside = (path: string): string =>
+  join(dirname(path), `.conun-${randomBytes(8).toString("hex")}.tmp`);
+
+/** Whether a name is from {@link temporaryBeside}. A killed process can leave such a file behind. */
+export const isTemporary = (name: string): boolean => /^\.conun-[0-9a-f]{16}\.tmp$/.test(name);
 
 /**
- * Writes a file that only its owner can read, whole or not at all: to a file beside it, flushed, then put in place.
+ * Writes a file completely or not at all: a failed write leaves no fragment, and keeps the previous file.
  *
- * @param replace Whether an existing file is replaced; without, `KEYSTORE_EXISTS`.
+ * @returns False if the path exists and `replace` is false.
  */
-export async function writePrivate(path: string, content: string, replace: boolean): Promise<void> {
-  await mkdir(dirname(path), { recursive: true, mode: 0o700 });
-  const temporary = join(dirname(path), `.${randomBytes(8).toString("hex")}.tmp`);
-  const file = await open(temporary, "wx", PRIVATE);
+export async function writeAtomic(
+  path: string,
+  content: FileContent,
+  { replace = true, mode = 0o666, flush = true }: AtomicOptions = {},
+): Promise<boolean> {
+  const temporary = temporaryBeside(path);
   try {
-    try {
-      await file.writeFile(content);
-      await file.sync();
-    } finally {
-      await file.close();
-    }
-    if (replace) await rename(temporary, path);
-    else await linkNew(temporary, path);
+    await writeFile(temporary, content, { flag: "wx", mode, flush });
+    if (!replace) return await moveIfAbsent(temporary, path);
+    await rename(temporary, path);
+    return true;
   } finally {
     await rm(temporary, { force: true });
   }
 }
 
-/** Unlike a rename, a hard link fails where a file is already there, however short before it came. */
-async function linkNew(from: string, to: string): Promise<void> {
+/** Unlike a rename, a hard link never replaces a file, even one that another process has just created. */
+async function moveIfAbsent(from: string, to: string): Promise<boolean> {
   try {
     await link(from, to);
-  } catch (cause) {
-    if ((cause as NodeJS.ErrnoException).code === "EEXIST") {
-      throw failure("KEYSTORE_EXISTS", `There is a file at ${to} already.`);
-    }
-    throw cause;
+  } catch {
+    // Either the file exists, or the file system has no hard links (FAT, many network shares).
+    if ((await lstat(to).catch(() => undefined)) !== undefined) return false;
+    await rename(from, to);
   }
+  return true;
+}
+
+/**
+ * Writes a file that only its owner can read, with {@link writeAtomic}, and creates its folder.
+ *
+ * @param replace Whether an existing file is replaced; without, `KEYSTORE_EXISTS`.
+ */
+export async function writePrivate(path: string, content: FileContent, replace: boolean): Promise<void> {
+  await mkdir(dirname(path), { recursive: true, mode: 0o700 });
+  if (await writeAtomic(path, content, { replace, mode: 0o600 })) return;
+  throw failure("KEYSTORE_EXISTS", `There is a file at ${path} already.`);
 }
 
 /**

@@ -1,15 +1,23 @@
 import type { Dirent } from "node:fs";
 import { readdir, readFile, realpath, stat } from "node:fs/promises";
-import { basename, join, relative, sep } from "node:path";
+import { basename, join, sep } from "node:path";
+import { ConunError } from "../../errors/error.ts";
 import { failure } from "../../errors/failure.ts";
 import { isJunk, MOST_PACKED_BYTES } from "../../scripts/files.ts";
+import type { Following } from "../packages/progress.ts";
+import { isInside, misencodedName } from "../upload/paths.ts";
+import { secretsWarning } from "../upload/secrets.ts";
 
 /**
  * Reads a folder's files to be packed with a program, by their paths in it, with `/` between names; or one file, by its name.
+ * `onNotice` gets a warning about likely secrets.
  *
- * @throws ConunError `FILES_UNREADABLE` for what is no file, or lies outside of the folder.
+ * @throws ConunError `FILES_UNREADABLE` for what is no file, cannot be read, or lies outside of the folder.
  */
-export async function readFiles(folder: string, signal?: AbortSignal): Promise<Map<string, Uint8Array>> {
+export async function readFiles(
+  folder: string,
+  { onNotice, signal }: Following = {},
+): Promise<Map<string, Uint8Array>> {
   const files = new Map<string, Uint8Array>();
   const root = await realpath(folder).catch((cause: unknown) => {
     throw refused(`The folder ${folder} cannot be read.`, "Name an existing folder or file.", cause);
@@ -24,9 +32,11 @@ export async function readFiles(folder: string, signal?: AbortSignal): Promise<M
     files.set(name, await readFile(path));
   };
   const walk = async (place: string, name: string): Promise<void> => {
-    for (const entry of await readdir(place, { withFileTypes: true })) {
+    const entries = (await readdir(place, { withFileTypes: true })).filter((entry) => !isJunk(entry.name));
+    const misencoded = await misencodedName(place, entries);
+    if (misencoded !== undefined) throw refused(misencoded.message, misencoded.hint);
+    for (const entry of entries) {
       signal?.throwIfAborted();
-      if (isJunk(entry.name)) continue;
       const path = join(place, entry.name);
       const kind = entry.isSymbolicLink() ? await target(root, path) : entry;
       const to = `${name}${entry.name}`;
@@ -38,7 +48,16 @@ export async function readFiles(folder: string, signal?: AbortSignal): Promise<M
   const kind = await stat(root);
   if (!kind.isDirectory() && !kind.isFile())
     throw refused(`${folder} is neither a file nor a folder.`, "Save it as a file.");
-  await (kind.isFile() ? take(root, basename(folder)) : walk(root, ""));
+  await (kind.isFile() ? take(root, basename(folder)) : walk(root, "")).catch((cause: unknown) => {
+    signal?.throwIfAborted();
+    if (cause instanceof ConunError) throw cause;
+    const { path = folder } = cause as NodeJS.ErrnoException;
+    throw refused(`${path} cannot be read.`, "Make it readable, or move it out of the folder.", cause);
+  });
+  const warning = secretsWarning(
+    [...files].map(([name, content]) => [kind.isFile() ? folder : join(folder, name), content]),
+  );
+  if (warning !== undefined) onNotice?.(warning);
   return files;
 }
 
@@ -48,9 +67,8 @@ async function target(root: string, path: string): Promise<Pick<Dirent, "isFile"
   const to = await realpath(path).catch((cause: unknown) => {
     throw refused(`${path} is a broken link.`, hint, cause);
   });
-  const inside = relative(root, to);
-  if (inside === ".." || inside.startsWith(`..${sep}`)) throw refused(`${path} is a link out of the folder.`, hint);
-  if (path.startsWith(`${to}${sep}`) || inside === "") throw refused(`${path} is a link to a folder above it.`, hint);
+  if (!isInside(root, to)) throw refused(`${path} is a link out of the folder.`, hint);
+  if (path.startsWith(`${to}${sep}`) || to === root) throw refused(`${path} is a link to a folder above it.`, hint);
   return stat(to);
 }
 

@@ -1,5 +1,5 @@
 import { readFile, stat } from "node:fs/promises";
-import { basename, resolve } from "node:path";
+import { basename, dirname, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
 import { packProgram, type ScriptLanguage } from "@conun/vm/pack";
 import { failure } from "../../errors/failure.ts";
@@ -9,6 +9,7 @@ import { withData } from "../../scripts/files.ts";
 import { languageOf, programOf } from "../../scripts/program.ts";
 import type { Following } from "../packages/progress.ts";
 import { pinCached } from "../pin-cached.ts";
+import { reviewBundle, reviewSources } from "../upload/sources.ts";
 import { type EngineOptions, engineOf } from "./engines.ts";
 import { readFiles } from "./folder.ts";
 import { bundled } from "./javascript.ts";
@@ -69,17 +70,19 @@ export async function buildProgram(place: string, options: BuildOptions = {}): P
   const written = language ?? languageOf(path);
   const modules = found && written && (await modulesBeside({ path, bytes: found, language: written }, files));
   if (modules !== undefined && modules.size > 0) options.onModules?.([...modules.keys()]);
+  if (found && written) await reviewSources(dirname(path), [source.name, ...(modules?.keys() ?? [])], options);
   return programOf(source, {
     ...{ language, files, modules, snapshot },
     engine: (needed) => engineOf(needed, options),
     science: async () => (await import("./science.ts")).scienceFiles(options),
     preparer: nodePreparer(options),
-    bundle: (name, text) => bundled(found === undefined ? name : path, text),
+    bundle: async (name, text) =>
+      reviewBundle(name, text, await bundled(found === undefined ? name : path, text), options),
   });
 }
 
-const filesOf = async ({ files, signal }: BuildOptions): Promise<Map<string, Uint8Array>> =>
-  files === undefined ? new Map() : readFiles(files, signal);
+const filesOf = async (options: BuildOptions): Promise<Map<string, Uint8Array>> =>
+  options.files === undefined ? new Map() : readFiles(options.files, options);
 
 /** A program by its recipe, or of sources in C and C++; undefined if the path is none of these. */
 async function fromSources(path: string, options: BuildOptions): Promise<NamedProgram | undefined> {
@@ -93,6 +96,7 @@ async function fromSources(path: string, options: BuildOptions): Promise<NamedPr
   if (sources === undefined) return undefined;
   const [name, files] = [basename(resolve(path)), withData(await filesOf(options))];
   if (isFile && sources.files.length > 1) options.onModules?.(sources.files.slice(1));
+  await reviewSources(sources.folder, sources.files, options);
   const built = await (await import("../compile/compile.ts")).compile(sources, { ...options, name });
   return { name, bytes: packProgram(built, { files, deepStack: true, asAtHome: true }) };
 }

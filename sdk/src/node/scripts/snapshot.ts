@@ -22,8 +22,8 @@ export interface BuildSnapshotOptions extends Following, Pick<SnapshotOptions, "
  * const job = await conun.map(program, inputs);
  */
 export async function buildSnapshot(path: string, options: BuildSnapshotOptions = {}): Promise<Snapshot> {
-  const { prepare, start, signal } = options;
-  const files = withData(options.files === undefined ? new Map() : await readFiles(options.files, signal));
+  const { prepare, start } = options;
+  const files = withData(options.files === undefined ? new Map() : await readFiles(options.files, options));
   const sources = await (await import("../compile/project.ts")).projectAt(path);
   const bytes = sources
     ? await (await import("../compile/compile.ts")).compile(sources, {
