@@ -10,7 +10,7 @@ import type { JobLibrary } from "./library.ts";
 export interface DisputeSourceParts {
   readonly client: Client;
   readonly market: Pick<MarketView, "job">;
-  readonly library: Pick<JobLibrary, "parts">;
+  readonly library: Pick<JobLibrary, "hold" | "parts">;
   readonly results: Pick<OwnResults, "leaves">;
   readonly pool: Pool;
   readonly traces: TracePool;
@@ -24,10 +24,18 @@ export interface DisputeSourceParts {
  */
 export function disputeSource(parts: DisputeSourceParts): DisputeSource {
   const { client, library, market, maxTaskSeconds, pool, results, traces } = parts;
-  const programs = new WeakMap<JobMaterial, Promise<ProgramId>>();
   const execute = poolExecute(pool);
-  const load = (material: JobMaterial): Promise<ProgramId> =>
-    remembered(programs, material, async () => (await pool.load(material.program)).programId);
+  /** A dispute runs many tasks, so the program that was used last stays loaded. */
+  let last: Disposable | undefined;
+  const loading = new Map<ProgramId, Promise<ProgramId>>();
+  const load = async ({ program, spec }: JobMaterial): Promise<ProgramId> => {
+    const id = spec.programId as ProgramId;
+    const previous = last;
+    last = library.hold(id);
+    previous?.[Symbol.dispose]();
+    if (pool.module(id) !== undefined) return id;
+    return remembered(loading, id, async () => (await pool.load(program)).programId).finally(() => loading.delete(id));
+  };
   /** Of any job: one in view, or one that is read from the chain. */
   const materialOf = async (jobId: JobId): Promise<JobMaterial> => {
     const { signal } = parts;
@@ -41,8 +49,9 @@ export function disputeSource(parts: DisputeSourceParts): DisputeSource {
     async run(material, { index, region: input }, { signal = parts.signal } = {}) {
       const job = { id: "", spec: material.spec };
       const own = { index: BigInt(index), input, timeoutSeconds: maxTaskSeconds, urgent: true };
+      using _hold = library.hold(material.spec.programId);
       const task = taskOf(job, await load(material), own);
-      return execute(task, signal);
+      return await execute(task, signal);
     },
     cores: traces.size,
     trace: async (material, { region }, options) => traces.trace(tracedTask(material, region), options),

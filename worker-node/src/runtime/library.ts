@@ -26,8 +26,8 @@ export interface Parts {
 }
 
 /** Program and inputs of a job, checked against what the chain says. */
-export interface Material extends Parts {
-  /** The program; the pool holds it. */
+export interface Material extends Parts, Disposable {
+  /** The program. It stays loaded until the material is disposed of. */
   readonly programId: ProgramId;
   /** Input regions of a batch, proven to belong to the tasks root. Throws MaterialError. */
   inputs(batch: bigint, signal: AbortSignal): Promise<readonly Uint8Array[]>;
@@ -74,6 +74,8 @@ export class MaterialError extends WorkerError {
 /** Fetches programs and inputs of jobs, and checks them against what the chain says. */
 export class JobLibrary {
   readonly #parts: JobLibraryParts;
+  /** The holds on each program. Jobs, checks and disputes share the pool's one copy. */
+  readonly #holds = new Map<string, Set<Disposable>>();
 
   constructor(parts: JobLibraryParts) {
     this.#parts = parts;
@@ -122,21 +124,44 @@ export class JobLibrary {
   async material(job: MaterialJob, signal: AbortSignal): Promise<Material> {
     const { log, pool, timeoutMs } = this.#parts;
     const parts = await this.parts(job, signal);
-    const { programId } = await attempt("program-invalid", signal, () =>
-      pool.load(parts.program, { signal, timeoutMs, onLongPin: (words) => log?.info({ job: job.id }, words) }),
-    );
-    if (programId !== job.spec.programId) {
-      pool.unload(programId);
-      const detail = `the program in storage has the id ${programId}, the job names ${job.spec.programId}`;
-      throw new MaterialError(refuse("program-invalid", detail), undefined);
+    const hold = this.hold(job.spec.programId);
+    try {
+      const { programId } = await attempt("program-invalid", signal, () =>
+        pool.load(parts.program, { signal, timeoutMs, onLongPin: (words) => log?.info({ job: job.id }, words) }),
+      );
+      if (programId !== job.spec.programId) {
+        if (!this.#holds.has(programId)) pool.unload(programId);
+        const detail = `the program in storage has the id ${programId}, the job names ${job.spec.programId}`;
+        throw new MaterialError(refuse("program-invalid", detail), undefined);
+      }
+      return { ...parts, ...hold, programId, inputs: (batch, stop) => inputsOf(job, parts.reader, batch, stop) };
+    } catch (error) {
+      hold[Symbol.dispose]();
+      throw error;
     }
-    return { ...parts, programId, inputs: (batch, stop) => inputsOf(job, parts.reader, batch, stop) };
   }
 
-  /** Has the pool forget a program that no job needs any more. */
-  unload(program: ProgramId): void {
-    this.#parts.pool.unload(program);
+  /** Keeps a program from being unloaded. Take the hold before loading it; disposing of the last hold unloads it. */
+  hold(program: string): Disposable {
+    const holds = this.#holds.get(program) ?? new Set();
+    const hold: Disposable = {
+      [Symbol.dispose]: () => {
+        if (!holds.delete(hold) || holds.size > 0) return;
+        this.#holds.delete(program);
+        this.#parts.pool.unload(program as ProgramId);
+      },
+    };
+    this.#holds.set(program, holds.add(hold));
+    return hold;
   }
+}
+
+/** Disposes of material that may still be loading. */
+export function release(material: Promise<Material>): void {
+  material.then(
+    (loaded) => loaded[Symbol.dispose](),
+    () => undefined,
+  );
 }
 
 async function inputsOf(

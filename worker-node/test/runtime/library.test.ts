@@ -5,6 +5,14 @@ import { join } from "node:path";
 import { NOBODY } from "@conun/sdk";
 import { publishInputs, publishJobManifest } from "@conun/sdk/storage";
 import { createStorageService, type StorageService } from "@conun/storage-node";
+import { pin } from "@conun/vm";
+import { createPool } from "@conun/vm/pool";
+import { Computer } from "../../src/runtime/computer.ts";
+import { disputeSource } from "../../src/runtime/dispute-source.ts";
+import { poolExecute } from "../../src/runtime/execute.ts";
+import { PROGRAM } from "../../src/runtime/self-test/known-answer.ts";
+import { Recomputer } from "../../src/services/watch/recomputer.ts";
+import { specOf, word } from "../lib/samples.ts";
 import { expect } from "chai";
 import { pino } from "pino";
 import { JobLibrary, MaterialError } from "../../src/runtime/library.ts";
@@ -63,6 +71,57 @@ describe("material of a job", () => {
       expect(error, hint).to.include({ code, exitCode });
       expect(error.refusal.reason, hint).to.equal(reason);
     }
+  });
+
+  describe("that shares its program with others", () => {
+    const { signal } = new AbortController();
+    const pool = createPool({ size: 1, lowPriority: false });
+    const library = new JobLibrary({ storages, jobData: new JobDataCache(tmpdir()), pool, timeoutMs: 60_000 });
+    const programId = pin(PROGRAM).id;
+    let job;
+    before(async () => {
+      const { tasksRoot, index: inputs } = await publishInputs([{ stdin: new Uint8Array() }], service.storage);
+      const manifest = { ...MANIFEST, program: await service.storage.put(PROGRAM), inputs };
+      const { cid, digest: manifestDigest } = await publishJobManifest(manifest, service.storage);
+      const limits = { steps: 10n ** 9n, pages: 256n, outputBytes: 64n };
+      const spec = { ...specOf(), manifestDigest, tasksRoot, programId, limits, resolver: NOBODY, taskCount: 1n };
+      job = { id: word(1), hint: `${cid} ${service.url}`, spec };
+    });
+    after(() => pool.stop());
+    const isLoaded = () => pool.module(programId) !== undefined;
+
+    it("keeps it loaded until the last one is done, however often each says so", async () => {
+      const [first, second] = [await library.material(job, signal), await library.material(job, signal)];
+      first[Symbol.dispose]();
+      first[Symbol.dispose]();
+      expect(isLoaded()).to.equal(true);
+      second[Symbol.dispose]();
+      expect(isLoaded()).to.equal(false);
+    });
+
+    it("keeps it when a job turns out to name the wrong program", async () => {
+      const wrong = { ...job, spec: { ...job.spec, programId: word(2) } };
+      const load = () => library.material(wrong, signal).catch(({ code }) => code);
+      expect([await load(), isLoaded()]).to.deep.equal(["PROGRAM_MISMATCH", false]);
+      using _material = await library.material(job, signal);
+      expect([await load(), isLoaded()]).to.deep.equal(["PROGRAM_MISMATCH", true]);
+    });
+
+    it("keeps it for a dispute and for a check after the worker's own job has ended", async () => {
+      const source = disputeSource({ library, pool, traces: { size: 1 }, maxTaskSeconds: 60, signal });
+      const own = await library.material(job, signal);
+      const [task] = await own.reader.tasks(0, 1);
+      const disputed = { spec: job.spec, program: PROGRAM };
+      const { steps } = await source.run(disputed, task);
+      own[Symbol.dispose]();
+      expect((await source.run(disputed, task)).steps).to.equal(steps);
+
+      const recomputer = new Recomputer({ library, computer: new Computer(poolExecute(pool), 1), maxTaskSeconds: 60 });
+      const check = () => recomputer.some({ job, batch: { batch: 0n } }, [0], signal);
+      await check();
+      (await library.material(job, signal))[Symbol.dispose]();
+      expect((await check()).steps).to.equal(steps);
+    });
   });
 
   it("an engine is fetched once, which the log says; of other scripts their own blocks, and those that were damaged", async () => {

@@ -20,7 +20,7 @@ const TIMEOUT_SECONDS = 60;
  * @throws what keeps the program from running: that says nothing about how the machine computes.
  */
 export async function passesSelfTest(
-  pool: Pick<Pool, "load" | "unload">,
+  pool: Pick<Pool, "load">,
   execute: Execute,
   signal: AbortSignal,
 ): Promise<boolean> {
@@ -35,6 +35,7 @@ export async function passesSelfTest(
     timeoutSeconds: TIMEOUT_SECONDS,
     urgent: true,
   };
-  const { kind, code, output } = await execute(task, signal).finally(() => pool.unload(programId));
+  // It stays loaded: it is tiny, and a job may run the same program.
+  const { kind, code, output } = await execute(task, signal);
   return kind === "halted" && code === 0 && Buffer.from(output).toString("hex") === ANSWER;
 }

@@ -4,7 +4,7 @@ import { differences, type ResultLeaf } from "@conun/vm";
 import { Component } from "../../component.ts";
 import { workerError } from "../../errors.ts";
 import { type Outcome, type Task, taskOf } from "../../runtime/execute.ts";
-import type { Material } from "../../runtime/library.ts";
+import { type Material, release } from "../../runtime/library.ts";
 import { MAX_REPLAYED_STEPS } from "../../runtime/replay.ts";
 import type { Suspect } from "../../strategy/watch.ts";
 import type { Shared } from "../service.ts";
@@ -39,7 +39,8 @@ export class Recomputer extends Component<Pick<Shared, "computer" | "library" | 
   ): Promise<void> {
     const { job, batch } = suspect;
     const { firstTask } = batchRange(job.spec, batch.batch);
-    const { log, replay } = this.parts;
+    const { library, log, replay } = this.parts;
+    using _hold = library.hold(job.spec.programId);
     for (const position of wrong.slice(0, REPLAYED)) {
       const leaf = leaves.get(Number(position));
       if (leaf === undefined || leaf.steps > MAX_REPLAYED_STEPS) continue;
@@ -70,6 +71,7 @@ export class Recomputer extends Component<Pick<Shared, "computer" | "library" | 
   async some(suspect: Suspect, positions: readonly number[], signal: AbortSignal): Promise<Recomputed> {
     const { job, batch } = suspect;
     const { firstTask } = batchRange(job.spec, batch.batch);
+    using _hold = this.parts.library.hold(job.spec.programId);
     const material = await this.#material(suspect, signal);
     const tasks: Task[] = [];
     for (const position of positions) {
@@ -95,8 +97,10 @@ export class Recomputer extends Component<Pick<Shared, "computer" | "library" | 
     this.#materials.delete(job.id);
     this.#materials.set(job.id, found);
     found.catch(() => this.#materials.delete(job.id));
-    const [oldest] = this.#materials.keys();
-    if (this.#materials.size > KEPT && oldest !== undefined) this.#materials.delete(oldest);
+    for (const [oldest, material] of [...this.#materials].slice(0, -KEPT)) {
+      this.#materials.delete(oldest);
+      release(material);
+    }
     return found;
   }
 }

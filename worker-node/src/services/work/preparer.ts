@@ -5,7 +5,7 @@ import { meetNewcomers } from "../../chain/newcomers.ts";
 import { Component } from "../../component.ts";
 import { isOwnFailure } from "../../errors.ts";
 import { type Outcome, type Task, taskOf } from "../../runtime/execute.ts";
-import { type Material, MaterialError } from "../../runtime/library.ts";
+import { type Material, MaterialError, release } from "../../runtime/library.ts";
 import { steadyNow } from "../../steady-time.ts";
 import type { Sample } from "../../strategy/policy.ts";
 import { type Refusal, refuse } from "../../strategy/refusal.ts";
@@ -128,11 +128,7 @@ export class Preparer extends Component<
     const entry = this.#jobs.get(job);
     this.#jobs.delete(job);
     this.#setbacks.forget(job);
-    if (entry === undefined || entry === "pending") return;
-    const { programId } = entry.material;
-    const others = [...this.#jobs.values()];
-    const shared = others.some((other) => other !== "pending" && other.material.programId === programId);
-    if (!shared) this.parts.library.unload(programId);
+    if (entry !== "pending") entry?.material[Symbol.dispose]();
   }
 
   #begin(job: JobView): void {
@@ -142,6 +138,8 @@ export class Preparer extends Component<
       try {
         if (signal.aborted) return;
         const prepared = await this.#prepare(job);
+        // The job was forgotten meanwhile, or a later attempt was faster.
+        if (this.#jobs.get(job.id) !== "pending") return prepared.material[Symbol.dispose]();
         this.#jobs.set(job.id, prepared);
         log.info(
           { job: job.id, taskSeconds: prepared.taskSeconds, steps: prepared.sample.steps },
@@ -150,6 +148,7 @@ export class Preparer extends Component<
       } catch (error) {
         if (signal.aborted) return;
         const refusal = refusalOf(error);
+        if (this.#jobs.get(job.id) !== "pending") return;
         this.#jobs.delete(job.id);
         this.#setbacks.add(job.id, refusal);
         log.warn({ job: job.id, reason: refusal.reason, error: describeError(error) }, "job cannot be worked on");
@@ -171,16 +170,25 @@ export class Preparer extends Component<
   }
 
   async #prepare(job: JobView): Promise<PreparedJob> {
-    const { account, client, computer, library, market, signal, storages } = this.parts;
-    const { spec } = job;
+    const { library, signal, storages } = this.parts;
     const places = storages.placesOf(job);
     if (!(await storages.takesOutputs(job.id, places))) {
       const detail = places.join(" ") || "the job's manifest URI names no place";
       throw new MaterialError(refuse("outputs-refused", detail), undefined);
     }
+    const loading = library.material(job, signal);
+    return this.#measure(job, places, loading).catch((error: unknown) => {
+      release(loading);
+      throw error;
+    });
+  }
+
+  async #measure(job: JobView, places: readonly string[], loading: Promise<Material>): Promise<PreparedJob> {
+    const { account, client, computer, market, signal } = this.parts;
+    const { spec } = job;
     const last = batchCount(spec) - 1n;
     const [material, { postedAt }, full, ofLast, { providerFee }] = await Promise.all([
-      library.material(job, signal),
+      loading,
       getJob(client, { jobId: job.id as JobId, signal }),
       getWorstCase(client, { spec, batch: 0n, signal }),
       getWorstCase(client, { spec, batch: last, signal }),
