@@ -3,6 +3,7 @@ import { readFile, writeFile } from "node:fs/promises";
 import { con, exitCode, jobIdOf } from "@conun/sdk";
 import { Conun, developmentSigner } from "@conun/sdk/node";
 import { expect } from "chai";
+import { encryptKeystoreJsonSync } from "ethers";
 import { until } from "../../test/lib/until.ts";
 import { conun } from "./lib/cli.ts";
 import { type DevNetwork, startDev } from "./lib/network.ts";
@@ -106,5 +107,28 @@ describe("leaving a job and coming back to it", function () {
     const { code, stderr } = await meant();
     expect(stderr).to.contain("JOB_AMBIGUOUS: 2 jobs").and.contain(`${first}, ${second}`);
     expect(code).to.equal(exitCode.usage);
+  });
+
+  it("job get needs the wallet's password only for our own job", async () => {
+    const { address, privateKey } = developmentSigner(6);
+    const keystore = encryptKeystoreJsonSync({ address, privateKey }, "secret", { scrypt: { N: 2 } });
+    await writeFile(path("wallet.json"), keystore, { mode: 0o600 });
+    await writeFile(path("password"), "secret", { mode: 0o600 });
+    const get = (id, ...more) => command("job", "get", id, "--out", path(id), "--wallet", path("wallet.json"), ...more);
+    await command("wallet", "fund", address);
+    await using other = await connect(0);
+    await using own = await connect(6);
+    const [foreign, ours] = [await other.map(PRIMES, ["10"]), await own.map(PRIMES, ["100"])];
+    const unfinished = await get((await other.map(PRIMES, ["11"], UNTAKEN)).id, "--timeout", "1");
+    expect(unfinished.stderr).to.match(/the wallet stays locked[\s\S]*TIMED_OUT/);
+
+    await foreign.settle();
+    const finished = await get(foreign.id);
+    expect(finished.code, finished.stderr).to.equal(exitCode.ok);
+    expect(finished.stderr).not.to.contain("wallet");
+    expect(await readFile(path(foreign.id, "0.out"), "utf8")).to.equal("4\n");
+
+    expect((await get(ours.id)).stderr).to.contain("PASSWORD_MISSING");
+    expect((await get(ours.id, "--password-file", path("password"))).stdout).to.contain("refunded");
   });
 });

@@ -1,6 +1,7 @@
 import { connect } from "../../connect.ts";
 import type { Context } from "../../globals.ts";
 import { collect } from "./collect.ts";
+import { signerFor } from "./get-signer.ts";
 import { attachJob } from "./job-id.ts";
 import { folderOf } from "./map.ts";
 import type { WaitingOptions } from "./options.ts";
@@ -18,8 +19,14 @@ export interface GetOptions extends WaitingOptions {
 /** `conun job get JOB`: fetches, checks and writes the results of a job, waiting for those that are not there yet. */
 export async function getCommand(context: Context, id: string, options: GetOptions): Promise<void> {
   const signs = options.settle && options.revealed !== true;
-  await using conun = await connect(context, { signer: signs ? "required" : "optional" });
-  const job = await withReposted(conun, await attachJob(context, conun, id));
+  // An external signer needs no password of ours.
+  const isExternal = signs && context.config.signer !== undefined;
+  await using reader = await connect(context, { signer: isExternal ? "required" : "optional" });
+  const found = await attachJob(context, reader, id);
+  const signer = isExternal ? reader : signs ? await signerFor(context, reader, found) : undefined;
+  await using unlocked = signer === reader ? undefined : signer;
+  const conun = unlocked ?? reader;
+  const job = await withReposted(conun, unlocked === undefined ? found : await attachJob(context, unlocked, id));
   if (options.join !== undefined) await joinLater(job.id, options.join, context.signal);
-  await collect(context, conun, job, options.out ?? folderOf(job.id), options);
+  await collect(context, conun, job, options.out ?? folderOf(job.id), { ...options, settle: signer !== undefined });
 }
