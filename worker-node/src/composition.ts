@@ -53,6 +53,7 @@ import { Treasurer } from "./services/duties/treasurer.ts";
 import { JobKeeper } from "./services/job-keeper.ts";
 import { Loop } from "./services/loop.ts";
 import { MemberWatch } from "./services/member-watch.ts";
+import { Pruner } from "./services/pruner.ts";
 import { Rounds } from "./services/rounds.ts";
 import { SeedKeeper } from "./services/seed-keeper.ts";
 import type { Shared } from "./services/service.ts";
@@ -274,6 +275,7 @@ export function compose({
       new ProfitLog({ ...shared, status: () => reporter.profit() }),
       stateCheck,
       new FreeHours(shared),
+      new Pruner({ ...shared, database }),
       new Takings({ ...shared, counts }),
       ...(fleet?.services(shared) ?? []),
     ],

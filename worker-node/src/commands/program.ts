@@ -2,6 +2,7 @@ import type { Command } from "commander";
 import { whole } from "../cli/arguments.ts";
 import { addExamples } from "../cli/examples.ts";
 import { type Actions, actions, commandLine } from "../cli/run.ts";
+import { MAX_REPORT_DAYS } from "../store/retention.ts";
 import { VERSION } from "../version.ts";
 import { addGlobalOptions, type CommandContext, contextOf } from "./context.ts";
 import { EXAMPLES, OVERVIEW } from "./examples.ts";
@@ -35,7 +36,7 @@ export function createProgram(signal: AbortSignal, exit: (code: number) => void)
     .description("create the configuration and operator key, and print the command that authorises the operator")
     .option("--owner <address>", "owner of the stake that the operator will use")
     .option("--amount <con>", "stake to propose in the owner's command; default: what `simulate` recommends")
-    .option("--valid-days <n>", "days until the operator's signed consent expires", whole(1, 3650), 7)
+    .option("--valid-days <n>", "days until the operator's signed consent expires", whole(1, MAX_REPORT_DAYS), 7)
     .action(act(async () => (await import("./init.ts")).initCommand));
   addStake(program.command("stake").description("manage stake, operators and unbonding as the owner"), act);
   program

@@ -1,3 +1,6 @@
+import { homedir } from "node:os";
+import { launchdLog } from "../installation/service/launchd.ts";
+import { rotateLog } from "../installation/service/log-rotation.ts";
 import { ConunError } from "@conun/sdk";
 import { rememberMembers } from "@conun/sdk/node";
 import { resolversOf } from "../chain/resolvers.ts";
@@ -25,6 +28,7 @@ export interface StartOptions {
 
 /** Runs the worker until it is asked to stop; then it finishes or gives back what it holds. */
 export async function startCommand(context: CommandContext, options: StartOptions): Promise<void> {
+  using _rotation = process.platform === "darwin" ? rotateLog(launchdLog(homedir())) : undefined;
   if (isSavedSeat(context.loaded)) {
     return (await import("./join.ts")).joinCommand(context, undefined, { codeFile: savedCodeFile() });
   }

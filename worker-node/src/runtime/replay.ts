@@ -1,9 +1,10 @@
 import { randomInt } from "node:crypto";
-import { mkdir, writeFile } from "node:fs/promises";
 import { join } from "node:path";
+import { writePrivate } from "@conun/sdk/node";
 import { differences, outputRoot, type Outcome as Result, toHex } from "@conun/vm";
 import type { Logger } from "pino";
 import { WorkerError, workerError } from "../errors.ts";
+import { keepNewest } from "../store/prune.ts";
 import type { Execute, Outcome, Task } from "./execute.ts";
 
 /**
@@ -24,6 +25,7 @@ export interface ReplayOptions {
 
 /** Tasks that took more steps of the meter are not replayed: the interpreter would need minutes. */
 export const MAX_REPLAYED_STEPS = 20_000_000_000n;
+const KEPT_REPORTS = 20;
 const DRAW = 2 ** 32;
 
 /**
@@ -71,9 +73,9 @@ async function refuse(
     time: new Date().toISOString(),
   };
   const file = join(folder, `${name}.json`);
-  await mkdir(folder, { recursive: true });
-  await writeFile(join(folder, report.input), input);
-  await writeFile(file, `${JSON.stringify(report, undefined, 2)}\n`);
+  await writePrivate(join(folder, report.input), input, true);
+  await writePrivate(file, `${JSON.stringify(report, undefined, 2)}\n`, true);
+  for (const kind of [/^replay-.*\.json$/, /^replay-.*\.input$/]) await keepNewest(folder, kind, KEPT_REPORTS);
   log.error({ job: jobId, task: report.task, differences: found, report: file }, "engine and interpreter differ");
   throw workerError("REPLAY_DIFFERS", `Task ${index} of job ${jobId}: ${found.join("; ")}.`, { details: { file } });
 }

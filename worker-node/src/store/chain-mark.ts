@@ -1,7 +1,9 @@
+import { dirname } from "node:path";
 import { backup, type DatabaseSync } from "node:sqlite";
 import { type Hex, LOCAL_CHAIN_ID } from "@conun/sdk";
 import { workerError } from "../errors.ts";
 import { Notes } from "./notes.ts";
+import { keepNewest } from "./prune.ts";
 
 /** A chain, told from all others: a local network that is started again has the same id and another first block. */
 export interface ChainMark {
@@ -11,6 +13,9 @@ export interface ChainMark {
 }
 
 const KEY = "chain";
+/** Copies of the journals of local networks that are gone, and how many of them are kept. */
+const LOCAL_COPY = /\.[0-9a-f]{8}\.backup$/;
+const KEPT_COPIES = 5;
 
 /**
  * Sees to it that a journal is about the chain that is there now. What it holds of a local network that is gone is
@@ -35,6 +40,7 @@ export async function beginChain(database: DatabaseSync, path: string, mark: Cha
     aside = `${path}.${known.genesis?.slice(2, 10)}.backup`;
     await backup(database, aside);
     forgetAll(database);
+    await keepNewest(dirname(path), LOCAL_COPY, KEPT_COPIES);
   }
   notes.set(KEY, mark);
   return aside;

@@ -49,6 +49,21 @@ const UPDATE = `ON CONFLICT (id) DO UPDATE SET state = excluded.state, bond = ex
   won = excluded.won, amount = excluded.amount, reward = excluded.reward, updated_at = excluded.updated_at
   WHERE game.ending IS NULL OR excluded.ending IS NOT NULL`;
 
+/** The note with the totals of the rows that {@link Ledger.compact} has removed. */
+const COMPACTED = "ledger-totals";
+const NO_GAMES: Balance = {
+  running: 0,
+  won: 0,
+  lost: 0,
+  cancelled: 0,
+  bonds: 0n,
+  coinsWon: 0n,
+  coinsLost: 0n,
+  rewards: 0n,
+};
+
+type Totals = Readonly<Record<BookedGame["side"], Balance>> & { readonly gas: bigint };
+
 /** Books of disputes: what was played, won, lost and spent. */
 export class Ledger {
   readonly #database: DatabaseSync;
@@ -93,26 +108,69 @@ export class Ledger {
 
   /** Gas of all moves, in wei. */
   gas(): bigint {
-    const rows = this.#database.prepare("SELECT wei FROM cost").all();
-    return rows.reduce((sum, { wei }) => sum + BigInt(wei as string), 0n);
+    return this.#compacted().gas + this.#gasBefore(Number.MAX_SAFE_INTEGER);
   }
 
   /** What the games of one side came to. */
   balance(side: BookedGame["side"]): Balance {
-    const sum = { running: 0, won: 0, lost: 0, cancelled: 0, bonds: 0n, coinsWon: 0n, coinsLost: 0n, rewards: 0n };
-    for (const { ending, won, bond, amount, reward } of this.#games.select("WHERE side = ?", side)) {
-      if (ending === undefined) {
-        sum.running++;
-        sum.bonds += bond;
-        continue;
-      }
-      if (ending === "cancelled") sum.cancelled++;
-      else if (won) sum.won++;
-      else sum.lost++;
-      sum.rewards += reward;
-      if (amount > bond) sum.coinsWon += amount - bond;
-      else sum.coinsLost += bond - amount;
-    }
-    return sum;
+    return withGames(this.#compacted()[side], this.#games.select("WHERE side = ?", side));
   }
+
+  /** Replaces games that ended, and gas that was spent, before a time (Unix seconds) with their totals. */
+  compact(before: number): void {
+    const old = "WHERE ending IS NOT NULL AND updated_at < ?";
+    const games = this.#games.select(old, before);
+    const gas = this.#gasBefore(before);
+    if (games.length === 0 && gas === 0n) return;
+    const earlier = this.#compacted();
+    const of = (side: BookedGame["side"]) =>
+      withGames(
+        earlier[side],
+        games.filter((game) => game.side === side),
+      );
+    const totals: Totals = { defender: of("defender"), challenger: of("challenger"), gas: earlier.gas + gas };
+    const text = JSON.stringify(totals, (_, value: unknown) => (typeof value === "bigint" ? String(value) : value));
+    this.#database.exec("BEGIN IMMEDIATE");
+    try {
+      this.#database
+        .prepare("REPLACE INTO note (key, value, updated_at) VALUES (?, ?, ?)")
+        .run(COMPACTED, text, Date.now());
+      this.#database.prepare(`DELETE FROM game ${old}`).run(before);
+      this.#database.prepare("DELETE FROM cost WHERE created_at < ?").run(before);
+      this.#database.exec("COMMIT");
+    } finally {
+      if (this.#database.isTransaction) this.#database.exec("ROLLBACK");
+    }
+  }
+
+  #gasBefore(time: number): bigint {
+    const rows = this.#database.prepare("SELECT wei FROM cost WHERE created_at < ?").all(time);
+    return rows.reduce((sum, { wei }) => sum + BigInt(wei as string), 0n);
+  }
+
+  #compacted(): Totals {
+    const row = this.#database.prepare("SELECT value FROM note WHERE key = ?").get(COMPACTED);
+    if (row === undefined) return { defender: NO_GAMES, challenger: NO_GAMES, gas: 0n };
+    return JSON.parse(row.value as string, (_, value: unknown) =>
+      typeof value === "string" ? BigInt(value) : value,
+    ) as Totals;
+  }
+}
+
+function withGames(earlier: Balance, games: readonly BookedGame[]): Balance {
+  const sum = { ...earlier };
+  for (const { ending, won, bond, amount, reward } of games) {
+    if (ending === undefined) {
+      sum.running++;
+      sum.bonds += bond;
+      continue;
+    }
+    if (ending === "cancelled") sum.cancelled++;
+    else if (won) sum.won++;
+    else sum.lost++;
+    sum.rewards += reward;
+    if (amount > bond) sum.coinsWon += amount - bond;
+    else sum.coinsLost += bond - amount;
+  }
+  return sum;
 }

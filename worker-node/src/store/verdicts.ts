@@ -1,6 +1,7 @@
 import type { DatabaseSync } from "node:sqlite";
 import type { AssignmentRef, Hex, JobId } from "@conun/sdk";
 import { relaxed } from "./database.ts";
+import { KEEP_SECONDS } from "./retention.ts";
 import { type Fields, Table } from "./table.ts";
 
 /** What came of looking at a result of somebody else. */
@@ -42,8 +43,6 @@ export interface LookCount {
   readonly coreSeconds: number;
 }
 
-/** What is remembered of looks that are long over. */
-const KEEP_SECONDS = 90 * 86_400;
 /** A look as it is stored: positions with spaces between them. */
 type StoredLook = Omit<Look, "wrong"> & { readonly wrong: string };
 const FIELDS: Fields<StoredLook> = {

@@ -1,10 +1,10 @@
 import { spawn } from "node:child_process";
-import { closeSync, existsSync, mkdirSync, openSync, renameSync, rmSync, statSync, writeFileSync } from "node:fs";
+import { closeSync, existsSync, mkdirSync, openSync, rmSync, writeFileSync } from "node:fs";
 import { setTimeout as sleep } from "node:timers/promises";
 import type { Words } from "../commands.ts";
 import { keeperFiles } from "./keeper-files.ts";
+import { rotateLog } from "./log-rotation.ts";
 
-const MAX_LOG_BYTES = 10_000_000;
 const LOOK_MS = 500;
 const RESTART_MS = 5000;
 /** A configuration or key that does not serve will not serve a moment later. */
@@ -24,6 +24,7 @@ export async function keepRunning(worker: Words, folder: string, signal: AbortSi
   rmSync(files.stop, { force: true });
   writeFileSync(files.pid, String(process.pid));
   const isOver = (): boolean => signal.aborted || existsSync(files.stop);
+  using _rotation = rotateLog(files.log);
   try {
     for (;;) {
       const code = await runOnce(worker, files.log, isOver);
@@ -36,7 +37,6 @@ export async function keepRunning(worker: Words, folder: string, signal: AbortSi
 }
 
 async function runOnce([program, ...args]: Words, log: string, isOver: () => boolean): Promise<number> {
-  if ((statSync(log, { throwIfNoEntry: false })?.size ?? 0) > MAX_LOG_BYTES) renameSync(log, `${log}.1`);
   const to = openSync(log, "a", 0o600);
   const child = spawn(program, args, { stdio: ["pipe", to, to], windowsHide: true });
   closeSync(to);

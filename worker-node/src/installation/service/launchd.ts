@@ -8,10 +8,13 @@ import { escaped } from "./xml.ts";
 
 const LABEL = "conun-worker";
 
+/** The file to which launchd appends the log. It never rotates it. */
+export const launchdLog = (home: string): string => join(home, "Library", "Logs", `${LABEL}.log`);
+
 /** An agent of the user who asks. It runs while that user is logged in. */
 export function launchAgent(home: string, notes: string, uid: number): Service {
   const file = join(home, "Library", "LaunchAgents", `${LABEL}.plist`);
-  const log = join(home, "Library", "Logs", `${LABEL}.log`);
+  const log = launchdLog(home);
   const domain = `gui/${uid}`;
   const target = `${domain}/${LABEL}`;
   return {
