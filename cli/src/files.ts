@@ -1,6 +1,8 @@
 import { fstatSync } from "node:fs";
-import { readFile, writeFile } from "node:fs/promises";
-import { decodeText } from "@conun/sdk/node";
+import { access, constants, readFile, stat } from "node:fs/promises";
+import { dirname, sep } from "node:path";
+import { decodeText, type FileContent, writeAtomic } from "@conun/sdk/node";
+import { writeFailure } from "@conun/worker-node/cli";
 import { cliError } from "./errors.ts";
 
 /** Reads a file that somebody named. Throws CliError USAGE. @param what Says what it should be: `program`. */
@@ -14,24 +16,47 @@ export async function readNamed(
   });
 }
 
-/** Writes a new file. Returns false if one is there that holds something else. */
-export async function writeNew(path: string, content: Uint8Array | string): Promise<boolean> {
-  try {
-    await writeFile(path, content, { flag: "wx" });
-    return true;
-  } catch (error) {
-    if ((error as NodeJS.ErrnoException).code !== "EEXIST") throw error;
-    const there = await readFile(path).catch(() => undefined);
-    return there?.equals(Buffer.from(content)) === true;
-  }
+/** A write that ran out of space, or was cut off by a power failure, ends at a multiple of this many bytes. */
+const SECTOR = 512;
+
+/** Awaits a write. A system error becomes `DISK_FULL` or `WRITE_FAILED`, and names the path. */
+export function writing<T>(path: string, write: Promise<T>): Promise<T> {
+  return write.catch((cause: unknown) => {
+    throw cause instanceof Error && "syscall" in cause ? writeFailure(path, cause) : cause;
+  });
 }
 
-/** Writes a file that somebody named. Throws CliError OUTPUT_EXISTS if it holds something else, USAGE. */
+/** Writes a file atomically, in place of any earlier one. Throws as {@link writing}. */
+export async function replaceFile(path: string, content: FileContent): Promise<void> {
+  await writing(path, writeAtomic(path, content));
+}
+
+/**
+ * Writes a new file atomically, or completes the fragment that an interrupted write left of it. Throws as {@link writing}.
+ *
+ * @returns False if the path holds something else.
+ */
+export async function writeNew(path: string, content: Uint8Array | string): Promise<boolean> {
+  const bytes = typeof content === "string" ? Buffer.from(content) : content;
+  // No flush: a job can have a million results, and they can be fetched again.
+  const write = (replace: boolean) => writing(path, writeAtomic(path, bytes, { replace, flush: false }));
+  // Look first, so that files which are already complete need no free space.
+  let found = await stat(path).catch(() => undefined);
+  if (found === undefined && (await write(false))) return true;
+  found ??= await stat(path).catch(() => undefined);
+  if (found?.isFile() !== true || found.size > bytes.length) return false;
+  const there = await readFile(path).catch(() => undefined);
+  if (there === undefined || !there.equals(bytes.subarray(0, there.length))) return false;
+  return there.length === bytes.length || (there.length % SECTOR === 0 && write(true));
+}
+
+/** Writes a file that somebody named. Throws CliError OUTPUT_EXISTS if it holds something else, USAGE; as {@link writing}. */
 export async function writeNamed(path: string, content: Uint8Array | string): Promise<void> {
-  const isWritten = await writeNew(path, content).catch((cause: unknown) => {
+  await access(`${dirname(path)}${sep}`, constants.W_OK).catch((cause: unknown) => {
     throw cliError("USAGE", `${path} cannot be written.`, { cause, hint: "Give a path in an existing folder." });
   });
-  if (!isWritten) throw cliError("OUTPUT_EXISTS", `${path} already exists with different content.`);
+  if (await writeNew(path, content)) return;
+  throw cliError("OUTPUT_EXISTS", `${path} already exists with different content.`);
 }
 
 /** The bearer token of a storage service, from its file. Throws CliError USAGE. */

@@ -4,7 +4,7 @@ import { dirname } from "node:path";
 import type { TaskInput, TaskInputs } from "@conun/sdk";
 import { expect } from "chai";
 import fc from "fast-check";
-import { listFiles, listOwnFiles } from "../src/commands/job/inputs/folder.ts";
+import { listInputs } from "../src/commands/job/inputs/listing.ts";
 import { type InputSource, openInputs } from "../src/commands/job/inputs.ts";
 import { temporaryFolder } from "./lib/cli.ts";
 
@@ -103,8 +103,11 @@ describe("inputs of a map", () => {
       await mkdir(dirname(folder.path("in", name)), { recursive: true });
       await writeFile(folder.path("in", name), name);
     }
-    const files = await listFiles(folder.path("in"), folder.path("in", "out"));
-    expect(await listOwnFiles(folder.path("in"))).to.deep.equal([
+    const { names: files } = await listInputs(folder.path("in"), {
+      recursive: true,
+      outputs: [folder.path("in", "out")],
+    });
+    expect((await listInputs(folder.path("in"), { recursive: false })).names).to.deep.equal([
       "file10.txt",
       "file2.txt",
       "가.txt".normalize("NFD"),

@@ -60,6 +60,12 @@ describe("one table of inputs and results", () => {
     expect(lines).to.deep.equal(["n,'=A1,b,c,d,status", `0,'=1+1,-1.5e-7,'-1+A1,"x;@A1",ok`]);
   });
 
+  it("keeps an input with a Unicode line separator in one row", async () => {
+    await rememberTable("0xa", folder.path("a.csv"), { columns: ["n"], read: () => [["a\u2028b"]] });
+    await writeTable("0xa", await ResultFolder.open(folder.path("a"), 1));
+    expect(await readFile(folder.path("a.csv"), "utf8")).to.contain("\na\u2028b,,no result\n");
+  });
+
   it("is written anew, but never over what a person wrote", async () => {
     const { path, write } = await joined(["1"]);
     expect(await write()).to.match(/^inputs and results/);

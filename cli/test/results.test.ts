@@ -5,6 +5,7 @@ import { compileProgram, inputRegion, pin, Runner } from "@conun/vm";
 import { expect } from "chai";
 import { checkFolder, outcome, ResultFolder, requireAllOk } from "../src/commands/job/results.ts";
 import { isWritten } from "../src/commands/job/revealed.ts";
+import { writeFiles } from "../src/commands/job/task-files.ts";
 import { count, pairs, table, toJson } from "../src/output/output.ts";
 import { temporaryFolder } from "./lib/cli.ts";
 
@@ -45,6 +46,25 @@ describe("results", () => {
     });
     expect(caught).to.include({ code: "OUTPUT_EXISTS", exitCode: 2 });
     expect(await readFile(folder.path("out", "0.out"), "utf8")).to.equal("same");
+  });
+
+  it("the fragment that an interrupted write left is completed, but a shorter result is not", async () => {
+    const files = await ResultFolder.open(folder.path("out"), 3);
+    const whole = "1".repeat(5000);
+    for (const [index, length] of [0, 4096, 2].entries())
+      await writeFile(folder.path("out", `${index}.out`), whole.slice(0, length));
+    for (const index of [0, 1]) {
+      await files.write(result(index, whole));
+      expect(await readFile(folder.path("out", `${index}.out`), "utf8")).to.equal(whole);
+    }
+    expect(await files.write(result(2, whole)).catch(({ code }) => code)).to.equal("OUTPUT_EXISTS");
+  });
+
+  it("a task's folder does not appear if one of its files cannot be written", async () => {
+    const files = new Map(["a", "b".repeat(300)].map((name) => [name, Buffer.from("1")]));
+    const error = await writeFiles(folder.path("0.out"), { files, folders: [] }).catch((thrown) => thrown);
+    expect(error).to.include({ code: "WRITE_FAILED", message: `${folder.path("0.out")} could not be written.` });
+    expect(await readdir(folder.path())).to.deep.equal([]);
   });
 
   it("a task that is written again counts once", async () => {

@@ -1,4 +1,4 @@
-import { ConunError, type ConunErrorParts, type ErrorTable, exitCode } from "@conun/sdk";
+import { ConunError, type ConunErrorParts, describeError, type ErrorTable, exitCode, failure } from "@conun/sdk";
 
 export const commandErrors = {
   USAGE: {
@@ -10,6 +10,11 @@ export const commandErrors = {
     exit: exitCode.usage,
     what: "The command spends money and there is no terminal to confirm at.",
     hint: "Look at what it would do, then give --yes.",
+  },
+  WRITE_FAILED: {
+    exit: exitCode.storage,
+    what: "A file or standard output could not be written.",
+    hint: "Fix the cause above, and run the same command again.",
   },
   INTERRUPTED: {
     exit: exitCode.detached,
@@ -39,6 +44,21 @@ export function errorsOf<Code extends string, E>(
     const { exit, hint } = table[code];
     return new Kind({ code, message, hint, exitCode: exit, ...more });
   };
+}
+
+/**
+ * The error for a failed write: `DISK_FULL` or `WRITE_FAILED`.
+ *
+ * @param target A path, or "Standard output".
+ */
+export function writeFailure(target: string, cause: unknown): ConunError {
+  if (describeError(cause).code === "DISK_FULL") {
+    const hint = "Free some space, and run the same command again.";
+    return failure("DISK_FULL", `${target} could not be written: the disk is full.`, { cause, hint });
+  }
+  const isTooLarge = (cause as NodeJS.ErrnoException | undefined)?.code === "EFBIG";
+  const why = isTooLarge ? ": it exceeds the file size limit of the process (ulimit -f) or of the file system" : "";
+  return errorsOf(commandErrors, ConunError)("WRITE_FAILED", `${target} could not be written${why}.`, { cause });
 }
 
 /** Ends a command that somebody has left as it was offered: people read no error, programs get one and its exit code. */

@@ -10,7 +10,7 @@ export { count, roughAmount, roughCon } from "./amounts.ts";
 export { addNetworkOptions, collect, whole } from "./arguments.ts";
 export { coinName, topUpText } from "./coins.ts";
 export { listOf, overlay, readConfigFile, readVariables } from "./config.ts";
-export { commandErrors, configInvalid, errorsOf, Farewell, withHint } from "./errors.ts";
+export { commandErrors, configInvalid, errorsOf, Farewell, withHint, writeFailure } from "./errors.ts";
 export { addExamples } from "./examples.ts";
 export { describePrices, describeSource, describeStanding, withoutCursor } from "./history.ts";
 export { configuredNetwork, noticesTo, withClient } from "./network.ts";

@@ -1,5 +1,6 @@
 import { ConunError, describeError, formatCon, fromUnits } from "@conun/sdk";
 import { Farewell } from "./errors.ts";
+import { writeStdout } from "./stdout.ts";
 import { asTypedHere } from "./system-service.ts";
 
 /** How results are printed: for people, or as JSON for programs. */
@@ -40,8 +41,7 @@ export function processOutput(format: OutputFormat, logFormat = format, counts?:
       if (format === "json") print(process.stdout, value);
       else if (text !== "") write(process.stdout, `${text}\n`);
     },
-    raw: (bytes) =>
-      new Promise((resolve, reject) => process.stdout.write(bytes, (error) => (error ? reject(error) : resolve()))),
+    raw: writeStdout,
     error: (error) => {
       const { code, message, hint, exitCode, causes } = describeError(error);
       if (format === "json" || logFormat === "json") {

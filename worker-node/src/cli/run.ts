@@ -3,6 +3,7 @@ import { useProxy } from "@conun/sdk/node";
 import { Command, CommanderError, Help, type HelpConfiguration } from "commander";
 import type { commandErrors } from "./errors.ts";
 import { processOutput } from "./output.ts";
+import { requireCompleteStdout, watchStdout } from "./stdout.ts";
 
 /**
  * Runs one command line. The first ctrl-C or SIGTERM asks the command to end cleanly, the second ends the process at once.
@@ -32,13 +33,17 @@ export async function runProgram(
   const isJson = ["--output", "--log-format"].some((name) => flagIn(argv, name) === "json");
   const out = processOutput(isJson ? "json" : "text");
   if (isJson) quietUsage(program);
+  watchStdout();
   try {
     await useProxy({ onProblem: (message) => out.note(`warning: ${message}`) });
-    await program.parseAsync([...argv], { from: "user" });
+    await program.parseAsync([...argv], { from: "user" }).catch((thrown: unknown) => {
+      // This is how commander ends after it has printed the help or the version.
+      if (!(thrown instanceof CommanderError && thrown.exitCode === 0)) throw thrown;
+    });
+    await requireCompleteStdout();
     return code;
   } catch (thrown) {
     if (thrown instanceof CommanderError) {
-      if (thrown.exitCode === 0) return exitCode.ok;
       // As text, commander has printed its own message already.
       if (isJson) out.error(fail("USAGE", usageText(thrown)));
       return exitCode.usage;

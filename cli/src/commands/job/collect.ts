@@ -175,7 +175,11 @@ export async function settleOne(
     return receive(screen, conun, job, { write }, { ...options, ours: true, signs: true });
   });
   if (last === undefined) throw await job.unsolved(1, { signal: context.signal });
-  if (!isShown) await show(context, last);
+  if (!isShown) {
+    await show(context, last).catch((error: unknown) => {
+      throw left(error, job, false);
+    });
+  }
   return { ...received, result: { ...last, final: received.windowEnd === undefined } };
 }
 
@@ -183,12 +187,15 @@ export async function settleOne(
 export function left(error: unknown, job: Job, ours: boolean): ConunError {
   const { code, message, hint, exitCode } = describeError(error);
   const settles = ours ? ", which also settles it and refunds the unspent budget" : "";
-  const back = `Job ${job.id} is still running: resume with \`${COMMAND} job get ${job.id} --out FOLDER\`${settles}.`;
+  const get = `\`${COMMAND} job get ${job.id} --out FOLDER\`${settles}`;
+  const back = `Job ${job.id} is still running: resume with ${get}.`;
+  const kept = `Job ${job.id} is not affected: fix the cause, then fetch its results with ${get}.`;
+  const isWrite = code === "DISK_FULL" || code === "WRITE_FAILED";
   const details = { ...(error instanceof ConunError ? error.details : {}), jobId: job.id };
   return new ConunError({
     code,
     message,
-    hint: code === "UNEXPECTED" ? back : `${hint} ${back}`,
+    hint: isWrite ? kept : code === "UNEXPECTED" ? back : `${hint} ${back}`,
     exitCode,
     cause: error instanceof ConunError ? error.cause : error,
     details,

@@ -1,8 +1,9 @@
-import { readFile, writeFile } from "node:fs/promises";
+import { open } from "node:fs/promises";
 import { join } from "node:path";
 import { batchOf, formatCon, type JobState, spreadsheetText, taskCost } from "@conun/sdk";
 import Papa from "papaparse";
 import { cliError } from "../../errors.ts";
+import { replaceFile } from "../../files.ts";
 import { INDEX, outcome, type ResultFolder } from "./results.ts";
 
 const COLUMNS = ["input", "output", "exit code", "steps", "cost"];
@@ -12,10 +13,23 @@ const ROWS_AT_ONCE = 1_000;
 
 const textOf = (cell: unknown): unknown => (typeof cell === "string" ? spreadsheetText(cell) : cell);
 
-/** Refuses to write over a table that is not one of ours. Throws CliError OUTPUT_EXISTS. */
+/** The start of a folder's index.csv, as long as our header; undefined if it cannot be read. */
+async function headOf(folder: string): Promise<string | undefined> {
+  try {
+    await using file = await open(join(folder, INDEX));
+    const { buffer, bytesRead } = await file.read(Buffer.alloc(Buffer.byteLength(HEAD)));
+    return buffer.toString("utf8", 0, bytesRead);
+  } catch {
+    return undefined;
+  }
+}
+
+/** Whether a folder has an index.csv that lists results. */
+export const hasOwnIndex = async (folder: string): Promise<boolean> => (await headOf(folder)) === HEAD;
+
+/** Refuses to write over a table that is not one of ours. An empty file holds nothing to lose. Throws CliError OUTPUT_EXISTS. */
 export async function requireOwnIndex(folder: string): Promise<void> {
-  const there = await readFile(join(folder, INDEX), "utf8").catch(() => undefined);
-  if (there === undefined || there.startsWith(HEAD)) return;
+  if ([undefined, "", HEAD].includes(await headOf(folder))) return;
   throw cliError("OUTPUT_EXISTS", `${join(folder, INDEX)} exists and is not an index of results.`);
 }
 
@@ -40,5 +54,5 @@ export async function writeIndex(
       yield `${Papa.unparse(rows, { newline: "\n" })}\n`;
     }
   };
-  await writeFile(join(folder, INDEX), blocks());
+  await replaceFile(join(folder, INDEX), blocks());
 }

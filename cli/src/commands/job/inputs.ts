@@ -7,8 +7,10 @@ import { COMMAND } from "../../name.ts";
 import { withArguments } from "./inputs/common-arguments.ts";
 import { type RowForm, readTable, type TableOptions } from "./inputs/csv.ts";
 import { requireEncoding } from "./inputs/encoding.ts";
-import { FolderFiles, listFiles, listOwnFiles } from "./inputs/folder.ts";
+import { fileWarnings, folderWarnings } from "./inputs/exposure.ts";
+import { FolderFiles } from "./inputs/folder.ts";
 import { readJson } from "./inputs/jsonl.ts";
+import { listInputs } from "./inputs/listing.ts";
 import { placeOf } from "./inputs/place.ts";
 import { type InputRows, type Reading, readLines, type Text } from "./inputs/reading.ts";
 import { textLines, textName } from "./inputs/text.ts";
@@ -62,6 +64,8 @@ export interface OpenInputsOptions {
   readonly program: string;
   /** Where results will be written: no input. */
   readonly out?: string | undefined;
+  /** Where the table of results will be written: no input either. */
+  readonly join?: string | undefined;
   readonly signal?: AbortSignal | undefined;
   /** Called with the number of inputs that were looked at, now and then. */
   readonly onRead?: ((count: number) => void) | undefined;
@@ -130,19 +134,21 @@ async function byEnding(source: InputSource): Promise<InputSource> {
   return found?.isDirectory() === true ? source : { ...rest, [kind]: path };
 }
 
-async function open(source: InputSource, { program, out, signal }: OpenInputsOptions): Promise<Opened> {
+async function open(source: InputSource, { program, out, join, signal }: OpenInputsOptions): Promise<Opened> {
   await requireFitting(source);
   const folder = source.folder ?? source.inputs;
   if (folder !== undefined) {
     const mirrored = source.folder !== undefined;
-    const names = mirrored ? await listFiles(folder, out) : await listOwnFiles(folder);
+    const listing = await listInputs(folder, { recursive: mirrored, outputs: [out, join] });
+    const { names } = listing;
+    const warnings = await folderWarnings(folder, listing, signal);
     const files = await FolderFiles.open(folder, names, signal);
     const place = `${mirrored ? "folder" : "inputs"} ${await placeOf(folder)}`;
     return {
       read: () => files.read(),
       ...(mirrored ? { files: names } : {}),
       rows: { columns: ["input"], read: () => names.map((name) => [name]) },
-      notes: () => [],
+      notes: () => [...listing.notes, ...warnings],
       place,
       nameOf: (task) => names[task] ?? "",
       stamp: (first, count) => files.stamp(first, count),
@@ -155,8 +161,10 @@ async function open(source: InputSource, { program, out, signal }: OpenInputsOpt
   const lines = () => textLines(file.path, { name, encoding, signal });
   const readBy = async (reader: ReaderOf): Promise<Opened> => {
     const { variant, ...reading } = await reader({ name: textName(name), lines });
+    const warnings = await fileWarnings(name === "-" ? "standard input" : name, file.path);
     return {
       ...reading,
+      notes: () => [...reading.notes(), ...warnings],
       place: `${kind} ${file.place}`,
       nameOf: (task) => `Input ${task} of ${name === "-" ? "standard input" : name}`,
       stamp: () => [file.stamp, ...(encoding === undefined ? [] : [encoding]), ...variant()].join(" "),

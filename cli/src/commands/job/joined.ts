@@ -1,13 +1,14 @@
 import { isUtf8 } from "node:buffer";
 import { createHash } from "node:crypto";
 import { createReadStream } from "node:fs";
-import { mkdir, readFile, rename, stat, writeFile } from "node:fs/promises";
+import { mkdir, readFile, stat } from "node:fs/promises";
 import { dirname, resolve } from "node:path";
 import { createInterface } from "node:readline";
 import { spreadsheetText } from "@conun/sdk";
 import { writePrivate } from "@conun/sdk/node";
 import Papa from "papaparse";
 import { cliError } from "../../errors.ts";
+import { replaceFile, writing } from "../../files.ts";
 import type { InputRows } from "./inputs/reading.ts";
 import { jobFile } from "./job-file.ts";
 import { ResultColumns } from "./result-columns.ts";
@@ -47,10 +48,12 @@ export async function rememberTable(jobId: string, path: string, rows: InputRows
   // The spreadsheet that saved the inputs opens what has the same separator.
   const separator = /\.tsv$/i.test(path) ? "\t" : rows.separator === ";" ? ";" : ",";
   const lines = async function* (): AsyncGenerator<string> {
-    for await (const cells of rows.read()) yield `${JSON.stringify(cells)}\n`;
+    // The line reader also splits at U+2028 and U+2029, which JSON.stringify does not escape.
+    for await (const cells of rows.read()) {
+      yield `${JSON.stringify(cells).replaceAll("\u2028", "\\u2028").replaceAll("\u2029", "\\u2029")}\n`;
+    }
   };
-  await mkdir(dirname(jobFile(jobId, "rows.jsonl")), { recursive: true, mode: 0o700 });
-  await writeFile(jobFile(jobId, "rows.jsonl"), inBlocks(lines()), { mode: 0o600 });
+  await writePrivate(jobFile(jobId, "rows.jsonl"), inBlocks(lines()), true);
   const wanted: Wanted = { path: resolve(path), columns: rows.columns, separator };
   await writePrivate(jobFile(jobId, "table.json"), JSON.stringify(wanted), true);
 }
@@ -73,15 +76,22 @@ export async function writeTable(jobId: string, results: Pick<ResultFolder, "wri
   if (wanted === undefined) return undefined;
   const { path } = wanted;
   const there = await digestOf(path).catch(() => undefined);
-  const ours = await readFile(jobFile(jobId, "table.sha256"), "utf8").catch(() => undefined);
-  if (there !== undefined && there !== ours) {
+  const ours = await readFile(jobFile(jobId, "table.sha256"), "utf8").catch(() => "");
+  if (there !== undefined && !ours.split(" ").includes(there)) {
     return `warning: ${path} was changed or written by another program and was not overwritten; move it away to get a new one`;
   }
-  const draft = `${path}.${process.pid}.tmp`;
-  await mkdir(dirname(path), { recursive: true });
-  await writeFile(draft, inBlocks(linesOf(jobId, wanted, results)));
-  await writePrivate(jobFile(jobId, "table.sha256"), await digestOf(draft), true);
-  await rename(draft, path);
+  const blocks = async function* (): AsyncGenerator<string> {
+    const hash = createHash("sha256");
+    for await (const block of inBlocks(linesOf(jobId, wanted, results))) {
+      hash.update(block);
+      yield block;
+    }
+    // Both versions count as ours: the command may die before the new table replaces the old one.
+    const record = jobFile(jobId, "table.sha256");
+    await writing(record, writePrivate(record, [hash.digest("hex"), there ?? []].flat().join(" "), true));
+  };
+  await writing(path, mkdir(dirname(path), { recursive: true }));
+  await replaceFile(path, blocks());
   return `inputs and results in one table: ${path}`;
 }
 

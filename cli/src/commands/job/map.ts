@@ -1,4 +1,5 @@
 import { describeError, type Job, type TaskResult } from "@conun/sdk";
+import { secretsWarning } from "@conun/sdk/node";
 import { splitOutput } from "@conun/vm/pack";
 import { roughCon, withoutCursor } from "@conun/worker-node/cli";
 import { connect } from "../../connect.ts";
@@ -105,6 +106,8 @@ export async function runCommand(
 ): Promise<void> {
   const args = arg === undefined ? {} : { args: [program, ...arg] };
   const input = { stdin: await readInput(context.signal, file), ...args };
+  const secrets = secretsWarning([[file === undefined || file === "-" ? "standard input" : file, input.stdin]]);
+  if (secrets !== undefined) context.out.note(secrets);
   const place = await programAt(context, program, options);
   await using conun = await connect(context, { signer: "required" });
   const isJson = context.out.format === "json";

@@ -1,6 +1,7 @@
-import { rm, stat, writeFile } from "node:fs/promises";
+import { rm, stat } from "node:fs/promises";
 import { join } from "node:path";
 import type { Job, TaskResult } from "@conun/sdk";
+import { replaceFile } from "../../files.ts";
 import { COMMAND } from "../../name.ts";
 import { argumentText } from "../../output/words.ts";
 import type { ResultFolder } from "./results.ts";
@@ -86,7 +87,7 @@ export class NotFinalFolder {
       "This command waits for the windows to end, replaces any refuted results, and removes this note:",
       `${COMMAND} job get ${id} --out ${argumentText(this.#out)}`,
     ];
-    await writeFile(markOf(this.#out, id), `${lines.join("\n")}\n`);
+    await replaceFile(markOf(this.#out, id), `${lines.join("\n")}\n`);
     this.#isMarked = true;
     this.#note(
       `Results are written to ${this.#out} as they arrive; they are not final while ${markOf(this.#out, id)} exists.`,
@@ -96,5 +97,8 @@ export class NotFinalFolder {
 
 /** Removes the note that a job's results are not final. */
 export const unmark = (out: string, jobId: string): Promise<void> => rm(markOf(out, jobId), { force: true });
+
+/** Whether a file name is that of the note. */
+export const isMark = (name: string): boolean => /^NOT-FINAL-[0-9a-f]{8}\.txt$/.test(name);
 
 const markOf = (out: string, jobId: string): string => join(out, `NOT-FINAL-${jobId.slice(2, 10)}.txt`);

@@ -1,9 +1,10 @@
 import { access, constants, mkdir, readdir, rm } from "node:fs/promises";
 import { dirname, join, resolve, sep } from "node:path";
-import type { TaskResult } from "@conun/sdk";
+import { describeError, type TaskResult } from "@conun/sdk";
 import { splitOutput } from "@conun/vm/pack";
+import { writeFailure } from "@conun/worker-node/cli";
 import { cliError } from "../../errors.ts";
-import { writeNew } from "../../files.ts";
+import { writeNew, writing } from "../../files.ts";
 import type { Row } from "../../output/output.ts";
 import { type Computed, type Outcome, Outcomes } from "./outcomes.ts";
 import { whyUnreadable, writeFiles } from "./task-files.ts";
@@ -106,7 +107,7 @@ export class ResultFolder {
   }
 
   async #writeFile(path: string, { index, output }: Computed): Promise<void> {
-    if (this.#names !== undefined) await mkdir(dirname(path), { recursive: true });
+    if (this.#names !== undefined) await writing(path, mkdir(dirname(path), { recursive: true }));
     const { stdout, ...left } = splitOutput(output);
     if (left.files.size + left.folders.length > 0) {
       await writeFiles(path, left, stdout);
@@ -158,6 +159,7 @@ async function nearestFolder(path: string): Promise<string> {
 }
 
 function notWritable(folder: string, cause: unknown): Error {
+  if (describeError(cause).code === "DISK_FULL") return writeFailure(folder, cause);
   const hint = "Choose another folder with --out.";
   return cliError("USAGE", `Results cannot be written to ${folder}.`, { hint, cause });
 }

@@ -11,7 +11,7 @@ import { shortId } from "./job-id.ts";
 import { checkTable, rememberTable, tablePath } from "./joined.ts";
 import { originsOf } from "./origins.ts";
 
-type Source = InputSource & Pick<OpenInputsOptions, "program" | "out">;
+type Source = InputSource & Pick<OpenInputsOptions, "program" | "out" | "join">;
 
 interface Kept {
   /** Missing where it can be read only once, as a pipe. */
@@ -23,11 +23,21 @@ interface Kept {
 const PLACES = ["folder", "inputs", "lines", "csv", "jsonl"] as const;
 
 export async function rememberSource(jobId: string, given: Source, inputs: MapInputs): Promise<void> {
-  const { program, out, encoding, rows, headerLine, allRows, arg } = given;
+  const { program, out, join, encoding, rows, headerLine, allRows, arg } = given;
   const kind = PLACES.find((one) => given[one] !== undefined) ?? "folder";
   const path = resolve(given[kind] ?? "");
   const found = given[kind] === "-" ? undefined : await stat(path).catch(() => undefined);
-  const source = { [kind]: path, program, out: out && resolve(out), encoding, rows, headerLine, allRows, arg };
+  const source = {
+    [kind]: path,
+    program,
+    out: out && resolve(out),
+    join: join && resolve(join),
+    encoding,
+    rows,
+    headerLine,
+    allRows,
+    arg,
+  };
   const stays = found?.isFile() === true || found?.isDirectory() === true;
   const kept: Kept = { ...(stays && { source }), stamp: inputs.stamp(0, inputs.count) };
   await writePrivate(jobFile(jobId, "source.json"), JSON.stringify(kept), true);

@@ -1,8 +1,10 @@
-import { mkdir, readdir } from "node:fs/promises";
-import { dirname, join } from "node:path";
+import { mkdir, readdir, rename, rm, stat } from "node:fs/promises";
+import { dirname, join, relative } from "node:path";
+import { temporaryBeside, writeAtomic } from "@conun/sdk/node";
 import { FormatError } from "@conun/vm";
 import { type TaskFiles, taskFiles } from "@conun/vm/pack";
-import { writeNamed } from "../../files.ts";
+import { cliError } from "../../errors.ts";
+import { writeNamed, writing } from "../../files.ts";
 
 /** What a task printed, in its folder of files. */
 const STDOUT = "stdout";
@@ -28,9 +30,9 @@ export function whyUnreadable(output: Uint8Array): string | undefined {
 }
 
 /**
- * Writes a task's files into a folder, with what it printed beside them.
+ * Writes a task's files into a folder, with what it printed beside them. A new folder appears only when it is complete.
  *
- * @throws CliError OUTPUT_EXISTS if another file is in the way.
+ * @throws CliError OUTPUT_EXISTS if another file is in the way; as {@link writing}.
  */
 export async function writeFiles(
   folder: string,
@@ -41,9 +43,25 @@ export async function writeFiles(
   let name = STDOUT;
   while (all.has(name)) name = `_${name}`;
   if (stdout.length > 0) all.set(name, stdout);
-  for (const path of folders) await mkdir(join(folder, path), { recursive: true });
-  for (const [path, content] of all) {
-    await mkdir(dirname(join(folder, path)), { recursive: true });
-    await writeNamed(join(folder, path), content);
+  const fill = async (root: string, write: (path: string, content: Uint8Array) => Promise<unknown>): Promise<void> => {
+    for (const path of folders) await mkdir(join(root, path), { recursive: true });
+    for (const [path, content] of all) {
+      await mkdir(dirname(join(root, path)), { recursive: true });
+      await write(join(root, path), content);
+    }
+  };
+  if ((await stat(folder).catch(() => undefined)) !== undefined) return writing(folder, fill(folder, writeNamed));
+  const draft = temporaryBeside(folder);
+  const create = async (path: string, content: Uint8Array): Promise<void> => {
+    if (await writeAtomic(path, content, { replace: false, flush: false })) return;
+    const message = `${join(folder, relative(draft, path))} has the same name as another file of the task on this file system.`;
+    throw cliError("OUTPUT_EXISTS", message, { hint: "Write the results to a file system that distinguishes case." });
+  };
+  try {
+    await writing(folder, fill(draft, create));
+    // Another command may have written the same results meanwhile.
+    await rename(draft, folder).catch(() => writing(folder, fill(folder, writeNamed)));
+  } finally {
+    await rm(draft, { recursive: true, force: true });
   }
 }

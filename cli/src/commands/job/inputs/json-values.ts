@@ -1,5 +1,5 @@
 import { cliError } from "../../../errors.ts";
-import type { Text } from "./reading.ts";
+import { excerpt, type Text } from "./reading.ts";
 
 /** A value of a JSON file. */
 export interface JsonValue {
@@ -21,9 +21,32 @@ export async function* jsonValues(text: Text): AsyncGenerator<JsonValue> {
   for await (const [line, source] of written) {
     const where = `${text.name}, line ${line}`;
     const value = parsed(source);
-    if (value === undefined) throw cliError("USAGE", `${where} is not JSON.`, { hint: FORMS });
+    if (value === undefined) throw notJson(where, source);
     yield { value, text: source, where };
   }
+}
+
+/** Strings, and words that other languages write where JSON does not allow them. */
+const FOREIGN = /"[^"\\]*(?:\\.[^"\\]*)*"|(-?\b(?:NaN|Infinity|nan|inf|None|True|False|undefined)\b|')/g;
+
+/** Says why a text is not JSON, and where. */
+function notJson(where: string, source: string): Error {
+  const found = source.matchAll(FOREIGN).find(([, word]) => word !== undefined);
+  if (found !== undefined && /^([[{]|\S+$)/.test(source)) {
+    const [word] = found;
+    const hint = /nan|inf/i.test(word)
+      ? "Write null or a string instead. In Python, json.dumps(value, allow_nan=False) finds such numbers. To pass each line unchanged, use --lines."
+      : "JSON has double quotes, true, false and null. In Python, write values with json.dumps. To pass each line unchanged, use --lines.";
+    const what = word === "'" ? "a single quote" : word;
+    return cliError("USAGE", `${where} is not JSON: ${what} at character ${found.index + 1} is not allowed.`, { hint });
+  }
+  let reason = "";
+  try {
+    JSON.parse(source);
+  } catch (error) {
+    reason = (error as SyntaxError).message.replace(/ \(line .*\)$| is not valid JSON$/, "");
+  }
+  return cliError("USAGE", `${where} is not JSON: ${excerpt(reason)}.`, { hint: FORMS });
 }
 
 function parsed(text: string): unknown {

@@ -37,6 +37,15 @@ export function excerpt(text: string): string {
   return text.length > QUOTED ? `${line} ...` : line;
 }
 
+/** Names that a note lists. */
+export const LISTED = 20;
+
+/** The first of some names, and how many more there are. */
+export function listed(names: readonly string[]): string {
+  const more = names.length > LISTED ? ` and ${names.length - LISTED} more` : "";
+  return `${names.slice(0, LISTED).map(excerpt).join(", ")}${more}`;
+}
+
 /** Each line is the standard input of a task. */
 export function readLines({ lines }: Text): Reading {
   const rows = async function* (onLine?: (line: number) => void): AsyncGenerator<readonly string[]> {

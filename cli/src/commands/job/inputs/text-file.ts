@@ -5,6 +5,8 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { Transform } from "node:stream";
 import { pipeline } from "node:stream/promises";
+import { writeFailure } from "@conun/worker-node/cli";
+import { writing } from "../../../files.ts";
 import { placeOf, unreadable } from "./place.ts";
 
 /** A text that can be read as often as wanted. */
@@ -33,7 +35,7 @@ export async function openText(name: string, signal: AbortSignal | undefined): P
 }
 
 async function spool(source: NodeJS.ReadableStream, place: string, signal: AbortSignal | undefined): Promise<TextFile> {
-  const folder = await mkdtemp(join(tmpdir(), "conun-inputs-"));
+  const folder = await writing(tmpdir(), mkdtemp(join(tmpdir(), "conun-inputs-")));
   const close = () => rm(folder, { recursive: true, force: true });
   const path = join(folder, "text");
   const hash = createHash("sha256");
@@ -52,7 +54,8 @@ async function spool(source: NodeJS.ReadableStream, place: string, signal: Abort
   } catch (error) {
     await close();
     signal?.throwIfAborted();
-    throw unreadable("file", place, error);
+    const isOurs = (error as NodeJS.ErrnoException).syscall === "write";
+    throw isOurs ? writeFailure(`The temporary copy of the inputs, ${path},`, error) : unreadable("file", place, error);
   }
   return { path, place, stamp: hash.digest("base64url"), close };
 }

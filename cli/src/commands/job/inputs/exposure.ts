@@ -1,0 +1,65 @@
+/** Finds what the inputs of a job would publish unintentionally. */
+import { open } from "node:fs/promises";
+import { dirname, join } from "node:path";
+import { SCANNED_BYTES, SecretScan, secretsWarning } from "@conun/sdk/node";
+import { cliError } from "../../../errors.ts";
+import type { Listing } from "./listing.ts";
+import { placeOf, unreadable } from "./place.ts";
+import { LISTED, listed } from "./reading.ts";
+
+/** Files of a folder whose content is searched for secrets, apart from links out of it. All names are checked. */
+const SEARCHED_FILES = 10_000;
+const OPEN_AT_ONCE = 32;
+
+/**
+ * Warnings about likely secrets in a folder of inputs, and about its links to files outside it.
+ *
+ * @throws CliError USAGE if such a link leads to a likely secret; INPUTS_UNREADABLE; the signal's reason.
+ */
+export async function folderWarnings(
+  folder: string,
+  { names, outside }: Listing,
+  signal?: AbortSignal,
+): Promise<readonly string[]> {
+  const place = await placeOf(folder);
+  const scan = new SecretScan();
+  const check = async (name: string, index: number): Promise<void> => {
+    const [path, target] = [join(folder, name), outside.get(name)];
+    const head = index < SEARCHED_FILES || target !== undefined ? await headOf(join(place, name)) : undefined;
+    const kind = target && new SecretScan().check(target, head);
+    if (kind !== undefined) {
+      throw cliError("USAGE", `${path} is a link out of the folder to a possible secret: ${target} (${kind}).`, {
+        hint: "Inputs are public. Remove the link, or replace it with a copy if you mean to publish the file.",
+      });
+    }
+    scan.check(path, head);
+  };
+  for (let from = 0; from < names.length; from += OPEN_AT_ONCE) {
+    signal?.throwIfAborted();
+    await Promise.all(names.slice(from, from + OPEN_AT_ONCE).map((name, i) => check(name, from + i)));
+  }
+  return [...(outside.size === 0 ? [] : [linksWarning(folder, outside)]), ...[scan.warning ?? []].flat()];
+}
+
+/** Beyond the first links it names the folders of their targets. */
+function linksWarning(folder: string, outside: Listing["outside"]): string {
+  const links = listed([...outside].map(([name, target]) => `${join(folder, name)} -> ${target}`));
+  const others = new Set([...outside.values()].slice(LISTED).map((target) => dirname(target)));
+  const where = others.size === 0 ? "" : `, which lead into ${listed([...others])}`;
+  return `warning: files outside ${folder} are published through links: ${links}${where}`;
+}
+
+/** The warning about a likely secret in a file of inputs, if there is one. @param name What the user calls it. */
+export async function fileWarnings(name: string, path: string): Promise<readonly string[]> {
+  return [secretsWarning([[name, await headOf(path, name)]]) ?? []].flat();
+}
+
+async function headOf(path: string, name = path): Promise<Uint8Array> {
+  try {
+    await using file = await open(path);
+    const { buffer, bytesRead } = await file.read(Buffer.allocUnsafe(SCANNED_BYTES));
+    return buffer.subarray(0, bytesRead);
+  } catch (cause) {
+    throw unreadable("file", name, cause);
+  }
+}

@@ -1,0 +1,153 @@
+/** Decides which entries of a folder are inputs, and reports every other one. */
+import type { Dirent } from "node:fs";
+import { readdir, realpath, stat } from "node:fs/promises";
+import { join, resolve } from "node:path";
+import { isInside, isTemporary, misencodedName } from "@conun/sdk/node";
+import { isJunk } from "junk";
+import { cliError } from "../../../errors.ts";
+import { hasOwnIndex } from "../index-file.ts";
+import { isMark } from "../not-final.ts";
+import { INDEX } from "../results.ts";
+import { placeOf, unreadable } from "./place.ts";
+import { listed } from "./reading.ts";
+
+/** Lock files of office programs. */
+const LOCK = /^(~\$|\.~lock\.)/;
+/** The default names of result folders. */
+const DEFAULT_OUT = /^conun-(here-)?[0-9a-f]{8}$/;
+const NUMBERED_RESULT = /^\d+\.out$/;
+
+/** The order of people: `file2` before `file10`; the same on every machine. */
+const natural = new Intl.Collator("en", { numeric: true });
+const byName = (a: string, b: string) => natural.compare(a.normalize(), b.normalize()) || (a < b ? -1 : 1);
+
+/** What is reported about entries, by the reason. */
+const NOTES = {
+  broken: "warning: skipped broken links",
+  linkedFolder: "warning: skipped links to folders",
+  special: "warning: skipped pipes, sockets and devices",
+  subfolder: "warning: skipped subfolders (to include them, give the folder without --inputs)",
+  results: "warning: skipped results of earlier jobs (to use them as inputs, name their folder)",
+  numbered: "warning: these folders look like results of earlier jobs, but are used as inputs",
+  notFinal: "warning: the inputs are results that are not final yet, as this file says",
+  output: "skipped this command's own output",
+  index: "skipped the index of an earlier job",
+  junk: "skipped system, lock and backup files",
+} as const;
+
+export interface Listing {
+  /** Relative to the folder, with `/` between names, in the order of the tasks. */
+  readonly names: readonly string[];
+  /** The names that are links to files outside the folder, with their targets. */
+  readonly outside: ReadonlyMap<string, string>;
+  readonly notes: readonly string[];
+}
+
+export interface ListingOptions {
+  /** Whether to include subfolders, in natural order. Without them, names are sorted as programs sort them. */
+  readonly recursive: boolean;
+  /** Files and folders that the command writes. */
+  readonly outputs?: readonly (string | undefined)[];
+}
+
+/** Throws CliError INPUTS_UNREADABLE, INPUTS_EMPTY. */
+export async function listInputs(folder: string, options: ListingOptions): Promise<Listing> {
+  const place = await placeOf(folder);
+  const root = await realpath(place).catch((cause: unknown) => {
+    throw unreadable("folder", folder, cause);
+  });
+  const real = (path: string) => realpath(path).catch(() => resolve(path));
+  const outputs = new Set(await Promise.all((options.outputs ?? []).flatMap((path) => path ?? []).map(real)));
+  const source = { folder, root, outputs, recursive: options.recursive };
+  let listing = await new Walk(source, true).run();
+  // A folder that holds nothing but folders of results was named for them.
+  if (listing.names.length === 0) listing = await new Walk(source, false).run();
+  if (listing.names.length > 0) return listing;
+  const notes = listing.notes.map((note) => `; ${note.replace(/^warning: /, "")}`).join("");
+  if (options.recursive) throw cliError("INPUTS_EMPTY", `The folder ${folder} contains no files${notes}.`);
+  throw cliError("INPUTS_EMPTY", `The folder ${folder} has no files at its top level${notes}.`, {
+    hint: "To include subfolders, give the folder after the program, without --inputs.",
+  });
+}
+
+interface Source {
+  /** As the user named it. */
+  readonly folder: string;
+  readonly root: string;
+  readonly outputs: ReadonlySet<string>;
+  readonly recursive: boolean;
+}
+
+class Walk {
+  readonly #source: Source;
+  readonly #skipsResults: boolean;
+  readonly #names: string[] = [];
+  readonly #outside = new Map<string, string>();
+  readonly #noted = new Map<keyof typeof NOTES, string[]>();
+
+  constructor(source: Source, skipsResults: boolean) {
+    this.#source = source;
+    this.#skipsResults = skipsResults;
+  }
+
+  async run(): Promise<Listing> {
+    await this.#folder("");
+    const notes = [...this.#noted].map(([reason, names]) => `${NOTES[reason]}: ${listed(names)}`);
+    return { names: this.#source.recursive ? this.#names : this.#names.sort(), outside: this.#outside, notes };
+  }
+
+  #note(reason: keyof typeof NOTES, name: string): void {
+    const names = this.#noted.get(reason) ?? [];
+    names.push(join(this.#source.folder, name));
+    this.#noted.set(reason, names);
+  }
+
+  /** @param below Empty, or a path that ends with `/`. */
+  async #folder(below: string): Promise<void> {
+    const path = join(this.#source.root, below);
+    const entries = await this.#entries(below);
+    const isIndexed = entries.some(({ name }) => name === INDEX) && (await hasOwnIndex(path));
+    if (below !== "" && this.#skipsResults) {
+      if (isIndexed || entries.some(({ name }) => isMark(name))) return this.#note("results", below);
+      if (entries.length > 0 && entries.every(({ name }) => NUMBERED_RESULT.test(name))) this.#note("numbered", below);
+    }
+    for (const entry of entries) {
+      const name = `${below}${entry.name}`;
+      if (this.#source.outputs.has(join(path, entry.name))) this.#note("output", name);
+      else if (isIndexed && entry.name === INDEX) this.#note("index", name);
+      else if (isMark(entry.name)) this.#note("notFinal", name);
+      else if (entry.isFile()) this.#names.push(name);
+      else if (entry.isSymbolicLink()) await this.#link(name);
+      else if (!entry.isDirectory()) this.#note("special", name);
+      else if (!this.#source.recursive) this.#note("subfolder", name);
+      else if (DEFAULT_OUT.test(entry.name)) this.#note("results", `${name}/`);
+      else await this.#folder(`${name}/`);
+    }
+  }
+
+  async #entries(below: string): Promise<Dirent[]> {
+    const [path, shown] = [join(this.#source.root, below), join(this.#source.folder, below)];
+    const all = await readdir(path, { withFileTypes: true }).catch((cause: unknown) => {
+      throw unreadable("folder", shown, cause);
+    });
+    const entries: Dirent[] = [];
+    for (const entry of all.sort((a, b) => byName(a.name, b.name))) {
+      const { name } = entry;
+      if (isJunk(name) || LOCK.test(name) || isTemporary(name)) this.#note("junk", `${below}${name}`);
+      else entries.push(entry);
+    }
+    const misencoded = await misencodedName(path, entries);
+    if (misencoded !== undefined) throw cliError("INPUTS_UNREADABLE", misencoded.message, { hint: misencoded.hint });
+    return entries;
+  }
+
+  async #link(name: string): Promise<void> {
+    const { root } = this.#source;
+    const target = await realpath(join(root, name)).catch(() => undefined);
+    if (target === undefined) return this.#note("broken", name);
+    const kind = await stat(target);
+    if (!kind.isFile()) return this.#note(kind.isDirectory() ? "linkedFolder" : "special", name);
+    this.#names.push(name);
+    if (!isInside(root, target)) this.#outside.set(name, target);
+  }
+}

@@ -1,0 +1,68 @@
+import { spawn } from "node:child_process";
+import { readdir, readFile } from "node:fs/promises";
+import { exitCode } from "@conun/sdk";
+import { expect } from "chai";
+import { scriptOf } from "../../test/lib/command.ts";
+import { endOf, startDev } from "./lib/network.ts";
+
+const example = (name) => new URL(`../../examples/${name}/${name}.wasm`, import.meta.url).pathname;
+const TILE_BYTES = 43_254;
+
+describe("output that cannot be written", function () {
+  this.timeout(120_000);
+  let network;
+  const env = () => ({ CONUN_CONFIG_DIR: network.path("config"), CONUN_DATA_DIR: network.path("data") });
+  /** Runs a shell script in the network's folder. In it, "$@" is the command. */
+  const shell = (script, prefix = []) => {
+    const command = [process.execPath, "--conditions=conun-source", scriptOf("cli/src/main.ts")];
+    const [program, ...args] = [...prefix, "bash", "-c", script, "bash", ...command];
+    const variables = { ...process.env, ...env(), LANDSCAPE: example("landscape") };
+    return endOf(spawn(program, args, { cwd: network.path(), env: variables, stdio: ["ignore", "pipe", "pipe"] }));
+  };
+  const text = (name) => readFile(network.path(name), "utf8");
+
+  before(async () => {
+    network = await startDev(1);
+  });
+  after(() => network?.stop());
+
+  it("a full disk leaves only whole results, and the same command then completes the same job", async function () {
+    const namespace = ["unshare", "--map-root-user", "--mount"];
+    if ((await shell("mkdir disk && mount -t tmpfs none disk", namespace)).code !== 0) this.skip();
+    const { stdout, stderr } = await shell(
+      `mkdir in && echo 1 >in/a && echo 2 >in/b
+       mount -t tmpfs -o size=128k none disk && head -c 65536 /dev/zero >disk/filler
+       map() { "$@" job map "$LANDSCAPE" in --out disk/out --join disk/all.csv --yes --early; }
+       map "$@" 2>first.log; echo "exit $?"; cp -r disk/out partial
+       rm disk/filler
+       map "$@" >/dev/null 2>second.log; echo "exit $?"; cp -r disk copy`,
+      namespace,
+    );
+    const [first, second] = [await text("first.log"), await text("second.log")];
+    expect(stdout, stderr + first + second).to.equal(`exit ${exitCode.storage}\nexit 0\n`);
+    expect(first).to.match(/DISK_FULL: disk\/out\/[ab] could not be written: the disk is full/);
+    const partial = (await readdir(network.path("partial"))).filter((name) => !name.startsWith("NOT-FINAL"));
+    expect(partial).to.have.length(1);
+    expect(await readFile(network.path("partial", partial[0]))).to.have.length(TILE_BYTES);
+    expect(second).to.contain(/^job 0x\w+$/m.exec(first)[0]);
+    for (const name of ["a", "b"]) expect(await readFile(network.path("copy/out", name))).to.have.length(TILE_BYTES);
+    expect((await text("copy/out/index.csv")).match(/^[ab],[ab],0,/gm)).to.have.length(2);
+    expect((await text("copy/all.csv")).match(/^[ab],.*ok/gm)).to.have.length(2);
+  });
+
+  it("job run fails if its output is cut off, and says how to get the result", async () => {
+    const { code, stderr } = await shell('ulimit -f 20; echo 1 | "$@" job run "$LANDSCAPE" --yes --early >tile.bmp');
+    expect(stderr).to.match(/WRITE_FAILED: Standard output could not be written: .*file size limit[\s\S]*job get 0x/);
+    expect(code).to.equal(exitCode.storage);
+  });
+
+  it("any command fails if its output is lost, but not if the reader has closed the pipe", async () => {
+    const { stdout, stderr } = await shell(
+      `"$@" program list --output json >/dev/full; echo "full $?"
+       (ulimit -f 1; "$@" --help >help.txt); echo "short $?"
+       "$@" program list | true; echo "closed \${PIPESTATUS[0]}"`,
+    );
+    expect(stdout).to.equal(`full ${exitCode.storage}\nshort ${exitCode.storage}\nclosed 0\n`);
+    expect(stderr).to.match(/^\{"ok":false,"code":"DISK_FULL".*\nerror WRITE_FAILED: Standard output.*\n.*\n.*\n$/);
+  });
+});
