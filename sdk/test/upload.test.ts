@@ -16,8 +16,8 @@ const PRIVATE_KEY = pair.privateKey.export({ type: "pkcs8", format: "pem" });
 const TOKEN = `ghp_${"a1".repeat(18)}`;
 
 describe("local files", () => {
-  let folder;
-  let notices;
+  let folder: string;
+  let notices: string[];
   const following = { onNotice: (text) => notices.push(text) };
   const path = (...parts) => join(folder, ...parts);
   const write = async (files) => {

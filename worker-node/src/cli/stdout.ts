@@ -1,4 +1,4 @@
-import { errorMonitor } from "node:events";
+import { type EventEmitter, errorMonitor } from "node:events";
 import { fstatSync, writeFileSync } from "node:fs";
 import { withHint, writeFailure } from "./errors.ts";
 
@@ -38,7 +38,7 @@ export function watchStdout(): void {
     };
   }
   // The monitor still runs when a command replaces the error listeners.
-  stdout.on(errorMonitor, (error: Error) => {
+  (stdout as EventEmitter).on(errorMonitor, (error: Error) => {
     if (!isClosedPipe(error)) lost ??= error;
   });
   stdout.on("error", () => undefined);

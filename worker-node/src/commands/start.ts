@@ -1,12 +1,12 @@
 import { homedir } from "node:os";
-import { launchdLog } from "../installation/service/launchd.ts";
-import { rotateLog } from "../installation/service/log-rotation.ts";
 import { ConunError } from "@conun/sdk";
 import { rememberMembers } from "@conun/sdk/node";
 import { resolversOf } from "../chain/resolvers.ts";
 import { untilAborted } from "../cli/run.ts";
 import { workerError } from "../errors.ts";
 import { isSavedSeat, savedCodeFile } from "../fleet/saved-code.ts";
+import { launchdLog } from "../installation/service/launchd.ts";
+import { rotateLog } from "../installation/service/log-rotation.ts";
 import { createLog } from "../log.ts";
 import { createWorker } from "../node.ts";
 import { invitation } from "../phones/invitation.ts";

@@ -7,19 +7,19 @@ import { publishInputs, publishJobManifest } from "@conun/sdk/storage";
 import { createStorageService, type StorageService } from "@conun/storage-node";
 import { pin } from "@conun/vm";
 import { createPool } from "@conun/vm/pool";
+import { expect } from "chai";
+import { pino } from "pino";
 import { Computer } from "../../src/runtime/computer.ts";
 import { disputeSource } from "../../src/runtime/dispute-source.ts";
 import { poolExecute } from "../../src/runtime/execute.ts";
-import { PROGRAM } from "../../src/runtime/self-test/known-answer.ts";
-import { Recomputer } from "../../src/services/watch/recomputer.ts";
-import { specOf, word } from "../lib/samples.ts";
-import { expect } from "chai";
-import { pino } from "pino";
 import { JobLibrary, MaterialError } from "../../src/runtime/library.ts";
+import { PROGRAM } from "../../src/runtime/self-test/known-answer.ts";
 import { StorageClients } from "../../src/runtime/storage.ts";
+import { Recomputer } from "../../src/services/watch/recomputer.ts";
 import { EngineBlocks } from "../../src/store/engine-blocks.ts";
 import { JobDataCache } from "../../src/store/job-data-cache.ts";
 import type { JobView } from "../../src/strategy/view.ts";
+import { specOf, word } from "../lib/samples.ts";
 
 const CID = "bafkreifzjut3te7nhyekklss27nh3k72ysco7y32koao5eei66wof36n5e";
 const MANIFEST = {
@@ -78,7 +78,7 @@ describe("material of a job", () => {
     const pool = createPool({ size: 1, lowPriority: false });
     const library = new JobLibrary({ storages, jobData: new JobDataCache(tmpdir()), pool, timeoutMs: 60_000 });
     const programId = pin(PROGRAM).id;
-    let job;
+    let job: JobView;
     before(async () => {
       const { tasksRoot, index: inputs } = await publishInputs([{ stdin: new Uint8Array() }], service.storage);
       const manifest = { ...MANIFEST, program: await service.storage.put(PROGRAM), inputs };

@@ -1,6 +1,7 @@
 import { appendFileSync, closeSync, mkdtempSync, openSync, readdirSync, readFileSync, rmSync, statSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import type { DatabaseSync } from "node:sqlite";
 import { LOCAL_CHAIN_ID } from "@conun/sdk";
 import { expect } from "chai";
 import { useFakeClock } from "../../../test/lib/fake-clock.ts";
@@ -20,8 +21,8 @@ const DAY = 86_400;
 const NOW = 20_000 * DAY;
 
 describe("what a worker prunes", () => {
-  let folder;
-  let database;
+  let folder: string;
+  let database: DatabaseSync;
   const rows = (table) => database.prepare(`SELECT count(*) AS n FROM ${table}`).get().n;
   beforeEach(async () => {
     folder = mkdtempSync(join(tmpdir(), "conun-prune-"));

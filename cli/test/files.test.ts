@@ -1,16 +1,17 @@
 import { spawn } from "node:child_process";
-import { readdir, readFile } from "node:fs/promises";
+import { mkdir, readdir, readFile, writeFile } from "node:fs/promises";
 import { exitCode } from "@conun/sdk";
 import { expect } from "chai";
 import { scriptOf } from "../../test/lib/command.ts";
-import { endOf, startDev } from "./lib/network.ts";
+import { conun } from "./lib/cli.ts";
+import { type DevNetwork, endOf, startDev } from "./lib/network.ts";
 
 const example = (name) => new URL(`../../examples/${name}/${name}.wasm`, import.meta.url).pathname;
 const TILE_BYTES = 43_254;
 
-describe("output that cannot be written", function () {
+describe("the files that commands upload and write", function () {
   this.timeout(120_000);
-  let network;
+  let network: DevNetwork;
   const env = () => ({ CONUN_CONFIG_DIR: network.path("config"), CONUN_DATA_DIR: network.path("data") });
   /** Runs a shell script in the network's folder. In it, "$@" is the command. */
   const shell = (script, prefix = []) => {
@@ -25,6 +26,38 @@ describe("output that cannot be written", function () {
     network = await startDev(1);
   });
   after(() => network?.stop());
+
+  it("every command that uploads or packs files warns of secrets, as a JSON note if asked", async () => {
+    const { path } = network;
+    for (const folder of ["data", "inputs"]) {
+      await mkdir(path("project", folder), { recursive: true });
+      await writeFile(path("project", folder, ".env"), "10");
+    }
+    const [data, inputs, primes] = [path("project/data"), path("project/inputs"), example("primes")];
+    await writeFile(path("project/steps.toml"), `folder = "inputs"\n[[step]]\nprogram = "${primes}"\nfiles = "data"\n`);
+    const commands = [
+      [
+        ["job", "map", primes, inputs, "--dry-run", "--files", data],
+        [inputs, data],
+      ],
+      [["job", "run", primes, "--input", `${inputs}/.env`, "--dry-run"], [inputs]],
+      [
+        ["pipeline", "run", path("project/steps.toml"), "--dry-run"],
+        [inputs, data],
+      ],
+      [["program", "pack", primes, "--files", data, "--out", path("packed.wasm")], [data]],
+    ];
+    for (const [argv, folders] of commands) {
+      const { code, stderr } = await conun([...argv, "--log-format", "json"], env());
+      const notes = stderr
+        .trim()
+        .split("\n")
+        .map((line) => JSON.parse(line).note);
+      const named = notes.flatMap((note) => /^warning: possible secrets: (.*)\/\.env /.exec(note)?.[1] ?? []);
+      expect(named, stderr).to.have.members(folders);
+      expect(code, stderr).to.equal(exitCode.ok);
+    }
+  });
 
   it("a full disk leaves only whole results, and the same command then completes the same job", async function () {
     const namespace = ["unshare", "--map-root-user", "--mount"];
