@@ -146,7 +146,14 @@ export class HeliaStorage implements StorageNode {
     // Content may have been pinned under a larger quota: an earlier one, or that of another service of the group.
     const isVetted = this.#group !== undefined || this.#started().ledger.getPin(cid) !== null;
     const maxBytes = Math.max(this.#quotaBytes, isVetted ? DEFAULT_QUOTA : 0);
-    return openFile(cid, this.#reading(), { maxBytes, concurrency: 1, ...options });
+    const read = this.#reading();
+    // A range usually begins in the block in which the previous one ended.
+    let last: { readonly cid: CID; readonly bytes: Uint8Array } | undefined;
+    const get: GetBlock = async (block, signal) => {
+      if (last === undefined || !last.cid.equals(block)) last = { cid: block, bytes: await read(block, signal) };
+      return last.bytes;
+    };
+    return openFile(cid, get, { maxBytes, concurrency: 1, ...options });
   }
 
   /** One block that is here. Throws StorageError `STORAGE_NOT_FOUND`. */

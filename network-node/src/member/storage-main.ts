@@ -24,6 +24,10 @@ async function start({ group, ...settings }: StorageSettings): Promise<StorageSe
   // Where memory runs out, Linux then ends this process rather than consensus.
   if (process.platform === "linux") await writeFile("/proc/self/oom_score_adj", "1000").catch(() => undefined);
   const logger = { debug: log("debug"), info: log("debug"), warn: log("warn") };
+  // This entry of the SDK takes long to load, so only where a proxy may be set.
+  if (Object.keys(process.env).some((name) => /_proxy$/i.test(name))) {
+    await (await import("@conun/sdk/node")).useProxy({ onProblem: logger.warn });
+  }
   const service = createStorageService({ ...settings, group: { ...group, members: () => members }, logger });
   await service.start();
   const report = (): void => send({ kind: "status", group: service.group });
