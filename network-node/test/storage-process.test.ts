@@ -19,7 +19,7 @@ describe("a validator's storage process", function () {
   const wallet = Wallet.createRandom();
   const folder = mkdtempSync(join(tmpdir(), "conun-storage-process-"));
   const group = { self: wallet.address, key: wallet.privateKey, keeperKey: wallet.privateKey };
-  let settings;
+  let settings = {};
   let members = [];
   const start = (signal = new AbortController().signal) =>
     startStorageProcess(settings, {

@@ -4,9 +4,9 @@ import {
   outputsHeadSize,
   type StoredBundle,
   storageError,
-  within,
   storeJoined,
   streamOutputsHead,
+  within,
 } from "@conun/sdk/storage/parts";
 import { FormatError } from "@conun/vm";
 import pLimit from "p-limit";

@@ -154,7 +154,7 @@ describe("storage fuzzing: request bodies", () => {
   const bench = new Bench();
   const warnings = [];
   const stored = {};
-  let url;
+  let url = "";
   before(async () => {
     const logger = { debug() {}, info() {}, warn: (message, { error }) => warnings.push(`${message}: ${error}`) };
     ({ url } = await bench.service({ keeper: true, logger }));
