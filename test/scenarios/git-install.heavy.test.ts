@@ -80,7 +80,7 @@ describe("an install from the git address, in an empty folder, with the user's N
     await command("python3", "-m", "venv", "venv");
     await command(join(bin, "pip"), "install", `git+file://${home}/repository#subdirectory=python`);
     await startNetwork(bin);
-    const script = "import conun; print(list(conun.map(lambda n: n * n, [3, 4])))";
-    expect(await command(join(bin, "python"), "-c", script)).to.equal("[9, 16]\n");
+    writeFileSync(join(project, "squares.py"), "import conun\nprint(list(conun.map(lambda n: n * n, [3, 4])))\n");
+    expect(await command(join(bin, "python"), "squares.py")).to.equal("[9, 16]\n");
   });
 });
