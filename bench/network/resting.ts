@@ -19,7 +19,7 @@ const heightOf = ({ folder }: Host): Promise<number> =>
   request(ownRpcOf(folder), "eth_blockNumber", []).then(Number, () => -1);
 
 /** Bytes of the files below a folder. */
-function sizeOf(path: string): number {
+export function sizeOf(path: string): number {
   const files = globSync("**", { cwd: path }).map((name) => statSync(join(path, name), { throwIfNoEntry: false }));
   return files.reduce((sum, file) => sum + (file?.isFile() ? file.size : 0), 0);
 }

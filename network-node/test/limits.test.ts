@@ -8,6 +8,7 @@ import { Allowances } from "../src/gateway/allowances.ts";
 import { clientOf } from "../src/gateway/client-address.ts";
 import { DiskBudget } from "../src/gateway/disk-budget.ts";
 import { LIMITS } from "../src/gateway/limits.ts";
+import { LogRanges } from "../src/gateway/log-ranges.ts";
 import { Quota } from "../src/gateway/quota.ts";
 import { Scheduler } from "../src/gateway/scheduler.ts";
 import { termsOf } from "../src/gateway/transaction-terms.ts";
@@ -53,6 +54,33 @@ describe("a validator's limits for clients", () => {
       expect(quota.take("late", unit)).to.equal(true);
     });
   }
+
+  it("divide a log query into ranges of at most one block's gas, and read old blocks once", () =>
+    fc.assert(
+      fc.asyncProperty(
+        fc.array(fc.nat(8), { minLength: 1 }),
+        fc.nat(3_000),
+        fc.nat(3_000),
+        async (eighths, from, to) => {
+          const [head, ranges] = [2_500, new LogRanges()];
+          const shares = Array.from({ length: head + 1 }, (_, block) => eighths[block % eighths.length] / 8);
+          const asked = [];
+          const read = async (first, count) => {
+            asked.push(first);
+            expect(first + count - 1).to.be.at.most(head);
+            return shares.slice(first, first + count);
+          };
+          const cuts = await ranges.cuts({ from, to, head }, read);
+          const gas = (first, next) => shares.slice(first, next).reduce((sum, share) => sum + share, 0);
+          const edges = [from, ...cuts, to + 1];
+          const parts = edges.slice(1).map((next, index) => gas(edges[index], next));
+          expect(Math.max(...parts)).to.be.at.most(1);
+          expect(cuts.length).to.be.at.most(2 * gas(from, to + 1));
+          expect(await ranges.cuts({ from, to, head }, read)).to.deep.equal(cuts);
+          expect(asked.filter((first) => first === 1_024).length).to.be.at.most(1);
+        },
+      ),
+    ));
 
   describe("on time", () => {
     const stage = (caps) => {

@@ -75,10 +75,17 @@ export function admit(value: unknown, head: number): Call | Refused {
   }
   if (method !== "eth_getLogs") return { jsonrpc: "2.0", id, method, params };
   const { address, topics, blockHash, fromBlock, toBlock } = Object(params[0]) as Record<string, unknown>;
-  if (numberOf(toBlock, head) - numberOf(fromBlock, head) >= LIMITS.logBlocks) {
+  const { from, to } = blocksOf({ fromBlock, toBlock }, head);
+  if (to - from >= LIMITS.logBlocks) {
     return refused(id, CODES.limit, `the block range is limited to ${LIMITS.logBlocks} blocks`);
   }
   return { jsonrpc: "2.0", id, method, params: [{ address, topics, blockHash, fromBlock, toBlock }] };
+}
+
+/** The blocks that a log filter names. */
+export function blocksOf(filter: unknown, head: number): { from: number; to: number; head: number } {
+  const { fromBlock, toBlock } = Object(filter) as Record<string, unknown>;
+  return { from: numberOf(fromBlock, head), to: numberOf(toBlock, head), head };
 }
 
 /** All other names of blocks mean the newest one here, or are refused by geth. */

@@ -1,7 +1,7 @@
 import type { IncomingMessage, ServerResponse } from "node:http";
 import type { Chain } from "../member/chain.ts";
 import { type Call, CODES, refused } from "./calls.ts";
-import { type GethCalls, itemsOf } from "./geth-calls.ts";
+import { type GethCalls, itemsOf, joined } from "./geth-calls.ts";
 import { readBody, refuse, sendJson } from "./http.ts";
 import { LIMITS } from "./limits.ts";
 import { RELAY_POINTS, type Relay } from "./relay.ts";
@@ -48,11 +48,8 @@ export async function answerRpc(request: IncomingMessage, response: ServerRespon
     return refuse(response, 504, CODES.down, "this validator's chain gave an invalid response, or none in time");
   }
   const items = own.length === 0 ? answers : [...answers, own];
-  sendJson(response, 200, plan.isBatch ? arrayOf(items) : (items[0] as Buffer));
+  sendJson(response, 200, plan.isBatch ? joined("[", items, "]") : (items[0] as Buffer));
 }
-
-const arrayOf = (items: readonly Buffer[]): Buffer =>
-  Buffer.concat([...items.flatMap((item, index) => [Buffer.from(index === 0 ? "[" : ","), item]), Buffer.from("]")]);
 
 function parse(body: Buffer, head: number): (Plan & { readonly isBatch: boolean }) | Problem {
   try {

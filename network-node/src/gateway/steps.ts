@@ -1,5 +1,5 @@
 import { RELAY_METHOD } from "@conun/sdk/protocol";
-import { admit, type Call, type Id, isCostly, pointsOf, type Refused } from "./calls.ts";
+import { admit, blocksOf, type Call, type Id, isCostly, pointsOf, type Refused } from "./calls.ts";
 import { type Terms, termsOf } from "./transaction-terms.ts";
 
 /** A call that waits for its turn. It is kept as text, because parsed JSON can be many times larger. */
@@ -8,6 +8,8 @@ export interface Queued {
   readonly json: string;
   /** Of a transaction. */
   readonly terms?: Terms;
+  /** Of a log query. */
+  readonly blocks?: ReturnType<typeof blocksOf>;
 }
 
 /** Calls that go to geth in one request. */
@@ -46,7 +48,8 @@ export function planOf(list: readonly unknown[], head: number): Plan {
     const kind = kindOf(call);
     const [raw] = call.params;
     const terms = kind === "send" ? { terms: termsOf(typeof raw === "string" ? raw : "") } : {};
-    const queued = { id: call.id, json: JSON.stringify(call), ...terms };
+    const blocks = call.method === "eth_getLogs" ? { blocks: blocksOf(raw, head) } : {};
+    const queued = { id: call.id, json: JSON.stringify(call), ...terms, ...blocks };
     const last = plan.steps.at(-1);
     if (call.method === RELAY_METHOD) plan.relayed.push(queued);
     else if (last?.kind === kind && last.calls.length < STEP_CALLS[kind]) last.calls.push(queued);

@@ -8,19 +8,13 @@ import { listen } from "@conun/worker-node/cli";
 import { expect } from "chai";
 import { concat, parseEther, Transaction, Wallet, zeroPadBytes } from "ethers";
 import WebSocket from "ws";
-import { guard } from "../../../cli/src/local/guard.ts";
 import { until } from "../../../test/lib/until.ts";
 import { askComet, FOLLOWERS } from "../../src/engines/cometbft.ts";
-import { newAdminSocket } from "../../src/engines/geth-admin.ts";
-import { startGeth } from "../../src/engines/geth.ts";
-import { startProcess } from "../../src/engines/process.ts";
 import { dataPath } from "../../src/folder/folder.ts";
-import { newKeys } from "../../src/folder/keys.ts";
 import { portsOf } from "../../src/folder/settings.ts";
 import { startGateway } from "../../src/gateway/gateway.ts";
 import { LIMITS } from "../../src/gateway/limits.ts";
-import { locate } from "../../src/index.ts";
-import { ask, bulky, call, LOG_A_MIB, LOOP, send, sign } from "./load.ts";
+import { ask, bulky, call, LOG_A_MIB, LOOP, send, sign, startStrangerGeth } from "./load.ts";
 import { membersHere, type TestNetwork } from "./network.ts";
 
 const MIB = 2 ** 20;
@@ -45,7 +39,7 @@ export function describeBounds(started: () => TestNetwork): void {
 
     const funded = async () => {
       const wallet = Wallet.createRandom();
-      await (await network.wallet().sendTransaction({ to: wallet.address, value: parseEther("1") })).wait();
+      await (await network.wallet().sendTransaction({ to: wallet.address, value: parseEther("2") })).wait();
       return wallet;
     };
     const mined = (hash) =>
@@ -198,6 +192,32 @@ export function describeBounds(started: () => TestNetwork): void {
       expect(await tipOf(as("192.0.2.9"))).to.equal(1_000_000n);
     });
 
+    it("run a query over many logs in parts, with geth's own result, up to the response size", async () => {
+      const wallet = await funded();
+      const fromBlock = await askGeth("eth_blockNumber");
+      // Each logs 1 KiB twice, and then 1 MiB: together they take more gas than a block has.
+      const fields = { to: null, data: `0x6104005fa06104005fa0${LOG_A_MIB.slice(2)}`, gasLimit: 11e6 };
+      const emit = async (first, count) => {
+        let hash;
+        for (let nonce = first; nonce < first + count; nonce++) {
+          hash = await askGeth("eth_sendRawTransaction", await sign(wallet, chainId, nonce, fields));
+        }
+        await mined(hash);
+      };
+      await emit(0, 11);
+      const query = (filter) =>
+        ask(rpc, { ...call("eth_getLogs", { fromBlock, ...filter }), id: "q" }, as("192.0.2.11"));
+      const { id, result } = await query({});
+      expect([id, result.length]).to.deep.equal(["q", 33]);
+      expect(JSON.stringify(result) === JSON.stringify(await askGeth("eth_getLogs", { fromBlock }))).to.equal(true);
+      expect((await query({ address: wallet.address })).result).to.deep.equal([]);
+      expect(await query({ address: "none" }))
+        .to.have.property("error")
+        .that.has.property("code", -32602);
+      await emit(11, 6);
+      expect((await query({})).error.message).to.contain("response size is limited");
+    });
+
     it("build no block with blobs, even if geth is given one", async () => {
       const wallet = await funded();
       // Commitment and proofs of an empty blob are the point at infinity.
@@ -219,14 +239,8 @@ export function describeBounds(started: () => TestNetwork): void {
     });
 
     it("let no stranger's geth become a peer", async () => {
-      const settings = { ...folder.settings, port: (await membersHere(1))[0].port };
-      const stranger = { ...folder, path: `${network.path}/stranger`, settings, keys: newKeys() };
-      const log = `${network.path}/stranger.log`;
-      const run = (args) =>
-        startProcess(locate("geth"), [...args, ...(args[0] === "init" ? [] : ["--log.vmodule=p2p/*=5"])], {
-          ...{ name: "geth", log, guard },
-        });
-      const { geth } = await startGeth({ folder: stranger, peers: member.roster.seats, admin: newAdminSocket(), run });
+      const geth = await startStrangerGeth(folder, `${network.path}/stranger`);
+      const log = `${network.path}/stranger/geth.log`;
       stack.defer(() => geth.stop());
       const peers = async () => Number(await askGeth("net_peerCount"));
       const isRefused = () => existsSync(log) && readFileSync(log, "utf8").includes("too many peers");

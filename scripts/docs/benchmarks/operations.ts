@@ -85,6 +85,23 @@ export const OPERATIONS: Benchmarks = {
     },
     atLeast: ["transfers_s", "catch_up_blocks_s"],
   },
+  validator: {
+    title: "A validator under hostile load",
+    about:
+      "One validator under a memory cap runs an honest job, while 14 other addresses flood its RPC, storage, index and peer ports.",
+    labels: {
+      job_ratio: "Job time under load, relative to no load",
+      job_alone_s: "`conun job run` without load",
+      job_loaded_s: "`conun job run` under load",
+      block_gap_s: "Longest gap between blocks",
+      peak_mb: "Peak memory of all its processes",
+      restarts: "Restarts of engines, storage or index",
+      honest_refused: "Honest transfers that were refused",
+      stranger_peers: "Strangers that geth accepted as peers",
+      disk_mb: "Disk growth",
+    },
+    defaults: ["job_ratio", "job_alone_s", "job_loaded_s"],
+  },
   copies: {
     title: "Storage replication",
     about: "A group of storage services that replicate each other's content, all in one process.",
