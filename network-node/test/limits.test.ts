@@ -101,17 +101,16 @@ describe("a validator's limits for clients", () => {
       expect(await clients()).to.deep.equal(["first", "idle"]);
     });
 
-    it("run one call at a time for all clients that have exceeded their share", async () => {
-      const { running, start, use, clients } = stage(LIMITS.costlyCalls);
-      await use("a", 3 * LIMITS.time.burst);
-      await use("b", 2 * LIMITS.time.burst);
-      for (const client of ["a", "a", "b", "b", "honest", "honest"]) start(client);
-      expect(await clients()).to.deep.equal(["a", "honest", "honest"]);
-      running[0].end();
-      expect(await clients()).to.have.length(4);
+    it("run one long call at a time for all clients over their share, and short ones beside it", async () => {
+      const { start, use, clients } = stage({ perClient: 2, total: 8 });
+      await use("a", 20);
+      await use("b", 20);
+      for (let call = 0; call < 200; call++) await use("fleet", 0.05);
+      for (const client of ["a", "b", "fleet", "idle"].flatMap((one) => [one, one])) start(client);
+      expect(await clients()).to.deep.equal(["a", "fleet", "idle", "idle"]);
     });
 
-    it("pause that lane after a long call, and free the turn of a call that fails", async () => {
+    it("pause the lane after a long call, and free the turn of a call that fails", async () => {
       const { start, use, clients, running } = stage({ perClient: 1, total: 1 });
       await use("a", 2 * LIMITS.time.burst);
       await use("a", 0.1);
