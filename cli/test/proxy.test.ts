@@ -3,7 +3,7 @@ import { writeFile } from "node:fs/promises";
 import { expect } from "chai";
 import { at } from "../../scripts/lib/workspace.ts";
 import { scriptOf } from "../../test/lib/command.ts";
-import { startProxy, type TestProxy, withoutNetworkSettings } from "../../test/lib/proxy.ts";
+import { startProxy, type TestProxy, withoutNetworkSettings } from "../../test/lib/http-proxy.ts";
 import { type DevNetwork, endOf, startDev } from "./lib/network.ts";
 
 /** Each transport has a host name of its own, so that the proxy's record shows which ones used it. */

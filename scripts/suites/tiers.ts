@@ -25,6 +25,7 @@ export const SERVICES: readonly string[] = [
 /** Integration tests that import no service: they need a chain, compiler, script engine, desktop service or built app. */
 export const EXTERNAL_TOOLS: readonly string[] = [
   "cli/test/chain.test.ts",
+  "cli/test/engines.test.ts",
   "cli/test/founding.test.ts",
   "cli/test/guard.test.ts",
   "cli/test/program.test.ts",
@@ -50,6 +51,7 @@ export const SOAK: readonly string[] = [
   "test/onchain/whole.heavy.test.ts",
   "test/scenarios/dispute-lies.heavy.test.ts",
   "test/scenarios/dispute-processes.heavy.test.ts",
+  "test/scenarios/git-install.heavy.test.ts",
   "vm/test/instrument/random.heavy.test.ts",
   "vm/test/machine/c-programs.heavy.test.ts",
   "vm/test/machine/numbers.heavy.test.ts",

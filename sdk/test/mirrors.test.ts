@@ -7,7 +7,7 @@ import { dirname, join } from "node:path";
 import { inspect } from "node:util";
 import { expect } from "chai";
 import { createTarGzip } from "nanotar";
-import { listen, startProxy, type TestProxy, withoutNetworkSettings } from "../../test/lib/proxy.ts";
+import { listen, startProxy, type TestProxy, withoutNetworkSettings } from "../../test/lib/http-proxy.ts";
 import { digestOf } from "../src/node/packages/download.ts";
 import { fetchFromHub } from "../src/node/packages/hub.ts";
 import { fetchFromPypi } from "../src/node/packages/pypi.ts";

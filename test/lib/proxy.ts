@@ -1,74 +1,90 @@
-import { once } from "node:events";
-import { createServer, type IncomingMessage, request, type Server } from "node:http";
-import { type AddressInfo, connect } from "node:net";
-import type { Duplex } from "node:stream";
+import { createServer, type Server, type Socket, connect as tcpConnect } from "node:net";
+import { Transform } from "node:stream";
 
-/** A forward proxy on loopback. It resolves names in `.test` to loopback, and refuses all others. */
-export interface TestProxy {
-  /** With its user name and password. */
+/** A wire between two that can be cut. */
+export interface Wire {
   readonly url: string;
-  /** Each accepted request, as `METHOD host:port`. */
-  readonly seen: string[];
-  stop(): void;
+  /** Ends all connections and refuses new ones, until {@link Wire.mend}. */
+  cut(): void;
+  mend(): void;
+  /** Passes nothing on any more over the connections that stand, and says nothing of it. New ones work. */
+  deaden(): void;
+  /** How many pieces of what went to the server held a text. */
+  seen(text: string): number;
+  stop(): Promise<void>;
 }
 
-export const PROXY_PASSWORD = "pr@xy/secret";
-const AUTHORIZATION = `Basic ${btoa(`student:${PROXY_PASSWORD}`)}`;
-
-export async function listen(server: Server): Promise<number> {
-  await once(server.listen(0, "127.0.0.1"), "listening");
-  return (server.address() as AddressInfo).port;
-}
-
-export async function startProxy(): Promise<TestProxy> {
-  const seen: string[] = [];
-  const tunnels = new Set<Duplex>();
-  const statusFor = ({ method, headers }: IncomingMessage, target: URL): number => {
-    if (headers["proxy-authorization"] !== AUTHORIZATION) return 407;
-    if (!target.hostname.endsWith(".test")) return 403;
-    seen.push(`${method} ${target.host}`);
-    return 200;
-  };
-  const server = createServer((incoming, response) => {
-    const target = new URL(incoming.url ?? "");
-    const status = statusFor(incoming, target);
-    if (status !== 200) return void response.writeHead(status).end();
-    const { "proxy-authorization": _own, ...headers } = incoming.headers;
-    const path = target.pathname + target.search;
-    const outgoing = request({
-      host: "127.0.0.1",
-      port: target.port,
-      path,
-      method: incoming.method,
-      headers,
-      agent: false,
-    });
-    outgoing.on("response", (answer) => {
-      answer.on("error", () => response.destroy()).pipe(response.writeHead(answer.statusCode ?? 502, answer.headers));
-    });
-    incoming.pipe(outgoing).on("error", () => response.destroy());
+/**
+ * Passes TCP connections on to a server of this machine.
+ *
+ * @param slow Pieces of what goes to the server that hold a text come later by some milliseconds.
+ */
+export async function openWire(target: string, slow?: { readonly text: string; readonly ms: number }): Promise<Wire> {
+  const { port } = new URL(target);
+  const sockets = new Set<Socket>();
+  const sent: string[] = [];
+  let whole = true;
+  const server = createServer((near) => {
+    if (!whole) {
+      near.resetAndDestroy();
+      return;
+    }
+    const far = tcpConnect(Number(port), "127.0.0.1");
+    near.on("data", (piece: Buffer) => void sent.push(piece.toString("latin1")));
+    for (const [one, other] of [
+      [near, far],
+      [far, near],
+    ] as const) {
+      sockets.add(one);
+      one.on("error", () => other.destroy());
+      one.on("close", () => {
+        sockets.delete(one);
+        other.destroy();
+      });
+    }
+    far.pipe(near);
+    if (slow === undefined) near.pipe(far);
+    else near.pipe(delaying(slow)).pipe(far);
   });
-  server.on("connect", (incoming, client) => {
-    const target = new URL(`http://${incoming.url}`);
-    const status = statusFor(incoming, target);
-    tunnels.add(client.on("error", () => undefined));
-    if (status !== 200) return void client.end(`HTTP/1.1 ${status} Refused\r\ncontent-length: 0\r\n\r\n`);
-    const upstream = connect(Number(target.port), "127.0.0.1", () => {
-      client.write("HTTP/1.1 200 OK\r\n\r\n");
-      client.pipe(upstream).pipe(client);
-    });
-    tunnels.add(upstream.on("error", () => client.destroy()));
-  });
-  const url = `http://student:${encodeURIComponent(PROXY_PASSWORD)}@127.0.0.1:${await listen(server)}`;
-  const stop = (): void => {
-    server.close().closeAllConnections();
-    for (const socket of tunnels) socket.destroy();
+  const destroy = () => {
+    for (const socket of sockets) socket.destroy();
   };
-  return { url, seen, stop };
+  return {
+    url: `http://127.0.0.1:${await listen(server)}`,
+    cut: () => {
+      whole = false;
+      destroy();
+    },
+    mend: () => {
+      whole = true;
+    },
+    deaden: () => {
+      for (const socket of sockets) socket.unpipe().removeAllListeners("data").pause();
+    },
+    seen: (text) => sent.filter((piece) => piece.includes(text)).length,
+    stop: async () => {
+      destroy();
+      await new Promise((resolve) => server.close(resolve));
+    },
+  };
 }
 
-/** The environment without this machine's proxy, mirror and certificate settings. */
-export const withoutNetworkSettings = (): NodeJS.ProcessEnv =>
-  Object.fromEntries(
-    Object.entries(process.env).filter(([name]) => !/proxy|^(npm_config|pip|requests|conun_(npm|pypi))_/i.test(name)),
-  );
+function delaying({ text, ms }: { readonly text: string; readonly ms: number }): Transform {
+  return new Transform({
+    transform(piece: Buffer, _encoding, done) {
+      if (piece.includes(text)) setTimeout(done, ms, undefined, piece);
+      else done(undefined, piece);
+    },
+  });
+}
+
+function listen(server: Server): Promise<number> {
+  return new Promise((resolve, reject) => {
+    server.once("error", reject);
+    server.listen(0, "127.0.0.1", () => {
+      const address = server.address();
+      if (address === null || typeof address === "string") reject(new Error("the wire has no port"));
+      else resolve(address.port);
+    });
+  });
+}
