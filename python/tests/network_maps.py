@@ -1,8 +1,11 @@
 """Maps on the local network."""
 
+import contextlib
+import io
 import json
 import os
 import sys
+import tempfile
 import unittest
 import warnings
 from pathlib import Path
@@ -53,10 +56,13 @@ class Maps(unittest.TestCase):
         self.refusal(conun.CannotTravel, "'torch'", conun.map(train, range(100), return_exceptions=True))
 
     def test_warnings_come_before_payment_also_without_progress(self):
-        results = conun.map(lambda x: min(sys.maxsize, x), [2**40], progress=False, budget=1)
-        with warnings.catch_warnings():
+        folder = self.enterContext(tempfile.TemporaryDirectory())
+        Path(folder, ".env").write_text("KEY=1")
+        results = conun.map(lambda x: min(sys.maxsize, x), [2**40], files=folder, progress=False, budget=1)
+        with contextlib.redirect_stderr(io.StringIO()) as shown, warnings.catch_warnings():
             warnings.simplefilter("error", conun.ResultMayDiffer)
             self.refusal(conun.ResultMayDiffer, f"(?s){2**40}.*{2**31 - 1}.*32-bit", results)
+        self.assertRegex(shown.getvalue(), r"^conun: warning: possible secrets.*\.env")
 
     def test_a_function_that_always_fails_is_not_posted(self):
         self.refusal(conun.TaskFailed, "ZeroDivisionError", conun.map(lambda x: 1 / x, [0]))
