@@ -6,7 +6,7 @@ import "../../test/lib/seed.ts";
 import { ChainApplication } from "../src/consensus/application.ts";
 import { ChainClock } from "../src/consensus/clock.ts";
 import { MalformedMessage, Request } from "../src/consensus/messages.ts";
-import { decodeProposal, encodeProposal, MAX_ITEMS } from "../src/consensus/payload.ts";
+import { decodeProposal, encodeProposal, MAX_ITEMS, type Proposal } from "../src/consensus/payload.ts";
 import { MAX_MESSAGE_BYTES, requestsOf } from "../src/consensus/requests.ts";
 
 const PARENT = { hash: ZeroHash, number: 7, time: 100, maker: ZeroAddress, burned: 0n };
@@ -106,7 +106,7 @@ describe("a proposed block", () => {
   it("is decoded to a bounded size or refused as malformed, whatever the bytes", () =>
     fc.assert(
       fc.property(damaged(proposals.map(encodeProposal)), (bytes) => {
-        let decoded;
+        let decoded: Proposal;
         try {
           decoded = decodeProposal(bytes, PARENT);
         } catch (error) {

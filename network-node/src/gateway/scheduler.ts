@@ -1,3 +1,4 @@
+import { performance } from "node:perf_hooks";
 import { Allowances } from "./allowances.ts";
 import { LIMITS } from "./limits.ts";
 import type { Caps } from "./quota.ts";

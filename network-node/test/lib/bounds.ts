@@ -121,14 +121,18 @@ export function describeBounds(started: () => TestNetwork): void {
         storage: (asked, response) => {
           headers = asked.headers;
           const part = Buffer.alloc(2 ** 16);
-          source = new Readable({ read: () => source.push((sent += part.length) > 400 * MIB ? null : part) });
+          const read = () => {
+            sent += part.length;
+            source.push(sent > 400 * MIB ? null : part);
+          };
+          source = new Readable({ read });
           source.pipe(response);
         },
       });
       const forged = { headers: { "x-forwarded-for": "198.51.100.7, 192.0.2.6", "x-real-ip": "198.51.100.7" } };
       const response = await send(`${url}storage/ipfs/x`, undefined, forged);
-      let before = -1;
-      await until("the stream stands still", () => source.isPaused() && before === (before = sent));
+      const seen = [];
+      await until("the stream stands still", () => seen.push(sent) > 1 && seen.at(-2) === sent);
       expect(sent).to.be.below(64 * MIB);
       expect([headers["x-forwarded-for"], headers["x-real-ip"]]).to.deep.equal(["192.0.2.6", undefined]);
       response.destroy();
@@ -198,7 +202,7 @@ export function describeBounds(started: () => TestNetwork): void {
       // Each logs 1 KiB twice, and then 1 MiB: together they take more gas than a block has.
       const fields = { to: null, data: `0x6104005fa06104005fa0${LOG_A_MIB.slice(2)}`, gasLimit: 11e6 };
       const emit = async (first, count) => {
-        let hash;
+        let hash = "";
         for (let nonce = first; nonce < first + count; nonce++) {
           hash = await askGeth("eth_sendRawTransaction", await sign(wallet, chainId, nonce, fields));
         }
