@@ -4,7 +4,7 @@ import contextlib
 import io
 import json
 import os
-import sys
+import struct
 import tempfile
 import unittest
 import warnings
@@ -58,10 +58,10 @@ class Maps(unittest.TestCase):
     def test_warnings_come_before_payment_also_without_progress(self):
         folder = self.enterContext(tempfile.TemporaryDirectory())
         Path(folder, ".env").write_text("KEY=1")
-        results = conun.map(lambda x: min(sys.maxsize, x), [2**40], files=folder, progress=False, budget=1)
+        results = conun.map(lambda x: x * struct.calcsize("P"), [2**40], files=folder, progress=False, budget=1)
         with contextlib.redirect_stderr(io.StringIO()) as shown, warnings.catch_warnings():
             warnings.simplefilter("error", conun.ResultMayDiffer)
-            self.refusal(conun.ResultMayDiffer, f"(?s){2**40}.*{2**31 - 1}.*32-bit", results)
+            self.refusal(conun.ResultMayDiffer, f"(?s){2**43}.*{2**42}.*32-bit", results)
         self.assertRegex(shown.getvalue(), r"^conun: warning: possible secrets.*\.env")
 
     def test_a_function_that_always_fails_is_not_posted(self):

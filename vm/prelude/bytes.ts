@@ -1,6 +1,6 @@
 import { decode, encode } from "./system.ts";
 
-type Encoding = "utf8" | "utf-8" | "hex" | "base64" | "latin1" | "ascii" | "binary";
+export type Data = string | ArrayBufferView;
 
 const ALPHABET = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
 
@@ -32,25 +32,65 @@ function fromBase64(text: string): number[] {
   return bytes;
 }
 
+interface Codec {
+  from(text: string): ArrayLike<number>;
+  to(bytes: Uint8Array): string;
+}
+
+const codesOf = (text: string): number[] => text.split("").map((unit) => unit.charCodeAt(0));
+const textOf = (codes: ArrayLike<number>): string => Array.from(codes, (code) => String.fromCharCode(code)).join("");
+const LATIN1: Codec = { from: codesOf, to: textOf };
+const CODECS: Readonly<Record<string, Codec>> = {
+  utf8: { from: encode, to: decode },
+  hex: {
+    from: (text) => (text.match(/../g) ?? []).map((pair) => Number.parseInt(pair, 16)),
+    to: (bytes) => Array.from(bytes, (byte) => byte.toString(16).padStart(2, "0")).join(""),
+  },
+  base64: { from: fromBase64, to: toBase64 },
+  base64url: {
+    from: fromBase64,
+    to: (bytes) => toBase64(bytes).replaceAll("+", "-").replaceAll("/", "_").replaceAll("=", ""),
+  },
+  latin1: LATIN1,
+  binary: LATIN1,
+  ascii: { from: codesOf, to: (bytes) => textOf(bytes.map((byte) => byte & 127)) },
+  utf16le: {
+    from: (text) => new Uint8Array(Uint16Array.from(codesOf(text)).buffer),
+    to: (bytes) => textOf(new Uint16Array(Uint8Array.from(bytes).buffer, 0, bytes.length >> 1)),
+  },
+};
+
+function codecOf(encoding: unknown): Codec {
+  const name = typeof encoding === "string" && encoding !== "" ? encoding : "utf8";
+  const codec = CODECS[name.toLowerCase().replace("-", "").replace("ucs2", "utf16le")];
+  if (codec === undefined) throw new TypeError(`Unknown encoding: ${name}`);
+  return codec;
+}
+
+/** The bytes of a text in an encoding, or of any typed array. */
+export function bytesOf(data: Data, encoding?: unknown): Uint8Array {
+  if (ArrayBuffer.isView(data)) return new Uint8Array(data.buffer, data.byteOffset, data.byteLength);
+  if (typeof data !== "string") throw new TypeError(`The data must be a string or a typed array, not ${typeof data}.`);
+  const bytes = codecOf(encoding).from(data);
+  return bytes instanceof Uint8Array ? bytes : Uint8Array.from(bytes);
+}
+
 /** What scripts use of Node's `Buffer`. */
 export class Buffer extends Uint8Array {
-  static override from(value: unknown, how?: unknown): Buffer {
-    if (typeof value !== "string") return new Buffer(Uint8Array.from(value as ArrayLike<number>));
-    if (how === "hex") return new Buffer((value.match(/../g) ?? []).map((pair) => Number.parseInt(pair, 16)));
-    if (how === "base64" || how === "base64url") return new Buffer(fromBase64(value));
-    if (how === "latin1" || how === "binary" || how === "ascii") {
-      return new Buffer([...value].map((letter) => letter.charCodeAt(0)));
-    }
-    return new Buffer(encode(value));
+  static override from(value: unknown, how?: unknown, length?: unknown): Buffer {
+    if (value instanceof ArrayBuffer) return new Buffer(value, how as number, length as number);
+    return new Buffer(typeof value === "string" ? bytesOf(value, how) : Uint8Array.from(value as ArrayLike<number>));
   }
-  static alloc(size: number, fill = 0): Buffer {
-    return new Buffer(size).fill(fill);
+  static alloc(size: number, fill: number | Data = 0): Buffer {
+    if (typeof fill === "number") return new Buffer(size).fill(fill);
+    const pattern = bytesOf(fill);
+    return new Buffer(size).map((_, at) => pattern[at % pattern.length] ?? 0) as Buffer;
   }
-  static concat(list: readonly Uint8Array[]): Buffer {
-    const all = new Buffer(list.reduce((sum, one) => sum + one.length, 0));
+  static concat(list: readonly Uint8Array[], length = list.reduce((sum, one) => sum + one.length, 0)): Buffer {
+    const all = new Buffer(length);
     let at = 0;
     for (const one of list) {
-      all.set(one, at);
+      if (at < length) all.set(one.subarray(0, length - at), at);
       at += one.length;
     }
     return all;
@@ -58,16 +98,48 @@ export class Buffer extends Uint8Array {
   static isBuffer(value: unknown): boolean {
     return value instanceof Buffer;
   }
-  static byteLength(text: string): number {
-    return encode(text).length;
+  static byteLength(data: Data | ArrayBuffer, encoding?: string): number {
+    return (typeof data === "string" ? bytesOf(data, encoding) : data).byteLength;
   }
-  override toString(how: Encoding = "utf8"): string {
-    if (how === "hex") return Array.from(this, (byte) => byte.toString(16).padStart(2, "0")).join("");
-    if (how === "base64") return toBase64(this);
-    if (how === "latin1" || how === "binary" || how === "ascii") {
-      return Array.from(this, (byte) => String.fromCharCode(byte)).join("");
-    }
-    return decode(this);
+  /** Shares its memory, as in Node. */
+  override slice(start?: number, end?: number): Buffer {
+    return this.subarray(start, end) as Buffer;
+  }
+  override indexOf(value: number | Data, from?: number): number {
+    if (typeof value === "number") return super.indexOf(value, from);
+    const wanted = bytesOf(value);
+    let at = super.indexOf(wanted[0] as number, from);
+    while (at >= 0 && wanted.some((byte, index) => byte !== this[at + index]))
+      at = super.indexOf(wanted[0] as number, at + 1);
+    return at;
+  }
+  override includes(value: number | Data, from?: number): boolean {
+    return this.indexOf(value, from) >= 0;
+  }
+  override toString(encoding?: string, start?: number, end?: number): string {
+    return codecOf(encoding).to(this.subarray(start, end));
+  }
+  toJSON(): object {
+    return { type: "Buffer", data: [...this] };
+  }
+}
+
+// readUInt32BE, writeDoubleLE and so on.
+for (const type of "Int8 UInt8 Int16 UInt16 Int32 UInt32 BigInt64 BigUInt64 Float Double".split(" ")) {
+  const name = type.replace("UInt", "Uint").replace("Float", "Float32").replace("Double", "Float64");
+  const size = Number(name.replace(/\D/g, "")) / 8;
+  const call = (verb: string, { buffer, byteOffset, length }: Buffer, ...values: unknown[]): unknown =>
+    Reflect.get(DataView.prototype, verb + name).apply(new DataView(buffer, byteOffset, length), values);
+  for (const order of size === 1 ? [""] : ["LE", "BE"]) {
+    Object.assign(Buffer.prototype, {
+      [`read${type}${order}`](this: Buffer, at = 0) {
+        return call("get", this, at, order === "LE");
+      },
+      [`write${type}${order}`](this: Buffer, value: unknown, at = 0) {
+        call("set", this, at, value, order === "LE");
+        return at + size;
+      },
+    });
   }
 }
 

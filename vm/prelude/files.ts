@@ -1,11 +1,10 @@
-import { Buffer } from "./bytes.ts";
+import { Buffer, bytesOf, type Data } from "./bytes.ts";
 import * as system from "./system.ts";
 
 type Options =
   | string
   | { readonly encoding?: string; readonly flag?: string; readonly recursive?: boolean }
   | undefined;
-type Data = string | Uint8Array;
 /** A path, or the number of an open file. */
 type File = string | number | URL;
 
@@ -26,7 +25,6 @@ const STREAMS: Readonly<Record<string, number>> = { "/dev/stdin": 0, "/dev/stdou
 
 const encodingOf = (options: Options): string | undefined =>
   typeof options === "string" ? options : options?.encoding;
-const bytesOf = (data: Data): Uint8Array => (typeof data === "string" ? system.encode(data) : data);
 const pathOf = (path: string | URL): string =>
   String(path).startsWith("file://") ? decodeURIComponent(String(path).slice(7)) : String(path);
 
@@ -67,27 +65,27 @@ function readAll(fd: number): Buffer {
 export function readFileSync(file: File, options?: Options): Buffer | string {
   const bytes = withFile(file, "r", readAll);
   const encoding = encodingOf(options);
-  return encoding === undefined ? bytes : bytes.toString(encoding as "utf8");
+  return encoding === undefined ? bytes : bytes.toString(encoding);
 }
 
 export function writeFileSync(file: File, data: Data, options?: Options): void {
   const flag = (typeof options === "object" ? options.flag : undefined) ?? "w";
-  withFile(file, flag, (fd) => system.write(fd, bytesOf(data)));
+  withFile(file, flag, (fd) => system.write(fd, bytesOf(data, encodingOf(options))));
 }
 
-export function appendFileSync(file: File, data: Data): void {
-  withFile(file, "a", (fd) => system.write(fd, bytesOf(data)));
+export function appendFileSync(file: File, data: Data, options?: Options): void {
+  withFile(file, "a", (fd) => system.write(fd, bytesOf(data, encodingOf(options))));
 }
 
 export function readSync(
   fd: number,
-  into: Uint8Array,
+  into: ArrayBufferView,
   offset = 0,
-  length = into.length - offset,
+  length = into.byteLength - offset,
   place?: number,
 ): number {
   if (typeof place === "number") system.seek(fd, place, 0);
-  return system.read(fd, into.subarray(offset, offset + length));
+  return system.read(fd, bytesOf(into).subarray(offset, offset + length));
 }
 
 /** Of a text the third argument is the place, of bytes it is the first of them. */

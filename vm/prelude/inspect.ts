@@ -1,4 +1,6 @@
-const WIDTH = 72;
+import { Buffer } from "./bytes.ts";
+import { braces, inColumns, lines } from "./layout.ts";
+
 const DEPTH = 2;
 const MANY = 100;
 
@@ -22,6 +24,10 @@ export function inspect(value: unknown, depth = DEPTH, above: readonly unknown[]
   if (value instanceof Error) return errorText(value);
   if (value instanceof Date) return Number.isNaN(value.getTime()) ? "Invalid Date" : value.toISOString();
   if (value instanceof RegExp) return String(value);
+  if (value instanceof Buffer) {
+    const more = value.length > 50 ? ` ... ${value.length - 50} more bytes` : "";
+    return `<Buffer ${value.toString("hex").slice(0, 100).match(/../g)?.join(" ") ?? ""}${more}>`;
+  }
   if (value instanceof Promise) return "Promise { ... }";
   const inner = (one: unknown): string => inspect(one, depth - 1, [...above, value]);
   const list = value as ArrayLike<unknown> & object;
@@ -30,31 +36,29 @@ export function inspect(value: unknown, depth = DEPTH, above: readonly unknown[]
   if (depth < 0 && (isList ? list.length : Object.keys(value).length) > 0) {
     return isList ? "[Array]" : `[${name || "Object"}]`;
   }
+  const indent = 2 * above.length;
   if (isList) {
-    const shown = Array.from({ length: Math.min(list.length, MANY) }, (_, at) => inner(list[at]));
-    if (list.length > MANY) shown.push(`... ${list.length - MANY} more items`);
-    return braces(Array.isArray(value) ? "" : `${name}(${list.length}) `, shown, "[]");
+    const items = Array.from({ length: Math.min(list.length, MANY) }, (_, at) => list[at]);
+    const shown = items.map(inner);
+    const more = list.length - MANY;
+    const rest = more > 0 ? [`... ${more} more item${more > 1 ? "s" : ""}`] : [];
+    const head = Array.isArray(value) ? "" : `${name}(${list.length}) `;
+    const isNumeric = items.every((item) => typeof item === "number" || typeof item === "bigint");
+    const rows = inColumns(shown, isNumeric, indent, more > 0);
+    return rows ? lines(head, [...rows, ...rest], "[]") : braces(head, [...shown, ...rest], "[]", indent);
   }
   if (value instanceof Map) {
-    return braces(
-      `Map(${value.size}) `,
-      [...value].map(([key, one]) => `${inner(key)} => ${inner(one)}`),
-      "{}",
-    );
+    const entries = [...value].map(([key, one]) => `${inner(key)} => ${inner(one)}`);
+    return braces(`Map(${value.size}) `, entries, "{}", indent);
   }
-  if (value instanceof Set) return braces(`Set(${value.size}) `, [...value].map(inner), "{}");
-  const fields = Object.entries(value).map(([key, one]) => `${/^[\w$]+$/.test(key) ? key : quote(key)}: ${inner(one)}`);
-  return braces(isPlain(value) ? "" : `${name} `, fields, "{}");
+  if (value instanceof Set) return braces(`Set(${value.size}) `, [...value].map(inner), "{}", indent);
+  const fields = Object.entries(value).map(
+    ([key, one]) => `${/^[a-z_]\w*$/i.test(key) ? key : quote(key)}: ${inner(one)}`,
+  );
+  return braces(isPlain(value) ? "" : `${name} `, fields, "{}", indent);
 }
 
 const isClass = (value: object): boolean => String(value).startsWith("class");
-
-function braces(head: string, items: readonly string[], [open, close]: string): string {
-  if (items.length === 0) return `${head}${open}${close}`;
-  const line = `${head}${open} ${items.join(", ")} ${close}`;
-  if (line.length <= WIDTH && !line.includes("\n")) return line;
-  return `${head}${open}\n  ${items.join(",\n").replaceAll("\n", "\n  ")}\n${close}`;
-}
 
 /** Message and stack, causes included. */
 export function errorText(error: Error): string {

@@ -3,41 +3,18 @@
  * before the script, which is the second argument: `node /fit.js ...`.
  */
 import { Buffer, TextDecoder, TextEncoder } from "./bytes.ts";
+import { console } from "./console.ts";
 import * as files from "./files.ts";
 import { errorText, format, inspect } from "./inspect.ts";
+import { installLocale } from "./locale.ts";
 import * as path from "./path.ts";
 import { process } from "./process.ts";
 import * as readline from "./readline.ts";
 import { argumentsOf, encode, evaluate, exit, listen, random, world, write } from "./system.ts";
-import { clearTimeout, runNext, setImmediate, setInterval, setTimeout } from "./timers.ts";
+import { clearTimeout, readClock, runNext, runTicks, setImmediate, setInterval, setTimeout } from "./timers.ts";
 import { createWriteStream } from "./write-stream.ts";
 
 const fs = { ...files, createWriteStream };
-
-const print =
-  (fd: number) =>
-  (...values: unknown[]): void =>
-    write(fd, encode(`${format(...values)}\n`));
-const [log, error] = [print(1), print(2)];
-const nothing = (): void => {};
-
-const console = {
-  log,
-  info: log,
-  debug: log,
-  table: log,
-  dir: (value: unknown) => log(inspect(value)),
-  error,
-  warn: error,
-  trace: error,
-  assert: (holds: unknown, ...values: unknown[]) => {
-    if (!holds) error("Assertion failed", ...values);
-  },
-  time: nothing,
-  timeEnd: nothing,
-  group: log,
-  groupEnd: nothing,
-};
 
 const crypto = {
   getRandomValues: <T extends ArrayBufferView>(into: T): T => {
@@ -45,6 +22,9 @@ const crypto = {
     return into;
   },
   randomBytes: (size: number): Buffer => crypto.getRandomValues(new Buffer(size)),
+  createHash: (): never => {
+    throw new Error("crypto.createHash is not available: import a package such as @noble/hashes.");
+  },
 };
 
 /** From the task's seed, as all that is random: the engine's own numbers begin alike in every task. */
@@ -58,6 +38,15 @@ Math.random = () => {
   return ((numbers[used++] as number) * 2 ** 21 + ((numbers[used++] as number) >>> 11)) / 2 ** 53;
 };
 
+installLocale();
+
+const dateNow = Date.now;
+Date.now = () => {
+  readClock();
+  return dateNow();
+};
+const performance = { now: readClock, timeOrigin: dateNow() };
+
 const modules: Readonly<Record<string, object>> = {
   fs,
   "fs/promises": fs.promises,
@@ -66,6 +55,7 @@ const modules: Readonly<Record<string, object>> = {
   readline,
   buffer: { Buffer },
   crypto,
+  perf_hooks: { performance },
   os: { EOL: "\n", cpus: () => [{}], platform: () => "wasi", tmpdir: () => "/tmp" },
   util: { inspect, format, TextEncoder, TextDecoder },
   timers: { setTimeout, setInterval, setImmediate, clearTimeout, clearInterval: clearTimeout },
@@ -85,6 +75,7 @@ const given = {
   console,
   process,
   require,
+  performance,
   crypto,
   Buffer,
   TextEncoder,
@@ -141,8 +132,12 @@ function begin(): void {
   const [, name = "", ...paths] = argumentsOf();
   phase = name === "--prepare" ? "preparing" : "running";
   world.calls = 0;
-  if (phase === "running") evaluate(fs.readFileSync(name, "utf8") as string, name);
-  else if (paths.length > 0) evaluate(paths.map((path) => `import ${JSON.stringify(path)};`).join(""), "/prepare");
+  if (phase === "running") {
+    const text = fs.readFileSync(name, "utf8") as string;
+    evaluate(text, name);
+    // In Node, a module's promises come before its ticks, and a script's after them.
+    if (!/^(import|export)[ {]/m.test(text)) runTicks();
+  } else if (paths.length > 0) evaluate(paths.map((path) => `import ${JSON.stringify(path)};`).join(""), "/prepare");
 }
 
 function idle(promise?: unknown, reason?: unknown, handled?: number): number {
@@ -156,6 +151,7 @@ function idle(promise?: unknown, reason?: unknown, handled?: number): number {
       begin();
       return 1;
     }
+    if (runTicks()) return 1;
     for (const [unheard, error] of rejected) {
       rejected.delete(unheard);
       if (!process.emit("unhandledRejection", error, unheard)) fail(error);

@@ -1,24 +1,28 @@
-import { Buffer } from "./bytes.ts";
+import { Buffer, bytesOf, type Data } from "./bytes.ts";
 import { Emitter, type Listener } from "./events.ts";
 import { readFileSync } from "./files.ts";
 import * as system from "./system.ts";
+import { nextTick, readClock } from "./timers.ts";
 
 interface Stream {
   readonly fd: number;
   readonly isTTY: boolean;
-  write(data: string | Uint8Array): boolean;
-  end(data?: string | Uint8Array): void;
+  write(data: Data, ...rest: unknown[]): boolean;
+  end(data?: Data): void;
   on(): Stream;
 }
 
 const stream = (fd: number): Stream => ({
   fd,
   isTTY: false,
-  write(data: string | Uint8Array): boolean {
-    system.write(fd, typeof data === "string" ? system.encode(data) : data);
+  /** An encoding, a callback, or both may follow. */
+  write(data: Data, ...rest: unknown[]): boolean {
+    system.write(fd, bytesOf(data, rest[0]));
+    const done = rest.at(-1);
+    if (typeof done === "function") nextTick(done as Listener);
     return true;
   },
-  end(data?: string | Uint8Array): void {
+  end(data?: Data): void {
     if (data !== undefined) this.write(data);
   },
   on() {
@@ -49,12 +53,14 @@ const stdin = {
     return this;
   },
   async *[Symbol.asyncIterator]() {
+    // As one text, so that no character is split.
+    const text = this.encoding === undefined ? "" : readFileSync(0, this.encoding);
+    if (text !== "") yield text;
     for (;;) {
       const part = new Buffer(65_536);
       const length = system.read(0, part);
       if (length === 0) return;
-      const bytes = new Buffer(part.subarray(0, length));
-      yield this.encoding === undefined ? bytes : bytes.toString();
+      yield new Buffer(part.subarray(0, length));
     }
   },
 };
@@ -62,6 +68,12 @@ const stdin = {
 const nothing = (): void => {};
 /** Read when they are first asked for: a snapshot has none yet. */
 let argv: string[] | undefined;
+let pid: number | undefined;
+
+function hrtime([seconds, nanoseconds]: readonly [number, number] = [0, 0]): [number, number] {
+  const passed = Math.round(readClock() * 1e6) - seconds * 1e9 - nanoseconds;
+  return [Math.floor(passed / 1e9), passed % 1e9];
+}
 
 const events = new Emitter();
 let isExiting = false;
@@ -91,17 +103,20 @@ const properties = {
   arch: "wasm32",
   version: "v24.0.0",
   versions: { node: "24.0.0" },
-  pid: 1,
+  /** From the task's seed, since scripts seed their generators with it. */
+  get pid(): number {
+    pid ??= 2 + Math.floor(Math.random() * 2 ** 30);
+    return pid;
+  },
   exitCode: undefined as number | undefined,
   stdin,
   stdout: stream(1),
   stderr: stream(2),
   cwd: () => "/",
   exit,
-  nextTick: (callback: Listener, ...values: unknown[]) => {
-    Promise.resolve().then(() => callback(...values));
-  },
-  hrtime: Object.assign(() => [0, 0], { bigint: () => 0n }),
+  nextTick,
+  hrtime: Object.assign(hrtime, { bigint: () => BigInt(Math.round(readClock() * 1e6)) }),
+  uptime: () => readClock() / 1000,
   memoryUsage: () => ({ rss: 0, heapTotal: 0, heapUsed: 0, external: 0 }),
   emitWarning: nothing,
 };

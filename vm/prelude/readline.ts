@@ -12,6 +12,9 @@ export function createInterface(): object {
   };
   const listeners: Record<string, Listener[]> = { line: [], close: [] };
   let started = false;
+  const close = (): void => {
+    for (const listen of listeners.close?.splice(0) ?? []) listen();
+  };
   return {
     on(event: string, listener: Listener) {
       listeners[event]?.push(listener);
@@ -19,12 +22,12 @@ export function createInterface(): object {
         started = true;
         Promise.resolve().then(() => {
           for (const line of lines()) for (const listen of listeners.line ?? []) listen(line);
-          for (const listen of listeners.close ?? []) listen();
+          close();
         });
       }
       return this;
     },
-    close() {},
+    close,
     async *[Symbol.asyncIterator]() {
       yield* lines();
     },

@@ -1,4 +1,4 @@
-import { sleep } from "./system.ts";
+import { sleep, world } from "./system.ts";
 
 interface Timer {
   readonly id: number;
@@ -35,6 +35,27 @@ export const clearTimeout = (id: number): void => {
   timers.delete(id);
 };
 
+/** Milliseconds since the start. Scripts divide by elapsed time, and loop until some has passed: so each read takes 1 ms. */
+export function readClock(): number {
+  const { calls } = world;
+  sleep(1);
+  world.calls = calls;
+  return ++now;
+}
+
+const ticks: (() => void)[] = [];
+
+export function nextTick(callback: Callback, ...values: unknown[]): void {
+  ticks.push(() => callback(...values));
+}
+
+/** False if there were none. */
+export function runTicks(): boolean {
+  const hadSome = ticks.length > 0;
+  while (ticks.length > 0) ticks.shift()?.();
+  return hadSome;
+}
+
 /** Runs the timer that is due next, moving the clock there; false if there is none. */
 export function runNext(): boolean {
   let next: Timer | undefined;
@@ -47,5 +68,6 @@ export function runNext(): boolean {
   timers.delete(next.id);
   if (next.every !== undefined) timers.set(next.id, { ...next, due: now + next.every });
   next.run();
+  runTicks();
   return true;
 }

@@ -1,9 +1,8 @@
-import { Buffer } from "./bytes.ts";
+import { bytesOf, type Data } from "./bytes.ts";
 import { Emitter, type Listener } from "./events.ts";
 import { closeSync, openSync, writeSync } from "./files.ts";
 import { setImmediate } from "./timers.ts";
 
-type Data = string | Uint8Array;
 type Options = string | { readonly flags?: string; readonly encoding?: string; readonly fd?: number };
 
 /** Writes without a buffer, so a stream that is never ended loses nothing. */
@@ -27,7 +26,7 @@ class WriteStream extends Emitter {
   write(data: Data, encoding?: string | Listener, done?: Listener): boolean {
     if (this.writableEnded) throw new Error("write after end");
     const name = typeof encoding === "string" ? encoding : this.encoding;
-    this.bytesWritten += writeSync(this.fd, typeof data === "string" ? Buffer.from(data, name as "utf8") : data);
+    this.bytesWritten += writeSync(this.fd, bytesOf(data, name));
     const callback = typeof encoding === "function" ? encoding : done;
     if (callback) setImmediate(callback);
     return true;

@@ -63,7 +63,7 @@ def message(report: Report, there: str, details: list[str], likely: list[str]) -
 def causes(report: Report, found: list[tuple[Any, Any]], there: str, parcel: Parcel) -> Iterator[str]:
     integers = [(one, other) for one, other in found if type(one) is int and type(other) is int]
     if "OverflowError" in there or any((one - other) % 2**32 == 0 or other in INT32_LIMITS for one, other in integers):
-        yield "workers are 32-bit machines, where sys.maxsize, hash() and some numpy integers have 32 bits"
+        yield "workers are 32-bit machines, where hash() and some numpy integers have 32 bits"
         return
     if report.variables:
         yield f"tasks do not get your environment ({', '.join(report.variables[:NAMED])})"

@@ -16,6 +16,8 @@ export interface Measurement {
   readonly failures?: readonly FailedTask[];
   /** What the tasks gave, but for those that were cut short. */
   readonly results?: readonly TriedTask[];
+  /** Why their results may differ from a native run, as their script engine reported it. */
+  readonly warnings?: readonly string[];
 }
 
 /** What a task gave when it was run here. */

@@ -1,4 +1,5 @@
 import { inputRegion, Runner, type TaskLimits, type TaskResult, taskSeed, trapName } from "@conun/vm";
+import { engineWarnings } from "@conun/vm/pack";
 import { compileOnce } from "../dispute/programs.ts";
 import { failure } from "../errors/failure.ts";
 import { max } from "../protocol/amounts.ts";
@@ -120,7 +121,9 @@ export class Measuring {
     const failed = samples.filter((one) =>
       isOutOfSteps(one) ? one.limit >= limit : one.kind === "trapped" || one.code !== 0,
     );
+    const warnings = [...new Set(samples.flatMap(({ log }) => engineWarnings(log)))];
     return {
+      ...(warnings.length > 0 && { warnings }),
       tasks: samples.length,
       maxSteps: samples.reduce((most, { steps }) => max(most, steps), 0n),
       meanSteps: BigInt(Math.round(average(({ steps }) => Number(steps)))),

@@ -1,5 +1,5 @@
 import { type BuildOptions, buildProgram, conunPaths } from "@conun/sdk/node";
-import { inputRegion } from "@conun/vm";
+import { inputRegion, taskSeed } from "@conun/vm";
 import { type ScriptLanguage, splitOutput } from "@conun/vm/pack";
 import { createPool, type Pool } from "@conun/vm/pool";
 
@@ -22,8 +22,8 @@ export function evaluator(
     loaded = await pool.load((await buildProgram(`${first}\n${SCRIPTS[language]}`, { ...options, language })).bytes);
   });
   after(() => pool.stop());
-  return async (source: string) => {
-    const region = inputRegion({ stdin: Buffer.from(source), args: ["task"] });
+  return async (source: string, task = 0) => {
+    const region = inputRegion({ stdin: Buffer.from(source), args: ["task"], seed: taskSeed(task) });
     const { kind, code, output, log } = await pool.run(loaded.programId, region, LIMITS);
     const { stdout, files } = splitOutput(output);
     return {

@@ -1,11 +1,14 @@
 import { AFTER_IMPORT } from "./python/after-import.ts";
+import { ARRAY_FILES } from "./python/array-files.ts";
 import { CLOCK } from "./python/clock.ts";
 import { FINALIZE } from "./python/finalize.ts";
 import { FOLDERS } from "./python/folders.ts";
 import { INSTEAD } from "./python/instead.ts";
 import { INTEGERS } from "./python/integers.ts";
+import { MAXSIZE } from "./python/maxsize.ts";
 import { PICTURES } from "./python/pictures.ts";
 import { POOLS } from "./python/pools.ts";
+import { PROCESS_ID } from "./python/process-id.ts";
 
 /**
  * What Python runs as its preparation. It imports what its arguments name, and exits with the address of an object whose
@@ -19,7 +22,7 @@ Module = type(sys)
 always = frozenset(sys.modules)
 ${parts.join("")}
 def seed():
-    os.urandom(24)  # what the interpreter would have taken for its hashes
+    set_process_id(os.urandom(24))  # the bytes that the interpreter would have taken for its hashes
     for name in "random", "numpy.random", "sympy.core.random":
         if name in sys.modules:
             sys.modules[name].seed()
@@ -29,6 +32,15 @@ def forget_namesakes():
     names = {name.removesuffix(".py") for name in posix.listdir("/")} & prepared - always
     for name in [name for name in sys.modules if name.partition(".")[0] in names] if names else ():
         del sys.modules[name]
+
+def explain(error):
+    """Adds a note to errors that come from a limit of this engine."""
+    depth, entry = 0, error.__traceback__
+    while entry:
+        depth, entry = depth + 1, entry.tb_next
+    if type(error) is RecursionError and depth + 50 < sys.getrecursionlimit():
+        error.add_note("The sandbox's stack is full, which sys.setrecursionlimit cannot change: calls through C code, such as "
+                       "functools.cache, nest about 1,300 deep, or 300 with numpy. Use a loop, or memoize with a dict.")
 
 def run(main):
     try:
@@ -42,6 +54,7 @@ def run(main):
         return 1
     except BaseException as error:
         error.__traceback__ = error.__traceback__.tb_next
+        explain(error)
         sys.excepthook(type(error), error, error.__traceback__)
         return 1
     return 0
@@ -85,5 +98,19 @@ gc.freeze()
 os._exit(id(task))
 `;
 
-export const PYTHON_STARTER = starter(FINALIZE, INSTEAD, CLOCK);
-export const SCIENCE_STARTER = starter(FINALIZE, INSTEAD, CLOCK, AFTER_IMPORT, FOLDERS, INTEGERS, PICTURES, POOLS);
+/** For Python without a snapshot, which starts and ends by itself. */
+export const SITE_CUSTOMIZE = `import sys${INSTEAD}${MAXSIZE}`;
+export const PYTHON_STARTER = starter(FINALIZE, INSTEAD, MAXSIZE, CLOCK, PROCESS_ID);
+export const SCIENCE_STARTER = starter(
+  FINALIZE,
+  INSTEAD,
+  MAXSIZE,
+  CLOCK,
+  PROCESS_ID,
+  AFTER_IMPORT,
+  FOLDERS,
+  INTEGERS,
+  ARRAY_FILES,
+  PICTURES,
+  POOLS,
+);

@@ -6,8 +6,11 @@ import type { Packed } from "./image.ts";
 import { javascriptWasm } from "./javascript-wasm.ts";
 import { type Builtin, join, memoryInit } from "./join.ts";
 import { packProgram } from "./pack.ts";
+import { patched } from "./patch.ts";
 import { withPlaces } from "./places.ts";
 import { preludeText } from "./prelude-text.ts";
+import { PYTHON_312_PATCHES, PYTHON_STACK_PAGES } from "./python/cpython-patches.ts";
+import { SITE_CUSTOMIZE } from "./python-starter.ts";
 import { rubyWasm } from "./ruby-wasm.ts";
 
 /** Languages whose engines `scriptProgram` knows how to start. */
@@ -34,8 +37,8 @@ export interface Script {
  * the task behind it.
  */
 export function scriptProgram({ language, engine, name, source, places, packed = {} }: Script): Uint8Array {
-  const files = new Map(packed.files).set(name, source);
-  const { program, command, env, stackPages } = STARTS[language](engine);
+  const { program, command, env, stackPages, library = [] } = STARTS[language](engine);
+  const files = new Map([...library, ...(packed.files ?? [])]).set(name, source);
   const args = [...command, `/${name}`, ...(packed.args ?? [])];
   const made = packProgram(program, {
     files,
@@ -54,16 +57,21 @@ interface Start {
   readonly command: readonly string[];
   readonly env?: Readonly<Record<string, string>>;
   readonly stackPages?: number;
+  readonly library?: ReadonlyMap<string, Uint8Array>;
 }
 
-/** Python is linked with a stack of 512 KiB, which some eighty calls through C fill; with 8 MiB it counts them itself. */
-export const PYTHON_STACK_PAGES = 128;
 /** No bytecode is written, and nothing is looked for that is not there. */
 export const PYTHON_COMMAND: readonly string[] = ["python", "-B", "-s"];
 
 const STARTS: Readonly<Record<ScriptLanguage, (engine: Uint8Array) => Start>> = {
   javascript: (engine) => ({ program: javascriptEngine(engine), command: ["node"] }),
-  python: (engine) => ({ program: engine, command: PYTHON_COMMAND, stackPages: PYTHON_STACK_PAGES }),
+  python: (engine) => ({
+    program: patched(engine, PYTHON_312_PATCHES),
+    command: PYTHON_COMMAND,
+    stackPages: PYTHON_STACK_PAGES,
+    env: { PYTHONPATH: "/.conun" },
+    library: new Map([[".conun/sitecustomize.py", new TextEncoder().encode(SITE_CUSTOMIZE)]]),
+  }),
   ruby: (engine) => ({
     program: rubyEngine(engine),
     command: [RUBY_TEXT, "ruby", "-EUTF-8", "--disable=syntax_suggest", "-e_=0", "--"],

@@ -30,6 +30,8 @@ export interface Snapshot {
 }
 
 const INITIALIZE = "_initialize";
+/** What the C library does at exit: it runs `atexit` functions and destructors, and flushes open files. */
+const FINISH = "__wasm_call_dtors";
 const PREPARES = ["prepare", "wizer.initialize", "wizer-initialize", INITIALIZE];
 const STARTS = ["run", "wizer.resume", "wizer-resume", "_start"];
 const CHANGES_TABLES: ReadonlySet<number> = new Set([
@@ -56,6 +58,7 @@ export async function snapshotProgram(bytes: Uint8Array, options: SnapshotOption
   const first = exportOf(module, options.prepare, PREPARES, "prepares");
   const start = exportOf(module, options.start, STARTS, "each task runs");
   const initialize = module.exports.find(({ name }) => name === INITIALIZE)?.index;
+  const finish = module.exports.find(({ name }) => name === FINISH)?.index;
   const before = [module.start, initialize === first ? undefined : initialize].filter((func) => func !== undefined);
   const command = preparing(
     { ...program.context, module: { ...module, start: undefined } },
@@ -67,7 +70,10 @@ export async function snapshotProgram(bytes: Uint8Array, options: SnapshotOption
         for (const one of before) out.call(func(one));
         callFor(module, first)(out, func);
       },
-      start: callFor(module, start),
+      start: (out, func) => {
+        callFor(module, start)(out, func);
+        if (finish !== undefined) out.call(func(finish));
+      },
     },
   );
   const { state, ...rest } = await prepare(command, options, options.run ?? runHere);

@@ -11,10 +11,13 @@ import type { Writer } from "../wasm/writer.ts";
 import type { Packed } from "./image.ts";
 import { javascriptWasm } from "./javascript-wasm.ts";
 import { moveStack } from "./pack.ts";
+import { patched } from "./patch.ts";
 import { withPlaces } from "./places.ts";
 import { preludeText } from "./prelude-text.ts";
+import { PYTHON_312_PATCHES, PYTHON_315_PATCHES, PYTHON_STACK_PAGES } from "./python/cpython-patches.ts";
+import { NUMPY_PATCHES } from "./python/numpy-patches.ts";
 import { PYTHON_STARTER, SCIENCE_STARTER } from "./python-starter.ts";
-import { javascriptEngine, PYTHON_COMMAND, PYTHON_STACK_PAGES, type Script } from "./script.ts";
+import { javascriptEngine, PYTHON_COMMAND, type Script } from "./script.ts";
 import { PreparationFailed, prepare, preparing, type RunPreparation, resumed } from "./snapshot.ts";
 import { callFor, exportOf } from "./snapshot-program.ts";
 import { snapshotWasm } from "./snapshot-wasm.ts";
@@ -49,8 +52,8 @@ interface Kind {
   readonly env?: Readonly<Record<string, string>>;
 }
 
-/** Raised when engines are joined or their state is written in another way, which the texts below do not show. */
-const FORM = 1;
+/** Raised when engines are patched or joined, or their state is written in another way, which the texts below do not show. */
+const FORM = 4;
 const SCRIPTS = { deepStack: true, asAtHome: true } as const;
 /** Offsets in CPython's objects: an object's type, and a type's `tp_repr`. */
 const [OB_TYPE, TP_REPR] = [4, 44];
@@ -76,7 +79,7 @@ const KINDS: Readonly<Record<SnapshotEngine, Kind>> = {
     preparation: [...PYTHON_COMMAND, "-c", PYTHON_STARTER],
     task: [],
     command: (engine) => {
-      const base = checkModule(decode(engine));
+      const base = checkModule(decode(patched(engine, PYTHON_312_PATCHES)));
       const { module } = base;
       return preparing(base, {
         ...SCRIPTS,
@@ -95,7 +98,8 @@ const KINDS: Readonly<Record<SnapshotEngine, Kind>> = {
     task: [],
     env: { HOME: "/tmp", USER: "task", TMPDIR: "/tmp", PYTHONTZPATH: "", MPLBACKEND: "agg" },
     command: (engine) => {
-      const { report, program } = inspect(engine, { isLibrary: true, absent: ["host"] });
+      const bytes = patched(engine, [...PYTHON_315_PATCHES, ...NUMPY_PATCHES]);
+      const { report, program } = inspect(bytes, { isLibrary: true, absent: ["host"] });
       if (program === undefined) throw new ProgramRefused(report);
       // The names of its functions would be 14 MB of each job.
       const base = { ...program.context, module: { ...program.context.module, names: new Map() } };

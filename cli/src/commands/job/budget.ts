@@ -85,6 +85,7 @@ export async function agreeOnBudget(
         if (!isQuorumAsked && spec.resolver === NOBODY) warn(QUORUM_WARNING);
         warn(describeEmptiness(measured));
         warn(describeSameness(measured));
+        for (const warning of measured?.warnings ?? []) warn(warning);
         warn(describeRefusal(spec, client));
         warn(describeSlowness(measured));
         warn(describeShortfall(spec, cost, measured));

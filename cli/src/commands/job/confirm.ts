@@ -40,6 +40,7 @@ export function warningsOf({ measured, spec }: Pick<Estimate, "measured" | "spec
     describeFailures(measured),
     describeEmptiness(measured),
     describeSameness(measured),
+    ...(measured?.warnings ?? []),
     describeRefusal(spec, client),
     describeSlowness(measured),
   ];

@@ -38,6 +38,7 @@ export class StepNotes implements Disposable {
       }
       const doubt = describeEmptiness(estimate.measured) ?? describeSameness(estimate.measured);
       if (doubt !== undefined) this.#out.note(`warning: ${prefixOf(step)}${doubt}`);
+      for (const warning of estimate.measured?.warnings ?? []) this.#out.note(`warning: ${prefixOf(step)}${warning}`);
       this.#preparing.get(step)?.storing();
     },
     onRepost: (step, repost) => this.#out.note(describeRepost(repost).replace(/^(warning: )?/, `$1${prefixOf(step)}`)),

@@ -34,7 +34,11 @@ export async function compile(
     options.onProgress?.(`linking ${options.name}`, 1);
     // A command line has room for few paths on Windows.
     await writeFile(join(to, "objects"), objects.map((path) => path.slice(to.length + 1)).join("\n"));
-    const kind = isLibrary ? ["-mexec-model=reactor"] : guard === undefined ? [] : [guard];
+    const kind = isLibrary
+      ? ["-mexec-model=reactor", "-Wl,--export=__wasm_call_dtors"]
+      : guard === undefined
+        ? []
+        : [guard];
     const imitated = IMITATED.map((what) => `-lwasi-emulated-${what}`);
     // Its weak definitions must be known before an object's reference loads the C library's.
     const first = sources.own ? [linux] : [];

@@ -3,7 +3,7 @@ export const AFTER_IMPORT = `
 changes = {}
 
 def after_import(name):
-    return lambda change: changes.setdefault(name, change)
+    return lambda change: changes.setdefault(name, []).append(change)
 
 def in_library(name, path):
     spec = loaders.PathFinder.find_spec(name, path)
@@ -26,7 +26,8 @@ class Changing:
     def exec_module(self, module):
         module.__loader__ = module.__spec__.loader = self.loader
         self.loader.exec_module(module)
-        changes[module.__name__](module)
+        for change in changes[module.__name__]:
+            change(module)
 
 sys.meta_path.insert(0, Changing)
 `;

@@ -1,6 +1,11 @@
+import { execFileSync } from "node:child_process";
 import { gunzipSync } from "node:zlib";
+import { buildProgram } from "@conun/sdk/node";
+import { pin } from "@conun/vm";
+import { engineWarnings } from "@conun/vm/pack";
 import { expect } from "chai";
 import { strFromU8, unzipSync } from "fflate";
+import { Measuring } from "../src/requester/measuring.ts";
 import { evaluator } from "./support/evaluator.ts";
 
 const OPEN = 'open("a", "w")';
@@ -26,7 +31,23 @@ f = ${OPEN}; late = Late(); late.files = [f]`,
   "a finalizer that opens it": `class A:\n def __del__(self): A.f = ${OPEN}; A.f.write("data")\na = A()`,
 };
 
-describe("a script that ends", function () {
+const MAXSIZE = `import collections, csv, itertools, sys, zlib, gzip
+from sys import *
+csv.field_size_limit(sys.maxsize)
+print(min(maxsize, 5 * 10**9), "a b".split(" ", maxsize), list(itertools.islice("ab", maxsize)), "abc"[1:maxsize],
+  len(collections.deque("ab", maxsize)), next(iter(range(maxsize))), gzip.decompress(gzip.compress(b"x")))`;
+const MAXSIZE_PRINTS = "5000000000 ['a', 'b'] ['a', 'b'] bc 2 0 b'x'\n";
+
+/** Each defines `down(n)`, which calls itself through C code and gives n. */
+const RECURSIONS = {
+  "functools.cache": "import functools\n@functools.cache\ndef down(n): return n and down(n - 1) + 1",
+  "a generator": "def down(n): return n and sum(down(n - 1) for _ in [0]) + 1",
+  "a constructor": "class Node:\n def __init__(self, n): self.n = n and Node(n - 1).n + 1\ndown = lambda n: Node(n).n",
+  "a sort key":
+    "def down(n):\n got = []\n sorted([n], key=lambda n: got.append(n and down(n - 1) + 1))\n return got[0]",
+};
+
+describe("a script, as in a native run,", function () {
   this.timeout(120_000);
 
   describe("in Python", () => {
@@ -84,14 +105,43 @@ atexit.register(print, "first")`);
         expect(await run(source), source).to.include({ code: 0, stdout: "data\n" });
       }
     });
+
+    for (const [way, source] of Object.entries(RECURSIONS)) {
+      it(`recurses deeply through ${way}, and names the limit beyond that`, async () => {
+        const { stdout, stderr, code } = await run(
+          `sys.setrecursionlimit(10**6)\n${source}\nprint(down(1200))\ndown(10**5)`,
+        );
+        expect([stdout, code], stderr).to.deep.equal(["1200\n", 1]);
+        expect(stderr).to.match(/RecursionError: .*\nThe sandbox's stack is full/);
+      });
+    }
+
+    it("does not blame the sandbox for Python's own recursion limit", async () => {
+      const { stderr } = await run("def down(): down()\ndown()");
+      expect(stderr).to.contain("RecursionError").and.not.contain("sandbox");
+    });
+
+    it("has the 64-bit sys.maxsize, which still means no limit", async () => {
+      expect(await run(MAXSIZE)).to.include({ stdout: MAXSIZE_PRINTS, stderr: "" });
+      const library = "import gzip; open('/tmp/a', 'wb').write(gzip.compress(b'x')); print(gzip.open('/tmp/a').read())";
+      expect((await run(library)).stdout).to.equal("b'x'\n");
+      expect((await run("'a'.split('a', sys.maxsize - 1)")).stderr).to.contain("OverflowError");
+    });
+
+    it("has a process id that follows from the task's seed", async () => {
+      const ids = [];
+      for (const task of [0, 0, 1]) ids.push((await run("import os; print(os.getpid())", task)).stdout);
+      expect(ids[0]).to.equal(ids[1]).and.not.equal(ids[2]);
+    });
   });
 
   describe("in Python without a snapshot", () => {
     const run = evaluator("python", { snapshot: false });
 
-    it("has written a bare file name to /out", async () => {
-      const { files, stderr } = await run(HOLDERS["a CSV writer"]);
-      expect(files.a?.toString(), stderr).to.equal("data");
+    it("writes a bare file name to /out, and has the same limits", async () => {
+      const deep = `${RECURSIONS["functools.cache"]}\nprint(down(400))`;
+      const { files, stdout, stderr } = await run([HOLDERS["a CSV writer"], MAXSIZE, deep].join("\n"));
+      expect([files.a?.toString(), stdout], stderr).to.deep.equal(["data", `${MAXSIZE_PRINTS}400\n`]);
     });
   });
 
@@ -136,6 +186,54 @@ Promise.reject("rejected"); setTimeout(() => { throw "thrown"; });`);
 createWriteStream("a").write("data");
 createWriteStream("b").end("6869", "hex").on("finish", () => console.log("finished"));`);
       expect([stdout, `${files.a}`, `${files.b}`]).to.deep.equal(["finished\n", "data", "hi"]);
+    });
+
+    const SAME_AS_NODE = {
+      "the order of ticks": `setTimeout(() => { Promise.resolve().then(() => console.log(5)); process.nextTick(console.log, 4); });
+Promise.resolve().then(() => { process.nextTick(console.log, 3); Promise.resolve(2).then(console.log); });
+process.nextTick(console.log, 1);`,
+      "long arrays": `console.log(Array.from({ length: 120 }, (_, n) => n * n), { 1: [..."abcdefghi"] }, Buffer.from("ab"));`,
+      "tables and groups": `console.group("g"); console.table([{ a: "x", b: 1 }, { b: 22 }, 3]); console.groupEnd(); console.log(1);`,
+      "formatted numbers": `for (const n of [1234567.8915, -1.005, 1e21, 1e-7, 999.9999, 12n ** 9n, NaN, -Infinity])
+  console.log(n.toLocaleString("en-US"), n.toLocaleString("en", { minimumFractionDigits: 2, maximumFractionDigits: 2 }));`,
+      "sorted words": `console.log("b Cherry a Éclair eclair A a_b a-b a1 é è e Z 10 9".split(" ").sort((a, b) => a.localeCompare(b, "en")).join());`,
+      "numbers in buffers": `const b = Buffer.alloc(9); b.writeDoubleBE(-1.5, 1); console.log(b.readUInt32BE(1), b.readInt8(1), b.readInt16LE(1));`,
+      "binary data": `const { writeFileSync, readFileSync, rmSync } = require("fs");
+const path = require("os").tmpdir() + "/conun-" + process.pid;
+for (const data of [[new Float64Array([1, 2])], ["6869", "hex"]]) { writeFileSync(path, ...data); console.log(readFileSync(path)); }
+rmSync(path);
+const b = Buffer.from("hello?>"); b.slice(1)[0] = 97;
+console.log(Buffer.from(new Uint16Array([1]).buffer), b.toString("base64url", 1, 7), b.indexOf("lo"), JSON.stringify(Buffer.alloc(3, "ab")));`,
+      "from a write's callback": `process.stdout.write("a", () => console.log("b"));`,
+      "elapsed time": `for (const now of [Date.now, () => performance.now(), process.hrtime.bigint]) {
+  const start = now(); while (now() === start); console.log(now() > start); }`,
+    };
+    for (const [what, source] of Object.entries(SAME_AS_NODE)) {
+      it(`prints ${what} as Node does`, async () => {
+        const native = execFileSync(process.execPath, ["-e", source], { encoding: "utf8", env: {} });
+        expect(await run(source)).to.include({ stdout: native, stderr: "" });
+      });
+    }
+
+    it("warns where it lacks locale data, and a trial run reports that", async () => {
+      const source = `(1.5).toLocaleString("de"); "가".localeCompare("나"); new Date().toLocaleDateString();`;
+      const warnings = engineWarnings(Buffer.from((await run(source + source)).stderr));
+      expect(warnings.map((text) => text.split(" may ")[0])).to.deep.equal([
+        "toLocaleString",
+        "localeCompare",
+        "Date's toLocaleDateString",
+      ]);
+      const { bytes, name } = await buildProgram(source, { language: "javascript" });
+      const pinned = pin(bytes);
+      const task = { index: 0, size: 0, task: { stdin: new Uint8Array(0) } };
+      const measured = await new Measuring({ bytes, name, pinned, id: pinned.id }, {}).first([task]);
+      expect(measured?.warnings).to.deep.equal(warnings);
+    });
+
+    it("has a process id that follows from the task's seed", async () => {
+      const ids = [];
+      for (const task of [0, 0, 1]) ids.push((await run("console.log(process.pid)", task)).stdout);
+      expect(ids[0]).to.equal(ids[1]).and.not.equal(ids[2]);
     });
   });
 });

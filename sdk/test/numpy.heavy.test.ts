@@ -1,0 +1,99 @@
+import { engineWarnings } from "@conun/vm/pack";
+import { expect } from "chai";
+import { evaluator } from "./support/evaluator.ts";
+
+const IMPORTS = `import numpy as np
+import pandas as pd
+from scipy.signal import peak_prominences
+from scipy.sparse import csr_array
+from scipy.sparse.csgraph import reverse_cuthill_mckee
+from sklearn.datasets import make_classification`;
+const SETUP = "a, big = np.array([2, 0, 1]), np.ones(70_000, int); np.random.seed(1)";
+
+/** Expressions, and what they print on x86-64 Linux. */
+const NATIVE = {
+  "default integers": [
+    "np.arange(100_000).sum(), np.array([70_000]) ** 2, np.array([3e9]).astype(int), np.square(100_000), (np.ones(1, bool) + 1).dtype, np.zeros(1, 'int').dtype, np.iinfo(np.int_).max",
+    "4999950000 [4900000000] [3000000000] 10000000000 int64 int64 9223372036854775807",
+  ],
+  "sums of small integers": [
+    "np.full((300, 300), 60_000, np.uint16).sum(), np.full(5, 100, np.int8).prod(), np.full(2, 2**30, np.int32).cumsum(), np.ones(1, bool).sum().dtype",
+    "5400000000 10000000000 [1073741824 2147483648] int64",
+  ],
+  "indices and counts": [
+    "np.flatnonzero(big)[-1] ** 2, big.argsort().max() ** 2, np.bincount(big) ** 2, np.unique(big, return_counts=True)[1] ** 2, np.where(big)[0][-1] ** 2",
+    "4899860001 4899860001 [         0 4900000000] [4900000000] 4899860001",
+  ],
+  "explicit 32-bit arrays": [
+    "np.unique(np.int32([1]), return_counts=True)[0].dtype, np.where([True], np.int32([1]), 0).dtype, np.random.permutation(np.int32([1])).dtype",
+    "int32 int32 int32",
+  ],
+  "64-bit arrays as indices": [
+    "a.take(a), a.repeat(a), np.add.reduceat(a, a), np.partition(a, a), np.choose(a, [a, a, a])",
+    "[1 2 0] [2 2 1] [1 2 1] [0 1 2] [2 0 1]",
+  ],
+  "random integers": [
+    "np.random.randint(10**9, size=2) * 10, np.random.poisson(10**5, 1) ** 2, np.random.choice(10**6, 1) ** 2, np.random.randint(2**40), np.random.default_rng(1).permutation(3)",
+    "[7173540210 9462864760] [10120561201] [5380075801] 340316410816 [0 1 2]",
+  ],
+  "raw array files": [
+    "a.tofile('/tmp/a'), np.fromfile('/tmp/a', int, offset=8), a.tofile('/tmp/b', ','), np.fromfile('/tmp/b', sep=',')",
+    "None [0 1] None [2. 0. 1.]",
+  ],
+  "pandas columns": [
+    "pd.Series([3e9]).astype(int).tolist(), pd.DataFrame({'a': a, 'b': 0.5}).assign(c=1).pop('c').tolist(), pd.crosstab(a, a).values.trace()",
+    "[3000000000] [1, 1, 1] 3",
+  ],
+  "compiled code of scikit-learn and scipy": [
+    "make_classification(random_state=0)[1].sum(), len(reverse_cuthill_mckee(csr_array(np.eye(2)))), peak_prominences([0, 3, 1], [1])[0]",
+    "50 2 [2.]",
+  ],
+};
+
+describe("Python with numpy", function () {
+  this.timeout(600_000);
+  const run = evaluator("python", { first: IMPORTS });
+
+  for (const [what, [expressions, printed]] of Object.entries(NATIVE)) {
+    it(`treats ${what} as a 64-bit machine does`, async () => {
+      const { stdout, stderr } = await run(`${SETUP}\nprint(${expressions})`);
+      expect([stdout, stderr]).to.deep.equal([`${printed}\n`, ""]);
+    });
+  }
+
+  it("refuses a count that does not fit 32 bits", async () => {
+    expect((await run("np.repeat([1], np.array([2**32 + 1]))")).stderr).to.contain("ValueError");
+  });
+
+  it("warns if 32-bit indices overflow, and only then", async () => {
+    for (const [operation, count] of [
+      ["* n", 1],
+      ["** 2", 1],
+      ["** 3", 1],
+      ["<< 20", 1],
+      ["* 3", 0],
+    ]) {
+      const { stderr } = await run(`n = pd.factorize(np.arange(70_000))[0]; n ${operation}`);
+      expect(engineWarnings(Buffer.from(stderr)), `${operation}`).to.have.length(Number(count));
+    }
+  });
+
+  it("recurses 280 levels through functools.cache, and names the limit beyond that", async () => {
+    const { stdout, stderr } = await run(`import functools; sys.setrecursionlimit(10**6)
+down = functools.cache(lambda n: n and down(n - 1) + 1)
+print(down(280)); down(10**5)`);
+    expect(stdout).to.equal("280\n");
+    expect(stderr).to.contain("The sandbox's stack is full");
+  });
+
+  it("frees a long chain of objects", async () => {
+    const source = "chain = []\nfor _ in range(200_000): chain = [chain]\ndel chain; print('freed')";
+    expect((await run(source)).stdout).to.equal("freed\n");
+  });
+
+  it("closes what a script leaves open, and gives it the 64-bit sys.maxsize", async () => {
+    const { files, stderr } = await run(`import csv, itertools
+table = csv.writer(open("a", "w")); table.writerow(itertools.islice([sys.maxsize, pd.compat.IS64], sys.maxsize))`);
+    expect([`${files.a}`, stderr]).to.deep.equal(["9223372036854775807,False\r\n", ""]);
+  });
+});

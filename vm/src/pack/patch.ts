@@ -1,0 +1,77 @@
+import { FormatError } from "../errors.ts";
+import { readCode } from "../wasm/code.ts";
+import { decode } from "../wasm/decode.ts";
+import { bodiesOf, bodyPieces, CODE_SECTION, replaceSections } from "../wasm/sections.ts";
+import type { Body, LocalRun, Module } from "../wasm/types.ts";
+import { type Writer, written } from "../wasm/writer.ts";
+
+/** An opcode and, if it matters, the first immediate. */
+export type Instruction = readonly [op: number, immediate?: number];
+
+export interface Replacement {
+  /** Consecutive instructions, of which the first is replaced. */
+  readonly find: readonly Instruction[];
+  /** How often they occur in the function; once if left out. */
+  readonly count?: number;
+  readonly write: (out: Writer) => void;
+}
+
+/** A change to one function of an engine whose bytes are pinned by a digest. */
+export interface Patch {
+  /** Its name, or its index if it has no unique name. */
+  readonly func: string | number;
+  readonly replace?: readonly Replacement[];
+  /** Runs first. `firstLocal` is the index of the first of `locals`. */
+  readonly prologue?: (out: Writer, context: { firstLocal: number; indexOf: (name: string) => number }) => void;
+  readonly locals?: readonly LocalRun[];
+}
+
+const mismatch = (func: string | number): Error =>
+  new FormatError(
+    "BAD_ARGUMENT",
+    `The engine is not the expected build: its function ${func} differs.`,
+    "Use the version of the engine that ENGINES names.",
+  );
+
+/** @throws FormatError If a function is missing or has other instructions than a patch expects. */
+export function patched(engine: Uint8Array, patches: readonly Patch[]): Uint8Array {
+  const module = decode(engine);
+  const bodies = bodiesOf(engine);
+  const indices = new Map([...module.names].map(([index, name]) => [name, index]));
+  const indexOf = (func: string | number): number => {
+    const index = typeof func === "number" ? func : indices.get(func);
+    if (index === undefined || index >= module.funcs.length) throw mismatch(func);
+    return index;
+  };
+  for (const patch of patches) {
+    const index = indexOf(patch.func);
+    const body = module.bodies[index - module.importedFuncs] as Body;
+    const params = module.types[module.funcs[index] as number]?.params.length ?? 0;
+    const firstLocal = body.locals.reduce((sum, { count }) => sum + count, params);
+    bodies[index - module.importedFuncs] = written((out) => {
+      out.locals([...body.locals, ...(patch.locals ?? [])]);
+      patch.prologue?.(out, { firstLocal, indexOf });
+      writeReplaced(out, module, body, patch);
+    });
+  }
+  return replaceSections(engine, new Map([[CODE_SECTION, bodyPieces(bodies)]]));
+}
+
+function writeReplaced(out: Writer, module: Module, body: Body, { func, replace = [] }: Patch): void {
+  const { length, op, a, at } = readCode(module, body);
+  const writers = new Map<number, Replacement["write"]>();
+  for (const { find, count = 1, write } of replace) {
+    const matches = (start: number): boolean =>
+      find.every(
+        ([code, immediate], next) => op[start + next] === code && (immediate ?? a[start + next]) === a[start + next],
+      );
+    const found = Array.from({ length }, (_, index) => index).filter(matches);
+    if (found.length !== count) throw mismatch(func);
+    for (const index of found) writers.set(index, write);
+  }
+  for (let index = 0; index < length; index++) {
+    const write = writers.get(index);
+    if (write) write(out);
+    else out.copy(module.bytes, at[index] as number, index + 1 < length ? (at[index + 1] as number) : body.end);
+  }
+}
