@@ -1,4 +1,5 @@
 import { spawn } from "node:child_process";
+import { randomInt } from "node:crypto";
 import { once } from "node:events";
 import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { createServer } from "node:net";
@@ -13,6 +14,19 @@ import { until } from "../../test/lib/until.ts";
 import { startStorageProcess } from "../src/member/storage-process.ts";
 
 const quiet = () => undefined;
+
+/** A free port below those that the system gives to outgoing connections, which could take it before the process starts. */
+async function freePort() {
+  const port = 20_000 + randomInt(4000);
+  const server = createServer().listen(port, "127.0.0.1");
+  try {
+    await once(server, "listening");
+  } catch {
+    return freePort();
+  }
+  await once(server.close(), "close");
+  return port;
+}
 
 describe("a validator's storage process", function () {
   this.timeout(60_000);
@@ -29,10 +43,7 @@ describe("a validator's storage process", function () {
     });
 
   before(async () => {
-    const server = createServer().listen(0, "127.0.0.1");
-    await once(server, "listening");
-    const httpPort = server.address().port;
-    await once(server.close(), "close");
+    const httpPort = await freePort();
     settings = { dataDir: folder, httpPort, publicUrl: `http://127.0.0.1:${httpPort}`, quotaBytes: 2 ** 20, group };
   });
   after(() => rmSync(folder, { recursive: true, force: true }));
