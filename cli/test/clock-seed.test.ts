@@ -26,7 +26,7 @@ describe("the warning about seeds from the clock", () => {
       ["a.js", "let seed = Date.now();"],
       ["a.rb", "rng = Random.new(Time.now.to_i)"],
     ]) {
-      expect(await warning(name, line), line).to.match(/line 2, gives every task the same random numbers/);
+      expect(await warning(name, line), line).to.match(/line 2, may give every task the same random numbers/);
     }
   });
 

@@ -88,8 +88,8 @@ describe("work that is given no option", function () {
       "--lines",
       await file("same.txt", "1\n2\n3\n"),
     );
-    expect(stderr).to.contain("clock.js, line 1, gives every task the same random numbers");
-    expect(stdout).to.match(/all 3 tasks that were run locally gave the same output.*the clock and the process id/);
+    expect(stderr).to.contain("clock.js, line 1, may give every task the same random numbers");
+    expect(stdout).to.match(/all 3 tasks that were run locally gave the same output.*the clock is the same/);
   });
 
   it("objects are tried last; one bad row changes no form; tasks that write nothing are warned of", async () => {

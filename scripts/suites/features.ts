@@ -58,7 +58,8 @@ export const FEATURES: Readonly<Record<string, readonly Entry[]>> = {
   "operate/private-network": [
     [scenario("own-network"), "is founded|pays a new worker|resumes after"],
     "cli/test/takeover.test.ts",
-    ...["chain", "coin", "gateway", "reach"].map((name) => `network-node/test/${name}.test.ts`),
+    "pay-node/test/nginx-validator.heavy.test.ts",
+    ...["chain", "coin", "engine-output", "gateway", "reach"].map((name) => `network-node/test/${name}.test.ts`),
   ],
   "operate/storage": ["test/scenarios/storage-group.test.ts", "sdk/test/storage/kubo.heavy.test.ts"],
   "operate/worker": ["geth:test/scenarios/commands.test.ts", "worker-node/test/installation/update.heavy.test.ts"],

@@ -14,6 +14,10 @@ const WORDS =
 
 /** The only things that today's product does not keep. Each is needed, or the tests say so. */
 export const EXCEPTIONS: readonly Exception[] = [
+  {
+    what: /^@conun\/network-node: ENGINES \(value\): .*"0\.38\.0"/s,
+    reason: "It named CometBFT versions as fit that cannot follow the chain.",
+  },
   { what: new RegExp(`^@conun/contracts: ${PARTS}(__factory)? `), reason: PART },
   {
     what: /init --amount by default: was "1000"/,

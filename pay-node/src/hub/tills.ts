@@ -17,7 +17,7 @@ import {
   WAIT_SECONDS,
 } from "@conun/sdk/pay/parts";
 import { max, min, sum } from "../amounts.ts";
-import { hasSigned, requireOwner } from "./access.ts";
+import { hasSigned, isDevice, requireOwner } from "./access.ts";
 import { type Handlers, type HubParts, limitsOf, requireOpen, tillOf } from "./parts.ts";
 import { boundBy, claimableOf, coversFor } from "./plan.ts";
 import { hasEnded, isTillOpen, roomOf, spareOf, type TillRow, totalOf } from "./rows.ts";
@@ -118,7 +118,7 @@ export const tillRoutes: Handlers<"/till/open" | "/till/sync" | "/till/refund" |
     const till = tillOf(hub, id);
     await requireOwner(hub, till, asker);
     // The till has heard of more than the journal holds: that is an old copy, and the till would refuse its totals.
-    if (after > till.payments && asker.authorization.startsWith("Device ")) stopTill(hub, till);
+    if (after > till.payments && isDevice(asker)) stopTill(hub, till);
     if (need !== undefined && isTillOpen(till)) {
       askRoom(hub, till, need);
       await hub.keeper.run();
@@ -141,7 +141,10 @@ export const tillRoutes: Handlers<"/till/open" | "/till/sync" | "/till/refund" |
     const paid = hub.journal.payment(payment);
     const isBack = paid?.till === id && decodeGuarantee(paid.guarantee).payer === refund.to;
     if (!isBack || refund.amount > decodeOrder(paid.order).amount) {
-      throw payError("PAY_HUB_REFUSED", "It sends refunds of this POS terminal's payments, to their payers.");
+      throw payError(
+        "PAY_HUB_REFUSED",
+        `It sends refunds of this POS terminal's payments of the last ${hub.settings.keepDays} days, to their payers.`,
+      );
     }
     const { line, best } = till;
     await hub.journal.durable();

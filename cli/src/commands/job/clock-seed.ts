@@ -17,5 +17,5 @@ export async function describeClockSeed(path: string): Promise<string | undefine
     const seeding = COMMENT.test(line) ? null : SEEDING.exec(line);
     return seeding !== null && CLOCK.test(line.slice(seeding.index).split(";")[0] ?? "");
   });
-  return at < 0 ? undefined : `${path}, line ${at + 1}, gives every task the same random numbers: ${SAME_CLOCK}`;
+  return at < 0 ? undefined : `${path}, line ${at + 1}, may give every task the same random numbers: ${SAME_CLOCK}`;
 }

@@ -12,7 +12,7 @@ export const QUORUM_WARNING =
   "this is a quorum job: a colluding majority of a batch's workers can get a wrong result accepted, and no fraud proof stands behind it (see docs/concepts/trust-model.md)";
 
 export const SAME_CLOCK =
-  "the clock and the process id are the same in every task, so seed from the system (no seed in Python, getentropy() in C, std::random_device in C++)";
+  "the clock is the same in every task, and the process id may be too, so seed from the system (no seed in Python, getentropy() in C, std::random_device in C++)";
 
 const ENDLESS = "look for an infinite loop; if the task is just slow, omit --seconds and --steps";
 
