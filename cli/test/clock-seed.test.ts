@@ -17,9 +17,6 @@ describe("the warning about seeds from the clock", () => {
 
   it("names the line, in each language", async () => {
     for (const [name, line] of [
-      ["a.c", "  srand(time(NULL) ^ getpid());"],
-      ["a.c", "srand48((long) getpid());"],
-      ["a.cpp", "std::mt19937_64 rng(std::chrono::steady_clock::now().time_since_epoch().count());"],
       ["a.py", "random.seed(time.time())"],
       ["a.py", "rng = np.random.default_rng(os.getpid())"],
       ["a.py", "SEED = int(datetime.now().timestamp())"],

@@ -28,7 +28,15 @@ export const FEATURES: Readonly<Record<string, readonly Entry[]>> = {
   "guides/jobs": [`geth:${scenario("defaults")}`],
   "guides/pipelines": [`geth:${scenario("defaults")}`],
   "guides/pricing": ["cli/test/no-options.test.ts"],
-  "guides/programs": ["cli/test/program.test.ts"],
+  "guides/programs": [
+    "cli/test/program.test.ts",
+    ["cli/test/native.heavy.test.ts", "Python the same|overflow in C|without the flag|time limit"],
+    // Each JavaScript program is packed alone, so one of each topic runs.
+    [
+      "test/differential/differential.heavy.test.ts",
+      "CONUN (python|numpy|pandas|c),|exit handlers|order of ticks|BigInt|overflow that|Math.random|date arithmetic|typed arrays written",
+    ],
+  ],
   "guides/programs-by-name": ["cli/test/named-program.heavy.test.ts"],
   "guides/python": [[scenario("python"), "strictly typed|unit tests|example"]],
   "guides/python-packages": [[scenario("python-numpy"), "manual's example"]],

@@ -16,6 +16,7 @@ describe("warnings about C and C++", () => {
       'open("/dev/random", 0);': "/dev/random",
       "std::normal_distribution<double> noise;": "normal_distribution",
       "srand(time(NULL));": "time",
+      "srand48(getpid());": "getpid",
       "while (clock () < end);": "clock",
       "auto t = std::chrono::steady_clock::now();": "steady_clock::now",
     };

@@ -17,6 +17,10 @@ const RULES: readonly (readonly [pattern: RegExp, consequence: string])[] = [
     /\b(?:uniform_int|normal|lognormal|poisson|binomial|gamma|discrete)_distribution\b|\bdefault_random_engine\b|\bstd::shuffle\b/,
     "CONUN uses libc++, which draws other random values from the same seed than GCC's library. They have the same distribution",
   ],
+  [
+    /(?<![\w.>])getpid(?=\s*\()/,
+    "the process id is the same in every task: seed with `getentropy` or `std::random_device`",
+  ],
   [DEVICE, "that file does not exist on CONUN. Use `getentropy` or `std::random_device`"],
 ];
 
