@@ -23,4 +23,24 @@ describe("the desk on which work is prepared", () => {
     expect(desk.replaced.value).to.equal(undefined);
     desk.close();
   });
+
+  it("keeps the files that were chosen before, and names those that an addition replaces", () => {
+    networks.value = { state: "ready", networks: [], chosen: { id: "here" } as Network };
+    const desk = new Desk();
+    const [a, b, newerA] = ["a", "b", "a"].map((path) => ({ path, content: new Blob([path]) }));
+    desk.replace(example("flower"));
+    for (const part of ["data", "inputs"] as const) {
+      const chosen = () => (part === "data" ? desk.draft.value.data : desk.draft.value.inputs.files);
+      desk.addFiles(part, [a]);
+      desk.addFiles(part, [b]);
+      expect(chosen()).to.have.ordered.members([a, b]);
+      expect(desk.overwritten.value.paths).to.deep.equal([]);
+      desk.addFiles(part, [newerA]);
+      expect(chosen()).to.have.ordered.members([newerA, b]);
+      expect(desk.overwritten.value).to.deep.equal({ part, paths: ["a"] });
+    }
+    desk.change({ inputs: { from: "nothing" } });
+    expect(desk.overwritten.value).to.equal(undefined);
+    desk.close();
+  });
 });

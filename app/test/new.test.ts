@@ -8,6 +8,7 @@ import { InputTooLarge, seeInputs, tasksOf } from "../src/core/new-inputs.ts";
 import { MOST_INPUT_BYTES } from "../src/core/new-limits.ts";
 import { NoText } from "../src/core/new-lines.ts";
 import { optionsOf, SettingWrong } from "../src/core/new-options.ts";
+import { secretsIn } from "../src/core/new-secrets.ts";
 import { columnsOf, typeOfPieces } from "../src/core/pieces.ts";
 import { namesIn } from "../src/core/posted.ts";
 
@@ -120,15 +121,34 @@ describe("a draft of a job", () => {
     expect(options.resolver).to.equal("votes");
     expect(options.replicas).to.equal(undefined);
     expect(options.limits).to.include({ memoryBytes: 64 * 2 ** 20, steps: 9_007_199_254_740_993n });
-    for (const setting of ["budget", "replicas", "steps", "window"] as const) {
+    for (const setting of ["budget", "replicas", "steps", "window", "seed"] as const) {
       expect(() => optionsOf({ settings: { [setting]: "-1" } }))
         .to.throw(SettingWrong)
         .with.property("setting", setting);
     }
+    expect(optionsOf({ settings: { seed: " 9007199254740993 " } }).seed).to.equal(9_007_199_254_740_993n);
+    expect(() => optionsOf({ settings: { seed: String(2n ** 256n) } })).to.throw(SettingWrong);
     const project = `0x${"12".repeat(32)}`;
     expect(optionsOf({ settings, project }), "projects pay for results by proofs alone").to.include({
       ...{ project, resolver: "proofs" },
     });
+  });
+
+  it("finds likely secrets in the script, the data files and every kind of input", async () => {
+    const token = `ghp_${"a1".repeat(18)}`;
+    const file = (path, ...parts) => ({ path, content: new Blob(parts) });
+    const plain = { program: { name: "a.js", content: "1" }, data: [file("a.csv", "1")], inputs: { from: "nothing" } };
+    const found = async (change) =>
+      (await secretsIn({ ...plain, ...change })).map(({ path, kind }) => `${path}: ${kind}`);
+    expect(await found({})).to.deep.equal([]);
+    expect(await found({ program: { name: "a.js", content: `t = "${token}"` } })).to.deep.equal(["a.js: access token"]);
+    const data = [file(".git/HEAD"), file(".git/config"), file("b.bin", Uint8Array.of(0xff, 0xe2), token)];
+    expect(await found({ data })).to.deep.equal([".git: version history", "b.bin: access token"]);
+    const files = [...Array.from({ length: 1_000 }, (_, i) => file(`${i}.txt`, "1")), file("z/.env")];
+    expect(await found({ inputs: { from: "files", files } })).to.deep.equal(["z/.env: environment file"]);
+    expect(await found({ inputs: { from: "lines", text: `1\n${token}` } })).to.deep.equal([": access token"]);
+    const table = { from: "table", name: "t.csv", text: new Blob([`key\n${token}`]) };
+    expect(await found({ inputs: table })).to.deep.equal(["t.csv: access token"]);
   });
 
   it("doubts tasks that do not end, and those that settings would stop", () => {

@@ -8,8 +8,8 @@ import { encryptKeystoreJsonSync, Wallet } from "ethers";
 import { writeAtomic } from "../src/node/atomic.ts";
 import { readFiles } from "../src/node/scripts/folder.ts";
 import { bundled } from "../src/node/scripts/javascript.ts";
-import { SecretScan } from "../src/node/upload/secrets.ts";
 import { reviewBundle, reviewSources } from "../src/node/upload/sources.ts";
+import { SecretScan } from "../src/scripts/secrets.ts";
 
 const pair = generateKeyPairSync("ed25519");
 const PRIVATE_KEY = pair.privateKey.export({ type: "pkcs8", format: "pem" });

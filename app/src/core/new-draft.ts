@@ -4,6 +4,20 @@ export interface Brought {
   readonly content: Blob;
 }
 
+/** Appends files. One whose path is taken replaces the earlier file, and is listed in `overwritten`. */
+export function mergeFiles(
+  known: readonly Brought[],
+  added: readonly Brought[],
+): { readonly files: readonly Brought[]; readonly overwritten: readonly string[] } {
+  const byPath = new Map<string, Brought>();
+  const overwritten: string[] = [];
+  for (const file of [...known, ...added]) {
+    if (byPath.has(file.path)) overwritten.push(file.path);
+    byPath.set(file.path, file);
+  }
+  return { files: [...byPath.values()], overwritten };
+}
+
 /** What is to run: a script that can be changed in the page, or a file as it is. */
 export interface Program {
   /** What its errors call it: `script.js`. */
@@ -55,6 +69,7 @@ export const SETTINGS = [
   "memory",
   "match-timeout",
   "window",
+  "seed",
 ] as const;
 export type Setting = (typeof SETTINGS)[number];
 export type Settings = Readonly<Partial<Record<Setting, string>>>;

@@ -50,6 +50,10 @@ export function optionsOf({ settings, project }: Pick<Draft, "settings" | "proje
       seconds: whole("seconds", 86_400),
       memoryBytes: whole("memory", 4096, MIB),
     },
+    seed: read("seed", (text) => {
+      if (!/^\d+$/.test(text) || BigInt(text) >= 2n ** 256n) throw new RangeError(text);
+      return BigInt(text);
+    }),
     timeouts: { match: whole("match-timeout", 30 * 86_400), verify: whole("window", 30 * 86_400) },
   };
 }

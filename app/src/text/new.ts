@@ -139,6 +139,7 @@ export const newWords = texts({
     memory: "Memory per task, in MiB",
     "match-timeout": "Time to wait for a worker, in seconds",
     window: "Challenge window, in seconds",
+    seed: "Random seed",
 
     public: "Program, inputs and results are public: do not post secrets.",
     post: "Post it",
@@ -310,6 +311,7 @@ export const newWords = texts({
     memory: "일감 하나의 메모리(MiB)",
     "match-timeout": "누군가 시작해야 하는 기한(초)",
     window: "결과에 이의를 제기할 수 있는 시간(초)",
+    seed: "난수 시드",
 
     public: "프로그램과 입력, 결과는 모두 공개됩니다. 비밀 정보는 올리지 마세요.",
     post: "작업 올리기",

@@ -47,6 +47,10 @@ describe("posting work, in a real browser", function () {
     await page.locator("[data-drop=inputs]").getByRole("radio").nth(2).check({ force: true });
     await page.locator("#new-text").fill("Loans of May\n\nname;sum;rate\n;EUR;%\nKim;100;2\nLee;250;3\nTotal;350;");
     await page.getByText("Left out: the totals in line 7.").waitFor();
+    const env = { name: ".env", mimeType: "text/plain", buffer: Buffer.from("A=1") };
+    await page.locator("[data-drop=data] input[multiple]").setInputFiles(env);
+    await page.locator(".new-secrets", { hasText: ".env (environment file)" }).waitFor();
+    await page.getByText("Left out: the totals in line 7.").waitFor();
     expect(await page.locator(".new-table p").allTextContents()).to.have.length(3);
     expect(await page.locator(".new-seen").textContent()).to.match(/^2 tasks.*Kim,100,2$/);
     expect(await barriers(page)).to.deep.equal([]);

@@ -1,6 +1,7 @@
 export { sameSettings, sameTasks } from "../requester/repost/same.ts";
 export { ENGINES, type Engine } from "../scripts/engines.ts";
 export { languageOf } from "../scripts/program.ts";
+export { SCANNED_BYTES, SecretScan, secretsWarning } from "../scripts/secrets.ts";
 export { decodeText, encodingOf } from "../scripts/text.ts";
 export { type FileContent, isTemporary, requirePrivate, temporaryBeside, writeAtomic, writePrivate } from "./atomic.ts";
 export { Conun, fileLoader, type NetworkConnectOptions, type NodeConnectOptions } from "./conun.ts";
@@ -22,5 +23,4 @@ export { type BuildOptions, buildProgram } from "./scripts/program.ts";
 export { type BuildSnapshotOptions, buildSnapshot } from "./scripts/snapshot.ts";
 export { connectExternalSigner, type ExternalSigner, type ExternalSignerOptions } from "./signer/external.ts";
 export { isInside, misencodedName } from "./upload/paths.ts";
-export { SCANNED_BYTES, SecretScan, secretsWarning } from "./upload/secrets.ts";
 export { thisUser } from "./user.ts";

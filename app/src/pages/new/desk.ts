@@ -1,6 +1,7 @@
 import type { Estimate } from "@conun/sdk";
+import type { LikelySecret } from "@conun/sdk/scripts";
 import { effect, signal } from "@preact/signals";
-import type { Draft } from "../../core/new-draft.ts";
+import { type Brought, type Draft, mergeFiles } from "../../core/new-draft.ts";
 import type { Seen } from "../../core/new-inputs.ts";
 import { randomName } from "../../core/random.ts";
 import { network } from "../../data/network.ts";
@@ -32,6 +33,14 @@ export class Desk {
   readonly sending = signal<Sending | undefined>(undefined);
   /** Name of a file that was brought as a program and is none. */
   readonly refused = signal<string | undefined>(undefined);
+  /** What the latest trial found in the program, its files and the inputs. */
+  readonly secrets = signal<readonly LikelySecret[]>([]);
+  /** Paths of the files that the last addition replaced. */
+  readonly overwritten = signal<{ readonly part: "data" | "inputs"; readonly paths: readonly string[] } | undefined>(
+    undefined,
+  );
+  /** Whether the last drop had files that cannot be read. */
+  readonly isDropUnreadable = signal(false);
   /** Whether the reader wants a job that may cost all it can for nothing. */
   readonly isSure = signal(false);
   /** What the reader had made before something else took its place. */
@@ -86,7 +95,17 @@ export class Desk {
     const draft = { ...before, ...next } as Draft;
     if (draft.program !== before?.program || draft.data !== before.data) this.version++;
     if (Object.keys(next).some((part) => part !== "title")) this.isSure.value = false;
+    if (draft.data !== before?.data || draft.inputs !== before.inputs) this.overwritten.value = undefined;
     this.draft.value = draft;
+  }
+
+  /** Adds data files or input files to those that were chosen before. */
+  addFiles(part: "data" | "inputs", added: readonly Brought[]): void {
+    const { data = [], inputs } = this.draft.peek() ?? {};
+    const known = part === "data" ? data : inputs?.from === "files" ? inputs.files : [];
+    const { files, overwritten } = mergeFiles(known, added);
+    this.change(part === "data" ? { data: files } : { inputs: { from: "files", files } });
+    this.overwritten.value = { part, paths: overwritten };
   }
 
   /** Puts something ready-made here. What the reader had made before can be brought back, whatever follows. */
@@ -132,6 +151,7 @@ export class Desk {
     this.trial.value = { state: "making", tried: this.trial.peek().tried, ...(before && { estimate: before }) };
     let tried: readonly Tried[] = [];
     const hear = (news: News): void => {
+      if (news.news === "secrets") this.secrets.value = news.secrets;
       if (news.news === "seen") show({ seen: news.seen });
       if (news.news === "engine") show({ state: "engine", language: news.language });
       if (news.news === "running") show({ state: "running" });

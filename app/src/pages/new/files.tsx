@@ -4,7 +4,9 @@ import { bytes, wholeNumber } from "../../core/format.ts";
 import type { Brought } from "../../core/new-draft.ts";
 import { language } from "../../text/language.ts";
 import { newWords as t } from "../../text/new.ts";
+import { uploadWords } from "../../text/upload.ts";
 import { chosenFiles } from "./brought.ts";
+import type { Desk } from "./desk.ts";
 
 export interface PickProps {
   readonly label: string;
@@ -36,6 +38,23 @@ export function Pick({ label, take, what = "one", accept, strong = false }: Pick
         }}
       />
     </>
+  );
+}
+
+/** Says which files the last addition replaced. */
+export function Overwritten({
+  desk,
+  part,
+}: {
+  readonly desk: Desk;
+  readonly part: "data" | "inputs";
+}): JSX.Element | null {
+  const last = desk.overwritten.value;
+  if (last?.part !== part || last.paths[0] === undefined) return null;
+  return (
+    <p class="notice stale" role="status">
+      {uploadWords.overwritten(last.paths.length, last.paths[0])}
+    </p>
   );
 }
 

@@ -13,7 +13,7 @@ import {
 import { language } from "../../text/language.ts";
 import { newWords as t } from "../../text/new.ts";
 import type { Desk } from "./desk.ts";
-import { Pick, sizeOf } from "./files.tsx";
+import { Overwritten, Pick, sizeOf } from "./files.tsx";
 import { TablePart } from "./table.tsx";
 
 const NAMES = {
@@ -90,7 +90,7 @@ function Text({ desk, inputs }: { desk: Desk; inputs: Extract<Inputs, { text: un
 
 function Files({ desk, inputs }: { desk: Desk; inputs: Extract<Inputs, { from: "files" }> }): JSX.Element {
   const { files } = inputs;
-  const take = (more: readonly Brought[]): void => desk.change({ inputs: { from: "files", files: more } });
+  const take = (more: readonly Brought[]): void => desk.addFiles("inputs", more);
   return (
     <div class="new-file">
       {files.length === 0 ? null : (
@@ -101,6 +101,11 @@ function Files({ desk, inputs }: { desk: Desk; inputs: Extract<Inputs, { from: "
       )}
       <Pick label={t.addFiles} what="several" take={take} />
       <Pick label={t.addFolder} what="folder" take={take} />
+      {files.length === 0 ? null : (
+        <button type="button" class="plain" onClick={() => desk.change({ inputs: { from: "files", files: [] } })}>
+          {t.remove}
+        </button>
+      )}
     </div>
   );
 }
@@ -146,6 +151,7 @@ export function InputsPart({ desk }: { readonly desk: Desk }): JSX.Element | nul
       {inputs.from === "lines" || inputs.from === "table" ? <Text desk={desk} inputs={inputs} /> : null}
       {inputs.from === "files" ? <Files desk={desk} inputs={inputs} /> : null}
       {inputs.from === "nothing" ? <p class="note">{t.nothingNote}</p> : null}
+      <Overwritten desk={desk} part="inputs" />
       <Seen desk={desk} />
       {inputs.from === "table" ? <TablePart desk={desk} inputs={inputs} /> : null}
     </section>

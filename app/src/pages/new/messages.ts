@@ -1,5 +1,5 @@
 import type { Address, Estimate, JobSpec, PreparedRepost } from "@conun/sdk";
-import type { Missing } from "@conun/sdk/scripts";
+import type { LikelySecret, Missing } from "@conun/sdk/scripts";
 import type { TableProblem } from "@conun/sdk/tables";
 import type { ScriptLanguage } from "@conun/vm/pack";
 import type { Draft, Setting } from "../../core/new-draft.ts";
@@ -74,6 +74,7 @@ export type Problem =
 /** What the workshop tells, one thing after another, until it is done. */
 export type News =
   | { readonly news: "seen"; readonly seen: Seen }
+  | { readonly news: "secrets"; readonly secrets: readonly LikelySecret[] }
   | { readonly news: "engine"; readonly language: ScriptLanguage }
   | { readonly news: "running" }
   | { readonly news: "long"; readonly mostSteps: bigint }

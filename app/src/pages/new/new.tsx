@@ -8,6 +8,7 @@ import { network } from "../../data/network.ts";
 import { href, place } from "../../frame/place.ts";
 import { Page } from "../../parts/page.tsx";
 import { newWords as t } from "../../text/new.ts";
+import { uploadWords } from "../../text/upload.ts";
 import { droppedFiles } from "./brought.ts";
 import { CostPart } from "./cost.tsx";
 import { Desk } from "./desk.ts";
@@ -15,7 +16,7 @@ import { EXAMPLES, type Example, exampleOf } from "./examples.ts";
 import { InputsPart, inputsFrom } from "./inputs.tsx";
 import { PayerPart } from "./payer.tsx";
 import { PostPart } from "./post.tsx";
-import { addData, ProgramPart, takeProgram } from "./program.tsx";
+import { ProgramPart, takeProgram } from "./program.tsx";
 import { SettingsPart } from "./settings.tsx";
 import { Sketch } from "./sketch.tsx";
 import { TrialPart } from "./trial.tsx";
@@ -78,10 +79,13 @@ async function drop(desk: Desk, event: DragEvent): Promise<void> {
   event.preventDefault();
   if (event.dataTransfer === null || desk.isPosting.value) return;
   const target = (event.target as Element).closest<HTMLElement>("[data-drop]")?.dataset.drop;
-  const { files, isMany } = await droppedFiles(event.dataTransfer);
+  const dropped = await droppedFiles(event.dataTransfer).catch(() => undefined);
+  desk.isDropUnreadable.value = dropped === undefined;
+  if (dropped === undefined) return;
+  const { files, isMany } = dropped;
   const [only] = files;
   if (only === undefined) return;
-  if (target === "data") addData(desk, files);
+  if (target === "data") desk.addFiles("data", files);
   else if (target === "inputs" || isMany || isText(only.path)) desk.replace({ inputs: inputsFrom(files, isMany) });
   else await takeProgram(desk, only);
 }
@@ -107,6 +111,11 @@ export default function New(): JSX.Element {
   return (
     <Page title={t.title} lead={t.lead}>
       <PostedBefore desk={desk} />
+      {desk.isDropUnreadable.value ? (
+        <p class="notice trouble" role="alert">
+          {uploadWords.unreadable}
+        </p>
+      ) : null}
       <div class="new">
         <fieldset class="new-work" disabled={desk.isPosting.value}>
           <legend class="unseen">{t.title}</legend>

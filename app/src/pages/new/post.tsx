@@ -22,6 +22,7 @@ import { DoubtNote } from "./doubt.tsx";
 import { keep } from "./kept.ts";
 import type { StoredJob, Tried } from "./messages.ts";
 import { ProblemNote } from "./problem.tsx";
+import { SecretsNote } from "./secrets.tsx";
 import { WishFailed } from "./workshop.ts";
 
 type Step =
@@ -163,6 +164,7 @@ export function PostPart({ desk }: { readonly desk: Desk }): JSX.Element {
       {now.step === "storing" ? <Progress {...now} cancel={() => working.value?.abort()} /> : null}
       {now.step === "failed" ? <Failed desk={desk} error={now.error} /> : null}
       {now.step === "poor" ? <Poor {...now} budget={estimate?.spec.budget ?? 0n} then={start} /> : null}
+      <SecretsNote found={desk.secrets.value} />
       {doubt === undefined || estimate === undefined ? null : <DoubtNote of={doubt} estimate={estimate} desk={desk} />}
       {now.step === "storing" || now.step === "poor" ? null : (
         <button

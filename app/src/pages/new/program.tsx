@@ -5,7 +5,7 @@ import { language } from "../../text/language.ts";
 import { newWords as t } from "../../text/new.ts";
 import type { Desk } from "./desk.ts";
 import { Editor } from "./editor.tsx";
-import { Pick, sizeOf } from "./files.tsx";
+import { Overwritten, Pick, sizeOf } from "./files.tsx";
 
 const ACCEPTED = ".wasm,.js,.mjs,.cjs,.ts,.mts,.cts,.py,.rb";
 const BEGINNING = `const input = require("fs").readFileSync(0, "utf8");\nconsole.log(input);\n`;
@@ -19,15 +19,9 @@ export async function takeProgram(desk: Desk, file: Brought): Promise<void> {
   desk.replace({ program, title: name, columns: undefined });
 }
 
-/** Adds files that every task reads; one with the same path takes the place of the older one. */
-export function addData(desk: Desk, files: readonly Brought[]): void {
-  const known = new Map([...(desk.draft.peek()?.data ?? []), ...files].map((file) => [file.path, file]));
-  desk.change({ data: [...known.values()] });
-}
-
 function Data({ desk }: { readonly desk: Desk }): JSX.Element {
   const data = desk.draft.value?.data ?? [];
-  const add = (files: readonly Brought[]): void => addData(desk, files);
+  const add = (files: readonly Brought[]): void => desk.addFiles("data", files);
   return (
     <div class="new-data" data-drop="data">
       <h3>{t.data}</h3>
@@ -41,6 +35,7 @@ function Data({ desk }: { readonly desk: Desk }): JSX.Element {
           </button>
         )}
       </div>
+      <Overwritten desk={desk} part="data" />
     </div>
   );
 }

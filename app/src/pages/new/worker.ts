@@ -12,6 +12,7 @@ import { failureOf } from "../../core/new-failure.ts";
 import { InputTooLarge, seeInputs, tasksOf } from "../../core/new-inputs.ts";
 import { NoText } from "../../core/new-lines.ts";
 import { optionsOf, SettingWrong } from "../../core/new-options.ts";
+import { secretsIn } from "../../core/new-secrets.ts";
 import { outputOf } from "../../core/outputs.ts";
 import { namesIn } from "../../core/posted.ts";
 import { keepPosted } from "../../data/posted.ts";
@@ -100,6 +101,7 @@ async function repost(wish: RepostWish): Promise<PreparedRepost> {
 
 async function fulfil(wish: DraftWish): Promise<Done> {
   const { draft, version } = wish;
+  if (wish.wish === "try") tell({ news: "secrets", secrets: await secretsIn(draft) });
   const seen = await seeInputs(draft.inputs);
   tell({ news: "seen", seen });
   if (seen.count === 0) throw new Stopped({ problem: "noTasks" });
@@ -132,7 +134,10 @@ async function store(
 ): Promise<StoredJob | PostedBefore> {
   const before = again ? await conun.find(key) : undefined;
   if (before !== undefined) {
-    return { posted: before.id, isSame: await conun.isSameWork(before, program, tasksOf(draft.inputs)) };
+    return {
+      posted: before.id,
+      isSame: await conun.isSameWork(before, program, tasksOf(draft.inputs), optionsOf(draft)),
+    };
   }
   const of = program.bytes.length + inputBytes;
   let [first, rest] = [0, 0];

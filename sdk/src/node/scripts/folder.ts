@@ -4,9 +4,9 @@ import { basename, join, sep } from "node:path";
 import { ConunError } from "../../errors/error.ts";
 import { failure } from "../../errors/failure.ts";
 import { isJunk, MOST_PACKED_BYTES } from "../../scripts/files.ts";
+import { secretsWarning } from "../../scripts/secrets.ts";
 import type { Following } from "../packages/progress.ts";
 import { isInside, misencodedName } from "../upload/paths.ts";
-import { secretsWarning } from "../upload/secrets.ts";
 
 /**
  * Reads a folder's files to be packed with a program, by their paths in it, with `/` between names; or one file, by its name.

@@ -2,9 +2,9 @@
 import { readFile, realpath, stat } from "node:fs/promises";
 import { join } from "node:path";
 import type { Bundle } from "../../scripts/program.ts";
+import { SecretScan, secretsWarning } from "../../scripts/secrets.ts";
 import type { Following } from "../packages/progress.ts";
 import { isInside } from "./paths.ts";
-import { SecretScan, secretsWarning } from "./secrets.ts";
 
 /**
  * Warns of likely secrets in source files, and of imported files that are links out of the program's folder.

@@ -5,7 +5,25 @@ export const SCANNED_BYTES = 64 * 1024;
 /** Findings that a warning lists. */
 const LISTED = 10;
 
-type Rule = readonly [pattern: RegExp, kind: string];
+export type SecretKind =
+  | "version history"
+  | "credentials folder"
+  | "credentials file"
+  | "environment file"
+  | "private key"
+  | "keystore"
+  | "command history"
+  | "AWS key"
+  | "access token"
+  | "API key";
+
+/** A file or folder that probably holds a secret. */
+export interface LikelySecret {
+  readonly path: string;
+  readonly kind: SecretKind;
+}
+
+type Rule = readonly [pattern: RegExp, kind: SecretKind];
 
 /** Matched against a path with `/` between names. The path up to the end of the match is reported, so a folder counts once. */
 const BY_PATH: readonly Rule[] = [
@@ -43,7 +61,7 @@ const BY_CONTENT: readonly Rule[] = [
 /** Collects the likely secrets among the files of one upload. */
 export class SecretScan {
   /** Kinds of secret, by file or folder. */
-  readonly #found = new Map<string, string>();
+  readonly #found = new Map<string, SecretKind>();
 
   /**
    * Checks one file.
@@ -51,7 +69,7 @@ export class SecretScan {
    * @param content Of bytes, the first {@link SCANNED_BYTES} are searched; a string is searched completely.
    * @returns The kind of secret, if it looks like one.
    */
-  check(path: string, content: Uint8Array | string = ""): string | undefined {
+  check(path: string, content: Uint8Array | string = ""): SecretKind | undefined {
     const slashed = path.replaceAll("\\", "/");
     for (const [pattern, kind] of BY_PATH) {
       const match = pattern.exec(slashed);
@@ -59,17 +77,21 @@ export class SecretScan {
       this.#found.set(path.slice(0, match.index + match[0].length), kind);
       return kind;
     }
-    const text =
-      typeof content === "string" ? content : Buffer.from(content.subarray(0, SCANNED_BYTES)).toString("latin1");
+    const text = typeof content === "string" ? content : new TextDecoder().decode(content.subarray(0, SCANNED_BYTES));
     const [, kind] = BY_CONTENT.find(([pattern]) => pattern.test(text)) ?? [];
     if (kind !== undefined) this.#found.set(path, kind);
     return kind;
   }
 
+  /** The findings, sorted by path. */
+  get found(): readonly LikelySecret[] {
+    return [...this.#found].map(([path, kind]) => ({ path, kind })).sort((a, b) => (a.path < b.path ? -1 : 1));
+  }
+
   /** Names the files, never their content. Undefined if nothing was found. */
   get warning(): string | undefined {
     if (this.#found.size === 0) return undefined;
-    const listed = [...this.#found].map(([path, kind]) => `${path} (${kind})`).sort();
+    const listed = this.found.map(({ path, kind }) => `${path} (${kind})`);
     const more = listed.length > LISTED ? ` and ${listed.length - LISTED} more` : "";
     const files = `${listed.slice(0, LISTED).join(", ")}${more}`;
     return `warning: possible secrets: ${files}. A job's program, files and inputs are public: remove secrets before you post it`;

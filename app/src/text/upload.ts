@@ -1,0 +1,45 @@
+import { texts } from "./language.ts";
+
+/** Warnings about the files of a new job. */
+export const uploadWords = texts({
+  en: {
+    secrets: "This job may contain secrets.",
+    secretsHint: "Anyone can read what you post. Remove them first.",
+    more: (count: number) => `and ${count} more`,
+    "version history": "version history",
+    "credentials folder": "credentials folder",
+    "credentials file": "credentials file",
+    "environment file": "environment file",
+    "private key": "private key",
+    keystore: "keystore",
+    "command history": "command history",
+    "AWS key": "AWS key",
+    "access token": "access token",
+    "API key": "API key",
+
+    overwritten: (count: number, first: string) =>
+      count === 1
+        ? `${first} replaced an earlier file with the same name.`
+        : `${first} and ${count - 1} more replaced earlier files with the same names.`,
+    unreadable: "Some of the dropped files cannot be read, so none were added.",
+  },
+  ko: {
+    secrets: "이 작업에 비밀 정보가 들어 있을 수 있습니다.",
+    secretsHint: "올린 내용은 누구나 읽을 수 있습니다. 올리기 전에 제거하세요.",
+    more: (count: number) => `외 ${count}개`,
+    "version history": "버전 관리 기록",
+    "credentials folder": "인증 정보 폴더",
+    "credentials file": "인증 정보 파일",
+    "environment file": "환경 변수 파일",
+    "private key": "개인 키",
+    keystore: "키스토어",
+    "command history": "명령어 기록",
+    "AWS key": "AWS 키",
+    "access token": "액세스 토큰",
+    "API key": "API 키",
+
+    overwritten: (count: number, first: string) =>
+      `이름이 같은 기존 파일을 새 파일로 바꿨습니다: ${first}${count === 1 ? "" : ` 외 ${count - 1}개`}`,
+    unreadable: "끌어다 놓은 파일 중 읽을 수 없는 것이 있어 아무것도 추가하지 않았습니다.",
+  },
+});
