@@ -1,5 +1,6 @@
 import { createHash } from "node:crypto";
 import type { TaskInput } from "@conun/sdk";
+import { deriveSeed } from "@conun/sdk/storage";
 import { taskSeed } from "@conun/vm";
 import { z } from "zod";
 import { Problem } from "../problem.ts";
@@ -25,6 +26,7 @@ export interface Order {
 }
 
 const base64 = z.base64().transform((text) => new Uint8Array(Buffer.from(text, "base64")));
+const utf8 = new TextEncoder();
 const WASM = Buffer.from("\0asm");
 
 const program = z.union(
@@ -92,15 +94,17 @@ function bounded(asked: z.infer<typeof program>): z.infer<typeof program> {
   return asked;
 }
 
-/** As a value of a job's JSON. Its seed is its place in the request, whatever its place in a job will be. */
+/** As a value of a job's JSON. Its default seed depends on its input and its index in the request, not in the job that it joins. */
 function taskOf(input: unknown, index: number, name: string, place: readonly PropertyKey[]): TaskInput {
   const keys = typeof input === "object" && input !== null ? Object.keys(input) : [];
   if (keys.length === 0 || !keys.every((key) => Object.hasOwn(task.shape, key))) {
-    return { stdin: typeof input === "string" ? input : JSON.stringify(input), seed: taskSeed(index) };
+    const stdin = utf8.encode(typeof input === "string" ? input : JSON.stringify(input));
+    return { stdin, seed: deriveSeed({ stdin }, index) };
   }
-  const { stdin, stdinBase64, args, seed = index } = checked(task, input, place);
+  const { stdin, stdinBase64, args, seed } = checked(task, input, place);
   if (stdin !== undefined && stdinBase64 !== undefined) throw invalid("A task has stdin or stdinBase64, not both.");
-  return { stdin: stdinBase64 ?? stdin, args: [name, ...args], seed: taskSeed(seed) };
+  const read = { stdin: stdinBase64 ?? utf8.encode(stdin), args: [name, ...args] };
+  return { ...read, seed: seed === undefined ? deriveSeed(read, index) : taskSeed(seed) };
 }
 
 const invalid = (message: string): Problem => new Problem(400, "REQUEST_INVALID", message);

@@ -33,6 +33,7 @@ export { ChunkPlan, MAX_REGION_BYTES } from "./publish/chunk-plan.ts";
 export * from "./publish/inputs.ts";
 export { type Published, publishJobManifest, publishOutputs, publishProgram } from "./publish/objects.ts";
 export { type PublishedTask, regionBytes } from "./publish/regions.ts";
+export { deriveSeed } from "./publish/seeds.ts";
 export type { InputsCheckpoint, InputsChunk } from "./publish/uploads.ts";
 export { type InputsReader, type OpenInputsOptions, openInputs, type StoredTask } from "./read/inputs.ts";
 export * from "./read/objects.ts";
