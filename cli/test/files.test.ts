@@ -1,8 +1,10 @@
 import { spawn } from "node:child_process";
 import { mkdir, readdir, readFile, writeFile } from "node:fs/promises";
+import { createServer } from "node:http";
 import { exitCode } from "@conun/sdk";
 import { expect } from "chai";
 import { scriptOf } from "../../test/lib/command.ts";
+import { args as printsArguments } from "../../test/lib/programs.ts";
 import { conun } from "./lib/cli.ts";
 import { type DevNetwork, endOf, startDev } from "./lib/network.ts";
 
@@ -81,6 +83,21 @@ describe("the files that commands upload and write", function () {
     for (const name of ["a", "b"]) expect(await readFile(network.path("copy/out", name))).to.have.length(TILE_BYTES);
     expect((await text("copy/out/index.csv")).match(/^[ab],[ab],0,/gm)).to.have.length(2);
     expect((await text("copy/all.csv")).match(/^[ab],.*ok/gm)).to.have.length(2);
+  });
+
+  it("a password in a program's URL reaches its server, but no task and no record", async () => {
+    await using server = createServer(({ headers }, response) => {
+      response.writeHead(headers.authorization === `Basic ${btoa("kim:hunter2")}` ? 200 : 401).end(printsArguments);
+    });
+    await new Promise((resolve) => server.listen(0, "127.0.0.1", resolve));
+    const host = `127.0.0.1:${server.address().port}`;
+    const { code, stdout, stderr } = await shell(`echo 1 >one.txt; set -e
+      "$@" job run http://kim:hunter2@${host}/a.wasm --input one.txt --arg x --yes --early
+      "$@" job map http://kim:hunter2@${host} --lines one.txt --arg y --yes --early --out mapped
+      grep -ra hunter2 data mapped || true`);
+    expect(code, stderr).to.equal(exitCode.ok);
+    expect(stdout).to.include(`http://${host}/a.wasm`);
+    expect(stdout + stderr).not.to.include("hunter2");
   });
 
   it("job run fails if its output is cut off, and says how to get the result", async () => {

@@ -1,6 +1,7 @@
 import { deploymentOf } from "@conun/contracts";
 import { BrowserProvider, type Eip1193Provider, JsonRpcSigner, type Provider, type Signer } from "ethers";
 import { abortable } from "../abort.ts";
+import { withoutCredentials } from "../credentials.ts";
 import { failure } from "../errors/failure.ts";
 import { chainError } from "../errors/revert.ts";
 import { abis, type ContractName, compiled } from "../protocol/abi/contracts.ts";
@@ -24,7 +25,7 @@ import { WalletSigner } from "./wallet.ts";
  */
 export async function createClient(options: ClientOptions): Promise<Client> {
   if (options.subgraph !== undefined && !/^https?:\/\/\S+$/.test(options.subgraph)) {
-    throw failure("ARGUMENT_INVALID", `subgraph: "${options.subgraph}" is not an http(s) address.`);
+    throw failure("ARGUMENT_INVALID", `subgraph: "${withoutCredentials(options.subgraph)}" is not an http(s) address.`);
   }
   const isOwn = hasMembers(options.deployment ?? {});
   const { provider, chainId, rpc } = await abortable(connectRpc(options.rpc, options.pool, isOwn), options.signal);

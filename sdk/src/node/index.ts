@@ -1,3 +1,4 @@
+export { basicAuthorization, withoutCredentials } from "../credentials.ts";
 export { sameSettings, sameTasks } from "../requester/repost/same.ts";
 export { ENGINES, type Engine } from "../scripts/engines.ts";
 export { languageOf } from "../scripts/program.ts";

@@ -1,7 +1,9 @@
 // Node's own proxy support is missing before version 24, has no address ranges, and tunnels plain HTTP, which most proxies
 // allow only to port 443. This module is loaded only when it is needed, because undici takes a moment to load.
+
 import { Agent, Dispatcher, ProxyAgent } from "undici";
-import { basicAuthorization, proxyFor } from "./proxy-settings.ts";
+import { basicAuthorization } from "../credentials.ts";
+import { proxyFor } from "./proxy-settings.ts";
 
 export { getGlobalDispatcher, setGlobalDispatcher } from "undici";
 

@@ -28,15 +28,6 @@ export function parseServerUrl(text: string, source: string): URL {
   return url;
 }
 
-/** The value of a Basic authorization header for the credentials in a URL, if it has any. */
-export function basicAuthorization({ username, password }: URL): string | undefined {
-  if (username === "" && password === "") return undefined;
-  const bytes = `${username}:${password}`.replace(/%([\da-f]{2})/gi, (_, hex: string) =>
-    String.fromCharCode(Number.parseInt(hex, 16)),
-  );
-  return `Basic ${btoa(bytes)}`;
-}
-
 const familyOf = (address: string): "ipv4" | "ipv6" => (isIP(address) === 6 ? "ipv6" : "ipv4");
 
 /** Whether an entry of NO_PROXY covers a host: `*`, a domain, an IP address or a CIDR range, with an optional port. */

@@ -1,7 +1,8 @@
 import type { Agent } from "node:http";
 import { FetchRequest } from "ethers";
 import { HttpsProxyAgent } from "https-proxy-agent";
-import { basicAuthorization, exemptLoopback, hasProxy, proxyFor } from "./proxy-settings.ts";
+import { basicAuthorization } from "../credentials.ts";
+import { exemptLoopback, hasProxy, proxyFor } from "./proxy-settings.ts";
 
 /** Options of {@link useProxy}. */
 export interface ProxyOptions {

@@ -1,4 +1,5 @@
 import { type PinnedProgram, ProgramRefused } from "@conun/vm";
+import { fetchWithCredentials, withoutCredentials } from "../credentials.ts";
 import { failure } from "../errors/failure.ts";
 import { pinAnew } from "../pinning.ts";
 import type { ProgramId } from "../protocol/primitives.ts";
@@ -57,23 +58,23 @@ async function bytesOf(
   if (program instanceof Uint8Array) return { bytes: program, name: UNNAMED };
   if (typeof program === "object" && "bytes" in program) return program;
   const place = String(program);
-  const path = /^(data|blob):/.test(place) ? "" : place.replace(/^(https?:[^?#]*).*$/, "$1");
+  const path = /^(data|blob):/.test(place) ? "" : withoutCredentials(place).replace(/^(https?:[^?#]*).*$/, "$1");
   return { bytes: await read(place, loader, signal), name: path.split(/[\\/]/).at(-1) || UNNAMED };
 }
 
 async function read(place: string, loader: ProgramLoader | undefined, signal?: AbortSignal): Promise<Uint8Array> {
   try {
     if (/^(https?|data|blob):/.test(place)) {
-      const response = await fetch(place, signal === undefined ? {} : { signal });
+      const response = await fetchWithCredentials(place, signal === undefined ? {} : { signal });
       if (!response.ok) throw new Error(`HTTP status ${response.status}`);
       return new Uint8Array(await response.arrayBuffer());
     }
     if (loader !== undefined) return await loader(place, signal);
   } catch (cause) {
     signal?.throwIfAborted();
-    throw failure("PROGRAM_UNREADABLE", `The program at ${place} cannot be read.`, { cause });
+    throw failure("PROGRAM_UNREADABLE", `The program at ${withoutCredentials(place)} cannot be read.`, { cause });
   }
-  throw failure("PROGRAM_UNREADABLE", `"${place}" is a path, and files are not read here.`, {
+  throw failure("PROGRAM_UNREADABLE", `"${withoutCredentials(place)}" is a path, and files are not read here.`, {
     hint: "Import Conun from @conun/sdk/node to name files, or pass the bytes.",
   });
 }

@@ -1,4 +1,5 @@
 import { sleep } from "../abort.ts";
+import { withoutCredentials } from "../credentials.ts";
 import { failure } from "../errors/failure.ts";
 import { steadyNow } from "../steady-time.ts";
 import { type Meaning, meaningOfBroadcast, SILENCE_HINTS } from "./answers.ts";
@@ -56,7 +57,7 @@ export class RpcPool {
     if (urls.length === 0) throw failure("ARGUMENT_INVALID", "rpc: no address is given.");
     for (const url of urls) {
       if (/^(https?|wss?):\/\/./.test(url) && URL.canParse(url)) continue;
-      throw failure("ARGUMENT_INVALID", `rpc: "${url}" is not an http(s) or ws(s) address.`);
+      throw failure("ARGUMENT_INVALID", `rpc: "${withoutCredentials(url)}" is not an http(s) or ws(s) address.`);
     }
     this.options = { timeoutMs: 15_000, rounds: 4, backoffMs: 250, checkEveryMs: 15_000, ...options };
     this.endpoints = [...new Set(urls)].map((url) => new Endpoint(url, this.options.timeoutMs));

@@ -1,5 +1,6 @@
 import type { Agent, IncomingMessage } from "node:http";
 import { abortable } from "../abort.ts";
+import { fetchWithCredentials } from "../credentials.ts";
 
 /** What came back over HTTP. */
 export interface Posted {
@@ -24,7 +25,7 @@ export function postJson(url: string, body: string, signal: AbortSignal): Promis
 const HEADERS = { "content-type": "application/json" };
 
 async function postByFetch(url: string, body: string, signal: AbortSignal): Promise<Posted> {
-  const response = await fetch(url, { method: "POST", headers: HEADERS, body, signal });
+  const response = await fetchWithCredentials(url, { method: "POST", headers: HEADERS, body, signal });
   const text = await abortable(response.text(), signal);
   return { status: response.status, text, header: (name) => response.headers.get(name) ?? undefined };
 }

@@ -1,5 +1,5 @@
 import { address, signOperator } from "@conun/sdk";
-import type { PasswordSource } from "@conun/sdk/node";
+import { type PasswordSource, withoutCredentials } from "@conun/sdk/node";
 import { pairs, timeText } from "../cli/output.ts";
 import { askHidden, hasTerminal } from "../cli/questions.ts";
 import { changeConfig } from "../config/edit.ts";
@@ -36,7 +36,7 @@ export async function initCommand(context: CommandContext, options: InitOptions)
   const value = { operator, keyFile: loaded.keyFile, configFile, madeKey, madeConfig, ...consent };
   const rows = pairs([
     ["operator", operator],
-    ["key", loaded.config.key.signer ?? `${loaded.keyFile} (${made(madeKey)})`],
+    ["key", withoutCredentials(loaded.config.key.signer ?? `${loaded.keyFile} (${made(madeKey)})`)],
     ["configuration", `${configFile} (${made(madeConfig)})`],
     ["prices", keys.length === 0 ? undefined : `${keys.join(", ")} (written)`],
   ]);

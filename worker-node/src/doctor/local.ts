@@ -1,5 +1,5 @@
 import { existsSync } from "node:fs";
-import { requirePrivate } from "@conun/sdk/node";
+import { requirePrivate, withoutCredentials } from "@conun/sdk/node";
 import { insteadOfNewKey } from "../commands/key-advice.ts";
 import { hasOperator, operatorAddress } from "../commands/operator.ts";
 import type { LoadedConfig } from "../config/load.ts";
@@ -36,7 +36,8 @@ async function key(loaded: LoadedConfig): Promise<CheckResult[]> {
     ];
   }
   const operator = await operatorAddress(loaded);
-  if (config.key.signer !== undefined) return [ok("key", `${operator}, with the signer at ${config.key.signer}`)];
+  if (config.key.signer !== undefined)
+    return [ok("key", `${operator}, with the signer at ${withoutCredentials(config.key.signer)}`)];
   return [ok("key", `${operator} in ${keyFile}, readable by its owner alone`)];
 }
 

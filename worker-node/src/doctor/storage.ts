@@ -1,5 +1,5 @@
 import { describeError } from "@conun/sdk";
-import type { NetworkDefinition } from "@conun/sdk/node";
+import { type NetworkDefinition, withoutCredentials } from "@conun/sdk/node";
 import type { Config } from "../config/schema.ts";
 import { StorageClients } from "../runtime/storage.ts";
 import { type Check, type CheckResult, ok, warn } from "./check.ts";
@@ -21,7 +21,7 @@ async function check(url: string, signal: AbortSignal): Promise<CheckResult[]> {
     return [
       warn(
         "storage",
-        `${url}: ${message}`,
+        `${withoutCredentials(url)}: ${message}`,
         "Jobs that store their program or inputs there cannot be taken while it is unreachable.",
       ),
     ];

@@ -5,6 +5,7 @@ import { createServer, type Server } from "node:http";
 import type { AddressInfo } from "node:net";
 import { tmpdir } from "node:os";
 import { basename, join } from "node:path";
+import { inspect } from "node:util";
 import { expect, use } from "chai";
 import chaiAsPromised from "chai-as-promised";
 import { writeSums } from "../../../scripts/release/sums.ts";
@@ -62,6 +63,42 @@ describe("a release that is about to be installed", () => {
     execFileSync("tar", ["-C", content, "--sort=name", "-czf", made, "."]);
     expect(readFileSync(await unpackProgram(made, room, "win32"), "utf8")).to.equal("a program");
     await expect(unpackProgram(made, room, "linux")).to.be.rejectedWith("holds no program for this system");
+  });
+
+  it("sends the credentials in its URL only to that origin, and shows them in no error", async () => {
+    const heard: string[] = [];
+    const [own, other] = ["own", "other"].map((who) =>
+      createServer(({ url = "", headers }, response) => {
+        heard.push(`${who} ${url} ${atob(headers.authorization?.slice(6) ?? "")}`);
+        if (url === "/missing") response.writeHead(404).end();
+        else if (url === "/SHA256SUMS") response.writeHead(302, { location: `http://${hostOf(own)}/v1${url}` }).end();
+        else if (who === "own" && url.endsWith(".gz"))
+          response.writeHead(302, { location: `http://${hostOf(other)}${url}` }).end();
+        else response.end(readFileSync(join(folder, "release", basename(decodeURIComponent(url)))));
+      }),
+    );
+    const hostOf = (server) => `127.0.0.1:${server.address().port}`;
+    for (const server of [own, other]) await new Promise((resolve) => server.listen(0, "127.0.0.1", resolve));
+    try {
+      await take(`http://kim:hunter%402@${hostOf(own)}/conun%201.tar.gz`);
+      expect(heard).to.deep.equal([
+        "own /SHA256SUMS kim:hunter@2",
+        "own /v1/SHA256SUMS kim:hunter@2",
+        "own /conun%201.tar.gz kim:hunter@2",
+        "other /conun%201.tar.gz ",
+      ]);
+      for (const [password, said] of [
+        ["hunter2", "answers 404"],
+        ["hunter/2", "not a valid URL"],
+      ]) {
+        const error = await take(`http://kim:${password}@${hostOf(own)}/missing`, { sha256: "00" }).catch((e) => e);
+        expect(inspect(error, { depth: 9 }))
+          .to.include(said)
+          .and.not.include("hunter");
+      }
+    } finally {
+      for (const server of [own, other]) server.close();
+    }
   });
 
   it("comes over the web with what lies beside it, and never unprotected", async () => {

@@ -1,5 +1,5 @@
 import { describeError, type Job, type TaskResult } from "@conun/sdk";
-import { secretsWarning } from "@conun/sdk/node";
+import { secretsWarning, withoutCredentials } from "@conun/sdk/node";
 import { splitOutput } from "@conun/vm/pack";
 import { roughCon, withoutCursor } from "@conun/worker-node/cli";
 import { connect } from "../../connect.ts";
@@ -104,7 +104,7 @@ export async function runCommand(
   program: string,
   { input: file, arg, out, ...options }: RunCommandOptions,
 ): Promise<void> {
-  const args = arg === undefined ? {} : { args: [program, ...arg] };
+  const args = arg === undefined ? {} : { args: [withoutCredentials(program), ...arg] };
   const input = { stdin: await readInput(context.signal, file), ...args };
   const secrets = secretsWarning([[file === undefined || file === "-" ? "standard input" : file, input.stdin]]);
   if (secrets !== undefined) context.out.note(secrets);

@@ -1,7 +1,7 @@
 /** Where a job's inputs came from, kept on this machine: a table of its results can be asked for afterwards. */
 import { readFile, stat } from "node:fs/promises";
 import { resolve } from "node:path";
-import { writePrivate } from "@conun/sdk/node";
+import { withoutCredentials, writePrivate } from "@conun/sdk/node";
 import { cliError } from "../../errors.ts";
 import { COMMAND } from "../../name.ts";
 import { argumentText } from "../../output/words.ts";
@@ -29,7 +29,7 @@ export async function rememberSource(jobId: string, given: Source, inputs: MapIn
   const found = given[kind] === "-" ? undefined : await stat(path).catch(() => undefined);
   const source = {
     [kind]: path,
-    program,
+    program: withoutCredentials(program),
     out: out && resolve(out),
     join: join && resolve(join),
     encoding,

@@ -1,4 +1,4 @@
-import { isInside } from "@conun/sdk/node";
+import { isInside, withoutCredentials } from "@conun/sdk/node";
 import type { Context } from "../../globals.ts";
 import { type InputSource, type MapInputs, openInputs } from "./inputs.ts";
 import { inputsBar } from "./inputs-bar.ts";
@@ -13,7 +13,13 @@ export async function withInputs(
 ): Promise<void> {
   const bar = inputsBar(context);
   const { out, join, files } = options;
-  const opening = openInputs(options, { program, out, join, signal: context.signal, onRead: bar.reading });
+  const opening = openInputs(options, {
+    program: withoutCredentials(program),
+    out,
+    join,
+    signal: context.signal,
+    onRead: bar.reading,
+  });
   const inputs = await opening.finally(bar.end);
   try {
     for (const note of formlessNotes(inputs)) context.out.note(note);

@@ -1,7 +1,7 @@
 import { createHash } from "node:crypto";
 import { dirname, resolve } from "node:path";
 import { con, type PipelineStep } from "@conun/sdk";
-import { recipes } from "@conun/sdk/node";
+import { recipes, withoutCredentials } from "@conun/sdk/node";
 import { problemsOf, readToml } from "@conun/worker-node/cli";
 import { z } from "zod";
 import { cliError } from "../../errors.ts";
@@ -102,7 +102,7 @@ export async function readPipeline(context: Context, path: string): Promise<Pipe
       ...Object.fromEntries(Object.entries(places).map(([kind, place]) => [kind, at(place)])),
       ...{ rows, headerLine: header_line, allRows: all_rows, encoding },
     },
-    { program: first?.program ?? "", out: at(out), signal },
+    { program: withoutCredentials(first?.program ?? ""), out: at(out), signal },
   );
   try {
     const read: Pipeline["steps"][number][] = [];

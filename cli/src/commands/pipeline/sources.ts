@@ -1,3 +1,5 @@
+import { withoutCredentials } from "@conun/sdk/node";
+
 /** What a pipeline's file says of a step's place among others. */
 interface NamedStep {
   readonly name?: string | undefined;
@@ -6,7 +8,7 @@ interface NamedStep {
 }
 
 /** What a step is called. */
-export const nameOf = ({ name, program }: NamedStep): string => name ?? program;
+export const nameOf = ({ name, program }: NamedStep): string => name ?? withoutCredentials(program);
 
 /**
  * The places of the steps whose outputs each step reads; none where it reads the pipeline's inputs.

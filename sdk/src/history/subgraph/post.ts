@@ -1,3 +1,5 @@
+import { fetchWithCredentials } from "../../credentials.ts";
+
 /** A subgraph cannot be used, for the reason that the message gives: whoever asks goes to the chain. */
 export class SubgraphUnusable extends Error {}
 
@@ -33,7 +35,7 @@ export async function post(
   let response: Response | undefined;
   let answer: Envelope = null;
   try {
-    response = await fetch(url, request);
+    response = await fetchWithCredentials(url, request);
     if (response.ok) answer = (await response.json()) as Envelope;
   } catch (cause) {
     signal?.throwIfAborted();

@@ -1,8 +1,10 @@
 // Where packages come from: our own variables first, then the settings of npm and pip, then the public registries.
+
 import { readFileSync } from "node:fs";
 import { homedir } from "node:os";
 import { dirname, join } from "node:path";
-import { basicAuthorization, parseServerUrl } from "../proxy-settings.ts";
+import { basicAuthorization } from "../../credentials.ts";
+import { parseServerUrl } from "../proxy-settings.ts";
 
 /** A registry or index. */
 export interface Mirror {

@@ -1,7 +1,8 @@
 import { readFile } from "node:fs/promises";
 import { setTimeout as sleep } from "node:timers/promises";
 import tls from "node:tls";
-import { basicAuthorization, hasProxy } from "../proxy-settings.ts";
+import { basicAuthorization } from "../../credentials.ts";
+import { hasProxy } from "../proxy-settings.ts";
 import type { Mirror } from "./mirrors.ts";
 
 /** Milliseconds without a byte after which a download is given up. */

@@ -1,3 +1,4 @@
+import { fetchWithCredentials, withoutCredentials } from "../../credentials.ts";
 import { failure } from "../../errors/failure.ts";
 
 /** A request to an external signer. */
@@ -14,12 +15,15 @@ const DECLINED = /denied|declined|rejected|cancell?ed/i;
 
 /** An external signer's address. Whoever confirms its requests may take their time. */
 export class SignerEndpoint {
+  /** For messages. */
   readonly #url: string;
+  readonly #urlWithCredentials: string;
   readonly #signal: AbortSignal | undefined;
 
   /** @param signal Ends requests that wait. */
   constructor(url: string, signal?: AbortSignal) {
-    this.#url = url;
+    this.#url = withoutCredentials(url);
+    this.#urlWithCredentials = url;
     this.#signal = signal;
   }
 
@@ -56,7 +60,7 @@ export class SignerEndpoint {
   async #request([method, params]: SignerCall): Promise<Answer> {
     const signal = this.#signal;
     try {
-      const response = await fetch(this.#url, {
+      const response = await fetchWithCredentials(this.#urlWithCredentials, {
         method: "POST",
         headers: { "content-type": "application/json" },
         body: JSON.stringify({ jsonrpc: "2.0", id: 1, method, params }),

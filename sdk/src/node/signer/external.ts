@@ -9,6 +9,7 @@ import {
   type TransactionResponse,
 } from "ethers";
 import { sleep } from "../../abort.ts";
+import { withoutCredentials } from "../../credentials.ts";
 import { failure } from "../../errors/failure.ts";
 import { type Address, address, sameAddress } from "../../protocol/primitives.ts";
 import { rpcTransaction, signedTransaction, signedTypedData, type TypedData, wrong } from "./checked.ts";
@@ -39,7 +40,7 @@ export async function connectExternalSigner(
   { account, signal }: ExternalSignerOptions = {},
 ): Promise<ExternalSigner> {
   const endpoint = new SignerEndpoint(url, signal);
-  const own = account ?? (await onlyAccount(endpoint, url));
+  const own = account ?? (await onlyAccount(endpoint, withoutCredentials(url)));
   const signs = (await endpoint.knows("eth_signTransaction")) || (await endpoint.knows("account_signTransaction"));
   return new ExternalSigner(endpoint, address(own, "account"), signs);
 }

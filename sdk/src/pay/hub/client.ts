@@ -1,5 +1,6 @@
 import { computeAddress, SigningKey } from "ethers";
 import type { Client } from "../../client/client.ts";
+import { withoutCredentials } from "../../credentials.ts";
 import { failure } from "../../errors/failure.ts";
 import { memberUrl, plainText } from "../../members/list.ts";
 import { type Address, type Hex, sameAddress } from "../../protocol/primitives.ts";
@@ -49,7 +50,11 @@ export class HubClient {
   /** @throws ConunError `ARGUMENT_INVALID`. */
   constructor({ hub, fetch }: HubAccess, authorise?: Authorise) {
     const url = memberUrl(hub);
-    if (url === undefined) throw failure("ARGUMENT_INVALID", `hub: "${plainText(hub, 80)}" is not an http(s) address.`);
+    if (url === undefined)
+      throw failure(
+        "ARGUMENT_INVALID",
+        `hub: "${plainText(withoutCredentials(hub), 80)}" is not an http(s) address. It cannot have a user name, password or query.`,
+      );
     this.url = url;
     this.#fetch = fetch;
     this.#authorise = authorise;

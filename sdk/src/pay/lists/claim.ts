@@ -1,5 +1,6 @@
 import * as z from "zod/mini";
 import type { Client } from "../../client/client.ts";
+import { withoutCredentials } from "../../credentials.ts";
 import { ContractError } from "../../errors/contracts.ts";
 import { ConunError } from "../../errors/error.ts";
 import { failure } from "../../errors/failure.ts";
@@ -88,7 +89,11 @@ const refusal = z.object({ error: z.object({ message: z.string() }) });
 
 /** Asks a hub to send a claim and pay its gas. Only the chain tells whether it has. @throws ConunError `LIST_RELAY_REFUSED`. */
 export async function askRelay(hub: string, id: Hex, claim: ListClaim, signal?: AbortSignal): Promise<void> {
-  if (!isHttpAddress(hub)) throw failure("ARGUMENT_INVALID", `hub: "${hub}" is not an http(s) address.`);
+  if (!isHttpAddress(hub))
+    throw failure(
+      "ARGUMENT_INVALID",
+      `hub: "${withoutCredentials(hub)}" is not an http(s) address. It cannot have a user name, password or query.`,
+    );
   const response = await fetch(`${hub.replace(/\/+$/, "")}/lists/claims`, {
     method: "POST",
     headers: { "content-type": "application/json" },

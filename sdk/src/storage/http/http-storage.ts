@@ -1,6 +1,7 @@
 import type { Hex } from "@conun/vm";
 import type { Signer } from "ethers";
 import * as z from "zod/mini";
+import { withoutCredentials } from "../../credentials.ts";
 import { readFile } from "../blocks/read-file.ts";
 import { type BlockSource, fetchBlock, ProviderBook } from "../blocks/source.ts";
 import { writeFile } from "../blocks/write-file.ts";
@@ -87,7 +88,10 @@ const MAX_HEAD_BYTES = 64 * 2 ** 20;
  */
 export function httpStorage(options: HttpStorageOptions): ServiceClient {
   if (!isHttpAddress(options.url)) {
-    throw storageError("STORAGE_BAD_INPUT", `"${options.url}" is not an http(s) address of a storage service.`);
+    throw storageError(
+      "STORAGE_BAD_INPUT",
+      `"${withoutCredentials(options.url)}" is not an http(s) address of a storage service. It cannot have a user name, password or query.`,
+    );
   }
   return new HttpStorage(options);
 }

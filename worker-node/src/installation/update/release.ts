@@ -4,6 +4,7 @@ import { readFile } from "node:fs/promises";
 import { basename, dirname, join, resolve } from "node:path";
 import { Readable } from "node:stream";
 import { pipeline } from "node:stream/promises";
+import { basicAuthorization, withoutCredentials } from "@conun/sdk/node";
 import { workerError } from "../../errors.ts";
 
 const SUMS = "SHA256SUMS";
@@ -41,7 +42,7 @@ export async function obtainRelease(
   { sha256, signedBy }: Demands,
   signal: AbortSignal,
 ): Promise<{ readonly archive: string; readonly proof: Proof }> {
-  const place = /^https?:/i.test(source) ? onTheWeb(new URL(source), signal) : onThisMachine(source);
+  const place = /^https?:/i.test(source) ? onTheWeb(source, signal) : onThisMachine(source);
   const key = signedBy === undefined ? undefined : await publicKey(signedBy);
   const sums = sha256 === undefined || signedBy !== undefined ? await place.beside(SUMS) : undefined;
   if (sums !== undefined && key !== undefined) {
@@ -88,10 +89,19 @@ function onThisMachine(source: string): Place {
   };
 }
 
-function onTheWeb(url: URL, signal: AbortSignal): Place {
-  const get = async (address: URL, moves = 5): Promise<Response> => {
+/** Credentials in the URL are sent as a header, and only to its origin. */
+function onTheWeb(source: string, signal: AbortSignal): Place {
+  if (!URL.canParse(source)) {
+    throw refused(`${withoutCredentials(source)} is not a valid URL. Percent-encode special characters in a password.`);
+  }
+  const given = new URL(source);
+  const url = new URL(withoutCredentials(given.href));
+  const get = async (target: URL, moves = 5): Promise<Response> => {
+    const address = new URL(withoutCredentials(target.href));
     requireSecure(address);
-    const response = await fetch(address, { signal, redirect: "manual" }).catch((cause) => {
+    const authorization = basicAuthorization(address.origin === url.origin ? given : target);
+    const headers = authorization === undefined ? {} : { authorization };
+    const response = await fetch(address, { headers, signal, redirect: "manual" }).catch((cause) => {
       throw refused(`${address} cannot be fetched.`, cause);
     });
     const elsewhere = response.headers.get("location");
