@@ -15,7 +15,7 @@ export interface Origin {
  */
 export const PAINTERS = {
   picture: "0x0bc7a0bcda4f6a64d5ddeac4fb9ac637d83a30d01ec373efba9c8bfdf56e6f05",
-  script: "0x3fb239ee52eb6603ac247de33487d3e08e489416812cb3f3d161c8b79812ae6d",
+  script: "0x405ddbc7d1ed1ea8933b397aff52925b3309c883711257543b861c0eae4e2a35",
 } as const;
 
 /** Whether all that is computed on a network is its reader's own: it is that of this machine. */
