@@ -13,7 +13,7 @@ import { pinCode, pinWithCode, withoutData } from "./pinned-code.ts";
  * Stands for how code is pinned: what other versions have kept is not found. It is the digest of what some programs become,
  * and a test says which it has to be.
  */
-export const CODE_VERSION = "9ae671442a73e9a0";
+export const CODE_VERSION = "cf60ccce83b4a96e";
 
 /** Programs whose code is kept. Less is pinned in no time; more, or more sections, would hold up the thread that looks. */
 const WORTH = { leastBytes: 256 * 1024, mostBytes: 128 * 2 ** 20, sections: 100 } as const;

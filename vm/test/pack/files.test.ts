@@ -105,7 +105,7 @@ describe("files of packed programs", function () {
       const bytes = Buffer.alloc(4);
       fs.readSync(fd, bytes, 0, 4, 299_998);
       console.log(fs.statSync("data/large.bin").size, [...bytes]);
-      for (const change of [() => fs.writeFileSync("/data/x", ""), () => fs.unlinkSync("/data/empty"), () => fs.mkdirSync("/x")]) {
+      for (const change of [() => fs.writeFileSync("/data/x", ""), () => fs.unlinkSync("/data/empty"), () => fs.mkdirSync("/data/x")]) {
         try { change(); } catch (error) { console.log(error.code); }
       }`;
     expect(print(code)).to.equal(`300000 [ ${data[299_998]}, ${data[299_999]}, 0, 0 ]\nEROFS\nEROFS\nEROFS`);
