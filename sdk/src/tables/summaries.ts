@@ -7,7 +7,7 @@ const UNIT = /^(%|‰|°[CF]?|\p{Sc}|[kcmµ]?[gm]|m?[slL]|min|h|years?|days?|USD
 /** What stands for a value that is not known, or not a number. */
 const NO_VALUE = /^(-|\?|n\/?a|nan|null|none|nil|[-+]?inf|true|false|auto|default|#.*)$/i;
 /** Nothing but totals is called so. */
-const TOTALS = /^(grand total|sub-?total|합\s*계|총\s*계|소\s*계|총\s*합계?):?$/i;
+const TOTALS = /^(grand total|sub-?total|합\s*계|총\s*계|소\s*계|총\s*합계?|合[计計]|总计):?$/i;
 /** Firms and operations have such names, too. */
 const MAYBE_TOTALS = /^(totals?|sum|summe|gesamt|계|전체):?$/i;
 const MEANS = /^(average|mean|평균):?$/i;

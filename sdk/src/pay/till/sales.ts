@@ -173,7 +173,7 @@ export async function requireRoom(
 
 function aboveLimit({ token }: TillHead, limit: bigint): Error {
   const most = `${formatAmount(limit, token)} ${token.symbol}`;
-  return payError("PAY_COVER_SHORT", `The hub covers at most ${most} in one sale at this terminal.`, {
+  return payError("PAY_COVER_SHORT", `The hub covers at most ${most} in one sale at this terminal, after its fee.`, {
     hint: "Waiting does not help. Split the sale, or ask the hub's operator to list you with --merchant and to raise --most-cover or --total-cover.",
     details: { room: limit, limit, limitText: most },
   });

@@ -155,6 +155,10 @@ describe("a table of payments", () => {
       `address,amount,valuta\n${A},50,usd`,
       `address,amount,note\n${A},50,paid in dollars`,
       `address,amount,note\n${A},50,50원`,
+      `address,amount (Rs.)\n${A},50`,
+      `Lab payroll (Rs. lakh)\n\naddress,amount\n${A},50`,
+      `address,金額（万円）\n${A},50`,
+      `address,Kwota (zł)\n${A},50`,
       `address,amount,USD rate\n${A},50,1.1`,
       `address,rate,amount\n,(GBP),\n${A},2,50`,
       `address,Gross (USD),Net (USD)\n${A},60,50`,
@@ -163,6 +167,7 @@ describe("a table of payments", () => {
       match(await refusal(text, { amountColumn }), /not in "PLAY".*--currency/s, text);
       equal(await refusal(text, { amountColumn, currency: "play" }), "paid 50", text);
     }
+    match(await refusal(`address,Summa (kr)\n${A},50`, { amountColumn: "Summa (kr)" }), /--currency/);
     const titled = `Wages in KRW\n\naddress,amount\n${A},50`;
     match(await refusal(titled, { amountColumn: "amount" }), /--currency/);
     match(await refusal(titled, { headerLine: 3 }), /--currency/);
@@ -188,8 +193,25 @@ describe("a table of payments", () => {
       equal(await refusal(text, { amountColumn, separateNumbers: true }), `paid ${amount}`, text);
     }
     match(await refusal(`address,amount,hours\n${A},900,8\n${B},1,250\n${C},700`), /"1,250", split/);
+    match(await refusal(`address,amount,invoice no,note\n${A},1,250,17\n${B},900,18`), /line 2: .*"1,250", split/);
+    match(await refusal(`address,amount,year\n${A},1,250\n${B},900,2026`), /line 2: .*"1,250", split/);
     equal(await refusal(`address,amount,note\n${A},"1,250.5",2nd prize`), "paid 1250.5");
     equal(await refusal(`address;amount;note\n${A};12;50`), "paid 12");
+  });
+
+  it("is refused if its amounts are rates, or contradict its total", async () => {
+    match(await refusal(`address,hours,pay per hour\n${A},40,15`), /looks like a rate.*--amount-column/);
+    match(await refusal(`address,days,daily wage\n${A},20,100`), /looks like a rate/);
+    equal(await refusal(`address,days,daily wage\n${A},1,100`, { amountColumn: "daily wage" }), "paid 100");
+    const rows = `address,hours,pay\n${A},40,15\n${B},20,18.25`;
+    match(await refusal(`${rows}\nTotal,60,960`), /line 4: its total, "960", is not the sum/);
+    equal(await refusal(`${rows}\nTotal,60,33`), "paid 15,18.25");
+    equal(await refusal(`钱包地址,工号,实发工资\n${A},1001,300\n${B},1002,450\n合计,,750`), "paid 300,450");
+  });
+
+  it("reports rows that are marked as cancelled or paid", async () => {
+    const { notes } = await read(`address,amount,Paid,status\n${A},1,yes,\n${B},2,no,CANCELLED\n${C},3,no,open`);
+    deepEqual(notes, ["paid although the row says that it is cancelled or already paid: lines 2, 3"]);
   });
 
   it("has messages only for pay codes that are right", async () => {

@@ -31,18 +31,20 @@ export interface Columns {
 const ADDRESS = /\b(address|addr|adresse|wallet|account|receiver|recipient|payee|to)\b|주소|지갑|받는|수신|수취/;
 const OTHER_ADDRESS = /\b(token|contract|from|sender|payer|referr\w+)\b|토큰|보내는|발신/;
 const CODE = /\bpay ?code\b|페이 ?코드/;
-const AMOUNT = /\b(amount|amt|betrag)\b|금액/;
+const AMOUNT = /\b(amount|amt|betrag|montant|importe|importo|monto|bedrag|kwota)\b|금액|金[額额]/;
 /** Names that also stand over text, as "Payment" does. */
 const PAYMENT =
-  /\b(sum|total|value|pay|payment|payout|wages?|salary|reward|prize|bonus|quantity|tokens)\b|수량|급여|상금|보상|지급액/;
-const OTHER_MONEY = /\b(tax(es)?|fees?|deductions?|gross|net|brutto|netto|steuer|price|cost)\b|공제|세금|세액/;
+  /\b(sum|total|value|pay|payment|payout|wages?|salary|reward|prize|bonus|quantity|tokens|net)\b|수량|급여|상금|보상|지급액|工资|給与/;
+/** What has to be multiplied before it is paid. */
+const RATE = /\b(per|pro|hourly|daily|unit)\b|^(hour|day) |시급|일당|단가|时薪|時給/;
+const OTHER_MONEY = /\b(tax(es)?|fees?|deductions?|gross|brutto|netto|steuer|price|cost)\b|공제|세금|세액/;
 /** These decide as the last word of a name: "Pay day" is no amount, but "Day pay" is one. */
 const COUNT =
-  /(^| )(id|no|nr|number|index|rank|age|year|month|week|days|hours|points|score|rate)$|번호$|순위$|연번$|사번$|시간$/;
+  /(^| )(id|no|nr|number|index|rank|age|year|month|week|days|hours|points|score|rate)$|번호$|순위$|연번$|사번$|시간$|[工编序]号$/;
 const LABEL = /(^| )(date|day|ref|reference|status|method|code|phone|tel|mobile|zip)$|일자$|날짜$|지급일$|연락처$/;
 const REMARK = /^(notes?|memo|comments?|remarks?|name|비고|메모|이름|성명)$/;
 /** Digits with marks between them, and perhaps a sign and a currency. */
-const NUMBER = /^[-−(]?(\p{Sc}|\p{L}{3,4} )?\s*[-−]?[.,]?\d[\d.,'’\s]*(\p{Sc}|\p{L}{1,4})?\)?$/u;
+const NUMBER = /^[-−+(]?(\p{Sc}|\p{L}{3,4} )?\s*[-−]?[.,]?\d[\d.,'’\s]*(\p{Sc}|\p{L}{1,4})?\)?$/u;
 /** Not "note" or "memo": those are often for the payer's eyes. */
 const MESSAGE = /\b(message|msg|nachricht)\b|메[시세]지/;
 const CURRENCY =
@@ -51,6 +53,9 @@ const CURRENCY =
 /** Whether a column's name says that it holds numbers. */
 export const expectsNumbers = (name: string): boolean =>
   !LABEL.test(wordsOf(name)) && [AMOUNT, PAYMENT, OTHER_MONEY, COUNT].some((pattern) => pattern.test(wordsOf(name)));
+
+/** Whether a column's name says that its numbers are all about as long. */
+export const holdsIds = (name: string): boolean => /(^| )(id|no|nr|number|year)$|번호$|사번$/.test(wordsOf(name));
 
 /** Whether a column numbers the rows, as the unnamed first one of a data frame does. */
 const isRowNumber = (rows: readonly CsvRecord[], at: number): boolean =>
@@ -112,9 +117,12 @@ export function columnsOf(names: CsvRecord, rows: readonly CsvRecord[], token: P
       known,
       named(PAYMENT, unless(COUNT)).filter((at) => at !== address && !isCalled(at, LABEL)),
     ) ?? missing("amount");
-  // Naming the only possible column, unit and all, can have no other purpose than to confirm it.
-  const isConfirmed =
-    given.currency !== undefined || (given.amountColumn !== undefined && possible.every((at) => at === amount));
+  if (given.amountColumn === undefined && isCalled(amount, RATE)) {
+    throw unclear("amount", `${listed([amount])} looks like a rate, and nothing is multiplied`);
+  }
+  // Naming a column that would have been found anyway can have no other purpose than to confirm its unit.
+  const isFound = known.length === 1 && known[0] === amount && !isCalled(amount, RATE);
+  const isConfirmed = given.currency !== undefined || (given.amountColumn !== undefined && isFound);
   if (!isConfirmed && isInOtherUnit(names.cells[amount] ?? "", token)) {
     const text = `Line ${names.line}: ${listed([amount])} is not in ${quote(token.symbol)}.`;
     throw payError("LIST_COLUMNS_UNCLEAR", text, { hint: currencyHint(token) });

@@ -8,7 +8,7 @@ import { bareCell, wordsOf } from "./words.ts";
 const CODES = new Set([...Intl.supportedValuesOf("currency"), "CON", "ETH", "BTC", "USDC", "USDT", "DAI", "RMB"]);
 /** Recognized in any case. Other codes count only in capitals, because many are also words or names: all, Bob, try. */
 const UNIT =
-  /^(con|eth|btc|usdc|usdt|dai|g?wei|[kt]?(usd|eur)|krw|gbp|jpy|cny|chf|cad|aud|inr|cents?|dollars?|euros?|won|yen|yuan|pounds?|rupees?|pesos?|francs?|franken|thousands?|millions?|tsd|mio|[십백천만억]*원화?|달러|유로|엔화?|위안|[千万百]*[円元])$/;
+  /^(con|eth|btc|usdc|usdt|dai|g?wei|[kt]?(usd|eur)|krw|gbp|jpy|cny|chf|cad|aud|inr|cents?|dollars?|euros?|won|yen|yuan|pounds?|rupees?|pesos?|francs?|franken|rs|rp|zł|kč|kr|lakhs?|crores?|thousands?|millions?|tsd|mio|[십백천만억]*원화?|달러|유로|엔화?|위안|[千万百]*[円元])$/;
 
 /** Words and numbers, apart: `50000원` has two. */
 const tokensOf = (text: string): string[] => text.replace(/(\p{Ll})(\p{Lu})/gu, "$1 $2").match(/\p{L}+|\p{N}+/gu) ?? [];
@@ -36,7 +36,7 @@ function namesOtherUnit(text: string, { symbol }: PayToken, place: Place): boole
 export const isInOtherUnit = (heading: string, token: PayToken): boolean => namesOtherUnit(heading, token, "amount");
 
 export const currencyHint = ({ symbol }: PayToken): string =>
-  `Nothing is converted. Choose the right token with --token, or confirm that the amounts are in ${quote(symbol)} with --currency and that symbol.`;
+  `Nothing is converted or multiplied. Correct the table, choose another token with --token, or confirm with --currency ${quote(symbol)} that each number is to be paid as it stands.`;
 
 /** The parts of a table. */
 export interface TableText {

@@ -3,7 +3,7 @@ import { type CsvRecord, parseBlock } from "../../../tables/records.ts";
 import type { PayToken } from "../../token.ts";
 import { quote, type RowProblem } from "../payment.ts";
 import { isAmount } from "./amounts.ts";
-import { expectsNumbers } from "./columns.ts";
+import { expectsNumbers, holdsIds } from "./columns.ts";
 
 /** Cells of a line, with the empty ones at its end. */
 const widthOf = (line: string): number => parseBlock(`${line},x\n`, ",").records[0]?.cells.length ?? 0;
@@ -22,7 +22,13 @@ export function splitProblems(
   token: PayToken,
 ): RowProblem[] {
   const next = amount + 1;
-  const isNumeric = expectsNumbers(names.cells[next] ?? "") && rows.every(({ cells }) => /\d/.test(cells[next] ?? ""));
+  const isFull = (at: number): boolean => rows.every(({ cells }) => /\d/.test(cells[at] ?? ""));
+  const isNumeric = expectsNumbers(names.cells[next] ?? "") && isFull(next);
+  const hasLongIds = holdsIds(names.cells[next] ?? "") && rows.some(({ cells }) => /^\d{4}/.test(cells[next] ?? ""));
+  const isAfterFull = isFull(next + 1);
+  /** Whether the column's own number may have been pushed on, or left out. */
+  const isDisplaced = (cells: readonly string[]): boolean =>
+    (!isAfterFull && /^\d+$/.test(cells[next + 1] ?? "")) || (hasLongIds && /^\d{1,3}$/.test(cells[next] ?? ""));
   const header = widthOf(lines[names.line - 1] ?? "");
   return rows.flatMap(({ line, cells }) => {
     const isLong = () => widthOf(lines[line - 1] ?? "") > header;
@@ -30,7 +36,9 @@ export function splitProblems(
     const at = cells.findIndex((cell, at) => {
       const after = cells[at + 1] ?? "";
       if (at > amount || !/\d$/.test(cell) || !/^\d/.test(after) || !isAmount(`${cell},${after}`, token)) return false;
-      return (at === amount && !isNumeric) || (at + 1 === amount && /^0\d/.test(after)) || isLong();
+      return (
+        (at === amount && (!isNumeric || isDisplaced(cells))) || (at + 1 === amount && /^0\d/.test(after)) || isLong()
+      );
     });
     if (at < 0) return [];
     const [left = "", right = ""] = cells.slice(at, at + 2);

@@ -12,6 +12,7 @@ import { type DecimalMark, readAmounts } from "./amounts.ts";
 import { type ColumnNames, type Columns, columnsOf } from "./columns.ts";
 import { currencyHint, currencyProblems } from "./currency.ts";
 import { splitProblems } from "./split.ts";
+import { totalProblems } from "./totals.ts";
 import { bareCell, wordsOf } from "./words.ts";
 
 export interface PayTableOptions extends ColumnNames {
@@ -80,13 +81,14 @@ export async function readPayTable(
   if (head.separator === "," && !options.separateNumbers) {
     refuse(splitProblems(names, rows, text, columns.amount, token), HINTS.split);
   }
+  const recordsAt = (numbers: readonly number[]): CsvRecord[] =>
+    numbers.flatMap((line) => parseBlock(`${text[line - 1]}\n`, head.separator, line).records);
+  refuse(totalProblems(recordsAt(left.totals), columns.amount, read.amounts, token), HINTS.rows);
   if (currency === undefined) {
     const titles = text
       .slice(0, Math.max(0, head.names.line - 1))
       .map((title, at) => ({ line: at + 1, cells: [title] }));
-    const summaries = [...left.units, ...left.totals].flatMap(
-      (line) => parseBlock(`${text[line - 1]}\n`, head.separator, line).records,
-    );
+    const summaries = recordsAt([...left.units, ...left.totals]);
     // A column that was chosen by name and is called by the token is in that token, whatever the others are in.
     const heading = wordsOf(options.amountColumn ?? "").split(" ");
     const isOwn = heading.includes(wordsOf(token.symbol)) && columns.currency === undefined;
@@ -101,7 +103,8 @@ export async function readPayTable(
     const amount = read.amounts[at];
     const row = amount === 0n ? void zeros.push(line) : paymentOf(cells, columns, dead);
     if (typeof row === "string") {
-      problems.push({ line, text: row });
+      const isTotal = left.doubtful.includes(line);
+      problems.push({ line, text: isTotal ? `${row}, and no total of the rows above` : row });
       if (row.includes("encrypted")) hints.add(HINTS.messages);
     }
     if (typeof row !== "object") continue;
@@ -121,6 +124,7 @@ export async function readPayTable(
     read.note,
     linesNote("left out as units or totals", [...left.units, ...left.totals]),
     linesNote("left out, with an amount of zero", zeros),
+    linesNote("paid although the row says that it is cancelled or already paid", closedLines(names, payments)),
     linesNote("paid although the address has a row above", repeats),
   ].filter((note) => note !== undefined);
   return { payments, names: names.cells, separator: head.separator, columns, notes };
@@ -170,6 +174,17 @@ function paymentOf(
   if (code && address && address.slice(0, 42).toLowerCase() !== receiver.to)
     return "its pay code is of another address";
   return { ...payment, to: payment.to.toLowerCase() };
+}
+
+/** Lines with a status such as "cancelled", or with "yes" under "Paid". */
+function closedLines(names: CsvRecord, rows: readonly CsvRecord[]): number[] {
+  const paid = names.cells.findIndex((name) => /^(already )?paid$|^bezahlt$|^지급 ?(여부|완료)$/.test(wordsOf(name)));
+  const isClosed = (cell: string, at: number): boolean =>
+    (at === paid
+      ? /^(y|yes|true|x|ja|예)$/i
+      : /^(cancell?ed|void(ed)?|paid|rejected|storniert|취소|지급 ?완료)$/i
+    ).test(cell);
+  return rows.filter(({ cells }) => cells.some(isClosed)).map(({ line }) => line);
 }
 
 function linesNote(what: string, lines: readonly number[]): string | undefined {
