@@ -68,6 +68,14 @@ def warnings_of(function, inputs=(1,), **options):
     return "\n".join(str(one.message) for one in caught)
 
 
+class ComputedVariables(Project):
+    def test_numbers_are_sent_whatever_their_source_computes(self):
+        computed = self.module("computed", "import math\nT = math.sqrt(4)\nSIZES = sorted({2, 1})\n")
+        computed.T = 10.0
+        computed.SIZES.append(3)
+        self.assertEqual(mapped(lambda x: (x * computed.T, computed.SIZES), [3]), [(30.0, [1, 2, 3])])
+
+
 class Generators(Project):
     def assert_independent(self, draw, inputs=(0, 0)):
         first, second = mapped(draw, inputs)

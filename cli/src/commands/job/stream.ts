@@ -6,6 +6,7 @@ import { splitOutput } from "@conun/vm/pack";
 import { connect } from "../../connect.ts";
 import { cliError } from "../../errors.ts";
 import type { Context } from "../../globals.ts";
+import { COMMAND } from "../../name.ts";
 import { toJson } from "../../output/output.ts";
 import { programAt, type SourceOptions } from "../program/source.ts";
 import { cancelJob } from "./cancel.ts";
@@ -37,7 +38,9 @@ export async function streamCommand(given: Context, program: string, options: St
     const yes = context.yes || ratesOf(conun.client.chainId, conun.client.money).playMoney;
     const loaded = await loadTold(context, conun, await programAt(context, program, options));
     const { inputs } = await findRowForm(context, conun, loaded, opened, options);
+    const warnOfFiles = fileWarning(context);
     const review: MapOrder["review"] = async (tried) => {
+      for (const one of tried) warnOfFiles(one);
       if (options.review !== true) return;
       const results = tried.map((one) => resultFields(one.task, one));
       await Promise.all([reader.approval(context.signal), tell(context, { event: "trial", results })]);
@@ -52,7 +55,7 @@ export async function streamCommand(given: Context, program: string, options: St
     await forgetCheckpoint(inputs, program);
     const posted = new Set<JobId>([job.id]);
     try {
-      await tellResults(context, conun, await reposting(context, conun, job, options, posted), options);
+      await tellResults(context, conun, await reposting(context, conun, job, options, posted), options, warnOfFiles);
     } catch (error) {
       if (!reader.gone.aborted) throw error;
       for (const id of posted) {
@@ -68,10 +71,17 @@ export async function streamCommand(given: Context, program: string, options: St
 }
 
 /** A task that fails is a result like others. @throws As `waitFor`, and where tasks stay without a result. */
-async function tellResults(context: Context, conun: Conun, job: Job, options: StreamOptions): Promise<void> {
+async function tellResults(
+  context: Context,
+  conun: Conun,
+  job: Job,
+  options: StreamOptions,
+  onResult: (result: TaskResult) => void,
+): Promise<void> {
   const told = new Set<number>();
   const write = (result: TaskResult): Promise<void> => {
     told.add(result.index);
+    onResult(result);
     return tell(context, { event: "result", ...resultFields(result.index, result) });
   };
   const bar = {
@@ -85,6 +95,20 @@ async function tellResults(context: Context, conun: Conun, job: Job, options: St
   const missing = Number(job.spec.taskCount) - told.size;
   if (missing > 0) throw await job.unsolved(missing, { signal: context.signal });
   await tell(context, { event: "done", checked });
+}
+
+/** Warns once of a result with files: events carry only what a task printed. */
+function fileWarning({ out }: Context): (result: Pick<TaskResult, "output">) => void {
+  let hasWarned = false;
+  return ({ output }) => {
+    const [name] = hasWarned ? [] : splitOutput(output).files.keys();
+    if (name === undefined) return;
+    hasWarned = true;
+    const advice = `return or print the data instead, or download the files with \`${COMMAND} job get JOB\``;
+    out.note(
+      `warning: a task wrote the file ${JSON.stringify(name)}, but files are not delivered with the results; ${advice}`,
+    );
+  };
 }
 
 function resultFields(index: number, result: Pick<TaskResult, "kind" | "code" | "steps" | "output">) {
