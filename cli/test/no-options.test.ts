@@ -92,6 +92,16 @@ describe("work that is given no option", function () {
     expect(stdout).to.match(/all 3 tasks that were run locally gave the same output.*the clock is the same/);
   });
 
+  it("an engine's warning is shown by a check, by an estimate and before the question to pay", async () => {
+    const program = await file("dated.js", "console.log(new Date(0).toLocaleDateString());");
+    const lines = await file("one.txt", "1\n");
+    const warning = "Date's toLocaleDateString may give another result than in Node";
+    expect((await command("program", "check", program, "--input", lines)).stderr).to.contain(warning);
+    expect((await command("job", "estimate", program, "--lines", lines)).stdout).to.contain(warning);
+    const { stderr } = await refused("job", "map", program, "--lines", lines);
+    expect(stderr).to.match(new RegExp(`${warning}.*Post this job`, "s"));
+  });
+
   it("objects are tried last; one bad row changes no form; tasks that write nothing are warned of", async () => {
     const table = await file("marks.csv", "mark,n\nx,1\ny,2\n");
     const json = await file("json.js", `${READ} if (text[0] === "{") console.log(JSON.parse(text).n);`);

@@ -16,6 +16,10 @@ const NATIVE = {
     "np.arange(100_000).sum(), np.array([70_000]) ** 2, np.array([3e9]).astype(int), np.square(100_000), (np.ones(1, bool) + 1).dtype, np.zeros(1, 'int').dtype, np.iinfo(np.int_).max",
     "4999950000 [4900000000] [3000000000] 10000000000 int64 int64 9223372036854775807",
   ],
+  "ufuncs of Python integers": [
+    "np.power(10, 12), np.left_shift(1, 40), np.lcm(10**5, 10**5 + 1), np.gcd(2**40, 2**35), (a > 1) << 40, np.power(np.int8(2), 3).dtype",
+    "1000000000000 1099511627776 10000100000 34359738368 [1099511627776             0             0] int8",
+  ],
   "sums of small integers": [
     "np.full((300, 300), 60_000, np.uint16).sum(), np.full(5, 100, np.int8).prod(), np.full(2, 2**30, np.int32).cumsum(), np.ones(1, bool).sum().dtype",
     "5400000000 10000000000 [1073741824 2147483648] int64",
@@ -50,6 +54,31 @@ const NATIVE = {
   ],
 };
 
+const MAX = 2 ** 31 - 1;
+/** Operations on the indices `n`, from 0 to 1,000, with a `k` for which they fit 32 bits and one for which they do not. */
+const LIMITS = {
+  "n + k": [MAX - 1000, MAX - 999],
+  "-n - k": [MAX - 999, MAX - 998],
+  "n * k": [2_147_483, 2_147_484],
+  "(n + k) ** 2": [45_340, 45_341],
+  "n ** k": [3, 4],
+  "n << k": [21, 22],
+  "n[:2] << k": [30, 40],
+  "n @ (n * k)": [6, 7],
+  "n.dot(n * k)": [6, 7],
+  "n[None] @ (n * k)[:, None]": [6, 7],
+  "np.einsum('i,i', n, n * k)": [6, 7],
+  "np.convolve(n, n * k)": [6, 13],
+  "np.lcm(n, k)": [2_147_483, 2_147_489],
+  "np.cumsum(n * k, dtype=n.dtype)": [4290, 4291],
+  "np.add.at(n, [1000, 1000], n[1:2] * k)": [2 ** 29, 2 ** 30],
+  "n[-1] + k": [MAX - 1000, MAX - 999],
+  "-n[-1] - k": [MAX - 999, MAX - 998],
+  "n[-1] * k": [2_147_483, 2_147_484],
+  "n[-1] ** k": [3, 4],
+  "n[1] << k": [30, 40],
+};
+
 describe("Python with numpy", function () {
   this.timeout(600_000);
   const run = evaluator("python", { first: IMPORTS });
@@ -65,17 +94,21 @@ describe("Python with numpy", function () {
     expect((await run("np.repeat([1], np.array([2**32 + 1]))")).stderr).to.contain("ValueError");
   });
 
-  it("warns if 32-bit indices overflow, and only then", async () => {
-    for (const [operation, count] of [
-      ["* n", 1],
-      ["** 2", 1],
-      ["** 3", 1],
-      ["<< 20", 1],
-      ["* 3", 0],
-    ]) {
-      const { stderr } = await run(`n = pd.factorize(np.arange(70_000))[0]; n ${operation}`);
-      expect(engineWarnings(Buffer.from(stderr)), `${operation}`).to.have.length(Number(count));
-    }
+  for (const [operation, [fits, overflows]] of Object.entries(LIMITS)) {
+    it(`warns if 32-bit indices overflow in ${operation}, and only then`, async () => {
+      const warnings = async (k: number) => {
+        const { code, stderr } = await run(`n = pd.factorize(np.arange(1001))[0]; k = ${k}; ${operation}`);
+        expect(code, stderr).to.equal(0);
+        return engineWarnings(Buffer.from(stderr));
+      };
+      expect(await warnings(fits)).to.deep.equal([]);
+      expect(String(await warnings(overflows))).to.contain("a 32-bit integer overflowed");
+    });
+  }
+
+  it("warns when pandas reads today's date for the script, but not when it parses one", async () => {
+    expect((await run("pd.Timestamp.today()")).stderr).to.contain("reads the current date");
+    expect((await run("pd.Timestamp('May 2024').year, pd.to_datetime(['1 May 2024']).date")).stderr).to.equal("");
   });
 
   it("recurses 280 levels through functools.cache, and names the limit beyond that", async () => {

@@ -128,6 +128,29 @@ atexit.register(print, "first")`);
       expect((await run("'a'.split('a', sys.maxsize - 1)")).stderr).to.contain("OverflowError");
     });
 
+    it("warns once when the script reads today's date, but not when it times or logs", async () => {
+      const imports = "import logging, time; from datetime import date, datetime, timezone\n";
+      for (const [source, count] of [
+        ["assert date.today() == date.today() == date(2000, 1, 1)", 1],
+        ["datetime.today()", 1],
+        ["assert datetime.now(timezone.utc).year == 2000", 1],
+        ["assert time.strftime('%Y') == '2000'", 1],
+        ["start = datetime.now(); print((datetime.now() - start).total_seconds(), time.time())", 0],
+        ["logging.basicConfig(format='%(asctime)s'); logging.error(date(2020, 1, 1).strftime('%Y'))", 0],
+        ["time.strftime('%H:%M'), time.strftime('%Y', time.gmtime(0))", 0],
+      ] as const) {
+        const { code, stderr } = await run(imports + source);
+        expect([code, stderr.split("reads the current date").length - 1], source + stderr).to.deep.equal([0, count]);
+      }
+    });
+
+    it("seeds from a float as a 64-bit Python does", async () => {
+      const { stdout } = await run(
+        "import random; print([random.Random(s).randrange(10**6) for s in (0.1, -1.0, 1e300)])",
+      );
+      expect(stdout).to.equal("[845422, 137568, 274112]\n");
+    });
+
     it("has a process id that follows from the task's seed", async () => {
       const ids = [];
       for (const task of [0, 0, 1]) ids.push((await run("import os; print(os.getpid())", task)).stdout);

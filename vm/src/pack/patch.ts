@@ -8,12 +8,18 @@ import { type Writer, written } from "../wasm/writer.ts";
 /** An opcode and, if it matters, the first immediate. */
 export type Instruction = readonly [op: number, immediate?: number];
 
+interface Context {
+  /** The index of the first of the patch's `locals`. */
+  readonly firstLocal: number;
+  readonly indexOf: (name: string) => number;
+}
+
 export interface Replacement {
   /** Consecutive instructions, of which the first is replaced. */
   readonly find: readonly Instruction[];
   /** How often they occur in the function; once if left out. */
-  readonly count?: number;
-  readonly write: (out: Writer) => void;
+  readonly count?: number | "any";
+  readonly write: (out: Writer, context: Context) => void;
 }
 
 /** A change to one function of an engine whose bytes are pinned by a digest. */
@@ -21,8 +27,8 @@ export interface Patch {
   /** Its name, or its index if it has no unique name. */
   readonly func: string | number;
   readonly replace?: readonly Replacement[];
-  /** Runs first. `firstLocal` is the index of the first of `locals`. */
-  readonly prologue?: (out: Writer, context: { firstLocal: number; indexOf: (name: string) => number }) => void;
+  /** Runs first. */
+  readonly prologue?: (out: Writer, context: Context) => void;
   readonly locals?: readonly LocalRun[];
 }
 
@@ -51,13 +57,13 @@ export function patched(engine: Uint8Array, patches: readonly Patch[]): Uint8Arr
     bodies[index - module.importedFuncs] = written((out) => {
       out.locals([...body.locals, ...(patch.locals ?? [])]);
       patch.prologue?.(out, { firstLocal, indexOf });
-      writeReplaced(out, module, body, patch);
+      writeReplaced(out, module, body, patch, { firstLocal, indexOf });
     });
   }
   return replaceSections(engine, new Map([[CODE_SECTION, bodyPieces(bodies)]]));
 }
 
-function writeReplaced(out: Writer, module: Module, body: Body, { func, replace = [] }: Patch): void {
+function writeReplaced(out: Writer, module: Module, body: Body, { func, replace = [] }: Patch, context: Context): void {
   const { length, op, a, at } = readCode(module, body);
   const writers = new Map<number, Replacement["write"]>();
   for (const { find, count = 1, write } of replace) {
@@ -66,12 +72,12 @@ function writeReplaced(out: Writer, module: Module, body: Body, { func, replace 
         ([code, immediate], next) => op[start + next] === code && (immediate ?? a[start + next]) === a[start + next],
       );
     const found = Array.from({ length }, (_, index) => index).filter(matches);
-    if (found.length !== count) throw mismatch(func);
+    if (count !== "any" && found.length !== count) throw mismatch(func);
     for (const index of found) writers.set(index, write);
   }
   for (let index = 0; index < length; index++) {
     const write = writers.get(index);
-    if (write) write(out);
+    if (write) write(out, context);
     else out.copy(module.bytes, at[index] as number, index + 1 < length ? (at[index + 1] as number) : body.end);
   }
 }

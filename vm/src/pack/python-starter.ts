@@ -2,6 +2,7 @@ import { AFTER_IMPORT } from "./python/after-import.ts";
 import { ARRAY_FILES } from "./python/array-files.ts";
 import { CLOCK } from "./python/clock.ts";
 import { FINALIZE } from "./python/finalize.ts";
+import { FLOAT_SEED } from "./python/float-seed.ts";
 import { FOLDERS } from "./python/folders.ts";
 import { INSTEAD } from "./python/instead.ts";
 import { INTEGERS } from "./python/integers.ts";
@@ -9,6 +10,8 @@ import { MAXSIZE } from "./python/maxsize.ts";
 import { PICTURES } from "./python/pictures.ts";
 import { POOLS } from "./python/pools.ts";
 import { PROCESS_ID } from "./python/process-id.ts";
+import { TODAY } from "./python/today.ts";
+import { WARN } from "./python/warn.ts";
 
 /**
  * What Python runs as its preparation. It imports what its arguments name, and exits with the address of an object whose
@@ -100,17 +103,6 @@ os._exit(id(task))
 
 /** For Python without a snapshot, which starts and ends by itself. */
 export const SITE_CUSTOMIZE = `import sys${INSTEAD}${MAXSIZE}`;
-export const PYTHON_STARTER = starter(FINALIZE, INSTEAD, MAXSIZE, CLOCK, PROCESS_ID);
-export const SCIENCE_STARTER = starter(
-  FINALIZE,
-  INSTEAD,
-  MAXSIZE,
-  CLOCK,
-  PROCESS_ID,
-  AFTER_IMPORT,
-  FOLDERS,
-  INTEGERS,
-  ARRAY_FILES,
-  PICTURES,
-  POOLS,
-);
+const COMMON = [FINALIZE, INSTEAD, WARN, MAXSIZE, CLOCK, TODAY, FLOAT_SEED, PROCESS_ID];
+export const PYTHON_STARTER = starter(...COMMON);
+export const SCIENCE_STARTER = starter(...COMMON, AFTER_IMPORT, FOLDERS, INTEGERS, ARRAY_FILES, PICTURES, POOLS);

@@ -16,4 +16,8 @@ class Replacement:
 
 def instead(module, name):
     return lambda new: setattr(module, name, Replacement(module, name, new))
+
+def replace_methods(kind, **methods):
+    gc.get_referents(vars(kind))[0].update(methods)  # a compiled type refuses setattr
+    (getattr(sys, "_clear_internal_caches", None) or sys._clear_type_cache)()
 `;

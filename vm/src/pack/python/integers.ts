@@ -1,5 +1,4 @@
-import { WARNING_PREFIX } from "../warnings.ts";
-import { OVERFLOW_FLAG } from "./numpy-patches.ts";
+import { OVERFLOW_FLAG } from "./numpy-overflow.ts";
 
 /**
  * Completes `numpy-patches.ts`. Indices and counts have 32 bits, as compiled libraries expect; a script that asks for them
@@ -31,10 +30,6 @@ def widen_functions(module, names, *part):
     for name in names.split():
         as_compiled[name] = getattr(module, name)
         setattr(module, name, widening(as_compiled[name], *part))
-
-def replace_methods(kind, **methods):
-    gc.get_referents(vars(kind))[0].update(methods)  # a compiled type refuses setattr
-    sys._clear_internal_caches()
 
 def widen_methods(kind, names, *part):
     replace_methods(kind, **{name: widening(getattr(kind, name), *part) for name in names.split()})
@@ -86,8 +81,8 @@ def indices(numpy):
     @atexit.register
     def report_overflow(flag=numpy.asarray(Flag())):
         if flag:
-            os.write(2, b"\\n${WARNING_PREFIX}a 32-bit integer array overflowed in numpy. Indices (np.intp) and np.long have "
-                        b"32 bits here, and 64 on most machines; convert them with .astype(np.int64)\\n")
+            warn("a 32-bit integer overflowed in numpy. Indices (np.intp) and np.long have 32 bits here, and 64 on most "
+                 "machines; convert them with .astype(np.int64)")
 
 @after_import("pandas.core.internals.managers")
 def column_places(managers):
@@ -105,7 +100,8 @@ def peaks(module):
 
 @after_import("numpy.random")
 def legacy_generator(random):
-    old = random.RandomState.randint
+    import numpy
+    old, old_zipf = random.RandomState.randint, random.RandomState.zipf
 
     def randint(self, low, high=None, size=None, dtype=int):
         try:
@@ -120,10 +116,38 @@ def legacy_generator(random):
     def of_range(result, args):
         return result if len(args) > 1 and getattr(args[1], "ndim", 0) else widened(result)
 
-    counts = "binomial geometric hypergeometric logseries multinomial negative_binomial poisson random_integers zipf"
-    replace_methods(random.RandomState, randint=randint)
-    widen_methods(random.RandomState, counts)
+    def unless_capped(result, args):
+        if numpy.any(result == 2**31 - 1):
+            warn("np.random capped a count at 2**31 - 1; np.random.default_rng() draws counts of 64 bits")
+        return widened(result)
+
+    def zipf(self, a, size=None):
+        """numpy's algorithm. The compiled one rejects what exceeds 32 bits, which cuts off the tail."""
+        if numpy.all(numpy.greater_equal(a, 3)) or not numpy.all(numpy.greater(a, 1)):  # no such tail, or an error
+            return widened(old_zipf(self, a, size))
+        if numpy.ndim(a):
+            each = numpy.broadcast_to(a, numpy.shape(a) if size is None else size)
+            return numpy.array([zipf(self, one) for one in each.flat], int).reshape(each.shape)
+        drawn, filled, power = numpy.empty(() if size is None else size, int), 0, numpy.float64(a) - 1
+        with numpy.errstate(all="ignore"):
+            while filled < drawn.size:
+                u, v = self.random_sample((drawn.size - filled, 2)).T
+                x = numpy.floor((1 - u) ** (-1 / power))
+                t, b = (1 + 1 / x) ** power, 2 ** power
+                accepted = x[(x < 2.0**63) & (v * x * (t - 1) / (b - 1) <= t / b)]
+                drawn.flat[filled:filled + len(accepted)] = accepted
+                filled += len(accepted)
+        return int(drawn) if size is None else drawn
+
+    def tomaxint(self, size=None):
+        drawn = old(self, 0, 2**64, size, "uint64") >> 1
+        return int(drawn) if size is None else drawn.astype(int)
+
+    counts = "binomial geometric hypergeometric logseries multinomial negative_binomial poisson"
+    replace_methods(random.RandomState, randint=randint, zipf=zipf, tomaxint=tomaxint)
+    widen_methods(random.RandomState, counts, unless_capped)
+    widen_methods(random.RandomState, "random_integers")
     widen_methods(random.RandomState, "choice permutation", of_range)
-    for name in "randint", "choice", "permutation", *counts.split():
+    for name in "randint", "choice", "permutation", "random_integers", "zipf", *counts.split():
         setattr(random, name, getattr(random.mtrand._rand, name))
 `;

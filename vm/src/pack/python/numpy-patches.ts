@@ -3,9 +3,9 @@
  * choose it. `intp` remains the type of indices, since compiled code relies on its size.
  */
 import { Op } from "../../wasm/opcodes.ts";
-import { I32, VOID } from "../../wasm/types.ts";
-import type { Writer } from "../../wasm/writer.ts";
+import { VOID } from "../../wasm/types.ts";
 import type { Instruction, Patch, Replacement } from "../patch.ts";
+import { OVERFLOW_PATCHES } from "./numpy-overflow.ts";
 
 /** numpy's type numbers. Each unsigned type follows its signed one. */
 const [INTP, INT64] = [7, 9];
@@ -16,10 +16,8 @@ const [DESCR, TYPE_NUM] = [28, 16];
 const [FORCECAST, UNSAFE_CASTING, SAME_VALUE] = [0x10, 4, 0x40];
 /** `SAME_VALUE` travels in this unused bit of the flags of `PyArray_FromArray`. */
 const CHECKED = 0x4000_0000;
-/** A byte at the far end of the stack, which is set when 32-bit arithmetic overflows. */
-export const OVERFLOW_FLAG = 16;
 
-const [I32_LOAD8_U, I32_STORE8, F64_GT, F64_MUL, F64_FROM_I32] = [0x2d, 0x3a, 0x64, 0xa2, 0xb7];
+const I32_LOAD8_U = 0x2d;
 const constant = (value: number): Instruction => [Op.i32Const, value];
 const int64 = (count = 1, ...next: readonly Instruction[]): Replacement => ({
   find: [constant(INTP), ...next],
@@ -50,6 +48,10 @@ const DEFAULT_INTEGER: readonly Patch[] = [
       },
     ],
   },
+  // A ufunc chooses its loop as if each Python integer were an array of this type, as in `np.power(10, 12)`.
+  { func: "_multiarray_umath_exec", replace: [int64(1, [Op.call], constant(0), [Op.call], [Op.localTee])] },
+  { func: "convert_ufunc_arguments", replace: [int64(1, [Op.i32Eq])] },
+  { func: "py_resolve_dtypes_generic", replace: [int64(2, [Op.call])] },
   {
     // Its shortcut for a single Python number, as in `np.square(100_000)`.
     func: "ufunc_generic_fastcall",
@@ -90,54 +92,4 @@ const INDICES: Patch = {
   ],
 };
 
-/** Puts an operand of a ufunc's inner loop on the stack, as an i32. */
-type Operand = (which: 0 | 1) => Writer;
-
-/** Before the loop `func(args, dimensions, steps)` runs, its results are computed as floats to see whether they fit. */
-const noticesOverflow = (
-  func: string,
-  exact: (operand: Operand, indexOf: (name: string) => number) => void,
-): Patch => ({
-  func,
-  locals: [{ count: 1, type: I32 }],
-  prologue: (out, { firstLocal: item, indexOf }) => {
-    const operand: Operand = (which) => {
-      out
-        .get(0)
-        .op(Op.i32Load, 2, 4 * which)
-        .get(2)
-        .op(Op.i32Load, 2, 4 * which);
-      return out.get(item).op(Op.i32Mul, Op.i32Add, Op.i32Load, 2, 0);
-    };
-    out.op(Op.block, VOID, Op.loop, VOID).get(item).get(1).op(Op.i32Load, 2, 0, Op.i32GeS, Op.brIf, 1);
-    exact(operand, indexOf);
-    out
-      .op(Op.f64Abs)
-      .i32(2 ** 31 - 1)
-      .op(F64_FROM_I32, F64_GT, Op.if, VOID);
-    out.i32(OVERFLOW_FLAG).i32(1).op(I32_STORE8, 0, 0, Op.end);
-    out.get(item).i32(1).op(Op.i32Add).set(item).op(Op.br, 0, Op.end, Op.end);
-  },
-});
-
-/** C's `int` and `long` both have 32 bits, and numpy takes the loop of either. */
-const OVERFLOWS: readonly Patch[] = ["INT", "LONG"].flatMap((type) => [
-  noticesOverflow(`${type}_multiply`, (operand) => {
-    operand(0).op(F64_FROM_I32);
-    operand(1).op(F64_FROM_I32, F64_MUL);
-  }),
-  noticesOverflow(`${type}_square`, (operand) => {
-    operand(0).op(F64_FROM_I32);
-    operand(0).op(F64_FROM_I32, F64_MUL);
-  }),
-  noticesOverflow(`${type}_power`, (operand, indexOf) => {
-    operand(0).op(F64_FROM_I32);
-    operand(1).op(F64_FROM_I32).call(indexOf("pow"));
-  }),
-  noticesOverflow(`${type}_left_shift`, (operand, indexOf) => {
-    operand(0).op(F64_FROM_I32);
-    operand(1).call(indexOf("scalbn"));
-  }),
-]);
-
-export const NUMPY_PATCHES: readonly Patch[] = [...DEFAULT_INTEGER, INDICES, ...OVERFLOWS];
+export const NUMPY_PATCHES: readonly Patch[] = [...DEFAULT_INTEGER, INDICES, ...OVERFLOW_PATCHES];
