@@ -67,7 +67,7 @@ class Maps(unittest.TestCase):
     def test_files_that_the_function_writes_get_a_warning(self):
         self.enterContext(contextlib.chdir(self.enterContext(tempfile.TemporaryDirectory())))
         with contextlib.redirect_stderr(io.StringIO()) as shown:
-            self.assertEqual(list(conun.map(lambda x: open("o.csv", "w").write(x), ["ab"], progress=False)), [2])
+            self.assertEqual(list(conun.map(lambda x: Path("o.csv").write_text(x), ["ab"], progress=False)), [2])
         self.assertEqual(shown.getvalue().count('a task wrote the file "o.csv"'), 1, shown.getvalue())
 
     def test_a_function_that_always_fails_is_not_posted(self):

@@ -81,13 +81,13 @@ class Trials(Project):
     def test_both_values_and_the_cause_are_shown(self):
         path = str(self.folder / "rate.txt")
         Path(path).write_text("3")
-        state = self.module("state", "RATE = int('1') + len(__name__)")
-        state.RATE = 2
+        state = self.module("state", "MODE = __name__.upper()")
+        state.MODE = "fast"
         self.enterContext(mock.patch.dict(os.environ, SCALE="7"))
         calls = []
         for function, results, words in [
             (lambda _: os.getenv("SCALE", "1"), None, "here: +'7'.*workers: '1'.*environment .SCALE"),
-            (lambda _: state.RATE, None, "here: +2.*workers: 6.*state.RATE"),
+            (lambda _: state.MODE, None, "here: +'fast'.*workers: 'STATE'.*state.MODE"),
             (lambda x: calls.append(x) or len(calls), None, "Input 1.*keeps state"),
             (lambda _: [0, 4999950000], [[0, 704982704]] * 2, "4999950000 and 704982704.*32-bit"),
             (lambda _: ["a", "b"], [["b", "a"]] * 2, "order of a set"),
