@@ -36,6 +36,7 @@ const REPORT = "It asks for a report, and the worker goes on.";
 /** Errors that advise nothing which touches worker, key, journal or stake, and why that is so. */
 export const NO_ACT: Partial<Record<WorkerErrorCode, string>> = {
   USAGE: "It asks to read the help.",
+  WRITE_FAILED: "It concerns the output of a command, and the worker goes on.",
   JOIN_CODE_WRONG: "A code is copied to a seat, which has neither key nor journal.",
   SEAT_NOT_OUT: LOOK,
   OWNER_BUSY: "It asks to wait; the worker goes on meanwhile.",
