@@ -205,7 +205,7 @@ describe("a validator's limits for clients", () => {
       expect(of("10.0.0.5", "192.0.2.1", ["10.0.0.5"])).to.equal("192.0.2.1");
       for (const peer of ["10.0.0.6", "127.0.0.2", "203.0.113.9"])
         expect(of(peer, "192.0.2.1", ["10.0.0.5"])).to.equal(peer);
-      for (const junk of ["", "unknown", "1.2.3", "fe80::1%x"]) expect(of("127.0.0.1", junk)).to.equal("127.0.0.1");
+      for (const junk of ["", "unknown", "1.2.3", "fe80:::1"]) expect(of("127.0.0.1", junk)).to.equal("127.0.0.1");
     });
 
     it("however it is spelled", () => {

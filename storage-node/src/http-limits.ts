@@ -1,7 +1,8 @@
 // What one client, and all of them together, may hold of the HTTP server: `docs/operate/storage.md`, "Limits".
 import { once } from "node:events";
 import type { IncomingMessage, Server } from "node:http";
-import { isIPv6, type Socket } from "node:net";
+import type { Socket } from "node:net";
+import { clientNetwork } from "@conun/sdk/storage/parts";
 import type { HttpBindings } from "@hono/node-server";
 import type { MiddlewareHandler } from "hono";
 import { Gate, type GateLimits } from "./gate.ts";
@@ -26,21 +27,15 @@ const queued = new WeakSet<IncomingMessage>();
 /** What ends each open request of a connection. Node does not close the responses of pipelined ones. */
 const openRequests = new WeakMap<Socket, Set<() => void>>();
 
-export const isLoopback = (client: string): boolean => client.startsWith("127.") || client === "0:0:0:0";
+export const isLoopback = (client: string): boolean => client.startsWith("127.") || client === "0:0:0:0::";
 
-/** An IPv4 address, or the /64 of an IPv6 address: one host has all of those. */
-function networkOf(address = ""): string {
-  if (!isIPv6(address) || address.includes(".")) return address.replace(/^::ffff:/i, "").slice(0, 64);
-  const [front = [], back = []] = address.split("::").map((half) => half.split(":").filter(Boolean));
-  const groups = [...front, ...Array<string>(8 - front.length - back.length).fill("0"), ...back];
-  return groups.slice(0, 4).join(":");
-}
+const networkOf = (address = ""): string => clientNetwork(address) ?? "unknown";
 
 /** Who a request counts against. Only a proxy on this machine may name the client, as the last of `X-Forwarded-For`. */
 export function clientOf({ socket, headers }: IncomingMessage): string {
   const peer = networkOf(socket.remoteAddress);
   const forwarded = headers["x-forwarded-for"];
-  return isLoopback(peer) && typeof forwarded === "string" ? networkOf(forwarded.split(",").at(-1)?.trim()) : peer;
+  return isLoopback(peer) && typeof forwarded === "string" ? networkOf(forwarded.split(",").at(-1)) : peer;
 }
 
 /** Closes connections beyond the limits. A proxy on this machine speaks for many clients, and may use all. */

@@ -1,5 +1,6 @@
 import { BlockList, isIP } from "node:net";
 import { failure } from "@conun/sdk";
+import { bareAddress, clientNetwork } from "@conun/sdk/node";
 
 const LOOPBACK = ["127.0.0.0/8", "::1"];
 
@@ -27,27 +28,10 @@ export class TrustedProxies {
 
   /** The client behind a trusted proxy: the last entry that is no trusted proxy. Entries before it may be forged. */
   clientIn(forwardedFor: string): string {
-    // Some load balancers append the port.
-    const entries = forwardedFor
-      .split(",")
-      .map((entry) => entry.trim().replace(/^\[(.*)\](?::\d+)?$|^([\d.]+):\d+$/, "$1$2"));
+    const entries = forwardedFor.split(",").map(bareAddress);
     return networkOf(entries.findLast((entry) => !this.has(entry)) ?? entries.at(-1) ?? "");
   }
 }
 
-/** What counts as one client: an IPv4 address, or the /64 of an IPv6 address. Everything else shares one name. */
-export function networkOf(address: string): string {
-  if (isIP(address) !== 6) return isIP(address) === 4 ? address : "unknown";
-  const canonical = new URL(`http://[${address.replace(/%.*/, "")}]`).hostname.slice(1, -1);
-  const [head = [], tail = []] = canonical.split("::").map((part) => part.split(":").filter(Boolean));
-  const groups = [...head, ...Array<string>(8 - head.length - tail.length).fill("0"), ...tail];
-  const isMapped = groups.slice(0, 6).join(":") === "0:0:0:0:0:ffff";
-  if (!isMapped) return `${groups.slice(0, 4).join(":")}::`;
-  return Buffer.from(
-    groups
-      .slice(6)
-      .map((group) => group.padStart(4, "0"))
-      .join(""),
-    "hex",
-  ).join(".");
-}
+/** Whatever is no address shares one name. */
+export const networkOf = (address: string): string => clientNetwork(address) ?? "unknown";

@@ -1,3 +1,4 @@
+export { bareAddress, clientNetwork } from "../client-network.ts";
 export { basicAuthorization, withoutCredentials } from "../credentials.ts";
 export { sameSettings, sameTasks } from "../requester/repost/same.ts";
 export { ENGINES, type Engine } from "../scripts/engines.ts";

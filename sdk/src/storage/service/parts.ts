@@ -1,4 +1,6 @@
 // What `@conun/storage-node` is built of, beside its own sources. Programs use `@conun/sdk/storage`.
+
+export { clientNetwork } from "../../client-network.ts";
 export { LONGEST_QUEUE } from "../../protocol/queue.ts";
 export { decodeFileNode, MAX_DEPTH } from "../blocks/file-node.ts";
 export { type GetBlock, type OpenFile, openFile, type ReadOptions, readFile, readRange } from "../blocks/read-file.ts";
