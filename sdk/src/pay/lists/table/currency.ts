@@ -2,7 +2,6 @@
 import type { CsvRecord } from "../../../tables/records.ts";
 import type { PayToken } from "../../token.ts";
 import { quote, type RowProblem } from "../payment.ts";
-import type { Columns } from "./columns.ts";
 import { bareCell, wordsOf } from "./words.ts";
 
 const CODES = new Set([...Intl.supportedValuesOf("currency"), "CON", "ETH", "BTC", "USDC", "USDT", "DAI", "RMB"]);
@@ -48,8 +47,11 @@ export interface TableText {
   readonly rows: readonly CsvRecord[];
 }
 
+/** Places of the columns that are not searched like the others. */
+type Places = Readonly<Record<"amount" | "address" | "code" | "currency", number | undefined> & { amount: number }>;
+
 /** Lines that name another currency, anywhere but in the heading and the cells of the amounts. */
-export function currencyProblems(table: TableText, columns: Columns, token: PayToken): RowProblem[] {
+export function currencyProblems(table: TableText, columns: Places, token: PayToken): RowProblem[] {
   const { amount, address, code, currency } = columns;
   const ours = quote(token.symbol);
   const isOurs = (text: string) =>
