@@ -10,7 +10,7 @@ overrides:
   '@bytecodealliance/jco-transpile>@bytecodealliance/preview3-shim': '-'
   conun>@conun/sdk: workspace:*
 
-packageExtensionsChecksum: sha256-LG0yi+gDol2EqTtg8XHQKWoh5zUHYMIAKb/D5I3FCos=
+packageExtensionsChecksum: sha256-CGbOKjXdXMooxLgegIKKLr/zqc24S0MH2wPA5ZTHeRI=
 
 importers:
 
@@ -19,6 +19,9 @@ importers:
       '@conun/cli':
         specifier: workspace:*
         version: link:cli
+      '@conun/cli-kit':
+        specifier: workspace:*
+        version: link:cli-kit
       '@conun/contracts':
         specifier: workspace:*
         version: link:contracts
@@ -263,6 +266,9 @@ importers:
 
   cli:
     dependencies:
+      '@conun/cli-kit':
+        specifier: workspace:*
+        version: link:../cli-kit
       '@conun/contracts':
         specifier: workspace:*
         version: link:../contracts
@@ -337,6 +343,33 @@ importers:
         specifier: 6.0.5
         version: 6.0.5
 
+  cli-kit:
+    dependencies:
+      '@conun/sdk':
+        specifier: workspace:*
+        version: link:../sdk
+      '@inquirer/prompts':
+        specifier: 8.8.0
+        version: 8.8.0(@types/node@24.19.2)
+      cli-table3:
+        specifier: 0.6.5
+        version: 0.6.5
+      commander:
+        specifier: 15.1.0
+        version: 15.1.0
+      ethers:
+        specifier: 6.17.0
+        version: 6.17.0
+      qr:
+        specifier: 0.7.2
+        version: 0.7.2
+      smol-toml:
+        specifier: 1.9.1
+        version: 1.9.1
+      zod:
+        specifier: 4.6.7
+        version: 4.6.7
+
   contracts:
     dependencies:
       '@nomicfoundation/ignition-core':
@@ -357,6 +390,9 @@ importers:
 
   network-node:
     dependencies:
+      '@conun/cli-kit':
+        specifier: workspace:*
+        version: link:../cli-kit
       '@conun/contracts':
         specifier: workspace:*
         version: link:../contracts
@@ -400,6 +436,9 @@ importers:
 
   pay-node:
     dependencies:
+      '@conun/cli-kit':
+        specifier: workspace:*
+        version: link:../cli-kit
       '@conun/contracts':
         specifier: workspace:*
         version: link:../contracts
@@ -409,9 +448,6 @@ importers:
       '@conun/vm':
         specifier: workspace:*
         version: link:../vm
-      '@conun/worker-node':
-        specifier: workspace:*
-        version: link:../worker-node
       '@hono/node-server':
         specifier: 2.2.0
         version: 2.2.0(hono@5.0.5)
@@ -610,6 +646,9 @@ importers:
       '@conun/cli':
         specifier: workspace:*
         version: link:../cli
+      '@conun/cli-kit':
+        specifier: workspace:*
+        version: link:../cli-kit
       '@conun/contracts':
         specifier: workspace:*
         version: link:../contracts
@@ -661,6 +700,9 @@ importers:
 
   worker-node:
     dependencies:
+      '@conun/cli-kit':
+        specifier: workspace:*
+        version: link:../cli-kit
       '@conun/contracts':
         specifier: workspace:*
         version: link:../contracts
@@ -676,12 +718,6 @@ importers:
       '@homebridge/dbus-native':
         specifier: 0.7.9
         version: 0.7.9
-      '@inquirer/prompts':
-        specifier: 8.8.0
-        version: 8.8.0(@types/node@24.19.2)
-      cli-table3:
-        specifier: 0.6.5
-        version: 0.6.5
       commander:
         specifier: 15.1.0
         version: 15.1.0
@@ -703,9 +739,6 @@ importers:
       prom-client:
         specifier: 15.1.3
         version: 15.1.3
-      qr:
-        specifier: 0.7.2
-        version: 0.7.2
       smol-toml:
         specifier: 1.9.1
         version: 1.9.1

@@ -2,6 +2,7 @@ packages:
   - contracts
   - vm
   - sdk
+  - cli-kit
   - storage-node
   - worker-node
   - network-node
@@ -26,6 +27,7 @@ packageExtensions:
   conun:
     dependencies:
       "@conun/cli": workspace:*
+      "@conun/cli-kit": workspace:*
       "@conun/contracts": workspace:*
       "@conun/network-node": workspace:*
       "@conun/pay-node": workspace:*
@@ -60,6 +62,7 @@ versioning:
       - "@conun/contracts"
       - "@conun/vm"
       - "@conun/sdk"
+      - "@conun/cli-kit"
       - "@conun/storage-node"
       - "@conun/worker-node"
       - "@conun/network-node"

@@ -3,7 +3,7 @@
 // Arguments: --jobs N (for each figure).
 import { createCipheriv, createHash } from "node:crypto";
 import { parseArgs } from "node:util";
-import { CHECKED_SHARE, Sampling } from "../sdk/src/requester/check/sampling.ts";
+import { CHECKED_SHARE, Sampling } from "../sdk/src/requester/verify/sampling.ts";
 import type { Bench, Row } from "./lib/report.ts";
 
 const WORKERS = 3;

@@ -8,7 +8,7 @@ import { prepareContracts } from "./prepare.ts";
 import { coverageTable, linesIn } from "./suites/lcov.ts";
 
 const SOURCES = [
-  "{contracts,vm,sdk,storage-node,worker-node,network-node,pay-node,cli}/src/**",
+  "{contracts,vm,sdk,cli-kit,storage-node,worker-node,network-node,pay-node,cli}/src/**",
   "subgraph/node/**",
   "examples/**",
   "scripts/**",

@@ -6,7 +6,7 @@ import { blocksOf, DOCUMENTS } from "./lib/documents.ts";
 import { linkProblems, mentionProblems } from "./lib/links.ts";
 
 const SOURCES = [
-  "{bench,cli,examples,network-node,pay-node,scripts,sdk,storage-node,subgraph,vm,worker-node}/**/*.{ts,wat,toml}",
+  "{bench,cli,cli-kit,examples,network-node,pay-node,scripts,sdk,storage-node,subgraph,vm,worker-node}/**/*.{ts,wat,toml}",
   "test/*/**/*.{ts,sol}",
   "contracts/*/*.sol",
 ];

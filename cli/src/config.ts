@@ -1,6 +1,6 @@
 import { join, resolve } from "node:path";
+import { listOf, overlay, problemsOf, readConfigFile, readVariables } from "@conun/cli-kit";
 import { conunPaths } from "@conun/sdk/node";
-import { listOf, overlay, problemsOf, readConfigFile, readVariables } from "@conun/worker-node/cli";
 import { z } from "zod";
 import { cliError } from "./errors.ts";
 

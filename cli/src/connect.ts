@@ -1,3 +1,4 @@
+import { configuredNetwork, noticesTo, topUpText } from "@conun/cli-kit";
 import { type Address, LOCAL_CHAIN_ID } from "@conun/sdk";
 import {
   Conun,
@@ -9,7 +10,6 @@ import {
   unlockKeystore,
 } from "@conun/sdk/node";
 import type { NetworkMoney } from "@conun/sdk/protocol";
-import { configuredNetwork, noticesTo, topUpText } from "@conun/worker-node/cli";
 import { type Signer, VoidSigner } from "ethers";
 import { cliError } from "./errors.ts";
 import { readToken } from "./files.ts";

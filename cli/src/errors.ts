@@ -1,5 +1,5 @@
+import { commandErrors, configInvalid, errorsOf } from "@conun/cli-kit";
 import { ConunError, type ErrorTable, exitCode } from "@conun/sdk";
-import { commandErrors, configInvalid, errorsOf } from "@conun/worker-node/cli";
 
 /** The command line's own error codes: exit code, what each means, what to do about it. */
 export const cliErrors = {

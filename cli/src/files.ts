@@ -1,8 +1,8 @@
 import { fstatSync } from "node:fs";
 import { access, constants, readFile, stat } from "node:fs/promises";
 import { dirname, sep } from "node:path";
+import { writeFailure } from "@conun/cli-kit";
 import { decodeText, type FileContent, writeAtomic } from "@conun/sdk/node";
-import { writeFailure } from "@conun/worker-node/cli";
 import { cliError } from "./errors.ts";
 
 /** Reads a file that somebody named. Throws CliError USAGE. @param what Says what it should be: `program`. */

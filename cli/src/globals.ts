@@ -1,4 +1,4 @@
-import { addNetworkOptions, collect } from "@conun/worker-node/cli";
+import { addNetworkOptions, collect } from "@conun/cli-kit";
 import type { Command } from "commander";
 import { CONFIG_KEYS, type Config, loadConfig } from "./config.ts";
 import { type Output, processOutput } from "./output/output.ts";

@@ -1,7 +1,7 @@
 import { openSync } from "node:fs";
 import { ReadStream } from "node:tty";
+import { askHidden, storedPasswords as savedPasswords } from "@conun/cli-kit";
 import { type PasswordSource, promptPassword } from "@conun/sdk/node";
-import { askHidden, storedPasswords as savedPasswords } from "@conun/worker-node/cli";
 import { cliError } from "./errors.ts";
 import type { Context } from "./globals.ts";
 

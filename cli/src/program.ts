@@ -1,4 +1,4 @@
-import { actions, addExamples, commandLine, everyCommand } from "@conun/worker-node/cli";
+import { actions, addExamples, commandLine, everyCommand } from "@conun/cli-kit";
 import { Argument, type Command, Option } from "commander";
 import { addDisputeCommands } from "./commands/dispute/commands.ts";
 import { addEconomyCommands } from "./commands/economy/commands.ts";
@@ -113,7 +113,7 @@ export function createProgram(signal: AbortSignal, serve?: ServeSubgraph, exit?:
     .command("describe")
     .description("show the status of a job")
     .argument("<job>", JOB)
-    .action(act(async () => (await import("./commands/job/describe.ts")).describeCommand));
+    .action(act(async () => (await import("./commands/job/track/describe.ts")).describeCommand));
   addWaitingOptions(job.command("get"))
     .description("wait for a job's results, then download and check them")
     .argument("<job>", JOB)
@@ -138,12 +138,12 @@ export function createProgram(signal: AbortSignal, serve?: ServeSubgraph, exit?:
     .argument("<job>", JOB)
     .argument("<task>", "task number, from 0", whole(0, Number.MAX_SAFE_INTEGER))
     .option("--replay", "run the task locally and show its standard error")
-    .action(act(async () => (await import("./commands/job/explain.ts")).explainCommand));
+    .action(act(async () => (await import("./commands/job/track/explain.ts")).explainCommand));
   job
     .command("cancel")
     .description("close a job and refund the batches that have not started")
     .argument("<job>", JOB)
-    .action(act(async () => (await import("./commands/job/cancel.ts")).cancelCommand));
+    .action(act(async () => (await import("./commands/job/settle/cancel.ts")).cancelCommand));
 
   addPipelineCommands(program, act);
   addDisputeCommands(program, act);

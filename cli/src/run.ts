@@ -1,4 +1,4 @@
-import { runProgram } from "@conun/worker-node/cli";
+import { runProgram } from "@conun/cli-kit";
 import { cliError } from "./errors.ts";
 import type { ServeSubgraph } from "./local/subgraph.ts";
 import { createProgram } from "./program.ts";

@@ -2,7 +2,7 @@ import { mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect } from "chai";
-import { describeClockSeed } from "../src/commands/job/clock-seed.ts";
+import { describeClockSeed } from "../src/commands/job/plan/clock-seed.ts";
 
 describe("the warning about seeds from the clock", () => {
   let folder: string;

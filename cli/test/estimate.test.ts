@@ -1,5 +1,5 @@
 import { expect } from "chai";
-import { percent } from "../src/commands/job/confirm.ts";
+import { percent } from "../src/commands/job/plan/confirm.ts";
 
 describe("what a requester is told of a job", () => {
   it("nearly all is not all, and nearly none not none", () => {

@@ -1,4 +1,4 @@
-import { everyCommand } from "@conun/worker-node/cli";
+import { everyCommand } from "@conun/cli-kit";
 import { expect } from "chai";
 import type { Command } from "commander";
 import { createProgram } from "../src/program.ts";

@@ -2,8 +2,8 @@ import { execFileSync } from "node:child_process";
 import { mkdir, realpath, symlink, writeFile } from "node:fs/promises";
 import { dirname } from "node:path";
 import { expect } from "chai";
-import { writeIndex } from "../src/commands/job/index-file.ts";
-import { openInputs } from "../src/commands/job/inputs.ts";
+import { openInputs } from "../src/commands/job/inputs/inputs.ts";
+import { writeIndex } from "../src/commands/job/results/index-file.ts";
 import { temporaryFolder } from "./lib/cli.ts";
 
 const TOKEN = `ghp_${"a1".repeat(18)}`;

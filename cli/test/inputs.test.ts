@@ -4,8 +4,8 @@ import { dirname } from "node:path";
 import type { TaskInput, TaskInputs } from "@conun/sdk";
 import { expect } from "chai";
 import fc from "fast-check";
+import { type InputSource, openInputs } from "../src/commands/job/inputs/inputs.ts";
 import { listInputs } from "../src/commands/job/inputs/listing.ts";
-import { type InputSource, openInputs } from "../src/commands/job/inputs.ts";
 import { temporaryFolder } from "./lib/cli.ts";
 
 const PROGRAM = "program.wasm";

@@ -1,8 +1,8 @@
 import { readFile, writeFile } from "node:fs/promises";
 import type { ConunError, TaskResult } from "@conun/sdk";
 import { expect } from "chai";
-import { checkTable, rememberTable, writeTable } from "../src/commands/job/joined.ts";
-import { ResultFolder } from "../src/commands/job/results.ts";
+import { checkTable, rememberTable, writeTable } from "../src/commands/job/results/joined.ts";
+import { ResultFolder } from "../src/commands/job/results/results.ts";
 import { temporaryFolder } from "./lib/cli.ts";
 
 describe("one table of inputs and results", () => {

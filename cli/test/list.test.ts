@@ -1,7 +1,7 @@
 import { type Address, con, type JobId } from "@conun/sdk";
 import { expect } from "chai";
 import { describeJobs, type ListedJob } from "../src/commands/job/list.ts";
-import { type Left, standingBy } from "../src/commands/job/standing.ts";
+import { type Left, standingBy } from "../src/commands/job/track/standing.ts";
 
 const JOB: ListedJob = {
   id: `0x${"ab".repeat(32)}` as JobId,

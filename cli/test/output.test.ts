@@ -1,6 +1,6 @@
 import { ConunError, exitCode } from "@conun/sdk";
 import { expect } from "chai";
-import { postingFailed } from "../src/commands/job/collect.ts";
+import { postingFailed } from "../src/commands/job/results/collect.ts";
 import { COUNTS, toJson } from "../src/output/output.ts";
 
 describe("JSON of results", () => {

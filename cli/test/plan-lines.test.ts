@@ -1,8 +1,8 @@
 import { con, type Estimate, NOBODY } from "@conun/sdk";
 import { ratesOf } from "@conun/sdk/protocol";
 import { expect } from "chai";
-import { planLines } from "../src/commands/job/plan-lines.ts";
-import { describeSlowness } from "../src/commands/job/warnings.ts";
+import { planLines } from "../src/commands/job/plan/plan-lines.ts";
+import { describeSlowness } from "../src/commands/job/plan/warnings.ts";
 import { aboutCon } from "../src/output/money.ts";
 
 const ENGLISH = { language: "en-US", hasOwnRate: false };

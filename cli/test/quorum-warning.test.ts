@@ -1,8 +1,8 @@
 import { CON, type Estimate, type LoadedProgram, NOBODY } from "@conun/sdk";
 import type { Conun } from "@conun/sdk/node";
 import { expect } from "chai";
-import { agreeOnBudget } from "../src/commands/job/budget.ts";
 import type { JobOptions } from "../src/commands/job/options.ts";
+import { agreeOnBudget } from "../src/commands/job/plan/budget.ts";
 import { StepNotes } from "../src/commands/pipeline/notes.ts";
 import type { Context } from "../src/globals.ts";
 import type { Output } from "../src/output/output.ts";

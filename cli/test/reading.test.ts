@@ -1,7 +1,7 @@
 import { writeFile } from "node:fs/promises";
 import type { ConunError, TaskInput } from "@conun/sdk";
 import { expect } from "chai";
-import { type InputSource, openInputs } from "../src/commands/job/inputs.ts";
+import { type InputSource, openInputs } from "../src/commands/job/inputs/inputs.ts";
 import { temporaryFolder } from "./lib/cli.ts";
 
 describe("files of inputs as people and programs write them", () => {

@@ -3,9 +3,9 @@ import { type BatchState, NOBODY, type ResultRoot, type TaskResult } from "@conu
 import { buildProgram } from "@conun/sdk/node";
 import { compileProgram, inputRegion, pin, Runner } from "@conun/vm";
 import { expect } from "chai";
-import { checkFolder, outcome, ResultFolder, requireAllOk } from "../src/commands/job/results.ts";
-import { isWritten } from "../src/commands/job/revealed.ts";
-import { writeFiles } from "../src/commands/job/task-files.ts";
+import { checkFolder, outcome, ResultFolder, requireAllOk } from "../src/commands/job/results/results.ts";
+import { writeFiles } from "../src/commands/job/results/task-files.ts";
+import { isWritten } from "../src/commands/job/verify/revealed.ts";
 import { count, pairs, table, toJson } from "../src/output/output.ts";
 import { temporaryFolder } from "./lib/cli.ts";
 

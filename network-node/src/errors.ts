@@ -1,5 +1,5 @@
+import { errorsOf } from "@conun/cli-kit";
 import { ConunError, type ErrorTable, exitCode } from "@conun/sdk";
-import { errorsOf } from "@conun/worker-node/cli";
 
 /** The error codes of a network's members: exit code, what each means, what to do about it. */
 export const networkErrors = {

@@ -10,6 +10,7 @@ export const PACKAGES = [
   "contracts",
   "vm",
   "sdk",
+  "cli-kit",
   "storage-node",
   "worker-node",
   "network-node",

@@ -94,22 +94,7 @@ export * from "./protocol/primitives.ts";
 export { batchCount, batchOf, batchRange, decodeJobSpec, encodeJobSpec, jobIdOf } from "./protocol/spec.ts";
 export type { AssignmentState, BatchState, JobState } from "./protocol/state.ts";
 export { spreadsheetText } from "./requester/cell.ts";
-export type {
-  Accused,
-  ChallengeOptions,
-  ChallengeProgress,
-  ChallengerOptions,
-  Withheld,
-} from "./requester/challenge.ts";
-export type { CheckOptions, CheckProgress, WrongResult } from "./requester/check/options.ts";
-export type { ClaimedReward, ClaimOptions } from "./requester/claims.ts";
-export type { Contestable } from "./requester/contest.ts";
 export { type ConnectOptions, Conun, type JobsFilter, type SubmitOptions } from "./requester/conun.ts";
-export { type CostEstimate, estimateCost, worstCaseOf } from "./requester/cost.ts";
-export type { ChunkOptions, Demanded, RequestedData } from "./requester/data-request.ts";
-export type { Estimate } from "./requester/estimate.ts";
-export { type Explanation, sentence as describeEvent, type TimelineEntry, whyUnsolved } from "./requester/explain.ts";
-export type { LazyBytes, Stdin, TaskInput, TaskInputs } from "./requester/inputs.ts";
 export {
   type Cancelled,
   type GatherOptions,
@@ -118,11 +103,6 @@ export {
   type Settled,
   type WaitOptions,
 } from "./requester/job.ts";
-export { type GetJobStateParameters, getJobState } from "./requester/job-state.ts";
-export { unlessDone } from "./requester/late.ts";
-export type { MeasuringProgress } from "./requester/long-run.ts";
-export type { FailedTask, Measurement, TriedTask } from "./requester/measure.ts";
-export { type Odds, type OddsOfJobSettings, type OddsSettings, oddsOf, oddsOfJob } from "./requester/odds.ts";
 export type {
   EstimateOptions,
   JobOptions,
@@ -132,28 +112,53 @@ export type {
   TimeoutOptions,
 } from "./requester/options.ts";
 export { DEFAULT_LIMITS } from "./requester/options.ts";
-export type { TaskResult } from "./requester/outputs.ts";
-export { approveAndStake, requireBalance, requirePrepaid } from "./requester/pay.ts";
 export type { GoneOutputs } from "./requester/pipeline/again.ts";
 export type { PipelineOptions, PipelineProgress, PipelineStage } from "./requester/pipeline/options.ts";
 export type { JoinOptions } from "./requester/pipeline/outputs.ts";
 export type { PipelineStep } from "./requester/pipeline/steps.ts";
-export type { PreparedJob } from "./requester/prepare.ts";
-export type { PriceEstimate } from "./requester/price-estimate.ts";
-export { DEFAULT_PRICES } from "./requester/prices.ts";
-export type { LoadedProgram, NamedProgram, Program, ProgramLoader } from "./requester/program.ts";
-export { isDone, type Progress, progressOf, type Stage, stageOf } from "./requester/progress.ts";
-export { type JobReceipt, type ReceiptBatch, receiptOf } from "./requester/receipt.ts";
-export type { Recheck, RecheckOptions, RecheckProgress } from "./requester/recheck.ts";
-export type { Replay } from "./requester/replay.ts";
-export type { Repost } from "./requester/repost/options.ts";
-export type { PreparedRepost } from "./requester/repost/prepare.ts";
-export type { RequestedOutputs, RequestOutputsOptions, Unshown } from "./requester/request-outputs.ts";
-export { wasPrepaid } from "./requester/settling.ts";
-export { type MarketSolvency, type Solvency, solvency } from "./requester/solvency.ts";
-export { taskCost } from "./requester/task-cost.ts";
-export type { Verification, VerifiedResult, VerifyOptions, VerifyProgress } from "./requester/verify.ts";
-export type { WaitTimeouts } from "./requester/waiting.ts";
+export { type CostEstimate, estimateCost, worstCaseOf } from "./requester/plan/cost.ts";
+export type { Estimate } from "./requester/plan/estimate.ts";
+export type { LazyBytes, Stdin, TaskInput, TaskInputs } from "./requester/plan/inputs.ts";
+export type { FailedTask, Measurement, TriedTask } from "./requester/plan/measure.ts";
+export { type Odds, type OddsOfJobSettings, type OddsSettings, oddsOf, oddsOfJob } from "./requester/plan/odds.ts";
+export type { PriceEstimate } from "./requester/plan/price-estimate.ts";
+export { DEFAULT_PRICES } from "./requester/plan/prices.ts";
+export type { LoadedProgram, NamedProgram, Program, ProgramLoader } from "./requester/plan/program.ts";
+export type { ClaimedReward, ClaimOptions } from "./requester/settle/claims.ts";
+export { unlessDone } from "./requester/settle/late.ts";
+export { type JobReceipt, type ReceiptBatch, receiptOf } from "./requester/settle/receipt.ts";
+export { wasPrepaid } from "./requester/settle/settling.ts";
+export { type MarketSolvency, type Solvency, solvency } from "./requester/settle/solvency.ts";
+export { taskCost } from "./requester/settle/task-cost.ts";
+export { approveAndStake, requireBalance, requirePrepaid } from "./requester/submit/pay.ts";
+export type { PreparedJob } from "./requester/submit/prepare.ts";
+export type { Repost } from "./requester/submit/repost/options.ts";
+export type { PreparedRepost } from "./requester/submit/repost/prepare.ts";
+export type { ChunkOptions, Demanded, RequestedData } from "./requester/track/data-request.ts";
+export {
+  type Explanation,
+  sentence as describeEvent,
+  type TimelineEntry,
+  whyUnsolved,
+} from "./requester/track/explain.ts";
+export { type GetJobStateParameters, getJobState } from "./requester/track/job-state.ts";
+export type { TaskResult } from "./requester/track/outputs.ts";
+export { isDone, type Progress, progressOf, type Stage, stageOf } from "./requester/track/progress.ts";
+export type { RequestedOutputs, RequestOutputsOptions, Unshown } from "./requester/track/request-outputs.ts";
+export type { WaitTimeouts } from "./requester/track/waiting.ts";
+export type {
+  Accused,
+  ChallengeOptions,
+  ChallengeProgress,
+  ChallengerOptions,
+  Withheld,
+} from "./requester/verify/challenge.ts";
+export type { Contestable } from "./requester/verify/contest.ts";
+export type { MeasuringProgress } from "./requester/verify/long-run.ts";
+export type { CheckOptions, CheckProgress, WrongResult } from "./requester/verify/options.ts";
+export type { Recheck, RecheckOptions, RecheckProgress } from "./requester/verify/recheck.ts";
+export type { Replay } from "./requester/verify/replay.ts";
+export type { Verification, VerifiedResult, VerifyOptions, VerifyProgress } from "./requester/verify/verify.ts";
 export type { Meaning } from "./rpc/answers.ts";
 export type { EndpointHealth } from "./rpc/endpoint.ts";
 export { RpcPool, type RpcPoolOptions } from "./rpc/pool.ts";

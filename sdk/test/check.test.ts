@@ -5,8 +5,8 @@ import { mixer, mixerInput } from "../../test/lib/programs.ts";
 import { localRun } from "../src/dispute/recompute.ts";
 import type { CheckOptions, CheckProgress, Conun, Job, TaskResult, WrongResult } from "../src/index.ts";
 import { runInProcess } from "../src/node/run-apart.ts";
-import { runOf } from "../src/requester/check/run.ts";
-import { Sampling } from "../src/requester/check/sampling.ts";
+import { runOf } from "../src/requester/verify/run.ts";
+import { Sampling } from "../src/requester/verify/sampling.ts";
 import { Bench, type TestWorker } from "./support/bench.ts";
 
 const PROGRAM = readFileSync(new URL("../../examples/primes/primes.wasm", import.meta.url));

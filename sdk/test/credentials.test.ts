@@ -7,7 +7,7 @@ import { post } from "../src/history/subgraph/post.ts";
 import { SignerEndpoint } from "../src/node/signer/endpoint.ts";
 import { HubClient } from "../src/pay/hub/client.ts";
 import { askRelay } from "../src/pay/lists/claim.ts";
-import { loadProgram } from "../src/requester/program.ts";
+import { loadProgram } from "../src/requester/plan/program.ts";
 import { RpcPool } from "../src/rpc/pool.ts";
 import { httpStorage } from "../src/storage/http/http-storage.ts";
 

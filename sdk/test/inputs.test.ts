@@ -1,5 +1,5 @@
 import { expect } from "chai";
-import { peekInputs, type TaskInput } from "../src/requester/inputs.ts";
+import { peekInputs, type TaskInput } from "../src/requester/plan/inputs.ts";
 
 const PROGRAM = "count.wasm";
 

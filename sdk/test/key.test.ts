@@ -2,8 +2,8 @@ import { inputRegion, inputRoots, taskSeed, tasksRoot, toHex } from "@conun/vm";
 import { expect } from "chai";
 import { picky } from "../../test/lib/programs.ts";
 import type { PostedJob } from "../src/client/events/jobs.ts";
-import { requireSameWork } from "../src/requester/key.ts";
-import { loadProgram } from "../src/requester/program.ts";
+import { loadProgram } from "../src/requester/plan/program.ts";
+import { requireSameWork } from "../src/requester/submit/key.ts";
 
 const INPUTS = ["1", "2", "3"];
 

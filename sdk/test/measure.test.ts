@@ -1,11 +1,11 @@
 import { expect } from "chai";
 import { mixer, mixerInput } from "../../test/lib/programs.ts";
 import { runInProcess } from "../src/node/run-apart.ts";
-import { peekInputs, type TaskInput } from "../src/requester/inputs.ts";
-import type { MeasuringProgress, RunApart } from "../src/requester/long-run.ts";
-import { MEASURED_TASKS, Measuring } from "../src/requester/measuring.ts";
 import type { EstimateOptions } from "../src/requester/options.ts";
-import { loadProgram } from "../src/requester/program.ts";
+import { peekInputs, type TaskInput } from "../src/requester/plan/inputs.ts";
+import { MEASURED_TASKS, Measuring } from "../src/requester/plan/measuring.ts";
+import { loadProgram } from "../src/requester/plan/program.ts";
+import type { MeasuringProgress, RunApart } from "../src/requester/verify/long-run.ts";
 
 /** An input of so many turns, and of so many bytes. */
 function input(turns: number, bytes = 16): Uint8Array {

@@ -2,7 +2,7 @@ import { expect } from "chai";
 import fc from "fast-check";
 import type { JobSpec } from "../src/protocol/market.ts";
 import { NOBODY } from "../src/protocol/primitives.ts";
-import { oddsOf, oddsOfJob } from "../src/requester/odds.ts";
+import { oddsOf, oddsOfJob } from "../src/requester/plan/odds.ts";
 
 const share = fc.double({ min: 0, max: 1, noNaN: true });
 

@@ -1,11 +1,11 @@
 import { inputRegion, taskSeed } from "@conun/vm";
 import { expect } from "chai";
 import { failure } from "../src/errors/failure.ts";
-import { toTask } from "../src/requester/inputs.ts";
 import type { Job } from "../src/requester/job.ts";
 import type { GoneOutputs } from "../src/requester/pipeline/again.ts";
 import type { PipelineOptions, Requester } from "../src/requester/pipeline/options.ts";
 import { pipelineJobs, runPipeline } from "../src/requester/pipeline/pipeline.ts";
+import { toTask } from "../src/requester/plan/inputs.ts";
 import type { TaskResult } from "../src/storage/codec/outputs-bundle.ts";
 import { storageError } from "../src/storage/errors.ts";
 import { httpStorage, type ServiceClient } from "../src/storage/http/http-storage.ts";

@@ -1,9 +1,9 @@
 import { expect } from "chai";
 import * as fc from "fast-check";
-import { type LazyBytes, seeded, toTask } from "../src/requester/inputs.ts";
 import type { Job } from "../src/requester/job.ts";
 import { joinOutputs } from "../src/requester/pipeline/outputs.ts";
 import { outputSource } from "../src/requester/pipeline/source.ts";
+import { type LazyBytes, seeded, toTask } from "../src/requester/plan/inputs.ts";
 import { storageError } from "../src/storage/errors.ts";
 import { httpStorage, type ServiceClient } from "../src/storage/http/http-storage.ts";
 import { publishInputs } from "../src/storage/publish/inputs.ts";

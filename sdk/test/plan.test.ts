@@ -15,12 +15,12 @@ import {
   toUnits,
 } from "../src/index.ts";
 import { NOBODY, ZERO_HASH } from "../src/protocol/primitives.ts";
-import { estimateCost, worstCaseOf } from "../src/requester/cost.ts";
-import { auditRateOf } from "../src/requester/judge.ts";
-import { saltOf } from "../src/requester/key.ts";
-import type { Measurement } from "../src/requester/measure.ts";
 import type { EstimateOptions } from "../src/requester/options.ts";
-import { planJob } from "../src/requester/plan.ts";
+import { estimateCost, worstCaseOf } from "../src/requester/plan/cost.ts";
+import { auditRateOf } from "../src/requester/plan/judge.ts";
+import type { Measurement } from "../src/requester/plan/measure.ts";
+import { planJob } from "../src/requester/plan/plan.ts";
+import { saltOf } from "../src/requester/submit/key.ts";
 import { firstFees, raisedFees } from "../src/transactions/fees.ts";
 
 const TERMS = {

@@ -13,8 +13,8 @@ import { PRICED_STEPS } from "../src/protocol/amounts.ts";
 import { referencePriceOf } from "../src/protocol/network-prices.ts";
 import { ratesOf, worthOf } from "../src/protocol/rates.ts";
 import { ORDINARY_STEPS, pricePerHour } from "../src/protocol/speeds.ts";
-import { medianPrice } from "../src/requester/median.ts";
-import { planBatchPrices, planPrices } from "../src/requester/prices.ts";
+import { medianPrice } from "../src/requester/plan/median.ts";
+import { planBatchPrices, planPrices } from "../src/requester/plan/prices.ts";
 import { Loopback } from "./history/loopback.ts";
 import { Bench } from "./support/bench.ts";
 

@@ -16,8 +16,8 @@ import { createTarGzip } from "nanotar";
 import { runInProcess } from "../src/node/run-apart.ts";
 import { openEngine } from "../src/node/scripts/engines.ts";
 import { modulesBeside } from "../src/node/scripts/modules.ts";
-import { Measuring } from "../src/requester/measuring.ts";
-import { replayOf } from "../src/requester/replay.ts";
+import { Measuring } from "../src/requester/plan/measuring.ts";
+import { replayOf } from "../src/requester/verify/replay.ts";
 
 const EMPTY_TASK = { index: 0, size: 0, task: { stdin: new Uint8Array(0) } };
 const LIMITS = { steps: 10n ** 10n, pages: 16_384, outputBytes: 1 << 20 };

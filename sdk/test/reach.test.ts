@@ -2,7 +2,7 @@ import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { expect } from "chai";
 import { ConunError } from "../src/errors/error.ts";
-import { requireReachable } from "../src/requester/reach.ts";
+import { requireReachable } from "../src/requester/submit/reach.ts";
 import { publishJobManifest } from "../src/storage/publish/objects.ts";
 import { Bench } from "./storage/helpers.ts";
 

@@ -4,8 +4,8 @@ import { expect } from "chai";
 import { localRun } from "../src/dispute/recompute.ts";
 import type { JobSpec } from "../src/index.ts";
 import { cachedSource, leafOf, type RunResult } from "../src/index.ts";
-import type { TaskResult } from "../src/requester/outputs.ts";
-import { recheckTask } from "../src/requester/recheck.ts";
+import type { TaskResult } from "../src/requester/track/outputs.ts";
+import { recheckTask } from "../src/requester/verify/recheck.ts";
 
 const program = readFileSync(new URL("../../examples/primes/primes.wasm", import.meta.url));
 const limits = { steps: 10n ** 8n, pages: 64n, outputBytes: 1_000n };

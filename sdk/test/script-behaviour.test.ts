@@ -5,7 +5,7 @@ import { pin } from "@conun/vm";
 import { engineWarnings } from "@conun/vm/pack";
 import { expect } from "chai";
 import { strFromU8, unzipSync } from "fflate";
-import { Measuring } from "../src/requester/measuring.ts";
+import { Measuring } from "../src/requester/plan/measuring.ts";
 import { evaluator } from "./support/evaluator.ts";
 
 const OPEN = 'open("a", "w")';

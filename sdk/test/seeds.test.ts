@@ -1,7 +1,7 @@
 import { inputRegion, inputRoots, taskSeed, tasksRoot, toHex } from "@conun/vm";
 import { expect } from "chai";
-import { peekInputs } from "../src/requester/inputs.ts";
-import { seedingOf } from "../src/requester/key.ts";
+import { peekInputs } from "../src/requester/plan/inputs.ts";
+import { seedingOf } from "../src/requester/submit/key.ts";
 
 async function tasksOf(inputs, seed = undefined, program = "sim.py") {
   const tasks = [];

@@ -1,6 +1,6 @@
 import { expect } from "chai";
 import { failure } from "../src/errors/failure.ts";
-import { Silence } from "../src/requester/waiting.ts";
+import { Silence } from "../src/requester/track/waiting.ts";
 
 describe("a chain that does not answer", () => {
   const silent = () => Promise.reject(failure("CHAIN_UNAVAILABLE", "Nobody is there."));

@@ -1,8 +1,8 @@
 // The index of a network's member, as `conun network start` runs it: its one argument is JSON with `rpc`, `storage`,
 // `port` and `deployment`. It prints a line of JSON when it has caught up, `{ url }`, and `{ why }` when it ends by itself.
 import { once } from "node:events";
+import { untilAborted } from "@conun/cli-kit";
 import { describeError } from "@conun/sdk";
-import { untilAborted } from "@conun/worker-node/cli";
 import { type SubgraphOptions, startSubgraph } from "./subgraph.ts";
 
 /** Blocks are a second apart at least, and an idle member is to cost next to nothing. */

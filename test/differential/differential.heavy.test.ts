@@ -8,7 +8,7 @@ import { inputRegion, taskSeed, trapName } from "@conun/vm";
 import { taskFiles } from "@conun/vm/pack";
 import { createPool } from "@conun/vm/pool";
 import { expect } from "chai";
-import { describeClockSeed } from "../../cli/src/commands/job/clock-seed.ts";
+import { describeClockSeed } from "../../cli/src/commands/job/plan/clock-seed.ts";
 import { runProcess } from "../../cli/src/commands/program/native/process.ts";
 import { writeFiles } from "../../sdk/src/node/packages/folders.ts";
 import { readFiles } from "../../sdk/src/node/scripts/folder.ts";

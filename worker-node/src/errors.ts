@@ -1,5 +1,5 @@
+import { commandErrors, configInvalid, errorsOf } from "@conun/cli-kit";
 import { ConunError, type ErrorTable, exitCode } from "@conun/sdk";
-import { commandErrors, configInvalid, errorsOf } from "./cli/errors.ts";
 
 /** How a worker is ended without a loss. */
 export const WIND_DOWN =

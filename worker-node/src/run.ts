@@ -1,4 +1,4 @@
-import { runProgram } from "./cli/run.ts";
+import { runProgram } from "@conun/cli-kit";
 import { createProgram } from "./commands/program.ts";
 import { workerError } from "./errors.ts";
 

@@ -14,7 +14,7 @@ import { isHeld } from "@conun/sdk/protocol";
 import { expect } from "chai";
 import fc from "fast-check";
 import { pino } from "pino";
-import { worstCaseOf } from "../../sdk/src/requester/cost.ts";
+import { worstCaseOf } from "../../sdk/src/requester/plan/cost.ts";
 import { until } from "../../test/lib/until.ts";
 import { createWorker } from "../src/node.ts";
 import type { Worker, WorkerModules } from "../src/worker.ts";

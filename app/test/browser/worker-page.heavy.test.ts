@@ -1,11 +1,11 @@
 import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { withClient } from "@conun/cli-kit";
 import { type Address, con, getAccount, getBalance, getCredit, toUnits } from "@conun/sdk";
 import { keystoreAddress, type NetworkDefinition } from "@conun/sdk/node";
 import { expect } from "chai";
 import type { Page } from "playwright-core";
-import { withClient } from "../../../worker-node/src/cli/network.ts";
 import type { MachineReport, SeatRow } from "../../../worker-node/src/page/machine-report.ts";
 import { type ServedPage, servePage } from "../../../worker-node/src/page/serve.ts";
 import { PageMachine } from "../../../worker-node/test/lib/page-process.ts";

@@ -1,6 +1,6 @@
+import { untilAborted } from "@conun/cli-kit";
 import { type Address, describeError } from "@conun/sdk";
 import { developmentAddress } from "@conun/sdk/node";
-import { untilAborted } from "@conun/worker-node/cli";
 import type { Context } from "../globals.ts";
 import { primesPath } from "../installed.ts";
 import { COINS, GIFT } from "../local/gift.ts";

@@ -1,10 +1,10 @@
+import { roughCon } from "@conun/cli-kit";
 import { type Address, failure } from "@conun/sdk";
 import type { Conun } from "@conun/sdk/node";
-import { roughCon } from "@conun/worker-node/cli";
 import { connect } from "../connect.ts";
 import type { Context } from "../globals.ts";
 import { conText, pairs } from "../output/output.ts";
-import { confirmSpending } from "./job/confirm.ts";
+import { confirmSpending } from "./job/plan/confirm.ts";
 import { ownAddress } from "./wallet.ts";
 
 /** `conun prepaid show`: what the account has prepaid in the market, and what it holds itself. */

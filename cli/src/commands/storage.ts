@@ -1,9 +1,9 @@
 import { join } from "node:path";
+import { untilAborted } from "@conun/cli-kit";
 import { type Client, createClient } from "@conun/sdk";
 import { conunPaths } from "@conun/sdk/node";
 import { chainLookup } from "@conun/sdk/storage";
 import { createStorageService } from "@conun/storage-node";
-import { untilAborted } from "@conun/worker-node/cli";
 import { pino } from "pino";
 import { networkOf } from "../connect.ts";
 import { cliError } from "../errors.ts";

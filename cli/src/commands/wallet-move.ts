@@ -5,7 +5,7 @@ import { cliError } from "../errors.ts";
 import type { Context } from "../globals.ts";
 import { COMMAND } from "../name.ts";
 import { conText } from "../output/output.ts";
-import { confirmSpending } from "./job/confirm.ts";
+import { confirmSpending } from "./job/plan/confirm.ts";
 import { requireReceiver } from "./receiver.ts";
 import { balancesOf, ownAddress } from "./wallet.ts";
 

@@ -1,7 +1,7 @@
 import { existsSync } from "node:fs";
+import { roughAmount, roughCon } from "@conun/cli-kit";
 import { type Address, ConunError, LOCAL_CHAIN_ID } from "@conun/sdk";
 import { type Conun, createKeystore, developmentAddress, keystoreAddress } from "@conun/sdk/node";
-import { roughAmount, roughCon } from "@conun/worker-node/cli";
 import { connect, externalSigner, networkOf } from "../connect.ts";
 import type { Context } from "../globals.ts";
 import { pairs } from "../output/output.ts";

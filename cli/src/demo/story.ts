@@ -1,5 +1,5 @@
+import { roughAmount } from "@conun/cli-kit";
 import { type Address, fromUnits, type MarketEvent, sameAddress } from "@conun/sdk";
-import { roughAmount } from "@conun/worker-node/cli";
 
 export interface Character {
   readonly name: string;

@@ -1,14 +1,8 @@
-import {
-  toJson as commonJson,
-  processOutput as commonOutput,
-  type Output,
-  table,
-  timeText,
-} from "@conun/worker-node/cli";
+import { toJson as commonJson, processOutput as commonOutput, type Output, table, timeText } from "@conun/cli-kit";
 import { aside } from "./last-line.ts";
 import { said } from "./reminder.ts";
 
-export { type Columns, conText, count, type Output, pairs, type Row, table, timeText } from "@conun/worker-node/cli";
+export { type Columns, conText, count, type Output, pairs, type Row, table, timeText } from "@conun/cli-kit";
 
 /**
  * Fields that count something: numbers in JSON although the SDK has them as bigints. All other bigints are amounts, of

@@ -1,4 +1,4 @@
-import { problemsOf, readToml } from "@conun/worker-node/cli";
+import { problemsOf, readToml } from "@conun/cli-kit";
 import { z } from "zod";
 import { networkError } from "../errors.ts";
 

@@ -1,7 +1,7 @@
 import { join, resolve } from "node:path";
+import { conText } from "@conun/cli-kit";
 import { type ConunParameters, type Grant, SUPPLY } from "@conun/contracts/deploy";
 import { con } from "@conun/sdk";
-import { conText } from "@conun/worker-node/cli";
 import { type MemberFolder, writeFolder } from "../folder/folder.ts";
 import type { Genesis } from "../folder/genesis.ts";
 import { newKeys, newSecret } from "../folder/keys.ts";

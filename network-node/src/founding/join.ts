@@ -2,9 +2,9 @@
 import { existsSync, readdirSync } from "node:fs";
 import { resolve } from "node:path";
 import { isDeepStrictEqual } from "node:util";
+import { withClient } from "@conun/cli-kit";
 import { describeError } from "@conun/sdk";
 import { memberUrl, reachableMembers } from "@conun/sdk/members";
-import { withClient } from "@conun/worker-node/cli";
 import { networkError } from "../errors.ts";
 import { type MemberFolder, writeFolder } from "../folder/folder.ts";
 import { type Genesis, genesisSchema, NETWORK_NAME } from "../folder/genesis.ts";

@@ -1,5 +1,5 @@
+import { count, duration } from "@conun/cli-kit";
 import { quorumOf } from "@conun/sdk/members";
-import { count, duration } from "@conun/worker-node/cli";
 import { IDLE_SECONDS } from "../consensus/clock.ts";
 
 export const ALERT_KINDS = ["behind", "disk", "clock", "peers", "crashes", "copies"] as const;

@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from "node:timers/promises";
+import { untilAborted } from "@conun/cli-kit";
 import { describeError } from "@conun/sdk";
-import { untilAborted } from "@conun/worker-node/cli";
 import type { Logger } from "../log.ts";
 
 /** Something that runs until it is stopped, or is lost. */

@@ -1,6 +1,6 @@
+import { conText } from "@conun/cli-kit";
 import { SUPPLY } from "@conun/contracts/deploy";
 import type { Address } from "@conun/sdk";
-import { conText } from "@conun/worker-node/cli";
 import { networkError } from "../errors.ts";
 import { MOST_HOLDERS, type TakeoverFile } from "./file.ts";
 import type { Claim } from "./inside/claim.ts";

@@ -1,6 +1,6 @@
+import { conText } from "@conun/cli-kit";
 import type { Share, TakeoverPlan } from "@conun/contracts/deploy";
 import { CON } from "@conun/sdk";
-import { conText } from "@conun/worker-node/cli";
 import { networkError } from "../errors.ts";
 import type { Seat } from "../folder/seat.ts";
 import type { Takeover } from "./allot.ts";

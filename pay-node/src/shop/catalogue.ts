@@ -1,6 +1,6 @@
+import { problemsOf } from "@conun/cli-kit";
 import { type Address, ConunError } from "@conun/sdk";
 import { type PayToken, parseAmount, TICKET_NAME } from "@conun/sdk/pay";
-import { problemsOf } from "@conun/worker-node/cli";
 import { z } from "zod";
 import { payNodeError } from "../errors.ts";
 import { findFile } from "./files.ts";

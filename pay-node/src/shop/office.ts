@@ -1,9 +1,9 @@
 /** How commands reach the orders of a shop that runs: it alone has its books, and sends with its account. */
 import { randomBytes } from "node:crypto";
 import { readFile, rm } from "node:fs/promises";
+import { toJson } from "@conun/cli-kit";
 import { ConunError, describeError } from "@conun/sdk";
 import { writePrivate } from "@conun/sdk/node";
-import { toJson } from "@conun/worker-node/cli";
 import { Hono } from "hono";
 import { bearerAuth } from "hono/bearer-auth";
 import { payNodeError } from "../errors.ts";

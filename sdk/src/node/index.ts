@@ -1,6 +1,6 @@
 export { bareAddress, clientNetwork } from "../client-network.ts";
 export { basicAuthorization, withoutCredentials } from "../credentials.ts";
-export { sameSettings, sameTasks } from "../requester/repost/same.ts";
+export { sameSettings, sameTasks } from "../requester/submit/repost/same.ts";
 export { ENGINES, type Engine } from "../scripts/engines.ts";
 export { languageOf } from "../scripts/program.ts";
 export { SCANNED_BYTES, SecretScan, secretsWarning } from "../scripts/secrets.ts";

@@ -2,7 +2,7 @@ import { mkdir, open, readFile, rm, stat } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { sleep } from "../abort.ts";
 import type { Client } from "../client/client.ts";
-import type { TakeTurn } from "../requester/turns.ts";
+import type { TakeTurn } from "../requester/submit/turns.ts";
 import { conunPaths } from "./paths.ts";
 
 /** Milliseconds between two looks whether it is one's turn. */

@@ -1,4 +1,4 @@
-import type { RunApart } from "../requester/long-run.ts";
+import type { RunApart } from "../requester/verify/long-run.ts";
 
 const PAGES_A_MIB = 16;
 /** The step limit ends a task, however slow this machine is. */

@@ -22,22 +22,22 @@ import { History } from "../history/history.ts";
 import { type Address, jobId as checkJobId, type Hex, type JobId, sameAddress } from "../protocol/primitives.ts";
 import { jobIdOf } from "../protocol/spec.ts";
 import { openStorages, type StorageSource, type Storages } from "../storage/storages.ts";
-import type { ChallengerOptions } from "./challenge.ts";
-import type { Estimate } from "./estimate.ts";
-import type { TaskInputs } from "./inputs.ts";
 import { Job } from "./job.ts";
 import type { EstimateOptions, MapOptions } from "./options.ts";
-import { attemptRefs, payAndDeposit, payAndPost } from "./pay.ts";
 import type { PipelineOptions, PipelineStage } from "./pipeline/options.ts";
 import type { JoinOptions } from "./pipeline/outputs.ts";
 import type { PipelineStep } from "./pipeline/steps.ts";
-import type { PreparedJob } from "./prepare.ts";
-import { type LoadedProgram, loadProgram, type Program, type ProgramLoader } from "./program.ts";
-import type { PreparedRepost } from "./repost/prepare.ts";
-import { type Solvency, solvency } from "./solvency.ts";
+import type { Estimate } from "./plan/estimate.ts";
+import type { TaskInputs } from "./plan/inputs.ts";
+import { type LoadedProgram, loadProgram, type Program, type ProgramLoader } from "./plan/program.ts";
+import { type Solvency, solvency } from "./settle/solvency.ts";
+import { attemptRefs, payAndDeposit, payAndPost } from "./submit/pay.ts";
+import type { PreparedJob } from "./submit/prepare.ts";
+import type { PreparedRepost } from "./submit/repost/prepare.ts";
+import type { ChallengerOptions } from "./verify/challenge.ts";
 
 const onDemand = () => import("./on-demand.ts");
-const reposts = () => import("./repost/job.ts");
+const reposts = () => import("./submit/repost/job.ts");
 const pipelines = () => import("./pipeline/pipeline.ts");
 
 /** How to connect as a requester. */

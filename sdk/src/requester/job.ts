@@ -21,29 +21,29 @@ import { parseManifestUri } from "../storage/manifest-uri.ts";
 import { type InputsReader, openInputs } from "../storage/read/inputs.ts";
 import { fetchJobManifest } from "../storage/read/objects.ts";
 import type { Storages } from "../storage/storages.ts";
-import type { Accused } from "./challenge.ts";
-import type { CheckOptions } from "./check/options.ts";
-import { type ClaimOptions, Claims } from "./claims.ts";
-import type { Contestable } from "./contest.ts";
-import type { ChunkOptions, RequestedData } from "./data-request.ts";
-import { type Explanation, explainTask } from "./explain.ts";
-import { fetchResults } from "./fetch-results.ts";
-import { getJobState } from "./job-state.ts";
-import { LateOutputs } from "./late-outputs.ts";
-import type { TriedTask } from "./measure.ts";
-import { type Candidate, candidatesOf, Places, type TaskResult } from "./outputs.ts";
-import { payAndFund } from "./pay.ts";
-import type { PledgeOptions } from "./pledge.ts";
-import { type Progress, progressOf } from "./progress.ts";
-import { type JobReceipt, receiptOf } from "./receipt.ts";
-import type { Recheck, RecheckOptions } from "./recheck.ts";
-import type { Replay } from "./replay.ts";
-import type { RequestedOutputs, RequestOutputsOptions } from "./request-outputs.ts";
-import { closeOnce, refundAll, Settling } from "./settling.ts";
-import { Sponsoring } from "./sponsoring.ts";
-import { unsolvedError } from "./unsolved.ts";
-import type { Verification, VerifyOptions } from "./verify.ts";
-import { Silence, StallTimeouts, type WaitTimeouts } from "./waiting.ts";
+import type { TriedTask } from "./plan/measure.ts";
+import { type ClaimOptions, Claims } from "./settle/claims.ts";
+import { type JobReceipt, receiptOf } from "./settle/receipt.ts";
+import { closeOnce, refundAll, Settling } from "./settle/settling.ts";
+import { payAndFund } from "./submit/pay.ts";
+import { Sponsoring } from "./submit/sponsoring.ts";
+import type { ChunkOptions, RequestedData } from "./track/data-request.ts";
+import { type Explanation, explainTask } from "./track/explain.ts";
+import { fetchResults } from "./track/fetch-results.ts";
+import { getJobState } from "./track/job-state.ts";
+import { LateOutputs } from "./track/late-outputs.ts";
+import { type Candidate, candidatesOf, Places, type TaskResult } from "./track/outputs.ts";
+import { type Progress, progressOf } from "./track/progress.ts";
+import type { RequestedOutputs, RequestOutputsOptions } from "./track/request-outputs.ts";
+import { unsolvedError } from "./track/unsolved.ts";
+import { Silence, StallTimeouts, type WaitTimeouts } from "./track/waiting.ts";
+import type { Accused } from "./verify/challenge.ts";
+import type { Contestable } from "./verify/contest.ts";
+import type { CheckOptions } from "./verify/options.ts";
+import type { PledgeOptions } from "./verify/pledge.ts";
+import type { Recheck, RecheckOptions } from "./verify/recheck.ts";
+import type { Replay } from "./verify/replay.ts";
+import type { Verification, VerifyOptions } from "./verify/verify.ts";
 
 /** How to wait for a job. */
 export interface WaitOptions {
@@ -572,7 +572,7 @@ export class Job {
    */
   async requestOutputs(options: RequestOutputsOptions): Promise<RequestedOutputs> {
     signing(this.#client);
-    const { requestOutputs } = await import("./request-outputs.ts");
+    const { requestOutputs } = await import("./track/request-outputs.ts");
     return requestOutputs(this.#client, await this.state(options), this.#requireStorages(), options);
   }
 

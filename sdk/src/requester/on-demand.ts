@@ -2,18 +2,19 @@
  * What posting, checking and coming back to a job takes. Only loaded by `import()`, and together: pages that show jobs do
  * without it, and many small files would take more room than one.
  */
-export { challengeResults, challengerOf } from "./challenge.ts";
-export { Checker } from "./check/checker.ts";
-export { measuredResults } from "./check/measured.ts";
-export { contestable } from "./contest.ts";
-export { requestData } from "./data-request.ts";
-export { deliveredOutputs } from "./delivered-outputs.ts";
-export { estimateJob } from "./estimate.ts";
-export { findBySalt, isPosted, requireSameWork, saltOf, seedingOf } from "./key.ts";
-export { pledgeAgainst } from "./pledge.ts";
-export { prepareJob } from "./prepare.ts";
-export { requireReachable } from "./reach.ts";
-export { bringReceipts } from "./receipts.ts";
-export { recheckTask } from "./recheck.ts";
-export { replayOf } from "./replay.ts";
-export { verifyJob } from "./verify.ts";
+
+export { estimateJob } from "./plan/estimate.ts";
+export { bringReceipts } from "./settle/receipts.ts";
+export { findBySalt, isPosted, requireSameWork, saltOf, seedingOf } from "./submit/key.ts";
+export { prepareJob } from "./submit/prepare.ts";
+export { requireReachable } from "./submit/reach.ts";
+export { requestData } from "./track/data-request.ts";
+export { deliveredOutputs } from "./track/delivered-outputs.ts";
+export { challengeResults, challengerOf } from "./verify/challenge.ts";
+export { Checker } from "./verify/checker.ts";
+export { contestable } from "./verify/contest.ts";
+export { measuredResults } from "./verify/measured.ts";
+export { pledgeAgainst } from "./verify/pledge.ts";
+export { recheckTask } from "./verify/recheck.ts";
+export { replayOf } from "./verify/replay.ts";
+export { verifyJob } from "./verify/verify.ts";

@@ -3,9 +3,9 @@ import type { NoQuorum } from "../protocol/market.ts";
 import type { Address, Hex } from "../protocol/primitives.ts";
 import type { InputsProgress } from "../storage/publish/inputs.ts";
 import type { InputsCheckpoint } from "../storage/publish/uploads.ts";
-import type { MeasuringProgress } from "./long-run.ts";
-import type { Measurement } from "./measure.ts";
-import type { Repost } from "./repost/options.ts";
+import type { Measurement } from "./plan/measure.ts";
+import type { Repost } from "./submit/repost/options.ts";
+import type { MeasuringProgress } from "./verify/long-run.ts";
 
 /** Limits where the requester names none; `seconds` only for tasks that could not be measured. */
 export const DEFAULT_LIMITS = { memoryBytes: 512 * 2 ** 20, outputBytes: 10 * 2 ** 20, seconds: 300 } as const;

@@ -10,7 +10,7 @@ import {
 import { sha256 } from "@noble/hashes/sha2.js";
 import { bytesToHex } from "@noble/hashes/utils.js";
 import { failure } from "../errors/failure.ts";
-import type { NamedProgram } from "../requester/program.ts";
+import type { NamedProgram } from "../requester/plan/program.ts";
 import { ENGINES, SCIENCE } from "./engines.ts";
 import { withData } from "./files.ts";
 import { packPlaces } from "./places.ts";

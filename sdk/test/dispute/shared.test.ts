@@ -1,7 +1,7 @@
 import { expect } from "chai";
 import { until } from "../../../test/lib/until.ts";
 import type { Address, Client } from "../../src/index.ts";
-import { challengeResults } from "../../src/requester/challenge.ts";
+import { challengeResults } from "../../src/requester/verify/challenge.ts";
 import { liar, Opponent } from "./lib/opponents.ts";
 import { GameStage, type Staged, sourceOf } from "./lib/stage.ts";
 import type { Telling } from "./lib/teller.ts";

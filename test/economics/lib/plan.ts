@@ -1,6 +1,6 @@
 import type { JobSpec } from "../../../sdk/src/protocol/market.ts";
 import type { Address, Hex } from "../../../sdk/src/protocol/primitives.ts";
-import { planJob } from "../../../sdk/src/requester/plan.ts";
+import { planJob } from "../../../sdk/src/requester/plan/plan.ts";
 import { CON, type Stage } from "./stage.ts";
 
 const SALT: Hex = `0x${"5a".repeat(32)}`;

@@ -1,4 +1,4 @@
-import { duration } from "../cli/output.ts";
+import { duration } from "@conun/cli-kit";
 import type { SeatStatus } from "../fleet/status.ts";
 import type { Entry, Matter } from "./book.ts";
 

@@ -1,4 +1,4 @@
-import { count, roughAmount } from "../cli/amounts.ts";
+import { count, roughAmount } from "@conun/cli-kit";
 import { outText, outTodo } from "../fleet/out.ts";
 import { leftOpen, ranOut } from "../services/status/left-open.ts";
 import { obstaclesIn } from "../services/status/obstacles.ts";

@@ -1,6 +1,5 @@
+import { duration, roughCon } from "@conun/cli-kit";
 import type { Exposure } from "../strategy/exposure.ts";
-import { roughCon } from "./amounts.ts";
-import { duration } from "./output.ts";
 
 const DAY = 86_400;
 

@@ -1,9 +1,15 @@
+import {
+  addNetworkOptions,
+  configuredNetwork,
+  noticesTo,
+  type Output,
+  type OutputFormat,
+  processOutput,
+  withClient,
+} from "@conun/cli-kit";
 import type { Client } from "@conun/sdk";
 import type { NetworkDefinition } from "@conun/sdk/node";
 import { type Command, Option } from "commander";
-import { addNetworkOptions } from "../cli/arguments.ts";
-import { configuredNetwork, noticesTo, withClient } from "../cli/network.ts";
-import { type Output, type OutputFormat, processOutput } from "../cli/output.ts";
 import { type LoadedConfig, loadConfig } from "../config/load.ts";
 
 export interface CommandContext {

@@ -1,6 +1,5 @@
+import { count, duration, roughAmount, roughCon } from "@conun/cli-kit";
 import { LOCAL_CHAIN_ID } from "@conun/sdk";
-import { count, roughAmount, roughCon } from "../cli/amounts.ts";
-import { duration } from "../cli/output.ts";
 import type { SideStatus } from "../services/disputes/dispute-status.ts";
 import { ranOut } from "../services/status/left-open.ts";
 import type { WorkerStatus } from "../services/status/worker-status.ts";

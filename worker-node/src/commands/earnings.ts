@@ -1,8 +1,6 @@
+import { describePrices, describeSource, pairs, type Row, roughCon, withoutCursor } from "@conun/cli-kit";
 import { address, type Client, describeError, failure, History, type PastEarnings } from "@conun/sdk";
 import { getRewards, type Rewards } from "@conun/sdk/economy";
-import { roughCon } from "../cli/amounts.ts";
-import { describePrices, describeSource, withoutCursor } from "../cli/history.ts";
-import { pairs, type Row } from "../cli/output.ts";
 import { recentText } from "../earnings/describe.ts";
 import { readOwnWork, type Whose } from "../earnings/own-work.ts";
 import { type RecentEarnings, recentOf, startOfDays } from "../earnings/recent.ts";

@@ -1,7 +1,4 @@
-import { roughCon } from "../cli/amounts.ts";
-import { duration, timeText } from "../cli/output.ts";
-import { qrText } from "../cli/qr.ts";
-import { type Columns, table } from "../cli/table.ts";
+import { type Columns, duration, qrText, roughCon, table, timeText } from "@conun/cli-kit";
 import { joinLine, readJoinCode } from "../fleet/join-code.ts";
 import { outText, outTodo } from "../fleet/out.ts";
 import type { SeatReport } from "../fleet/report.ts";

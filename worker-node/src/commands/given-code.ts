@@ -1,7 +1,7 @@
 import { createReadStream } from "node:fs";
 import { addAbortSignal, type Readable } from "node:stream";
+import { askHidden, hasTerminal } from "@conun/cli-kit";
 import { describeError } from "@conun/sdk";
-import { askHidden, hasTerminal } from "../cli/questions.ts";
 import { workerError } from "../errors.ts";
 
 /** No code is longer, however many hubs it names. */

@@ -1,5 +1,4 @@
-import { overlay, type Settings } from "../cli/config.ts";
-import { ask, hasTerminal } from "../cli/questions.ts";
+import { ask, hasTerminal, overlay, type Settings } from "@conun/cli-kit";
 import { parseConfig } from "../config/load.ts";
 import type { ConfigInput } from "../config/schema.ts";
 import { type CommandContext, networkOf } from "./context.ts";

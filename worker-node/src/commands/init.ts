@@ -1,7 +1,6 @@
+import { askHidden, hasTerminal, pairs, timeText } from "@conun/cli-kit";
 import { address, signOperator } from "@conun/sdk";
 import { type PasswordSource, withoutCredentials } from "@conun/sdk/node";
-import { pairs, timeText } from "../cli/output.ts";
-import { askHidden, hasTerminal } from "../cli/questions.ts";
 import { changeConfig } from "../config/edit.ts";
 import { workerError } from "../errors.ts";
 import { type CommandContext, networkOf } from "./context.ts";

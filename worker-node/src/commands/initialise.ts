@@ -1,8 +1,8 @@
 import { mkdir, writeFile } from "node:fs/promises";
 import { dirname } from "node:path";
+import { type Settings } from "@conun/cli-kit";
 import type { Address } from "@conun/sdk";
 import { createKeystore, isMemberAddress, type PasswordSource } from "@conun/sdk/node";
-import type { Settings } from "../cli/config.ts";
 import { withSettings } from "../config/edit.ts";
 import { defaultPaths } from "../config/paths.ts";
 import { type CommandContext, networkOf } from "./context.ts";

@@ -1,6 +1,5 @@
+import { type Actions, whole } from "@conun/cli-kit";
 import type { Command } from "commander";
-import { whole } from "../cli/arguments.ts";
-import type { Actions } from "../cli/run.ts";
 import type { CommandContext } from "./context.ts";
 
 const services = () => import("./service.ts");

@@ -1,4 +1,5 @@
 import { existsSync } from "node:fs";
+import { storedPasswords, terminalPassword } from "@conun/cli-kit";
 import { type Address, type Client, failure, getOwnerOf } from "@conun/sdk";
 import {
   assertKeyAllowed,
@@ -8,8 +9,6 @@ import {
   unlockKeystore,
 } from "@conun/sdk/node";
 import type { Signer } from "ethers";
-import { storedPasswords } from "../cli/passwords.ts";
-import { terminalPassword } from "../cli/questions.ts";
 import type { LoadedConfig } from "../config/load.ts";
 import { workerError } from "../errors.ts";
 import { remembered } from "../remembered.ts";

@@ -1,11 +1,16 @@
 import { join } from "node:path";
+import {
+  confirm,
+  hasTerminal,
+  noticesTo,
+  storedPasswords,
+  terminalPassword,
+  topUpText,
+  withClient,
+} from "@conun/cli-kit";
 import { address, type Client, type Exchanged, type Hex } from "@conun/sdk";
 import { assertKeyAllowed, connectExternalSigner, conunPaths, paymentTurn, unlockKeystore } from "@conun/sdk/node";
 import type { Signer } from "ethers";
-import { topUpText } from "../cli/coins.ts";
-import { noticesTo, withClient } from "../cli/network.ts";
-import { storedPasswords } from "../cli/passwords.ts";
-import { confirm, hasTerminal, terminalPassword } from "../cli/questions.ts";
 import { defaultPaths } from "../config/paths.ts";
 import { workerError } from "../errors.ts";
 import { type CommandContext, networkOf } from "./context.ts";

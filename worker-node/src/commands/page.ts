@@ -1,5 +1,5 @@
+import { untilAborted } from "@conun/cli-kit";
 import { failure, getOwnerOf } from "@conun/sdk";
-import { untilAborted } from "../cli/run.ts";
 import { SeatBooks } from "../fleet/books.ts";
 import { lastDays, reportSeats } from "../fleet/report.ts";
 import { newTicket } from "../page/access.ts";

@@ -1,7 +1,5 @@
+import { type Actions, actions, addExamples, commandLine, whole } from "@conun/cli-kit";
 import type { Command } from "commander";
-import { whole } from "../cli/arguments.ts";
-import { addExamples } from "../cli/examples.ts";
-import { type Actions, actions, commandLine } from "../cli/run.ts";
 import { MAX_REPORT_DAYS } from "../store/retention.ts";
 import { VERSION } from "../version.ts";
 import { addGlobalOptions, type CommandContext, contextOf } from "./context.ts";

@@ -1,8 +1,8 @@
 import { existsSync } from "node:fs";
 import { dirname, join } from "node:path";
+import { askHidden, hasTerminal } from "@conun/cli-kit";
 import { failure } from "@conun/sdk";
 import { filePassword, unlockKeystore } from "@conun/sdk/node";
-import { askHidden, hasTerminal } from "../cli/questions.ts";
 import type { LoadedConfig } from "../config/load.ts";
 import { writeWhole } from "../store/whole-file.ts";
 import { hasOperator, keyMissing } from "./operator.ts";

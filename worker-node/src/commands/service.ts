@@ -1,8 +1,6 @@
 import { existsSync } from "node:fs";
 import { resolve } from "node:path";
-import { variableOf } from "../cli/config.ts";
-import { pairs } from "../cli/output.ts";
-import { confirm, hasTerminal } from "../cli/questions.ts";
+import { confirm, hasTerminal, pairs, variableOf } from "@conun/cli-kit";
 import { workerError } from "../errors.ts";
 import { isSavedSeat } from "../fleet/saved-code.ts";
 import { typed } from "../installation/commands.ts";

@@ -1,8 +1,7 @@
+import { ask, hasTerminal, type Output } from "@conun/cli-kit";
 import { ConunError, getGasTariff, getOwnerOf, getTerms } from "@conun/sdk";
 import { unbondingSeconds } from "../chain/account.ts";
 import { resolversOf } from "../chain/resolvers.ts";
-import type { Output } from "../cli/output.ts";
-import { ask, hasTerminal } from "../cli/questions.ts";
 import { costBasisOf } from "../config/cost-basis.ts";
 import { rulesOf } from "../idle/rules.ts";
 import { type Advice, adviceOn } from "../simulate/advice.ts";

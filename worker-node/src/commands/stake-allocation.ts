@@ -1,6 +1,6 @@
+import { stakeAmount } from "@conun/cli-kit";
 import { type Address, type ClientDeployment, con, failure, sameAddress, toUnits } from "@conun/sdk";
 import { networkResolver } from "../chain/resolvers.ts";
-import { stakeAmount } from "../cli/output.ts";
 
 /** What stake can be allocated to. */
 export interface Scope {

@@ -1,3 +1,4 @@
+import { conText, stakeAmount, withHint } from "@conun/cli-kit";
 import {
   type Address,
   type Client,
@@ -13,8 +14,6 @@ import {
   sameAddress,
   toUnits,
 } from "@conun/sdk";
-import { withHint } from "../cli/errors.ts";
-import { conText, stakeAmount } from "../cli/output.ts";
 import { WIND_DOWN, workerError } from "../errors.ts";
 import type { ScopedStake } from "./stake-allocation.ts";
 

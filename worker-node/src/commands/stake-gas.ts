@@ -1,5 +1,5 @@
+import { conText } from "@conun/cli-kit";
 import { address, con, failure, formatCon, getGasFunds, type Hex } from "@conun/sdk";
-import { conText } from "../cli/output.ts";
 import { workerError } from "../errors.ts";
 import { ampleGas, usualGas } from "../strategy/gas-supply.ts";
 import type { CommandContext } from "./context.ts";

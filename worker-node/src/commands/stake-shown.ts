@@ -1,3 +1,4 @@
+import { pairs, type Row, roughCon, stakeAmount } from "@conun/cli-kit";
 import {
   type Client,
   fromUnits,
@@ -8,8 +9,6 @@ import {
   getRegistryEvents,
   type Hex,
 } from "@conun/sdk";
-import { roughCon } from "../cli/amounts.ts";
-import { pairs, type Row, stakeAmount } from "../cli/output.ts";
 import { type Scope, scopeNamed, scopesOf } from "./stake-allocation.ts";
 
 /** What an owner has staked, and what its operators hold of it. */

@@ -1,3 +1,4 @@
+import { conText, stakeAmount, timeText } from "@conun/cli-kit";
 import {
   type AllotmentId,
   address,
@@ -19,7 +20,6 @@ import {
   unbond,
   withdrawUnbonded,
 } from "@conun/sdk";
-import { conText, stakeAmount, timeText } from "../cli/output.ts";
 import { deposit, employ, raiseCap } from "../cli/stake.ts";
 import { workerError } from "../errors.ts";
 import { type CommandContext, reading } from "./context.ts";

@@ -1,8 +1,8 @@
 import { homedir } from "node:os";
+import { untilAborted } from "@conun/cli-kit";
 import { ConunError } from "@conun/sdk";
 import { rememberMembers } from "@conun/sdk/node";
 import { resolversOf } from "../chain/resolvers.ts";
-import { untilAborted } from "../cli/run.ts";
 import { workerError } from "../errors.ts";
 import { isSavedSeat, savedCodeFile } from "../fleet/saved-code.ts";
 import { launchdLog } from "../installation/service/launchd.ts";

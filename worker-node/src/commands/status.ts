@@ -1,7 +1,6 @@
+import { duration, pairs, roughCon } from "@conun/cli-kit";
 import { fromUnits } from "@conun/sdk";
-import { roughCon } from "../cli/amounts.ts";
 import { exposureText } from "../cli/exposure.ts";
-import { duration, pairs } from "../cli/output.ts";
 import { readSeatNote, type SeatState } from "../fleet/seat-note.ts";
 import { phonesText } from "../phones/describe.ts";
 import { leftOpen, unopenedText } from "../services/status/left-open.ts";

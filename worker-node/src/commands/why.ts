@@ -1,10 +1,9 @@
+import { duration, pairs, roughCon } from "@conun/cli-kit";
 import { batchRange, type Client, describeError, getGasTariff, getMarketEvents, type Hex } from "@conun/sdk";
 import { isProvable, threadSeconds } from "@conun/sdk/protocol";
 import { Account } from "../chain/account.ts";
 import { MarketView } from "../chain/market-view.ts";
 import { resolversOf } from "../chain/resolvers.ts";
-import { roughCon } from "../cli/amounts.ts";
-import { duration, pairs } from "../cli/output.ts";
 import { costBasisOf } from "../config/cost-basis.ts";
 import { policyOf } from "../config/policy.ts";
 import { ranOut } from "../services/status/left-open.ts";

@@ -1,5 +1,4 @@
-import { count, roughCon } from "../cli/amounts.ts";
-import type { Row } from "../cli/output.ts";
+import { count, type Row, roughCon } from "@conun/cli-kit";
 import type { WorkerStatus } from "../services/status/worker-status.ts";
 
 /** For each keeper that owes receipts: what is withheld, and why. */

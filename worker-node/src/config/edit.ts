@@ -1,8 +1,8 @@
 import { readFile } from "node:fs/promises";
 import { isDeepStrictEqual } from "node:util";
+import { overlay, type Settings } from "@conun/cli-kit";
 import { decodeText } from "@conun/sdk/node";
 import { parse, stringify } from "smol-toml";
-import { overlay, type Settings } from "../cli/config.ts";
 import { writeWhole } from "../store/whole-file.ts";
 import { parseConfig } from "./load.ts";
 

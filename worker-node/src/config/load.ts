@@ -1,7 +1,14 @@
 import { join, resolve } from "node:path";
-import { type Environment, overlay, readConfigFile, readVariables, type Settings, variableOf } from "../cli/config.ts";
+import {
+  type Environment,
+  overlay,
+  problemsOf,
+  readConfigFile,
+  readVariables,
+  type Settings,
+  variableOf,
+} from "@conun/cli-kit";
 import { SYSTEM_VARIABLE } from "../cli/system-service.ts";
-import { problemsOf } from "../cli/toml.ts";
 import { workerError } from "../errors.ts";
 import { defaultPaths } from "./paths.ts";
 import { CONFIG_KEYS, type Config, type ConfigInput, configSchema } from "./schema.ts";

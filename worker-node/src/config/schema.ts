@@ -1,8 +1,8 @@
 import { availableParallelism } from "node:os";
+import { listOf } from "@conun/cli-kit";
 import { con } from "@conun/sdk";
 import { BOND_RISK, GAS_RESERVE } from "@conun/sdk/protocol";
 import { z } from "zod";
-import { listOf } from "../cli/config.ts";
 import { parseHours } from "../idle/hours.ts";
 
 const MIB = 2 ** 20;

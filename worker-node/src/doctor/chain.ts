@@ -1,3 +1,4 @@
+import { roughAmount, withClient } from "@conun/cli-kit";
 import {
   type Client,
   ConunError,
@@ -19,8 +20,6 @@ import type { NetworkDefinition } from "@conun/sdk/node";
 import { isDevelopmentKey } from "@conun/sdk/node";
 import { LACKS_LOGS } from "../chain/endpoint-log.ts";
 import { resolversOf } from "../chain/resolvers.ts";
-import { roughAmount } from "../cli/amounts.ts";
-import { withClient } from "../cli/network.ts";
 import { hasOperator, operatorAddress } from "../commands/operator.ts";
 import { type Scope, scopesOf } from "../commands/stake-allocation.ts";
 import type { LoadedConfig } from "../config/load.ts";

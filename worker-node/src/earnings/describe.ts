@@ -1,6 +1,4 @@
-import { moneyText, roughCon, toNumber } from "../cli/amounts.ts";
-import { pairs } from "../cli/output.ts";
-import { bar, blocks, dayText, HOUR_AXIS } from "../cli/picture.ts";
+import { bar, blocks, dayText, HOUR_AXIS, moneyText, pairs, roughCon, toNumber } from "@conun/cli-kit";
 import { afterWhat, costRows } from "../simulate/cost-rows.ts";
 import type { Prices } from "../simulate/costs.ts";
 import type { Income, RecentEarnings } from "./recent.ts";

@@ -1,6 +1,6 @@
 import { statSync } from "node:fs";
+import { readToml } from "@conun/cli-kit";
 import { describeError } from "@conun/sdk";
-import { readToml } from "../cli/toml.ts";
 import { parseConfig } from "../config/load.ts";
 import type { ConfigInput } from "../config/schema.ts";
 import { workerError } from "../errors.ts";

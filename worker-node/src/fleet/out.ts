@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { timeText } from "../cli/output.ts";
+import { timeText } from "@conun/cli-kit";
 import { writeWhole } from "../store/whole-file.ts";
 import type { SeatRecord } from "./books.ts";
 

@@ -1,6 +1,6 @@
+import { toNumber } from "@conun/cli-kit";
 import type { TxStatusEvent } from "@conun/sdk";
 import { Counter, type Registry, Summary } from "prom-client";
-import { toNumber } from "../cli/amounts.ts";
 
 /** Counts what happens while the worker runs; each start begins at nothing. */
 export class Counts {

@@ -1,6 +1,6 @@
+import { toNumber } from "@conun/cli-kit";
 import { fromUnits } from "@conun/sdk";
 import { Registry } from "prom-client";
-import { toNumber } from "../cli/amounts.ts";
 import type { Config } from "../config/schema.ts";
 import type { WorkerStatus } from "../services/status/worker-status.ts";
 import { Counts } from "./counts.ts";

@@ -1,5 +1,5 @@
+import { stakeAmount } from "@conun/cli-kit";
 import { describeError } from "@conun/sdk";
-import { stakeAmount } from "../cli/output.ts";
 import { type Obstacle, obstaclesIn } from "../services/status/obstacles.ts";
 import { reasonOf } from "../services/status/told-hold.ts";
 import type { WorkerStatus } from "../services/status/worker-status.ts";

@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from "node:timers/promises";
+import { type Output } from "@conun/cli-kit";
 import { describeError } from "@conun/sdk";
-import type { Output } from "../cli/output.ts";
 import type { CommandContext } from "../commands/context.ts";
 import { passwordBeside } from "../commands/service-password.ts";
 import { loadAgain } from "../config/load.ts";

@@ -1,8 +1,8 @@
+import { withClient } from "@conun/cli-kit";
 import { parseDeployment } from "@conun/contracts";
 import { ConunError, failure } from "@conun/sdk";
 import { isMemberAddress, loadNetwork, openNetwork, saveNetwork } from "@conun/sdk/node";
 import { z } from "zod";
-import { withClient } from "../cli/network.ts";
 import type { LoadedConfig } from "../config/load.ts";
 
 const MAX_BYTES = 2 ** 20;

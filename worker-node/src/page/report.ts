@@ -1,5 +1,5 @@
 import { hostname } from "node:os";
-import { toNumber } from "../cli/amounts.ts";
+import { toNumber } from "@conun/cli-kit";
 import type { LocalState } from "../commands/status.ts";
 import type { RecentEarnings } from "../earnings/recent.ts";
 import { DEFAULT_GROUP } from "../fleet/groups.ts";

@@ -1,5 +1,5 @@
+import { toNumber } from "@conun/cli-kit";
 import { formatCon, fromUnits } from "@conun/sdk";
-import { toNumber } from "../cli/amounts.ts";
 import type { LocalState } from "../commands/status.ts";
 import type { LoadedConfig } from "../config/load.ts";
 import { readJoinCode } from "../fleet/join-code.ts";

@@ -1,4 +1,5 @@
 import { existsSync } from "node:fs";
+import { withClient } from "@conun/cli-kit";
 import {
   type Address,
   type AllotmentId,
@@ -18,7 +19,6 @@ import {
 import { keystoreAddress, type NetworkDefinition } from "@conun/sdk/node";
 import { ratesOf } from "@conun/sdk/protocol";
 import { unbondingSeconds } from "../chain/account.ts";
-import { withClient } from "../cli/network.ts";
 import { type CommandContext, networkOf } from "../commands/context.ts";
 import { operatorAddress } from "../commands/operator.ts";
 import { scopesOf } from "../commands/stake-allocation.ts";

@@ -1,6 +1,6 @@
 import { existsSync } from "node:fs";
+import { toNumber } from "@conun/cli-kit";
 import { con, formatCon } from "@conun/sdk";
-import { toNumber } from "../cli/amounts.ts";
 import type { CommandContext } from "../commands/context.ts";
 import { hasOperator } from "../commands/operator.ts";
 import { localState } from "../commands/status.ts";

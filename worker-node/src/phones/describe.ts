@@ -1,5 +1,4 @@
-import { roughCon } from "../cli/amounts.ts";
-import { duration } from "../cli/output.ts";
+import { duration, roughCon } from "@conun/cli-kit";
 import type { PhoneStatus } from "./messages.ts";
 
 /** All phones in a line. */

@@ -1,4 +1,4 @@
-import { qrText } from "../cli/qr.ts";
+import { qrText } from "@conun/cli-kit";
 import { isOwn, nearAddresses } from "./address.ts";
 
 /** How a phone joins, for a terminal. @param url Address of the page that computes, with the crew's token. */

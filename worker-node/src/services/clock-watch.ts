@@ -1,5 +1,5 @@
+import { duration } from "@conun/cli-kit";
 import type { Logger } from "pino";
-import { duration } from "../cli/output.ts";
 import { steadyNow } from "../steady-time.ts";
 import type { Service } from "./service.ts";
 

@@ -1,5 +1,5 @@
+import { roughCon } from "@conun/cli-kit";
 import { CON } from "@conun/sdk";
-import { roughCon } from "../cli/amounts.ts";
 import { unknownCosts } from "./cost-rows.ts";
 import type { SimulatedWeek } from "./week.ts";
 

@@ -1,5 +1,4 @@
-import { moneyText, roughCon, roughly, toNumber } from "../cli/amounts.ts";
-import type { Row } from "../cli/output.ts";
+import { moneyText, type Row, roughCon, roughly, toNumber } from "@conun/cli-kit";
 import type { Costs, Prices } from "./costs.ts";
 
 const KINDS = ["gas", "electricity"] as const;

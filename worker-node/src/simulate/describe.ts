@@ -1,6 +1,4 @@
-import { count, moneyText, roughCon, roughly, toNumber } from "../cli/amounts.ts";
-import { pairs } from "../cli/output.ts";
-import { hoursByDay } from "../cli/picture.ts";
+import { count, hoursByDay, moneyText, pairs, roughCon, roughly, toNumber } from "@conun/cli-kit";
 import type { Advice } from "./advice.ts";
 import { afterWhat, costRows } from "./cost-rows.ts";
 import type { HeldBack } from "./held-back.ts";

@@ -1,5 +1,5 @@
+import { toNumber } from "@conun/cli-kit";
 import { isProvable } from "@conun/sdk/protocol";
-import { toNumber } from "../cli/amounts.ts";
 import type { PaidWork } from "./paid-work.ts";
 import { HOUR, type HourShare } from "./share.ts";
 

@@ -1,5 +1,5 @@
+import { count, moneyText, roughCon, roughly } from "@conun/cli-kit";
 import { referencePriceOf } from "@conun/sdk/protocol";
-import { count, moneyText, roughCon, roughly } from "../cli/amounts.ts";
 import { costsOf, type Prices } from "./costs.ts";
 import type { Speed } from "./speed.ts";
 

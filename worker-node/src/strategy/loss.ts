@@ -1,4 +1,4 @@
-import { count, roughCon } from "../cli/amounts.ts";
+import { count, roughCon } from "@conun/cli-kit";
 import { costOf, netOf, type Reckoning } from "./reckoning.ts";
 import type { Refusal } from "./refusal.ts";
 

@@ -1,6 +1,6 @@
+import { everyCommand } from "@conun/cli-kit";
 import { expect } from "chai";
 import type { Command } from "commander";
-import { everyCommand } from "../../src/cli/run.ts";
 import { createProgram } from "../../src/commands/program.ts";
 
 const newProgram = (): Command => createProgram(new AbortController().signal, () => undefined);

@@ -1,9 +1,9 @@
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { variableOf } from "@conun/cli-kit";
 import { con } from "@conun/sdk";
 import { expect } from "chai";
-import { variableOf } from "../../src/cli/config.ts";
 import { loadConfig } from "../../src/config/load.ts";
 import { CONFIG_KEYS } from "../../src/config/schema.ts";
 import { WorkerError } from "../../src/errors.ts";

@@ -3,12 +3,12 @@ import { mkdirSync, mkdtempSync, readdirSync, rmSync, symlinkSync, writeFileSync
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
+import { processOutput } from "@conun/cli-kit";
 import { conunPaths, saveNetwork, writeKeystore } from "@conun/sdk/node";
 import { expect, use } from "chai";
 import chaiAsPromised from "chai-as-promised";
 import { writeSums } from "../../../scripts/release/sums.ts";
 import { scriptOf } from "../../../test/lib/command.ts";
-import { processOutput } from "../../src/cli/output.ts";
 import { replaceProgram } from "../../src/commands/update.ts";
 import { loadConfig } from "../../src/config/load.ts";
 import { startService, stopService } from "../../src/installation/service/control.ts";

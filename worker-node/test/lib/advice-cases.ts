@@ -1,10 +1,10 @@
 import { copyFileSync, existsSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
+import { type Settings } from "@conun/cli-kit";
 import { con, toUnits } from "@conun/sdk";
 import { expect } from "chai";
 import { mattersOf } from "../../src/alerts/matters.ts";
-import type { Settings } from "../../src/cli/config.ts";
 import { initialise } from "../../src/commands/initialise.ts";
 import { pauseCommand, resumeCommand } from "../../src/commands/pause.ts";
 import { stakeAdd, stakeAllocate, stakeSetup, stakeShow } from "../../src/commands/stake.ts";

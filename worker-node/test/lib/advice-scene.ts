@@ -1,10 +1,10 @@
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { type Settings } from "@conun/cli-kit";
 import { type ConunError, con, getAccount, getJobState, type Hex, type JobId, transfer } from "@conun/sdk";
 import { filePassword, writeKeystore } from "@conun/sdk/node";
 import { expect } from "chai";
 import { pino } from "pino";
-import type { Settings } from "../../src/cli/config.ts";
 import type { CommandContext } from "../../src/commands/context.ts";
 import { type LoadedConfig, loadConfig } from "../../src/config/load.ts";
 import { createWorker } from "../../src/node.ts";

@@ -2,7 +2,7 @@ import { batchCount, batchRange, con, DEFAULT_PRICES, type JobSpec, NOBODY, ZERO
 import type { GasTariff } from "@conun/sdk/protocol";
 import { expect } from "chai";
 import fc from "fast-check";
-import { planJob } from "../../../sdk/src/requester/plan.ts";
+import { planJob } from "../../../sdk/src/requester/plan/plan.ts";
 import { costBasisOf, type PricedNetwork } from "../../src/config/cost-basis.ts";
 import { parseConfig } from "../../src/config/load.ts";
 import type { ConfigInput } from "../../src/config/schema.ts";

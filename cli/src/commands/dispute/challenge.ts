@@ -1,3 +1,4 @@
+import { coinName } from "@conun/cli-kit";
 import {
   type Accused,
   type ChallengeOptions,
@@ -12,11 +13,10 @@ import {
   type WorkingCapital,
   workingCapital,
 } from "@conun/sdk";
-import { coinName } from "@conun/worker-node/cli";
 import { feeCap } from "../../connect.ts";
 import type { Context } from "../../globals.ts";
 import { count, timeText } from "../../output/output.ts";
-import { confirmSpending } from "../job/confirm.ts";
+import { confirmSpending } from "../job/plan/confirm.ts";
 import { tellRewardNeeds } from "./claims.ts";
 
 /** Why nothing happens that a person can change or has to know. */

@@ -1,12 +1,12 @@
 import { writeFile } from "node:fs/promises";
+import { coinName } from "@conun/cli-kit";
 import { type DemandKind, formatCon, getDemandPayment, NOBODY, type RequestedData } from "@conun/sdk";
-import { coinName } from "@conun/worker-node/cli";
 import { connect } from "../../connect.ts";
 import { cliError } from "../../errors.ts";
 import type { Context } from "../../globals.ts";
 import { timeText } from "../../output/output.ts";
-import { confirmSpending } from "../job/confirm.ts";
 import { attachJob } from "../job/job-id.ts";
+import { confirmSpending } from "../job/plan/confirm.ts";
 
 export interface DataRequestOptions {
   readonly batch: number;

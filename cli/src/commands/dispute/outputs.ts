@@ -1,14 +1,14 @@
+import { coinName } from "@conun/cli-kit";
 import { formatCon, NOBODY, type Unshown } from "@conun/sdk";
-import { coinName } from "@conun/worker-node/cli";
 import { connect } from "../../connect.ts";
 import { cliError } from "../../errors.ts";
 import type { Context } from "../../globals.ts";
 import { pairs, timeText } from "../../output/output.ts";
-import { confirmSpending } from "../job/confirm.ts";
 import { attachJob } from "../job/job-id.ts";
 import { folderOf } from "../job/map.ts";
-import { recallNames } from "../job/names.ts";
-import { ResultFolder } from "../job/results.ts";
+import { confirmSpending } from "../job/plan/confirm.ts";
+import { recallNames } from "../job/record/names.ts";
+import { ResultFolder } from "../job/results/results.ts";
 
 export interface OutputsOptions {
   /** Wei of the chain's own coin. */

@@ -1,5 +1,5 @@
+import { coinName } from "@conun/cli-kit";
 import { type Address, formatCon, getBondCredit, withdrawBonds } from "@conun/sdk";
-import { coinName } from "@conun/worker-node/cli";
 import { connect } from "../../connect.ts";
 import type { Context } from "../../globals.ts";
 

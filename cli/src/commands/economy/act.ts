@@ -4,7 +4,7 @@ import type { Conun } from "@conun/sdk/node";
 import { formatUnits } from "ethers";
 import { connect } from "../../connect.ts";
 import type { Context } from "../../globals.ts";
-import { confirmSpending } from "../job/confirm.ts";
+import { confirmSpending } from "../job/plan/confirm.ts";
 
 /** What a command that sends something says. */
 export interface Said {

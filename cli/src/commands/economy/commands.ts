@@ -1,5 +1,5 @@
+import { type Actions } from "@conun/cli-kit";
 import { VAULT_NAMES } from "@conun/contracts";
-import type { Actions } from "@conun/worker-node/cli";
 import { Argument, type Command } from "commander";
 import type { Context } from "../../globals.ts";
 import { addresses, addressIn, amount, big, JOB, whole } from "../job/options.ts";

@@ -1,3 +1,4 @@
+import { roughCon } from "@conun/cli-kit";
 import { deployLocalSale } from "@conun/contracts/deploy";
 import { type Address, type Client, claimReward, con, getBalance, monthOf, readContract } from "@conun/sdk";
 import {
@@ -26,7 +27,6 @@ import {
   sponsorJob,
 } from "@conun/sdk/economy";
 import type { Conun } from "@conun/sdk/node";
-import { roughCon } from "@conun/worker-node/cli";
 import { formatEther, parseEther } from "ethers";
 import type { Check } from "../../demo/checks.ts";
 import type { LocalMarket } from "../../local/market.ts";

@@ -1,5 +1,5 @@
+import { roughCon } from "@conun/cli-kit";
 import { type FeeShares, getFeeSplit, splitFees } from "@conun/sdk/economy";
-import { roughCon } from "@conun/worker-node/cli";
 import { connect } from "../../connect.ts";
 import type { Context } from "../../globals.ts";
 import { conText, pairs, type Row } from "../../output/output.ts";

@@ -1,3 +1,4 @@
+import { roughCon } from "@conun/cli-kit";
 import { type Address, getBalance } from "@conun/sdk";
 import {
   cancelSponsorship,
@@ -13,7 +14,6 @@ import {
   sponsorJob,
   suspendProject,
 } from "@conun/sdk/economy";
-import { roughCon } from "@conun/worker-node/cli";
 import { connect } from "../../connect.ts";
 import type { Context } from "../../globals.ts";
 import { COMMAND } from "../../name.ts";

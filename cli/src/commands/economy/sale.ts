@@ -1,3 +1,4 @@
+import { roughCon } from "@conun/cli-kit";
 import { type Address, type Client, sameAddress } from "@conun/sdk";
 import {
   type Asset,
@@ -17,14 +18,13 @@ import {
   type SignedPermit,
   signSalePermit,
 } from "@conun/sdk/economy";
-import { roughCon } from "@conun/worker-node/cli";
 import { parseUnits } from "ethers";
 import { connect } from "../../connect.ts";
 import { cliError } from "../../errors.ts";
 import { readNamed, writeNamed } from "../../files.ts";
 import type { Context } from "../../globals.ts";
 import { conText, pairs, timeText } from "../../output/output.ts";
-import { confirmSpending } from "../job/confirm.ts";
+import { confirmSpending } from "../job/plan/confirm.ts";
 import { ownAddress } from "../wallet.ts";
 import { act, amountText, dollarText } from "./act.ts";
 

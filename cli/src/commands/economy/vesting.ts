@@ -1,7 +1,7 @@
+import { roughCon } from "@conun/cli-kit";
 import { VAULT_NAMES, type VaultName } from "@conun/contracts";
 import { type Address, type Client, getBalance } from "@conun/sdk";
 import { awaitsSale, getVault, getVaults, releaseVault, type Vault } from "@conun/sdk/economy";
-import { roughCon } from "@conun/worker-node/cli";
 import { connect, networkOf } from "../../connect.ts";
 import { cliError } from "../../errors.ts";
 import type { Context } from "../../globals.ts";

@@ -1,3 +1,4 @@
+import { roughCon } from "@conun/cli-kit";
 import { type Address, unlessDone } from "@conun/sdk";
 import {
   type Choice,
@@ -19,7 +20,6 @@ import {
   reservedFor,
 } from "@conun/sdk/economy";
 import type { Conun } from "@conun/sdk/node";
-import { roughCon } from "@conun/worker-node/cli";
 import { connect } from "../../connect.ts";
 import { cliError } from "../../errors.ts";
 import type { Context } from "../../globals.ts";

@@ -1,12 +1,12 @@
 import { connect } from "../../connect.ts";
 import type { Context } from "../../globals.ts";
-import { collect } from "./collect.ts";
-import { signerFor } from "./get-signer.ts";
 import { attachJob } from "./job-id.ts";
 import { folderOf } from "./map.ts";
 import type { WaitingOptions } from "./options.ts";
+import { joinLater } from "./record/source.ts";
 import { withReposted } from "./reposts.ts";
-import { joinLater } from "./source.ts";
+import { collect } from "./results/collect.ts";
+import { signerFor } from "./settle/get-signer.ts";
 
 export interface GetOptions extends WaitingOptions {
   readonly out?: string;

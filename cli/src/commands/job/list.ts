@@ -1,12 +1,12 @@
+import { describeSource, roughCon, withoutCursor } from "@conun/cli-kit";
 import { address, type Client, getJobSpec, type PastJob } from "@conun/sdk";
-import { describeSource, roughCon, withoutCursor } from "@conun/worker-node/cli";
 import { connect } from "../../connect.ts";
 import type { Context } from "../../globals.ts";
 import { type Columns, table, timeText } from "../../output/output.ts";
 import { ownAddress } from "../wallet.ts";
 import { shortId } from "./job-id.ts";
-import { recallProgram } from "./program-name.ts";
-import { type Standing, standingOf } from "./standing.ts";
+import { recallProgram } from "./record/program-name.ts";
+import { type Standing, standingOf } from "./track/standing.ts";
 
 /** A job with what its program is called: its file where it was posted from here, else the beginning of its id. */
 export interface ListedJob extends PastJob {

@@ -1,6 +1,6 @@
+import { whole } from "@conun/cli-kit";
 import { type Address, address, con, type EstimateOptions, type Hex, type JobSpec } from "@conun/sdk";
 import { sameSettings } from "@conun/sdk/node";
-import { whole } from "@conun/worker-node/cli";
 import { type Command, InvalidArgumentError, Option } from "commander";
 
 export { whole };

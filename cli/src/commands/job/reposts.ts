@@ -1,10 +1,10 @@
+import { duration, roughCon } from "@conun/cli-kit";
 import type { Job, JobId, Repost } from "@conun/sdk";
 import type { Conun } from "@conun/sdk/node";
-import { duration, roughCon } from "@conun/worker-node/cli";
 import type { Context } from "../../globals.ts";
 import { count } from "../../output/output.ts";
-import { showMeasuring } from "./measuring.ts";
 import { estimateOptions, type JobOptions } from "./options.ts";
+import { showMeasuring } from "./plan/measuring.ts";
 
 /** A job whose tasks are posted again if they run out of steps, which is told and not asked. @param posted Gets such jobs. */
 export function reposting(

@@ -9,19 +9,19 @@ import type { Context } from "../../globals.ts";
 import { doing } from "../../output/activity.ts";
 import { count } from "../../output/output.ts";
 import { programAt, type SourceOptions } from "../program/source.ts";
-import { forgetCheckpoint } from "./checkpoint.ts";
-import { collect, postingFailed, writeResults } from "./collect.ts";
-import { inputsBar } from "./inputs-bar.ts";
 import { attachJob } from "./job-id.ts";
 import { folderOf } from "./map.ts";
 import type { JobOptions, WaitingOptions } from "./options.ts";
-import { type MapOrder, postMap } from "./post-map.ts";
-import { loadTold } from "./preparing.ts";
-import { rememberProgram, shareProgram } from "./program-name.ts";
+import { loadTold } from "./plan/preparing.ts";
+import { rememberProgram, shareProgram } from "./record/program-name.ts";
+import { recallFolder, recallRetries, rememberRetry } from "./record/retries.ts";
 import { reposting, withReposted } from "./reposts.ts";
-import { outcome } from "./results.ts";
-import { recallFolder, recallRetries, rememberRetry } from "./retries.ts";
-import { forgetJob } from "./unfinished.ts";
+import { collect, postingFailed, writeResults } from "./results/collect.ts";
+import { outcome } from "./results/results.ts";
+import { forgetCheckpoint } from "./submit/checkpoint.ts";
+import { inputsBar } from "./submit/inputs-bar.ts";
+import { type MapOrder, postMap } from "./submit/post-map.ts";
+import { forgetJob } from "./submit/unfinished.ts";
 
 export interface RetryOptions extends JobOptions, WaitingOptions, SourceOptions {
   /** Whether tasks that ended with a trap or an exit code are posted too, and not only those without a result. */

@@ -1,5 +1,5 @@
+import { ask } from "@conun/cli-kit";
 import { ConunError } from "@conun/sdk";
-import { ask } from "@conun/worker-node/cli";
 import type { Context } from "../../globals.ts";
 
 /** Asks until an answer can be read; what is wrong with one is said at once, and nothing else is lost. */

@@ -1,4 +1,5 @@
 import { statSync } from "node:fs";
+import { confirm, hasTerminal } from "@conun/cli-kit";
 import {
   chooseFolder,
   hasChain,
@@ -8,7 +9,6 @@ import {
   restoreSnapshot,
   saveArchive,
 } from "@conun/network-node";
-import { confirm, hasTerminal } from "@conun/worker-node/cli";
 import { cliError } from "../../errors.ts";
 import type { Context } from "../../globals.ts";
 import { COMMAND } from "../../name.ts";

@@ -1,10 +1,10 @@
 import { readdir, readFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
+import { withClient } from "@conun/cli-kit";
 import { accountOf, connectMember, findFolders, type MemberFolder, openFolder } from "@conun/network-node";
 import { type Address, failure, getBalance, sameAddress, transfer } from "@conun/sdk";
 import { membersIn, membersQuestion } from "@conun/sdk/members";
 import type { NetworkDefinition } from "@conun/sdk/node";
-import { withClient } from "@conun/worker-node/cli";
 import { cliError } from "../../errors.ts";
 import type { Context } from "../../globals.ts";
 import { COMMAND } from "../../name.ts";

@@ -1,5 +1,5 @@
+import { ask, hasTerminal } from "@conun/cli-kit";
 import { accountOf, learnNetwork, newcomerOf, writeNewcomer } from "@conun/network-node";
-import { ask, hasTerminal } from "@conun/worker-node/cli";
 import { cliError } from "../../errors.ts";
 import type { Context } from "../../globals.ts";
 import { COMMAND } from "../../name.ts";

@@ -1,4 +1,5 @@
 import { randomInt } from "node:crypto";
+import { hasTerminal } from "@conun/cli-kit";
 import type { Grant } from "@conun/contracts/deploy";
 import {
   accountOf,
@@ -11,7 +12,6 @@ import {
 } from "@conun/network-node";
 import { address, con, describeError } from "@conun/sdk";
 import { quorumOf } from "@conun/sdk/members";
-import { hasTerminal } from "@conun/worker-node/cli";
 import { cliError } from "../../errors.ts";
 import type { Context } from "../../globals.ts";
 import { startChain } from "../../local/anvil.ts";

@@ -1,7 +1,7 @@
 import { join } from "node:path";
+import { roughCon } from "@conun/cli-kit";
 import type { Member } from "@conun/network-node";
 import { type Address, createClient, describeError, transfer } from "@conun/sdk";
-import { roughCon } from "@conun/worker-node/cli";
 import { computeHmac, HDNodeWallet, parseEther, toUtf8Bytes, Wallet } from "ethers";
 import type { Context } from "../../globals.ts";
 import { hireCrew } from "../../local/crew.ts";

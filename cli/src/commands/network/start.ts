@@ -1,3 +1,4 @@
+import { untilAborted } from "@conun/cli-kit";
 import {
   findFolders,
   isRestored,
@@ -8,7 +9,6 @@ import {
   startMember,
 } from "@conun/network-node";
 import { quorumOf } from "@conun/sdk/members";
-import { untilAborted } from "@conun/worker-node/cli";
 import { cliError } from "../../errors.ts";
 import type { Context } from "../../globals.ts";
 import { primesPath } from "../../installed.ts";

@@ -1,5 +1,5 @@
+import { type Actions, withHint } from "@conun/cli-kit";
 import { ConunError } from "@conun/sdk";
-import { type Actions, withHint } from "@conun/worker-node/cli";
 import type { Context } from "../../globals.ts";
 
 /** The SDK's hints speak of functions; here they name commands. */

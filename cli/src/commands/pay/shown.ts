@@ -1,11 +1,12 @@
 /** How amounts, orders and codes stand in a terminal. */
+
+import { qrText } from "@conun/cli-kit";
 import { formatAmount, type Order, type PayToken, parseAmount } from "@conun/sdk/pay";
-import { qrText } from "@conun/worker-node/cli";
 import { cliError } from "../../errors.ts";
 import type { Context } from "../../globals.ts";
 import { timeText } from "../../output/output.ts";
 import { lineOf } from "../economy/act.ts";
-import { confirmSpending } from "../job/confirm.ts";
+import { confirmSpending } from "../job/plan/confirm.ts";
 
 export const symbolOf = (token: PayToken): string => lineOf(token.symbol, 12);
 

@@ -1,8 +1,8 @@
+import { roughCon } from "@conun/cli-kit";
 import type { GoneOutputs } from "@conun/sdk";
-import { roughCon } from "@conun/worker-node/cli";
 import type { Context } from "../../globals.ts";
 import { conText, count } from "../../output/output.ts";
-import { confirmSpending } from "../job/confirm.ts";
+import { confirmSpending } from "../job/plan/confirm.ts";
 
 /** Tells which outputs are gone, and asks whether their tasks may run again: one question at a time. */
 export class AgainQuestions {

@@ -2,8 +2,8 @@ import { createHash } from "node:crypto";
 import { mkdir, readdir, readFile, rename } from "node:fs/promises";
 import { join, resolve } from "node:path";
 import { conunPaths, writePrivate } from "@conun/sdk/node";
-import { requireOwnIndex } from "../job/index-file.ts";
-import { checkFolder, INDEX } from "../job/results.ts";
+import { requireOwnIndex } from "../job/results/index-file.ts";
+import { checkFolder, INDEX } from "../job/results/results.ts";
 
 const RESULT = /^\d+\.out$/;
 

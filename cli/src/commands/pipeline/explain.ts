@@ -1,11 +1,11 @@
+import { roughCon } from "@conun/cli-kit";
 import { type Job, progressOf } from "@conun/sdk";
-import { roughCon } from "@conun/worker-node/cli";
 import { connect } from "../../connect.ts";
 import type { Context } from "../../globals.ts";
 import { COMMAND } from "../../name.ts";
 import { type Columns, table } from "../../output/output.ts";
 import { withReposted } from "../job/reposts.ts";
-import { outcome } from "../job/results.ts";
+import { outcome } from "../job/results/results.ts";
 import { readPipeline } from "./file.ts";
 
 interface Step {

@@ -1,12 +1,12 @@
 import { createHash } from "node:crypto";
 import { dirname, resolve } from "node:path";
+import { problemsOf, readToml } from "@conun/cli-kit";
 import { con, type PipelineStep } from "@conun/sdk";
 import { recipes, withoutCredentials } from "@conun/sdk/node";
-import { problemsOf, readToml } from "@conun/worker-node/cli";
 import { z } from "zod";
 import { cliError } from "../../errors.ts";
 import type { Context } from "../../globals.ts";
-import { type MapInputs, openInputs } from "../job/inputs.ts";
+import { type MapInputs, openInputs } from "../job/inputs/inputs.ts";
 import { inBytes } from "../job/options.ts";
 import { LANGUAGES, programAt } from "../program/source.ts";
 import { nameOf, sourcesOf } from "./sources.ts";

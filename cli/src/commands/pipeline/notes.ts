@@ -1,10 +1,10 @@
 import { type LoadedProgram, NOBODY, type PipelineOptions } from "@conun/sdk";
 import { type Output, pairs } from "../../output/output.ts";
-import { workersText } from "../job/follow.ts";
-import { timeRows } from "../job/plan-lines.ts";
-import { showPreparing } from "../job/preparing.ts";
+import { timeRows } from "../job/plan/plan-lines.ts";
+import { showPreparing } from "../job/plan/preparing.ts";
+import { describeEmptiness, describeSameness, QUORUM_WARNING } from "../job/plan/warnings.ts";
 import { describeRepost } from "../job/reposts.ts";
-import { describeEmptiness, describeSameness, QUORUM_WARNING } from "../job/warnings.ts";
+import { workersText } from "../job/track/follow.ts";
 
 const STAYING = "the pipeline then continues. You do not need to wait: the same command resumes it";
 

@@ -1,5 +1,5 @@
 import type { PipelineProgress, Progress } from "@conun/sdk";
-import { type Counts, progressText, shareOf } from "../job/follow.ts";
+import { type Counts, progressText, shareOf } from "../job/track/follow.ts";
 
 /** How far the steps of a pipeline are, some of which run at the same time. */
 export class StepsProgress {

@@ -1,5 +1,5 @@
 import type { Job, PipelineProgress } from "@conun/sdk";
-import { clockText } from "../job/leaving.ts";
+import { clockText } from "../job/settle/leaving.ts";
 
 /** Says until when a step waits whose results are all in. */
 export class StepWindows {

@@ -6,7 +6,7 @@ import { type Command, Option } from "commander";
 import { cliError } from "../../errors.ts";
 import type { Context } from "../../globals.ts";
 import { doing } from "../../output/activity.ts";
-import { describeClockSeed } from "../job/clock-seed.ts";
+import { describeClockSeed } from "../job/plan/clock-seed.ts";
 import { following } from "./following.ts";
 
 /** What a program argument may be. */

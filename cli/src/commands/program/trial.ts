@@ -2,7 +2,7 @@ import { PROVABLE_STEPS } from "@conun/sdk/protocol";
 import type { ProgramId } from "@conun/vm";
 import type { ExecutedTask, Pool } from "@conun/vm/pool";
 import type { Context } from "../../globals.ts";
-import { trapOf } from "../job/outcomes.ts";
+import { trapOf } from "../job/results/outcomes.ts";
 import { workOf } from "../vm/task.ts";
 
 /** Those of `conun vm run`. With no more steps than these a large program starts quickly. */

@@ -4,7 +4,7 @@ import { developmentSigner, type NetworkDefinition } from "@conun/sdk/node";
 import { connect, networkOf } from "../../connect.ts";
 import type { Context } from "../../globals.ts";
 import { startChain } from "../../local/anvil.ts";
-import { confirmSpending } from "../job/confirm.ts";
+import { confirmSpending } from "../job/plan/confirm.ts";
 
 /**
  * Connects to the network of the configuration for as long as `use` takes. Where no network is named and no local one

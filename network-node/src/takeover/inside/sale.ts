@@ -1,6 +1,7 @@
 // `TokenSale` and `VestingVault`, as their storage tells.
+
+import { timeText } from "@conun/cli-kit";
 import type { Address } from "@conun/sdk";
-import { timeText } from "@conun/worker-node/cli";
 import { networkError } from "../../errors.ts";
 import { addressIn, entryOf, field, sum } from "../proof/slots.ts";
 import { unproved } from "../proof/state.ts";

@@ -1,5 +1,5 @@
+import { withHint } from "@conun/cli-kit";
 import { type Address, type Client, ConunError, createTokenClient, silenceOf } from "@conun/sdk";
-import { withHint } from "@conun/worker-node/cli";
 
 /** The old chain. */
 export interface OldChain {

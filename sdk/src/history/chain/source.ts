@@ -7,7 +7,7 @@ import type { MarketEvent } from "../../protocol/events.ts";
 import type { Address, JobId } from "../../protocol/primitives.ts";
 import { isProvable } from "../../protocol/slots.ts";
 import type { JobState } from "../../protocol/state.ts";
-import { getJobState } from "../../requester/job-state.ts";
+import { getJobState } from "../../requester/track/job-state.ts";
 import type { ChronicleOptions } from "../options.ts";
 import type { PastDispute } from "../questions.ts";
 import { type Contests, contestsOf } from "./contests.ts";

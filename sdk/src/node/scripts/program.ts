@@ -4,7 +4,7 @@ import { fileURLToPath } from "node:url";
 import { packProgram, type ScriptLanguage } from "@conun/vm/pack";
 import { failure } from "../../errors/failure.ts";
 import { pinBy } from "../../pinning.ts";
-import type { NamedProgram } from "../../requester/program.ts";
+import type { NamedProgram } from "../../requester/plan/program.ts";
 import { withData } from "../../scripts/files.ts";
 import { languageOf, programOf } from "../../scripts/program.ts";
 import type { Following } from "../packages/progress.ts";

@@ -6,11 +6,11 @@ import { batchCount } from "../../protocol/spec.ts";
 import { pollUntilFound } from "../../rpc/poll.ts";
 import type { TaskResult } from "../../storage/codec/outputs-bundle.ts";
 import { StorageError } from "../../storage/errors.ts";
-import { seeded, type TaskInputs, toTask } from "../inputs.ts";
 import type { Job } from "../job.ts";
-import { seedingOf } from "../key.ts";
-import type { Candidate } from "../outputs.ts";
-import { sameSettings } from "../repost/same.ts";
+import { seeded, type TaskInputs, toTask } from "../plan/inputs.ts";
+import { seedingOf } from "../submit/key.ts";
+import { sameSettings } from "../submit/repost/same.ts";
+import type { Candidate } from "../track/outputs.ts";
 import { bringBack, goneBatches, type Reach } from "./gone.ts";
 import { againKey, type PlacedStep } from "./steps.ts";
 

@@ -1,5 +1,5 @@
 import type { Job } from "../job.ts";
-import { isOutOfSteps } from "../short-run.ts";
+import { isOutOfSteps } from "../verify/short-run.ts";
 import type { Reach } from "./gone.ts";
 import { findBatches } from "./stored-batches.ts";
 

@@ -7,9 +7,9 @@ import { StorageError, type StorageErrorCode } from "../../storage/errors.ts";
 import { publishOutputs } from "../../storage/publish/objects.ts";
 import { byFirstUri } from "../../storage/read/objects.ts";
 import type { Storages } from "../../storage/storages.ts";
-import { deliveredOutputs } from "../delivered-outputs.ts";
 import type { Job } from "../job.ts";
-import { type Candidate, OUTPUTS_KEPT_SECONDS, settledOutputs } from "../outputs.ts";
+import { deliveredOutputs } from "../track/delivered-outputs.ts";
+import { type Candidate, OUTPUTS_KEPT_SECONDS, settledOutputs } from "../track/outputs.ts";
 import { ASKED_AT_ONCE } from "./stored-batches.ts";
 
 /**

@@ -1,11 +1,11 @@
 import type { Client } from "../../client/client.ts";
-import type { Estimate } from "../estimate.ts";
-import type { TaskInputs } from "../inputs.ts";
 import type { Job } from "../job.ts";
 import type { EstimateOptions, JobOptions, MapOptions } from "../options.ts";
-import type { LoadedProgram } from "../program.ts";
-import type { Progress } from "../progress.ts";
-import type { Repost } from "../repost/options.ts";
+import type { Estimate } from "../plan/estimate.ts";
+import type { TaskInputs } from "../plan/inputs.ts";
+import type { LoadedProgram } from "../plan/program.ts";
+import type { Repost } from "../submit/repost/options.ts";
+import type { Progress } from "../track/progress.ts";
 import type { AgainOptions } from "./again.ts";
 import type { Finder } from "./steps.ts";
 

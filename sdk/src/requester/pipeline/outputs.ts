@@ -2,7 +2,7 @@ import type { ConunError } from "../../errors/error.ts";
 import { failure } from "../../errors/failure.ts";
 import { joinedOutputs } from "../../storage/outputs/join.ts";
 import type { Job } from "../job.ts";
-import type { TaskResult } from "../outputs.ts";
+import type { TaskResult } from "../track/outputs.ts";
 import type { TaskSpan } from "./groups.ts";
 
 /** How outputs of jobs become inputs of another one. */

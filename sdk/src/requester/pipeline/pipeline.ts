@@ -1,6 +1,6 @@
 import type { Storages } from "../../storage/storages.ts";
-import type { TaskInputs } from "../inputs.ts";
 import type { Job } from "../job.ts";
+import type { TaskInputs } from "../plan/inputs.ts";
 import type { PipelineOptions, PipelineStage, Requester } from "./options.ts";
 import { PipelineRun } from "./run.ts";
 import { outputSource } from "./source.ts";

@@ -1,12 +1,12 @@
 import { ConunError } from "../../errors/error.ts";
 import { max } from "../../protocol/amounts.ts";
 import type { Storages } from "../../storage/storages.ts";
-import type { TaskInputs } from "../inputs.ts";
 import type { Job } from "../job.ts";
 import type { JobOptions } from "../options.ts";
-import { mayRepost } from "../prepare.ts";
-import type { Repost } from "../repost/options.ts";
-import { postAgain } from "../repost/post.ts";
+import type { TaskInputs } from "../plan/inputs.ts";
+import { mayRepost } from "../submit/prepare.ts";
+import type { Repost } from "../submit/repost/options.ts";
+import { postAgain } from "../submit/repost/post.ts";
 import { ensureOutputs } from "./again.ts";
 import { cutTasks } from "./cut.ts";
 import { goneBatches, type Reach } from "./gone.ts";

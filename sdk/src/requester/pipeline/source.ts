@@ -1,7 +1,7 @@
 import type { Storages } from "../../storage/storages.ts";
-import type { TaskInputs } from "../inputs.ts";
 import type { Job } from "../job.ts";
 import type { EstimateOptions } from "../options.ts";
+import type { TaskInputs } from "../plan/inputs.ts";
 import { checkGroup, type JoinOptions, joinOutputs, nothingLeft } from "./outputs.ts";
 import { StoredOutputs } from "./stored.ts";
 

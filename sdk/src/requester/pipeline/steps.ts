@@ -4,9 +4,9 @@ import type { JobSpec } from "../../protocol/market.ts";
 import { NOBODY, sameAddress } from "../../protocol/primitives.ts";
 import type { Job } from "../job.ts";
 import type { JobOptions } from "../options.ts";
-import { planSpace } from "../plan.ts";
-import type { LoadedProgram, Program } from "../program.ts";
-import { repostKey } from "../repost/key.ts";
+import { planSpace } from "../plan/plan.ts";
+import type { LoadedProgram, Program } from "../plan/program.ts";
+import { repostKey } from "../submit/repost/key.ts";
 
 /**
  * One job of a pipeline. Where its program, `group`, `limits`, `resolver` or `replicas` are changed, it is another job. All

@@ -5,8 +5,8 @@ import { decodeOutputsHead } from "../../storage/outputs/head.ts";
 import { byFirstUri } from "../../storage/read/objects.ts";
 import type { Storage } from "../../storage/storage.ts";
 import type { Job } from "../job.ts";
-import { type Candidate, settledOutputs } from "../outputs.ts";
-import { isOutOfSteps } from "../short-run.ts";
+import { type Candidate, settledOutputs } from "../track/outputs.ts";
+import { isOutOfSteps } from "../verify/short-run.ts";
 
 /** Bundles that are asked about at once. */
 export const ASKED_AT_ONCE = 4;

@@ -8,9 +8,9 @@ import { deriveSeed } from "../../storage/publish/seeds.ts";
 import type { InputsCheckpoint, InputsChunk } from "../../storage/publish/uploads.ts";
 import type { OutputsJoin } from "../../storage/storage.ts";
 import type { Storages } from "../../storage/storages.ts";
-import { fetchResults } from "../fetch-results.ts";
-import type { LazyBytes } from "../inputs.ts";
 import type { Job } from "../job.ts";
+import type { LazyBytes } from "../plan/inputs.ts";
+import { fetchResults } from "../track/fetch-results.ts";
 import { type Group, groupOutputs, type TaskSpan } from "./groups.ts";
 import { findBatches, ifAble, type Joiner, type StoredBatch } from "./stored-batches.ts";
 

@@ -1,7 +1,6 @@
 import { isAbsolute, join, resolve } from "node:path";
+import { readToml, variableOf } from "@conun/cli-kit";
 import { conunPaths } from "@conun/sdk/node";
-import { variableOf } from "../../cli/config.ts";
-import { readToml } from "../../cli/toml.ts";
 import type { LoadedConfig } from "../../config/load.ts";
 import { CONFIG_KEYS } from "../../config/schema.ts";
 

@@ -1,3 +1,4 @@
+import { withClient } from "@conun/cli-kit";
 import {
   type Address,
   type Client,
@@ -11,7 +12,6 @@ import {
   withdrawUnbonded,
 } from "@conun/sdk";
 import { developmentSigner } from "@conun/sdk/node";
-import { withClient } from "../../cli/network.ts";
 import { type CommandContext, reading } from "../../commands/context.ts";
 import { operatorAddress, unlockOperator } from "../../commands/operator.ts";
 import { asOwner } from "../../commands/owner.ts";

@@ -1,7 +1,7 @@
+import { duration } from "@conun/cli-kit";
 import type { Address } from "@conun/sdk";
 import { isProvable, lastAttempt } from "@conun/sdk/protocol";
 import { loweringSeconds } from "@conun/vm/pool";
-import { duration } from "../../cli/output.ts";
 import { Component } from "../../component.ts";
 import { type Refusal, refuse } from "../../strategy/refusal.ts";
 import { type DefenceTime, type Exposure, replaysOf, shortfallOf } from "../../strategy/replays.ts";

@@ -1,5 +1,4 @@
-import { count, roughAmount } from "../../cli/amounts.ts";
-import { timeText } from "../../cli/output.ts";
+import { count, roughAmount, timeText } from "@conun/cli-kit";
 import type { WorkerStatus } from "./worker-status.ts";
 
 /** Something that is lost unless the worker acts. */

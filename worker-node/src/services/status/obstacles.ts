@@ -1,5 +1,5 @@
+import { duration } from "@conun/cli-kit";
 import { LACKS_LOGS } from "../../chain/endpoint-log.ts";
-import { duration } from "../../cli/output.ts";
 import { workerErrors } from "../../errors.ts";
 import { refillText } from "../../strategy/gas-supply.ts";
 import { unopenedText } from "./left-open.ts";

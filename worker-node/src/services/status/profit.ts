@@ -1,5 +1,5 @@
+import { count, moneyText, roughly, toNumber } from "@conun/cli-kit";
 import type { Hex } from "@conun/sdk";
-import { count, moneyText, roughly, toNumber } from "../../cli/amounts.ts";
 import { type CostBasis, costOf, type Reckoning } from "../../strategy/reckoning.ts";
 
 /** Whether a worker can tell a loss, and what it waits for. */

@@ -5,9 +5,9 @@ import { join, resolve } from "node:path";
 import { isInside, isTemporary, misencodedName } from "@conun/sdk/node";
 import { isJunk } from "junk";
 import { cliError } from "../../../errors.ts";
-import { hasOwnIndex } from "../index-file.ts";
-import { isMark } from "../not-final.ts";
-import { INDEX } from "../results.ts";
+import { hasOwnIndex } from "../results/index-file.ts";
+import { isMark } from "../results/not-final.ts";
+import { INDEX } from "../results/results.ts";
 import { placeOf, unreadable } from "./place.ts";
 import { listed } from "./reading.ts";
 

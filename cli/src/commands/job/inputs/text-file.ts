@@ -5,7 +5,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { Transform } from "node:stream";
 import { pipeline } from "node:stream/promises";
-import { writeFailure } from "@conun/worker-node/cli";
+import { writeFailure } from "@conun/cli-kit";
 import { writing } from "../../../files.ts";
 import { placeOf, unreadable } from "./place.ts";
 

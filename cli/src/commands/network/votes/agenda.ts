@@ -1,7 +1,7 @@
+import { roughCon } from "@conun/cli-kit";
 import { type Agenda, readAgenda, sendToMembers } from "@conun/network-node";
 import { getBalance, NOBODY } from "@conun/sdk";
 import { quorumOf } from "@conun/sdk/members";
-import { roughCon } from "@conun/worker-node/cli";
 import { cliError } from "../../../errors.ts";
 import type { Context } from "../../../globals.ts";
 import { count, table, timeText } from "../../../output/output.ts";

@@ -3,7 +3,7 @@ import { chainError, NOBODY, sameAddress } from "@conun/sdk";
 import { quorumOf } from "@conun/sdk/members";
 import { COMMAND } from "../../../name.ts";
 import { count } from "../../../output/output.ts";
-import { confirmSpending } from "../../job/confirm.ts";
+import { confirmSpending } from "../../job/plan/confirm.ts";
 import { seeOff, welcome } from "./passed.ts";
 import type { Voter } from "./voter.ts";
 import { inWords } from "./words.ts";

@@ -1,4 +1,4 @@
-import { type Actions, collect, whole } from "@conun/worker-node/cli";
+import { type Actions, collect, whole } from "@conun/cli-kit";
 import { type Command, InvalidArgumentError, Option } from "commander";
 import type { Context } from "../../../globals.ts";
 import { GATEWAY_PORT } from "../defaults.ts";

@@ -1,15 +1,15 @@
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { buffer } from "node:stream/consumers";
+import { errorsOf } from "@conun/cli-kit";
 import { createPayer, PayNodeError, payNodeErrors, type Quote } from "@conun/pay-node";
 import { address } from "@conun/sdk";
 import { conunPaths } from "@conun/sdk/node";
 import { formatAmount, getPayToken, parseAmount } from "@conun/sdk/pay";
-import { errorsOf } from "@conun/worker-node/cli";
 import { connect } from "../../../connect.ts";
 import { cliError } from "../../../errors.ts";
 import type { Context } from "../../../globals.ts";
-import { confirmSpending } from "../../job/confirm.ts";
+import { confirmSpending } from "../../job/plan/confirm.ts";
 
 interface Options {
   readonly method?: string;

@@ -1,9 +1,9 @@
 import { join } from "node:path";
+import { roughAmount, untilAborted } from "@conun/cli-kit";
 import { type Earnings, startGateway } from "@conun/pay-node";
 import { address, type NamedProgram } from "@conun/sdk";
 import { conunPaths } from "@conun/sdk/node";
 import { formatAmount } from "@conun/sdk/pay";
-import { roughAmount, untilAborted } from "@conun/worker-node/cli";
 import { connectionOf } from "../../../connect.ts";
 import { cliError } from "../../../errors.ts";
 import type { Context } from "../../../globals.ts";

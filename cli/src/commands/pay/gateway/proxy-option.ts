@@ -1,4 +1,4 @@
-import { collect } from "@conun/worker-node/cli";
+import { collect } from "@conun/cli-kit";
 import { Option } from "commander";
 
 /** For gateway, hub and shop. */

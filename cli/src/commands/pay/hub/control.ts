@@ -1,6 +1,6 @@
+import { coinName, roughAmount } from "@conun/cli-kit";
 import type { Client } from "@conun/sdk";
 import { getPayToken, HubAccount, type HubStatus } from "@conun/sdk/pay";
-import { coinName, roughAmount } from "@conun/worker-node/cli";
 import type { Context } from "../../../globals.ts";
 import { count, pairs, type Row, timeText } from "../../../output/output.ts";
 import { idOf, lineOf } from "../../economy/act.ts";

@@ -1,8 +1,8 @@
 import { join } from "node:path";
+import { untilAborted } from "@conun/cli-kit";
 import { type HubEvent, type HubToken, startHub } from "@conun/pay-node";
 import { address, type Client, describeError } from "@conun/sdk";
 import { getPayToken, type PayToken } from "@conun/sdk/pay";
-import { untilAborted } from "@conun/worker-node/cli";
 import { cliError } from "../../../errors.ts";
 import type { Context } from "../../../globals.ts";
 import { pairs } from "../../../output/output.ts";

@@ -4,7 +4,7 @@ import { cliError } from "../../../errors.ts";
 import type { Context } from "../../../globals.ts";
 import { activity } from "../../../output/activity.ts";
 import { count } from "../../../output/output.ts";
-import { confirmSpending } from "../../job/confirm.ts";
+import { confirmSpending } from "../../job/plan/confirm.ts";
 import { ownAddress } from "../../wallet.ts";
 import { inboxOf } from "./inbox.ts";
 import { type Found, standingOf } from "./rows.ts";

@@ -1,5 +1,5 @@
 import type { Context } from "../../../globals.ts";
-import { confirmSpending } from "../../job/confirm.ts";
+import { confirmSpending } from "../../job/plan/confirm.ts";
 import { openSession, termsOf } from "./session.ts";
 
 /** `conun pay list reclaim`. */

@@ -6,7 +6,7 @@ import { activity, doing } from "../../../output/activity.ts";
 import { count, pairs, timeText } from "../../../output/output.ts";
 import { argumentText, pathText } from "../../../output/words.ts";
 import { lineOf } from "../../economy/act.ts";
-import { confirmSpending } from "../../job/confirm.ts";
+import { confirmSpending } from "../../job/plan/confirm.ts";
 import { ownAddress } from "../../wallet.ts";
 import { ListFiles } from "./files.ts";
 import { keptText } from "./keep.ts";

@@ -1,6 +1,6 @@
+import { withHint } from "@conun/cli-kit";
 import { address } from "@conun/sdk";
 import { getHubInfo, getPayToken, Purse } from "@conun/sdk/pay";
-import { withHint } from "@conun/worker-node/cli";
 import type { Context } from "../../../globals.ts";
 import { Device, hasCode, isAway } from "../device.ts";
 import { amountOf, amountText, goesAhead } from "../shown.ts";

@@ -1,6 +1,6 @@
+import { withHint } from "@conun/cli-kit";
 import type { Address, Client, Hex } from "@conun/sdk";
 import { findPurses, getPayToken, HubAccount, type PayToken, payError, withdrawPurse } from "@conun/sdk/pay";
-import { withHint } from "@conun/worker-node/cli";
 import { cliError } from "../../../errors.ts";
 import type { Context } from "../../../globals.ts";
 import { table } from "../../../output/output.ts";

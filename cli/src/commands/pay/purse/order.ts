@@ -1,5 +1,5 @@
+import { withHint } from "@conun/cli-kit";
 import { type Payment, type Purse, payError, readOrder } from "@conun/sdk/pay";
-import { withHint } from "@conun/worker-node/cli";
 import type { Context } from "../../../globals.ts";
 import { Device, hasCode, isAway } from "../device.ts";
 import { amountText, codeText, goesAhead, isDryRun, merchantText, momentText, orderText } from "../shown.ts";

@@ -1,5 +1,5 @@
+import { withHint } from "@conun/cli-kit";
 import type { PayToken, Withdrawal } from "@conun/sdk/pay";
-import { withHint } from "@conun/worker-node/cli";
 import type { Context } from "../../../globals.ts";
 import { timeText } from "../../../output/output.ts";
 import { Device, isAway } from "../device.ts";

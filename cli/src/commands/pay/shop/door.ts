@@ -1,10 +1,10 @@
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
+import { duration } from "@conun/cli-kit";
 import type { Hex } from "@conun/sdk";
 import { conunPaths, decodeText, openPayStore } from "@conun/sdk/node";
 import { type Admission, Door } from "@conun/sdk/pay";
-import { duration } from "@conun/worker-node/cli";
 import { cliError } from "../../../errors.ts";
 import type { Context } from "../../../globals.ts";
 

@@ -1,9 +1,9 @@
+import { table, timeText } from "@conun/cli-kit";
 import { type Office, reachShop, type ShopOrder } from "@conun/pay-node";
 import { formatAmount } from "@conun/sdk/pay";
-import { table, timeText } from "@conun/worker-node/cli";
 import { cliError } from "../../../errors.ts";
 import type { Context } from "../../../globals.ts";
-import { confirmSpending } from "../../job/confirm.ts";
+import { confirmSpending } from "../../job/plan/confirm.ts";
 import { officeOf } from "./office.ts";
 
 interface Options {

@@ -1,7 +1,7 @@
 import { dirname, join, resolve } from "node:path";
+import { errorsOf, pairs, readToml, untilAborted } from "@conun/cli-kit";
 import { type Catalogue, PayNodeError, payNodeErrors, startShop } from "@conun/pay-node";
 import { conunPaths } from "@conun/sdk/node";
-import { errorsOf, pairs, readToml, untilAborted } from "@conun/worker-node/cli";
 import { connectionOf, networkOf } from "../../../connect.ts";
 import { cliError } from "../../../errors.ts";
 import type { Context } from "../../../globals.ts";

@@ -1,7 +1,7 @@
 import { createInterface } from "node:readline";
+import { withHint } from "@conun/cli-kit";
 import { describeError } from "@conun/sdk";
 import type { Order, Sale, Till } from "@conun/sdk/pay";
-import { withHint } from "@conun/worker-node/cli";
 import type { Context } from "../../../globals.ts";
 import { timeText } from "../../../output/output.ts";
 import { Device, hasCode } from "../device.ts";

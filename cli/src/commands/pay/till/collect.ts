@@ -1,6 +1,6 @@
+import { withHint } from "@conun/cli-kit";
 import { collectTakings, getPayToken, payError, type Till } from "@conun/sdk/pay";
 import { decodeTakings } from "@conun/sdk/pay/parts";
-import { withHint } from "@conun/worker-node/cli";
 import type { Context } from "../../../globals.ts";
 import { timeText } from "../../../output/output.ts";
 import { Device, isAway } from "../device.ts";

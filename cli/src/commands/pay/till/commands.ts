@@ -1,4 +1,4 @@
-import { type Actions, whole } from "@conun/worker-node/cli";
+import { type Actions, whole } from "@conun/cli-kit";
 import type { Command } from "commander";
 import type { Context } from "../../../globals.ts";
 

@@ -1,8 +1,8 @@
+import { withHint } from "@conun/cli-kit";
 import type { Hex } from "@conun/sdk";
 import { payError, type Sale, type Till } from "@conun/sdk/pay";
-import { withHint } from "@conun/worker-node/cli";
 import type { Context } from "../../../globals.ts";
-import { confirmSpending } from "../../job/confirm.ts";
+import { confirmSpending } from "../../job/plan/confirm.ts";
 import { Device, hasCode, isAway } from "../device.ts";
 import { amountOf, amountText, goesAhead } from "../shown.ts";
 import { findTill, saleText, type TillChoice } from "./find.ts";

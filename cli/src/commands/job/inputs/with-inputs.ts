@@ -1,0 +1,35 @@
+import { isInside, withoutCredentials } from "@conun/sdk/node";
+import type { Context } from "../../../globals.ts";
+import { formlessNotes } from "../plan/row-form.ts";
+import { inputsBar } from "../submit/inputs-bar.ts";
+import { type InputSource, type MapInputs, openInputs } from "./inputs.ts";
+
+/** Opens inputs, shows how far that is, and lets go of them in the end. */
+export async function withInputs(
+  context: Context,
+  program: string,
+  options: InputSource & { readonly out?: string; readonly join?: string; readonly files?: string | undefined },
+  use: (inputs: MapInputs, bar: ReturnType<typeof inputsBar>) => Promise<void>,
+): Promise<void> {
+  const bar = inputsBar(context);
+  const { out, join, files } = options;
+  const opening = openInputs(options, {
+    program: withoutCredentials(program),
+    out,
+    join,
+    signal: context.signal,
+    onRead: bar.reading,
+  });
+  const inputs = await opening.finally(bar.end);
+  try {
+    for (const note of formlessNotes(inputs)) context.out.note(note);
+    if (files !== undefined && out !== undefined && isInside(files, out)) {
+      context.out.note(
+        `warning: ${out} is inside --files ${files}: the next run packs these results with the program, and posts a new job instead of resuming this one`,
+      );
+    }
+    await use(inputs, bar);
+  } finally {
+    await inputs.close();
+  }
+}

@@ -1,0 +1,151 @@
+import {
+  type Estimate,
+  type EstimateOptions,
+  type LoadedProgram,
+  type Measurement,
+  type MeasuringProgress,
+  NOBODY,
+  type PreparedJob,
+  requireBalance,
+  requirePrepaid,
+  type TaskInputs,
+} from "@conun/sdk";
+import type { Conun } from "@conun/sdk/node";
+import type { Context } from "../../../globals.ts";
+import { conText, pairs } from "../../../output/output.ts";
+import type { InputRows } from "../inputs/reading.ts";
+import { estimateOptions, type JobOptions } from "../options.ts";
+import { originsOf } from "../results/origins.ts";
+import { describeShortfall } from "../track/short.ts";
+import { askSpending, confirmSpending, describeEstimate, describePlan, warningsOf } from "./confirm.ts";
+import { doneHere, doneHereText, type OwnResult } from "./done-here.ts";
+import { showMeasuring } from "./measuring.ts";
+import { readerOf, timeRows } from "./plan-lines.ts";
+import { showPreparing } from "./preparing.ts";
+import {
+  describeEmptiness,
+  describeFailures,
+  describeHurry,
+  describeRefusal,
+  describeSameness,
+  describeSlowness,
+  QUORUM_WARNING,
+  requireAble,
+} from "./warnings.ts";
+
+export interface Agreed {
+  readonly budget: bigint;
+  /** What the estimate found: no task is run here twice. */
+  readonly measured?: Measurement | undefined;
+  /** Where nobody has seen an estimate, these warn of tasks that fail here, and of what workers leave alone. */
+  readonly onMeasured?: (measured: Measurement) => void;
+  readonly onMeasuring?: (progress: MeasuringProgress) => void;
+  readonly onPlanned?: (prepared: PreparedJob) => void;
+}
+
+/** What a command knows of its job beside the inputs. */
+export interface Known {
+  readonly taskCount?: number;
+  readonly rows?: InputRows | undefined;
+  /** Gets the results where measuring has computed them all, and the answer is no. */
+  readonly takeOwn?: ((results: readonly OwnResult[]) => Promise<void>) | undefined;
+}
+
+/**
+ * Estimates a job and asks whether it is to be posted.
+ *
+ * @returns Undefined if it was a dry run, or `takeOwn` has the results.
+ */
+export async function agreeOnBudget(
+  context: Context,
+  conun: Conun,
+  program: LoadedProgram,
+  inputs: () => TaskInputs,
+  options: JobOptions,
+  { taskCount, rows, takeOwn }: Known,
+): Promise<Agreed | undefined> {
+  const { client } = conun;
+  const warn = (text: string | undefined) => text !== undefined && context.out.note(`warning: ${text}`);
+  warn(describeHurry(options.matchTimeout));
+  const isUnseen = context.yes && options.allowFailures !== true;
+  if (options.budget !== undefined && !context.dryRun && context.yes) {
+    // A job with a key is posted without `onPlanned`, so a quorum job that was asked for is warned of now.
+    const { resolver } = estimateOptions(options);
+    const isQuorumAsked = resolver === "votes" || resolver === NOBODY;
+    if (isQuorumAsked) warn(QUORUM_WARNING);
+    return {
+      budget: options.budget,
+      onMeasuring: showMeasuring(context),
+      onMeasured: (measured) => {
+        requireAble(measured, isUnseen);
+        warn(describeFailures(measured));
+      },
+      onPlanned: ({ spec, measured, cost }) => {
+        context.out.note(pairs(timeRows({ spec, measured })));
+        if (!isQuorumAsked && spec.resolver === NOBODY) warn(QUORUM_WARNING);
+        warn(describeEmptiness(measured));
+        warn(describeSameness(measured));
+        for (const warning of measured?.warnings ?? []) warn(warning);
+        warn(describeRefusal(spec, client));
+        warn(describeSlowness(measured));
+        warn(describeShortfall(spec, cost, measured));
+      },
+    };
+  }
+  const { signal } = context;
+  const estimate = await estimateTold(context, conun, program, inputs(), { ...estimateOptions(options), taskCount });
+  const budget = options.budget ?? estimate.suggestedBudget;
+  // With a key the job may be posted, and paid, already.
+  const require = options.prepaid ? requirePrepaid : requireBalance;
+  if (options.key === undefined) await require(client, budget, signal);
+  if (estimate.spec.resolver === NOBODY) warn(QUORUM_WARNING);
+  if (context.dryRun) {
+    const text = describeEstimate(estimate, client, readerOf(context));
+    const value = { ok: true, dryRun: true, budget, estimate: withoutOutputs(estimate) };
+    context.out.result(value, `${text}\nnothing was sent (--dry-run)`);
+    return undefined;
+  }
+  context.out.note(describePlan(estimate, client, readerOf(context)));
+  const failed = estimate.measured?.failures?.slice(0, 1).map(({ task }) => task) ?? [];
+  for (const [task, origin] of rows ? await originsOf(rows, failed) : []) context.out.note(`task ${task} is ${origin}`);
+  requireAble(estimate.measured, isUnseen);
+  warn(describeShortfall(estimate.spec, estimate, estimate.measured));
+  const isSound = warningsOf(estimate, client).length === 0;
+  if (!isSound && context.yes) context.out.note("warning: posting anyway (--yes)");
+  const all = isSound ? "" : " anyway";
+  const question = `Post this job${all} with a budget of ${conText(budget)}? (--dry-run shows details)`;
+  const agreed = { budget, measured: estimate.measured };
+  const own = doneHere(estimate);
+  if (own === undefined || takeOwn === undefined) {
+    await confirmSpending(context, question, isSound);
+    return agreed;
+  }
+  context.out.note(doneHereText(estimate, !context.yes && process.stdin.isTTY === true));
+  if (await askSpending(context, question, isSound)) return agreed;
+  await takeOwn(own);
+  return undefined;
+}
+
+/** Estimates a job, and says what is waited for. Throws as `conun.estimate`. */
+export async function estimateTold(
+  context: Context,
+  conun: Conun,
+  program: LoadedProgram,
+  inputs: TaskInputs,
+  options: EstimateOptions,
+): Promise<Estimate> {
+  using shown = showPreparing(context.out, program);
+  shown.measuring();
+  return await conun.estimate(program, inputs, {
+    ...options,
+    onMeasuring: showMeasuring(context),
+    signal: context.signal,
+  });
+}
+
+/** An estimate as programs get it: outputs may have megabytes. */
+export function withoutOutputs(estimate: Estimate): Estimate {
+  if (estimate.measured === undefined) return estimate;
+  const { results: _, ...measured } = estimate.measured;
+  return { ...estimate, measured };
+}

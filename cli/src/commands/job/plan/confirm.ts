@@ -1,0 +1,163 @@
+import {
+  coinName,
+  confirm,
+  describePrices,
+  describeSource,
+  describeStanding,
+  roughAmount,
+  roughCon,
+} from "@conun/cli-kit";
+import {
+  batchRange,
+  type Client,
+  type Estimate,
+  type JobSpec,
+  NOBODY,
+  oddsOfJob,
+  type PastPrices,
+  type Provenance,
+} from "@conun/sdk";
+import { firstSlots } from "@conun/sdk/protocol";
+import { cliError } from "../../../errors.ts";
+import type { Context } from "../../../globals.ts";
+import { aboutCon, type Reader } from "../../../output/money.ts";
+import { count, pairs, type Row } from "../../../output/output.ts";
+import { planLines } from "./plan-lines.ts";
+import {
+  describeEmptiness,
+  describeFailures,
+  describeRefusal,
+  describeSameness,
+  describeSlowness,
+} from "./warnings.ts";
+
+/** What the market paid of late, or why that is not known. */
+type Prices = (PastPrices & Provenance) | { readonly unknown: string };
+
+/** What speaks against posting a job as it was planned. */
+export function warningsOf({ measured, spec }: Pick<Estimate, "measured" | "spec">, client: Client): readonly string[] {
+  const found = [
+    describeFailures(measured),
+    describeEmptiness(measured),
+    describeSameness(measured),
+    ...(measured?.warnings ?? []),
+    describeRefusal(spec, client),
+    describeSlowness(measured),
+  ];
+  return found.filter((text) => text !== undefined);
+}
+
+/** The plan before a job: four lines, and what speaks against it. */
+export function describePlan(estimate: Estimate, client: Client, reader: Reader): string {
+  return [planLines(estimate, reader), ...warningsOf(estimate, client)].join("\n\n");
+}
+
+const SOURCES = { named: "--step-price", median: "the network's median", reference: "the network's reference price" };
+
+/** The plan with all that is behind it. @param prices What the market paid of late, if that is to be told, too. */
+export function describeEstimate(estimate: Estimate, client: Client, reader: Reader, prices?: Prices): string {
+  const measured = estimate.measured;
+  const rows = pairs([
+    ["tasks", `${estimate.tasks} in ${count(estimate.batches, "batch", "batches")}`],
+    ["one task", measured === undefined ? "not measured" : describeMeasurement(measured)],
+    ["expected cost", `${aboutCon(estimate.expected)}, including ${aboutCon(estimate.fees)} in fees`],
+    ["priced by", `${SOURCES[estimate.price.source]}; plus ${aboutCon(estimate.spec.taskFee)} per task`],
+    [
+      "reserved at most",
+      `${aboutCon(estimate.tiedUp)} while all batches run; ${aboutCon(estimate.worstCase)} for one batch`,
+    ],
+    ["suggested budget", aboutCon(estimate.suggestedBudget)],
+    ["verified by", describeJudge(estimate)],
+    ["a wrong result", describeOdds(estimate)],
+    ["spot checks", estimate.spec.resolver === NOBODY ? undefined : describeChecking(estimate.spec)],
+    ["worker's stake", `${aboutCon(estimate.spec.bond)} per batch`],
+    [
+      "paid",
+      `${estimate.spec.challengeWindow} s after a batch's last result; to use results earlier, run job get --revealed and check them yourself`,
+    ],
+    ["gas to post", `${estimate.gas.units} (${roughAmount(estimate.gas.cost, "up")} ${coinName(client.deployment)})`],
+    ...(prices === undefined ? [] : priceRows(estimate.spec.maxStepPrice, prices)),
+  ]);
+  return [planLines(estimate, reader), rows, ...warningsOf(estimate, client)].join("\n\n");
+}
+
+function priceRows(own: bigint, prices: Prices): Row[] {
+  if ("unknown" in prices) {
+    return [
+      ["step price", `${roughCon(own)} per 10^9 steps`],
+      ["market pays", `unknown: ${prices.unknown}`],
+    ];
+  }
+  return [
+    ["step price", describeStanding(own, prices)],
+    ["market pays", describePrices(prices)],
+    ["prices from", describeSource(prices)],
+  ];
+}
+
+function describeJudge({ spec, auditShare, odds }: Estimate): string {
+  if (spec.resolver === NOBODY) return judgeOf(spec);
+  const least = odds.foundBy.audit;
+  const shares = least < auditShare ? `${percent(least)} to ${percent(auditShare)}` : percent(auditShare);
+  return `${judgeOf(spec)}; ${auditShare === 0 ? "no audits" : `${shares} of batches audited, depending on the worker's record`}`;
+}
+
+export function judgeOf(spec: JobSpec): string {
+  const { resolver, replicas } = spec;
+  if (resolver !== NOBODY) return `fraud proofs, resolver ${resolver}`;
+  if (replicas === 1) return "nobody: a single worker is trusted";
+  const asked = firstSlots(spec);
+  return `${replicas} equal results${asked === replicas ? "" : ` of ${asked} workers`}`;
+}
+
+/** What becomes of a result that one worker by itself gets wrong, and who can change that. */
+function describeOdds({ spec, odds }: Estimate): string {
+  if (spec.resolver === NOBODY) {
+    const isOutvoted = odds.survives === 0;
+    return isOutvoted ? "is outvoted, unless a majority colludes on it" : "is paid: nobody checks the single worker";
+  }
+  const found = `without either, ${percent(1 - odds.survives)} of wrong results are found`;
+  return `is refuted by anyone who recomputes it (a watcher, or audit-job), for a share of the stake; ${found}`;
+}
+
+/** Share of tasks in the example of what checking helps. */
+const CHECKED = 0.05;
+
+/** What looking at a few results oneself helps: more, the more of a batch is wrong. */
+function describeChecking(spec: JobSpec): string {
+  const paid = (wrongTasks: number) => percent(oddsOfJob(spec, { rechecked: CHECKED, wrongTasks }).survives);
+  const tasks = Number(batchRange(spec, 0n).count);
+  const whole = tasks === 1 ? "" : `, a batch of ${tasks} wrong tasks with probability ${paid(tasks)}`;
+  const audit = `audit-job --share ${CHECKED} --challenge`;
+  return `if you run \`${audit}\`, one wrong task is paid with probability ${paid(1)}${whole}; without --share, none is`;
+}
+
+/** A share in percent, to two digits of what is missing to none or to all: 99.87 % is not 100 %. */
+export function percent(share: number): string {
+  const digits = (part: number): number => Number((part * 100).toPrecision(2));
+  return `${share > 0.5 ? Number((100 - digits(1 - share)).toPrecision(12)) : digits(share)} %`;
+}
+
+function describeMeasurement({ tasks, meanSteps, maxSteps, seconds, cut }: NonNullable<Estimate["measured"]>): string {
+  const most = maxSteps === meanSteps ? "" : `, ${maxSteps} at most`;
+  const figures = `${meanSteps} steps${most}, ${seconds.toFixed(3)} s here`;
+  return `${figures} (measured on ${count(tasks, "task")}${cut ? "; stopped early, so it may take more" : ""})`;
+}
+
+/**
+ * Asks before money is spent.
+ *
+ * @param expected The answer of somebody who only presses return.
+ * @throws CliError CONFIRMATION_MISSING without a terminal and without --yes, USAGE if the answer is no.
+ */
+export async function confirmSpending(context: Context, question: string, expected = true): Promise<void> {
+  if (await askSpending(context, question, expected)) return;
+  throw cliError("USAGE", "Not confirmed; nothing was sent.", { hint: "Run the command again to confirm." });
+}
+
+/** As {@link confirmSpending}, where no is an answer like yes. */
+export async function askSpending(context: Context, question: string, expected: boolean): Promise<boolean> {
+  if (context.yes) return true;
+  if (process.stdin.isTTY !== true) throw cliError("CONFIRMATION_MISSING", `Not confirmed: ${question}`);
+  return confirm(question, expected, { signal: context.signal });
+}

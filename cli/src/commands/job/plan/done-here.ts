@@ -1,0 +1,65 @@
+/** A job that measuring has computed as a whole: nobody has to post it for its results. */
+import { randomBytes } from "node:crypto";
+import { duration } from "@conun/cli-kit";
+import type { Estimate } from "@conun/sdk";
+import type { Context } from "../../../globals.ts";
+import { pairs } from "../../../output/output.ts";
+import type { MapInputs } from "../inputs/inputs.ts";
+import { rememberTable, writeTable } from "../results/joined.ts";
+import { type Computed, type Outcome, trapOf } from "../results/outcomes.ts";
+import { failureRow, ResultFolder, requireAllOk } from "../results/results.ts";
+import { LONG_STEPS } from "./measuring.ts";
+
+export type OwnResult = Computed & Pick<Outcome, "trap">;
+
+export const NOT_POSTED = "computed locally; nothing was posted or spent";
+
+/** What stands for the id of a job that was never posted. */
+export const ownName = (): string => `here-${randomBytes(4).toString("hex")}`;
+
+/** The results of all tasks, in their order, if measuring has computed them and that took long. */
+export function doneHere({ tasks, measured }: Pick<Estimate, "tasks" | "measured">): readonly OwnResult[] | undefined {
+  const results = measured?.results ?? [];
+  if (results.length < tasks || results.reduce((sum, { steps }) => sum + steps, 0n) <= LONG_STEPS) return undefined;
+  return results
+    .toSorted((a, b) => a.task - b.task)
+    .map(({ task, ...one }) => ({
+      ...one,
+      index: task,
+      trap: trapOf(one),
+    }));
+}
+
+/** What the plan says of such a job. @param isAsked Whether a question follows. */
+export function doneHereText({ tasks, measured }: Pick<Estimate, "tasks" | "measured">, isAsked: boolean): string {
+  const [what, it] = tasks === 1 ? ["The task was", "the result"] : [`All ${tasks} tasks were`, "the results"];
+  const took = duration(Math.max(1, (measured?.seconds ?? 0) * tasks));
+  const choice = isAsked ? `answer no to keep ${it} at no cost` : "workers will be paid to compute the same";
+  return `${what} already computed locally in ${took} to estimate the price: ${choice}.`;
+}
+
+/**
+ * Writes such results of a map as those of a job are written, but for the index, which lists costs.
+ *
+ * @throws CliError TASKS_FAILED, and as {@link ResultFolder}.
+ */
+export async function writeOwn(
+  context: Context,
+  results: readonly OwnResult[],
+  inputs: MapInputs,
+  to: { readonly out?: string; readonly join?: string },
+): Promise<void> {
+  const name = ownName();
+  const out = to.out ?? `conun-${name}`;
+  const folder = await ResultFolder.open(out, results.length, inputs.files);
+  for (const result of results) await folder.write(result);
+  if (to.join !== undefined) await rememberTable(name, to.join, inputs.rows);
+  const table = await writeTable(name, folder);
+  if (table !== undefined) context.out.note(table);
+  const failed = folder.failures();
+  context.out.result(
+    { ok: failed.length === 0, posted: false, out, tasks: results.length, written: results.length, failed },
+    pairs([["results", `${results.length} in ${out}, ${NOT_POSTED}`], ...failed.map(failureRow)]),
+  );
+  requireAllOk(results.map((result) => ({ ...result, input: inputs.files?.[result.index] })));
+}

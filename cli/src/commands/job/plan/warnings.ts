@@ -1,0 +1,129 @@
+import { duration } from "@conun/cli-kit";
+import type { Client, JobSpec, Measurement } from "@conun/sdk";
+import { missingIn } from "@conun/sdk/scripts";
+import type { RefusalReason } from "@conun/worker-node";
+import { defaultTaskSeconds, refusedByDefault } from "@conun/worker-node/cli";
+import { cliError } from "../../../errors.ts";
+import { quoted, wordsOf } from "../../../output/words.ts";
+import { adviceOn } from "../../program/advice.ts";
+import { outcome } from "../results/results.ts";
+
+/** The accepted limit of quorum jobs, shown before one is paid for. */
+export const QUORUM_WARNING =
+  "this is a quorum job: a colluding majority of a batch's workers can get a wrong result accepted, and no fraud proof stands behind it (see docs/concepts/trust-model.md)";
+
+export const SAME_CLOCK =
+  "the clock is the same in every task, and the process id may be too, so seed from the system (no seed in Python, getentropy() in C, std::random_device in C++)";
+
+const ENDLESS = "look for an infinite loop; if the task is just slow, omit --seconds and --steps";
+
+/**
+ * What went wrong with tasks that were run here, with the words of the first one; undefined if all ended well.
+ *
+ * @param measured Nothing is known where no task was run.
+ */
+export function describeFailures(measured: Measurement | undefined): string | undefined {
+  const [first, ...others] = measured?.failures ?? [];
+  if (first === undefined) return undefined;
+  const name = first.task === 0 ? "the first task" : `task ${first.task}`;
+  const more = others.length === 0 ? "" : `, and ${others.length} more of ${measured?.tasks} failed`;
+  const how = first.kind === "trapped" ? `a ${outcome(first)}` : outcome(first);
+  const words = quoted(first.log);
+  const advice = first.trap === "outOfSteps" ? ENDLESS : adviceOn(words);
+  return [`${name} ended with ${how} locally${more}`, advice ?? "", words].filter((part) => part !== "").join("; ");
+}
+
+/** That the tasks which were run here gave nothing, where no failure says why; undefined if one wrote something. */
+export function describeEmptiness(measured: Measurement | undefined): string | undefined {
+  const { results = [], cut = false } = measured ?? {};
+  if (cut || results.some(({ output }) => output.length > 0)) return undefined;
+  if (!results.some((result) => outcome(result) === "ok")) return undefined;
+  const which = results.length === 1 ? "the task that was" : `all ${results.length} tasks that were`;
+  const how = "a program reads standard input, and prints its result or writes files to /out";
+  return `${which} run locally wrote nothing, and empty results are paid too; ${how}`;
+}
+
+/** That tasks which were run here all gave the same output, as replicates do that are seeded from the clock. */
+export function describeSameness(measured: Measurement | undefined): string | undefined {
+  const results = measured?.results ?? [];
+  const [first] = results;
+  if (first === undefined || first.output.length === 0 || results.length < 2) return undefined;
+  if (results.some((one) => outcome(one) !== "ok" || Buffer.compare(one.output, first.output) !== 0)) return undefined;
+  return `all ${results.length} tasks that were run locally gave the same output; if they should differ, check that the program reads its input and does not use a fixed seed: ${SAME_CLOCK}`;
+}
+
+/** What engines say of a script that is none. */
+const NO_SCRIPT = /\b(SyntaxError|IndentationError|TabError|syntax errors? found)\b/;
+
+/**
+ * Refuses a program with which no task can work: all that were run here failed, and the first one for want of what is
+ * nowhere, or because it cannot be read.
+ *
+ * @param isUnseen Whether nobody will be asked: then it is enough that all failed.
+ * @throws CliError `PROGRAM_FAILED`.
+ */
+export function requireAble(measured: Measurement | undefined, isUnseen: boolean): void {
+  const { failures = [], tasks = 0 } = measured ?? {};
+  const [first] = failures;
+  if (first === undefined || failures.length < tasks) return;
+  const words = quoted(first.log);
+  const advice = adviceOn(words);
+  const details = { task: first.task, outcome: outcome(first), log: wordsOf(first.log), missing: missingIn(words) };
+  if (advice === undefined && !NO_SCRIPT.test(words)) {
+    if (!isUnseen) return;
+    const hint =
+      "Fix the program or its inputs. If these failures are expected, add --allow-failures; failed tasks are paid too.";
+    const message = `Nothing was posted: every task that was tried locally failed; ${describeFailures(measured)}`;
+    throw cliError("PROGRAM_FAILED", message, { hint, details });
+  }
+  const hint = advice ?? "Fix the error that the script reports.";
+  throw cliError("PROGRAM_FAILED", `Nothing was posted: no task can succeed. ${outcome(first)}; ${words}`, {
+    hint,
+    details,
+  });
+}
+
+/** What is too much for workers with default settings, and what the requester can change about it. */
+const CHANGES: Partial<Record<RefusalReason, readonly [what: string, todo: string]>> = {
+  "window-too-long": [
+    "its challenge window is too long",
+    "lower --batch-size or --steps, since the window must allow for recomputing a batch",
+  ],
+  "memory-too-large": [
+    "a task may use too much memory",
+    "lower --memory, or raise the workers' limit with `conun dev --memory` or `work.max_memory_mib`",
+  ],
+  "output-too-large": ["a task may write too much output", "lower --max-output"],
+  "no-spare-replica": ["a single wrong result makes a batch fail", "set --retries to 1 or more"],
+  "resolver-not-accepted": ["they do not accept its dispute resolver", "omit --resolver"],
+};
+
+/** Why workers leave a job alone unless their owners changed the settings; undefined if they take it. */
+export function describeRefusal(spec: JobSpec, { deployment }: Pick<Client, "deployment">): string | undefined {
+  const refusal = refusedByDefault(spec, deployment);
+  if (refusal === undefined) return undefined;
+  const [what, todo] = CHANGES[refusal.reason] ?? [refusal.reason, "see docs/reference/worker.md"];
+  return `workers with default settings will skip this job: ${what} (${refusal.detail}); ${todo}`;
+}
+
+/** Why workers that are no faster than this machine give the job up; undefined if they do not, or nobody knows. */
+export function describeSlowness(measured: Measurement | undefined): string | undefined {
+  if (measured === undefined) return undefined;
+  const [longest, most] = [
+    (measured.seconds * Number(measured.maxSteps)) / Number(measured.meanSteps),
+    defaultTaskSeconds(),
+  ];
+  if (!(longest > most)) return undefined;
+  const given = `workers with default settings give up after ${duration(most)}`;
+  return `a task took ${duration(longest)} locally, and ${given}: only faster workers will take this job; split its work into more inputs`;
+}
+
+/** Seconds in which no worker can see a job, compute a task and claim it: a lottery comes before the first claims. */
+const HURRY_SECONDS = 20;
+
+/** Why nobody may come in time; undefined if the time is long enough. @param seconds From posting on; a day if left out. */
+export function describeHurry(seconds: number | undefined): string | undefined {
+  if (seconds === undefined || seconds >= HURRY_SECONDS) return undefined;
+  const time = `${seconds} s to find the job, compute a task and claim it`;
+  return `the match timeout is too short for any worker: ${time}; set --match-timeout to a minute or more`;
+}

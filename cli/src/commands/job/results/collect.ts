@@ -1,0 +1,281 @@
+import { Farewell, roughCon, withHint } from "@conun/cli-kit";
+import {
+  type ClientDeployment,
+  ConunError,
+  describeError,
+  exitCode,
+  type Job,
+  LOCAL_CHAIN_ID,
+  sameAddress,
+  type TaskResult,
+} from "@conun/sdk";
+import type { Conun } from "@conun/sdk/node";
+import { cliError } from "../../../errors.ts";
+import type { Context } from "../../../globals.ts";
+import { COMMAND } from "../../../name.ts";
+import { pairs, type Row } from "../../../output/output.ts";
+import type { ProgressBar } from "../../../output/progress.ts";
+import { argumentText } from "../../../output/words.ts";
+import { shortId } from "../job-id.ts";
+import type { WaitingOptions } from "../options.ts";
+import { recallNames } from "../record/names.ts";
+import { type Part, partsOf, placed, rememberFolder, takeAll } from "../record/retries.ts";
+import { joinHint, recallOrigins } from "../record/source.ts";
+import { clockText, settledBy } from "../settle/leaving.ts";
+import { forgetJob } from "../submit/unfinished.ts";
+import { JobScreen } from "../track/follow.ts";
+import { lastWindowEnd, windowRows } from "../track/window.ts";
+import { checkedRows, type Received, type Receiving, receive, type Taker } from "../verify/receive.ts";
+import { writeRevealed } from "../verify/revealed.ts";
+import { requireOwnIndex, writeIndex } from "./index-file.ts";
+import { writeTable } from "./joined.ts";
+import { NotFinalFolder } from "./not-final.ts";
+import { NAMED_TASKS } from "./origins.ts";
+import { failureRow, ResultFolder, tasksFailed } from "./results.ts";
+
+/** What became of a job's results, for programs and for people. */
+export interface Collected {
+  readonly value: { readonly ok: boolean };
+  readonly text: string;
+  /** The rows of that text. */
+  readonly rows: readonly Row[];
+  readonly folder: ResultFolder;
+  /** Undefined if all tasks have a result, and none failed. */
+  readonly failure: Error | undefined;
+}
+
+type Written = Partial<Received> & { readonly folder: ResultFolder };
+
+/** As {@link writeResults}, and shows what became of them. Throws as it, and what failed of the job. */
+export async function collect(
+  context: Context,
+  conun: Conun,
+  job: Job,
+  out: string,
+  options: Receiving,
+): Promise<void> {
+  const { value, text, failure } = await writeResults(context, conun, job, out, options);
+  context.out.result(value, text);
+  if (failure !== undefined) throw failure;
+}
+
+/**
+ * Writes results as {@link receive} gives them, and sums up. Those that are taken as soon as they are `revealed` are neither
+ * checked nor settled: it says until when they can be challenged.
+ *
+ * @returns With `failure`: CliError TASKS_FAILED, ConunError TASKS_UNSOLVED, NO_MATCH.
+ * @throws ConunError TIMED_OUT, DETACHED.
+ */
+export async function writeResults(
+  context: Context,
+  conun: Conun,
+  job: Job,
+  out: string,
+  options: Receiving,
+): Promise<Collected> {
+  const tasks = Number(job.spec.taskCount);
+  const { revealed = false } = options;
+  const signs = options.settle !== false && !revealed;
+  const ours = signs && sameAddress(conun.address, job.spec.requester);
+  const names = await recallNames(job.id);
+  let told: string | undefined;
+  const writeLists = async ({ out: screen, signal }: Context, folder: ResultFolder): Promise<void> => {
+    if (names !== undefined) await writeIndex(out, names, folder, await job.state({ signal }));
+    const mayJoin = names === undefined && tasks > 1 && options.goesOn !== true;
+    const table = (await writeTable(job.id, folder)) ?? (mayJoin ? await joinHint(job.id, out) : undefined);
+    if (table !== undefined && table !== told) screen.note(table);
+    told = table;
+  };
+  let opened: ResultFolder | undefined;
+  const take = (part: Part, isLast: boolean): Promise<Written> =>
+    waitFor(context, conun, job, { ours, out, shown: part.job }, async (screen) => {
+      const { signal } = context;
+      if (names !== undefined) await requireOwnIndex(out);
+      opened ??= await ResultFolder.open(out, tasks, names);
+      const folder = opened;
+      if (revealed) {
+        await writeRevealed(part.job, placed(part, folder), { timeouts: { total: options.timeout }, signal });
+        return { folder, windowEnd: await lastWindowEnd(conun, await part.job.state({ signal }), signal) };
+      }
+      const marked = { id: job.id, state: () => part.job.state({ signal }) };
+      const files = await NotFinalFolder.open(marked, out, folder, (line) => screen.note(line));
+      const taker: Taker = {
+        ...placed(part, files),
+        whole: async () => (isLast && files.isMarked ? writeLists(screen.context, folder) : undefined),
+      };
+      const early = options.early === true || !isLast;
+      const goesOn = options.goesOn === true || !isLast;
+      const received = await receive(screen, conun, part.job, taker, { ...options, early, goesOn, ours, signs });
+      if (isLast && received.windowEnd === undefined) await files.end();
+      return { folder, ...received };
+    });
+  const parts = await partsOf(conun, job, context.signal, options.retried);
+  const { settled, folder, windowEnd, checked } = await takeAll(parts, take, options.early !== true && !revealed);
+  await rememberFolder(job.id, out);
+  await writeLists(context, folder);
+  if (!revealed) await forgetJob(job.id);
+  if (folder.unreadable !== undefined) context.out.note(`warning: ${folder.unreadable}`);
+  const { count: written, failed: failures } = folder.outcomes;
+  const listed = folder.failures();
+  const unnamed = names === undefined ? listed.map(({ index }) => index) : [];
+  const origins = await recallOrigins(job.id, unnamed, context.signal);
+  const failed = listed.map((one) => ({ ...one, origin: origins?.get(one.index) }));
+  const missing = tasks - written;
+  const { spent, refunded } = settled ?? {};
+  const value = {
+    ok: failures === 0 && missing === 0,
+    jobId: job.id,
+    out,
+    tasks,
+    written,
+    missing,
+    failed,
+    spent,
+    refunded,
+    checked,
+    ...(revealed || options.early === true ? { windowEnd: windowEnd ?? null } : {}),
+  };
+  const finalBy = (end: number): Row => ["final by", clockText(settledBy(conun.client, end))];
+  const rows: Row[] = [
+    ["results", `${written} of ${tasks} in ${out}${failures === 0 ? "" : `, ${failures} of them failed`}`],
+    ...failed.slice(0, NAMED_TASKS).map(failureRow),
+    ...(checked === undefined ? [] : checkedRows(checked)),
+    ["spent", settled && roughCon(settled.spent)],
+    ["refunded", settled && roughCon(settled.refunded)],
+    ...(windowEnd === undefined ? [] : revealed ? windowRows(job, windowEnd) : [finalBy(windowEnd)]),
+  ];
+  const [first] = failed;
+  const notOk = first && tasksFailed(first, failures, written, { jobId: job.id });
+  const last = parts.at(-1)?.job ?? job;
+  const failure = missing > 0 ? await last.unsolved(missing, { signal: context.signal }) : notOk;
+  return { value, text: pairs(rows), rows, folder, failure };
+}
+
+/**
+ * Waits for a job of one task and settles it. Throws as {@link collect}.
+ *
+ * @param show Gets the result once: as soon as this machine has computed the same, else in the end.
+ */
+export async function settleOne(
+  context: Context,
+  conun: Conun,
+  job: Job,
+  options: WaitingOptions,
+  show: (context: Context, result: TaskResult) => Promise<void>,
+): Promise<Received & { readonly result: TaskResult }> {
+  let last: TaskResult | undefined;
+  let isShown = false;
+  const received = await waitFor(context, conun, job, { ours: true }, (screen) => {
+    const write = async (result: TaskResult): Promise<void> => {
+      last = result;
+      if (isShown || (result.check !== "recomputed" && result.check !== "corrected")) return;
+      isShown = true;
+      await screen.alone(() => show(screen.context, result));
+    };
+    return receive(screen, conun, job, { write }, { ...options, ours: true, signs: true });
+  });
+  if (last === undefined) throw await job.unsolved(1, { signal: context.signal });
+  if (!isShown) {
+    await show(context, last).catch((error: unknown) => {
+      throw left(error, job, false);
+    });
+  }
+  return { ...received, result: { ...last, final: received.windowEnd === undefined } };
+}
+
+/** A failure while a job goes on, with how to come back to it. */
+export function left(error: unknown, job: Job, ours: boolean): ConunError {
+  const { code, message, hint, exitCode } = describeError(error);
+  const settles = ours ? ", which also settles it and refunds the unspent budget" : "";
+  const get = `\`${COMMAND} job get ${job.id} --out FOLDER\`${settles}`;
+  const back = `Job ${job.id} is still running: resume with ${get}.`;
+  const kept = `Job ${job.id} is not affected: fix the cause, then fetch its results with ${get}.`;
+  const isWrite = code === "DISK_FULL" || code === "WRITE_FAILED";
+  const details = { ...(error instanceof ConunError ? error.details : {}), jobId: job.id };
+  return new ConunError({
+    code,
+    message,
+    hint: isWrite ? kept : code === "UNEXPECTED" ? back : `${hint} ${back}`,
+    exitCode,
+    cause: error instanceof ConunError ? error.cause : error,
+    details,
+  });
+}
+
+/**
+ * What ended a posting: if it was sent, with how to come back to the job; if not, an interruption says so, and on the
+ * local network an empty account hears how it is funded.
+ */
+export function postingFailed(
+  context: Pick<Context, "signal">,
+  {
+    client,
+  }: { readonly client: Pick<Conun["client"], "chainId" | "address"> & { readonly deployment?: ClientDeployment } },
+  error: unknown,
+): unknown {
+  const known = error instanceof ConunError ? error : undefined;
+  const jobId = known?.details.jobId;
+  if (known !== undefined && known.code !== "KEY_REUSED" && typeof jobId === "string") {
+    const [get, cancel] = ["get", "cancel"].map((verb) => `\`${COMMAND} job ${verb} ${jobId}\``);
+    return withHint(known, `If the job was posted, ${get} fetches its results and ${cancel} cancels it.`);
+  }
+  if (context.signal.aborted)
+    return cliError("INTERRUPTED", "Interrupted before the job was posted; nothing was spent.");
+  const isPoor = known?.code === "BALANCE_TOO_LOW" || known?.code === "GAS_TOO_LOW";
+  if (known === undefined || !isPoor) return error;
+  if (client.deployment?.exchange !== undefined) {
+    return withHint(
+      known,
+      `Give a smaller --budget, or get CON from a validator: ${COMMAND} wallet fund ${client.address}`,
+    );
+  }
+  if (client.chainId !== LOCAL_CHAIN_ID) return error;
+  return withHint(known, `Get CON and gas from the local network: ${COMMAND} wallet fund ${client.address}`);
+}
+
+interface Waiting {
+  readonly ours: boolean;
+  readonly out?: string;
+  readonly shown?: Job;
+  readonly bar?: ProgressBar;
+}
+
+/** Shows progress while something is awaited; whatever ends that early leaves the job running and says how to come back. */
+export async function waitFor<T>(
+  context: Context,
+  conun: Conun,
+  job: Job,
+  { ours, out, shown = job, bar }: Waiting,
+  work: (screen: JobScreen) => Promise<T>,
+): Promise<T> {
+  const end = new AbortController();
+  const screen = new JobScreen(context, bar);
+  // What goes wrong there ends the work, too, which says how to come back.
+  const progress = screen.follow(conun, shown, AbortSignal.any([context.signal, end.signal])).catch(() => undefined);
+  try {
+    return await work(screen);
+  } catch (error) {
+    if (!context.signal.aborted) throw left(error, job, ours);
+    throw detached(job, out, screen.finalAt);
+  } finally {
+    end.abort();
+    await progress;
+  }
+}
+
+/**
+ * The end of a command that was interrupted while it waited. Never with exit code 0, which says that results are final.
+ *
+ * @param finalAt Unix seconds at which they are, if the requester was told that it can go.
+ */
+function detached({ id: jobId }: Job, out: string | undefined, finalAt: number | undefined): ConunError {
+  const get = `\`${COMMAND} job get ${shortId(jobId)}${out === undefined ? "" : ` --out ${argumentText(out)}`}\``;
+  const parts = { code: "DETACHED", exitCode: exitCode.detached, details: { jobId } };
+  if (finalAt === undefined) {
+    const hint = `Fetch its results with ${get}, or cancel it with \`${COMMAND} job cancel ${shortId(jobId)}\`.`;
+    return new ConunError({ ...parts, message: `Detached from job ${jobId}; it keeps running.`, hint });
+  }
+  const here = out === undefined ? "The result becomes" : `Your results are in ${out}, and become`;
+  const hint = `Run ${get} later to see the cost and to replace any refuted result.`;
+  return new Farewell({ ...parts, message: `Goodbye. ${here} final by ${clockText(finalAt)} automatically.`, hint });
+}

@@ -1,0 +1,58 @@
+import { open } from "node:fs/promises";
+import { join } from "node:path";
+import { batchOf, formatCon, type JobState, spreadsheetText, taskCost } from "@conun/sdk";
+import Papa from "papaparse";
+import { cliError } from "../../../errors.ts";
+import { replaceFile } from "../../../files.ts";
+import { INDEX, outcome, type ResultFolder } from "./results.ts";
+
+const COLUMNS = ["input", "output", "exit code", "steps", "cost"];
+/** Spreadsheets know the encoding by this mark. */
+const HEAD = `\uFEFF${COLUMNS.join(",")}\n`;
+const ROWS_AT_ONCE = 1_000;
+
+const textOf = (cell: unknown): unknown => (typeof cell === "string" ? spreadsheetText(cell) : cell);
+
+/** The start of a folder's index.csv, as long as our header; undefined if it cannot be read. */
+async function headOf(folder: string): Promise<string | undefined> {
+  try {
+    await using file = await open(join(folder, INDEX));
+    const { buffer, bytesRead } = await file.read(Buffer.alloc(Buffer.byteLength(HEAD)));
+    return buffer.toString("utf8", 0, bytesRead);
+  } catch {
+    return undefined;
+  }
+}
+
+/** Whether a folder has an index.csv that lists results. */
+export const hasOwnIndex = async (folder: string): Promise<boolean> => (await headOf(folder)) === HEAD;
+
+/** Refuses to write over a table that is not one of ours. An empty file holds nothing to lose. Throws CliError OUTPUT_EXISTS. */
+export async function requireOwnIndex(folder: string): Promise<void> {
+  if ([undefined, "", HEAD].includes(await headOf(folder))) return;
+  throw cliError("OUTPUT_EXISTS", `${join(folder, INDEX)} exists and is not an index of results.`);
+}
+
+/** Writes which output belongs to which input, how each task ended, and what it cost in CON, as far as that is known. */
+export async function writeIndex(
+  folder: string,
+  names: readonly string[],
+  results: ResultFolder,
+  state: JobState,
+): Promise<void> {
+  const rowOf = (name: string, task: number): readonly unknown[] => {
+    const result = results.written(task);
+    if (result === undefined) return [name, "", "no result", "", ""];
+    const { output = "", kind, code, steps } = result;
+    const cost = taskCost(state.spec, state.batches.get(batchOf(state.spec, task)), steps);
+    return [name, output, kind === "halted" ? code : outcome(result), steps, cost === undefined ? "" : formatCon(cost)];
+  };
+  const blocks = function* (): Generator<string> {
+    yield HEAD;
+    for (let from = 0; from < names.length; from += ROWS_AT_ONCE) {
+      const rows = names.slice(from, from + ROWS_AT_ONCE).map((name, i) => rowOf(name, from + i).map(textOf));
+      yield `${Papa.unparse(rows, { newline: "\n" })}\n`;
+    }
+  };
+  await replaceFile(join(folder, INDEX), blocks());
+}

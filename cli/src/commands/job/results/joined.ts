@@ -1,0 +1,152 @@
+import { isUtf8 } from "node:buffer";
+import { createHash } from "node:crypto";
+import { createReadStream } from "node:fs";
+import { mkdir, readFile, stat } from "node:fs/promises";
+import { dirname, resolve } from "node:path";
+import { createInterface } from "node:readline";
+import { spreadsheetText } from "@conun/sdk";
+import { writePrivate } from "@conun/sdk/node";
+import Papa from "papaparse";
+import { cliError } from "../../../errors.ts";
+import { replaceFile, writing } from "../../../files.ts";
+import type { InputRows } from "../inputs/reading.ts";
+import { jobFile } from "../record/job-file.ts";
+import { ResultColumns } from "./result-columns.ts";
+import { checkFolder, outcome, type ResultFolder } from "./results.ts";
+import { printedIn } from "./task-files.ts";
+
+/** Bytes of an output that stand in a cell; spreadsheets take 32,767 characters. */
+const CELL_BYTES = 32_000;
+const ROWS_AT_ONCE = 1_000;
+/** A sign in front of a number begins no formula. */
+const SIGNED = /^[-+]\d[\d.,]*([eE][-+]?\d+)?%?$/;
+
+/** A table that is to be written of a job. */
+interface Wanted {
+  readonly path: string;
+  readonly columns: readonly string[];
+  readonly separator: string;
+}
+
+/**
+ * Looks, before money is spent, whether a table of results can be written.
+ *
+ * @param repeated Whether the job may have been posted before, so that the table may be its own.
+ * @throws CliError USAGE, OUTPUT_EXISTS.
+ */
+export async function checkTable(path: string, repeated: boolean): Promise<void> {
+  await checkFolder(dirname(path), true).catch((cause: unknown) => {
+    throw cliError("USAGE", `${path} cannot be written.`, { cause, hint: "Choose another file with --join." });
+  });
+  const found = await stat(path).catch(() => undefined);
+  if (found === undefined || (repeated && found.isFile())) return;
+  throw cliError("OUTPUT_EXISTS", `${path} exists.`, { hint: "Choose another file with --join, or move it away." });
+}
+
+/** Keeps a job's rows on this machine: whichever command fetches its results then writes the table. */
+export async function rememberTable(jobId: string, path: string, rows: InputRows): Promise<void> {
+  // The spreadsheet that saved the inputs opens what has the same separator.
+  const separator = /\.tsv$/i.test(path) ? "\t" : rows.separator === ";" ? ";" : ",";
+  const lines = async function* (): AsyncGenerator<string> {
+    // The line reader also splits at U+2028 and U+2029, which JSON.stringify does not escape.
+    for await (const cells of rows.read()) {
+      yield `${JSON.stringify(cells).replaceAll("\u2028", "\\u2028").replaceAll("\u2029", "\\u2029")}\n`;
+    }
+  };
+  await writePrivate(jobFile(jobId, "rows.jsonl"), inBlocks(lines()), true);
+  const wanted: Wanted = { path: resolve(path), columns: rows.columns, separator };
+  await writePrivate(jobFile(jobId, "table.json"), JSON.stringify(wanted), true);
+}
+
+async function recallTable(jobId: string): Promise<Wanted | undefined> {
+  const record = await readFile(jobFile(jobId, "table.json"), "utf8").catch(() => undefined);
+  return record === undefined ? undefined : (JSON.parse(record) as Wanted);
+}
+
+/** Where a job's table is written; undefined if none was asked for. */
+export const tablePath = async (jobId: string): Promise<string | undefined> => (await recallTable(jobId))?.path;
+
+/**
+ * Writes each input of a job with its result beside it, if that was asked for.
+ *
+ * @returns What to tell of it. A table that somebody has changed since it was written is left alone.
+ */
+export async function writeTable(jobId: string, results: Pick<ResultFolder, "written">): Promise<string | undefined> {
+  const wanted = await recallTable(jobId);
+  if (wanted === undefined) return undefined;
+  const { path } = wanted;
+  const there = await digestOf(path).catch(() => undefined);
+  const ours = await readFile(jobFile(jobId, "table.sha256"), "utf8").catch(() => "");
+  if (there !== undefined && !ours.split(" ").includes(there)) {
+    return `warning: ${path} was changed or written by another program and was not overwritten; move it away to get a new one`;
+  }
+  const blocks = async function* (): AsyncGenerator<string> {
+    const hash = createHash("sha256");
+    for await (const block of inBlocks(linesOf(jobId, wanted, results))) {
+      hash.update(block);
+      yield block;
+    }
+    // Both versions count as ours: the command may die before the new table replaces the old one.
+    const record = jobFile(jobId, "table.sha256");
+    await writing(record, writePrivate(record, [hash.digest("hex"), there ?? []].flat().join(" "), true));
+  };
+  await writing(path, mkdir(dirname(path), { recursive: true }));
+  await replaceFile(path, blocks());
+  return `inputs and results in one table: ${path}`;
+}
+
+async function* linesOf(
+  jobId: string,
+  { columns, separator }: Wanted,
+  results: Pick<ResultFolder, "written">,
+): AsyncGenerator<string> {
+  const rows = async function* (): AsyncGenerator<{ cells: string[]; output?: string; status: string }> {
+    let task = 0;
+    for await (const line of createInterface({ input: createReadStream(jobFile(jobId, "rows.jsonl")) })) {
+      const result = results.written(task++);
+      const status = result === undefined ? "no result" : outcome(result);
+      const path = status === "ok" ? result?.path : undefined;
+      yield { cells: JSON.parse(line) as string[], status, ...(path !== undefined && (await outputAt(path))) };
+    }
+  };
+  const spread = new ResultColumns();
+  for await (const { output } of rows()) if (output !== undefined) spread.see(output);
+  const names = [...columns];
+  for (let name of [...spread.names, "status"]) {
+    while (names.includes(name)) name = `result ${name}`;
+    names.push(name);
+  }
+  const quotes = (cell: string): boolean => /[,;\t]/.test(cell);
+  const lineOf = (cells: readonly string[]): string => {
+    const texts = cells.map((cell) => (SIGNED.test(cell) ? cell : spreadsheetText(cell)));
+    return `${Papa.unparse([texts], { delimiter: separator, quotes })}\n`;
+  };
+  yield `\uFEFF${lineOf(names)}`; // spreadsheets know the encoding by this mark
+  for await (const { cells, output, status } of rows()) yield lineOf([...cells, ...spread.cellsOf(output), status]);
+}
+
+/** What a task printed, as text; where that is long or no text, or there are files too, the status says where it is. */
+async function outputAt(path: string): Promise<{ readonly output?: string; readonly status?: string }> {
+  const found = await stat(path);
+  const printed = found.isDirectory() ? await printedIn(path) : undefined;
+  if (printed !== undefined) return { ...(await outputAt(printed)), status: `ok, in ${path}` };
+  const bytes = found.isFile() && found.size <= CELL_BYTES ? await readFile(path) : undefined;
+  const isText = bytes !== undefined && isUtf8(bytes) && !bytes.includes(0);
+  return isText ? { output: bytes.toString().replaceAll("\r\n", "\n").trimEnd() } : { status: `ok, in ${path}` };
+}
+
+async function digestOf(path: string): Promise<string> {
+  const hash = createHash("sha256");
+  for await (const chunk of createReadStream(path)) hash.update(chunk as Buffer);
+  return hash.digest("hex");
+}
+
+async function* inBlocks(lines: AsyncIterable<string>): AsyncGenerator<string> {
+  let block: string[] = [];
+  for await (const line of lines) {
+    if (block.push(line) < ROWS_AT_ONCE) continue;
+    yield block.join("");
+    block = [];
+  }
+  yield block.join("");
+}

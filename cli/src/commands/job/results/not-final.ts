@@ -1,0 +1,104 @@
+import { rm, stat } from "node:fs/promises";
+import { join } from "node:path";
+import type { Job, TaskResult } from "@conun/sdk";
+import { replaceFile } from "../../../files.ts";
+import { COMMAND } from "../../../name.ts";
+import { argumentText } from "../../../output/words.ts";
+import type { ResultFolder } from "./results.ts";
+
+type MarkedJob = Pick<Job, "id" | "state">;
+
+/** Writes results that may still change: a file beside them says so for as long, and those that change are replaced. */
+export class NotFinalFolder {
+  readonly #job: MarkedJob;
+  readonly #out: string;
+  readonly #folder: ResultFolder;
+  readonly #note: (line: string) => void;
+  /** Whether an earlier command has left such results here. */
+  readonly #wasMarked: boolean;
+  readonly #told = new Set<bigint>();
+  #isMarked: boolean;
+  /** Batches that have had several results, when this command began. */
+  #changed: Promise<ReadonlySet<bigint>> | undefined;
+
+  private constructor(
+    job: MarkedJob,
+    out: string,
+    folder: ResultFolder,
+    note: (line: string) => void,
+    wasMarked: boolean,
+  ) {
+    this.#note = note;
+    this.#job = job;
+    this.#out = out;
+    this.#folder = folder;
+    this.#wasMarked = wasMarked;
+    this.#isMarked = wasMarked;
+  }
+
+  static async open(
+    job: MarkedJob,
+    out: string,
+    folder: ResultFolder,
+    note: (line: string) => void,
+  ): Promise<NotFinalFolder> {
+    const mark = await stat(markOf(out, job.id)).catch(() => undefined);
+    return new NotFinalFolder(job, out, folder, note, mark !== undefined);
+  }
+
+  get isMarked(): boolean {
+    return this.#isMarked;
+  }
+
+  /** @throws CliError OUTPUT_EXISTS if a file is in the way that is no earlier result of the task. */
+  async write(result: TaskResult): Promise<void> {
+    if (!result.final && !this.#isMarked) await this.#mark();
+    const { index, batch } = result;
+    const isLeftOver = this.#folder.written(index) === undefined && (await this.#wasAnother(result));
+    if (isLeftOver && !this.#told.has(batch) && result.check !== "corrected") {
+      this.#told.add(batch);
+      this.#note(`warning: batch ${batch} has a new result; rewriting its files`);
+    }
+    if (isLeftOver || this.#folder.written(index) !== undefined) await this.#folder.remove(index);
+    await this.#folder.write(result);
+  }
+
+  /** Nothing changes any more. */
+  async end(): Promise<void> {
+    if (this.#isMarked) await unmark(this.#out, this.#job.id);
+  }
+
+  async #wasAnother({ batch, check, repost }: TaskResult): Promise<boolean> {
+    if (!this.#wasMarked) return false;
+    if (check === "corrected" || repost !== undefined) return check === "corrected";
+    this.#changed ??= this.#job.state().then(({ batches }) => {
+      const changed = [...batches.values()].filter(({ assignments }) => {
+        return new Set(assignments.flatMap(({ resultRoot }) => resultRoot ?? [])).size > 1;
+      });
+      return new Set(changed.map((one) => one.batch));
+    });
+    return (await this.#changed).has(batch);
+  }
+
+  async #mark(): Promise<void> {
+    const { id } = this.#job;
+    const lines = [
+      "The results in this folder are not final: until their challenge windows end, anyone can prove one wrong.",
+      "This command waits for the windows to end, replaces any refuted results, and removes this note:",
+      `${COMMAND} job get ${id} --out ${argumentText(this.#out)}`,
+    ];
+    await replaceFile(markOf(this.#out, id), `${lines.join("\n")}\n`);
+    this.#isMarked = true;
+    this.#note(
+      `Results are written to ${this.#out} as they arrive; they are not final while ${markOf(this.#out, id)} exists.`,
+    );
+  }
+}
+
+/** Removes the note that a job's results are not final. */
+export const unmark = (out: string, jobId: string): Promise<void> => rm(markOf(out, jobId), { force: true });
+
+/** Whether a file name is that of the note. */
+export const isMark = (name: string): boolean => /^NOT-FINAL-[0-9a-f]{8}\.txt$/.test(name);
+
+const markOf = (out: string, jobId: string): string => join(out, `NOT-FINAL-${jobId.slice(2, 10)}.txt`);

@@ -1,0 +1,202 @@
+import { access, constants, mkdir, readdir, rm } from "node:fs/promises";
+import { dirname, join, resolve, sep } from "node:path";
+import { writeFailure } from "@conun/cli-kit";
+import { describeError, type TaskResult } from "@conun/sdk";
+import { splitOutput } from "@conun/vm/pack";
+import { cliError } from "../../../errors.ts";
+import { writeNew, writing } from "../../../files.ts";
+import type { Row } from "../../../output/output.ts";
+import { type Computed, type Outcome, Outcomes } from "./outcomes.ts";
+import { whyUnreadable, writeFiles } from "./task-files.ts";
+
+export interface WrittenResult extends Outcome {
+  /** The file that was its input, where that is known. */
+  readonly input?: string | undefined;
+  /** Else the line and text that were, for the first tasks that failed. */
+  readonly origin?: string | undefined;
+  /** Its file in the folder; a task that failed has one only if it wrote something, and files have numbers. */
+  readonly output: string | undefined;
+  readonly path: string | undefined;
+}
+
+/** Failed tasks that a summary lists. */
+export const LISTED = 10_000;
+
+/** What to do about a file that holds another result. */
+const REPLACED =
+  "If it is an earlier result of this job, it was wrong or has been replaced: do not use it. Write all results to another folder with --out, or move the file away.";
+
+const OUT_OF_STEPS =
+  "It needs more steps than the job allows: `conun job retry JOB --failed` measures it locally and reposts it with a higher limit.";
+
+/** Name of the table that stands beside outputs named after their inputs. */
+export const INDEX = "index.csv";
+
+/** Where the output for an input goes: to the same name, but for that of the table. */
+export function outputName(input: string): string {
+  return input.toLowerCase() === INDEX ? `${input}.out` : input;
+}
+
+/**
+ * Writes results into a folder: one file `<index>.out` a task, unless it failed without output, or, where inputs
+ * have names, one of the same name for each task that ended well. A task that left files has a folder there instead. A file
+ * that holds the same bytes already is left alone, so that an interrupted download can be repeated.
+ */
+export class ResultFolder {
+  readonly #folder: string;
+  readonly #digits: number;
+  readonly #names: readonly string[] | undefined;
+  /** How the tasks ended whose results were written, each once. */
+  readonly outcomes: Outcomes = new Outcomes();
+  /** Why files of a task are in one piece with what it printed; of the first one where that is so. */
+  unreadable: string | undefined;
+
+  private constructor(folder: string, tasks: number, names: readonly string[] | undefined) {
+    this.#folder = folder;
+    this.#names = names;
+    this.#digits = String(Math.max(0, tasks - 1)).length;
+  }
+
+  /**
+   * @param names Files that were the inputs, in the order of the tasks.
+   * @throws CliError USAGE if it cannot be made.
+   */
+  static async open(folder: string, tasks: number, names?: readonly string[]): Promise<ResultFolder> {
+    try {
+      await mkdir(folder, { recursive: true });
+      await access(folder, constants.W_OK);
+    } catch (cause) {
+      throw notWritable(folder, cause);
+    }
+    return new ResultFolder(folder, tasks, names);
+  }
+
+  /** @throws CliError OUTPUT_EXISTS if another file is in the way. */
+  async write(result: Computed): Promise<void> {
+    const { path } = this.#placeOf({ ...result, bytes: result.output.length });
+    if (path !== undefined) await this.#writeFile(path, result);
+    this.outcomes.set(result);
+  }
+
+  /** Makes room for another result of a task, however the one before had ended. */
+  async remove(index: number): Promise<void> {
+    const { path } = this.#placeOf({ index, kind: "halted", code: 0, bytes: 0 });
+    if (path !== undefined) await rm(path, { recursive: true, force: true });
+  }
+
+  /** What was written for a task, if anything was. */
+  written(index: number): WrittenResult | undefined {
+    const ended = this.outcomes.get(index);
+    return ended && { ...ended, ...this.#placeOf(ended) };
+  }
+
+  /** The first tasks that failed, at most {@link LISTED}. */
+  failures(): WrittenResult[] {
+    return [...this.outcomes.failures().take(LISTED)].map((ended) => ({ ...ended, ...this.#placeOf(ended) }));
+  }
+
+  #placeOf(
+    result: Pick<Outcome, "index" | "kind" | "code" | "bytes">,
+  ): Pick<WrittenResult, "input" | "output" | "path"> {
+    const { index } = result;
+    const input = this.#names?.[index];
+    const numbered = `${String(index).padStart(this.#digits, "0")}.out`;
+    const hasFile = outcome(result) === "ok" || (input === undefined && result.bytes > 0);
+    const output = hasFile ? (input === undefined ? numbered : outputName(input)) : undefined;
+    return { input, output, path: output && join(this.#folder, output) };
+  }
+
+  async #writeFile(path: string, { index, output }: Computed): Promise<void> {
+    if (this.#names !== undefined) await writing(path, mkdir(dirname(path), { recursive: true }));
+    const { stdout, ...left } = splitOutput(output);
+    if (left.files.size + left.folders.length > 0) {
+      await writeFiles(path, left, stdout);
+      return;
+    }
+    this.unreadable ??= whyUnreadable(output);
+    if (await writeNew(path, output)) return;
+    const message = `${path} already exists and differs from the output of task ${index}.`;
+    throw cliError("OUTPUT_EXISTS", message, { hint: REPLACED });
+  }
+}
+
+/**
+ * Looks, before money is spent, whether results can be written to a folder; it is not made yet.
+ *
+ * @param repeated Whether the job may have been posted before, so that results of it may be there already.
+ * @param names Files that are the inputs, if outputs are to be named after them.
+ * @throws CliError USAGE if nothing can be written there, OUTPUT_EXISTS if it holds results.
+ */
+export async function checkFolder(folder: string, repeated: boolean, names?: readonly string[]): Promise<void> {
+  try {
+    const nearest = await nearestFolder(resolve(folder));
+    await access(nearest, constants.W_OK | constants.X_OK);
+    if (nearest !== resolve(folder)) return;
+  } catch (cause) {
+    throw notWritable(folder, cause);
+  }
+  if (repeated) return;
+  const outputs = new Set(names?.map(outputName).concat(INDEX));
+  const found = await readdir(folder, { recursive: names !== undefined });
+  const there = found.find((name) => (names === undefined ? /^\d+\.out$/.test(name) : outputs.has(toSlashes(name))));
+  if (there === undefined) return;
+  throw cliError("OUTPUT_EXISTS", `${join(folder, there)} exists: ${folder} holds the results of an earlier job.`);
+}
+
+function toSlashes(path: string): string {
+  return path.split(sep).join("/");
+}
+
+/** A folder, or where it is missing the nearest one above it. Throws if a file is in the way. */
+async function nearestFolder(path: string): Promise<string> {
+  try {
+    await readdir(path);
+    return path;
+  } catch (error) {
+    if ((error as NodeJS.ErrnoException).code !== "ENOENT" || dirname(path) === path) throw error;
+    return nearestFolder(dirname(path));
+  }
+}
+
+function notWritable(folder: string, cause: unknown): Error {
+  if (describeError(cause).code === "DISK_FULL") return writeFailure(folder, cause);
+  const hint = "Choose another folder with --out.";
+  return cliError("USAGE", `Results cannot be written to ${folder}.`, { hint, cause });
+}
+
+/** How a task ended, for people: `ok`, `exit code 3`, `trap: unreachable`. */
+export function outcome(result: Pick<TaskResult, "kind" | "code"> & { readonly trap?: string | undefined }): string {
+  if (result.kind === "trapped") return `trap: ${result.trap ?? result.code}`;
+  return result.code === 0 ? "ok" : `exit code ${result.code}`;
+}
+
+/** A task's number, with the file or line that was its input where that is known. */
+export function taskName({ index, input, origin }: Pick<WrittenResult, "index" | "input" | "origin">): string {
+  const name = input ?? origin;
+  return name === undefined ? String(index) : `${index} (${name})`;
+}
+
+/** A task that failed, in a summary. A row's text may be long, and stands last. */
+export function failureRow({ origin, ...result }: Ended): Row {
+  return [`task ${taskName(result)}`, origin === undefined ? outcome(result) : `${outcome(result)}; ${origin}`];
+}
+
+/** How a task ended, and which. */
+type Ended = Pick<WrittenResult, "index" | "input" | "origin" | "kind" | "code" | "trap">;
+
+/** Ends a command whose tasks did not all end well. Throws CliError TASKS_FAILED. */
+export function requireAllOk(results: readonly Ended[], details: Record<string, unknown> = {}): void {
+  const failed = results.filter((result) => outcome(result) !== "ok");
+  const [first] = failed;
+  if (first !== undefined) throw tasksFailed(first, failed.length, results.length, details);
+}
+
+/** The error for tasks that did not end well. @param first One of them. */
+export function tasksFailed(first: Ended, failed: number, tasks: number, details: Record<string, unknown>): Error {
+  const more = { details, ...(first.trap === "outOfSteps" && { hint: OUT_OF_STEPS }) };
+  if (failed === 1) {
+    return cliError("TASKS_FAILED", `Task ${taskName(first)} ended with ${outcome(first)}.`, more);
+  }
+  const which = `${failed} of ${tasks} tasks ended with a trap or a non-zero exit code`;
+  return cliError("TASKS_FAILED", `${which}; task ${taskName(first)}: ${outcome(first)}.`, more);
+}

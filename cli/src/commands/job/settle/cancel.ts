@@ -1,0 +1,45 @@
+import { getJob, type Job } from "@conun/sdk";
+import { connect } from "../../../connect.ts";
+import type { Context } from "../../../globals.ts";
+import { COMMAND } from "../../../name.ts";
+import { conText } from "../../../output/output.ts";
+import { tellClaims } from "../../dispute/claims.ts";
+import { attachJob } from "../job-id.ts";
+import { confirmSpending } from "../plan/confirm.ts";
+import { forgetJob } from "../submit/unfinished.ts";
+
+/** `conun job cancel JOB`: closes a job; what no worker has begun is refunded. */
+export async function cancelCommand(context: Context, id: string): Promise<void> {
+  await using conun = await connect(context, { signer: "required" });
+  const job = await attachJob(context, conun, id);
+  const before = await job.state({ signal: context.signal });
+  if (context.dryRun) {
+    const { free, reserved } = await getJob(conun.client, { jobId: job.id, signal: context.signal });
+    const text = [
+      before.closed ? "was already closed" : `would be closed; ${conText(free)} would be refunded immediately`,
+      `${conText(reserved)} is reserved for running batches`,
+      "nothing was sent (--dry-run)",
+    ].join("\n");
+    const refunded = before.closed ? 0n : free;
+    context.out.result({ ok: true, dryRun: true, jobId: job.id, closed: before.closed, refunded, reserved }, text);
+    return;
+  }
+  if (!before.closed) await confirmSpending(context, `Close job ${job.id}? Running batches are still paid.`);
+  const { value, text } = await cancelJob(context, job);
+  context.out.result(value, text);
+}
+
+/** Closes a job. @returns What became of it, for programs and for people. */
+export async function cancelJob(context: Context, job: Job) {
+  const before = await job.state({ signal: context.signal });
+  const after = await job.cancel({ signal: context.signal, ...tellClaims(context) });
+  await forgetJob(job.id);
+  const { running } = after;
+  const refunded = after.refunded - [...before.refunded.values()].reduce((sum, amount) => sum + amount, 0n);
+  const rest =
+    running === 0 ? "" : `; ${running} tasks are still running; settle them with: ${COMMAND} job get ${job.id}`;
+  return {
+    value: { ok: true, jobId: job.id, alreadyClosed: before.closed, refunded, running },
+    text: `${before.closed ? "was already closed" : "closed"}; ${conText(refunded)} refunded${before.closed ? " now" : ""}${rest}`,
+  };
+}

@@ -1,0 +1,44 @@
+import { roughCon } from "@conun/cli-kit";
+import { connect } from "../../../connect.ts";
+import type { Context } from "../../../globals.ts";
+import { count, pairs, timeline } from "../../../output/output.ts";
+import { quoted } from "../../../output/words.ts";
+import { attachJob } from "../job-id.ts";
+import { outcome } from "../results/results.ts";
+import { obstaclesOf } from "./obstacles.ts";
+
+/**
+ * `conun job explain JOB TASK`: what happened to a task, with transactions, times and cost.
+ *
+ * @param options.replay Whether it is run here, to see what it writes to standard error.
+ */
+export async function explainCommand(
+  context: Context,
+  id: string,
+  task: number,
+  { replay = false }: { readonly replay?: boolean },
+): Promise<void> {
+  await using conun = await connect(context, { signer: "optional" });
+  const job = await attachJob(context, conun, id);
+  const explanation = await job.explain(task, { signal: context.signal });
+  const { batch, stage, waitsFor, timeline: entries, paid } = explanation;
+  const replayed = replay ? await job.replay(task, { signal: context.signal }) : undefined;
+  const obstacles = stage === "waiting" ? await obstaclesOf(conun, job, batch.batch, context.signal) : [];
+  const told = entries.map(({ told: _, ...entry }) => entry);
+  context.out.result(
+    { ok: true, ...explanation, obstacles, timeline: told, ...(replayed === undefined ? {} : { replay: replayed }) },
+    [
+      pairs([
+        ["task", `${task}, in batch ${batch.batch} of ${count(batch.count, "task")}`],
+        ["stage", stage],
+        ["waiting for", waitsFor],
+        ...obstacles.map((text, i) => [i === 0 ? "may deter workers" : "", text] as const),
+        ["paid", `${roughCon(paid)} for the batch`],
+        ["local run", replayed && `${outcome(replayed)}, ${replayed.steps} steps`],
+      ]),
+      ...(replayed === undefined ? [] : ["", quoted(replayed.log) || "it wrote nothing to standard error"]),
+      "",
+      timeline(entries),
+    ].join("\n"),
+  );
+}

@@ -1,0 +1,71 @@
+import { roughAmount, roughCon } from "@conun/cli-kit";
+import {
+  batchCount,
+  batchRange,
+  type CostEstimate,
+  getJob,
+  getWorstCase,
+  type Job,
+  type JobSpec,
+  type Measurement,
+  type Progress,
+} from "@conun/sdk";
+import type { Conun } from "@conun/sdk/node";
+import { COMMAND } from "../../../name.ts";
+
+/** What a requester hears where tasks wait although machines are free; undefined where the job's budget is not the reason. */
+export async function shortText(
+  { client }: Conun,
+  job: Job,
+  { waiting, claimed, committed, revealed }: Progress,
+  signal: AbortSignal,
+): Promise<string | undefined> {
+  if (waiting === 0 || claimed > 0 || committed + revealed === 0) return undefined;
+  const { timeline } = await job.state({ signal });
+  const last = timeline.findLast((event) => event.name === "BatchClaimed");
+  const { free, reserved } = await getJob(client, { jobId: job.id, signal });
+  if (last?.name !== "BatchClaimed" || free >= last.reserved) return undefined;
+  const held = `${roughAmount(reserved)} CON of the budget is reserved for results that are not paid yet`;
+  return `Some tasks are waiting: ${held}. A larger --budget runs all of them at once, and the unspent part is refunded.`;
+}
+
+/** What a requester hears where nothing runs and what is left of the budget holds no further batch; else undefined. */
+export async function usedUpText(
+  { client }: Conun,
+  job: Job,
+  { waiting, claimed, committed, revealed, spent }: Progress,
+  signal: AbortSignal,
+): Promise<string | undefined> {
+  if (waiting === 0 || claimed + committed + revealed > 0 || spent === 0n) return undefined;
+  const { spec, id: jobId } = job;
+  // The last batch may be shorter than the others.
+  const last = batchCount(spec) - 1n;
+  const isLastOpen = ((await job.state({ signal })).batches.get(last)?.status ?? "open") === "open";
+  const [{ free, reserved }, needed] = await Promise.all([
+    getJob(client, { jobId, signal }),
+    getWorstCase(client, { spec, batch: isLastOpen ? last : 0n, signal }),
+  ]);
+  if (reserved > 0n || free >= needed) return undefined;
+  const short = `${roughCon(free, "down")} is left, and a batch needs ${roughCon(needed, "up")} to start`;
+  return `The budget is used up: ${short}. ${usedUpAdvice(jobId)}.`;
+}
+
+export const usedUpAdvice = (jobId: string): string =>
+  `Cancel the job with \`${COMMAND} job cancel ${jobId}\` and post the rest with a larger --budget, or add funds in the web app`;
+
+/** Why a budget will be used up before the last batch can begin; undefined if it will not, or nobody knows. */
+export function describeShortfall(
+  spec: JobSpec,
+  { expected, worstCase }: CostEstimate,
+  measured: Measurement | undefined,
+): string | undefined {
+  if (measured === undefined || measured.cut || spec.budget === 0n) return undefined;
+  const [full, last] = [0n, batchCount(spec) - 1n].map((batch) => BigInt(batchRange(spec, batch).count)) as [
+    bigint,
+    bigint,
+  ];
+  const needed = (expected * (spec.taskCount - last)) / spec.taskCount + (worstCase * last) / full;
+  if (spec.budget >= needed) return undefined;
+  const why = "a batch starts only when its maximum cost is available";
+  return `the budget will run out before the last batch: ${why}; give at least ${roughCon(needed, "up")}`;
+}

@@ -1,0 +1,77 @@
+/** How many tasks a batch has: docs/design/decisions/market.md. */
+import { ceilDiv, max, min } from "../../protocol/amounts.ts";
+import type { ChainParameters, TaskLimits } from "../../protocol/market.ts";
+import { MODEST_STEPS, ORDINARY_STEPS, SLOWEST_STEPS } from "../../protocol/speeds.ts";
+import { provableBatchSize } from "./judge.ts";
+import type { Measurement } from "./measure.ts";
+
+/** Batches of a job at least, so that several workers share it. */
+export const LEAST_BATCHES = 8;
+/** Workers that a job is planned for at least. */
+export const LEAST_WORKERS = 2;
+/** Steps of a batch that is neither too short to be worth its gas nor too long to be lost. */
+const BATCH_STEPS = 5_000_000_000n;
+/** Steps that a batch grows to at most in order to save gas that the job pays: ten minutes of a thread. */
+const SAVING_STEPS = 600n * ORDINARY_STEPS;
+const BATCH_STEPS_BOUND = 1n << 48n;
+const MAX_BATCH = 1_000n;
+/** Bytes of output of a batch, which is fetched and checked as a whole. */
+const BATCH_OUTPUT_BYTES = 64n << 20n;
+/** Seconds that a batch costs its worker beside its tasks: transactions, storing outputs. */
+const BATCH_SECONDS = 0.1;
+/** What a second of window counts beside one until results are there: nobody has to stay for it. */
+const WINDOW_WEIGHT = 0.1;
+
+/** What the size of batches depends on. */
+export interface Batching {
+  readonly taskCount: bigint;
+  readonly limits: TaskLimits;
+  readonly measured: Measurement | undefined;
+  /** Whether windows have room for computing a batch again. */
+  readonly provable: boolean;
+  readonly parameters: ChainParameters;
+  readonly workers: number;
+  /** Steps of a batch whose pay bears its gas; none where the job pays for no gas. */
+  readonly worthGas: bigint;
+}
+
+/** Tasks of a batch with which a job is there and final soonest, and no fewer than are worth a batch's gas. */
+export function bestBatchSize(job: Batching): bigint {
+  const { taskCount, limits, measured, provable, parameters, workers } = job;
+  const steps = stepsOf(job);
+  const output = BigInt(Math.max(1, ...(measured?.results ?? []).map(({ output }) => output.length)));
+  const saving = min(taskCount, min(job.worthGas, SAVING_STEPS) / steps);
+  const bounds = [
+    provable ? max(provableBatchSize(limits, parameters), soonest(job, steps)) : MAX_BATCH,
+    max(BATCH_STEPS / steps, saving),
+    BATCH_OUTPUT_BYTES / output,
+    max(ceilDiv(taskCount, BigInt(Math.max(LEAST_BATCHES, 2 * workers))), saving),
+    (BATCH_STEPS_BOUND - 1n) / limits.steps,
+  ];
+  return max(1n, bounds.reduce(min, MAX_BATCH));
+}
+
+/**
+ * The size from half of a size up to it with which the last batch is fullest, where its gas counts: all tasks have one fee,
+ * which has to pay for that batch too.
+ */
+export function evenBatchSize(size: number, job: Batching): number {
+  const last = (tasks: number): bigint => ((job.taskCount - 1n) % BigInt(tasks)) + 1n;
+  if (last(size) * stepsOf(job) >= job.worthGas) return size;
+  let best = size;
+  for (let tasks = size - 1; 2 * tasks > size; tasks--) if (last(tasks) > last(best)) best = tasks;
+  return best;
+}
+
+const stepsOf = ({ measured, limits }: Batching): bigint => max(1n, measured?.meanSteps ?? limits.steps);
+
+/**
+ * With b tasks to a batch each worker spends `overhead / b` seconds on batches as such, and each of the b adds to the window
+ * and to the half batch that the last worker ends after the others. The sum is least where both are equal.
+ */
+function soonest({ taskCount, limits, workers }: Batching, steps: bigint): bigint {
+  const overhead = (Number(taskCount) * BATCH_SECONDS) / workers;
+  const window = Number(limits.steps) / Number(SLOWEST_STEPS);
+  const computing = Number(steps) / Number(MODEST_STEPS);
+  return BigInt(Math.round(Math.sqrt(overhead / (WINDOW_WEIGHT * window + computing / 2))));
+}

@@ -1,0 +1,112 @@
+import type { Client } from "../../client/client.ts";
+import { MILLION } from "../../protocol/amounts.ts";
+import type { JobSpec } from "../../protocol/market.ts";
+import { NOBODY, ZERO_HASH } from "../../protocol/primitives.ts";
+import { batchCount } from "../../protocol/spec.ts";
+import { getWordGas } from "../../transactions/word-gas.ts";
+import type { EstimateOptions } from "../options.ts";
+import { measuringFor, planWork, viewChain } from "../submit/prepare.ts";
+import type { CostEstimate } from "./cost.ts";
+import { peekInputs, type TaskInputs } from "./inputs.ts";
+import { auditRateOf } from "./judge.ts";
+import type { Measurement } from "./measure.ts";
+import { MEASURED_TASKS } from "./measuring.ts";
+import { type Odds, oddsOfJob } from "./odds.ts";
+import { estimatePrice, type PriceEstimate } from "./price-estimate.ts";
+import type { LoadedProgram } from "./program.ts";
+
+/** What a job is expected to cost and how it will be cut. */
+export interface Estimate extends CostEstimate {
+  readonly tasks: number;
+  readonly batches: bigint;
+  /** By the hour and by the job, in CON and in money that people know. */
+  readonly price: PriceEstimate;
+  /** Share of batches that one more worker repeats where the first one's owner has no record, 0 to 1. */
+  readonly auditShare: number;
+  /**
+   * How likely a wrong result would be paid at most, if nobody but the job's own workers looked; see `oddsOfJob`. Its
+   * `foundBy.audit` is the share of audits where the owner has the longest record.
+   */
+  readonly odds: Odds;
+  /** What was found by running the first tasks here, and the largest. */
+  readonly measured: Measurement | undefined;
+  /** What the requester's own transactions cost: posting, closing. */
+  readonly gas: {
+    /** Units of gas. */
+    readonly units: bigint;
+    /** Wei of the chain's own coin at the present price. */
+    readonly cost: bigint;
+  };
+  /** The job as it would be posted; its roots are empty, because nothing was stored. */
+  readonly spec: JobSpec;
+}
+
+/** What a first job takes, posted with a permit and closed with its refund: new words of storage, and gas beside them. */
+const REQUESTER = { words: 3n, gas: 165_000n } as const;
+/** Inputs whose sizes are looked at, at most, where they need not be counted. */
+const LOOKED_AT = 1_000_000;
+
+/**
+ * What a job would cost. Nothing is stored, posted or signed; all inputs are looked at, and the first tasks and the
+ * largest are run here.
+ *
+ * @throws ConunError `CHAIN_UNAVAILABLE`, or what the program throws when it is pinned.
+ */
+export async function estimateJob(
+  client: Client,
+  program: LoadedProgram,
+  inputs: TaskInputs,
+  options: EstimateOptions,
+): Promise<Estimate> {
+  const { signal } = options;
+  const chain = await viewChain(client, options);
+  const { first, all, sizes } = await peekInputs(inputs, MEASURED_TASKS, program.name, options.seed);
+  const measuring = measuringFor(client, program, options);
+  await measuring.first(first);
+  await lookAt(
+    all,
+    options.taskCount === undefined ? Number.POSITIVE_INFINITY : Math.min(options.taskCount, LOOKED_AT),
+    signal,
+  );
+  const measured = await measuring.largest(sizes());
+  const taskCount = options.taskCount ?? sizes().count;
+  const work = {
+    programId: program.id,
+    tasksRoot: ZERO_HASH,
+    taskCount: Math.max(1, taskCount),
+    manifestDigest: ZERO_HASH,
+    measured,
+  };
+  const identity = { requester: client.address ?? NOBODY, salt: ZERO_HASH };
+  const { spec, cost } = await planWork(client, options, work, chain, identity);
+  const [fees, wordGas] = await Promise.all([client.provider.getFeeData(), getWordGas(client)]);
+  const units = REQUESTER.gas + REQUESTER.words * wordGas;
+  return {
+    ...cost,
+    tasks: taskCount,
+    batches: batchCount(spec),
+    price: estimatePrice(client, options, { spec, expected: cost.expected, quote: chain.quote }),
+    auditShare: auditRateOf(spec) / Number(MILLION),
+    odds: oddsOfJob(spec),
+    measured,
+    gas: { units, cost: units * (fees.gasPrice ?? 0n) },
+    spec,
+  };
+}
+
+/** Takes tasks until there are no more, or it has so many. */
+async function lookAt(
+  tasks: Iterable<unknown> | AsyncIterable<unknown>,
+  most: number,
+  signal: AbortSignal | undefined,
+): Promise<void> {
+  let number = 0;
+  if (Symbol.asyncIterator in tasks) {
+    for await (const _ of tasks) {
+      signal?.throwIfAborted();
+      if (++number >= most) break;
+    }
+  } else {
+    for (const _ of tasks) if (++number >= most) break;
+  }
+}

@@ -1,0 +1,148 @@
+import type { TaskInput as Task } from "@conun/vm";
+import { failure } from "../../errors/failure.ts";
+import type { Hex } from "../../protocol/primitives.ts";
+import type { PublishedTask } from "../../storage/publish/regions.ts";
+import { deriveSeed } from "../../storage/publish/seeds.ts";
+
+/** Bytes that are read when their task's turn comes: a browser's `File`, a `Blob`, or something like them. */
+export type LazyBytes = Pick<Blob, "size" | "arrayBuffer">;
+
+/** What a program reads from standard input; text is UTF-8. */
+export type Stdin = Uint8Array | string | LazyBytes;
+
+/** The input of one task: standard input alone, or with arguments and the seed of its random stream. */
+export type TaskInput =
+  | Stdin
+  | {
+      readonly stdin?: Stdin | undefined;
+      /** As `argv` in C: the first one stands for the program's name, as in `["fit.py", "--depth", "3"]`. */
+      readonly args?: readonly string[] | undefined;
+      /** 32 bytes; if left out, derived from the task's index, its input and the job's `seed`. */
+      readonly seed?: Hex | Uint8Array | undefined;
+    };
+
+/** The inputs of a job's tasks; large jobs come as a generator and are never held in memory as a whole. */
+export type TaskInputs = Iterable<TaskInput> | AsyncIterable<TaskInput>;
+
+const utf8 = new TextEncoder();
+const NOTHING = new Uint8Array(0);
+
+/**
+ * A task as the machine takes it.
+ *
+ * @param program What a task without arguments has as its first one; left as it is if there is none.
+ */
+export function toTask(input: TaskInput, program?: string): PublishedTask {
+  const { stdin = NOTHING, args = [], seed } = isStdin(input) ? { stdin: input } : input;
+  const named = args.length === 0 && program !== undefined ? [program] : args;
+  const rest = { ...(named.length === 0 ? {} : { args: named }), ...(seed === undefined ? {} : { seed }) };
+  if (typeof stdin === "string") return { stdin: utf8.encode(stdin), ...rest };
+  if (stdin instanceof Uint8Array) return { stdin, ...rest };
+  return async () => ({ stdin: new Uint8Array(await stdin.arrayBuffer()), ...rest });
+}
+
+/** A task with the seed that it has at an index of a job. */
+export function seeded(task: PublishedTask, index: number, jobSeed: bigint | number | undefined): PublishedTask {
+  const withSeed = (read: Task): Task => ({ ...read, seed: read.seed ?? deriveSeed(read, index, jobSeed) });
+  return typeof task === "function" ? async () => withSeed(await task()) : withSeed(task);
+}
+
+function isStdin(input: TaskInput): input is Stdin {
+  return typeof input === "string" || input instanceof Uint8Array || "arrayBuffer" in input;
+}
+
+/** A task with its place in the job, and the bytes of its input and arguments. */
+export interface SizedTask {
+  readonly index: number;
+  readonly size: number;
+  readonly task: PublishedTask;
+}
+
+/** What is known of the inputs that were read so far. */
+export interface InputSizes {
+  readonly count: number;
+  readonly meanSize: number;
+  /** Of several the last: where parameters are tried in turn, they mostly grow. */
+  readonly largest: SizedTask | undefined;
+}
+
+/** The first inputs of a job, and all of them, read once: the first are kept and handed out again. */
+export interface PeekedInputs {
+  readonly first: readonly SizedTask[];
+  readonly all: Iterable<PublishedTask> | AsyncIterable<PublishedTask>;
+  /** Of the first, and of all others that were taken since. No file is read for it. */
+  sizes(): InputSizes;
+}
+
+/**
+ * Reads the first `count` inputs ahead. What is synchronous stays so: awaiting a million inputs costs seconds.
+ *
+ * @param program Name of the program, for tasks without arguments.
+ * @param seed That of the job.
+ */
+export async function peekInputs(
+  inputs: TaskInputs,
+  count: number,
+  program: string,
+  seed: bigint | number = 0,
+): Promise<PeekedInputs> {
+  const isWhole = typeof seed === "bigint" ? seed < 2n ** 256n : Number.isSafeInteger(seed);
+  if (!isWhole || seed < 0)
+    throw failure("ARGUMENT_INVALID", `seed: ${seed} is not a whole number from 0 to 2^256 - 1.`);
+  let [seen, bytes] = [0, 0];
+  let largest: SizedTask | undefined;
+  const see = (input: TaskInput): SizedTask => {
+    const index = seen++;
+    const sized = { index, size: sizeOf(input), task: seeded(toTask(input, program), index, seed) };
+    bytes += sized.size;
+    if (sized.size >= (largest?.size ?? 0)) largest = sized;
+    return sized;
+  };
+  const iterator = Symbol.asyncIterator in inputs ? inputs[Symbol.asyncIterator]() : inputs[Symbol.iterator]();
+  const first: SizedTask[] = [];
+  while (first.length < count) {
+    const { done, value } = await iterator.next();
+    if (done) break;
+    first.push(see(value));
+  }
+  const rest = Symbol.asyncIterator in inputs ? restAsync : restSync;
+  const kept = first.map(({ task }) => task);
+  return {
+    first,
+    all: rest(kept, iterator as never, (input) => see(input).task),
+    sizes: () => ({ count: seen, meanSize: bytes / seen, largest }),
+  };
+}
+
+/** Bytes of an input and its arguments; of text, its characters. */
+function sizeOf(input: TaskInput): number {
+  const { stdin = NOTHING, args = [] } = isStdin(input) ? { stdin: input } : input;
+  const size = typeof stdin === "string" || stdin instanceof Uint8Array ? stdin.length : stdin.size;
+  return args.reduce((sum, { length }) => sum + length, size);
+}
+
+function* restSync(
+  first: readonly PublishedTask[],
+  iterator: Iterator<TaskInput>,
+  task: (input: TaskInput) => PublishedTask,
+): Generator<PublishedTask> {
+  try {
+    yield* first;
+    for (let step = iterator.next(); !step.done; step = iterator.next()) yield task(step.value);
+  } finally {
+    iterator.return?.();
+  }
+}
+
+async function* restAsync(
+  first: readonly PublishedTask[],
+  iterator: AsyncIterator<TaskInput>,
+  task: (input: TaskInput) => PublishedTask,
+): AsyncGenerator<PublishedTask> {
+  try {
+    yield* first;
+    for (let step = await iterator.next(); !step.done; step = await iterator.next()) yield task(step.value);
+  } finally {
+    await iterator.return?.();
+  }
+}

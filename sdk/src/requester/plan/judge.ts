@@ -1,0 +1,82 @@
+import { failure } from "../../errors/failure.ts";
+import { ceilDiv, max, PRICED_STEPS, UNIT } from "../../protocol/amounts.ts";
+import { auditRateFor, mostAuditRate } from "../../protocol/audits.ts";
+import type { ChainParameters, JobSpec, TaskLimits, Terms } from "../../protocol/market.ts";
+import { type Address, NOBODY } from "../../protocol/primitives.ts";
+import { replaySeconds } from "../../protocol/revealing.ts";
+import { PROVABLE_STEPS } from "../../protocol/slots.ts";
+import { batchRange } from "../../protocol/spec.ts";
+import { SLOWEST_STEPS } from "../../protocol/speeds.ts";
+
+/** Bonds in most that a batch can pay: the burned half is fifty times that, so that few batches need an audit. */
+const BOND_MULTIPLE = 100n;
+/** Audits asked for, in hundredths of the rate at which a lie breaks even. A record never lowers it. */
+const AUDIT_HUNDREDTHS = 125n;
+/** What any market takes at least where the owner has the longest record, likewise: newer ones take 125. */
+const LONGEST_RECORD_HUNDREDTHS = 15n;
+/** Seconds in which a watcher finds a result and fetches what it needs, on a chain where nothing takes long. */
+const NOTICE_SECONDS = 2;
+/** Seconds of replay that a window should have room for, in times the chain's least window. */
+const REPLAYS = 4;
+
+/**
+ * Who judges a job's results.
+ *
+ * @param wanted What the requester named.
+ * @param available The resolver that this leads to on the chain.
+ * @throws ConunError `ARGUMENT_INVALID` if tasks are too long for the resolver that was named.
+ */
+export function planResolver(
+  wanted: "votes" | "proofs" | Address | undefined,
+  available: Address | undefined,
+  limits: TaskLimits,
+): Address {
+  if (available === undefined || wanted === "votes") return NOBODY;
+  if (limits.steps <= PROVABLE_STEPS) return available;
+  if (wanted === undefined) return NOBODY;
+  throw failure("ARGUMENT_INVALID", `limits.steps: ${limits.steps} is above the limit for disputes.`, {
+    hint: `Give at most ${PROVABLE_STEPS} steps, or use a quorum job.`,
+  });
+}
+
+/** Steps that a slow machine takes once more without making the window much longer than the chain's least. */
+export const stepsInWindow = ({ minWindow }: ChainParameters): bigint => BigInt(REPLAYS * minWindow) * SLOWEST_STEPS;
+
+/** Tasks of a batch whose steps are {@link stepsInWindow}, one at least. */
+export function provableBatchSize({ steps }: TaskLimits, parameters: ChainParameters): bigint {
+  return max(stepsInWindow(parameters) / steps, 1n);
+}
+
+/** Seconds from the last result to payment in which everybody can look: what the market asks for, once more, and some. */
+export function planWindow(
+  spec: Pick<JobSpec, "taskCount" | "batchSize" | "limits">,
+  { minWindow }: ChainParameters,
+  wanted: number | undefined,
+): number {
+  const tasks = BigInt(batchRange(spec, 0n).count);
+  const least = minWindow + replaySeconds(tasks * spec.limits.steps);
+  return Math.max(least, wanted ?? least + minWindow + NOTICE_SECONDS);
+}
+
+/** The most that a batch can pay one worker, in wei. */
+export function mostPaid(
+  spec: Pick<JobSpec, "taskFee" | "maxStepPrice" | "taskCount" | "batchSize" | "limits">,
+): bigint {
+  const tasks = BigInt(batchRange(spec, 0n).count);
+  return spec.taskFee * tasks + (spec.limits.steps * tasks * spec.maxStepPrice) / PRICED_STEPS;
+}
+
+/** Bond of a provable job in wei: an even number of units, many times what a lie can win. */
+export function planProvableBond(most: bigint, { expiryFloor }: Terms): bigint {
+  return max(ceilDiv(BOND_MULTIPLE * most, 2n * UNIT), 5n * expiryFloor) * 2n * UNIT;
+}
+
+/** Parts of a million with which batches are audited whatever their workers' records. */
+export const planAuditRate = (most: bigint, bond: bigint): number => auditRateFor(AUDIT_HUNDREDTHS, most, bond);
+
+/** Parts of a million with which a full batch is audited, by the record of its worker's owner. */
+export function auditRateOf(spec: JobSpec, record: "none" | "longest" = "none"): number {
+  if (spec.resolver === NOBODY) return 0;
+  if (record === "none") return mostAuditRate(spec, { ...batchRange(spec, 0n), stepPrice: undefined });
+  return Math.max(spec.auditRate, auditRateFor(LONGEST_RECORD_HUNDREDTHS, mostPaid(spec), spec.bond));
+}

@@ -1,0 +1,217 @@
+import { failure } from "../../errors/failure.ts";
+import { ceilDiv, MILLION, max, min, PRICED_STEPS, UNIT } from "../../protocol/amounts.ts";
+import { keeperExtension } from "../../protocol/keeper.ts";
+import type { ChainParameters, JobSpec, TaskLimits, Terms } from "../../protocol/market.ts";
+import { type Address, type Hex, NOBODY, ZERO_HASH } from "../../protocol/primitives.ts";
+import { PROVABLE_STEPS } from "../../protocol/slots.ts";
+import { MODEST_STEPS } from "../../protocol/speeds.ts";
+import { DEFAULT_LIMITS, type EstimateOptions } from "../options.ts";
+import { bestBatchSize, evenBatchSize, LEAST_WORKERS } from "./batching.ts";
+import { BATCHES_AT_ONCE, type CostView, reservedBy } from "./cost.ts";
+import { mostPaid, planAuditRate, planProvableBond, planResolver, planWindow, stepsInWindow } from "./judge.ts";
+import type { Measurement } from "./measure.ts";
+import { type Prices, planBatchPrices, planPrices, type Quote, stepsWorthGas } from "./prices.ts";
+
+/** Bytes of a page of linear memory. */
+export const PAGE = 65_536;
+/** What a task may use beyond what others were measured to need, and the least of that where windows are short. */
+const STEP_MARGIN = 10n;
+const LEAST_STEP_MARGIN = 2n;
+const LEAST_STEP_LIMIT = 10_000_000n;
+const MAX_SLOTS = 16;
+const LEAST_EXECUTE = 300;
+const DAY = 86_400;
+const HOUR = 3_600;
+
+/** What the chain says to a new job. */
+export interface ChainView {
+  readonly terms: Terms & { readonly number: number };
+  readonly parameters: ChainParameters;
+  /** Unix seconds of the newest block. */
+  readonly now: number;
+  /** The resolver that the options lead to; none: votes. */
+  readonly resolver?: Address | undefined;
+  readonly asksInTurn?: boolean | undefined;
+  /** Workers that were at work of late. */
+  readonly workers?: number | undefined;
+  /** Seconds until the project that pays for it may do so. */
+  readonly notice?: number | undefined;
+  /** What work costs there; the default prices if left out. */
+  readonly quote?: Quote | undefined;
+}
+
+/** What is known of the work. */
+export interface WorkView {
+  readonly programId: Hex;
+  readonly tasksRoot: Hex;
+  readonly taskCount: number;
+  readonly manifestDigest: Hex;
+  readonly measured: Measurement | undefined;
+  /** Who keeps its outputs, if anybody is named. */
+  readonly keeper?: Address | undefined;
+}
+
+/** Whether a job has no money of its own: a research project pays for it. */
+export const isSponsored = ({ project, budget }: { readonly project: Hex; readonly budget: bigint | undefined }) =>
+  project !== ZERO_HASH && budget === 0n;
+
+/** The numbers of a job: pure, so that the same work and options give the same job. */
+export function planJob(
+  options: EstimateOptions,
+  work: WorkView,
+  chain: ChainView,
+  identity: { readonly requester: Address; readonly salt: Hex },
+): JobSpec {
+  const { replicas = 1, retries = 1, timeouts = {}, project = ZERO_HASH } = options;
+  const limits = { steps: planSteps(options, work, chain.parameters), ...planSpace(options) };
+  const resolver = planResolver(options.resolver, chain.resolver, limits);
+  const provable = resolver !== NOBODY;
+  // Where results can be proved wrong, further replicas decide nothing; of votes never more are asked than settle it.
+  const maxReplicas = provable ? replicas : Math.min(MAX_SLOTS, replicas + retries, 2 * replicas - 1);
+  const taskCount = BigInt(work.taskCount);
+  const cost: CostView = { ...planPrices(options, chain.quote), replicas, maxReplicas, fee: chain.terms.requesterFee };
+  const workers = Math.max(LEAST_WORKERS, chain.workers ?? 0);
+  const { asksInTurn } = chain;
+  const kind = {
+    taskCount,
+    resolver,
+    replicas,
+    maxReplicas,
+    ...(asksInTurn && { asksInTurn: true as const }),
+  };
+  const worthGas = stepsWorthGas({ ...kind, batchSize: 1 }, chain.quote);
+  const { measured } = work;
+  const batching = { taskCount, limits, measured, provable, parameters: chain.parameters, workers, worthGas };
+  const atOnce = provable ? BATCHES_AT_ONCE.proofs : BATCHES_AT_ONCE.votes;
+  const budget = isSponsored({ project, budget: options.budget }) ? undefined : options.budget;
+  const holds = (size: bigint) => {
+    return budget === undefined || reservedBy(min(taskCount, atOnce * size), size, limits, cost) <= budget;
+  };
+  const batchSize = options.batchSize ?? evenBatchSize(heldBatchSize(bestBatchSize(batching), holds), batching);
+  if (!Number.isInteger(batchSize) || batchSize < 1)
+    throw failure("ARGUMENT_INVALID", `batchSize: ${batchSize} is not a number from 1.`);
+  const shapeAt = ({ taskFee, stepPrice }: Prices) => ({
+    taskCount,
+    batchSize,
+    limits,
+    taskFee,
+    maxStepPrice: stepPrice,
+  });
+  const bondAt = (at: Prices) =>
+    options.bond ??
+    (provable
+      ? planProvableBond(mostPaid(shapeAt(at)), chain.terms)
+      : planBond(batchSize, limits, measured, at, chain.terms));
+  const prices = planBatchPrices(options, { ...kind, batchSize }, bondAt, chain.terms.providerFee, chain.quote);
+  const shape = shapeAt(prices);
+  const bond = bondAt(prices);
+  const spec: JobSpec = {
+    version: 1,
+    ...identity,
+    programId: work.programId,
+    tasksRoot: work.tasksRoot,
+    taskCount,
+    batchSize,
+    limits,
+    budget: options.budget ?? 0n,
+    taskFee: prices.taskFee,
+    minStepPrice: prices.stepPrice,
+    maxStepPrice: prices.stepPrice, // results judged by votes have one price
+    rampSeconds: 0,
+    replicas,
+    maxReplicas,
+    onNoQuorum: options.onNoQuorum ?? (retries > 0 ? "reopen" : "refund"),
+    resolver,
+    bond,
+    auditRate: asked(options.auditRate, provable) ?? (provable ? planAuditRate(mostPaid(shape), bond) : 0),
+    commitTimeout: Math.max(
+      chain.parameters.minCommitTimeout,
+      timeouts.execute ?? planExecute(batchSize, work.measured),
+    ),
+    challengeWindow: provable
+      ? planWindow(shape, chain.parameters, timeouts.verify)
+      : Math.max(chain.parameters.minWindow, timeouts.verify ?? 0),
+    postingDeadline: planDeadline((chain.notice ?? 0) + (timeouts.match ?? DAY), options.key !== undefined, chain),
+    terms: chain.terms.number,
+    manifestDigest: work.manifestDigest,
+    callback: options.callback ?? NOBODY,
+    project,
+    extension: keeperExtension(work.keeper),
+    ...(asksInTurn && { asksInTurn: true }),
+  };
+  return spec;
+}
+
+/** A share of batches in parts of a million. */
+function asked(share: number | undefined, provable: boolean): number | undefined {
+  if (share === undefined) return undefined;
+  if (!provable) throw failure("ARGUMENT_INVALID", "auditRate: only results that can be proved wrong are audited.");
+  if (!(share >= 0 && share <= 1)) throw failure("ARGUMENT_INVALID", `auditRate: ${share} is not between 0 and 1.`);
+  return Math.ceil(share * Number(MILLION));
+}
+
+/** Memory and output that one task may use. */
+export function planSpace({ limits = {} }: EstimateOptions): Omit<TaskLimits, "steps"> {
+  const { memoryBytes, outputBytes } = { ...DEFAULT_LIMITS, ...defined(limits) };
+  return { pages: BigInt(Math.ceil(memoryBytes / PAGE)), outputBytes: BigInt(outputBytes) };
+}
+
+const stepsIn = (seconds: number): bigint => min(BigInt(Math.ceil(seconds)) * MODEST_STEPS, PROVABLE_STEPS);
+
+/** Most steps that a task gets where the requester names none: what the market takes, unless a time is named. */
+export const stepCeiling = ({ limits: { seconds } = {} }: EstimateOptions): bigint =>
+  seconds === undefined ? PROVABLE_STEPS : stepsIn(seconds);
+
+/**
+ * Steps that one task may take. A program takes the same steps everywhere: where every task was measured that is the limit.
+ * Others may need ten times as many, unless a window would have to be much longer for it, and twice as many always.
+ */
+function planSteps(options: EstimateOptions, { measured, taskCount }: WorkView, parameters: ChainParameters): bigint {
+  if (options.limits?.steps !== undefined) return options.limits.steps;
+  // Not the ceiling: window and stake grow with the limit.
+  const usual = stepsIn(options.limits?.seconds ?? DEFAULT_LIMITS.seconds);
+  if (measured === undefined || measured.cut) return usual;
+  const ceiling = stepCeiling(options);
+  const { tasks, maxSteps } = measured;
+  if (tasks >= taskCount) return min(max(1n, maxSteps), ceiling);
+  const ample = min(max(LEAST_STEP_LIMIT, STEP_MARGIN * maxSteps), usual);
+  return min(max(LEAST_STEP_MARGIN * maxSteps, min(ample, stepsInWindow(parameters))), ceiling);
+}
+
+/** @param holds Whether the budget holds batches of a size. */
+function heldBatchSize(best: bigint, holds: (size: bigint) => boolean): number {
+  let size = best;
+  while (size > 1n && !holds(size)) size /= 2n;
+  return Number(size);
+}
+
+/** Twice what a batch earns: more than a liar can win, and not so much that few can afford it. */
+function planBond(
+  batchSize: number,
+  limits: TaskLimits,
+  measured: Measurement | undefined,
+  prices: { taskFee: bigint; stepPrice: bigint },
+  terms: Terms,
+): bigint {
+  const steps = measured?.meanSteps ?? limits.steps;
+  const earned = BigInt(batchSize) * (prices.taskFee + (steps * prices.stepPrice) / PRICED_STEPS);
+  return max(10n * terms.expiryFloor, ceilDiv(2n * earned, UNIT)) * UNIT;
+}
+
+function planExecute(batchSize: number, measured: Measurement | undefined): number {
+  const steps = (measured?.maxSteps ?? 0n) * BigInt(batchSize);
+  return Math.max(LEAST_EXECUTE, Number((4n * steps) / MODEST_STEPS));
+}
+
+/** With a key, a full hour: then two programs that post the same at once post the very same job, and one is refused. */
+function planDeadline(match: number, keyed: boolean, { now, parameters }: ChainView): number {
+  const wished = now + match;
+  const rounded = keyed ? Math.ceil(wished / HOUR) * HOUR : wished;
+  return Math.min(rounded, now + parameters.maxPosting);
+}
+
+function defined<T extends object>(options: T): Partial<{ [K in keyof T]: NonNullable<T[K]> }> {
+  return Object.fromEntries(Object.entries(options).filter(([, value]) => value !== undefined)) as Partial<{
+    [K in keyof T]: NonNullable<T[K]>;
+  }>;
+}

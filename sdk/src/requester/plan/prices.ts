@@ -1,0 +1,105 @@
+import { ceilDiv, MILLION, PRICED_STEPS } from "../../protocol/amounts.ts";
+import { keeperExtension } from "../../protocol/keeper.ts";
+import { REFERENCE_PRICE } from "../../protocol/network-prices.ts";
+import { ZERO_HASH } from "../../protocol/primitives.ts";
+import { batchCount, batchRange } from "../../protocol/spec.ts";
+import { ORDINARY_STEPS } from "../../protocol/speeds.ts";
+import {
+  BOND_RISK,
+  GAS_RESERVE,
+  type GasShape,
+  type GasTariff,
+  gasInCon,
+  haulGas,
+  shareOf,
+} from "../../protocol/worker-costs.ts";
+import type { EstimateOptions } from "../options.ts";
+
+/** Starting a task and keeping its result take a worker about 2 ms: the fee for a task pays for that time as for steps. */
+const TASK_STEPS = ORDINARY_STEPS / 500n;
+/** Gas is small where it is one in so many parts of the pay. */
+const GAS_PARTS = 10n;
+/** Share by which gas may rise after a posting, beside the reserve of workers, before they leave the job alone. */
+const GAS_ROOM = 0.25;
+
+const SOME_KEEPER = keeperExtension(`0x${"1".repeat(40)}`);
+
+/** What of a job the gas that it pays for depends on. */
+type Shape = Omit<GasShape, "extension">;
+
+/** What a job pays, in wei. */
+export interface Prices {
+  /** For each task, whatever its steps. */
+  readonly taskFee: bigint;
+  /** For 10^9 steps. */
+  readonly stepPrice: bigint;
+}
+
+/** What work costs on a network now. */
+export interface Quote {
+  /** Wei for 10^9 steps. */
+  readonly stepPrice: bigint;
+  readonly source: "median" | "reference";
+  /** Undefined where the chain's coin has no known worth. */
+  readonly gas?: GasTariff | undefined;
+}
+
+const taskFeeAt = (stepPrice: bigint): bigint => (stepPrice * TASK_STEPS) / PRICED_STEPS;
+
+/** Prices where the requester names none, and the network has neither a median nor a reference price of its own. */
+export const DEFAULT_PRICES: Prices = { taskFee: taskFeeAt(REFERENCE_PRICE), stepPrice: REFERENCE_PRICE };
+
+const DEFAULT_QUOTE: Quote = { stepPrice: REFERENCE_PRICE, source: "reference" };
+
+/** What a job pays for computing: what its requester names, else the network's price. A research project pays no task fee. */
+export function planPrices({ price = {}, project = ZERO_HASH }: EstimateOptions, quote = DEFAULT_QUOTE): Prices {
+  return {
+    taskFee: price.taskFee ?? (project === ZERO_HASH ? taskFeeAt(quote.stepPrice) : 0n),
+    stepPrice: price.stepPrice ?? quote.stepPrice,
+  };
+}
+
+/** Wei of CON that a job pays for the gas of a batch: enough for a worker that takes it alone, in the dearest way. */
+function batchGasOf(shape: Shape, tariff: GasTariff): bigint {
+  // With a keeper, whichever: an estimate does not know yet whether the job will have one.
+  const units = haulGas({ ...shape, extension: SOME_KEEPER }, { batches: 1, claimsFirst: true }, tariff.wordGas);
+  const wished = tariff.gasPrice + shareOf(tariff.gasPrice, GAS_RESERVE + GAS_ROOM);
+  // Two binary digits: then the price seldom changes between an estimate and its job.
+  const step = 1n << BigInt(Math.max(0, wished.toString(2).length - 2));
+  return gasInCon(units, { ...tariff, gasPrice: ceilDiv(wished, step) * step });
+}
+
+/** Steps of a batch beside whose pay its gas is small; none where gas has no known worth. */
+export const stepsWorthGas = (shape: Shape, { gas, stepPrice } = DEFAULT_QUOTE): bigint =>
+  gas === undefined ? 0n : (GAS_PARTS * batchGasOf(shape, gas) * PRICED_STEPS) / stepPrice;
+
+/**
+ * {@link planPrices}, with what a batch costs its worker in the fees of its tasks, however few steps these turn out to take.
+ * A bond grows with the pay, and so does the reward for refuting a result. A fee that was named stays, and a research
+ * project pays none.
+ *
+ * @param bondAt The bond of the job at some prices, in wei.
+ * @param providerFee Protocol fee off the worker's pay, parts of a million.
+ */
+export function planBatchPrices(
+  options: EstimateOptions,
+  shape: Shape,
+  bondAt: (prices: Prices) => bigint,
+  providerFee: number,
+  quote = DEFAULT_QUOTE,
+): Prices {
+  const prices = planPrices(options, quote);
+  const { price, project = ZERO_HASH } = options;
+  if (quote.gas === undefined || price?.taskFee !== undefined || project !== ZERO_HASH) return prices;
+  const { count: full } = batchRange(shape, 0n);
+  const { count: last } = batchRange(shape, batchCount(shape) - 1n);
+  // A last batch that is less than half full is paid for by any other one of the same worker.
+  const tasks = BigInt(Math.max(last, Math.ceil(full / 2)));
+  const covering = (cost: bigint): Prices => ({
+    ...prices,
+    taskFee: prices.taskFee + ceilDiv(cost * MILLION, tasks * (MILLION - BigInt(providerFee))),
+  });
+  const gas = batchGasOf(shape, quote.gas);
+  // Twice, for the bond grows a little with what is added.
+  return covering(gas + 2n * shareOf(bondAt(covering(gas)), BOND_RISK));
+}

@@ -1,0 +1,80 @@
+import { type PinnedProgram, ProgramRefused } from "@conun/vm";
+import { fetchWithCredentials, withoutCredentials } from "../../credentials.ts";
+import { failure } from "../../errors/failure.ts";
+import { pinAnew } from "../../pinning.ts";
+import type { ProgramId } from "../../protocol/primitives.ts";
+
+/** A program: its bytes, with its name if wanted, or where to read them. */
+export type Program = Uint8Array | NamedProgram | URL | string;
+
+/** A program's bytes, and the name that it finds before its arguments. */
+export interface NamedProgram {
+  readonly bytes: Uint8Array;
+  readonly name: string;
+}
+
+/** Reads what is at a place; for places that are not http(s). */
+export type ProgramLoader = (place: string, signal?: AbortSignal) => Promise<Uint8Array>;
+
+/** A program as it was given, and as the machine runs it. */
+export interface LoadedProgram {
+  readonly bytes: Uint8Array;
+  readonly pinned: PinnedProgram;
+  readonly id: ProgramId;
+  /** What it finds as its first argument where a task has none: the name of its file. */
+  readonly name: string;
+}
+
+/** What a program is called that came without a name. */
+const UNNAMED = "program";
+
+/**
+ * Reads a program and pins it. One that was loaded already is given back.
+ *
+ * @param loader Reads places that are not http(s); without it they are refused.
+ * @throws ConunError `PROGRAM_UNREADABLE`, `PROGRAM_REFUSED` with `details.problems`.
+ */
+export async function loadProgram(
+  program: Program,
+  loader: ProgramLoader | undefined,
+  signal?: AbortSignal,
+): Promise<LoadedProgram> {
+  if (isLoaded(program)) return program;
+  const { bytes, name } = await bytesOf(program, loader, signal);
+  const pinned = await pinAnew(bytes).catch((error: unknown) => {
+    if (!(error instanceof ProgramRefused)) throw error;
+    throw failure("PROGRAM_REFUSED", error.message, { hint: error.hint, details: { problems: error.report.problems } });
+  });
+  return { bytes, pinned, id: pinned.id, name };
+}
+
+const isLoaded = (program: Program): program is LoadedProgram => typeof program === "object" && "pinned" in program;
+
+async function bytesOf(
+  program: Program,
+  loader: ProgramLoader | undefined,
+  signal: AbortSignal | undefined,
+): Promise<NamedProgram> {
+  if (program instanceof Uint8Array) return { bytes: program, name: UNNAMED };
+  if (typeof program === "object" && "bytes" in program) return program;
+  const place = String(program);
+  const path = /^(data|blob):/.test(place) ? "" : withoutCredentials(place).replace(/^(https?:[^?#]*).*$/, "$1");
+  return { bytes: await read(place, loader, signal), name: path.split(/[\\/]/).at(-1) || UNNAMED };
+}
+
+async function read(place: string, loader: ProgramLoader | undefined, signal?: AbortSignal): Promise<Uint8Array> {
+  try {
+    if (/^(https?|data|blob):/.test(place)) {
+      const response = await fetchWithCredentials(place, signal === undefined ? {} : { signal });
+      if (!response.ok) throw new Error(`HTTP status ${response.status}`);
+      return new Uint8Array(await response.arrayBuffer());
+    }
+    if (loader !== undefined) return await loader(place, signal);
+  } catch (cause) {
+    signal?.throwIfAborted();
+    throw failure("PROGRAM_UNREADABLE", `The program at ${withoutCredentials(place)} cannot be read.`, { cause });
+  }
+  throw failure("PROGRAM_UNREADABLE", `"${withoutCredentials(place)}" is a path, and files are not read here.`, {
+    hint: "Import Conun from @conun/sdk/node to name files, or pass the bytes.",
+  });
+}

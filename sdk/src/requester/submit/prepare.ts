@@ -1,0 +1,259 @@
+import { abortable } from "../../abort.ts";
+import { getPrepaid } from "../../client/actions/market/accounts.ts";
+import {
+  getChainParameters,
+  getResolverClosed,
+  getResolverStatus,
+  getTerms,
+} from "../../client/actions/market/rules.ts";
+import { getBalance } from "../../client/actions/token.ts";
+import type { Client } from "../../client/client.ts";
+import { signing } from "../../client/write.ts";
+import { getGameParameters } from "../../dispute/actions/resolver.ts";
+import { ROUNDS } from "../../dispute/game/rounds.ts";
+import { lastStored } from "../../dispute/source.ts";
+import { failure } from "../../errors/failure.ts";
+import { formatCon, max, min } from "../../protocol/amounts.ts";
+import { termsFor } from "../../protocol/fees.ts";
+import type { JobSpec } from "../../protocol/market.ts";
+import { type Address, address, type Hex, NOBODY, ZERO_HASH } from "../../protocol/primitives.ts";
+import { replaySeconds } from "../../protocol/revealing.ts";
+import { jobIdOf } from "../../protocol/spec.ts";
+import type { ExpectedJob } from "../../storage/outputs/push.ts";
+import { publishInputs } from "../../storage/publish/inputs.ts";
+import { publishJobManifest, publishProgram } from "../../storage/publish/objects.ts";
+import type { Storage } from "../../storage/storage.ts";
+import type { EstimateOptions, MapOptions } from "../options.ts";
+import { LEAST_BATCHES } from "../plan/batching.ts";
+import { type CostEstimate, estimateCost, little } from "../plan/cost.ts";
+import { peekInputs, type TaskInputs } from "../plan/inputs.ts";
+import type { Measurement, TriedTask } from "../plan/measure.ts";
+import { MEASURED_TASKS, Measuring } from "../plan/measuring.ts";
+import { type ChainView, isSponsored, planJob, stepCeiling, type WorkView } from "../plan/plan.ts";
+import type { Quote } from "../plan/prices.ts";
+import type { LoadedProgram } from "../plan/program.ts";
+import { getQuote } from "../plan/quote.ts";
+import { workersAtWork } from "../plan/workers-at-work.ts";
+import { OUTPUTS_KEPT_SECONDS } from "../track/outputs.ts";
+import { apartOf } from "../verify/apart.ts";
+import { requireBalance, requirePrepaid } from "./pay.ts";
+import { noticeOf } from "./sponsoring.ts";
+
+/** Seconds for filling, revealing and settling. */
+const SPARE_SECONDS = 86_400;
+
+/** A job that is planned and stored but not posted: what a dry run shows. */
+export interface PreparedJob {
+  readonly spec: JobSpec;
+  /** URI of its manifest. */
+  readonly hint: string;
+  readonly measured: Measurement | undefined;
+  readonly cost: CostEstimate;
+  /** Tasks that were run here and ended within the job's limits: an honest worker has the very same results. */
+  readonly tried?: readonly TriedTask[];
+}
+
+/** What of the chain a plan depends on. Throws `RESOLVER_MISSING` if jobs cannot name the resolver that was chosen. */
+export async function viewChain(
+  client: Client,
+  options: EstimateOptions,
+): Promise<ChainView & { readonly quote: Quote }> {
+  const { resolver: wanted, project = ZERO_HASH, signal } = options;
+  const sponsored = isSponsored({ project, budget: options.budget });
+  const [terms, parameters, block, resolver, notice] = await Promise.all([
+    getTerms(client, { signal }),
+    getChainParameters(client, { signal }),
+    abortable(client.provider.getBlock("latest"), signal),
+    resolverFor(client, wanted, signal),
+    sponsored ? noticeOf(client, signal) : 0,
+  ]);
+  const { asksInTurn } = client.deployment;
+  const now = block?.timestamp ?? Math.floor(Date.now() / 1000);
+  const quote = await getQuote(client, options, now);
+  const its = sponsored ? termsFor({ project }, terms) : terms;
+  return { terms: its, parameters, now, resolver, asksInTurn, notice, quote };
+}
+
+/** The resolver that a choice leads to; without one the network's own game, if it has one. */
+async function resolverFor(
+  client: Client,
+  wanted: EstimateOptions["resolver"],
+  signal: AbortSignal | undefined,
+): Promise<Address | undefined> {
+  if (wanted === "votes") return undefined;
+  const own = wanted === undefined || wanted === "proofs";
+  const resolver = own ? client.deployment.disputeGame : address(wanted, "resolver");
+  if (resolver === undefined) {
+    if (wanted === undefined) return undefined;
+    throw failure("RESOLVER_MISSING", "The network has no dispute resolver.");
+  }
+  const asked = { resolver, signal };
+  const [status, closed] = await Promise.all([getResolverStatus(client, asked), getResolverClosed(client, asked)]);
+  if (status === "added" && !closed) return resolver;
+  if (wanted === undefined) return undefined;
+  const why = closed ? "is disabled: it takes no new jobs" : "is not one of the market's";
+  throw failure("RESOLVER_MISSING", `The resolver ${resolver} ${why}.`, {
+    hint: "Name one that the market has added, or use a quorum job.",
+    details: { resolver, status },
+  });
+}
+
+/**
+ * Stores a job's program, inputs and manifest and plans its specification; nothing is posted or paid.
+ *
+ * @throws ConunError `BALANCE_TOO_LOW`, `PREPAID_TOO_LOW`, `BUDGET_TOO_SMALL`, `SIGNER_MISSING`, storage errors.
+ */
+export async function prepareJob(
+  client: Client,
+  storage: Storage,
+  program: LoadedProgram,
+  inputs: TaskInputs,
+  options: MapOptions,
+  salt: Hex,
+): Promise<PreparedJob> {
+  const { signal } = options;
+  const requester = signing(client).address;
+  const requireFunds = options.prepaid ? requirePrepaid : requireBalance;
+  if (options.budget !== undefined) await requireFunds(client, options.budget, signal); // before anything is uploaded
+  const chain = await viewChain(client, options);
+  const { first, all, sizes } = await peekInputs(inputs, MEASURED_TASKS, program.name, options.seed);
+  if (first.length === 0) throw failure("ARGUMENT_INVALID", "inputs: there is no task.");
+  const planned = options.limits?.steps !== undefined && options.batchSize !== undefined && options.bond !== undefined;
+  const measuring = planned ? undefined : measuringFor(client, program, options);
+  const soFar = await measuring?.first(first);
+  if (soFar !== undefined) options.onMeasured?.(soFar);
+  signal?.throwIfAborted();
+  const stored = await publishProgram(program.bytes, storage, { signal }, options.onProgramStored);
+  lastStored.set(client, { cid: stored.cid, bytes: program.bytes });
+  const { checkpoint, onStored: onProgress } = options;
+  const before = typeof checkpoint === "function" ? await checkpoint(program.name) : checkpoint;
+  const published = await publishInputs(all, storage, { signal, onProgress, checkpoint: before });
+  const measured = await measuring?.largest(sizes()); // inputs that come as a stream are known only now
+  const manifest = await publishJobManifest(
+    {
+      kind: "conun/job",
+      version: 1,
+      name: options.name ?? "",
+      description: options.description ?? "",
+      program: { cid: stored.cid, size: stored.size },
+      inputs: { cid: published.index.cid, size: published.index.size },
+      outputs: { mediaType: options.mediaType ?? "application/octet-stream" },
+    },
+    storage,
+    { signal },
+  );
+  const { tasksRoot, taskCount } = published;
+  const isKept = options.keeper !== false && client.deployment.knowsKeepers === true;
+  const keeper = isKept ? await storage.keeper?.({ signal }) : undefined;
+  const work = { programId: program.id, tasksRoot, taskCount, manifestDigest: manifest.digest, measured, keeper };
+  const { spec, cost } = await planWork(client, options, work, chain, { requester, salt });
+  if (options.budget === undefined) await requireFunds(client, spec.budget, signal);
+  else if (!isSponsored(spec)) requireEnough(spec.budget, cost, measured);
+  if (storage.expectOutputs !== undefined) {
+    const playing = await gameSeconds(client, spec, signal);
+    await storage.expectOutputs(expectedOf(client, spec, manifest.cid, playing), { signal });
+  }
+  const tried = (measured ?? options.measured)?.results?.filter(({ steps }) => steps <= spec.limits.steps) ?? [];
+  return { spec, hint: manifest.hint, measured, cost, tried };
+}
+
+/**
+ * Seconds that a game about a result may go on after its window, if its worker has nothing else to defend. Where it has, the
+ * storage service sees on the chain that the job is late, and keeps it on.
+ */
+async function gameSeconds(client: Client, spec: JobSpec, signal: AbortSignal | undefined): Promise<number> {
+  if (spec.resolver === NOBODY) return 0;
+  const { answerFloor, gameFloor } = await getGameParameters(client, { resolver: spec.resolver, signal });
+  const replay = replaySeconds(spec.limits.steps);
+  return answerFloor + replay + 2 * (gameFloor + (1 + ROUNDS) * replay);
+}
+
+/** What a storage has to know to take the outputs of a job from its workers. */
+function expectedOf({ chainId, deployment }: Client, spec: JobSpec, manifest: string, playing: number): ExpectedJob {
+  const { market } = deployment;
+  const ends = spec.postingDeadline + spec.commitTimeout + spec.challengeWindow + playing + SPARE_SECONDS;
+  return {
+    jobId: jobIdOf({ chainId, market, spec }),
+    chainId,
+    market,
+    manifest,
+    taskCount: Number(spec.taskCount),
+    batchSize: spec.batchSize,
+    outputBytes: Number(spec.limits.outputBytes),
+    ends,
+    until: ends + OUTPUTS_KEPT_SECONDS,
+  };
+}
+
+/** What runs tasks of a job here, unless that was done before. */
+export function measuringFor(
+  client: Client,
+  program: LoadedProgram,
+  options: EstimateOptions,
+): Pick<Measuring, "first" | "largest"> {
+  const { measured } = options;
+  if (measured !== undefined) return { first: async () => measured, largest: async () => measured };
+  return new Measuring(program, options, apartOf.get(client));
+}
+
+/** Whether tasks of a job that run out of steps may be posted again. A contract that is called back expects one job. */
+export function mayRepost(options: EstimateOptions, spec: JobSpec): boolean {
+  const isWanted = options.repost !== false && options.limits?.steps === undefined;
+  return isWanted && !isSponsored(spec) && spec.callback === NOBODY && spec.limits.steps < stepCeiling(options);
+}
+
+/** A job and its cost, for the workers that there are and the money that the account has; estimated and posted alike. */
+export async function planWork(
+  client: Client,
+  options: EstimateOptions,
+  work: WorkView,
+  chain: ChainView,
+  identity: Parameters<typeof planJob>[3],
+): Promise<Pick<PreparedJob, "spec" | "cost">> {
+  const hasChoice = options.batchSize === undefined && work.taskCount > LEAST_BATCHES;
+  const [workers, funds] = await Promise.all([
+    hasChoice ? workersAtWork(client, options.signal) : undefined,
+    fundsOf(client, options),
+  ]);
+  const plan = planJob(options, work, { ...chain, workers }, identity);
+  const own = estimateCost(plan, work.measured, chain.terms, funds);
+  const isSure = work.measured !== undefined && work.measured.tasks >= work.taskCount;
+  const longest = { ...plan, taskCount: 1n, limits: { ...plan.limits, steps: stepCeiling(options) } };
+  // Room for posting one task again, however long it turns out to be.
+  const spare =
+    !isSure && mayRepost(options, { ...plan, budget: options.budget ?? own.suggestedBudget })
+      ? estimateCost(longest, undefined, chain.terms).worstCase
+      : 0n;
+  const room = max(0n, little(own.expected, funds) - own.suggestedBudget);
+  const cost = { ...own, suggestedBudget: own.suggestedBudget + min(spare, room) };
+  return { spec: { ...plan, budget: options.budget ?? cost.suggestedBudget }, cost };
+}
+
+/** Throws `BUDGET_TOO_SMALL` for a budget that would end before the job does. */
+function requireEnough(budget: bigint, cost: CostEstimate, measured: Measurement | undefined): void {
+  if (budget < cost.worstCase) throw tooSmall(budget, cost, "one batch may cost in the worst case", cost.worstCase);
+  if (measured !== undefined && !measured.cut && budget < cost.expected) {
+    throw tooSmall(budget, cost, "the job will cost by the tasks measured here", cost.expected);
+  }
+}
+
+function tooSmall(budget: bigint, cost: CostEstimate, what: string, needed: bigint): Error {
+  return failure(
+    "BUDGET_TOO_SMALL",
+    `The budget of ${formatCon(budget)} CON is below the ${formatCon(needed)} CON that ${what}.`,
+    {
+      hint: `Give ${formatCon(cost.suggestedBudget)} CON, or lower step limit, price, replicas or batch size.`,
+      details: { budget, needed, suggestedBudget: cost.suggestedBudget },
+    },
+  );
+}
+
+/** Wei of CON that the client's account has to pay a job with; undefined without an account. */
+export async function fundsOf(
+  client: Client,
+  { prepaid, signal }: Pick<MapOptions, "prepaid" | "signal">,
+): Promise<bigint | undefined> {
+  const { address } = client;
+  if (address === undefined) return undefined;
+  return prepaid ? getPrepaid(client, { requester: address, signal }) : getBalance(client, { address, signal });
+}

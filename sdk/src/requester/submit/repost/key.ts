@@ -1,0 +1,4 @@
+import type { Job } from "../../job.ts";
+
+/** The key of the job that runs tasks of another one again: there is one at most, whoever comes back to it. */
+export const repostKey = ({ id }: Pick<Job, "id">): string => `repost:${id}`;

@@ -1,0 +1,46 @@
+import type { JobId } from "../../../protocol/primitives.ts";
+import { isProvable } from "../../../protocol/slots.ts";
+import type { Job } from "../../job.ts";
+import type { MapOptions } from "../../options.ts";
+import type { Requester } from "../../pipeline/options.ts";
+import type { TaskInputs } from "../../plan/inputs.ts";
+import { stepCeiling } from "../../plan/plan.ts";
+import type { LoadedProgram } from "../../plan/program.ts";
+import type { PreparedJob } from "../prepare.ts";
+import { repostKey } from "./key.ts";
+import { thatEnd } from "./measure.ts";
+import { sameSettings } from "./same.ts";
+
+/** The job that would run tasks again, for somebody who has to agree to it first. */
+export type PreparedRepost =
+  /** `tasks`: by their numbers in the first job, without those that were found not to end. */
+  | { readonly kind: "prepared"; readonly tasks: readonly number[]; readonly job: PreparedJob }
+  /** It is there already: a job has one at most. */
+  | { readonly kind: "posted"; readonly jobId: JobId }
+  | { readonly kind: "endless" };
+
+interface Preparer extends Requester {
+  prepare(program: LoadedProgram, inputs: TaskInputs, options: MapOptions): Promise<PreparedJob>;
+}
+
+/** Stores and plans the job that runs tasks of another one again; that one's judge and room hold for it, too. */
+export async function prepareRepost(
+  conun: Preparer,
+  job: Job,
+  indices: readonly number[],
+  given: MapOptions,
+): Promise<PreparedRepost> {
+  const { spec } = job;
+  const { signal } = given;
+  const key = repostKey(job);
+  const before = await conun.find(key, { signal });
+  if (before !== undefined) return { kind: "posted", jobId: before.id };
+  const judge = isProvable(spec) ? { resolver: spec.resolver, replicas: spec.replicas } : {};
+  const options = sameSettings(spec, { ...judge, repost: false, ...given });
+  if (spec.limits.steps >= stepCeiling(options)) return { kind: "endless" };
+  const ending = await thatEnd(conun, job, { tasks: indices.toSorted((a, b) => a - b) }, options);
+  if (ending === undefined) return { kind: "endless" };
+  const { program, tasks, inputs, estimate } = ending;
+  const prepared = await conun.prepare(program, inputs, { ...options, measured: estimate.measured, key });
+  return { kind: "prepared", tasks, job: prepared };
+}

@@ -1,0 +1,35 @@
+/** What stays the same where tasks of a job are posted again, whoever does it and why. */
+import type { JobSpec } from "../../../protocol/market.ts";
+import { NOBODY } from "../../../protocol/primitives.ts";
+import type { Job } from "../../job.ts";
+import type { MapOptions } from "../../options.ts";
+import { PAGE } from "../../plan/plan.ts";
+
+/**
+ * Some tasks of a job as they were stored, each with its arguments and its seed: `parseInputRegion` of `@conun/vm` makes an
+ * input of a region.
+ *
+ * @throws StorageError where nobody serves them.
+ */
+export async function* sameTasks(
+  job: Pick<Job, "inputs">,
+  tasks: Iterable<number>,
+  signal?: AbortSignal,
+): AsyncGenerator<{ readonly index: number; readonly region: Uint8Array }, void, undefined> {
+  const stored = await job.inputs({ signal });
+  for (const index of tasks) {
+    for (const { region } of await stored.tasks(index, index + 1, { signal })) yield { index, region };
+  }
+}
+
+/** Options with the room and the judges of a job, where they name none. Steps are measured anew, and prices are today's. */
+export function sameSettings(spec: JobSpec, options: MapOptions = {}): MapOptions {
+  const { limits = {}, resolver, replicas = spec.replicas } = options;
+  const { memoryBytes = Number(spec.limits.pages) * PAGE, outputBytes = Number(spec.limits.outputBytes) } = limits;
+  const keepsVotes = spec.resolver === NOBODY && resolver === undefined;
+  return {
+    ...options,
+    limits: { ...limits, memoryBytes, outputBytes },
+    ...(keepsVotes && { resolver: "votes", replicas }),
+  };
+}

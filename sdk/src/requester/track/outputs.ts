@@ -1,0 +1,129 @@
+import { trapName } from "@conun/vm";
+import { current } from "../../protocol/batch.ts";
+import type { MarketEvent } from "../../protocol/events.ts";
+import type { JobSpec } from "../../protocol/market.ts";
+import { type JobId, type ResultRoot, ZERO_HASH } from "../../protocol/primitives.ts";
+import { isProvable } from "../../protocol/slots.ts";
+import type { BatchState, JobState } from "../../protocol/state.ts";
+import { hasQuorum } from "../../protocol/votes.ts";
+import type { OutputsBundle } from "../../storage/codec/outputs-bundle.ts";
+
+/** Seconds that outputs are kept after a job's last batch was settled, at the latest. */
+export const OUTPUTS_KEPT_SECONDS: number = 30 * 86_400;
+
+/** The result of one task, recomputed from the bytes that were served and found to be what the chain holds. */
+export interface TaskResult {
+  /** Index of the task in the job. */
+  readonly index: number;
+  /** What the program wrote to standard output; what it had written so far if it trapped. */
+  readonly output: Uint8Array;
+  /** `halted`: the program ended; `trapped`: the machine stopped it. */
+  readonly kind: "halted" | "trapped";
+  /** Exit code, or number of the trap. */
+  readonly code: number;
+  /** Name of the trap; undefined if it halted. */
+  readonly trap: string | undefined;
+  readonly steps: bigint;
+  readonly batch: bigint;
+  /** The result root that it is part of. */
+  readonly root: ResultRoot;
+  /** Whether the batch is settled: before, a result may still be outvoted. */
+  readonly final: boolean;
+  /**
+   * What this machine knows of it. `recomputed`: it has computed the same. `corrected`: a worker's result was wrong, and this
+   * is what it has computed. `sampled`: no lie of its worker was found. `unchecked`: nothing could be computed here, or was to be.
+   * Missing where no check was asked for.
+   */
+  readonly check?: "recomputed" | "corrected" | "sampled" | "unchecked";
+  /** The job that ran it again, because it ran out of steps; `batch` and `root` are that one's. */
+  readonly repost?: JobId;
+  /** The output as UTF-8 text. */
+  text(): string;
+}
+
+/** A root of a batch whose outputs can be had. */
+export interface Candidate {
+  readonly batch: BatchState;
+  readonly root: ResultRoot;
+  readonly final: boolean;
+  /** Its job, if that names a keeper: outputs may be delivered elsewhere than its workers say. */
+  readonly kept?: JobState | undefined;
+}
+
+/**
+ * The roots whose outputs to fetch: the accepted ones; before, if that is wanted, what most have revealed of a batch.
+ * Workers hand out outputs of votes only once these have a quorum.
+ */
+export function candidatesOf(state: JobState, final: boolean): Candidate[] {
+  const { spec, batches } = state;
+  const kept = spec.extension === ZERO_HASH ? {} : { kept: state };
+  return [...batches.values()].flatMap((batch) => {
+    const settled = batch.status === "settled";
+    const standing = final || batch.status === "refunded" ? undefined : leadingRoot(spec, batch);
+    const root = settled ? batch.resultRoot : standing;
+    return root === undefined ? [] : [{ batch, root, final: settled, ...kept }];
+  });
+}
+
+function leadingRoot(spec: JobSpec, batch: BatchState): ResultRoot | undefined {
+  const revealed = current(batch).filter(({ status }) => status === "revealed");
+  if (!isProvable(spec)) return revealed.find((result) => hasQuorum(spec, batch, result))?.resultRoot;
+  const votes = new Map<ResultRoot, number>();
+  for (const { resultRoot: root } of revealed) if (root !== undefined) votes.set(root, (votes.get(root) ?? 0) + 1);
+  const [best] = [...votes].sort(([, a], [, b]) => b - a);
+  return best?.[0];
+}
+
+/** Where outputs are said to be: by who revealed a result, and by who announced another place for it since. */
+export class Places {
+  readonly #hints = new Map<string, string[]>();
+
+  constructor(timeline: readonly MarketEvent[]) {
+    const roots = new Map<string, ResultRoot>();
+    for (const event of timeline) {
+      if (event.name !== "ResultRevealed" && event.name !== "OutputsAnnounced") continue;
+      const attempt = `${event.batch} ${event.slot} ${event.turn}`;
+      if (event.name === "ResultRevealed") roots.set(attempt, event.resultRoot);
+      const result = `${event.batch} ${roots.get(attempt)}`;
+      if (event.hint !== "") this.#hints.set(result, [event.hint, ...(this.#hints.get(result) ?? [])]);
+    }
+  }
+
+  /** The hints of a batch's result, the newest first. */
+  of(batch: bigint, root: ResultRoot): readonly string[] {
+    return this.#hints.get(`${batch} ${root}`) ?? [];
+  }
+}
+
+/** The outputs that were accepted, in the order of their tasks, each with where it is said to be. */
+export function settledOutputs(
+  state: JobState,
+): { readonly candidate: Candidate; readonly hints: readonly string[] }[] {
+  const places = new Places(state.timeline);
+  return candidatesOf(state, true)
+    .sort((a, b) => Number(a.batch.batch - b.batch.batch))
+    .map((candidate) => ({ candidate, hints: places.of(candidate.batch.batch, candidate.root) }));
+}
+
+/** The results of a batch's tasks, in their order, as callers get them. */
+export function taskResults(
+  {
+    batch,
+    root,
+    final,
+  }: Pick<Candidate, "root" | "final"> & { readonly batch: Pick<BatchState, "batch" | "firstTask"> },
+  results: OutputsBundle["results"],
+): TaskResult[] {
+  return results.map(({ kind, code, steps, output }, i) => ({
+    index: Number(batch.firstTask) + i,
+    output,
+    kind,
+    code,
+    trap: kind === "trapped" ? trapName(code) : undefined,
+    steps,
+    batch: batch.batch,
+    root,
+    final,
+    text: () => new TextDecoder().decode(output),
+  }));
+}

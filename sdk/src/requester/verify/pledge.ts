@@ -1,0 +1,48 @@
+import { type ResultLeaf, resultTree, toHex } from "@conun/vm";
+import { getAssignment, getWindowEnd } from "../../client/actions/market/batches.ts";
+import type { Client } from "../../client/client.ts";
+import { chainTime } from "../../client/time.ts";
+import type { WriteOptions } from "../../client/write.ts";
+import { pledgeRoot } from "../../dispute/pledges.ts";
+import { inOrder, recompute } from "../../dispute/recompute.ts";
+import type { DisputeSource } from "../../dispute/source.ts";
+import type { AssignmentRef } from "../../protocol/dispute.ts";
+import type { TxReceipt } from "../../transactions/record.ts";
+
+/** How the right result is found out and pledged. */
+export interface PledgeOptions extends Pick<WriteOptions, "signal" | "maxFeePerGas"> {
+  /** True leaves that need not be computed again, by position. */
+  readonly known?: ReadonlyMap<number, ResultLeaf> | undefined;
+  /** Runs the tasks, where somebody has better means than this thread: a browser its worker. */
+  readonly run?: DisputeSource["run"] | undefined;
+}
+
+/** Timers take no more. */
+const LONGEST_MS = 2 ** 31 - 1;
+
+/**
+ * Computes the batch of a wrong result, and pledges its root. It gives up when half of the time for a challenge is over.
+ *
+ * @returns Undefined where nothing was sent.
+ */
+export async function pledgeAgainst(
+  client: Client,
+  source: DisputeSource,
+  { jobId, batch, slot, turn }: AssignmentRef,
+  { known, run, signal, maxFeePerGas }: PledgeOptions = {},
+): Promise<TxReceipt | undefined> {
+  const held = await getAssignment(client, { jobId, batch, slot, signal });
+  if (held.turn !== turn || held.status !== "revealed") return undefined;
+  const material = await source.job(jobId, { signal });
+  const end = await getWindowEnd(client, { spec: material.spec, batch, signal });
+  const seconds = end === 0 ? material.spec.challengeWindow : end - (await chainTime(client, signal));
+  if (seconds <= 0) return undefined;
+  const late = AbortSignal.timeout(Math.min(LONGEST_MS, Math.floor(seconds * 500)));
+  const computing = { known, signal: signal === undefined ? late : AbortSignal.any([signal, late]) };
+  const leaves = await recompute(run === undefined ? source : { ...source, run }, material, batch, computing).catch(
+    (error: unknown) => (late.aborted ? undefined : Promise.reject(error)),
+  );
+  if (leaves === undefined) return undefined;
+  const root = toHex(resultTree(inOrder(leaves)).root);
+  return pledgeRoot(client, { jobId, batch, slot, turn, root, signal, maxFeePerGas });
+}

@@ -1,0 +1,37 @@
+import { trapName } from "@conun/vm";
+import { localRun } from "../../dispute/recompute.ts";
+import type { DisputeSource } from "../../dispute/source.ts";
+import { failure } from "../../errors/failure.ts";
+import type { JobId } from "../../protocol/primitives.ts";
+import { ownWords } from "../../scripts/places.ts";
+
+/** What a task of a job came to when it was run here. */
+export interface Replay {
+  /** Index in the job. */
+  readonly task: number;
+  readonly kind: "halted" | "trapped";
+  /** Exit code, or number of the trap. */
+  readonly code: number;
+  /** Name of the trap; undefined if it halted. */
+  readonly trap: string | undefined;
+  readonly steps: bigint;
+  readonly output: Uint8Array;
+  /** What it wrote to standard error, which no worker keeps; cut at 64 KiB. */
+  readonly log: Uint8Array;
+}
+
+/** Runs one task of a job in this thread. Throws what the source throws; the signal's reason. */
+export async function replayOf(
+  source: DisputeSource,
+  jobId: JobId,
+  task: number,
+  signal?: AbortSignal,
+): Promise<Replay> {
+  const material = await source.job(jobId, { signal });
+  const [input] = await material.inputs.tasks(task, task + 1, { signal });
+  if (input === undefined) throw failure("SPEC_MISMATCH", `There is no input of task ${task}.`);
+  const ended = await localRun()(material, input, { signal });
+  const { kind, code, steps, output } = ended;
+  const log = await ownWords(ended.log, material.program);
+  return { task, kind, code, trap: kind === "trapped" ? trapName(code) : undefined, steps, output, log };
+}
