@@ -1,6 +1,7 @@
 import type { Address, ClientDeployment, Hex, RpcSource } from "@conun/sdk";
 import type { NetworkMember } from "@conun/sdk/members";
 import type { NetworkMoney } from "@conun/sdk/protocol";
+import type { Pool, PoolOptions } from "@conun/vm/pool";
 import type { Signer } from "ethers";
 import type { Logger } from "pino";
 import type { ConfigInput } from "./config/schema.ts";
@@ -41,6 +42,8 @@ export interface WorkerOptions {
 
 /** Parts that can be replaced. */
 export interface WorkerModules {
+  /** Creates the pool of processes that runs tasks; for simulations. */
+  readonly pool?: ((options: PoolOptions) => Pool) | undefined;
   /** Wraps how tasks are run; for tests and demonstrations. */
   readonly execute?: ((honest: Execute) => Execute) | undefined;
   /** The same below the machine's tests of itself, which it is seen by: a machine that is broken. */

@@ -1,10 +1,10 @@
-import type { ExecutorProcess } from "./process.ts";
+import type { Executor } from "./process.ts";
 
 /** A process that would have to compile a program anew waits so many times as long. */
 const PATIENCE = 6;
 
 interface Waiting {
-  readonly process: ExecutorProcess;
+  readonly process: Executor;
   timer?: NodeJS.Timeout;
 }
 
@@ -23,7 +23,7 @@ export class IdleProcesses {
     this.#isNeeded = isNeeded;
   }
 
-  add(process: ExecutorProcess): void {
+  add(process: Executor): void {
     const entry: Waiting = { process };
     this.#waiting.push(entry);
     if (this.#idleMs === undefined) return;
@@ -37,7 +37,7 @@ export class IdleProcesses {
     }, this.#idleMs).unref();
   }
 
-  take(): ExecutorProcess | undefined {
+  take(): Executor | undefined {
     const entry = this.#waiting.pop();
     clearInterval(entry?.timer);
     return entry?.process;

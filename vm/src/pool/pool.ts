@@ -24,7 +24,7 @@ import { type Command, executorCommand, type Isolation } from "./isolation.ts";
 import { PausableTimer } from "./pausable-timer.ts";
 import { pinRequest } from "./pin-request.ts";
 import { piecesWithoutData, pinningCost } from "./pinned-code.ts";
-import { ExecutorProcess, type Held, ProcessGone } from "./process.ts";
+import { type Executor, ExecutorProcess, type Held, ProcessGone } from "./process.ts";
 import { startsQuickly, staysQuick } from "./quick-start.ts";
 
 export interface PoolOptions {
@@ -43,7 +43,12 @@ export interface PoolOptions {
    * start again when a program is loaded. They stay if this is left out.
    */
   readonly idleMs?: number | undefined;
+  /** Starts a process; for simulations, which replace processes and keep the pool's scheduling. */
+  readonly spawn?: Spawn | undefined;
 }
+
+/** Starts one of a pool's processes. */
+export type Spawn = (command: Command, directory: string, lowPriority: boolean) => Executor;
 
 export interface RunOptions {
   /** Ends the task; the promise rejects with the signal's reason. */
@@ -100,7 +105,7 @@ interface Job<T> {
   readonly resolve: (value: T) => void;
   readonly reject: (error: unknown) => void;
   /** The process that works on it. */
-  process: ExecutorProcess | undefined;
+  process: Executor | undefined;
   /** Ends it when it takes too long. */
   timer: PausableTimer | undefined;
   deaths: number;
@@ -128,6 +133,7 @@ export class Pool {
   readonly #timeoutMs: number;
   readonly #lowPriority: boolean;
   readonly #memoryMiB: number;
+  readonly #newProcess: Spawn;
   #command: Command;
   /** MiB that processes have for programs that bring files. */
   #programMiB = 0;
@@ -140,7 +146,7 @@ export class Pool {
   readonly #running = new Set<Job<unknown>>();
   readonly #idle: IdleProcesses;
   readonly #endsIdle: boolean;
-  readonly #processes = new Set<ExecutorProcess>();
+  readonly #processes = new Set<Executor>();
   readonly #folder = new EmptyFolder();
   /** Processes that are there or about to be. */
   #live = 0;
@@ -156,6 +162,7 @@ export class Pool {
     this.#timeoutMs = options.taskTimeoutMs ?? DEFAULT_TIMEOUT_MS;
     this.#lowPriority = options.lowPriority ?? true;
     this.#memoryMiB = options.memoryMiB ?? DEFAULT_MEMORY_MIB;
+    this.#newProcess = options.spawn ?? ((...given) => new ExecutorProcess(...given));
     this.#command = executorCommand(this.#memoryMiB);
     this.#cache = options.cache === undefined ? undefined : new CodeCache(options.cache);
     this.#idle = new IdleProcesses(options.idleMs, (id) => this.#pinned.has(id as ProgramId));
@@ -236,7 +243,7 @@ export class Pool {
     // A limit that was chosen for usual programs.
     const timeoutMs = (options.timeoutMs ?? this.#timeoutMs) + SLOW_MACHINE * 1000 * Math.floor(cost.seconds);
     const alike = { memoryMiB: this.#memoryMiB, taskTimeoutMs: this.#timeoutMs, lowPriority: this.#lowPriority };
-    const apart = new Pool({ ...alike, size: 1 });
+    const apart = new Pool({ ...alike, size: 1, spawn: this.#newProcess });
     this.#pinning.add(apart);
     try {
       return await apart.#pin(program, () => framePieces(Kind.pinCode, piecesWithoutData(program)), readCode, {
@@ -427,11 +434,11 @@ export class Pool {
     this.#schedule();
   }
 
-  async #spawn(): Promise<ExecutorProcess> {
+  async #spawn(): Promise<Executor> {
     try {
       const directory = await this.#folder.enter();
       if (this.#stopped) throw stopped();
-      const process = new ExecutorProcess(this.#command, directory, this.#lowPriority);
+      const process = this.#newProcess(this.#command, directory, this.#lowPriority);
       this.#processes.add(process);
       void process.ended.then(() => {
         this.#live--;
@@ -447,7 +454,7 @@ export class Pool {
     }
   }
 
-  async #work(process: ExecutorProcess, job: Job<unknown>): Promise<void> {
+  async #work(process: Executor, job: Job<unknown>): Promise<void> {
     job.process = process;
     const late = () => process.kill(new HostFailure("host-timeout", `The task ran longer than ${job.timeoutMs} ms.`));
     job.timer = new PausableTimer(late, job.timeoutMs);
@@ -471,7 +478,7 @@ export class Pool {
   }
 
   /** Gives the process the program that it lacks, or that it holds too slow a form of. */
-  async #provide(process: ExecutorProcess, { id, form, steps }: Needed): Promise<Held> {
+  async #provide(process: Executor, { id, form, steps }: Needed): Promise<Held> {
     const programs = process.programs[form];
     const before = programs.get(id);
     if (before !== undefined && (before.quickMs === undefined || staysQuick(steps, before.quickMs))) return before;
@@ -490,7 +497,7 @@ export class Pool {
     return held;
   }
 
-  #failed(process: ExecutorProcess, job: Job<unknown>, error: unknown): void {
+  #failed(process: Executor, job: Job<unknown>, error: unknown): void {
     if (error instanceof HostFailure && error.code === "host-broken") process.kill();
     if (error instanceof ProcessGone && !job.signal?.aborted && !this.#stopped) {
       job.deaths++;

@@ -28,6 +28,9 @@ export interface Held {
   quickMs?: number;
 }
 
+/** What a pool needs of a process that runs programs. */
+export type Executor = Pick<ExecutorProcess, keyof ExecutorProcess>;
+
 /** One executor process: started, asked one thing at a time, killed. */
 export class ExecutorProcess {
   readonly #child: ChildProcess;

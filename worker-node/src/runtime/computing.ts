@@ -45,7 +45,7 @@ export function snapshotBytes({ work }: Config): number {
 export function openComputing({ cacheDir, config, counts, dataDir, modules, signal, wake, works, ...given }: Given) {
   const { idleMs, keeper, log } = given;
   const { cores, max_memory_mib: memoryMiB, replay_share: share } = config.work;
-  const pool = createPool({ size: cores, memoryMiB: memoryMiB + 64, cache: cacheDir, idleMs });
+  const pool = (modules.pool ?? createPool)({ size: cores, memoryMiB: memoryMiB + 64, cache: cacheDir, idleMs });
   const traces = new TracePool({ size: cores, memoryBytes: snapshotBytes(config), cache: cacheDir, idleMs });
   const replay = poolReplay(pool);
   const hardware = modules.hardware?.(poolExecute(pool)) ?? poolExecute(pool);
