@@ -11,6 +11,8 @@ export interface Context {
   /** Show what would be done; send nothing. */
   readonly dryRun: boolean;
   readonly yes: boolean;
+  /** Whether to print details that most users do not need. */
+  readonly verbose: boolean;
   /** Aborted by ctrl-C and by SIGTERM. */
   readonly signal: AbortSignal;
 }
@@ -28,7 +30,8 @@ export function addGlobalOptions(command: Command): Command {
     .option("--output <format>", "format of results on standard output: text or json")
     .option("--log-format <format>", "format of progress and errors on standard error: text or json")
     .option("--dry-run", "show what would be done, without sending anything")
-    .option("--yes", "do not ask for confirmation");
+    .option("--yes", "do not ask for confirmation")
+    .option("--verbose", "print the details of a job's plan and progress");
 }
 
 export function contextOf(command: Command, signal: AbortSignal): Context {
@@ -41,6 +44,7 @@ export function contextOf(command: Command, signal: AbortSignal): Context {
     out: processOutput(config.output, config.log_format),
     dryRun: options.dryRun === true,
     yes: options.yes === true,
+    verbose: options.verbose === true,
     signal,
   };
 }
