@@ -150,9 +150,9 @@ export type {
   Accused,
   ChallengeOptions,
   ChallengeProgress,
-  ChallengerOptions,
   Withheld,
 } from "./requester/verify/challenge.ts";
+export type { ChallengerOptions } from "./requester/verify/challenger.ts";
 export type { Contestable } from "./requester/verify/contest.ts";
 export type { MeasuringProgress } from "./requester/verify/long-run.ts";
 export type { CheckOptions, CheckProgress, WrongResult } from "./requester/verify/options.ts";

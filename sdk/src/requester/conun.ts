@@ -34,7 +34,7 @@ import { type Solvency, solvency } from "./settle/solvency.ts";
 import { attemptRefs, payAndDeposit, payAndPost } from "./submit/pay.ts";
 import type { PreparedJob } from "./submit/prepare.ts";
 import type { PreparedRepost } from "./submit/repost/prepare.ts";
-import type { ChallengerOptions } from "./verify/challenge.ts";
+import type { ChallengerOptions } from "./verify/challenger.ts";
 
 const onDemand = () => import("./on-demand.ts");
 const reposts = () => import("./submit/repost/job.ts");

@@ -1,4 +1,5 @@
 import { expect } from "chai";
+import { openWire } from "../../../test/lib/proxy.ts";
 import { until } from "../../../test/lib/until.ts";
 import type { Address, Client } from "../../src/index.ts";
 import { challengeResults } from "../../src/requester/verify/challenge.ts";
@@ -93,5 +94,45 @@ describe("disputes: programs that play with one account", function () {
     await defender(own).play("defender", signal);
     expect((await ended).map(({ game, end }) => [game.jobId, end?.won])).to.deep.equal([[own.ref.jobId, true]]);
     expect(longer.isOpen(other.ref)).to.equal(true);
+  });
+
+  it("share one player among overlapping calls, and tell each of its own games", async () => {
+    const all = [await lie(), await lie(), await lie()];
+    const source = sourceOf(...all);
+    const heard = all.map(() => new Set());
+    const calls = all.map(({ ref, spec }, i) =>
+      challengeResults(programs[1], source, spec, [{ ...ref, wrong: [0n] }], {
+        ...{ signal, atOnce: true, pledge: false },
+        onProgress: ({ event }) => event.type === "game" && heard[i].add(event.game.game.jobId),
+      }),
+    );
+    // The first call ends while the others still need the player.
+    for (const [i, staged] of all.entries()) {
+      await defender(staged).play("defender", signal);
+      expect((await calls[i]).map(({ end }) => end?.won)).to.deep.equal([true]);
+    }
+    const jobs = all.map(({ ref }) => ref.jobId);
+    expect(heard.map((one) => jobs.filter((job) => one.has(job)))).to.deep.equal(jobs.map((job) => [job]));
+  });
+
+  it("challenge before they commit to the right root where the window is short, also after an RPC outage", async () => {
+    const staged = await stage.reveal({ tasks: [TRUE], lies: new Map([[0, LIE]]), window: 300 });
+    const wire = await openWire(stage.anvil.url);
+    const sent = [];
+    const onStatus = ({ type, record }) => type === "sent" && sent.push(record.kind);
+    const client = await stage.client(3, { rpc: wire.url, pool: { backoffMs: 1 }, tx: { onStatus } });
+    try {
+      wire.cut();
+      const ended = challengeResults(client, sourceOf(staged), staged.spec, [{ ...staged.ref, wrong: [0n] }], {
+        ...{ signal, atOnce: true },
+        onProgress: ({ event }) => event.type === "trouble" && wire.mend(),
+      });
+      await until("both are sent", async () => sent.length === 2 || undefined);
+      expect(sent).to.deep.equal(["challenge", "pledge"]);
+      await defender(staged).play("defender", signal);
+      expect((await ended).map(({ end }) => end?.won)).to.deep.equal([true]);
+    } finally {
+      await wire.stop();
+    }
   });
 });

@@ -26,6 +26,7 @@ import { GameKnowledge, replaysAtOnce } from "./knowledge.ts";
 import { NextLook } from "./next-look.ts";
 import { PlayedGames } from "./played-games.ts";
 import type { PlayedGame, PlayerContext, PlayerEvent, PlayerOptions } from "./player-types.ts";
+import { retryMs } from "./retry.ts";
 import { challengeCall, moveCall, Sender, withdrawCall } from "./sender.ts";
 import { Share } from "./share.ts";
 import { FallbackRpcs, TraceProvider } from "./trace-provider.ts";
@@ -36,8 +37,6 @@ interface SeenBlock {
   /** Unix seconds. */
   readonly timestamp: number;
 }
-
-const LONGEST_PAUSE_MS = 30_000;
 
 /**
  * Plays all games that an account is a side of, on either side, by the rules of {@link nextMoves}; unattended, as long as
@@ -202,7 +201,7 @@ export class DisputePlayer {
       const due = this.#isIdle ? [] : [sleep(this.#next.inMs, over.signal)];
       return abortable(Promise.race([pause(), ...due]), signal).finally(() => over.abort());
     }
-    return sleep(Math.min(LONGEST_PAUSE_MS, this.#context.client.pollingMs * 2 ** Math.min(failures, 10)), signal);
+    return sleep(retryMs(this.#context.client.pollingMs, failures, this.#findings.size > 0), signal);
   }
 
   async #look(signal: AbortSignal): Promise<void> {

@@ -10,8 +10,8 @@ import { getBondCredit, getGameClock } from "../actions/resolver.ts";
 import type { Deed, Move } from "../game/play.ts";
 import { gameId, NO_SEGMENT } from "../game/words.ts";
 import type { PlayerContext } from "./player-types.ts";
+import { retryMs } from "./retry.ts";
 
-const LONGEST_PAUSE_MS = 30_000;
 const MADE_KEPT = 1024;
 
 /** A call of a resolver. */
@@ -125,8 +125,8 @@ export class Sender {
       const isMade = share !== undefined && (await this.#isMade(move, signal).catch(() => false));
       if (isMade && move !== "withdraw") share.moved(move, false);
       tell({ type: "failed", move, value, ...(isMade ? {} : { error }) });
-      const pause = Math.min(LONGEST_PAUSE_MS, Math.max(100, client.pollingMs) * 2 ** failures);
-      await sleep(pause, signal).catch(() => undefined);
+      const isChallenge = move !== "withdraw" && "finding" in move;
+      await sleep(retryMs(Math.max(100, client.pollingMs), failures, isChallenge), signal).catch(() => undefined);
     }
   }
 

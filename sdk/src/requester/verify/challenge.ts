@@ -4,7 +4,7 @@ import { getAssignment } from "../../client/actions/market/batches.ts";
 import type { Client } from "../../client/client.ts";
 import { refundDataRequests, type SearchStep, searchWithheld } from "../../dispute/demand/search.ts";
 import { keyOf } from "../../dispute/player/dispute-reader.ts";
-import { DisputePlayer } from "../../dispute/player/player.ts";
+import type { DisputePlayer } from "../../dispute/player/player.ts";
 import type { PlayedGame, PlayerEvent, PlayerOptions } from "../../dispute/player/player-types.ts";
 import type { DisputeSource } from "../../dispute/source.ts";
 import { ConunError } from "../../errors/error.ts";
@@ -12,8 +12,9 @@ import { failure } from "../../errors/failure.ts";
 import { chainError } from "../../errors/revert.ts";
 import type { AssignmentRef } from "../../protocol/dispute.ts";
 import type { JobSpec } from "../../protocol/market.ts";
-import { type Address, type Hex, NOBODY } from "../../protocol/primitives.ts";
+import { type Hex, NOBODY } from "../../protocol/primitives.ts";
 import { batchRange } from "../../protocol/spec.ts";
+import { joinChallenger } from "./challenger.ts";
 import { pledgeAgainst } from "./pledge.ts";
 
 /** A result whose leaves are withheld, and the true ones. */
@@ -51,8 +52,6 @@ export type ChallengeProgress =
   | { readonly stage: "searching"; readonly result: AssignmentRef; readonly step: SearchStep }
   | { readonly stage: "playing"; readonly event: PlayerEvent };
 
-/** For whoever pays to have a result right, no challenge is too dear. */
-const AT_ANY_PRICE = -(2n ** 128n);
 /** What happened meanwhile: time went by, others asked the same, fees rose, the chain did not answer. A search goes on. */
 const PASSING = new Set([
   ...["DEMAND_MADE", "DEMANDS_FULL", "DEMAND_EXPIRED", "DEMAND_STATE_WRONG", "DEMAND_RUNS", "BOND_TOO_SMALL"],
@@ -64,34 +63,12 @@ const PASSING = new Set([
  * first one has begun.
  */
 const LOT_LOOKS = 20;
-
-/** How to play against results that are wrong, all of one resolver. */
-export interface ChallengerOptions
-  extends Omit<PlayerOptions, "client" | "source" | "resolver" | "defends" | "shares">,
-    Pick<DisputeSource, "trace"> {
-  /** That of the jobs whose results are challenged. */
-  readonly resolver: Address;
-}
-
-/** A player that challenges what it is told to, whatever that costs, and defends nothing. */
-export function challengerOf(
-  client: Client,
-  source: DisputeSource,
-  { trace, policy, ...options }: ChallengerOptions,
-): DisputePlayer {
-  return new DisputePlayer({
-    client,
-    source: trace === undefined ? source : { ...source, trace },
-    defends: "none",
-    shares: true,
-    policy: { minProfit: AT_ANY_PRICE, ...policy },
-    ...options,
-  });
-}
+/** Seconds of a window below which it has no room for computing a batch and committing to it before the challenge. */
+const SHORT_WINDOW = 600;
 
 /**
  * Challenges results, and plays until each of them is refuted, or cannot be any more. Those whose leaves are withheld are
- * asked for them first. Before all that the right roots are pledged.
+ * asked for them first. The right roots are pledged before that; where windows are short, while the games run.
  *
  * @returns The games about them, with their ends. Who did not show its leaves was refuted without a game.
  * @throws ConunError `ARGUMENT_INVALID` for a position that a batch's tree does not have; the signal's reason.
@@ -108,7 +85,7 @@ export async function challengeResults(
   // Votes know no games.
   if (open.length === 0 || spec.resolver === NOBODY) return [];
   for (const result of open) requirePositions(spec, result);
-  const player = challengerOf(client, source, {
+  const { player, pledges, leave } = await joinChallenger(client, source, open, {
     resolver: spec.resolver,
     ...play,
     onEvent: (event) => {
@@ -116,22 +93,29 @@ export async function challengeResults(
       onProgress?.({ stage: "playing", event });
     },
   });
-  await player.start();
+  const pause = () => sleep(Math.max(50, client.pollingMs), signal);
+  /** A commitment counts as long as it comes before the refutation. */
+  const pledgeDuringGame = async (result: Accused): Promise<void> => {
+    const hasGame = () => player.games().some(({ game }) => keyOf(game) === keyOf(result));
+    while (player.isOpen(result) && !hasGame()) await pause();
+    await pledges(pledge, client, source, result, options, true);
+  };
   try {
     const drawn = sleep(options.atOnce === true ? 0 : Math.random() * LOT_LOOKS * client.pollingMs, signal);
     await Promise.all(
       open.map(async (result) => {
-        await Promise.all([drawn, pledge(client, source, result, options)]);
         const { jobId, batch, slot, turn, wrong } = result;
+        const isUrgent = wrong.length > 0 && spec.challengeWindow < SHORT_WINDOW;
+        await Promise.all([drawn, isUrgent || pledge(client, source, result, options, false)]);
         if (wrong.length > 0) player.accuse({ jobId, batch, slot, turn, wrong });
-        await search(client, spec, result, player, options);
+        await Promise.all([search(client, spec, result, player, options), isUrgent && pledgeDuringGame(result)]);
       }),
     );
-    while (open.some((result) => player.isOpen(result))) await sleep(Math.max(50, client.pollingMs), signal);
+    while (open.some((result) => player.isOpen(result))) await pause();
     const accused = new Set(open.map(keyOf));
     return player.games().filter(({ game }) => accused.has(keyOf(game)));
   } finally {
-    await player.stop();
+    await leave();
   }
 }
 
@@ -150,12 +134,13 @@ async function pledge(
   source: DisputeSource,
   result: Accused,
   options: ChallengeOptions,
+  isChallenged: boolean,
 ): Promise<void> {
   const { play, onProgress, signal } = options;
   if (options.pledge === false) return;
   const known = result.truth ?? result.withheld?.truth;
   try {
-    await pledgeAgainst(client, source, result, { known, signal, maxFeePerGas: play?.maxFeePerGas });
+    await pledgeAgainst(client, source, result, { known, signal, maxFeePerGas: play?.maxFeePerGas }, isChallenged);
   } catch (thrown) {
     signal?.throwIfAborted();
     const error = chainError(thrown, "Sending the commitment");

@@ -98,6 +98,7 @@ export interface Saying {
   readonly storage?: Storage | undefined;
   readonly withheld?: boolean | undefined;
   readonly batches?: number | undefined;
+  readonly window?: number | undefined;
 }
 
 /** A job of one batch, and what its worker says. */
@@ -113,6 +114,7 @@ export interface Put {
   readonly withheld?: boolean | undefined;
   /** The job has the same batch so many times, and only the first is worked on; once if left out. */
   readonly batches?: number | undefined;
+  readonly window?: number | undefined;
 }
 
 /** An account that is its own operator, with stake for the judge's jobs. */
@@ -217,12 +219,22 @@ export class GameStage {
   }
 
   /** Posts a job of one batch of any program and reveals what the worker says of it. */
-  async put({ program, image, limits, tasks: staged, root, storage, withheld, batches = 1 }: Put): Promise<Staged> {
+  async put({
+    program,
+    image,
+    limits,
+    tasks: staged,
+    root,
+    storage,
+    withheld,
+    batches = 1,
+    window,
+  }: Put): Promise<Staged> {
     const worker = await this.worker();
     const requester = await this.#requester();
     const regions = Array.from({ length: batches }, () => staged.map(({ region }) => region)).flat();
     const stored = storage && (await publishJob(storage, program, regions));
-    const spec = await this.#post(requester, program, limits, regions, staged.length, stored);
+    const spec = await this.#post(requester, program, limits, regions, staged.length, stored, window);
     const { chainId, deployment } = worker.client;
     const jobId = jobIdOf({ chainId, market: deployment.market, spec });
     const leaves = staged.map(({ end }, taskIndex) => ({ taskIndex, ...end.outcome }));
@@ -302,6 +314,7 @@ export class GameStage {
     regions: readonly Uint8Array[],
     batchSize: number,
     stored: { readonly hint: string; readonly digest: Hex } = { hint: "", digest: `0x${"33".repeat(32)}` },
+    challengeWindow: number = CLOCKS.window,
   ): Promise<JobSpec> {
     const roots = concat(regions.map(inputRoot));
     const { number } = await getTerms(requester);
@@ -327,7 +340,7 @@ export class GameStage {
       bond: BOND,
       auditRate: 0,
       commitTimeout: 600,
-      challengeWindow: CLOCKS.window,
+      challengeWindow,
       postingDeadline: (await this.now()) + 86_400,
       terms: number,
       manifestDigest: stored.digest,
