@@ -73,11 +73,12 @@ abstract contract Coins {
         return (PAID_HALVES * ANSWER_GAS * _fee()) / 2;
     }
 
-    /// @dev What came with the call, as a bond.
-    function _takeBond(uint256 needed) internal view returns (uint72) {
-        if (msg.value < needed) revert IDisputeGame.BondTooSmall(msg.value, needed);
-        if (msg.value > type(uint72).max) revert IDisputeGame.BondTooLarge(msg.value);
-        return uint72(msg.value);
+    /// @dev What came with the call for one challenge, as its bond.
+    function _takeBond(uint256 sent) internal view returns (uint72) {
+        uint256 needed = _challengerBond();
+        if (sent < needed) revert IDisputeGame.BondTooSmall(sent, needed);
+        if (sent > type(uint72).max) revert IDisputeGame.BondTooLarge(sent);
+        return uint72(sent);
     }
 
     /// @dev Gas that a move takes its sender: what it used, or the least that its bytes cost (EIP-7623).

@@ -160,8 +160,11 @@ contract DisputeAnnex is Requests, AnswerCosts {
             if (isLast) bundle.isContest = false;
         } else {
             answered.until += _followTime(spec);
-            uint256 windowEnd = MARKET.windowEnd(spec, asked.batch);
-            isLast = windowEnd == 0 || answered.until < windowEnd;
+            // A window of version 2 shrinks when its hold is lifted, so it guarantees no time for a follow-up.
+            if (spec.version == 1) {
+                uint256 windowEnd = MARKET.windowEnd(spec, asked.batch);
+                isLast = windowEnd == 0 || answered.until < windowEnd;
+            }
             if (!isLast) answered.payment = HELD;
         }
         _requests[id] = answered;

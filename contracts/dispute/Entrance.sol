@@ -46,7 +46,16 @@ abstract contract Entrance is Coins {
     // The entrance of the market, which asks whether the resolver may do so.
 
     function _contest(IJobMarket.JobSpec calldata spec, uint64 batch, uint8 slot, uint8 turn) internal {
-        if (!_call(IMarketAnnex.contest.selector, spec, abi.encode(batch, slot, turn))) LowLevel.revertAsCalled();
+        if (!_tryContest(spec, batch, slot, turn)) LowLevel.revertAsCalled();
+    }
+
+    function _tryContest(
+        IJobMarket.JobSpec calldata spec,
+        uint64 batch,
+        uint8 slot,
+        uint8 turn
+    ) internal returns (bool) {
+        return _call(IMarketAnnex.contest.selector, spec, abi.encode(batch, slot, turn));
     }
 
     function _uncontest(IJobMarket.JobSpec calldata spec, uint64 batch, uint8 slot, uint8 turn) internal {

@@ -14,7 +14,7 @@ import {Ids} from "../libraries/Ids.sol";
 import {LowLevel} from "../libraries/LowLevel.sol";
 import {ResultTree} from "../libraries/ResultTree.sol";
 import {Tags} from "../libraries/Tags.sol";
-import {AllotmentId, DemandId, GameId, ResultRoot} from "../types/Types.sol";
+import {AllotmentId, DemandId, GameId, JobId, ResultRoot} from "../types/Types.sol";
 
 /// @title The judge of provable results, with the gas that moves take on its chain
 /// @dev Immutable and without administration. Two words of storage a game, one of which serves game after game;
@@ -57,7 +57,28 @@ contract MeasuredDisputeGame is Demands {
     ) external payable returns (GameId id) {
         // Refuses what is no revealed result of this job, batch and turn.
         _contest(spec, batch, slot, turn);
-        return _begin(Game(Ids.jobOf(spec, address(MARKET)), batch, slot, turn, position, challenger), spec);
+        return _begin(Game(Ids.jobOf(spec, address(MARKET)), batch, slot, turn, position, challenger), spec, msg.value);
+    }
+
+    /// @inheritdoc IDisputeGame
+    function challengeMany(
+        IJobMarket.JobSpec calldata spec,
+        Target[] calldata targets,
+        address challenger
+    ) external payable returns (uint256 opened) {
+        JobId jobId = Ids.jobOf(spec, address(MARKET));
+        uint256 unused = msg.value;
+        for (uint256 i = 0; i < targets.length; i++) {
+            Target calldata target = targets[i];
+            Game memory game = Game(jobId, target.batch, target.slot, target.turn, target.position, challenger);
+            if (_clocks[_idOf(game)] != 0 || !_tryContest(spec, game.batch, game.slot, game.turn)) continue;
+            uint256 bond = msg.value / targets.length;
+            _begin(game, spec, bond);
+            unused -= bond;
+            opened++;
+        }
+        if (opened == 0) revert NothingToChallenge();
+        _award(msg.sender, unused);
     }
 
     /// @inheritdoc IDemands
@@ -68,7 +89,7 @@ contract MeasuredDisputeGame is Demands {
         address challenger
     ) external payable returns (GameId id) {
         (DemandId previous, ) = _follow(shown, spec);
-        id = _begin(Game(shown.jobId, shown.batch, shown.slot, shown.turn, position, challenger), spec);
+        id = _begin(Game(shown.jobId, shown.batch, shown.slot, shown.turn, position, challenger), spec, msg.value);
         emit DemandFollowed(previous, id);
     }
 
@@ -250,12 +271,13 @@ contract MeasuredDisputeGame is Demands {
     // ------------------------------------------------------------------ internal
 
     /// @dev A game about a result that is contested for it.
-    function _begin(Game memory game, IJobMarket.JobSpec calldata spec) private returns (GameId id) {
+    /// @param sent Wei for its bond.
+    function _begin(Game memory game, IJobMarket.JobSpec calldata spec, uint256 sent) private returns (GameId id) {
         uint256 width = 1 << ResultTree.depth(Openings.tasks(spec, game.batch));
         if (game.position >= width) revert PositionOutOfTree(game.position, width);
         id = _idOf(game);
         if (_clocks[id] != 0) revert GamePlayed(id);
-        uint72 bond = _takeBond(_challengerBond());
+        uint72 bond = _takeBond(sent);
         uint32 left = _answerTime(game.jobId, game.batch, game.slot, _replay(spec));
         _clocks[id] = ClockWord.unwrap(Clocks.challenged(left, bond));
         emit PositionChallenged(

@@ -19,7 +19,7 @@ import {DemandId, GameId, JobId} from "../types/Types.sol";
 /// |---|---|---|
 /// | None | Open | `demand`, `demandAfter`, `IDefences.demandChunks` |
 /// | Open | Shown | `answer`, while the window leaves time to follow it up, or to one of `demandChunks` |
-/// | Open | Held | `answer`, later |
+/// | Open | Held | `answer`, later; in a job of version 2 at any time |
 /// | Open | Over | `timeoutDemand`, `collectDemand`, `cancelDemand` |
 /// | Shown | Over | `demandAfter`, `challengeAfter` |
 /// | Held | Over | `demandAfter`, `challengeAfter`; `closeDemand` |

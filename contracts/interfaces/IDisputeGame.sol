@@ -78,6 +78,14 @@ interface IDisputeGame is IDemands {
         address challenger;
     }
 
+    /// @notice One position of one result of a job, for `challengeMany`; the fields are those of `Game`.
+    struct Target {
+        uint64 batch;
+        uint8 slot;
+        uint8 turn;
+        uint64 position;
+    }
+
     /// @notice The part of the trace that is in question. Only its hash is stored: moves bring it along.
     /// @param before State at its lower end, which both sides accept.
     /// @param end State at its upper end, which the defender stands for and the challenger denies.
@@ -220,6 +228,7 @@ interface IDisputeGame is IDemands {
     error StepUndecided(GameId id);
     error NotRefuted(GameId id);
     error NotVoid();
+    error NothingToChallenge();
     error NothingToWithdraw(address account);
     error TransferRefused(address account, uint256 amount);
     error ParametersOutOfBounds(string field);
@@ -236,6 +245,16 @@ interface IDisputeGame is IDemands {
         uint64 position,
         address challenger
     ) external payable returns (GameId id);
+
+    /// @notice As `challenge`, for several results of a job. Each bond is an equal share of what is sent. A target is
+    /// left out if the market refuses it or this challenger has challenged it before, and its share goes back to the
+    /// sender. Reverts if all are left out. Every resolver of a market of version 2 has this function.
+    /// @return opened How many games were begun; `PositionChallenged` tells which.
+    function challengeMany(
+        IJobMarket.JobSpec calldata spec,
+        Target[] calldata targets,
+        address challenger
+    ) external payable returns (uint256 opened);
 
     /// @notice The defender's first move. The sender is paid its gas out of the challenger's bond, as with the third
     /// `divide` for three, and sends nothing along.

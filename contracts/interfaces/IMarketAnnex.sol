@@ -132,6 +132,7 @@ interface IMarketAnnex is IMarketTypes {
     function contests(JobId jobId, uint64 batchIndex, uint8 slot) external view returns (uint256);
 
     /// @notice When the results of a batch can be paid, as they stand; zero while not all are there, and after its end.
+    /// A hold (`isOnHold`) moves it later, also after it has passed, and moves it back when the hold is lifted.
     function windowEnd(JobSpec calldata spec, uint64 batchIndex) external view returns (uint256);
 
     /// @notice Where a resolver stands.

@@ -30,6 +30,9 @@ interface IMarketRewards is IMarketTypes {
     /// @param commitment Hash of assignment, account, root and a salt.
     function pledge(bytes32 commitment) external;
 
+    /// @notice As `pledge`, for each commitment in turn. Markets of version 1 do not have this function.
+    function pledgeMany(bytes32[] calldata commitments) external;
+
     /// @notice Opens a pledge that is older than the refutation of a result and has the root on which the batch was
     /// settled; anyone who has the salt may. A root that stood revealed in the batch by then counts only for operators
     /// and owners of results that were paid.

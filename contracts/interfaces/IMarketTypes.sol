@@ -83,7 +83,7 @@ interface IMarketTypes {
     }
 
     /// @notice A job, whole. Only static fields: its encoding is one word a field.
-    /// @param version 1.
+    /// @param version 1 or 2; see `extension`.
     /// @param requester Who posts; the only one who may close early.
     /// @param salt Any value; makes two otherwise equal jobs different.
     /// @param programId Hash of the program as the machine runs it.
@@ -104,15 +104,18 @@ interface IMarketTypes {
     /// @param auditRate Audits in a million batches that the requester asks for; a batch's own rate may be higher,
     /// never lower. Zero for an unprovable job.
     /// @param commitTimeout Seconds from claim to commit.
-    /// @param challengeWindow Seconds from the last reveal to payment; where two or more drawn workers agree on a
-    /// provable result a quarter of it, but never less than the chain's floor and one more run of the batch.
+    /// @param challengeWindow Seconds from the last reveal to payment. Optimistic jobs of version 1: where two or
+    /// more drawn workers agree, a quarter of it, but never less than the chain's floor and one more run of the batch.
+    /// Of version 2: the revealed steps divided by `replaySpeed` are added, and more while a result is on hold.
     /// @param postingDeadline Time after which nothing is claimed and the rest of the budget goes back.
     /// @param terms Number of the market's terms that the requester agrees to; must be the current one at posting.
     /// @param manifestDigest Keccak of the job manifest.
     /// @param callback Contract to notify of settled batches; zero: none.
     /// @param project Registered project that the job belongs to; zero: none. With a budget of zero it pays no fees.
-    /// @param extension Address of who keeps the outputs, see `IMarketDelivery`; zero: results are paid wherever
-    /// their outputs are. The bits above an address are for later versions.
+    /// @param extension Bits 0 to 159: the storage attester, see `IMarketDelivery`; zero: results are paid wherever
+    /// their outputs are. All other bits are zero in version 1. In version 2, bits 160 to 191 are reserved and zero;
+    /// 192 to 223 are `replaySpeed`, in millions of steps a second, at least one; 224 to 255 are `backupDelay`, the
+    /// seconds after which a claim can be taken over, zero for never. Quorum jobs ignore both.
     struct JobSpec {
         uint16 version;
         address requester;
@@ -302,7 +305,7 @@ interface IMarketTypes {
         uint256 totalSteps,
         string hint
     );
-    /// @notice A worker gave a batch back before it committed.
+    /// @notice A worker gave a batch back before it committed, or a backup took its claim over.
     event AssignmentReleased(
         JobId indexed jobId,
         uint64 indexed batch,

@@ -6,7 +6,7 @@ pragma solidity ^0.8.28;
 import {IConunToken} from "./IConunToken.sol";
 import {IMarketTypes} from "./IMarketTypes.sol";
 import {IWorkerRegistry} from "./IWorkerRegistry.sol";
-import {JobId, ResultRoot} from "../types/Types.sol";
+import {AllotmentId, JobId, ResultRoot} from "../types/Types.sol";
 
 /// @title The market on the way of every job, from its posting to the payment of its workers
 interface IMarketWork is IMarketTypes {
@@ -32,7 +32,9 @@ interface IMarketWork is IMarketTypes {
     /// @notice Claims slots for the sender, an operator. By claiming it declares that it holds program and inputs.
     function claim(JobSpec calldata spec, Claim[] calldata claims) external;
 
-    /// @notice Claims slots and commits to their results in one transaction.
+    /// @notice Claims slots and commits to their results in one transaction. In an optimistic job with one replica and
+    /// a `backupDelay`, it also takes slot 0 over from another owner whose claim is at least that old and has no
+    /// commitment, even if the job is closed or past its posting deadline. That claim is released without a penalty.
     function claimAndCommit(JobSpec calldata spec, ClaimAndCommit[] calldata claims) external;
 
     /// @notice As `claim`, for several workers that claim in one block: slots that have a holder by now, batches that
@@ -68,6 +70,9 @@ interface IMarketWork is IMarketTypes {
 
     // ------------------------------------------------------------------ views
 
+    /// @notice The highest `JobSpec.version` that can be posted. Markets of version 1 do not have this function.
+    function version() external view returns (uint256);
+
     function job(JobId jobId) external view returns (Job memory);
 
     function batch(JobId jobId, uint64 index) external view returns (Batch memory);
@@ -77,6 +82,10 @@ interface IMarketWork is IMarketTypes {
         uint64 batchIndex,
         uint8 slot
     ) external view returns (Assignment memory current, bytes32 commitmentOrRoot);
+
+    /// @notice Whether an allotment's unsettled results in an optimistic job of version 2 have the long window: while a
+    /// challenge or data request is open against one of its results in the job, and for good once one was refuted.
+    function isOnHold(JobId jobId, AllotmentId allotmentId) external view returns (bool);
 
     /// @notice The accepted result of a settled batch; zero otherwise.
     function resultRoot(JobId jobId, uint64 batchIndex) external view returns (ResultRoot);

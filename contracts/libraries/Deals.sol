@@ -4,7 +4,7 @@ pragma solidity 0.8.37;
 import {IMarketTypes} from "../interfaces/IMarketTypes.sol";
 import {LowLevel} from "./LowLevel.sol";
 import {TermsBook} from "./TermsBook.sol";
-import {JobId, STAKE_UNIT, Timestamp} from "../types/Types.sol";
+import {JobId, MILLION, STAKE_UNIT, Timestamp} from "../types/Types.sol";
 import {Math} from "@openzeppelin/contracts/utils/math/Math.sol";
 
 /// @title A job as a call works on it: its storage word, and what matters of its specification and terms
@@ -32,7 +32,7 @@ library Deals {
         uint256 postingDeadline;
         uint256 terms;
         address resolver;
-        uint256 keeper;
+        uint256 extension;
     }
 
     /// @notice A specification field by field, as `IMarketTypes.JobSpec`, each the full word that was sent.
@@ -88,7 +88,7 @@ library Deals {
         deal.postingDeadline = words.postingDeadline;
         deal.terms = isWaived(words) ? TermsBook.withoutFees(terms) : terms;
         deal.resolver = address(uint160(words.resolver));
-        deal.keeper = words.extension;
+        deal.extension = words.extension;
     }
 
     /// @notice Whether a job pays no fees, whatever becomes of its project: all its money is that project's.
@@ -99,6 +99,25 @@ library Deals {
     /// @notice Whether the machine judges results, and not votes.
     function isProvable(Deal memory self) internal pure returns (bool) {
         return self.resolver != address(0);
+    }
+
+    /// @notice Whether the job names a storage attester.
+    function hasAttester(Deal memory self) internal pure returns (bool) {
+        return uint160(self.extension) != 0;
+    }
+
+    /// @notice Steps a second by which a window grows with the revealed steps. Zero for version 1 and for quorum jobs,
+    /// whose windows are fixed and are never held.
+    function replaySpeed(Deal memory self) internal pure returns (uint256 speed) {
+        speed = uint32(self.extension >> 192);
+        unchecked {
+            return speed != 0 && isProvable(self) ? speed * MILLION : 0;
+        }
+    }
+
+    /// @notice Seconds after which a claim of slot 0 can be taken over; zero: never.
+    function backupDelay(Deal memory self) internal pure returns (uint256) {
+        return self.replicas == 1 && isProvable(self) ? self.extension >> 224 : 0;
     }
 
     /// @notice Slots that a batch begins with. Votes are all cast before any is shown, and so many that two opinions

@@ -12,6 +12,11 @@ import {MILLION, STAKE_UNIT} from "../types/Types.sol";
 
 /// @title What a job's specification must say to be posted
 library SpecRules {
+    using Deals for Deals.Deal;
+
+    /// @dev The highest version of a specification.
+    uint256 internal constant VERSION = 2;
+
     uint256 private constant LIMIT_BOUND = 1 << 40;
     uint256 private constant BATCH_STEPS_BOUND = 1 << 48;
 
@@ -38,13 +43,13 @@ library SpecRules {
         _checkWidths(LowLevel.words(spec));
         if (spec.resolver != address(0) && !judged) revert IMarketTypes.ResolverUnknown(spec.resolver);
         if (spec.auditRate != 0 && (spec.resolver == address(0) || spec.auditRate > MILLION)) _invalid("auditRate");
-        if (spec.version != 1) _invalid("version");
+        uint256 version = spec.version;
+        if (version == 0 || version > VERSION) _invalid("version");
         if (spec.programId == 0) _invalid("programId");
         if (spec.tasksRoot == 0) _invalid("tasksRoot");
         if (spec.manifestDigest == 0) _invalid("manifestDigest");
         if (!waived) _invalid("project");
-        // The only extension is a keeper's address.
-        if (deal.keeper >> 160 != 0) _invalid("extension");
+        if (!_isExtensionValid(deal, version)) _invalid("extension");
         if (spec.limits.pages >= LIMIT_BOUND) _invalid("limits.pages");
         if (spec.limits.outputBytes >= LIMIT_BOUND) _invalid("limits.outputBytes");
         if (spec.bond % STAKE_UNIT != 0) _invalid("bond");
@@ -60,6 +65,13 @@ library SpecRules {
         beyond |= (words.onNoQuorum >> 1) | (words.callback >> 160);
         // solhint-disable-next-line gas-custom-errors, reason-string
         if (beyond != 0) revert();
+    }
+
+    /// @dev Version 1 has only the storage attester. In version 2, the 32 bits above it are reserved.
+    function _isExtensionValid(Deals.Deal memory deal, uint256 version) private pure returns (bool) {
+        uint256 upper = deal.extension >> 160;
+        if (version == 1) return upper == 0;
+        return uint32(upper) == 0 && (deal.replaySpeed() != 0 || !deal.isProvable());
     }
 
     function _checkNumbers(Deals.Deal memory deal) private pure {
@@ -91,9 +103,9 @@ library SpecRules {
         if (deal.commitTimeout < minCommitTimeout || deal.commitTimeout > LONGEST_TIMEOUT) {
             _invalid("commitTimeout");
         }
-        // Whoever is to find a wrong result runs the batch again.
-        uint256 replay = deal.resolver == address(0) ? 0 : Windows.replay(deal, 0);
-        if (deal.challengeWindow < minWindow + replay || deal.challengeWindow > LONGEST_TIMEOUT) {
+        // Whoever is to find a wrong result runs the batch again. Version 2 adds that time when the steps are revealed.
+        uint256 replay = deal.resolver == address(0) || deal.replaySpeed() != 0 ? 0 : Windows.replay(deal, 0);
+        if (deal.challengeWindow < minWindow + replay || deal.challengeWindow > Windows.LONGEST) {
             _invalid("challengeWindow");
         }
         if (deal.postingDeadline <= block.timestamp || deal.postingDeadline > block.timestamp + maxPosting) {

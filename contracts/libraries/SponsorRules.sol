@@ -3,6 +3,7 @@ pragma solidity 0.8.37;
 
 import {IMarketTypes} from "../interfaces/IMarketTypes.sol";
 import {Pricing} from "./Pricing.sol";
+import {Windows} from "./Windows.sol";
 import {MILLION, STAKE_UNIT} from "../types/Types.sol";
 import {Math} from "@openzeppelin/contracts/utils/math/Math.sol";
 
@@ -34,6 +35,8 @@ library SponsorRules {
         if (price > highestStepPrice) return "maxStepPrice";
         if (price * spec.replicas > highestStepPrice) return "replicas";
         if (spec.auditRate > MOST_AUDIT_RATE) return "auditRate";
+        // The author chooses the replay speed, and must not leave watchers too little time to recompute what is paid.
+        if (uint32(uint256(spec.extension) >> 192) * MILLION > Windows.SLOWEST_STEPS) return "extension";
         uint256 steps = Math.min(spec.batchSize, spec.taskCount) * spec.limits.steps;
         if (steps > MOST_BATCH_STEPS) return "batchSize";
         uint256 pay = (steps * price) / Pricing.PRICED_STEPS;

@@ -15,7 +15,8 @@ import {AllotmentId, JobId} from "../types/Types.sol";
 /// @title The market for workers until they commit: claim, claimAndCommit, commit, and claims of what is still free
 /// @notice Beginning a batch takes an open job with an open resolver, in time, that no guardian holds up. A batch that
 /// somebody has committed to can be filled to its end whatever has happened since: otherwise one could get a result and
-/// leave its maker alone, or lie without an audit.
+/// leave its maker alone, or lie without an audit. Version 2 has backups: a claim that is old enough can be taken over
+/// by another owner that commits to a result at once.
 abstract contract Claiming is IMarketWork, Drawing, Reserving {
     using Batches for Batches.Batch;
     using Batches for Batches.State;
@@ -91,7 +92,7 @@ abstract contract Claiming is IMarketWork, Drawing, Reserving {
             (uint64 index, uint8 slot) = (claims[i].batch, claims[i].slot);
             Batches.State storage state = _loadBatch(batch_, deal.id, index);
             if (skips && !_isFree(deal, index, slot, batch_)) continue;
-            _take(deal, claimant, index, slot, state, batch_);
+            _take(deal, claimant, index, slot, state, batch_, false);
             state.save(batch_);
             taken++;
         }
@@ -109,8 +110,9 @@ abstract contract Claiming is IMarketWork, Drawing, Reserving {
             ClaimAndCommit calldata one = claims[i];
             (uint64 index, uint8 slot) = (one.batch, one.slot);
             Batches.State storage state = _loadBatch(batch_, deal.id, index);
+            bool isBackup = slot == 0 && _displace(deal, claimant.owner, one, batch_);
             if (skips && !_isFree(deal, index, slot, batch_)) continue;
-            _take(deal, claimant, index, slot, state, batch_);
+            _take(deal, claimant, index, slot, state, batch_, isBackup);
             uint8 number = batch_.get(slot).number();
             if (one.turn != number) revert TurnMismatch(deal.id, index, slot, one.turn, number);
             _commit(deal.id, index, slot, one.commitment, state, batch_);
@@ -163,18 +165,36 @@ abstract contract Claiming is IMarketWork, Drawing, Reserving {
         return batch_.firstClaimedAt != 0 || deal.free >= Pricing.worstCase(deal, index);
     }
 
-    function _isLapsed(Attempt attempt) private view returns (bool) {
-        return attempt.status() == Attempts.CLAIMED && block.timestamp > attempt.deadline();
+    /// @dev Ends another owner's claim of slot 0 if a backup may take it over. Its holder loses nothing and is not
+    /// barred, and the batch keeps its price and its reservation.
+    /// @return Whether it did: then the caller takes the slot, or reverts.
+    function _displace(
+        Deals.Deal memory deal,
+        address owner,
+        ClaimAndCommit calldata backup,
+        Batches.Batch memory batch_
+    ) private returns (bool) {
+        Attempt attempt = batch_.get(0);
+        if (!_isOpenToBackup(deal, attempt)) return false;
+        // With another turn, the sender has not seen this claim.
+        if (backup.turn != uint256(attempt.number()) + 1) return false;
+        if (REGISTRY.allotmentOwner(attempt.allotmentId()) == owner) return false;
+        batch_.put(0, attempt.ended(Attempts.RELEASED));
+        _freeBond(deal, attempt);
+        emit AssignmentReleased(deal.id, backup.batch, attempt.allotmentId(), 0, attempt.number(), 0);
+        return true;
     }
 
     /// @dev Makes the claimant the holder of a slot. The caller writes batch and job.
+    /// @param isBackup Whether it has displaced the slot's holder.
     function _take(
         Deals.Deal memory deal,
         Claimant memory claimant,
         uint64 index,
         uint8 slot,
         Batches.State storage state,
-        Batches.Batch memory batch_
+        Batches.Batch memory batch_,
+        bool isBackup
     ) private {
         _requireBatch(deal, index);
         if (batch_.slots == 0) batch_.open(deal.firstSlots(), deal.quorum());
@@ -182,7 +202,7 @@ abstract contract Claiming is IMarketWork, Drawing, Reserving {
         if (slot == batch_.slots) lottery = _openAudit(deal.id, claimant.owner, index, state, batch_);
         _requireSlot(deal.id, index, slot, batch_);
         _requireFree(deal, index, slot, state, batch_);
-        _requireInTime(deal, index, batch_);
+        _requireInTime(deal, index, batch_, isBackup);
         _requireNewOwner(deal.id, claimant, index, state, batch_);
         if (!lottery.mayClaim(deal.id, index, slot, claimant.owner)) {
             revert NotDrawnYet(deal.id, index, slot, claimant.owner);
@@ -257,15 +277,21 @@ abstract contract Claiming is IMarketWork, Drawing, Reserving {
         }
     }
 
-    /// @dev Once the time to fill is over results are public: nobody new is let in.
-    function _requireInTime(Deals.Deal memory deal, uint64 index, Batches.Batch memory batch_) private view {
+    /// @dev Once the time to fill is over results are public: nobody new is let in. A backup finishes a batch that
+    /// was begun, so neither the job's closing nor its posting deadline stops it.
+    function _requireInTime(
+        Deals.Deal memory deal,
+        uint64 index,
+        Batches.Batch memory batch_,
+        bool isBackup
+    ) private view {
         if (batch_.committed != 0) {
             if (batch_.isFilled(FILL_TIMEOUT)) revert FillIsOver(deal.id, index, batch_.fillDeadline);
             return;
         }
-        if (deal.seed == 0) revert JobIsClosed(deal.id);
+        if (deal.seed == 0 && !isBackup) revert JobIsClosed(deal.id);
         if (_closedAt(deal) != 0) revert ResolverVoid(deal.resolver);
-        if (block.timestamp >= deal.postingDeadline) revert PostingIsOver(deal.id, deal.postingDeadline);
+        if (block.timestamp >= deal.postingDeadline && !isBackup) revert PostingIsOver(deal.id, deal.postingDeadline);
         uint256 stopped = TermsBook.stopOf(deal.terms);
         if (block.timestamp < stopped) revert ClaimsAreStopped(stopped);
     }

@@ -11,7 +11,6 @@ import {Ids} from "../libraries/Ids.sol";
 import {Pricing} from "../libraries/Pricing.sol";
 import {Rewards} from "../libraries/Rewards.sol";
 import {Tally} from "../libraries/Tally.sol";
-import {Windows} from "../libraries/Windows.sol";
 import {AllotmentId, JobId, ResultRoot} from "../types/Types.sol";
 
 /// @title The disputes' entrance: what a job's resolver may do to its assignments, and nothing else
@@ -30,11 +29,12 @@ abstract contract Contesting is IMarketAnnex, Refuting {
     ) external returns (ResultRoot root, uint256 totalSteps, AllotmentId allotmentId) {
         Deals.Deal memory deal;
         (Batches.State storage state, Batches.Batch memory batch_) = _enter(deal, spec, index, slot, number);
-        uint256 endsAt = _windowEnd(deal, index, state, batch_);
+        uint256 endsAt = _runningWindowEnd(deal, index, state, batch_);
         if (endsAt != 0 && block.timestamp >= endsAt) revert WindowOver(deal.id, index, endsAt);
         Attempt attempt = batch_.get(slot).contested();
         batch_.put(slot, attempt);
         state.save(batch_);
+        _countHold(deal, attempt, true);
         allotmentId = attempt.allotmentId();
         emit ResultContested(deal.id, index, allotmentId, slot, number, attempt.contests());
         return (ResultRoot.wrap(state.vote(slot)), attempt.steps(), allotmentId);
@@ -49,6 +49,7 @@ abstract contract Contesting is IMarketAnnex, Refuting {
         attempt = attempt.uncontested();
         batch_.put(slot, attempt);
         state.save(batch_);
+        _countHold(deal, attempt, false);
         emit ContestEnded(deal.id, index, attempt.allotmentId(), slot, number, attempt.contests());
     }
 
@@ -88,7 +89,7 @@ abstract contract Contesting is IMarketAnnex, Refuting {
         _requireBatch(deal, index);
         Batches.Batch memory batch_;
         Batches.State storage state = _loadBatch(batch_, deal.id, index);
-        return _windowEnd(deal, index, state, batch_);
+        return _runningWindowEnd(deal, index, state, batch_);
     }
 
     /// @param isSilent Whether it is refuted because its holder's time is over.
@@ -105,7 +106,7 @@ abstract contract Contesting is IMarketAnnex, Refuting {
     }
 
     /// @dev Zero while results are still to come, and after the batch's end.
-    function _windowEnd(
+    function _runningWindowEnd(
         Deals.Deal memory deal,
         uint64 index,
         Batches.State storage state,
@@ -113,7 +114,7 @@ abstract contract Contesting is IMarketAnnex, Refuting {
     ) private view returns (uint256) {
         if (batch_.status != Batches.REVEALED_ALL) return 0;
         (bool agreed, ) = Tally.agreed(state, batch_, Pricing.stepLimit(deal, index));
-        return Windows.end(deal, index, batch_, agreed, MIN_WINDOW);
+        return _windowEnd(deal, index, batch_, agreed);
     }
 
     /// @dev The caller judges the job, and the result that it speaks of is there.

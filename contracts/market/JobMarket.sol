@@ -15,8 +15,9 @@ import {Batches} from "../libraries/Batches.sol";
 import {Deals} from "../libraries/Deals.sol";
 import {Ids} from "../libraries/Ids.sol";
 import {LowLevel} from "../libraries/LowLevel.sol";
+import {SpecRules} from "../libraries/SpecRules.sol";
 import {TermsBook} from "../libraries/TermsBook.sol";
-import {JobId, ResultRoot} from "../types/Types.sol";
+import {AllotmentId, JobId, ResultRoot} from "../types/Types.sol";
 
 /// @title The market
 /// @dev Immutable. Its own code is the way of every job to payment; all else is in the annex and in
@@ -42,6 +43,11 @@ contract JobMarket is IMarketWork, Posting, Claiming, Revealing, Settling, Gover
     // ------------------------------------------------------------------ views
 
     /// @inheritdoc IMarketWork
+    function version() external pure returns (uint256) {
+        return SpecRules.VERSION;
+    }
+
+    /// @inheritdoc IMarketWork
     function job(JobId jobId) external view returns (Job memory) {
         return Deals.toJob(_state.jobs[jobId]);
     }
@@ -60,6 +66,11 @@ contract JobMarket is IMarketWork, Posting, Claiming, Revealing, Settling, Gover
         Batches.State storage state = _state.batches[jobId][batchIndex];
         if (slot >= Batches.MAX_SLOTS) return (current, 0);
         return (state.attemptAt(slot).toAssignment(), state.vote(slot));
+    }
+
+    /// @inheritdoc IMarketWork
+    function isOnHold(JobId jobId, AllotmentId allotmentId) external view returns (bool) {
+        return _state.holds[jobId][allotmentId] != 0;
     }
 
     /// @inheritdoc IMarketWork

@@ -12,7 +12,8 @@ import {Deals} from "../libraries/Deals.sol";
 import {Ids} from "../libraries/Ids.sol";
 import {Pricing} from "../libraries/Pricing.sol";
 import {TermsBook} from "../libraries/TermsBook.sol";
-import {JobId, ResultRoot} from "../types/Types.sol";
+import {Windows} from "../libraries/Windows.sol";
+import {AllotmentId, JobId, ResultRoot} from "../types/Types.sol";
 import {Math} from "@openzeppelin/contracts/utils/math/Math.sol";
 import {SafeCast} from "@openzeppelin/contracts/utils/math/SafeCast.sol";
 
@@ -161,6 +162,18 @@ abstract contract MarketBase is IMarketTypes {
         return ResultRoot.wrap(state.vote(slot));
     }
 
+    function _isLapsed(Attempt attempt) internal view returns (bool) {
+        return attempt.status() == Attempts.CLAIMED && block.timestamp > attempt.deadline();
+    }
+
+    /// @dev Whether the attempt at slot 0 is a claim that is old enough to be taken over. One whose time is over
+    /// expires instead, with its penalty.
+    function _isOpenToBackup(Deals.Deal memory deal, Attempt attempt) internal view returns (bool) {
+        if (attempt.status() != Attempts.CLAIMED || block.timestamp > attempt.deadline()) return false;
+        uint256 delay = deal.backupDelay();
+        return delay != 0 && block.timestamp + deal.commitTimeout >= attempt.deadline() + delay;
+    }
+
     function _requireBatch(Deals.Deal memory deal, uint64 index) internal pure {
         if (!Pricing.hasBatch(deal, index)) revert BatchOutOfRange(deal.id, index, uint64(Pricing.batches(deal)));
     }
@@ -200,6 +213,37 @@ abstract contract MarketBase is IMarketTypes {
         attempt = _requireClaimed(id, index, slot, batch_);
         if (block.timestamp > attempt.deadline()) revert ClaimExpired(id, index, slot, attempt.deadline());
         _requireHolder(id, index, slot, attempt);
+    }
+
+    // ------------------------------------------------------------------ windows
+
+    /// @dev When the results of a batch can be paid, all of them being there. One held result holds the batch.
+    /// @param agreed Whether all that stand are the same.
+    function _windowEnd(
+        Deals.Deal memory deal,
+        uint64 index,
+        Batches.Batch memory batch_,
+        bool agreed
+    ) internal view returns (uint256 endsAt) {
+        endsAt = Windows.end(deal, index, batch_, agreed, MIN_WINDOW);
+        if (deal.replaySpeed() == 0) return endsAt;
+        for (uint256 i = 0; i < batch_.slots; i++) {
+            Attempt attempt = batch_.get(i);
+            if (attempt.status() == Attempts.REVEALED && _state.holds[deal.id][attempt.allotmentId()] != 0) {
+                return Windows.heldEnd(deal, index, batch_, endsAt, REVEAL_FLOOR);
+            }
+        }
+    }
+
+    /// @dev Counts a contest or a refutation towards the hold on an allotment's results, or takes back a contest that
+    /// was counted.
+    function _countHold(Deals.Deal memory deal, Attempt attempt, bool adds) internal {
+        if (deal.replaySpeed() == 0) return;
+        mapping(AllotmentId => uint256) storage holds = _state.holds[deal.id];
+        uint256 count = holds[attempt.allotmentId()];
+        unchecked {
+            holds[attempt.allotmentId()] = adds ? count + 1 : count - 1;
+        }
     }
 
     // ------------------------------------------------------------------ money

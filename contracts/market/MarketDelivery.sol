@@ -4,6 +4,7 @@ pragma solidity 0.8.37;
 import {MarketBase} from "./MarketBase.sol";
 import {MarketRewards} from "./MarketRewards.sol";
 import {Undelivered} from "./MarketState.sol";
+import {Scanning} from "./Scanning.sol";
 import {Answers} from "../dispute/Answers.sol";
 import {Openings} from "../dispute/Openings.sol";
 import {IDemands} from "../interfaces/IDemands.sol";
@@ -17,8 +18,9 @@ import {Receipts} from "../libraries/Receipts.sol";
 import {JobId, ResultRoot} from "../types/Types.sol";
 
 /// @title The market where outputs are delivered: revealAndDeliver, deliver, showOutputs
-/// @dev The annex makes it, and hands it what it does not know itself: it too works on the market's storage.
-contract MarketDelivery is IMarketDelivery, MarketBase {
+/// @dev The annex makes it, and hands it what it does not know itself: it too works on the market's storage. It
+/// also carries `Scanning`, for which the annex has no room.
+contract MarketDelivery is IMarketDelivery, Scanning {
     using Batches for Batches.Batch;
     using Batches for Batches.State;
 
@@ -150,6 +152,6 @@ contract MarketDelivery is IMarketDelivery, MarketBase {
     /// @dev A job that was never posted has no result to deliver.
     function _keptJob(JobSpec calldata spec) private view returns (JobId id) {
         id = Ids.job(spec);
-        if (spec.extension == 0) revert KeeperNone(id);
+        if (uint160(uint256(spec.extension)) == 0) revert KeeperNone(id);
     }
 }

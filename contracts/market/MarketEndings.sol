@@ -63,7 +63,7 @@ contract MarketEndings is Differing, Refuting {
             if (_refuteInvalid(deal, index, stepLimit, state, batch_)) return;
             if (batch_.isContested()) revert BatchContested(deal.id, index);
         }
-        uint256 endsAt = Windows.end(deal, index, batch_, false, MIN_WINDOW);
+        uint256 endsAt = _windowEnd(deal, index, batch_, false);
         if (block.timestamp < endsAt) revert WindowNotOver(deal.id, index, endsAt);
         if (deal.isProvable()) _endUnchallenged(all, index, state, batch_);
         else _endByVotes(all, index, stepLimit, state, batch_);

@@ -36,7 +36,12 @@ contract MarketRewards is IMarketRewards, MarketBase {
     constructor(Setup memory setup_) MarketBase(setup_) {}
 
     /// @inheritdoc IMarketRewards
-    function pledge(bytes32 commitment) external {
+    function pledgeMany(bytes32[] calldata commitments) external {
+        for (uint256 i = 0; i < commitments.length; i++) pledge(commitments[i]);
+    }
+
+    /// @inheritdoc IMarketRewards
+    function pledge(bytes32 commitment) public {
         Rewards.State storage rewards = _state.rewards;
         if (rewards.pledges[commitment] == 0) rewards.pledges[commitment] = ++rewards.lastPledge;
     }

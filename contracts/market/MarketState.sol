@@ -36,6 +36,7 @@ struct Undelivered {
 /// @param overturned Slashes that governance has found wrong, by what all parts of one have in common.
 /// @param stoppedAt When the guardian's stop began.
 /// @param rewards Who has the rewards for refuted results: `Rewards`.
+/// @param holds Open contests plus refutations of an allotment's results in a job of version 2; zero: not held.
 struct MarketState {
     mapping(JobId => uint256 word) jobs;
     mapping(JobId => mapping(uint64 batch => Batches.State)) batches;
@@ -50,4 +51,5 @@ struct MarketState {
     mapping(AllotmentId => mapping(uint256 releaseAt => bool)) overturned;
     uint256 stoppedAt;
     Rewards.State rewards;
+    mapping(JobId => mapping(AllotmentId => uint256 count)) holds;
 }

@@ -51,7 +51,7 @@ abstract contract Payment is Reserving {
         batch_.put(slot, attempt.ended(Attempts.PAID));
         address owner = _freeBond(deal, attempt);
         emit AssignmentPaid(deal.id, index, owner, attempt.allotmentId(), uint8(slot), earned);
-        if (deal.keeper == 0 || attempt.isDelivered()) {
+        if (!deal.hasAttester() || attempt.isDelivered()) {
             all.payouts.add(owner, earned);
         } else {
             _undelivered(deal.id, index, slot, attempt).withheld = uint96(earned);

@@ -6,6 +6,8 @@ import {Attempt, Attempts} from "../libraries/Attempts.sol";
 import {Batches} from "../libraries/Batches.sol";
 import {Deals} from "../libraries/Deals.sol";
 import {Ids} from "../libraries/Ids.sol";
+import {Pricing} from "../libraries/Pricing.sol";
+import {Windows} from "../libraries/Windows.sol";
 import {AllotmentId, AssignmentId} from "../types/Types.sol";
 
 /// @title What happens when a result is refuted, or was never shown
@@ -32,7 +34,7 @@ abstract contract Refuting is Reserving {
         address owner;
         if (attempt.status() == Attempts.REVEALED && attempt.contests() != 0) {
             // Where only pledges tell whose it is, as among several, these wait for the batch to be settled again.
-            uint32 rest = isVacant || attempt.contests() > 1 ? uint32(RESTING_WINDOWS * deal.challengeWindow) : 0;
+            uint32 rest = isVacant || attempt.contests() > 1 ? _restingTime(deal, index) : 0;
             if (isVacant) by = address(0);
             uint256 quarantineId;
             (owner, quarantineId) = REGISTRY.slashResting(allotmentId, deal.bond, by, deal.bond / 2, rest);
@@ -43,6 +45,7 @@ abstract contract Refuting is Reserving {
         }
         batch_.put(slot, attempt.ended(Attempts.REFUTED));
         state.barred[owner] = true;
+        _countHold(deal, attempt, true);
         if (_state.records[owner] != 0) _state.records[owner] = 0;
         emit AssignmentRefuted(deal.id, index, owner, allotmentId, slot, deal.bond);
     }
@@ -62,5 +65,10 @@ abstract contract Refuting is Reserving {
         }
         _expireAll(deal, index, state, batch_);
         _vacate(deal, index, batch_);
+    }
+
+    /// @dev The right result may have any number of steps up to the limit, whatever the refuted one had.
+    function _restingTime(Deals.Deal memory deal, uint64 index) private pure returns (uint32) {
+        return uint32(RESTING_WINDOWS * Windows.length(deal, Pricing.stepLimit(deal, index)));
     }
 }

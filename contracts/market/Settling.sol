@@ -11,7 +11,6 @@ import {LowLevel} from "../libraries/LowLevel.sol";
 import {Payouts} from "../libraries/Payouts.sol";
 import {Pricing} from "../libraries/Pricing.sol";
 import {Tally} from "../libraries/Tally.sol";
-import {Windows} from "../libraries/Windows.sol";
 
 /// @title The market from the last reveal to payment: settle, withdraw
 /// @notice What stands unrefuted when its window is over, and is one result, is paid. What else can become of a batch
@@ -69,7 +68,7 @@ abstract contract Settling is IMarketWork, Payment {
         (bool agreed, uint256 first) = Tally.agreed(state, batch_, Pricing.stepLimit(deal, index));
         if (!agreed) return false;
         bool contested = deal.isProvable() && batch_.isContested();
-        uint256 endsAt = Windows.end(deal, index, batch_, true, MIN_WINDOW);
+        uint256 endsAt = _windowEnd(deal, index, batch_, true);
         // What could have been paid before the job's resolver was disabled still is.
         if (_isDisabled(deal) && (contested || endsAt > _state.resolvers[deal.resolver].disabledAt)) return false;
         if (contested) revert BatchContested(deal.id, index);
