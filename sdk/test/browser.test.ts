@@ -227,6 +227,7 @@ const EXPORTS: readonly string[] = [
   "getLotteryStake",
   "getMarketCap",
   "getMarketEvents",
+  "getMarketVersion",
   "getMoveGas",
   "getNextState",
   "getOutcome",

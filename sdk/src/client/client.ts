@@ -39,6 +39,8 @@ export interface ClientDeployment extends Readonly<Partial<Record<ContractName, 
   readonly voidsAtOnce?: boolean | undefined;
   /** Whether jobs may name a keeper, and are paid on delivery then; a client finds it out. */
   readonly knowsKeepers?: boolean | undefined;
+  /** The highest version of a job's specification that the market accepts; a client finds it out. */
+  readonly marketVersion?: 1 | 2 | undefined;
 }
 
 /** How to connect. */

@@ -96,11 +96,20 @@ async function checkedDeployment(
   const [asksInTurn, claimsWhole] = [!offers("postPrepaid"), !offers("claimFree")];
   const voidsAtOnce = !offers("beginAuditLottery");
   const knowsKeepers = code.includes(compiled("market").codec.getEvent("PayWithheld")?.topicHash.slice(2) ?? "");
+  const marketVersion = offers("version") ? 2 : 1;
   const contracts = (Object.keys(abis) as (keyof typeof abis)[]).flatMap((name) => {
     const at = deployment[name];
     return at === undefined && !NEEDED.includes(name) ? [] : [[name, address(String(at), `deployment.${name}`)]];
   });
-  return { ...deployment, ...Object.fromEntries(contracts), asksInTurn, claimsWhole, voidsAtOnce, knowsKeepers };
+  return {
+    ...deployment,
+    ...Object.fromEntries(contracts),
+    asksInTurn,
+    claimsWhole,
+    voidsAtOnce,
+    knowsKeepers,
+    marketVersion,
+  };
 }
 
 async function connectSigner(signer: Signer | Eip1193Provider, provider: Provider, chainId: number): Promise<Signer> {

@@ -168,6 +168,10 @@ export const contractErrors = {
       "Pick the first part whose end is wrong.",
     ],
     NotRefuted: ["No other dispute has overturned the result.", "Continue it."],
+    NothingToChallenge: [
+      "None of these results can be challenged.",
+      "Check that their challenge windows are open, and that you have not challenged them already.",
+    ],
     NotVoid: ["The resolver is not disabled.", "An active resolver's disputes must be completed."],
     TransferRefused: [
       "The account rejects native tokens.",

@@ -2,7 +2,7 @@ import { isHeld } from "./attempts.ts";
 import type { MarketEvent } from "./events.ts";
 import type { JobSpec } from "./market.ts";
 import { type Address, sameAddress } from "./primitives.ts";
-import { firstSlots, isAuditSlot } from "./slots.ts";
+import { backupDelayOf, firstSlots, isAuditSlot } from "./slots.ts";
 import { batchRange } from "./spec.ts";
 import type { AssignmentState, BatchState } from "./state.ts";
 
@@ -11,7 +11,7 @@ export type BatchEvent = Extract<MarketEvent, { readonly batch: bigint }>;
 /** What the course of a batch depends on. */
 export type BatchRules = Pick<
   JobSpec,
-  "taskCount" | "batchSize" | "resolver" | "replicas" | "maxReplicas" | "asksInTurn"
+  "taskCount" | "batchSize" | "resolver" | "replicas" | "maxReplicas" | "asksInTurn" | "extension"
 >;
 
 /** Whether an event is about one batch. */
@@ -42,7 +42,8 @@ export function reduceBatch(spec: BatchRules, state: BatchState, event: BatchEve
     case "BatchClaimed": {
       // An audit has a price of its own.
       const stepPrice = isAuditSlot(spec, event.slot) ? state.stepPrice : event.stepPrice;
-      return { ...state, stepPrice, assignments: [...state.assignments, claimed(state, event)] };
+      const { assignments } = markDisplaced(spec, state, event);
+      return { ...state, stepPrice, assignments: [...assignments, claimed(state, event)] };
     }
     case "ResultCommitted": {
       const next = attempt(state, event, { status: "committed", commitment: event.commitment });
@@ -112,11 +113,11 @@ export function lastAttempt(
 
 /**
  * Whether an owner may not come to a batch again: it gave a slot back, let a claim run out, or was refuted. Where too few
- * came for a quorum of votes all may.
+ * came for a quorum of votes all may, and so may one that a backup displaced.
  */
 export function isBarred({ assignments }: Pick<BatchState, "assignments">, owner: Address): boolean {
   return assignments.some(({ commitment, penaltyUnits, status, ...one }) => {
-    if (!sameAddress(one.owner, owner)) return false;
+    if (one.displaced || !sameAddress(one.owner, owner)) return false;
     const gaveBack = status === "released" && (commitment === undefined || (penaltyUnits ?? 0n) > 0n);
     return gaveBack || status === "expired" || status === "refuted";
   });
@@ -145,6 +146,14 @@ const vacated = (spec: BatchRules, state: BatchState): BatchState => ({
 /** Bonds of those who revealed and were neither paid nor refuted are free again. */
 function letGo(state: BatchState): BatchState {
   return edit(state, ({ status }) => status === "revealed", { status: "released" });
+}
+
+/** A backup's claim follows the release of the claim before it, which costs nothing; giving a slot back has a penalty. */
+function markDisplaced(spec: BatchRules, state: BatchState, { slot, turn }: MarketEvent<"BatchClaimed">): BatchState {
+  if (slot !== 0 || turn === 0 || backupDelayOf(spec) === 0) return state;
+  const wasDisplaced = (one: AssignmentState): boolean =>
+    one.slot === 0 && one.turn === turn - 1 && one.status === "released" && one.penaltyUnits === 0n;
+  return edit(state, wasDisplaced, { displaced: true });
 }
 
 function claimed(state: BatchState, event: MarketEvent<"BatchClaimed">): AssignmentState {

@@ -4,7 +4,7 @@ import type { ChainParameters, JobSpec } from "./market.ts";
 import type { BatchState } from "./state.ts";
 
 /** Attempts at a slot are counted in 8 bits. */
-const MAX_TURN = 255;
+export const MAX_TURN = 255;
 
 /** What the chain says of a batch beside its events; see `IMarketTypes.Batch`. Unix seconds. */
 export interface BatchClock {

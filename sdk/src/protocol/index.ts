@@ -1,9 +1,20 @@
 export { isHeld } from "./attempts.ts";
 export { isAudited, isDrawn, mayBeDrawn, mostAuditRate } from "./audits.ts";
+export { type BackupAttempt, backupAttempt } from "./backups.ts";
 export { type BatchEvent, isBarred, isBatchEvent, lastAttempt, reduceBatch, untouched } from "./batch.ts";
 export { ROUND_PARTS } from "./dispute.ts";
+export { decodeExtension, type Extension, encodeExtension } from "./extension.ts";
 export { termsFor } from "./fees.ts";
-export * from "./filling.ts";
+export {
+  auditEnd,
+  type BatchClock,
+  begins,
+  canBeJoined,
+  fillEnd,
+  isFilled,
+  isFilling,
+  nextAttempt,
+} from "./filling.ts";
 export { keeperExtension, keeperOf } from "./keeper.ts";
 export { type Drawn, drawLottery, type Lottery, lotteryEnd, OPEN_LOTTERY, ticketsOf } from "./lottery.ts";
 export { coinsPerConOf, referencePriceOf } from "./network-prices.ts";
@@ -12,8 +23,9 @@ export { BlockPace, type Moment } from "./pace.ts";
 export { type NetworkMoney, type Rates, ratesOf, type Worth, worthOf } from "./rates.ts";
 export { EXCHANGE_GAS, RELAY_METHOD, type RelayedPermit } from "./relay.ts";
 export { replaySeconds, revealDeadline } from "./revealing.ts";
-export { firstSlots, isAuditSlot, isProvable, PROVABLE_STEPS, quorum } from "./slots.ts";
+export { backupDelayOf, firstSlots, isAuditSlot, isProvable, PROVABLE_STEPS, quorum } from "./slots.ts";
 export { ORDINARY_STEPS, pricePerHour, SLOWEST_STEPS, threadSeconds } from "./speeds.ts";
 export { fromUnits, PRICED_STEPS } from "./units.ts";
 export { hasQuorum } from "./votes.ts";
+export { allotmentsOnHold, hasHolds, heldWindowSeconds, type WindowRules, windowSeconds } from "./windows.ts";
 export * from "./worker-costs.ts";

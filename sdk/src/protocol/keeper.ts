@@ -1,18 +1,9 @@
+import { decodeExtension, encodeExtension } from "./extension.ts";
 import type { JobSpec } from "./market.ts";
-import { type Address, address, type Hex, ZERO_HASH } from "./primitives.ts";
-
-/** Workers ask for each of their results at each look, and a checksum takes a hash. */
-const keepers = new WeakMap<object, Address>();
+import type { Address, Hex } from "./primitives.ts";
 
 /** Who keeps a job's outputs, and signs the receipts on which its results are paid; undefined if it names nobody. */
-export function keeperOf(spec: Pick<JobSpec, "extension">): Address | undefined {
-  if (spec.extension === ZERO_HASH) return undefined;
-  const keeper = keepers.get(spec) ?? address(`0x${spec.extension.slice(-40)}`, "extension");
-  keepers.set(spec, keeper);
-  return keeper;
-}
+export const keeperOf = (spec: Pick<JobSpec, "extension">): Address | undefined => decodeExtension(spec).attester;
 
-/** The `extension` of a specification that names a keeper, or nobody. */
-export function keeperExtension(keeper: Address | undefined): Hex {
-  return `0x${(keeper ?? "0x").slice(2).toLowerCase().padStart(64, "0")}`;
-}
+/** The `extension` of a specification of version 1 that names a keeper, or nobody. */
+export const keeperExtension = (keeper: Address | undefined): Hex => encodeExtension({ attester: keeper });

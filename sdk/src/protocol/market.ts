@@ -62,7 +62,7 @@ export interface JobSpec {
   readonly manifestDigest: Hex;
   readonly callback: Address;
   readonly project: Hex;
-  /** Its keeper, or zero: see `keeperOf` of `@conun/sdk/protocol`. */
+  /** Storage attester, replay speed and backup delay: see `decodeExtension` of `@conun/sdk/protocol`. */
   readonly extension: Hex;
   /** Set where the job's market asks for one more vote at a time, and only where results differ; not part of the job's id. */
   readonly asksInTurn?: true;

@@ -1,3 +1,4 @@
+import { decodeExtension } from "./extension.ts";
 import type { JobSpec } from "./market.ts";
 import { NOBODY } from "./primitives.ts";
 
@@ -17,6 +18,11 @@ export function firstSlots(spec: Pick<JobSpec, "resolver" | "replicas" | "maxRep
 /** Commitments without which nothing may be revealed. */
 export function quorum(spec: Pick<JobSpec, "resolver" | "replicas">): number {
   return isProvable(spec) ? 1 : spec.replicas;
+}
+
+/** Seconds after which a claim of slot 0 can be taken over; zero: never. Only optimistic jobs with one replica have backups. */
+export function backupDelayOf(spec: Pick<JobSpec, "extension" | "resolver" | "replicas">): number {
+  return isProvable(spec) && spec.replicas === 1 ? decodeExtension(spec).backupDelay : 0;
 }
 
 /** Whether a slot is one that only an audit opens. */

@@ -28,6 +28,8 @@ export interface AssignmentState {
   readonly delivered?: true;
   /** Wei of what it earned that wait for that. */
   readonly withheld?: bigint;
+  /** Set where it was released because a backup took its claim over. */
+  readonly displaced?: true;
   /** Units of its bond burned for a broken deadline or for giving back. */
   readonly penaltyUnits: bigint | undefined;
   /** Units of its bond slashed because it was outvoted or refuted. */

@@ -10,6 +10,7 @@ import { type DisputeSource, storageSource } from "../dispute/source.ts";
 import { ConunError } from "../errors/error.ts";
 import { failure } from "../errors/failure.ts";
 import type { AssignmentRef } from "../protocol/dispute.ts";
+import { keeperOf } from "../protocol/keeper.ts";
 import type { JobSpec } from "../protocol/market.ts";
 import { hasMembers } from "../protocol/own-chain.ts";
 import { type JobId, ZERO_HASH } from "../protocol/primitives.ts";
@@ -383,7 +384,7 @@ export class Job {
     const refundedAt = await refundAll(this.#client, state, options);
     const stateSince = (block: number) => this.#stateSince(block, options);
     state = await stateSince(refundedAt);
-    if (this.spec.extension === ZERO_HASH) return state;
+    if (keeperOf(this.spec) === undefined) return state;
     const { bringReceipts } = await import("./on-demand.ts");
     return bringReceipts({ client: this.#client, storages: this.#storages, stateSince }, state, options);
   }

@@ -57,7 +57,7 @@ export function judgeJob(
 
 /** What of a specification is against the policy, whatever time it is and whatever is paid; undefined if nothing. */
 export function judgeSpec(spec: JobSpec, policy: Policy): Refusal | undefined {
-  if (spec.version !== 1) return refuse("spec-unknown", `version ${spec.version}`);
+  if (spec.version !== 1 && spec.version !== 2) return refuse("spec-unknown", `version ${spec.version}`);
   const judged = isProvable(spec) ? judgeProvable(spec, policy) : judgeVotes(spec, policy);
   return judged ?? judgeLists(spec, policy) ?? judgeSizes(spec, policy);
 }

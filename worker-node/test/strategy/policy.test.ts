@@ -19,7 +19,8 @@ describe("policy", () => {
   it("names the reason for each kind of job that it leaves alone", () => {
     expect(reason({}, {}, true)).to.equal("job-closed");
     expect(reason({ postingDeadline: 5_000 })).to.equal("posting-over");
-    expect(reason({ version: 2 })).to.equal("spec-unknown");
+    expect(reason({ version: 2 })).to.equal(undefined);
+    expect(reason({ version: 3 })).to.equal("spec-unknown");
     expect(reason({ resolver: account(5) })).to.equal("resolver-not-accepted");
     expect(reason({ resolver: account(5) }, { resolvers: [account(5)] })).to.equal(undefined);
     const long = { resolver: account(5), challengeWindow: 15 * 86_400 };

@@ -1,7 +1,7 @@
 import { type BatchRules, isBatchEvent, reduceBatch, untouched } from "../../protocol/batch.ts";
 import type { MarketEvent } from "../../protocol/events.ts";
 import type { JobSpec } from "../../protocol/market.ts";
-import { type JobId, NOBODY } from "../../protocol/primitives.ts";
+import { type JobId, NOBODY, ZERO_HASH } from "../../protocol/primitives.ts";
 import { batchCount } from "../../protocol/spec.ts";
 import type { AssignmentState, BatchState } from "../../protocol/state.ts";
 import { firstTotals, type JobTotals, reduceTotals } from "../../protocol/totals.ts";
@@ -44,7 +44,14 @@ export interface Ledger {
 }
 
 /** For a job that was posted before the log begins: what becomes of attempts is the same by any rules. */
-const UNKNOWN: BatchRules = { taskCount: 2n ** 64n, batchSize: 1, resolver: NOBODY, replicas: 1, maxReplicas: 1 };
+const UNKNOWN: BatchRules = {
+  taskCount: 2n ** 64n,
+  batchSize: 1,
+  resolver: NOBODY,
+  replicas: 1,
+  maxReplicas: 1,
+  extension: ZERO_HASH,
+};
 
 export function ledgerOf(events: readonly LoggedEvent[]): Ledger {
   const jobs = new Map<string, LoggedJob>();

@@ -1,8 +1,9 @@
 import { trapName } from "@conun/vm";
 import { current } from "../../protocol/batch.ts";
 import type { MarketEvent } from "../../protocol/events.ts";
+import { keeperOf } from "../../protocol/keeper.ts";
 import type { JobSpec } from "../../protocol/market.ts";
-import { type JobId, type ResultRoot, ZERO_HASH } from "../../protocol/primitives.ts";
+import type { JobId, ResultRoot } from "../../protocol/primitives.ts";
 import { isProvable } from "../../protocol/slots.ts";
 import type { BatchState, JobState } from "../../protocol/state.ts";
 import { hasQuorum } from "../../protocol/votes.ts";
@@ -56,7 +57,7 @@ export interface Candidate {
  */
 export function candidatesOf(state: JobState, final: boolean): Candidate[] {
   const { spec, batches } = state;
-  const kept = spec.extension === ZERO_HASH ? {} : { kept: state };
+  const kept = keeperOf(spec) === undefined ? {} : { kept: state };
   return [...batches.values()].flatMap((batch) => {
     const settled = batch.status === "settled";
     const standing = final || batch.status === "refunded" ? undefined : leadingRoot(spec, batch);

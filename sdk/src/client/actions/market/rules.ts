@@ -33,6 +33,14 @@ export function getChainParameters(client: Client, parameters: ReadOptions = {})
 }
 
 /**
+ * The highest version of a job's specification that the market accepts. The client read it when it connected.
+ * @example const version = await getMarketVersion(client);
+ */
+export async function getMarketVersion({ deployment }: Client, _parameters: ReadOptions = {}): Promise<1 | 2> {
+  return deployment.marketVersion ?? 1;
+}
+
+/**
  * Where a resolver stands in the market: `added`, so it judges, `void`, which is disabled for good, or `unknown`.
  * @throws ConunError `CHAIN_UNAVAILABLE`.
  * @example const status = await getResolverStatus(client, { resolver: spec.resolver });

@@ -1,0 +1,62 @@
+// Mirrors `Windows.sol`. For the end of a window that is running, ask the market: `getWindowEnd`.
+import { decodeExtension } from "./extension.ts";
+import type { ChainParameters, JobSpec } from "./market.ts";
+import type { AllotmentId } from "./primitives.ts";
+import { replaySeconds } from "./revealing.ts";
+import { isProvable } from "./slots.ts";
+import { batchRange } from "./spec.ts";
+import type { BatchState } from "./state.ts";
+
+/** What the length of a job's challenge windows depends on. */
+export type WindowRules = Pick<
+  JobSpec,
+  "challengeWindow" | "extension" | "resolver" | "limits" | "taskCount" | "batchSize"
+>;
+
+const LONGEST_WINDOW = 30 * 86_400;
+const HOLD_MARGIN = 60;
+
+/** Whether a job's windows follow the revealed steps, and can be held: an optimistic job of version 2. */
+export function hasHolds(spec: Pick<JobSpec, "extension" | "resolver">): boolean {
+  return isProvable(spec) && decodeExtension(spec).replaySpeed > 0n;
+}
+
+const stepLimit = (spec: WindowRules, batch: bigint): bigint =>
+  spec.limits.steps * BigInt(batchRange(spec, batch).count);
+
+/**
+ * Seconds from a batch's last reveal to its payment, unless it is on hold. In version 1 this is `challengeWindow`, which
+ * the market shortens where workers drawn by lottery agree.
+ *
+ * @param steps The most steps that a result of the batch has revealed; left out, the step limit of a full batch.
+ */
+export function windowSeconds(spec: WindowRules, steps?: bigint, batch = 0n): number {
+  if (!hasHolds(spec)) return spec.challengeWindow;
+  const limit = stepLimit(spec, batch);
+  const counted = steps === undefined || steps > limit ? limit : steps;
+  return Math.min(LONGEST_WINDOW, spec.challengeWindow + Number(counted / decodeExtension(spec).replaySpeed));
+}
+
+/** As {@link windowSeconds}, while one of the batch's results is on hold. */
+export function heldWindowSeconds(
+  spec: WindowRules,
+  { revealFloor }: Pick<ChainParameters, "revealFloor">,
+  steps?: bigint,
+  batch = 0n,
+): number {
+  const added = hasHolds(spec) ? replaySeconds(stepLimit(spec, batch)) + revealFloor + HOLD_MARGIN : 0;
+  return Math.min(LONGEST_WINDOW, windowSeconds(spec, steps, batch) + added);
+}
+
+/** The allotments whose results in a job are on hold: one of their results in it is contested, or was refuted. */
+export function allotmentsOnHold(
+  spec: Pick<JobSpec, "extension" | "resolver">,
+  batches: Iterable<Pick<BatchState, "assignments">>,
+): Set<AllotmentId> {
+  const held = new Set<AllotmentId>();
+  if (!hasHolds(spec)) return held;
+  for (const { assignments } of batches) {
+    for (const one of assignments) if (one.contests > 0 || one.status === "refuted") held.add(one.allotmentId);
+  }
+  return held;
+}
