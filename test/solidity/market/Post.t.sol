@@ -65,7 +65,9 @@ contract PostTest is MarketTest {
 
     function test_post_fixedFields() public {
         IMarketTypes.JobSpec memory spec = _spec(1, 1);
-        spec.version = 2;
+        spec.version = 0;
+        _invalid(spec, "version");
+        spec.version = 3;
         _invalid(spec, "version");
         spec = _spec(1, 1);
         spec.programId = 0;
