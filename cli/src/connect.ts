@@ -53,6 +53,7 @@ export async function connectionOf(context: Context, { signer }: ConnectOptions)
     storageToken: config.storage_token_file === undefined ? undefined : await readToken(config.storage_token_file),
     money: ownRate(context),
     tx: feeCap(context),
+    runtime: context.runtime,
     pool: noticesTo(context.out),
     onTopUp: (exchanged) => context.out.note(topUpText(exchanged)),
     signal,

@@ -1,4 +1,5 @@
 import { addNetworkOptions, collect } from "@conun/cli-kit";
+import type { TaskRuntime } from "@conun/sdk";
 import type { Command } from "commander";
 import { CONFIG_KEYS, type Config, loadConfig } from "./config.ts";
 import { type Output, processOutput } from "./output/output.ts";
@@ -15,6 +16,8 @@ export interface Context {
   readonly verbose: boolean;
   /** Aborted by ctrl-C and by SIGTERM. */
   readonly signal: AbortSignal;
+  /** Replaces the SDK's default runtime. */
+  readonly runtime?: TaskRuntime | undefined;
 }
 
 export function addGlobalOptions(command: Command): Command {

@@ -1,4 +1,5 @@
 import { actions, addExamples, commandLine, everyCommand } from "@conun/cli-kit";
+import type { TaskRuntime } from "@conun/sdk";
 import { Argument, type Command, Option } from "commander";
 import { addDisputeCommands } from "./commands/dispute/commands.ts";
 import { addEconomyCommands } from "./commands/economy/commands.ts";
@@ -34,7 +35,12 @@ const FOLDER =
  *
  * @param serve Serves the subgraph of the network that `dev` starts.
  */
-export function createProgram(signal: AbortSignal, serve?: ServeSubgraph, exit?: (code: number) => void): Command {
+export function createProgram(
+  signal: AbortSignal,
+  serve?: ServeSubgraph,
+  exit?: (code: number) => void,
+  runtime?: TaskRuntime,
+): Command {
   const program = commandLine(
     "conun",
     "Run programs on an open market of staked workers, with results backed by fraud proofs.",
@@ -42,7 +48,7 @@ export function createProgram(signal: AbortSignal, serve?: ServeSubgraph, exit?:
   );
   addGlobalOptions(program);
 
-  const act = actions<Context>((command) => contextOf(command, signal), exit);
+  const act = actions<Context>((command) => ({ ...contextOf(command, signal), runtime }), exit);
 
   program.commandsGroup("Jobs:");
   const demo = program

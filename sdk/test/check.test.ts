@@ -1,11 +1,8 @@
 import { readFileSync } from "node:fs";
-import { inputRegion, pin } from "@conun/vm";
 import { expect } from "chai";
 import { mixer, mixerInput } from "../../test/lib/programs.ts";
 import { localRun } from "../src/dispute/recompute.ts";
 import type { CheckOptions, CheckProgress, Conun, Job, TaskResult, WrongResult } from "../src/index.ts";
-import { runInProcess } from "../src/node/run-apart.ts";
-import { runOf } from "../src/requester/verify/run.ts";
 import { Sampling } from "../src/requester/verify/sampling.ts";
 import { Bench, type TestWorker } from "./support/bench.ts";
 
@@ -59,27 +56,6 @@ describe("which results are computed again", () => {
   it("a share of 0 draws nothing, one of 1 all", () => {
     expect(drawn(1, 40, 0)).to.deep.equal([]);
     expect(drawn(1, 40, 1)).to.have.length(40);
-  });
-});
-
-describe("where a task is computed again", () => {
-  it("a short one in this thread, a long one in a process, with the same result", async function () {
-    this.timeout(60_000);
-    const spec = { programId: pin(PROGRAM).id, limits: { steps: 10n ** 9n, pages: 64n, outputBytes: 100n } };
-    const material = { program: PROGRAM, spec } as never;
-    let apart = 0;
-    const run = runOf((task) => {
-      apart++;
-      return runInProcess(task);
-    }, 1_000_000n);
-    for (const [limit, expected] of [
-      ["100", 0],
-      ["1000000", 1],
-    ] as const) {
-      const task = { index: 0, region: inputRegion({ stdin: Buffer.from(limit) }) } as never;
-      const [found, plain] = [await run(material, task), await localRun()(material, task)];
-      expect([found.steps, [...found.output], apart]).to.deep.equal([plain.steps, [...plain.output], expected]);
-    }
   });
 });
 

@@ -1,11 +1,12 @@
 import { expect } from "chai";
 import { mixer, mixerInput } from "../../test/lib/programs.ts";
-import { runInProcess } from "../src/node/run-apart.ts";
+import { LocalRuntime } from "../src/node/local-runtime.ts";
 import type { EstimateOptions } from "../src/requester/options.ts";
 import { peekInputs, type TaskInput } from "../src/requester/plan/inputs.ts";
 import { MEASURED_TASKS, Measuring } from "../src/requester/plan/measuring.ts";
 import { loadProgram } from "../src/requester/plan/program.ts";
-import type { MeasuringProgress, RunApart } from "../src/requester/verify/long-run.ts";
+import type { MeasuringProgress } from "../src/requester/verify/long-run.ts";
+import type { TaskRuntime } from "../src/requester/verify/runtime.ts";
 
 /** An input of so many turns, and of so many bytes. */
 function input(turns: number, bytes = 16): Uint8Array {
@@ -14,8 +15,8 @@ function input(turns: number, bytes = 16): Uint8Array {
   return padded;
 }
 
-async function measure(inputs: readonly TaskInput[], options: EstimateOptions = {}, apart?: RunApart) {
-  const measuring = new Measuring(await loadProgram(mixer, undefined), options, apart);
+async function measure(inputs: readonly TaskInput[], options: EstimateOptions = {}, runtime?: TaskRuntime) {
+  const measuring = new Measuring(await loadProgram(mixer, undefined), options, runtime);
   const { first, all, sizes } = await peekInputs(inputs, MEASURED_TASKS, "mixer");
   await measuring.first(first);
   for await (const _ of all);
@@ -25,6 +26,8 @@ async function measure(inputs: readonly TaskInput[], options: EstimateOptions = 
 const ENDLESS = input(-1);
 
 describe("measuring a job", function () {
+  const local = new LocalRuntime();
+  after(() => local.stop());
   this.timeout(120_000);
   const stepsOf = async (turns: number) => (await measure([input(turns)]))?.maxSteps ?? 0n;
 
@@ -57,7 +60,7 @@ describe("measuring a job", function () {
     const [one, each] = [await stepsOf(1), (await stepsOf(2)) - (await stepsOf(1))];
     const turns = 2_100_000_000n / each;
     const told: MeasuringProgress[] = [];
-    const measured = await measure([input(Number(turns))], { onMeasuring: (now) => told.push(now) }, runInProcess);
+    const measured = await measure([input(Number(turns))], { onMeasuring: (now) => told.push(now) }, local);
     expect(measured).to.include({ maxSteps: one + (turns - 1n) * each, cut: false });
     expect(told[0]).to.deep.equal({ task: 0, seconds: 0, mostSteps: 2n ** 40n - 1025n, isOver: false });
     expect(told.at(-1)).to.include({ isOver: true });
@@ -71,7 +74,10 @@ describe("measuring a job", function () {
 
   it("refuses a task that uses up what the market allows, however much time is named", async () => {
     // All of these steps take minutes.
-    const soonOver: RunApart = (run) => runInProcess({ ...run, limits: { ...run.limits, steps: 1_000n } });
+    const soonOver: TaskRuntime = {
+      threads: 1,
+      run: (task) => local.run({ ...task, limits: { ...task.limits, steps: 100_000n } }),
+    };
     const error = await measure([input(1), ENDLESS], { limits: { seconds: 86_400 } }, soonOver).catch((one) => one);
     expect(error).to.deep.include({ code: "TASK_TOO_LONG", details: { task: 1, steps: 2n ** 40n - 1025n } });
   });
@@ -80,6 +86,6 @@ describe("measuring a job", function () {
     const abort = new AbortController();
     const onMeasuring = ({ seconds }: MeasuringProgress) => seconds > 0 && abort.abort(new Error("enough"));
     const options = { onMeasuring, signal: abort.signal };
-    expect(await measure([ENDLESS], options, runInProcess).catch(({ message }) => message)).to.equal("enough");
+    expect(await measure([ENDLESS], options, local).catch(({ message }) => message)).to.equal("enough");
   });
 });

@@ -13,7 +13,7 @@ import { placesIn, scriptProgram, taskFiles } from "@conun/vm/pack";
 import { createPool } from "@conun/vm/pool";
 import { expect } from "chai";
 import { createTarGzip } from "nanotar";
-import { runInProcess } from "../src/node/run-apart.ts";
+import { LocalRuntime } from "../src/node/local-runtime.ts";
 import { openEngine } from "../src/node/scripts/engines.ts";
 import { modulesBeside } from "../src/node/scripts/modules.ts";
 import { Measuring } from "../src/requester/plan/measuring.ts";
@@ -160,7 +160,9 @@ describe("programs of scripts and files", function () {
     const { bytes, name } = await buildProgram(text, { language: "javascript" });
     const loaded = { bytes, name, pinned: pin(bytes), id: pin(bytes).id };
     expect(await new Measuring(loaded, {}).first([EMPTY_TASK])).to.equal(undefined);
-    expect(await new Measuring(loaded, {}, runInProcess).first([EMPTY_TASK])).to.deep.include({ failures: [] });
+    const local = new LocalRuntime();
+    const measured = await new Measuring(loaded, {}, local).first([EMPTY_TASK]).finally(() => local.stop());
+    expect(measured).to.deep.include({ failures: [] });
     expect((await run(text, { language: "javascript" })).stdout).to.equal("true\n");
   });
 

@@ -5,15 +5,15 @@ import { pinBy } from "../pinning.ts";
 import { Conun as BrowserConun, type ConnectOptions as RpcOptions } from "../requester/conun.ts";
 import type { ProgramLoader } from "../requester/plan/program.ts";
 import { takeTurnsBy } from "../requester/submit/turns.ts";
-import { apartOf } from "../requester/verify/apart.ts";
+import { setRuntime } from "../requester/verify/runtime.ts";
 import { openStorages, type StorageSource } from "../storage/storages.ts";
 import { assertKeyAllowed, developmentSigner } from "./devkeys.ts";
+import { LocalRuntime } from "./local-runtime.ts";
 import { openNetwork } from "./members.ts";
 import type { NetworkDefinition } from "./networks.ts";
 import { paymentTurn } from "./payment-turn.ts";
 import { pinCached } from "./pin-cached.ts";
 import { useProxy } from "./proxy.ts";
-import { runInProcess } from "./run-apart.ts";
 import { buildProgram } from "./scripts/program.ts";
 
 /** A network by its name or definition, in place of addresses. */
@@ -32,6 +32,8 @@ export const fileLoader: ProgramLoader = async (place, signal) => (await buildPr
 
 /** The requester's way in, with files, named networks, and a funded account on the local chain. */
 export class Conun extends BrowserConun {
+  readonly #runtime = new LocalRuntime();
+
   /**
    * Connects to a network.
    *
@@ -52,13 +54,19 @@ export class Conun extends BrowserConun {
     try {
       if (signer !== undefined && client.address !== undefined) assertKeyAllowed(client.address, client.chainId);
       if (client.address !== undefined) takeTurnsBy(client, paymentTurn(client));
-      apartOf.set(client, runInProcess);
       pinBy(pinCached);
-      return new Conun(client, openStorages(resolved.storage, resolved.storageToken), resolved.loader ?? fileLoader);
+      const storages = openStorages(resolved.storage, resolved.storageToken);
+      const conun = new Conun(client, storages, resolved.loader ?? fileLoader);
+      setRuntime(client, resolved.runtime ?? conun.#runtime);
+      return conun;
     } catch (error) {
       await client.close();
       throw error;
     }
+  }
+
+  override async close(): Promise<void> {
+    await Promise.all([this.#runtime.stop(), super.close()]);
   }
 }
 

@@ -35,6 +35,7 @@ import { attemptRefs, payAndDeposit, payAndPost } from "./submit/pay.ts";
 import type { PreparedJob } from "./submit/prepare.ts";
 import type { PreparedRepost } from "./submit/repost/prepare.ts";
 import type { ChallengerOptions } from "./verify/challenger.ts";
+import { setRuntime, type TaskRuntime } from "./verify/runtime.ts";
 
 const onDemand = () => import("./on-demand.ts");
 const reposts = () => import("./submit/repost/job.ts");
@@ -50,6 +51,8 @@ export interface ConnectOptions extends Omit<ClientOptions, "signer"> {
   readonly storageToken?: string | undefined;
   /** Reads programs that are named by a path; the Node entry brings one for files. */
   readonly loader?: ProgramLoader | undefined;
+  /** Runs trial tasks, spot checks and backups. By default, processes on all cores in Node, and this thread in a browser. */
+  readonly runtime?: TaskRuntime | undefined;
 }
 
 /** How to post a job. */
@@ -94,7 +97,9 @@ export class Conun {
    */
   static async connect(options: ConnectOptions): Promise<Conun> {
     const storages = openStorages(options.storage, options.storageToken);
-    return new Conun(await createClient(options), storages, options.loader);
+    const client = await createClient(options);
+    setRuntime(client, options.runtime);
+    return new Conun(client, storages, options.loader);
   }
 
   /** The signer's account; undefined without signer. */

@@ -44,6 +44,7 @@ import type { CheckOptions } from "./verify/options.ts";
 import type { PledgeOptions } from "./verify/pledge.ts";
 import type { Recheck, RecheckOptions } from "./verify/recheck.ts";
 import type { Replay } from "./verify/replay.ts";
+import { runtimeOf } from "./verify/runtime.ts";
 import type { Verification, VerifyOptions } from "./verify/verify.ts";
 
 /** How to wait for a job. */
@@ -643,7 +644,11 @@ export class Job {
   }
 
   #source(): DisputeSource {
-    const source = this.#material?.deref() ?? storageSource(this.#client, this.#requireStorages());
+    const runtime = runtimeOf(this.#client);
+    const source: DisputeSource = this.#material?.deref() ?? {
+      ...storageSource(this.#client, this.#requireStorages()),
+      run: async (...task) => (await import("./on-demand.ts")).runOn(runtime)(...task),
+    };
     this.#material = new WeakRef(source);
     return source;
   }

@@ -18,4 +18,5 @@ export { measuredResults } from "./verify/measured.ts";
 export { pledgeAgainst } from "./verify/pledge.ts";
 export { recheckTask } from "./verify/recheck.ts";
 export { replayOf } from "./verify/replay.ts";
+export { runInThread, runOn } from "./verify/run.ts";
 export { verifyJob } from "./verify/verify.ts";

@@ -13,12 +13,15 @@ export class IdleProcesses {
   readonly #waiting: Waiting[] = [];
   readonly #idleMs: number | undefined;
   readonly #isNeeded: (program: string) => boolean;
+  readonly #unref: boolean;
 
   /**
    * @param idleMs After which a process ends; never if undefined.
    * @param isNeeded Whether tasks of a program may still come.
+   * @param unref Whether Node may exit while processes wait.
    */
-  constructor(idleMs: number | undefined, isNeeded: (program: string) => boolean) {
+  constructor(idleMs: number | undefined, isNeeded: (program: string) => boolean, unref = false) {
+    this.#unref = unref;
     this.#idleMs = idleMs;
     this.#isNeeded = isNeeded;
   }
@@ -26,6 +29,7 @@ export class IdleProcesses {
   add(process: Executor): void {
     const entry: Waiting = { process };
     this.#waiting.push(entry);
+    if (this.#unref) process.keepAlive(false);
     if (this.#idleMs === undefined) return;
     let waited = 0;
     entry.timer = setInterval(() => {
@@ -33,6 +37,7 @@ export class IdleProcesses {
       if (holds && ++waited < PATIENCE) return;
       clearInterval(entry.timer);
       this.#waiting.splice(this.#waiting.indexOf(entry), 1);
+      if (this.#unref) process.keepAlive(true);
       process.kill();
     }, this.#idleMs).unref();
   }
@@ -40,6 +45,7 @@ export class IdleProcesses {
   take(): Executor | undefined {
     const entry = this.#waiting.pop();
     clearInterval(entry?.timer);
+    if (this.#unref) entry?.process.keepAlive(true);
     return entry?.process;
   }
 

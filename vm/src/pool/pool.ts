@@ -43,6 +43,8 @@ export interface PoolOptions {
    * start again when a program is loaded. They stay if this is left out.
    */
   readonly idleMs?: number | undefined;
+  /** Whether Node may exit while the processes are idle; they end with it. False if left out. */
+  readonly unref?: boolean | undefined;
   /** Starts a process; for simulations, which replace processes and keep the pool's scheduling. */
   readonly spawn?: Spawn | undefined;
 }
@@ -165,7 +167,7 @@ export class Pool {
     this.#newProcess = options.spawn ?? ((...given) => new ExecutorProcess(...given));
     this.#command = executorCommand(this.#memoryMiB);
     this.#cache = options.cache === undefined ? undefined : new CodeCache(options.cache);
-    this.#idle = new IdleProcesses(options.idleMs, (id) => this.#pinned.has(id as ProgramId));
+    this.#idle = new IdleProcesses(options.idleMs, (id) => this.#pinned.has(id as ProgramId), options.unref);
     this.#endsIdle = options.idleMs !== undefined;
   }
 

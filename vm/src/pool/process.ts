@@ -1,4 +1,5 @@
 import { type ChildProcess, spawn } from "node:child_process";
+import type { Socket } from "node:net";
 import { constants, setPriority } from "node:os";
 import type { Duplex } from "node:stream";
 import { HostFailure } from "../run/failure.ts";
@@ -93,6 +94,12 @@ export class ExecutorProcess {
   resume(): void {
     if (this.#suspended) this.#child.kill("SIGCONT");
     this.#suspended = false;
+  }
+
+  /** Sets whether it keeps Node from exiting. */
+  keepAlive(keeps: boolean): void {
+    const pipes = this.#child.stdio as readonly unknown[] as readonly (Socket | null)[];
+    for (const handle of [this.#child, ...pipes]) handle?.[keeps ? "ref" : "unref"]();
   }
 
   /** Waits until it has loaded its code. Throws HostFailure `host-broken`. */

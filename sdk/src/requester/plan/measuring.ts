@@ -1,13 +1,13 @@
-import { inputRegion, Runner, type TaskLimits, type TaskResult, taskSeed, trapName } from "@conun/vm";
+import { inputRegion, type TaskResult, taskSeed, trapName } from "@conun/vm";
 import { engineWarnings } from "@conun/vm/pack";
-import { compileOnce } from "../../dispute/programs.ts";
 import { failure } from "../../errors/failure.ts";
 import { max } from "../../protocol/amounts.ts";
 import { PROVABLE_STEPS } from "../../protocol/slots.ts";
 import { ownWords } from "../../scripts/places.ts";
 import type { EstimateOptions } from "../options.ts";
-import { type RunApart, runLong, unlessUnable } from "../verify/long-run.ts";
-import { isOutOfSteps, runShort, SHORT_STEPS } from "../verify/short-run.ts";
+import { runLong } from "../verify/long-run.ts";
+import { type TaskRuntime, THREAD_RUNTIME } from "../verify/runtime.ts";
+import { isOutOfSteps, SHORT_STEPS, unlessUnable } from "../verify/short-run.ts";
 import type { InputSizes, SizedTask } from "./inputs.ts";
 import type { Measurement } from "./measure.ts";
 import { planSpace, stepCeiling } from "./plan.ts";
@@ -36,17 +36,15 @@ interface Sample extends Ended {
 export class Measuring {
   readonly #program: LoadedProgram;
   readonly #options: EstimateOptions;
-  readonly #apart: RunApart | undefined;
-  readonly #runner = new Runner();
+  readonly #runtime: TaskRuntime;
   readonly #samples: Sample[] = [];
   /** Whether a task was too much for a short run in this thread. */
   #isLong = false;
 
-  /** @param apart Runs long tasks beside this thread, where that can be done. */
-  constructor(program: LoadedProgram, options: EstimateOptions, apart?: RunApart) {
+  constructor(program: LoadedProgram, options: EstimateOptions, runtime: TaskRuntime = THREAD_RUNTIME) {
     this.#program = program;
     this.#options = options;
-    this.#apart = apart;
+    this.#runtime = runtime;
   }
 
   /** Runs a job's first tasks, one at least. Gives nothing if this machine cannot; throws the signal's reason. */
@@ -93,24 +91,22 @@ export class Measuring {
   async #toItsEnd(task: number, region: Uint8Array): Promise<Ended | undefined> {
     const { pinned } = this.#program;
     const { signal, limits: named, onMeasuring } = this.#options;
-    const compiled = await compileOnce(pinned);
-    const here = (limits: TaskLimits) => this.#runner.run(compiled, region, limits);
     const { pages, outputBytes } = planSpace(this.#options);
     const space = { pages: Number(pages), outputBytes: Number(outputBytes) };
-    await new Promise((resolve) => setTimeout(resolve)); // an interruption is heard
-    signal?.throwIfAborted();
     const steps = max(SHORT_STEPS, stepCeiling(this.#options));
     const shortEnded = timing(SHORT_STEPS);
-    const first = this.#isLong ? undefined : await runShort(steps, (most) => here({ ...space, steps: most }));
-    const short = shortEnded(first?.result);
+    const slice = { program: pinned, region, limits: { ...space, steps: SHORT_STEPS }, signal };
+    const first = this.#isLong ? undefined : await unlessUnable(() => this.#runtime.run(slice));
+    const short = shortEnded(first);
+    const isFinal = first !== undefined && !(steps > SHORT_STEPS && isOutOfSteps(first));
     // A page must not stand still for a minute; its workers may.
-    const isPage = this.#apart === undefined && "document" in globalThis;
-    if (first?.isFinal || isPage || named?.steps !== undefined) return short;
+    const isPage = this.#runtime === THREAD_RUNTIME && "document" in globalThis;
+    if (isFinal || isPage || named?.steps !== undefined) return short;
     this.#isLong = true;
     const run = { program: pinned, region, limits: { ...space, steps }, signal };
     const tell = (seconds: number, isOver: boolean) => onMeasuring?.({ task, seconds, mostSteps: steps, isOver });
     const longEnded = timing(steps);
-    return longEnded(await unlessUnable(() => runLong(run, this.#apart, here, tell))) ?? short;
+    return longEnded(await unlessUnable(() => runLong(run, this.#runtime, tell))) ?? short;
   }
 
   /** @param average What one of the job's tasks is taken to have of a figure. */
@@ -150,5 +146,5 @@ const mean = (values: readonly number[]): number => values.reduce((sum, value) =
 /** Begins to time a run; what it gives is called with the result. */
 function timing(limit: bigint): (result: TaskResult | undefined) => Ended | undefined {
   const started = performance.now();
-  return (result) => result && { ...result, limit, seconds: (performance.now() - started) / 1000 };
+  return (result) => result && { limit, seconds: (performance.now() - started) / 1000, ...result };
 }

@@ -35,7 +35,7 @@ import type { LoadedProgram } from "../plan/program.ts";
 import { getQuote } from "../plan/quote.ts";
 import { workersAtWork } from "../plan/workers-at-work.ts";
 import { OUTPUTS_KEPT_SECONDS } from "../track/outputs.ts";
-import { apartOf } from "../verify/apart.ts";
+import { runtimeOf } from "../verify/runtime.ts";
 import { requireBalance, requirePrepaid } from "./pay.ts";
 import { noticeOf } from "./sponsoring.ts";
 
@@ -193,7 +193,7 @@ export function measuringFor(
 ): Pick<Measuring, "first" | "largest"> {
   const { measured } = options;
   if (measured !== undefined) return { first: async () => measured, largest: async () => measured };
-  return new Measuring(program, options, apartOf.get(client));
+  return new Measuring(program, options, runtimeOf(client));
 }
 
 /** Whether tasks of a job that run out of steps may be posted again. A contract that is called back expects one job. */

@@ -8,9 +8,9 @@ import type { JobSpec } from "../../protocol/market.ts";
 import { type Address, type JobId, NOBODY, type ResultRoot } from "../../protocol/primitives.ts";
 import type { AssignmentState, BatchState, JobState } from "../../protocol/state.ts";
 import { type Candidate, type TaskResult, taskResults } from "../track/outputs.ts";
-import { apartOf } from "./apart.ts";
 import type { CheckOptions, WrongResult } from "./options.ts";
-import { runOf } from "./run.ts";
+import { runOn } from "./run.ts";
+import { runtimeOf } from "./runtime.ts";
 import { CHECKED_SHARE, Sampling } from "./sampling.ts";
 
 /** What a checker needs of its job. */
@@ -68,7 +68,7 @@ export class Checker {
 
   /** @throws ConunError `ARGUMENT_INVALID` for a share that is none. */
   constructor(job: CheckedJob, options: CheckOptions) {
-    const { share = CHECKED_SHARE, tried = [], liars = [], run = runOf(apartOf.get(job.client)) } = options;
+    const { share = CHECKED_SHARE, tried = [], liars = [], run = runOn(runtimeOf(job.client)) } = options;
     if (!(share >= 0 && share <= 1)) throw failure("ARGUMENT_INVALID", `check.share: ${share} is not from 0 to 1.`);
     this.#job = job;
     this.#options = options;

@@ -1,15 +1,5 @@
-import { HostFailure, type PinnedProgram, type TaskLimits, type TaskResult } from "@conun/vm";
-
-/** A task that may run for minutes. */
-export interface LongRun {
-  readonly program: PinnedProgram;
-  readonly region: Uint8Array;
-  readonly limits: TaskLimits;
-  readonly signal: AbortSignal | undefined;
-}
-
-/** Runs a task beside this thread, where the signal can end it at any time. Throws HostFailure; the signal's reason. */
-export type RunApart = (run: LongRun) => Promise<TaskResult>;
+import type { TaskResult } from "@conun/vm";
+import type { TaskRun, TaskRuntime } from "./runtime.ts";
 
 /** How a task stands that takes long to measure. */
 export interface MeasuringProgress {
@@ -25,14 +15,13 @@ export interface MeasuringProgress {
 const TOLD_EVERY_MS = 1_000;
 
 /**
- * Runs a long task apart if that can be done, else in this thread.
+ * Runs a long task.
  *
  * @param tell Called when it begins, when it is over, and each second in between that this thread is free.
  */
 export async function runLong(
-  run: LongRun,
-  apart: RunApart | undefined,
-  here: (limits: TaskLimits) => TaskResult,
+  run: TaskRun,
+  runtime: TaskRuntime,
   tell: (seconds: number, isOver: boolean) => void,
 ): Promise<TaskResult> {
   const started = performance.now();
@@ -40,22 +29,9 @@ export async function runLong(
   tell(0, false);
   const timer = setInterval(() => tell(seconds(), false), TOLD_EVERY_MS);
   try {
-    return await (apart?.(run) ?? here(run.limits));
-  } catch (error) {
-    if (error instanceof HostFailure && error.code === "host-broken") return here(run.limits); // no process starts here
-    throw error;
+    return await runtime.run(run);
   } finally {
     clearInterval(timer);
     tell(seconds(), true);
-  }
-}
-
-/** Gives nothing where a task is too much for this machine, such as calls deeper than a thread can: workers have room for it. */
-export async function unlessUnable(run: () => TaskResult | Promise<TaskResult>): Promise<TaskResult | undefined> {
-  try {
-    return await run();
-  } catch (error) {
-    if (error instanceof HostFailure) return undefined;
-    throw error;
   }
 }

@@ -1,20 +1,26 @@
-import { pinnedOf } from "../../dispute/programs.ts";
-import { localRun } from "../../dispute/recompute.ts";
+import { Runner, type TaskResult } from "@conun/vm";
+import { sleep } from "../../abort.ts";
+import { compileOnce, pinnedOf } from "../../dispute/programs.ts";
 import type { DisputeSource } from "../../dispute/source.ts";
-import type { RunApart } from "./long-run.ts";
-import { runShort } from "./short-run.ts";
+import type { TaskRun, TaskRuntime } from "./runtime.ts";
 
-/** Runs tasks in this thread. With a way to run them apart, those go there that turn out long, or too much for a thread. */
-export function runOf(apart: RunApart | undefined, stepsHere?: bigint): NonNullable<DisputeSource["run"]> {
-  const here = localRun();
-  if (apart === undefined) return here;
-  return async (material, task, options) => {
-    const { program, spec } = material;
+let runner: Runner | undefined;
+
+/** Runs a task in this thread, after other work has had its turn. */
+export async function runInThread(task: TaskRun): Promise<TaskResult & { readonly seconds: number }> {
+  const compiled = await compileOnce(task.program);
+  await sleep(0, task.signal);
+  runner ??= new Runner();
+  const started = performance.now();
+  const result = runner.run(compiled, task.region, task.limits);
+  return { ...result, seconds: (performance.now() - started) / 1000 };
+}
+
+/** Runs a job's tasks in a runtime, with the job's limits. */
+export function runOn(runtime: TaskRuntime): NonNullable<DisputeSource["run"]> {
+  return async ({ program, spec }, { region }, options) => {
     const { steps, pages, outputBytes } = spec.limits;
-    const within = (steps: bigint) => ({ ...material, spec: { ...spec, limits: { ...spec.limits, steps } } });
-    const short = await runShort(steps, (most) => here(within(most), task, options), stepsHere);
-    if (short.isFinal) return short.result;
     const limits = { steps, pages: Number(pages), outputBytes: Number(outputBytes) };
-    return apart({ program: await pinnedOf(program, spec), region: task.region, limits, signal: options?.signal });
+    return runtime.run({ program: await pinnedOf(program, spec), region, limits, signal: options?.signal });
   };
 }
