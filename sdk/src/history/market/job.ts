@@ -8,6 +8,9 @@ import { attemptId, newest } from "../ids.ts";
 import { type Described, ownName } from "../subgraph/manifest.ts";
 import { SubgraphUnusable } from "../subgraph/post.ts";
 import { type Mark, type SubgraphSource, spelled, unlessRefused } from "../subgraph/source.ts";
+import { type AttemptTimes, attemptTimes, sampleBlocks } from "./attempt-times.ts";
+
+export type { AttemptTimes };
 
 /** One attempt of one computer at a batch, from its claim to its end. */
 export interface Attempt {
@@ -16,6 +19,8 @@ export interface Attempt {
   readonly status: AssignmentStatus;
   /** Wei that it was paid. */
   readonly earned: bigint;
+  /** Read from the chain, those of a job with events in more than 256 blocks are interpolated. */
+  readonly times: AttemptTimes;
 }
 
 /** A batch that somebody has touched. */
@@ -127,9 +132,8 @@ interface Rows {
   readonly batches: readonly {
     readonly number: string;
     readonly status: string;
-    readonly assignments: readonly (Record<"id" | "status" | "earned", string> & {
-      readonly owner: { readonly id: string };
-    })[];
+    readonly assignments: readonly (Record<"id" | "status" | "earned" | "claimedAt" | "deadline", string> &
+      Record<"committedAt" | "revealedAt" | "endedAt", string | null> & { readonly owner: { readonly id: string } })[];
   }[];
   readonly newest: readonly { readonly batch: { readonly number: string } }[];
 }
@@ -147,12 +151,16 @@ const JOB = `($id: ID!, $job: String!, $where: Batch_filter!) {
     }
   }
   batches(where: $where, first: ${AT_ONCE}, orderBy: number) {
-    number status assignments(first: ${MOST_ATTEMPTS}) { id status earned owner { id } }
+    number status assignments(first: ${MOST_ATTEMPTS}) {
+      id status earned owner { id } claimedAt deadline committedAt revealedAt endedAt
+    }
   }
   newest: assignments(where: { job: $job, status: REVEALED }, first: 1, orderBy: revealedAt, orderDirection: desc) {
     batch { number }
   }
 }`;
+
+const timeOf = (text: string | null): number | undefined => (text === null ? undefined : Number(text));
 
 interface Seen {
   readonly mark: Mark | undefined;
@@ -173,6 +181,10 @@ async function ask(subgraph: SubgraphSource, id: string, seen: Seen | undefined,
           owner: one.owner.id,
           status: spelled(one.status),
           earned: BigInt(one.earned),
+          times: {
+            ...{ claimed: Number(one.claimedAt), deadline: Number(one.deadline) },
+            ...{ committed: timeOf(one.committedAt), revealed: timeOf(one.revealedAt), ended: timeOf(one.endedAt) },
+          },
         }),
       );
       fresh.set(Number(number), { status: spelled(status), attempts });
@@ -232,12 +244,15 @@ async function ask(subgraph: SubgraphSource, id: string, seen: Seen | undefined,
 /** Blocks that a chain makes in a second at most. */
 const IN_A_SECOND = 16;
 
-const batchOf = ({ status, assignments }: BatchState): Batch => ({
+const batchOf = ({ batch, status, assignments }: BatchState, timesOf: ReturnType<typeof attemptTimes>): Batch => ({
   status,
   attempts: [...assignments]
     .sort((a, b) => a.slot - b.slot || a.turn - b.turn)
     .slice(0, MOST_ATTEMPTS)
-    .map(({ slot, owner, status, earned = 0n }) => ({ slot, owner: owner.toLowerCase(), status, earned })),
+    .map((one) => {
+      const { slot, owner, status, earned = 0n } = one;
+      return { slot, owner: owner.toLowerCase(), status, earned, times: timesOf(batch, one) };
+    }),
 });
 
 async function viewOfState(chain: ChainSource, state: JobState, signal: AbortSignal): Promise<JobView> {
@@ -251,7 +266,7 @@ async function viewOfState(chain: ChainSource, state: JobState, signal: AbortSig
   const last = waiting.filter(({ log }) => log.blockNumber + IN_A_SECOND > (waiting.at(-1)?.log.blockNumber ?? 0));
   const { isProvable, reserved, games, times } = await chain.jobFacts(
     state,
-    [...timeline.slice(0, 1), ...last],
+    [...sampleBlocks(timeline), ...last],
     MOST_DISPUTES,
     signal,
   );
@@ -260,6 +275,7 @@ async function viewOfState(chain: ChainSource, state: JobState, signal: AbortSig
     last.map((event) => ({ ...event, id: attemptId(event) })),
     ({ log }) => times.get(log.blockNumber) ?? 0,
   );
+  const timesOf = attemptTimes(timeline, times);
   return {
     id: state.jobId,
     requester: spec.requester.toLowerCase(),
@@ -274,7 +290,7 @@ async function viewOfState(chain: ChainSource, state: JobState, signal: AbortSig
     deadline: spec.postingDeadline,
     isClosed: state.closed,
     budget: { funded, spent, reserved, refunded: [...state.refunded.values()].reduce((all, one) => all + one, 0n) },
-    batches: new Map([...state.batches].map(([number, batch]) => [Number(number), batchOf(batch)])),
+    batches: new Map([...state.batches].map(([number, batch]) => [Number(number), batchOf(batch, timesOf)])),
     lastShown: shown && Number(shown.batch),
     disputes: games.map(({ id, batch, challengedAt: time, challenger, state, ending, winner }) => ({
       ...{ id, batch: Number(batch), time },
