@@ -22,6 +22,11 @@ describe("results as files", () => {
     expect(filesOf(ended(7, DATA), 10)).to.deep.equal([["7.out", DATA]]);
   });
 
+  it("say in their name that they are suspect", () => {
+    expect(names(ended(7, "x"), 10, undefined, true)).to.deep.equal(["7.txt.suspect"]);
+    expect(names(ended(7, "x", 1), 10, "a.md", true)).to.deep.equal(["a.md.failed.suspect"]);
+  });
+
   it("mirror the folder that was posted, and say which task failed", async () => {
     const files = ["편지/봄.md", "notes.txt"].map((path) => ({ path, content: new Blob() }));
     const { paths = [] } = await namesIn({ from: "files", files });

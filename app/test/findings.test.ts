@@ -2,6 +2,7 @@ import type { Batch } from "@conun/sdk/history";
 import { expect } from "chai";
 import { countWrong, fatesOf, type Lie, NO_FINDINGS, rightOf, withLies, withLiesShown } from "../src/core/findings.ts";
 import { type Ended, outputOf } from "../src/core/outputs.ts";
+import { suspectsOf, withSuspectsShown } from "../src/core/suspects.ts";
 
 const LIAR = "0xAbCd";
 const lie = (batch: number, ...tasks: number[]): Lie =>
@@ -37,5 +38,29 @@ describe("lies that a browser has found in a job", () => {
     const findings = { ...NO_FINDINGS, corrected: new Map([[4, { ended: ended(4, "168"), shown: right }]]) };
     expect(rightOf({ ...wrong, asked: "1000" }, findings)).to.deep.equal({ ...right, asked: "1000" });
     expect(rightOf(other, findings)).to.equal(other);
+  });
+});
+
+describe("the other results of a refuted worker", () => {
+  const batches = new Map([
+    [0, batchOf(["0xf", "refuted"], ["0x1", "paid"])],
+    [1, batchOf(["0xf", "paid"])],
+    [2, batchOf(["0x1", "paid"], ["0xf", "expired"])],
+    [3, batchOf(["0xf", "committed"])],
+    [4, batchOf(["0xf", "revealed"])],
+  ]);
+  const job = { batches, tasks: 9, batchSize: 2 };
+  const states = ["done", "done", "done", "working", "shown"] as const;
+
+  it("are suspect, paid or not, and nobody else's are", () => {
+    const suspects = suspectsOf(job, states, NO_FINDINGS);
+    expect([suspects.owners, [...suspects.tasks]]).to.deep.equal([["0xf"], [2, 3, 8]]);
+    expect(withSuspectsShown(states, suspects)).to.deep.equal(["done", "suspect", "done", "working", "suspect"]);
+  });
+
+  it("stay suspect until each is recomputed", () => {
+    const findings = { ...NO_FINDINGS, isOver: true, confirmed: new Set([2]), corrected: new Map([[8, {}]]) };
+    expect([...suspectsOf(job, states, findings).tasks]).to.deep.equal([3]);
+    expect(suspectsOf(job, states, findings, [3]).owners).to.deep.equal([]);
   });
 });

@@ -1,5 +1,5 @@
 /** How far a piece of work is. The order is that of its life; pictures and legends follow it. */
-export const CELL_STATES = ["waiting", "working", "shown", "done", "wrong", "returned"] as const;
+export const CELL_STATES = ["waiting", "working", "shown", "done", "suspect", "wrong", "returned"] as const;
 export type CellState = (typeof CELL_STATES)[number];
 
 /** Where cells stand that have to fit into a box. */
@@ -37,7 +37,8 @@ export function cellAt({ columns, pitch, each }: Grid, count: number, x: number,
 
 /** What stands out most wins where several share a cell. */
 const SEVERITY: Readonly<Record<CellState, number>> = {
-  wrong: 5,
+  wrong: 6,
+  suspect: 5,
   working: 4,
   shown: 3,
   waiting: 2,

@@ -1,6 +1,7 @@
 import type { TaskResult } from "@conun/sdk";
 import { splitOutput } from "@conun/vm/pack";
 import { contentOf } from "./outputs.ts";
+import { SUSPECT_SUFFIX } from "./suspects.ts";
 
 /** Endings by which a double click opens a picture. */
 const ENDINGS: Readonly<Record<string, string>> = {
@@ -28,7 +29,7 @@ export const fileNameOf = (task: number, tasks: number, bytes: Uint8Array, path?
 
 /**
  * What a task gave, as files: one, or a folder where it left files. What a task wrote before it failed is not taken for a
- * result: its name says so.
+ * result: its name says so, as does that of a suspect result.
  *
  * @param path Of the file that was its input.
  */
@@ -36,11 +37,12 @@ export function filesOf(
   { index, output, kind, code }: Pick<TaskResult, "index" | "output" | "kind" | "code">,
   tasks: number,
   path?: string,
+  isSuspect = false,
 ): [string, Uint8Array][] {
-  const failed = kind === "trapped" || code !== 0 ? ".failed" : "";
+  const suffix = (kind === "trapped" || code !== 0 ? ".failed" : "") + (isSuspect ? SUSPECT_SUFFIX : "");
   const { stdout, files, folders } = splitOutput(output);
-  if (files.size + folders.length === 0) return [[fileNameOf(index, tasks, output, path) + failed, output]];
-  const folder = (path ?? padded(index, tasks)) + failed;
+  if (files.size + folders.length === 0) return [[fileNameOf(index, tasks, output, path) + suffix, output]];
+  const folder = (path ?? padded(index, tasks)) + suffix;
   let printed = `stdout.${endingFor(stdout)}`;
   while (files.has(printed)) printed = `_${printed}`;
   const all = stdout.length === 0 ? [...files] : [...files, [printed, stdout] as const];

@@ -41,14 +41,18 @@ export class ResultTable {
     this.#words = words;
   }
 
-  /** The next task. */
-  add(task: number, input: string, output: Output | undefined): void {
+  /** The next task. @param warning Goes before any other remark in each of its rows. */
+  add(task: number, input: string, output: Output | undefined, warning?: string): void {
     const { paths, columns } = this.#posted;
     const asked =
       columns === undefined ? [paths?.[task] ?? input.slice(0, MOST_LETTERS)] : (cellsOf(input, ",")[0] ?? []);
     const { result, missing, elsewhere, ending } = this.#words;
     const add = (names: readonly string[], cells: readonly string[], remark?: string): void => {
-      this.#rows.push({ asked, given: this.#placed(names, cells), remark });
+      this.#rows.push({
+        asked,
+        given: this.#placed(names, cells),
+        remark: warning && remark ? `${warning}; ${remark}` : (warning ?? remark),
+      });
     };
     const remark =
       output === undefined ? missing : (ending(output) ?? (output.files.length > 0 ? elsewhere : undefined));

@@ -19,6 +19,7 @@ const SHAPES: Readonly<Record<CellState, (pen: CanvasRenderingContext2D, size: n
     pen.fillRect(size / 4, size / 4, size / 2, size / 2);
   },
   done: (pen, size) => pen.fillRect(0, 0, size, size),
+  suspect: (pen, size) => pen.fill(new Path2D(`M${size / 2} 0L${size} ${size}H0z`)),
   wrong: (pen, size) => {
     pen.lineWidth = Math.max(1.5, size / 5);
     pen.beginPath();

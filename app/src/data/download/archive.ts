@@ -51,12 +51,13 @@ class Archive {
 
 /** A ZIP archive with the files of each result. */
 export async function write(download: Download): Promise<void> {
-  const { job, take } = download;
+  const { job, take, suspect } = download;
   const { paths } = (await recallPosted(job.id)) ?? {};
   let archive = new Archive();
   let number = 1;
   for await (const [, results] of walk(download)) {
-    for (const [name, content] of results.flatMap((result) => filesOf(result, job.tasks, paths?.[result.index]))) {
+    const files = results.flatMap((one) => filesOf(one, job.tasks, paths?.[one.index], suspect.has(one.index)));
+    for (const [name, content] of files) {
       if (archive.isFull) {
         take(archive.end(), number++);
         archive = new Archive();

@@ -1,6 +1,7 @@
 import { outputOf } from "../../core/outputs.ts";
 import { faceOf } from "../../pages/job/picture.tsx";
 import { decodePicture, pngOf } from "../../parts/canvas.ts";
+import { colourOf, drawCell } from "../../parts/cells.tsx";
 import { downloadWords as t } from "../../text/download.ts";
 import { type Download, walk } from "./walk.ts";
 
@@ -19,11 +20,22 @@ export async function write(download: Download, columns: number): Promise<void> 
       canvas ??= canvasOf(piece.naturalWidth * columns, piece.naturalHeight * rows);
       const [width, height] = [canvas.width / columns, canvas.height / rows];
       const [x, y] = [(result.index % columns) * width, Math.floor(result.index / columns) * height];
-      canvas.getContext("2d")?.drawImage(piece, x, y, width, height);
+      const pen = canvas.getContext("2d");
+      pen?.drawImage(piece, x, y, width, height);
+      if (pen !== null && download.suspect.has(result.index)) markSuspect(pen, x, y, Math.min(width, height) / 4);
     }
   }
   if (canvas === undefined) throw Object.assign(new Error(t.noPieces), { hint: t.takeAll });
   download.take([await pngOf(canvas)], 1);
+}
+
+/** Draws the symbol of a suspect result on a white square, in the corner of its tile. */
+function markSuspect(pen: CanvasRenderingContext2D, x: number, y: number, size: number): void {
+  pen.save();
+  pen.translate(x, y);
+  drawCell(pen, "done", "white", size);
+  drawCell(pen, "suspect", colourOf(document.body, "suspect"), size);
+  pen.restore();
 }
 
 function canvasOf(width: number, height: number): HTMLCanvasElement {

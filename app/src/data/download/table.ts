@@ -4,13 +4,14 @@ import { inputOf, type Output, outputOf } from "../../core/outputs.ts";
 import { ResultTable } from "../../core/result-table.ts";
 import { endingOf } from "../../pages/job/ending.ts";
 import { downloadWords as t } from "../../text/download.ts";
+import { findingWords } from "../../text/findings.ts";
 import { questionsOf } from "../job-results.ts";
 import { recallPosted } from "../posted.ts";
 import { type Download, walk } from "./walk.ts";
 
 /** One CSV file with a row for every task, also for those without a result: it lines up with the table that was posted. */
 export async function write(download: Download): Promise<void> {
-  const { job, take, signal } = download;
+  const { job, take, suspect, signal } = download;
   const { input, result, remark, missing, elsewhere } = t;
   const words = { input, result, remark, missing, elsewhere, ending: endingOf };
   const table = new ResultTable((await recallPosted(job.id)) ?? {}, words);
@@ -18,7 +19,10 @@ export async function write(download: Download): Promise<void> {
   const add = async (outputs: readonly Output[]): Promise<void> => {
     const [first] = tasksOf(job, next);
     const asked = await questionsOf(job, next++, signal);
-    for (const [at, { region }] of asked.entries()) table.add(first + at, inputOf(region) ?? "", outputs[at]);
+    for (const [at, { region }] of asked.entries()) {
+      const warning = suspect.has(first + at) ? findingWords.suspectRemark : undefined;
+      table.add(first + at, inputOf(region) ?? "", outputs[at], warning);
+    }
   };
   for await (const [batch, results] of walk(download)) {
     while (next < batch) await add([]);

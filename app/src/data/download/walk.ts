@@ -13,6 +13,8 @@ export interface Download {
   readonly batches: readonly number[];
   /** What is written in the place of wrong results, and of those that ran out of steps. */
   readonly corrected: Findings["corrected"];
+  /** Tasks whose results are marked as suspect. */
+  readonly suspect: ReadonlySet<number>;
   /** Takes a finished file; very many results make several. */
   readonly take: (parts: readonly Blob[], number: number) => void;
   /** Hears of each batch with results that is done, and whether they could be had. */

@@ -4,8 +4,10 @@ import { useMemo, useRef } from "preact/hooks";
 import { fatesOf } from "../../core/findings.ts";
 import { shortHex } from "../../core/format.ts";
 import { countTasks, isFinished, isOver, situationOf, statesOf } from "../../core/job.ts";
+import { suspectsOf } from "../../core/suspects.ts";
 import { useChecks } from "../../data/job-findings.ts";
 import { useJobName } from "../../data/job-name.ts";
+import { matches } from "../../data/job-suspicions.ts";
 import { go, place } from "../../frame/place.ts";
 import { Account } from "../../parts/account.tsx";
 import { now } from "../../parts/now.ts";
@@ -20,7 +22,9 @@ import { Disputes, Helpers } from "./people.tsx";
 import { Progress } from "./progress.tsx";
 import { RepostPart } from "./repost.tsx";
 import { Results } from "./results.tsx";
+import { SuspectsPart } from "./suspects.tsx";
 import { TaskDialog } from "./task.tsx";
+import { TimelinePart } from "./timeline.tsx";
 
 /** Letters of a name that stand above the page. */
 const LONGEST_TITLE = 80;
@@ -53,6 +57,8 @@ export function JobBody({ job, reload }: JobProps): JSX.Element {
   const { findings } = checks;
   const fates = fatesOf(job, findings.lies);
   const standing = [...fates.open, ...fates.paid];
+  const matched = matches.value.get(job.id);
+  const suspects = useMemo(() => suspectsOf(job, states, findings, matched), [job, states, findings, matched]);
   const name = useJobName(job) ?? t.unnamed(shortHex(job.id));
   const title = name.length > LONGEST_TITLE ? `${name.slice(0, LONGEST_TITLE)}…` : name;
   const task = chosenTask(job);
@@ -77,11 +83,13 @@ export function JobBody({ job, reload }: JobProps): JSX.Element {
       }
       actions={<OwnerActions job={job} states={states} reload={reload} />}
     >
-      <Progress job={job} states={states} situation={situation} lies={standing} open={open} />
+      <Progress job={job} states={states} situation={situation} lies={standing} suspects={suspects} open={open} />
+      <SuspectsPart suspects={suspects} checks={checks} />
       <ChecksPart job={job} checks={checks} fates={fates} />
       <RepostPart job={job} checks={checks} />
       <Money job={job} situation={situation} />
-      <Results job={job} findings={findings} states={states} situation={situation} open={open} />
+      <Results job={job} findings={findings} suspects={suspects} states={states} situation={situation} open={open} />
+      <TimelinePart job={job} open={open} />
       <div class="job-sides">
         <Helpers job={job} isOver={isFinished(situation)} />
         <Disputes job={job} />
@@ -92,6 +100,7 @@ export function JobBody({ job, reload }: JobProps): JSX.Element {
           job={job}
           findings={findings}
           lies={standing}
+          suspects={suspects}
           states={states}
           task={task}
           open={open}

@@ -5,6 +5,7 @@ import { useEffect, useRef } from "preact/hooks";
 import { wholeNumber } from "../../core/format.ts";
 import { tasksOf } from "../../core/job.ts";
 import type { Ready } from "../../core/ready.ts";
+import { SUSPECT_SUFFIX } from "../../core/suspects.ts";
 import type { Download } from "../../data/download/walk.ts";
 import { Trouble } from "../../parts/answer.tsx";
 import { save } from "../../parts/save.ts";
@@ -32,13 +33,14 @@ interface DownloadsProps {
   readonly job: JobView;
   readonly ready: Ready;
   readonly corrected: Download["corrected"];
+  readonly suspect: Download["suspect"];
   /** Pieces side by side, where the results are one picture. */
   readonly columns: number | undefined;
   readonly isText: boolean;
 }
 
 /** All results that are there as one file, which is written while they come: a picture, a table, or an archive. */
-export function Downloads({ job, ready, corrected, columns, isText }: DownloadsProps): JSX.Element {
+export function Downloads({ job, ready, corrected, suspect, columns, isText }: DownloadsProps): JSX.Element {
   const step = useSignal<Step>({ name: "idle", missing: 0 });
   const running = useRef<AbortController | undefined>(undefined);
   useEffect(() => () => running.current?.abort(), []);
@@ -48,10 +50,11 @@ export function Downloads({ job, ready, corrected, columns, isText }: DownloadsP
     running.current = over;
     let [done, missing] = [0, 0];
     step.value = { name: "packing", format, done, all };
+    const ending = `${suspect.size === 0 ? "" : SUSPECT_SUFFIX}.${format}`;
     const download: Download = {
-      ...{ job, batches, corrected, signal: over.signal },
+      ...{ job, batches, corrected, suspect, signal: over.signal },
       take: (parts, number) =>
-        save(parts, `conun-${job.id.slice(2, 2 + NAME_DIGITS)}${number === 1 ? "" : `-${number}`}.${format}`),
+        save(parts, `conun-${job.id.slice(2, 2 + NAME_DIGITS)}${number === 1 ? "" : `-${number}`}${ending}`),
       onBatch: (batch, isHad) => {
         const [from, to] = tasksOf(job, batch);
         done += to - from;

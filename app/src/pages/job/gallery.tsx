@@ -6,6 +6,7 @@ import { jobWords as t } from "../../text/job.ts";
 import { endingOf } from "./ending.ts";
 import { faceOf, Picture } from "./picture.tsx";
 import { Sheet } from "./sheet.tsx";
+import { SuspectMark } from "./suspects.tsx";
 
 /** A place for a result. */
 export interface Slot {
@@ -14,6 +15,7 @@ export interface Slot {
   readonly output: Output | undefined;
   /** Whether it was asked for and did not come. */
   readonly isLate: boolean;
+  readonly isSuspect: boolean;
 }
 
 export interface Pieces {
@@ -38,10 +40,12 @@ export function Gallery({ slots, open, pieces }: GalleryProps): JSX.Element {
 }
 
 /** All results as parts of one table, if they have the same columns. */
-function tablesOf(slots: readonly Slot[]): readonly { readonly task: number; readonly table: Table }[] | undefined {
-  const tables = slots.flatMap(({ task, output }) => {
+function tablesOf(
+  slots: readonly Slot[],
+): readonly { readonly task: number; readonly table: Table; readonly isSuspect: boolean }[] | undefined {
+  const tables = slots.flatMap(({ task, output, isSuspect }) => {
     const face = output && faceOf(output);
-    return face?.kind === "table" ? [{ task, table: face.table }] : [];
+    return face?.kind === "table" ? [{ task, table: face.table, isSuspect }] : [];
   });
   const arrived = slots.filter(({ output }) => output !== undefined).length;
   const columns = ({ table }: { readonly table: Table }): string =>
@@ -63,7 +67,7 @@ function Pictures({ slots, open, pieces }: GalleryProps): JSX.Element {
       class={pieces === undefined ? "pictures" : "pictures joined"}
       style={pieces && { "--columns": pieces.columns, "--rows": pieces.rows }}
     >
-      {slots.map(({ task, output, isLate }) => {
+      {slots.map(({ task, output, isLate, isSuspect }) => {
         const face = output && faceOf(output);
         return (
           <li key={task} style={pieces && placeOf(task, pieces)}>
@@ -79,6 +83,7 @@ function Pictures({ slots, open, pieces }: GalleryProps): JSX.Element {
                 {output?.asked === undefined ? t.about(numberOf(task), numberOf(task)) : firstLine(output.asked)}
               </span>
             </button>
+            {isSuspect ? <SuspectMark /> : null}
           </li>
         );
       })}
@@ -119,7 +124,7 @@ function Lines({ slots, open }: GalleryProps): JSX.Element {
         </tr>
       </thead>
       <tbody>
-        {slots.map(({ task, output, isLate }) => (
+        {slots.map(({ task, output, isLate, isSuspect }) => (
           <tr key={task}>
             <td class="number">{numberOf(task)}</td>
             {isAsked ? <td>{firstLine(output?.asked ?? "")}</td> : null}
@@ -131,6 +136,7 @@ function Lines({ slots, open }: GalleryProps): JSX.Element {
                   {summaryOf(output)}
                 </button>
               )}
+              {isSuspect ? <SuspectMark /> : null}
             </td>
           </tr>
         ))}

@@ -25,8 +25,8 @@ function Shown({ content, task, label }: { readonly content: Content; readonly t
   );
 }
 
-/** All that a task gave: what it printed, then its files. */
-export function Large({ output }: { readonly output: Output }): JSX.Element {
+/** All that a task gave: what it printed, then its files. `suffix` is appended to the name of a saved file. */
+export function Large({ output, suffix = "" }: { readonly output: Output; readonly suffix?: string }): JSX.Element {
   const { task, printed, files } = output;
   const ending = endingOf(output);
   const label = t.pictureOf(numberOf(task));
@@ -44,7 +44,7 @@ export function Large({ output }: { readonly output: Output }): JSX.Element {
           <button
             type="button"
             class="plain"
-            onClick={() => save([content.bytes], path.slice(path.lastIndexOf("/") + 1))}
+            onClick={() => save([content.bytes], path.slice(path.lastIndexOf("/") + 1) + suffix)}
           >
             {t.download}
           </button>

@@ -4,6 +4,7 @@ import type { CellState } from "../../core/cells.ts";
 import { countWrong, type Lie, withLiesShown } from "../../core/findings.ts";
 import { numberOf, relativeTime, wholeNumber } from "../../core/format.ts";
 import { countTasks, freeOf, isFinished, type Situation, tasksOf } from "../../core/job.ts";
+import { type Suspects, withSuspectsShown } from "../../core/suspects.ts";
 import { usePayment } from "../../data/job-payment.ts";
 import { CellLegend, Cells } from "../../parts/cells.tsx";
 import { now } from "../../parts/now.ts";
@@ -18,6 +19,7 @@ export interface ProgressProps {
   readonly situation: Situation;
   /** Those that were found here, and still stand. */
   readonly lies: readonly Lie[];
+  readonly suspects: Suspects;
   readonly open: (task: number) => void;
 }
 
@@ -31,7 +33,8 @@ function sentence({ job, states, situation, lies }: ProgressProps): string {
   const count = (n: number): string => wholeNumber(n, language.value);
   const all = count(job.tasks);
   if (lies.length > 0 && done + shown === job.tasks) return findingWords.someWrong(all, count(countWrong(lies)));
-  if (situation === "working") return t.working(count(done + shown), all);
+  const isPartial = situation === "shown" && done + shown < job.tasks;
+  if (situation === "working" || isPartial) return t.working(count(done + shown), all);
   return situation === "partly" ? t.partly(count(done), all) : situation === "nothing" ? t.nothing : t[situation](all);
 }
 
@@ -54,8 +57,9 @@ function Outlook({ job, situation }: ProgressProps): JSX.Element | null {
 
 /** The whole job as a field of cells, and how far it is in a sentence. */
 export function Progress(props: ProgressProps): JSX.Element {
-  const { job, open } = props;
-  const states = withLiesShown(props.states, props.lies);
+  const { job, suspects, open } = props;
+  const { size } = suspects.tasks;
+  const states = withSuspectsShown(withLiesShown(props.states, props.lies), suspects);
   const describe = (batch: number): string => {
     const [from, to] = tasksOf(job, batch);
     return `${t.about(numberOf(from), numberOf(to - 1))}: ${cellWords[states[batch] ?? "waiting"]}`;
@@ -63,7 +67,11 @@ export function Progress(props: ProgressProps): JSX.Element {
   return (
     <>
       <p class="job-state">
-        <span role="status">{sentence(props)}</span> <Outlook {...props} />
+        <span role="status">
+          {sentence(props)}
+          {size === 0 ? null : ` ${findingWords.suspect(size, wholeNumber(size, language.value))}`}
+        </span>{" "}
+        <Outlook {...props} />
       </p>
       <Cells
         states={states}

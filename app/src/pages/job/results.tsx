@@ -7,14 +7,17 @@ import { type Findings, replacementsOf, rightOf } from "../../core/findings.ts";
 import { numberOf, wholeNumber } from "../../core/format.ts";
 import { isFinished, type Situation } from "../../core/job.ts";
 import { readyOf } from "../../core/ready.ts";
+import type { Suspects } from "../../core/suspects.ts";
 import { useColumns } from "../../data/job-pieces.ts";
 import { useOutputs } from "../../data/job-results.ts";
 import { Loading } from "../../parts/answer.tsx";
 import { common } from "../../text/common.ts";
+import { findingWords } from "../../text/findings.ts";
 import { jobWords as t } from "../../text/job.ts";
 import { language } from "../../text/language.ts";
 import { Downloads } from "./download.tsx";
 import { Gallery, type Slot } from "./gallery.tsx";
+import { Pager } from "./pager.tsx";
 
 const PER_PAGE = 24;
 /** Pieces of one picture that are shown together. */
@@ -25,11 +28,12 @@ export interface ResultsProps {
   readonly states: readonly CellState[];
   readonly situation: Situation;
   readonly findings: Findings;
+  readonly suspects: Suspects;
   readonly open: (task: number) => void;
 }
 
 /** What came out, as it arrives: some at a time, so that a page of a hundred thousand is as light as one of ten. */
-export function Results({ job, states, situation, findings, open }: ResultsProps): JSX.Element | null {
+export function Results({ job, states, situation, findings, suspects, open }: ResultsProps): JSX.Element | null {
   const ready = useMemo(() => readyOf(job, states), [job, states]);
   const from = useSignal(0);
   const start = from.value < ready.count ? from.value : 0;
@@ -42,10 +46,12 @@ export function Results({ job, states, situation, findings, open }: ResultsProps
     batches.map((batch) => [batch, states[batch] ?? "shown"]),
   ).value;
   const slots = tasks.map(({ task, batch }): Slot => {
+    const isSuspect = suspects.tasks.has(task);
     const found = known.get(batch);
-    if (found === undefined || "error" in found) return { task, output: undefined, isLate: found !== undefined };
+    if (found === undefined || "error" in found)
+      return { task, output: undefined, isLate: found !== undefined, isSuspect };
     const output = found.outputs.find((one) => one.task === task);
-    return { task, output: output && rightOf(output, findings), isLate: false };
+    return { task, output: output && rightOf(output, findings), isLate: false, isSuspect };
   });
   const isComing = slots.every(({ output, isLate }) => output === undefined && !isLate);
   const isText = slots.some(({ output }) => output?.printed !== undefined && "text" in output.printed);
@@ -56,9 +62,22 @@ export function Results({ job, states, situation, findings, open }: ResultsProps
       <div class="results-head">
         <h2 id="results">{t.results}</h2>
         {ready.count === 0 ? null : (
-          <Downloads job={job} corrected={replacementsOf(findings)} ready={ready} columns={columns} isText={isText} />
+          <Downloads
+            job={job}
+            corrected={replacementsOf(findings)}
+            suspect={suspects.tasks}
+            ready={ready}
+            columns={columns}
+            isText={isText}
+          />
         )}
       </div>
+      {suspects.tasks.size === 0 ? null : (
+        <p class="note">
+          <strong>{findingWords.suspect(suspects.tasks.size, text(suspects.tasks.size))}</strong>{" "}
+          {findingWords.suspectFiles}
+        </p>
+      )}
       {ready.count === 0 ? (
         <p class="note">{t.noResults}</p>
       ) : isComing ? (
@@ -70,30 +89,11 @@ export function Results({ job, states, situation, findings, open }: ResultsProps
           pieces={isOnePicture ? { columns, rows: Math.ceil(job.tasks / columns) } : undefined}
         />
       )}
-      {ready.count <= PER_PAGE || isOnePicture ? null : (
-        <nav class="results-foot" aria-label={common.more}>
-          <button
-            type="button"
-            class="button quiet small"
-            disabled={start === 0}
-            onClick={() => {
-              from.value = Math.max(0, start - PER_PAGE);
-            }}
-          >
-            {t.previous}
-          </button>
-          <span>{t.range(numberOf(tasks[0]?.task ?? 0), numberOf(tasks.at(-1)?.task ?? 0), text(ready.count))}</span>
-          <button
-            type="button"
-            class="button quiet small"
-            disabled={start + PER_PAGE >= ready.count}
-            onClick={() => {
-              from.value = start + PER_PAGE;
-            }}
-          >
-            {t.next}
-          </button>
-        </nav>
+      {isOnePicture ? null : (
+        <Pager
+          {...{ label: common.more, start, from, perPage: PER_PAGE, count: ready.count }}
+          range={t.range(numberOf(tasks[0]?.task ?? 0), numberOf(tasks.at(-1)?.task ?? 0), text(ready.count))}
+        />
       )}
     </section>
   );

@@ -2,6 +2,7 @@ import type { JSX } from "preact";
 import { numberOf } from "../../core/format.ts";
 import type { Table } from "../../core/table.ts";
 import { jobWords as t } from "../../text/job.ts";
+import { SuspectMark } from "./suspects.tsx";
 
 /** Rows that a page shows of one table. */
 const MOST_ROWS = 500;
@@ -13,12 +14,14 @@ export function Sheet({
   tables,
   open,
 }: {
-  readonly tables: readonly { readonly task: number; readonly table: Table }[];
+  readonly tables: readonly { readonly task: number; readonly table: Table; readonly isSuspect?: boolean }[];
   readonly open?: (task: number) => void;
 }): JSX.Element {
   const [first] = tables;
   const rows = tables
-    .flatMap(({ task, table }) => table.rows.map((cells, at) => ({ task, cells, isFirst: at === 0 })))
+    .flatMap(({ task, table, isSuspect }) =>
+      table.rows.map((cells, at) => ({ task, cells, isSuspect, isFirst: at === 0 })),
+    )
     .slice(0, MOST_ROWS);
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls has to be reached by keyboard
@@ -37,7 +40,7 @@ export function Sheet({
           </thead>
         )}
         <tbody>
-          {rows.map(({ task, cells, isFirst }, row) => (
+          {rows.map(({ task, cells, isFirst, isSuspect }, row) => (
             <tr key={row}>
               {open === undefined ? null : (
                 <td>
@@ -46,6 +49,7 @@ export function Sheet({
                       {numberOf(task)}
                     </button>
                   ) : null}
+                  {isSuspect === true ? <SuspectMark /> : null}
                 </td>
               )}
               {cells.map((cell, column) => (

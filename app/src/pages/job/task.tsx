@@ -6,6 +6,7 @@ import { type Findings, type Lie, rightOf, withLiesShown } from "../../core/find
 import { numberOf } from "../../core/format.ts";
 import type { Output } from "../../core/outputs.ts";
 import { isReady } from "../../core/ready.ts";
+import { SUSPECT_SUFFIX, type Suspects } from "../../core/suspects.ts";
 import { useOutputs } from "../../data/job-results.ts";
 import { recallPosted } from "../../data/posted.ts";
 import { Loading } from "../../parts/answer.tsx";
@@ -25,19 +26,21 @@ export interface TaskProps {
   readonly findings: Findings;
   /** Those that were found here, and still stand. */
   readonly lies: readonly Lie[];
+  readonly suspects: Suspects;
   readonly task: number;
   readonly open: (task: number) => void;
   readonly close: () => void;
 }
 
 /** One task above the page: what it gave, as large as there is room, and how that came about. */
-export function TaskDialog({ job, states, findings, lies, task, open, close }: TaskProps): JSX.Element {
+export function TaskDialog({ job, states, findings, lies, suspects, task, open, close }: TaskProps): JSX.Element {
   const dialog = useRef<HTMLDialogElement>(null);
   const batch = Math.floor(task / job.batchSize);
   const state = states[batch] ?? "waiting";
   const known = useOutputs(job, isReady(state) ? [[batch, state]] : []).value.get(batch);
   const output = known && "outputs" in known ? known.outputs.find((one) => one.task === task) : undefined;
-  const cell = withLiesShown(states, lies)[batch] ?? state;
+  const isSuspect = suspects.tasks.has(task);
+  const cell = isSuspect ? "suspect" : (withLiesShown(states, lies)[batch] ?? state);
   useEffect(() => dialog.current?.showModal(), []);
   const step = (by: number): void => {
     if (task + by >= 0 && task + by < job.tasks) open(task + by);
@@ -79,6 +82,7 @@ export function TaskDialog({ job, states, findings, lies, task, open, close }: T
               job={job}
               findings={findings}
               output={output && rightOf(output, findings)}
+              isSuspect={isSuspect}
               isLate={known !== undefined && "error" in known}
             />
           ) : (
@@ -95,9 +99,9 @@ export function TaskDialog({ job, states, findings, lies, task, open, close }: T
 }
 
 /** Saves all that a task gave, under the name that it has among all files. */
-async function saveOutput({ id, tasks }: JobView, { task, bytes }: Output): Promise<void> {
+async function saveOutput({ id, tasks }: JobView, { task, bytes }: Output, suffix: string): Promise<void> {
   const [{ fileNameOf }, posted] = await Promise.all([import("../../core/result-files.ts"), recallPosted(id)]);
-  save([bytes], fileNameOf(task, tasks, bytes, posted?.paths?.[task]?.split("/").at(-1)));
+  save([bytes], fileNameOf(task, tasks, bytes, posted?.paths?.[task]?.split("/").at(-1)) + suffix);
 }
 
 interface GivenProps {
@@ -105,10 +109,12 @@ interface GivenProps {
   readonly output: Output | undefined;
   readonly findings: Findings;
   readonly isLate: boolean;
+  readonly isSuspect: boolean;
 }
 
-function Given({ job, output, findings, isLate }: GivenProps): JSX.Element {
+function Given({ job, output, findings, isLate, isSuspect }: GivenProps): JSX.Element {
   if (output === undefined) return isLate ? <p class="note">{t.notHere}</p> : <Loading lines={8} />;
+  const suffix = isSuspect ? SUSPECT_SUFFIX : "";
   const isReposted = findings.reposted.has(output.task);
   const isReplaced = !isReposted && findings.corrected.has(output.task);
   return (
@@ -118,14 +124,15 @@ function Given({ job, output, findings, isLate }: GivenProps): JSX.Element {
           {t.asked}: {output.asked}
         </p>
       )}
+      {isSuspect ? <p class="notice trouble">{findingWords.suspectTask}</p> : null}
       {isReplaced ? <p class="notice stale">{findingWords.replaced}</p> : null}
       {isReposted ? <p class="note">{repostWords.fromThere}</p> : null}
-      <Large output={output} />
+      <Large output={output} suffix={suffix} />
       <p>
-        <button type="button" class="plain" onClick={() => void saveOutput(job, output)}>
+        <button type="button" class="plain" onClick={() => void saveOutput(job, output, suffix)}>
           {t.download}
         </button>{" "}
-        {isReplaced ? null : (
+        {isReplaced || isSuspect ? null : (
           <small>{findingWords[findings.confirmed.has(output.task) ? "confirmed" : "unconfirmed"]}</small>
         )}
       </p>

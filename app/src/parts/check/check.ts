@@ -4,7 +4,7 @@ import { Computer } from "../../compute/computer.ts";
 import { runOn } from "../../compute/run-task.ts";
 import { type Output, outputOf } from "../../core/outputs.ts";
 import { jobHandle } from "../../data/job-handle.ts";
-import { suspect } from "../../data/job-suspicions.ts";
+import { noteMatch, suspect } from "../../data/job-suspicions.ts";
 import { checkWords as t } from "../../text/check.ts";
 
 /** A result to compute again: of one task, or of any task of a batch, or of a job. */
@@ -79,7 +79,8 @@ export async function check(asked: Asked, tell: (checking: Checking) => void, si
     });
     if (found === undefined) throw new Error(t.noResult);
     const { final, result } = found;
-    if (!found.isEqual) suspect(job.id, { ...result, task });
+    if (found.isEqual) noteMatch(job.id, task);
+    else suspect(job.id, { ...result, task });
     learn({
       found,
       seconds: computed?.seconds,
