@@ -170,6 +170,9 @@ importers:
       pagefind:
         specifier: 1.6.0
         version: 1.6.0
+      pino:
+        specifier: 10.4.0
+        version: 10.4.0
       postject:
         specifier: 1.0.0-alpha.6
         version: 1.0.0-alpha.6

@@ -1,0 +1,34 @@
+// Accounts of a run, each with keys of its own.
+import { randomBytes } from "node:crypto";
+import { type Address, type Client, con, createClient, toUnits, transfer } from "@conun/sdk";
+import { deposit, employ } from "@conun/worker-node/cli";
+import { hexlify, Wallet } from "ethers";
+import type { Network } from "./network.ts";
+
+const STAKE = con("1000");
+const GAS = con("0.05");
+const NEVER = new AbortController().signal;
+
+/** A new account with some CON, and gas. */
+export async function fundedAccount(funder: Client, amount: bigint): Promise<Wallet> {
+  const wallet = new Wallet(hexlify(randomBytes(32)));
+  const to = wallet.address as Address;
+  await Promise.all([
+    funder.tx?.send({ to, data: "0x", value: GAS, kind: "gas" }),
+    amount > 0n && transfer(funder, { to, amount }),
+  ]);
+  return wallet;
+}
+
+/** An operator whose owner has staked for it, and for no other. */
+export async function stakedOperator({ rpc, deployment }: Network, funder: Client): Promise<Wallet> {
+  const [owner, operator] = await Promise.all([fundedAccount(funder, STAKE), fundedAccount(funder, 0n)]);
+  const client = await createClient({ rpc, deployment, signer: owner });
+  try {
+    await deposit(client, STAKE, NEVER);
+    await employ(client, operator, { market: deployment.disputeGame as Address, units: toUnits(STAKE) }, NEVER);
+    return operator;
+  } finally {
+    await client.close();
+  }
+}

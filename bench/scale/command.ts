@@ -1,0 +1,48 @@
+// `conun job map` on waiting tasks, in this process.
+import { mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { encryptKeystoreJsonSync, type Wallet } from "ethers";
+import { run } from "../../cli/src/run.ts";
+import { at } from "../../scripts/lib/workspace.ts";
+import type { Network } from "./network.ts";
+import { inputOf, outputOf, waitingRuntime } from "./waiting.ts";
+
+const LOCAL_THREADS = 8;
+const PASSWORD = "a wallet of a benchmark";
+
+/**
+ * Maps tasks of these durations, and returns the seconds until the command returns as it does on a terminal: with all
+ * files written and checked. Throws if a file is missing or wrong.
+ */
+export async function mapWaitingTasks(
+  { rpc, deployment, storage }: Pick<Network, "rpc" | "deployment"> & { readonly storage: string },
+  requester: Wallet,
+  folder: string,
+  durations: readonly number[],
+): Promise<number> {
+  mkdirSync(folder);
+  const file = (name: string, text: string): string => {
+    writeFileSync(join(folder, name), text, { mode: 0o600 });
+    return join(folder, name);
+  };
+  const names = durations.map((_, task) => `${requester.address.slice(2, 8)}-${task}`);
+  const inputs = file("inputs.txt", durations.map((ms, task) => `${inputOf(`${names[task]}`, ms)}\n`).join(""));
+  const out = join(folder, "results");
+  const args = [
+    ...["job", "map", at("examples/primes/primes.wasm"), "--lines", inputs, "--out", out, "--yes", "--early"],
+    ...["--rpc", rpc, "--storage", storage, "--deployment", file("deployment.json", JSON.stringify(deployment))],
+    ...["--wallet", file("wallet.json", encryptKeystoreJsonSync(requester, PASSWORD, { scrypt: { N: 1024 } }))],
+    ...["--password-file", file("password", PASSWORD)],
+  ];
+  const began = Date.now();
+  const code = await run(args, { runtime: waitingRuntime(LOCAL_THREADS) });
+  const seconds = (Date.now() - began) / 1000;
+  if (code !== 0) throw new Error(`job map has exited with ${code}`);
+  const written = readdirSync(out).filter((name) => name.endsWith(".out"));
+  const outputs = written.sort((a, b) => Number.parseInt(a, 10) - Number.parseInt(b, 10));
+  for (const [task, name] of names.entries()) {
+    if (readFileSync(join(out, `${outputs[task]}`), "utf8") !== outputOf(name))
+      throw new Error(`task ${task} is wrong`);
+  }
+  return seconds;
+}

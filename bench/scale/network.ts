@@ -1,0 +1,55 @@
+// The network that a run takes place on: real validators, or a development chain with their contracts and parameters.
+import { deployNetwork, httpProvider, SUPPLY } from "@conun/contracts/deploy";
+import { type Address, type ClientDeployment, con } from "@conun/sdk";
+import { openNetwork } from "@conun/sdk/node";
+import { createStorageService } from "@conun/storage-node";
+import { id, toQuantity, Wallet } from "ethers";
+import { HARDFORK } from "../../network-node/src/founding/engine-genesis.ts";
+import { startAnvil } from "../../test/lib/anvil.ts";
+import type { Scenario } from "./scenario.ts";
+import { runVirtualClock } from "./virtual-clock.ts";
+
+/** As in the genesis of a private network. */
+const BLOCK_GAS = 100_000_000;
+
+export interface Network {
+  readonly rpc: string;
+  readonly deployment: ClientDeployment;
+  /** Has CON and the native token for everybody. */
+  readonly funder: Wallet;
+  /** Ends the set-up, during which a development chain makes a block for each transaction. Returns the storage's URL. */
+  start(): Promise<string>;
+}
+
+export async function openBenchNetwork({ validator, wallClock = false }: Scenario): Promise<Network> {
+  if (validator !== undefined) {
+    const { url, key } = validator;
+    const { deployment } = await openNetwork(url);
+    return { rpc: `${url}/rpc`, deployment, funder: new Wallet(key), start: async () => `${url}/storage` };
+  }
+  const chain = await startAnvil(
+    ...["--hardfork", HARDFORK, "--chain-id", "4021", "--gas-limit", `${BLOCK_GAS}`],
+    ...["--base-fee", "7", "--gas-price", "1000000"],
+  );
+  const [deployer] = (await chain.request("eth_accounts")) as [string];
+  await chain.request("anvil_setBalance", deployer, toQuantity(2n * SUPPLY));
+  const funder = new Wallet(id("funder"));
+  const account = funder.address as Address;
+  const profile = { name: "bench", country: "0x4b52", url: "", consensusPeer: "", executionPeer: "" };
+  const deployment = await deployNetwork(httpProvider(chain.url), {
+    members: [{ account, key: id("validator"), profile }],
+    grants: [{ account, con: con("10000000"), coins: con("100000") }],
+  });
+  const start = async (): Promise<string> => {
+    await chain.request("evm_setAutomine", false);
+    if (wallClock) await chain.request("evm_setIntervalMining", 1);
+    else {
+      const { timestamp } = (await chain.request("eth_getBlockByNumber", "latest", false)) as { timestamp: string };
+      void runVirtualClock(Number(timestamp), (time) => chain.request("evm_mine", time));
+    }
+    const storage = createStorageService({ dataDir: null, httpPort: 0, keeper: true });
+    await storage.start();
+    return storage.url;
+  };
+  return { rpc: chain.url, deployment, funder, start };
+}
