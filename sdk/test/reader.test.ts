@@ -28,6 +28,54 @@ describe("the reader of events, on a chain with a block every 0.2 s", function (
     for (const numbers of await readWithLag(chain, 2, 160)) expect(numbers).to.deep.equal(chain.happened);
   });
 
+  describe("with many logs", () => {
+    /** A reader that has read 260 events, and the number of logs that it has been sent since. */
+    async function loaded(...faults) {
+      const reader = await chain.reader(...faults);
+      await chain.mine(260);
+      await reader.read();
+      const { provider } = reader.client;
+      const [getLogs, sent] = [provider.getLogs.bind(provider), { logs: 0 }];
+      provider.getLogs = async (filter) => {
+        const logs = await getLogs(filter);
+        sent.logs += logs.length;
+        return logs;
+      };
+      return { reader, sent };
+    }
+
+    it("reads each of them once, and again what a reorganisation replaced", async () => {
+      const { reader, sent } = await loaded({});
+      for (let i = 0; i < 10; i++) {
+        for (const events of [2, 1]) await chain.mine(events);
+        await reader.read();
+      }
+      expect(reader.numbers).to.deep.equal(chain.happened);
+      expect(sent.logs).to.equal(30);
+      const snapshot = await bench.anvil.request("evm_snapshot");
+      await chain.mine(3);
+      await reader.read();
+      await bench.anvil.request("evm_revert", snapshot);
+      chain.happened.length -= 3;
+      for (const events of [1, 1]) await chain.mine(events);
+      await reader.read();
+      expect(reader.numbers).to.deep.equal(chain.happened);
+      expect(reader.pages.at(-1)?.reorganised).to.equal(true);
+    });
+
+    it("finds the logs that one answer lacked at its end", async () => {
+      const { reader } = await loaded({});
+      fault(reader, { omitsLogs: "all" });
+      await chain.mine(2);
+      await reader.read();
+      expect(reader.numbers).to.have.length(260);
+      fault(reader, {});
+      await chain.mine(1);
+      await reader.read();
+      expect(reader.numbers).to.deep.equal(chain.happened);
+    });
+  });
+
   it("calls a block deep after 128 s, however many blocks these are", async () => {
     for (let i = 0; i < 700; i++) await chain.mine();
     const { client } = await chain.reader({});

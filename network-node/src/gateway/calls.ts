@@ -10,6 +10,7 @@ const COSTLY = ["eth_call", "eth_estimateGas", "eth_getLogs", "eth_getBlockRecei
 const METHODS: ReadonlyMap<string, number> = new Map([
   ...costing(1, ["web3_clientVersion", "net_version", "net_listening", "eth_chainId", "eth_syncing", "eth_accounts"]),
   ...costing(1, ["eth_blockNumber", "eth_getBlockByNumber", "eth_getBlockByHash"]),
+  ...costing(1, ["eth_getHeaderByNumber", "eth_getHeaderByHash"]),
   ...costing(1, ["eth_getBlockTransactionCountByNumber", "eth_getBlockTransactionCountByHash"]),
   ...costing(1, ["eth_getTransactionByBlockNumberAndIndex", "eth_getTransactionByBlockHashAndIndex"]),
   ...costing(1, ["eth_sendRawTransaction", "eth_getTransactionByHash", "eth_getTransactionReceipt"]),

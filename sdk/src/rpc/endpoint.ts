@@ -1,3 +1,4 @@
+import { headersOnly } from "./headers.ts";
 import { httpTransport } from "./http.ts";
 import { SocketTransport } from "./socket.ts";
 import type { EndpointError, RpcAnswer, RpcPayload, Transport } from "./transport.ts";
@@ -57,9 +58,11 @@ export class Endpoint {
   #lastError: string | undefined;
   #distrust: Distrust | undefined;
 
-  constructor(url: string, timeoutMs: number) {
+  constructor(url: string, options: { readonly timeoutMs: number; readonly headersOnly?: boolean }) {
+    const { timeoutMs } = options;
+    const transport = /^wss?:/.test(url) ? new SocketTransport(url, timeoutMs) : httpTransport(url, timeoutMs);
     this.url = url;
-    this.#transport = /^wss?:/.test(url) ? new SocketTransport(url, timeoutMs) : httpTransport(url, timeoutMs);
+    this.#transport = options.headersOnly ? headersOnly(transport) : transport;
   }
 
   /** Ends its connection; the next question makes another one. */

@@ -18,6 +18,8 @@ export interface RpcPoolOptions {
   readonly maxLag?: number;
   /** Milliseconds between two looks at every address's head; 15,000. */
   readonly checkEveryMs?: number;
+  /** Blocks come without the hashes of their transactions, which saves traffic on a busy chain. Default false. */
+  readonly headersOnly?: boolean;
   /** Hears what people should know of the members of a network of one's own; the same once a minute at most. */
   readonly onNotice?: ((notice: MemberNotice) => void) | undefined;
 }
@@ -45,7 +47,7 @@ const LONGEST_WAIT_MS = 60_000;
  */
 export class RpcPool {
   protected endpoints: readonly Endpoint[];
-  protected readonly options: RpcPoolOptions & Required<Omit<RpcPoolOptions, "maxLag" | "onNotice">>;
+  protected readonly options: RpcPoolOptions & Required<Omit<RpcPoolOptions, "maxLag" | "onNotice" | "headersOnly">>;
   protected readonly closed = new AbortController();
   #current = 0;
   #checkedAt = 0;
@@ -60,7 +62,7 @@ export class RpcPool {
       throw failure("ARGUMENT_INVALID", `rpc: "${withoutCredentials(url)}" is not an http(s) or ws(s) address.`);
     }
     this.options = { timeoutMs: 15_000, rounds: 4, backoffMs: 250, checkEveryMs: 15_000, ...options };
-    this.endpoints = [...new Set(urls)].map((url) => new Endpoint(url, this.options.timeoutMs));
+    this.endpoints = [...new Set(urls)].map((url) => new Endpoint(url, this.options));
   }
 
   /** How each address is doing, for metrics and for people. */

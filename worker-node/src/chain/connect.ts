@@ -52,7 +52,7 @@ export async function connect(parts: ConnectParts, signal: AbortSignal): Promise
       await checkChain(parts, signal);
       const onForgotten = (record: TxRecord) => tellTransaction({ type: "forgotten", record }, log);
       const tx = { store: sqliteTxStore(database, confirmed), maxFeePerGas, onStatus, onForgotten };
-      return createClient({ rpc, signer, deployment, money, tx, pool: { onNotice }, signal });
+      return createClient({ rpc, signer, deployment, money, tx, pool: { onNotice, headersOnly: true }, signal });
     },
     log,
     signal,

@@ -101,6 +101,10 @@ export async function* blockLogs(
   else yield* logRanges(client, queries, { fromBlock: number, toBlock: number, signal });
 }
 
+/** Whether one request, and therefore one node, answers all of these queries. */
+export const isOneRequest = (queries: readonly LogQuery[]): boolean =>
+  queries.length === 1 && queries.every(({ addresses }) => addresses.length <= ADDRESSES);
+
 async function ask(
   { provider }: Client,
   queries: readonly LogQuery[],

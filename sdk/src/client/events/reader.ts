@@ -8,7 +8,7 @@ import { isSparse, mayHold } from "./bloom.ts";
 import { type Cursor, extended, lastStanding, type Trail } from "./cursor.ts";
 import { DEEP_SECONDS, deepBlock, SHALLOW } from "./depth.ts";
 import { doubtsOf } from "./doubts.ts";
-import { blockLogs, type LogRange, logRanges } from "./logs.ts";
+import { blockLogs, isOneRequest, type LogRange, logRanges } from "./logs.ts";
 import { distrustLogs, provedLogs, requireNewLogs, sawLogs } from "./proof.ts";
 import { type Difference, Recent } from "./recent.ts";
 import { type EventSource, eventsIn, fitting, type Placed } from "./source.ts";
@@ -179,12 +179,16 @@ export class EventReader<E extends Placed> {
     const isAll = this.#doubts.open || Math.abs(head.timestamp - this.#again.time) >= ALL_AFTER;
     if (isAll) await requireNewLogs(client, head, signal);
     const deep = isAll ? await deepBlock(client, head, signal) : -1;
-    const isOne = !isAll && onTop && this.#next === head.number && head.number < this.#again.block + AGAIN_AFTER;
-    const oldest = isAll ? this.#recent.from : Math.max(this.#recent.from, this.#next - SHALLOW);
+    // Many logs are read once. A reorganisation shows in the head's hash, and a node that omits logs fails its proof.
+    const isOnce = this.#recent.hasManyLogs && !this.#doubts.open && isOneRequest(queries);
+    const isNext = onTop && this.#next === head.number;
+    const isOne = !isOnce && !isAll && isNext && head.number < this.#again.block + AGAIN_AFTER;
+    const reread = isAll ? this.#recent.from : Math.max(this.#recent.from, this.#next - SHALLOW);
+    const oldest = isOnce ? this.#recent.unconfirmed : reread;
     let from = isOne ? head.number : Math.min(oldest, head.number);
     // Where a block has few logs all are read: its header proves that none is missing.
     const holds = mayHold(head.bloom, queries);
-    const proved = holds && isSparse(head.bloom) ? await provedLogs(client, head, signal) : undefined;
+    const proved = holds && !isOnce && isSparse(head.bloom) ? await provedLogs(client, head, signal) : undefined;
     const newest = holds ? proved && fitting(queries, proved) : [];
     const isNew = from >= (this.#cursor?.told?.from ?? Infinity) && head.timestamp - this.#again.time < KEPT_SECONDS;
     const ranges: Iterable<LogRange> | AsyncIterable<LogRange> = !isOne
@@ -201,13 +205,18 @@ export class EventReader<E extends Placed> {
       const truth = less && (isLast ? await this.#truthOf(less, signal) : "untrue");
       if (truth === "untrue") return "less";
       if (differs !== undefined) this.#goBack(differs.block - 1, differs.less !== undefined && truth === "proved");
+      const first = from;
       from = toBlock + 1;
-      if (toBlock < this.#next && !isEnd) continue;
+      if (toBlock < this.#next && !isEnd) {
+        this.#recent.confirm(logs, first);
+        continue;
+      }
       const hash = isEnd ? head.hash : (await blockAt(client, toBlock, signal))?.hash;
       // Logs and hash come from two requests.
       if (hash === undefined || atEnd.some(({ blockHash }) => blockHash !== hash)) return "changed";
       const fresh = logs.filter(({ blockNumber }) => blockNumber >= this.#next);
       for (const { blockNumber } of fresh.slice(-1)) sawLogs(client, blockNumber);
+      this.#recent.confirm(logs, first);
       this.#recent.add(fresh, Math.min(deep, toBlock));
       const cursor = { block: toBlock, hash, told: this.#recent.told };
       const page = { events: eventsIn(this.#source, fresh), cursor, ...this.#rewound };

@@ -6,6 +6,8 @@ export interface Told {
   readonly from: number;
   /** Numbers of events, by block; none where a block is left out. */
   readonly counts: Readonly<Record<number, number>>;
+  /** The last block that was read from a node that is known to have had it. */
+  readonly confirmed?: number | undefined;
 }
 
 /** Where what a node says now is not what was told. */
@@ -16,27 +18,47 @@ export interface Difference {
   readonly less: { readonly block: number; readonly told: number } | undefined;
 }
 
+/** Logs in the blocks that are not deep, above which reading them again costs too much. */
+const MANY_LOGS = 256;
+
 /**
  * Remembers what was told of the newest blocks, which are read again until they are deep: a node that has not got a block
  * yet says that nothing happened in it.
  */
 export class Recent {
   #from: number;
+  #confirmed: number;
   readonly #counts: Map<number, number>;
 
   /** @param next The first block of which nothing was told. */
   constructor(told: Told | undefined, next: number) {
     this.#from = told?.from ?? next;
+    this.#confirmed = told?.confirmed ?? -1;
     this.#counts = new Map(Object.entries(told?.counts ?? {}).map(([block, count]) => [Number(block), count]));
   }
 
   get told(): Told {
-    return { from: this.#from, counts: Object.fromEntries(this.#counts) };
+    return { from: this.#from, counts: Object.fromEntries(this.#counts), confirmed: this.#confirmed };
   }
 
   /** Where to read from, so that the newest blocks are read again. */
   get from(): number {
     return this.#from;
+  }
+
+  get hasManyLogs(): boolean {
+    return [...this.#counts.values()].reduce((sum, count) => sum + count, 0) > MANY_LOGS;
+  }
+
+  /** The first block whose logs a lagging node may have left out. */
+  get unconfirmed(): number {
+    return Math.max(this.#from, this.#confirmed + 1);
+  }
+
+  /** Takes in the answer to one request that began at block `from`. A node that has a log has every block before it. */
+  confirm(logs: readonly ChainLog[], from: number): void {
+    if (from > this.unconfirmed) return;
+    for (const { blockNumber } of logs) this.#confirmed = Math.max(this.#confirmed, blockNumber);
   }
 
   /** Takes in what was told. @param deep A block up to which all were just read, and are deep. */
@@ -49,6 +71,7 @@ export class Recent {
   /** Forgets what was told of blocks above one. */
   undo(above: number): void {
     this.#from = Math.min(this.#from, above + 1);
+    this.#confirmed = Math.min(this.#confirmed, above);
     for (const block of this.#counts.keys()) if (block > above) this.#counts.delete(block);
   }
 

@@ -33,7 +33,7 @@ export class MemberPool extends RpcPool {
 
   constructor(urls: readonly string[], options: RpcPoolOptions = {}) {
     super(urls, options);
-    this.endpoints = [...new Set(urls)].map((url) => new Voice(url, this.options.timeoutMs));
+    this.endpoints = [...new Set(urls)].map((url) => new Voice(url, this.options));
   }
 
   override health(): readonly EndpointHealth[] {
@@ -51,7 +51,7 @@ export class MemberPool extends RpcPool {
   change(added: readonly string[], removed: readonly string[]): void {
     const fresh = added.filter((url) => this.endpoints.every((voice) => voice.url !== url));
     const kept = this.endpoints.filter(({ url }) => !removed.includes(url));
-    const now = [...kept, ...fresh.map((url) => new Voice(url, this.options.timeoutMs))];
+    const now = [...kept, ...fresh.map((url) => new Voice(url, this.options))];
     if (inOrder(now).length > 0) this.endpoints = now;
   }
 
