@@ -22,6 +22,7 @@ export * from "./client/client.ts";
 export { createClient } from "./client/create.ts";
 export type { Cursor } from "./client/events/cursor.ts";
 export { decodeEvent } from "./client/events/decode.ts";
+export { mayLag } from "./client/events/depth.ts";
 export { readAgain } from "./client/events/doubts.ts";
 export {
   type EventSpan,

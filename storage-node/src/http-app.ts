@@ -4,6 +4,7 @@ import { type Context, Hono, type MiddlewareHandler } from "hono";
 import type { ContentfulStatusCode } from "hono/utils/http-status";
 import { BusyError } from "./gate.ts";
 import { answerMember, sendOwnBlock } from "./group/routes.ts";
+import { announceHolder, Holders } from "./holders.ts";
 import { type Env, wantsOnlyCached } from "./http-call.ts";
 import { admit, isLoopback, REQUESTS } from "./http-limits.ts";
 import {
@@ -37,6 +38,7 @@ const ROUTES_HINT = "See docs/operate/storage.md for the requests of a storage s
 /** What a storage service answers: `docs/operate/storage.md`. */
 export function createApp(): Hono<Env> {
   const [blocks, files, group] = [admit(REQUESTS.blocks), admit(REQUESTS.files), admit(REQUESTS.group)];
+  const holders = new Holders();
   const app = new Hono<Env>()
     .get("/ipfs/:rest{.*}", (c, next) => (wantsBlock(c) ? blocks : files)(c, next), sendContent)
     .get("/healthz", noHead, (c) => c.json({ ok: true }))
@@ -52,6 +54,7 @@ export function createApp(): Hono<Env> {
     .put("/v0/jobs/:job/outputs/:rest{.*}", member, files, takeOutputs)
     .put("/v0/jobs/:rest{.*}", writer, member, admit(REQUESTS.jobs), expectJob)
     .put("/v0/receipts/:rest{.*}", member, admit(REQUESTS.receipts), signOutputs)
+    .post("/v0/peers/:rest{.*}", admit(REQUESTS.peers), (c) => announceHolder(c, holders))
     .get("/v0/results/:rest{.*}", noHead, blocks, findOutputs)
     .get("/v0/group/blocks/:rest{.*}", noHead, group, sendOwnBlock)
     .get("/v0/group/results/:rest{.*}", noHead, findOwnOutputs)

@@ -13,6 +13,7 @@ export const REQUESTS = {
   blocks: { client: 32, total: 128 },
   files: { client: 16, total: 64 },
   receipts: { client: 32, total: 128 },
+  peers: { client: 32, total: 128 },
   joins: { client: 1, total: 4 },
   jobs: { client: 2, total: 4 },
   group: { client: 16, total: 64 },
@@ -31,12 +32,15 @@ export const isLoopback = (client: string): boolean => client.startsWith("127.")
 
 const networkOf = (address = ""): string => clientNetwork(address) ?? "unknown";
 
-/** Who a request counts against. Only a proxy on this machine may name the client, as the last of `X-Forwarded-For`. */
-export function clientOf({ socket, headers }: IncomingMessage): string {
-  const peer = networkOf(socket.remoteAddress);
+/** Where a request comes from. Only a proxy on this machine may name the client, as the last of `X-Forwarded-For`. */
+export function addressOf({ socket: { remoteAddress = "" }, headers }: IncomingMessage): string {
   const forwarded = headers["x-forwarded-for"];
-  return isLoopback(peer) && typeof forwarded === "string" ? networkOf(forwarded.split(",").at(-1)) : peer;
+  const isProxied = isLoopback(networkOf(remoteAddress)) && typeof forwarded === "string";
+  return isProxied ? (forwarded.split(",").at(-1) ?? "") : remoteAddress;
 }
+
+/** Who a request counts against. */
+export const clientOf = (request: IncomingMessage): string => networkOf(addressOf(request));
 
 /** Closes connections beyond the limits. A proxy on this machine speaks for many clients, and may use all. */
 export function limitConnections(server: Server, limits: GateLimits = CONNECTIONS): void {

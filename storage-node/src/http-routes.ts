@@ -1,5 +1,6 @@
 import { DEFAULT_TIMEOUT, MAX_BLOCK_BYTES, MAX_PROVIDERS, parseCid, storageError } from "@conun/sdk/storage/parts";
 import * as z from "zod/mini";
+import { gzipped } from "./compression.ts";
 import { type Call, limited, parseBody, REQUEST_TIMEOUT, readBody, streamed, wantsOnlyCached } from "./http-call.ts";
 
 const pinRequest = z.strictObject({
@@ -32,7 +33,11 @@ export async function sendContent(c: Call): Promise<Response> {
   c.header("x-content-type-options", "nosniff");
   if (wantsBlock(c)) {
     const elsewhere = (error: unknown) => group?.findBlock(cid, signal) ?? Promise.reject(error);
-    return sendBlock(c, await node.readBlock(cid).catch(elsewhere), caching);
+    const block = await node.readBlock(cid).catch(elsewhere);
+    const packed = await gzipped(block, c.req.header("accept-encoding"));
+    c.header("vary", "accept-encoding", { append: true });
+    if (packed === undefined) return sendBlock(c, block, caching);
+    return sendBlock(c, packed, { ...caching, etag: `W/${caching.etag}`, "content-encoding": "gzip" });
   }
   const { size, content } = await node.open(`${cid}`, { signal });
   const range = parseRange(c.req.header("range"), size);

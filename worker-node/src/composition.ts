@@ -23,6 +23,7 @@ import { openComputing } from "./runtime/computing.ts";
 import { disputeSource } from "./runtime/dispute-source.ts";
 import { JobLibrary } from "./runtime/library.ts";
 import { StorageClients } from "./runtime/storage.ts";
+import { ProgramSharing } from "./runtime/storage-sharing.ts";
 import { AccountKeeper } from "./services/account-keeper.ts";
 import { BlockMaker } from "./services/block-maker.ts";
 import { isBusy } from "./services/busy.ts";
@@ -134,9 +135,11 @@ export function compose({
   });
   const { computer } = computing;
   const storages = new StorageClients(config.storage.publish, network.storage);
+  const programBlocks = new EngineBlocks(cacheDir);
   const library = new JobLibrary({
     ...stores,
-    blocks: new EngineBlocks(cacheDir),
+    blocks: programBlocks,
+    sharing: new ProgramSharing({ blocks: programBlocks, config: config.storage, storages, signal }),
     log,
     storages,
     pool: programs,

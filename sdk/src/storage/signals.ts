@@ -22,7 +22,7 @@ export function reasonOf(error: unknown): string {
 }
 
 /**
- * Runs `work`, and ends it after `timeout` milliseconds or when `signal` fires.
+ * Runs `work`, and ends it after `timeout` milliseconds or when `signal` fires. The work may `restart` that time.
  *
  * @throws The caller's own reason if its signal fired; StorageError `STORAGE_TIMEOUT` if time ran out, those of the work as
  * they are, and anything else as `STORAGE_UNREACHABLE`.
@@ -31,13 +31,18 @@ export async function within<T>(
   what: string,
   timeout: number,
   signal: AbortSignal | undefined,
-  work: (signal: AbortSignal) => Promise<T>,
+  work: (signal: AbortSignal, restart: () => void) => Promise<T>,
 ): Promise<T> {
   signal?.throwIfAborted();
   const timer = new AbortController();
-  const handle = setTimeout(() => timer.abort(new DOMException("Time is over", "TimeoutError")), timeout);
+  const start = () => setTimeout(() => timer.abort(new DOMException("Time is over", "TimeoutError")), timeout);
+  let handle = start();
+  const restart = (): void => {
+    clearTimeout(handle);
+    handle = start();
+  };
   try {
-    return await work(signal === undefined ? timer.signal : AbortSignal.any([signal, timer.signal]));
+    return await work(signal === undefined ? timer.signal : AbortSignal.any([signal, timer.signal]), restart);
   } catch (error) {
     signal?.throwIfAborted();
     if (error instanceof StorageError) throw error;

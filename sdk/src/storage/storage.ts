@@ -37,6 +37,8 @@ export interface GetOptions extends AbortOptions {
   readonly timeout?: number | undefined;
   /** Gives a block that was kept, or has it fetched, which checks it. For contents that share blocks; not every storage asks. */
   readonly keepBlock?: ((cid: string, fetch: () => Promise<Uint8Array>) => Promise<Uint8Array>) | undefined;
+  /** Begins at a random block, so that readers who start together hold different ones. Not every storage does. */
+  readonly startsAnywhere?: boolean | undefined;
 }
 
 /** A pin is prolonged, never shortened, by pinning again; what is missing is fetched from `providers`. */

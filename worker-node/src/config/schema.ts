@@ -332,10 +332,17 @@ export const configSchema = z
       .prefault({}),
     storage: z
       .strictObject({
-        /** Timeout for fetching one object of a job. */
+        /** Timeout for fetching one object of a job, or 2 MiB of its program. */
         timeout_seconds: positive.default(60),
         /** Additional storage providers for outputs, besides those that the job names. */
         publish: listOf(z.string().min(1)).default([]),
+        /**
+         * Exchange the blocks of programs of 4 MiB or more with other workers. The worker listens on a random port during such
+         * a download and for ten minutes after it.
+         */
+        share: flag.default(true),
+        /** Maximum upload rate to other workers, in Mbit/s. */
+        share_mbit: positive.default(100),
       })
       .prefault({}),
     monitor: z

@@ -17,6 +17,7 @@ import type { JobDataCache } from "../store/job-data-cache.ts";
 import { type Refusal, type RefusalReason, refuse } from "../strategy/refusal.ts";
 import type { JobView } from "../strategy/view.ts";
 import type { StorageClients } from "./storage.ts";
+import type { ProgramSharing } from "./storage-sharing.ts";
 
 /** Program and inputs of a job as storage has them, checked but for the program's id. */
 export interface Parts {
@@ -41,15 +42,18 @@ export interface JobLibraryParts {
   readonly jobData: Pick<JobDataCache, "keeping">;
   readonly pool: Pick<Pool, "load" | "unload">;
   readonly blocks?: EngineBlocks | undefined;
+  /** Needs `blocks`. */
+  readonly sharing?: ProgramSharing | undefined;
   readonly log?: Logger | undefined;
-  /** For each object; a large program has it for every 16 MiB. */
+  /** For each object; a large program has it for every 2 MiB. */
   readonly timeoutMs: number;
 }
 
 /** Largest inputs' index that is read. */
 const MAX_INDEX_BYTES = 32 * 2 ** 20;
 
-const BYTES_A_TIMEOUT = 16 * 2 ** 20;
+const BYTES_A_TIMEOUT = 2 * 2 ** 20;
+const LONGEST_TIMER_MS = 2 ** 31 - 1;
 
 /** The code of what is wrong with a job's material; reasons that are not named mean that it is not to be had. */
 const CODES: Partial<Record<RefusalReason, WorkerErrorCode>> = {
@@ -87,7 +91,7 @@ export class JobLibrary {
    * @throws MaterialError, or the signal's reason.
    */
   async parts({ id, spec, hint }: MaterialJob, signal: AbortSignal): Promise<Parts> {
-    const { blocks, storages, jobData, log, timeoutMs: timeout } = this.#parts;
+    const { blocks, sharing, storages, jobData, log, timeoutMs: timeout } = this.#parts;
     const { providers } = await attempt("manifest-unavailable", signal, async () => parseHint(hint));
     const plain = storages.reader(providers);
     const storage = isProvable(spec) ? jobData.keeping(id, plain) : plain;
@@ -102,9 +106,11 @@ export class JobLibrary {
         { job: id },
         `fetching the job's engine, which is not here yet: up to ${Math.ceil(size / 1e6)} MB; it is kept for other jobs`,
       );
+    const { keepBlock } = blocks?.optionsFor(size, tell) ?? {};
     const large = {
-      ...blocks?.optionsFor(size, tell),
-      timeout: timeout * Math.max(1, Math.ceil(size / BYTES_A_TIMEOUT)),
+      keepBlock,
+      ...(keepBlock && sharing?.optionsFor(providers, keepBlock, signal)),
+      timeout: Math.min(LONGEST_TIMER_MS, timeout * Math.max(1, Math.ceil(size / BYTES_A_TIMEOUT))),
     };
     const program = await attempt("program-unavailable", signal, () =>
       fetchProgram(manifest.program, storage, { ...options, ...large }),

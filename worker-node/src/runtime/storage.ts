@@ -67,6 +67,11 @@ export class StorageClients {
     this.#spares = spares;
   }
 
+  /** Whether the worker's configuration or its network names a storage service. */
+  isConfigured(url: string): boolean {
+    return this.#own.includes(url) || this.#spares.includes(url);
+  }
+
   placesOf({ hint }: { readonly hint: string }): readonly string[] {
     return [...hint.split(" ").slice(1), ...this.#own];
   }

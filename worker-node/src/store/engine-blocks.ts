@@ -2,8 +2,10 @@ import { createHash } from "node:crypto";
 import type { GetOptions } from "@conun/sdk/storage";
 import { DiskCache } from "@conun/vm/pool";
 
-/** Programs from which on blocks are kept: nearly all of such a one is an engine, which other jobs have too. */
-const LEAST_BYTES = 64 * 2 ** 20;
+/** Programs from which on blocks are kept, and shared with other workers. */
+const LEAST_BYTES = 4 * 2 ** 20;
+/** Nearly all of a program of this size is an engine, which other jobs have too. */
+const ENGINE_BYTES = 64 * 2 ** 20;
 const MOST_BYTES = 512 * 2 ** 20;
 /** Blocks that differ from script to script. */
 const OWN_BLOCKS = 8;
@@ -16,6 +18,10 @@ export class EngineBlocks {
     this.#files = new DiskCache(folder, "block", MOST_BYTES);
   }
 
+  read(cid: string): Promise<Uint8Array | undefined> {
+    return this.#files.read(keyOf(cid));
+  }
+
   /**
    * How a program of this size is fetched.
    *
@@ -26,10 +32,12 @@ export class EngineBlocks {
     let missing = 0;
     return {
       keepBlock: (cid, fetch) =>
-        this.#files.keep(createHash("sha256").update(cid).digest("hex"), () => {
-          if (++missing === OWN_BLOCKS + 1) onMissing();
+        this.#files.keep(keyOf(cid), () => {
+          if (++missing === OWN_BLOCKS + 1 && programBytes >= ENGINE_BYTES) onMissing();
           return fetch();
         }),
     };
   }
 }
+
+const keyOf = (cid: string): string => createHash("sha256").update(cid).digest("hex");

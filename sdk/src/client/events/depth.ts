@@ -1,5 +1,6 @@
 import type { Provider } from "ethers";
-import type { Client } from "../client.ts";
+import { hasMembers } from "../../protocol/own-chain.ts";
+import { type Client, LOCAL_CHAIN_ID } from "../client.ts";
 import { type BlockHead, blockAt } from "../head.ts";
 
 /** Seconds after which every node that is of any use has a block, and no chain undoes it. */
@@ -8,6 +9,13 @@ export const DEEP_SECONDS = 128;
 export const SHALLOW = 64;
 /** Seconds of the chain for which one answer serves. */
 const GOOD_FOR = DEEP_SECONDS / 2;
+
+/**
+ * Whether an empty answer may come from a node that lacks the blocks. A development chain has one node, and the validators of a
+ * private network refuse such a request.
+ */
+export const mayLag = ({ chainId, deployment }: Client): boolean =>
+  chainId !== LOCAL_CHAIN_ID && !hasMembers(deployment);
 
 const answers = new WeakMap<Provider, { readonly time: number; readonly back: number; readonly block: number }>();
 

@@ -6,7 +6,7 @@ import { type Client, LOCAL_CHAIN_ID } from "../client.ts";
 import { type BlockHead, blockAt, hasLogs, lacksBlock, newestBlock, requireBlock } from "../head.ts";
 import { isSparse, mayHold } from "./bloom.ts";
 import { type Cursor, extended, lastStanding, type Trail } from "./cursor.ts";
-import { DEEP_SECONDS, deepBlock, SHALLOW } from "./depth.ts";
+import { DEEP_SECONDS, deepBlock, mayLag, SHALLOW } from "./depth.ts";
 import { doubtsOf } from "./doubts.ts";
 import { blockLogs, isOneRequest, type LogRange, logRanges } from "./logs.ts";
 import { distrustLogs, provedLogs, requireNewLogs, sawLogs } from "./proof.ts";
@@ -83,6 +83,8 @@ export class EventReader<E extends Placed> {
   #doubts: { readonly taken: number; readonly open: boolean };
   /** Since when the node knows fewer blocks than were read, in steady time. */
   #shortSince: number | undefined;
+  /** The chain's time at the last block with many logs, whether they were for this reader or not. */
+  #busyAt = -Infinity;
 
   constructor(client: Client, source: EventSource<E>, options: ReaderOptions = {}) {
     const { cursor, fromBlock = client.deployment.block } = options;
@@ -112,6 +114,7 @@ export class EventReader<E extends Placed> {
     other.#trail = this.#trail;
     other.#again = this.#again;
     other.#doubts = this.#doubts;
+    other.#busyAt = this.#busyAt;
     return other;
   }
 
@@ -177,10 +180,13 @@ export class EventReader<E extends Placed> {
     if (this.#next > head.number && this.#rewound === undefined && !this.#doubts.open) return undefined;
     if (hasLogs(head.bloom)) sawLogs(client, head.number);
     const isAll = this.#doubts.open || Math.abs(head.timestamp - this.#again.time) >= ALL_AFTER;
-    if (isAll) await requireNewLogs(client, head, signal);
+    if (hasLogs(head.bloom) && !isSparse(head.bloom)) this.#busyAt = head.timestamp;
+    // Searching a busy chain again costs its node much, even where nothing is found.
+    const isFinal = !mayLag(client) && !this.#doubts.open && head.timestamp - this.#busyAt < DEEP_SECONDS;
+    if (isAll && !isFinal) await requireNewLogs(client, head, signal);
     const deep = isAll ? await deepBlock(client, head, signal) : -1;
     // Many logs are read once. A reorganisation shows in the head's hash, and a node that omits logs fails its proof.
-    const isOnce = this.#recent.hasManyLogs && !this.#doubts.open && isOneRequest(queries);
+    const isOnce = isFinal || (this.#recent.hasManyLogs && !this.#doubts.open && isOneRequest(queries));
     const isNext = onTop && this.#next === head.number;
     const isOne = !isOnce && !isAll && isNext && head.number < this.#again.block + AGAIN_AFTER;
     const reread = isAll ? this.#recent.from : Math.max(this.#recent.from, this.#next - SHALLOW);
@@ -205,10 +211,11 @@ export class EventReader<E extends Placed> {
       const truth = less && (isLast ? await this.#truthOf(less, signal) : "untrue");
       if (truth === "untrue") return "less";
       if (differs !== undefined) this.#goBack(differs.block - 1, differs.less !== undefined && truth === "proved");
-      const first = from;
+      // A node that has a log has every block before it.
+      const sure = { from, to: isFinal ? toBlock : logs.reduce((last, log) => Math.max(last, log.blockNumber), -1) };
       from = toBlock + 1;
       if (toBlock < this.#next && !isEnd) {
-        this.#recent.confirm(logs, first);
+        this.#recent.confirm(sure.from, sure.to);
         continue;
       }
       const hash = isEnd ? head.hash : (await blockAt(client, toBlock, signal))?.hash;
@@ -216,7 +223,7 @@ export class EventReader<E extends Placed> {
       if (hash === undefined || atEnd.some(({ blockHash }) => blockHash !== hash)) return "changed";
       const fresh = logs.filter(({ blockNumber }) => blockNumber >= this.#next);
       for (const { blockNumber } of fresh.slice(-1)) sawLogs(client, blockNumber);
-      this.#recent.confirm(logs, first);
+      this.#recent.confirm(sure.from, sure.to);
       this.#recent.add(fresh, Math.min(deep, toBlock));
       const cursor = { block: toBlock, hash, told: this.#recent.told };
       const page = { events: eventsIn(this.#source, fresh), cursor, ...this.#rewound };

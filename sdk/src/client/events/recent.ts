@@ -55,10 +55,9 @@ export class Recent {
     return Math.max(this.#from, this.#confirmed + 1);
   }
 
-  /** Takes in the answer to one request that began at block `from`. A node that has a log has every block before it. */
-  confirm(logs: readonly ChainLog[], from: number): void {
-    if (from > this.unconfirmed) return;
-    for (const { blockNumber } of logs) this.#confirmed = Math.max(this.#confirmed, blockNumber);
+  /** Takes in that these blocks were read from a node that had them. */
+  confirm(from: number, to: number): void {
+    if (from <= this.unconfirmed) this.#confirmed = Math.max(this.#confirmed, to);
   }
 
   /** Takes in what was told. @param deep A block up to which all were just read, and are deep. */

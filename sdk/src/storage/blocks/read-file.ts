@@ -1,5 +1,5 @@
 import type { CID } from "multiformats/cid";
-import { DAG_PB, parseCid } from "../cid.ts";
+import { DAG_PB, LEAF_BYTES, parseCid } from "../cid.ts";
 import { storageError } from "../errors.ts";
 import { DEFAULT_MAX_BYTES } from "../signals.ts";
 import type { GetOptions } from "../storage.ts";
@@ -8,7 +8,7 @@ import { decodeFileNode, type FileNode, MAX_DEPTH } from "./file-node.ts";
 /** Delivers a block that was checked against its CID. */
 export type GetBlock = (cid: CID, signal?: AbortSignal) => Promise<Uint8Array>;
 
-export interface ReadOptions extends Pick<GetOptions, "maxBytes" | "signal"> {
+export interface ReadOptions extends Pick<GetOptions, "maxBytes" | "signal" | "startsAnywhere"> {
   readonly offset?: number | undefined;
   readonly length?: number | undefined;
   /** Blocks that are fetched at once. Default 4. */
@@ -86,7 +86,21 @@ export async function openFile(text: string, getBlock: GetBlock, options: ReadOp
 
 /** Reads a whole file (or the part that `options` name) into memory. Throws as {@link openFile}. */
 export async function readFile(text: string, getBlock: GetBlock, options: ReadOptions = {}): Promise<Uint8Array> {
-  return readRange(await openFile(text, getBlock, options), options.offset, options.length);
+  const { offset, length, startsAnywhere } = options;
+  const file = await openFile(text, getBlock, options);
+  if (!startsAnywhere || offset !== undefined || length !== undefined) return readRange(file, offset, length);
+  const bytes = allocate(file.size);
+  const fill = async (from: number, to: number): Promise<void> => {
+    let at = from;
+    for await (const part of file.content(from, to - from)) {
+      bytes.set(part, at);
+      at += part.length;
+    }
+  };
+  const start = Math.floor((Math.random() * file.size) / LEAF_BYTES) * LEAF_BYTES;
+  await fill(start, file.size);
+  await fill(0, start);
+  return bytes;
 }
 
 /** A part of an open file, in memory; less at the end of the file. Throws as {@link openFile}. */

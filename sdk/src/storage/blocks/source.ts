@@ -61,15 +61,23 @@ export class ProviderBook {
 export interface BlockSource {
   /** For messages and for the provider book: the address. */
   readonly name: string;
-  /** The bytes of a block. Throws StorageError `STORAGE_NOT_FOUND` if the place does not have it. */
-  get(cid: CID, signal: AbortSignal): Promise<Uint8Array>;
+  /**
+   * The bytes of a block. Throws StorageError `STORAGE_NOT_FOUND` if the place does not have it.
+   *
+   * @param onProgress May be called with the number of bytes that have arrived so far.
+   */
+  get(cid: CID, signal: AbortSignal, onProgress?: (bytes: number) => void): Promise<Uint8Array>;
 }
 
 /** Milliseconds that one place has for one block. */
 const BLOCK_TIMEOUT = 15_000;
+/** Bytes that earn a slow place its time again. */
+const PROGRESS_BYTES = 32 * 1024;
 
 export interface FetchOptions extends Pick<GetOptions, "signal" | "timeout"> {
   readonly book: ProviderBook;
+  /** The time-out counts for every 32 KiB, not for the whole block. */
+  readonly allowsSlow?: boolean | undefined;
 }
 
 /**
@@ -81,13 +89,18 @@ export interface FetchOptions extends Pick<GetOptions, "signal" | "timeout"> {
 export async function fetchBlock(
   cid: CID,
   sources: readonly BlockSource[],
-  { book, signal, timeout = BLOCK_TIMEOUT }: FetchOptions,
+  { book, signal, timeout = BLOCK_TIMEOUT, allowsSlow = false }: FetchOptions,
 ): Promise<Uint8Array> {
   const attempts: Attempt[] = [];
   for (const source of book.order(sources)) {
     try {
-      const block = await within(`Block ${cid}`, timeout, signal, async (limited) => {
-        const bytes = await source.get(cid, limited);
+      const block = await within(`Block ${cid}`, timeout, signal, async (limited, restart) => {
+        let counted = 0;
+        const bytes = await source.get(cid, limited, (arrived) => {
+          if (!allowsSlow || arrived < counted + PROGRESS_BYTES) return;
+          counted = arrived;
+          restart();
+        });
         await checkBlock(cid, bytes);
         return bytes;
       });

@@ -134,10 +134,11 @@ class HttpStorage implements ServiceClient {
       const sources = [this.#endpoint, ...http.slice(0, MAX_PROVIDERS).map((url) => this.#other(url))].map(
         httpBlockSource,
       );
-      const { keepBlock = (_, fetch) => fetch() } = options;
+      const { keepBlock = (_, fetch) => fetch(), startsAnywhere } = options;
+      const reading = { maxBytes, signal, startsAnywhere };
       const fetching = { book: this.#book, signal, timeout: this.#timeout };
       const read = (from: readonly BlockSource[]): Promise<Uint8Array> =>
-        readFile(cid, (block) => keepBlock(`${block}`, () => fetchBlock(block, from, fetching)), { maxBytes, signal });
+        readFile(cid, (block) => keepBlock(`${block}`, () => fetchBlock(block, from, fetching)), reading);
       try {
         return await read(sources);
       } catch (error) {

@@ -131,8 +131,12 @@ export async function readJson(response: Response): Promise<Readonly<Record<stri
   throw storageError("STORAGE_UNREACHABLE", `${response.url} answers something else than an object.`);
 }
 
-/** The body of an answer, of at most `maxBytes` bytes. Throws StorageError `STORAGE_TOO_LARGE`. */
-export async function readBytes(response: Response, maxBytes: number): Promise<Uint8Array> {
+/** The body of an answer, of at most `maxBytes` bytes after decompression. Throws StorageError `STORAGE_TOO_LARGE`. */
+export async function readBytes(
+  response: Response,
+  maxBytes: number,
+  onProgress?: (bytes: number) => void,
+): Promise<Uint8Array> {
   const tooLarge = (): StorageError =>
     storageError("STORAGE_TOO_LARGE", `${response.url} sends more than ${maxBytes} bytes.`);
   const announced = Number(response.headers.get("content-length") ?? 0);
@@ -146,6 +150,7 @@ export async function readBytes(response: Response, maxBytes: number): Promise<U
     size += part.length;
     if (size > maxBytes) throw tooLarge();
     parts.push(part);
+    onProgress?.(size);
   }
   return concat(parts);
 }
@@ -187,13 +192,13 @@ async function readFailure(
 export function httpBlockSource(endpoint: HttpEndpoint): BlockSource {
   return {
     name: endpoint.url,
-    async get(cid, signal) {
+    async get(cid, signal, onProgress) {
       const headers = { accept: "application/vnd.ipld.raw" };
       // Public gateways keep contents apart by giving each a subdomain of theirs.
       const { protocol, host } = new URL(endpoint.url);
       const movesTo = `${protocol}//${cid}.ipfs.${host}/?format=raw`;
       const response = await send(endpoint, { path: `ipfs/${cid}?format=raw`, headers, movesTo, signal });
-      return readBytes(response, MAX_BLOCK_BYTES);
+      return readBytes(response, MAX_BLOCK_BYTES, onProgress);
     },
   };
 }

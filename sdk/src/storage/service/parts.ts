@@ -1,6 +1,6 @@
 // What `@conun/storage-node` is built of, beside its own sources. Programs use `@conun/sdk/storage`.
 
-export { clientNetwork } from "../../client-network.ts";
+export { bareAddress, clientNetwork } from "../../client-network.ts";
 export { LONGEST_QUEUE } from "../../protocol/queue.ts";
 export { decodeFileNode, MAX_DEPTH } from "../blocks/file-node.ts";
 export { type GetBlock, type OpenFile, openFile, type ReadOptions, readFile, readRange } from "../blocks/read-file.ts";
@@ -12,6 +12,7 @@ export { decodeInputsIndex, decodeJobManifest, MAX_INDEX_BYTES, MAX_MANIFEST_BYT
 export { bundleLimits, checkedBundle } from "../codec/outputs-bundle.ts";
 export { StorageError, type StorageErrorCode, storageError } from "../errors.ts";
 export { firstOf } from "../first-of.ts";
+export { announceBlock, type Holder } from "../http/holders.ts";
 export { httpBlockSource, readBytes, readJson, send } from "../http/requests.ts";
 export { isHttpAddress, isPeerAddress, MAX_PROVIDERS } from "../manifest-uri.ts";
 export { outputsHead, outputsHeadSize, streamOutputsHead } from "../outputs/head.ts";

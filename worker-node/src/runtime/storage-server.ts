@@ -1,0 +1,134 @@
+import { once } from "node:events";
+import { createServer, type IncomingMessage, type Server, type ServerResponse } from "node:http";
+import type { AddressInfo } from "node:net";
+import { setTimeout as sleep } from "node:timers/promises";
+import { promisify } from "node:util";
+import { gzip } from "node:zlib";
+import { steadyNow } from "../steady-time.ts";
+import { scopeOf } from "./storage-peers.ts";
+
+/** Milliseconds after the last offer at which the port is closed. */
+const IDLE_MS = 600_000;
+/** Times that one block is sent for each offer. */
+const COPIES = 8;
+const MAX_CONNECTIONS = 64;
+/** Milliseconds of the upload rate that may be promised ahead; further requests are refused. */
+const BACKLOG_MS = 10_000;
+/** Milliseconds that a connection may be silent. */
+const SILENT_MS = 30_000;
+/** Bytes that are written at a time. */
+const PIECE_BYTES = 64 * 1024;
+
+export interface BlockServerOptions {
+  /** Address to listen on; all of them if undefined. */
+  readonly host: string | undefined;
+  /** A block that was fetched, unless it has been deleted since. */
+  readonly read: (cid: string) => Promise<Uint8Array | undefined>;
+  readonly upload: UploadLimit;
+}
+
+/** Spaces uploads so that together they stay within a rate. */
+export class UploadLimit {
+  readonly #bytesPerMs: number;
+  #freeAt = 0;
+
+  constructor(megabits: number) {
+    this.#bytesPerMs = (megabits * 1000) / 8;
+  }
+
+  /** Reserves the time for some bytes. Returns the milliseconds to wait first, or undefined if that would be too long. */
+  reserve(bytes: number): number | undefined {
+    const now = steadyNow();
+    const wait = Math.max(0, this.#freeAt - now);
+    if (wait > BACKLOG_MS) return undefined;
+    this.#freeAt = now + wait + bytes / this.#bytesPerMs;
+    return wait;
+  }
+}
+
+interface Offer {
+  /** Set while the block is being fetched. */
+  pending: Promise<Uint8Array> | undefined;
+  copies: number;
+}
+
+/** Serves the offered blocks, and nothing else, as a trustless gateway does. It listens only while there are offers. */
+export class BlockServer {
+  readonly #options: BlockServerOptions;
+  readonly #offers = new Map<string, Offer>();
+  #listening: Promise<Server> | undefined;
+  #idle: NodeJS.Timeout | undefined;
+
+  constructor(options: BlockServerOptions) {
+    this.#options = options;
+  }
+
+  /** Offers a block that is being fetched and verified. Whoever asks for it early waits. */
+  offer(cid: string, pending: Promise<Uint8Array>): void {
+    clearTimeout(this.#idle);
+    this.#idle = setTimeout(() => this.close(), IDLE_MS).unref();
+    if (this.#offers.get(cid)?.pending !== undefined) return;
+    const offer: Offer = { pending, copies: COPIES };
+    this.#offers.set(cid, offer);
+    pending.then(
+      () => Object.assign(offer, { pending: undefined }),
+      () => this.#offers.delete(cid),
+    );
+  }
+
+  /** The port, which the system chooses. Starts listening; throws if that fails. */
+  async port(): Promise<number> {
+    this.#listening ??= this.#listen();
+    return ((await this.#listening).address() as AddressInfo).port;
+  }
+
+  close(): void {
+    clearTimeout(this.#idle);
+    this.#offers.clear();
+    this.#listening?.then((server) => server.close().closeAllConnections()).catch(() => undefined);
+    this.#listening = undefined;
+  }
+
+  async #listen(): Promise<Server> {
+    const server = createServer({ requestTimeout: SILENT_MS }, (request, response) => {
+      this.#serve(request, response).catch(() => response.destroy());
+    });
+    server.maxConnections = MAX_CONNECTIONS;
+    server.setTimeout(SILENT_MS).unref();
+    await once(server.listen({ port: 0, host: this.#options.host }), "listening");
+    // A connection that could not be accepted concerns only its peer.
+    return server.on("error", () => undefined);
+  }
+
+  async #serve({ method, url = "", headers, socket }: IncomingMessage, response: ServerResponse): Promise<void> {
+    const { read, upload } = this.#options;
+    const [, cid = ""] = /^\/ipfs\/(\w+)\?format=raw$/.exec(url) ?? [];
+    const offer = this.#offers.get(cid);
+    if (method !== "GET" || offer === undefined || offer.copies === 0 || upload.reserve(0) === undefined) {
+      response.writeHead(404).end();
+      return;
+    }
+    offer.copies--;
+    // A local network is faster than compression.
+    const isPacked =
+      scopeOf(socket.remoteAddress ?? "") === "public" && /\bgzip\b/.test(`${headers["accept-encoding"]}`);
+    // The headers go first: they tell the peer that this machine is reachable and worth waiting for.
+    response.writeHead(200, {
+      "content-type": "application/vnd.ipld.raw",
+      ...(isPacked && { "content-encoding": "gzip" }),
+    });
+    response.flushHeaders();
+    const block = await (offer.pending ?? read(cid));
+    const body = block && isPacked ? await promisify(gzip)(block, { level: 1 }) : block;
+    if (body === undefined) throw new Error("the block is no longer cached");
+    for (let at = 0; at < body.length && !response.destroyed; at += PIECE_BYTES) {
+      const piece = body.subarray(at, at + PIECE_BYTES);
+      const wait = upload.reserve(piece.length);
+      if (wait === undefined) throw new Error("the upload limit is reached");
+      // Timers are too coarse for shorter waits, which add up until they are long enough.
+      if (wait > 10) await sleep(wait, undefined, { ref: false });
+      response.write(piece);
+    }
+    response.end();
+  }
+}
