@@ -42,6 +42,8 @@ export const COUNTS = [
   "reward shared",
   "job posted from a balance",
   "copy refused",
+  "claim taken over",
+  "settlement refused by a hold",
 ] as const;
 
 export type CountName = (typeof COUNTS)[number];

@@ -130,6 +130,13 @@ contract SponsoringTest is EconomyTest {
         _refusePay(job, abi.encodeWithSelector(ResearchFund.JobNotSponsorable.selector, "maxStepPrice"));
     }
 
+    function test_sponsor_theWindowAllowsTheSlowestReplay() public {
+        _refuseField(_version2(_researchJob(_id), 21, 0), "extension");
+        IMarketTypes.JobSpec memory job = _version2(_researchJob(_id), 20, 60);
+        _post(job);
+        _announce(job, 1e18);
+    }
+
     /// @dev A batch pays 24 CON.
     function test_sponsor_theBondIsInProportion() public {
         IMarketTypes.JobSpec memory job = _researchJob(_id);

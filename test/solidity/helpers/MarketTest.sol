@@ -122,6 +122,17 @@ abstract contract MarketTest is OperatorTest {
         spec.manifestDigest = keccak256("manifest");
     }
 
+    /// @param replaySpeed Millions of steps a second.
+    function _version2(
+        IMarketTypes.JobSpec memory spec,
+        uint32 replaySpeed,
+        uint32 backupDelay
+    ) internal pure returns (IMarketTypes.JobSpec memory) {
+        spec.version = 2;
+        spec.extension = bytes32(abi.encodePacked(backupDelay, replaySpeed));
+        return spec;
+    }
+
     // ------------------------------------------------------------------ steps
 
     /// @dev The next step fails with exactly this.

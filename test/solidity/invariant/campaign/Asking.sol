@@ -148,7 +148,7 @@ abstract contract Asking is Moves {
         _bookCost(ask, payee, _coinsAt(ask, payee) - before);
         ask.until = uint32(time + ANSWER + 1);
         uint256 end = _windowEnd(ask.job, ask.asked.batch);
-        bool held = end != 0 && ask.until >= end;
+        bool held = jobs[ask.job].replaySpeed != 0 || (end != 0 && ask.until >= end);
         ask.state = held ? HELD : SHOWN;
         if (!held) {
             _slotOfAsk(ask).contests--;

@@ -21,6 +21,9 @@ abstract contract Books is Cast {
         uint256 paid;
         uint256 refunded;
         uint256 reserved;
+        /// Steps a second, and seconds; zero in version 1.
+        uint256 replaySpeed;
+        uint256 backupDelay;
     }
 
     /// @dev What somebody put into a job. Payments stand in a row, in the order in which they came.
@@ -149,7 +152,9 @@ abstract contract Books is Cast {
         DemandFollowed,
         RewardShared,
         Prepaid,
-        CopyRefused
+        CopyRefused,
+        TakenOver,
+        HeldBack
     }
 
     /// @dev Tokens of an account, with what the market owes it.
@@ -186,6 +191,8 @@ abstract contract Books is Cast {
     mapping(uint256 job => mapping(uint256 batch => BatchBook)) internal batches;
     mapping(uint256 job => mapping(uint256 batch => mapping(uint256 slot => SlotBook))) internal slots;
     mapping(uint256 job => mapping(uint256 batch => mapping(uint256 owner => bool))) internal barred;
+    /// @dev Whether a result of an allotment was refuted in a job, or ended while it was contested.
+    mapping(uint256 job => mapping(uint256 allotment => bool)) internal heldForGood;
 
     /// @dev Fees that were taken off what an owner earned with provable jobs, by months of 30 days; from zero again
     /// with each refutation.

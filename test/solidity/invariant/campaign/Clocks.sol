@@ -3,7 +3,7 @@ pragma solidity 0.8.37;
 
 import {Tallies} from "./Tallies.sol";
 import {IMarketTypes} from "../../../../contracts/interfaces/IMarketTypes.sol";
-import {Timestamp} from "../../../../contracts/types/Types.sol";
+import {AllotmentId, Timestamp} from "../../../../contracts/types/Types.sol";
 
 /// @dev The rules of time, from when things happened: until when a batch can be filled, revealed and challenged.
 abstract contract Clocks is Tallies {
@@ -67,11 +67,44 @@ abstract contract Clocks is Tallies {
         if (head.status != IMarketTypes.BatchStatus.Revealed) return 0;
         IMarketTypes.JobSpec storage spec = jobs[job].spec;
         uint256 length = spec.challengeWindow;
-        if (jobs[job].scope != 0 && head.slots > 1 && _areDrawn(job, batch) && _isUnanimous(job, batch)) {
+        if (jobs[job].replaySpeed != 0) {
+            length += _mostSteps(job, batch) / jobs[job].replaySpeed;
+            if (_isOnHold(job, batch)) length += _replay(jobs[job], batch) + REVEAL + 60;
+        } else if (jobs[job].scope != 0 && head.slots > 1 && _areDrawn(job, batch) && _isUnanimous(job, batch)) {
             uint256 short = _max(MIN_WINDOW + _replay(jobs[job], batch), length / 4);
             if (short < length) length = short;
         }
         return Timestamp.unwrap(head.revealedAt) + length;
+    }
+
+    /// @dev Of the results that stand, and at most the batch's limit.
+    function _mostSteps(uint256 job, uint256 batch) private view returns (uint256 steps) {
+        for (uint256 s = 0; s < batches[job][batch].head.slots; s++) {
+            if (_statusOf(job, batch, s) == REVEALED) steps = _max(steps, slots[job][batch][s].current.steps);
+        }
+        uint256 limit = _tasks(jobs[job], batch) * jobs[job].spec.limits.steps;
+        return steps < limit ? steps : limit;
+    }
+
+    /// @dev Whether a result stands in the batch whose allotment is contested, or was refuted, anywhere in the job.
+    function _isOnHold(uint256 job, uint256 batch) internal view returns (bool) {
+        if (jobs[job].replaySpeed == 0) return false;
+        for (uint256 s = 0; s < batches[job][batch].head.slots; s++) {
+            if (_statusOf(job, batch, s) != REVEALED) continue;
+            uint256 id = AllotmentId.unwrap(slots[job][batch][s].current.allotmentId);
+            if (heldForGood[job][id] || _hasContests(job, id)) return true;
+        }
+        return false;
+    }
+
+    function _hasContests(uint256 job, uint256 allotment) private view returns (bool) {
+        for (uint256 batch = 0; batch < jobs[job].batches; batch++) {
+            for (uint256 s = 0; s < batches[job][batch].head.slots; s++) {
+                SlotBook storage place = slots[job][batch][s];
+                if (place.contests != 0 && AllotmentId.unwrap(place.current.allotmentId) == allotment) return true;
+            }
+        }
+        return false;
     }
 
     /// @dev Whether every slot has a result, all of workers that were drawn.

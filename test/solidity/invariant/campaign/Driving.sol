@@ -78,6 +78,7 @@ abstract contract Driving is Scheming {
             if (_chance(50) && _isFillable(job, batch, slot)) return _claim(job, batch, slot);
             return _expire(job, batch, slot);
         }
+        if (_chance(70) && _takeOver(job, batch, slot)) return true;
         Nature nature = _natureOf(_ownerOf(slots[job][batch][slot]));
         uint256 keen = nature == Nature.Idle ? 20 : 75;
         if (_chance(keen)) return _commit(job, batch, slot);

@@ -61,6 +61,7 @@ abstract contract Ends is Draws {
         else if (to == PAID) _bookPaid(entry, job, s, id);
         else if (job.scope == 0 && from == REVEALED) _bookOutvoted(entry, job, s, id);
         else _bookRefuted(entry, job, s, from, id);
+        if (to == REFUTED || book.contests != 0) heldForGood[entry.job][id] = true;
         book.contests = 0;
     }
 
@@ -76,6 +77,17 @@ abstract contract Ends is Draws {
         _burn(penalty);
         barred[entry.job][entry.batch][allotments[id].owner] = true;
         _count(Count.Expired);
+    }
+
+    /// @dev A claim that a backup took over costs its holder nothing.
+    function _bookDisplaced(Entry memory entry, JobBook storage job, uint256 s, uint256 id) internal {
+        uint256 age = time - slots[entry.job][entry.batch][s].claimedAt;
+        _require(s == 0 && job.backupDelay != 0 && age >= job.backupDelay, "a claim with time left was displaced");
+        _require(uint256(entry.turns[s].status) == COMMITTED, "a backup brings a result");
+        uint256 backup = AllotmentId.unwrap(entry.turns[s].allotmentId);
+        _require(allotments[backup].owner != allotments[id].owner, "a backup is of another owner");
+        _free(id, job.spec.bond / UNIT, 0);
+        _count(Count.TakenOver);
     }
 
     /// @dev Whoever claimed before its judge was closed leaves for nothing; so does anybody once it is void.

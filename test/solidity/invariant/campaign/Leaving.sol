@@ -9,7 +9,8 @@ import {Timestamp} from "../../../../contracts/types/Types.sol";
 /// @dev Property 11: nobody moves any more but a stranger, who presses what anybody may press. One visit after each of
 /// the clocks is enough, and then nothing is reserved, open or owed.
 abstract contract Leaving is Driving {
-    uint256 private constant LONGEST_WINDOW = 3_000;
+    /// @dev With eight tasks at the lowest replay speed, and on hold.
+    uint256 private constant LONGEST_WINDOW = 3_000 + 160 + 8 + REVEAL + 60;
     uint256 private constant LONGEST_TIMEOUT = 800;
     /// @dev More than were ever open against one result.
 

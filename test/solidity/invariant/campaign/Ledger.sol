@@ -43,6 +43,7 @@ abstract contract Ledger is Headers {
         for (uint256 i = 0; i < job.batches; i++) {
             IMarketTypes.Batch memory head = market.batch(job.id, uint64(i));
             _require(_same(head, batches[jobIndex][i].head), "a batch changed that no call was about");
+            _require(market.windowEnd(job.spec, uint64(i)) == _windowEnd(jobIndex, i), "the end of a window");
             for (uint8 s = 0; s < head.slots; s++) {
                 (IMarketTypes.Assignment memory current, bytes32 vote) = market.assignment(job.id, uint64(i), s);
                 SlotBook storage book = slots[jobIndex][i][s];
@@ -110,7 +111,8 @@ abstract contract Ledger is Headers {
         if (entry.kind == Kind.Claim) {
             uint8 turn = from == NONE ? book.current.turn : book.current.turn + 1;
             _require(entry.turns[s].turn == turn, "a claim is the next turn");
-            if (from == CLAIMED) _bookExpired(entry, job, book, id);
+            if (from == CLAIMED && time <= Timestamp.unwrap(book.current.deadline)) _bookDisplaced(entry, job, s, id);
+            else if (from == CLAIMED) _bookExpired(entry, job, book, id);
             _bookClaim(entry, job, s);
             if (to == COMMITTED) _bookCommit(entry, s);
             return;

@@ -30,6 +30,12 @@ abstract contract Posting is Payers {
                     ? 1
                     : 2
         );
+        if (job.scope != 0 && _chance(50)) {
+            uint32 speed = uint32(_between(1, 20));
+            uint32 delay = _chance(20) ? 0 : uint32(_between(1, 30));
+            (spec.version, spec.extension) = (2, bytes32(abi.encodePacked(delay, speed)));
+            (job.replaySpeed, job.backupDelay) = (uint256(speed) * 1e6, spec.replicas == 1 ? delay : 0);
+        }
         job.spec = spec;
         job.terms = terms;
         (job.postedAt, job.postedIn) = (uint32(time), uint32(height));

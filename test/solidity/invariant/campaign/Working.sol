@@ -71,6 +71,22 @@ abstract contract Working is Posting {
         return false;
     }
 
+    /// @dev Somebody takes a claim with time left over, where the job allows it.
+    function _takeOver(uint256 job, uint256 batch, uint256 slot) internal returns (bool) {
+        JobBook storage book = jobs[job];
+        if (slot != 0 || book.backupDelay == 0 || time < slots[job][batch][0].claimedAt + book.backupDelay)
+            return false;
+        if (time < stoppedUntil || closedSince[book.scope] != 0) return false;
+        uint256 first = _below(OPERATORS);
+        for (uint256 i = 0; i < OPERATORS; i++) {
+            uint256 operator = (first + i) % OPERATORS;
+            if (!_mayClaim(job, batch, 0, operator)) continue;
+            _claimAs(job, batch, 0, operator, true);
+            return true;
+        }
+        return false;
+    }
+
     /// @dev Asks for the seed that draws who may take an audit: there is one beside an empty slot, and no second one.
     function _beginLottery(uint256 job, uint256 batch) private returns (bool due) {
         BatchBook storage book = batches[job][batch];
@@ -257,6 +273,7 @@ abstract contract Working is Posting {
         bytes memory data = abi.encodeCall(market.settle, (jobs[job].spec, indices, _chance(50)));
         success = _call(STRANGER, address(market), 0, data);
         _require(success == due, "a batch is settled when it is due, and not before");
+        if (!success && _isOnHold(job, batch)) _count(Count.HeldBack);
         _book(job, batch, success ? Kind.Settle : Kind.Other);
     }
 }
