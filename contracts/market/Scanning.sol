@@ -7,6 +7,7 @@ import {Attempt} from "../libraries/Attempts.sol";
 import {Batches} from "../libraries/Batches.sol";
 import {Deals} from "../libraries/Deals.sol";
 import {Pricing} from "../libraries/Pricing.sol";
+import {JobId} from "../types/Types.sol";
 
 /// @title Which batches of a job have a slot to take: scanBatches
 abstract contract Scanning is IMarketScan, Drawing {
@@ -16,7 +17,7 @@ abstract contract Scanning is IMarketScan, Drawing {
     function scanBatches(
         JobSpec calldata spec,
         uint64 from
-    ) external view returns (uint256 untouched, uint256 claimable) {
+    ) external view returns (uint256 untouched, uint256 claimable, uint256 overdue) {
         Deals.Deal memory deal;
         _load(deal, spec);
         Batches.Batch memory batch_;
@@ -24,24 +25,21 @@ abstract contract Scanning is IMarketScan, Drawing {
             uint64 index = uint64(from + i);
             _loadBatch(batch_, deal.id, index);
             if (batch_.slots == 0) untouched |= 1 << i;
-            else if (_isClaimable(deal, index, batch_)) claimable |= 1 << i;
+            else if (_isClaimable(deal.id, index, batch_)) claimable |= 1 << i;
+            else if (_isOpenToBackup(deal, batch_.get(0))) overdue |= 1 << i;
         }
     }
 
-    function _isClaimable(
-        Deals.Deal memory deal,
-        uint64 index,
-        Batches.Batch memory batch_
-    ) private view returns (bool) {
+    function _isClaimable(JobId id, uint64 index, Batches.Batch memory batch_) private view returns (bool) {
         if (batch_.status != Batches.OPEN) return false;
         if (batch_.isFilled(FILL_TIMEOUT)) {
-            (AuditStatus status, ) = _auditStatus(deal.id, index, batch_);
+            (AuditStatus status, ) = _auditStatus(id, index, batch_);
             return status == AuditStatus.Drawn;
         }
         for (uint256 i = 0; i < batch_.slots; i++) {
             Attempt attempt = batch_.get(i);
             if (!attempt.isHeld() || _isLapsed(attempt)) return true;
         }
-        return _isOpenToBackup(deal, batch_.get(0));
+        return false;
     }
 }
