@@ -66,15 +66,18 @@ import { Unopened } from "./services/status/unopened.ts";
 import { Inspector } from "./services/watch/inspector.ts";
 import { LookChoice } from "./services/watch/look-choice.ts";
 import { Recomputer } from "./services/watch/recomputer.ts";
+import { Takeovers } from "./services/watch/takeovers.ts";
 import { Watcher } from "./services/watch/watcher.ts";
 import { BatchChoice } from "./services/work/batch-choice.ts";
 import { BatchRunner } from "./services/work/batch-runner.ts";
 import { ClaimCheck } from "./services/work/claim-check.ts";
+import { ClaimOrder } from "./services/work/claim-order.ts";
 import { Committer } from "./services/work/committer.ts";
 import { DoubtCheck } from "./services/work/doubt-check.ts";
 import { Doubts } from "./services/work/doubts.ts";
 import { Drafts } from "./services/work/drafts.ts";
 import { JobChoice } from "./services/work/job-choice.ts";
+import { JobPace } from "./services/work/job-pace.ts";
 import { LotteryOpener } from "./services/work/lottery-opener.ts";
 import { Outlooks } from "./services/work/outlook.ts";
 import { Preparer } from "./services/work/preparer.ts";
@@ -204,7 +207,8 @@ export function compose({
     answerSeconds: () => disputes.answerSeconds,
     isMet: ({ job, ...place }) => disputes.isMet({ jobId: job as JobId, ...place }),
   });
-  const preparer = new Preparer(shared);
+  const pace = new JobPace(shared);
+  const preparer = new Preparer({ ...shared, pace });
   const phones = works && config.phones.enabled ? openCrew({ ...shared, database, execute }) : undefined;
   const helpers = [phones, fleet].flatMap((one) => one?.isDoubtful ?? []);
   const doubts = new Doubts({ ...shared, sources: [...helpers, () => soundness.hold !== undefined] });
@@ -224,7 +228,8 @@ export function compose({
   const replays: ReplayLoad = new ReplayLoad({ ...shared, preparer, timeOf: (resolver) => disputes.timeOf(resolver) });
   const lotteries = new LotteryOpener({ ...shared, profit });
   const helped = phones?.work.helped;
-  const batches = new BatchChoice({ ...shared, preparer, profit, blocks, lotteries, replays, helped });
+  const order = new ClaimOrder({ ...shared, pace, preparer });
+  const batches = new BatchChoice({ ...shared, order, preparer, profit, blocks, lotteries, replays, helped });
   const producer = new Producer({ ...shared, jobs, batches, runner, committer, claims, stateCheck });
   if (!works) producer.drain();
 
@@ -239,13 +244,14 @@ export function compose({
   const inspector = new Inspector({ ...shared, recomputer });
   const rewards = new Rewards(shared);
   const pledges = new Pledges({ ...shared, rewards });
-  const watcher = new Watcher({ ...shared, inspector, pledges, choice: new LookChoice(shared) });
+  const takeovers: Takeovers = new Takeovers({ ...shared, onDiffers: (job, batch) => watcher.enqueue(job, batch) });
+  const watcher = new Watcher({ ...shared, inspector, pledges, choice: new LookChoice({ ...shared, takeovers }) });
   const budget = new DisputeBudget(client, config, resolvers[0]);
   const defence = new Defence(shared);
   const source = disputeSource(shared);
   const playing = modules.disputes === false ? { ...shared, resolvers: [] } : shared;
   const disputes: Disputes = new Disputes({
-    ...{ ...playing, budget, defence, source },
+    ...{ ...playing, budget, defence, source, takeovers },
     books: new GameBooks({ ...shared, rewards }),
     asker: new Asker({ ...shared, recomputer }),
     answerer: new Answerer({ ...shared, defence, source, answers: new Answers({ ...shared, source }) }),
@@ -253,7 +259,7 @@ export function compose({
 
   const accountKeeper: AccountKeeper = new AccountKeeper({ ...shared, budget, disputes });
   const refutations = new Refutations({ ...shared, pledges });
-  const jobKeeper = new JobKeeper({ ...shared, commitments, preparer });
+  const jobKeeper = new JobKeeper({ ...shared, commitments, preparer, takeovers });
   const unopened = new Unopened({ ...shared, commitments, clocks });
   const reporter = new Reporter({
     ...{ ...shared, crew: phones?.crew, fleet, metrics },
@@ -267,7 +273,14 @@ export function compose({
       new ClockWatch({ log }),
       new MemberWatch({ client, log, polling, storages, members: network.members, onMembers: network.onMembers }),
       ...[accountKeeper, new Silence(playing)],
-      ...[refutations, jobKeeper, producer, new ClaimCheck({ ...shared, preparer, stateCheck })],
+      ...[
+        refutations,
+        pace,
+        takeovers,
+        jobKeeper,
+        producer,
+        new ClaimCheck({ ...shared, pace, preparer, retries, stateCheck }),
+      ],
       ...(phones === undefined ? [] : [phones.payments]),
       ...[new StandDown({ ...shared, preparer, soundness }), doubtCheck, committer],
       ...[new LapsedClaims(shared), duties, unopened, watcher, disputes],

@@ -89,7 +89,7 @@ export function signing(client: Client): {
 }
 
 function pickTxOptions(options: WriteOptions): TxOptions {
-  const { signal, ref, confirmations, gasLimit, maxFeePerGas, simulate, onPending } = options;
-  const given = { signal, ref, confirmations, gasLimit, maxFeePerGas, simulate, onPending };
+  const { signal, ref, confirmations, gasLimit, maxFeePerGas, simulate, onPending, onSent } = options;
+  const given = { signal, ref, confirmations, gasLimit, maxFeePerGas, simulate, onPending, onSent };
   return Object.fromEntries(Object.entries(given).filter(([, value]) => value !== undefined)) as TxOptions;
 }

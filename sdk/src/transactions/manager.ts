@@ -172,6 +172,7 @@ class Manager implements TransactionManager {
       return (await this.#known(options.ref)) ?? this.#submit(call, options);
     });
     const tracked = await abortable(started, options.signal);
+    options.onSent?.();
     return abortable(tracked.outcome, options.signal);
   }
 

@@ -29,6 +29,8 @@ export interface TxOptions {
    * then, and what opens with the next block is open. If left out, only while transactions of this account wait.
    */
   readonly onPending?: boolean | undefined;
+  /** Called once it has passed its trial and was broadcast, before it is mined. */
+  readonly onSent?: (() => void) | undefined;
 }
 
 /** One signed form of a transaction; several share a nonce where the fee was raised. */

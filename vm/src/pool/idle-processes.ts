@@ -42,8 +42,12 @@ export class IdleProcesses {
     }, this.#idleMs).unref();
   }
 
-  take(): Executor | undefined {
-    const entry = this.#waiting.pop();
+  /** @param program A process that holds it goes first. */
+  take(program?: string): Executor | undefined {
+    const holds = ({ process }: Waiting): boolean =>
+      program !== undefined && Object.values(process.programs).some((held) => held.has(program));
+    // Without one the index is -1: the last.
+    const [entry] = this.#waiting.splice(this.#waiting.findLastIndex(holds), 1);
     clearInterval(entry?.timer);
     if (this.#unref) entry?.process.keepAlive(true);
     return entry?.process;

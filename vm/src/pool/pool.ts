@@ -28,7 +28,7 @@ import { type Executor, ExecutorProcess, type Held, ProcessGone } from "./proces
 import { startsQuickly, staysQuick } from "./quick-start.ts";
 
 export interface PoolOptions {
-  /** Processes at most; one for each core if left out. */
+  /** Tasks at a time; one for each core if left out. One more process may start for {@link RunOptions.spare}. */
   readonly size?: number;
   /** Memory of one program, in MiB; 1024 if left out. What a program needs beyond is a host failure, not a result. */
   readonly memoryMiB?: number;
@@ -59,6 +59,8 @@ export interface RunOptions {
   readonly timeoutMs?: number;
   /** Goes before what waits and is not, and runs while the pool is paused too. */
   readonly urgent?: boolean | undefined;
+  /** Short work that must not wait for whole tasks: it goes first, and may use one process beyond the pool's size. */
+  readonly spare?: boolean | undefined;
   /** Whether it runs much code a few times, as a preparation does: then it starts quickly whatever its limit is. */
   readonly brief?: boolean | undefined;
 }
@@ -104,6 +106,7 @@ interface Job<T> {
   readonly timeoutMs: number;
   readonly signal: AbortSignal | undefined;
   readonly urgent: boolean;
+  readonly spare: boolean;
   readonly resolve: (value: T) => void;
   readonly reject: (error: unknown) => void;
   /** The process that works on it. */
@@ -156,6 +159,8 @@ export class Pool {
   #starting = 0;
   /** Those of them that stand still; others may work in their place. */
   #suspended = 0;
+  /** One once the spare process was needed. It stays until it has been idle, like any other. */
+  #spare = 0;
   #paused = false;
   #stopped = false;
 
@@ -266,7 +271,8 @@ export class Pool {
   ): Promise<T> {
     this.#makeRoom(program.length);
     const maxPayload = MAX_MODULE_BYTES;
-    return this.#submit({ program: undefined, request, maxPayload, read, timeoutMs, signal, urgent: true });
+    const first = { urgent: true, spare: true };
+    return this.#submit({ program: undefined, request, maxPayload, read, timeoutMs, signal, ...first });
   }
 
   /** Keeps a program ready to run that the caller has pinned itself. */
@@ -341,7 +347,7 @@ export class Pool {
     id: ProgramId,
     region: Uint8Array,
     limits: TaskLimits,
-    { timeoutMs = this.#timeoutMs, signal, urgent = false, brief = false }: RunOptions,
+    { timeoutMs = this.#timeoutMs, signal, urgent = false, spare = false, brief = false }: RunOptions,
     read: (frame: Frame) => T,
   ): Promise<T> {
     if (!this.#pinned.has(id)) throw new VmError("not-loaded", `Program ${id} is not loaded.`, "Call load() first.");
@@ -353,6 +359,7 @@ export class Pool {
       timeoutMs,
       signal,
       urgent,
+      spare,
     });
   }
 
@@ -379,7 +386,7 @@ export class Pool {
     const job: Job<T> = { ...asked, resolve, reject, process: undefined, timer: undefined, deaths: 0 };
     const abort = () => this.#abort(job as Job<unknown>);
     signal?.addEventListener("abort", abort);
-    const behind = job.urgent ? this.#queue.findLastIndex(({ urgent }) => urgent) + 1 : this.#queue.length;
+    const behind = this.#queue.findLastIndex((other) => priorityOf(other) >= priorityOf(job)) + 1;
     this.#queue.splice(behind, 0, job as Job<unknown>);
     this.#schedule();
     try {
@@ -402,17 +409,23 @@ export class Pool {
     return this.#paused ? this.#queue.filter(({ urgent }) => urgent) : this.#queue;
   }
 
+  /** How many more jobs may start now, given which one is next. */
+  get #vacancies(): number {
+    return this.#size + this.#suspended + (this.#waiting[0]?.spare ? 1 : 0) - this.#running.size;
+  }
+
   #schedule(): void {
-    while (this.#waiting.length > 0) {
-      const process = this.#idle.take();
+    while (this.#waiting.length > 0 && this.#vacancies > 0) {
+      const [job] = this.#waiting as [Job<unknown>];
+      const process = this.#idle.take(job.program?.id);
       if (!process) break;
       if (process.gone) continue;
-      const [job] = this.#waiting as [Job<unknown>];
       this.#queue.splice(this.#queue.indexOf(job), 1);
       void this.#work(process, job);
     }
-    const room = this.#size + this.#suspended - this.#live;
-    this.#grow(Math.min(this.#waiting.length - this.#starting, room));
+    if (this.#waiting[0]?.spare && this.#vacancies === 1) this.#spare = 1;
+    const room = this.#size + this.#suspended + this.#spare - this.#live;
+    this.#grow(Math.min(Math.min(this.#waiting.length, this.#vacancies) - this.#starting, room));
   }
 
   #grow(wanted: number): void {
@@ -474,7 +487,7 @@ export class Pool {
       job.process = undefined;
       job.timer.pause();
     }
-    if (process.command !== this.#command || this.#live > this.#size + this.#suspended) process.kill();
+    if (process.command !== this.#command || this.#live > this.#size + this.#suspended + this.#spare) process.kill();
     if (!process.gone) this.#idle.add(process);
     this.#schedule();
   }
@@ -509,6 +522,8 @@ export class Pool {
     } else job.reject(error);
   }
 }
+
+const priorityOf = ({ spare, urgent }: Pick<Job<unknown>, "spare" | "urgent">): number => (spare ? 2 : urgent ? 1 : 0);
 
 /** The first of some regions that are not too large to hand over together; one at least. */
 function fitting(regions: readonly Uint8Array[]): readonly Uint8Array[] {

@@ -39,6 +39,24 @@ describe("pool: pause", function () {
     expect(pool.pids).to.include(pid);
   });
 
+  it("loading and spare tasks do not wait for a running task, and other tasks do", async () => {
+    await using pool = createPool({ size: 1, memoryMiB: 64 });
+    const endless = (await pool.load(programs.endless)).programId;
+    const stop = new AbortController();
+    const running = pool.run(endless, nothing, { ...limits, steps: 2n ** 60n }, stop).catch(() => "stopped");
+    const exits = (await pool.load(programs.exits)).programId;
+    const order: string[] = [];
+    const waiting = pool.run(exits, nothing, limits).then(() => order.push("ordinary"));
+    for (const name of ["spare", "spare again"]) {
+      await pool.run(exits, nothing, limits, { spare: true });
+      order.push(name);
+    }
+    expect(pool.pids).to.have.length(2);
+    stop.abort();
+    await Promise.all([running, waiting]);
+    expect(order).to.deep.equal(["spare", "spare again", "ordinary"]);
+  });
+
   it("a pause does not count as the task's time, and its task can be aborted", async () => {
     await using pool = createPool({ size: 1, memoryMiB: 64 });
     const endless = (await pool.load(programs.endless)).programId;

@@ -25,7 +25,7 @@ import type { AtWork, BatchView, JobView } from "../strategy/view.ts";
  */
 const AT_WORK = { depths: 8, blocks: 1_000 } as const;
 /** Operators that are remembered as such, at most: the latest. */
-const MAX_AT_WORK = 32;
+const MAX_AT_WORK = 1_024;
 
 type Mutable<T> = { -readonly [K in keyof T]: T[K] };
 interface Job extends Omit<Mutable<JobView>, "batches" | "mine"> {

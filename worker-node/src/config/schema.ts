@@ -100,7 +100,10 @@ export const configSchema = z
       .strictObject({
         /** Number of tasks to run in parallel. Default: half the processors. */
         cores: count.default(Math.max(1, Math.floor(availableParallelism() / 2))),
-        /** Maximum run time of a task. The worker skips or releases longer ones. */
+        /**
+         * Maximum run time of a task. The worker skips or releases longer ones. Only a job's first batches, claimed
+         * before any task was timed, may take four times as long, because releasing them would cost stake.
+         */
         max_task_seconds: positive.default(300),
         /** Maximum memory limit of a task. */
         max_memory_mib: count.default(512),
@@ -108,9 +111,15 @@ export const configSchema = z
         max_output_mib: count.default(10),
         /** Maximum total output of one batch. */
         max_batch_output_mib: count.default(1024),
-        /** Batches shorter than this are computed first, then claimed and committed in one transaction. */
+        /**
+         * Batches shorter than this, and than about two blocks, are computed first, then claimed and committed in one
+         * transaction.
+         */
         short_batch_seconds: z.coerce.number().nonnegative().default(20),
-        /** Seconds of work to prepare in advance, so that no core is idle. */
+        /**
+         * Maximum seconds of work to queue, so that no core is idle. A fleet queues this much; a single machine at most
+         * about two blocks of short tasks, and no long ones.
+         */
         lookahead_seconds: positive.default(15),
         /**
          * Fraction of tasks, 0 to 1, to run again on the reference interpreter before committing to the result. A

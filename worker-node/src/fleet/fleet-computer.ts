@@ -37,11 +37,6 @@ export class FleetComputer extends Component<FleetComputerParts> implements Comp
     return Math.max(1, Math.min(cores, Math.ceil(others * (1 + 1 / this.#checked))));
   }
 
-  /** Seats measure their tasks themselves. */
-  get crowding(): number {
-    return 1;
-  }
-
   async run(run: Run): Promise<Computed> {
     const { books } = this.parts;
     const fleetRun = new FleetRun({ ...this.parts, run });

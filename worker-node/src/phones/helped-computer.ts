@@ -36,7 +36,7 @@ export class HelpedComputer extends ComputerAround<HelpedComputerParts> {
       this.#note(offer);
       const outcomes = offer.slots.map(({ outcome }) => outcome as Outcome);
       // As if all tasks had run here: that is what batches are chosen by.
-      const each = here === 0 ? taskSeconds * computer.crowding : coreSeconds / here;
+      const each = here === 0 ? taskSeconds : coreSeconds / here;
       return { outcomes, coreSeconds: each * tasks.length };
     } finally {
       offers.close(offer);

@@ -14,10 +14,6 @@ export abstract class ComputerAround<Parts extends { readonly computer: Computes
     return this.parts.computer.cores;
   }
 
-  get crowding(): number {
-    return this.parts.computer.crowding;
-  }
-
   sampled(work: BatchWork): void {
     this.parts.computer.sampled?.(work);
   }

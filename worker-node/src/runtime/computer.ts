@@ -30,7 +30,7 @@ export interface Run {
 
 export interface Computed {
   readonly outcomes: readonly Outcome[];
-  /** Seconds of a core, all tasks together. */
+  /** Seconds of a core, all tasks together, without the time that they waited for one. */
   readonly coreSeconds: number;
 }
 
@@ -40,8 +40,6 @@ export interface Computes {
   readonly running: number;
   /** Tasks that can run at a time. */
   readonly cores: number;
-  /** How much longer a task seems to take because more are handed out than there are cores. */
-  readonly crowding: number;
   /**
    * Runs all tasks of a batch.
    *
@@ -64,6 +62,8 @@ interface Entry {
 
 /** Seconds of work that are handed out at a time, where one task is not that long; and tasks at most. */
 const GROUP = { seconds: 0.2, tasks: 16 } as const;
+/** More tasks than cores are handed out only while all are shorter than this, in seconds: it hides the time between two. */
+const SHORT_SECONDS = 1;
 
 /**
  * Runs batches one after another on all cores: while the last tasks of one are running, the first of the next are
@@ -79,6 +79,9 @@ export class Computer implements Computes {
   readonly #idleQueue: Entry[] = [];
   #running = 0;
   #idleRunning = 0;
+  #longRunning = 0;
+  /** Milliseconds of a core that one running task has had, and the clock's time when that was last brought up to date. */
+  readonly #share = { ms: 0, at: 0 };
 
   /**
    * @param width Tasks at a time.
@@ -103,12 +106,9 @@ export class Computer implements Computes {
     return this.#running;
   }
 
-  get crowding(): number {
-    return Math.max(1, this.#width / this.cores);
-  }
-
   async run(run: Run): Promise<Computed> {
     run.signal.throwIfAborted();
+    if (run.tasks.length === 1 && run.tasks[0]?.spare) return this.#runAtOnce(run.tasks[0], run.signal);
     const { promise, resolve, reject } = Promise.withResolvers<Computed>();
     const settle = (result: Computed | Error) => (result instanceof Error ? reject(result) : resolve(result));
     const outcomes = new Array<Outcome | undefined>(run.tasks.length);
@@ -124,6 +124,20 @@ export class Computer implements Computes {
     }
   }
 
+  async #runAtOnce(task: Task, signal: AbortSignal): Promise<Computed> {
+    const began = this.#clock();
+    const outcome = await this.#execute(task, signal);
+    return { outcomes: [outcome], coreSeconds: (this.#clock() - began) / 1000 };
+  }
+
+  /** A clock that runs slower while tasks share cores. Read it before the number of running tasks changes. */
+  #coreMs(): number {
+    const now = this.#clock();
+    this.#share.ms += (now - this.#share.at) * Math.min(1, this.cores / this.#running);
+    this.#share.at = now;
+    return this.#share.ms;
+  }
+
   #pump(): void {
     while (this.#running < this.#width) {
       const idle = this.#queue.length === 0;
@@ -131,6 +145,9 @@ export class Computer implements Computes {
       const queue = idle ? this.#idleQueue : this.#queue;
       const entry = queue[0];
       if (entry === undefined) return;
+      const mustWait = this.#running >= this.cores && (this.#longRunning > 0 || isLong(entry.run));
+      // An urgent task runs even while the others are paused.
+      if (mustWait && !entry.run.tasks[0]?.urgent) return;
       const first = entry.next;
       entry.next += this.#group(entry, queue.length > 1);
       if (entry.next >= entry.run.tasks.length) queue.shift();
@@ -149,9 +166,11 @@ export class Computer implements Computes {
   /** Runs the tasks from `first` to the one before `end`. */
   async #some(entry: Entry, first: number, end: number): Promise<void> {
     const idle = entry.run.idle ? 1 : 0;
+    const long = isLong(entry.run) ? 1 : 0;
+    const began = this.#coreMs();
     this.#running++;
     this.#idleRunning += idle;
-    const began = this.#clock();
+    this.#longRunning += long;
     const { tasks, signal, onStart, onDone } = entry.run;
     const group = end - first > 1 ? Symbol() : undefined;
     const one = async (task: Task, i: number): Promise<void> => {
@@ -162,14 +181,16 @@ export class Computer implements Computes {
     };
     try {
       await Promise.all(tasks.slice(first, end).map(one));
-      entry.coreSeconds += (this.#clock() - began) / 1000;
+      entry.coreSeconds += (this.#coreMs() - began) / 1000;
       if (entry.missing === 0) {
         this.#end(entry, { outcomes: entry.outcomes as Outcome[], coreSeconds: entry.coreSeconds });
       }
     } catch (error) {
       this.#end(entry, asError(error));
     } finally {
+      this.#coreMs();
       this.#running--;
+      this.#longRunning -= long;
       this.#idleRunning -= idle;
       this.#pump();
     }
@@ -185,6 +206,8 @@ export class Computer implements Computes {
     entry.settle(result);
   }
 }
+
+const isLong = ({ taskSeconds = Number.POSITIVE_INFINITY }: Run): boolean => taskSeconds >= SHORT_SECONDS;
 
 function asError(reason: unknown): Error {
   return reason instanceof Error ? reason : new Error(String(reason));

@@ -15,6 +15,7 @@ import type { WorkerModules } from "../worker.ts";
 import { Computer } from "./computer.ts";
 import { answering, poolExecute, poolReplay } from "./execute.ts";
 import { replaying } from "./replay.ts";
+import { IdleRepeats } from "./self-test/idle-repeats.ts";
 import { passesSelfTest } from "./self-test/known-answer.ts";
 import { Soundness } from "./self-test/soundness.ts";
 import { TestedComputer } from "./self-test/tested-computer.ts";
@@ -54,7 +55,7 @@ export function openComputing({ cacheDir, config, counts, dataDir, modules, sign
     ...{ rules: rulesOf(config.run), stateDir: dataDir, runner: pool, log, ordered: () => soundness.hold },
     ...{ onChange: () => (fleet === undefined ? wake() : fleet.look()), machine: modules.machine ?? thisMachine },
   });
-  const honest = soundness.repeating(hardware);
+  const honest = new IdleRepeats({ execute: soundness.repeating(hardware), cores, soundness, signal }).execute;
   const execute = replaying(modules.execute?.(honest) ?? honest, {
     ...{ share, replay, folder: join(dataDir, "reports"), log },
   });

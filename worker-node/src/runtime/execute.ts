@@ -18,8 +18,10 @@ export interface Task {
   readonly timeoutSeconds: number;
   /** Runs also while tasks stand still for the sake of whoever uses this machine: stake depends on it. */
   readonly urgent?: boolean;
-  /** Where this machine runs it, it does so twice and compares. */
-  readonly twice?: boolean;
+  /** It is short, and starts at once even while all cores are busy. */
+  readonly spare?: boolean;
+  /** Where this machine runs it, it does so twice and compares: before the outcome counts, or on an idle core. */
+  readonly twice?: "at-once" | "when-idle";
   /** Tasks of a batch that are executed at once with the same symbol are for one core, one after another. */
   readonly group?: symbol;
   /** Gives the outcome where it is known already, and has it computed otherwise. */
@@ -109,12 +111,12 @@ export function poolReplay(pool: Pool) {
 }
 
 async function onPool<T>(
-  { input, limits, timeoutSeconds, urgent }: Task,
+  { input, limits, timeoutSeconds, urgent, spare }: Task,
   signal: AbortSignal,
   run: (region: Uint8Array, limits: VmLimits, options: RunOptions) => Promise<T>,
 ): Promise<T> {
   try {
-    return await run(input, vmLimits(limits), { signal, timeoutMs: timeoutSeconds * 1000, urgent });
+    return await run(input, vmLimits(limits), { signal, timeoutMs: timeoutSeconds * 1000, urgent, spare });
   } catch (error) {
     signal.throwIfAborted();
     if (!(error instanceof VmError)) throw error;

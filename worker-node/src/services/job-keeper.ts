@@ -3,6 +3,7 @@ import { Component } from "../component.ts";
 import type { JobView } from "../strategy/view.ts";
 import type { OpenCommitments } from "./duties/open-commitments.ts";
 import type { Service, Shared } from "./service.ts";
+import type { Takeovers } from "./watch/takeovers.ts";
 import type { Preparer } from "./work/preparer.ts";
 
 /** Forgets jobs that are over for us, with all that is known of them. */
@@ -11,6 +12,7 @@ export class JobKeeper
     Pick<Shared, "clock" | "config" | "drafts" | "draws" | "jobData" | "journal" | "market" | "refusals"> & {
       readonly commitments: OpenCommitments;
       readonly preparer: Preparer;
+      readonly takeovers: Pick<Takeovers, "concerns">;
     }
   >
   implements Service
@@ -26,7 +28,7 @@ export class JobKeeper
     const now = clock.now();
     market.keep((job) => {
       if (isLive(job, now) || drafts.batches(job.id).size > 0) return true;
-      if ((watches && mayBeWrong(job)) || commitments.owes(job)) return true;
+      if ((watches && mayBeWrong(job)) || commitments.owes(job) || this.parts.takeovers.concerns(job.id)) return true;
       for (const known of [drafts, preparer, draws, refusals]) known.forget(job.id);
       if (journal.all().every((entry) => entry.job !== job.id)) void jobData.forget(job.id);
       return false;

@@ -24,7 +24,7 @@ export class Rounds extends Component<RoundsParts> implements Service {
     for (const service of services) {
       // A fork may come while one has its turn: the market is empty then until it was read again.
       if (!follower.ready) return;
-      await service.round();
+      await service.round?.();
     }
   }
 }

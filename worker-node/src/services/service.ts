@@ -24,7 +24,7 @@ import type { RefusalBook } from "./work/refusal-book.ts";
 /** A part of the worker that has its turn in every round. */
 export interface Service {
   /** Does what is due. */
-  round(): void | Promise<void>;
+  round?(): void | Promise<void>;
   /** Takes in what happened on the market. */
   see?(events: readonly MarketEvent[]): void;
   /** Takes up what stands on chain: at the start, and when the view is whole again after blocks were undone. */

@@ -1,5 +1,6 @@
 import { batchCount, currentAssignments, sameAddress } from "@conun/sdk";
 import {
+  backupAttempt,
   begins,
   type Drawn,
   firstSlots,
@@ -44,6 +45,8 @@ export interface Chances {
   readonly audits?: ReadonlySet<bigint>;
   /** Whether the job's resolver gets no new work. */
   readonly isResolverClosed?: boolean;
+  /** Whether the claim comes with a result, which may take over a claim that is older than the job's backup delay. */
+  readonly takesOver?: boolean;
 }
 
 /** What a worker looks for, and what it leaves out. */
@@ -96,6 +99,14 @@ export function pickReserved(job: JobView, self: Self, options: Search): readonl
   return picks;
 }
 
+/** The slots of these batches that the worker may take over now. */
+export function pickTakeovers(job: JobView, self: Self, batches: readonly bigint[], options: Search): readonly Pick[] {
+  return batches
+    .map((batch) => look(job, batch, self, { ...options, takesOver: true }))
+    .filter((found) => typeof found !== "string")
+    .slice(0, options.want);
+}
+
 function look(job: JobView, batch: bigint, self: Self, options: Search): Pick | RefusalReason {
   const { busy, aside, audits, isDue = () => true } = options;
   if (busy.has(batch)) return "all-done";
@@ -111,8 +122,9 @@ export function freeSlot(
   view: BatchView | undefined,
   batch: bigint,
   self: Self,
-  { now, drawn = OPEN_LOTTERY, worth = () => true, audits = NO_AUDITS, isResolverClosed = false }: Chances,
+  chances: Chances,
 ): Pick | RefusalReason {
+  const { now, drawn = OPEN_LOTTERY, worth = () => true, audits = NO_AUDITS, isResolverClosed, takesOver } = chances;
   const reason = unfit(job, view, self, now);
   if (reason !== undefined) return reason;
   if (isResolverClosed && (view?.committed ?? 0) === 0) return "resolver-void";
@@ -126,7 +138,8 @@ export function freeSlot(
   let undrawn = false;
   for (let i = 0; i < slots; i++) {
     const slot = (first + i) % slots;
-    const turn = view === undefined ? 0 : nextAttempt(view, slot, now);
+    const backup = takesOver && view && slot === 0 ? backupAttempt(job.spec, view, now) : undefined;
+    const turn = backup && now >= backup.from ? backup.turn : view === undefined ? 0 : nextAttempt(view, slot, now);
     if (turn === undefined) continue;
     if (drawn(batch, slot)) return { batch, slot, turn };
     undrawn = true;

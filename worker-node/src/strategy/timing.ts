@@ -1,3 +1,4 @@
+import type { JobSpec } from "@conun/sdk";
 import { type Refusal, refuse } from "./refusal.ts";
 
 /** How a batch is taken: run first and claim with the result, or claim before running. */
@@ -10,6 +11,8 @@ export function margin(commitTimeout: number): number {
 
 /** Share of the time to a deadline that the work may be expected to take; the rest is for surprises. */
 const CONFIDENCE = 0.7;
+
+const usable = (commitTimeout: number): number => (commitTimeout - margin(commitTimeout)) * CONFIDENCE;
 
 /** Seconds that a batch takes on all cores. */
 export function batchSeconds(tasks: number, taskSeconds: number, cores: number): number {
@@ -26,23 +29,59 @@ export function chooseMode(seconds: number, shortBatchSeconds: number, recent: r
   return lost >= 3 && lost * 3 >= recent.length ? "claim-first" : "run-first";
 }
 
-/** How long a full batch of a job takes on all cores, and how it is taken. */
+/** How the batches of a job are taken. */
+export interface Pace {
+  /** Of a full batch on all cores. */
+  readonly seconds: number;
+  readonly mode: Mode;
+  /** Whether a batch outlasts a turn, or may: other workers would begin it too unless they saw its claim. */
+  readonly isLong: boolean;
+}
+
+/**
+ * @param timing What is known of the job's tasks.
+ * @param worker `longSeconds`: a turn; `shortBatchSeconds`: the owner's limit for what is run before it is claimed.
+ */
 export function paceOf(
-  { batchSize, taskCount }: { readonly batchSize: number; readonly taskCount: bigint },
-  { taskSeconds, recent }: { readonly taskSeconds: number; readonly recent: readonly ("won" | "lost")[] },
-  cores: number,
-  shortBatchSeconds: number,
-): { readonly seconds: number; readonly mode: Mode } {
-  const seconds = batchSeconds(Math.min(batchSize, Number(taskCount)), taskSeconds, cores);
-  return { seconds, mode: chooseMode(seconds, shortBatchSeconds, recent) };
+  { batchSize, commitTimeout, taskCount }: Pick<JobSpec, "batchSize" | "commitTimeout" | "taskCount">,
+  timing: { readonly taskSeconds: number; readonly isKnown: boolean; readonly recent: readonly ("won" | "lost")[] },
+  worker: { readonly cores: number; readonly longSeconds: number; readonly shortBatchSeconds: number },
+): Pace {
+  const seconds = batchSeconds(Math.min(batchSize, Number(taskCount)), timing.taskSeconds, worker.cores);
+  // Where a claim would expire too soon, running first is the only way.
+  const isLong = !timing.isKnown || (seconds > worker.longSeconds && seconds <= usable(commitTimeout));
+  return {
+    seconds,
+    isLong,
+    mode: isLong ? "claim-first" : chooseMode(seconds, worker.shortBatchSeconds, timing.recent),
+  };
 }
 
 /** Work ahead that keeps the cores busy until the next look, where nothing has to be claimed before. */
 const RUN_FIRST_LOOKAHEAD = 2;
 
-/** Seconds of work to have ready. What is run first may be taken by others meanwhile, so little of it is. */
-export function lookaheadFor(mode: Mode, configured: number): number {
-  return mode === "run-first" ? Math.min(configured, RUN_FIRST_LOOKAHEAD) : configured;
+/**
+ * Seconds of work to have waiting beyond what runs. What is run first may be taken by others meanwhile, so little of it is. What
+ * is claimed has to bridge a turn at most, and long tasks never wait: an idle worker could be running them.
+ */
+export function lookaheadFor(mode: Mode, configured: number, taskSeconds: number, turn: number): number {
+  if (mode === "run-first") return Math.min(configured, RUN_FIRST_LOOKAHEAD);
+  return taskSeconds > turn ? 0 : Math.min(configured, turn);
+}
+
+/** A task that was claimed before any was timed may run this many times `work.max_task_seconds`: releasing it costs stake. */
+export const OVERTIME = 4;
+
+/** Whether a batch of unknown duration can be claimed without risk: it is finished in time even if all tasks use all steps. */
+export function fitsStepLimit(
+  { batchSize, commitTimeout, limits }: Pick<JobSpec, "batchSize" | "commitTimeout" | "limits">,
+  machine: { readonly stepsPerSecond: number; readonly cores: number; readonly maxTaskSeconds: number },
+): boolean {
+  const longest = Number(limits.steps) / machine.stepsPerSecond;
+  return (
+    longest <= OVERTIME * machine.maxTaskSeconds &&
+    batchSeconds(batchSize, longest, machine.cores) <= usable(commitTimeout)
+  );
 }
 
 /** Whether a batch can be finished in time; undefined if so. */
@@ -60,8 +99,7 @@ export function judgeTime(options: {
   const { mode, ahead, seconds, commitTimeout, posting, now } = options;
   const needed = ahead + seconds;
   if (mode === "claim-first") {
-    const given = (commitTimeout - margin(commitTimeout)) * CONFIDENCE;
-    return needed <= given
+    return needed <= usable(commitTimeout)
       ? undefined
       : refuse("too-slow", `${needed.toFixed(0)} s needed, the job gives ${commitTimeout} s from claim to commit`);
   }

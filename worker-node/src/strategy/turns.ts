@@ -2,6 +2,9 @@ import { type Address, batchCount, type Hex, sameAddress } from "@conun/sdk";
 import { ticketsOf } from "@conun/sdk/protocol";
 import type { AtWork, JobView, Self } from "./view.ts";
 
+/** Turns that a worker waits at most, however many others there are. */
+const MOST_TURNS = 32;
+
 /**
  * How many turns a worker waits before it takes each batch of a job that nobody has touched: 0 for the first. All workers that
  * know of one another come to the same order without talking to each other, so no two of them begin with the same batch.
@@ -27,9 +30,59 @@ export function turnsOf(
     const before = all.filter(({ seed }) => mixed(seed ^ number) < ticket);
     const here = before.filter(({ isHere }) => isHere).length;
     const unseen = before.length - here;
-    return here + (isKnown ? Math.min(1, unseen) : Math.ceil(Math.log2(1 + unseen)));
+    return Math.min(MOST_TURNS, here) + (isKnown ? Math.min(1, unseen) : Math.ceil(Math.log2(1 + unseen)));
   };
 }
+
+/** A worker's ticket for each batch of a job: the lowest goes first. */
+export function ticketOf(job: Hex, operator: Address): (batch: bigint) => number {
+  const seed = seedOf(job, operator);
+  return (batch) => mixed(seed ^ Number(BigInt.asUintN(32, batch)));
+}
+
+/**
+ * A worker's place in the order of {@link turnsOf}, for batches that are claimed before they run.
+ *
+ * @param busy The operators that hold a claim; called once at most.
+ * @returns `isFirst`: whether a batch is its own; `place`: its ticket, and how many are ahead if idle workers go first.
+ */
+export function placesOf(
+  { id }: Pick<JobView, "id">,
+  self: Address,
+  atWork: readonly AtWork[],
+  busy: () => ReadonlySet<Address>,
+): {
+  readonly isFirst: (batch: bigint) => boolean;
+  readonly place: (batch: bigint) => { readonly ahead: number; readonly ticket: number };
+} {
+  const own = seedOf(id, self);
+  const others = atWork
+    .map(({ operator }) => ({ operator, seed: seedOf(id, operator) }))
+    .filter((one) => one.seed !== own);
+  let holders: ReadonlySet<Address> | undefined;
+  const isBusy = (operator: Address): boolean => {
+    holders ??= busy();
+    return holders.has(operator);
+  };
+  return {
+    isFirst(batch) {
+      const number = Number(BigInt.asUintN(32, batch));
+      const ticket = mixed(own ^ number);
+      return others.every(({ seed }) => mixed(seed ^ number) > ticket);
+    },
+    place(batch) {
+      const number = Number(BigInt.asUintN(32, batch));
+      const [ticket, works] = [mixed(own ^ number), isBusy(self)];
+      const ahead = others.filter(({ operator, seed }) =>
+        isBusy(operator) === works ? mixed(seed ^ number) < ticket : works,
+      );
+      return { ahead: ahead.length, ticket };
+    },
+  };
+}
+
+/** Pauses that a worker makes behind so many others: with each, four times as many workers may claim. */
+export const waitOf = (ahead: number): number => (ahead === 0 ? 0 : 1 + Math.floor(Math.log2(ahead) / 2));
 
 /** Batches among which a worker looks for its first one. */
 const NEAR = 64n;

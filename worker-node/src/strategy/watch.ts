@@ -1,6 +1,6 @@
 import { type AssignmentState, batchRange, currentAssignments, type Hex, type JobSpec, sameAddress } from "@conun/sdk";
 import { isProvable } from "@conun/sdk/protocol";
-import { keccak } from "@conun/vm";
+import { keccak, type ResultLeaf } from "@conun/vm";
 import { concat, getBytes, toUtf8Bytes } from "ethers";
 import type { BatchView, JobView } from "./view.ts";
 
@@ -28,6 +28,8 @@ export interface Suspect {
   readonly urgent: boolean;
   /** Wei of CON that are at stake: the reward for refuting it, and what the batch is paid. */
   readonly value: bigint;
+  /** This worker's leaves, where it computed the batch and a backup with another result took it. */
+  readonly ownLeaves?: Promise<readonly ResultLeaf[] | undefined>;
 }
 
 /** Most that a batch pays one worker, in wei. */

@@ -57,6 +57,27 @@ describe("computer", () => {
     expect(began.slice(5)).to.deep.equal(["i1", "i2"]);
   });
 
+  it("times execution only: a long task is not handed out to wait, and a spare one starts at once", async () => {
+    let now = 0;
+    const ends: (() => void)[] = [];
+    const execute: Execute = () => new Promise((resolve) => ends.push(() => resolve(OUTCOME)));
+    const computer = new Computer(execute, 2, () => now, 1, 1);
+    const [a, b] = ["a", "b"].map((name) => computer.run({ tasks: tasks(1, name), signal: never, taskSeconds: 20 }));
+    const slice = computer.run({ tasks: tasks(1, "s").map((task) => ({ ...task, spare: true })), signal: never });
+    expect(ends).to.have.length(2);
+    const seconds: (number | undefined)[] = [];
+    for (const [run, end, at] of [
+      [slice, 1, 300],
+      [a, 0, 20_000],
+      [b, 2, 40_000],
+    ] as const) {
+      now = at;
+      ends[end]?.();
+      seconds.push((await run)?.coreSeconds);
+    }
+    expect(seconds).to.deep.equal([0.3, 20, 20]);
+  });
+
   it("drops the rest of a batch that fails, and goes on with the next", async () => {
     const began: string[] = [];
     const execute: Execute = async ({ jobId, index }) => {

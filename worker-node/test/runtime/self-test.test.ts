@@ -1,6 +1,7 @@
 import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { mock } from "node:test";
 import { con } from "@conun/sdk";
 import { createPool } from "@conun/vm/pool";
 import { expect } from "chai";
@@ -9,6 +10,7 @@ import { createLog } from "../../src/log.ts";
 import { Computer } from "../../src/runtime/computer.ts";
 import { type Execute, poolExecute, type Task } from "../../src/runtime/execute.ts";
 import { clearFault } from "../../src/runtime/self-test/fault.ts";
+import { IdleRepeats } from "../../src/runtime/self-test/idle-repeats.ts";
 import { PROGRAM, passesSelfTest } from "../../src/runtime/self-test/known-answer.ts";
 import { Soundness } from "../../src/runtime/self-test/soundness.ts";
 import { TestedComputer } from "../../src/runtime/self-test/tested-computer.ts";
@@ -38,10 +40,12 @@ describe("a machine's test of itself", function () {
     soundness.start();
     const run = (count: number, pay = 0n) => {
       const work = { job: jobOf(), batch: 0n, program: new Uint8Array(), pay: () => pay };
-      return computer.run({ tasks: Array.from({ length: count }, () => ({}) as Task), signal, work }).then(
-        () => "done",
-        (error: Error) => error.message,
-      );
+      return computer
+        .run({ tasks: Array.from({ length: count }, () => ({}) as Task), signal, work, taskSeconds: 0 })
+        .then(
+          () => "done",
+          (error: Error) => error.message,
+        );
     };
     return { state, soundness, run };
   }
@@ -70,6 +74,40 @@ describe("a machine's test of itself", function () {
       expect((await run(1)) === "done").to.equal(isSound);
     }
     expect([state.runs, state.tests]).to.deep.equal([1, 2]);
+  });
+
+  it("repeats a long task on an idle core, gives way to paid work, and repeats at once when far behind", async () => {
+    const runs: { task: Task; signal: AbortSignal; end: (byte: number) => void }[] = [];
+    const failed: string[] = [];
+    const inner: Execute = (task, stop) =>
+      new Promise((resolve, reject) => {
+        stop.addEventListener("abort", reject, { once: true });
+        const end = (byte: number) => resolve({ kind: "halted", code: 0, output: Uint8Array.of(byte), steps: 1n });
+        runs.push({ task, signal: stop, end });
+      });
+    const soundness = { fail: (task: string) => void failed.push(task) };
+    const { execute } = new IdleRepeats({ execute: inner, cores: 1, soundness, signal });
+    const run = async (index: bigint) => {
+      const result = execute({ jobId: "0x01", index, twice: "when-idle" } as Task, new AbortController().signal);
+      runs.at(-1)?.end(1);
+      await result;
+      await new Promise(setImmediate);
+    };
+    mock.timers.enable({ apis: ["setTimeout"] });
+    try {
+      await run(0n);
+      mock.timers.tick(2_000);
+      await run(1n);
+      expect(runs[1]?.signal.aborted).to.equal(true);
+      await run(2n);
+      mock.timers.tick(2_000);
+      runs.at(-1)?.end(2);
+      await new Promise(setImmediate);
+    } finally {
+      mock.timers.reset();
+    }
+    expect(runs.map(({ task }) => `${task.index}${task.twice ? " twice" : ""}`).join()).to.equal("0,0,1,2 twice,0");
+    expect(failed).to.deep.equal(["task 0 of job 0x01.."]);
   });
 
   it("runs a twentieth of the tasks twice, and fewer when much was earned", async () => {

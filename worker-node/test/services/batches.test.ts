@@ -21,7 +21,7 @@ function failing(suspended: string[]): BatchRunner {
     ...{ signal, log: createLog("silent"), wake: () => undefined },
     config: { work: { cores: 1, maxBatchOutputBytes: 1 } },
     clock: { now: () => 0 },
-    computer: { run: () => Promise.reject(workerError("HOST_FAILURE", "no memory")), crowding: () => 1 },
+    computer: { run: () => Promise.reject(workerError("HOST_FAILURE", "no memory")) },
     journal: { newest: () => undefined },
     bundles: { has: async () => false, put: async () => undefined },
     preparer: {
@@ -50,7 +50,10 @@ function claiming(
     results: { commitment: () => undefined },
     refusals: { refused: () => undefined },
     jobs: { ranked: async () => [ready] },
-    batches: { choose: async () => [{ mode: "claim-first", slots: [{ batch: 0n, slot: 0, turn: 0 }] }] },
+    batches: {
+      choose: async () => [{ mode: "claim-first", slots: [{ batch: 0n, slot: 0, turn: 0 }] }],
+      backups: async () => undefined,
+    },
     runner: { run: async () => undefined, resume: async () => undefined, failed: () => undefined },
     committer: { claim },
     claims: { add: () => undefined },
@@ -138,8 +141,8 @@ describe("batches", () => {
     const runner = new BatchRunner({
       ...{ signal, log: createLog("silent"), wake: () => undefined, journal: { newest: () => undefined } },
       ...{ config: { work: { maxBatchOutputBytes: 1 } }, doubts: { computed: () => undefined } },
-      ...{ computer: { run, crowding: 1 }, bundles: { put: async () => undefined } },
-      preparer: { succeeded: () => undefined, tasks: async () => [{ index: 0n }] },
+      ...{ computer: { run }, bundles: { put: async () => undefined } },
+      preparer: { timed: () => undefined, succeeded: () => undefined, tasks: async () => [{ index: 0n }] },
     } as never);
     const draft = new Drafts().add({ job, batch: 0n, tasks: 1, mode: "claim-first" });
     await runner.run(draft, { ...prepared, known: new Map() } as unknown as PreparedJob);

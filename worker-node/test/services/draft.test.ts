@@ -91,7 +91,8 @@ describe("a batch in the worker", () => {
       const { stage, held, result } = draft;
       if (stage === "computed" || stage === "committing") expect(result, `${way}`).to.equal(RESULT);
       if (stage === "failed" || stage === "releasing") expect(held, `${way}`).to.equal(SLOT);
-      expect(draft.abort.signal.aborted, `${way}`).to.equal(way.includes("drop"));
+      const wasNeverClaimed = stage === "ended" && !way.includes("run");
+      expect(draft.abort.signal.aborted, `${way}`).to.equal(way.includes("drop") || wasNeverClaimed);
       expect(draft.can("end") || draft.can("drop"), `${way}`).to.equal(stage !== "ended");
       expect(drafts.size, `${way}`).to.equal(stage === "ended" ? 0 : 1);
       const state = `${stage} ${held !== undefined} ${result !== undefined}`;

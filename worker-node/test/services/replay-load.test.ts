@@ -25,7 +25,14 @@ function loadOf(
   const [drafts, refusals] = [new Drafts(), new RefusalBook()];
   const load = new ReplayLoad({
     ...{ drafts, refusals, market: { jobs }, traces: { size: 1, busy }, config: { fleet: { enabled } } },
-    preparer: { known: () => ({ taskSeconds: 10, sample: { steps: STEPS }, material: { program } }) },
+    preparer: {
+      known: () => ({
+        taskSeconds: 10,
+        inputBytes: 0,
+        sample: { steps: STEPS, outputBytes: 0 },
+        material: { program },
+      }),
+    },
     timeOf: () => ({ floor: 9_000, longestQueue: undefined }),
   } as never);
   return { load, drafts, refusals };

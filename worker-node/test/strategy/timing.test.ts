@@ -1,6 +1,14 @@
 import { expect } from "chai";
 import fc from "fast-check";
-import { batchSeconds, chooseMode, judgeTime, lookaheadFor, mustRelease } from "../../src/strategy/timing.ts";
+import {
+  batchSeconds,
+  chooseMode,
+  fitsStepLimit,
+  judgeTime,
+  lookaheadFor,
+  mustRelease,
+  paceOf,
+} from "../../src/strategy/timing.ts";
 
 describe("timing", () => {
   it("runs short batches first and claims long ones first", () => {
@@ -9,7 +17,35 @@ describe("timing", () => {
     expect(chooseMode(5, 20, ["lost", "lost", "lost"])).to.equal("claim-first");
     expect(chooseMode(5, 20, ["lost", "lost", "won"])).to.equal("run-first");
     expect(chooseMode(5, 20, ["lost", "lost", "lost", ...Array<"won">(9).fill("won")])).to.equal("run-first");
-    expect(lookaheadFor("run-first", 15)).to.be.lessThan(lookaheadFor("claim-first", 15));
+    expect(lookaheadFor("run-first", 15, 1, 4)).to.be.lessThan(lookaheadFor("claim-first", 15, 1, 4));
+    expect(lookaheadFor("claim-first", 15, 20, 4), "long tasks never wait").to.equal(0);
+  });
+
+  it("claims first what outlasts a turn or is of unknown duration, unless the claim would expire", () => {
+    const mode = (taskSeconds: number, isKnown = true, commitTimeout = 300) =>
+      paceOf(
+        { batchSize: 1, taskCount: 9n, commitTimeout },
+        { taskSeconds, isKnown, recent: [] },
+        { cores: 8, longSeconds: 4, shortBatchSeconds: 20 },
+      ).mode;
+    expect([mode(3), mode(5), mode(0.3, false), mode(15, true, 10)]).to.deep.equal([
+      ...["run-first", "claim-first"],
+      ...["claim-first", "run-first"],
+    ]);
+  });
+
+  it("claims a batch of unknown duration only if it can be finished at the step limit", () => {
+    const fits = (commitTimeout: number, maxTaskSeconds: number, batchSize = 1) =>
+      fitsStepLimit(
+        { batchSize, commitTimeout, limits: { steps: 2n ** 40n, pages: 1n, outputBytes: 1n } },
+        { stepsPerSecond: 3e9, cores: 8, maxTaskSeconds },
+      );
+    expect([fits(900, 300), fits(500, 300), fits(900, 60), fits(900, 300, 9)]).to.deep.equal([
+      true,
+      false,
+      false,
+      false,
+    ]);
   });
 
   it("never claims first what would have to be released at once", () => {

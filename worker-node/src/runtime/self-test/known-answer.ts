@@ -34,6 +34,7 @@ export async function passesSelfTest(
     limits: LIMITS,
     timeoutSeconds: TIMEOUT_SECONDS,
     urgent: true,
+    spare: true,
   };
   // It stays loaded: it is tiny, and a job may run the same program.
   const { kind, code, output } = await execute(task, signal);

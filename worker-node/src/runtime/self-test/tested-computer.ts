@@ -6,6 +6,8 @@ import type { Soundness } from "./soundness.ts";
 
 /** A task is run twice only where its batch has this many times as long. */
 const ROOM = 4;
+/** The result of a task that takes this many seconds does not wait for its second run. */
+const LONG_SECONDS = 2;
 
 /** Runs batches as another one does, and lets no result through unless this machine has shown that it computes rightly. */
 export class TestedComputer extends ComputerAround<{
@@ -29,14 +31,15 @@ export class TestedComputer extends ComputerAround<{
   }
 
   /** By the rule for those who compute for a worker, but a twentieth of that: the machine is its own. */
-  #marked({ tasks, taskSeconds = 0, work }: Run): readonly Task[] {
-    if (work === undefined || ROOM * taskSeconds > work.job.spec.commitTimeout) return tasks;
+  #marked({ tasks, taskSeconds, work }: Run): readonly Task[] {
+    if (work === undefined || ROOM * (taskSeconds ?? 0) > work.job.spec.commitTimeout) return tasks;
     const share = LEAST_CHECKED * checkedShare(stakeOf(work.job.spec), this.#credit);
+    const twice = (taskSeconds ?? Infinity) < LONG_SECONDS ? "at-once" : "when-idle";
     return tasks.map((task) => {
       this.#owed += share;
       if (this.#owed < 1) return task;
       this.#owed--;
-      return { ...task, twice: true };
+      return { ...task, twice };
     });
   }
 }

@@ -22,6 +22,7 @@ import type { DefenceTime } from "../../strategy/replays.ts";
 import type { JobView } from "../../strategy/view.ts";
 import { batchPay } from "../../strategy/watch.ts";
 import type { Service, Shared } from "../service.ts";
+import type { Takeovers } from "../watch/takeovers.ts";
 import type { Answerer } from "./answerer.ts";
 import type { Asker } from "./asker.ts";
 import type { Defence } from "./defence.ts";
@@ -56,6 +57,7 @@ interface DisputesParts
   readonly answerer: Answerer;
   readonly asker: Asker;
   readonly source: DisputeSource;
+  readonly takeovers: Pick<Takeovers, "contradicting">;
 }
 
 /**
@@ -127,7 +129,8 @@ export class Disputes extends Component<DisputesParts> implements Service {
     const room = (state?.challenges ?? 1) - Math.max(0, this.#accused.size - begun);
     for (const { look, job, worth } of fresh.slice(0, Math.max(0, room))) {
       this.#accused.add(look.assignment);
-      const finding = { ...refOf(look), wrong: look.wrong, worth, isRival: job.mine.has(look.batch) };
+      const isRival = job.mine.has(look.batch) || this.parts.takeovers.contradicting(job.id, look.batch) !== undefined;
+      const finding = { ...refOf(look), wrong: look.wrong, worth, isRival };
       this.#players.get(job.spec.resolver.toLowerCase())?.accuse(finding);
       log.info({ job: look.job, batch: `${look.batch}`, slot: look.slot, wrong: look.wrong.map(String) }, "accused");
     }

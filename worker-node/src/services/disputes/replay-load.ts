@@ -68,6 +68,8 @@ export class ReplayLoad extends Component<ReplayLoadParts> {
     const time = isProvable(spec) ? timeOf(spec.resolver) : undefined;
     if (time === undefined) return undefined;
     const prepared = preparer.known(job);
+    const timed = prepared?.timing === "unknown" ? undefined : prepared;
+    const tasks = Math.min(spec.batchSize, Number(spec.taskCount));
     const shown = { steps: 0, tasks: 0 };
     for (const [batch, slot] of job.mine) {
       const view = job.batches.get(batch);
@@ -77,12 +79,12 @@ export class ReplayLoad extends Component<ReplayLoadParts> {
     }
     return {
       results: new Set([...job.mine.keys(), ...drafts.batches(job.id)]).size,
-      tasks: Math.min(spec.batchSize, Number(spec.taskCount)),
-      taskSteps: shown.tasks > 0 ? shown.steps / shown.tasks : Number(prepared?.sample.steps ?? spec.limits.steps),
+      tasks,
+      taskSteps: shown.tasks > 0 ? shown.steps / shown.tasks : Number(timed?.sample.steps ?? spec.limits.steps),
       stepLimit: Number(spec.limits.steps),
-      taskSeconds: prepared?.taskSeconds,
+      taskSeconds: prepared && (timed?.taskSeconds ?? Number(spec.limits.steps) / prepared.stepsPerSecond),
       time,
-      bytes: prepared?.batchBytes,
+      bytes: prepared && prepared.inputBytes + tasks * prepared.sample.outputBytes,
       program: prepared && { id: spec.programId, seconds: loweringSeconds(prepared.material.program) },
     };
   }

@@ -21,6 +21,7 @@ import { batchKey, type JobView } from "../../strategy/view.ts";
 import type { BlockMaker } from "../block-maker.ts";
 import { KeyedThrottle } from "../keyed-throttle.ts";
 import type { Service, Shared } from "../service.ts";
+import type { Draft } from "../work/draft.ts";
 import type { BatchClocks } from "./batch-clocks.ts";
 import type { Deliveries, Undelivered } from "./deliveries.ts";
 import type { OpenCommitment, OpenCommitments } from "./open-commitments.ts";
@@ -268,7 +269,9 @@ export class Duties extends Component<DutiesParts> implements Service {
     send: (items: readonly OpenCommitment[]) => Promise<void>,
   ): void {
     const throttle = this.#throttles[kind];
-    const more = items.length < GROUP && this.parts.drafts.batches(job.id).size > 0;
+    // A result does not wait for a long batch; a payment can.
+    const isComing = (draft: Draft) => draft.job === job && (kind === "settle" || !draft.isLong);
+    const more = items.length < GROUP && this.parts.drafts.all.some(isComing);
     if (items.length === 0 || !throttle.free(job.id, more)) return;
     const group = items.slice(0, GROUP);
     throttle.take(job.id);

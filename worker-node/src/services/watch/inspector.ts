@@ -91,13 +91,17 @@ export class Inspector extends Component<InspectorParts> {
     return said?.resultRoot?.toLowerCase() === toHex(tree.root) && said.totalSteps === tree.totalSteps;
   }
 
-  /** Leaves that the worker itself revealed for the batch: nothing has to be run again. */
-  async #ownLeaves({ job, batch }: Suspect): Promise<Recomputed | undefined> {
+  /** Leaves that the worker itself has for the batch: nothing has to be run again. */
+  async #ownLeaves({ job, batch, ownLeaves }: Suspect): Promise<Recomputed | undefined> {
     const slot = job.mine.get(batch.batch);
     const mine = slot === undefined ? undefined : lastAttempt(batch, slot);
-    if (slot === undefined || mine?.status !== "revealed") return undefined;
-    const place = { jobId: job.id, batch: batch.batch, slot, turn: mine.turn };
-    const leaves = await this.parts.results.leaves(place);
+    const place = mine?.status === "revealed" && {
+      jobId: job.id,
+      batch: batch.batch,
+      slot: mine.slot,
+      turn: mine.turn,
+    };
+    const leaves = await (place ? this.parts.results.leaves(place) : ownLeaves);
     return leaves && { leaves: new Map(leaves.entries()), coreSeconds: 0, steps: 0n };
   }
 

@@ -13,13 +13,17 @@ import {
   type WatchPolicy,
 } from "../../strategy/watch.ts";
 import type { Shared } from "../service.ts";
+import type { Takeovers } from "./takeovers.ts";
 
 const SECRET = "watch-secret";
 
+interface LookChoiceParts
+  extends Pick<Shared, "account" | "config" | "market" | "notes" | "resolvers" | "results" | "verdicts"> {
+  readonly takeovers: Pick<Takeovers, "contradicting">;
+}
+
 /** Draws which results of others are looked at, so that nobody else can foresee it. */
-export class LookChoice extends Component<
-  Pick<Shared, "account" | "config" | "market" | "notes" | "resolvers" | "results" | "verdicts">
-> {
+export class LookChoice extends Component<LookChoiceParts> {
   readonly policy: WatchPolicy;
   readonly secret: Hex;
   #passed = 0;
@@ -27,7 +31,7 @@ export class LookChoice extends Component<
   #usual = 0n;
   #seen = 0n;
 
-  constructor(parts: Pick<Shared, "account" | "config" | "market" | "notes" | "resolvers" | "results" | "verdicts">) {
+  constructor(parts: LookChoiceParts) {
     super(parts);
     const { notes, config, resolvers } = parts;
     const { watch, work } = config;
@@ -50,7 +54,7 @@ export class LookChoice extends Component<
 
   /** Results of a batch that are to be looked at, the most urgent first. */
   choose(jobId: Hex, index: bigint): readonly Suspect[] {
-    const { account, market, results, verdicts } = this.parts;
+    const { account, market, results, takeovers, verdicts } = this.parts;
     const job = market.job(jobId);
     const batch = job?.batches.get(index);
     if (job === undefined || batch === undefined) return [];
@@ -60,7 +64,12 @@ export class LookChoice extends Component<
         return verdicts.find(id) === undefined;
       }),
     );
-    const chosen = suspects.filter((suspect) => this.#isWanted(suspect));
+    const ownLeaves = takeovers.contradicting(jobId, index);
+    const contradicted = (suspect: Suspect): Suspect =>
+      ownLeaves && suspect.results.some(({ slot }) => slot === 0)
+        ? { ...suspect, disputed: true, urgent: true, ownLeaves }
+        : suspect;
+    const chosen = suspects.map(contradicted).filter((suspect) => this.#isWanted(suspect));
     if (suspects.length > 0 && chosen.length === 0) this.#passed++;
     return chosen.sort(compareSuspects);
   }
@@ -77,7 +86,8 @@ export class LookChoice extends Component<
 }
 
 /** Whether a result of our own stands beside those of others. */
-export function isOurs({ job, batch }: Suspect): boolean {
+export function isOurs({ job, batch, ownLeaves }: Suspect): boolean {
+  if (ownLeaves !== undefined) return true;
   const slot = job.mine.get(batch.batch);
   return slot !== undefined && lastAttempt(batch, slot)?.status === "revealed";
 }

@@ -76,13 +76,13 @@ export class Watcher
   #speed = FIRST_SPEED;
 
   see(events: readonly MarketEvent[]): void {
-    for (const event of events) if (event.name === "ResultRevealed") this.#enqueue(event.jobId, event.batch);
+    for (const event of events) if (event.name === "ResultRevealed") this.enqueue(event.jobId, event.batch);
   }
 
   takeUp(): void {
     for (const job of this.parts.market.jobs) {
       for (const batch of job.batches.values()) {
-        if (currentAssignments(batch).some(({ status }) => status === "revealed")) this.#enqueue(job.id, batch.batch);
+        if (currentAssignments(batch).some(({ status }) => status === "revealed")) this.enqueue(job.id, batch.batch);
       }
     }
   }
@@ -117,7 +117,7 @@ export class Watcher
     };
   }
 
-  #enqueue(job: Hex, batch: bigint): void {
+  enqueue(job: Hex, batch: bigint): void {
     const key = batchKey(job, batch);
     if (this.#queue.has(key)) return;
     this.#queue.set(key, { job, batch, attempts: 0, notBefore: 0, block: -1, suspects: [] });

@@ -1,19 +1,19 @@
 import { getBatch, getJob, type JobId, toUnits, UNIT } from "@conun/sdk";
-import { auditEnd, canBeJoined, fillEnd, OPEN_LOTTERY } from "@conun/sdk/protocol";
+import { auditEnd, canBeJoined, decodeExtension, fillEnd } from "@conun/sdk/protocol";
 import type { Allocation } from "../../chain/account.ts";
 import { Component } from "../../component.ts";
 import { steadyNow } from "../../steady-time.ts";
 import { room } from "../../strategy/capacity.ts";
 import { riskLimit } from "../../strategy/exposure.ts";
-import { type Picked, pickBatches, pickReserved, type Search, type Pick as Slot } from "../../strategy/pick.ts";
+import { pickBatches, pickReserved, type Search, type Pick as Slot } from "../../strategy/pick.ts";
 import { AT_ONCE } from "../../strategy/reckoning.ts";
 import { type Refusal, type RefusalReason, refuse } from "../../strategy/refusal.ts";
-import { judgeTime, lookaheadFor, type Mode, margin, paceOf } from "../../strategy/timing.ts";
-import { lotteryTurnsOf, turnsOf } from "../../strategy/turns.ts";
-import { isReserved, type JobView, type Self } from "../../strategy/view.ts";
+import { judgeTime, lookaheadFor, type Mode, margin, type Pace } from "../../strategy/timing.ts";
+import { isReserved, type JobView } from "../../strategy/view.ts";
 import type { BlockMaker } from "../block-maker.ts";
 import type { ReplayLoad } from "../disputes/replay-load.ts";
 import type { Shared } from "../service.ts";
+import type { ClaimOrder } from "./claim-order.ts";
 import type { Draft } from "./draft.ts";
 import type { LotteryOpener } from "./lottery-opener.ts";
 import type { PreparedJob, Preparer } from "./preparer.ts";
@@ -26,33 +26,23 @@ const SHORT_MS = 16_000;
 
 export interface Choice {
   readonly mode: Mode;
+  readonly isLong: boolean;
   readonly slots: readonly Slot[];
 }
 
-interface Plan {
-  readonly mode: Mode;
-  /** Of each batch. */
-  readonly seconds: number;
+interface Plan extends Pace {
   readonly batches: number;
+  /** Whether all cores are busy, so that it takes nothing but an audit that would lapse otherwise. */
+  readonly isBusy: boolean;
 }
+
+const NONE: ReadonlySet<bigint> = new Set();
 
 /** Chooses batches of a job: as many as time, stake, their defence and the job's budget allow. */
 export class BatchChoice extends Component<
-  Pick<
-    Shared,
-    | "account"
-    | "client"
-    | "clock"
-    | "computer"
-    | "config"
-    | "drafts"
-    | "draws"
-    | "follower"
-    | "market"
-    | "refusals"
-    | "signal"
-  > & {
+  Pick<Shared, "account" | "client" | "clock" | "computer" | "config" | "drafts" | "draws" | "refusals" | "signal"> & {
     readonly preparer: Preparer;
+    readonly order: ClaimOrder;
     readonly profit: Profit;
     readonly blocks: BlockMaker;
     readonly replays: Pick<ReplayLoad, "room">;
@@ -61,24 +51,31 @@ export class BatchChoice extends Component<
     readonly helped?: ((taskSeconds: number) => number) | undefined;
   }
 > {
-  async choose(prepared: PreparedJob, held: Allocation): Promise<readonly Choice[]> {
-    const { blocks, drafts, draws, lotteries, profit, refusals } = this.parts;
+  /** @param onlyAudits Leaves the job's other batches for later: audits go before those of all jobs. */
+  async choose(prepared: PreparedJob, held: Allocation, onlyAudits = false): Promise<readonly Choice[]> {
+    const { account, blocks, draws, lotteries, order, profit, refusals } = this.parts;
     const { job } = prepared;
+    const { self } = held;
+    const { audits: drawn = NONE } = draws.prospects(job, self);
+    order.offer(prepared, drawn);
+    if (onlyAudits && drawn.size === 0) return [];
+    const { fillTimeout } = await account.parameters();
     const least = profit.least(prepared, await profit.stepPrice(prepared));
-    const plan = this.#plan(prepared, least);
+    const plan = this.#plan(prepared, least, () => order.audits(prepared, self, drawn, true, fillTimeout).size > 0);
     const limit = "reason" in plan ? plan : this.#room(job, held, plan.batches);
     if ("reason" in plan || "reason" in limit) {
       refusals.refused(job.id, limit as Refusal);
       return [];
     }
-    const { mode, seconds } = plan;
-    const search: Search = {
-      ...(await draws.chances(job, held.self)),
-      worth: (stepPrice: bigint) => profit.isWorth(job, stepPrice),
-      ...{ want: limit.count, cursor: prepared.cursor, busy: drafts.batches(job.id), aside: drafts.aside(job) },
-    };
+    const { mode, seconds, isLong, isBusy } = plan;
+    const all = await this.#search(prepared, held, limit.count);
+    const { audits: offered = NONE } = all;
+    const search = { ...all, audits: isLong ? order.audits(prepared, self, offered, isBusy, fillTimeout) : offered };
     lotteries.open(job);
-    const { picks, skipped, cursor } = this.#pick(prepared, held.self, search, least);
+    const { picks, skipped, cursor } =
+      onlyAudits || isBusy
+        ? pickBatches(job, self, { ...search, isDue: () => false })
+        : order[isLong ? "long" : "short"](prepared, self, search, least);
     if (picks.length === 0) {
       if (skipped["not-drawn"] !== undefined) blocks.make();
       prepared.cursor = cursor;
@@ -92,7 +89,7 @@ export class BatchChoice extends Component<
     else prepared.cursor = cursor;
     refusals.accepted(job.id, counts);
     // What somebody has begun, or left, needs no money: and until it has ended none may come free.
-    const open = affordable.length > 0 ? affordable : pickReserved(job, held.self, search);
+    const open = affordable.length > 0 ? affordable : pickReserved(job, self, search);
     if (open.length === 0) {
       prepared.short = { changedAt: job.changedAt, until: steadyNow() + SHORT_MS };
       return [];
@@ -103,53 +100,60 @@ export class BatchChoice extends Component<
       refusals.refused(job.id, slots);
       return [];
     }
-    if (mode === "claim-first") return [{ mode, slots }];
+    if (mode === "claim-first") return [{ mode, isLong, slots }];
     const hurried = await this.#hurried(job, slots, seconds);
     // What pays only together is claimed together.
-    if (least > 1 && hurried.length > 0) return [{ mode: "claim-first", slots }];
+    if (least > 1 && hurried.length > 0) return [{ mode: "claim-first", isLong, slots }];
     const rest = slots.filter((slot) => !hurried.includes(slot));
     return [
-      { mode: "claim-first", slots: hurried },
-      { mode, slots: rest },
+      { mode: "claim-first", isLong, slots: hurried },
+      { mode, isLong, slots: rest },
     ];
   }
 
-  /** What is this worker's to begin. Where that is too little to pay it takes what others have left, the longer the more. */
-  #pick(prepared: PreparedJob, self: Self, search: Search, least: number): Picked {
-    const { client, follower } = this.parts;
+  /** Overdue batches of other workers to run on idle cores. Nothing is claimed until there is a result. */
+  async backups(prepared: PreparedJob, held: Allocation): Promise<Choice | undefined> {
+    const { order, preparer, profit } = this.parts;
     const { job } = prepared;
-    const turns = this.#turns(job, self, search);
-    const own = pickBatches(job, self, { ...search, isDue: (batch, slot) => turns(batch, slot) === 0 });
-    if (own.picks.length >= least || own.skipped["others-first"] === undefined) {
-      prepared.idleSince = undefined;
-      return own;
-    }
-    const { idleSince = steadyNow() } = prepared;
-    prepared.idleSince = idleSince;
-    const turnMs = follower.pace.turnMs(client.pollingMs);
-    const isDue = (batch: bigint, slot: number) => steadyNow() >= idleSince + turns(batch, slot) * turnMs;
-    return pickBatches(job, self, { ...search, isDue });
+    const idle = this.#freeCores(() => true);
+    if (idle <= 0 || decodeExtension(job.spec).backupDelay === 0) return undefined;
+    const limit = this.#room(job, held, Math.min(AT_ONCE, Math.ceil(idle / job.spec.batchSize)));
+    if ("reason" in limit) return undefined;
+    const due = order.backups(prepared, held.self, await this.#search(prepared, held, limit.count));
+    const slots = due.length === 0 ? due : await profit.paying(prepared, due);
+    return "reason" in slots ? undefined : { mode: "run-first", isLong: preparer.paceOf(prepared).isLong, slots };
   }
 
-  /** How many turns this worker waits for each slot. */
-  #turns(job: JobView, self: Self, { drawn }: Search): (batch: bigint, slot: number) => number {
-    const { draws, market } = this.parts;
-    const seed = draws.seedOf(job);
-    if (drawn !== OPEN_LOTTERY && seed !== undefined) return lotteryTurnsOf(job, seed, self, market.atWork);
-    const turns = turnsOf(job, self.operator, market.atWork);
-    // What somebody has begun has only so much time to be filled.
-    return (batch) => (isReserved(job, batch) ? 0 : turns(batch));
+  async #search({ job, cursor }: PreparedJob, { self }: Allocation, want: number): Promise<Search> {
+    const { drafts, draws, profit } = this.parts;
+    return {
+      ...(await draws.chances(job, self)),
+      worth: (stepPrice: bigint) => profit.isWorth(job, stepPrice),
+      ...{ want, cursor, busy: drafts.batches(job.id), aside: drafts.aside(job) },
+    };
   }
 
-  /** How many batches of a job can be done in time, beside what is in hand. @param least Fewer do not pay. */
-  #plan(prepared: PreparedJob, least: number): Plan | Refusal {
+  /** Cores that the drafts which count leave without a task; negative if tasks wait. */
+  #freeCores(counts: (draft: Draft) => boolean): number {
+    const { computer, drafts, preparer } = this.parts;
+    return computer.cores - preparer.sampling - drafts.unfinished(counts);
+  }
+
+  /**
+   * How many batches of a job can be done in time, beside what is in hand.
+   *
+   * @param least Fewer do not pay.
+   * @param hasLateAudit Whether an audit has found no free core for so long that it should wait for one here.
+   */
+  #plan(prepared: PreparedJob, least: number, hasLateAudit: () => boolean): Plan | Refusal {
     const { clock, computer, config, helped, preparer } = this.parts;
     const { work } = config;
-    const { job, taskSeconds } = prepared;
+    const { job, taskSeconds, timing } = prepared;
     const { spec } = job;
-    const { mode, seconds } = paceOf(spec, prepared, computer.cores, work.short_batch_seconds);
+    const pace = preparer.paceOf(prepared);
+    const { mode, seconds, isLong } = pace;
     // What somebody has committed to can be filled whatever the time is.
-    const canJoin = [...job.batches.values()].some(canBeJoined);
+    const canJoin = job.batches.values().some(canBeJoined);
     const postingDeadline = canJoin ? Number.POSITIVE_INFINITY : spec.postingDeadline;
     const posting = { from: prepared.postedAt, to: postingDeadline };
     const times = { mode, seconds, commitTimeout: spec.commitTimeout, posting, now: clock.now() };
@@ -159,11 +163,25 @@ export class BatchChoice extends Component<
       return late;
     }
     const ahead = this.#ahead();
-    const lookahead = lookaheadFor(mode, work.lookahead_seconds) + (helped?.(taskSeconds) ?? 0) / computer.cores;
-    if (ahead.waiting >= lookahead) return refuse("waiting", `${ahead.waiting.toFixed(0)} s of work queued`);
+    // A fleet's machines come and go, and are reached over a network: its queue is as long as configured.
+    const own =
+      config.fleet.enabled && mode === "claim-first"
+        ? work.lookahead_seconds
+        : lookaheadFor(mode, work.lookahead_seconds, taskSeconds, preparer.longSeconds);
+    const lookahead = timing === "unknown" ? 0 : own + (helped?.(taskSeconds) ?? 0) / computer.cores;
+    // Short batches are about to leave their cores.
+    const free = isLong ? this.#freeCores((draft) => draft.isLong) : 0;
     // Of all cores' time: a batch may have fewer tasks than there are cores.
     const share = Math.min(seconds, (spec.batchSize * taskSeconds) / computer.cores);
-    const wanted = Math.min(AT_ONCE, Math.ceil((lookahead - ahead.waiting) / Math.max(share, 1e-3)));
+    const needed = Math.max(free / spec.batchSize, (lookahead - ahead.waiting) / Math.max(share, 1e-3));
+    const wanted = Math.min(AT_ONCE, Math.ceil(needed));
+    const isBusy = wanted <= 0;
+    if (isBusy && !(isLong && free === 0 && hasLateAudit())) {
+      return refuse(
+        "waiting",
+        ahead.waiting > 0 ? `${ahead.waiting.toFixed(0)} s of work queued` : "all cores are busy",
+      );
+    }
     // Where one alone does not pay each further one leaves more, and what is left over may be too little for anybody.
     const together =
       least === 1
@@ -173,7 +191,7 @@ export class BatchChoice extends Component<
       (before) => judgeTime({ ...times, ahead: before }) === undefined,
     );
     if (inTime.length === 0) return refuse("waiting", "the cores are busy until too late for it");
-    return { mode, seconds, batches: inTime.length };
+    return { ...pace, isBusy, batches: inTime.length };
   }
 
   /** Seconds of all cores for the tasks that have not begun, and for all that have not ended. */

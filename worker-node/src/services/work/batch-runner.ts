@@ -1,11 +1,12 @@
 import { setTimeout as sleep } from "node:timers/promises";
-import { batchRange, ContractError, describeError } from "@conun/sdk";
+import { batchRange, ContractError, describeError, isContractError } from "@conun/sdk";
 import { Component } from "../../component.ts";
 import { isOwnFailure, workerError } from "../../errors.ts";
 import type { Computes } from "../../runtime/computer.ts";
 import type { Outcome } from "../../runtime/execute.ts";
 import { MaterialError } from "../../runtime/library.ts";
 import { type Result, resultOf } from "../../runtime/result.ts";
+import { steadyNow } from "../../steady-time.ts";
 import { bundleName } from "../../store/bundles.ts";
 import type { Commitment } from "../../store/journal.ts";
 import { taskPay } from "../../strategy/price.ts";
@@ -22,19 +23,28 @@ const ROOM_MS = { first: 2_000, computing: 300_000 } as const;
 /** Brings drafts to their results. */
 export class BatchRunner extends Component<
   Pick<Shared, "bundles" | "clock" | "config" | "journal" | "log" | "signal" | "wake"> & {
-    readonly computer: Pick<Computes, "run" | "crowding" | "sampled">;
+    readonly computer: Pick<Computes, "run" | "sampled">;
     readonly preparer: Preparer;
     readonly doubts: Pick<Doubts, "computed" | "has">;
   }
 > {
+  readonly #early = new WeakMap<Draft, Promise<DraftResult>>();
+
+  /** Starts the tasks of a batch whose claim is on its way. {@link run} takes over; if the claim fails, they are stopped. */
+  startEarly(draft: Draft, prepared: PreparedJob): void {
+    if (draft.stage !== "claiming" || this.#early.has(draft)) return;
+    const result = this.#result(draft, prepared);
+    result.catch(() => undefined);
+    this.#early.set(draft, result);
+  }
+
   async run(draft: Draft, prepared: PreparedJob): Promise<void> {
     const { log, preparer, wake } = this.parts;
     draft.run();
     try {
-      // Seats and phones have books, which are written while a batch runs.
-      const compute = () => this.#compute(draft, prepared);
-      const result =
-        (await this.#kept(draft)) ?? (await this.#withRoom(compute, ROOM_MS.computing, draft.abort.signal));
+      const early = this.#early.get(draft);
+      this.#early.delete(draft);
+      const result = await (early ?? this.#result(draft, prepared));
       draft.abort.signal.throwIfAborted();
       draft.finish(result);
       const { job, batch } = draft;
@@ -85,13 +95,20 @@ export class BatchRunner extends Component<
   failed({ job }: PreparedJob, error: unknown): void {
     const { log, preparer, signal } = this.parts;
     if (signal.aborted) return;
+    const isLostRace = isContractError(error, "NothingFree");
     const level = error instanceof ContractError ? "info" : "warn";
     const told = describeError(error);
-    log[level]({ job: job.id, error: told }, "a batch could not be worked on");
+    log[level]({ job: job.id, error: told }, isLostRace ? "others were faster" : "a batch could not be worked on");
     if (error instanceof MaterialError) preparer.suspend(job.id, error.refusal);
     else if (isOwnFailure(error) || told.code === "DISK_FULL") {
       preparer.suspend(job.id, refuse("host-failure", told.message));
     }
+  }
+
+  async #result(draft: Draft, prepared: PreparedJob): Promise<DraftResult> {
+    // Seats and phones have books, which are written while a batch runs.
+    const compute = () => this.#compute(draft, prepared);
+    return (await this.#kept(draft)) ?? this.#withRoom(compute, ROOM_MS.computing, draft.abort.signal);
   }
 
   /** The result of a batch that was computed before: too few came for a quorum, and it is tried again. */
@@ -103,18 +120,23 @@ export class BatchRunner extends Component<
   }
 
   async #compute(draft: Draft, prepared: PreparedJob): Promise<DraftResult> {
-    const { bundles, computer, doubts, preparer } = this.parts;
+    const { bundles, computer, doubts, preparer, wake } = this.parts;
     const { job, batch, abort } = draft;
-    const { known, material, taskSeconds } = prepared;
+    const { known, material } = prepared;
+    // A lower bound would have long tasks handed out like short ones.
+    const taskSeconds = prepared.timing === "unknown" ? {} : { taskSeconds: prepared.taskSeconds };
     const tasks = await preparer.tasks(prepared, batch, abort.signal);
     const fresh = tasks.filter(({ index }) => !known.has(index));
     draft.started = tasks.length - fresh.length;
     draft.done = draft.started;
     const onStart = () => {
       draft.started++;
+      draft.startedAt ??= steadyNow();
     };
     const onDone = () => {
       draft.done++;
+      // A core has become free.
+      if (draft.isLong && draft.started === draft.tasks) wake();
     };
     const { providerFee } = prepared;
     const stepPrice = job.batches.get(batch)?.stepPrice ?? job.spec.minStepPrice;
@@ -122,16 +144,13 @@ export class BatchRunner extends Component<
     const samples = tasks.flatMap(({ index }) => known.get(index) ?? []);
     const work = { job, batch, program: material.program, pay, samples };
     if (fresh.length === 0) computer.sampled?.(work);
-    const run = { tasks: fresh, taskSeconds, signal: abort.signal, onStart, onDone, work };
+    const run = { tasks: fresh, ...taskSeconds, signal: abort.signal, onStart, onDone, work };
     const { outcomes, coreSeconds } = fresh.length === 0 ? { outcomes: [], coreSeconds: 0 } : await computer.run(run);
     let next = 0;
     const all = tasks.map(({ index }) => known.get(index) ?? (outcomes[next++] as Outcome));
     for (const { index } of tasks) known.delete(index);
     this.#checkSize(all);
-    if (fresh.length > 0) {
-      const measured = coreSeconds / fresh.length / computer.crowding;
-      prepared.taskSeconds = 0.7 * measured + 0.3 * prepared.taskSeconds;
-    }
+    if (fresh.length > 0) preparer.timed(prepared, outcomes, coreSeconds);
     const { resultRoot, totalSteps, bundle } = resultOf(batchRange(job.spec, batch).firstTask, all);
     const name = bundleName(job.id, batch, resultRoot);
     await this.#withRoom(() => bundles.put(name, bundle), ROOM_MS.first, abort.signal);

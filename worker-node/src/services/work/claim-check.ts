@@ -1,18 +1,27 @@
+import { sameAddress } from "@conun/sdk";
 import { lastAttempt } from "@conun/sdk/protocol";
 import { Component } from "../../component.ts";
+import { steadyNow } from "../../steady-time.ts";
 import { type Chances, freeSlot } from "../../strategy/pick.ts";
-import { mustRelease, PATIENCE_SECONDS } from "../../strategy/timing.ts";
+import { batchSeconds, mustRelease, PATIENCE_SECONDS } from "../../strategy/timing.ts";
 import type { JobView } from "../../strategy/view.ts";
 import type { Service, Shared } from "../service.ts";
 import type { StateCheck } from "../state-check.ts";
 import type { Draft } from "./draft.ts";
+import type { JobPace } from "./job-pace.ts";
 import type { Preparer } from "./preparer.ts";
+import type { Retries } from "./retries.ts";
+
+/** A lost run with fewer seconds left is finished: stopping it ends its processes, which then have to start again. */
+const NEARLY_DONE = 1;
 
 /** Holds drafts against the chain: claims that are gone, work that is in vain, and time that does not suffice. */
 export class ClaimCheck
   extends Component<
     Pick<Shared, "account" | "clock" | "computer" | "drafts" | "draws" | "follower" | "gate" | "log"> & {
+      readonly pace: Pick<JobPace, "seconds">;
       readonly preparer: Preparer;
+      readonly retries: Pick<Retries, "remember">;
       readonly stateCheck: Pick<StateCheck, "confirms">;
     }
   >
@@ -42,7 +51,9 @@ export class ClaimCheck
     }
     const allotment = account.for(job.spec)?.self.allotmentId;
     if (allotment !== undefined && !stateCheck.confirms({ job: job.id, batch, slot, allotment })) return;
-    log.warn({ job: job.id, batch: `${batch}`, slot, turn }, "a claim is not on chain any more");
+    const facts = { job: job.id, batch: `${batch}`, slot, turn };
+    if (this.#isDisplaced(draft)) log.info(facts, "another worker's backup finished the batch first; no stake is lost");
+    else log.warn(facts, "a claim is not on chain any more");
     draft.loseHold();
   }
 
@@ -66,15 +77,35 @@ export class ClaimCheck
     else if (isLate) draft.drop(`${left.toFixed(0)} s of work left, ${held.deadline - now} s of time`);
   }
 
-  /** A batch that others took before its tasks began is dropped: nobody would pay for it. */
+  /** A batch that others took is dropped: nobody would pay for it. */
   #checkOthers(draft: Draft, known: Map<JobView, Chances>): void {
     const { account, draws } = this.parts;
     const { job, batch, held, stage } = draft;
     const self = account.for(job.spec)?.self;
-    if (held !== undefined || stage !== "running" || draft.started > 0 || self === undefined) return;
-    const chances = known.get(job) ?? draws.prospects(job, self);
+    if (held !== undefined || stage !== "running" || self === undefined || this.#isWorthFinishing(draft)) return;
+    const chances = known.get(job) ?? { ...draws.prospects(job, self), takesOver: true };
     known.set(job, chances);
     const free = freeSlot(job, job.batches.get(batch), batch, self, chances);
-    if (typeof free === "string") draft.drop("others took the batch");
+    if (typeof free !== "string") return;
+    if (draft.started > 0 && !draft.isLong) this.parts.retries.remember(job, "lost");
+    draft.drop("others took the batch");
+  }
+
+  /** Whether a run goes on even if it was lost. A displaced one shows whether the takeover is forged, unless it lags far. */
+  #isWorthFinishing(draft: Draft): boolean {
+    const { computer, pace, preparer } = this.parts;
+    const { job, tasks, startedAt } = draft;
+    const prepared = preparer.known(job);
+    if (startedAt === undefined || prepared === undefined) return false;
+    const seconds = batchSeconds(tasks, prepared.taskSeconds, computer.cores);
+    const left = seconds - (steadyNow() - startedAt) / 1000;
+    if (this.#isDisplaced(draft)) return left <= (pace.seconds(job) ?? left);
+    // One that takes longer than expected may take any time.
+    return !draft.isLong && Math.abs(left) < NEARLY_DONE;
+  }
+
+  #isDisplaced({ job, batch }: Draft): boolean {
+    const attempts = job.batches.get(batch)?.assignments ?? [];
+    return attempts.some(({ displaced, operator }) => displaced && sameAddress(operator, this.parts.account.operator));
   }
 }

@@ -51,9 +51,15 @@ export class Committer
   /**
    * Claims slots for drafts of a job, as far as others were not faster.
    *
+   * @param onSent Called when the claim was broadcast.
    * @returns The drafts that hold a slot now; the others are forgotten.
    */
-  async claim(job: JobView, drafts: readonly Draft[], slots: readonly Slot[]): Promise<readonly Draft[]> {
+  async claim(
+    job: JobView,
+    drafts: readonly Draft[],
+    slots: readonly Slot[],
+    onSent: () => void,
+  ): Promise<readonly Draft[]> {
     const claims = slots.map(({ batch, slot }) => ({ batch, slot }));
     try {
       const facts = { job: job.id, batches: claims.length };
@@ -70,7 +76,7 @@ export class Committer
         }
         return sent;
       };
-      await this.parts.outbox.send(take, { spec: job.spec, claims }, "claimed", facts);
+      await this.parts.outbox.send(take, { spec: job.spec, claims, onSent }, "claimed", facts);
       for (const draft of drafts) if (draft.held === undefined && draft.stage === "claiming") draft.end();
       return drafts.filter(({ held }) => held !== undefined);
     } catch (error) {
@@ -79,14 +85,15 @@ export class Committer
       if (offender === undefined || rest.length === 0) throw error;
       for (const draft of drafts) if (draft.batch === offender && draft.stage === "claiming") draft.end();
       const others = slots.filter(({ batch }) => batch !== offender);
-      return this.claim(job, rest, others);
+      return this.claim(job, rest, others, onSent);
     }
   }
 
   #begin(job: JobView, kind: string, due: readonly Draft[], send: (drafts: readonly Draft[]) => Promise<void>): void {
     const { drafts, retries, wake } = this.parts;
     const key = `${job.id}/${kind}`;
-    const more = due.length < GROUP && drafts.all.some((draft) => draft.job === job && draft.stage === "running");
+    const isComing = (draft: Draft) => draft.job === job && draft.stage === "running" && !draft.isLong;
+    const more = due.length < GROUP && drafts.all.some(isComing);
     if (due.length === 0 || !this.#throttle.free(key, more)) return;
     const group = due.slice(0, GROUP);
     for (const draft of group) draft.send();
@@ -106,7 +113,7 @@ export class Committer
     if (self === undefined) return retries.again(group);
     const worth = (stepPrice: bigint) => profit.isWorth(job, stepPrice);
     const paysFor = await profit.judgeOfResults(job);
-    const chances = { ...(await draws.chances(job, self)), worth };
+    const chances = { ...(await draws.chances(job, self)), worth, takesOver: true };
     const chosen: Draft[] = [];
     const entries: Commitment[] = [];
     for (const draft of this.#sound(group)) {

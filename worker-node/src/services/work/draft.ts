@@ -61,6 +61,8 @@ export interface DraftStart {
   readonly batch: bigint;
   readonly tasks: number;
   readonly mode: Mode;
+  /** Whether it outlasts a turn. */
+  readonly isLong?: boolean;
   readonly result?: DraftResult;
 }
 
@@ -75,10 +77,13 @@ export class Draft {
   readonly batch: bigint;
   readonly tasks: number;
   readonly mode: Mode;
+  readonly isLong: boolean;
   readonly abort = new AbortController();
   /** Tasks that began, and that ended with a result. */
   started = 0;
   done = 0;
+  /** When its first task began, in steady time. */
+  startedAt: number | undefined;
   /** Commitments that others were faster than. */
   misses = 0;
   /** Block of the batch's last event when a slot was chosen last. */
@@ -91,11 +96,12 @@ export class Draft {
   #notBefore = 0;
   #waitsAt: number | undefined;
 
-  constructor({ job, batch, tasks, mode, result }: DraftStart, onEnd: () => void) {
+  constructor({ job, batch, tasks, mode, isLong = false, result }: DraftStart, onEnd: () => void) {
     this.job = job;
     this.batch = batch;
     this.tasks = tasks;
     this.mode = mode;
+    this.isLong = isLong;
     this.#onEnd = onEnd;
     this.#result = result;
     if (result !== undefined) this.#stage = "computed";
@@ -188,9 +194,11 @@ export class Draft {
     this.abort.abort(new Error(why));
   }
 
-  /** Nothing is left to do for it. */
+  /** Nothing is left to do for it. Tasks that were started while its claim was on its way stop. */
   end(): void {
+    const wasClaiming = this.#stage === "claiming";
     this.#change("end");
+    if (wasClaiming) this.abort.abort(new Error("the batch was not claimed"));
   }
 
   /** @returns False if the draft had ended before. */

@@ -84,6 +84,14 @@ export class Drafts {
     return new Set(this.all.filter((draft) => draft.job.id === job).map(({ batch }) => batch));
   }
 
+  /** Tasks in hand that run or wait for a core, of the drafts that count. */
+  unfinished(counts: (draft: Draft) => boolean = () => true): number {
+    const active = this.all.filter(
+      (draft) => (draft.stage === "running" || draft.stage === "claiming") && counts(draft),
+    );
+    return active.reduce((sum, { tasks, done }) => sum + tasks - done, 0);
+  }
+
   /** Nothing of a job matters any more. */
   forget(job: Hex): void {
     this.#asideCount -= this.#aside.get(job)?.size ?? 0;

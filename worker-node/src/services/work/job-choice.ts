@@ -1,10 +1,12 @@
-import { canBeJoined, isProvable, keeperOf } from "@conun/sdk/protocol";
+import { backupAttempt, canBeJoined, isProvable, keeperOf } from "@conun/sdk/protocol";
 import { Component } from "../../component.ts";
+import { inFairOrder, type Offer } from "../../strategy/fairness.ts";
 import { pickBatches } from "../../strategy/pick.ts";
 import { judgeJob, judgeSample } from "../../strategy/policy.ts";
 import { netOf } from "../../strategy/reckoning.ts";
 import { type Refusal, type RefusalReason, refuse } from "../../strategy/refusal.ts";
-import type { JobView, Self } from "../../strategy/view.ts";
+import { fitsStepLimit } from "../../strategy/timing.ts";
+import type { BatchView, JobView, Self } from "../../strategy/view.ts";
 import { owedBy, type Undelivered } from "../duties/deliveries.ts";
 import type { Shared } from "../service.ts";
 import type { PreparedJob, Preparer } from "./preparer.ts";
@@ -13,7 +15,7 @@ import type { Profit } from "./profit.ts";
 interface JobChoiceParts
   extends Pick<
     Shared,
-    "account" | "clock" | "config" | "costs" | "drafts" | "draws" | "market" | "policy" | "refusals"
+    "account" | "clock" | "computer" | "config" | "costs" | "drafts" | "draws" | "market" | "policy" | "refusals"
   > {
   readonly preparer: Preparer;
   readonly profit: Profit;
@@ -25,11 +27,11 @@ interface JobChoiceParts
 
 /** Knows which jobs are worth working on, and says of the others why they are not. */
 export class JobChoice extends Component<JobChoiceParts> {
-  /** Jobs that are worth it, what leaves most for a second of a core first. */
+  /** Jobs that are worth it, in the order in which they get free cores. */
   async ranked(): Promise<readonly PreparedJob[]> {
     const { account, clock, config, costs, market, policy, preparer, profit, refusals } = this.parts;
     const now = clock.now();
-    const ranked: { readonly prepared: PreparedJob; readonly rate: number }[] = [];
+    const ranked: (Offer & { readonly prepared: PreparedJob })[] = [];
     for (const job of market.jobs) {
       const { spec } = job;
       const { providerFee } = await account.terms(spec);
@@ -47,15 +49,35 @@ export class JobChoice extends Component<JobChoiceParts> {
         judgeSample(spec, policy, { sample, stepPrice, providerFee }) ?? profit.judge(prepared, stepPrice);
       await costs.look();
       const refusal = judge(stepPrice);
+      if (prepared.timing === "unknown" && (refusal !== undefined || !this.#isSafeUntimed(prepared, stepPrice))) {
+        preparer.retime(prepared);
+        refusals.refused(job.id, refuse("preparing", "one task is run first, to see how long it takes"));
+        continue;
+      }
       if (refusal !== undefined) {
         if (refusal.reason === "task-too-long" || isForElectricity(refusal)) preparer.retime(prepared);
         const isRising = judge(spec.maxStepPrice) === undefined;
         refusals.refused(job.id, isRising ? { ...refusal, reason: "price-rising" } : refusal);
         continue;
       }
-      ranked.push({ prepared, rate: profit.rate(prepared, stepPrice) });
+      ranked.push({ prepared, rate: profit.rate(prepared, stepPrice), servedAt: prepared.servedAt });
     }
-    return ranked.sort((a, b) => b.rate - a.rate).map(({ prepared }) => prepared);
+    return inFairOrder(ranked).map(({ prepared }) => prepared);
+  }
+
+  /** Whether a batch of unknown duration is done in time and pays, alone, also if its tasks use all their steps. */
+  #isSafeUntimed(prepared: PreparedJob, stepPrice: bigint): boolean {
+    const { computer, policy, profit } = this.parts;
+    const { job, providerFee, stepsPerSecond } = prepared;
+    const { steps } = job.spec.limits;
+    const sample = { ...prepared.sample, steps };
+    const longest = { ...prepared, sample, taskSeconds: Number(steps) / stepsPerSecond };
+    return (
+      fitsStepLimit(job.spec, { stepsPerSecond, cores: computer.cores, maxTaskSeconds: policy.maxTaskSeconds }) &&
+      judgeSample(job.spec, policy, { sample, stepPrice, providerFee }) === undefined &&
+      profit.judge(longest, stepPrice) === undefined &&
+      profit.least(prepared, stepPrice) === 1
+    );
   }
 
   /** Nothing more is done for a keeper while it owes a receipt. */
@@ -83,10 +105,14 @@ export class JobChoice extends Component<JobChoiceParts> {
     const { account, draws, drafts, preparer } = this.parts;
     const self = account.for(job.spec)?.self as Self;
     const left = { busy: drafts.batches(job.id), aside: drafts.aside(job) };
-    const options = { ...draws.prospects(job, self), ...left, want: 1, cursor: 0n };
+    const options = { ...draws.prospects(job, self), ...left, want: 1, cursor: preparer.known(job)?.cursor ?? 0n };
     const { picks, skipped } = pickBatches(job, self, options);
     const [most] = Object.entries(skipped).sort(([, a], [, b]) => b - a);
-    if (picks.length === 0 && most !== undefined && job.batches.size > 0) {
+    const mayBackUp = (batch: BatchView): boolean =>
+      batch.status === "open" &&
+      !job.mine.has(batch.batch) &&
+      (backupAttempt(job.spec, batch, options.now)?.from ?? Infinity) <= options.now;
+    if (picks.length === 0 && most !== undefined && job.batches.size > 0 && !job.batches.values().some(mayBackUp)) {
       return refuse(most[0] as RefusalReason, `${most[1]} batches`);
     }
     return preparer.get(job);

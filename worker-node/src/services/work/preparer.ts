@@ -1,5 +1,6 @@
 import { batchCount, batchRange, describeError, getJob, getWorstCase, type Hex, type JobId } from "@conun/sdk";
 import { keeperOf } from "@conun/sdk/protocol";
+import { TrapReason } from "@conun/vm";
 import PQueue from "p-queue";
 import { meetNewcomers } from "../../chain/newcomers.ts";
 import { Component } from "../../component.ts";
@@ -9,18 +10,29 @@ import { type Material, MaterialError, release } from "../../runtime/library.ts"
 import { steadyNow } from "../../steady-time.ts";
 import type { Sample } from "../../strategy/policy.ts";
 import { type Refusal, refuse } from "../../strategy/refusal.ts";
+import { OVERTIME, type Pace, paceOf } from "../../strategy/timing.ts";
 import { firstBatchOf } from "../../strategy/turns.ts";
 import type { JobView } from "../../strategy/view.ts";
 import type { Shared } from "../service.ts";
+import type { JobPace } from "./job-pace.ts";
 import { Setbacks } from "./setbacks.ts";
 
-/** A job whose program and inputs were fetched and checked, and of which one task was run. */
+/** A job whose program and inputs were fetched and checked, and of which a task was run or begun. */
 export interface PreparedJob {
   readonly job: JobView;
   readonly material: Material;
-  readonly sample: Sample;
-  /** Of the inputs and outputs of a batch, by that of the sample. */
-  readonly batchBytes: number;
+  /**
+   * What `sample` and `taskSeconds` rest on: whole tasks that ran here, the steps that others have revealed, or only the
+   * beginning of a task, which makes them lower bounds.
+   */
+  timing: "measured" | "revealed" | "unknown";
+  sample: Sample;
+  /** Of a core of this machine. */
+  stepsPerSecond: number;
+  /** Batches that were timed. */
+  timedBatches: number;
+  /** Bytes of the inputs of the sample's batch. */
+  readonly inputBytes: number;
   /** Wei that the first claim of a batch reserves: less for the last one, which may be shorter. */
   readonly worstCase: (batch: bigint) => bigint;
   /** Unix seconds. */
@@ -28,8 +40,6 @@ export interface PreparedJob {
   readonly providerFee: number;
   /** Seconds of a core that a task takes, by the last ones. */
   taskSeconds: number;
-  /** Runs the sample again; returns the seconds that it took. */
-  readonly time: () => Promise<number>;
   /** When it may be timed again, should it seem too slow, and how long to wait after that. */
   readonly retiming: { at: number; pauseMs: number };
   /** How the last short batches ended. */
@@ -42,6 +52,8 @@ export interface PreparedJob {
   short: { readonly changedAt: number; readonly until: number } | undefined;
   /** Since when all that is left is others' to begin, in steady time. */
   idleSince: number | undefined;
+  /** When this worker last took a batch of it, in steady time. */
+  servedAt: number | undefined;
   /** Results of tasks that were run as a sample. */
   readonly known: Map<bigint, Outcome>;
 }
@@ -52,24 +64,69 @@ const RETIMING_MS = 5_000;
 const RETIMING_FACTOR = 4;
 /** Jobs that are fetched and checked at once. */
 const AT_ONCE = 2;
+/** Steps of a task that are run to judge its job: a third of a second on an ordinary core. */
+const SLICE_STEPS = 1_000_000_000n;
+/** A slice that took more seconds than this is run again: the first run includes compiling the program. */
+const COLD_SECONDS = 0.5;
+/** Seconds of a turn at least: on a development chain blocks take no time. */
+const SHORTEST_TURN = 2;
+/** Least weight of the latest batch in the time of a task. */
+const LATEST_WEIGHT = 0.25;
 
 /** Fetches, checks and times jobs before anything of them is claimed. */
 export class Preparer extends Component<
   Pick<
     Shared,
-    "account" | "client" | "computer" | "library" | "log" | "market" | "policy" | "signal" | "storages" | "wake"
-  >
+    | "account"
+    | "client"
+    | "computer"
+    | "config"
+    | "follower"
+    | "library"
+    | "log"
+    | "market"
+    | "policy"
+    | "signal"
+    | "storages"
+    | "wake"
+  > & { readonly pace: Pick<JobPace, "steps"> }
 > {
   readonly #jobs = new Map<Hex, PreparedJob | "pending">();
   readonly #setbacks = new Setbacks();
   readonly #queue = new PQueue({ concurrency: AT_ONCE });
+  /** Whole tasks that are run to time them. */
+  readonly #timings = new PQueue({ concurrency: 1 });
+  #sampling = 0;
+
+  /** Cores that run a whole task of a job before anything of it is claimed. */
+  get sampling(): number {
+    return this.#sampling;
+  }
+
+  /** Seconds in which a transaction is mined and seen by the other workers. */
+  get turnSeconds(): number {
+    const { client, follower } = this.parts;
+    return follower.pace.turnMs(client.pollingMs) / 1000;
+  }
+
+  /** Seconds beyond which a batch or a task is long. */
+  get longSeconds(): number {
+    return Math.max(SHORTEST_TURN, this.turnSeconds);
+  }
+
+  paceOf({ job: { spec }, taskSeconds, timing, recent }: PreparedJob): Pace {
+    const { computer, config } = this.parts;
+    const worker = { cores: computer.cores, longSeconds: this.longSeconds };
+    const times = { taskSeconds, isKnown: timing !== "unknown", recent };
+    return paceOf(spec, times, { ...worker, shortBatchSeconds: config.work.short_batch_seconds });
+  }
 
   /** The prepared job, or why nothing new of it is begun. The first call begins the work. */
   get(job: JobView): PreparedJob | Refusal {
     const refusal = this.#setbacks.refusalOf(job.id);
     if (refusal !== undefined) return refusal;
     const known = this.known(job);
-    if (known !== undefined) return known;
+    if (known !== undefined) return this.#withRevealed(known);
     if (!this.#jobs.has(job.id)) this.#begin(job);
     return refuse("preparing", "program and inputs are being fetched and checked");
   }
@@ -89,35 +146,84 @@ export class Preparer extends Component<
     this.#setbacks.overcome(job);
   }
 
+  /** Takes in how long the tasks of a batch took here. */
+  timed(prepared: PreparedJob, outcomes: readonly Outcome[], coreSeconds: number): void {
+    const { length } = outcomes;
+    const steps = outcomes.reduce((sum, outcome) => sum + outcome.steps, 0n);
+    const weight = Math.max(LATEST_WEIGHT, 1 / ++prepared.timedBatches);
+    prepared.taskSeconds += weight * (coreSeconds / length - prepared.taskSeconds);
+    prepared.stepsPerSecond += weight * (speedOf(steps, coreSeconds) - prepared.stepsPerSecond);
+    if (prepared.timing === "measured") return;
+    const outputBytes = Math.ceil(outcomes.reduce((sum, { output }) => sum + output.length, 0) / length);
+    prepared.timing = "measured";
+    prepared.sample = { seconds: coreSeconds / length, steps: steps / BigInt(length), outputBytes };
+  }
+
   /**
-   * Times a job again that is refused for its slowness alone: this machine may have been busy when it was timed. It waits
-   * as long as the task took, then ever longer.
+   * Runs a whole task of a job that cannot be judged otherwise, or that is refused for its slowness alone: this machine may
+   * have been busy when it was timed. Between two runs it waits as long as the task took, then ever longer.
    */
   retime(prepared: PreparedJob): void {
-    const { job, retiming, time } = prepared;
+    const { job, retiming } = prepared;
     if (steadyNow() < retiming.at) return;
     retiming.at = Number.POSITIVE_INFINITY;
-    void this.#queue.add(async () => {
+    const isFirst = prepared.timing === "unknown";
+    const time = async () => {
       const { log, wake } = this.parts;
+      const began = steadyNow();
       try {
-        prepared.taskSeconds = await time();
+        if (this.known(job) === prepared) await this.#timeWhole(prepared);
         log.debug({ job: job.id, taskSeconds: prepared.taskSeconds }, "job was timed again");
       } catch (error) {
         log.debug({ job: job.id, error: describeError(error) }, "job could not be timed again");
+        if (isFirst) this.suspend(job.id, refusalOf(error));
       }
-      retiming.pauseMs *= RETIMING_FACTOR;
+      retiming.pauseMs = Math.max(retiming.pauseMs * RETIMING_FACTOR, steadyNow() - began);
       retiming.at = steadyNow() + retiming.pauseMs;
       wake();
-    });
+    };
+    // A repeated timing waits for an idle core, and must not hold up the first one of another job.
+    void (isFirst ? this.#timings.add(time) : time());
+  }
+
+  async #timeWhole(prepared: PreparedJob): Promise<void> {
+    const { computer, signal } = this.parts;
+    const { job, material, cursor, timing } = prepared;
+    const tasks = (await this.tasks({ job, material }, cursor, signal)).slice(0, 1);
+    const cores = timing === "unknown" ? 1 : 0;
+    this.#sampling += cores;
+    try {
+      const { outcomes, coreSeconds } = await computer.run({ tasks, signal, idle: cores === 0 });
+      prepared.timedBatches = 0;
+      this.timed(prepared, outcomes, coreSeconds);
+      if (timing !== "measured") prepared.known.set(batchRange(job.spec, cursor).firstTask, outcomes[0] as Outcome);
+    } finally {
+      this.#sampling -= cores;
+    }
+  }
+
+  /** Until a task has ended here, tasks are expected to take the steps that other workers have revealed. */
+  #withRevealed(prepared: PreparedJob): PreparedJob {
+    const revealed = prepared.timing === "measured" ? undefined : this.parts.pace.steps(prepared.job);
+    if (revealed === undefined) return prepared;
+    const steps = Math.max(Number(SLICE_STEPS), Math.ceil(revealed));
+    prepared.timing = "revealed";
+    prepared.taskSeconds = steps / prepared.stepsPerSecond;
+    prepared.sample = { ...prepared.sample, steps: BigInt(steps), seconds: prepared.taskSeconds };
+    return prepared;
   }
 
   async tasks(
-    { job, material }: Pick<PreparedJob, "job" | "material">,
+    {
+      job,
+      material,
+      timing = "measured",
+    }: Pick<PreparedJob, "job" | "material"> & Partial<Pick<PreparedJob, "timing">>,
     batch: bigint,
     signal: AbortSignal,
   ): Promise<readonly Task[]> {
     const { firstTask } = batchRange(job.spec, batch);
-    const timeoutSeconds = this.parts.policy.maxTaskSeconds;
+    const timeoutSeconds = this.parts.policy.maxTaskSeconds * (timing === "measured" ? 1 : OVERTIME);
     const inputs = await material.inputs(batch, signal);
     return inputs.map((input, i) =>
       taskOf(job, material.programId, { index: firstTask + BigInt(i), input, timeoutSeconds }),
@@ -184,7 +290,7 @@ export class Preparer extends Component<
   }
 
   async #measure(job: JobView, places: readonly string[], loading: Promise<Material>): Promise<PreparedJob> {
-    const { account, client, computer, market, signal } = this.parts;
+    const { account, client, market, signal } = this.parts;
     const { spec } = job;
     const last = batchCount(spec) - 1n;
     const [material, { postedAt }, full, ofLast, { providerFee }] = await Promise.all([
@@ -197,30 +303,42 @@ export class Preparer extends Component<
     ]);
     await this.#requireKeeper(job, places);
     const cursor = firstBatchOf(job, account.operator, market.atWork);
-    const run = async (idle: boolean) => {
-      const tasks = await this.tasks({ job, material }, cursor, signal);
-      const [task] = tasks;
-      if (task === undefined) throw new RangeError(`batch ${cursor} has no tasks`);
-      const sizes = tasks.map(({ input }) => input.length);
-      return { ...(await computer.run({ tasks: [task], signal, idle })), sizes };
-    };
-    const { outcomes, coreSeconds, sizes } = await run(false);
-    const [outcome] = outcomes as [Outcome];
-    const pauseMs = Math.max(RETIMING_MS, coreSeconds * 1000);
+    const tasks = await this.tasks({ job, material }, cursor, signal);
+    const [task] = tasks;
+    if (task === undefined) throw new RangeError(`batch ${cursor} has no tasks`);
+    const first = await this.#slice(task);
+    const { outcome, seconds, isWhole } =
+      first.isWhole || first.seconds <= COLD_SECONDS ? first : await this.#slice(task);
+    const pauseMs = Math.max(RETIMING_MS, seconds * 1000);
     return {
       ...{ job, material, postedAt, providerFee, cursor },
       worstCase: (batch) => (batch === last ? ofLast : full),
-      sample: { seconds: coreSeconds, steps: outcome.steps, outputBytes: outcome.output.length },
-      batchBytes: sizes.reduce((sum, size) => sum + size + outcome.output.length, 0),
-      taskSeconds: coreSeconds,
-      time: async () => (await run(true)).coreSeconds,
-      retiming: { at: steadyNow() + pauseMs, pauseMs },
+      timing: isWhole ? "measured" : "unknown",
+      sample: { seconds, steps: outcome.steps, outputBytes: outcome.output.length },
+      inputBytes: tasks.reduce((sum, { input }) => sum + input.length, 0),
+      ...{ taskSeconds: seconds, stepsPerSecond: speedOf(outcome.steps, seconds), timedBatches: 0 },
+      retiming: { at: isWhole ? steadyNow() + pauseMs : 0, pauseMs },
       recent: [],
-      ...{ notBefore: 0, short: undefined, idleSince: undefined },
-      known: new Map([[batchRange(spec, cursor).firstTask, outcome]]),
+      ...{ notBefore: 0, short: undefined, idleSince: undefined, servedAt: undefined },
+      known: new Map(isWhole ? [[task.index, outcome]] : []),
     };
   }
+
+  /** Runs the beginning of a task, at once. `isWhole`: the outcome is that of the whole task. */
+  async #slice(
+    task: Task,
+  ): Promise<{ readonly outcome: Outcome; readonly seconds: number; readonly isWhole: boolean }> {
+    const { computer, signal } = this.parts;
+    const isCut = task.limits.steps > SLICE_STEPS;
+    const limits = isCut ? { ...task.limits, steps: SLICE_STEPS } : task.limits;
+    const { outcomes, coreSeconds } = await computer.run({ tasks: [{ ...task, limits, spare: true }], signal });
+    const [outcome] = outcomes as [Outcome];
+    const isOutOfSteps = outcome.kind === "trapped" && outcome.code === TrapReason.outOfSteps;
+    return { outcome, seconds: coreSeconds, isWhole: !(isCut && isOutOfSteps) };
+  }
 }
+
+const speedOf = (steps: bigint, seconds: number): number => Math.max(1, Number(steps)) / Math.max(seconds, 1e-6);
 
 function refusalOf(error: unknown): Refusal {
   if (error instanceof MaterialError) return error.refusal;

@@ -1,4 +1,4 @@
-import { batchRange, ContractError } from "@conun/sdk";
+import { batchRange, ContractError, isContractError } from "@conun/sdk";
 import { lastAttempt } from "@conun/sdk/protocol";
 import type { NotedClaims } from "../../chain/noted-claims.ts";
 import { Component } from "../../component.ts";
@@ -19,7 +19,7 @@ const CLAIM_AGAIN_MS = 10_000;
 interface ProducerParts
   extends Pick<
     Shared,
-    "account" | "clock" | "drafts" | "gate" | "journal" | "log" | "market" | "refusals" | "results" | "signal"
+    "account" | "clock" | "drafts" | "gate" | "journal" | "log" | "market" | "refusals" | "results" | "signal" | "wake"
   > {
   readonly jobs: JobChoice;
   readonly batches: BatchChoice;
@@ -85,7 +85,7 @@ export class Producer extends Component<ProducerParts> implements Service {
 
   /** Takes up claims that this process knows nothing of, then takes on new work as far as there is room. */
   async round(): Promise<void> {
-    const { account, batches, gate, jobs, market, refusals } = this.parts;
+    const { account, batches, gate, jobs, log, market, refusals } = this.parts;
     if (account.state.allocations.size === 0) {
       const refusal = refuse("no-stake", "no allocation of stake");
       if (!this.#draining) for (const job of market.jobs) refusals.refused(job.id, refusal);
@@ -96,31 +96,59 @@ export class Producer extends Component<ProducerParts> implements Service {
       if (held !== undefined) this.#adopt(job, held.self);
     }
     if (this.#draining || this.#waiting || gate.hold !== undefined) return;
-    for (const prepared of await jobs.ranked()) {
+    const staked = (await jobs.ranked()).flatMap((prepared) => {
       const held = account.for(prepared.job.spec);
-      if (held === undefined) continue;
+      return held === undefined ? [] : [{ prepared, held }];
+    });
+    // Audits hold up finished results. The first job's are chosen with its other batches.
+    for (const { prepared, held } of staked.slice(1)) {
+      for (const choice of await batches.choose(prepared, held, true)) this.#begin(prepared, choice, held.self);
+    }
+    for (const { prepared, held } of staked) {
       for (const choice of await batches.choose(prepared, held)) this.#begin(prepared, choice, held.self);
+    }
+    for (const { prepared, held } of staked) {
+      const backups = await batches.backups(prepared, held);
+      if (backups === undefined) continue;
+      for (const { batch } of backups.slots)
+        log.info({ job: prepared.job.id, batch: `${batch}` }, "backing up an overdue batch");
+      this.#begin(prepared, backups, held.self);
     }
   }
 
-  #begin(prepared: PreparedJob, { mode, slots }: Choice, self: Self): void {
+  #begin(prepared: PreparedJob, { mode, isLong, slots }: Choice, self: Self): void {
     const { drafts, runner } = this.parts;
     if (slots.length === 0) return;
     const { job } = prepared;
-    const begun = slots.map(({ batch }) => drafts.add({ job, batch, tasks: batchRange(job.spec, batch).count, mode }));
+    prepared.servedAt = steadyNow();
+    const begun = slots.map(({ batch }) =>
+      drafts.add({ job, batch, tasks: batchRange(job.spec, batch).count, mode, isLong }),
+    );
     if (mode === "claim-first") void this.#claim(prepared, begun, slots, self);
     else for (const draft of begun) void runner.run(draft, prepared);
   }
 
-  /** Claims batches whose inputs are here and were checked, then runs them. */
+  /** Claims batches whose inputs are here and were checked, and runs them: long ones as soon as the claim is sent. */
   async #claim(prepared: PreparedJob, begun: readonly Draft[], slots: Choice["slots"], self: Self): Promise<void> {
-    const { claims, committer, runner, signal } = this.parts;
+    const { claims, committer, drafts, runner, signal, wake } = this.parts;
+    const long = begun.filter(({ isLong }) => isLong);
+    const seen = long.map(({ job, batch }) => job.batches.get(batch)?.block ?? 0);
+    const onSent = () => {
+      for (const draft of long) runner.startEarly(draft, prepared);
+    };
+    /** A lost claim leaves a core idle: another batch is tried at once. */
+    const tryOthers = () => {
+      for (const [i, draft] of long.entries()) if (draft.held === undefined) drafts.setAside(draft, seen[i]);
+      if (long.length > 0) wake();
+    };
     try {
       for (const { batch } of begun) await prepared.material.inputs(batch, signal);
       claims.add(slots.map(({ batch, slot }) => ({ job: prepared.job.id, batch, slot, allotment: self.allotmentId })));
-      const claimed = this.#draining ? [] : await committer.claim(prepared.job, begun, slots);
+      const claimed = this.#draining ? [] : await committer.claim(prepared.job, begun, slots, onSent);
+      if (claimed.length < begun.length) tryOthers();
       for (const draft of claimed) if (draft.stage === "claiming") void runner.run(draft, prepared);
     } catch (error) {
+      if (isContractError(error, "NothingFree", "SlotTaken")) tryOthers();
       // Gas is too dear, or the chain is away: that does not change at once.
       if (!(error instanceof ContractError)) prepared.notBefore = steadyNow() + CLAIM_AGAIN_MS;
       runner.failed(prepared, error);
@@ -145,7 +173,7 @@ export class Producer extends Component<ProducerParts> implements Service {
       if (known === undefined && stored !== undefined && !stateCheck.confirms(stake)) continue;
       const held = { slot, turn, deadline, block: view?.block ?? 0 };
       const tasks = batchRange(job.spec, batch).count;
-      const draft = known ?? drafts.add({ job, batch, tasks, mode: "claim-first" });
+      const draft = known ?? drafts.add({ job, batch, tasks, mode: "claim-first", isLong: true });
       draft.hold(held);
       draft.run();
       if (known === undefined)

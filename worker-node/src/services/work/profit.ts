@@ -18,7 +18,6 @@ import {
   reckonFewest,
 } from "../../strategy/reckoning.ts";
 import type { Refusal } from "../../strategy/refusal.ts";
-import { paceOf } from "../../strategy/timing.ts";
 import type { JobView } from "../../strategy/view.ts";
 import type { Shared } from "../service.ts";
 import type { Draft } from "./draft.ts";
@@ -29,7 +28,7 @@ const BEFORE_AUDIT = 60_000n;
 
 /** Holds the jobs and batches that are at hand against the worker's costs. Where none are counted, everything pays. */
 export class Profit extends Component<
-  Pick<Shared, "account" | "clock" | "computer" | "config" | "costs" | "drafts" | "policy"> & {
+  Pick<Shared, "account" | "clock" | "costs" | "drafts" | "policy"> & {
     readonly preparer: Preparer;
   }
 > {
@@ -131,9 +130,8 @@ export class Profit extends Component<
   }
 
   #deal(prepared: PreparedJob): Deal {
-    const { computer, config } = this.parts;
     const { job, providerFee } = prepared;
-    const { mode } = paceOf(job.spec, prepared, computer.cores, config.work.short_batch_seconds);
+    const { mode } = this.parts.preparer.paceOf(prepared);
     return { spec: job.spec, providerFee, claimsFirst: mode === "claim-first" };
   }
 

@@ -1,0 +1,158 @@
+import { decodeExtension, OPEN_LOTTERY } from "@conun/sdk/protocol";
+import { Component } from "../../component.ts";
+import { steadyNow } from "../../steady-time.ts";
+import { dueBackups, overdueAfter } from "../../strategy/backups.ts";
+import { openClaims, roundsLeft } from "../../strategy/claims.ts";
+import { type Picked, pickBatches, pickTakeovers, type Search, type Pick as Slot } from "../../strategy/pick.ts";
+import { batchSeconds } from "../../strategy/timing.ts";
+import { lotteryTurnsOf, placesOf, turnsOf, waitOf } from "../../strategy/turns.ts";
+import { type BatchView, isReserved, type JobView, type Self } from "../../strategy/view.ts";
+import type { Shared } from "../service.ts";
+import type { JobPace } from "./job-pace.ts";
+import type { PreparedJob, Preparer } from "./preparer.ts";
+
+/** A worker is slow for a job if it needs this many times the usual duration. */
+const SLOW = 2;
+/** Parts of the time to claim an audit for which a worker leaves it to others, if it has no free core, or is slow. */
+const AUDIT_PATIENCE = { busy: 1 / 2, slow: 2 / 3 } as const;
+/** Free batches that are compared at most. */
+const CANDIDATES = 1_000;
+
+/** Decides which open slots are this worker's to take now, so that workers seldom collide and none waits for long. */
+export class ClaimOrder extends Component<
+  Pick<Shared, "clock" | "computer" | "draws" | "market"> & {
+    readonly pace: JobPace;
+    readonly preparer: Pick<Preparer, "turnSeconds">;
+  }
+> {
+  /** When this worker first saw a batch open in its present state, or a job acceptable; in steady time. */
+  readonly #offeredAt = new WeakMap<BatchView | PreparedJob, number>();
+
+  /** Starts the waits of a job and of its audits: they pass while the cores are busy, too. */
+  offer(prepared: PreparedJob, audits: Iterable<bigint>): void {
+    this.#secondsOffered(prepared);
+    for (const batch of audits) this.#secondsOffered(prepared, batch);
+  }
+
+  /**
+   * Short batches, which others may be running unseen. Where this worker's own are too few to pay it takes what others have left,
+   * the longer the more.
+   */
+  short(prepared: PreparedJob, self: Self, search: Search, least: number): Picked {
+    const { job } = prepared;
+    const turns = this.#turns(job, self, search);
+    const own = pickBatches(job, self, { ...search, isDue: (batch, slot) => turns(batch, slot) === 0 });
+    if (own.picks.length >= least || own.skipped["others-first"] === undefined) {
+      prepared.idleSince = undefined;
+      return own;
+    }
+    const { idleSince = steadyNow() } = prepared;
+    prepared.idleSince = idleSince;
+    const turnMs = this.parts.preparer.turnSeconds * 1000;
+    const isDue = (batch: bigint, slot: number) => steadyNow() >= idleSince + turns(batch, slot) * turnMs;
+    return pickBatches(job, self, { ...search, isDue });
+  }
+
+  /**
+   * Long batches, which are claimed before they run: first this worker's own, then others'. It waits for those only in the first
+   * seconds in which they are open, because whoever has not claimed them by then is busy or gone.
+   */
+  long(prepared: PreparedJob, self: Self, search: Search, least: number): Picked {
+    const { job } = prepared;
+    if (search.drawn !== OPEN_LOTTERY) return this.short(prepared, self, search, least);
+    if (this.#othersEndSooner(prepared)) return pickBatches(job, self, { ...search, isDue: () => false });
+    const { isFirst, place } = this.#places(job, self);
+    const isOwn = (batch: bigint) => isReserved(job, batch) || isFirst(batch);
+    const own = pickBatches(job, self, { ...search, isDue: isOwn });
+    if (own.picks.length === search.want || own.skipped["others-first"] === undefined) return own;
+    const free = pickBatches(job, self, { ...search, want: CANDIDATES });
+    const due = free.picks
+      .filter(({ batch }) => !own.picks.some((one) => one.batch === batch))
+      .map((pick) => ({ pick, ...place(pick.batch) }))
+      .filter(({ pick, ahead }) => this.#secondsOffered(prepared, pick.batch) >= this.#wait(ahead))
+      .sort((a, b) => a.ticket - b.ticket);
+    return { ...own, picks: [...own.picks, ...due.map(({ pick }) => pick)].slice(0, search.want) };
+  }
+
+  /**
+   * The audits of long batches that this worker takes now. An audit cannot be backed up and holds up a finished result, so it
+   * goes to a free core of the usual speed; the others step in before it lapses.
+   *
+   * @param fillTimeout Seconds in which an audit can be claimed.
+   */
+  audits(prepared: PreparedJob, self: Self, open: Iterable<bigint>, isBusy: boolean, fillTimeout: number): Set<bigint> {
+    const { place } = this.#places(prepared.job, self);
+    const patience = this.#slowness(prepared) >= SLOW ? AUDIT_PATIENCE.slow : isBusy ? AUDIT_PATIENCE.busy : 0;
+    const isDue = (batch: bigint): boolean => {
+      const waited = this.#secondsOffered(prepared, batch) - patience * fillTimeout;
+      return waited >= 0 && waited >= Math.min(this.#wait(place(batch).ahead), fillTimeout / 5);
+    };
+    return new Set([...open].filter(isDue));
+  }
+
+  /** Overdue claims that it is this worker's turn to back up; none while the job has free batches that its budget covers. */
+  backups(prepared: PreparedJob, self: Self, search: Search): readonly Slot[] {
+    const { clock, market, pace, preparer } = this.parts;
+    const { job } = prepared;
+    const fresh = { ...search, want: 1, audits: new Set<bigint>() };
+    if (prepared.short?.changedAt !== job.changedAt && pickBatches(job, self, fresh).picks.length > 0) return [];
+    const usual = pace.seconds(job) ?? this.#longest(prepared);
+    const overdue = Math.max(decodeExtension(job.spec).backupDelay, overdueAfter(usual, preparer.turnSeconds));
+    const times = { overdue, exhaustedAt: pace.lastBegunAt(job), now: clock.now() };
+    const tail = { id: job.id, claims: openClaims(job), workers: market.atWork, records: pace.records(job), ...times };
+    return pickTakeovers(job, self, dueBackups(tail, self), search);
+  }
+
+  /** Seconds of a batch on this machine; by the step limit while nothing is known of its tasks. */
+  #longest({ job: { spec }, timing, taskSeconds, stepsPerSecond }: PreparedJob): number {
+    const each = timing === "unknown" ? Number(spec.limits.steps) / stepsPerSecond : taskSeconds;
+    return batchSeconds(spec.batchSize, each, this.parts.computer.cores);
+  }
+
+  /** How many times the usual duration a usual batch takes here; 1 while that is unknown. */
+  #slowness({ job, stepsPerSecond }: PreparedJob): number {
+    const { computer, pace, preparer } = this.parts;
+    const [usual, steps] = [pace.seconds(job), pace.steps(job)];
+    if (usual === undefined || steps === undefined) return 1;
+    return batchSeconds(job.spec.batchSize, steps / stepsPerSecond, computer.cores) / (usual + preparer.turnSeconds);
+  }
+
+  /** Whether faster workers will have finished all that is left before this one would finish a batch. */
+  #othersEndSooner(prepared: PreparedJob): boolean {
+    const { clock, pace, preparer } = this.parts;
+    const { job } = prepared;
+    const slowness = this.#slowness(prepared);
+    if (slowness < SLOW) return false;
+    const since = clock.now() - overdueAfter(pace.seconds(job) ?? 0, preparer.turnSeconds);
+    const live = openClaims(job).filter(({ claimedAt }) => claimedAt > since);
+    return roundsLeft(job, live.length) < slowness - 1;
+  }
+
+  #places(job: JobView, self: Self): ReturnType<typeof placesOf> {
+    const { market } = this.parts;
+    const busy = () => new Set([...market.jobs].flatMap(openClaims).map(({ operator }) => operator));
+    return placesOf(job, self.operator, market.atWork, busy);
+  }
+
+  /** Seconds to wait behind so many workers. A claim is seen half a turn after it was sent. */
+  #wait(ahead: number): number {
+    return (waitOf(ahead) * this.parts.preparer.turnSeconds) / 2;
+  }
+
+  #secondsOffered(prepared: PreparedJob, batch?: bigint): number {
+    const what = (batch === undefined ? undefined : prepared.job.batches.get(batch)) ?? prepared;
+    const since = this.#offeredAt.get(what) ?? steadyNow();
+    this.#offeredAt.set(what, since);
+    return (steadyNow() - since) / 1000;
+  }
+
+  /** How many turns this worker waits for each slot. */
+  #turns(job: JobView, self: Self, { drawn }: Search): (batch: bigint, slot: number) => number {
+    const { draws, market } = this.parts;
+    const seed = draws.seedOf(job);
+    if (drawn !== OPEN_LOTTERY && seed !== undefined) return lotteryTurnsOf(job, seed, self, market.atWork);
+    const turns = turnsOf(job, self.operator, market.atWork);
+    // What somebody has begun has only so much time to be filled.
+    return (batch) => (isReserved(job, batch) ? 0 : turns(batch));
+  }
+}

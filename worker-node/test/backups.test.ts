@@ -1,0 +1,101 @@
+import { con, getAccount, getJobState, type Hex, type JobId, type JobState } from "@conun/sdk";
+import { encodeExtension } from "@conun/sdk/protocol";
+import { expect } from "chai";
+import { pino } from "pino";
+import type { ConfigInput } from "../src/config/schema.ts";
+import { createWorker } from "../src/node.ts";
+import type { Task } from "../src/runtime/execute.ts";
+import type { Worker, WorkerModules } from "../src/worker.ts";
+import { primesUpTo, Stage } from "./lib/stage.ts";
+import { until } from "./lib/wait.ts";
+
+const [SLOW, BACKUP] = [1, 3];
+const BACKED_UP = { version: 2, extension: encodeExtension({ replaySpeed: 10n ** 9n, backupDelay: 1 }) };
+/** Counting primes up to this takes more steps than a worker runs to judge a job. */
+const LONG = 100_000_000;
+
+describe("workers with long batches", function () {
+  this.timeout(180_000);
+  let stage: Stage;
+  const workers: Worker[] = [];
+  const lines: string[] = [];
+
+  before(async () => {
+    stage = await Stage.open({ answerFloor: 300, gameFloor: 600 });
+    for (const owner of [SLOW, BACKUP]) await stage.staff(owner, owner + 1, 0n, con("1000"));
+  });
+  afterEach(async function () {
+    const failed = this.currentTest?.err;
+    if (failed !== undefined) failed.message += `\n${lines.slice(-40).join("")}`;
+    await Promise.all(workers.splice(0).map((worker) => worker.stop()));
+  });
+  after(() => stage?.close());
+
+  async function hire(owner: number, work: ConfigInput["work"], execute: WorkerModules["execute"]): Promise<void> {
+    const log = pino({ level: "info" }, { write: (line: string) => void lines.push(`${owner} ${line}`) });
+    const place = { rpc: stage.node.url, deployment: stage.deployment, dataDir: stage.folder() };
+    const options = { ...place, lockDir: stage.folder(), operator: stage.wallet(owner + 1), log, config: { work } };
+    const worker = await createWorker(options, { execute });
+    workers.push(worker);
+    await worker.start();
+  }
+
+  /** Whole tasks end only once they are released. */
+  function held() {
+    const { promise, resolve: release } = Promise.withResolvers<void>();
+    const tasks: Task[] = [];
+    const execute: WorkerModules["execute"] = (honest) => async (task, signal) => {
+      tasks.push(task);
+      if (!task.spare) await promise;
+      return honest(task, signal);
+    };
+    return { tasks, release, execute };
+  }
+
+  const count = (state: JobState, name: string) => state.timeline.filter((event) => event.name === name).length;
+  const when = (jobId: JobId, name: string, times = 1) =>
+    until(`${times} ${name}`, async () => {
+      const state = await getJobState(stage.requester, { jobId });
+      return count(state, name) >= times ? state : undefined;
+    });
+  const ownerOf = (owner: number) => stage.wallet(owner).address as Hex;
+
+  it("claim a job of unknown duration after a slice, one batch for each free core", async () => {
+    const { tasks, release, execute } = held();
+    await hire(SLOW, { cores: 2, max_task_seconds: 30_000 }, execute);
+    const limits = { steps: 2n ** 39n, pages: 2048n, outputBytes: 64n };
+    const shape = stage.provable({ limits, commitTimeout: 200_000, ...BACKED_UP });
+    const { jobId } = await stage.post({ inputs: primesUpTo(LONG, LONG + 1, LONG + 2), ...shape });
+    await when(jobId, "BatchClaimed", 2);
+    const isWaiting = () => workers[0]?.status().refusals.some(({ reason }) => reason === "waiting");
+    await until(
+      "both cores work",
+      () => (tasks.filter(({ spare }) => !spare).length === 2 && isWaiting()) || undefined,
+    );
+    expect(count(await getJobState(stage.requester, { jobId }), "BatchClaimed")).to.equal(2);
+    release();
+    const { batches } = await when(jobId, "ResultRevealed", 3);
+    const whole = tasks.filter(({ limits: { steps } }) => steps === limits.steps);
+    expect(whole.map(({ index }) => index)).to.have.members([0n, 1n, 2n]);
+    for (const { assignments } of batches.values()) expect(Number(assignments[0]?.totalSteps)).to.be.above(1e9);
+  });
+
+  it("take an overdue batch over; the displaced one loses nothing, and challenges a forged takeover", async () => {
+    const { release, execute } = held();
+    await hire(SLOW, { cores: 1, short_batch_seconds: 0 }, execute);
+    const { stake } = await getAccount(stage.requester, { owner: ownerOf(SLOW) });
+    const shape = stage.provable({ batchSize: 2, challengeWindow: 600, commitTimeout: 600, ...BACKED_UP });
+    const { jobId } = await stage.post({ inputs: primesUpTo(100, 200), ...shape });
+    await when(jobId, "BatchClaimed");
+    await hire(BACKUP, { cores: 1 }, (honest) => async (task, signal) => {
+      return { ...(await honest(task, signal)), output: Buffer.from("7\n") };
+    });
+    const { batches } = await when(jobId, "ResultRevealed");
+    const [first, second] = batches.get(0n)?.assignments ?? [];
+    expect(first).to.include({ owner: ownerOf(SLOW), status: "released", penaltyUnits: 0n });
+    expect(second).to.include({ owner: ownerOf(BACKUP), status: "revealed" });
+    release();
+    await when(jobId, "ResultContested");
+    expect((await getAccount(stage.requester, { owner: ownerOf(SLOW) })).stake).to.equal(stake);
+  });
+});

@@ -1,0 +1,86 @@
+import { mock } from "node:test";
+import { OPEN_LOTTERY } from "@conun/sdk/protocol";
+import { expect } from "chai";
+import { ClaimOrder } from "../../src/services/work/claim-order.ts";
+import type { PreparedJob } from "../../src/services/work/preparer.ts";
+import type { BatchView } from "../../src/strategy/view.ts";
+import { account, assignmentOf, batchOf, jobOf, SELF } from "../lib/samples.ts";
+import { holdTime } from "../lib/steady-time.ts";
+
+const [NOW, TURN, FILL, SPEED] = [1_000, 4, 30, 3e9];
+const selfOf = (n: number) => ({ ...SELF, operator: account(100 + n), owner: account(5_000 + n) });
+
+/** A batch that a worker claimed a moment ago. */
+const claimed = (batch: number, n: number): BatchView =>
+  batchOf([assignmentOf({ ...selfOf(n), status: "claimed", deadline: NOW + 59 })], {
+    ...{ batch: BigInt(batch), slots: 1, stepPrice: 1n },
+  });
+
+/** Workers that know of one another, at a job of tasks of 20 s. The first is slower by a factor. */
+function network(count: number, tasks: number, batches: readonly BatchView[] = [], slowness = 1) {
+  const job = jobOf({ taskCount: BigInt(tasks), batchSize: 1, replicas: 1, maxReplicas: 1 }, batches);
+  const atWork = Array.from({ length: count }, (_, n) => ({ ...selfOf(n), block: 1 }));
+  return atWork.map((self, n) => {
+    const order = new ClaimOrder({
+      ...{ clock: { now: () => NOW }, computer: { cores: 1 }, market: { jobs: [job], atWork } },
+      ...{ pace: { seconds: () => 20, steps: () => 20 * SPEED }, preparer: { turnSeconds: TURN } },
+    } as never);
+    const prepared = { job, stepsPerSecond: SPEED / (n === 0 ? slowness : 1) } as PreparedJob;
+    const search = { cursor: 0n, busy: new Set<bigint>(), now: NOW, drawn: OPEN_LOTTERY };
+    order.offer(prepared, job.batches.keys());
+    return {
+      picks: (want = 1) => order.long(prepared, self, { ...search, want }, 1).picks.map(({ batch }) => batch),
+      audits: (isBusy = false) => order.audits(prepared, self, [0n], isBusy, FILL).size > 0,
+    };
+  });
+}
+
+describe("the order of claims", () => {
+  let time: ReturnType<typeof holdTime>;
+  beforeEach(() => {
+    time = holdTime();
+  });
+  afterEach(() => mock.restoreAll());
+
+  it("fills 128 workers of 8 cores at once, without a collision", () => {
+    const all = network(128, 10_000).flatMap(({ picks }) => picks(8));
+    expect([all.length, new Set(all).size]).to.deep.equal([1_024, 1_024]);
+  });
+
+  it("lets one of many idle workers claim a single batch, then four times as many every half turn", () => {
+    const workers = network(100, 1);
+    const claiming = [0, 1, 2, 3, 4].map(() => {
+      const count = workers.filter(({ picks }) => picks().length > 0).length;
+      time.tick(TURN * 500);
+      return count;
+    });
+    expect(claiming).to.deep.equal([1, 4, 16, 64, 100]);
+  });
+
+  it("gives the last batch, and an audit, to an idle worker at once, however many are busy", () => {
+    const busy = Array.from({ length: 31 }, (_, n) => claimed(n, n));
+    const workers = network(32, 32, busy);
+    expect(workers[31]?.picks()).to.deep.equal([31n]);
+    expect(workers.map(({ audits }) => audits()).indexOf(true)).to.equal(31);
+  });
+
+  it("has a busy worker queue an audit before it lapses, and a slow one after that", () => {
+    const [slow, fast] = network(2, 2, [claimed(0, 7)], 5);
+    const taken = [14, 4, 5].map((seconds) => {
+      time.tick(seconds * 1000);
+      return [fast?.audits(true), slow?.audits()];
+    });
+    expect(taken).to.deep.equal([
+      [false, false],
+      [true, false],
+      [true, true],
+    ]);
+  });
+
+  it("keeps a slow worker from the last batches only while faster ones are at work", () => {
+    const others = [1, 2, 3].map((n) => claimed(n, n));
+    const slow = [network(4, 100, others, 5), network(4, 8, others, 5), network(4, 8, [], 5), network(4, 8, others)];
+    time.tick(60_000);
+    expect(slow.map(([first]) => first?.picks().length)).to.deep.equal([1, 0, 1, 1]);
+  });
+});
