@@ -26,8 +26,8 @@ function seeded(seed: string): () => number {
 
 /** One job: the lies that were told, whether one was drawn, and how many tasks were. */
 function play(tasks: number, oneIn: number, random: () => number) {
-  const sampling = new Sampling(tasks, CHECKED_SHARE, random);
   const size = Math.ceil(tasks / BATCHES);
+  const sampling = new Sampling({ taskCount: BigInt(tasks), batchSize: size }, CHECKED_SHARE, random);
   const liar = Math.floor(random() * WORKERS);
   let [lies, drawn, isCaught] = [0, 0, false];
   for (let first = 0; first < tasks; first += size) {
@@ -35,9 +35,9 @@ function play(tasks: number, oneIn: number, random: () => number) {
     const count = Math.min(size, tasks - first);
     const wrong = worker === liar ? Array.from({ length: count }, () => random() * oneIn < 1) : [];
     lies += wrong.filter(Boolean).length;
-    const places = sampling.draw(`${worker}`, new Array<boolean>(count).fill(false));
-    drawn += places.length;
-    isCaught ||= places.some((place) => wrong[place]);
+    const checked = sampling.arrived(`${worker}`, first / size, new Array<boolean>(count).fill(false));
+    drawn += checked.length;
+    isCaught ||= checked.some((task) => wrong[task - first]);
   }
   return { lies, drawn, isCaught };
 }

@@ -157,7 +157,7 @@ export type { ChallengerOptions } from "./requester/verify/challenger.ts";
 export type { Contestable } from "./requester/verify/contest.ts";
 export type { MeasuringProgress } from "./requester/verify/long-run.ts";
 export type { TaskRun, TaskRuntime } from "./requester/verify/runtime.ts";
-export type { CheckOptions, CheckProgress, WrongResult } from "./requester/verify/options.ts";
+export type { BoughtResult, BuyChecks, CheckOptions, CheckProgress, WrongResult } from "./requester/verify/options.ts";
 export type { Recheck, RecheckOptions, RecheckProgress } from "./requester/verify/recheck.ts";
 export type { Replay } from "./requester/verify/replay.ts";
 export type { Verification, VerifiedResult, VerifyOptions, VerifyProgress } from "./requester/verify/verify.ts";

@@ -32,10 +32,10 @@ import type { ChunkOptions, RequestedData } from "./track/data-request.ts";
 import { type Explanation, explainTask } from "./track/explain.ts";
 import { fetchResults } from "./track/fetch-results.ts";
 import { getJobState } from "./track/job-state.ts";
-import { LateOutputs } from "./track/late-outputs.ts";
-import { type Candidate, candidatesOf, Places, type TaskResult } from "./track/outputs.ts";
+import { candidatesOf, Places, type TaskResult } from "./track/outputs.ts";
 import { type Progress, progressOf } from "./track/progress.ts";
 import type { RequestedOutputs, RequestOutputsOptions } from "./track/request-outputs.ts";
+import type { FollowedJob } from "./track/results.ts";
 import { unsolvedError } from "./track/unsolved.ts";
 import { Silence, StallTimeouts, type WaitTimeouts } from "./track/waiting.ts";
 import type { Accused } from "./verify/challenge.ts";
@@ -65,8 +65,9 @@ export interface GatherOptions extends WaitOptions {
 /** Which results. */
 export interface ResultsOptions extends GatherOptions {
   /**
-   * Only results of settled batches (true, if left out). With false, results come as soon as they are revealed and checked;
-   * where another one is accepted in the end, the task comes again with it. A long task that was run here before the job was
+   * Only results of settled batches (true, if left out). With false, results come as soon as they are revealed, before
+   * their spot checks unless `check.wait` is set. A task comes again if it is corrected, or if another result is accepted in the end.
+   * A long task that was run here before the job was
    * posted comes at once, unless `check` is false.
    */
   readonly final?: boolean | undefined;
@@ -104,8 +105,6 @@ interface Look {
 /** Seconds, from any start. */
 const clock = (): number => performance.now() / 1000;
 
-/** Downloads at the same time. */
-const FETCHED_AT_ONCE = 4;
 /** Missing tasks that an error lists. */
 const LISTED = 100;
 
@@ -202,59 +201,15 @@ export class Job {
   async *results(options: ResultsOptions = {}): AsyncGenerator<TaskResult, void, undefined> {
     const { final = true, check = {}, signal, timeouts = {} } = options;
     const storages = this.#requireStorages();
-    const checker = check === false ? undefined : await this.#checker(check, storages, signal);
-    const measured = final || checker === undefined ? [] : await this.#measured();
-    yield* measured;
-    const isNews = ({ index, root, check }: TaskResult): boolean =>
-      check === "corrected" || !measured.some((one) => one.index === index && one.root === root);
-    const told = new Map<bigint, string>();
-    const late = new LateOutputs(timeouts.outputs);
-    let seen: JobState | undefined;
-    for await (const { state, progress } of this.#follow(options, late)) {
-      if (state === seen && !late.any) continue;
-      seen = state;
-      checker?.see(state);
-      const fresh = candidatesOf(state, final).filter(({ batch, root }) => told.get(batch.batch) !== root);
-      late.keep(fresh);
-      const places = new Places(fresh.length === 0 ? [] : state.timeline);
-      const fetches: Promise<TaskResult[]>[] = [];
-      const fetch = (index: number) => {
-        const candidate = fresh[index];
-        if (candidate === undefined) return;
-        const hints = places.of(candidate.batch.batch, candidate.root);
-        fetches[index] = fetchResults(this.spec, candidate, hints, storages, signal);
-        fetches[index].catch(() => undefined); // reported when its turn comes
-      };
-      for (let i = 0; i < FETCHED_AT_ONCE; i++) fetch(i);
-      for (const [i, candidate] of fresh.entries()) {
-        const results = await fetches[i]?.catch((error) => late.missed(candidate, error, clock()));
-        fetch(i + FETCHED_AT_ONCE);
-        if (results === undefined) continue;
-        late.came(candidate);
-        told.set(candidate.batch.batch, candidate.root);
-        for await (const result of checker?.check(state, candidate, results) ?? results) {
-          if (isNews(result)) yield result;
-        }
-      }
-      if (checker !== undefined) yield* checker.goBack(state, !final && progress.done && !late.any);
-    }
-  }
-
-  async #measured(): Promise<readonly TaskResult[]> {
-    const { measuredResults } = await import("./on-demand.ts");
-    return measuredResults(this.spec, this.#tried ?? []);
-  }
-
-  async #checker(options: CheckOptions, storages: Storages, signal: AbortSignal | undefined) {
-    const { Checker } = await import("./on-demand.ts");
+    const { readResults } = await import("./on-demand.ts");
     const { id, spec } = this;
-    const fetch = ({ timeline }: JobState, candidate: Candidate): Promise<TaskResult[]> =>
-      fetchResults(spec, candidate, new Places(timeline).of(candidate.batch.batch, candidate.root), storages, signal);
-    const tried = options.tried ?? this.#tried;
-    return new Checker(
-      { id, spec, source: this.#source(), fetch, client: this.#client, signal },
-      { ...options, tried },
-    );
+    const job: FollowedJob = {
+      ...{ id, spec, source: this.#source(), runtime: runtimeOf(this.#client) },
+      looks: (either) => this.#follow({ ...options, signal: either }, true),
+      fetch: (candidate, hints, either) => fetchResults(spec, candidate, hints, storages, either),
+    };
+    const checking = check && { ...check, tried: check.tried ?? this.#tried };
+    yield* readResults(job, { final, check: checking, timeout: timeouts.outputs, signal });
   }
 
   /**
@@ -591,12 +546,9 @@ export class Job {
   /**
    * Its state now and whenever there are new blocks, until it is done.
    *
-   * @param awaited Whether something else is waited for.
+   * @param goesOn Whether to go on after that.
    */
-  async *#follow(
-    options: WaitOptions,
-    awaited: { readonly any: boolean } = { any: false },
-  ): AsyncGenerator<Look, void, undefined> {
+  async *#follow(options: WaitOptions, goesOn = false): AsyncGenerator<Look, void, undefined> {
     const { signal, timeouts = {} } = options;
     const stalls = new StallTimeouts(timeouts, clock());
     const silence = new Silence(timeouts.chain);
@@ -612,8 +564,8 @@ export class Job {
       options.onAnswer?.();
       yield look;
       const { state, progress } = look;
-      if (progress.done && !awaited.any) return;
-      await this.#sponsoring?.moveOn(look.now, signal);
+      if (progress.done && !goesOn) return;
+      if (!progress.done) await this.#sponsoring?.moveOn(look.now, signal);
       const late = stalls.check(progress, state, clock());
       if (late !== undefined) throw late;
     }

@@ -17,17 +17,6 @@ export class LateOutputs {
     this.#timeout = timeout;
   }
 
-  /** Whether any are waited for. */
-  get any(): boolean {
-    return this.#since.size > 0;
-  }
-
-  /** Forgets all but these. */
-  keep(candidates: readonly Candidate[]): void {
-    const keys = new Set(candidates.map(keyOf));
-    for (const key of this.#since.keys()) if (!keys.has(key)) this.#since.delete(key);
-  }
-
   /** Outputs came. */
   came(candidate: Candidate): void {
     this.#since.delete(keyOf(candidate));

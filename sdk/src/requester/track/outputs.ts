@@ -12,6 +12,9 @@ import type { OutputsBundle } from "../../storage/codec/outputs-bundle.ts";
 /** Seconds that outputs are kept after a job's last batch was settled, at the latest. */
 export const OUTPUTS_KEPT_SECONDS: number = 30 * 86_400;
 
+/** Memory of a result beside its output. */
+const RESULT_BYTES = 512;
+
 /** The result of one task, recomputed from the bytes that were served and found to be what the chain holds. */
 export interface TaskResult {
   /** Index of the task in the job. */
@@ -56,15 +59,24 @@ export interface Candidate {
  * Workers hand out outputs of votes only once these have a quorum.
  */
 export function candidatesOf(state: JobState, final: boolean): Candidate[] {
-  const { spec, batches } = state;
-  const kept = keeperOf(spec) === undefined ? {} : { kept: state };
-  return [...batches.values()].flatMap((batch) => {
-    const settled = batch.status === "settled";
-    const standing = final || batch.status === "refunded" ? undefined : leadingRoot(spec, batch);
-    const root = settled ? batch.resultRoot : standing;
-    return root === undefined ? [] : [{ batch, root, final: settled, ...kept }];
-  });
+  return [...state.batches.values()].flatMap((batch) => candidateOf(state, batch, final) ?? []);
 }
+
+/** As {@link candidatesOf}, for one batch. */
+export function candidateOf(state: JobState, batch: BatchState, final: boolean): Candidate | undefined {
+  const settled = batch.status === "settled";
+  if (!settled && (final || batch.status === "refunded")) return undefined;
+  const root = settled ? batch.resultRoot : leadingRoot(state.spec, batch);
+  return root && { batch, root, final: settled, kept: keptOf(state) };
+}
+
+/** The job, if it names a storage attester. */
+export const keptOf = (state: JobState): JobState | undefined =>
+  keeperOf(state.spec) === undefined ? undefined : state;
+
+/** Bytes of memory that results take, roughly. */
+export const bytesOf = (results: readonly TaskResult[]): number =>
+  results.reduce((bytes, { output }) => bytes + RESULT_BYTES + output.length, 0);
 
 function leadingRoot(spec: JobSpec, batch: BatchState): ResultRoot | undefined {
   const revealed = current(batch).filter(({ status }) => status === "revealed");
@@ -78,16 +90,19 @@ function leadingRoot(spec: JobSpec, batch: BatchState): ResultRoot | undefined {
 /** Where outputs are said to be: by who revealed a result, and by who announced another place for it since. */
 export class Places {
   readonly #hints = new Map<string, string[]>();
+  readonly #roots = new Map<string, ResultRoot>();
 
   constructor(timeline: readonly MarketEvent[]) {
-    const roots = new Map<string, ResultRoot>();
-    for (const event of timeline) {
-      if (event.name !== "ResultRevealed" && event.name !== "OutputsAnnounced") continue;
-      const attempt = `${event.batch} ${event.slot} ${event.turn}`;
-      if (event.name === "ResultRevealed") roots.set(attempt, event.resultRoot);
-      const result = `${event.batch} ${roots.get(attempt)}`;
-      if (event.hint !== "") this.#hints.set(result, [event.hint, ...(this.#hints.get(result) ?? [])]);
-    }
+    for (const event of timeline) this.add(event);
+  }
+
+  /** Takes the job's next event. */
+  add(event: MarketEvent): void {
+    if (event.name !== "ResultRevealed" && event.name !== "OutputsAnnounced") return;
+    const attempt = `${event.batch} ${event.slot} ${event.turn}`;
+    if (event.name === "ResultRevealed") this.#roots.set(attempt, event.resultRoot);
+    const result = `${event.batch} ${this.#roots.get(attempt)}`;
+    if (event.hint !== "") this.#hints.set(result, [event.hint, ...(this.#hints.get(result) ?? [])]);
   }
 
   /** The hints of a batch's result, the newest first. */

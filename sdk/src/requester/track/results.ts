@@ -1,0 +1,97 @@
+import type { JobState } from "../../protocol/state.ts";
+import type { CheckOptions } from "../verify/options.ts";
+import { type CheckedJob, SpotChecker } from "../verify/spot-checker.ts";
+import { Downloads, type DownloadsOptions } from "./downloads.ts";
+import { bytesOf, type TaskResult } from "./outputs.ts";
+import type { Progress } from "./progress.ts";
+
+/** Bytes of results that may wait for the reader or for their checks before downloads pause. */
+const WAITING_BYTES = 128 * 2 ** 20;
+
+interface Look {
+  readonly state: JobState;
+  readonly progress: Progress;
+}
+
+/** A job whose results are read. */
+export interface FollowedJob extends Pick<CheckedJob, "id" | "spec" | "source" | "runtime"> {
+  /** Its state at each look at the chain, without end. */
+  readonly looks: (signal: AbortSignal) => AsyncIterator<Look>;
+  readonly fetch: (...asked: [...Parameters<DownloadsOptions["fetch"]>, AbortSignal]) => Promise<readonly TaskResult[]>;
+}
+
+export interface ReadOptions extends Pick<DownloadsOptions, "final" | "timeout"> {
+  readonly check: CheckOptions | false;
+  readonly signal: AbortSignal | undefined;
+}
+
+/**
+ * The results of a job, until no further one can come. Looks at the chain, downloads and checks run at the same time. The
+ * chain is polled only while the reader asks for results.
+ */
+export async function* readResults(
+  job: FollowedJob,
+  options: ReadOptions,
+): AsyncGenerator<TaskResult, void, undefined> {
+  const { final, timeout, check } = options;
+  const over = new AbortController();
+  const signal = AbortSignal.any([over.signal, ...(options.signal === undefined ? [] : [options.signal])]);
+  let changed = Promise.withResolvers<void>();
+  const onChange = (): void => changed.resolve();
+  signal.addEventListener("abort", onChange);
+  const ready: (readonly TaskResult[])[] = [];
+  let readyBytes = 0;
+  const emit = (results: readonly TaskResult[]): void => {
+    if (results.length > 0) ready.push(results);
+    readyBytes += bytesOf(results);
+    onChange();
+  };
+  // A signal for each download: Node warns of many listeners on one.
+  const fetch: DownloadsOptions["fetch"] = (...asked) => job.fetch(...asked, AbortSignal.any([signal]));
+  const downloads = new Downloads({ final, timeout, onChange, fetch });
+  const hooks = { emit, onChange, onError: (error: unknown) => over.abort(error), signal };
+  const checked: CheckedJob = { ...job, ...hooks, final, fetch: (batch, root) => downloads.again(batch, root) };
+  const checker = check === false ? undefined : new SpotChecker(checked, check);
+  const looks = job.looks(signal);
+  let next: PromiseSettledResult<IteratorResult<Look>> | "asked" | undefined;
+  let [isDone, isFinished] = [false, final];
+  try {
+    for (;;) {
+      signal.throwIfAborted();
+      changed = Promise.withResolvers();
+      if (typeof next === "object" && next.status === "fulfilled") {
+        const { state, progress } = next.value.value as Look;
+        const batches = downloads.see(state);
+        checker?.see(state, batches, progress);
+        [isDone, next] = [progress.done, undefined];
+      }
+      const hasRoom = checker === undefined ? ready.length === 0 : readyBytes + checker.heldBytes < WAITING_BYTES;
+      for (const { candidate, results } of hasRoom ? downloads.take() : []) {
+        if (checker === undefined) emit(results);
+        else checker.arrive(candidate, results);
+      }
+      const isOver = isDone && downloads.isIdle;
+      if (isOver && !isFinished) checker?.finish();
+      isFinished ||= isOver;
+      const isQuiet = ready.length === 0 && checker?.isIdle !== false;
+      // Results that were revealed before a timeout or an outage are still handed out.
+      if (typeof next === "object" && isQuiet && !isOver && !downloads.isBusy)
+        throw (next as PromiseRejectedResult).reason;
+      if (next === undefined && !(isOver && isQuiet)) {
+        next = "asked";
+        void Promise.allSettled([looks.next()]).then(([look]) => {
+          next = look;
+          onChange();
+        });
+      }
+      const results = ready.shift();
+      readyBytes -= bytesOf(results ?? []);
+      yield* results ?? [];
+      checker?.tellProgress(ready.length === 0 && downloads.isIdle);
+      if (isOver && isQuiet) return;
+      if (results === undefined) await changed.promise;
+    }
+  } finally {
+    over.abort();
+  }
+}

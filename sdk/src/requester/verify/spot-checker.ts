@@ -1,0 +1,443 @@
+import { type ResultLeaf, resultTree, toHex } from "@conun/vm";
+import pLimit from "p-limit";
+import { leafOf } from "../../dispute/recompute.ts";
+import type { DisputeSource, RunResult } from "../../dispute/source.ts";
+import { failure } from "../../errors/failure.ts";
+import { current, untouched } from "../../protocol/batch.ts";
+import type { JobSpec } from "../../protocol/market.ts";
+import { type Address, type JobId, NOBODY, type ResultRoot } from "../../protocol/primitives.ts";
+import type { AssignmentState, BatchState, JobState } from "../../protocol/state.ts";
+import { windowSeconds } from "../../protocol/windows.ts";
+import type { TriedTask } from "../plan/measure.ts";
+import { bytesOf, type Candidate, candidateOf, type TaskResult, taskResults } from "../track/outputs.ts";
+import type { Progress } from "../track/progress.ts";
+import { computeBatch, findWrongTask } from "./batch-review.ts";
+import { Findings } from "./findings.ts";
+import { LocalResults } from "./local-results.ts";
+import { measuredResults } from "./measured.ts";
+import type { CheckOptions } from "./options.ts";
+import { OverdueBatches } from "./overdue-batches.ts";
+import { PendingChecks } from "./pending-checks.ts";
+import { runOn } from "./run.ts";
+import type { TaskRuntime } from "./runtime.ts";
+import { CHECKED_SHARE, Sampling } from "./sampling.ts";
+import { SHORT_STEPS } from "./short-run.ts";
+import type { Ticket } from "./task-queue.ts";
+
+/** What a checker needs of its job, and of whoever reads the results. */
+export interface CheckedJob {
+  readonly id: JobId;
+  readonly spec: JobSpec;
+  readonly source: DisputeSource;
+  readonly runtime: TaskRuntime;
+  /** Whether only results of settled batches are read. */
+  readonly final: boolean;
+  /** What was published of a batch under a root. */
+  readonly fetch: (batch: bigint, root: ResultRoot) => Promise<readonly TaskResult[]>;
+  /** Takes results that can be handed out. */
+  readonly emit: (results: readonly TaskResult[]) => void;
+  /** Called when some work in the background has ended, and when it has failed. */
+  readonly onChange: () => void;
+  readonly onError: (error: unknown) => void;
+  /** Ends all checking. */
+  readonly signal: AbortSignal;
+}
+
+/** The results of a batch under one root. */
+interface Arrival {
+  readonly batch: bigint;
+  readonly root: ResultRoot;
+  readonly final: boolean;
+  /** Who revealed the root, in lower case. */
+  readonly owners: Set<string>;
+  /** When its challenge window ends, in milliseconds from any start; infinite if it cannot be challenged. */
+  readonly deadline: number;
+  /** Kept until they are handed out and their drawn checks are done. */
+  published: readonly TaskResult[] | undefined;
+  /** Drawn checks that are not done. */
+  pending: number;
+  isHandedOut: boolean;
+  /** How far computing all of it is, if that is needed. */
+  review?: "running" | "done";
+}
+
+/** Downloads at the same time of results that are computed again in full. */
+const FETCHED_AT_ONCE = 8;
+
+const secret = (): number => (crypto.getRandomValues(new Uint32Array(1))[0] as number) / 2 ** 32;
+const leafOfResult = (result: TaskResult): ResultLeaf => leafOf(result.index, result);
+const isRefuted = ({ status, resultRoot }: AssignmentState): boolean =>
+  status === "refuted" && resultRoot !== undefined;
+
+/** Compares a job's results with what this machine computes, and replaces wrong ones. */
+export class SpotChecker {
+  /** Bytes of outputs that are kept for checks that are not done. */
+  heldBytes = 0;
+  readonly #job: CheckedJob;
+  readonly #options: CheckOptions;
+  readonly #waits: boolean;
+  readonly #local: LocalResults;
+  readonly #sampling: Sampling;
+  readonly #checks: PendingChecks;
+  readonly #findings: Findings;
+  readonly #overdue: OverdueBatches | undefined;
+  readonly #fetching = pLimit(FETCHED_AT_ONCE);
+  #batches: JobState["batches"] = new Map();
+  /** The newest arrival of each batch. */
+  readonly #arrivals = new Map<bigint, Arrival>();
+  readonly #byOwner = new Map<string, Set<Arrival>>();
+  /** By worker, in their order: arrivals from the first one whose checks are not done. */
+  readonly #uncleared = new Map<string, Arrival[]>();
+  readonly #dishonest = new Set<string>();
+  /** By batch: drawn tasks that are computed while a worker runs them, and tasks of a backup. */
+  readonly #ahead = new Map<bigint, Pick<Ticket, "cancel">[]>();
+  readonly #backups = new Map<bigint, Pick<Ticket, "cancel">[]>();
+  /** Roots of batches that were handed out as computed here, before any worker's result. */
+  readonly #ownRoots = new Map<bigint, ResultRoot>();
+  /** Batches that have a result from a worker or a backup. */
+  readonly #counted = new Set<bigint>();
+  readonly #corrected = new Set<number>();
+  readonly #counts = { results: 0, unchecked: 0, backups: 0 };
+  /** Checks and reviews that are not done. */
+  #busy = 0;
+  #hasStarted = false;
+  #toldProgress = "";
+
+  /** @throws ConunError `ARGUMENT_INVALID` for a share that is none. */
+  constructor(job: CheckedJob, options: CheckOptions) {
+    const { share = CHECKED_SHARE, liars = [], run = runOn(job.runtime) } = options;
+    if (!(share >= 0 && share <= 1)) throw failure("ARGUMENT_INVALID", `check.share: ${share} is not from 0 to 1.`);
+    this.#job = job;
+    this.#options = options;
+    this.#waits = job.final || options.wait === true;
+    const local = new LocalResults(job, { ...options, run, threads: options.run ? 1 : job.runtime.threads });
+    this.#local = local;
+    this.#sampling = new Sampling(job.spec, share, secret, (task) => local.isTrial(task));
+    // Whoever has every task checked relies on no worker.
+    this.#checks = new PendingChecks(local, share === 1 ? undefined : options.buy, job.signal);
+    this.#findings = new Findings(job.id, job.spec);
+    const backsUp = options.backup === true && !job.final && job.spec.resolver !== NOBODY;
+    this.#overdue = backsUp ? new OverdueBatches() : undefined;
+    job.signal.addEventListener("abort", () => local.stop());
+    for (const owner of liars) this.#distrust(owner);
+    if (job.final) return;
+    this.#emitMeasured(options.tried ?? []);
+    for (const trial of options.running?.values() ?? []) void trial.then((one) => one && this.#emitMeasured([one]));
+  }
+
+  /** Whether no check is outstanding. */
+  get isIdle(): boolean {
+    return this.#busy === 0;
+  }
+
+  /** @param isDelivered Whether the reader has taken all results so far, and no download is outstanding. */
+  tellProgress(isDelivered: boolean): void {
+    const { size: recomputed, timed, trouble } = this.#local;
+    const isComplete = isDelivered && this.isIdle && BigInt(this.#counts.results) === this.#job.spec.taskCount;
+    const counts = { ...this.#counts, recomputed, corrected: this.#corrected.size, bought: this.#checks.bought };
+    const key = [...Object.values(counts), isComplete, trouble === undefined].join();
+    if (key !== this.#toldProgress) this.#options.onProgress?.({ ...counts, timed, trouble, isComplete });
+    this.#toldProgress = key;
+  }
+
+  /** Takes note of a look at the chain. @param changed The batches that have changed since the last one. */
+  see(state: JobState, changed: readonly BatchState[], progress: Progress): void {
+    const now = performance.now() / 1000;
+    this.#batches = state.batches;
+    for (const batch of changed) {
+      for (const { owner } of batch.assignments.filter(isRefuted)) this.#distrust(owner);
+      const arrival = this.#arrivals.get(batch.batch);
+      if (arrival !== undefined) this.#watch(arrival);
+      else this.#computeAhead(batch);
+      this.#report(batch);
+      this.#overdue?.see(batch, arrival !== undefined || candidateOf(state, batch, false) !== undefined, now);
+    }
+    if (!this.#hasStarted && changed.length > 0) this.#computeFixedSample();
+    this.#checks.balance(progress, this.#sampling.size - this.#local.size - this.#checks.bought);
+    for (const batch of this.#overdue?.list(state, now, this.#local.taskSeconds) ?? []) this.#backUp(batch);
+  }
+
+  /** Takes the results that a worker has published for a batch. */
+  arrive({ batch, root, final }: Candidate, published: readonly TaskResult[]): void {
+    const before = this.#arrivals.get(batch.batch);
+    const arrival = this.#register({ batch, root, final }, published);
+    const [worker = NOBODY] = arrival.owners;
+    const differs = published.some((one) => this.#local.has(one.index) && !this.#isEqual(one));
+    if (differs || before?.review === "running") this.#review(arrival);
+    if (arrival.review === undefined) this.#sample(arrival, worker, published);
+    for (const tickets of [this.#ahead, this.#backups]) {
+      for (const ticket of tickets.get(batch.batch) ?? []) ticket.cancel();
+      tickets.delete(batch.batch);
+    }
+    const uncleared = this.#uncleared.get(worker) ?? [];
+    this.#uncleared.set(worker, uncleared);
+    uncleared.push(arrival);
+    if (!this.#waits && arrival.review === undefined) this.#handOut(arrival);
+    this.#clear(arrival);
+  }
+
+  /** Nobody else will do anything any more: computes the batches whose result was not accepted. */
+  finish(): void {
+    for (const batch of this.#batches.values()) {
+      if (batch.status === "settled") continue;
+      const root = batch.assignments.findLast(isRefuted)?.resultRoot;
+      const arrival = this.#arrivals.get(batch.batch) ?? (root && this.#register({ batch, root, final: false }));
+      if (arrival !== undefined) this.#review(arrival);
+    }
+  }
+
+  #register({ batch, root, final }: Candidate, published?: readonly TaskResult[]): Arrival {
+    const { spec } = this.#job;
+    const holder = batch.assignments.findLast(({ resultRoot }) => resultRoot === root);
+    const isOpen = holder?.status === "revealed" && spec.resolver !== NOBODY;
+    const seconds = isOpen ? windowSeconds(spec, holder.totalSteps, batch.batch) : Number.POSITIVE_INFINITY;
+    const arrival: Arrival = {
+      ...{ batch: batch.batch, root, final, published, pending: 0, isHandedOut: false },
+      owners: new Set(),
+      deadline: performance.now() + 1000 * seconds,
+    };
+    this.heldBytes += bytesOf(published ?? []);
+    if (!this.#arrivals.has(batch.batch) && this.#counted.has(batch.batch)) this.#counts.backups -= batch.count;
+    this.#arrivals.set(batch.batch, arrival);
+    this.#watch(arrival);
+    return arrival;
+  }
+
+  /** Reviews an arrival if one of its holders is dishonest, or an audit has found another result. */
+  #watch(arrival: Arrival): void {
+    const batch = this.#stateOf(arrival.batch);
+    for (const { owner, resultRoot } of batch.assignments) {
+      if (resultRoot !== arrival.root) continue;
+      const holder = owner.toLowerCase();
+      arrival.owners.add(holder);
+      this.#byOwner.set(holder, (this.#byOwner.get(holder) ?? new Set<Arrival>()).add(arrival));
+    }
+    const isDisputed =
+      this.#job.spec.resolver !== NOBODY &&
+      current(batch).some(({ status, resultRoot }) => status === "revealed" && resultRoot !== arrival.root);
+    if (isDisputed || [...arrival.owners].some((owner) => this.#dishonest.has(owner))) this.#review(arrival);
+  }
+
+  /** Computes the fixed sample on idle threads. Batches that are started meanwhile have their own requests. */
+  #computeFixedSample(): void {
+    this.#hasStarted = true;
+    const tasks = this.#sampling.fixed.values();
+    const lane = async (): Promise<void> => {
+      for (const task of tasks) {
+        const isStarted = this.#batches.has(BigInt(Math.floor(task / this.#job.spec.batchSize)));
+        if (!isStarted && !this.#local.has(task))
+          await this.#local.compute(task, { priority: "ahead", order: 0 }).result;
+      }
+    };
+    // Twice the threads, so that one always waits. A task that fails here is tried again when its result arrives.
+    for (let lanes = 0; lanes < 2 * this.#local.threads; lanes++) lane().catch(() => undefined);
+  }
+
+  /** Computes the drawn tasks of a batch while its worker does. */
+  #computeAhead({ batch, assignments }: BatchState): void {
+    const attempts = assignments.filter(({ slot }) => slot === 0);
+    const isAtWork = ({ status }: AssignmentState): boolean => status === "claimed" || status === "committed";
+    for (const { owner, status } of attempts) {
+      if (status === "released" || status === "expired") this.#sampling.lost(owner.toLowerCase(), Number(batch));
+    }
+    const worker = attempts.find(isAtWork)?.owner.toLowerCase();
+    if (worker === undefined) return;
+    const tasks = this.#sampling.started(worker, Number(batch)).filter((task) => !this.#local.has(task));
+    const tickets = tasks.map((task) => this.#local.compute(task, { priority: "ahead", order: 1 }));
+    for (const { result } of tickets) result.catch(() => undefined);
+    if (tickets.length > 0) this.#ahead.set(batch, [...(this.#ahead.get(batch) ?? []), ...tickets]);
+  }
+
+  #sample(arrival: Arrival, worker: string, published: readonly TaskResult[]): void {
+    const odd = published.map((one) => one.kind === "trapped" || one.code !== 0 || this.#local.hasFewSteps(one));
+    const drawn = new Set(this.#sampling.arrived(worker, Number(arrival.batch), odd, this.#waits));
+    for (const result of published) {
+      const { index } = result;
+      if (this.#local.has(index) || !(drawn.has(index) || this.#local.isTrial(index))) continue;
+      arrival.pending++;
+      this.#inBackground(async () => {
+        const leaf = leafOfResult(result);
+        const isRight = await this.#checks.add({ ...arrival, leaf }).catch(() => undefined);
+        arrival.pending--;
+        if (isRight === false) this.#review(arrival, leaf);
+        else if (arrival.isHandedOut && this.#isEqual(result)) this.#options.onConfirmed?.([index]);
+        this.#clear(arrival);
+      });
+    }
+  }
+
+  /** Lets go of a worker's arrivals up to the first one whose checks are not done. */
+  #clear(arrival: Arrival): void {
+    const [worker = NOBODY] = arrival.owners;
+    const uncleared = this.#uncleared.get(worker) ?? [];
+    const isDone = ({ pending, review }: Arrival): boolean =>
+      review === undefined ? pending === 0 : review === "done";
+    for (let head = uncleared[0]; head !== undefined && isDone(head); head = uncleared[0]) {
+      uncleared.shift();
+      if (head.review !== undefined) continue;
+      if (!head.isHandedOut) this.#handOut(head);
+      this.#forgetOutputs(head);
+      if (this.#local.trouble === undefined) continue;
+      this.#counts.unchecked += tasksOf(this.#stateOf(head.batch)).filter((task) => !this.#local.has(task)).length;
+    }
+    if (arrival.isHandedOut && isDone(arrival)) this.#forgetOutputs(arrival);
+  }
+
+  #handOut(arrival: Arrival): void {
+    const rest = this.#local.trouble === undefined && this.#options.share !== 0 ? "sampled" : "unchecked";
+    const marked = (one: TaskResult): TaskResult => ({ ...one, check: this.#isEqual(one) ? "recomputed" : rest });
+    this.#emit(arrival, (arrival.published ?? []).map(marked));
+  }
+
+  /** Computes all of a batch. @param wrong A result in it that is proved wrong. */
+  #review(arrival: Arrival, wrong?: ResultLeaf): void {
+    const isNew = arrival.review === undefined;
+    arrival.review ??= "running";
+    if (wrong !== undefined)
+      this.#foundWrong(arrival, wrong.taskIndex - Number(this.#stateOf(arrival.batch).firstTask));
+    if (isNew) this.#inBackground(() => this.#recompute(arrival, wrong === undefined));
+  }
+
+  async #recompute(arrival: Arrival, isUnproved: boolean): Promise<void> {
+    const { root, deadline } = arrival;
+    const batch = this.#stateOf(arrival.batch);
+    let published = arrival.published;
+    // Without the published results, all of the batch is handed out anew.
+    published ??= await this.#fetching(() => this.#job.fetch(batch.batch, root)).catch(() => []);
+    this.#job.signal.throwIfAborted();
+    const reviewed = { batch, deadline, leaves: published.map(leafOfResult) };
+    if (arrival.isHandedOut) published = [];
+    const position = isUnproved ? await findWrongTask(this.#local, reviewed) : undefined;
+    if (position !== undefined) this.#foundWrong(arrival, position);
+    const truth = await computeBatch(this.#local, reviewed);
+    const isRight = truth.root === root.toLowerCase();
+    const final = batch.status === "settled";
+    const results = reviewedResults({ batch, root: truth.root, final }, published, truth.corrections, isRight);
+    const corrected = results.filter(({ check }) => check === "corrected");
+    for (const { index } of corrected) this.#corrected.add(index);
+    if (!isRight) {
+      const positions = reviewed.leaves.length === 0 ? [] : [...truth.corrections.keys()].sort((a, b) => a - b);
+      this.#findings.add(batch.batch, root, { positions, truth: new Map(truth.leaves.entries()) });
+      this.#report(this.#stateOf(batch.batch));
+    }
+    const confirmed = tasksOf(batch).filter((_, at) => isRight || !truth.corrections.has(at));
+    if (arrival.isHandedOut && confirmed.length > 0) this.#options.onConfirmed?.(confirmed);
+    this.#emit(arrival, arrival.isHandedOut ? corrected : results);
+    arrival.review = "done";
+    this.#clear(arrival);
+  }
+
+  /** Reports a batch at its first wrong task, unless computing the rest of it takes no more than a moment. */
+  #foundWrong({ batch, root, owners }: Arrival, position: number): void {
+    const state = this.#stateOf(batch);
+    if (BigInt(state.count) * this.#job.spec.limits.steps > SHORT_STEPS) {
+      this.#findings.add(batch, root, { positions: [position], truth: new Map() });
+      this.#report(state);
+    }
+    for (const owner of owners) this.#distrust(owner as Address);
+  }
+
+  #report(batch: BatchState): void {
+    const wrong = this.#findings.takeNew(batch);
+    if (wrong.length > 0) this.#options.onWrong?.(wrong);
+    for (const { owner } of wrong) this.#distrust(owner);
+  }
+
+  /** Reviews all results of an owner, those whose windows end first before the others. */
+  #distrust(address: Address): void {
+    const owner = address.toLowerCase();
+    if (this.#dishonest.has(owner)) return;
+    this.#dishonest.add(owner);
+    this.#sampling.sawFraud();
+    const arrivals = [...(this.#byOwner.get(owner) ?? [])].sort((a, b) => a.deadline - b.deadline || 0);
+    for (const arrival of arrivals) this.#review(arrival);
+  }
+
+  /** Computes an overdue batch here, and hands it out unless a worker's result comes first. */
+  #backUp(number: bigint): void {
+    if (this.#backups.has(number) || this.#arrivals.has(number)) return;
+    const batch = this.#stateOf(number);
+    const tasks = tasksOf(batch);
+    const isMeasured = this.#ownRoots.has(number);
+    const tickets = isMeasured ? [] : tasks.map((task) => this.#local.compute(task, { priority: "ahead", order: 2 }));
+    this.#backups.set(number, tickets);
+    const handOut = (results: readonly RunResult[]): void => {
+      if (this.#arrivals.has(number)) return;
+      this.#counts.backups += batch.count;
+      this.#count(batch);
+      if (!isMeasured) {
+        const root = toHex(resultTree(results.map((one, at) => leafOf(tasks[at] as number, one))).root) as ResultRoot;
+        this.#ownRoots.set(number, root);
+        this.#job.emit(
+          taskResults({ batch, root, final: false }, results).map((one) => ({ ...one, check: "recomputed" })),
+        );
+      }
+      this.#job.onChange();
+    };
+    // If it cannot be computed here, the workers are waited for.
+    Promise.all(tickets.map(({ result }) => result)).then(handOut, this.#job.onChange);
+  }
+
+  #emitMeasured(tried: readonly TriedTask[]): void {
+    const isNew = ({ batch }: TaskResult): boolean => !this.#arrivals.has(batch) && !this.#ownRoots.has(batch);
+    const results = measuredResults(this.#job.spec, tried).filter(isNew);
+    for (const { batch, root } of results) this.#ownRoots.set(batch, root);
+    this.#job.emit(results);
+  }
+
+  /** Hands out results, unless a newer arrival has replaced them or they were handed out as computed here. */
+  #emit(arrival: Arrival, results: readonly TaskResult[]): void {
+    arrival.isHandedOut = true;
+    if (this.#arrivals.get(arrival.batch) !== arrival) return;
+    this.#count(this.#stateOf(arrival.batch));
+    const own = this.#ownRoots.get(arrival.batch);
+    this.#job.emit(results.filter(({ root, check }) => check === "corrected" || root !== own));
+  }
+
+  #count({ batch, count }: BatchState): void {
+    if (!this.#counted.has(batch)) this.#counts.results += count;
+    this.#counted.add(batch);
+  }
+
+  #forgetOutputs(arrival: Arrival): void {
+    this.heldBytes -= bytesOf(arrival.published ?? []);
+    arrival.published = undefined;
+  }
+
+  #inBackground(work: () => Promise<void>): void {
+    this.#busy++;
+    work().then(() => {
+      this.#busy--;
+      this.#job.onChange();
+    }, this.#job.onError);
+  }
+
+  #isEqual(result: TaskResult): boolean {
+    return this.#local.has(result.index) && this.#local.compare(leafOfResult(result)) === "equal";
+  }
+
+  /** A batch that a reorganisation has undone is untouched again. */
+  #stateOf(batch: bigint): BatchState {
+    return this.#batches.get(batch) ?? untouched(this.#job.spec, batch);
+  }
+}
+
+const tasksOf = ({ firstTask, count }: BatchState): number[] =>
+  Array.from({ length: count }, (_, position) => Number(firstTask) + position);
+
+/** The results of a batch that was computed in full, as far as their outputs are at hand. */
+function reviewedResults(
+  candidate: Candidate,
+  published: readonly TaskResult[],
+  corrections: ReadonlyMap<number, RunResult>,
+  isRight: boolean,
+): TaskResult[] {
+  const { batch } = candidate;
+  return tasksOf(batch).flatMap((task, position) => {
+    const correction = corrections.get(position);
+    const result = correction ?? published[position];
+    const check = correction === undefined || isRight ? "recomputed" : "corrected";
+    const one = { ...candidate, batch: { batch: batch.batch, firstTask: BigInt(task) } };
+    return result === undefined ? [] : taskResults(one, [result]).map((each): TaskResult => ({ ...each, check }));
+  });
+}

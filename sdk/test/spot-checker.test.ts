@@ -1,0 +1,196 @@
+import { expect } from "chai";
+import fc from "fast-check";
+import { useFakeClock } from "../../test/lib/fake-clock.ts";
+import { sleep } from "../src/abort.ts";
+import { ownerOf, SimulatedJob } from "./support/simulated-job.ts";
+
+const range = (count) => [...Array(count).keys()];
+const right = (count) => range(count).map((task) => `right ${task}`);
+const forged = (result) => ({ ...result, output: Buffer.from("forged") });
+const lazy = (result) => ({ ...forged(result), steps: 1000n });
+const lastReveal = (job) => Math.max(...job.revealedAt.values());
+
+describe("spot checks of long tasks", () => {
+  const clock = useFakeClock();
+  const pass = (seconds) => clock.advance(1000 * seconds);
+  let job;
+  async function start(shape, check = {}) {
+    job = new SimulatedJob(shape);
+    await job.read(typeof check === "function" ? check() : check);
+  }
+  afterEach(() => job.stop());
+
+  it("hands out results as they arrive, and has nothing left to compute after the last one", async () => {
+    await start({ tasks: 1000 });
+    job.work({ workers: 16, threads: 8 });
+    await pass(200);
+    expect(job.texts).to.deep.equal(right(1000));
+    expect(job.results).to.have.length(1000);
+    expect(job.results.every(({ index, at }) => at - job.revealedAt.get(index) <= 1)).to.equal(true);
+    expect(job.completeAt - lastReveal(job)).to.be.at.most(1);
+    expect(job.progress.recomputed).to.be.within(20, 28);
+    expect(job.runs).to.have.length(job.progress.recomputed);
+    expect(job.progress.timed.seconds).to.be.closeTo(20 * job.runs.length, 0.1);
+  });
+
+  it("with `wait`, no result of a worker that forges everything gets out", async () => {
+    await start({ tasks: 64 }, { wait: true });
+    job.work({ workers: 4, threads: 8, forge: (result, _, worker) => (worker === 2 ? forged(result) : result) });
+    await pass(200);
+    expect(job.results.map((one) => one.text()).sort()).to.deep.equal(right(64).sort());
+    expect(job.progress).to.include({ corrected: 16, isComplete: true });
+  });
+
+  it("is not complete while a check is outstanding, and then confirms or corrects the result", async () => {
+    await start({ tasks: 2 });
+    for (const batch of [0, 1]) job.claim(batch, batch);
+    job.reveal(0);
+    job.reveal(1, forged);
+    await pass(2);
+    expect(job.texts).to.deep.equal(["right 0", "forged"]);
+    expect(job.progress).to.include({ results: 2, isComplete: false });
+    await pass(25);
+    expect(job.results.slice(2).map(({ index, check }) => [index, check])).to.deep.equal([[1, "corrected"]]);
+    expect([job.confirmed, job.progress.isComplete]).to.deep.equal([[0], true]);
+  });
+
+  it("reports a result with few steps inside its short window, although all threads are busy", async () => {
+    await start({ tasks: 400, threads: 2, seconds: 200 }, { share: 0.1 });
+    job.claim(0, 0);
+    await pass(2);
+    for (const batch of range(100)) {
+      if (batch > 0) job.claim(batch, 0);
+      job.reveal(batch, lazy);
+    }
+    await pass(job.spec.challengeWindow / 2);
+    expect(job.progress.recomputed).to.equal(0);
+    expect(job.wrong.map(({ tasks }) => tasks[0])).to.have.members(range(100));
+    expect(job.wrong[0]).to.deep.include({ owner: ownerOf(0), wrong: [0n], isContestable: true });
+  });
+
+  it("exposes each batch of a suspect in the order of the deadlines, before it corrects any", async () => {
+    await start({ tasks: 12, batchSize: 3, threads: 1 }, { share: 0 });
+    for (const batch of [2, 0, 3]) {
+      job.claim(batch, 0);
+      job.reveal(batch, forged);
+      await pass(2);
+    }
+    job.claim(1, 0);
+    job.refute(1);
+    await pass(62);
+    expect(job.wrong.map(({ batch }) => batch)).to.deep.equal([2n, 0n, 3n]);
+    await pass(125);
+    expect([job.progress.corrected, job.wrong.length]).to.deep.equal([9, 3]);
+  });
+
+  it("waits for a trial run instead of starting its task again, and holds the worker to it", async () => {
+    const trial = (task) => [task, sleep(20_000).then(() => ({ task, ...job.truth(task) }))];
+    await start({ tasks: 2 }, () => ({ running: new Map([trial(0), trial(1)]) }));
+    job.claim(0, 0);
+    job.reveal(0, forged);
+    await pass(21);
+    expect(job.wrong.map(({ batch }) => batch)).to.deep.equal([0n]);
+    expect(job.results.find(({ index }) => index === 1)).to.include({ check: "recomputed" });
+    expect(job.runs.filter(({ from }) => from < 20)).to.deep.equal([]);
+  });
+
+  it("corrects every result of a worker once one is caught, and blames no honest worker", async () => {
+    const whole = (max) => fc.integer({ min: 1, max });
+    const shapes = fc.record({ tasks: whole(40), batchSize: whole(5), threads: whole(4), seconds: whole(3) });
+    const ways = fc.record({ workers: whole(6), oneIn: whole(3), forge: fc.constantFrom(forged, lazy) });
+    const property = fc.asyncProperty(shapes, ways, fc.boolean(), async (shape, { workers, oneIn, forge }, wait) => {
+      await start(shape, { wait, share: 0.1 });
+      job.work({ workers, forge: (one, task, worker) => (worker === 0 && task % oneIn === 0 ? forge(one) : one) });
+      for (let rounds = 0; job.completeAt === undefined && rounds < 100; rounds++) await pass(5);
+      await job.stop();
+      expect(job.completeAt).to.be.a("number");
+      expect(job.wrong.every(({ owner }) => owner === ownerOf(0))).to.equal(true);
+      if (oneIn === 1) expect(job.wrong).not.to.be.empty;
+      if (job.wrong.length > 0) expect(job.texts).to.deep.equal(right(shape.tasks));
+    });
+    await fc.assert(property, { numRuns: 25 });
+  });
+
+  describe("that local threads cannot keep up with", () => {
+    const SHAPE = { tasks: 1200, threads: 2 };
+    let offered;
+    /** Answers after 45 s. */
+    const seller = (answer) =>
+      async function* (tasks, signal) {
+        offered.push(...tasks.map(({ task }) => task));
+        expect(tasks.every(({ task }) => job.revealedAt.has(task))).to.equal(true);
+        await sleep(45_000, signal);
+        yield* tasks.map(({ task }) => ({ task, ...job.truth(task), owners: [ownerOf(500)], ...answer(task) }));
+      };
+    async function run(buy, seconds = 250) {
+      offered = [];
+      await start(SHAPE, { share: 0.04, buy });
+      job.work({ workers: 40, threads: 3 });
+      await pass(seconds);
+    }
+
+    it("are bought, so that the job has no tail", async () => {
+      await run(seller(() => ({})));
+      expect(job.completeAt - lastReveal(job)).to.be.at.most(21);
+      expect(job.progress.bought).to.be.above(20);
+      expect(job.progress.bought + job.progress.recomputed).to.be.at.least(56);
+    });
+
+    it("are computed locally where the answer comes from the checked owner, or nothing can be bought", async () => {
+      const own = seller((task) => ({ owners: [ownerOf((task % 120) % 40)] }));
+      for (const buy of [own, async function* () {}]) {
+        await run(buy, 700);
+        expect(job.progress).to.include({ bought: 0, recomputed: 56, isComplete: true });
+        await job.stop();
+      }
+    });
+
+    it("are decided locally on a disagreement, and a wrong answer is reported", async () => {
+      const exposed = [];
+      await run(
+        seller((task) => ({ output: Buffer.from("forged"), onWrong: () => exposed.push(task) })),
+        700,
+      );
+      expect(job.progress).to.include({ bought: 0, corrected: 0, isComplete: true });
+      expect(job.wrong).to.deep.equal([]);
+      expect(offered).to.include.members(exposed);
+      expect(exposed.length).to.be.above(10);
+    });
+  });
+
+  describe("local backups", () => {
+    it("compute an overdue last batch, and compare the result that comes after all", async () => {
+      await start({ tasks: 12 }, { backup: true, share: 0 });
+      job.claim(0, 9);
+      job.claim(1, 8);
+      job.work({ workers: 5, order: range(12).slice(2) });
+      await pass(55);
+      expect(job.runs).to.deep.equal([]);
+      await pass(30);
+      expect(job.texts).to.deep.equal(right(12));
+      expect(job.results.at(-1)).to.include({ check: "recomputed", final: false });
+      expect(job.progress).to.include({ backups: 2, isComplete: true });
+      job.reveal(0);
+      job.reveal(1, forged);
+      await pass(2);
+      expect(job.wrong.map(({ owner }) => owner)).to.deep.equal([ownerOf(8)]);
+      expect(job.results.slice(12).map(({ index, check }) => [index, check])).to.deep.equal([[1, "corrected"]]);
+      expect(job.progress).to.include({ results: 12, backups: 0, isComplete: true });
+    });
+
+    it("are not made while batches are unclaimed, without workers, or unless asked for", async () => {
+      for (const [backup, order] of [
+        [true, [1, 2]],
+        [true, []],
+        [false, [1, 2, 3]],
+      ]) {
+        await start({ tasks: 4 }, { backup, share: 0 });
+        if (order.length > 0) job.claim(0, 9);
+        job.work({ workers: 2, order });
+        await pass(300);
+        expect([job.runs, job.results.length]).to.deep.equal([[], order.length]);
+        await job.stop();
+      }
+    });
+  });
+});
