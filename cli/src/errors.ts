@@ -20,6 +20,11 @@ export const cliErrors = {
     what: "Several jobs match the given id prefix.",
     hint: "Give more digits of the id.",
   },
+  JOB_RECORD_UNREADABLE: {
+    exit: exitCode.usage,
+    what: "This machine's record of a job is damaged, or was written by a newer version.",
+    hint: "Update CONUN to the version that wrote the record.",
+  },
   OUTPUT_EXISTS: {
     exit: exitCode.usage,
     what: "An output file already exists with different content.",

@@ -105,7 +105,9 @@ describe("a map that only a liar works for", function () {
     const { code, stdout, stderr } = await endOf(map("thrifty", ...SLOW, "--max-coins", "0"));
     expect(code, stderr).to.equal(0);
     expect(await files("thrifty")).to.deep.equal({ texts: RIGHT, isMarked: true });
-    expect(stdout).to.match(/corrected +40 wrong results, from 0x\w+\nfinal by/);
+    expect(stdout).to.match(
+      /corrected +40 wrong results, from 0x\w+\nforgeries +2 wrong batches; 2 not refuted, and will be paid unless.*\ncost +about .*\nfinal by/,
+    );
     const job = await jobIn(stderr);
     expect((await job.state()).timeline.map(({ name }) => name)).not.to.include("ResultContested");
     const named =

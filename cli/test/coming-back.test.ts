@@ -33,7 +33,18 @@ describe("leaving a job and coming back to it", function () {
 
   it("who goes when it is offered reads no error, and gets the table that it hears of", async () => {
     await writeFile(path("limits.csv"), "limit\n10\n1000\n");
-    const map = ["job", "map", PRIMES, path("limits.csv"), "--window", "3600", "--yes", "--out", path("counts")];
+    const map = [
+      "job",
+      "map",
+      PRIMES,
+      path("limits.csv"),
+      "--window",
+      "3600",
+      "--yes",
+      "--out",
+      path("counts"),
+      "--verbose",
+    ];
     const child = network.start("src/main.ts", map);
     const ended = once(child, "close");
     let said = "";

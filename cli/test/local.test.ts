@@ -353,7 +353,7 @@ describe("job commands on a local network", function () {
     const waiting = await command(...get, "--timeout", "1");
     expect(waiting.code).to.equal(5);
     const early = await json(...get, "--early");
-    expect(early.stderr).to.match(/All 2 results have arrived and passed .* you can exit/);
+    expect(early.stderr).to.match(/All 2 results have arrived and passed .* nothing more is needed/);
     expect(early.value).to.include({ ok: true, written: 2, windowEnd: value.windowEnd });
 
     await writeFile(path("soon", "1.out"), "what was refuted since");

@@ -61,7 +61,7 @@ describe("work that is given no option", function () {
     expect(await text("twice", "2.out")).to.equal("6\n");
     expect(/final by +(.+)/.exec(stdout)?.[1])
       .to.be.a("string")
-      .and.equal(/settles automatically by (.+); you can/.exec(stderr)?.[1]);
+      .and.equal(/settles automatically by (.+); nothing more/.exec(stderr)?.[1]);
   });
 
   it("tasks draw independent numbers, also in a second map, and a seed repeats them", async () => {

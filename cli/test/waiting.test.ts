@@ -1,14 +1,14 @@
+import { forgeriesText, speedOf, speedText } from "../src/commands/job/results/summary.ts";
 import { readdir, readFile, writeFile } from "node:fs/promises";
-import { type Job, LOCAL_CHAIN_ID, type TaskResult } from "@conun/sdk";
+import { type Job, type TaskResult } from "@conun/sdk";
 import { expect } from "chai";
 import { until } from "../../test/lib/until.ts";
 import { requireAble } from "../src/commands/job/plan/warnings.ts";
 import { NotFinalFolder } from "../src/commands/job/results/not-final.ts";
 import { ResultFolder } from "../src/commands/job/results/results.ts";
 import { leavingText, type Standing } from "../src/commands/job/settle/leaving.ts";
-import { progressText } from "../src/commands/job/track/follow.ts";
+import { etaText, progressText } from "../src/commands/job/track/follow.ts";
 import { SILENT, watchSilence } from "../src/commands/job/track/silence.ts";
-import { allowedChallenges } from "../src/commands/job/verify/objections.ts";
 import { activity } from "../src/output/activity.ts";
 import { aside, type Drawn, leaveLine, takeLine } from "../src/output/last-line.ts";
 import type { Output } from "../src/output/output.ts";
@@ -21,6 +21,26 @@ describe("what is said while one waits", () => {
     expect(progressText(counts)).to.equal("0/12 results in, 0 final, 12 running or waiting, spent 0 CON");
     expect(progressText({ ...counts, settled: 2, revealed: 9, refunded: 1 })).to.equal(
       "11/12 results in, 2 final, 1 ended without a result, spent 0 CON",
+    );
+  });
+
+  it("the remaining time follows from the rate so far", () => {
+    expect([etaText(0, 10, 5), etaText(32, 96, 25), etaText(10, 0, 5)]).to.deep.equal(["", ", about 75 s left", ""]);
+  });
+
+  it("the summary compares with one local thread only where tasks were timed", () => {
+    const text = (localSeconds, seconds) => speedText(1000, speedOf({ workers: 16, localSeconds }, seconds));
+    expect(text(20_000, 190)).to.equal("1,000 tasks in 3 min 10 s on 16 workers, 105x one local thread");
+    expect(text(6, 12)).to.equal("1,000 tasks in 12 s on 16 workers, 0.5x one local thread");
+    expect(text(0.1, 12)).to.equal("1,000 tasks in 12 s on 16 workers, slower than one local thread");
+    expect(text(undefined, 3_900)).to.equal("1,000 tasks in 1 h 5 min on 16 workers");
+    expect(text(20_000, undefined)).to.equal("1,000 tasks on 16 workers");
+  });
+
+  it("the summary says which forgeries were paid", () => {
+    expect(forgeriesText({ detected: 0, refuted: 0, paid: 0, open: 0 })).to.equal(undefined);
+    expect(forgeriesText({ detected: 20, refuted: 7, paid: 13, open: 0 })).to.equal(
+      "20 wrong batches; 7 refuted; 13 paid although wrong",
     );
   });
 
@@ -91,12 +111,12 @@ describe("what is said while one waits", () => {
     };
     const line = (other: Partial<Standing>) => leavingText({ ...standing, ...other }, now);
     expect(line({})).to.equal(
-      "All 12 results have arrived and passed a full check. The job settles automatically by 15:03; you can exit.",
+      "All 12 results have arrived and passed a full check. The job settles automatically by 15:03; nothing more is needed.",
     );
     expect(line({ failed: 2 })).to.include("passed a full check; 2 tasks failed. The job");
     expect(line({ paidBy: standing.paidBy + 43_200 })).to.include("automatically by 03:03 on 7 May;");
     expect(line({ rest: "requester" })).to.match(
-      /Workers are paid by 15:03; .*job get 0x12` afterwards to refund the unspent budget/,
+      /The results are final by 15:03; .*job get 0x12` afterwards to refund the unspent budget/,
     );
     expect(line({ checked: { ...checked, recomputed: 3 } })).to.include(
       "arrived and passed spot checks (3 recomputed).",
@@ -107,14 +127,6 @@ describe("what is said while one waits", () => {
 });
 
 describe("what is spent without a question", () => {
-  it("coins for challenges: none on a real network, and never more than was allowed", () => {
-    expect(allowedChallenges(13, 10n, undefined, 1)).to.equal(0);
-    expect(allowedChallenges(13, 10n, undefined, LOCAL_CHAIN_ID)).to.equal(13);
-    expect([0n, 9n, 35n, 500n].map((left) => allowedChallenges(13, 10n, left, LOCAL_CHAIN_ID))).to.deep.equal([
-      0, 0, 3, 13,
-    ]);
-  });
-
   it("nothing for a job of which every task that was tried has failed", () => {
     const failure = { task: 0, kind: "halted", code: 3, trap: undefined, log: Buffer.from("no such column") } as const;
     const measured = { tasks: 1, maxSteps: 1n, meanSteps: 1n, seconds: 0, cut: false, failures: [failure] };
@@ -142,7 +154,7 @@ describe("results that are not final", () => {
     const batches = new Map([[0n, { batch: 0n, assignments: roots.map((resultRoot) => ({ resultRoot })) }]]);
     const job = { id: "0x1234567890", state: async () => ({ batches }) } as unknown as Job;
     const out = folder.path("out");
-    return NotFinalFolder.open(job, out, await ResultFolder.open(out, 1, ["a.txt"]), () => undefined);
+    return NotFinalFolder.open(job, out, await ResultFolder.open(out, 1, ["a.txt"]), { note() {}, detail() {} });
   };
   const names = async () => (await readdir(folder.path("out"))).sort();
   const content = () => readFile(folder.path("out", "a.txt"), "utf8");

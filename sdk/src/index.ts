@@ -95,6 +95,19 @@ export * from "./protocol/primitives.ts";
 export { batchCount, batchOf, batchRange, decodeJobSpec, encodeJobSpec, jobIdOf } from "./protocol/spec.ts";
 export type { AssignmentState, BatchState, JobState } from "./protocol/state.ts";
 export { spreadsheetText } from "./requester/cell.ts";
+export { runJob } from "./requester/run/run-job.ts";
+export type {
+  ChallengeCost,
+  ChallengePolicy,
+  Forgeries,
+  Retry,
+  RunEvent,
+  RunOptions,
+  RunPolicy,
+  RunRecord,
+  RunStore,
+  RunSummary,
+} from "./requester/run/types.ts";
 export { type ConnectOptions, Conun, type JobsFilter, type SubmitOptions } from "./requester/conun.ts";
 export {
   type Cancelled,

@@ -313,6 +313,7 @@ const EXPORTS: readonly string[] = [
   "revealAndDeliver",
   "revealedResult",
   "revoke",
+  "runJob",
   "sameAddress",
   "sdkErrors",
   "searchWithheld",

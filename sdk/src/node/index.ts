@@ -1,5 +1,7 @@
 export { bareAddress, clientNetwork } from "../client-network.ts";
 export { basicAuthorization, withoutCredentials } from "../credentials.ts";
+export { jobParts } from "../requester/run/parts.ts";
+export { lastWindowEnd } from "../requester/run/window.ts";
 export { sameSettings, sameTasks } from "../requester/submit/repost/same.ts";
 export { ENGINES, type Engine } from "../scripts/engines.ts";
 export { languageOf } from "../scripts/program.ts";

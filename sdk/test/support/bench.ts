@@ -156,8 +156,8 @@ export class Bench {
     return conun;
   }
 
-  /** A worker whose owner has 1,000 CON of stake. */
-  async worker(ownerKey: number): Promise<TestWorker> {
+  /** A worker whose owner has 1,000 CON of stake. @param market A dispute resolver, for optimistic jobs. */
+  async worker(ownerKey: number, market: Address = this.deployment.market): Promise<TestWorker> {
     const amount = con("1000");
     const owner = await this.client(ownerKey);
     const operatorWallet = Wallet.createRandom();
@@ -166,15 +166,21 @@ export class Bench {
     await transfer(treasury, { to: owner.address as Address, amount });
     await approve(owner, { spender: this.deployment.registry, amount });
     await stake(owner, { amount });
-    await setMarketCap(owner, { capUnits: toUnits(amount) });
+    await setMarketCap(owner, { capUnits: toUnits(amount), market });
     const deadline = 4_000_000_000;
-    const signature = await signOperator(owner, { signer: operatorWallet, owner: owner.address as Address, deadline });
+    const signature = await signOperator(owner, {
+      signer: operatorWallet,
+      owner: owner.address as Address,
+      deadline,
+      market,
+    });
     const operatorAddress = operatorWallet.address as Address;
     const { allotmentId } = await authorise(owner, {
       operator: operatorAddress,
       units: toUnits(amount),
       deadline,
       signature,
+      market,
     });
     const operator = await this.client(undefined, { signer: operatorWallet });
     return new TestWorker(owner, operator, allotmentId, this.storage);

@@ -7,7 +7,7 @@ import { pairs, timeText } from "../../output/output.ts";
 import { attachJob } from "../job/job-id.ts";
 import { folderOf } from "../job/map.ts";
 import { confirmSpending } from "../job/plan/confirm.ts";
-import { recallNames } from "../job/record/names.ts";
+import { readRecord } from "../job/record/record.ts";
 import { ResultFolder } from "../job/results/results.ts";
 
 export interface OutputsOptions {
@@ -38,7 +38,7 @@ export async function outputsCommand(context: Context, id: string, options: Outp
     return;
   }
   const to = options.out ?? folderOf(job.id);
-  const folder = await ResultFolder.open(to, Number(job.spec.taskCount), await recallNames(job.id));
+  const folder = await ResultFolder.open(to, Number(job.spec.taskCount), (await readRecord(job.id)).names);
   await confirmSpending(context, `Pay ${most} for outputs that are missing from storage?`);
   const { results, unshown, spent } = await job.requestOutputs({
     maxCoins,

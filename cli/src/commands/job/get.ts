@@ -4,7 +4,6 @@ import { attachJob } from "./job-id.ts";
 import { folderOf } from "./map.ts";
 import type { WaitingOptions } from "./options.ts";
 import { joinLater } from "./record/source.ts";
-import { withReposted } from "./reposts.ts";
 import { collect } from "./results/collect.ts";
 import { signerFor } from "./settle/get-signer.ts";
 
@@ -26,7 +25,11 @@ export async function getCommand(context: Context, id: string, options: GetOptio
   const signer = isExternal ? reader : signs ? await signerFor(context, reader, found) : undefined;
   await using unlocked = signer === reader ? undefined : signer;
   const conun = unlocked ?? reader;
-  const job = await withReposted(conun, unlocked === undefined ? found : await attachJob(context, unlocked, id));
+  const job = unlocked === undefined ? found : await attachJob(context, unlocked, id);
   if (options.join !== undefined) await joinLater(job.id, options.join, context.signal);
-  await collect(context, conun, job, options.out ?? folderOf(job.id), { ...options, settle: signer !== undefined });
+  await collect(context, conun, job, options.out ?? folderOf(job.id), {
+    ...options,
+    settle: signer !== undefined,
+    repost: { repost: false },
+  });
 }

@@ -5,7 +5,7 @@ import type { Context } from "../../globals.ts";
 import { type Columns, table, timeText } from "../../output/output.ts";
 import { ownAddress } from "../wallet.ts";
 import { shortId } from "./job-id.ts";
-import { recallProgram } from "./record/program-name.ts";
+import { readRecord } from "./record/record.ts";
 import { type Standing, standingOf } from "./track/standing.ts";
 
 /** A job with what its program is called: its file where it was posted from here, else the beginning of its id. */
@@ -45,7 +45,7 @@ export async function listCommand(
 }
 
 async function programOf(client: Client, { id, block }: PastJob, signal: AbortSignal): Promise<string | undefined> {
-  const name = await recallProgram(id);
+  const name = (await readRecord(id).catch(() => undefined))?.program;
   if (name !== undefined) return name;
   // The list is worth having where the node no longer tells of so old a block.
   const posted = await getJobSpec(client, { jobId: id, fromBlock: block, signal }).catch(() => undefined);

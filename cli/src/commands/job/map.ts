@@ -1,3 +1,4 @@
+import { updateRecord } from "./record/record.ts";
 import { roughCon, withoutCursor } from "@conun/cli-kit";
 import { describeError, type Job, type TaskResult } from "@conun/sdk";
 import { secretsWarning, withoutCredentials } from "@conun/sdk/node";
@@ -17,10 +18,9 @@ import { NOT_POSTED, type OwnResult, ownName, writeOwn } from "./plan/done-here.
 import { readerOf } from "./plan/plan-lines.ts";
 import { loadTold } from "./plan/preparing.ts";
 import { type Formed, findRowForm } from "./plan/row-form.ts";
-import { rememberNames } from "./record/names.ts";
-import { rememberProgram } from "./record/program-name.ts";
-import { rememberSource } from "./record/source.ts";
-import { reposting } from "./reposts.ts";
+import { programName } from "./record/program-name.ts";
+import { describeInputs } from "./record/source.ts";
+import { repostOptions } from "./reposts.ts";
 import { collect, postingFailed, settleOne } from "./results/collect.ts";
 import { rememberTable } from "./results/joined.ts";
 import { outcome, requireAllOk } from "./results/results.ts";
@@ -48,6 +48,7 @@ export async function mapCommand(
   given: MapCommandOptions,
 ): Promise<void> {
   const options = { ...given, folder };
+  const started = performance.now();
   if (options.stream === true) return streamCommand(context, program, options);
   await withInputs(context, program, options, async (opened, bar) => {
     const place = await programAt(context, program, options);
@@ -66,19 +67,15 @@ export async function mapCommand(
     });
     if (job === undefined) return;
     context.out.note(`job ${job.id}`);
-    await rememberProgram(job.id, program);
-    if (inputs.files !== undefined) await rememberNames(job.id, inputs.files);
-    await rememberSource(job.id, { ...options, program, rows: form ?? options.rows }, inputs);
+    // Without --yes, the time before the posting includes the wait for an answer.
+    const since = context.yes ? started : performance.now();
+    const source = await describeInputs({ ...options, program, rows: form ?? options.rows }, inputs);
+    await updateRecord(job.id, { program: programName(program), names: inputs.files, inputs: source });
     if (options.join !== undefined) await rememberTable(job.id, options.join, inputs.rows);
     await forgetCheckpoint(inputs, program);
     if (options.wait) {
-      await collect(
-        context,
-        conun,
-        await reposting(context, conun, job, options),
-        options.out ?? folderOf(job.id),
-        options,
-      );
+      const repost = repostOptions(context, options);
+      await collect(context, conun, job, options.out ?? folderOf(job.id), { ...options, repost, since });
       return;
     }
     const text = `posted ${job.id}\nfetch results with: ${COMMAND} job get ${job.id}`;
@@ -133,7 +130,7 @@ export async function runCommand(
   });
   if (job === undefined) return;
   context.out.note(`job ${job.id}`);
-  await rememberProgram(job.id, program);
+  await updateRecord(job.id, { program: programName(program) });
   const show = (screen: Context, result: TaskResult) => showOutput(screen, result, out ?? folderOf(job.id));
   const { result, settled } = await settleOne(context, conun, job, options, show);
   const { spent, refunded } = settled ?? {};

@@ -122,6 +122,8 @@ export interface WaitingOptions {
   readonly revealed?: boolean;
   /** The command ends once all results are here and checked. */
   readonly early?: boolean;
+  /** The command waits until the results are final, also on a terminal. */
+  readonly final?: boolean;
   /** Part of the tasks that is computed again. */
   readonly check?: number;
   /** Wei of the chain's coin for challenges. */
@@ -131,7 +133,13 @@ export interface WaitingOptions {
 export function addWaitingOptions(command: Command): Command {
   return command
     .option("--timeout <seconds>", "stop waiting after this time; the job keeps running", whole(1, 2 ** 31))
-    .option("--early", "exit as soon as all results are downloaded and checked, before they are final")
+    .option(
+      "--early",
+      "exit as soon as all results are downloaded and checked, before they are final (default on a terminal)",
+    )
+    .addOption(
+      new Option("--final", "wait until the results are final (default without a terminal)").conflicts("early"),
+    )
     .option(
       "--check <share>",
       "fraction of tasks that this machine recomputes as spot checks, 0 to 1 (default: 0.02)",

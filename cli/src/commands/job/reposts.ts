@@ -1,24 +1,14 @@
 import { duration, roughCon } from "@conun/cli-kit";
-import type { Job, JobId, Repost } from "@conun/sdk";
+import type { Job, MapOptions, Repost } from "@conun/sdk";
 import type { Conun } from "@conun/sdk/node";
 import type { Context } from "../../globals.ts";
 import { count } from "../../output/output.ts";
 import { estimateOptions, type JobOptions } from "./options.ts";
 import { showMeasuring } from "./plan/measuring.ts";
 
-/** A job whose tasks are posted again if they run out of steps, which is told and not asked. @param posted Gets such jobs. */
-export function reposting(
-  context: Context,
-  conun: Conun,
-  job: Job,
-  options: JobOptions,
-  posted?: Set<JobId>,
-): Promise<Job> {
-  const onRepost = (repost: Repost): void => {
-    if (repost.kind === "posted") posted?.add(repost.jobId);
-    context.out.note(describeRepost(repost));
-  };
-  return conun.withReposts(job, { ...estimateOptions(options), onMeasuring: showMeasuring(context), onRepost });
+/** How tasks that run out of steps are reposted: like the original job, and without a question. */
+export function repostOptions(context: Context, options: JobOptions): MapOptions {
+  return { ...estimateOptions(options), onMeasuring: showMeasuring(context) };
 }
 
 /** A job with the results of the tasks that were posted again; it posts none. */

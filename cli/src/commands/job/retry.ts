@@ -1,3 +1,4 @@
+import { readRecord, updateRecord } from "./record/record.ts";
 import { createHash } from "node:crypto";
 import type { Job, TaskInput } from "@conun/sdk";
 import { sameTasks } from "@conun/sdk/node";
@@ -13,9 +14,8 @@ import { attachJob } from "./job-id.ts";
 import { folderOf } from "./map.ts";
 import type { JobOptions, WaitingOptions } from "./options.ts";
 import { loadTold } from "./plan/preparing.ts";
-import { rememberProgram, shareProgram } from "./record/program-name.ts";
-import { recallFolder, recallRetries, rememberRetry } from "./record/retries.ts";
-import { reposting, withReposted } from "./reposts.ts";
+import { programName } from "./record/program-name.ts";
+import { repostOptions } from "./reposts.ts";
 import { collect, postingFailed, writeResults } from "./results/collect.ts";
 import { outcome } from "./results/results.ts";
 import { forgetCheckpoint } from "./submit/checkpoint.ts";
@@ -42,12 +42,14 @@ export async function retryCommand(
   }
   const given = mended === undefined ? undefined : await programAt(context, mended, options);
   await using conun = await connect(context, { signer: "required" });
-  const job = await withReposted(conun, await attachJob(context, conun, id));
-  const out = options.out ?? (await recallFolder(job.id)) ?? folderOf(job.id);
+  const job = await attachJob(context, conun, id);
+  const record = await readRecord(job.id);
+  const out = options.out ?? record.folder ?? folderOf(job.id);
   const before = await writeResults(context, conun, job, out, {
     ...options,
     early: true,
     goesOn: true,
+    repost: { repost: false },
     settle: !context.dryRun,
   });
   const { folder } = before;
@@ -77,13 +79,16 @@ export async function retryCommand(
   });
   if (again === undefined) return;
   context.out.note(`job ${again.id}`);
-  await (mended === undefined ? shareProgram(job.id, again.id) : rememberProgram(again.id, mended));
+  await updateRecord(again.id, { program: mended === undefined ? record.program : programName(mended) });
   for (const task of tasks) await folder.remove(task);
-  await rememberRetry(job.id, { jobId: again.id, tasks });
+  await updateRecord(job.id, ({ retries = [] }) => ({
+    retries: [...retries.filter(({ jobId }) => jobId !== again.id), { jobId: again.id, tasks }],
+  }));
   await Promise.all([forgetJob(again.id), forgetCheckpoint(inputs, program.name)]);
   await collect(context, conun, job, out, {
     ...options,
-    retried: await reposting(context, conun, again, order.options),
+    retried: again,
+    repost: repostOptions(context, order.options),
   });
 }
 
@@ -98,7 +103,7 @@ async function inputsOf(job: Job, tasks: readonly number[], signal: AbortSignal)
     read,
     count: tasks.length,
     chunkTasks: plan.chunkTasks,
-    place: `retry ${(await recallRetries(job.id)).length + 1} of ${job.id}`,
+    place: `retry ${((await readRecord(job.id)).retries?.length ?? 0) + 1} of ${job.id}`,
     stamp: (first, some) =>
       createHash("sha256")
         .update(tasks.slice(first, first + some).join())

@@ -1,5 +1,8 @@
 /** `conun job map --stream`: a map for another program, which reads lines of JSON and holds our standard input. */
-import type { Job, JobId, TaskResult } from "@conun/sdk";
+import { forgeriesText } from "./results/summary.ts";
+import { updateRecord } from "./record/record.ts";
+import { type RunSettings, showRun } from "./track/run.ts";
+import type { Job, JobId, Repost, TaskResult } from "@conun/sdk";
 import type { Conun } from "@conun/sdk/node";
 import { ratesOf } from "@conun/sdk/protocol";
 import { splitOutput } from "@conun/vm/pack";
@@ -14,15 +17,14 @@ import { withInputs } from "./inputs/with-inputs.ts";
 import type { JobOptions, WaitingOptions } from "./options.ts";
 import { loadTold } from "./plan/preparing.ts";
 import { findRowForm } from "./plan/row-form.ts";
-import { rememberProgram } from "./record/program-name.ts";
-import { reposting } from "./reposts.ts";
+import { programName } from "./record/program-name.ts";
+import { repostOptions } from "./reposts.ts";
 import { left, postingFailed, waitFor } from "./results/collect.ts";
 import { outcome } from "./results/results.ts";
 import { cancelJob } from "./settle/cancel.ts";
 import { forgetCheckpoint } from "./submit/checkpoint.ts";
 import { type MapOrder, postMap } from "./submit/post-map.ts";
 import { forgetJob } from "./submit/unfinished.ts";
-import { receive } from "./verify/receive.ts";
 
 type StreamOptions = JobOptions & InputSource & WaitingOptions & SourceOptions & { readonly review?: boolean };
 
@@ -51,11 +53,13 @@ export async function streamCommand(given: Context, program: string, options: St
     });
     if (job === undefined) return;
     await tell(context, { event: "posted", jobId: job.id });
-    await rememberProgram(job.id, program);
+    await updateRecord(job.id, { program: programName(program) });
     await forgetCheckpoint(inputs, program);
     const posted = new Set<JobId>([job.id]);
+    const onRepost = (repost: Repost): void => void (repost.kind === "posted" && posted.add(repost.jobId));
+    const repost = { ...repostOptions(context, options), onRepost };
     try {
-      await tellResults(context, conun, await reposting(context, conun, job, options, posted), options, warnOfFiles);
+      await tellResults(context, conun, job, { ...options, final: true, repost }, warnOfFiles);
     } catch (error) {
       if (!reader.gone.aborted) throw error;
       for (const id of posted) {
@@ -75,7 +79,7 @@ async function tellResults(
   context: Context,
   conun: Conun,
   job: Job,
-  options: StreamOptions,
+  options: RunSettings,
   onResult: (result: TaskResult) => void,
 ): Promise<void> {
   const told = new Set<number>();
@@ -88,13 +92,14 @@ async function tellResults(
     tell: (_: number, text: string) => void tell(context, { event: "progress", text }),
     end: () => undefined,
   };
-  const { checked } = await waitFor(context, conun, job, { ours: true, bar }, (screen) =>
-    receive(screen, conun, job, { write }, { ...options, ours: true, signs: true }),
+  const { checked, forgeries } = await waitFor(context, conun, job, { ours: true, bar }, (screen) =>
+    showRun(screen, conun, job, { write }, options),
   );
   await forgetJob(job.id);
+  if (forgeries.detected > 0) context.out.note(`warning: ${forgeriesText(forgeries)}`);
   const missing = Number(job.spec.taskCount) - told.size;
   if (missing > 0) throw await job.unsolved(missing, { signal: context.signal });
-  await tell(context, { event: "done", checked });
+  await tell(context, { event: "done", checked, forgeries });
 }
 
 /** Warns once of a result with files: events carry only what a task printed. */

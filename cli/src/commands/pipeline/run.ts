@@ -1,7 +1,7 @@
 import { join } from "node:path";
 import { roughCon } from "@conun/cli-kit";
 import { ConunError, con, exitCode, type LoadedProgram, type PipelineStage } from "@conun/sdk";
-import type { Conun } from "@conun/sdk/node";
+import { type Conun, lastWindowEnd } from "@conun/sdk/node";
 import { connect } from "../../connect.ts";
 import { cliError } from "../../errors.ts";
 import type { Context } from "../../globals.ts";
@@ -14,10 +14,9 @@ import { confirmSpending } from "../job/plan/confirm.ts";
 import { showMeasuring } from "../job/plan/measuring.ts";
 import { loadTold } from "../job/plan/preparing.ts";
 import { QUORUM_WARNING } from "../job/plan/warnings.ts";
-import { rememberNames } from "../job/record/names.ts";
+import { updateRecord } from "../job/record/record.ts";
 import { type Collected, postingFailed, writeResults } from "../job/results/collect.ts";
 import { settledBy } from "../job/settle/leaving.ts";
-import { lastWindowEnd } from "../job/track/window.ts";
 import { AgainQuestions } from "./again.ts";
 import { moveEarlier, requireRoom } from "./earlier.ts";
 import { type Pipeline, readPipeline } from "./file.ts";
@@ -110,7 +109,7 @@ async function runSteps(
   const stages = new Map<number, PipelineStage>();
   const progress = new StepsProgress(names);
   const windows = new StepWindows(context.out.note, async (job) => {
-    const end = await lastWindowEnd(conun, await job.state({ signal }), signal);
+    const end = await lastWindowEnd(conun.client, await job.state({ signal }), signal);
     return end && settledBy(conun.client, end);
   });
   const bar = waitingBar(context.out, () => windows.isNamed);
@@ -179,10 +178,7 @@ async function writeEnds(
     if (job === undefined) continue;
     // With names, a task that failed leaves no file behind that would be in the way of the next run.
     const tasks = Number(job.spec.taskCount);
-    await rememberNames(
-      job.id,
-      Array.from({ length: tasks }, (_, task) => `${task}.out`),
-    );
+    await updateRecord(job.id, { names: Array.from({ length: tasks }, (_, task) => `${task}.out`) });
     const aside = named === undefined ? undefined : await moveEarlier(named, job.id);
     if (aside !== undefined) context.out.note(`the results of an earlier run are now in ${aside}`);
     const folder = named ?? folderOf(job.id);
@@ -192,7 +188,7 @@ async function writeEnds(
   const ok = isWhole && collected.length === ends.length && collected.every(({ value }) => value.ok);
   const [only] = collected;
   // What one job of several has cost would be taken for the whole.
-  const unbilled = ({ rows }: Collected) => rows.filter(([name]) => name !== "spent" && name !== "refunded");
+  const unbilled = ({ rows }: Collected) => rows.filter(([name]) => !["spent", "cost", "refunded"].includes(name));
   const bill: Row = ["spent", `${roughCon(spent)}${stages.size > 1 ? ` for all ${stages.size} steps` : ""}`];
   if (only !== undefined && ends.length === 1) {
     context.out.result({ ...only.value, ok, totalSpent: spent }, pairs([...unbilled(only), bill]));

@@ -1,28 +1,21 @@
 /** Where a job's inputs came from, kept on this machine: a table of its results can be asked for afterwards. */
-import { readFile, stat } from "node:fs/promises";
+import { type JobRecord, readRecord } from "./record.ts";
+import { stat } from "node:fs/promises";
 import { resolve } from "node:path";
-import { withoutCredentials, writePrivate } from "@conun/sdk/node";
+import { withoutCredentials } from "@conun/sdk/node";
 import { cliError } from "../../../errors.ts";
 import { COMMAND } from "../../../name.ts";
 import { argumentText } from "../../../output/words.ts";
 import { type InputSource, type MapInputs, type OpenInputsOptions, openInputs } from "../inputs/inputs.ts";
 import { shortId } from "../job-id.ts";
-import { checkTable, rememberTable, tablePath } from "../results/joined.ts";
+import { checkTable, rememberTable } from "../results/joined.ts";
 import { originsOf } from "../results/origins.ts";
-import { jobFile } from "./job-file.ts";
 
 type Source = InputSource & Pick<OpenInputsOptions, "program" | "out" | "join">;
 
-interface Kept {
-  /** Missing where it can be read only once, as a pipe. */
-  readonly source?: Source;
-  /** That of all inputs. */
-  readonly stamp: string;
-}
-
 const PLACES = ["folder", "inputs", "lines", "csv", "jsonl"] as const;
 
-export async function rememberSource(jobId: string, given: Source, inputs: MapInputs): Promise<void> {
+export async function describeInputs(given: Source, inputs: MapInputs): Promise<JobRecord["inputs"]> {
   const { program, out, join, encoding, rows, headerLine, allRows, arg } = given;
   const kind = PLACES.find((one) => given[one] !== undefined) ?? "folder";
   const path = resolve(given[kind] ?? "");
@@ -39,13 +32,7 @@ export async function rememberSource(jobId: string, given: Source, inputs: MapIn
     arg,
   };
   const stays = found?.isFile() === true || found?.isDirectory() === true;
-  const kept: Kept = { ...(stays && { source }), stamp: inputs.stamp(0, inputs.count) };
-  await writePrivate(jobFile(jobId, "source.json"), JSON.stringify(kept), true);
-}
-
-async function recallSource(jobId: string): Promise<Kept | undefined> {
-  const text = await readFile(jobFile(jobId, "source.json"), "utf8").catch(() => undefined);
-  return text === undefined ? undefined : (JSON.parse(text) as Kept);
+  return { ...(stays && { source }), stamp: inputs.stamp(0, inputs.count) };
 }
 
 /** As {@link originsOf}, of a job that is posted; nothing unless its inputs lie where they were, unchanged. */
@@ -54,7 +41,7 @@ export async function recallOrigins(
   tasks: readonly number[],
   signal: AbortSignal,
 ): Promise<ReadonlyMap<number, string> | undefined> {
-  const { source, stamp } = (await recallSource(jobId)) ?? {};
+  const { source, stamp } = (await readRecord(jobId)).inputs ?? {};
   if (source === undefined || tasks.length === 0) return undefined;
   const inputs = await openInputs(source, { ...source, signal }).catch(() => undefined);
   try {
@@ -68,7 +55,7 @@ export async function recallOrigins(
 
 /** How to get a job's results as one table; undefined if it was posted elsewhere. */
 export async function joinHint(jobId: string, out: string): Promise<string | undefined> {
-  const kept = await recallSource(jobId);
+  const kept = (await readRecord(jobId)).inputs;
   if (kept === undefined) return undefined;
   const get = `${COMMAND} job get ${shortId(jobId)} --out ${argumentText(out)} --join results.csv`;
   return `for inputs and results in one table: ${kept.source === undefined ? "next time add --join results.csv" : get}`;
@@ -80,9 +67,9 @@ export async function joinHint(jobId: string, out: string): Promise<string | und
  * @throws CliError USAGE if they are not what they were; as {@link checkTable} and {@link openInputs}.
  */
 export async function joinLater(jobId: string, path: string, signal: AbortSignal): Promise<void> {
-  if ((await tablePath(jobId)) === resolve(path)) return;
+  if ((await readRecord(jobId)).table?.path === resolve(path)) return;
   await checkTable(path, false);
-  const { source, stamp } = (await recallSource(jobId)) ?? {};
+  const { source, stamp } = (await readRecord(jobId)).inputs ?? {};
   const hint = "Omit --join: each result is written to its own file.";
   if (source === undefined) {
     throw cliError(

@@ -1,4 +1,9 @@
-import { Farewell, roughCon, withHint } from "@conun/cli-kit";
+import type { Computed } from "./outcomes.ts";
+import { resolve } from "node:path";
+import { readRecord, records, updateRecord } from "../record/record.ts";
+import { endsEarly, type ResultSink, type RunSettings, showRun } from "../track/run.ts";
+import { forgeriesText, runRows, speedOf, speedText } from "./summary.ts";
+import { Farewell, withHint } from "@conun/cli-kit";
 import {
   type ClientDeployment,
   ConunError,
@@ -6,10 +11,11 @@ import {
   exitCode,
   type Job,
   LOCAL_CHAIN_ID,
+  type RunSummary,
   sameAddress,
   type TaskResult,
 } from "@conun/sdk";
-import type { Conun } from "@conun/sdk/node";
+import { type Conun, jobParts, lastWindowEnd } from "@conun/sdk/node";
 import { cliError } from "../../../errors.ts";
 import type { Context } from "../../../globals.ts";
 import { COMMAND } from "../../../name.ts";
@@ -18,14 +24,11 @@ import type { ProgressBar } from "../../../output/progress.ts";
 import { argumentText } from "../../../output/words.ts";
 import { shortId } from "../job-id.ts";
 import type { WaitingOptions } from "../options.ts";
-import { recallNames } from "../record/names.ts";
-import { type Part, partsOf, placed, rememberFolder, takeAll } from "../record/retries.ts";
 import { joinHint, recallOrigins } from "../record/source.ts";
 import { clockText, settledBy } from "../settle/leaving.ts";
 import { forgetJob } from "../submit/unfinished.ts";
 import { JobScreen } from "../track/follow.ts";
-import { lastWindowEnd, windowRows } from "../track/window.ts";
-import { checkedRows, type Received, type Receiving, receive, type Taker } from "../verify/receive.ts";
+import { windowRows } from "../track/window.ts";
 import { writeRevealed } from "../verify/revealed.ts";
 import { requireOwnIndex, writeIndex } from "./index-file.ts";
 import { writeTable } from "./joined.ts";
@@ -44,7 +47,10 @@ export interface Collected {
   readonly failure: Error | undefined;
 }
 
-type Written = Partial<Received> & { readonly folder: ResultFolder };
+export interface Receiving extends RunSettings {
+  /** `performance.now()` at the start of the command that posted the job. */
+  readonly since?: number;
+}
 
 /** As {@link writeResults}, and shows what became of them. Throws as it, and what failed of the job. */
 export async function collect(
@@ -60,7 +66,7 @@ export async function collect(
 }
 
 /**
- * Writes results as {@link receive} gives them, and sums up. Those that are taken as soon as they are `revealed` are neither
+ * Writes results as {@link showRun} gives them, and sums up. Those that are taken as soon as they are `revealed` are neither
  * checked nor settled: it says until when they can be challenged.
  *
  * @returns With `failure`: CliError TASKS_FAILED, ConunError TASKS_UNSOLVED, NO_MATCH.
@@ -77,41 +83,35 @@ export async function writeResults(
   const { revealed = false } = options;
   const signs = options.settle !== false && !revealed;
   const ours = signs && sameAddress(conun.address, job.spec.requester);
-  const names = await recallNames(job.id);
+  const { names } = await readRecord(job.id);
   let told: string | undefined;
-  const writeLists = async ({ out: screen, signal }: Context, folder: ResultFolder): Promise<void> => {
-    if (names !== undefined) await writeIndex(out, names, folder, await job.state({ signal }));
-    const mayJoin = names === undefined && tasks > 1 && options.goesOn !== true;
+  const writeLists = async ({ out: screen, signal, verbose }: Context, folder: ResultFolder): Promise<void> => {
+    if (names !== undefined) await writeIndex(out, names, folder, await source.state({ signal }));
+    const mayJoin = verbose && names === undefined && tasks > 1 && options.goesOn !== true;
     const table = (await writeTable(job.id, folder)) ?? (mayJoin ? await joinHint(job.id, out) : undefined);
     if (table !== undefined && table !== told) screen.note(table);
     told = table;
   };
-  let opened: ResultFolder | undefined;
-  const take = (part: Part, isLast: boolean): Promise<Written> =>
-    waitFor(context, conun, job, { ours, out, shown: part.job }, async (screen) => {
-      const { signal } = context;
-      if (names !== undefined) await requireOwnIndex(out);
-      opened ??= await ResultFolder.open(out, tasks, names);
-      const folder = opened;
-      if (revealed) {
-        await writeRevealed(part.job, placed(part, folder), { timeouts: { total: options.timeout }, signal });
-        return { folder, windowEnd: await lastWindowEnd(conun, await part.job.state({ signal }), signal) };
-      }
-      const marked = { id: job.id, state: () => part.job.state({ signal }) };
-      const files = await NotFinalFolder.open(marked, out, folder, (line) => screen.note(line));
-      const taker: Taker = {
-        ...placed(part, files),
-        whole: async () => (isLast && files.isMarked ? writeLists(screen.context, folder) : undefined),
-      };
-      const early = options.early === true || !isLast;
-      const goesOn = options.goesOn === true || !isLast;
-      const received = await receive(screen, conun, part.job, taker, { ...options, early, goesOn, ours, signs });
-      if (isLast && received.windowEnd === undefined) await files.end();
-      return { folder, ...received };
-    });
-  const parts = await partsOf(conun, job, context.signal, options.retried);
-  const { settled, folder, windowEnd, checked } = await takeAll(parts, take, options.early !== true && !revealed);
-  await rememberFolder(job.id, out);
+  const { signal } = context;
+  /** The job as the runner follows it: its state is already read. */
+  let source = job;
+  const { folder, run, windowEnd, completedAt } = await waitFor(context, conun, job, { ours, out }, async (screen) => {
+    if (names !== undefined) await requireOwnIndex(out);
+    const folder = await ResultFolder.open(out, tasks, names);
+    if (revealed) return { folder, windowEnd: await takeRevealed(screen, conun, job, folder, options) };
+    const files = await NotFinalFolder.open(job, out, folder, screen);
+    const sink: ResultSink = {
+      write: (result, from) => {
+        if (from.id === job.id) source = from;
+        return files.write(result, from);
+      },
+      complete: async () => (files.isMarked ? writeLists(screen.context, folder) : undefined),
+    };
+    const run = await showRun(screen, conun, job, sink, options);
+    if (run.windowEnd === undefined) await files.end();
+    return { folder, run, windowEnd: run.windowEnd, completedAt: screen.completedAt };
+  });
+  await updateRecord(job.id, { folder: resolve(out) });
   await writeLists(context, folder);
   if (!revealed) await forgetJob(job.id);
   if (folder.unreadable !== undefined) context.out.note(`warning: ${folder.unreadable}`);
@@ -121,7 +121,10 @@ export async function writeResults(
   const origins = await recallOrigins(job.id, unnamed, context.signal);
   const failed = listed.map((one) => ({ ...one, origin: origins?.get(one.index) }));
   const missing = tasks - written;
-  const { spent, refunded } = settled ?? {};
+  const { spent, refunded } = run?.settled ?? {};
+  const { since } = options;
+  const speed =
+    run && speedOf(run, since === undefined || completedAt === undefined ? undefined : (completedAt - since) / 1000);
   const value = {
     ok: failures === 0 && missing === 0,
     jobId: job.id,
@@ -132,23 +135,47 @@ export async function writeResults(
     failed,
     spent,
     refunded,
-    checked,
-    ...(revealed || options.early === true ? { windowEnd: windowEnd ?? null } : {}),
+    checked: run?.checked,
+    forgeries: run?.forgeries,
+    cost: run?.cost,
+    ...speed,
+    ...(revealed || endsEarly(context, options) ? { windowEnd: windowEnd ?? null } : {}),
   };
   const finalBy = (end: number): Row => ["final by", clockText(settledBy(conun.client, end))];
   const rows: Row[] = [
     ["results", `${written} of ${tasks} in ${out}${failures === 0 ? "" : `, ${failures} of them failed`}`],
     ...failed.slice(0, NAMED_TASKS).map(failureRow),
-    ...(checked === undefined ? [] : checkedRows(checked)),
-    ["spent", settled && roughCon(settled.spent)],
-    ["refunded", settled && roughCon(settled.refunded)],
+    ...(run === undefined ? [] : runRows(job.id, run)),
     ...(windowEnd === undefined ? [] : revealed ? windowRows(job, windowEnd) : [finalBy(windowEnd)]),
   ];
   const [first] = failed;
   const notOk = first && tasksFailed(first, failures, written, { jobId: job.id });
-  const last = parts.at(-1)?.job ?? job;
-  const failure = missing > 0 ? await last.unsolved(missing, { signal: context.signal }) : notOk;
-  return { value, text: pairs(rows), rows, folder, failure };
+  const last = missing > 0 ? (await jobParts(conun, job, { store: records, signal })).at(-1) : undefined;
+  const failure = last === undefined ? notOk : await last.job.unsolved(missing, { signal });
+  const text = speed === undefined || written === 0 ? pairs(rows) : `${speedText(written, speed)}\n${pairs(rows)}`;
+  return { value, text, rows, folder, failure };
+}
+
+/** Writes the revealed results of a job and its retries. @returns Unix seconds at which their last window ends, if one runs. */
+async function takeRevealed(
+  screen: JobScreen,
+  conun: Conun,
+  original: Job,
+  folder: ResultFolder,
+  { repost, timeout }: Receiving,
+): Promise<number | undefined> {
+  const { signal } = screen.context;
+  let end = 0;
+  for (const { job, place } of await jobParts(conun, original, { policy: { repost }, store: records, signal })) {
+    const write = async (result: Computed): Promise<void> => {
+      const index = place(result.index);
+      if (index !== undefined) await folder.write({ ...result, index });
+    };
+    const waiting = { timeouts: { total: timeout }, signal, onAnswer: screen.heard };
+    await writeRevealed(job, { write }, waiting, (progress) => screen.progress(job, progress));
+    end = Math.max(end, (await lastWindowEnd(conun.client, await job.state({ signal }), signal)) ?? 0);
+  }
+  return end || undefined;
 }
 
 /**
@@ -162,7 +189,7 @@ export async function settleOne(
   job: Job,
   options: WaitingOptions,
   show: (context: Context, result: TaskResult) => Promise<void>,
-): Promise<Received & { readonly result: TaskResult }> {
+): Promise<RunSummary & { readonly result: TaskResult }> {
   let last: TaskResult | undefined;
   let isShown = false;
   const received = await waitFor(context, conun, job, { ours: true }, (screen) => {
@@ -172,8 +199,10 @@ export async function settleOne(
       isShown = true;
       await screen.alone(() => show(screen.context, result));
     };
-    return receive(screen, conun, job, { write }, { ...options, ours: true, signs: true });
+    return showRun(screen, conun, job, { write }, options);
   });
+  const forgeries = forgeriesText(received.forgeries);
+  if (forgeries !== undefined) context.out.note(`warning: ${forgeries}`);
   if (last === undefined) throw await job.unsolved(1, { signal: context.signal });
   if (!isShown) {
     await show(context, last).catch((error: unknown) => {
@@ -236,7 +265,6 @@ export function postingFailed(
 interface Waiting {
   readonly ours: boolean;
   readonly out?: string;
-  readonly shown?: Job;
   readonly bar?: ProgressBar;
 }
 
@@ -245,21 +273,15 @@ export async function waitFor<T>(
   context: Context,
   conun: Conun,
   job: Job,
-  { ours, out, shown = job, bar }: Waiting,
+  { ours, out, bar }: Waiting,
   work: (screen: JobScreen) => Promise<T>,
 ): Promise<T> {
-  const end = new AbortController();
-  const screen = new JobScreen(context, bar);
-  // What goes wrong there ends the work, too, which says how to come back.
-  const progress = screen.follow(conun, shown, AbortSignal.any([context.signal, end.signal])).catch(() => undefined);
+  using screen = new JobScreen(context, conun, bar);
   try {
     return await work(screen);
   } catch (error) {
     if (!context.signal.aborted) throw left(error, job, ours);
     throw detached(job, out, screen.finalAt);
-  } finally {
-    end.abort();
-    await progress;
   }
 }
 

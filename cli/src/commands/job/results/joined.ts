@@ -1,3 +1,4 @@
+import { attachment, readRecord, rowsName, type TableRecord, updateRecord } from "../record/record.ts";
 import { isUtf8 } from "node:buffer";
 import { createHash } from "node:crypto";
 import { createReadStream } from "node:fs";
@@ -10,7 +11,6 @@ import Papa from "papaparse";
 import { cliError } from "../../../errors.ts";
 import { replaceFile, writing } from "../../../files.ts";
 import type { InputRows } from "../inputs/reading.ts";
-import { jobFile } from "../record/job-file.ts";
 import { ResultColumns } from "./result-columns.ts";
 import { checkFolder, outcome, type ResultFolder } from "./results.ts";
 import { printedIn } from "./task-files.ts";
@@ -20,13 +20,6 @@ const CELL_BYTES = 32_000;
 const ROWS_AT_ONCE = 1_000;
 /** A sign in front of a number begins no formula. */
 const SIGNED = /^[-+]\d[\d.,]*([eE][-+]?\d+)?%?$/;
-
-/** A table that is to be written of a job. */
-interface Wanted {
-  readonly path: string;
-  readonly columns: readonly string[];
-  readonly separator: string;
-}
 
 /**
  * Looks, before money is spent, whether a table of results can be written.
@@ -53,18 +46,10 @@ export async function rememberTable(jobId: string, path: string, rows: InputRows
       yield `${JSON.stringify(cells).replaceAll("\u2028", "\\u2028").replaceAll("\u2029", "\\u2029")}\n`;
     }
   };
-  await writePrivate(jobFile(jobId, "rows.jsonl"), inBlocks(lines()), true);
-  const wanted: Wanted = { path: resolve(path), columns: rows.columns, separator };
-  await writePrivate(jobFile(jobId, "table.json"), JSON.stringify(wanted), true);
+  await writePrivate(attachment(rowsName(jobId)), inBlocks(lines()), true);
+  const wanted = { path: resolve(path), columns: rows.columns, separator, rows: rowsName(jobId) };
+  await updateRecord(jobId, ({ table }) => ({ table: { ...wanted, digests: table?.digests ?? [] } }));
 }
-
-async function recallTable(jobId: string): Promise<Wanted | undefined> {
-  const record = await readFile(jobFile(jobId, "table.json"), "utf8").catch(() => undefined);
-  return record === undefined ? undefined : (JSON.parse(record) as Wanted);
-}
-
-/** Where a job's table is written; undefined if none was asked for. */
-export const tablePath = async (jobId: string): Promise<string | undefined> => (await recallTable(jobId))?.path;
 
 /**
  * Writes each input of a job with its result beside it, if that was asked for.
@@ -72,23 +57,22 @@ export const tablePath = async (jobId: string): Promise<string | undefined> => (
  * @returns What to tell of it. A table that somebody has changed since it was written is left alone.
  */
 export async function writeTable(jobId: string, results: Pick<ResultFolder, "written">): Promise<string | undefined> {
-  const wanted = await recallTable(jobId);
+  const { table: wanted } = await readRecord(jobId);
   if (wanted === undefined) return undefined;
   const { path } = wanted;
   const there = await digestOf(path).catch(() => undefined);
-  const ours = await readFile(jobFile(jobId, "table.sha256"), "utf8").catch(() => "");
-  if (there !== undefined && !ours.split(" ").includes(there)) {
+  if (there !== undefined && !wanted.digests.includes(there)) {
     return `warning: ${path} was changed or written by another program and was not overwritten; move it away to get a new one`;
   }
   const blocks = async function* (): AsyncGenerator<string> {
     const hash = createHash("sha256");
-    for await (const block of inBlocks(linesOf(jobId, wanted, results))) {
+    for await (const block of inBlocks(linesOf(wanted, results))) {
       hash.update(block);
       yield block;
     }
     // Both versions count as ours: the command may die before the new table replaces the old one.
-    const record = jobFile(jobId, "table.sha256");
-    await writing(record, writePrivate(record, [hash.digest("hex"), there ?? []].flat().join(" "), true));
+    const digests = [hash.digest("hex"), there ?? []].flat();
+    await updateRecord(jobId, ({ table = wanted }) => ({ table: { ...table, digests } }));
   };
   await writing(path, mkdir(dirname(path), { recursive: true }));
   await replaceFile(path, blocks());
@@ -96,13 +80,12 @@ export async function writeTable(jobId: string, results: Pick<ResultFolder, "wri
 }
 
 async function* linesOf(
-  jobId: string,
-  { columns, separator }: Wanted,
+  { columns, separator, rows: file }: TableRecord,
   results: Pick<ResultFolder, "written">,
 ): AsyncGenerator<string> {
   const rows = async function* (): AsyncGenerator<{ cells: string[]; output?: string; status: string }> {
     let task = 0;
-    for await (const line of createInterface({ input: createReadStream(jobFile(jobId, "rows.jsonl")) })) {
+    for await (const line of createInterface({ input: createReadStream(attachment(file)) })) {
       const result = results.written(task++);
       const status = result === undefined ? "no result" : outcome(result);
       const path = status === "ok" ? result?.path : undefined;

@@ -7,28 +7,23 @@ import { argumentText } from "../../../output/words.ts";
 import type { ResultFolder } from "./results.ts";
 
 type MarkedJob = Pick<Job, "id" | "state">;
+type Notes = Record<"note" | "detail", (line: string) => void>;
 
 /** Writes results that may still change: a file beside them says so for as long, and those that change are replaced. */
 export class NotFinalFolder {
   readonly #job: MarkedJob;
   readonly #out: string;
   readonly #folder: ResultFolder;
-  readonly #note: (line: string) => void;
+  readonly #notes: Notes;
   /** Whether an earlier command has left such results here. */
   readonly #wasMarked: boolean;
   readonly #told = new Set<bigint>();
   #isMarked: boolean;
-  /** Batches that have had several results, when this command began. */
-  #changed: Promise<ReadonlySet<bigint>> | undefined;
+  /** Batches that have had several results, when this command began, by job. */
+  readonly #changed = new Map<string, ReadonlySet<bigint>>();
 
-  private constructor(
-    job: MarkedJob,
-    out: string,
-    folder: ResultFolder,
-    note: (line: string) => void,
-    wasMarked: boolean,
-  ) {
-    this.#note = note;
+  private constructor(job: MarkedJob, out: string, folder: ResultFolder, notes: Notes, wasMarked: boolean) {
+    this.#notes = notes;
     this.#job = job;
     this.#out = out;
     this.#folder = folder;
@@ -36,14 +31,9 @@ export class NotFinalFolder {
     this.#isMarked = wasMarked;
   }
 
-  static async open(
-    job: MarkedJob,
-    out: string,
-    folder: ResultFolder,
-    note: (line: string) => void,
-  ): Promise<NotFinalFolder> {
+  static async open(job: MarkedJob, out: string, folder: ResultFolder, notes: Notes): Promise<NotFinalFolder> {
     const mark = await stat(markOf(out, job.id)).catch(() => undefined);
-    return new NotFinalFolder(job, out, folder, note, mark !== undefined);
+    return new NotFinalFolder(job, out, folder, notes, mark !== undefined);
   }
 
   get isMarked(): boolean {
@@ -51,13 +41,13 @@ export class NotFinalFolder {
   }
 
   /** @throws CliError OUTPUT_EXISTS if a file is in the way that is no earlier result of the task. */
-  async write(result: TaskResult): Promise<void> {
+  async write(result: TaskResult, source: MarkedJob = this.#job): Promise<void> {
     if (!result.final && !this.#isMarked) await this.#mark();
     const { index, batch } = result;
-    const isLeftOver = this.#folder.written(index) === undefined && (await this.#wasAnother(result));
+    const isLeftOver = this.#folder.written(index) === undefined && (await this.#wasAnother(result, source));
     if (isLeftOver && !this.#told.has(batch) && result.check !== "corrected") {
       this.#told.add(batch);
-      this.#note(`warning: batch ${batch} has a new result; rewriting its files`);
+      this.#notes.note(`warning: batch ${batch} has a new result; rewriting its files`);
     }
     if (isLeftOver || this.#folder.written(index) !== undefined) await this.#folder.remove(index);
     await this.#folder.write(result);
@@ -68,16 +58,16 @@ export class NotFinalFolder {
     if (this.#isMarked) await unmark(this.#out, this.#job.id);
   }
 
-  async #wasAnother({ batch, check, repost }: TaskResult): Promise<boolean> {
+  async #wasAnother({ batch, check, repost }: TaskResult, source: MarkedJob): Promise<boolean> {
     if (!this.#wasMarked) return false;
     if (check === "corrected" || repost !== undefined) return check === "corrected";
-    this.#changed ??= this.#job.state().then(({ batches }) => {
-      const changed = [...batches.values()].filter(({ assignments }) => {
+    if (!this.#changed.has(source.id)) {
+      const changed = [...(await source.state()).batches.values()].filter(({ assignments }) => {
         return new Set(assignments.flatMap(({ resultRoot }) => resultRoot ?? [])).size > 1;
       });
-      return new Set(changed.map((one) => one.batch));
-    });
-    return (await this.#changed).has(batch);
+      this.#changed.set(source.id, new Set(changed.map((one) => one.batch)));
+    }
+    return this.#changed.get(source.id)?.has(batch) === true;
   }
 
   async #mark(): Promise<void> {
@@ -85,11 +75,11 @@ export class NotFinalFolder {
     const lines = [
       "The results in this folder are not final: until their challenge windows end, anyone can prove one wrong.",
       "This command waits for the windows to end, replaces any refuted results, and removes this note:",
-      `${COMMAND} job get ${id} --out ${argumentText(this.#out)}`,
+      `${COMMAND} job get ${id} --final --out ${argumentText(this.#out)}`,
     ];
     await replaceFile(markOf(this.#out, id), `${lines.join("\n")}\n`);
     this.#isMarked = true;
-    this.#note(
+    this.#notes.detail(
       `Results are written to ${this.#out} as they arrive; they are not final while ${markOf(this.#out, id)} exists.`,
     );
   }

@@ -1,3 +1,4 @@
+import { lastWindowEnd } from "@conun/sdk/node";
 import { roughAmount, roughCon } from "@conun/cli-kit";
 import { type BatchState, failure, type JobState, NOBODY } from "@conun/sdk";
 import type { Conun } from "@conun/sdk/node";
@@ -6,7 +7,6 @@ import type { Context } from "../../../globals.ts";
 import { type Columns, pairs, table, timeText } from "../../../output/output.ts";
 import { attachJob } from "../job-id.ts";
 import { judgeOf } from "../plan/confirm.ts";
-import { lastWindowEnd } from "./window.ts";
 
 /** `conun job describe JOB`: where a job stands. */
 export async function describeCommand(context: Context, id: string): Promise<void> {
@@ -15,7 +15,7 @@ export async function describeCommand(context: Context, id: string): Promise<voi
   const state = await job.state({ signal: context.signal });
   const [postedTime, windowEnd] = await Promise.all([
     timeOfBlock(conun, state.postedBlock),
-    lastWindowEnd(conun, state, context.signal),
+    lastWindowEnd(conun.client, state, context.signal),
   ]);
   const { timeline: _, ...summary } = state;
   context.out.result(

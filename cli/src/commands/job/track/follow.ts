@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from "node:timers/promises";
-import { roughCon } from "@conun/cli-kit";
+import { duration, roughCon } from "@conun/cli-kit";
 import type { CheckProgress, Job, Progress } from "@conun/sdk";
 import type { Conun } from "@conun/sdk/node";
 import type { Context } from "../../../globals.ts";
@@ -13,40 +13,74 @@ import { watchSilence } from "./silence.ts";
 /** Further milliseconds without any claim after which it is told what may keep workers away. */
 const UNCLAIMED_MS = 28_000;
 
-/** What a requester sees while it waits: a bar in a terminal, a line for each change otherwise, and notes in between. */
-export class JobScreen {
+/** Milliseconds of silence after which a log without `--verbose` repeats its last line. */
+const REMINDER_MS = 60_000;
+
+/** What a requester sees while it waits: a bar in a terminal, a few lines otherwise, and notes in between. */
+export class JobScreen implements Disposable {
   /** The command's own, whose notes do not run into the bar. */
   readonly context: Context;
   /** Unix seconds at which the results are final, once the requester was told that it can go. */
   finalAt: number | undefined;
+  /** `performance.now()` when every task had a checked result; undefined if some were there before this command. */
+  completedAt: number | undefined;
+  readonly #conun: Conun;
   readonly #out: Context["out"];
   readonly #bar: ProgressBar;
-  #progress: Progress | undefined;
+  /** Whether only each tenth of the job gets a line. */
+  readonly #isSparse: boolean;
+  readonly #silence: ReturnType<typeof watchSilence>;
+  readonly #over = new AbortController();
+  readonly #hints = new Set([shortText, usedUpText]);
+  #shown: { readonly job: Job; readonly since: number; readonly before: number; progress: Progress } | undefined;
   #checked: Pick<CheckProgress, "results" | "recomputed"> = { results: 0, recomputed: 0 };
-  #isChecking = false;
+  #tenth = -1;
   /** Notes that wait while somebody has the screen to itself. */
   #held: string[] | undefined;
 
-  constructor(context: Context, bar?: ProgressBar) {
-    this.#out = context.out;
-    this.#bar = bar ?? waitingBar(context.out, () => this.finalAt !== undefined);
-    this.context = { ...context, out: { ...context.out, note: (line) => this.note(line) } };
+  constructor(context: Context, conun: Conun, bar?: ProgressBar) {
+    const { out, verbose } = context;
+    this.#conun = conun;
+    this.#out = out;
+    this.#bar = bar ?? waitingBar(out, () => this.finalAt !== undefined, verbose ? undefined : REMINDER_MS);
+    this.#isSparse = bar === undefined && !out.live && !verbose;
+    this.#silence = watchSilence(conun.client.pollingMs, (line) => this.note(line));
+    this.context = { ...context, out: { ...out, note: (line) => this.note(line) } };
   }
+
+  /** The chain has answered. */
+  readonly heard = (): void => this.#silence.heard();
 
   note(line: string): void {
     if (this.#held !== undefined) this.#held.push(line);
     else this.#out.note(line);
   }
 
-  /** Says, once, why results that are in are not written yet. */
-  checking(): void {
-    if (!this.#isChecking) this.note("spot checks: some tasks are recomputed locally before their results are written");
-    this.#isChecking = true;
+  /** A note that only `--verbose` prints. */
+  detail(line: string): void {
+    if (this.context.verbose) this.note(line);
+  }
+
+  progress(job: Job, progress: Progress): void {
+    if (this.#shown?.job.id !== job.id) {
+      this.#shown = { job, progress, since: performance.now(), before: progress.settled + progress.revealed };
+      this.#checked = { results: 0, recomputed: 0 };
+      this.#explainUnclaimed(job).catch(() => undefined); // a hint that is missing is no failure
+    }
+    this.#shown.progress = progress;
+    // No more polls follow.
+    if (progress.done) this.#silence[Symbol.dispose]();
+    else void this.#hint(job, progress);
+    this.#draw();
   }
 
   checked(progress: CheckProgress): void {
     this.#checked = progress;
     if (this.#out.live) this.#draw();
+  }
+
+  complete(): void {
+    if (this.#shown?.before === 0) this.completedAt ??= performance.now();
   }
 
   /** Has the screen to itself, for a question or an output. */
@@ -63,57 +97,60 @@ export class JobScreen {
     }
   }
 
-  /** Shows a job until it is done or the signal aborts. */
-  async follow(conun: Conun, job: Job, signal: AbortSignal): Promise<void> {
-    const notes = new Set([shortText, usedUpText]);
-    using silence = watchSilence(conun.client.pollingMs, (line) => this.note(line));
-    this.#explainUnclaimed(conun, job, signal).catch(() => undefined); // a hint that is missing is no failure
-    try {
-      for await (const progress of job.progress({ signal, onAnswer: silence.heard })) {
-        this.#progress = progress;
-        this.#draw();
-        if (progress.done) return;
-        for (const note of notes) {
-          // Each is told once. Where the chain is silent it is tried again at the next change.
-          const text = await note(conun, job, progress, signal).catch(() => undefined);
-          if (text === undefined) continue;
-          notes.delete(note);
-          this.note(text);
-        }
-      }
-    } catch (error) {
-      if (!signal.aborted) throw error;
-    } finally {
-      this.#progress = undefined;
-      this.#bar.end();
-    }
+  [Symbol.dispose](): void {
+    this.#over.abort();
+    this.#silence[Symbol.dispose]();
+    this.#shown = undefined;
+    this.#bar.end();
   }
 
   #draw(): void {
-    const progress = this.#progress;
-    if (progress === undefined || this.#held !== undefined) return;
+    if (this.#shown === undefined || this.#held !== undefined) return;
+    const { progress, since, before } = this.#shown;
+    const { tasks, settled, refunded } = progress;
     const { results, recomputed } = this.#checked;
-    // What was refuted is missing on the chain, and here all the same.
-    const revealed = Math.max(progress.revealed, results - progress.settled - progress.refunded);
+    // Results that were refuted or computed locally are missing on the chain.
+    const revealed = Math.max(progress.revealed, results - settled - refunded);
+    const share = (settled + revealed + refunded) / tasks;
+    const tenth = Math.floor(share * 10);
+    if (this.#isSparse && tenth === this.#tenth) return;
+    this.#tenth = tenth;
     const checked = recomputed === 0 ? "" : `, ${recomputed} recomputed locally`;
-    this.#bar.tell(
-      shareOf(progress) + revealed / progress.tasks,
-      `${progressText({ ...progress, revealed })}${checked}`,
-    );
+    const text = this.context.verbose
+      ? `${progressText({ ...progress, revealed })}${checked}`
+      : `${settled + revealed}/${tasks} results in`;
+    const seconds = (performance.now() - since) / 1000;
+    this.#bar.tell(share, text + etaText(settled + revealed - before, tasks - settled - revealed - refunded, seconds));
   }
 
-  async #explainUnclaimed(conun: Conun, job: Job, signal: AbortSignal): Promise<void> {
-    const isUnclaimed = (): boolean => this.#progress !== undefined && this.#progress.waiting === this.#progress.tasks;
+  /** Says once that the budget holds the job up. Where the chain is silent, it is tried again at the next change. */
+  async #hint(job: Job, progress: Progress): Promise<void> {
+    const { signal } = this.#over;
+    for (const hint of [...this.#hints]) {
+      const text = await hint(this.#conun, job, progress, signal).catch(() => undefined);
+      if (text !== undefined && !signal.aborted && this.#hints.delete(hint)) this.note(text);
+    }
+  }
+
+  async #explainUnclaimed(job: Job): Promise<void> {
+    const { signal } = this.#over;
+    const isUnclaimed = (): boolean =>
+      this.#shown?.job === job && this.#shown.progress.waiting === this.#shown.progress.tasks;
     await sleep(PATIENCE_MS, undefined, { signal });
     if (!isUnclaimed()) return;
     const manifest = await job.manifest({ signal }).catch(() => undefined);
-    if (isUnclaimed()) this.note(workersText(manifest?.program.size));
+    if (isUnclaimed()) this.detail(workersText(manifest?.program.size));
     await sleep(UNCLAIMED_MS, undefined, { signal });
     if (!isUnclaimed()) return;
-    const obstacles = await obstaclesOf(conun, job, 0n, signal);
+    const obstacles = await obstaclesOf(this.#conun, job, 0n, signal);
     const usual = `workers compute before they claim, or none is available. For details: ${COMMAND} job explain ${job.id} 0`;
     this.note(`No task is claimed yet: ${obstacles.length === 0 ? usual : obstacles.join("; ")}`);
   }
+}
+
+/** The remaining time at the average rate so far; empty before the first result and after the last. */
+export function etaText(arrived: number, left: number, seconds: number): string {
+  return arrived <= 0 || left <= 0 ? "" : `, about ${duration(Math.max(1, (seconds * left) / arrived))} left`;
 }
 
 /** Why nothing is claimed at first. @param bytes Of the program, if that is known. */

@@ -1,20 +1,6 @@
-import { getWindowEnd, type Job, type JobState, NOBODY } from "@conun/sdk";
-import type { Conun } from "@conun/sdk/node";
+import { type Job, NOBODY } from "@conun/sdk";
 import { COMMAND } from "../../../name.ts";
 import { type Row, timeText } from "../../../output/output.ts";
-
-/** When the last results that were revealed can be paid, unix seconds; undefined if none wait for that. */
-export async function lastWindowEnd(
-  { client }: Conun,
-  { spec, batches, timeline }: JobState,
-  signal: AbortSignal,
-): Promise<number | undefined> {
-  const last = timeline.findLast(
-    (event) => event.name === "ResultRevealed" && batches.get(event.batch)?.status === "revealed",
-  );
-  if (last?.name !== "ResultRevealed") return undefined;
-  return getWindowEnd(client, { spec, batch: last.batch, signal });
-}
 
 const finalRow = (end: number): Row => ["final after", timeText(end)];
 

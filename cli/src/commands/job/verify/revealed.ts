@@ -3,6 +3,7 @@ import {
   currentAssignments,
   type Job,
   type JobSpec,
+  type Progress,
   type ResultRoot,
   type WaitOptions,
 } from "@conun/sdk";
@@ -18,6 +19,7 @@ export async function writeRevealed(
   job: Job,
   folder: Pick<ResultFolder, "write">,
   options: WaitOptions,
+  onProgress: (progress: Progress) => void,
 ): Promise<void> {
   const { batchSize, taskCount } = job.spec;
   const written = new Map<bigint, ResultRoot>();
@@ -26,7 +28,9 @@ export async function writeRevealed(
     return [...batches.values()].some((batch) => !isWritten(job.spec, batch, written.get(batch.batch)));
   };
   const results = job.results({ ...options, final: false, check: false });
-  for await (const { waiting, claimed, committed, closed } of job.progress(options)) {
+  for await (const progress of job.progress(options)) {
+    const { waiting, claimed, committed, closed } = progress;
+    onProgress(progress);
     while (await behind()) {
       for (let last = false; !last; ) {
         const { value: result } = await results.next();

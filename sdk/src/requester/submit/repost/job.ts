@@ -183,7 +183,15 @@ const hashOf = (region: Uint8Array): string => toHex(keccak(region));
 
 /** How the second job is checked: as the first, but for what is about that one's tasks. */
 function checkOf({ check = {} }: ResultsOptions): ResultsOptions["check"] {
-  return check && { share: check.share, liars: check.liars, run: check.run, onRecompute: check.onRecompute };
+  return (
+    check && {
+      share: check.share,
+      liars: check.liars,
+      run: check.run,
+      onWrong: check.onWrong,
+      onRecompute: check.onRecompute,
+    }
+  );
 }
 
 /** Results of the second job, as those of the first one's tasks. */

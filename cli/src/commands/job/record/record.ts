@@ -1,0 +1,140 @@
+/** All that this machine knows about a job beyond the chain, in one file per job. */
+import { mkdir, readFile, rm, stat } from "node:fs/promises";
+import { dirname, join } from "node:path";
+import { setTimeout as sleep } from "node:timers/promises";
+import type { RunRecord, RunStore } from "@conun/sdk";
+import { conunPaths, writePrivate } from "@conun/sdk/node";
+import { z } from "zod";
+import { cliError } from "../../../errors.ts";
+import { writing } from "../../../files.ts";
+import type { InputSource, OpenInputsOptions } from "../inputs/inputs.ts";
+
+const VERSION = 1;
+/** A lock of this age was left by a process that died. */
+const STALE_MS = 30_000;
+
+export interface JobRecord extends RunRecord {
+  /** The program's name: the chain has only its id. */
+  readonly program?: string | undefined;
+  /** The input files, in task order. */
+  readonly names?: readonly string[] | undefined;
+  /** The folder that last received the results. */
+  readonly folder?: string | undefined;
+  /** Where the inputs came from (missing for a pipe), and their fingerprint. */
+  readonly inputs?:
+    | { readonly source?: InputSource & Pick<OpenInputsOptions, "program" | "out" | "join">; readonly stamp: string }
+    | undefined;
+  readonly table?: TableRecord | undefined;
+}
+
+/** A table of inputs and results that was requested with `--join`. */
+export interface TableRecord {
+  readonly path: string;
+  readonly columns: readonly string[];
+  readonly separator: string;
+  /** Name of the attachment that holds the inputs' cells. */
+  readonly rows: string;
+  /** SHA-256 of the versions that this machine wrote, and may therefore overwrite. */
+  readonly digests: readonly string[];
+}
+
+const strings = z.array(z.string());
+const schema = z
+  .looseObject({
+    program: z.string(),
+    names: strings,
+    folder: z.string(),
+    inputs: z.looseObject({ stamp: z.string() }),
+    table: z.looseObject({
+      path: z.string(),
+      columns: strings,
+      separator: z.string(),
+      rows: z.string(),
+      digests: strings,
+    }),
+    dishonest: strings,
+    retries: z.array(z.object({ jobId: z.string(), tasks: z.array(z.int()) })),
+  })
+  .partial();
+
+/** The path of a file beside the records. */
+export const attachment = (name: string): string => join(conunPaths().data, "jobs", name);
+export const rowsName = (jobId: string): string => `${jobId.toLowerCase()}.rows.jsonl`;
+const recordPath = (jobId: string): string => attachment(`${jobId.toLowerCase()}.record.json`);
+
+/** A job's record; empty if this machine knows nothing about the job. @throws CliError JOB_RECORD_UNREADABLE. */
+export async function readRecord(jobId: string): Promise<JobRecord> {
+  const path = recordPath(jobId);
+  try {
+    let text = await textOf(path);
+    const old = text === undefined ? await readOldFiles(jobId) : undefined;
+    // Another command may have migrated the old files while they were read.
+    text ??= await textOf(path);
+    const { version, ...record } = text === undefined ? { version: VERSION, ...old } : JSON.parse(text);
+    if (version === VERSION) return schema.parse(record) as JobRecord;
+    if (!(version > VERSION)) throw new Error("It has no valid version.");
+  } catch (cause) {
+    const hint = "Move the damaged file away. The job's results can still be fetched, but its retries are forgotten.";
+    throw cliError("JOB_RECORD_UNREADABLE", `The record of job ${jobId} in ${dirname(path)} is damaged.`, {
+      cause,
+      hint,
+    });
+  }
+  throw cliError("JOB_RECORD_UNREADABLE", `${path} was written by a newer version of CONUN.`);
+}
+
+/** Changes a job's record atomically, also while other commands change it. Throws as {@link readRecord} and `writing`. */
+export async function updateRecord(
+  jobId: string,
+  change: JobRecord | ((record: JobRecord) => JobRecord),
+): Promise<void> {
+  const path = recordPath(jobId);
+  await using _ = await writing(path, lock(`${path}.lock`));
+  const before = await readRecord(jobId);
+  const record = { version: VERSION, ...before, ...(typeof change === "function" ? change(before) : change) };
+  await writing(path, writePrivate(path, `${JSON.stringify(record)}\n`, true));
+  await Promise.all(oldPaths(jobId).map((old) => rm(old, { force: true })));
+}
+
+export const records: RunStore = { read: readRecord, update: updateRecord };
+
+async function lock(path: string): Promise<AsyncDisposable> {
+  const release = (): Promise<void> => rm(path, { recursive: true, force: true });
+  await mkdir(dirname(path), { recursive: true, mode: 0o700 });
+  for (;;) {
+    try {
+      await mkdir(path);
+      return { [Symbol.asyncDispose]: release };
+    } catch (error) {
+      if ((error as NodeJS.ErrnoException).code !== "EEXIST") throw error;
+    }
+    const { mtimeMs = Date.now() } = (await stat(path).catch(() => undefined)) ?? {};
+    await (Math.abs(Date.now() - mtimeMs) > STALE_MS ? release() : sleep(10));
+  }
+}
+
+function textOf(path: string): Promise<string | undefined> {
+  return readFile(path, "utf8").catch((error: NodeJS.ErrnoException) =>
+    error.code === "ENOENT" ? undefined : Promise.reject(error),
+  );
+}
+
+/** The files that earlier releases wrote instead of a record. */
+function oldPaths(jobId: string): string[] {
+  const id = jobId.toLowerCase();
+  const endings = ["json", "liars.json", "retries.json", "source.json", "table.json", "table.sha256", "folder"];
+  return [
+    ...endings.map((ending) => attachment(`${id}.${ending}`)),
+    join(conunPaths().data, "job-programs", `${id}.txt`),
+  ];
+}
+
+async function readOldFiles(jobId: string): Promise<JobRecord> {
+  const texts = await Promise.all(oldPaths(jobId).map(textOf));
+  const [names, liars, retries, inputs, table] = texts.slice(0, 5).map((text) => text && JSON.parse(text));
+  const [digests, folder, program] = texts.slice(5);
+  return {
+    ...{ program, names: names?.inputs, folder, inputs, dishonest: liars?.liars, retries },
+    table: table && { ...table, rows: rowsName(jobId), digests: digests?.split(" ") ?? [] },
+  };
+}

@@ -1,0 +1,63 @@
+import { roughCon } from "@conun/cli-kit";
+import type { RunSummary } from "@conun/sdk";
+import { COMMAND } from "../../../name.ts";
+import { count, type Row } from "../../../output/output.ts";
+import { shortId } from "../job-id.ts";
+
+/** How fast a job was. Times are known only to the command that posted it. */
+export interface Speed {
+  readonly workers: number;
+  /** From the start of the command until every task had a checked result. */
+  readonly seconds: number | undefined;
+  /** The time of one local thread, estimated from the tasks that were timed here, divided by `seconds`. */
+  readonly speedup: number | undefined;
+}
+
+export function speedOf({ workers, localSeconds }: RunSummary, seconds: number | undefined): Speed {
+  return { workers, seconds, speedup: seconds && localSeconds && localSeconds / seconds };
+}
+
+/** "1,000 tasks in 3 min 10 s on 16 workers, 105x one local thread" */
+export function speedText(results: number, { workers, seconds, speedup }: Speed): string {
+  const tasks = `${results.toLocaleString("en")} ${results === 1 ? "task" : "tasks"}`;
+  const time = seconds === undefined ? "" : ` in ${elapsedText(seconds)}`;
+  const where = workers === 0 ? "" : ` on ${count(workers, "worker")}`;
+  if (speedup === undefined) return tasks + time + where;
+  const factor = speedup >= 10 ? Math.round(speedup) : Number(speedup.toPrecision(2));
+  return `${tasks}${time}${where}, ${speedup < 0.1 ? "slower than" : `${factor}x`} one local thread`;
+}
+
+function elapsedText(seconds: number): string {
+  const whole = Math.max(1, Math.round(seconds));
+  if (whole < 60) return `${whole} s`;
+  const minutes = Math.floor(whole / 60);
+  return minutes < 60 ? `${minutes} min ${whole % 60} s` : `${Math.floor(minutes / 60)} h ${minutes % 60} min`;
+}
+
+/** What became of the wrong batches; undefined if there were none. */
+export function forgeriesText({ detected, refuted, paid, open }: RunSummary["forgeries"]): string | undefined {
+  const fates = [
+    refuted > 0 && `${refuted} refuted`,
+    paid > 0 && `${paid} paid although wrong`,
+    open > 0 && `${open} not refuted, and will be paid unless challenged in time`,
+  ].filter((fate) => fate !== false);
+  return detected === 0 ? undefined : [count(detected, "wrong batch", "wrong batches"), ...fates].join("; ");
+}
+
+/** What was checked and what it cost. */
+export function runRows(jobId: string, { checked, forgeries, settled, cost, unfinished }: RunSummary): Row[] {
+  const { recomputed, corrected, unchecked, liars } = checked;
+  const not = unchecked === 0 ? "" : `; ${unchecked} could not be checked`;
+  const later = `after the workers' deadline, \`${COMMAND} job get ${shortId(jobId)}\` refunds what is not spent`;
+  return [
+    ["checked", `${count(recomputed, "task")} recomputed locally${not}`],
+    ["corrected", corrected === 0 ? undefined : `${count(corrected, "wrong result")}, from ${liars.join(", ")}`],
+    ["forgeries", forgeriesText(forgeries)],
+    settled === undefined ? ["cost", `about ${roughCon(cost)}`] : ["spent", roughCon(settled.spent)],
+    ["refunded", settled && roughCon(settled.refunded)],
+    [
+      "reserved",
+      unfinished === 0 ? undefined : `for ${count(unfinished, "task")} that this machine finished first; ${later}`,
+    ],
+  ];
+}

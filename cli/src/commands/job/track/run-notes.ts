@@ -1,0 +1,123 @@
+/** What a waiting command says and asks about fraud and trouble. */
+import { coinName, confirm, hasTerminal, roughAmount } from "@conun/cli-kit";
+import {
+  type ChallengeCost,
+  type ChallengePolicy,
+  type Client,
+  describeError,
+  formatCon,
+  type RunEvent,
+  type WrongResult,
+} from "@conun/sdk";
+import { feeCap } from "../../../connect.ts";
+import type { Context } from "../../../globals.ts";
+import { COMMAND } from "../../../name.ts";
+import { count } from "../../../output/output.ts";
+import { tellChallenge } from "../../dispute/challenge.ts";
+import { tellClaims } from "../../dispute/claims.ts";
+
+/** Wrong tasks that a warning names. */
+const NAMED = 10;
+const TROUBLES = {
+  checking: "results cannot be checked on this machine",
+  challenging: "a challenge failed, and is retried until its window ends",
+  closing: "all results have arrived, but keep this command running to get the unspent budget back",
+} as const;
+
+const ownersOf = (results: readonly WrongResult[]): string[] => [...new Set(results.map(({ owner }) => owner))];
+
+function costText({ deployment }: Client, { bonds, gas }: ChallengeCost): string {
+  return `each challenge needs a refundable bond of ${formatCon(bonds)} ${coinName(deployment)} and at most ${roughAmount(gas, "up")} for gas`;
+}
+
+/** Challenges within `--max-coins`; without it, a terminal is asked. @param alone Clears the screen for the question. */
+export function challengePolicy(
+  context: Context,
+  client: Client,
+  maxCoins: bigint | undefined,
+  alone: (ask: () => Promise<boolean>) => Promise<boolean> = (ask) => ask(),
+): ChallengePolicy {
+  const approve: ChallengePolicy["approve"] = ({ cost, signal }) => {
+    const question = `Challenge this job's wrong results so that they are not paid? There is one challenge per batch, and ${costText(client, cost)}.`;
+    return alone(() => confirm(question, true, { signal }));
+  };
+  const asks = maxCoins === undefined && !context.yes && hasTerminal();
+  return { maxCoins, approve: asks ? approve : undefined, play: feeCap(context) };
+}
+
+/** Prints a run's warnings. A dishonest worker can have hundreds of batches, so only `--verbose` repeats them per batch. */
+export function runNotes(context: Context, client: Client): (event: RunEvent) => void {
+  const { out, verbose } = context;
+  const told = new Set<string>();
+  const once = (line: string, keys: readonly string[] = [line]): void => {
+    const known = told.size;
+    for (const key of keys) told.add(key);
+    if (verbose || told.size > known) out.note(line);
+  };
+  return (event) => {
+    switch (event.type) {
+      case "wrong":
+      case "challenging":
+      case "unchallenged": {
+        const keys = event.results.map(({ jobId, owner }) => `${event.type} ${jobId} ${owner}`);
+        return once(fraudText(client, event), keys);
+      }
+      case "challenged": {
+        const { results, refuted } = event;
+        if (refuted < results.length) once(`warning: a wrong result of ${workersText(results)} could not be refuted`);
+        if (refuted > 0)
+          once(
+            `Refuted ${workersText(results)}. Claim your reward with: ${COMMAND} dispute reward ${results[0]?.jobId}`,
+          );
+        return;
+      }
+      case "dispute": {
+        const { progress } = event;
+        const isMove = progress.stage === "playing" && ["game", "over"].includes(progress.event.type);
+        return isMove && !verbose ? undefined : tellChallenge({ ...context, out: { ...out, note: once } }, progress);
+      }
+      case "replaced":
+        return out.note(`warning: the result of batch ${event.batch} was replaced by another worker's`);
+      case "reopened":
+        return out.note(
+          `Refuted batches are waiting for another worker, whose results decide who earns the reward; if you exit now, run \`${COMMAND} job get ${event.job.id}\` later to finish the job.`,
+        );
+      case "reward":
+        return tellClaims({ ...context, out: { ...out, note: (line) => once(line, ["reward"]) } }).onClaim?.(
+          event.reward,
+        );
+      case "trouble":
+        return once(`warning: ${TROUBLES[event.doing]}: ${describeError(event.error).message}`);
+    }
+  };
+}
+
+function workersText(results: readonly WrongResult[]): string {
+  const owners = ownersOf(results);
+  return `${owners.length === 1 ? "worker" : "workers"} ${owners.join(", ")}`;
+}
+
+function fraudText(
+  client: Client,
+  event: Extract<RunEvent, { type: "wrong" | "challenging" | "unchallenged" }>,
+): string {
+  const { results } = event;
+  const [who, jobId] = [workersText(results), results[0]?.jobId];
+  if (event.type === "challenging") {
+    return `Challenging the wrong batches of ${who}; ${costText(client, event.cost)}. Keep this command running until the disputes end.`;
+  }
+  if (event.type === "unchallenged") {
+    const { reason, cost, error } = event;
+    const limit = cost && `--max-coins does not allow it: ${costText(client, cost)}.`;
+    const why = reason === "unsigned" ? "This command signs nothing." : (limit ?? describeError(error).message);
+    const audit = `${COMMAND} audit-job ${jobId} ${ownersOf(results)
+      .map((owner) => `--worker ${owner}`)
+      .join(" ")} --challenge`;
+    return `warning: wrong batches of ${who} will be paid unless challenged. ${why} To challenge before the challenge window ends: ${audit}`;
+  }
+  const tasks = [...new Set(results.flatMap((one) => one.tasks))].sort((a, b) => a - b);
+  const named = `${tasks.slice(0, NAMED).join(", ")}${tasks.length > NAMED ? ", ..." : ""}`;
+  const which = tasks.length === 0 ? "" : ` for ${count(tasks.length, "task")} (${named})`;
+  const where = jobId === event.job.id ? "" : ` in job ${jobId}`;
+  return `warning: ${who} returned wrong results${which}${where}. All their tasks are recomputed locally, so your results are correct.`;
+}

@@ -1,0 +1,110 @@
+/** Runs a job with the SDK's runner, and renders its events. */
+import { challengePolicy, runNotes } from "./run-notes.ts";
+import {
+  type Job,
+  type MapOptions,
+  type PlayedGame,
+  type RunEvent,
+  type RunPolicy,
+  type RunSummary,
+  runJob,
+  type TaskResult,
+} from "@conun/sdk";
+import type { Conun } from "@conun/sdk/node";
+import type { Context } from "../../../globals.ts";
+import { leftAlone } from "../../dispute/challenge.ts";
+import type { WaitingOptions } from "../options.ts";
+import { records } from "../record/record.ts";
+import { describeRepost } from "../reposts.ts";
+import { leavingText, settledBy } from "../settle/leaving.ts";
+import type { JobScreen } from "./follow.ts";
+
+/** Where the results go. */
+export interface ResultSink {
+  /** Called again for a task whose result has changed. @param source The job or retry that it comes from. */
+  write(result: TaskResult, source: Job): Promise<void>;
+  /** Every task has a checked result; challenge windows may still run. */
+  complete?(): Promise<void>;
+}
+
+export interface RunSettings extends WaitingOptions {
+  /** Whether the command has another job to post or to wait for after this one. */
+  readonly goesOn?: boolean;
+  /** The retry that the command has just posted. */
+  readonly retried?: Job;
+  readonly repost?: MapOptions;
+}
+
+/** Whether a command ends before its results are final: by default, only if a person watches both of its outputs. */
+export function endsEarly({ out }: Pick<Context, "out">, { early, final }: WaitingOptions): boolean {
+  return early === true || (final !== true && out.live && process.stdout.isTTY === true);
+}
+
+export async function showRun(
+  screen: JobScreen,
+  conun: Conun,
+  job: Job,
+  sink: ResultSink,
+  settings: RunSettings,
+): Promise<RunSummary> {
+  const { context } = screen;
+  const { client } = conun;
+  const { settle = true, maxCoins, repost, retried, goesOn } = settings;
+  const stays = !endsEarly(context, settings);
+  const policy: RunPolicy = {
+    until: stays ? "final" : "checked",
+    settle,
+    check: { share: settings.check },
+    challenge: settle && challengePolicy(context, client, maxCoins, (ask) => screen.alone(ask)),
+    repost,
+    timeouts: { total: settings.timeout },
+  };
+  const games = new Map<string, PlayedGame>();
+  const warn = runNotes(context, client);
+
+  const onEvent = (event: RunEvent): unknown => {
+    switch (event.type) {
+      case "progress":
+        return screen.progress(event.job, event.progress);
+      case "checks":
+        return screen.checked(event.checks);
+      case "result":
+        return sink.write(event.result, event.job);
+      case "complete":
+        screen.complete();
+        return sink.complete?.();
+      case "repost":
+        return screen.note(describeRepost(event.repost));
+      case "dispute": {
+        const move = event.progress.stage === "playing" ? event.progress.event : undefined;
+        if (move?.type === "game") games.set(move.game.id, move.game);
+        if (move?.type === "over") games.delete(move.game.id);
+        return warn(event);
+      }
+      case "released": {
+        if (goesOn === true) return undefined;
+        screen.finalAt = settledBy(client, event.windowEnd);
+        return screen.note(
+          leavingText({
+            ...event,
+            jobId: job.id,
+            checked: event.checks,
+            rest: event.refund,
+            paidBy: screen.finalAt,
+            stays,
+          }),
+        );
+      }
+      default:
+        return warn(event);
+    }
+  };
+
+  const { signal } = context;
+  try {
+    return await runJob(conun, job, { policy, store: records, retried, signal, onEvent, onAnswer: screen.heard });
+  } catch (error) {
+    for (const game of games.values()) screen.note(leftAlone(game));
+    throw error;
+  }
+}

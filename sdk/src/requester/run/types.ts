@@ -1,0 +1,140 @@
+import type { Address, JobId } from "../../protocol/primitives.ts";
+import type { Conun } from "../conun.ts";
+import type { Job, Settled } from "../job.ts";
+import type { MapOptions } from "../options.ts";
+import type { ClaimedReward } from "../settle/claims.ts";
+import type { Repost } from "../submit/repost/options.ts";
+import type { TaskResult } from "../track/outputs.ts";
+import type { Progress } from "../track/progress.ts";
+import type { WaitTimeouts } from "../track/waiting.ts";
+import type { ChallengeOptions } from "../verify/challenge.ts";
+import type { CheckOptions, CheckProgress, WrongResult } from "../verify/options.ts";
+import type { VerifyProgress } from "../verify/verify.ts";
+
+export type RunConnection = Pick<Conun, "client" | "attach" | "withReposts">;
+
+/** What one challenge needs at most, in wei of the native token. The bonds of a successful challenge are refunded. */
+export type ChallengeCost = Readonly<Record<"bonds" | "gas" | "total", bigint>>;
+
+export interface ChallengePolicy extends Pick<ChallengeOptions, "play"> {
+  /** Wei of the native token for challenges. Default: no limit on the local chain, 1 CON at a time on a private network, else 0. */
+  readonly maxCoins?: bigint | undefined;
+  /** Asked once per job about challenges that `maxCoins` does not cover. The signal aborts when it is too late. */
+  readonly approve?:
+    | ((request: { results: readonly WrongResult[]; cost: ChallengeCost; signal: AbortSignal }) => Promise<boolean>)
+    | undefined;
+}
+
+/** What a run may do, and when it ends. */
+export interface RunPolicy {
+  /** `checked` ends the run once every task has a checked result and all challenges are over. Default: `final`. */
+  readonly until?: "checked" | "final" | undefined;
+  /** Whether to close and settle the signer's own job, and to claim rewards. Default: true with a signer. */
+  readonly settle?: boolean | undefined;
+  /** With `false`, the job stays open until the chain has accepted a worker's result for every batch. Default: true. */
+  readonly leave?: boolean | undefined;
+  readonly check?: Omit<CheckOptions, "onWrong" | "onProgress"> | undefined;
+  readonly challenge?: ChallengePolicy | false | undefined;
+  /** Options for reposting tasks that run out of steps, as `withReposts` takes them. Without it, the job runs as given. */
+  readonly repost?: MapOptions | undefined;
+  readonly timeouts?: WaitTimeouts | undefined;
+}
+
+/** A job that runs some tasks of another job again. */
+export interface Retry {
+  readonly jobId: JobId;
+  /** For each of its tasks, the index in the original job. */
+  readonly tasks: readonly number[];
+}
+
+/** What a later run of the same job needs to know. Plain JSON. */
+export interface RunRecord {
+  /** Owners of workers that returned wrong results: a later run samples other tasks, and might not catch them again. */
+  readonly dishonest?: readonly Address[] | undefined;
+  /** Oldest first. A task's result comes from the last retry that contains it. */
+  readonly retries?: readonly Retry[] | undefined;
+}
+
+export interface RunStore {
+  read(jobId: JobId): Promise<RunRecord>;
+  update(jobId: JobId, change: (record: RunRecord) => RunRecord): Promise<void>;
+}
+
+/** What happens in a run, without the job that it happens to. */
+export type RunNews =
+  | { readonly type: "progress"; readonly progress: Progress }
+  | { readonly type: "checks"; readonly checks: CheckProgress }
+  /** A task comes again when its result changes. The run waits for the listener. */
+  | { readonly type: "result"; readonly result: TaskResult }
+  /** Every task has a checked result. The run waits for the listener. */
+  | { readonly type: "complete" }
+  /** Another worker's result has replaced the one that was delivered. */
+  | { readonly type: "replaced"; readonly batch: bigint }
+  | { readonly type: "wrong"; readonly results: readonly WrongResult[] }
+  | { readonly type: "challenging"; readonly results: readonly WrongResult[]; readonly cost: ChallengeCost }
+  | { readonly type: "dispute"; readonly progress: VerifyProgress }
+  | { readonly type: "challenged"; readonly results: readonly WrongResult[]; readonly refuted: number }
+  | {
+      readonly type: "unchallenged";
+      readonly results: readonly WrongResult[];
+      readonly reason: "unsigned" | "limit" | "failed";
+      readonly cost?: ChallengeCost;
+      readonly error?: unknown;
+    }
+  /** The job stays open for a while, so that other workers can take the refuted batches. */
+  | { readonly type: "reopened" }
+  | { readonly type: "repost"; readonly repost: Repost }
+  | { readonly type: "reward"; readonly reward: ClaimedReward }
+  /** The results become final without this machine. */
+  | {
+      readonly type: "released";
+      /** Unix seconds at which the last challenge window ends. */
+      readonly windowEnd: number;
+      /** Who has the unspent budget refunded; undefined if this run does not settle the job. */
+      readonly refund: "workers" | "requester" | undefined;
+      readonly checks: CheckProgress;
+      readonly failed: number;
+    }
+  /** A failure that does not end the run. */
+  | { readonly type: "trouble"; readonly doing: "checking" | "challenging" | "closing"; readonly error: unknown };
+
+/** `job` is the job itself, or the retry that is running. */
+export type RunEvent = RunNews & { readonly job: Job };
+
+export interface RunOptions {
+  readonly policy?: RunPolicy | undefined;
+  readonly store?: RunStore | undefined;
+  /** A retry of the record that was just posted. `policy.repost` then applies to it instead of the original job. */
+  readonly retried?: Job | undefined;
+  /** Stops the run; the job continues. */
+  readonly signal?: AbortSignal | undefined;
+  readonly onEvent?: ((event: RunEvent) => unknown) | undefined;
+  /** Called whenever the chain has answered a poll. */
+  readonly onAnswer?: (() => void) | undefined;
+}
+
+/** Wrong batches that this machine detected. `open` ones can still be challenged. */
+export type Forgeries = Readonly<Record<"detected" | "refuted" | "paid" | "open", number>>;
+
+export interface RunSummary {
+  /** Tasks that have a result, and those of them that ended with a trap or a non-zero exit code. */
+  readonly results: number;
+  readonly failed: number;
+  /** Workers that revealed a result. */
+  readonly workers: number;
+  /** Time that one local thread would need for all results; undefined if no task was timed here. */
+  readonly localSeconds: number | undefined;
+  /** Counts of tasks, and the owners of dishonest workers. */
+  readonly checked: Pick<CheckProgress, "recomputed" | "corrected" | "unchecked"> & {
+    readonly liars: readonly Address[];
+  };
+  readonly forgeries: Forgeries;
+  /** Wei of CON spent so far, plus the price of revealed results that are not paid yet. */
+  readonly cost: bigint;
+  /** Undefined unless the run settled the job. */
+  readonly settled: Settled | undefined;
+  /** Tasks that were computed locally while workers still hold them. Their part of the budget stays reserved. */
+  readonly unfinished: number;
+  /** Unix seconds at which the last challenge window ends; undefined if the results are final. */
+  readonly windowEnd: number | undefined;
+}

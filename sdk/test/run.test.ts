@@ -1,0 +1,162 @@
+import { readFileSync } from "node:fs";
+import { expect } from "chai";
+import { openWire } from "../../test/lib/proxy.ts";
+import { until } from "../../test/lib/until.ts";
+import { con, runJob, workingCapital } from "../src/index.ts";
+import { Bench } from "./support/bench.ts";
+
+const PROGRAM = readFileSync(new URL("../../examples/primes/primes.wasm", import.meta.url));
+const PRIMES = { 10: "4\n", 20: "8\n", 30: "10\n" };
+const WINDOW = 36_000;
+
+describe("runJob", function () {
+  this.timeout(60_000);
+  let bench, wire, conun, honest, forger, stop;
+
+  before(async () => {
+    bench = await Bench.start();
+    wire = await openWire(bench.anvil.url);
+    conun = await bench.conun(0, { rpc: wire.url, deployment: bench.deployment });
+    [honest, forger] = [
+      await bench.worker(2, bench.deployment.disputeGame),
+      await bench.worker(3, bench.deployment.disputeGame),
+    ];
+  });
+  beforeEach(() => {
+    stop = new AbortController();
+  });
+  afterEach(() => {
+    stop.abort();
+    wire.mend();
+  });
+  after(async () => {
+    await bench.stop();
+    await wire.stop();
+  });
+
+  /** Posts a job with one batch per worker, which that worker answers. */
+  async function answered(workers, inputs = Object.keys(PRIMES).slice(0, workers.length)) {
+    const job = await conun.map(PROGRAM, inputs, {
+      batchSize: 1,
+      auditRate: 0,
+      bond: con("10"),
+      timeouts: { verify: WINDOW },
+    });
+    for (const [batch, worker] of workers.entries()) {
+      await worker.commit({ jobId: job.id, spec: job.spec, hint: job.hint }, BigInt(batch), 0, worker === forger);
+      await bench.anvil.request("anvil_mine", "0x4"); // the audit is drawn from a later block
+      await worker.reveal(job.id, BigInt(batch), 0);
+    }
+    return job;
+  }
+
+  function memoryStore() {
+    const records = new Map();
+    const read = async (jobId) => records.get(jobId) ?? {};
+    return { records, read, update: async (jobId, change) => void records.set(jobId, change(await read(jobId))) };
+  }
+
+  function start(job, policy, { onEvent, ...options } = {}) {
+    const [events, texts] = [[], []];
+    const done = runJob(conun, job, {
+      policy: { check: { share: 1 }, ...policy },
+      signal: stop.signal,
+      onEvent: (event) => {
+        events.push(event);
+        if (event.type === "result") texts[event.result.index] = event.result.text();
+        return onEvent?.(event);
+      },
+      ...options,
+    });
+    done.catch(() => undefined);
+    const of = (type) => events.filter((event) => event.type === type);
+    return { done, texts, of, next: (type) => until(type, () => of(type)[0], { seconds: 60 }) };
+  }
+
+  /** Waits until the market has so many challenges against a job, and lets the silent forger's time run out. */
+  async function timeOut(job, challenges) {
+    const contested = async () => (await job.state()).timeline.filter(({ name }) => name === "ResultContested").length;
+    await until("it is challenged", async () => (await contested()) >= challenges, { seconds: 60 });
+    const state = await job.state();
+    await bench.pass(WINDOW / 4);
+    return { closed: state.closed, challenges: await contested() };
+  }
+
+  it("closes an honest job when its results are checked, and a second run settles it at the announced cost", async () => {
+    const job = await answered([honest, honest]);
+    const first = start(job, { until: "checked" });
+    const early = await first.done;
+    expect(first.texts).to.deep.equal(["4\n", "8\n"]);
+    expect(early).to.include({ results: 2, failed: 0, workers: 1, settled: undefined });
+    expect(first.of("released")[0]).to.include({ windowEnd: early.windowEnd, refund: "workers" });
+    expect((await job.state()).closed).to.equal(true);
+    await bench.pass(WINDOW + 60);
+    const { settled, windowEnd } = await start(job).done;
+    expect([settled.spent > 0n, windowEnd]).to.deep.equal([true, undefined]);
+    expect(Number(early.cost) / Number(settled.spent)).to.be.closeTo(1, 0.01);
+  });
+
+  it("retries a challenge through an outage, and closes the job only after the refutation", async () => {
+    const job = await answered([honest, forger]);
+    const store = memoryStore();
+    const run = start(job, { until: "checked" }, { store, onEvent: ({ type }) => type === "wrong" && wire.cut() });
+    expect(await run.next("trouble")).to.include({ doing: "challenging" });
+    wire.mend();
+    expect(await timeOut(job, 1)).to.include({ closed: false });
+    const { forgeries, checked } = await run.done;
+    expect(forgeries).to.deep.equal({ detected: 1, refuted: 1, paid: 0, open: 0 });
+    expect(run.texts).to.deep.equal(["4\n", "8\n"]);
+    expect([checked.liars, store.records.get(job.id).dishonest]).to.deep.equal(Array(2).fill([forger.owner.address]));
+  });
+
+  it("challenges although the results cannot be written", async () => {
+    const job = await answered([forger]);
+    const full = new Error("no space left");
+    const run = start(job, {}, { onEvent: ({ type }) => (type === "complete" ? Promise.reject(full) : undefined) });
+    await timeOut(job, 1);
+    expect(await run.done.catch((error) => error)).to.equal(full);
+    expect(run.of("challenged")[0]).to.include({ refuted: 1 });
+  });
+
+  it("stays within the limit, reuses refunded bonds, and asks once about the rest", async () => {
+    const job = await answered([forger, forger, forger]);
+    const { total, gas } = await workingCapital(conun.client);
+    let asked = 0;
+    const approve = async () => ++asked < 0;
+    const run = start(job, { until: "checked", challenge: { maxCoins: total + gas + gas / 2n, approve } });
+    expect(await timeOut(job, 1)).to.include({ challenges: 1 });
+    await timeOut(job, 2);
+    expect((await run.done).forgeries).to.deep.equal({ detected: 3, refuted: 2, paid: 0, open: 1 });
+    expect([asked, run.of("unchallenged")[0].reason]).to.deep.equal([1, "limit"]);
+  });
+
+  it("challenges beyond the limit once that is approved", async () => {
+    const job = await answered([forger]);
+    const run = start(job, { until: "checked", challenge: { maxCoins: 0n, approve: async () => true } });
+    await timeOut(job, 1);
+    expect((await run.done).forgeries).to.include({ refuted: 1 });
+  });
+
+  it("reports a forgery that was paid, which only the record still reveals", async () => {
+    const job = await answered([forger]);
+    const store = memoryStore();
+    await start(job, { until: "checked", challenge: { maxCoins: 0n } }, { store }).done;
+    await bench.pass(WINDOW + 60);
+    await job.settle();
+    const later = start(await conun.attach(job.id), { check: { share: 0 } }, { store });
+    expect((await later.done).forgeries).to.deep.equal({ detected: 1, refuted: 0, paid: 1, open: 0 });
+    expect(later.texts).to.deep.equal(["4\n"]);
+  });
+
+  it("takes a retried task's result from the retry", async () => {
+    const [job, retry] = [await answered([honest, honest]), await answered([honest], ["30"])];
+    const store = memoryStore();
+    store.records.set(job.id, { retries: [{ jobId: retry.id, tasks: [0] }] });
+    const run = start(job, {}, { store });
+    await run.next("released");
+    expect([run.texts, run.of("result").length]).to.deep.equal([["10\n", "8\n"], 2]);
+    await bench.pass(WINDOW + 60);
+    const { settled, results } = await run.done;
+    expect([results, settled.spent]).to.deep.equal([2, (await job.receipt()).spent + (await retry.receipt()).spent]);
+  });
+});
