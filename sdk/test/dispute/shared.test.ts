@@ -135,4 +135,16 @@ describe("disputes: programs that play with one account", function () {
       await wire.stop();
     }
   });
+
+  it("send many challenges of a job in one transaction", async () => {
+    const staged = await stage.reveal({ tasks: [TRUE], lies: new Map([[0, LIE]]), batches: 5, revealed: 5 });
+    const player = playing(programs[0], staged);
+    for (const batch of [0n, 1n, 2n, 3n, 4n]) player.accuse({ ...staged.ref, batch, wrong: [0n] });
+    await player.start();
+    const games = () => player.games().filter(({ game }) => game.jobId === staged.ref.jobId);
+    await until("all are challenged", async () => (games().length === 5 && made(player) >= 5) || undefined);
+    const confirmed = player.log.filter(({ type, move }) => type === "confirmed" && move.finding !== undefined);
+    const { hash, value } = await programs[0].provider.getTransaction(confirmed[0].transaction);
+    expect(confirmed.map((one) => [one.transaction, 5n * one.value])).to.deep.equal(Array(5).fill([hash, value]));
+  });
 });

@@ -18,7 +18,7 @@ import { WITHDRAW_GAS } from "../game/cost.ts";
 import { feeWorth } from "../game/game-moves.ts";
 import { nextMoves } from "../game/next-moves.ts";
 import { cheapestForm } from "../game/packing.ts";
-import { MOVE_GAS, type Move, type MoveGas, type Play, type Policy } from "../game/play.ts";
+import { type GameMove, MOVE_GAS, type MoveGas, type Play, type Policy } from "../game/play.ts";
 import { keyOf } from "../game/words.ts";
 import { DisputeReader, type Finding, type Seat, type Sight } from "./dispute-reader.ts";
 import { type BookNews, GameBook } from "./game-book.ts";
@@ -27,7 +27,7 @@ import { NextLook } from "./next-look.ts";
 import { PlayedGames } from "./played-games.ts";
 import type { PlayedGame, PlayerContext, PlayerEvent, PlayerOptions } from "./player-types.ts";
 import { retryMs } from "./retry.ts";
-import { challengeCall, moveCall, Sender, withdrawCall } from "./sender.ts";
+import { moveCall, Sender, withdrawCall } from "./sender.ts";
 import { Share } from "./share.ts";
 import { FallbackRpcs, TraceProvider } from "./trace-provider.ts";
 
@@ -289,22 +289,19 @@ export class DisputePlayer {
     const play = nextMoves(sight.view, secrets, { now: block.timestamp, margin: marginSeconds, gasPrice });
     const ours = this.#context.share?.ours(play, sight.games, block.timestamp) ?? play;
     this.#games.rest(ours.rests);
-    for (const move of ours.moves) await this.#move(move, sight, block.number, signal);
+    const challenges = ours.moves.filter((move) => "finding" in move);
+    const sending = { seenAt: block.number, maxFeePerGas: this.#options.maxFeePerGas };
+    for (const jobId of new Set(challenges.map(({ finding }) => finding.jobId))) {
+      const ofJob = challenges.filter(({ finding }) => finding.jobId === jobId);
+      this.#sender.sendChallenges(await this.#reader.spec(jobId), ofJob, sending, signal);
+    }
+    for (const move of ours.moves) if ("game" in move) await this.#move(move, sight, block.number, signal);
     this.#provider.provide(ours.needs, sight, signal);
     return ours;
   }
 
-  async #move(move: Move, sight: Sight, block: number, signal: AbortSignal): Promise<void> {
+  async #move(move: GameMove, sight: Sight, block: number, signal: AbortSignal): Promise<void> {
     const { client, me, resolver } = this.#context;
-    if ("finding" in move) {
-      const { jobId, batch, slot, turn } = move.finding;
-      const { position, value } = move.deed;
-      const spec = await this.#reader.spec(jobId);
-      const call = challengeCall(spec, { jobId, batch, slot, turn, position, challenger: me });
-      const { maxFeePerGas } = this.#options;
-      this.#sender.send(`${move.key}/${position}`, move, { ...call, value, maxFeePerGas }, block, signal);
-      return;
-    }
     const { game, deed, key } = move;
     const { spec } = sight.games.get(game.id) as Seat;
     const call = moveCall(deed, { game: game.game, segment: game.trail.segment, spec, mover: me });

@@ -5,14 +5,16 @@ import { chainError } from "../../errors/revert.ts";
 import type { Game, Segment } from "../../protocol/dispute.ts";
 import type { JobSpec } from "../../protocol/market.ts";
 import { type Address, type Hex, sameAddress } from "../../protocol/primitives.ts";
-import type { TxRecord } from "../../transactions/record.ts";
+import type { TxReceipt } from "../../transactions/record.ts";
 import { getBondCredit, getGameClock } from "../actions/resolver.ts";
-import type { Deed, Move } from "../game/play.ts";
+import type { ChallengeMove, Deed, Move } from "../game/play.ts";
 import { gameId, NO_SEGMENT } from "../game/words.ts";
 import type { PlayerContext } from "./player-types.ts";
 import { retryMs } from "./retry.ts";
 
 const MADE_KEPT = 1024;
+/** Challenges in one transaction. A few are sent singly, so that one that fails says why. */
+const BUNDLE = { least: 4, most: 40 } as const;
 
 /** A call of a resolver. */
 export interface GameCall {
@@ -25,6 +27,12 @@ interface SentCall extends GameCall {
   readonly value: bigint;
   /** Cap in wei for one unit of gas; the client's if left out. */
   readonly maxFeePerGas?: bigint | undefined;
+}
+
+/** A move, and the key under which it is sent once. */
+interface Sent {
+  readonly key: string;
+  readonly move: Move | "withdraw";
 }
 
 /** @param args By the function's own names; others are left out. */
@@ -85,27 +93,67 @@ export class Sender {
    * @param seenAt Block of the chain's state that asks for it.
    */
   send(key: string, move: Move | "withdraw", call: SentCall, seenAt: number, signal: AbortSignal): void {
-    const place = placeOf(key, move);
-    if (this.#flying.has(key) || this.#moving.has(place) || (this.#made.get(place) ?? 0) > seenAt) return;
-    const { client, resolver, rouse } = this.#context;
-    // One that an earlier run of this process sent.
-    const isSame = ({ to, data }: TxRecord): boolean => sameAddress(to, resolver) && data === call.data;
-    if (signing(client).tx.pending().some(isSame)) return;
-    this.#flying.add(key);
-    void this.#carryOut(key, move, call, signal).finally(() => {
-      this.#flying.delete(key);
-      rouse();
-    });
+    if (this.#isDue({ key, move }, seenAt)) this.#start([{ key, move }], call, signal);
   }
 
-  async #carryOut(key: string, move: Move | "withdraw", call: SentCall, signal: AbortSignal): Promise<void> {
-    const { client, resolver: to, tell, share } = this.#context;
+  /** As {@link send} for the challenges of one job. Many of them share transactions, where the resolver allows that. */
+  sendChallenges(
+    spec: JobSpec,
+    moves: readonly ChallengeMove[],
+    { seenAt, maxFeePerGas }: Pick<SentCall, "maxFeePerGas"> & { readonly seenAt: number },
+    signal: AbortSignal,
+  ): void {
+    const { client, me: challenger } = this.#context;
+    const due = moves
+      .map((move) => ({ key: `${move.key}/${move.deed.position}`, move }))
+      .filter((sent) => this.#isDue(sent, seenAt));
+    const isBundled = client.deployment.marketVersion === 2 && due.length >= BUNDLE.least;
+    while (due.length > 0) {
+      const bundle = due.splice(0, isBundled ? BUNDLE.most : 1);
+      const targets = bundle.map(({ move }) => ({ ...move.finding, position: move.deed.position, challenger }));
+      const value = bundle.reduce((sum, { move }) => sum + move.deed.value, 0n);
+      const challenge = isBundled
+        ? call("challengeMany", { spec, targets, challenger })
+        : challengeCall(spec, targets[0] as Game);
+      this.#start(bundle, { ...challenge, value, maxFeePerGas }, signal);
+    }
+  }
+
+  #isDue({ key, move }: Sent, seenAt: number): boolean {
+    const place = placeOf(key, move);
+    return !this.#flying.has(key) && !this.#moving.has(place) && (this.#made.get(place) ?? 0) <= seenAt;
+  }
+
+  #start(bundle: readonly Sent[], call: SentCall, signal: AbortSignal): void {
+    const { client, resolver: to, rouse } = this.#context;
+    const { tx } = signing(client);
+    // One that an earlier run of this process sent.
+    if (tx.pending().some((record) => sameAddress(record.to, to) && record.data === call.data)) return;
     const { value, kind, data, maxFeePerGas } = call;
+    const mined = tx.send({ to, kind, data, value }, { signal, maxFeePerGas });
+    for (const sent of bundle) {
+      this.#flying.add(sent.key);
+      void this.#follow(sent, call, { mined, moves: BigInt(bundle.length) }, signal).finally(() => {
+        this.#flying.delete(sent.key);
+        rouse();
+      });
+    }
+  }
+
+  /** @param transaction The moves in it have equal shares of its value and gas. */
+  async #follow(
+    { key, move }: Sent,
+    call: SentCall,
+    { mined, moves }: { readonly mined: Promise<TxReceipt>; readonly moves: bigint },
+    signal: AbortSignal,
+  ): Promise<void> {
+    const { client, tell, share } = this.#context;
+    const value = call.value / moves;
     const place = placeOf(key, move);
     this.#moving.add(place);
     tell({ type: "sent", move, value });
     try {
-      const receipt = await signing(client).tx.send({ to, kind, data, value }, { signal, maxFeePerGas });
+      const receipt = await mined;
       this.#failures.delete(key);
       this.#block = Math.max(this.#block, receipt.blockNumber);
       if (move !== "withdraw") share?.moved(move, true);
@@ -115,7 +163,7 @@ export class Sender {
       const [oldest] = this.#made.keys();
       if (this.#made.size > MADE_KEPT && oldest !== undefined) this.#made.delete(oldest);
       const { hash: transaction, gasUsed, cost } = receipt;
-      tell({ type: "confirmed", move, value, transaction, gasUsed, cost });
+      tell({ type: "confirmed", move, value, transaction, gasUsed: gasUsed / moves, cost: cost / moves });
     } catch (thrown) {
       this.#moving.delete(place);
       if (signal.aborted) return;

@@ -99,6 +99,8 @@ export interface Saying {
   readonly withheld?: boolean | undefined;
   readonly batches?: number | undefined;
   readonly window?: number | undefined;
+  /** So many of the batches get the same answer; one if left out. */
+  readonly revealed?: number | undefined;
 }
 
 /** A job of one batch, and what its worker says. */
@@ -115,6 +117,8 @@ export interface Put {
   /** The job has the same batch so many times, and only the first is worked on; once if left out. */
   readonly batches?: number | undefined;
   readonly window?: number | undefined;
+  /** So many of the batches get the same answer; one if left out. */
+  readonly revealed?: number | undefined;
 }
 
 /** An account that is its own operator, with stake for the judge's jobs. */
@@ -229,6 +233,7 @@ export class GameStage {
     withheld,
     batches = 1,
     window,
+    revealed = 1,
   }: Put): Promise<Staged> {
     const worker = await this.worker();
     const requester = await this.#requester();
@@ -244,7 +249,9 @@ export class GameStage {
     const tree = resultTree(leaves);
     const hint = storage && withheld !== true ? (await publishOutputs(await outputsOf(staged), storage)).hint : "";
     const said = root ?? { root: toHex(tree.root), totalSteps: tree.totalSteps };
-    await this.#show(worker, spec, { jobId, batch: 0n, slot: 0, turn: 0 }, { ...said, hint });
+    for (let batch = 0n; batch < revealed; batch++) {
+      await this.#show(worker, spec, { jobId, batch, slot: 0, turn: 0 }, { ...said, hint });
+    }
     const material = materialOf(spec, program, regions);
     return {
       ref: { jobId, batch: 0n, slot: 0, turn: 0 },
