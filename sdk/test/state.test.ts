@@ -9,13 +9,16 @@ import {
   createClient,
   getAssignment,
   getAuditStatus,
+  getBarred,
   getBatch,
   getChainParameters,
   getContests,
   getJob,
   getJobState,
+  getResolverStatus,
   getResultRoot,
   getStepPriceAt,
+  getWindowEnd,
   type Hex,
   isContractError,
   type JobId,
@@ -24,11 +27,12 @@ import {
   solvency,
 } from "../src/index.ts";
 import { awaitsAudit, isDrawn, mostAuditRate } from "../src/protocol/audits.ts";
-import { untouched } from "../src/protocol/batch.ts";
+import { isBarred, untouched } from "../src/protocol/batch.ts";
 import { auditEnd, isFilled } from "../src/protocol/filling.ts";
 import { revealDeadline } from "../src/protocol/revealing.ts";
 import { firstSlots } from "../src/protocol/slots.ts";
 import { specArgument } from "../src/protocol/spec.ts";
+import { allotmentsOnHold, hasHolds, windowEndOf } from "../src/protocol/windows.ts";
 import "../../test/lib/seed.ts";
 import { deeds, History } from "./support/history.ts";
 
@@ -72,6 +76,7 @@ describe("a job's state by its events", function () {
     }
     // Histories that never come to what is compared show nothing.
     expect(done).to.include.all.keys("claimAndCommit", "reveal", "settle", "contest", "uncontest", "refute", "expire");
+    expect(done).to.include.all.keys("takeOver");
     expect(ends).to.include.all.keys(
       "open",
       "settled",
@@ -116,6 +121,7 @@ async function compareBatch(client: Client, job: JobState, state: BatchState): P
     expect(state.slots, what).to.equal(view.slots || firstSlots(spec));
     expect(state.committed, what).to.equal(view.committed);
     await compareRules(client, job, state, view.fillDeadline);
+    if (hasHolds(spec)) await compareHoldsAndBarring(client, job, state, view.revealedAt);
     if (view.firstClaimedAt === 0) expect(state.stepPrice, what).to.equal(undefined);
     else expect(state.stepPrice, what).to.equal(await getStepPriceAt(client, { spec, postedAt: 0, time: 1 }));
   }
@@ -128,6 +134,19 @@ async function compareBatch(client: Client, job: JobState, state: BatchState): P
     expect(told?.resultRoot, `${what}, slot ${slot}`).to.equal(seen.commitmentOrRoot);
     if (status === "revealed")
       expect(told?.contests).to.equal(Number(await getContests(client, { jobId, batch, slot })));
+  }
+}
+
+async function compareHoldsAndBarring(client: Client, job: JobState, state: BatchState, revealedAt: number) {
+  const { jobId, spec } = job;
+  const { batch } = state;
+  // A void resolver's contests are never ended, so the market keeps holds that no longer matter.
+  if ((await getResolverStatus(client, { resolver: spec.resolver })) === "void") return;
+  const onHold = allotmentsOnHold(spec, job.batches.values());
+  const end = windowEndOf(spec, await getChainParameters(client), state, { revealedAt, onHold });
+  expect(end, `the window of batch ${batch}`).to.equal(await getWindowEnd(client, { spec, batch }));
+  for (const { owner } of state.assignments) {
+    expect(isBarred(state, owner), `${owner} is barred`).to.equal(await getBarred(client, { jobId, batch, owner }));
   }
 }
 

@@ -45,6 +45,7 @@ import {
   vestedAt,
   vetoProposal,
 } from "@conun/sdk/economy";
+import { windowSeconds } from "@conun/sdk/protocol";
 import { expect } from "chai";
 import { parseEther, parseUnits } from "ethers";
 import { Bench, runAll } from "../../sdk/test/support/bench.ts";
@@ -142,7 +143,7 @@ describe("four years of the token's economy", function () {
       const month = monthOf(await now());
       const job = await requester.map(PROGRAM, ["1000"], { budget: con("10"), price: { taskFee: con("1") } });
       await runAll({ jobId: job.id, spec: job.spec, hint: job.hint }, [worker]);
-      await bench.pass(job.spec.challengeWindow + 1);
+      await bench.pass(windowSeconds(job.spec) + 1);
       await job.settle();
       const shared = await splitFees(founder);
       split = {

@@ -4,23 +4,26 @@ import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
 import {
   type Client,
+  concedeGame,
   createClient,
   getAccount,
   getBalance,
   getGameClock,
   getJobState,
   getRestingRewards,
+  getWindowEnd,
   type Hex,
   type JobId,
   type JobState,
 } from "@conun/sdk";
+import { encodeExtension } from "@conun/sdk/protocol";
 import { expect } from "chai";
 import { pino } from "pino";
 import { scriptOf } from "../../test/lib/command.ts";
 import { createWorker } from "../src/node.ts";
 import { readStatus } from "../src/services/status/status-file.ts";
 import { Ledger } from "../src/store/ledger.ts";
-import { attack, demandOf, pursue, shownBy } from "./lib/challenger.ts";
+import { attack, demandOf, pursue, shownBy, trailOf } from "./lib/challenger.ts";
 import { primesUpTo, Stage } from "./lib/stage.ts";
 import { until } from "./lib/wait.ts";
 import type { ProcessOptions } from "./lib/worker-process.ts";
@@ -152,6 +155,33 @@ describe("disputes of a worker", function () {
     } finally {
       await liar.stop();
     }
+  });
+
+  it("a worker waits while a challenge holds its other result, and settles both once the hold is lifted", async () => {
+    const folder = stage.folder();
+    const child = launch(HONEST, folder);
+    const limits = { steps: 10n ** 11n, pages: 64n, outputBytes: 1024n };
+    const extension = encodeExtension({ replaySpeed: 10n ** 9n });
+    const job = stage.provable({ version: 2, extension, limits, challengeWindow: 100 });
+    const { jobId, spec } = await stage.post({ inputs: [...primesUpTo(100), ...primesUpTo(200)], ...job });
+    const dueAt = (batch: string) =>
+      readStatus(folder)?.commitments.find(
+        (one) => one.job === jobId && one.batch === batch && one.status === "revealed",
+      )?.at;
+    const usual = await until("both results wait for their window", () => dueAt("0") && dueAt("1"));
+    const { id, game } = await attack(attacker, spec, jobId);
+    const held = await getWindowEnd(attacker, { spec, batch: 1n });
+    expect(held).to.be.above(usual + 5_000);
+    await until("the other result is on hold", () => dueAt("1") === held || undefined);
+    const segment = await until("the worker has answered", async () => (await trailOf(attacker, id)).segment);
+    await stage.pass(spec.challengeWindow);
+    await concedeGame(attacker, { game, spec, segment });
+    await until("both are paid", async () => {
+      const settled = names(await getJobState(stage.requester, { jobId })).filter((name) => name === "BatchSettled");
+      return settled.length === 2 || undefined;
+    });
+    child.kill("SIGTERM");
+    await once(child, "exit");
   });
 
   it("a worker defends its result against a lying challenger, killed with -9 in the middle of the game", async () => {

@@ -39,10 +39,8 @@ export const events = texts({
     AuditLotteryBegun: "Too few workers claimed batch {nth batch} of {job jobId}. A random draw decides who checks it.",
     BatchReopened: "Too few results agreed for batch {nth batch} of {job jobId}. It will be computed again.",
     "BatchReopened+": "Too few results agreed for {n #} batches of {job jobId}. They will be computed again.",
-    AssignmentReleased:
-      "{who owner} gave up batch {nth batch} of {job jobId} and lost {units penaltyUnits} of its stake.",
-    "AssignmentReleased+":
-      "{who owner} gave up {n #} batches of {job jobId} and lost {units penaltyUnits} of its stake.",
+    AssignmentReleased: "{who owner} left batch {nth batch} of {job jobId} and lost {units penaltyUnits} of its stake.",
+    "AssignmentReleased+": "{who owner} left {n #} batches of {job jobId} and lost {units penaltyUnits} of its stake.",
     AssignmentExpired:
       "{who owner} missed the deadline for batch {nth batch} of {job jobId} and lost {units penaltyUnits} of its stake.",
     "AssignmentExpired+":

@@ -11,6 +11,7 @@ import {
   watchMarketEvents,
 } from "@conun/sdk";
 import type { Conun } from "@conun/sdk/node";
+import { windowSeconds } from "@conun/sdk/protocol";
 import { httpStorage } from "@conun/sdk/storage";
 import type { Worker } from "@conun/worker-node";
 import type { Crew } from "../local/crew.ts";
@@ -143,9 +144,9 @@ async function hurry(
     const last = Math.max(0, ...(await Promise.all(ends)));
     const now = (await conun.client.provider.getBlock("latest"))?.timestamp ?? 0;
     if (last <= now) return;
-    view.line(
-      `no other result is challenged; the chain's clock is advanced past the challenge window of ${job.spec.challengeWindow} s`,
-    );
+    const results = open.flatMap(({ assignments }) => assignments);
+    const seconds = Math.max(...results.map(({ totalSteps = 0n }) => windowSeconds(job.spec, totalSteps)));
+    view.line(`no other result is challenged; the chain's clock is advanced past the challenge window of ${seconds} s`);
     return market.pass(last - now + 1);
   }
 }

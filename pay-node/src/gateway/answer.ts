@@ -1,6 +1,7 @@
 import { isUtf8 } from "node:buffer";
 import type { Client, TaskResult } from "@conun/sdk";
 import { formatAmount } from "@conun/sdk/pay";
+import { windowSeconds } from "@conun/sdk/protocol";
 import type { SellerToken, Sold } from "../seller/types.ts";
 import type { Order } from "./order.ts";
 import type { Part } from "./queue.ts";
@@ -28,7 +29,7 @@ export function bodyOf({ route }: Order, { job, first, results }: Part, { chainI
     programId: spec.programId,
     checked: Object.fromEntries(checks.map(([check, all]) => [check, all.length])),
     final: results.every((one) => one?.final),
-    windowSeconds: spec.challengeWindow,
+    windowSeconds: windowSeconds(spec),
     howToCheck: {
       recompute: `conun audit-job ${id}`,
       history: `conun job explain ${id} ${first}`,

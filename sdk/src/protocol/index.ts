@@ -27,5 +27,12 @@ export { backupDelayOf, firstSlots, isAuditSlot, isProvable, PROVABLE_STEPS, quo
 export { ORDINARY_STEPS, pricePerHour, SLOWEST_STEPS, threadSeconds } from "./speeds.ts";
 export { fromUnits, PRICED_STEPS } from "./units.ts";
 export { hasQuorum } from "./votes.ts";
-export { allotmentsOnHold, hasHolds, heldWindowSeconds, type WindowRules, windowSeconds } from "./windows.ts";
+export {
+  allotmentsOnHold,
+  hasHolds,
+  heldWindowSeconds,
+  type WindowRules,
+  windowEndOf,
+  windowSeconds,
+} from "./windows.ts";
 export * from "./worker-costs.ts";

@@ -1,4 +1,5 @@
-// Mirrors `Windows.sol`. For the end of a window that is running, ask the market: `getWindowEnd`.
+// Mirrors `Windows.sol`. Without a job's events at hand, ask the market for the end of a window: `getWindowEnd`.
+import { current } from "./batch.ts";
 import { decodeExtension } from "./extension.ts";
 import type { ChainParameters, JobSpec } from "./market.ts";
 import type { AllotmentId } from "./primitives.ts";
@@ -46,6 +47,21 @@ export function heldWindowSeconds(
 ): number {
   const added = hasHolds(spec) ? replaySeconds(stepLimit(spec, batch)) + revealFloor + HOLD_MARGIN : 0;
   return Math.min(LONGEST_WINDOW, windowSeconds(spec, steps, batch) + added);
+}
+
+/** When the window of a batch ends in a job with holds, in Unix seconds; zero unless all its results are revealed. */
+export function windowEndOf(
+  spec: WindowRules,
+  parameters: Pick<ChainParameters, "revealFloor">,
+  batch: BatchState,
+  { revealedAt, onHold }: { readonly revealedAt: number; readonly onHold: ReadonlySet<AllotmentId> },
+): number {
+  if (batch.status !== "revealed") return 0;
+  const results = current(batch).filter(({ status }) => status === "revealed");
+  const steps = results.reduce((most, { totalSteps = 0n }) => (totalSteps > most ? totalSteps : most), 0n);
+  return results.some(({ allotmentId }) => onHold.has(allotmentId))
+    ? revealedAt + heldWindowSeconds(spec, parameters, steps, batch.batch)
+    : revealedAt + windowSeconds(spec, steps, batch.batch);
 }
 
 /** The allotments whose results in a job are on hold: one of their results in it is contested, or was refuted. */

@@ -5,6 +5,7 @@ import { toBeHex } from "ethers";
 import type fc from "fast-check";
 import { At, Refusal } from "../../../test/contracts/lib/chain.ts";
 import { CON, endow, jobSpec, type Spec, type Stage, setStage, UNIT } from "../../../test/contracts/lib/stage.ts";
+import { encodeExtension } from "../../src/protocol/extension.ts";
 
 const OWNERS = 5;
 const JOBS = 4;
@@ -39,6 +40,7 @@ const DEEDS: readonly (readonly [weight: number, what: string])[] = [
   [8, "claimAndCommit"],
   [3, "claim"],
   [3, "commit"],
+  [3, "takeOver"],
   [9, "reveal"],
   [1, "release"],
   [2, "expire"],
@@ -54,6 +56,7 @@ const DEEDS: readonly (readonly [weight: number, what: string])[] = [
 const STATES: Readonly<Record<string, readonly number[]>> = {
   claim: [0, 5, 6, 7],
   claimAndCommit: [0, 5, 6, 7],
+  takeOver: [1],
   commit: [1],
   release: [1],
   expire: [1],
@@ -156,6 +159,8 @@ export class History {
           auditRate: i === 3 ? 1_000_000n : 0n,
           onNoQuorum: BigInt(i % 2),
         },
+        // Two jobs have holds, and the one with a single replica has backups.
+        ...(i === 1 || i === 2 ? { version: 2n, extension: encodeExtension({ replaySpeed: 1n, backupDelay: 1 }) } : {}),
         ...(provable ? {} : { resolver: `0x${"00".repeat(20)}` }),
       });
       await market.send(requester, "post", spec, "hint");
@@ -238,7 +243,8 @@ export class History {
     switch (what) {
       case "claim":
         return market.send(claimant, "claim", spec, [[batch, slot]]);
-      case "claimAndCommit": {
+      case "claimAndCommit":
+      case "takeOver": {
         const next = current.status === 0n ? turn : turn + 1;
         const made = this.#commitment(job, batch, slot, next, claimant, root);
         return market.send(claimant, "claimAndCommit", spec, [[batch, slot, next, made]]);

@@ -1,5 +1,5 @@
 import { toNumber } from "@conun/cli-kit";
-import { isProvable } from "@conun/sdk/protocol";
+import { isProvable, windowSeconds } from "@conun/sdk/protocol";
 import type { PaidWork } from "./paid-work.ts";
 import { HOUR, type HourShare } from "./share.ts";
 
@@ -24,14 +24,14 @@ function mostBound(work: readonly PaidWork[], hours: readonly HourShare[]): bigi
   const from = hours[0]?.start ?? 0;
   const bound = hours.map(() => 0);
   let largest = 0;
-  for (const { job, at } of work) {
-    const { bond, challengeWindow } = job.spec;
+  for (const { job, at, steps } of work) {
+    const window = windowSeconds(job.spec, steps);
     const first = Math.floor((at - from) / HOUR);
-    const amount = toNumber(bond);
-    const last = first + Math.ceil(challengeWindow / HOUR);
+    const amount = toNumber(job.spec.bond);
+    const last = first + Math.ceil(window / HOUR);
     largest = Math.max(largest, amount);
     for (let hour = first; hour < Math.min(last, hours.length); hour++) {
-      const part = Math.min(1, challengeWindow / HOUR);
+      const part = Math.min(1, window / HOUR);
       bound[hour] = (bound[hour] ?? 0) + amount * part * (hours[first]?.share ?? 0);
     }
   }

@@ -1,5 +1,5 @@
 import { formatCon, type JobSpec } from "@conun/sdk";
-import { begins, canBeJoined, isProvable, PROVABLE_STEPS } from "@conun/sdk/protocol";
+import { begins, canBeJoined, isProvable, PROVABLE_STEPS, windowSeconds } from "@conun/sdk/protocol";
 import { taskPay } from "./price.ts";
 import { type Refusal, refuse } from "./refusal.ts";
 import type { JobView } from "./view.ts";
@@ -73,8 +73,9 @@ function judgeProvable(spec: JobSpec, policy: Policy): Refusal | undefined {
   if (spec.limits.steps > PROVABLE_STEPS) {
     return refuse("spec-unknown", `${spec.limits.steps} steps: a trace has 2^40`);
   }
-  if (spec.challengeWindow > policy.maxWindowSeconds) {
-    const [asked, most] = [spec.challengeWindow, policy.maxWindowSeconds].map((one) => (one / 3600).toFixed(1));
+  const window = windowSeconds(spec);
+  if (window > policy.maxWindowSeconds) {
+    const [asked, most] = [window, policy.maxWindowSeconds].map((one) => (one / 3600).toFixed(1));
     return refuse("window-too-long", `${asked} h of ${most} h`);
   }
   return undefined;

@@ -1,4 +1,5 @@
 import type { Estimate } from "@conun/sdk";
+import { windowSeconds } from "@conun/sdk/protocol";
 import type { ComponentChildren, JSX } from "preact";
 import { duration, shortNumber, wholeNumber } from "../../core/format.ts";
 import { isJudgedByVotes } from "../../core/new-terms.ts";
@@ -20,7 +21,8 @@ const lengthOf = (seconds: number): string => duration(seconds < 10 ? seconds : 
 function timeLine({ measured, tasks, spec }: Estimate): readonly Line[] {
   if (measured === undefined) return [];
   const all = lengthOf(measured.seconds * tasks);
-  const note = t.timeNote(lengthOf(spec.challengeWindow));
+  const steps = measured.cut ? undefined : measured.maxSteps * BigInt(spec.batchSize);
+  const note = t.timeNote(lengthOf(windowSeconds(spec, steps)));
   return [{ name: t.time, value: measured.cut ? t.atLeast(all) : all, note }];
 }
 

@@ -27,6 +27,7 @@ import {
   sponsorJob,
 } from "@conun/sdk/economy";
 import type { Conun } from "@conun/sdk/node";
+import { windowSeconds } from "@conun/sdk/protocol";
 import { formatEther, parseEther } from "ethers";
 import type { Check } from "../../demo/checks.ts";
 import type { LocalMarket } from "../../local/market.ts";
@@ -170,7 +171,7 @@ async function work(cast: Cast, options: Partial<Parameters<Conun["map"]>[2]>, s
   }
   let shown = 0;
   for await (const _ of job.results({ final: false, signal })) if (++shown === INPUTS.length) break;
-  await market.pass(job.spec.challengeWindow + 1);
+  await market.pass(windowSeconds(job.spec) + 1);
   const { spent } = await job.settle({ signal });
   if (sponsor !== undefined) await reclaimGrant(requester.client, { spec: job.spec, signal }).catch(() => undefined);
   return spent;

@@ -19,6 +19,7 @@ import type { JobSpec } from "../../protocol/market.ts";
 import { type Address, address, type Hex, NOBODY, ZERO_HASH } from "../../protocol/primitives.ts";
 import { replaySeconds } from "../../protocol/revealing.ts";
 import { jobIdOf } from "../../protocol/spec.ts";
+import { heldWindowSeconds } from "../../protocol/windows.ts";
 import type { ExpectedJob } from "../../storage/outputs/push.ts";
 import { publishInputs } from "../../storage/publish/inputs.ts";
 import { publishJobManifest, publishProgram } from "../../storage/publish/objects.ts";
@@ -171,7 +172,9 @@ async function gameSeconds(client: Client, spec: JobSpec, signal: AbortSignal | 
 /** What a storage has to know to take the outputs of a job from its workers. */
 function expectedOf({ chainId, deployment }: Client, spec: JobSpec, manifest: string, playing: number): ExpectedJob {
   const { market } = deployment;
-  const ends = spec.postingDeadline + spec.commitTimeout + spec.challengeWindow + playing + SPARE_SECONDS;
+  // The chain's reveal floor, which a hold adds too, is within the spare time.
+  const window = heldWindowSeconds(spec, { revealFloor: 0 });
+  const ends = spec.postingDeadline + spec.commitTimeout + window + playing + SPARE_SECONDS;
   return {
     jobId: jobIdOf({ chainId, market, spec }),
     chainId,

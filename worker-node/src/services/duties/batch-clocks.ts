@@ -1,5 +1,5 @@
-import { getAuditStatus, getBatch, getWindowEnd, type JobId } from "@conun/sdk";
-import { isAudited, isFilled, mayBeDrawn } from "@conun/sdk/protocol";
+import { type AllotmentId, getAuditStatus, getBatch, getWindowEnd, type JobId } from "@conun/sdk";
+import { allotmentsOnHold, hasHolds, isAudited, isFilled, mayBeDrawn, windowEndOf } from "@conun/sdk/protocol";
 import { Component } from "../../component.ts";
 import type { BatchClock } from "../../strategy/duty.ts";
 import type { BatchView, JobView } from "../../strategy/view.ts";
@@ -7,12 +7,13 @@ import type { Shared } from "../service.ts";
 
 /** What the chain says of batches beside its events, asked once after each of them. */
 export class BatchClocks extends Component<Pick<Shared, "account" | "client" | "clock" | "signal">> {
-  readonly #known = new Map<string, { readonly block: number; readonly clock: BatchClock }>();
+  readonly #known = new Map<string, { readonly block: number; readonly clock: () => BatchClock }>();
+  readonly #holds = new WeakMap<JobView, { readonly block: number; readonly allotments: ReadonlySet<AllotmentId> }>();
 
   /** The batch's clock, unless something happened to the batch since it was read. */
   get(key: string, batch: BatchView): BatchClock | undefined {
     const known = this.#known.get(key);
-    return known?.block === batch.block ? known.clock : undefined;
+    return known?.block === batch.block ? known.clock() : undefined;
   }
 
   async read(key: string, job: JobView, batch: BatchView): Promise<void> {
@@ -21,14 +22,26 @@ export class BatchClocks extends Component<Pick<Shared, "account" | "client" | "
     const parameters = await account.parameters();
     const [times, windowEnd] = await Promise.all([
       getBatch(client, at),
-      getWindowEnd(client, { spec: job.spec, batch: batch.batch, signal }),
+      hasHolds(job.spec) ? undefined : getWindowEnd(client, { spec: job.spec, batch: batch.batch, signal }),
     ]);
     const { hash } = batch.seed ?? {};
     const asks = hash !== undefined && mayBeDrawn(job.spec, at.jobId, batch, hash);
     const decided = isFilled(batch, times, parameters, clock.mined());
     const audited =
       asks && (decided ? isAudited(await getAuditStatus(client, at), at.jobId, batch.batch, hash) : undefined);
-    this.#known.set(key, { block: batch.block, clock: { fillDeadline: times.fillDeadline, windowEnd, audited } });
+    const { fillDeadline, revealedAt } = times;
+    // Events of other batches begin and lift holds, so such a window's end is computed whenever it is needed.
+    const endNow = () =>
+      windowEnd ?? windowEndOf(job.spec, parameters, batch, { revealedAt, onHold: this.#onHold(job) });
+    this.#known.set(key, { block: batch.block, clock: () => ({ fillDeadline, windowEnd: endNow(), audited }) });
+  }
+
+  #onHold(job: JobView): ReadonlySet<AllotmentId> {
+    const known = this.#holds.get(job);
+    if (known?.block === job.changedAt) return known.allotments;
+    const allotments = allotmentsOnHold(job.spec, job.batches.values());
+    this.#holds.set(job, { block: job.changedAt, allotments });
+    return allotments;
   }
 
   forget(key: string): void {

@@ -10,7 +10,7 @@ import {
   revealAndDeliver,
   settle,
 } from "@conun/sdk";
-import { hasMembers, isProvable, mayBeDrawn } from "@conun/sdk/protocol";
+import { hasHolds, hasMembers, isProvable, mayBeDrawn } from "@conun/sdk/protocol";
 import { batchOf } from "../../chain/outbox.ts";
 import { Component } from "../../component.ts";
 import { promiseCap } from "../../config/coin-rate.ts";
@@ -36,8 +36,8 @@ const LONGEST_WAIT_SECONDS = 60;
 /** Nothing is lost by being paid a little later, with more batches at once. */
 const SETTLE_PAUSE_MS = 5_000;
 const NEVER = Number.POSITIVE_INFINITY;
-/** Its window is over, so no bond is at stake. */
-const PUT_OFF = { why: "it is settled when gas is cheaper", at: undefined, bond: undefined } as const;
+/** Its window is over, so no bond is at stake unless a hold reopens it. */
+const PUT_OFF = { why: "it is settled when gas is cheaper", at: undefined } as const;
 
 /** Duties that need a job's keeper, if it names one. */
 const AT_KEEPER: readonly Duty["kind"][] = ["publish", "receipt", "deliver"];
@@ -174,7 +174,9 @@ export class Duties extends Component<DutiesParts> implements Service {
         const owed = deliveries.undelivered(item);
         if (owed !== undefined) undelivered.push(owed);
         if (mine.status === "revealed" && duty.kind === "settle" && timing.isPutOff(key)) {
-          waiting.push({ job: job.id, batch: `${batch.batch}`, status: mine.status, ...PUT_OFF });
+          const mayReopen = hasHolds(job.spec) && items.some((other) => this.#mayBeChallenged(other));
+          const bond = mayReopen ? String(job.spec.bond) : undefined;
+          waiting.push({ job: job.id, batch: `${batch.batch}`, status: mine.status, ...PUT_OFF, bond });
         } else if (mine.status !== "paid") {
           const bond = isProvable(job.spec) ? String(job.spec.bond) : undefined;
           const times = { clock: clocks.get(key, batch), parameters, now: clock.mined() };
@@ -197,6 +199,10 @@ export class Duties extends Component<DutiesParts> implements Service {
       this.#forget(batchKey(job, batch));
       deliveries.forget(assignment);
     }
+  }
+
+  #mayBeChallenged(item: OpenCommitment): boolean {
+    return item.mine.status !== "paid" && !this.parts.timing.isPutOff(keyOf(item));
   }
 
   #begin(job: JobView, due: ReadonlyMap<Duty["kind"], readonly OpenCommitment[]>): void {

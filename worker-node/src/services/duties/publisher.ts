@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from "node:timers/promises";
-import { keeperOf } from "@conun/sdk/protocol";
+import { keeperOf, windowSeconds } from "@conun/sdk/protocol";
 import PQueue from "p-queue";
 import { Component } from "../../component.ts";
 import { unaskedHint } from "../../runtime/storage.ts";
@@ -42,8 +42,7 @@ export class Publisher extends Component<
     const { client, clock, journal, signal, storages } = this.parts;
     await this.#uploads.add(async () => {
       const bytes = await this.outputs(job, entry);
-      const { postingDeadline, challengeWindow } = job.spec;
-      const until = Math.max(clock.now(), postingDeadline) + challengeWindow + RETENTION;
+      const until = Math.max(clock.now(), job.spec.postingDeadline) + windowSeconds(job.spec) + RETENTION;
       const { chainId, deployment, signer } = client;
       const { slot, turn } = entry;
       const assignment = { chainId, market: deployment.market, jobId: job.id, batch: Number(entry.batch), slot, turn };

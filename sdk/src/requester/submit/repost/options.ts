@@ -13,7 +13,7 @@ export type Repost = {
       readonly jobId: JobId;
       /** Their new limit. */
       readonly steps: bigint;
-      /** Seconds from their results until these are final. */
+      /** Seconds from their results until these are final, if they use their whole limit. */
       readonly challengeWindow: number;
     }
   /** They did not end here either, or could not be run here. */

@@ -1,4 +1,5 @@
 import { min } from "../../../protocol/amounts.ts";
+import { windowSeconds } from "../../../protocol/windows.ts";
 import type { Job } from "../../job.ts";
 import type { MapOptions } from "../../options.ts";
 import type { Requester } from "../../pipeline/options.ts";
@@ -41,7 +42,7 @@ export async function postAgain(
   }
   const posting = { ...options, measured, key: repostKey(job), budget: min(left, suggestedBudget) };
   const again = await conun.map(program, inputs, posting);
-  const { limits, challengeWindow } = again.spec;
-  onRepost?.({ kind: "posted", tasks, jobId: again.id, steps: limits.steps, challengeWindow });
+  const challengeWindow = windowSeconds(again.spec);
+  onRepost?.({ kind: "posted", tasks, jobId: again.id, steps: again.spec.limits.steps, challengeWindow });
   return again;
 }
