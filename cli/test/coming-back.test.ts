@@ -73,6 +73,21 @@ describe("leaving a job and coming back to it", function () {
     expect((await join("other.csv")).stderr).to.contain("they have changed since");
   });
 
+  it("on a terminal the command returns once the results are checked, with a summary", async () => {
+    await writeFile(path("few"), Array.from({ length: 12 }, (_, task) => 1000 + task).join("\n"));
+    const map = ["job", "map", PRIMES, "--lines", path("few"), "--window", "3600", "--yes", "--out", path("few-out")];
+    const terminals = [process.stdout, process.stderr].map((stream) => [stream, stream.isTTY]);
+    for (const [stream] of terminals) stream.isTTY = true;
+    const { code, stdout, stderr } = await command(...map, "--check", "1").finally(() => {
+      for (const [stream, isTTY] of terminals) stream.isTTY = isTTY;
+    });
+    expect(code, stderr).to.equal(0);
+    expect(stderr).to.match(/settles automatically by .*; nothing more is needed/);
+    expect(stdout).to.match(
+      /^12 tasks in .* on 1 worker.*\nresults +12 of 12 in .*\nchecked .*\ncost +about .*\nfinal by/,
+    );
+  });
+
   it("the beginning of an id will do, and the list tells a cancelled job from one that waits", async () => {
     await using own = await connect(0);
     const { id } = await own.map(PRIMES, ["10"], UNTAKEN);

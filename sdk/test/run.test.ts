@@ -2,7 +2,7 @@ import { readFileSync } from "node:fs";
 import { expect } from "chai";
 import { openWire } from "../../test/lib/proxy.ts";
 import { until } from "../../test/lib/until.ts";
-import { con, runJob, workingCapital } from "../src/index.ts";
+import { claim, con, runJob, workingCapital } from "../src/index.ts";
 import { Bench } from "./support/bench.ts";
 
 const PROGRAM = readFileSync(new URL("../../examples/primes/primes.wasm", import.meta.url));
@@ -28,6 +28,7 @@ describe("runJob", function () {
   afterEach(() => {
     stop.abort();
     wire.mend();
+    delete performance.now;
   });
   after(async () => {
     await bench.stop();
@@ -40,7 +41,7 @@ describe("runJob", function () {
       batchSize: 1,
       auditRate: 0,
       bond: con("10"),
-      timeouts: { verify: WINDOW },
+      timeouts: { verify: WINDOW, execute: 2 * WINDOW },
     });
     for (const [batch, worker] of workers.entries()) {
       await worker.commit({ jobId: job.id, spec: job.spec, hint: job.hint }, BigInt(batch), 0, worker === forger);
@@ -94,6 +95,25 @@ describe("runJob", function () {
     const { settled, windowEnd } = await start(job).done;
     expect([settled.spent > 0n, windowEnd]).to.deep.equal([true, undefined]);
     expect(Number(early.cost) / Number(settled.spent)).to.be.closeTo(1, 0.01);
+  });
+
+  it("computes a dead worker's task locally, and does not wait for its deadline", async () => {
+    const job = await answered([honest], ["10", "20"]);
+    await claim(forger.operator, { spec: job.spec, claims: [{ batch: 1n, slot: 0 }] });
+    const run = start(await conun.attach(job.id));
+    await until("the first result is checked", () => run.of("checks").some(({ checks }) => checks.recomputed > 0));
+    const now = performance.now.bind(performance);
+    performance.now = () => now() + 100_000; // the batch is overdue
+    await run.next("complete");
+    await bench.pass(WINDOW + 60);
+    expect(await run.done).to.include({ results: 2, unfinished: 1, windowEnd: undefined });
+    expect(run.texts).to.deep.equal(["4\n", "8\n"]);
+    const { closed, batches } = await job.state();
+    expect([closed, batches.get(0n).status, batches.get(1n).assignments[0].status]).to.deep.equal([
+      true,
+      "settled",
+      "claimed",
+    ]);
   });
 
   it("retries a challenge through an outage, and closes the job only after the refutation", async () => {

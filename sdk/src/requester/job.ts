@@ -144,6 +144,11 @@ export class Job {
     this.#fromBlock = log && Math.max(client.deployment.block, log.blockNumber - SHALLOW);
   }
 
+  /** The connection to its market, which may be one that an upgrade has replaced. */
+  get client(): Client {
+    return this.#client;
+  }
+
   /** What a job was made of, for a subclass that stands for the same one. */
   protected static originOf(job: Job): [posted: Posted, tried: readonly TriedTask[] | undefined] {
     return [job.#posted, job.#tried];

@@ -93,7 +93,7 @@ async function tellResults(
     end: () => undefined,
   };
   const { checked, forgeries } = await waitFor(context, conun, job, { ours: true, bar }, (screen) =>
-    showRun(screen, conun, job, { write }, options),
+    showRun(screen, conun, job, { write, waits: true }, options),
   );
   await forgetJob(job.id);
   if (forgeries.detected > 0) context.out.note(`warning: ${forgeriesText(forgeries)}`);

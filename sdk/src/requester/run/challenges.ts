@@ -80,15 +80,10 @@ export class Challenges {
     }
   }
 
-  /** Resolves when no challenge runs and no approval is awaited. */
-  async idle(): Promise<void> {
-    while (!this.isIdle) await Promise.all(this.#running);
-  }
-
   /** Withdraws an unanswered request for approval, and waits for the challenges that run. */
-  end(): Promise<void> {
+  async end(): Promise<void> {
     this.#tooLate.abort();
-    return this.idle();
+    while (!this.isIdle) await Promise.all(this.#running);
   }
 
   async #challengeAll(jobId: JobId, found: readonly WrongResult[]): Promise<void> {

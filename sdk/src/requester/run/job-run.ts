@@ -38,6 +38,7 @@ export interface JobOutcome extends Ending {
 
 /** How long a run that ends early waits for an auditor's reveal, which starts a batch's challenge window. */
 const REVEAL_MS = 10_000;
+const QUIET_MS = 50;
 /** The longest delay that timers accept. */
 const LONGEST_MS = 2 ** 31 - 1;
 
@@ -67,12 +68,13 @@ export class JobRun {
   /** 1 for each task whose delivered result was computed on this machine. */
   readonly #isLocal: Uint8Array;
   #checks: CheckProgress | undefined;
-  #checksChanged = Promise.withResolvers<void>();
+  #isDelivering = false;
+  readonly #complete = Promise.withResolvers<void>();
   /** Results and changes of the store are written one after another. */
   #writing: Promise<unknown> = Promise.resolve();
 
   constructor(conun: RunConnection, job: Job, options: JobRunOptions) {
-    const { client } = conun;
+    const { client } = job;
     const { policy, emit } = options;
     const signal = AbortSignal.any([this.#over.signal, ...(options.signal === undefined ? [] : [options.signal])]);
     this.#conun = conun;
@@ -131,7 +133,12 @@ export class JobRun {
   async #read(): Promise<void> {
     const { policy, dishonest, emit } = this.#options;
     const check = {
+      backup: this.#isOurs && policy.leave !== false,
       ...policy.check,
+      onConfirmed: (tasks: readonly number[]) => {
+        for (const task of tasks) this.#isLocal[task] = 1;
+        policy.check?.onConfirmed?.(tasks);
+      },
       liars: [...dishonest, ...(policy.check?.liars ?? [])],
       onProgress: (checks: CheckProgress) => this.#onChecks(checks),
       onWrong: (results: readonly WrongResult[]) => this.#onWrong(results),
@@ -141,9 +148,11 @@ export class JobRun {
       if (repost !== undefined && !this.#reposts.has(repost)) this.#reposts.set(repost, undefined);
       const place = `${repost ?? this.#job.id} ${batch}`;
       if ((this.#roots.get(place) ?? root) !== root && result.check !== "corrected") emit({ type: "replaced", batch });
-      await this.#inTurn(() => emit({ type: "result", result }));
       this.#roots.set(place, root);
       this.#isLocal[index] = Number(result.check === "recomputed" || result.check === "corrected");
+      this.#isDelivering = true;
+      await this.#inTurn(() => emit({ type: "result", result }));
+      this.#isDelivering = false;
     }
   }
 
@@ -154,8 +163,7 @@ export class JobRun {
     }
     this.#checks = checks;
     emit({ type: "checks", checks });
-    this.#checksChanged.resolve();
-    this.#checksChanged = Promise.withResolvers();
+    if (checks.isComplete) this.#complete.resolve();
   }
 
   #onWrong(results: readonly WrongResult[]): void {
@@ -190,7 +198,7 @@ export class JobRun {
   /** The stages after the last result. @returns Undefined if the run has to wait until the chain finishes the job. */
   async #endSooner(): Promise<Ending | undefined> {
     const { emit, policy } = this.#options;
-    while (this.#checks?.isComplete !== true) await this.#checksChanged.promise;
+    await this.#complete.promise;
     await this.#inTurn(() => emit({ type: "complete" }));
     if (this.#stays && policy.leave === false) return undefined;
     await this.#quiet();
@@ -202,7 +210,7 @@ export class JobRun {
     await this.#quiet();
     if (!this.#stays && windowEnd !== undefined) return { windowEnd };
     // Failures are left to the loops of `#finish`, which wait out an outage.
-    for (; this.#reposts.size === 0; await sleep(this.#conun.client.pollingMs, this.#signal)) {
+    for (; this.#reposts.size === 0; await sleep(this.#job.client.pollingMs, this.#signal)) {
       const progress = await this.#until(({ revealed }) => revealed === 0).catch(() => undefined);
       if (progress?.done === true) break;
       const state = await this.#job.state(this.#waiting).catch(() => undefined);
@@ -213,12 +221,12 @@ export class JobRun {
   }
 
   get #isQuiet(): boolean {
-    return this.#checks?.isComplete === true && this.#challenges.isIdle;
+    return this.#checks?.isComplete === true && !this.#isDelivering && this.#challenges.isIdle;
   }
 
   /** Waits until no check and no challenge is outstanding. */
   async #quiet(): Promise<void> {
-    while (!this.#isQuiet) await (this.#challenges.isIdle ? this.#checksChanged.promise : this.#challenges.idle());
+    while (!this.#isQuiet) await sleep(QUIET_MS, this.#signal);
   }
 
   /** The number of tasks that workers still hold, if every delivered result is certain without them; otherwise 0. */
@@ -244,7 +252,8 @@ export class JobRun {
   /** Closes our own job, so that it ends without this machine. @returns When its last challenge window ends, if one runs. */
   async #release(): Promise<number | undefined> {
     const { emit, policy, failed } = this.#options;
-    const [job, signal, { client }] = [this.#job, this.#signal, this.#conun];
+    const [job, signal] = [this.#job, this.#signal];
+    const { client } = job;
     const first = await this.#until(() => true);
     if (first.done && this.#reposts.size === 0) return undefined;
     const mayReopen = this.#stays && first.waiting > 0 && !first.closed && !first.done;

@@ -1,3 +1,6 @@
+import { MILLION } from "../../protocol/units.ts";
+import { getTerms } from "../../client/actions/market/rules.ts";
+import type { Client } from "../../client/client.ts";
 import { PRICED_STEPS, sum } from "../../protocol/amounts.ts";
 import type { Address } from "../../protocol/primitives.ts";
 import type { JobState } from "../../protocol/state.ts";
@@ -58,11 +61,12 @@ export async function run(conun: RunConnection, job: Job, options: RunOptions = 
       unchecked: total(({ checks }) => checks?.unchecked),
       liars: [...dishonest],
     },
+    bought: total(({ checks }) => checks?.bought),
     forgeries: countForgeries(
       outcomes.flatMap(({ wrong }) => wrong),
       states,
     ),
-    cost: sum(states.map(costOf)),
+    cost: sum(await Promise.all(states.map((state) => costOf(job.client, state, options.signal)))),
     settled:
       bills.length < outcomes.length
         ? undefined
@@ -78,11 +82,13 @@ function revealers({ batches }: JobState): Address[] {
   );
 }
 
-function costOf({ spec, spent, batches }: JobState): bigint {
+async function costOf(client: Client, { spec, spent, batches }: JobState, signal?: AbortSignal): Promise<bigint> {
   const prices = [...batches.values()].flatMap(({ assignments, count, stepPrice = spec.maxStepPrice }) =>
     assignments
       .filter(({ status }) => status === "revealed")
       .map(({ totalSteps = 0n }) => BigInt(count) * spec.taskFee + (totalSteps * stepPrice) / PRICED_STEPS),
   );
-  return spent + sum(prices);
+  if (prices.length === 0) return spent;
+  const { requesterFee } = await getTerms(client, { number: spec.terms, signal });
+  return spent + (sum(prices) * (MILLION + BigInt(requesterFee))) / MILLION;
 }

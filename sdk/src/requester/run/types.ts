@@ -11,7 +11,7 @@ import type { ChallengeOptions } from "../verify/challenge.ts";
 import type { CheckOptions, CheckProgress, WrongResult } from "../verify/options.ts";
 import type { VerifyProgress } from "../verify/verify.ts";
 
-export type RunConnection = Pick<Conun, "client" | "attach" | "withReposts">;
+export type RunConnection = Pick<Conun, "attach" | "withReposts">;
 
 /** What one challenge needs at most, in wei of the native token. The bonds of a successful challenge are refunded. */
 export type ChallengeCost = Readonly<Record<"bonds" | "gas" | "total", bigint>>;
@@ -33,6 +33,7 @@ export interface RunPolicy {
   readonly settle?: boolean | undefined;
   /** With `false`, the job stays open until the chain has accepted a worker's result for every batch. Default: true. */
   readonly leave?: boolean | undefined;
+  /** Local backups are on by default for a job that this run closes. */
   readonly check?: Omit<CheckOptions, "onWrong" | "onProgress"> | undefined;
   readonly challenge?: ChallengePolicy | false | undefined;
   /** Options for reposting tasks that run out of steps, as `withReposts` takes them. Without it, the job runs as given. */
@@ -128,8 +129,10 @@ export interface RunSummary {
   readonly checked: Pick<CheckProgress, "recomputed" | "corrected" | "unchecked"> & {
     readonly liars: readonly Address[];
   };
+  /** Tasks that a paid worker of another owner has checked. */
+  readonly bought: number;
   readonly forgeries: Forgeries;
-  /** Wei of CON spent so far, plus the price of revealed results that are not paid yet. */
+  /** Wei of CON spent so far, plus the price and fee of revealed results that are not paid yet. */
   readonly cost: bigint;
   /** Undefined unless the run settled the job. */
   readonly settled: Settled | undefined;

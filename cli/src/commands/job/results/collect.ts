@@ -136,6 +136,7 @@ export async function writeResults(
     spent,
     refunded,
     checked: run?.checked,
+    boughtChecks: run?.bought,
     forgeries: run?.forgeries,
     cost: run?.cost,
     ...speed,
@@ -199,7 +200,7 @@ export async function settleOne(
       isShown = true;
       await screen.alone(() => show(screen.context, result));
     };
-    return showRun(screen, conun, job, { write }, options);
+    return showRun(screen, conun, job, { write, waits: true }, options);
   });
   const forgeries = forgeriesText(received.forgeries);
   if (forgeries !== undefined) context.out.note(`warning: ${forgeries}`);

@@ -45,12 +45,13 @@ export function forgeriesText({ detected, refuted, paid, open }: RunSummary["for
 }
 
 /** What was checked and what it cost. */
-export function runRows(jobId: string, { checked, forgeries, settled, cost, unfinished }: RunSummary): Row[] {
+export function runRows(jobId: string, { checked, bought, forgeries, settled, cost, unfinished }: RunSummary): Row[] {
   const { recomputed, corrected, unchecked, liars } = checked;
   const not = unchecked === 0 ? "" : `; ${unchecked} could not be checked`;
+  const paid = bought === 0 ? "" : `, ${bought} by other workers`;
   const later = `after the workers' deadline, \`${COMMAND} job get ${shortId(jobId)}\` refunds what is not spent`;
   return [
-    ["checked", `${count(recomputed, "task")} recomputed locally${not}`],
+    ["checked", `${count(recomputed, "task")} recomputed locally${paid}${not}`],
     ["corrected", corrected === 0 ? undefined : `${count(corrected, "wrong result")}, from ${liars.join(", ")}`],
     ["forgeries", forgeriesText(forgeries)],
     settled === undefined ? ["cost", `about ${roughCon(cost)}`] : ["spent", roughCon(settled.spent)],

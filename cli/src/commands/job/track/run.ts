@@ -25,6 +25,8 @@ export interface ResultSink {
   write(result: TaskResult, source: Job): Promise<void>;
   /** Every task has a checked result; challenge windows may still run. */
   complete?(): Promise<void>;
+  /** Whether results are held back until their spot checks have passed, because printed ones cannot be replaced. */
+  readonly waits?: boolean;
 }
 
 export interface RunSettings extends WaitingOptions {
@@ -54,7 +56,7 @@ export async function showRun(
   const policy: RunPolicy = {
     until: stays ? "final" : "checked",
     settle,
-    check: { share: settings.check },
+    check: { share: settings.check, wait: sink.waits },
     challenge: settle && challengePolicy(context, client, maxCoins, (ask) => screen.alone(ask)),
     repost,
     timeouts: { total: settings.timeout },

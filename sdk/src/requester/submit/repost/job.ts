@@ -188,6 +188,7 @@ function checkOf({ check = {} }: ResultsOptions): ResultsOptions["check"] {
       share: check.share,
       liars: check.liars,
       run: check.run,
+      wait: check.wait,
       onWrong: check.onWrong,
       onRecompute: check.onRecompute,
     }
