@@ -8,6 +8,7 @@ export * from "./client/actions/market/getJobSpec.ts";
 export * from "./client/actions/market/jobs.ts";
 export * from "./client/actions/market/released.ts";
 export * from "./client/actions/market/rules.ts";
+export * from "./client/actions/market/scan.ts";
 export * from "./client/actions/market/work.ts";
 export * from "./client/actions/market.ts";
 export type { ActionFields, ReadParameters, WriteParameters } from "./client/actions/parameters.ts";
@@ -33,7 +34,7 @@ export {
   registryEvents,
 } from "./client/events/get.ts";
 export { type JobPage, type PostedJob, watchJobs } from "./client/events/jobs.ts";
-export { canReadLogs, type EventRange, eventsNamed, logRanges } from "./client/events/logs.ts";
+export { canReadLogs, type EventRange, eventRanges, eventsNamed, logRanges } from "./client/events/logs.ts";
 export { distrustLogs, requireLogs } from "./client/events/proof.ts";
 export { EventReader, type Page, type ReaderOptions } from "./client/events/reader.ts";
 export { contractEvents, type EventSource } from "./client/events/source.ts";

@@ -2,6 +2,7 @@ import type { DatabaseSync } from "node:sqlite";
 import type { Address, JobId } from "@conun/sdk";
 import { hasMembers } from "@conun/sdk/protocol";
 import { Account } from "./chain/account.ts";
+import { BatchReader } from "./chain/batch-reader.ts";
 import { Bookmark } from "./chain/bookmark.ts";
 import { ChainClock } from "./chain/clock.ts";
 import { Draws } from "./chain/draws.ts";
@@ -56,6 +57,7 @@ import { Loop } from "./services/loop.ts";
 import { MemberWatch } from "./services/member-watch.ts";
 import { Pruner } from "./services/pruner.ts";
 import { Rounds } from "./services/rounds.ts";
+import { Sampler } from "./services/sampler.ts";
 import { SeedKeeper } from "./services/seed-keeper.ts";
 import type { Shared } from "./services/service.ts";
 import { StateCheck } from "./services/state-check.ts";
@@ -163,7 +165,9 @@ export function compose({
     ...{ client, isOwn },
     isBusy: () => signal.aborted || follower.awaited || !follower.ready || isBusy({ ...shared, duties }),
     isCalm: () => computer.running >= computer.cores && !duties.waitsForOthers && !disputes.running,
-    isNews: () => logPoll.isNews(Math.min(market.unsureFrom || Infinity, follower.state.block)),
+    // The poll would fetch the logs that sampling saves.
+    isNews: async () =>
+      batchReader.isActive || logPoll.isNews(Math.min(market.unsureFrom || Infinity, follower.state.block)),
     quietMs: () => (shared.drafts.size > 0 || disputes.running ? 0 : heads.quietMs(follower.state.block)),
     answerSeconds: () => disputes.answerSeconds,
   });
@@ -172,8 +176,9 @@ export function compose({
     passes: (head) => follower.passes(head),
     onNews: polling.rouse,
   });
+  const batchReader = new BatchReader({ client, market });
   const follower: Follower = new Follower({
-    ...{ client, view: market, clock, log, polling },
+    ...{ client, view: market, batchReader, clock, log, polling },
     from: bookmark.last,
     onPage: (cursor, events) => {
       bookmark.reached(cursor);
@@ -290,6 +295,7 @@ export function compose({
       new SeedKeeper({ ...shared, profit }),
       new ProfitLog({ ...shared, status: () => reporter.profit() }),
       stateCheck,
+      new Sampler({ ...shared, batchReader, claims }),
       new FreeHours(shared),
       new Pruner({ ...shared, database }),
       new Takings({ ...shared, counts }),

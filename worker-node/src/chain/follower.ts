@@ -12,10 +12,11 @@ import {
   type TxReceipt,
   watchMarketEvents,
 } from "@conun/sdk";
-import { BlockPace, hasMembers } from "@conun/sdk/protocol";
+import { BlockPace, hasMembers, isBatchEvent } from "@conun/sdk/protocol";
 import type { Logger } from "pino";
 import { Component } from "../component.ts";
 import { steadyNow } from "../steady-time.ts";
+import type { BatchReader } from "./batch-reader.ts";
 import type { Clock } from "./clock.ts";
 import { EndpointLog } from "./endpoint-log.ts";
 import type { Head } from "./head-line.ts";
@@ -35,6 +36,7 @@ export interface ChainState {
 export interface FollowerOptions {
   readonly client: Client;
   readonly view: MarketView;
+  readonly batchReader: Pick<BatchReader, "isActive" | "readTo">;
   readonly clock: Clock;
   readonly log: Logger;
   readonly polling: PollingSchedule;
@@ -56,6 +58,16 @@ const MISSED = "A node lagged, or left logs out. If it happens often, check the 
 const LOOKS = 3;
 /** Seconds by which the time of a block that is not read may differ from what has passed since one was. */
 const DRIFT = 25;
+/** What is read of all jobs while the batch reader is active. */
+const JOB_EVENTS = [
+  "JobPosted",
+  "JobFunded",
+  "JobClosed",
+  "JobRefunded",
+  "ResolverClosed",
+  "ResolverVoided",
+  "ClaimsStopped",
+] as const;
 
 /** Keeps the market view up with the chain; reads it anew where what has to be taken back is deep. */
 export class Follower extends Component<FollowerOptions> {
@@ -67,6 +79,8 @@ export class Follower extends Component<FollowerOptions> {
   #from: Cursor | undefined;
   #head = 0;
   #ready = false;
+  /** Whether the events of batches are left to the batch reader. */
+  #isPartial = false;
   /** Set while it is read anew. */
   #rewound: { readonly reorganised: boolean } | undefined;
   /** How many events of each transaction the view has, as long as their block is not deep. */
@@ -136,9 +150,10 @@ export class Follower extends Component<FollowerOptions> {
   async caughtUpWith(receipt: TxReceipt, signal: AbortSignal): Promise<void> {
     const { client, onDoubt, view } = this.parts;
     const { hash, blockNumber } = receipt;
-    const { length } = eventsOf(client, "market", receipt);
+    const events = eventsOf(client, "market", receipt);
     for (let looks = 0; ; looks++) {
       await this.reached(blockNumber, signal);
+      const { length } = this.#isPartial ? events.filter(isBatchEvent) : events;
       if ((this.#told.get(hash)?.events ?? 0) >= length) return;
       if (looks === LOOKS || view.isDeep(blockNumber)) return onDoubt();
       await requireLogs(client, blockNumber, { again: true, signal }).catch(() => undefined); // only to name who lacks them
@@ -194,18 +209,29 @@ export class Follower extends Component<FollowerOptions> {
 
   /** Returns when deep blocks are taken back: everything has to be read again. */
   async #follow(from: Cursor | undefined): Promise<void> {
-    const { client, view, log, polling } = this.parts;
-    const { signal } = this.#stopping;
-    let before = from;
+    const { view } = this.parts;
     // Where there is no block after it, no page comes.
     if (from !== undefined && from.block >= this.#head && (await this.#cursorAt(from.block))?.hash === from.hash) {
       await this.#arrived(from, []);
     }
+    for (let next = await this.#read(from); next !== undefined; next = await this.#read(next)) {
+      // Blocks that were read through another filter cannot be compared or taken back one by one: they count as deep.
+      view.apply([], next.block, next, next.block + 1);
+    }
+  }
+
+  /** Reads through one filter. Returns where to go on with the other, or undefined when deep blocks are taken back. */
+  async #read(from: Cursor | undefined): Promise<Cursor | undefined> {
+    const { batchReader, client, view, log, polling } = this.parts;
+    const { signal } = this.#stopping;
+    let before = from;
     const onLook = (error: Error | undefined): void => {
       this.#endpoints.look();
       this.#state = { ...this.#state, error: error?.message };
     };
-    const pages = watchMarketEvents(client, { cursor: from, pause: polling.pause, onLook, signal });
+    this.#isPartial = batchReader.isActive;
+    const names = this.#isPartial ? JOB_EVENTS : undefined;
+    const pages = watchMarketEvents(client, { names, cursor: from, pause: polling.pause, onLook, signal });
     for await (const { events, cursor, rewoundTo, reorganised = false, time } of pages) {
       if (rewoundTo !== undefined) {
         // No chain that people use gets shorter.
@@ -222,14 +248,27 @@ export class Follower extends Component<FollowerOptions> {
         const start = (!reorganised && before && view.resumeFrom(before)) || this.#from;
         before = await this.#cursorAt(rewoundTo);
         this.#from = start === undefined || rewoundTo > start.block ? start : before;
-        if (!view.rewind(rewoundTo)) return;
+        if (!view.rewind(rewoundTo)) return undefined;
         for (const [hash, { block }] of this.#told) if (block > rewoundTo) this.#told.delete(hash);
       }
-      view.apply(events, cursor.block, before, cursor.told?.from);
-      this.#count(events);
-      before = cursor;
-      await this.#arrived(cursor, events, time);
+      view.apply(events, this.#isPartial ? view.block : cursor.block, before, cursor.told?.from);
+      const all = this.#isPartial ? [...events, ...(await this.#batchEvents(cursor, rewoundTo))] : events;
+      this.#count(all);
+      // The counts of events in a cursor hold for its own filter only, and a restart reads without one.
+      const place = { block: cursor.block, hash: cursor.hash };
+      before = this.#isPartial ? place : cursor;
+      await this.#arrived(before, all, time);
+      if (this.#ready && batchReader.isActive !== this.#isPartial) return place;
     }
+    return undefined;
+  }
+
+  /** Brings the batches up to a page, and returns their events that belong to it. */
+  async #batchEvents({ block }: Cursor, rewoundTo: number | undefined): Promise<readonly MarketEvent[]> {
+    const { batchReader, log } = this.parts;
+    const { signal } = this.#stopping;
+    const events = await untilAnswered(() => batchReader.readTo(block, rewoundTo !== undefined, signal), log, signal);
+    return events.filter((event) => event.log.blockNumber > (rewoundTo ?? -1));
   }
 
   #count(events: readonly MarketEvent[]): void {

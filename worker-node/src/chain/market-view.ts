@@ -49,6 +49,7 @@ export class MarketView {
   #undos: { readonly block: number; readonly undo: () => void }[] = [];
   #block = 0;
   #unsureFrom = 0;
+  #epoch = 0;
 
   /** @param asksInTurn Whether the market asks for votes one after the other; see `ClientDeployment`. */
   constructor(operator: Address, asksInTurn = false) {
@@ -63,6 +64,11 @@ export class MarketView {
 
   get block(): number {
     return this.#block;
+  }
+
+  /** Changes whenever events are taken back: what was asked for before is not to be applied. */
+  get epoch(): number {
+    return this.#epoch;
   }
 
   job(id: Hex): JobView | undefined {
@@ -117,9 +123,48 @@ export class MarketView {
     this.#unsureFrom = Math.max(this.#unsureFrom, unsureFrom);
   }
 
+  /**
+   * Takes in events of batches up to a block, which may repeat whole blocks that it has. They cannot be taken back.
+   *
+   * @param anew They are the whole histories, and replace what it has.
+   * @returns Those that were new.
+   */
+  extend(events: readonly BatchEvent[], block: number, anew: boolean): BatchEvent[] {
+    for (const job of anew ? this.#jobs.values() : []) {
+      job.batches.clear();
+      job.mine.clear();
+    }
+    const fresh = events.filter(
+      ({ jobId, batch, log }) => log.blockNumber > (this.#jobs.get(jobId)?.batches.get(batch)?.block ?? -1),
+    );
+    for (const event of fresh) this.#event(event, undefined);
+    this.#block = Math.max(this.#block, block);
+    return fresh;
+  }
+
+  /** Makes these batches a job's sample, and forgets the others. The worker's own stay once they have ended. */
+  keepBatches(id: Hex, sample: ReadonlySet<bigint>): void {
+    const job = this.#jobs.get(id);
+    if (job === undefined) return;
+    job.sample = sample;
+    for (const [index, batch] of job.batches) {
+      if (sample.has(index) || (hasEnded(batch) && batch.assignments.some((one) => this.#isOurs(one)))) continue;
+      job.batches.delete(index);
+      job.mine.delete(index);
+    }
+  }
+
+  /** Batches that the operator has claimed, as long as they have not ended or withhold its pay. */
+  involved({ batches }: JobView): bigint[] {
+    const matters = (batch: BatchView): boolean =>
+      batch.assignments.some((one) => this.#isOurs(one) && (!hasEnded(batch) || (one.withheld ?? 0n) > 0n));
+    return [...batches.values()].filter(matters).map(({ batch }) => batch);
+  }
+
   /** Takes back the events above a block; false, and nothing is changed, where some of them are deep. */
   rewind(to: number): boolean {
     if (this.isDeep(to + 1) || this.#unsureFrom === 0) return false;
+    this.#epoch++;
     while ((this.#undos.at(-1)?.block ?? 0) > to) this.#undos.pop()?.undo();
     this.#lost = this.#lost.filter(({ log }) => log.blockNumber <= to);
     this.#block = Math.min(this.#block, to);
@@ -158,9 +203,11 @@ export class MarketView {
     for (const [id, job] of this.#jobs) {
       this.#former.set(id, job);
       job.closed = false;
+      job.sample = undefined;
       job.batches.clear();
       job.mine.clear();
     }
+    this.#epoch++;
     this.#jobs.clear();
     this.#atWork.clear();
     this.#lost = [];
@@ -226,8 +273,9 @@ export class MarketView {
   }
 
   #own(job: Job, batch: BatchView): void {
-    const ended = batch.status === "settled" || batch.status === "refunded";
-    const mine = ended ? undefined : currentAssignments(batch).find((one) => isHeld(one) && this.#isOurs(one));
+    const mine = hasEnded(batch)
+      ? undefined
+      : currentAssignments(batch).find((one) => isHeld(one) && this.#isOurs(one));
     if (mine === undefined) job.mine.delete(batch.batch);
     else job.mine.set(batch.batch, mine.slot);
   }
@@ -236,3 +284,5 @@ export class MarketView {
     return turn !== undefined && sameAddress(turn.operator, this.#operator);
   }
 }
+
+const hasEnded = ({ status }: BatchView): boolean => status === "settled" || status === "refunded";

@@ -105,6 +105,11 @@ export const configSchema = z
          * before any task was timed, may take four times as long, because releasing them would cost stake.
          */
         max_task_seconds: positive.default(300),
+        /**
+         * Market events a second, averaged over 15 s, above which the worker follows only its own batches and a sample of
+         * the others in jobs of more than 256 batches. A worker that watches or defends others always reads everything.
+         */
+        max_events_per_second: positive.default(64),
         /** Maximum memory limit of a task. */
         max_memory_mib: count.default(512),
         /** Maximum output limit of a task. */

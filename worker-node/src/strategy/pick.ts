@@ -64,7 +64,7 @@ export interface Search extends Chances {
 }
 
 /**
- * Looks for claimable slots: for audits first, whose time is short, then from `cursor` on and around.
+ * Looks for claimable slots: for audits first, whose time is short, then from `cursor` on and around, or in the job's sample.
  *
  * @param self The worker.
  */
@@ -79,6 +79,10 @@ export function pickBatches(job: JobView, self: Self, options: Search): Picked {
     else picks.push(found);
   };
   for (const batch of audits) if (picks.length < want) consider(batch);
+  if (job.sample !== undefined) {
+    for (const batch of job.sample) if (picks.length < want && !audits.has(batch)) consider(batch);
+    return { picks, skipped, cursor: options.cursor };
+  }
   const window = batches < BigInt(WINDOW) ? Number(batches) : WINDOW;
   let cursor = options.cursor % batches;
   for (let seen = 0; seen < window && picks.length < want; seen++) {

@@ -22,6 +22,8 @@ export interface JobView {
   readonly changedAt: number;
   /** Untouched batches are absent. */
   readonly batches: ReadonlyMap<bigint, BatchView>;
+  /** Set in a busy market, where the worker follows only these batches. Nothing is known of the others. */
+  readonly sample?: ReadonlySet<bigint> | undefined;
   /** Batches that have not ended in which the worker's operator holds a slot: the slot by batch. */
   readonly mine: ReadonlyMap<bigint, number>;
 }

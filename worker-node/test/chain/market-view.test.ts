@@ -35,6 +35,26 @@ describe("market view", () => {
   };
   const batchOf = (of: MarketView, batch = 0n) => of.job(JOB)?.batches.get(batch);
 
+  it("takes each block of a batch once when readings overlap, and all of them when they replace it", () => {
+    const at = (block: number, one: MarketEvent) => ({ ...one, log: { ...one.log, blockNumber: block } });
+    const [claim, commit] = [at(11, claimed(0n, 0, SELF.operator)), at(12, step("ResultCommitted", 0n, 0))];
+    const market = view(claimed(1n, 0));
+    expect(market.extend([claim], 11, false)).to.deep.equal([claim]);
+    expect(market.extend([claim, commit], 12, false)).to.deep.equal([commit]);
+    expect(batchOf(market)).to.include({ committed: 1 });
+    expect(batchOf(market)?.assignments).to.have.length(1);
+    market.extend([claim], 12, true);
+    expect([batchOf(market)?.committed, batchOf(market, 1n)]).to.deep.equal([0, undefined]);
+  });
+
+  it("keeps of a sampled job only its sample and the worker's own ended batches", () => {
+    const own = [claimed(0n, 0, SELF.operator), claimed(1n, 0, SELF.operator), step("BatchRefunded", 1n, 0)];
+    const market = view(...own, claimed(2n, 0));
+    expect(market.involved(market.job(JOB))).to.deep.equal([0n]);
+    market.keepBatches(JOB, new Set([0n]));
+    expect([...market.job(JOB).batches.keys()]).to.deep.equal([0n, 1n]);
+  });
+
   it("follows a batch to its end, and knows which are ours", () => {
     const events = [
       claimed(0n, 0, SELF.operator),

@@ -2,6 +2,7 @@ import {
   ContractError,
   currentAssignments,
   describeError,
+  getJob,
   getJobState,
   getRefundable,
   type Hex,
@@ -72,6 +73,8 @@ export class Refunds
         if (at < until) this.#due.set(id, { job, at, until });
         return;
       }
+      // A sample does not show whether other batches still run.
+      if (job.sample !== undefined && (await getJob(client, { jobId: id as JobId, signal })).reserved > 0n) return;
       if ((await getRefundable(client, { spec, payer, signal })) === 0n) return;
       // Only its requester can have money go back to a prepaid balance.
       const state = await getJobState(client, { jobId: id as JobId, fromBlock: postedBlock, signal });
