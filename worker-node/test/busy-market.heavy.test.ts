@@ -29,7 +29,7 @@ describe("workers that follow only a sample of a busy job", function () {
     return ranges.flatMap(({ events }) => events);
   }
   const reach = (jobId, name, count) =>
-    until(`${count} times ${name}`, async () => (await eventsOf(jobId, name)).length >= count || undefined, 300_000);
+    until(`${count} times ${name}`, async () => (await eventsOf(jobId, name)).length >= count || undefined, 300);
 
   before(async () => {
     stage = await Stage.open();

@@ -27,6 +27,8 @@ export interface JobTail {
   readonly exhaustedAt: number;
   /** Age from which a claim is overdue; also the length of the first backup's turn. */
   readonly overdue: number;
+  /** Workers that share each turn; 1 if left out. */
+  readonly perTurn?: number;
   readonly now: number;
 }
 
@@ -38,7 +40,7 @@ export interface JobTail {
  * as long. A task that is simply long therefore gets few backups.
  */
 export function dueBackups(tail: JobTail, self: Pick<Self, "operator" | "owner">): bigint[] {
-  const { id, claims, records, exhaustedAt, overdue, now } = tail;
+  const { id, claims, records, exhaustedAt, overdue, perTurn = 1, now } = tail;
   const late = claims
     .filter(({ claimedAt }) => now >= claimedAt + overdue)
     .sort((a, b) => a.claimedAt - b.claimedAt || Number(a.batch - b.batch));
@@ -63,7 +65,7 @@ export function dueBackups(tail: JobTail, self: Pick<Self, "operator" | "owner">
       .sort((a, b) => a.fitness - b.fitness || a.worker.backups - b.worker.backups || a.ticket - b.ticket)
       .map(({ worker }) => worker);
     if (order[0] !== undefined) order[0].backups++;
-    const turn = order.indexOf(own);
+    const turn = Math.floor(order.indexOf(own) / perTurn);
     if (turn >= 0 && now >= from + (2 ** turn - 1) * overdue) due.push(batch);
   }
   return due;

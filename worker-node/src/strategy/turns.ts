@@ -34,6 +34,9 @@ export function turnsOf(
   };
 }
 
+/** With whom a worker takes turns on a job's batches: with nobody in a sampled job, where each has other candidates. */
+export const rivalsIn = ({ sample }: JobView, atWork: readonly AtWork[]): readonly AtWork[] => (sample ? [] : atWork);
+
 /** A worker's ticket for each batch of a job: the lowest goes first. */
 export function ticketOf(job: Hex, operator: Address): (batch: bigint) => number {
   const seed = seedOf(job, operator);

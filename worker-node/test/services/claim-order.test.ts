@@ -29,6 +29,7 @@ function network(count: number, tasks: number, batches: readonly BatchView[] = [
     const search = { cursor: 0n, busy: new Set<bigint>(), now: NOW, drawn: OPEN_LOTTERY };
     order.offer(prepared, job.batches.keys());
     return {
+      job,
       picks: (want = 1) => order.long(prepared, self, { ...search, want }, 1).picks.map(({ batch }) => batch),
       audits: (isBusy = false) => order.audits(prepared, self, [0n], isBusy, FILL).size > 0,
     };
@@ -45,6 +46,12 @@ describe("the order of claims", () => {
   it("fills 128 workers of 8 cores at once, without a collision", () => {
     const all = network(128, 10_000).flatMap(({ picks }) => picks(8));
     expect([all.length, new Set(all).size]).to.deep.equal([1_024, 1_024]);
+  });
+
+  it("takes only batches of its sample where it has one, and waits for nobody", () => {
+    const [{ job, picks }] = network(128, 10_000);
+    Object.assign(job, { sample: new Set([7_000n, 42n]) });
+    expect(picks(8)).to.deep.equal([7_000n, 42n]);
   });
 
   it("lets one of many idle workers claim a single batch, then four times as many every half turn", () => {

@@ -5,7 +5,7 @@ import { dueBackups, overdueAfter } from "../../strategy/backups.ts";
 import { openClaims, roundsLeft } from "../../strategy/claims.ts";
 import { type Picked, pickBatches, pickTakeovers, type Search, type Pick as Slot } from "../../strategy/pick.ts";
 import { batchSeconds } from "../../strategy/timing.ts";
-import { lotteryTurnsOf, placesOf, turnsOf, waitOf } from "../../strategy/turns.ts";
+import { lotteryTurnsOf, placesOf, rivalsIn, turnsOf, waitOf } from "../../strategy/turns.ts";
 import { type BatchView, isReserved, type JobView, type Self } from "../../strategy/view.ts";
 import type { Shared } from "../service.ts";
 import type { JobPace } from "./job-pace.ts";
@@ -17,6 +17,8 @@ const SLOW = 2;
 const AUDIT_PATIENCE = { busy: 1 / 2, slow: 2 / 3 } as const;
 /** Free batches that are compared at most. */
 const CANDIDATES = 1_000;
+/** Workers that share a turn to back up a batch of a sampled job. */
+const SAMPLED_BACKUPS = 8;
 
 /** Decides which open slots are this worker's to take now, so that workers seldom collide and none waits for long. */
 export class ClaimOrder extends Component<
@@ -100,7 +102,9 @@ export class ClaimOrder extends Component<
     const overdue = Math.max(decodeExtension(job.spec).backupDelay, overdueAfter(usual, preparer.turnSeconds));
     const times = { overdue, exhaustedAt: pace.lastBegunAt(job), now: clock.now() };
     const tail = { id: job.id, claims: openClaims(job), workers: market.atWork, records: pace.records(job), ...times };
-    return pickTakeovers(job, self, dueBackups(tail, self), search);
+    // A sample shows too little of the others to compare their records, and only some of them will have found a given claim.
+    const sampled = job.sample && { records: new Map(), perTurn: SAMPLED_BACKUPS };
+    return pickTakeovers(job, self, dueBackups({ ...tail, ...sampled }, self), search);
   }
 
   /** Seconds of a batch on this machine; by the step limit while nothing is known of its tasks. */
@@ -122,7 +126,7 @@ export class ClaimOrder extends Component<
     const { clock, pace, preparer } = this.parts;
     const { job } = prepared;
     const slowness = this.#slowness(prepared);
-    if (slowness < SLOW) return false;
+    if (slowness < SLOW || job.sample !== undefined) return false;
     const since = clock.now() - overdueAfter(pace.seconds(job) ?? 0, preparer.turnSeconds);
     const live = openClaims(job).filter(({ claimedAt }) => claimedAt > since);
     return roundsLeft(job, live.length) < slowness - 1;
@@ -131,7 +135,7 @@ export class ClaimOrder extends Component<
   #places(job: JobView, self: Self): ReturnType<typeof placesOf> {
     const { market } = this.parts;
     const busy = () => new Set([...market.jobs].flatMap(openClaims).map(({ operator }) => operator));
-    return placesOf(job, self.operator, market.atWork, busy);
+    return placesOf(job, self.operator, rivalsIn(job, market.atWork), busy);
   }
 
   /** Seconds to wait behind so many workers. A claim is seen half a turn after it was sent. */
@@ -150,8 +154,9 @@ export class ClaimOrder extends Component<
   #turns(job: JobView, self: Self, { drawn }: Search): (batch: bigint, slot: number) => number {
     const { draws, market } = this.parts;
     const seed = draws.seedOf(job);
-    if (drawn !== OPEN_LOTTERY && seed !== undefined) return lotteryTurnsOf(job, seed, self, market.atWork);
-    const turns = turnsOf(job, self.operator, market.atWork);
+    if (drawn !== OPEN_LOTTERY && seed !== undefined)
+      return lotteryTurnsOf(job, seed, self, rivalsIn(job, market.atWork));
+    const turns = turnsOf(job, self.operator, rivalsIn(job, market.atWork));
     // What somebody has begun has only so much time to be filled.
     return (batch) => (isReserved(job, batch) ? 0 : turns(batch));
   }

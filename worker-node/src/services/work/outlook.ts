@@ -3,7 +3,7 @@ import { Component } from "../../component.ts";
 import { steadyNow } from "../../steady-time.ts";
 import { freeSlot } from "../../strategy/pick.ts";
 import type { RefusalReason } from "../../strategy/refusal.ts";
-import { turnsOf } from "../../strategy/turns.ts";
+import { rivalsIn, turnsOf } from "../../strategy/turns.ts";
 import { isReserved, type JobView } from "../../strategy/view.ts";
 import type { Shared } from "../service.ts";
 import type { Preparer } from "./preparer.ts";
@@ -60,7 +60,7 @@ export class Outlooks extends Component<
     const aside = drafts.asideUntil(job, batch);
     if (aside !== undefined) return { why: "set-aside", at: aside };
     if (refused !== undefined) return because(refused);
-    const turn = turnsOf(job, self.operator, market.atWork)(batch);
+    const turn = turnsOf(job, self.operator, rivalsIn(job, market.atWork))(batch);
     const { idleSince = now, short } = preparer.known(job) ?? {};
     if (short !== undefined && short.until > now) return { why: "budget-short", at: short.until };
     const due = idleSince + turn * follower.pace.turnMs(client.pollingMs);
