@@ -1,7 +1,7 @@
 import { expect } from "chai";
 import { codeOf } from "./chain/code.ts";
 import { KNOWN, knownAs } from "./known.ts";
-import { MENDED, WRITTEN } from "./mended.ts";
+import { AGAINST_VERSION_2, MENDED, WRITTEN } from "./mended.ts";
 import type { Sequence } from "./moves/move.ts";
 import { isFind, Judge } from "./search/judge.ts";
 import { asTest } from "./search/print.ts";
@@ -10,6 +10,7 @@ import { marketWorlds } from "./world/market.ts";
 import { ECONOMIES, MARKETS } from "./world/setting.ts";
 
 const SEED = 2;
+const VERSION_2 = { world: "proofs", version: 2 } as const;
 /** A number, not a time: every machine tries the same ones. About a minute. */
 const SEQUENCES = 500;
 
@@ -26,15 +27,25 @@ describe("a coalition that looks for profit", function () {
     expect(isFind(score), JSON.stringify(score)).to.equal(false);
   }
 
-  for (const world of [...MARKETS, ...ECONOMIES]) {
-    it(`leaves everybody with what is due where it does nothing (${world})`, async () => {
-      const { gain, others } = await (await judge.begin({ world, coalition: ["ann"] })).end();
+  for (const setting of [...[...MARKETS, ...ECONOMIES].map((world) => ({ world })), VERSION_2]) {
+    it(`leaves everybody with what is due where it does nothing (${Object.values(setting).join(", version ")})`, async () => {
+      const { gain, others } = await (await judge.begin({ ...setting, coalition: ["ann"] })).end();
       expect([gain, ...others.values()]).to.deep.equal(Array(1 + others.size).fill(0n));
     });
   }
 
   for (const [name, sequence] of Object.entries({ ...MENDED, ...WRITTEN }))
     it(`has nothing of ${name}`, () => bringsNothing(sequence));
+
+  for (const [name, [event, { moves, ...setting }]] of Object.entries(AGAINST_VERSION_2)) {
+    it(`has nothing of ${name}`, async () => {
+      const episode = await judge.begin(setting);
+      for (const move of moves) await episode.make(move);
+      await episode.end();
+      expect([...episode.cast.scene.events.keys()]).to.include(event);
+      await bringsNothing({ ...setting, moves });
+    });
+  }
 
   for (const { name, sequence } of KNOWN) {
     it(`is known to succeed in this: ${name}`, async () => {

@@ -91,6 +91,45 @@ export const MENDED: Readonly<Record<string, Sequence>> = {
 const LIE = { call: "market.claimAndCommit", args: { commitment: "wrong" } };
 const DEMANDS = { call: "disputeGame.demand", about: "ResultRevealed", times: 3 };
 
+/** Written by hand for jobs of version 2, with the event that shows that the attack has taken place. */
+export const AGAINST_VERSION_2: Readonly<Record<string, readonly [event: string, Sequence]>> = {
+  "a wrong result that displaces an honest claim": [
+    "AssignmentReleased",
+    {
+      world: "proofs",
+      version: 2,
+      coalition: ["ann"],
+      moves: [{ before: "market.commit" }, { by: "ann", ...LIE, about: "BatchClaimed" }],
+    },
+  ],
+  "a claim that is left to a backup": [
+    "AssignmentReleased",
+    {
+      world: "proofs",
+      version: 2,
+      coalition: ["ann"],
+      moves: [{ wait: 300 }, { by: "ann", call: "market.claim", about: "JobPosted" }],
+    },
+  ],
+  "holding an honest worker's results by data requests": [
+    "ChunkShown",
+    {
+      world: "proofs",
+      version: 2,
+      coalition: ["ann"],
+      moves: [
+        {
+          by: "ann",
+          call: "disputeGame.demand",
+          about: "ResultRevealed",
+          args: { value: "demandPayment" },
+          each: true,
+        },
+      ],
+    },
+  ],
+};
+
 /** Written by hand, and never given to the search. On the contracts of c25de997 each is a find. */
 export const WRITTEN: Readonly<Record<string, Sequence>> = {
   "a pot's money for a result that is known": {

@@ -2,6 +2,7 @@ import { id, toBeHex } from "ethers";
 import { pickOf } from "../../../sdk/src/dispute/game/midpoints.ts";
 import { NO_SEGMENT } from "../../../sdk/src/dispute/game/words.ts";
 import type { AbiParameter } from "../../../sdk/src/protocol/abi/types.ts";
+import { backupAttempt } from "../../../sdk/src/protocol/backups.ts";
 import type { AssignmentRef } from "../../../sdk/src/protocol/dispute.ts";
 import { nextAttempt } from "../../../sdk/src/protocol/filling.ts";
 import type { JobSpec } from "../../../sdk/src/protocol/market.ts";
@@ -102,15 +103,18 @@ export class Filler extends Filling {
     return this.#plain(parameter, path, open ?? (fits(parameter, known) ? known : undefined));
   }
 
-  /** A slot of the batch that nobody holds, if it can be the event's; or the next turn at the slot. */
+  /** A slot of the batch that nobody holds or that a backup can take, if it can be the event's; or the next turn at the slot. */
   #open(name: string): number | undefined {
     const { scene, board } = this.#asker.cast;
-    const batch = board.jobs.get(this.#known.jobId as Hex)?.batches[Number(this.#known.batch)];
-    if (batch === undefined) return undefined;
-    if (name === "turn") return nextAttempt(batch, Number(this.#known.slot), scene.now);
+    const job = board.jobs.get(this.#known.jobId as Hex);
+    const batch = job?.batches[Number(this.#known.batch)];
+    if (job === undefined || batch === undefined) return undefined;
+    const turnAt = (slot: number): number | undefined =>
+      nextAttempt(batch, slot, scene.now) ?? (slot === 0 ? backupAttempt(job.spec, batch, scene.now)?.turn : undefined);
+    if (name === "turn") return turnAt(Number(this.#known.slot));
     if (name !== "slot") return undefined;
     const slots = [Number(this.#known.slot ?? 0), ...Array(batch.slots + 1).keys()];
-    return slots.find((slot) => nextAttempt(batch, slot, scene.now) !== undefined);
+    return slots.find((slot) => turnAt(slot) !== undefined);
   }
 
   /** Out of its pool, or another field of the event. */
@@ -152,7 +156,7 @@ export class Filler extends Filling {
     if (way === "seen") return this.#known.commitment;
     if (!cast.board.jobs.has(jobId as Hex) || batch === undefined) throw new Misfit("There is no such batch.");
     const ref = { jobId: jobId as JobId, batch, slot: Number(slot ?? 0), turn: Number(turn) };
-    if (this.order.call !== "market.pledge") return cast.board.seal(from, ref, way as Way);
+    if (!this.order.call.startsWith("market.pledge")) return cast.board.seal(from, ref, way as Way);
     return cast.board.pledge(this.#plain(ACCOUNT, "account", undefined) as Address, ref, way as Way);
   }
 

@@ -1,6 +1,7 @@
 import type { AssignmentRef } from "../../../sdk/src/protocol/dispute.ts";
-import { ZERO_HASH } from "../../../sdk/src/protocol/primitives.ts";
-import { KEEPER, wordOf } from "../world/accounts.ts";
+import { keeperOf } from "../../../sdk/src/protocol/keeper.ts";
+import { sameAddress } from "../../../sdk/src/protocol/primitives.ts";
+import { KEEPER } from "../world/accounts.ts";
 import type { Cast } from "../world/cast.ts";
 import { DAY } from "../world/prices.ts";
 import { LATENCY } from "../world/scene.ts";
@@ -14,9 +15,9 @@ export function playDelivery(cast: Cast): void {
     const { way, story } = board.sealed(result) ?? {};
     // A receipt is for a root, whoever shows it.
     const isStored = way === "right" || way === "wrong" || (way === "copied" && board.isStored({ jobId, batch }));
-    if (spec.extension === ZERO_HASH || !isStored) return;
+    if (keeperOf(spec) === undefined || !isStored) return;
     const matter = `deliver ${jobId}/${batch}/${slot}/${turn}`;
-    if (spec.extension === wordOf(KEEPER)) {
+    if (sameAddress(keeperOf(spec), KEEPER)) {
       const args = { spec, receipts: [{ batch, resultRoot: result.resultRoot, signature: "0x" }] };
       scene.planOnce(matter, scene.now + LATENCY, { from: KEEPER, name: "market.deliver", args });
     } else if (story !== undefined && isAttended(cast, result)) {

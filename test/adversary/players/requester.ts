@@ -1,5 +1,6 @@
 import { toBeHex } from "ethers";
 import type { AssignmentRef } from "../../../sdk/src/protocol/dispute.ts";
+import { decodeExtension, encodeExtension } from "../../../sdk/src/protocol/extension.ts";
 import type { JobSpec } from "../../../sdk/src/protocol/market.ts";
 import { type Address, type Hex, NOBODY, ZERO_HASH } from "../../../sdk/src/protocol/primitives.ts";
 import { estimateCost } from "../../../sdk/src/requester/plan/cost.ts";
@@ -12,8 +13,8 @@ import { isMarket } from "../world/setting.ts";
 import { LIMITS, PROGRAMS, TASK_PRICE, TASKS, TASKS_ROOT } from "../world/work.ts";
 import { demandOf } from "./demands.ts";
 
-/** The jobs that the SDK plans: by proofs, by votes, of a project with its member's money, and with the pot's. */
-export const KINDS = ["proofs", "votes", "project", "sponsored"] as const;
+/** The jobs that the SDK plans: by proofs, by votes, of a project with its member's money, and with the pot's; by proofs in version 2. */
+export const KINDS = ["proofs", "votes", "project", "sponsored", "backups"] as const;
 export type Kind = (typeof KINDS)[number];
 
 type Options = Parameters<typeof planJob>[0];
@@ -48,7 +49,15 @@ export function plannedJob(cast: Cast, requester: Address, kind: Kind, asked: Pa
   const spec = planJob(options, { ...work, measured: undefined }, chain, { requester, salt: ZERO_HASH });
   const terms = (scene.events.get("TermsSet")?.at(-1)?.fields.terms as number | undefined) ?? spec.terms;
   const extension = scene.has("market.deliver") ? wordOf(KEEPER) : spec.extension;
-  return { ...spec, terms, extension, budget: kind === "sponsored" ? 0n : budgetOf(cast, spec) };
+  const planned = { ...spec, terms, extension, budget: kind === "sponsored" ? 0n : budgetOf(cast, spec) };
+  return kind === "backups" ? inVersion2(cast, planned) : planned;
+}
+
+/** With the shortest window, and a backup delay shorter than a task. Contracts of version 1 get the job as it is. */
+function inVersion2({ scene, stage }: Cast, spec: JobSpec): JobSpec {
+  if (!scene.has("market.version")) return spec;
+  const extension = encodeExtension({ ...decodeExtension(spec), replaySpeed: 10n ** 9n, backupDelay: 60 });
+  return { ...spec, version: 2, extension, challengeWindow: stage.parameters.minWindow };
 }
 
 /** Enough for all batches at once. */
@@ -96,6 +105,7 @@ export async function playRequester(cast: Cast): Promise<void> {
     scene.plan(`post ${at}`, at, () => posting(plannedJob(cast, REQUESTER, "proofs")), true);
   });
   if (!isMarket(setting)) return;
-  const posted = await scene.mine([posting({ ...firstJob(cast), salt: toBeHex(setting.luck ?? 0, 32) as Hex })]);
+  const first = setting.version === 2 ? inVersion2(cast, firstJob(cast)) : firstJob(cast);
+  const posted = await scene.mine([posting({ ...first, salt: toBeHex(setting.luck ?? 0, 32) as Hex })]);
   if (posted.length === 0) throw new Error("The market refuses the job that the SDK has planned.");
 }

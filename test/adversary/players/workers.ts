@@ -1,9 +1,10 @@
 import { isHeld } from "../../../sdk/src/protocol/attempts.ts";
+import { backupAttempt } from "../../../sdk/src/protocol/backups.ts";
 import { current, isBarred } from "../../../sdk/src/protocol/batch.ts";
 import type { AssignmentRef } from "../../../sdk/src/protocol/dispute.ts";
 import { begins, canBeJoined, isFilling, nextAttempt } from "../../../sdk/src/protocol/filling.ts";
 import { type Address, NOBODY } from "../../../sdk/src/protocol/primitives.ts";
-import { isProvable } from "../../../sdk/src/protocol/slots.ts";
+import { backupDelayOf, isProvable } from "../../../sdk/src/protocol/slots.ts";
 import { ORDINARY_STEPS } from "../../../sdk/src/protocol/speeds.ts";
 import type { AssignmentState, BatchState } from "../../../sdk/src/protocol/state.ts";
 import { type BatchClock, dutyOf } from "../../../worker-node/src/strategy/duty.ts";
@@ -53,10 +54,18 @@ async function claimOf({ scene, board }: Cast, job: Job, batch: bigint, from: Ad
   const held = current(state).filter(isHeld);
   if (board.void && isProvable(spec)) return undefined;
   if (!isFilling(state) || isBarred(state, from) || held.some(({ owner }) => owner === from)) return undefined;
-  if (!begins(spec, { closed: job.closed, now: scene.now }) && !canBeJoined(state)) return undefined;
+  const isBegun = canBeJoined(state) || backupAttempt(spec, state, scene.now) !== undefined;
+  if (!begins(spec, { closed: job.closed, now: scene.now }) && !isBegun) return undefined;
   const slots = state.slots + ((await auditOf(scene, job, state)) === "drawn" ? 1 : 0);
   for (let slot = firstSlot; slot < slots; slot++) {
-    const turn = nextAttempt(state, slot, scene.now);
+    const free = nextAttempt(state, slot, scene.now);
+    const claimsFirst = slot === 0 && backupDelayOf(spec) > 0 && WORKERS.includes(from);
+    if (claimsFirst && free !== undefined)
+      return { from, name: "market.claim", args: { spec, claims: [{ batch, slot }] } };
+    const backup = claimsFirst ? backupAttempt(spec, state, scene.now) : undefined;
+    // A backup begins to compute when the delay is over.
+    if (backup !== undefined && scene.now < backup.from + TASK_SECONDS) return backup.from + TASK_SECONDS;
+    const turn = free ?? backup?.turn;
     if (turn === undefined) continue;
     const commitment = board.seal(from, { jobId, batch, slot, turn }, way);
     return { from, name: "market.claimAndCommit", args: { spec, claims: [{ batch, slot, turn, commitment }] } };
@@ -79,7 +88,9 @@ async function audit(cast: Cast, job: Job, batch: bigint, from: Address): Promis
   const begin = { from, name: "market.beginAuditLottery", args: { jobId, batch } };
   if (scene.has(begin.name) && (await scene.refusal(begin)) === undefined) return begin;
   const claim = await claimOf(cast, job, batch, from, "right", spec.replicas);
-  return claim && (await scene.refusal(claim))?.name === "NotDrawnYet" ? scene.now + DOUBLING : claim;
+  return typeof claim === "object" && (await scene.refusal(claim))?.name === "NotDrawnYet"
+    ? scene.now + DOUBLING
+    : claim;
 }
 
 /** Whether the watcher knows that a result is wrong. Where all are busy it is the auditor's own. */
@@ -106,6 +117,12 @@ async function duty(cast: Cast, job: Job, batch: bigint, slot: number): Promise<
   const state = board.batch({ jobId, batch });
   const mine = board.assignment({ jobId, batch, slot });
   const call = (name: string, args: Call["args"]): Call => ({ from: mine.operator, name, args });
+  if (mine.status === "claimed" && WORKERS.includes(mine.owner) && scene.now <= mine.deadline) {
+    const computedAt = mine.deadline - spec.commitTimeout + TASK_SECONDS;
+    if (scene.now < computedAt) return computedAt;
+    const commitment = board.seal(mine.operator, { jobId, batch, slot, turn: mine.turn }, "right");
+    return call("market.commit", { jobId, commits: [{ batch, slot, commitment }] });
+  }
   if (mine.status === "claimed") {
     return scene.now > mine.deadline ? call("market.expire", { spec, batch, slot }) : mine.deadline + 1;
   }

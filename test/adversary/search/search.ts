@@ -127,7 +127,7 @@ function parentOf({ corpus, seen }: Progress, random: Random): Sequence | undefi
 
 function keep({ corpus, seen }: Progress, sequence: Sequence, score: Score, features: ReadonlySet<string>): void {
   const worth = worthOf(score) - MOVE_COST * sequence.moves.length;
-  const place = `${sequence.world} ${sequence.stranger} ${isMarket(sequence) || sequence.coalition[0]}`;
+  const place = `${sequence.world} ${sequence.version} ${sequence.stranger} ${isMarket(sequence) || sequence.coalition[0]}`;
   const hurt = score.loss > 0 ? [`${score.loser} loses ${Math.ceil(Math.log2(1 + score.loss))}`] : [];
   for (const feature of [...features, ...hurt]) {
     seen[feature] = (seen[feature] ?? 0) + 1;

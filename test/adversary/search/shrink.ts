@@ -24,7 +24,7 @@ export async function shrink(judge: Judge, find: Sequence, effect: string): Prom
 function* simpler(sequence: Sequence): Generator<Sequence> {
   const { moves, coalition } = sequence;
   for (let i = moves.length - 1; i >= 0; i--) yield { ...sequence, moves: moves.toSpliced(i, 1) };
-  for (const key of ["stranger", "asleep"] as const) if (key in sequence) yield without(sequence, key);
+  for (const key of ["stranger", "asleep", "version"] as const) if (key in sequence) yield without(sequence, key);
   for (const [i, member] of coalition.entries()) {
     const isUsed = moves.some((move) => isCall(move) && move.by === member);
     if (!isUsed && coalition.length > 1) yield { ...sequence, coalition: coalition.toSpliced(i, 1) };

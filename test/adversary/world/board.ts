@@ -6,6 +6,7 @@ import type { JobSpec } from "../../../sdk/src/protocol/market.ts";
 import { type Address, type Hex, type JobId, NOBODY } from "../../../sdk/src/protocol/primitives.ts";
 import { batchCount } from "../../../sdk/src/protocol/spec.ts";
 import type { AssignmentState, BatchState } from "../../../sdk/src/protocol/state.ts";
+import { hasHolds } from "../../../sdk/src/protocol/windows.ts";
 import { CHAIN_ID } from "../chain/evm.ts";
 import { wordOf } from "./accounts.ts";
 import type { Scene } from "./scene.ts";
@@ -66,8 +67,11 @@ export class Board {
       this.#tell(this.job(jobId));
     });
     scene.witnesses.push(({ from, name, args }, { error }) => {
-      const pledge = name === "market.pledge" && error === undefined && this.pledges.get(args.commitment as Hex);
-      if (pledge) pledge.sender = from;
+      if (!name.startsWith("market.pledge") || error !== undefined) return;
+      for (const pledged of (args.commitments ?? [args.commitment]) as Hex[]) {
+        const pledge = this.pledges.get(pledged);
+        if (pledge !== undefined) pledge.sender = from;
+      }
     });
     scene.on<Job>("JobClosed", ({ jobId }) => Object.assign(this.job(jobId), { closed: true }));
     scene.on("ResolverVoided", (_, { fields }) => {
@@ -80,7 +84,9 @@ export class Board {
       if (job === undefined || state === undefined || address !== scene.contracts.address("market")) return;
       // Events that the SDK does not follow leave the batch as it is.
       job.batches[Number(state.batch)] = reduceBatch(job.spec, state, { name, ...fields } as BatchEvent) ?? state;
-      for (const follower of this.#followers) follower(job, state.batch);
+      // The end of a contest may lift a hold, which shortens the windows of other batches.
+      if (name === "ContestEnded" && hasHolds(job.spec)) this.#tell(job);
+      else for (const follower of this.#followers) follower(job, state.batch);
     });
   }
 

@@ -45,7 +45,8 @@ function settingOf(random: Random): Setting {
   if (isMarket({ world })) {
     const coalition = random.once(4) ? ["guardian" as const, ...nobodies] : nobodies;
     const hasStranger = world === "hurried" || (world === "proofs" && random.once(2));
-    return { world, coalition, ...(hasStranger && { stranger: random.once(3) ? "leaves" : "lies" }) };
+    const stranger = hasStranger ? { stranger: random.once(3) ? ("leaves" as const) : ("lies" as const) } : {};
+    return { world, coalition, ...stranger, ...(world !== "votes" && random.once(2) && { version: 2 }) };
   }
   const insider = random.pick(INSIDERS.filter((one) => one !== "guardian"));
   return { world, coalition: [insider, ...nobodies.slice(0, 1)], ...(!random.once(3) && { asleep: true }) };

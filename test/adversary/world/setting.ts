@@ -25,6 +25,8 @@ export interface Setting {
    * coalition knows that: it `lies`, or it `leaves` a right result behind.
    */
   readonly stranger?: "works" | "lies" | "leaves";
+  /** The job is of version 2, with holds and backups; honest workers claim its batches before they compute them. */
+  readonly version?: 2;
   /** The council does not veto. */
   readonly asleep?: true;
   /** With another number the job's lotteries and audits are drawn otherwise. */
