@@ -1,3 +1,4 @@
+import { windowSeconds } from "@conun/sdk/protocol";
 import { round } from "../lib/figures.ts";
 import type { BenchContext, Row } from "../lib/report.ts";
 import { withDev } from "./network.ts";
@@ -67,7 +68,7 @@ export const wrong: Part = async (context) => {
   return [{ name: "wrong_left", value: left.length, unit: "results", goal: 0, note }];
 };
 
-/** One task of 10^10 steps, against its time at home. Its window alone takes over eight minutes. */
+/** One task of 10^10 steps, against its time at home. */
 export const long: Part = async (context, scale) => {
   const program = await loop();
   const work = { program, inputs: [`${await amountFor(1e10 * scale, program, String, context)}`] };
@@ -78,7 +79,7 @@ export const long: Part = async (context, scale) => {
     await job.wait({ signal: context.signal });
     const unit = "times its time at home";
     const theirs = `computed while measuring; a worker's came after ${round(all / home.seconds)} times`;
-    const note = `with a window of ${job.spec.challengeWindow} s`;
+    const note = `with a window of ${windowSeconds(job.spec)} s`;
     return [
       { name: "long_over_local", value: round(here / home.seconds), unit, goal: 1.3, note: theirs },
       { name: "long_final_over_local", value: round(seconds() / home.seconds), unit, goal: 10, note },

@@ -60,8 +60,8 @@ export interface Mapped {
 export async function throughMarket(conun: Conun, work: Work, { log, signal }: BenchContext): Promise<Mapped> {
   const seconds = stopwatch();
   const job = await conun.map(work.program, work.inputs, { signal });
-  const { batchSize, limits, challengeWindow } = job.spec;
-  const plan = `batches of ${batchSize}, ${limits.steps} steps, a window of ${challengeWindow} s`;
+  const { batchSize, limits } = job.spec;
+  const plan = `batches of ${batchSize}, ${limits.steps} steps`;
   log(`${work.program.name}: posted after ${seconds().toFixed(1)} s; ${plan}`);
   const complete = new AbortController();
   const onProgress = ({ isComplete }: CheckProgress) => isComplete && complete.abort();

@@ -1,15 +1,16 @@
 import { con, type Estimate, NOBODY } from "@conun/sdk";
-import { ratesOf } from "@conun/sdk/protocol";
+import { encodeExtension, ratesOf } from "@conun/sdk/protocol";
 import { expect } from "chai";
-import { planLines } from "../src/commands/job/plan/plan-lines.ts";
+import { planLines, shortPlan } from "../src/commands/job/plan/plan-lines.ts";
 import { describeSlowness } from "../src/commands/job/plan/warnings.ts";
 import { aboutCon } from "../src/output/money.ts";
 
 const ENGLISH = { language: "en-US", hasOwnRate: false };
-const MEASURED = { tasks: 8, seconds: 0.5, cut: false };
+const MEASURED = { tasks: 8, meanSteps: 1_500_000_000n, seconds: 0.5, cut: false };
 const SPEC = {
   ...{ maxStepPrice: con("0.00003"), budget: con("0.001234567890123456") },
   ...{ challengeWindow: 43_200, resolver: `0x${"ab".repeat(20)}`, replicas: 1, taskCount: 12n, batchSize: 3 },
+  ...{ extension: encodeExtension({}), limits: { steps: 10n ** 12n } },
 };
 const PRICE = { perHour: con("0.324"), workersGas: 0n, rates: ratesOf(31_337) };
 
@@ -37,6 +38,22 @@ describe("the plan before a job", () => {
     );
     expect(risk).to.match(/^risk +.*spot-checked.* the budget, 0\.001235 CON$/);
     expect(more).to.deep.equal([]);
+  });
+
+  it("is short by default, and states only bounds while the trial runs", () => {
+    const spec = { ...SPEC, challengeWindow: 30, extension: encodeExtension({ replaySpeed: 500_000_000n }) };
+    const short = (measured) =>
+      shortPlan({ spec, measured, expected: con("0.0005") }, con("2"), PRICE.rates, ENGLISH).split("\n");
+    expect(short(MEASURED)).to.deep.equal([
+      "tasks    12, about 6 s on one thread",
+      "cost     about 0.0005 CON (0.000015 USD); test tokens, at an assumed rate",
+      "budget   at most 2 CON; the unspent part is refunded",
+      "results  spot-checked and open to fraud proofs; final 39 s after they arrive",
+    ]);
+    const [tasks, cost, , results] = short({ ...MEASURED, seconds: 2.9, cut: true, trial: {} });
+    expect(tasks).to.equal("tasks    12, of more than 2 s each; measuring continues");
+    expect(cost).to.equal("cost     0.324 CON (0.0097 USD) per thread-hour; test tokens, at an assumed rate");
+    expect(results).to.contain("final more than 39 s after");
   });
 
   it("tells won to a Korean, and whose rate it is", () => {

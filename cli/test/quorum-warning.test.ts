@@ -1,4 +1,5 @@
 import { CON, type Estimate, type LoadedProgram, NOBODY } from "@conun/sdk";
+import { encodeExtension } from "@conun/sdk/protocol";
 import type { Conun } from "@conun/sdk/node";
 import { expect } from "chai";
 import type { JobOptions } from "../src/commands/job/options.ts";
@@ -19,7 +20,7 @@ async function notesBeforePosting(options: JobOptions): Promise<string[]> {
 function warningsOfStep(resolver: string, askedForQuorum: boolean): string[] {
   const notes: string[] = [];
   const out = { note: (line: string) => notes.push(line) } as unknown as Output;
-  const spec = { resolver, challengeWindow: 60, taskCount: 1n, batchSize: 1 };
+  const spec = { resolver, challengeWindow: 60, extension: encodeExtension({}), taskCount: 1n, batchSize: 1 };
   new StepNotes(out, [], [false, askedForQuorum]).hooks.onPlanned?.(1, { spec } as unknown as Estimate);
   return notes.filter((line) => line.startsWith("warning: "));
 }

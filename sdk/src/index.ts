@@ -134,7 +134,8 @@ export type { PipelineStep } from "./requester/pipeline/steps.ts";
 export { type CostEstimate, estimateCost, worstCaseOf } from "./requester/plan/cost.ts";
 export type { Estimate } from "./requester/plan/estimate.ts";
 export type { LazyBytes, Stdin, TaskInput, TaskInputs } from "./requester/plan/inputs.ts";
-export type { FailedTask, Measurement, TriedTask } from "./requester/plan/measure.ts";
+export { expectedWindow } from "./requester/plan/judge.ts";
+export type { FailedTask, Measurement, MeasuringProgress, Trial, TriedTask } from "./requester/plan/measure.ts";
 export { type Odds, type OddsOfJobSettings, type OddsSettings, oddsOf, oddsOfJob } from "./requester/plan/odds.ts";
 export type { PriceEstimate } from "./requester/plan/price-estimate.ts";
 export { DEFAULT_PRICES } from "./requester/plan/prices.ts";
@@ -169,7 +170,6 @@ export type {
 } from "./requester/verify/challenge.ts";
 export type { ChallengerOptions } from "./requester/verify/challenger.ts";
 export type { Contestable } from "./requester/verify/contest.ts";
-export type { MeasuringProgress } from "./requester/verify/long-run.ts";
 export type { TaskRun, TaskRuntime } from "./requester/verify/runtime.ts";
 export type { BoughtResult, BuyChecks, CheckOptions, CheckProgress, WrongResult } from "./requester/verify/options.ts";
 export type { Recheck, RecheckOptions, RecheckProgress } from "./requester/verify/recheck.ts";

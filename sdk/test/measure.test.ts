@@ -5,7 +5,7 @@ import type { EstimateOptions } from "../src/requester/options.ts";
 import { peekInputs, type TaskInput } from "../src/requester/plan/inputs.ts";
 import { MEASURED_TASKS, Measuring } from "../src/requester/plan/measuring.ts";
 import { loadProgram } from "../src/requester/plan/program.ts";
-import type { MeasuringProgress } from "../src/requester/verify/long-run.ts";
+import type { MeasuringProgress } from "../src/requester/plan/measure.ts";
 import type { TaskRuntime } from "../src/requester/verify/runtime.ts";
 
 /** An input of so many turns, and of so many bytes. */

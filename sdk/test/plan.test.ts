@@ -14,6 +14,7 @@ import {
   type TxRecord,
   toUnits,
 } from "../src/index.ts";
+import { decodeExtension, windowSeconds } from "../src/protocol/index.ts";
 import { NOBODY, ZERO_HASH } from "../src/protocol/primitives.ts";
 import type { EstimateOptions } from "../src/requester/options.ts";
 import { estimateCost, worstCaseOf } from "../src/requester/plan/cost.ts";
@@ -247,6 +248,79 @@ describe("planning a job", () => {
       const suggested = (funds?: bigint) => estimateCost(spec, measured, TERMS, funds).suggestedBudget;
       expect([suggested(), suggested(2n * tiedUp), suggested(tiedUp)]).to.deep.equal([tiedUp, tiedUp, tiedUp / 2n]);
       expect(suggested(0n) > expected).to.equal(true);
+    });
+  });
+
+  describe("on a version 2 market", () => {
+    const resolver = `0x${"ab".repeat(20)}` as const;
+    const SPEED = 3e9;
+    /** A job of tasks of so many seconds on a private network, of which nine were measured. */
+    function planned(taskCount: number, seconds: number, options: EstimateOptions = {}, changes: object = {}) {
+      const { minWindow = 5, version = 2, speed = SPEED, ...more } = changes as Record<string, number>;
+      const steps = BigInt(Math.round(seconds * speed));
+      const measured = { tasks: 9, maxSteps: steps, meanSteps: steps, seconds, cut: false, ...more };
+      const work = { programId: ZERO_HASH, tasksRoot: ZERO_HASH, taskCount, manifestDigest: ZERO_HASH, measured };
+      const chain = { ...CHAIN, parameters: { ...PARAMETERS, minWindow }, resolver, version };
+      const spec = planJob(options, work, chain, IDENTITY);
+      const window = windowSeconds(spec, steps * BigInt(spec.batchSize));
+      return { ...spec, ...decodeExtension(spec), spec, steps, window, cost: estimateCost(spec, measured, TERMS) };
+    }
+
+    it("has windows of a few task durations, and backups soon after a batch is due", () => {
+      expect(planned(128, 20)).to.include({ version: 2, replaySpeed: 1_024_000_000n, window: 88, backupDelay: 29 });
+      expect(planned(128, 200)).to.include({ window: 615, backupDelay: 254 });
+      expect(planned(128, 20, {}, { speed: 3e8 })).to.include({ replaySpeed: 128_000_000n, window: 76 });
+      expect(planned(128, 20, {}, { minWindow: 600 })).to.include({ challengeWindow: 1_202, backupDelay: 85 });
+      expect(planned(128, 20, { timeouts: { verify: 2 } }).challengeWindow).to.equal(5);
+      expect(planned(128, 20, { timeouts: { verify: 900 } }).challengeWindow).to.equal(900);
+      expect(planned(128, 20, { replicas: 2 }).backupDelay).to.equal(0);
+    });
+
+    it("trusts no timing of a job with a key, of short tasks, or of a task that is billed at its limit", () => {
+      const keyed = (speed: number) => planned(128, 6e10 / speed, { key: "a" }, { speed }).spec;
+      expect(keyed(1e9)).to.deep.equal(keyed(6e9));
+      const faulted = planned(128, 20, {}, { failures: [{ trap: "fault" }] });
+      for (const spec of [keyed(6e9), planned(128, 0.01).spec, faulted.spec]) {
+        expect(decodeExtension(spec).replaySpeed).to.equal(200_000_000n);
+      }
+    });
+
+    it("keeps version 1 for quorum jobs and research projects", () => {
+      for (const options of [{ resolver: "votes" }, { project: `0x${"01".repeat(32)}` }] as const) {
+        expect(planned(128, 20, options).spec).to.deep.equal(planned(128, 20, options, { version: 1 }).spec);
+      }
+    });
+
+    it("gives 1,024 threads several batches each, also where no worker was seen", () => {
+      const sizes = [128, 1_000, 10_000, 1_000_000].map((tasks) => planned(tasks, 1).batchSize);
+      expect(sizes).to.deep.equal([1, 1, 2, 10]);
+      expect(planned(5_000, 26.5e6 / SPEED).batchSize).to.equal(113);
+    });
+
+    it("raises the step limit only as far as the budget and a default worker's stake hold all batches", () => {
+      expect(planned(128, 1).limits.steps).to.equal(32n * 3_000_000_000n);
+      const seconds = fc.double({ min: 0.001, max: 300, noNaN: true });
+      const budgets = fc.option(fc.bigInt(con("0.01"), con("100")), { nil: undefined });
+      fc.assert(
+        fc.property(fc.integer({ min: 10, max: 1_000_000 }), seconds, budgets, (tasks, each, budget) => {
+          const job = planned(tasks, each, { budget });
+          const old = planned(tasks, each, { budget }, { version: 1 });
+          expect(job.limits.steps >= old.limits.steps && job.limits.steps + 1024n < 1n << 40n).to.equal(true);
+          expect(job.limits.steps * BigInt(job.batchSize) < 1n << 48n).to.equal(true);
+          if (job.limits.steps > old.limits.steps) {
+            expect(job.cost.tiedUp <= (budget ?? job.cost.suggestedBudget)).to.equal(true);
+          }
+          // Eight threads hold a bond for each batch from its claim to the end of its window.
+          const batchSeconds = Math.max(0.1, each * job.batchSize);
+          const bonds = (8 * (batchSeconds + 5 + job.window)) / batchSeconds;
+          expect((bonds * Number(job.bond)) / 1e18).to.be.below(500);
+        }),
+      );
+    });
+
+    it("keeps the short windows of short tasks on the local chain", () => {
+      const windows = [1e-5, 0.005, 20].map((seconds) => planned(24, seconds, {}, { minWindow: 1 }).challengeWindow);
+      expect(windows).to.deep.equal([5, 12, 30]);
     });
   });
 

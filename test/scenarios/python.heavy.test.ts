@@ -16,7 +16,7 @@ describe("the package for Python", function () {
   it("runs the manual's examples, a thousand inputs among them, and says the price before", async () => {
     const [dice, powers] = await python.examples("python run");
     expect(dice?.stdout).to.match(/^35\n([1-6]\d\n){999}$/);
-    expect(dice?.stderr).to.match(/price .*test tokens.*conun: job 0x/s);
+    expect(dice?.stderr).to.match(/cost .*test tokens.*conun: job 0x/s);
     expect(powers?.stdout.trim().split("\n")).to.have.members(["0 1024", "1 81"]);
   });
 

@@ -138,8 +138,22 @@ export class Conun {
    *
    * @throws ConunError `HINT_UNREACHABLE` before anything is sent, and as {@link map}; `DETACHED` if the signal aborts after the posting was sent.
    */
-  async submit(job: Pick<PreparedJob, "spec" | "hint" | "tried">, options: SubmitOptions = {}): Promise<Job> {
-    const { spec, hint } = job;
+  async submit(job: Pick<PreparedJob, "spec" | "hint" | "tried" | "trial">, options: SubmitOptions = {}): Promise<Job> {
+    const { spec, hint, tried, trial } = job;
+    if (trial === undefined) return new Job(this.client, this.#storages, await this.#post(job, options), tried);
+    try {
+      const follower = new (await onDemand()).TrialFollower(trial);
+      await Promise.race([trial.ended, undefined]); // throws if the trial has refused the job already
+      const posted = new Job(this.client, this.#storages, await this.#post({ spec, hint }, options), tried, follower);
+      void follower.follow(posted, options.maxFeePerGas);
+      return posted;
+    } catch (error) {
+      trial.stop();
+      throw error;
+    }
+  }
+
+  async #post({ spec, hint }: Pick<PreparedJob, "spec" | "hint">, options: SubmitOptions) {
     const { chainId, deployment } = this.client;
     const jobId = jobIdOf({ chainId, market: deployment.market, spec });
     const ref = options.ref ?? `post:${jobId}`;
@@ -155,7 +169,7 @@ export class Conun {
       if (isContractError(error, "JobAlreadyPosted")) return; // the very same job: that is what was wanted
       throw (await this.#wasSent(ref)) ? afterPosting(error, jobId, options.signal) : error;
     });
-    return new Job(this.client, this.#storages, { jobId, spec, hint }, job.tried);
+    return { jobId, spec, hint };
   }
 
   /** Whether a payment is on its way or mined, as far as is known. */
@@ -204,7 +218,10 @@ export class Conun {
 
   async #map(program: Program, inputs: TaskInputs, options: MapOptions): Promise<Job> {
     const { key } = options;
-    if (key === undefined) return this.submit(await this.prepare(program, inputs, options), submitting(options));
+    if (key === undefined) {
+      const { postEarly = options.budget === undefined ? false : "whole" } = options;
+      return this.submit(await this.prepare(program, inputs, { ...options, postEarly }), submitting(options));
+    }
     const running = this.#posting.get(key);
     if (running !== undefined) return running;
     const posting = this.#mapOnce(program, inputs, options, key).finally(() => this.#posting.delete(key));

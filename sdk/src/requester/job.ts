@@ -23,6 +23,7 @@ import { type InputsReader, openInputs } from "../storage/read/inputs.ts";
 import { fetchJobManifest } from "../storage/read/objects.ts";
 import type { Storages } from "../storage/storages.ts";
 import type { TriedTask } from "./plan/measure.ts";
+import type { TrialFollower } from "./submit/early.ts";
 import { type ClaimOptions, Claims } from "./settle/claims.ts";
 import { type JobReceipt, receiptOf } from "./settle/receipt.ts";
 import { closeOnce, refundAll, Settling } from "./settle/settling.ts";
@@ -121,6 +122,7 @@ export class Job {
   readonly #sponsoring: Sponsoring | undefined;
   readonly #posted: Posted;
   readonly #tried: readonly TriedTask[] | undefined;
+  readonly #trial: TrialFollower | undefined;
   /** The last ending that was begun: two at once would send the same transactions. */
   #ending: Promise<unknown> = Promise.resolve();
   #state: JobState | undefined;
@@ -130,10 +132,17 @@ export class Job {
   /** Program and inputs, which can be large: kept for the next question, unless memory is short. */
   #material: WeakRef<DisputeSource> | undefined;
 
-  constructor(client: Client, storages: Storages | undefined, posted: Posted, tried?: readonly TriedTask[]) {
+  constructor(
+    client: Client,
+    storages: Storages | undefined,
+    posted: Posted,
+    tried?: readonly TriedTask[],
+    trial?: TrialFollower,
+  ) {
     const { jobId, spec, hint, log } = posted;
     this.#posted = posted;
     this.#tried = tried;
+    this.#trial = trial;
     this.#client = client;
     this.#storages = storages;
     this.id = jobId;
@@ -150,8 +159,10 @@ export class Job {
   }
 
   /** What a job was made of, for a subclass that stands for the same one. */
-  protected static originOf(job: Job): [posted: Posted, tried: readonly TriedTask[] | undefined] {
-    return [job.#posted, job.#tried];
+  protected static originOf(
+    job: Job,
+  ): [posted: Posted, tried: readonly TriedTask[] | undefined, trial: TrialFollower | undefined] {
+    return [job.#posted, job.#tried, job.#trial];
   }
 
   /** Its whole state, read from the chain; only new blocks are read again. */
@@ -213,7 +224,11 @@ export class Job {
       looks: (either) => this.#follow({ ...options, signal: either }, true),
       fetch: (candidate, hints, either) => fetchResults(spec, candidate, hints, storages, either),
     };
-    const checking = check && { ...check, tried: check.tried ?? this.#tried };
+    const checking = check && {
+      ...check,
+      tried: check.tried ?? this.#tried,
+      running: check.running ?? this.#trial?.running,
+    };
     yield* readResults(job, { final, check: checking, timeout: timeouts.outputs, signal });
   }
 
@@ -565,6 +580,7 @@ export class Job {
           error instanceof ConunError && error.code === "JOB_UNKNOWN" && hasMembers(this.#client.deployment);
         if (!isBehind || clock() > end) throw error;
       });
+      await this.#trial?.throwIfRefused();
       if (look === undefined) continue;
       options.onAnswer?.();
       yield look;

@@ -6,6 +6,7 @@
 export { estimateJob } from "./plan/estimate.ts";
 export { run } from "./run/run.ts";
 export { bringReceipts } from "./settle/receipts.ts";
+export { TrialFollower } from "./submit/early.ts";
 export { findBySalt, isPosted, requireSameWork, saltOf, seedingOf } from "./submit/key.ts";
 export { prepareJob } from "./submit/prepare.ts";
 export { requireReachable } from "./submit/reach.ts";

@@ -3,9 +3,8 @@ import type { NoQuorum } from "../protocol/market.ts";
 import type { Address, Hex } from "../protocol/primitives.ts";
 import type { InputsProgress } from "../storage/publish/inputs.ts";
 import type { InputsCheckpoint } from "../storage/publish/uploads.ts";
-import type { Measurement } from "./plan/measure.ts";
+import type { Measurement, MeasuringProgress } from "./plan/measure.ts";
 import type { Repost } from "./submit/repost/options.ts";
-import type { MeasuringProgress } from "./verify/long-run.ts";
 
 /** Limits where the requester names none; `seconds` only for tasks that could not be measured. */
 export const DEFAULT_LIMITS = { memoryBytes: 512 * 2 ** 20, outputBytes: 10 * 2 ** 20, seconds: 300 } as const;
@@ -14,8 +13,8 @@ export const DEFAULT_LIMITS = { memoryBytes: 512 * 2 ** 20, outputBytes: 10 * 2 
 export interface LimitOptions {
   /**
    * Steps of the meter, and what `seconds` allow at most. If left out, the most that a task took, where all of them were
-   * measured; else ten times what the first ones and the largest took, or less where a window would have to be much longer
-   * for it, but never less than twice.
+   * measured; else 2 to 32 times the longest measured task, as far as budget, bonds and window allow. A job that is posted
+   * early gets the most that the market allows.
    */
   readonly steps?: bigint | undefined;
   /** Bytes of linear memory; 512 MiB. */
@@ -44,8 +43,8 @@ export interface TimeoutOptions {
   /** From a claim to its commitment; by what was measured, five minutes at least. */
   readonly execute?: number | undefined;
   /**
-   * From the last reveal to payment, in which results can be challenged; the chain's least, and with a resolver at least
-   * one more run of a batch on a slow machine.
+   * The least time from the last reveal to payment, in which results can be challenged. With a resolver, the window also has
+   * room to recompute the batch.
    */
   readonly verify?: number | undefined;
 }
@@ -115,11 +114,24 @@ export interface JobOptions {
   readonly signal?: AbortSignal | undefined;
   /** What an estimate of the same work has measured: its tasks are not run again. */
   readonly measured?: Measurement | undefined;
+  /**
+   * Whether the job may be posted while trial tasks that take more than about 3 s still run here. If they then show that it
+   * should not have been, it is cancelled, and reading its results throws why. Keep the connection open until then.
+   *
+   * `whole` puts all of the budget into escrow. `starter` holds back most of a large budget until a trial task has succeeded.
+   * The default is `whole` for `map` with a `budget`, and otherwise false. Never with a `key`, in a quorum job, on a public
+   * chain, or if the budget does not hold all tasks at the highest step limit.
+   */
+  readonly postEarly?: "whole" | "starter" | false | undefined;
+  /** Called when the trial of a job that was posted early has ended. If it throws, the job is cancelled. */
+  readonly onTrialEnded?: ((measured: Measurement) => void) | undefined;
+  /** Called if a starter budget could not be topped up. The job goes on with what it has. */
+  readonly onTopUpError?: ((error: unknown) => void) | undefined;
   /** Called with the result of each task that is run here, by its index in the job. */
   readonly onTried?: ((task: number, result: TaskResult) => void) | undefined;
   /** Called while a task is run here that takes more than a second or two. */
   readonly onMeasuring?: ((progress: MeasuringProgress) => void) | undefined;
-  /** Called once the first tasks were run here, before anything is stored. */
+  /** Called once the first tasks were run here: before anything is stored, unless they are long. */
   readonly onMeasured?: ((measured: Measurement) => void) | undefined;
   /** Called with the bytes of the program that are stored, now and then. */
   readonly onProgramStored?: ((bytes: number) => void) | undefined;

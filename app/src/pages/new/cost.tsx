@@ -1,5 +1,4 @@
-import type { Estimate } from "@conun/sdk";
-import { windowSeconds } from "@conun/sdk/protocol";
+import { type Estimate, expectedWindow } from "@conun/sdk";
 import type { ComponentChildren, JSX } from "preact";
 import { duration, shortNumber, wholeNumber } from "../../core/format.ts";
 import { isJudgedByVotes } from "../../core/new-terms.ts";
@@ -21,8 +20,7 @@ const lengthOf = (seconds: number): string => duration(seconds < 10 ? seconds : 
 function timeLine({ measured, tasks, spec }: Estimate): readonly Line[] {
   if (measured === undefined) return [];
   const all = lengthOf(measured.seconds * tasks);
-  const steps = measured.cut ? undefined : measured.maxSteps * BigInt(spec.batchSize);
-  const note = t.timeNote(lengthOf(windowSeconds(spec, steps)));
+  const note = t.timeNote(lengthOf(expectedWindow({ spec, measured })));
   return [{ name: t.time, value: measured.cut ? t.atLeast(all) : all, note }];
 }
 

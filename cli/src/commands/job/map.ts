@@ -60,7 +60,7 @@ export async function mapCommand(
       const out = options.wait ? options.out : undefined;
       const takeOwn = (results: readonly OwnResult[]) => writeOwn(context, results, inputs, options);
       const order = { program: loaded, inputs, rows: inputs.rows, options, out, table: options.join, takeOwn };
-      return { ...formed, job: await postMap(context, conun, order, bar) };
+      return { ...formed, job: await postMap(context, conun, { ...order, mayPostEarly: options.wait }, bar) };
     };
     const { job, inputs, form } = await post().catch((error: unknown) => {
       throw postingFailed(context, conun, error);

@@ -22,6 +22,11 @@ const BATCH_SECONDS = 0.1;
 /** What a second of window counts beside one until results are there: nobody has to stay for it. */
 const WINDOW_WEIGHT = 0.1;
 
+/** Version 2: steps that a batch grows to, from one second of a thread in a small job to ten in a large one. */
+const GROWN_STEPS = { least: ORDINARY_STEPS, most: 10n * ORDINARY_STEPS } as const;
+/** Version 2: batches that a job keeps. An idle network shows no workers, so `large` is four rounds on 1,024 threads. */
+const KEPT_BATCHES = { small: 32n, large: 4_096n, perWorker: 32n } as const;
+
 /** What the size of batches depends on. */
 export interface Batching {
   readonly taskCount: bigint;
@@ -29,6 +34,8 @@ export interface Batching {
   readonly measured: Measurement | undefined;
   /** Whether windows have room for computing a batch again. */
   readonly provable: boolean;
+  /** Of the specification. In version 2, the window does not grow with the step limit. */
+  readonly version: 1 | 2;
   readonly parameters: ChainParameters;
   readonly workers: number;
   /** Steps of a batch whose pay bears its gas; none where the job pays for no gas. */
@@ -41,9 +48,10 @@ export function bestBatchSize(job: Batching): bigint {
   const steps = stepsOf(job);
   const output = BigInt(Math.max(1, ...(measured?.results ?? []).map(({ output }) => output.length)));
   const saving = min(taskCount, min(job.worthGas, SAVING_STEPS) / steps);
+  const short = provable ? max(provableBatchSize(limits, parameters), soonest(job, steps)) : MAX_BATCH;
+  const usual = min(short, max(BATCH_STEPS / steps, saving));
   const bounds = [
-    provable ? max(provableBatchSize(limits, parameters), soonest(job, steps)) : MAX_BATCH,
-    max(BATCH_STEPS / steps, saving),
+    job.version === 2 && measured?.cut === false ? max(usual, grownSize(job, steps)) : usual,
     BATCH_OUTPUT_BYTES / output,
     max(ceilDiv(taskCount, BigInt(Math.max(LEAST_BATCHES, 2 * workers))), saving),
     (BATCH_STEPS_BOUND - 1n) / limits.steps,
@@ -61,6 +69,12 @@ export function evenBatchSize(size: number, job: Batching): number {
   let best = size;
   for (let tasks = size - 1; 2 * tasks > size; tasks--) if (last(tasks) > last(best)) best = tasks;
   return best;
+}
+
+/** Tasks of a batch that is long against its transactions, and short against the job on a large network. */
+function grownSize({ taskCount, workers }: Batching, steps: bigint): bigint {
+  const share = (taskCount * steps) / max(KEPT_BATCHES.large, KEPT_BATCHES.perWorker * BigInt(workers));
+  return min(min(GROWN_STEPS.most, max(GROWN_STEPS.least, share)) / steps, taskCount / KEPT_BATCHES.small);
 }
 
 const stepsOf = ({ measured, limits }: Batching): bigint => max(1n, measured?.meanSteps ?? limits.steps);

@@ -11,11 +11,11 @@ import type { Measurement } from "./measure.ts";
  */
 export const BATCHES_AT_ONCE = { votes: 4n, proofs: 16n } as const;
 /** Wei of CON that are little enough to be tied up so that all batches can run at once: what is not used comes back. */
-const LITTLE = 5n * 10n ** 18n;
+export const LITTLE = 5n * 10n ** 18n;
 /** So many times what a job is expected to cost are not much either: a batch reserves two slots at ten times its steps. */
 const TIMES_EXPECTED = 25n;
 /** More than such a part of what an account has is much in any case. */
-const FUNDS_PARTS = 2n;
+export const FUNDS_PARTS = 2n;
 
 export interface CostView {
   readonly taskFee: bigint;
@@ -39,6 +39,12 @@ export function reservedBy(tasks: bigint, batchSize: bigint, { steps }: TaskLimi
   return (
     (tasks / batchSize) * worstCaseOf(batchSize, steps, cost) + (rest === 0n ? 0n : worstCaseOf(rest, steps, cost))
   );
+}
+
+/** The highest step limit, roughly, at which a budget holds so many tasks at once. Below zero if there is none. */
+export function stepsHeldBy(budget: bigint, tasks: bigint, cost: CostView): bigint {
+  const each = budget / tasks - worstCaseOf(1n, 0n, cost) - 1n;
+  return (each * PRICED_STEPS) / max(1n, worstCaseOf(1n, PRICED_STEPS, { ...cost, taskFee: 0n }));
 }
 
 /** What a job is expected to cost, in wei. */
@@ -81,7 +87,8 @@ export function estimateCost(
   const expected = gross + fees;
   const atOnce = spec.resolver === NOBODY ? BATCHES_AT_ONCE.votes : BATCHES_AT_ONCE.proofs;
   const wished = max(expected + expected / 5n + worstCase, atOnce * worstCase);
-  const suggestedBudget = min(tiedUp, max(wished, little(expected, funds)));
+  // While the trial runs, only the step limit bounds the cost.
+  const suggestedBudget = measured?.trial === undefined ? min(tiedUp, max(wished, little(expected, funds))) : tiedUp;
   return { worstCase, tiedUp, expected, fees, suggestedBudget };
 }
 

@@ -5,7 +5,7 @@ import { NOBODY, ZERO_HASH } from "../../protocol/primitives.ts";
 import { batchCount } from "../../protocol/spec.ts";
 import { getWordGas } from "../../transactions/word-gas.ts";
 import type { EstimateOptions } from "../options.ts";
-import { measuringFor, planWork, viewChain } from "../submit/prepare.ts";
+import { earlyRule, measuringFor, planWork, viewChain } from "../submit/prepare.ts";
 import type { CostEstimate } from "./cost.ts";
 import { peekInputs, type TaskInputs } from "./inputs.ts";
 import { auditRateOf } from "./judge.ts";
@@ -63,13 +63,13 @@ export async function estimateJob(
   const { first, all, sizes } = await peekInputs(inputs, MEASURED_TASKS, program.name, options.seed);
   const measuring = measuringFor(client, program, options);
   await measuring.first(first);
-  await lookAt(
-    all,
-    options.taskCount === undefined ? Number.POSITIVE_INFINITY : Math.min(options.taskCount, LOOKED_AT),
-    signal,
-  );
-  const measured = await measuring.largest(sizes());
+  const most = options.taskCount === undefined ? Number.POSITIVE_INFINITY : Math.min(options.taskCount, LOOKED_AT);
+  await lookAt(all, most, signal).catch((error: unknown) => {
+    measuring.stop();
+    throw error;
+  });
   const taskCount = options.taskCount ?? sizes().count;
+  const measured = await measuring.largest(sizes(), earlyRule(client, options, chain, taskCount));
   const work = {
     programId: program.id,
     tasksRoot: ZERO_HASH,

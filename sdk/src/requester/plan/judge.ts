@@ -7,6 +7,8 @@ import { replaySeconds } from "../../protocol/revealing.ts";
 import { PROVABLE_STEPS } from "../../protocol/slots.ts";
 import { batchRange } from "../../protocol/spec.ts";
 import { SLOWEST_STEPS } from "../../protocol/speeds.ts";
+import { windowSeconds } from "../../protocol/windows.ts";
+import type { Measurement } from "./measure.ts";
 
 /** Bonds in most that a batch can pay: the burned half is fifty times that, so that few batches need an audit. */
 const BOND_MULTIPLE = 100n;
@@ -47,15 +49,22 @@ export function provableBatchSize({ steps }: TaskLimits, parameters: ChainParame
   return max(stepsInWindow(parameters) / steps, 1n);
 }
 
-/** Seconds from the last result to payment in which everybody can look: what the market asks for, once more, and some. */
+/** Seconds of a default window before any time for replay: the chain's minimum, once more, and some. */
+export const usualWindow = ({ minWindow }: ChainParameters): number => 2 * minWindow + NOTICE_SECONDS;
+
+/** Seconds from the last result to payment in a version 1 job, which must allow a replay of the batch's step limit. */
 export function planWindow(
   spec: Pick<JobSpec, "taskCount" | "batchSize" | "limits">,
-  { minWindow }: ChainParameters,
+  parameters: ChainParameters,
   wanted: number | undefined,
 ): number {
-  const tasks = BigInt(batchRange(spec, 0n).count);
-  const least = minWindow + replaySeconds(tasks * spec.limits.steps);
-  return Math.max(least, wanted ?? least + minWindow + NOTICE_SECONDS);
+  const replay = replaySeconds(BigInt(batchRange(spec, 0n).count) * spec.limits.steps);
+  return replay + Math.max(parameters.minWindow, wanted === undefined ? usualWindow(parameters) : wanted - replay);
+}
+
+/** Seconds of a full batch's challenge window, by the measured steps; at the step limit if nothing was measured. */
+export function expectedWindow({ spec, measured }: { spec: JobSpec; measured: Measurement | undefined }): number {
+  return windowSeconds(spec, measured && measured.meanSteps * BigInt(batchRange(spec, 0n).count));
 }
 
 /** The most that a batch can pay one worker, in wei. */

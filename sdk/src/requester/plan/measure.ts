@@ -18,6 +18,29 @@ export interface Measurement {
   readonly results?: readonly TriedTask[];
   /** Why their results may differ from a native run, as their script engine reported it. */
   readonly warnings?: readonly string[];
+  /** The tasks that still run, if the job is to be posted before they end. `cut` is true then. */
+  readonly trial?: Trial;
+}
+
+/** Local tasks that go on beside a job that is posted early. */
+export interface Trial {
+  /** By task. Each resolves with its result, or with undefined if it has none; none rejects. */
+  readonly running: ReadonlyMap<number, Promise<TriedTask | undefined>>;
+  /** The final measurement, or undefined if the trial was stopped. Rejects with the reason to refuse the job. */
+  readonly ended: Promise<Measurement | undefined>;
+  /** Ends the tasks. */
+  stop(): void;
+}
+
+/** How a task stands that takes long to measure. */
+export interface MeasuringProgress {
+  /** Index in the job. Others may run beside it. */
+  readonly task: number;
+  /** That it has run. */
+  readonly seconds: number;
+  /** Steps after which it is taken for one that never ends. */
+  readonly mostSteps: bigint;
+  readonly isOver: boolean;
 }
 
 /** What a task gave when it was run here. */

@@ -1,15 +1,15 @@
 import { inputRegion, type TaskResult, taskSeed, trapName } from "@conun/vm";
 import { engineWarnings } from "@conun/vm/pack";
+import { ConunError } from "../../errors/error.ts";
 import { failure } from "../../errors/failure.ts";
 import { max } from "../../protocol/amounts.ts";
 import { PROVABLE_STEPS } from "../../protocol/slots.ts";
 import { ownWords } from "../../scripts/places.ts";
 import type { EstimateOptions } from "../options.ts";
-import { runLong } from "../verify/long-run.ts";
 import { type TaskRuntime, THREAD_RUNTIME } from "../verify/runtime.ts";
 import { isOutOfSteps, SHORT_STEPS, unlessUnable } from "../verify/short-run.ts";
 import type { InputSizes, SizedTask } from "./inputs.ts";
-import type { Measurement } from "./measure.ts";
+import type { Measurement, Trial, TriedTask } from "./measure.ts";
 import { planSpace, stepCeiling } from "./plan.ts";
 import type { LoadedProgram } from "./program.ts";
 
@@ -17,6 +17,11 @@ import type { LoadedProgram } from "./program.ts";
 export const MEASURED_TASKS = 8;
 /** Steps after which no more of the first tasks are run. Not a time, so that the same program gives the same figures. */
 const ENOUGH_STEPS = 1_000_000_000n;
+/** Milliseconds of computing after which a job may be posted although its tasks still run here. */
+const PATIENCE_MS = 3_000;
+const PROGRESS_MS = 1_000;
+/** What a slice counts as at least, however coarse the clock is. */
+const LEAST_SECONDS = 0.01;
 
 interface Ended extends TaskResult {
   readonly seconds: number;
@@ -30,83 +35,207 @@ interface Sample extends Ended {
 }
 
 /**
- * Runs tasks of a job here, to know what they take. Each runs to its end, or to the most steps that a task of the job can
- * have; where the requester has named these, for some seconds at most.
+ * Runs tasks of a job here, to know what they take. Short ones run one after another. Once one outlasts a slice, the others run
+ * beside it on all threads. Each runs to its end, or to the most steps that a task of the job can have; where the requester
+ * has named these, for a slice at most.
  */
 export class Measuring {
   readonly #program: LoadedProgram;
   readonly #options: EstimateOptions;
   readonly #runtime: TaskRuntime;
-  readonly #samples: Sample[] = [];
-  /** Whether a task was too much for a short run in this thread. */
-  #isLong = false;
+  readonly #stopped = new AbortController();
+  readonly #signal: AbortSignal;
+  /** Of the tasks that have ended, in their order in the job. */
+  #samples: Sample[] = [];
+  /** The tasks that were not cut off at a slice, also after they have ended. */
+  readonly #long = new Map<number, Promise<Sample | undefined>>();
+  readonly #running = new Set<number>();
+  /** First tasks that run only if a thread is free for them. */
+  #spare: SizedTask[] = [];
+  /** The slice of the first long task. */
+  #slice: Ended | undefined;
+  /** When long tasks are taken to have begun computing, in milliseconds: they compile the program as the first slice did. */
+  #longBegan = 0;
+  #compileMs: number | undefined;
+  #endProgress: (() => void) | undefined;
 
   constructor(program: LoadedProgram, options: EstimateOptions, runtime: TaskRuntime = THREAD_RUNTIME) {
     this.#program = program;
     this.#options = options;
     this.#runtime = runtime;
+    this.#signal = AbortSignal.any([this.#stopped.signal, ...(options.signal === undefined ? [] : [options.signal])]);
   }
 
-  /** Runs a job's first tasks, one at least. Gives nothing if this machine cannot; throws the signal's reason. */
+  /**
+   * Runs a job's first tasks, one at least. Long ones are only started.
+   *
+   * @returns Undefined if a long task was started, or this machine can run none.
+   * @throws The signal's reason.
+   */
   async first(tasks: readonly SizedTask[]): Promise<Measurement | undefined> {
     let total = 0n;
-    for (const task of tasks) {
-      const sample = await this.run(task);
+    for (const [place, task] of tasks.entries()) {
+      const sample = await this.#try(task);
+      if (this.#long.size > 0) {
+        // The plan of a job with a key must not depend on this machine's threads.
+        if (this.#options.key === undefined) this.#spare = tasks.slice(place + 1);
+        this.#fill(this.#runtime.threads - 1); // one is kept for the largest
+        return undefined;
+      }
       if (sample === undefined) break;
       total += sample.steps;
-      if (total >= ENOUGH_STEPS || this.#isLong) break;
+      if (total >= ENOUGH_STEPS) break;
     }
     return this.#summary((value) => mean(this.#samples.map(value)));
   }
 
-  /** After {@link first}, once all inputs were seen: runs the largest too, unless a task was cut short. */
-  async largest({ largest, meanSize }: InputSizes): Promise<Measurement | undefined> {
-    const others = [...this.#samples];
-    const isWanted = others.length > 0 && !others.some((one) => isOutOfSteps(one) || one.task === largest?.index);
-    const last = isWanted && largest !== undefined ? await this.run(largest) : undefined;
-    const samples = this.#samples;
-    const top = last ?? samples.find(({ task }) => task === largest?.index);
-    const rest = samples.filter((one) => one !== top);
-    // One input that is far larger than the rest counts for as much as it adds to their mean size.
-    const usual = mean(rest.map(({ size }) => size));
-    if (top === undefined || !(top.size > usual)) return this.#summary((value) => mean(samples.map(value)));
-    const share = Math.max(0, (meanSize - usual) / (top.size - usual));
-    return this.#summary((value) => (1 - share) * mean(rest.map(value)) + share * value(top));
+  /**
+   * After {@link first}, once all inputs were seen: runs the largest too, unless a task was cut short, and waits for all.
+   *
+   * @param mayStop Asked after some seconds whether lower bounds will do. If so, they are returned with the `trial` that goes on.
+   * @throws ConunError `TASK_TOO_LONG`; the signal's reason.
+   */
+  async largest(
+    sizes: InputSizes,
+    mayStop?: (soFar: Measurement) => Promise<boolean>,
+  ): Promise<Measurement | undefined> {
+    const { largest } = sizes;
+    const isTried = ({ index }: SizedTask) => this.#long.has(index) || this.#samples.some(({ task }) => task === index);
+    const isWanted = this.#tasks > 0 && !this.#samples.some(isOutOfSteps);
+    if (isWanted && largest !== undefined && !isTried(largest)) {
+      if (this.#long.size > 0) this.#start(largest);
+      else await this.#try(largest);
+    }
+    this.#spare = isWanted ? this.#spare.filter((task) => !isTried(task)) : [];
+    this.#fill(this.#runtime.threads);
+    const ended = Promise.all(this.#long.values()).then(() => this.#weighted(sizes));
+    if (mayStop === undefined || this.#running.size === 0 || this.#tasks >= sizes.count) return ended;
+    const sliceMs = 1000 * (this.#slice?.seconds ?? 0);
+    await settledWithin(ended, this.#longBegan + PATIENCE_MS - sliceMs - performance.now());
+    const soFar = this.#lowerBounds(ended);
+    if (soFar === undefined || !(await mayStop(soFar)) || this.#running.size === 0) return ended;
+    this.#endProgress?.();
+    return soFar;
   }
 
-  /** Runs one task; gives nothing if this machine cannot. Throws `TASK_TOO_LONG`, the signal's reason. */
-  async run({ index, size, task }: SizedTask): Promise<Sample | undefined> {
+  /** Ends the tasks that still run. */
+  stop(): void {
+    this.#stopped.abort();
+  }
+
+  /** Tasks that have a result or still run. */
+  get #tasks(): number {
+    return this.#samples.length + this.#running.size;
+  }
+
+  /** Runs a slice of a task. Gives nothing if this machine cannot, or the task is long and was started anew. */
+  async #try(task: SizedTask): Promise<Sample | undefined> {
+    const started = performance.now();
+    const slice = await this.#run(task, SHORT_STEPS);
+    this.#compileMs ??= performance.now() - started - 1000 * (slice?.seconds ?? 0);
+    const isFinal = slice !== undefined && !(this.#mostSteps > SHORT_STEPS && isOutOfSteps(slice));
+    // A page must not stand still for a minute; its workers may.
+    const isPage = this.#runtime === THREAD_RUNTIME && "document" in globalThis;
+    if (isFinal || isPage || this.#options.limits?.steps !== undefined) return slice && this.#keep(task, slice);
+    this.#slice = slice;
+    this.#longBegan = performance.now() + this.#compileMs;
+    this.#start(task, slice);
+    return undefined;
+  }
+
+  /** Starts spare tasks until so many long ones were started. */
+  #fill(threads: number): void {
+    for (const task of this.#spare.splice(0, Math.max(0, threads - this.#long.size))) this.#start(task);
+  }
+
+  /** Starts a task's run to its end. @param slice What counts if this machine cannot finish it. */
+  #start(task: SizedTask, slice?: Ended): void {
+    if (this.#running.size === 0) this.#showProgress(task.index);
+    this.#running.add(task.index);
+    const sample = this.#run(task, this.#mostSteps)
+      .then((ended = slice) => ended && this.#keep(task, ended))
+      .finally(() => {
+        this.#running.delete(task.index);
+        if (this.#running.size === 0) this.#endProgress?.();
+      });
+    sample.catch((error: unknown) => this.#stopped.abort(error)); // `largest` throws it
+    this.#long.set(task.index, sample);
+  }
+
+  get #mostSteps(): bigint {
+    return max(SHORT_STEPS, stepCeiling(this.#options));
+  }
+
+  /** Gives nothing if this machine cannot run the task. */
+  async #run({ index, task }: SizedTask, steps: bigint): Promise<Ended | undefined> {
     const { stdin, args = [], seed = taskSeed(index) } = typeof task === "function" ? await task() : task;
-    const ended = await this.#toItsEnd(index, inputRegion({ stdin, args, seed }));
-    if (ended === undefined) return undefined;
+    const { pages, outputBytes } = planSpace(this.#options);
+    const limits = { steps, pages: Number(pages), outputBytes: Number(outputBytes) };
+    const run = {
+      program: this.#program.pinned,
+      region: inputRegion({ stdin, args, seed }),
+      limits,
+      signal: this.#signal,
+    };
+    const started = performance.now();
+    const result = await unlessUnable(() => this.#runtime.run(run));
+    return result && { ...result, limit: steps, seconds: result.seconds ?? (performance.now() - started) / 1000 };
+  }
+
+  async #keep({ index, size }: SizedTask, ended: Ended): Promise<Sample> {
     const { kind, code, steps, output, seconds, limit } = ended;
     if (isOutOfSteps(ended) && limit === PROVABLE_STEPS) throw tooLong(index, seconds);
     const result = { kind, code, steps, output, log: await ownWords(ended.log, this.#program.bytes) };
     this.#options.onTried?.(index, result);
     const sample = { ...result, task: index, size, seconds, limit };
-    this.#samples.push(sample);
+    this.#samples = [...this.#samples, sample].sort((a, b) => a.task - b.task);
     return sample;
   }
 
-  async #toItsEnd(task: number, region: Uint8Array): Promise<Ended | undefined> {
-    const { pinned } = this.#program;
-    const { signal, limits: named, onMeasuring } = this.#options;
-    const { pages, outputBytes } = planSpace(this.#options);
-    const space = { pages: Number(pages), outputBytes: Number(outputBytes) };
-    const steps = max(SHORT_STEPS, stepCeiling(this.#options));
-    const shortEnded = timing(SHORT_STEPS);
-    const slice = { program: pinned, region, limits: { ...space, steps: SHORT_STEPS }, signal };
-    const first = this.#isLong ? undefined : await unlessUnable(() => this.#runtime.run(slice));
-    const short = shortEnded(first);
-    const isFinal = first !== undefined && !(steps > SHORT_STEPS && isOutOfSteps(first));
-    // A page must not stand still for a minute; its workers may.
-    const isPage = this.#runtime === THREAD_RUNTIME && "document" in globalThis;
-    if (isFinal || isPage || named?.steps !== undefined) return short;
-    this.#isLong = true;
-    const run = { program: pinned, region, limits: { ...space, steps }, signal };
-    const tell = (seconds: number, isOver: boolean) => onMeasuring?.({ task, seconds, mostSteps: steps, isOver });
-    const longEnded = timing(steps);
-    return longEnded(await unlessUnable(() => runLong(run, this.#runtime, tell))) ?? short;
+  /** Reports a long task when it begins, each second that this thread is free, and when the wait for it is over. */
+  #showProgress(task: number): void {
+    const started = performance.now();
+    const tell = (seconds: number, isOver: boolean) =>
+      this.#options.onMeasuring?.({ task, seconds, mostSteps: this.#mostSteps, isOver });
+    const seconds = (): number => (performance.now() - started) / 1000;
+    tell(0, false);
+    const timer = setInterval(() => tell(seconds(), false), PROGRESS_MS);
+    this.#endProgress = () => {
+      this.#endProgress = undefined;
+      clearInterval(timer);
+      tell(seconds(), true);
+    };
+  }
+
+  /** What is known while tasks still run; undefined unless these are at least half of all, and none has failed. */
+  #lowerBounds(ended: Promise<Measurement | undefined>): Measurement | undefined {
+    const [slice, known] = [this.#slice, this.#summary(() => 0)];
+    if (slice === undefined || 2 * this.#running.size < this.#tasks || known?.failures?.length) return undefined;
+    const seconds = Math.max(slice.seconds, (performance.now() - this.#longBegan) / 1000);
+    // At the speed of the slice.
+    const steps = BigInt(Math.round((Number(slice.steps) * seconds) / Math.max(slice.seconds, LEAST_SECONDS)));
+    const running = [...this.#long].filter(([task]) => this.#running.has(task));
+    const trial: Trial = {
+      running: new Map(running.map(([task, sample]) => [task, sample.then(triedOf, () => undefined)])),
+      ended: ended.catch((error: unknown) => {
+        if (error instanceof ConunError && error.code === "TASK_TOO_LONG") throw error;
+        return undefined; // interrupted, or the runtime was closed: that says nothing against the job
+      }),
+      stop: () => this.stop(),
+    };
+    trial.ended.catch(() => undefined); // nobody listens unless the job is posted
+    return { ...known, tasks: this.#tasks, maxSteps: steps, meanSteps: steps, seconds, cut: true, trial };
+  }
+
+  /** One input that is far larger than the rest counts for as much as it adds to their mean size. */
+  #weighted({ largest, meanSize }: InputSizes): Measurement | undefined {
+    const samples = this.#samples;
+    const top = samples.find(({ task }) => task === largest?.index);
+    const rest = samples.filter((one) => one !== top);
+    const usual = mean(rest.map(({ size }) => size));
+    if (top === undefined || !(top.size > usual)) return this.#summary((value) => mean(samples.map(value)));
+    const share = Math.max(0, (meanSize - usual) / (top.size - usual));
+    return this.#summary((value) => (1 - share) * mean(rest.map(value)) + share * value(top));
   }
 
   /** @param average What one of the job's tasks is taken to have of a figure. */
@@ -128,9 +257,7 @@ export class Measuring {
       failures: failed.map(({ task, kind, code, log }) => {
         return { task, kind, code, trap: kind === "trapped" ? trapName(code) : undefined, log };
       }),
-      results: samples
-        .filter((one) => !isOutOfSteps(one))
-        .map(({ task, kind, code, steps, output }) => ({ task, kind, code, steps, output })),
+      results: samples.flatMap((one) => triedOf(one) ?? []),
     };
   }
 }
@@ -143,8 +270,21 @@ function tooLong(task: number, seconds: number): Error {
 
 const mean = (values: readonly number[]): number => values.reduce((sum, value) => sum + value, 0) / values.length;
 
-/** Begins to time a run; what it gives is called with the result. */
-function timing(limit: bigint): (result: TaskResult | undefined) => Ended | undefined {
-  const started = performance.now();
-  return (result) => result && { limit, seconds: (performance.now() - started) / 1000, ...result };
+/** What a task gave, unless it was cut short. */
+function triedOf(sample: Sample | undefined): TriedTask | undefined {
+  if (sample === undefined || isOutOfSteps(sample)) return undefined;
+  const { task, kind, code, steps, output } = sample;
+  return { task, kind, code, steps, output };
+}
+
+/** Resolves when a promise settles, or after some milliseconds. */
+function settledWithin(promise: Promise<unknown>, ms: number): Promise<void> {
+  return new Promise((resolve) => {
+    const end = (): void => {
+      clearTimeout(timer);
+      resolve();
+    };
+    const timer = setTimeout(end, Math.max(0, ms));
+    promise.then(end, end);
+  });
 }

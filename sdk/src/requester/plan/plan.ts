@@ -1,13 +1,15 @@
 import { failure } from "../../errors/failure.ts";
 import { ceilDiv, MILLION, max, min, PRICED_STEPS, UNIT } from "../../protocol/amounts.ts";
-import { keeperExtension } from "../../protocol/keeper.ts";
+import { encodeExtension } from "../../protocol/extension.ts";
+import { REFERENCE_PRICE } from "../../protocol/network-prices.ts";
 import type { ChainParameters, JobSpec, TaskLimits, Terms } from "../../protocol/market.ts";
 import { type Address, type Hex, NOBODY, ZERO_HASH } from "../../protocol/primitives.ts";
 import { PROVABLE_STEPS } from "../../protocol/slots.ts";
 import { MODEST_STEPS } from "../../protocol/speeds.ts";
 import { DEFAULT_LIMITS, type EstimateOptions } from "../options.ts";
 import { bestBatchSize, evenBatchSize, LEAST_WORKERS } from "./batching.ts";
-import { BATCHES_AT_ONCE, type CostView, reservedBy } from "./cost.ts";
+import { isFastChain, measuredSpeed, planBackupDelay, planNotice, planReplaySpeed } from "./clocks.ts";
+import { BATCHES_AT_ONCE, type CostView, LITTLE, reservedBy, stepsHeldBy } from "./cost.ts";
 import { mostPaid, planAuditRate, planProvableBond, planResolver, planWindow, stepsInWindow } from "./judge.ts";
 import type { Measurement } from "./measure.ts";
 import { type Prices, planBatchPrices, planPrices, type Quote, stepsWorthGas } from "./prices.ts";
@@ -18,8 +20,14 @@ export const PAGE = 65_536;
 const STEP_MARGIN = 10n;
 const LEAST_STEP_MARGIN = 2n;
 const LEAST_STEP_LIMIT = 10_000_000n;
+/** Version 2: the margin for tasks of so many steps or more, of which too few are measured to know their spread. */
+const LONG_TASKS = { steps: 1_000_000_000n, margin: 32n } as const;
+/** Highest price for 10^9 steps at which a default worker's stake holds the bonds of ample step limits on eight threads. */
+export const AMPLE_PRICE = 2n * REFERENCE_PRICE;
 const MAX_SLOTS = 16;
 const LEAST_EXECUTE = 300;
+/** Seconds from claim to commit for a task of unknown length. Workers claim it unseen only if its step limit fits. */
+const UNKNOWN_EXECUTE = 1_800;
 const DAY = 86_400;
 const HOUR = 3_600;
 
@@ -32,6 +40,8 @@ export interface ChainView {
   /** The resolver that the options lead to; none: votes. */
   readonly resolver?: Address | undefined;
   readonly asksInTurn?: boolean | undefined;
+  /** The market's version; 1 if left out. */
+  readonly version?: 1 | 2 | undefined;
   /** Workers that were at work of late. */
   readonly workers?: number | undefined;
   /** Seconds until the project that pays for it may do so. */
@@ -63,13 +73,19 @@ export function planJob(
   identity: { readonly requester: Address; readonly salt: Hex },
 ): JobSpec {
   const { replicas = 1, retries = 1, timeouts = {}, project = ZERO_HASH } = options;
-  const limits = { steps: planSteps(options, work, chain.parameters), ...planSpace(options) };
-  const resolver = planResolver(options.resolver, chain.resolver, limits);
+  const { measured } = work;
+  const tight = { steps: planSteps(options, work, chain.parameters), ...planSpace(options) };
+  const resolver = planResolver(options.resolver, chain.resolver, tight);
   const provable = resolver !== NOBODY;
+  // Version 2 changes nothing for quorum jobs, and research grants pay only for the windows of version 1.
+  const version = provable && project === ZERO_HASH ? (chain.version ?? 1) : 1;
   // Where results can be proved wrong, further replicas decide nothing; of votes never more are asked than settle it.
   const maxReplicas = provable ? replicas : Math.min(MAX_SLOTS, replicas + retries, 2 * replicas - 1);
   const taskCount = BigInt(work.taskCount);
   const cost: CostView = { ...planPrices(options, chain.quote), replicas, maxReplicas, fee: chain.terms.requesterFee };
+  const budget = isSponsored({ project, budget: options.budget }) ? undefined : options.budget;
+  const isAmple = version === 2 && isFastChain(chain.parameters);
+  const limits = isAmple ? { ...tight, steps: max(tight.steps, ampleSteps(options, work, cost)) } : tight;
   const workers = Math.max(LEAST_WORKERS, chain.workers ?? 0);
   const { asksInTurn } = chain;
   const kind = {
@@ -80,14 +96,14 @@ export function planJob(
     ...(asksInTurn && { asksInTurn: true as const }),
   };
   const worthGas = stepsWorthGas({ ...kind, batchSize: 1 }, chain.quote);
-  const { measured } = work;
-  const batching = { taskCount, limits, measured, provable, parameters: chain.parameters, workers, worthGas };
+  const { parameters } = chain;
+  const batching = { taskCount, limits: tight, measured, provable, version, parameters, workers, worthGas };
   const atOnce = provable ? BATCHES_AT_ONCE.proofs : BATCHES_AT_ONCE.votes;
-  const budget = isSponsored({ project, budget: options.budget }) ? undefined : options.budget;
   const holds = (size: bigint) => {
     return budget === undefined || reservedBy(min(taskCount, atOnce * size), size, limits, cost) <= budget;
   };
-  const batchSize = options.batchSize ?? evenBatchSize(heldBatchSize(bestBatchSize(batching), holds), batching);
+  const batchSize =
+    options.batchSize ?? (measured?.trial ? 1 : evenBatchSize(heldBatchSize(bestBatchSize(batching), holds), batching));
   if (!Number.isInteger(batchSize) || batchSize < 1)
     throw failure("ARGUMENT_INVALID", `batchSize: ${batchSize} is not a number from 1.`);
   const shapeAt = ({ taskFee, stepPrice }: Prices) => ({
@@ -105,8 +121,13 @@ export function planJob(
   const prices = planBatchPrices(options, { ...kind, batchSize }, bondAt, chain.terms.providerFee, chain.quote);
   const shape = shapeAt(prices);
   const bond = bondAt(prices);
+  const speed = measuredSpeed(measured, options.key !== undefined);
+  const tasks = Math.min(batchSize, work.taskCount);
+  const oldWindow = provable
+    ? planWindow({ ...shape, limits: tight }, parameters, timeouts.verify)
+    : Math.max(parameters.minWindow, timeouts.verify ?? 0);
   const spec: JobSpec = {
-    version: 1,
+    version,
     ...identity,
     programId: work.programId,
     tasksRoot: work.tasksRoot,
@@ -128,15 +149,17 @@ export function planJob(
       chain.parameters.minCommitTimeout,
       timeouts.execute ?? planExecute(batchSize, work.measured),
     ),
-    challengeWindow: provable
-      ? planWindow(shape, chain.parameters, timeouts.verify)
-      : Math.max(chain.parameters.minWindow, timeouts.verify ?? 0),
+    challengeWindow: version === 1 ? oldWindow : planNotice(parameters, oldWindow, timeouts.verify),
     postingDeadline: planDeadline((chain.notice ?? 0) + (timeouts.match ?? DAY), options.key !== undefined, chain),
     terms: chain.terms.number,
     manifestDigest: work.manifestDigest,
     callback: options.callback ?? NOBODY,
     project,
-    extension: keeperExtension(work.keeper),
+    extension: encodeExtension({
+      attester: work.keeper,
+      replaySpeed: version === 2 ? planReplaySpeed(speed) : 0n,
+      backupDelay: version === 2 && replicas === 1 ? planBackupDelay(tasks, measured, speed, parameters) : 0,
+    }),
     ...(asksInTurn && { asksInTurn: true }),
   };
   return spec;
@@ -168,6 +191,7 @@ export const stepCeiling = ({ limits: { seconds } = {} }: EstimateOptions): bigi
  */
 function planSteps(options: EstimateOptions, { measured, taskCount }: WorkView, parameters: ChainParameters): bigint {
   if (options.limits?.steps !== undefined) return options.limits.steps;
+  if (measured?.trial !== undefined) return stepCeiling(options);
   // Not the ceiling: window and stake grow with the limit.
   const usual = stepsIn(options.limits?.seconds ?? DEFAULT_LIMITS.seconds);
   if (measured === undefined || measured.cut) return usual;
@@ -176,6 +200,25 @@ function planSteps(options: EstimateOptions, { measured, taskCount }: WorkView, 
   if (tasks >= taskCount) return min(max(1n, maxSteps), ceiling);
   const ample = min(max(LEAST_STEP_LIMIT, STEP_MARGIN * maxSteps), usual);
   return min(max(LEAST_STEP_MARGIN * maxSteps, min(ample, stepsInWindow(parameters))), ceiling);
+}
+
+/**
+ * A step limit that heavy-tailed tasks seldom reach, for version 2, where it does not lengthen the window; zero if the plan has
+ * no such choice. It is bounded by what the limit still costs: the budget that batches reserve, and the workers' bonds.
+ */
+function ampleSteps(options: EstimateOptions, { measured, taskCount }: WorkView, cost: CostView): bigint {
+  const isFixed = options.limits?.steps !== undefined || options.bond !== undefined || cost.stepPrice > AMPLE_PRICE;
+  if (isFixed || measured === undefined || measured.cut || measured.tasks >= taskCount) return 0n;
+  const { maxSteps, meanSteps } = measured;
+  const tasks = BigInt(taskCount);
+  const bounds = [
+    (maxSteps < LONG_TASKS.steps ? STEP_MARGIN : LONG_TASKS.margin) * maxSteps,
+    // A suggested budget then holds all batches at once, and has room for a repost.
+    max(STEP_MARGIN * meanSteps, stepsHeldBy(LITTLE / 2n, tasks, cost)),
+    ...(options.budget === undefined ? [] : [stepsHeldBy(options.budget, tasks, cost)]),
+    PROVABLE_STEPS / BigInt(Math.max(1, Math.trunc(options.batchSize ?? 1) || 1)),
+  ];
+  return bounds.reduce(min, stepCeiling(options));
 }
 
 /** @param holds Whether the budget holds batches of a size. */
@@ -199,6 +242,7 @@ function planBond(
 }
 
 function planExecute(batchSize: number, measured: Measurement | undefined): number {
+  if (measured?.trial !== undefined) return UNKNOWN_EXECUTE;
   const steps = (measured?.maxSteps ?? 0n) * BigInt(batchSize);
   return Math.max(LEAST_EXECUTE, Number((4n * steps) / MODEST_STEPS));
 }

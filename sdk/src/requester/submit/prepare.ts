@@ -2,6 +2,7 @@ import { abortable } from "../../abort.ts";
 import { getPrepaid } from "../../client/actions/market/accounts.ts";
 import {
   getChainParameters,
+  getMarketVersion,
   getResolverClosed,
   getResolverStatus,
   getTerms,
@@ -27,6 +28,7 @@ import type { Storage } from "../../storage/storage.ts";
 import type { EstimateOptions, MapOptions } from "../options.ts";
 import { LEAST_BATCHES } from "../plan/batching.ts";
 import { type CostEstimate, estimateCost, little } from "../plan/cost.ts";
+import { affordsEarly, allowsEarly, starterBudget } from "../plan/early.ts";
 import { peekInputs, type TaskInputs } from "../plan/inputs.ts";
 import type { Measurement, TriedTask } from "../plan/measure.ts";
 import { MEASURED_TASKS, Measuring } from "../plan/measuring.ts";
@@ -37,6 +39,7 @@ import { getQuote } from "../plan/quote.ts";
 import { workersAtWork } from "../plan/workers-at-work.ts";
 import { OUTPUTS_KEPT_SECONDS } from "../track/outputs.ts";
 import { runtimeOf } from "../verify/runtime.ts";
+import { type PreparedTrial, prepareTrial } from "./early.ts";
 import { requireBalance, requirePrepaid } from "./pay.ts";
 import { noticeOf } from "./sponsoring.ts";
 
@@ -52,6 +55,8 @@ export interface PreparedJob {
   readonly cost: CostEstimate;
   /** Tasks that were run here and ended within the job's limits: an honest worker has the very same results. */
   readonly tried?: readonly TriedTask[];
+  /** The tasks that still run here, with `postEarly`. Pass it on to `submit`. */
+  readonly trial?: PreparedTrial | undefined;
 }
 
 /** What of the chain a plan depends on. Throws `RESOLVER_MISSING` if jobs cannot name the resolver that was chosen. */
@@ -61,18 +66,19 @@ export async function viewChain(
 ): Promise<ChainView & { readonly quote: Quote }> {
   const { resolver: wanted, project = ZERO_HASH, signal } = options;
   const sponsored = isSponsored({ project, budget: options.budget });
-  const [terms, parameters, block, resolver, notice] = await Promise.all([
+  const [terms, parameters, block, resolver, notice, version] = await Promise.all([
     getTerms(client, { signal }),
     getChainParameters(client, { signal }),
     abortable(client.provider.getBlock("latest"), signal),
     resolverFor(client, wanted, signal),
     sponsored ? noticeOf(client, signal) : 0,
+    getMarketVersion(client, { signal }),
   ]);
   const { asksInTurn } = client.deployment;
   const now = block?.timestamp ?? Math.floor(Date.now() / 1000);
   const quote = await getQuote(client, options, now);
   const its = sponsored ? termsFor({ project }, terms) : terms;
-  return { terms: its, parameters, now, resolver, asksInTurn, notice, quote };
+  return { terms: its, parameters, now, resolver, asksInTurn, notice, quote, version };
 }
 
 /** The resolver that a choice leads to; without one the network's own game, if it has one. */
@@ -112,6 +118,29 @@ export async function prepareJob(
   options: MapOptions,
   salt: Hex,
 ): Promise<PreparedJob> {
+  const planned = options.limits?.steps !== undefined && options.batchSize !== undefined && options.bond !== undefined;
+  const measuring = planned ? undefined : measuringFor(client, program, options);
+  try {
+    return await storeAndPlan(client, storage, { program, inputs, measuring, salt }, options);
+  } catch (error) {
+    measuring?.stop();
+    throw error;
+  }
+}
+
+interface Order {
+  readonly program: LoadedProgram;
+  readonly inputs: TaskInputs;
+  readonly measuring: ReturnType<typeof measuringFor> | undefined;
+  readonly salt: Hex;
+}
+
+async function storeAndPlan(
+  client: Client,
+  storage: Storage,
+  { program, inputs, measuring, salt }: Order,
+  options: MapOptions,
+): Promise<PreparedJob> {
   const { signal } = options;
   const requester = signing(client).address;
   const requireFunds = options.prepaid ? requirePrepaid : requireBalance;
@@ -119,8 +148,6 @@ export async function prepareJob(
   const chain = await viewChain(client, options);
   const { first, all, sizes } = await peekInputs(inputs, MEASURED_TASKS, program.name, options.seed);
   if (first.length === 0) throw failure("ARGUMENT_INVALID", "inputs: there is no task.");
-  const planned = options.limits?.steps !== undefined && options.batchSize !== undefined && options.bond !== undefined;
-  const measuring = planned ? undefined : measuringFor(client, program, options);
   const soFar = await measuring?.first(first);
   if (soFar !== undefined) options.onMeasured?.(soFar);
   signal?.throwIfAborted();
@@ -129,7 +156,9 @@ export async function prepareJob(
   const { checkpoint, onStored: onProgress } = options;
   const before = typeof checkpoint === "function" ? await checkpoint(program.name) : checkpoint;
   const published = await publishInputs(all, storage, { signal, onProgress, checkpoint: before });
-  const measured = await measuring?.largest(sizes()); // inputs that come as a stream are known only now
+  // Inputs that come as a stream are known only now.
+  const measured = await measuring?.largest(sizes(), earlyRule(client, options, chain, published.taskCount));
+  if (soFar === undefined && measured !== undefined) options.onMeasured?.(measured);
   const manifest = await publishJobManifest(
     {
       kind: "conun/job",
@@ -147,15 +176,28 @@ export async function prepareJob(
   const isKept = options.keeper !== false && client.deployment.knowsKeepers === true;
   const keeper = isKept ? await storage.keeper?.({ signal }) : undefined;
   const work = { programId: program.id, tasksRoot, taskCount, manifestDigest: manifest.digest, measured, keeper };
-  const { spec, cost } = await planWork(client, options, work, chain, { requester, salt });
-  if (options.budget === undefined) await requireFunds(client, spec.budget, signal);
-  else if (!isSponsored(spec)) requireEnough(spec.budget, cost, measured);
+  const { spec: whole, cost } = await planWork(client, options, work, chain, { requester, salt });
+  if (options.budget === undefined) await requireFunds(client, whole.budget, signal);
+  else if (!isSponsored(whole)) requireEnough(whole.budget, cost, measured);
+  const spec = measured?.trial === undefined ? whole : { ...whole, budget: starterBudget(whole, cost, options) };
   if (storage.expectOutputs !== undefined) {
     const playing = await gameSeconds(client, spec, signal);
     await storage.expectOutputs(expectedOf(client, spec, manifest.cid, playing), { signal });
   }
   const tried = (measured ?? options.measured)?.results?.filter(({ steps }) => steps <= spec.limits.steps) ?? [];
-  return { spec, hint: manifest.hint, measured, cost, tried };
+  const trial = measured?.trial && prepareTrial(measured.trial, whole.budget - spec.budget, options);
+  return { spec, hint: manifest.hint, measured, cost, tried, ...(trial && { trial }) };
+}
+
+/** What decides whether a job is posted while its trial runs; undefined if it never is. */
+export function earlyRule(
+  client: Client,
+  options: EstimateOptions,
+  chain: ChainView,
+  taskCount: number,
+): ((soFar: Measurement) => Promise<boolean>) | undefined {
+  if (!allowsEarly(options, chain)) return undefined;
+  return async (soFar) => affordsEarly(options, taskCount, soFar, chain, (await fundsOf(client, options)) ?? 0n);
 }
 
 /**
@@ -193,9 +235,11 @@ export function measuringFor(
   client: Client,
   program: LoadedProgram,
   options: EstimateOptions,
-): Pick<Measuring, "first" | "largest"> {
+): Pick<Measuring, "first" | "largest" | "stop"> {
   const { measured } = options;
-  if (measured !== undefined) return { first: async () => measured, largest: async () => measured };
+  if (measured !== undefined) {
+    return { first: async () => measured, largest: async () => measured, stop: () => measured.trial?.stop() };
+  }
   return new Measuring(program, options, runtimeOf(client));
 }
 

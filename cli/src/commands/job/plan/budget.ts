@@ -1,4 +1,5 @@
 import {
+  describeError,
   type Estimate,
   type EstimateOptions,
   type LoadedProgram,
@@ -10,6 +11,7 @@ import {
   requirePrepaid,
   type TaskInputs,
 } from "@conun/sdk";
+import { ratesOf } from "@conun/sdk/protocol";
 import type { Conun } from "@conun/sdk/node";
 import type { Context } from "../../../globals.ts";
 import { conText, pairs } from "../../../output/output.ts";
@@ -17,10 +19,10 @@ import type { InputRows } from "../inputs/reading.ts";
 import { estimateOptions, type JobOptions } from "../options.ts";
 import { originsOf } from "../results/origins.ts";
 import { describeShortfall } from "../track/short.ts";
-import { askSpending, confirmSpending, describeEstimate, describePlan, warningsOf } from "./confirm.ts";
+import { askSpending, confirmSpending, describeEstimate, warningsOf } from "./confirm.ts";
 import { doneHere, doneHereText, type OwnResult } from "./done-here.ts";
 import { showMeasuring } from "./measuring.ts";
-import { readerOf, timeRows } from "./plan-lines.ts";
+import { planLines, readerOf, shortPlan, timeRows } from "./plan-lines.ts";
 import { showPreparing } from "./preparing.ts";
 import {
   describeEmptiness,
@@ -33,7 +35,7 @@ import {
   requireAble,
 } from "./warnings.ts";
 
-export interface Agreed {
+export interface Agreed extends Pick<EstimateOptions, "postEarly" | "onTrialEnded" | "onTopUpError"> {
   readonly budget: bigint;
   /** What the estimate found: no task is run here twice. */
   readonly measured?: Measurement | undefined;
@@ -47,6 +49,8 @@ export interface Agreed {
 export interface Known {
   readonly taskCount?: number;
   readonly rows?: InputRows | undefined;
+  /** Whether the command stays with the job, which may then be posted while trial tasks still run. */
+  readonly mayPostEarly?: boolean | undefined;
   /** Gets the results where measuring has computed them all, and the answer is no. */
   readonly takeOwn?: ((results: readonly OwnResult[]) => Promise<void>) | undefined;
 }
@@ -62,30 +66,47 @@ export async function agreeOnBudget(
   program: LoadedProgram,
   inputs: () => TaskInputs,
   options: JobOptions,
-  { taskCount, rows, takeOwn }: Known,
+  { taskCount, rows, takeOwn, mayPostEarly = false }: Known,
 ): Promise<Agreed | undefined> {
   const { client } = conun;
   const warn = (text: string | undefined) => text !== undefined && context.out.note(`warning: ${text}`);
   warn(describeHurry(options.matchTimeout));
   const isUnseen = context.yes && options.allowFailures !== true;
+  const warnOfResults = (measured: Measurement | undefined): void => {
+    for (const text of [describeEmptiness(measured), describeSameness(measured), ...(measured?.warnings ?? [])])
+      warn(text);
+  };
+  const early = {
+    postEarly: mayPostEarly && !context.dryRun && (options.budget === undefined ? "starter" : "whole"),
+    onTrialEnded: (measured) => {
+      requireAble(measured, isUnseen, "posted");
+      warn(describeFailures(measured));
+      warnOfResults(measured);
+      warn(describeSlowness(measured));
+    },
+    onTopUpError: (error) =>
+      warn(`the job keeps its starter budget, which may be too small: ${describeError(error).message}`),
+  } satisfies Partial<Agreed>;
+  const short = (plan: Parameters<typeof shortPlan>[0], budget: bigint): string =>
+    shortPlan(plan, budget, ratesOf(client.chainId, client.money), readerOf(context));
   if (options.budget !== undefined && !context.dryRun && context.yes) {
     // A job with a key is posted without `onPlanned`, so a quorum job that was asked for is warned of now.
     const { resolver } = estimateOptions(options);
     const isQuorumAsked = resolver === "votes" || resolver === NOBODY;
     if (isQuorumAsked) warn(QUORUM_WARNING);
     return {
+      ...early,
       budget: options.budget,
-      onMeasuring: showMeasuring(context),
+      onMeasuring: showMeasuring(context, mayPostEarly),
       onMeasured: (measured) => {
         requireAble(measured, isUnseen);
         warn(describeFailures(measured));
       },
       onPlanned: ({ spec, measured, cost }) => {
-        context.out.note(pairs(timeRows({ spec, measured })));
+        const plan = { spec, measured, expected: cost.expected };
+        context.out.note(context.verbose ? pairs(timeRows(plan)) : short(plan, spec.budget));
         if (!isQuorumAsked && spec.resolver === NOBODY) warn(QUORUM_WARNING);
-        warn(describeEmptiness(measured));
-        warn(describeSameness(measured));
-        for (const warning of measured?.warnings ?? []) warn(warning);
+        warnOfResults(measured);
         warn(describeRefusal(spec, client));
         warn(describeSlowness(measured));
         warn(describeShortfall(spec, cost, measured));
@@ -93,7 +114,8 @@ export async function agreeOnBudget(
     };
   }
   const { signal } = context;
-  const estimate = await estimateTold(context, conun, program, inputs(), { ...estimateOptions(options), taskCount });
+  const asked = { ...estimateOptions(options), taskCount, postEarly: early.postEarly };
+  const estimate = await estimateTold(context, conun, program, inputs(), asked);
   const budget = options.budget ?? estimate.suggestedBudget;
   // With a key the job may be posted, and paid, already.
   const require = options.prepaid ? requirePrepaid : requireBalance;
@@ -105,16 +127,18 @@ export async function agreeOnBudget(
     context.out.result(value, `${text}\nnothing was sent (--dry-run)`);
     return undefined;
   }
-  context.out.note(describePlan(estimate, client, readerOf(context)));
+  const warnings = warningsOf(estimate, client);
+  const plan = context.verbose ? planLines(estimate, readerOf(context)) : short(estimate, budget);
+  context.out.note([plan, ...warnings].join("\n\n"));
   const failed = estimate.measured?.failures?.slice(0, 1).map(({ task }) => task) ?? [];
   for (const [task, origin] of rows ? await originsOf(rows, failed) : []) context.out.note(`task ${task} is ${origin}`);
   requireAble(estimate.measured, isUnseen);
   warn(describeShortfall(estimate.spec, estimate, estimate.measured));
-  const isSound = warningsOf(estimate, client).length === 0;
+  const isSound = warnings.length === 0;
   if (!isSound && context.yes) context.out.note("warning: posting anyway (--yes)");
   const all = isSound ? "" : " anyway";
   const question = `Post this job${all} with a budget of ${conText(budget)}? (--dry-run shows details)`;
-  const agreed = { budget, measured: estimate.measured };
+  const agreed = { ...early, budget, measured: estimate.measured };
   const own = doneHere(estimate);
   if (own === undefined || takeOwn === undefined) {
     await confirmSpending(context, question, isSound);
@@ -138,7 +162,7 @@ export async function estimateTold(
   shown.measuring();
   return await conun.estimate(program, inputs, {
     ...options,
-    onMeasuring: showMeasuring(context),
+    onMeasuring: showMeasuring(context, Boolean(options.postEarly)),
     signal: context.signal,
   });
 }

@@ -11,6 +11,7 @@ import {
   batchRange,
   type Client,
   type Estimate,
+  expectedWindow,
   type JobSpec,
   NOBODY,
   oddsOfJob,
@@ -47,11 +48,6 @@ export function warningsOf({ measured, spec }: Pick<Estimate, "measured" | "spec
   return found.filter((text) => text !== undefined);
 }
 
-/** The plan before a job: four lines, and what speaks against it. */
-export function describePlan(estimate: Estimate, client: Client, reader: Reader): string {
-  return [planLines(estimate, reader), ...warningsOf(estimate, client)].join("\n\n");
-}
-
 const SOURCES = { named: "--step-price", median: "the network's median", reference: "the network's reference price" };
 
 /** The plan with all that is behind it. @param prices What the market paid of late, if that is to be told, too. */
@@ -73,7 +69,7 @@ export function describeEstimate(estimate: Estimate, client: Client, reader: Rea
     ["worker's stake", `${aboutCon(estimate.spec.bond)} per batch`],
     [
       "paid",
-      `${estimate.spec.challengeWindow} s after a batch's last result; to use results earlier, run job get --revealed and check them yourself`,
+      `${expectedWindow(estimate)} s after a batch's last result; to use results earlier, run job get --revealed and check them yourself`,
     ],
     ["gas to post", `${estimate.gas.units} (${roughAmount(estimate.gas.cost, "up")} ${coinName(client.deployment)})`],
     ...(prices === undefined ? [] : priceRows(estimate.spec.maxStepPrice, prices)),

@@ -7,15 +7,29 @@ const LINE_EVERY = 5_000;
 /** Steps from which on running tasks here takes long: a second or two. */
 export const LONG_STEPS = 2_000_000_000n;
 
-/** Says why nothing is posted yet while a long task is run here, when that ends at the latest, and how long it has taken. */
-export function showMeasuring({ out }: Pick<Context, "out">): (progress: MeasuringProgress) => void {
+/** Seconds within which a job that may be posted early usually is. */
+const EARLY_SECONDS = 4;
+
+/**
+ * Says why nothing is posted yet while a long task is run here, when that ends at the latest, and how long it has taken.
+ *
+ * @param mayPostEarly If so, nothing is said for the first seconds.
+ */
+export function showMeasuring(
+  { out }: Pick<Context, "out">,
+  mayPostEarly = false,
+): (progress: MeasuringProgress) => void {
+  let isShown = false;
   const bar = progressBar(out, LINE_EVERY);
   return ({ task, seconds, mostSteps, isOver }) => {
     if (isOver) {
-      if (!out.live) out.note(`task ${task} has been running locally for ${Math.round(seconds)} s`);
+      if (isShown && !out.live) out.note(`task ${task} has been running locally for ${Math.round(seconds)} s`);
+      isShown = false;
       return bar.end();
     }
-    if (seconds > 0) return bar.tell(0, `measuring task ${task}: ${Math.round(seconds)} s`);
+    if (isShown) return bar.tell(0, `measuring task ${task}: ${Math.round(seconds)} s`);
+    if (mayPostEarly && seconds < EARLY_SECONDS) return;
+    isShown = true;
     const bound = `at most ${mostSteps.toLocaleString("en")} steps`;
     out.note(
       `task ${task} is slow: running it locally to completion to estimate the price, ${bound}; press Ctrl-C to stop`,

@@ -1,5 +1,6 @@
 import { duration } from "@conun/cli-kit";
-import { batchCount, type Estimate, NOBODY } from "@conun/sdk";
+import { batchCount, type Estimate, expectedWindow, NOBODY } from "@conun/sdk";
+import { pricePerHour, type Rates } from "@conun/sdk/protocol";
 import type { Context } from "../../../globals.ts";
 import { aboutCon, describeRates, type Reader, withWorth } from "../../../output/money.ts";
 import { count, pairs, type Row } from "../../../output/output.ts";
@@ -10,6 +11,45 @@ export const readerOf = ({ config }: Pick<Context, "config">): Reader => ({
   hasOwnRate: config.con_price !== undefined,
 });
 
+type Plan = Pick<Estimate, "spec" | "measured">;
+
+/** The plan that is printed without `--verbose`. @param budget Wei that the job may cost at most. */
+export function shortPlan(
+  plan: Plan & Pick<Estimate, "expected">,
+  budget: bigint,
+  rates: Rates,
+  reader: Reader,
+): string {
+  const { spec, measured, expected } = plan;
+  const hour = `${withWorth(pricePerHour(spec.maxStepPrice), rates, reader)} per thread-hour`;
+  const cost = measured?.trial ? hour : `${costBound(measured)} ${withWorth(expected, rates, reader)}`;
+  const final = `final ${measured?.cut ? "more than " : ""}${duration(expectedWindow(plan))} after they arrive`;
+  return pairs([
+    ["tasks", describeTasks(plan)],
+    ["cost", `${cost}; ${describeRates(rates, reader)}`],
+    ["budget", budget === 0n ? "its project pays" : `at most ${aboutCon(budget)}; the unspent part is refunded`],
+    ["results", `${describeGuarantee(spec)}; ${final}`],
+  ]);
+}
+
+function describeTasks({ spec, measured }: Plan): string {
+  const tasks = spec.taskCount.toLocaleString("en");
+  if (measured === undefined) return tasks;
+  if (measured.trial)
+    return `${tasks}, of more than ${duration(Math.max(1, Math.floor(measured.seconds)))} each; measuring continues`;
+  const seconds = measured.seconds * Number(spec.taskCount);
+  if (seconds < 1 && !measured.cut) return `${tasks}, less than a second on one thread`;
+  return `${tasks}, ${measured.cut ? "more than" : "about"} ${duration(seconds)} on one thread`;
+}
+
+function describeGuarantee({ resolver, replicas }: Plan["spec"]): string {
+  if (resolver !== NOBODY) return "spot-checked and open to fraud proofs";
+  return replicas === 1 ? "a single worker is trusted" : `${replicas} workers must agree`;
+}
+
+const costBound = (measured: Plan["measured"]): string =>
+  measured === undefined ? "up to" : measured.cut ? "at least" : "about";
+
 /** What a person wants to know before a job, in four lines: its price, when results come and are final, what may go wrong. */
 export function planLines(estimate: Estimate, reader: Reader): string {
   return pairs([["price", describePrice(estimate, reader)], ...timeRows(estimate), ["risk", describeRisk(estimate)]]);
@@ -17,20 +57,20 @@ export function planLines(estimate: Estimate, reader: Reader): string {
 
 function describePrice({ expected, measured, price, spec }: Estimate, reader: Reader): string {
   const { perHour, rates, workersGas } = price;
-  const how = measured === undefined ? "up to" : measured.cut ? "at least" : "about";
   const gas = workersGas === 0n ? "" : `, including ${aboutCon(workersGas)} for workers' gas`;
   // A job that pays by the task alone has no price by the hour.
   const hour = spec.maxStepPrice === 0n ? "" : `; per thread-hour ${withWorth(perHour, rates, reader)}`;
-  return `${how} ${withWorth(expected, rates, reader)}${gas}${hour}; ${describeRates(rates, reader)}`;
+  return `${costBound(measured)} ${withWorth(expected, rates, reader)}${gas}${hour}; ${describeRates(rates, reader)}`;
 }
 
 /** When results come, and when they are final. @param staying Whether anybody has to stay for that. */
 export function timeRows(plan: Pick<Estimate, "spec" | "measured">, staying = "you do not need to wait"): Row[] {
-  const { challengeWindow, resolver } = plan.spec;
-  const why = resolver === NOBODY ? "" : ": the challenge window lets a slow machine recompute and challenge it";
+  const why =
+    plan.spec.resolver === NOBODY ? "" : ": the challenge window lets another machine recompute and challenge it";
+  const more = plan.measured?.trial ? "more than " : "";
   return [
     ["when", describeTime(plan)],
-    ["final", `${duration(challengeWindow)} after a result is revealed${why}; ${staying}`],
+    ["final", `${more}${duration(expectedWindow(plan))} after a result is revealed${why}; ${staying}`],
   ];
 }
 
@@ -49,6 +89,7 @@ function describeTime({ measured, spec }: Pick<Estimate, "spec" | "measured">): 
 
 function describeRisk({ spec, measured }: Estimate): string {
   const cap = spec.budget === 0n ? "its project pays" : `never more than the budget, ${aboutCon(spec.budget)}`;
+  if (measured?.trial) return `the tasks still run locally, and the job is cancelled if they fail or never end; ${cap}`;
   if (measured?.cut) return `a task did not finish locally; it may reach its step limit and still be paid; ${cap}`;
   if (spec.resolver !== NOBODY) return `results are spot-checked, so a rare wrong one may go undetected; ${cap}`;
   if (spec.replicas === 1) return `a single worker is trusted, and is paid even for a wrong result; ${cap}`;

@@ -47,7 +47,7 @@ export function describeEmptiness(measured: Measurement | undefined): string | u
 export function describeSameness(measured: Measurement | undefined): string | undefined {
   const results = measured?.results ?? [];
   const [first] = results;
-  if (first === undefined || first.output.length === 0 || results.length < 2) return undefined;
+  if (first === undefined || first.output.length === 0 || results.length < 2 || measured?.trial) return undefined;
   if (results.some((one) => outcome(one) !== "ok" || Buffer.compare(one.output, first.output) !== 0)) return undefined;
   return `all ${results.length} tasks that were run locally gave the same output; if they should differ, check that the program reads its input and does not use a fixed seed: ${SAME_CLOCK}`;
 }
@@ -60,24 +60,26 @@ const NO_SCRIPT = /\b(SyntaxError|IndentationError|TabError|syntax errors? found
  * nowhere, or because it cannot be read.
  *
  * @param isUnseen Whether nobody will be asked: then it is enough that all failed.
+ * @param stage Whether the job was posted while the tasks ran.
  * @throws CliError `PROGRAM_FAILED`.
  */
-export function requireAble(measured: Measurement | undefined, isUnseen: boolean): void {
+export function requireAble(measured: Measurement | undefined, isUnseen: boolean, stage?: "posted"): void {
   const { failures = [], tasks = 0 } = measured ?? {};
   const [first] = failures;
   if (first === undefined || failures.length < tasks) return;
   const words = quoted(first.log);
   const advice = adviceOn(words);
+  const lead = stage === "posted" ? "The local trial failed" : "Nothing was posted";
   const details = { task: first.task, outcome: outcome(first), log: wordsOf(first.log), missing: missingIn(words) };
   if (advice === undefined && !NO_SCRIPT.test(words)) {
     if (!isUnseen) return;
     const hint =
       "Fix the program or its inputs. If these failures are expected, add --allow-failures; failed tasks are paid too.";
-    const message = `Nothing was posted: every task that was tried locally failed; ${describeFailures(measured)}`;
+    const message = `${lead}: every task that was tried locally failed; ${describeFailures(measured)}`;
     throw cliError("PROGRAM_FAILED", message, { hint, details });
   }
   const hint = advice ?? "Fix the error that the script reports.";
-  throw cliError("PROGRAM_FAILED", `Nothing was posted: no task can succeed. ${outcome(first)}; ${words}`, {
+  throw cliError("PROGRAM_FAILED", `${lead}: no task can succeed. ${outcome(first)}; ${words}`, {
     hint,
     details,
   });

@@ -13,7 +13,7 @@ import type { InputsBar } from "./inputs-bar.ts";
 import { postAgreed } from "./post.ts";
 import { forgetJob, type UnfinishedJob, UnfinishedMap } from "./unfinished.ts";
 
-export interface MapOrder extends Pick<Known, "rows" | "takeOwn"> {
+export interface MapOrder extends Pick<Known, "rows" | "takeOwn" | "mayPostEarly"> {
   readonly program: LoadedProgram;
   readonly inputs: Omit<MapInputs, "rows" | "notes" | "close">;
   readonly options: JobOptions;
@@ -50,7 +50,7 @@ export async function postMap(
   const repeated = options.key !== undefined || job === "anew";
   if (out !== undefined && !context.dryRun) await checkFolder(out, repeated, inputs.files);
   if (order.table !== undefined) await checkTable(order.table, repeated);
-  const known = { taskCount: inputs.count, rows: order.rows, takeOwn: order.takeOwn };
+  const known = { taskCount: inputs.count, rows: order.rows, takeOwn: order.takeOwn, mayPostEarly: order.mayPostEarly };
   const agreed = await agreeOnBudget(context, conun, program, inputs.read, options, known);
   if (agreed === undefined) return undefined;
   const checkpoint = await openCheckpoint(inputs, program.name, options.seed);
@@ -66,7 +66,13 @@ export async function postMap(
       }
       const kept = await unfinished.keep(prepared, stampOf(inputs));
       const sending = { ...posting, signal: order.sending ?? signal };
-      return submit(conun, unfinished, { ...kept, tried: prepared.tried ?? [] }, sending);
+      const { tried = [], trial } = prepared;
+      // A job that its trial has cancelled is not resumed.
+      trial?.ended.catch(() => unfinished.forget()).catch(() => undefined);
+      // The same command may have planned the job in another process, which then acts on its own trial.
+      const isOwn = kept.spec.salt === prepared.spec.salt;
+      if (!isOwn) trial?.stop();
+      return submit(conun, unfinished, { ...kept, tried, trial: isOwn ? trial : undefined }, sending);
     });
   } finally {
     bar.end();

@@ -29,7 +29,7 @@ interface Again {
 /** What of a job's options holds for its tasks when they are posted again. */
 function keptOf(options: EstimateOptions): MapOptions {
   const { budget, key, batchSize, taskCount, measured, checkpoint, signal, ...rest } = options;
-  const { onTried, onMeasured, onProgramStored, onStored, ...kept } = rest;
+  const { onTried, onMeasured, onProgramStored, onStored, postEarly, ...kept } = rest;
   return kept;
 }
 

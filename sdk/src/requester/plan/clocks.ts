@@ -1,0 +1,69 @@
+/** The timing parameters of a version 2 job. See docs/design/decisions/market.md. */
+import { MILLION, max, min } from "../../protocol/amounts.ts";
+import type { ChainParameters } from "../../protocol/market.ts";
+import { MODEST_STEPS, ORDINARY_STEPS, SLOWEST_STEPS } from "../../protocol/speeds.ts";
+import { usualWindow } from "./judge.ts";
+import type { Measurement } from "./measure.ts";
+
+/** Seconds to notice a wrong result, challenge it, and outlast a short RPC outage. */
+const NOTICE_SECONDS = 30;
+/** Chains whose minimum window is below this many seconds are for development. */
+const DEVELOPMENT_WINDOW = 5;
+/** Chains whose minimum window is above this many seconds hold a bond for much longer than most tasks take. */
+const FAST_WINDOW = 60;
+/** A challenger may be this many times slower than the requester's machine. */
+const REPLAY_SLOWDOWN = 3;
+/** Below this many steps, a task's time is mostly start-up and says little about speed. */
+const TIMED_STEPS = 500_000_000n;
+/** A batch gets a backup after this multiple of its expected time, or after so many seconds if that is unknown. */
+const BACKUP = { factor: 1.25, unknownSeconds: 10 } as const;
+/** Seconds of a few blocks, on the fastest and on the slowest chains. In between it is a tenth of the minimum window. */
+const FEW_BLOCKS = { least: 4, most: 60 } as const;
+
+/** Whether results can be final within a minute or so: the local network and private networks. */
+export const isFastChain = ({ minWindow }: ChainParameters): boolean => minWindow <= FAST_WINDOW;
+
+/**
+ * Steps per second of this machine, if the plan may depend on them. A job with a key must not: two programs that post it at
+ * the same time have to plan the same job.
+ */
+export function measuredSpeed(measured: Measurement | undefined, isKeyed: boolean): number | undefined {
+  if (isKeyed || measured === undefined || measured.meanSteps < TIMED_STEPS || !(measured.seconds > 0))
+    return undefined;
+  // A fault is billed at the step limit, not at the steps that ran.
+  if (measured.failures?.some(({ trap }) => trap !== undefined && trap !== "outOfSteps")) return undefined;
+  return Number(measured.meanSteps) / measured.seconds;
+}
+
+/** Steps per second that the challenge window allows for: a power of two millions, so that noise seldom changes it. */
+export function planReplaySpeed(speed: number | undefined): bigint {
+  if (speed === undefined) return MODEST_STEPS;
+  const millions = 2 ** Math.round(Math.log2(speed / REPLAY_SLOWDOWN / Number(MILLION)));
+  return min(ORDINARY_STEPS, max(SLOWEST_STEPS, BigInt(Math.floor(millions)) * MILLION));
+}
+
+/**
+ * The fixed part of the challenge window, in seconds.
+ *
+ * @param oldWindow The window of the same job in version 1. On a development chain, it is not exceeded.
+ * @param wanted What the requester named.
+ */
+export function planNotice(parameters: ChainParameters, oldWindow: number, wanted: number | undefined): number {
+  const { minWindow } = parameters;
+  if (wanted !== undefined) return Math.max(minWindow, wanted);
+  const notice = minWindow < DEVELOPMENT_WINDOW ? Math.min(NOTICE_SECONDS, oldWindow) : NOTICE_SECONDS;
+  return Math.max(usualWindow(parameters), notice);
+}
+
+/** Seconds after a claim from which another worker may deliver the batch. */
+export function planBackupDelay(
+  tasks: number,
+  measured: Measurement | undefined,
+  speed: number | undefined,
+  { minWindow }: ChainParameters,
+): number {
+  const blocks = Math.min(FEW_BLOCKS.most, Math.max(FEW_BLOCKS.least, minWindow / 10));
+  if (measured === undefined || measured.cut) return Math.ceil(BACKUP.unknownSeconds + blocks);
+  const seconds = (tasks * Number(measured.meanSteps)) / (speed ?? Number(ORDINARY_STEPS));
+  return Math.ceil(BACKUP.factor * seconds + blocks);
+}

@@ -1,0 +1,48 @@
+/** When a job may be posted before its trial tasks end, and with what budget. See docs/guides/pricing.md. */
+import { max, min } from "../../protocol/amounts.ts";
+import type { JobSpec } from "../../protocol/market.ts";
+import { NOBODY, ZERO_HASH } from "../../protocol/primitives.ts";
+import type { EstimateOptions } from "../options.ts";
+import { isFastChain } from "./clocks.ts";
+import { type CostEstimate, estimateCost, FUNDS_PARTS } from "./cost.ts";
+import type { Measurement } from "./measure.ts";
+import { AMPLE_PRICE, type ChainView, planJob } from "./plan.ts";
+
+/** A starter budget holds so many batches at once, or one in so many of them if that is more. */
+const STARTER = { batches: 256n, parts: 8n } as const;
+
+/** Whether the options and the chain leave room for an early posting, whatever the trial shows. */
+export function allowsEarly(options: EstimateOptions, chain: ChainView): boolean {
+  const { postEarly = false, key, bond, batchSize = 1, project = ZERO_HASH, callback = NOBODY } = options;
+  // A plan with a key must not depend on timing, and a contract that is called back does not expect a cancellation.
+  const isPlain = key === undefined && bond === undefined && batchSize === 1 && project === ZERO_HASH;
+  const isProvable = chain.version === 2 && chain.resolver !== undefined;
+  return postEarly !== false && isPlain && callback === NOBODY && isProvable && isFastChain(chain.parameters);
+}
+
+/**
+ * Whether a job of single tasks at the highest step limit is affordable: the budget holds all of them at once, so that it
+ * cannot stall, and workers can afford its bonds.
+ *
+ * @param measured Lower bounds, from the trial so far.
+ * @param funds Wei of CON that the requester has.
+ */
+export function affordsEarly(
+  options: EstimateOptions,
+  taskCount: number,
+  measured: Measurement,
+  chain: ChainView,
+  funds: bigint,
+): boolean {
+  const work = { programId: ZERO_HASH, tasksRoot: ZERO_HASH, manifestDigest: ZERO_HASH, taskCount, measured };
+  const spec = planJob(options, work, chain, { requester: NOBODY, salt: ZERO_HASH });
+  const { tiedUp } = estimateCost(spec, measured, chain.terms);
+  return tiedUp <= (options.budget ?? funds / FUNDS_PARTS) && spec.maxStepPrice <= AMPLE_PRICE;
+}
+
+/** Wei of a job's budget that go into escrow before any trial task has succeeded. */
+export function starterBudget(spec: JobSpec, { worstCase }: CostEstimate, options: EstimateOptions): bigint {
+  // A prepaid balance cannot add to a job.
+  if (options.postEarly !== "starter" || options.prepaid === true) return spec.budget;
+  return min(spec.budget, max(STARTER.batches, spec.taskCount / STARTER.parts) * worstCase);
+}

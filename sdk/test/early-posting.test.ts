@@ -1,0 +1,130 @@
+import { TrapReason } from "@conun/vm";
+import { expect } from "chai";
+import { mixed, mixer, mixerInput, readMixed } from "../../test/lib/programs.ts";
+import { until } from "../../test/lib/until.ts";
+import { ConunError, con, getJob } from "../src/index.ts";
+import { decodeExtension, PROVABLE_STEPS } from "../src/protocol/index.ts";
+import { THREAD_RUNTIME } from "../src/requester/verify/runtime.ts";
+import { Bench } from "./support/bench.ts";
+
+const NOTHING = new Uint8Array();
+const outOfSteps = (steps) => ({ kind: "trapped", code: TrapReason.outOfSteps, steps, output: NOTHING, log: NOTHING });
+const inputs = (count) => Array.from({ length: count }, (_, task) => mixerInput(10, task));
+
+/** Four threads on which every task outlasts a slice of three seconds, and then runs until the test ends it. */
+function slowRuntime() {
+  const held = [];
+  const run = async (task) => {
+    if (task.limits.steps < PROVABLE_STEPS) return { ...outOfSteps(task.limits.steps), seconds: 3 };
+    const { promise, resolve, reject } = Promise.withResolvers();
+    task.signal.addEventListener("abort", () => reject(task.signal.reason));
+    held.push({
+      signal: task.signal,
+      finish: () => resolve(THREAD_RUNTIME.run(task)),
+      overrun: () => resolve(outOfSteps(task.limits.steps)),
+      close: () => reject(new Error("the runtime was closed")),
+    });
+    return promise;
+  };
+  return { threads: 4, run, held };
+}
+
+describe("posting a job while its trial tasks run", function () {
+  this.timeout(60_000);
+  let bench: Bench;
+  before(async () => {
+    bench = await Bench.start();
+  });
+  after(() => bench.stop());
+
+  async function connect() {
+    const runtime = slowRuntime();
+    const conun = await bench.conun(0, { deployment: bench.deployment, runtime });
+    const account = (job) => getJob(conun.client, { jobId: job.id });
+    return { conun, held: runtime.held, account };
+  }
+
+  it("posts single tasks at the highest limit, and tops up the starter budget after the first success", async () => {
+    const { conun, held, account } = await connect();
+    const prepared = await conun.prepare(mixer, inputs(300), { postEarly: "starter" });
+    expect([...prepared.trial.running.keys()]).to.deep.equal([0, 1, 2, 299]);
+    const job = await conun.submit(prepared);
+    expect(job.spec).to.deep.include({ version: 2, batchSize: 1, budget: 256n * prepared.cost.worstCase });
+    expect(job.spec.limits.steps).to.equal(PROVABLE_STEPS);
+    // A third of 2 x 10^9 steps in 3 s, as a power of two.
+    expect(decodeExtension(job.spec)).to.include({ replaySpeed: 256_000_000n, backupDelay: 14 });
+    expect((await account(job)).free).to.equal(job.spec.budget);
+    held[0].finish();
+    await until("the top-up", async () => (await account(job)).free === prepared.cost.tiedUp);
+    expect(readMixed((await prepared.trial.running.get(0)).output)).to.equal(mixed(10, 0));
+    prepared.trial.stop();
+    expect(await prepared.trial.ended).to.equal(undefined);
+  });
+
+  it("cancels the job when a trial task never ends, and tells whoever waits for it", async () => {
+    const { conun, held } = await connect();
+    const before = await conun.balance();
+    const job = await conun.map(mixer, inputs(9), { budget: con("1") });
+    expect(await conun.balance()).to.equal(before - con("1"));
+    held[1].overrun();
+    const error = await job.gather().catch((one) => one);
+    expect(error).to.include({ code: "TASK_TOO_LONG" });
+    expect(error.details).to.include({ jobId: job.id, task: 1 });
+    expect(error.message).to.contain("was cancelled");
+    expect(await conun.balance()).to.equal(before);
+    expect(held.map(({ signal }) => signal.aborted)).to.deep.equal([true, true, true, true]);
+  });
+
+  it("cancels the job if the caller refuses the ended trial, and does not post one that is refused already", async () => {
+    const { conun, held, account } = await connect();
+    const onTrialEnded = ({ tasks }) => {
+      throw new ConunError({ code: "PROGRAM_FAILED", message: `${tasks} failed`, hint: "", exitCode: 9 });
+    };
+    const options = { budget: con("1"), postEarly: "whole", onTrialEnded };
+    const job = await conun.map(mixer, inputs(9), options);
+    for (const task of held.splice(0)) task.finish();
+    expect((await job.wait().catch((one) => one)).message).to.match(/was cancelled.* 4 failed$/);
+    expect((await account(job)).free).to.equal(0n);
+
+    const prepared = await conun.prepare(mixer, inputs(9), options);
+    for (const task of held) task.finish();
+    await prepared.trial.ended.catch(() => undefined);
+    expect((await conun.submit(prepared).catch((one) => one)).message).to.equal("4 failed");
+    expect(await conun.resume(prepared)).to.equal(undefined);
+  });
+
+  it("neither cancels nor tops up a job whose trial was interrupted", async () => {
+    const { conun, held, account } = await connect();
+    const prepared = await conun.prepare(mixer, inputs(300), { postEarly: "starter" });
+    const job = await conun.submit(prepared);
+    held[0].close();
+    expect(await prepared.trial.ended).to.equal(undefined);
+    await job.fund(1n); // payments take turns, so an earlier one would be mined by now
+    expect((await account(job)).free).to.equal(job.spec.budget + 1n);
+  });
+
+  for (const [why, count, options, tried] of [
+    ["nobody has named a budget", 9, {}, 4],
+    ["the budget does not hold all tasks at the highest limit", 9, { budget: con("0.5") }, 4],
+    ["the bond would be too high", 9, { budget: con("90"), price: { stepPrice: con("0.001") } }, 4],
+    ["the job has a key", 9, { budget: con("1"), key: "once" }, 2],
+    ["it is a quorum job", 9, { budget: con("1"), resolver: "votes" }, 4],
+    ["the trial has all tasks", 4, { budget: con("1") }, 4],
+  ]) {
+    it(`measures to the end, on several threads, if ${why}`, async () => {
+      const { conun, held } = await connect();
+      let measured;
+      // The first report comes a second after the point at which the job could have been posted.
+      const onMeasuring = ({ seconds, isOver }) => {
+        if (seconds > 0 && !isOver) for (const task of held) task.finish();
+      };
+      const job = await conun.map(mixer, inputs(count), {
+        ...options,
+        onMeasuring,
+        onMeasured: (one) => (measured = one),
+      });
+      expect(measured).to.include({ tasks: tried, cut: false });
+      expect(Number(job.spec.limits.steps)).to.be.at.most(10_000_000);
+    });
+  }
+});
