@@ -5,7 +5,9 @@ import { openNetwork } from "@conun/sdk/node";
 import { createStorageService } from "@conun/storage-node";
 import { id, toQuantity, Wallet } from "ethers";
 import { HARDFORK } from "../../network-node/src/founding/engine-genesis.ts";
+import { LEAST_TIP } from "../../network-node/src/founding/rehearsal.ts";
 import { startAnvil } from "../../test/lib/anvil.ts";
+import { interceptRpc } from "./requests.ts";
 import type { Scenario } from "./scenario.ts";
 import { runVirtualClock } from "./virtual-clock.ts";
 
@@ -29,8 +31,11 @@ export async function openBenchNetwork({ validator, wallClock = false }: Scenari
   }
   const chain = await startAnvil(
     ...["--hardfork", HARDFORK, "--chain-id", "4021", "--gas-limit", `${BLOCK_GAS}`],
-    ...["--base-fee", "7", "--gas-price", "1000000"],
+    // Anvil signs the deployment, and refuses its own tip once the base fee has fallen below it.
+    ...["--base-fee", `${10n ** 13n}`, "--disable-min-priority-fee"],
   );
+  // Anvil suggests a tip of 1 gwei, a thousand times what validators ask, which would change plans. The length is fixed.
+  interceptRpc((body) => body.replace('"eth_maxPriorityFeePerGas"', (name) => '"eth_gasPrice"'.padEnd(name.length)));
   const [deployer] = (await chain.request("eth_accounts")) as [string];
   await chain.request("anvil_setBalance", deployer, toQuantity(2n * SUPPLY));
   const funder = new Wallet(id("funder"));
@@ -40,6 +45,8 @@ export async function openBenchNetwork({ validator, wallClock = false }: Scenari
     members: [{ account, key: id("validator"), profile }],
     grants: [{ account, con: con("10000000"), coins: con("100000") }],
   });
+  await chain.request("anvil_setNextBlockBaseFeePerGas", toQuantity(LEAST_TIP));
+  await chain.request("evm_mine");
   const start = async (): Promise<string> => {
     await chain.request("evm_setAutomine", false);
     if (wallClock) await chain.request("evm_setIntervalMining", 1);
