@@ -285,7 +285,7 @@ describe("job commands on a local network", function () {
     const newest = (await command("job", "list", "--limit", "1")).stdout;
     expect(newest).to.match(new RegExp(`^${value.jobId.slice(0, 10)} +primes\\.wasm +done `, "m"));
     expect(jobs.find(({ jobId }) => jobId === value.jobId)).to.include({ program: "primes.wasm" });
-    await rm(path("data", "job-programs"), { recursive: true }); // as if it was posted elsewhere
+    await rm(path("data", "jobs", `${value.jobId}.record.json`)); // as if it was posted elsewhere
     const { programId } = described.value.spec as { programId: string };
     expect((await command("job", "list", "--limit", "1")).stdout).to.include(` ${programId.slice(0, 10)} `);
     expect(newest).to.match(/From the chain's events up to block \d+\. No subgraph is named\.\nOlder jobs/);

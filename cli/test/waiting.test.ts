@@ -38,8 +38,8 @@ describe("what is said while one waits", () => {
   });
 
   it("the summary says which forgeries were paid", () => {
-    expect(forgeriesText({ detected: 0, refuted: 0, paid: 0, open: 0 })).to.equal(undefined);
-    expect(forgeriesText({ detected: 20, refuted: 7, paid: 13, open: 0 })).to.equal(
+    expect(forgeriesText({ detected: 0, refuted: 0, accepted: 0, open: 0 })).to.equal(undefined);
+    expect(forgeriesText({ detected: 20, refuted: 7, accepted: 13, open: 0 })).to.equal(
       "20 wrong batches; 7 refuted; 13 paid although wrong",
     );
   });
@@ -113,6 +113,7 @@ describe("what is said while one waits", () => {
     expect(line({})).to.equal(
       "All 12 results have arrived and passed a full check. The job settles automatically by 15:03; nothing more is needed.",
     );
+    expect(line({ hasUnchallenged: true })).to.include("15:03; wrong batches are paid unless you challenge them.");
     expect(line({ failed: 2 })).to.include("passed a full check; 2 tasks failed. The job");
     expect(line({ paidBy: standing.paidBy + 43_200 })).to.include("automatically by 03:03 on 7 May;");
     expect(line({ rest: "requester" })).to.match(

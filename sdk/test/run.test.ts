@@ -124,7 +124,7 @@ describe("runJob", function () {
     wire.mend();
     expect(await timeOut(job, 1)).to.include({ closed: false });
     const { forgeries, checked } = await run.done;
-    expect(forgeries).to.deep.equal({ detected: 1, refuted: 1, paid: 0, open: 0 });
+    expect(forgeries).to.deep.equal({ detected: 1, refuted: 1, accepted: 0, open: 0 });
     expect(run.texts).to.deep.equal(["4\n", "8\n"]);
     expect([checked.liars, store.records.get(job.id).dishonest]).to.deep.equal(Array(2).fill([forger.owner.address]));
   });
@@ -146,7 +146,7 @@ describe("runJob", function () {
     const run = start(job, { until: "checked", challenge: { maxCoins: total + gas + gas / 2n, approve } });
     expect(await timeOut(job, 1)).to.include({ challenges: 1 });
     await timeOut(job, 2);
-    expect((await run.done).forgeries).to.deep.equal({ detected: 3, refuted: 2, paid: 0, open: 1 });
+    expect((await run.done).forgeries).to.deep.equal({ detected: 3, refuted: 2, accepted: 0, open: 1 });
     expect([asked, run.of("unchallenged")[0].reason]).to.deep.equal([1, "limit"]);
   });
 
@@ -164,7 +164,7 @@ describe("runJob", function () {
     await bench.pass(WINDOW + 60);
     await job.settle();
     const later = start(await conun.attach(job.id), { check: { share: 0 } }, { store });
-    expect((await later.done).forgeries).to.deep.equal({ detected: 1, refuted: 0, paid: 1, open: 0 });
+    expect((await later.done).forgeries).to.deep.equal({ detected: 1, refuted: 0, accepted: 1, open: 0 });
     expect(later.texts).to.deep.equal(["4\n"]);
   });
 

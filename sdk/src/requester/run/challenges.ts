@@ -28,7 +28,7 @@ export function countForgeries(wrong: readonly WrongResult[], states: readonly J
   const byJob = new Map(states.map((state) => [state.jobId, state]));
   const count = (status: string): number =>
     wrong.filter((one) => statusOf(byJob.get(one.jobId), one) === status).length;
-  return { detected: wrong.length, refuted: count("refuted"), paid: count("paid"), open: count("revealed") };
+  return { detected: wrong.length, refuted: count("refuted"), accepted: count("paid"), open: count("revealed") };
 }
 
 interface Parts {

@@ -114,8 +114,8 @@ export interface RunOptions {
   readonly onAnswer?: (() => void) | undefined;
 }
 
-/** Wrong batches that this machine detected. `open` ones can still be challenged. */
-export type Forgeries = Readonly<Record<"detected" | "refuted" | "paid" | "open", number>>;
+/** Wrong batches that this machine detected. `accepted` ones were paid; `open` ones can still be challenged. */
+export type Forgeries = Readonly<Record<"detected" | "refuted" | "accepted" | "open", number>>;
 
 export interface RunSummary {
   /** Tasks that have a result, and those of them that ended with a trap or a non-zero exit code. */

@@ -35,10 +35,10 @@ function elapsedText(seconds: number): string {
 }
 
 /** What became of the wrong batches; undefined if there were none. */
-export function forgeriesText({ detected, refuted, paid, open }: RunSummary["forgeries"]): string | undefined {
+export function forgeriesText({ detected, refuted, accepted, open }: RunSummary["forgeries"]): string | undefined {
   const fates = [
     refuted > 0 && `${refuted} refuted`,
-    paid > 0 && `${paid} paid although wrong`,
+    accepted > 0 && `${accepted} paid although wrong`,
     open > 0 && `${open} not refuted, and will be paid unless challenged in time`,
   ].filter((fate) => fate !== false);
   return detected === 0 ? undefined : [count(detected, "wrong batch", "wrong batches"), ...fates].join("; ");

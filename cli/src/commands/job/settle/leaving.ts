@@ -19,6 +19,8 @@ export interface Standing {
   readonly rest: "workers" | "requester" | undefined;
   /** Whether the command goes on waiting. */
   readonly stays: boolean;
+  /** Whether wrong results were found and not challenged. */
+  readonly hasUnchallenged?: boolean;
 }
 
 /** "All 12 results are here and checked", as far as that is so. */
@@ -32,9 +34,12 @@ function hereText({ results, recomputed, unchecked }: CheckProgress): string {
 }
 
 /** The line that lets a requester go. */
-export function leavingText({ jobId, checked, failed, paidBy, rest, stays }: Standing, now: Date = new Date()): string {
+export function leavingText(standing: Standing, now: Date = new Date()): string {
+  const { jobId, checked, failed, paidBy, rest, stays } = standing;
   const by = clockText(paidBy, now);
-  const go = stays ? "you can exit (ctrl-C)" : "nothing more is needed";
+  const done =
+    standing.hasUnchallenged === true ? "wrong batches are paid unless you challenge them" : "nothing more is needed";
+  const go = stays ? "you can exit (ctrl-C)" : done;
   const money =
     rest === "workers"
       ? `The job settles automatically by ${by}; ${go}.`

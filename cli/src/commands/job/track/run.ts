@@ -62,6 +62,7 @@ export async function showRun(
     timeouts: { total: settings.timeout },
   };
   const games = new Map<string, PlayedGame>();
+  let hasUnchallenged = false;
   const warn = runNotes(context, client);
 
   const onEvent = (event: RunEvent): unknown => {
@@ -83,6 +84,9 @@ export async function showRun(
         if (move?.type === "over") games.delete(move.game.id);
         return warn(event);
       }
+      case "unchallenged":
+        hasUnchallenged = true;
+        return warn(event);
       case "released": {
         if (goesOn === true) return undefined;
         screen.finalAt = settledBy(client, event.windowEnd);
@@ -94,6 +98,7 @@ export async function showRun(
             rest: event.refund,
             paidBy: screen.finalAt,
             stays,
+            hasUnchallenged,
           }),
         );
       }
