@@ -1,8 +1,11 @@
 import { readFileSync } from "node:fs";
 import { expect } from "chai";
 import { mixer, mixerInput } from "../../test/lib/programs.ts";
+import { until } from "../../test/lib/until.ts";
 import { localRun } from "../src/dispute/recompute.ts";
 import type { CheckOptions, CheckProgress, Conun, Job, TaskResult, WrongResult } from "../src/index.ts";
+import { leftOf } from "../src/requester/submit/repost/funds.ts";
+import { CheckBuyer } from "../src/requester/verify/check-buyer.ts";
 import { Bench, type TestWorker } from "./support/bench.ts";
 
 const PROGRAM = readFileSync(new URL("../../examples/primes/primes.wasm", import.meta.url));
@@ -111,6 +114,54 @@ describe("results are checked as they come", function () {
     const expected = OUTPUTS.slice(0, 20).map((text, index) => [index, text, "corrected"]);
     expect(later.map((result) => [result.index, result.text(), result.check])).to.deep.equal(expected);
     await results.return();
+  });
+
+  it("checks are bought only out of what the job can no longer spend, and a wrong answer can be challenged", async () => {
+    const requester = await bench.conun(0, { deployment: bench.deployment });
+    const job = await requester.map(PROGRAM, INPUTS, { batchSize: 10, timeouts: { verify: 600 }, repost: false });
+    const hire = (key: number) => bench.worker(key, bench.deployment.disputeGame);
+    const [ada, grace, auditor] = [await hire(2), await hire(3), await hire(4)];
+    /** A batch that is drawn for an audit can be revealed only after its auditor has committed. */
+    const answerAudited = async (one: Job, batch: number, worker: TestWorker, lies = false) => {
+      await worker.commit({ jobId: one.id, spec: one.spec, hint: one.hint }, BigInt(batch), 0, lies);
+      await bench.pass(1);
+      await worker.reveal(one.id, BigInt(batch), 0).catch(async () => {
+        await auditor.commit({ jobId: one.id, spec: one.spec, hint: one.hint }, BigInt(batch), 1, lies);
+        await worker.reveal(one.id, BigInt(batch), 0);
+        await auditor.reveal(one.id, BigInt(batch), 1);
+      });
+    };
+    const [wrong, troubles] = [[] as WrongResult[], [] as unknown[]];
+    const hooks = { onWrong: (found) => wrong.push(...found), onTrouble: (error) => troubles.push(error) };
+    const buyer = new CheckBuyer(requester, job, hooks);
+    const buy = (tasks) => Array.fromAsync(buyer.buy(tasks, new AbortController().signal));
+    expect(await buy([{ task: 12, steps: 100_000n }])).to.deep.equal([]);
+    expect(buyer.jobs.size).to.equal(0);
+
+    for (const batch of [1, 2]) await answerAudited(job, batch, ada);
+    const said = [(await job.resultsOf(1n))[2], (await job.resultsOf(2n))[5]];
+    const before = await leftOf(requester.client, job, {}, "revealed");
+    const buying = buy(said.map(({ index, steps }) => ({ task: index, steps })));
+    await until("the checks are posted", () => buyer.jobs.size + troubles.length > 0);
+    expect(troubles).to.deep.equal([]);
+    const [checks] = buyer.jobs.values();
+    expect(await leftOf(requester.client, job, {}, "revealed")).to.equal(before - checks.spec.budget);
+    await answerAudited(checks, 0, grace);
+    await answerAudited(checks, 1, grace, true);
+    const [right, forged] = await buying;
+    expect(right).to.deep.include({ task: 12, steps: said[0].steps, output: said[0].output });
+    expect(right.owners).to.include(grace.owner.address);
+    expect([forged.task, Buffer.from(forged.output).toString()]).to.deep.equal([25, "a lie"]);
+    expect((await checks.state()).closed).to.equal(true);
+
+    forged.onWrong();
+    await until("the wrong answer is reported", () => wrong.length + troubles.length > 0);
+    expect(wrong[0]).to.deep.include({ jobId: checks.id, batch: 1n, wrong: [0n], owner: grace.owner.address });
+    await bench.pass(600);
+    const resumed = await new CheckBuyer(requester, job, hooks).end(true, undefined);
+    expect(resumed.map(({ jobId }) => jobId)).to.deep.equal([checks.id]);
+    const { spent, refunded } = await checks.receipt();
+    expect([spent > 0n, spent + refunded, troubles]).to.deep.equal([true, checks.spec.budget, []]);
   });
 
   it("a long task that was measured here comes before any worker has it, and not again", async () => {

@@ -1,14 +1,15 @@
-import { windowSeconds } from "../../protocol/windows.ts";
 import { abortable, sleep } from "../../abort.ts";
 import { ConunError } from "../../errors/error.ts";
 import { isHeld } from "../../protocol/attempts.ts";
 import { current } from "../../protocol/batch.ts";
 import { type Address, type JobId, type ResultRoot, sameAddress } from "../../protocol/primitives.ts";
 import type { BatchState, JobState } from "../../protocol/state.ts";
+import { windowSeconds } from "../../protocol/windows.ts";
 import type { Job, Settled, WaitOptions } from "../job.ts";
 import type { ClaimOptions } from "../settle/claims.ts";
 import { wasPrepaid } from "../settle/settling.ts";
 import type { Progress } from "../track/progress.ts";
+import { CheckBuyer, mayBuyChecks } from "../verify/check-buyer.ts";
 import type { CheckProgress, WrongResult } from "../verify/options.ts";
 import { Challenges } from "./challenges.ts";
 import type { RunConnection, RunNews, RunOptions, RunPolicy } from "./types.ts";
@@ -34,6 +35,8 @@ export interface JobOutcome extends Ending {
   readonly wrong: readonly WrongResult[];
   /** Of the job and its reposts. */
   readonly states: readonly JobState[];
+  /** Of the jobs that checked its results. */
+  readonly bought: readonly JobState[];
 }
 
 /** How long a run that ends early waits for an auditor's reveal, which starts a batch's challenge window. */
@@ -58,6 +61,7 @@ export class JobRun {
   readonly #signal: AbortSignal;
   readonly #waiting: WaitOptions;
   readonly #challenges: Challenges;
+  readonly #buyer: CheckBuyer | undefined;
   readonly #settles: boolean;
   readonly #isOurs: boolean;
   readonly #stays: boolean;
@@ -88,6 +92,13 @@ export class JobRun {
     this.#isLocal = new Uint8Array(Number(job.spec.taskCount));
     const jobOf = (jobId: JobId): Promise<Job> => this.#jobOf(jobId, signal);
     this.#challenges = new Challenges({ client, jobOf, policy: policy.challenge ?? {}, emit, signal });
+    const buying = {
+      ...policy.repost,
+      onWrong: (results: readonly WrongResult[]) => this.#onWrong(results),
+      onTrouble: (error: unknown) => void emit({ type: "trouble", doing: "buying", error }),
+    };
+    const buys = this.#isOurs && client === conun.client && mayBuyChecks(job.spec);
+    this.#buyer = buys ? new CheckBuyer(conun, job, buying) : undefined;
   }
 
   async run(): Promise<JobOutcome> {
@@ -113,7 +124,8 @@ export class JobRun {
       const receipt = await this.#job.receipt({ signal });
       ending = { ...ending, settled: { spent: receipt.spent, refunded: receipt.refunded, receipt } };
     }
-    return { ...ending, checks: this.#checks, wrong: this.#wrong, states: await this.#states(signal) };
+    const bought = (await this.#buyer?.end(this.#stays, signal)) ?? [];
+    return { ...ending, bought, checks: this.#checks, wrong: this.#wrong, states: await this.#states(signal) };
   }
 
   /** Follows the job until the chain has finished it. */
@@ -134,6 +146,7 @@ export class JobRun {
     const { policy, dishonest, emit } = this.#options;
     const check = {
       backup: this.#isOurs && policy.leave !== false,
+      buy: this.#buyer?.buy.bind(this.#buyer),
       ...policy.check,
       onConfirmed: (tasks: readonly number[]) => {
         for (const task of tasks) this.#isLocal[task] = 1;
@@ -319,7 +332,8 @@ export class JobRun {
   }
 
   async #jobOf(jobId: JobId, signal: AbortSignal | undefined): Promise<Job> {
-    if (jobId === this.#job.id) return this.#job;
+    const known = jobId === this.#job.id ? this.#job : this.#buyer?.jobs.get(jobId);
+    if (known !== undefined) return known;
     const { postedBlock: fromBlock } = await this.#job.state({ signal });
     const repost = this.#reposts.get(jobId) ?? (await this.#conun.attach(jobId, { fromBlock, signal }));
     this.#reposts.set(jobId, repost);

@@ -47,7 +47,11 @@ export async function run(conun: RunConnection, job: Job, options: RunOptions = 
   const total = (of: (outcome: JobOutcome) => number | undefined): number =>
     outcomes.reduce((all, outcome) => all + (of(outcome) ?? 0), 0);
   const states = outcomes.flatMap((outcome) => outcome.states);
-  const bills = outcomes.flatMap(({ settled }) => settled ?? []);
+  const bought = outcomes.flatMap((outcome) => outcome.bought);
+  const bills = outcomes.flatMap(({ settled, bought }) => {
+    const checks = sum(bought.map(({ spent }) => spent));
+    return settled ? { ...settled, spent: settled.spent + checks, refunded: settled.refunded - checks } : [];
+  });
   const timedSteps = total(({ checks }) => Number(checks?.timed?.steps ?? 0n));
   const secondsPerStep = total(({ checks }) => checks?.timed?.seconds) / timedSteps;
   return {
@@ -64,9 +68,9 @@ export async function run(conun: RunConnection, job: Job, options: RunOptions = 
     bought: total(({ checks }) => checks?.bought),
     forgeries: countForgeries(
       outcomes.flatMap(({ wrong }) => wrong),
-      states,
+      [...states, ...bought],
     ),
-    cost: sum(await Promise.all(states.map((state) => costOf(job.client, state, options.signal)))),
+    cost: sum(await Promise.all([...states, ...bought].map((state) => costOf(job.client, state, options.signal)))),
     settled:
       bills.length < outcomes.length
         ? undefined

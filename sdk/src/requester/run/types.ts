@@ -8,10 +8,11 @@ import type { TaskResult } from "../track/outputs.ts";
 import type { Progress } from "../track/progress.ts";
 import type { WaitTimeouts } from "../track/waiting.ts";
 import type { ChallengeOptions } from "../verify/challenge.ts";
+import type { BuyerConnection } from "../verify/check-buyer.ts";
 import type { CheckOptions, CheckProgress, WrongResult } from "../verify/options.ts";
 import type { VerifyProgress } from "../verify/verify.ts";
 
-export type RunConnection = Pick<Conun, "attach" | "withReposts">;
+export type RunConnection = Pick<Conun, "attach" | "withReposts"> & BuyerConnection;
 
 /** What one challenge needs at most, in wei of the native token. The bonds of a successful challenge are refunded. */
 export type ChallengeCost = Readonly<Record<"bonds" | "gas" | "total", bigint>>;
@@ -97,7 +98,11 @@ export type RunNews =
       readonly failed: number;
     }
   /** A failure that does not end the run. */
-  | { readonly type: "trouble"; readonly doing: "checking" | "challenging" | "closing"; readonly error: unknown };
+  | {
+      readonly type: "trouble";
+      readonly doing: "checking" | "buying" | "challenging" | "closing";
+      readonly error: unknown;
+    };
 
 /** `job` is the job itself, or the retry that is running. */
 export type RunEvent = RunNews & { readonly job: Job };

@@ -1,5 +1,6 @@
 import type { ResultLeaf } from "@conun/vm";
 import { leafOf } from "../../dispute/recompute.ts";
+import type { Address } from "../../protocol/primitives.ts";
 import type { Progress } from "../track/progress.ts";
 import { hashOf, type LocalResults } from "./local-results.ts";
 import type { BoughtResult, BuyChecks } from "./options.ts";
@@ -41,6 +42,7 @@ export class PendingChecks {
   bought = 0;
   readonly #local: LocalResults;
   readonly #signal: AbortSignal;
+  readonly #distrust: (owner: Address) => void;
   readonly #checks = new Set<Check>();
   /** Checks that wait for a purchase to be made, and checks that wait for its answer. */
   readonly #basket = new Set<Check>();
@@ -50,7 +52,14 @@ export class PendingChecks {
   #nextPurchase: number | undefined;
   #start: { readonly at: number; readonly done: number } | undefined;
 
-  constructor(local: LocalResults, buy: BuyChecks | undefined, signal: AbortSignal) {
+  /** @param distrust Called with an owner whose bought result is wrong. */
+  constructor(
+    local: LocalResults,
+    buy: BuyChecks | undefined,
+    signal: AbortSignal,
+    distrust: (owner: Address) => void,
+  ) {
+    this.#distrust = distrust;
     this.#local = local;
     this.#buy = buy;
     this.#signal = signal;
@@ -72,7 +81,10 @@ export class PendingChecks {
     this.#hurryLater(check);
     ticket.result.then((isRight) => {
       const { dissent } = check;
-      if (dissent && this.#local.compare(leafOf(leaf.taskIndex, dissent)) === "differs") dissent.onWrong?.();
+      if (dissent && this.#local.compare(leafOf(leaf.taskIndex, dissent)) === "differs") {
+        dissent.onWrong?.();
+        for (const owner of dissent.owners) this.#distrust(owner);
+      }
       resolve(isRight);
     }, reject);
     return promise.finally(() => {

@@ -21,7 +21,7 @@ import { PendingChecks } from "./pending-checks.ts";
 import { runOn } from "./run.ts";
 import type { TaskRuntime } from "./runtime.ts";
 import { CHECKED_SHARE, Sampling } from "./sampling.ts";
-import { SHORT_STEPS } from "./short-run.ts";
+import { isOutOfSteps, SHORT_STEPS } from "./short-run.ts";
 import type { Ticket } from "./task-queue.ts";
 
 /** What a checker needs of its job, and of whoever reads the results. */
@@ -114,7 +114,9 @@ export class SpotChecker {
     this.#local = local;
     this.#sampling = new Sampling(job.spec, share, secret, (task) => local.isTrial(task));
     // Whoever has every task checked relies on no worker.
-    this.#checks = new PendingChecks(local, share === 1 ? undefined : options.buy, job.signal);
+    this.#checks = new PendingChecks(local, share === 1 ? undefined : options.buy, job.signal, (owner) =>
+      this.#distrust(owner),
+    );
     this.#findings = new Findings(job.id, job.spec);
     const backsUp = options.backup === true && !job.final && job.spec.resolver !== NOBODY;
     this.#overdue = backsUp ? new OverdueBatches() : undefined;
@@ -164,7 +166,9 @@ export class SpotChecker {
     const [worker = NOBODY] = arrival.owners;
     const differs = published.some((one) => this.#local.has(one.index) && !this.#isEqual(one));
     if (differs || before?.review === "running") this.#review(arrival);
-    if (arrival.review === undefined) this.#sample(arrival, worker, published);
+    // A task that ran out of steps may be posted again at once, which a forged result must not cause.
+    const waits = this.#waits || published.some(isOutOfSteps);
+    if (arrival.review === undefined) this.#sample(arrival, worker, published, waits);
     for (const tickets of [this.#ahead, this.#backups]) {
       for (const ticket of tickets.get(batch.batch) ?? []) ticket.cancel();
       tickets.delete(batch.batch);
@@ -172,7 +176,7 @@ export class SpotChecker {
     const uncleared = this.#uncleared.get(worker) ?? [];
     this.#uncleared.set(worker, uncleared);
     uncleared.push(arrival);
-    if (!this.#waits && arrival.review === undefined) this.#handOut(arrival);
+    if (!waits && arrival.review === undefined) this.#handOut(arrival);
     this.#clear(arrival);
   }
 
@@ -248,9 +252,9 @@ export class SpotChecker {
     if (tickets.length > 0) this.#ahead.set(batch, [...(this.#ahead.get(batch) ?? []), ...tickets]);
   }
 
-  #sample(arrival: Arrival, worker: string, published: readonly TaskResult[]): void {
+  #sample(arrival: Arrival, worker: string, published: readonly TaskResult[], waits: boolean): void {
     const odd = published.map((one) => one.kind === "trapped" || one.code !== 0 || this.#local.hasFewSteps(one));
-    const drawn = new Set(this.#sampling.arrived(worker, Number(arrival.batch), odd, this.#waits));
+    const drawn = new Set(this.#sampling.arrived(worker, Number(arrival.batch), odd, waits));
     for (const result of published) {
       const { index } = result;
       if (this.#local.has(index) || !(drawn.has(index) || this.#local.isTrial(index))) continue;

@@ -20,6 +20,7 @@ import { tellClaims } from "../../dispute/claims.ts";
 const NAMED = 10;
 const TROUBLES = {
   checking: "results cannot be checked on this machine",
+  buying: "checks that this machine cannot keep up with could not be bought from workers",
   challenging: "a challenge failed, and is retried until its window ends",
   closing: "all results have arrived, but keep this command running to get the unspent budget back",
 } as const;

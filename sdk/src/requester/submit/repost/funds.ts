@@ -1,10 +1,17 @@
 import { getWorstCase } from "../../../client/actions/market/jobs.ts";
 import type { Client } from "../../../client/client.ts";
-import { max, min } from "../../../protocol/amounts.ts";
-import { batchCount } from "../../../protocol/spec.ts";
+import { type PostedJob, postedJob } from "../../../client/events/jobs.ts";
+import { eventsNamed } from "../../../client/events/logs.ts";
+import { ceilDiv, max, min, PRICED_STEPS, sum } from "../../../protocol/amounts.ts";
+import { current } from "../../../protocol/batch.ts";
+import { sameAddress } from "../../../protocol/primitives.ts";
+import { batchCount, batchRange } from "../../../protocol/spec.ts";
+import type { BatchState } from "../../../protocol/state.ts";
 import type { Job } from "../../job.ts";
 import type { MapOptions } from "../../options.ts";
+import { saltOf } from "../key.ts";
 import { fundsOf } from "../prepare.ts";
+import { checksKey, repostKey } from "./key.ts";
 
 /**
  * Wei that a job's budget has left for a second job. Where what is needed is held for its batches, these are waited for.
@@ -24,16 +31,50 @@ export async function leftFor(
   return leftOf(client, job, options);
 }
 
-/** Wei of a job's budget that its own batches can never spend, as far as the account has them now. */
-async function leftOf(client: Client, job: Job, options: MapOptions): Promise<bigint> {
+/**
+ * Wei of a job's budget that neither its own batches nor the jobs that were posted for it can spend, as far as the account
+ * has them now.
+ *
+ * @param known From which stage on a batch counts with its price instead of its worst case.
+ */
+export async function leftOf(
+  client: Client,
+  job: Job,
+  options: MapOptions,
+  known: "revealed" | "settled" = "settled",
+): Promise<bigint> {
   const { spec } = job;
   const { signal } = options;
-  const [{ batches, spent }, worstCase, funds = 0n] = await Promise.all([
+  const [{ batches, spent, payers }, worstCase, others, funds = 0n] = await Promise.all([
     job.state({ signal }),
     getWorstCase(client, { spec, batch: 0n, signal }),
+    jobsPostedFor(client, job, signal),
     fundsOf(client, options),
   ]);
-  const over = [...batches.values()].filter(({ status }) => status === "settled" || status === "refunded");
-  const held = (batchCount(spec) - BigInt(over.length)) * worstCase;
-  return min(funds, max(0n, spec.budget - spent - held));
+  const mostOf = (batch: BatchState): bigint => {
+    if (batch.status === "settled" || batch.status === "refunded") return 0n;
+    if (known === "settled" || batch.status !== "revealed") return worstCase;
+    // The worst case has room for all slots and fees: it is scaled down to the steps that were revealed.
+    const steps = current(batch).reduce((most, { totalSteps = 0n }) => max(most, totalSteps), 0n);
+    const tasks = BigInt(batchRange(spec, 0n).count);
+    const price = (of: bigint): bigint => spec.taskFee * tasks + ceilDiv(of * spec.maxStepPrice, PRICED_STEPS);
+    return min(worstCase, ceilDiv(worstCase * price(steps), max(1n, price(tasks * spec.limits.steps))));
+  };
+  const held = (batchCount(spec) - BigInt(batches.size)) * worstCase + sum([...batches.values()].map(mostOf));
+  const budget = sum([...payers].flatMap(([payer, paid]) => (sameAddress(payer, spec.requester) ? [paid] : [])));
+  return min(funds, max(0n, budget - spent - held - sum(others.map((other) => other.spec.budget))));
+}
+
+/** The jobs that were posted out of a job's budget, by any run: its repost and its bought checks. */
+export async function jobsPostedFor(client: Client, job: Job, signal: AbortSignal | undefined): Promise<PostedJob[]> {
+  const { requester, programId } = job.spec;
+  const span = { fromBlock: (await job.state({ signal })).postedBlock, signal };
+  const all: PostedJob[] = [];
+  for await (const event of eventsNamed(client, "market", ["JobPosted"], [undefined, [requester]], span)) {
+    const posted = postedJob(client, event);
+    if (posted?.spec.programId === programId) all.push(posted);
+  }
+  const keys = [repostKey(job), ...all.map((_, number) => checksKey(job, number))];
+  const salts = new Set(keys.map((key) => saltOf(requester, key)));
+  return all.filter(({ spec }) => salts.has(spec.salt));
 }

@@ -1,7 +1,5 @@
 // Loaded on demand, with all of `on-demand.ts` and without `Job` itself: else bundlers cut the SDK's entry into more files.
 import { keccak, toHex } from "@conun/vm";
-import { postedJob } from "../../../client/events/jobs.ts";
-import { eventsNamed } from "../../../client/events/logs.ts";
 import type { JobId } from "../../../protocol/primitives.ts";
 import type { Storages } from "../../../storage/storages.ts";
 import type { Job, ResultsOptions, Settled } from "../../job.ts";
@@ -12,7 +10,7 @@ import type { TaskResult } from "../../track/outputs.ts";
 import type { CheckProgress } from "../../verify/options.ts";
 import { isOutOfSteps } from "../../verify/short-run.ts";
 import { mayRepost } from "../prepare.ts";
-import { leftFor } from "./funds.ts";
+import { jobsPostedFor, leftFor } from "./funds.ts";
 import { repostKey } from "./key.ts";
 import { postAgain } from "./post.ts";
 import { sameTasks } from "./same.ts";
@@ -165,17 +163,11 @@ class Reposts {
   }
 
   async #postedBefore(signal: AbortSignal | undefined): Promise<Job | undefined> {
-    const { client } = this.#conun;
-    const { requester, programId } = this.#job.spec;
-    const salt = saltOf(requester, repostKey(this.#job));
-    const span = { fromBlock: (await this.#job.state({ signal })).postedBlock, signal };
-    for await (const event of eventsNamed(client, "market", ["JobPosted"], [undefined, [requester]], span)) {
-      const posted = postedJob(client, event);
-      if (posted?.spec.salt !== salt || posted.spec.programId !== programId) continue;
-      const job = await this.#conun.attach(posted.jobId, { fromBlock: posted.log.blockNumber, signal });
-      return this.#conun.withReposts(job, this.#options);
-    }
-    return undefined;
+    const salt = saltOf(this.#job.spec.requester, repostKey(this.#job));
+    const posted = (await jobsPostedFor(this.#conun.client, this.#job, signal)).find(({ spec }) => spec.salt === salt);
+    if (posted === undefined) return undefined;
+    const job = await this.#conun.attach(posted.jobId, { fromBlock: posted.log.blockNumber, signal });
+    return this.#conun.withReposts(job, this.#options);
   }
 }
 
@@ -186,9 +178,9 @@ function checkOf({ check = {} }: ResultsOptions): ResultsOptions["check"] {
   return (
     check && {
       share: check.share,
+      wait: check.wait,
       liars: check.liars,
       run: check.run,
-      wait: check.wait,
       onWrong: check.onWrong,
       onRecompute: check.onRecompute,
     }
