@@ -96,19 +96,6 @@ export * from "./protocol/primitives.ts";
 export { batchCount, batchOf, batchRange, decodeJobSpec, encodeJobSpec, jobIdOf } from "./protocol/spec.ts";
 export type { AssignmentState, BatchState, JobState } from "./protocol/state.ts";
 export { spreadsheetText } from "./requester/cell.ts";
-export { runJob } from "./requester/run/run-job.ts";
-export type {
-  ChallengeCost,
-  ChallengePolicy,
-  Forgeries,
-  Retry,
-  RunEvent,
-  RunOptions,
-  RunPolicy,
-  RunRecord,
-  RunStore,
-  RunSummary,
-} from "./requester/run/types.ts";
 export { type ConnectOptions, Conun, type JobsFilter, type SubmitOptions } from "./requester/conun.ts";
 export {
   type Cancelled,
@@ -140,6 +127,19 @@ export { type Odds, type OddsOfJobSettings, type OddsSettings, oddsOf, oddsOfJob
 export type { PriceEstimate } from "./requester/plan/price-estimate.ts";
 export { DEFAULT_PRICES } from "./requester/plan/prices.ts";
 export type { LoadedProgram, NamedProgram, Program, ProgramLoader } from "./requester/plan/program.ts";
+export { runJob } from "./requester/run/run-job.ts";
+export type {
+  ChallengeCost,
+  ChallengePolicy,
+  Forgeries,
+  Retry,
+  RunEvent,
+  RunOptions,
+  RunPolicy,
+  RunRecord,
+  RunStore,
+  RunSummary,
+} from "./requester/run/types.ts";
 export type { ClaimedReward, ClaimOptions } from "./requester/settle/claims.ts";
 export { unlessDone } from "./requester/settle/late.ts";
 export { type JobReceipt, type ReceiptBatch, receiptOf } from "./requester/settle/receipt.ts";
@@ -170,10 +170,10 @@ export type {
 } from "./requester/verify/challenge.ts";
 export type { ChallengerOptions } from "./requester/verify/challenger.ts";
 export type { Contestable } from "./requester/verify/contest.ts";
-export type { TaskRun, TaskRuntime } from "./requester/verify/runtime.ts";
 export type { BoughtResult, BuyChecks, CheckOptions, CheckProgress, WrongResult } from "./requester/verify/options.ts";
 export type { Recheck, RecheckOptions, RecheckProgress } from "./requester/verify/recheck.ts";
 export type { Replay } from "./requester/verify/replay.ts";
+export type { TaskRun, TaskRuntime } from "./requester/verify/runtime.ts";
 export type { Verification, VerifiedResult, VerifyOptions, VerifyProgress } from "./requester/verify/verify.ts";
 export type { Meaning } from "./rpc/answers.ts";
 export type { EndpointHealth } from "./rpc/endpoint.ts";
