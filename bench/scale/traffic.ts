@@ -33,8 +33,16 @@ export class Traffic {
 
   #count(body: string, request: ClientRequest): void {
     const methods = [...new Set(body.match(/(?<="method":")\w+/g))].sort().join("+");
-    const add = ({ length }: { length: number }) => this.rpc.set(methods, (this.rpc.get(methods) ?? 0) + length);
-    add(body);
-    request.once("response", (response: IncomingMessage) => response.on("data", add));
+    let answer = "";
+    const add = (): void => {
+      // Workers ask validators for headers. Anvil has no such method, so its blocks are counted as headers.
+      const counted = methods.startsWith("eth_getBlockBy") ? answer.replace(/"transactions":\[[^\]]*\]/, "") : answer;
+      this.rpc.set(methods, (this.rpc.get(methods) ?? 0) + body.length + counted.length);
+    };
+    request.once("response", (response: IncomingMessage) => {
+      response.once("end", add).on("data", (part) => {
+        answer += part;
+      });
+    });
   }
 }

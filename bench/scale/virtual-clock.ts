@@ -7,7 +7,7 @@ import { install } from "@sinonjs/fake-timers";
 
 const STEP_MS = 25;
 /** Real time after which I/O is taken to wait for a timer, such as a rate limit. */
-const STUCK_MS = 3_000;
+const STUCK_MS = 20_000;
 /** Turns of the event loop without I/O after which nothing more is about to start. */
 const IDLE_TURNS = 3;
 const FILE_REQUEST = /^(FSReq|CloseReq|FileHandleClose|GetAddrInfo)/;
