@@ -35,6 +35,11 @@ function network(offsets = [0, 0, 0, 0]) {
 }
 
 describe("the chain's time", () => {
+  it("begins at the present time, also if the first proposal fails", () => {
+    const clock = new ChainClock(0, true, { wall: () => 1_800_000_000, steady: () => 0 });
+    expect([clock.propose(), clock.propose()]).to.deep.equal([1_800_000_000, 1_800_000_000]);
+  });
+
   it("is that of the clocks, however quickly blocks are wanted", () => {
     fc.assert(
       fc.property(fc.array(fc.double({ min: 0, max: IDLE_SECONDS + 3, noNaN: true })), (pauses) => {

@@ -65,7 +65,8 @@ export class ChainClock {
 
   /** The time of a block that this member proposes now. Its second try is what nobody refuses. */
   propose(): number {
-    const wanted = this.#hasProposed ? 0 : Math.floor(this.#reading());
+    // Not so for the first block, or the chain would begin in 1970.
+    const wanted = this.#hasProposed && this.#quietSince !== Number.NEGATIVE_INFINITY ? 0 : Math.floor(this.#reading());
     this.#hasProposed = true;
     return Math.max(this.#last + 1, wanted);
   }
