@@ -17,6 +17,11 @@ const configSchema = z.strictObject({
   storage_token_file: z.string().min(1).optional(),
   /** File with the contracts' addresses. Default: the network's own. */
   deployment: z.string().min(1).optional(),
+  /** An earlier market of a network that was upgraded. Default: the market of the command's job, or the current one. */
+  market: z
+    .string()
+    .regex(/^0x[0-9a-fA-F]{40}$/, "must be an address: 0x and 40 hexadecimal digits")
+    .optional(),
   /** File with the requester's encrypted key. Default: `wallet.json` next to the configuration file. */
   wallet: z.string().min(1).optional(),
   /** File that holds the wallet's password. */

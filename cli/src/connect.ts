@@ -14,6 +14,7 @@ import { type Signer, VoidSigner } from "ethers";
 import { cliError } from "./errors.ts";
 import { readToken } from "./files.ts";
 import type { Context } from "./globals.ts";
+import { withChosenMarket } from "./market-choice.ts";
 import { passwordSources } from "./password.ts";
 
 /** The configured cap for a unit of gas, as the SDK takes it. */
@@ -46,7 +47,7 @@ export async function connect(context: Context, options: ConnectOptions): Promis
 /** What {@link connect} connects with, for servers that do so themselves. */
 export async function connectionOf(context: Context, { signer }: ConnectOptions): Promise<NodeConnectOptions> {
   const { config, signal } = context;
-  const network = await networkOf(context);
+  const network = await withChosenMarket(await networkOf(context), context);
   return {
     network,
     signer: await signerOf(context, network, signer),

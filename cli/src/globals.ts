@@ -11,6 +11,8 @@ export interface Context {
   readonly out: Output;
   /** Show what would be done; send nothing. */
   readonly dryRun: boolean;
+  /** The job that the command is about, as it was typed. */
+  readonly job?: string | undefined;
   readonly yes: boolean;
   /** Whether to print details that most users do not need. */
   readonly verbose: boolean;
@@ -22,6 +24,7 @@ export interface Context {
 
 export function addGlobalOptions(command: Command): Command {
   return addNetworkOptions(command, "used for lists and past prices")
+    .option("--market <address>", "an earlier market of a network that was upgraded")
     .option("--storage <url>", "storage service (repeatable)", collect)
     .option("--storage-token-file <file>", "file with the access token of the (first) storage service")
     .option("--wallet <file>", "file with the requester's encrypted key")
@@ -45,6 +48,7 @@ export function contextOf(command: Command, signal: AbortSignal): Context {
   return {
     config,
     out: processOutput(config.output, config.log_format),
+    job: command.registeredArguments[0]?.name() === "job" ? command.args[0] : undefined,
     dryRun: options.dryRun === true,
     yes: options.yes === true,
     verbose: options.verbose === true,

@@ -59,6 +59,32 @@ export interface Deployment extends ConunAddresses {
   readonly deployer: Address;
   /** Who holds the locked allocations; none where there is no sale. */
   readonly vaults?: Readonly<Record<VaultName, Address>>;
+  /** The markets that upgrades have replaced, oldest first. They keep their jobs and balances. */
+  readonly previous?: readonly MarketContracts[];
+}
+
+const MARKET_KEYS = ["annex", "market", "machine", "disputeGame", "splitter", "research", "rewards"] as const;
+
+/** A market and the contracts that are bound to it. An upgrade replaces them together. */
+export type MarketContracts = Pick<ConunAddresses, (typeof MARKET_KEYS)[number]>;
+
+export const marketContractsOf = (from: MarketContracts): MarketContracts =>
+  Object.fromEntries(
+    MARKET_KEYS.flatMap((key) => (from[key] === undefined ? [] : [[key, from[key]]])),
+  ) as MarketContracts;
+
+/** The deployment as it was before each of its upgrades, oldest first. */
+export function earlierDeployments<D extends Pick<Deployment, "previous">>(deployment: D): D[] {
+  const { previous = [], ...rest } = deployment;
+  const shared = Object.entries(rest).filter(([key]) => !(MARKET_KEYS as readonly string[]).includes(key));
+  return previous.map(
+    (contracts, index) =>
+      ({
+        ...Object.fromEntries(shared),
+        ...contracts,
+        ...(index > 0 && { previous: previous.slice(0, index) }),
+      }) as unknown as D,
+  );
 }
 
 /** The contracts of a deployment, in the order in which they are deployed. */
@@ -132,7 +158,20 @@ export function parseDeployment(value: unknown): Deployment {
     market: address("market"),
     ...Object.fromEntries(OPTIONAL_KEYS.filter((key) => fields[key] !== undefined).map((key) => [key, address(key)])),
     ...(fields.vaults === undefined ? {} : { vaults: vaultsOf(fields.vaults, address) }),
+    ...(fields.previous === undefined ? {} : { previous: previousOf(fields.previous, address) }),
   };
+}
+
+function previousOf(
+  value: unknown,
+  address: (key: string, from: Record<string, unknown>) => Address,
+): MarketContracts[] {
+  if (!Array.isArray(value)) throw new DeploymentInvalidError('"previous" is not a list.');
+  return value.map((entry) => {
+    const fields = Object(entry) as Record<string, unknown>;
+    const keys = MARKET_KEYS.filter((key) => key === "annex" || key === "market" || fields[key] !== undefined);
+    return Object.fromEntries(keys.map((key) => [key, address(key, fields)])) as MarketContracts;
+  });
 }
 
 function vaultsOf(

@@ -20,6 +20,7 @@ export type { Logger } from "./log.ts";
 export { connectMember } from "./member/client.ts";
 export type { StartIndex } from "./member/index-part.ts";
 export { type Member, type MemberOptions, startMember } from "./member/member.ts";
+export { currentDeployment } from "./member/upgrades.ts";
 export { type Potted, type Takeover, verifyTakeover } from "./takeover/allot.ts";
 export { checkChain } from "./takeover/check-chain.ts";
 export { checkGenesis } from "./takeover/check-genesis.ts";
@@ -28,4 +29,13 @@ export { type Made, type MakeOptions, makeTakeover } from "./takeover/make/make.
 export { FOUNDERS_COINS, payerOfCoins } from "./takeover/plan.ts";
 export { type Agenda, readAgenda } from "./votes/agenda.ts";
 export { hasPassed, MembersView, sendToMembers, type Tally } from "./votes/contract.ts";
-export { effectsOf, isSameMotion, type Motion, marketMotion, motionOf, paymentMotion } from "./votes/motion.ts";
+export {
+  effectsOf,
+  isSameMotion,
+  type Motion,
+  marketMotion,
+  motionOf,
+  paymentMotion,
+  upgradeIn,
+  upgradeMotion,
+} from "./votes/motion.ts";

@@ -8,6 +8,7 @@ import { Allowances } from "../src/gateway/allowances.ts";
 import { clientOf } from "../src/gateway/client-address.ts";
 import { DiskBudget } from "../src/gateway/disk-budget.ts";
 import { LIMITS } from "../src/gateway/limits.ts";
+import { newReceipts } from "../src/gateway/new-receipts.ts";
 import { LogRanges } from "../src/gateway/log-ranges.ts";
 import { Quota } from "../src/gateway/quota.ts";
 import { Scheduler } from "../src/gateway/scheduler.ts";
@@ -136,7 +137,8 @@ describe("a validator's limits for clients", () => {
       }
       return most;
     };
-    const budgetWith = (receipt, now = () => 0) => new DiskBudget(async () => receipt, now);
+    const budgetWith = (receipt, now = () => 0) =>
+      new DiskBudget(async (hashes) => new Map([...hashes].map((hash) => [hash, receipt])), now);
 
     for (const [kind, bytes, terms, receipt] of [
       ["calldata", 240_000, cheap(120_000, 4.9e6), { gasUsed: "4821000", logs: [] }],
@@ -167,6 +169,25 @@ describe("a validator's limits for clients", () => {
       expect(await flood(budget, "a", cheap(500, 2e6))).to.equal(10_000);
       expect(budget.quote("a")).to.equal(undefined);
       budget.stop();
+    });
+
+    it("read receipts once for each block that has a transaction of theirs", async () => {
+      const blocks = [[], ["0xa", "0xb", "0xother"], ["0xforeign"], ["0xc"]];
+      const asked = [];
+      let number = 2;
+      const ask = async (method, block) => {
+        asked.push(`${method} ${Number(block)}`);
+        const transactions = blocks[Number(block)];
+        return method === "eth_getBlockReceipts"
+          ? transactions.map((hash) => ({ transactionHash: hash }))
+          : { transactions };
+      };
+      const receiptsOf = newReceipts({ current: { head: () => ({ number }), rpc: { ask } } });
+      expect([...(await receiptsOf(new Set(["0xa", "0xb", "0xc"]))).keys()]).to.include.members(["0xa", "0xb"]);
+      expect(asked.splice(0).filter((one) => one.includes("Receipt"))).to.deep.equal(["eth_getBlockReceipts 1"]);
+      number = 3;
+      expect([...(await receiptsOf(new Set(["0xc"]))).keys()]).to.deep.equal(["0xc"]);
+      expect(asked).to.deep.equal(["eth_getBlockByNumber 3", "eth_getBlockReceipts 3"]);
     });
 
     it("read tip and gas of every kind of transaction", () => {

@@ -1,7 +1,13 @@
 import { type CONTRACT_KEYS, type Deployment, ECONOMY_KEYS } from "@conun/contracts";
-import { artifactOf, type FullParameters, HIGHEST_STEP_PRICE } from "@conun/contracts/deploy";
-import { AbiCoder, Contract, getCreateAddress, Interface, type Provider, TypedDataEncoder, zeroPadValue } from "ethers";
-import { codeHash, immutableWords } from "./code.ts";
+import {
+  artifactOf,
+  codeHash,
+  type FullParameters,
+  HIGHEST_STEP_PRICE,
+  immutableWords,
+  partOf,
+} from "@conun/contracts/deploy";
+import { AbiCoder, Contract, Interface, type Provider, TypedDataEncoder, zeroPadValue } from "ethers";
 import type { Comparison } from "./differences.ts";
 
 type Key = (typeof CONTRACT_KEYS)[number];
@@ -81,9 +87,6 @@ async function ownWords(provider: Provider, address: string): Promise<Set<string
   }
   return words;
 }
-
-/** The contract that another one made in its constructor. */
-const partOf = (address: string): string => getCreateAddress({ from: address, nonce: 1 });
 
 /** Compares the code of sale, vaults and votes; what they were deployed with nobody wrote down here. */
 export async function checkEconomy(compare: Comparison, provider: Provider, deployment: Deployment): Promise<void> {

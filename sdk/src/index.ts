@@ -21,6 +21,7 @@ export * from "./client/actions/roles.ts";
 export * from "./client/actions/token.ts";
 export * from "./client/client.ts";
 export { createClient } from "./client/create.ts";
+export { earlierClients } from "./client/earlier.ts";
 export type { Cursor } from "./client/events/cursor.ts";
 export { decodeEvent } from "./client/events/decode.ts";
 export { mayLag } from "./client/events/depth.ts";

@@ -65,6 +65,7 @@ import { ProfitLog } from "./services/status/profit-log.ts";
 import { Refutations } from "./services/status/refutations.ts";
 import { Reporter } from "./services/status/reporter.ts";
 import { Unopened } from "./services/status/unopened.ts";
+import { UpgradeWatch } from "./services/upgrade-watch.ts";
 import { Inspector } from "./services/watch/inspector.ts";
 import { LookChoice } from "./services/watch/look-choice.ts";
 import { Recomputer } from "./services/watch/recomputer.ts";
@@ -106,7 +107,9 @@ export interface Ingredients
   readonly keeper: Pick<Keeper, "confirmed" | "neighbours">;
   readonly modules: WorkerModules;
   readonly metrics: Metrics;
-  readonly network: Pick<WorkerOptions, "members" | "onMembers" | "storage">;
+  readonly network: Pick<WorkerOptions, "deployment" | "members" | "onMembers" | "storage" | "upgrades">;
+  /** Stops the worker when it has left a market that was replaced. */
+  readonly onLeft: () => void;
 }
 
 /** Makes all parts of a worker; each names what it needs of the others. */
@@ -121,6 +124,7 @@ export function compose({
   metrics,
   modules,
   network,
+  onLeft,
   operator,
   ...given
 }: Ingredients) {
@@ -266,8 +270,12 @@ export function compose({
   const refutations = new Refutations({ ...shared, pledges });
   const jobKeeper = new JobKeeper({ ...shared, commitments, preparer, takeovers });
   const unopened = new Unopened({ ...shared, commitments, clocks });
+  const upgrade = new UpgradeWatch({
+    ...{ ...shared, deployment: network.deployment, upgrades: network.upgrades, onLeft },
+    ...{ claims, commitments, disputes, pledges },
+  });
   const reporter = new Reporter({
-    ...{ ...shared, crew: phones?.crew, fleet, metrics },
+    ...{ ...shared, upgrade, crew: phones?.crew, fleet, metrics },
     ...{ disputes, doubtCheck, duties, refutations, replays, unopened, watcher },
   });
   const treasurer = new Treasurer(shared);
@@ -296,6 +304,7 @@ export function compose({
       new ProfitLog({ ...shared, status: () => reporter.profit() }),
       stateCheck,
       new Sampler({ ...shared, batchReader, claims }),
+      upgrade,
       new FreeHours(shared),
       new Pruner({ ...shared, database }),
       new Takings({ ...shared, counts }),

@@ -8,4 +8,4 @@ export type { WorkerStatus } from "./services/status/worker-status.ts";
 export type { Outlook } from "./services/work/outlook.ts";
 export type { RefusalSummary } from "./services/work/refusal-book.ts";
 export { REFUSALS, type RefusalReason } from "./strategy/refusal.ts";
-export type { Worker, WorkerModules, WorkerOptions } from "./worker.ts";
+export type { UpgradeOptions, Worker, WorkerModules, WorkerOptions } from "./worker.ts";

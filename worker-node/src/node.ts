@@ -17,7 +17,9 @@ import { Monitor } from "./monitor/monitor.ts";
 import { leftOpen } from "./services/status/left-open.ts";
 import { knownSpeed } from "./simulate/speed.ts";
 import { lockOperator } from "./store/lock.ts";
+import { Notes } from "./store/notes.ts";
 import { openKeeper } from "./store/open-keeper.ts";
+import { noteMarket, servedDeployment } from "./store/served-market.ts";
 import { gasPriceOf } from "./strategy/funds.ts";
 import type { Worker, WorkerModules, WorkerOptions } from "./worker.ts";
 
@@ -63,6 +65,12 @@ export async function createWorker(options: WorkerOptions, modules: WorkerModule
   let ended: Promise<void> | undefined;
   let joinCode: string | undefined;
 
+  const superseded = new AbortController();
+  const onLeft = (): void => {
+    stop().catch((error: unknown) => log.error({ error: describeError(error) }, "the worker did not stop"));
+    superseded.abort();
+  };
+
   const start = async (asked?: AbortSignal): Promise<void> => {
     const until = asked === undefined ? signal : AbortSignal.any([signal, asked]);
     await Promise.all([monitor.start(), alerts.start()]);
@@ -73,12 +81,23 @@ export async function createWorker(options: WorkerOptions, modules: WorkerModule
     const maxFeePerGas = gasPriceOf(config.gas.max_fee_gwei);
     const confirmed = () => keeper.confirmed();
     const { onTransaction } = metrics.counts;
-    const connecting = { ...options, database, confirmed, journalFile, maxFeePerGas, onTransaction, log };
+    const chosen = options.deployment && servedDeployment(new Notes(database), options.deployment);
+    const connecting = {
+      ...options,
+      deployment: chosen,
+      database,
+      confirmed,
+      journalFile,
+      maxFeePerGas,
+      onTransaction,
+      log,
+    };
     const client = await connect(connecting, until);
+    noteMarket(new Notes(database), client.deployment);
     const given = { client, operator, config, database, keeper, dataDir, metrics, modules, works, startedAt };
     const rated = withCoinRate(config, client.deployment);
     const basis = costBasisOf(config, client, await knownSpeed(dataDir));
-    parts = compose({ ...given, basis, config: rated, cacheDir, idleMs, network: options, log, signal });
+    parts = compose({ ...given, basis, config: rated, cacheDir, idleMs, network: options, onLeft, log, signal });
     const { account, budget, disputes, fleet, follower, loop, notes, ownGate, pool, reporter, rounds } = parts;
     monitor.watched = { status: () => reporter.status(), touch: () => notes.set("touched", startedAt) };
     await Promise.all([pool.start(), follower.start(until), keeper.isNew || parts.sweep(), ownGate.start()]);
@@ -162,7 +181,7 @@ export async function createWorker(options: WorkerOptions, modules: WorkerModule
   };
   const outlook = (job: Hex) => parts?.outlooks.of(job) ?? new Map();
   return {
-    ...{ operator, start, drain, stop: () => stop(), status, outlook, lost },
+    ...{ operator, start, drain, stop: () => stop(), status, outlook, lost, superseded: superseded.signal },
     get joinCode() {
       return joinCode;
     },

@@ -11,6 +11,13 @@ import type { Execute } from "./runtime/execute.ts";
 import type { WorkerStatus } from "./services/status/worker-status.ts";
 import type { Outlook } from "./services/work/outlook.ts";
 
+export interface UpgradeOptions {
+  /** The network's deployment now. It is asked about twice a minute. */
+  readonly latest: (signal: AbortSignal) => Promise<ClientDeployment>;
+  /** For a caller that has the owner's key: moves the stake. It is called when the worker has nothing to do in the old market. */
+  readonly moveStake?: ((newest: ClientDeployment, signal: AbortSignal) => Promise<void>) | undefined;
+}
+
 export interface WorkerOptions {
   /** The operator's key; its owner's key has no business here. */
   readonly operator: Signer;
@@ -25,6 +32,8 @@ export interface WorkerOptions {
   readonly members?: readonly NetworkMember[] | undefined;
   /** Hears of them when they have changed. */
   readonly onMembers?: ((members: readonly NetworkMember[]) => void | Promise<void>) | undefined;
+  /** How a running worker follows an upgrade of the market; see {@link Worker.superseded}. */
+  readonly upgrades?: UpgradeOptions | undefined;
   /** Journal, outputs and state of this worker. */
   readonly dataDir: string;
   /** Locks of operator keys, common to all workers of this machine. */
@@ -64,6 +73,11 @@ export interface Worker {
   stop(): Promise<void>;
   /** Aborts, with a WorkerError `HUB_REPLACED`, when it stops by itself because another hub took over, or may have. */
   readonly lost: AbortSignal;
+  /**
+   * Aborts when it stops because an upgrade has replaced its market, and it has neither stake nor obligations left there.
+   * Await `stop`, and create it again with the newest deployment.
+   */
+  readonly superseded: AbortSignal;
   status(): WorkerStatus;
   /** For each batch of a job that nobody holds: whether this worker will take it, and when. */
   outlook(job: Hex): ReadonlyMap<bigint, Outlook>;

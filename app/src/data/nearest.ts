@@ -1,9 +1,11 @@
-import { findNetwork, type KnownNetwork, memberUrl, reachableMembers } from "@conun/sdk/members";
+import { type Deployment, withUpgrades } from "@conun/contracts";
+import { findNetwork, type KnownNetwork, memberUrl, reachableMembers, upgradesIn } from "@conun/sdk/members";
 
 /** What counts here of a network in `networks.json`. */
 interface Listed {
   readonly deployment: object;
   readonly members?: unknown;
+  readonly upgrades?: unknown;
 }
 
 /** Milliseconds for which no page is drawn. After them the list counts as it is, and pages tell that nobody answers. */
@@ -16,7 +18,8 @@ export function nearest<Network extends Listed>(networks: readonly Network[]): P
   return Promise.all(
     networks.map(async (network) => {
       if (network.members === undefined) return network;
-      const known = { deployment: network.deployment, members: reachableMembers(network.members) } as KnownNetwork;
+      const deployment = withUpgrades(network.deployment as Deployment, upgradesIn(network));
+      const known: KnownNetwork = { deployment, members: reachableMembers(network.members) };
       const found = await findNetwork(here, { known, signal: AbortSignal.timeout(PATIENCE_MS) }).catch(() => undefined);
       return { ...network, ...(found?.rpc.length ? found : known) };
     }),

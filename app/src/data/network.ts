@@ -22,6 +22,8 @@ export interface Network {
   readonly deployment: ClientDeployment;
   /** The validators of a private network, each with `account`, `name`, `country` and `url`. The app asks them for the current validators and uses those, nearest first, for `rpc`, `storage` and `subgraph`. */
   readonly members?: readonly NetworkMember[];
+  /** The upgrades that a private network's validators have voted for, as the timelock recorded them. `deployment` stays as the network was created, and clients apply these to it. */
+  readonly upgrades?: readonly string[];
   /** The block explorer's URL for a transaction. `{hash}` is replaced by the transaction hash. */
   readonly explorer?: string;
   /** The URL of a [release folder](../start/install.md), whose files the "Earn" page offers: an HTTP(S) URL, or `release/` next to the app. Another origin must allow CORS. */

@@ -89,6 +89,7 @@ const OBSTACLES = {
   "no-owner": "아직 보증금을 맡긴 소유자가 없습니다. conun-worker simulate로 예상 수입을 먼저 볼 수 있습니다.",
   "no-prices": "CON과 코인의 가격을 몰라서 손해인지 가릴 수 없습니다. 설정의 watch.coins_per_con에 적어 주세요.",
   unopened: "이미 약속한 결과의 기록이 이 컴퓨터에 없습니다. 작업 기록(worker.db)을 옮겼다면 바로 되돌려 놓으세요.",
+  "new-market": "네트워크에 새 시장이 생겼습니다. 소유자가 conun-worker stake move로 보증금을 옮겨야 합니다.",
   "no-coins": "수수료로 낼 코인이 모자랍니다. 작업자 주소로 조금 보내세요.",
 };
 

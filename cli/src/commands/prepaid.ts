@@ -1,8 +1,9 @@
 import { roughCon } from "@conun/cli-kit";
-import { type Address, failure } from "@conun/sdk";
+import { type Address, failure, formatCon } from "@conun/sdk";
 import type { Conun } from "@conun/sdk/node";
 import { connect } from "../connect.ts";
 import type { Context } from "../globals.ts";
+import { COMMAND } from "../name.ts";
 import { conText, pairs } from "../output/output.ts";
 import { confirmSpending } from "./job/plan/confirm.ts";
 import { ownAddress } from "./wallet.ts";
@@ -12,12 +13,24 @@ export async function prepaidShow(context: Context): Promise<void> {
   await using conun = await connect(context, { signer: "optional" });
   const address = await ownAddress(context);
   const { prepaid, con } = await holdings(conun, address);
+  const balances = (await conun.earlier()).map(async (one) => ({
+    market: one.client.deployment.market,
+    prepaid: await one.prepaid(address),
+  }));
+  const earlier = (await Promise.all(balances)).filter((one) => one.prepaid > 0n);
+  const hints = earlier.map(
+    ({ market, prepaid }) =>
+      `\n${conText(prepaid)} are prepaid in an earlier market: ${COMMAND} prepaid withdraw ${formatCon(prepaid)} --market ${market}`,
+  );
   const rows = [
     ["address", address],
     ["prepaid", roughCon(prepaid, "down")],
     ["holds", roughCon(con, "down")],
   ] as const;
-  context.out.result({ ok: true, address, prepaid, con }, pairs(rows));
+  context.out.result(
+    { ok: true, address, prepaid, con, ...(earlier.length > 0 && { earlier }) },
+    pairs(rows) + hints.join(""),
+  );
 }
 
 /** `conun prepaid deposit CON`: moves CON of the account into its prepaid balance. */

@@ -1,9 +1,12 @@
 import { join } from "node:path";
+import { withClient } from "@conun/cli-kit";
 import {
   type Address,
   type Client,
+  type ClientDeployment,
   con,
   createClient,
+  describeError,
   fromUnits,
   getAccount,
   getAllotment,
@@ -14,7 +17,7 @@ import {
 } from "@conun/sdk";
 import { conunPaths } from "@conun/sdk/node";
 import { createWorker, type Worker, type WorkerModules, type WorkerStatus } from "@conun/worker-node";
-import { deposit, employ, raiseCap } from "@conun/worker-node/cli";
+import { deposit, employ, moveStake, planStakeMove, raiseCap } from "@conun/worker-node/cli";
 import { type HDNodeWallet, parseEther, Wallet } from "ethers";
 import { pino } from "pino";
 import { temporaryFolder } from "./folder.ts";
@@ -78,7 +81,11 @@ export async function hireCrew(
   const folder =
     options.path === undefined ? temporaryFolder("conun-workers-") : { path: options.path, remove: () => undefined };
   const workers: Worker[] = [];
+  const stopping = new AbortController();
+  const restarts: Promise<unknown>[] = [];
   const stop = async (seconds = 0) => {
+    stopping.abort();
+    await Promise.all(restarts);
     await Promise.allSettled(workers.map((worker) => (seconds > 0 ? worker.drain(seconds) : worker.stop())));
     folder.remove();
   };
@@ -105,33 +112,44 @@ export async function hireCrew(
         const { modules, phones = false, watches, operator = new Wallet(Wallet.createRandom().privateKey) } = applicant;
         await hire(market, applicant, operator, signal);
         const watch = watches === undefined ? {} : { watch: { enabled: true, share: 1, requesters: [watches] } };
-        const worker = await createWorker(
-          {
-            operator,
-            rpc: market.chain.rpc,
-            deployment: market.deployment,
-            dataDir: join(folder.path, String(index)),
-            // They run on the requester's machine, which has pinned the engines already.
-            cacheDir: conunPaths().pinnedCode,
-            lockDir: join(folder.path, "locks"),
-            config: { work, pay: { direct: true }, phones: { enabled: phones }, ...watch },
-            works: watches === undefined,
-            log: log.child({ worker: index }),
-          },
-          modules,
-        );
-        workers.push(worker);
-        await worker.start(signal);
-        return worker;
+        const { latest } = market;
+        const moveOwnStake = (deployment: ClientDeployment, signal: AbortSignal) =>
+          withClient({ rpc: market.chain.rpc, deployment, signer: applicant.owner, signal }, async (client) => {
+            const who = { operator: operator.address as Address, signer: operator };
+            await moveStake(client, who, await planStakeMove(client, who.operator, signal), signal);
+          });
+        const start = async (signal: AbortSignal): Promise<void> => {
+          const worker = await createWorker(
+            {
+              operator,
+              rpc: market.chain.rpc,
+              deployment: latest?.() ?? market.deployment,
+              upgrades: latest && { latest: async () => latest(), moveStake: moveOwnStake },
+              dataDir: join(folder.path, String(index)),
+              // They run on the requester's machine, which has pinned the engines already.
+              cacheDir: conunPaths().pinnedCode,
+              lockDir: join(folder.path, "locks"),
+              config: { work, pay: { direct: true }, phones: { enabled: phones }, ...watch },
+              works: watches === undefined,
+              log: log.child({ worker: index }),
+            },
+            modules,
+          );
+          workers[index] = worker;
+          worker.superseded.addEventListener("abort", () => {
+            const restart = worker.stop().then(() => start(stopping.signal));
+            const failed = (error: unknown) =>
+              stopping.signal.aborted || log.error(describeError(error), "a worker did not start in the new market");
+            restarts.push(restart.catch(failed));
+          });
+          await worker.start(signal);
+        };
+        await start(signal);
       });
     const hired = await market.setUp(() => Promise.allSettled(employAll()));
     const failed = hired.find((outcome) => outcome.status === "rejected");
     if (failed !== undefined) throw failed.reason;
-    return {
-      workers: hired.flatMap((outcome) => (outcome.status === "fulfilled" ? [outcome.value] : [])),
-      condition,
-      stop,
-    };
+    return { workers, condition, stop };
   } catch (error) {
     await stop();
     throw error;
@@ -149,6 +167,9 @@ async function hire(market: Workplace, applicant: Applicant, operator: Wallet, s
     const hasGas = isKnown && (await client.provider.getBalance(to)) > GAS / 2n;
     const gas = hasGas ? undefined : client.tx?.send({ to, data: "0x", value: GAS, kind: "gas" }, { signal });
     if (watches !== undefined) return void (await gas);
+    // Stake that is still in an earlier market is moved when the worker is done there.
+    if (deployment.previous && (await planStakeMove(client, to, signal)).some(({ old }) => old !== undefined))
+      return void (await gas);
     const votes = proofs === undefined ? [{ market: deployment.market, units: toUnits(STAKE) }] : [];
     const judged = deployment.disputeGame;
     const stakes = judged === undefined ? votes : [...votes, { market: judged, units: toUnits(proofs ?? STAKE) }];

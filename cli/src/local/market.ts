@@ -34,6 +34,8 @@ export interface LocalMarket {
 export type Workplace = Pick<LocalMarket, "deployment" | "give" | "giveCoins" | "setUp"> & {
   readonly chain: Pick<Chain, "rpc">;
   readonly storage: Pick<StorageService, "url">;
+  /** The deployment now, on a network that can be upgraded. */
+  readonly latest?: () => Deployment;
 };
 
 export interface LocalMarketOptions {

@@ -3,6 +3,7 @@ import type { Address, Deployment } from "../deployment.ts";
 import { conunTimelockAbi } from "../generated/abi/ConunTimelock.ts";
 import { jobMarketAbi } from "../generated/abi/JobMarket.ts";
 import { tokenSaleAbi } from "../generated/abi/TokenSale.ts";
+import { batchOf, type TimelockCall, type Upgrade, upgradeCalls } from "../upgrade.ts";
 
 type Hex = `0x${string}`;
 
@@ -51,14 +52,21 @@ export function handoverDecision(
     role("grantRole", "CANCELLER_ROLE", veto),
     ...council.flatMap((one) => ["PROPOSER_ROLE", "CANCELLER_ROLE"].map((what) => role("revokeRole", what, one))),
   ];
-  const calls = [data.map(() => target), data.map(() => 0), data, ZeroHash, ZeroHash];
-  const types = ["address[]", "uint256[]", "bytes[]", "bytes32", "bytes32"];
+  return batchDecision(data.map((data) => ({ target, data })));
+}
+
+function batchDecision(calls: readonly TimelockCall[]): Decision {
+  const timelock = new Interface(conunTimelockAbi);
+  const { id, args } = batchOf(calls);
   return {
-    id: keccak256(AbiCoder.defaultAbiCoder().encode(types, calls)) as Hex,
-    schedule: (delay) => timelock.encodeFunctionData("scheduleBatch", [...calls, delay]) as Hex,
-    execute: timelock.encodeFunctionData("executeBatch", calls) as Hex,
+    id,
+    schedule: (delay) => timelock.encodeFunctionData("scheduleBatch", [...args, delay]) as Hex,
+    execute: timelock.encodeFunctionData("executeBatch", args) as Hex,
   };
 }
+
+/** The timelock's decision that a new market succeeds the current one. */
+export const upgradeDecision = (upgrade: Upgrade): Decision => batchDecision(upgradeCalls(upgrade));
 
 const RESOLVER_CALLS = {
   add: "addResolver",

@@ -67,6 +67,8 @@ export async function startGeth(options: GethOptions): Promise<{ geth: EnginePro
     // Otherwise every transaction from a client is kept outside the pool's limits until it is mined.
     "txpool.nolocals": true,
     "txpool.lifetime": "10m",
+    // A full pool drops transactions that it has accepted, and their senders' later ones then wait behind the gap.
+    "txpool.globalslots": 10_240,
     "txpool.globalqueue": 256,
     // A blob transaction is evicted as it arrives, so none is ever built into a block.
     "blobpool.datacap": 1,
@@ -77,6 +79,8 @@ export async function startGeth(options: GethOptions): Promise<{ geth: EnginePro
     // All of them, so that old receipts and events are found.
     "history.transactions": 0,
     cache: 256,
+    // Prefetching executes each block twice, to save disk reads that a state of this size does not need.
+    "cache.noprefetch": true,
     // It would end itself where little disk is left, and no member gains by that: alerts tell it earlier.
     "datadir.minfreedisk": 0,
     // Errors, and warnings except those of `rpc`, which repeats each failed call in the client's own words.

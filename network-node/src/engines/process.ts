@@ -61,8 +61,10 @@ export function startProcess(
   args: readonly string[],
   { name, log, guard }: ProcessOptions,
 ): EngineProcess {
+  // geth 1.17 collects garbage twice as often as earlier versions, which have no flag for it.
+  const env = { GETH_GOGC: "100", ...process.env };
   // A group of its own: the terminal's ctrl-C must not end the engines in any order.
-  const child = spawn(path, args, { stdio: ["ignore", "pipe", "pipe"], detached: process.platform !== "win32" });
+  const child = spawn(path, args, { env, stdio: ["ignore", "pipe", "pipe"], detached: process.platform !== "win32" });
   guard?.(child, "SIGTERM");
   let last = "";
   for (const stream of [child.stdout, child.stderr]) {

@@ -9,6 +9,9 @@ export interface Receipt {
   readonly logs: readonly { readonly data: string; readonly topics: readonly string[] }[];
 }
 
+/** The receipts of those transactions that have been mined, by hash. */
+export type ReceiptsOf = (hashes: ReadonlySet<string>) => Promise<ReadonlyMap<string, Receipt>>;
+
 /** Gas that a byte takes at least: of an event, and of code or state. */
 const GAS_PER_BYTE = { log: 8, state: 200 } as const;
 /** Receipt and index entries of a transaction. */
@@ -32,12 +35,12 @@ function usedBytes(terms: Terms, { gasUsed, logs }: Receipt): number {
 export class DiskBudget {
   readonly #clients: Allowances;
   readonly #total: Allowances;
-  readonly #receiptOf: (hash: string) => Promise<Receipt | null | undefined>;
+  readonly #receiptsOf: ReceiptsOf;
   readonly #unsettled = new Set<{ client: string; terms: Terms; hash: string; tries: number }>();
   #timer: NodeJS.Timeout | undefined;
 
-  constructor(receiptOf: (hash: string) => Promise<Receipt | null | undefined>, now?: () => number) {
-    this.#receiptOf = receiptOf;
+  constructor(receiptsOf: ReceiptsOf, now?: () => number) {
+    this.#receiptsOf = receiptsOf;
     this.#clients = new Allowances(LIMITS.disk, now);
     this.#total = new Allowances(LIMITS.totalDisk, now);
   }
@@ -69,8 +72,10 @@ export class DiskBudget {
 
   /** Refunds transactions that were mined. One that stays unmined keeps its full charge, because it may be mined later. */
   async settle(): Promise<void> {
-    for (const entry of [...this.#unsettled]) {
-      const receipt = await this.#receiptOf(entry.hash).catch(() => undefined);
+    const hashes = new Set([...this.#unsettled].map(({ hash }) => hash));
+    const receipts = await this.#receiptsOf(hashes).catch(() => undefined);
+    for (const entry of this.#unsettled) {
+      const receipt = receipts?.get(entry.hash);
       if (!receipt && ++entry.tries < SETTLING.tries) continue;
       if (this.#unsettled.delete(entry) && receipt) {
         this.spend(entry.client, usedBytes(entry.terms, receipt) - mostBytes(entry.terms));

@@ -9,11 +9,12 @@ import type { Chain } from "../member/chain.ts";
 import { ownRpcOf } from "../member/client.ts";
 import { KEEPER_PATH, sealKeeperKey } from "../member/keeper-key.ts";
 import type { Roster } from "../member/roster.ts";
+import type { Upgrades } from "../member/upgrades.ts";
 import { CODES } from "./calls.ts";
 import { clientOf } from "./client-address.ts";
 import { inTurn, limitConnections } from "./connections.ts";
 import { descriptionOf } from "./description.ts";
-import { DiskBudget, type Receipt } from "./disk-budget.ts";
+import { DiskBudget } from "./disk-budget.ts";
 import { forward } from "./forward.ts";
 import { sendGenesis } from "./genesis.ts";
 import { GethCalls } from "./geth-calls.ts";
@@ -21,6 +22,7 @@ import { Heads } from "./heads.ts";
 import { allowPages, refuse, sendJson } from "./http.ts";
 import { answerIndex } from "./index-queries.ts";
 import { LIMITS } from "./limits.ts";
+import { newReceipts } from "./new-receipts.ts";
 import { Relay } from "./relay.ts";
 import { answerRpc } from "./rpc.ts";
 import { Scheduler } from "./scheduler.ts";
@@ -32,6 +34,7 @@ export type AppRoute = (request: IncomingMessage, response: ServerResponse) => b
 export interface GatewayOptions {
   readonly folder: MemberFolder;
   readonly roster: Pick<Roster, "seats">;
+  readonly upgrades?: Pick<Upgrades, "all"> | undefined;
   readonly chain: { readonly current: Pick<Chain, "head" | "isCaughtUp" | "rpc"> | undefined };
   /** The local address of a GraphQL server, while one runs. */
   readonly index?: (() => string | undefined) | undefined;
@@ -51,14 +54,12 @@ export async function startGateway(options: GatewayOptions): Promise<Serving> {
   const { settings } = folder;
   const ports = portsOf(settings);
   const meter = new Meter();
-  const disk = new DiskBudget(async (hash) =>
-    chain.current?.rpc.ask<Receipt | null>("eth_getTransactionReceipt", hash),
-  );
+  const disk = new DiskBudget(newReceipts(chain));
   const self = accountOf(folder.keys);
   const geth = new GethCalls(ownRpcOf(folder), disk, () => roster.seats.some(({ account }) => account === self));
   const indexScheduler = new Scheduler(LIMITS.indexQueries);
   const relay = new Relay(folder, disk);
-  const described = () => descriptionOf(folder, roster.seats, index?.() !== undefined);
+  const described = () => descriptionOf(folder, roster.seats, index?.() !== undefined, options.upgrades?.all);
   const sendFile = appFiles(await readApp(), described, [join(folder.path, "release"), cloneRelease()]);
 
   const route = async (request: IncomingMessage, response: ServerResponse, usage: Usage): Promise<void> => {

@@ -31,12 +31,16 @@ export function sendersOf(folder: MemberFolder): string[] {
 }
 
 /** A client that signs with a member's account; close it. Throws `CHAIN_UNAVAILABLE` if no node answers. */
-export function connectMember(folder: MemberFolder, signal: AbortSignal, rpc = endpointsOf(folder)): Promise<Client> {
-  const { keys, genesis } = folder;
+export function connectMember(
+  folder: MemberFolder,
+  signal: AbortSignal,
+  rpc = endpointsOf(folder),
+  deployment = folder.genesis.deployment,
+): Promise<Client> {
   return createClient({
     rpc,
-    signer: new Wallet(keys.account),
-    deployment: genesis.deployment,
+    signer: new Wallet(folder.keys.account),
+    deployment,
     signal,
   });
 }

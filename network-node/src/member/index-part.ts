@@ -4,6 +4,7 @@ import type { MemberFolder } from "../folder/folder.ts";
 import { portsOf } from "../folder/settings.ts";
 import type { Logger } from "../log.ts";
 import { type Running, type Supervised, supervise } from "./supervise.ts";
+import type { Upgrades } from "./upgrades.ts";
 
 type Index = Running & { readonly url: string };
 
@@ -22,20 +23,26 @@ export interface IndexPart {
   stop(): Promise<void>;
 }
 
-/** @param ready Resolves when the chain has its contracts. */
-export function keepIndex(
-  folder: MemberFolder,
-  { start, ready, logger }: { start: StartIndex; ready: (signal: AbortSignal) => Promise<void>; logger: Logger },
-): IndexPart {
+interface IndexOptions {
+  readonly start: StartIndex;
+  readonly upgrades: Pick<Upgrades, "deployment">;
+  /** Resolves when the chain has its contracts. */
+  readonly ready: (signal: AbortSignal) => Promise<void>;
+  readonly logger: Logger;
+}
+
+export function keepIndex(folder: MemberFolder, { start, upgrades, ready, logger }: IndexOptions): IndexPart {
   const ending = new AbortController();
   const { signal } = ending;
   const { rpc, storage, index: port } = portsOf(folder.settings);
-  const { deployment } = folder.genesis;
-  const place = { rpc: `http://127.0.0.1:${rpc}`, storage: `http://127.0.0.1:${storage}`, port, deployment };
+  const place = { rpc: `http://127.0.0.1:${rpc}`, storage: `http://127.0.0.1:${storage}`, port };
   let index: Supervised<Index> | undefined;
   const starting = (async () => {
     await ready(signal);
-    index = await supervise("index", (signal) => start(place, signal), { logger, signal });
+    index = await supervise("index", (signal) => start({ ...place, deployment: upgrades.deployment }, signal), {
+      logger,
+      signal,
+    });
     logger.info("the index has caught up");
   })().catch((error: unknown) => {
     if (!signal.aborted) logger.info(`no index, so lists come from the chain: ${describeError(error).message}`);

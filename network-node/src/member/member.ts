@@ -22,6 +22,7 @@ import { Roster } from "./roster.ts";
 import { startStorage } from "./storage.ts";
 import type { StorageProcess } from "./storage-process.ts";
 import { type Supervised, supervise } from "./supervise.ts";
+import { type TimelockLog, Upgrades } from "./upgrades.ts";
 
 export interface MemberOptions {
   readonly folder: MemberFolder;
@@ -44,6 +45,7 @@ export interface Member {
   readonly chain: Supervised<Chain>;
   readonly storage: Supervised<StorageProcess>;
   readonly roster: Roster;
+  readonly upgrades: Upgrades;
   readonly health: Health;
   /** Resolves when it has caught up, and has the contracts, for which more than two thirds of the members have to run. */
   founded(signal: AbortSignal): Promise<void>;
@@ -64,10 +66,10 @@ export async function startMember(options: MemberOptions): Promise<Member> {
   const others = () => roster.seats.filter((seat) => seat.account !== account);
   const redial = redialInSilence(folder.settings, others);
   started.defer(() => redial.stop());
-  const news = new OnNews();
+  const [news, votes] = [new OnNews(), new OnNews()];
   const onBlock = (_: unknown, transactions: number): void => {
     redial.heard();
-    if (transactions > 0) news.hear();
+    if (transactions > 0) for (const one of [news, votes]) one.hear();
   };
   const start = (signal: AbortSignal): Promise<Chain> =>
     startChain({ folder, engines, guard, peers: others(), onBlock, logger, signal });
@@ -76,14 +78,26 @@ export async function startMember(options: MemberOptions): Promise<Member> {
   const duties = new Duties(folder, roster, logger);
   news.start((signal) => duties.fulfil(chain.current, signal), logger);
   started.defer(() => news.stop());
+  const upgrades = new Upgrades(folder);
+  const readUpgrades = async (signal: AbortSignal): Promise<boolean> => {
+    const { current } = chain;
+    if (current === undefined || !(await current.isCaughtUp())) return false;
+    const logs = (filter: object) => current.rpc.ask<TimelockLog[]>("eth_getLogs", filter);
+    for (const { market } of await upgrades.refresh(logs, current.head().number, signal)) {
+      logger.info("the validators have upgraded the market", { market });
+    }
+    return true;
+  };
+  votes.start(readUpgrades, logger);
+  started.defer(() => votes.stop());
 
   const startOwnStorage = (signal: AbortSignal) => startStorage(folder, roster, { guard, logger, signal });
   const storage = await supervise("storage", startOwnStorage, { logger, signal });
   started.defer(() => storage.stop());
   const founded = async (signal: AbortSignal): Promise<void> => {
-    while (!(await chain.current?.isCaughtUp())) await sleep(100, undefined, { signal });
+    while (!upgrades.wereRead || !(await chain.current?.isCaughtUp())) await sleep(100, undefined, { signal });
   };
-  const index = startIndex && keepIndex(folder, { start: startIndex, ready: founded, logger });
+  const index = startIndex && keepIndex(folder, { start: startIndex, upgrades, ready: founded, logger });
   started.defer(() => index?.stop());
   const crashes = () => ({ storage: storage.crashes, index: index?.crashes() ?? 0 });
   const health = new Health({ folder, roster, chain, crashes, group: () => storage.current?.service.group, logger });
@@ -91,7 +105,7 @@ export async function startMember(options: MemberOptions): Promise<Member> {
   const monitor = await serveMonitor(folder.settings, health, (name) => copyInPause(folder, chain, name));
   started.defer(() => monitor.stop());
   const status = () => health.status();
-  const gateway = await startGateway({ folder, roster, chain, status, index: () => index?.url(), appRoute });
+  const gateway = await startGateway({ folder, roster, upgrades, chain, status, index: () => index?.url(), appRoute });
   started.defer(() => gateway.stop());
 
   const all = started.move();
@@ -101,6 +115,7 @@ export async function startMember(options: MemberOptions): Promise<Member> {
     chain,
     storage,
     roster,
+    upgrades,
     health,
     founded,
     stop: () => all.disposeAsync(),

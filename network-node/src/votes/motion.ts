@@ -1,5 +1,5 @@
-import { conunTimelockAbi, conunTokenAbi, jobMarketAbi } from "@conun/contracts";
-import { decisionTo } from "@conun/contracts/deploy";
+import { conunTimelockAbi, conunTokenAbi, decodeUpgrade, jobMarketAbi, type Upgrade } from "@conun/contracts";
+import { type Decision, decisionTo, upgradeDecision } from "@conun/contracts/deploy";
 import { type Address, type Hex, NOBODY } from "@conun/sdk";
 import { Interface, toBeHex } from "ethers";
 import type { OwnDeployment } from "../folder/genesis.ts";
@@ -35,9 +35,26 @@ export function paymentMotion({ token }: OwnDeployment, to: Address, amount: big
   return motionOf({ calls: [{ to: token, data: TOKEN.encodeFunctionData("transfer", [to, amount]) as Hex }] });
 }
 
-function throughTimelock({ timelock }: OwnDeployment, { to, data }: Call, salt: string): Motion {
-  const decision = decisionTo(to, data, salt);
+function decisionMotion({ timelock }: OwnDeployment, decision: Decision): Motion {
   return motionOf({ calls: [decision.schedule(0), decision.execute].map((data) => ({ to: timelock, data })) });
+}
+
+const throughTimelock = (deployment: OwnDeployment, { to, data }: Call, salt: string): Motion =>
+  decisionMotion(deployment, decisionTo(to, data, salt));
+
+/** Makes a deployed market the network's current one. */
+export const upgradeMotion = (deployment: OwnDeployment, upgrade: Upgrade): Motion =>
+  decisionMotion(deployment, upgradeDecision(upgrade));
+
+/** The upgrade that a motion decides, if it does nothing else. */
+export function upgradeIn(deployment: OwnDeployment, motion: Motion): Upgrade | undefined {
+  try {
+    const { payloads } = TIMELOCK.decodeFunctionData("executeBatch", motion.calls[1]?.data ?? "0x");
+    const upgrade = decodeUpgrade(payloads.at(-1));
+    return upgrade && isSameMotion(upgradeMotion(deployment, upgrade), motion) ? upgrade : undefined;
+  } catch {
+    return undefined; // not a batch of the timelock
+  }
 }
 
 /**

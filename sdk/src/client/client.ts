@@ -1,3 +1,4 @@
+import type { MarketContracts } from "@conun/contracts";
 import type { Eip1193Provider, Provider, Signer } from "ethers";
 import type { ContractName } from "../protocol/abi/contracts.ts";
 import type { Address } from "../protocol/primitives.ts";
@@ -28,6 +29,8 @@ export interface ClientDeployment extends Readonly<Partial<Record<ContractName, 
   readonly payLists?: Address | undefined;
   /** Who holds the locked allocations of CON, by what they are for. */
   readonly vaults?: Readonly<Partial<Record<string, Address>>> | undefined;
+  /** The markets that upgrades have replaced, oldest first. */
+  readonly previous?: readonly MarketContracts[];
   /** Whether the market asks for votes one after the other, as those without prepaid balances do; a client finds it out. */
   readonly asksInTurn?: boolean | undefined;
   /** Whether claims of several slots fail together where one of them is taken, as on markets without `claimFree`; a client finds it out. */

@@ -69,7 +69,8 @@ export async function createClient(options: ClientOptions): Promise<Client> {
 /** Contracts without which there is no market; what needs another one says so when it is called. */
 const NEEDED: readonly ContractName[] = ["token", "registry", "market"];
 
-async function checkedDeployment(
+/** The deployment with its addresses checked, and with what its market offers. */
+export async function checkedDeployment(
   provider: Provider,
   chainId: number,
   given: ClientDeployment | undefined,

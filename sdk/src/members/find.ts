@@ -5,6 +5,7 @@ import type { MemberNotice } from "../rpc/pool.ts";
 import { memberUrl, type NetworkMember, servicesOf } from "./list.ts";
 import { type Description, describe, isPublicChain } from "./report.ts";
 import { type Report, survey, WAIT_MS } from "./survey.ts";
+import { followUpgrades } from "./upgrades.ts";
 
 /** What is enough to find a network again, whichever member is gone. */
 export interface KnownNetwork {
@@ -28,13 +29,14 @@ export interface FindOptions {
   readonly signal?: AbortSignal | undefined;
 }
 
+const firstMarket = ({ previous, market }: Deployment): string => previous?.[0]?.market ?? market;
 const isSameNetwork = (a: Deployment, b: Deployment): boolean =>
-  a.chainId === b.chainId && sameAddress(a.members, b.members) && sameAddress(a.market, b.market);
+  a.chainId === b.chainId && sameAddress(a.members, b.members) && sameAddress(firstMarket(a), firstMarket(b));
 const isEqual = (a: unknown, b: unknown): boolean => JSON.stringify(a) === JSON.stringify(b);
 
 /**
  * Learns a network of one's own from any of its members. Contracts and members count once a second member says the same;
- * where none answers, those stay that were known.
+ * where none answers, those stay that were known. An upgrade counts once two members' chains show that it was executed.
  *
  * @param address Such as `https://node.example.org`; without one, the known members are asked.
  * @throws ConunError `NETWORK_UNREACHABLE`, `NETWORK_CHANGED`, `NETWORK_DISPUTED`, `ARGUMENT_INVALID`; the signal's reason.
@@ -97,9 +99,18 @@ export async function findNetwork(address: string | undefined, options: FindOpti
     const message = `No validator answers at its published address: the answers of ${only.url} are unchecked.`;
     onNotice?.({ kind: "alone", url: only.url, message });
   }
-  const index = (only === undefined ? well : [only]).find(({ hasIndex }) => hasIndex);
   const services = servicesOf(only === undefined ? [...well, ...rest] : [only]);
-  return { deployment, members, ...services, ...(index === undefined ? {} : { subgraph: `${index.url}/index` }) };
+  const witnesses = only === undefined ? well : [only];
+  // A first contact has to believe a validator that answers alone; a known market is never replaced on one's word.
+  const needed = Math.min(2, known === undefined ? witnesses.length : members.length);
+  const index = witnesses.find(({ hasIndex }) => hasIndex);
+  const upgraded = await followUpgrades(deployment, witnesses, needed, signal);
+  return {
+    deployment: upgraded,
+    members,
+    ...services,
+    ...(index === undefined ? {} : { subgraph: `${index.url}/index` }),
+  };
 }
 
 /** What an address says of itself, of which nothing is known yet. */

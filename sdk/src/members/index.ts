@@ -3,5 +3,5 @@ export { membersIn, membersQuestion } from "./contract.ts";
 export { type FindOptions, type FoundNetwork, findNetwork, type KnownNetwork } from "./find.ts";
 export { followMembers } from "./follow.ts";
 export { memberUrl, type NetworkMember, reachableMembers, servicesOf } from "./list.ts";
-export { isPublicChain } from "./report.ts";
+export { isPublicChain, upgradesIn } from "./report.ts";
 export { isBehind, type Margin, type MemberStatus, marginOf, memberStatus, quorumOf } from "./status.ts";

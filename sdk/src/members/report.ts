@@ -1,4 +1,4 @@
-import { type Deployment, deploymentOf, parseDeployment } from "@conun/contracts";
+import { type Deployment, decodeUpgrade, deploymentOf, parseDeployment, type Upgrade } from "@conun/contracts";
 import { Network } from "ethers";
 import { TEST_CHAINS } from "../protocol/rates.ts";
 import { postJson } from "../rpc/post.ts";
@@ -8,7 +8,10 @@ import { type NetworkMember, reachableMembers } from "./list.ts";
 
 /** What a member's `networks.json` says. */
 export interface Description {
+  /** As the network was created. */
   readonly deployment: Deployment;
+  /** What it claims that the validators have decided since, oldest first. */
+  readonly upgrades: readonly Upgrade[];
   readonly members: readonly NetworkMember[];
   readonly hasIndex: boolean;
 }
@@ -30,12 +33,16 @@ export async function describe(url: string, signal: AbortSignal): Promise<Descri
     const deployment = parseDeployment(network.deployment);
     const members = reachableMembers(network.members);
     if (deployment.members !== undefined)
-      return { deployment, members, hasIndex: typeof network.subgraph === "string" };
+      return { deployment, upgrades: upgradesIn(network), members, hasIndex: typeof network.subgraph === "string" };
   } catch {
     // What is wrong with it would be told in a stranger's words.
   }
   throw new Error("it is not a validator");
 }
+
+/** The well-formed upgrades in an entry of `networks.json`. */
+export const upgradesIn = ({ upgrades }: { readonly upgrades?: unknown }): Upgrade[] =>
+  (Array.isArray(upgrades) ? upgrades : []).flatMap((data) => decodeUpgrade(data) ?? []);
 
 /** An answer's text, cut off where it is too long. */
 export async function textOf({ body }: Response): Promise<string> {

@@ -1,4 +1,4 @@
-import type { Deployment } from "@conun/contracts";
+import type { Deployment, Upgrade } from "@conun/contracts";
 import type { NetworkMember } from "./list.ts";
 import { describe, listOf } from "./report.ts";
 
@@ -6,6 +6,7 @@ import { describe, listOf } from "./report.ts";
 export interface Report {
   readonly url: string;
   readonly deployment: Deployment;
+  readonly upgrades: readonly Upgrade[];
   readonly hasIndex: boolean;
   /** By the contract; undefined where its chain does not answer. */
   readonly members: readonly NetworkMember[] | undefined;

@@ -8,7 +8,7 @@ import { failure } from "../errors/failure.ts";
 import type { FindOptions, FoundNetwork, KnownNetwork } from "../members/find.ts";
 import { memberUrl, type NetworkMember, reachableMembers } from "../members/list.ts";
 import { hasMembers } from "../protocol/own-chain.ts";
-import { NOBODY } from "../protocol/primitives.ts";
+import { NOBODY, sameAddress } from "../protocol/primitives.ts";
 import { writePrivate } from "./atomic.ts";
 import { loadNetwork, type NetworkDefinition, type NetworkOptions } from "./networks.ts";
 import { conunPaths } from "./paths.ts";
@@ -37,15 +37,19 @@ export async function openNetwork(network: string, options: OpenOptions = {}): P
     return { name, ...found, money: { coinsPerCon: 1 } };
   }
   const saved = await loadNetwork(network, options);
-  const { deployment } = saved;
   const listed = reachableMembers(
     saved.rpc.flatMap((url) => (url.endsWith("/rpc") ? [{ account: NOBODY, name: "", url: url.slice(0, -4) }] : [])),
   );
-  if (!hasMembers(deployment) || listed.length === 0) return saved;
-  const members = (await recall(fileOf(keyOf(saved), options)))?.members ?? listed;
+  if (!hasMembers(saved.deployment) || listed.length === 0) return saved;
+  const kept = await recall(fileOf(keyOf(saved), options));
+  const members = kept?.members ?? listed;
+  // The definition may have been written before an upgrade that an earlier run has confirmed.
+  const isOutdated = kept?.deployment.previous?.some(({ market }) => sameAddress(market, saved.deployment.market));
+  const deployment = kept !== undefined && isOutdated ? kept.deployment : saved.deployment;
   const hint = `If its validators have recreated it, name one by its address, or correct "${network}" in networks.json.`;
   const found = await find(undefined, { ...options, known: { deployment, members } }, hint);
-  if (found.members !== members) await rememberMembers({ name: network, ...found }, options);
+  if (found.members !== members || found.deployment !== deployment)
+    await rememberMembers({ name: network, ...found }, options);
   // Other addresses are their writer's own, and stay in front.
   const own = (urls: readonly string[], path: string) =>
     urls.filter((url) => !listed.some((one) => url === one.url + path));
@@ -53,7 +57,14 @@ export async function openNetwork(network: string, options: OpenOptions = {}): P
     new Set([...own(saved.rpc, "/rpc"), ...found.rpc]),
     new Set([...own(saved.storage, "/storage"), ...found.storage]),
   ];
-  return { ...found, ...saved, members: found.members, rpc: [...rpc], storage: [...storage] };
+  return {
+    ...found,
+    ...saved,
+    deployment: found.deployment,
+    members: found.members,
+    rpc: [...rpc],
+    storage: [...storage],
+  };
 }
 
 /** Keeps the members of a network that {@link openNetwork} gave. A disk that takes nothing stops nobody. */

@@ -1,10 +1,11 @@
 import type { Eip1193Provider, Signer } from "ethers";
 import { getPrepaid, withdrawPrepaid } from "../client/actions/market/accounts.ts";
 import { getJobSpec } from "../client/actions/market/getJobSpec.ts";
-import { postPrepaid } from "../client/actions/market/jobs.ts";
+import { getJob, postPrepaid } from "../client/actions/market/jobs.ts";
 import { getBalance } from "../client/actions/token.ts";
 import type { Client, ClientOptions } from "../client/client.ts";
 import { createClient } from "../client/create.ts";
+import { earlierClients } from "../client/earlier.ts";
 import { type EventSpan, getMarketEvents } from "../client/events/get.ts";
 import { type PostedJob, postedJob } from "../client/events/jobs.ts";
 import { signing, type WriteOptions, type Written } from "../client/write.ts";
@@ -232,25 +233,33 @@ export class Conun {
   async #mapOnce(program: Program, inputs: TaskInputs, options: MapOptions, key: string): Promise<Job> {
     const { signal } = options;
     const loaded = await this.load(program, signal);
-    const posted = await this.#posted(key, signal);
-    if (posted !== undefined) {
+    const found = await this.#posted(key, signal);
+    if (found !== undefined) {
+      const { client, posted } = found;
       const { requireSameWork } = await onDemand();
       await requireSameWork(posted, loaded, inputs, options);
-      return new Job(this.client, this.#storages, posted);
+      return new Job(client, this.#storages, posted);
     }
     return this.submit(await this.#prepare(loaded, inputs, options), submitting(options));
   }
 
-  async #posted(key: string, signal: AbortSignal | undefined): Promise<PostedJob | undefined> {
+  async #posted(
+    key: string,
+    signal: AbortSignal | undefined,
+  ): Promise<{ client: Client; posted: PostedJob } | undefined> {
     const requester = signing(this.client).address;
     const { findBySalt, saltOf } = await onDemand();
-    return findBySalt(this.client, requester, saltOf(requester, key), signal);
+    for (const client of [...(await earlierClients(this.client)), this.client]) {
+      const posted = await findBySalt(client, requester, saltOf(requester, key), signal);
+      if (posted !== undefined) return { client, posted };
+    }
+    return undefined;
   }
 
   /** The job that the account has posted with a key; undefined if there is none. */
   async find(key: string, options: { signal?: AbortSignal | undefined } = {}): Promise<Job | undefined> {
-    const posted = await this.#posted(key, options.signal);
-    return posted && new Job(this.client, this.#storages, posted);
+    const found = await this.#posted(key, options.signal);
+    return found && new Job(found.client, this.#storages, found.posted);
   }
 
   /**
@@ -340,8 +349,16 @@ export class Conun {
     jobId: Hex,
     options: { fromBlock?: number | undefined; signal?: AbortSignal | undefined } = {},
   ): Promise<Job> {
-    const posted = await getJobSpec(this.client, { ...options, jobId: checkJobId(jobId) });
-    return new Job(this.client, this.#storages, posted);
+    const asked = { ...options, jobId: checkJobId(jobId) };
+    let { client } = this;
+    for (const earlier of await earlierClients(client))
+      if ((await getJob(earlier, asked)).postedAt !== 0) client = earlier;
+    return new Job(client, this.#storages, await getJobSpec(client, asked));
+  }
+
+  /** The markets that upgrades have replaced, oldest first, with their jobs and prepaid balances. They share this connection. */
+  async earlier(): Promise<Conun[]> {
+    return (await earlierClients(this.client)).map((client) => new Conun(client, this.#storages, this.#loader));
   }
 
   /** Jobs that were posted, oldest first. */

@@ -4,7 +4,7 @@ import { steadyNow } from "../steady-time.ts";
 import type { Notes } from "../store/notes.ts";
 import type { MarketView } from "./market-view.ts";
 
-const CURSOR = "cursor";
+export const CURSOR = "cursor";
 const KEEP_MS = 15_000;
 
 export interface BookmarkParts {

@@ -61,4 +61,5 @@ export { readApp } from "../web/app-files.ts";
 export { cloneRelease, releasedIn } from "../web/release-files.ts";
 export { appFiles, placeOf, serveApp } from "../web/serve-app.ts";
 export { defaultTaskSeconds, refusedByDefault } from "./acceptance.ts";
+export { moveStake, planStakeMove } from "./move-stake.ts";
 export { deposit, employ, raiseCap } from "./stake.ts";

@@ -62,7 +62,7 @@ export function contextOf(command: Command, signal: AbortSignal): CommandContext
 /** @param context Hears of its members, and ends the wait for them. */
 export function networkOf(
   { config: { network, rpc, subgraph, deployment } }: LoadedConfig,
-  context?: Pick<CommandContext, "out" | "signal">,
+  context?: { readonly out: Pick<Output, "note">; readonly signal: AbortSignal },
 ): Promise<NetworkDefinition> {
   return configuredNetwork(
     { network, rpc, subgraph, deployment },

@@ -169,6 +169,10 @@ function addStake(stake: Command, act: Actions<CommandContext>): void {
     .option("--votes <con>", "amount for quorum jobs; the rest is for optimistic jobs (default: half)")
     .option("--gas <con>", GAS)
     .action(act(async () => (await stakes()).stakeSetup));
+  owner(stake.command("move"))
+    .description("after a network upgrade: move an operator's stake to the new market, and withdraw old earnings")
+    .option("--operator <address>", "an operator whose key is on another machine; default: this machine's")
+    .action(act(async () => (await import("./stake-move.ts")).stakeMove));
   owner(stake.command("gas"))
     .description("top up an operator's gas balance, on networks where CON pays for gas")
     .argument("[con]", "amount; default: 1")

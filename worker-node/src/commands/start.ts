@@ -1,7 +1,9 @@
 import { homedir } from "node:os";
 import { untilAborted } from "@conun/cli-kit";
 import { ConunError } from "@conun/sdk";
-import { rememberMembers } from "@conun/sdk/node";
+import { type NetworkDefinition, rememberMembers } from "@conun/sdk/node";
+import type { Signer } from "ethers";
+import type { Logger } from "pino";
 import { resolversOf } from "../chain/resolvers.ts";
 import { workerError } from "../errors.ts";
 import { isSavedSeat, savedCodeFile } from "../fleet/saved-code.ts";
@@ -24,6 +26,12 @@ import { hasOperator, unlockOperator } from "./operator.ts";
 export interface StartOptions {
   readonly drainSeconds: number;
   readonly watch?: boolean;
+}
+
+interface Role {
+  readonly works: boolean;
+  readonly watches: boolean;
+  readonly drainSeconds: number;
 }
 
 /** Runs the worker until it is asked to stop; then it finishes or gives back what it holds. */
@@ -52,21 +60,33 @@ function failedWith({ loaded, out }: CommandContext, error: unknown): never {
   throw error;
 }
 
-async function runWorker(
-  context: CommandContext,
-  role: { readonly works: boolean; readonly watches: boolean; readonly drainSeconds: number },
-): Promise<void> {
-  const { loaded, out, signal } = context;
-  const { works, watches, drainSeconds } = role;
+async function runWorker(context: CommandContext, role: Role): Promise<void> {
+  const { loaded, signal } = context;
+  const { works, watches } = role;
   const network = await networkOf(loaded, context);
-  const { name, rpc, deployment, members } = network;
+  const { deployment } = network;
   if (watches && !works && resolversOf(loaded.config.accept.resolvers, deployment).length === 0) {
     throw workerError("NOTHING_TO_WATCH", "This network has no dispute resolver, or none is accepted.");
   }
   const operator = await unlockOperator(loaded, deployment.chainId, signal);
   const log = createLog(loaded.config.log.level);
   if (loaded.strangers.length > 0) log.warn({ variables: loaded.strangers }, "ignoring unknown CONUN_* variables");
+  spareMemory(signal);
+  let next = await serve(context, role, { network, operator, log, isFirst: true });
+  while (next !== undefined && !signal.aborted)
+    next = await serve(context, role, { network: next, operator, log, isFirst: false });
+}
+
+/** Runs a worker in one market. @returns The network after an upgrade, if the worker has left its market. */
+async function serve(
+  context: CommandContext,
+  { works, watches, drainSeconds }: Role,
+  { network, operator, log, isFirst }: { network: NetworkDefinition; operator: Signer; log: Logger; isFirst: boolean },
+): Promise<NetworkDefinition | undefined> {
+  const { loaded, out, signal } = context;
+  const { name, rpc, deployment, members } = network;
   const { values } = loaded;
+  let latest = network;
   const worker = await createWorker({
     operator,
     rpc,
@@ -74,7 +94,13 @@ async function runWorker(
     money: network.money,
     storage: network.storage,
     members,
-    onMembers: (members) => rememberMembers({ name, deployment, members }),
+    onMembers: (members) => rememberMembers({ name, deployment: latest.deployment, members }),
+    upgrades: {
+      latest: async (signal) => {
+        latest = await networkOf(loaded, { out: { note: (text) => log.debug(text) }, signal });
+        return latest.deployment;
+      },
+    },
     dataDir: loaded.stateDir,
     lockDir: loaded.lockDir,
     config: watches ? { ...values, watch: { ...values.watch, enabled: true } } : values,
@@ -82,12 +108,11 @@ async function runWorker(
     log,
     idleMs: IDLE_MS,
   });
-  spareMemory(signal);
   try {
     await worker.start(signal);
   } catch (error) {
     await worker.stop();
-    if (signal.aborted) return;
+    if (signal.aborted) return undefined;
     throw error;
   }
   const { phones } = worker;
@@ -104,23 +129,29 @@ async function runWorker(
     ...(joinCode === undefined ? [] : [process.stdout.isTTY ? joinText(joinCode) : CODE_HINT]),
     ...(phones?.address === undefined ? [] : [invitation(phones.address)]),
   ];
-  out.result(
-    { ready: true, operator: worker.operator, pid: process.pid, joinCode, phones: phones?.address },
-    what.join("\n\n"),
-  );
+  if (isFirst)
+    out.result(
+      { ready: true, operator: worker.operator, pid: process.pid, joinCode, phones: phones?.address },
+      what.join("\n\n"),
+    );
   const poor = watches ? poorWatcher(worker.status()) : undefined;
   if (poor !== undefined) out.note(poor);
   const blind = works ? cannotTell(worker.status().profit) : undefined;
   if (blind !== undefined) out.note(`${blind.what} ${blind.todo}`);
   const hasStake = worker.status().account.allottedUnits !== "0";
-  if (works && !hasStake && out.format === "text") void showNewcomer(context);
-  await untilAborted(AbortSignal.any([signal, worker.lost]));
+  if (isFirst && works && !hasStake && out.format === "text") void showNewcomer(context);
+  await untilAborted(AbortSignal.any([signal, worker.lost, worker.superseded]));
   if (worker.lost.aborted) {
     await Promise.all([page?.stop(), worker.stop()]);
     throw worker.lost.reason;
+  }
+  if (worker.superseded.aborted) {
+    await Promise.all([page?.stop(), worker.stop()]);
+    return latest;
   }
   log.info("stopping: finishing or releasing claimed batches; a second signal exits immediately");
   await page?.stop();
   await worker.drain(drainSeconds);
   log.info("stopped");
+  return undefined;
 }

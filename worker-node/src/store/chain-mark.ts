@@ -12,7 +12,7 @@ export interface ChainMark {
   readonly genesis: Hex | undefined;
 }
 
-const KEY = "chain";
+export const CHAIN = "chain";
 /** Copies of the journals of local networks that are gone, and how many of them are kept. */
 const LOCAL_COPY = /\.[0-9a-f]{8}\.backup$/;
 const KEPT_COPIES = 5;
@@ -26,7 +26,7 @@ const KEPT_COPIES = 5;
  */
 export async function beginChain(database: DatabaseSync, path: string, mark: ChainMark): Promise<string | undefined> {
   const notes = new Notes(database);
-  const known = notes.get<ChainMark>(KEY)?.value;
+  const known = notes.get<ChainMark>(CHAIN)?.value;
   if (known?.chainId === mark.chainId && (mark.genesis === undefined || known.genesis === mark.genesis))
     return undefined;
   let aside: string | undefined;
@@ -42,7 +42,7 @@ export async function beginChain(database: DatabaseSync, path: string, mark: Cha
     forgetAll(database);
     await keepNewest(dirname(path), LOCAL_COPY, KEPT_COPIES);
   }
-  notes.set(KEY, mark);
+  notes.set(CHAIN, mark);
   return aside;
 }
 

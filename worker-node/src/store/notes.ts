@@ -17,6 +17,10 @@ export class Notes {
     relaxed(this.#database, () => statement.run(key, JSON.stringify(value), now));
   }
 
+  delete(key: string): void {
+    this.#database.prepare("DELETE FROM note WHERE key = ?").run(key);
+  }
+
   /** The value and when it was set (Unix milliseconds); undefined if it never was. */
   get<T>(key: string): { readonly value: T; readonly updatedAt: number } | undefined {
     const row = this.#database.prepare("SELECT value, updated_at FROM note WHERE key = ?").get(key);

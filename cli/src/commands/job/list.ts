@@ -1,5 +1,5 @@
 import { describeSource, roughCon, withoutCursor } from "@conun/cli-kit";
-import { address, type Client, getJobSpec, type PastJob } from "@conun/sdk";
+import { address, type Client, getJobSpec, type PastJob, type PastJobs, type Provenance } from "@conun/sdk";
 import { connect } from "../../connect.ts";
 import type { Context } from "../../globals.ts";
 import { type Columns, table, timeText } from "../../output/output.ts";
@@ -25,12 +25,11 @@ export async function listCommand(
   const requester =
     options.all === true ? undefined : address(options.requester ?? (await ownAddress(context)), "requester");
   const told = await conun.history.jobs({ requester, first: options.limit, signal });
-  const jobs = await Promise.all(
-    told.jobs.map(async (job): Promise<ListedJob> => {
-      const state = await standingOf(conun.client, job, told.time, signal).catch(() => undefined);
-      return { ...job, program: await programOf(conun.client, job, signal), state };
-    }),
-  );
+  const jobs = await listed(conun.client, told, signal);
+  for (const { client, history } of (await conun.earlier()).toReversed()) {
+    const first = options.limit - jobs.length;
+    if (first > 0) jobs.push(...(await listed(client, await history.jobs({ requester, first, signal }), signal)));
+  }
   signal.throwIfAborted();
   const older = jobs.length < options.limit ? "" : "\nOlder jobs are omitted; raise --limit to list more.";
   const list = jobs.length === 0 ? "no jobs" : describeJobs(jobs, { requesters: requester === undefined });
@@ -41,6 +40,15 @@ export async function listCommand(
       jobs: jobs.map(({ id: jobId, funded: budget, ...job }) => ({ jobId, budget, ...job })),
     },
     `${list}\n\nFrom ${describeSource(told)}${older}`,
+  );
+}
+
+function listed(client: Client, { jobs, time }: PastJobs & Provenance, signal: AbortSignal): Promise<ListedJob[]> {
+  return Promise.all(
+    jobs.map(async (job) => {
+      const state = await standingOf(client, job, time, signal).catch(() => undefined);
+      return { ...job, program: await programOf(client, job, signal), state };
+    }),
   );
 }
 

@@ -13,8 +13,9 @@ export const foldersFile = (network: string): string => join(conunPaths().data, 
  * @returns What to give as `--network`.
  */
 export async function remember(members: readonly [Member, ...Member[]]): Promise<string> {
-  const [{ folder, roster, url }] = members;
-  const { name, deployment } = folder.genesis;
+  const [{ folder, roster, upgrades, url }] = members;
+  const { name } = folder.genesis;
+  const { deployment } = upgrades;
   // Whatever was here before at these addresses, it is this network now.
   await Promise.all(members.map((member) => forgetAddress(member.url)));
   const before = await loadNetwork(name).catch(() => undefined);

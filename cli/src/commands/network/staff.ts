@@ -24,17 +24,18 @@ function keysOf(secret: string, role: "worker" | "forger", count: number): { own
 /** Starts workers and forgers to try a network with, as `conun dev` has them. The validator funds them once. */
 export async function startStaff(
   { out, signal }: Context,
-  { folder, url }: Member,
+  { folder, upgrades, url }: Member,
   { workers, forgers }: { readonly workers: number; readonly forgers: number },
 ): Promise<Running> {
   await using stage = new AsyncDisposableStack();
-  const { deployment } = folder.genesis;
+  const { deployment } = upgrades;
   const rpc = `${url}/rpc`;
   const member = await createClient({ rpc, deployment, signer: new Wallet(folder.keys.account), signal });
   stage.defer(() => member.close());
   let given = 0n;
   const place: Workplace = {
     deployment,
+    latest: () => upgrades.deployment,
     chain: { rpc },
     storage: { url: `${url}/storage` },
     give: async (to, amount) => {

@@ -87,7 +87,8 @@ function startedLast(folders: Some<MemberFolder>): readonly MemberFolder[] {
 }
 
 function tell({ out }: Context, members: Some<Member>, network: string, workers: number): void {
-  const { name, deployment } = members[0].folder.genesis;
+  const { name } = members[0].folder.genesis;
+  const { deployment } = members[0].upgrades;
   const rows = members.map(({ folder, url }) => ({ name: folder.settings.name, url }));
   const text = [
     pairs([

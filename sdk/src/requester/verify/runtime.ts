@@ -1,5 +1,6 @@
 import type { PinnedProgram, TaskLimits, TaskResult } from "@conun/vm";
 import type { Client } from "../../client/client.ts";
+import { originOf } from "../../client/earlier.ts";
 
 /** One task to run. */
 export interface TaskRun {
@@ -29,7 +30,7 @@ export const THREAD_RUNTIME: TaskRuntime = {
 const runtimes = new WeakMap<Client, TaskRuntime>();
 
 /** The runtime that a client's tasks run in. */
-export const runtimeOf = (client: Client): TaskRuntime => runtimes.get(client) ?? THREAD_RUNTIME;
+export const runtimeOf = (client: Client): TaskRuntime => runtimes.get(originOf(client)) ?? THREAD_RUNTIME;
 
 export function setRuntime(client: Client, runtime: TaskRuntime | undefined): void {
   if (runtime !== undefined) runtimes.set(client, runtime);

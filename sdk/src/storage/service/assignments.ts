@@ -3,6 +3,7 @@ import { abortable } from "../../abort.ts";
 import { getAssignment } from "../../client/actions/market/batches.ts";
 import { getJob } from "../../client/actions/market/jobs.ts";
 import type { Client } from "../../client/client.ts";
+import { earlierClients } from "../../client/earlier.ts";
 import { readContract } from "../../client/read.ts";
 import { type JobId, sameAddress } from "../../protocol/primitives.ts";
 import { storageError } from "../errors.ts";
@@ -54,7 +55,9 @@ export function chainLookup(connect: () => Promise<Client>): AssignmentLookup {
   };
   const clientFor = async ({ chainId, market }: JobRef, signal: AbortSignal): Promise<Client> => {
     const client = await abortable(connected(), signal);
-    if (client.chainId !== chainId || !sameAddress(client.deployment.market, market)) {
+    const markets = [client, ...(await abortable(earlierClients(client), signal))];
+    const found = markets.find(({ deployment }) => sameAddress(deployment.market, market));
+    if (client.chainId !== chainId || found === undefined) {
       throw storageError(
         "STORAGE_DENIED",
         `The job stands at market ${market} of chain ${chainId}; this service asks another one.`,
@@ -62,7 +65,7 @@ export function chainLookup(connect: () => Promise<Client>): AssignmentLookup {
         "Use a storage service for that chain.",
       );
     }
-    return client;
+    return found;
   };
   const isSettled = async (ref: JobRef, signal: AbortSignal): Promise<boolean> => {
     const { reserved } = await getJob(await clientFor(ref, signal), { jobId: ref.jobId as JobId, signal });

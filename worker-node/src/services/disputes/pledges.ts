@@ -129,6 +129,11 @@ export class Pledges
     return this.#awaited.filter((other) => !isSame(one, other));
   }
 
+  /** Whether a pledge still has to be opened. */
+  get isWaiting(): boolean {
+    return this.#awaited.length > 0;
+  }
+
   get #awaited(): readonly Awaited[] {
     return this.parts.notes.get<Awaited[]>(KEY)?.value ?? [];
   }

@@ -2,6 +2,7 @@ import { duration } from "@conun/cli-kit";
 import { LACKS_LOGS } from "../../chain/endpoint-log.ts";
 import { workerErrors } from "../../errors.ts";
 import { refillText } from "../../strategy/gas-supply.ts";
+import { MOVE_STAKE } from "../upgrade-watch.ts";
 import { unopenedText } from "./left-open.ts";
 import { reasonOf } from "./told-hold.ts";
 import type { WorkerStatus } from "./worker-status.ts";
@@ -50,6 +51,11 @@ export function obstaclesIn(status: WorkerStatus, minGas: bigint): Obstacle[] {
     });
   const refill = account.paysInCon ? refillText(operator) : undefined;
   found.push(...accountObstacles({ owner, works, gas: BigInt(account.gas), refill }, minGas));
+  if (status.newMarket !== undefined) {
+    const what = `The network has a new market, ${status.newMarket}, and new jobs go there.`;
+    const waits = "The worker switches when its results in the old market are final.";
+    found.push({ code: "new-market", what, todo: account.allottedUnits === "0" ? waits : MOVE_STAKE });
+  }
   const unopened = unopenedText(status);
   if (unopened !== undefined) {
     found.push({ code: "unopened", what: `${unopened}.`, todo: workerErrors.OPENING_MISSING.hint });

@@ -10,6 +10,7 @@ import type { Disputes } from "../disputes/disputes.ts";
 import type { ReplayLoad } from "../disputes/replay-load.ts";
 import type { Duties } from "../duties/duties.ts";
 import type { Service, Shared } from "../service.ts";
+import type { UpgradeWatch } from "../upgrade-watch.ts";
 import type { Watcher } from "../watch/watcher.ts";
 import type { DoubtCheck } from "../work/doubt-check.ts";
 import { type ProfitStatus, profitOf } from "./profit.ts";
@@ -48,6 +49,7 @@ export class Reporter
       readonly metrics: Pick<Metrics, "text">;
       readonly refutations: Refutations;
       readonly replays: Pick<ReplayLoad, "status">;
+      readonly upgrade: Pick<UpgradeWatch, "newer">;
       readonly unopened: Pick<Unopened, "all">;
       readonly watcher: Watcher;
     }
@@ -118,6 +120,7 @@ export class Reporter
           reservedUnits: String(one.reservedUnits),
         })),
       },
+      newMarket: this.parts.upgrade.newer?.market,
       exposure: mapExposure(exposure, String),
       run: {
         mode: config.run.mode,

@@ -54,6 +54,8 @@ export interface WorkerStatus {
       readonly reservedUnits: string;
     }[];
   };
+  /** The market that an upgrade has put in place of the one that it serves. */
+  readonly newMarket?: string | undefined;
   /** What can be lost of the stake, in wei of CON. */
   readonly exposure?: Exposure<string>;
   /** Whether this machine computes now, and if not, why. Unix milliseconds, and seconds since the start. */

@@ -1,6 +1,7 @@
-import { effectsOf, hasPassed, type Motion, sendToMembers, type Tally } from "@conun/network-node";
+import { effectsOf, hasPassed, type Motion, sendToMembers, type Tally, upgradeIn } from "@conun/network-node";
 import { chainError, NOBODY, sameAddress } from "@conun/sdk";
 import { quorumOf } from "@conun/sdk/members";
+import { cliError } from "../../../errors.ts";
 import { COMMAND } from "../../../name.ts";
 import { count } from "../../../output/output.ts";
 import { confirmSpending } from "../../job/plan/confirm.ts";
@@ -43,7 +44,14 @@ async function tryCall({ client, deployment }: Voter, motion: Motion): Promise<v
   });
 }
 
-async function afterPassing(voter: Voter, { leaving, joining }: Motion): Promise<string> {
+const AFTER_UPGRADE = [
+  "New jobs now go to the new market. Earlier jobs and prepaid balances stay in the old one.",
+  "Tell the owners of workers to install this release and run: conun-worker stake move",
+].join("\n");
+
+async function afterPassing(voter: Voter, motion: Motion): Promise<string> {
+  const { leaving, joining } = motion;
+  if (upgradeIn(voter.deployment, motion) !== undefined) return AFTER_UPGRADE;
   if (joining !== NOBODY) return welcome(voter, joining);
   return voter.seats.some(({ account }) => sameAddress(account, leaving))
     ? seeOff(voter, leaving)
@@ -59,7 +67,11 @@ export async function cast(
   const { client, view, deployment, out, signal } = voter;
   const tally = await view.tallyOf(motion);
   await tryCall(voter, motion);
-  const { text: does, isPlain } = await inWords(voter, motion);
+  const { text: does, isPlain, fault } = await inWords(voter, motion);
+  if (fault !== undefined) {
+    const hint = `Install the release that the proposer used, or propose this one with \`${COMMAND} network upgrade\`.`;
+    throw cliError("USAGE", `This motion cannot be verified: ${fault}.`, { hint });
+  }
   const unusual = isPlain
     ? []
     : ["No command creates this kind of motion: agree only if you understand each of its calls."];

@@ -64,6 +64,9 @@ export function addVoteCommands(group: Command, act: Actions<Context>): void {
       percent,
     )
     .action(act(async () => (await calls()).termsCommand));
+  memberCommand(group, "upgrade")
+    .description("deploy this release's market beside the current one, and vote to switch to it")
+    .action(act(async () => (await import("./upgrade.ts")).upgradeCommand));
   const resolver = group.command("resolver").description("vote on dispute resolvers");
   memberCommand(resolver, "add")
     .description("vote to enable a dispute resolver")

@@ -2,6 +2,7 @@ import {
   accountOf,
   chooseFolder,
   connectMember,
+  currentDeployment,
   foldersNamed,
   type MemberFolder,
   MembersView,
@@ -29,9 +30,13 @@ export interface Voter extends Context, AsyncDisposable {
 export const LIST_HINT = `\`${COMMAND} network members\` lists them.`;
 
 async function connectAs(context: Context, folder: MemberFolder): Promise<Voter> {
-  const { deployment } = folder.genesis;
+  const { signal } = context;
   await using stack = new AsyncDisposableStack();
-  const client = stack.adopt(await connectMember(folder, context.signal), (one) => one.close());
+  const connect = async (to?: OwnDeployment) =>
+    stack.adopt(await connectMember(folder, signal, undefined, to), (one) => one.close());
+  const first = await connect();
+  const deployment = await currentDeployment(folder, first, signal);
+  const client = deployment.previous === undefined ? first : await first.close().then(() => connect(deployment));
   const view = MembersView.byClient(client, deployment.members);
   const parts = { account: accountOf(folder.keys), deployment, client, view, seats: await view.seats() };
   const kept = stack.move();

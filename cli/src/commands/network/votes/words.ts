@@ -1,5 +1,7 @@
 // Motions in words, for who is to vote on them.
-import { effectsOf, type Motion } from "@conun/network-node";
+import type { Upgrade } from "@conun/contracts";
+import { upgradeFault } from "@conun/contracts/deploy";
+import { effectsOf, type Motion, upgradeIn } from "@conun/network-node";
 import { type Address, fromUnits, getTerms, NOBODY, type Terms } from "@conun/sdk";
 import { type DescribedCall, describeCall } from "@conun/sdk/economy";
 import { conText, toJson } from "../../../output/output.ts";
@@ -11,6 +13,8 @@ export interface Words {
   readonly text: string;
   /** False if it makes calls that no command here would propose. */
   readonly isPlain: boolean;
+  /** Why no validator should vote for it. */
+  readonly fault?: string;
 }
 
 /** Characters of one call that are shown. */
@@ -73,8 +77,18 @@ function seatsInWords(voter: Voter, { leaving, joining }: Motion): string {
   return isMember ? `remove the validator ${nameOf(voter, leaving)}` : `cancel the invitation of ${leaving}`;
 }
 
+async function upgradeInWords({ client, deployment }: Voter, upgrade: Upgrade): Promise<Words> {
+  const fault = await upgradeFault(client.provider, deployment, upgrade);
+  const text = `upgrade the market to ${upgrade.market}`;
+  return fault === undefined
+    ? { text: `${text} (verified: this release's code, with the current parameters)`, isPlain: true }
+    : { text: `${text} (NOT verified: ${fault})`, isPlain: false, fault };
+}
+
 export async function inWords(voter: Voter, motion: Motion): Promise<Words> {
   if (motion.calls.length === 0) return { text: seatsInWords(voter, motion), isPlain: true };
+  const upgrade = upgradeIn(voter.deployment, motion);
+  if (upgrade !== undefined) return upgradeInWords(voter, upgrade);
   const calls = await Promise.all(effectsOf(voter.deployment, motion).map((call) => callInWords(voter, call)));
   return { text: calls.map(({ text }) => text).join(", then "), isPlain: calls.every(({ isPlain }) => isPlain) };
 }

@@ -1,10 +1,10 @@
 import type { Artifact } from "@nomicfoundation/ignition-core";
-import { dataLength, dataSlice, getBytes, hexlify, keccak256 } from "ethers";
+import { dataLength, dataSlice, getBytes, getCreateAddress, hexlify, keccak256 } from "ethers";
 
 type Artifacts = Pick<Artifact, "immutableReferences">;
 
 /** Runtime code with the words of its immutables set to zero: what two deployments of one contract have in common. */
-export function maskImmutables(code: string, { immutableReferences = {} }: Artifacts): string {
+function maskImmutables(code: string, { immutableReferences = {} }: Artifacts): string {
   const bytes = getBytes(code);
   for (const { start, length } of Object.values(immutableReferences).flat()) bytes.fill(0, start, start + length);
   return hexlify(bytes);
@@ -19,3 +19,6 @@ export function immutableWords(code: string, { immutableReferences = {} }: Artif
     start + length <= size ? dataSlice(code, start, start + length) : "0x";
   return new Map(Object.entries(immutableReferences).map(([id, places]) => [id, places.map(word)]));
 }
+
+/** The contract that another one made in its constructor. */
+export const partOf = (address: string): string => getCreateAddress({ from: address, nonce: 1 });
