@@ -79,14 +79,19 @@ export async function runVirtualClock(from: number, everySecond: (time: number) 
     shouldClearNativeTimers: true,
   });
   syncBuiltinESMExports();
+  // Every request has a time-out, and the fake clock searches all its timers at each step: so these are kept by step.
+  const timeouts = new Map<number, AbortController[]>();
   AbortSignal.timeout = (ms) => {
-    const controller = new AbortController();
-    setTimeout(() => controller.abort(new DOMException("The operation timed out.", "TimeoutError")), ms);
+    const [controller, due] = [new AbortController(), clock.now + STEP_MS * Math.max(1, Math.ceil(ms / STEP_MS))];
+    timeouts.set(due, [...(timeouts.get(due) ?? []), controller]);
     return controller.signal;
   };
+  const timedOut = new DOMException("The operation timed out.", "TimeoutError");
   for (;;) {
     await untilIdle();
     if ((clock.now + STEP_MS) % 1000 === 0) await everySecond((clock.now + STEP_MS) / 1000);
     clock.tick(STEP_MS);
+    for (const controller of timeouts.get(clock.now) ?? []) controller.abort(timedOut);
+    timeouts.delete(clock.now);
   }
 }
