@@ -1,10 +1,10 @@
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { type Address, CON, getBalance } from "@conun/sdk";
+import { type Address, CON, getBalance, getJobState } from "@conun/sdk";
 import { developmentAddress } from "@conun/sdk/node";
 import { expect } from "chai";
 import { encryptKeystoreJson } from "ethers";
-import { Forger, firstHalf } from "../cli/src/local/forger.ts";
+import { startForgers } from "../cli/src/local/forgers.ts";
 import { balanceOf, x402Buyer } from "../pay-node/test/lib/buyer.ts";
 import { post } from "../pay-node/test/lib/gateway.ts";
 import { openPayMarket, type PayMarket } from "./lib/pay-market.ts";
@@ -69,12 +69,26 @@ describe("conun gateway and conun pay fetch", function () {
     await until("the budget", async () => (await funds()) === before, { context });
   });
 
-  it("hands out the right result where its worker lies", async () => {
-    const crew = await pay.hire(new Forger(firstHalf).modules);
-    const { result, receipt } = await (await (await buyer("exact")).run(RUN)).json();
-    await crew.stop();
-    expect([result.output, receipt.checked]).to.deep.equal(["168\n", { corrected: 1 }]);
-    await until("the warning", () => gateway.log.includes("GATEWAY_RESULT_WRONG"));
+  it("hands out the right result where its worker lies, and finishes the dispute after it was killed", async () => {
+    const options = { signal: new AbortController().signal, onError: () => undefined };
+    const forgers = await startForgers(pay.market.workplace, [await pay.market.account()], options);
+    try {
+      const { result, receipt } = await (await (await buyer("exact")).run(RUN)).json();
+      expect([result.output, receipt.checked]).to.deep.equal(["168\n", { corrected: 1 }]);
+      await until("the warning", () => gateway.log.includes("GATEWAY_RESULT_WRONG"));
+      const forgery = async () =>
+        (await getJobState(pay.client, { jobId: receipt.jobId })).batches.get(0n).assignments[0];
+      await until(
+        "the challenge",
+        async () => (await forgery()).contests > 0 || (await forgery()).status !== "revealed",
+      );
+      await gateway.end("SIGKILL");
+      await open();
+      await until("the verdict", async () => (await forgery()).status !== "revealed", { context: () => gateway.log });
+      expect((await forgery()).status).to.equal("refuted");
+    } finally {
+      await forgers.stop();
+    }
   });
 
   it("runs a script for conun pay fetch, which pays nothing unasked, and tells what it earned", async () => {

@@ -21,7 +21,7 @@ export const payNodeErrors = {
   GATEWAY_RESULT_WRONG: {
     exit: exitCode.verification,
     what: "A worker returned a wrong result to a gateway, which computed the correct results itself.",
-    hint: "Run `conun audit-job JOB --challenge` with another account to win part of the dishonest worker's stake.",
+    hint: "The gateway challenges it, unless the message says otherwise. In that case, run `conun audit-job JOB --challenge` with another account.",
   },
   X402_UNREACHABLE: {
     exit: exitCode.unexpected,

@@ -1,10 +1,10 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { type Address, failure, type Program } from "@conun/sdk";
+import { LocalRuntime } from "@conun/sdk/node";
 import { type ListenOptions, listen } from "../http/listen.ts";
-import { repeat } from "../repeat.ts";
+import { repeat, within } from "../repeat.ts";
 import { Allowance } from "../seller/allowance.ts";
 import { type SellerOptions, startSeller } from "../seller/seller.ts";
-import { Checks } from "./checks.ts";
 import { isRefusedProgram, originOf, type Standing } from "./counter.ts";
 import { type Earnings, earningsOf } from "./earnings.ts";
 import { Jobs } from "./jobs.ts";
@@ -25,6 +25,8 @@ export interface GatewayOptions extends SellerOptions, ListenOptions {
   readonly margin?: number | undefined;
   /** Share of tasks that it computes again, as a job's `check.share`; 0.02. */
   readonly check?: number | undefined;
+  /** Wei of the native token that the challenges of one job may use; no limit. */
+  readonly maxCoins?: bigint | undefined;
   /** Paid requests at once; further ones are told to come back. 256. */
   readonly capacity?: number | undefined;
   /** Seconds in which workers have to take a job, or its payments go back; 120, which is also the most. */
@@ -37,7 +39,7 @@ export interface Gateway {
   /** Its account. */
   readonly address: Address;
   earnings(): Earnings;
-  /** Takes no more requests, gives those that run half a minute, gives back what it still holds, and claims what it is owed. */
+  /** Takes no more requests, gives those that run half a minute, and then its disputes, gives back what it still holds, and claims what it is owed. */
   stop(): Promise<void>;
 }
 
@@ -61,15 +63,24 @@ const DRAIN_MS = 30_000;
  * const gateway = await startGateway({ connection: { network: "local" }, dataDir, programs: { primes: "primes.wasm" } });
  */
 export async function startGateway(options: GatewayOptions): Promise<Gateway> {
-  const { margin = 0.2, capacity = 256, waitSeconds = LONGEST_WAIT, check, onError = () => undefined } = options;
+  const {
+    margin = 0.2,
+    capacity = 256,
+    waitSeconds = LONGEST_WAIT,
+    check,
+    maxCoins,
+    onError = () => undefined,
+  } = options;
   requireWithin("margin", margin, 0, 100);
   requireWithin("check", check ?? 0, 0, 1);
   requireWithin("capacity", capacity, 1, 10_000);
   requireWithin("waitSeconds", waitSeconds, 0, LONGEST_WAIT);
   await using parts = new AsyncDisposableStack();
-  const seller = parts.adopt(await startSeller(options), (one) => one.stop());
+  // Strangers wrote the programs, so no check runs in this process.
+  const runtime = parts.adopt(new LocalRuntime(0), (one) => one.stop());
+  const connection = { ...options.connection, runtime: options.connection.runtime ?? runtime };
+  const seller = parts.adopt(await startSeller({ ...options, connection }), (one) => one.stop());
   const records = parts.adopt(new Records(seller.folder), (one) => one.close());
-  const checks = parts.adopt(new Checks(check, onError), (one) => one.stop());
   const { conun } = seller;
   const programs = await Programs.open(conun, options.programs ?? {}, options.sentPrograms ?? true);
   const nothing = await conun.load(NOTHING);
@@ -78,7 +89,7 @@ export async function startGateway(options: GatewayOptions): Promise<Gateway> {
 
   const stopping = new AbortController();
   const { signal } = stopping;
-  const jobs = new Jobs({ conun, records, checks, waitSeconds, onError });
+  const jobs = new Jobs({ conun, records, check, maxCoins, waitSeconds, onError });
   const failures = new Allowance(FAILED_JOBS_A_DAY);
   const queue = new Queue(capacity, async (orders) => {
     const computed = await jobs.compute(orders, signal).catch((error: unknown) => {
@@ -102,8 +113,9 @@ export async function startGateway(options: GatewayOptions): Promise<Gateway> {
   parts.defer(async () => {
     standing.isStopping = true;
     await drained(queue);
+    await within(DRAIN_MS, jobs.idle());
     stopping.abort();
-    await drained(queue);
+    await Promise.all([drained(queue), jobs.idle()]);
     last = earningsOf(seller, records);
   });
 

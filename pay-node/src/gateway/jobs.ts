@@ -1,8 +1,17 @@
-import { setTimeout as sleep } from "node:timers/promises";
-import { type Conun, ConunError, type Job, jobIdOf, type LoadedProgram, progressOf, type TaskResult } from "@conun/sdk";
+import {
+  type Conun,
+  ConunError,
+  describeError,
+  type Job,
+  jobIdOf,
+  progressOf,
+  type RunEvent,
+  runJob,
+  type TaskResult,
+} from "@conun/sdk";
 import { payNodeError } from "../errors.ts";
 import { within } from "../repeat.ts";
-import type { Checks } from "./checks.ts";
+import { JobResults } from "./job-results.ts";
 import { batchesOf } from "./limits.ts";
 import type { Order } from "./order.ts";
 import type { OpenJob, Records } from "./records.ts";
@@ -17,7 +26,10 @@ export interface Computed {
 export interface JobsParts {
   readonly conun: Conun;
   readonly records: Records;
-  readonly checks: Checks;
+  /** Share of tasks to spot-check. */
+  readonly check: number | undefined;
+  /** Wei of the native token for the challenges of one job; no limit if undefined. */
+  readonly maxCoins: bigint | undefined;
   /** For which a job stays open for workers. */
   readonly waitSeconds: number;
   readonly onError: (error: unknown) => void;
@@ -28,13 +40,14 @@ const CLAIM_SECONDS = 300;
 const SETTLED_AT_ONCE = 8;
 /** For which one job is watched; if it is not over then, others have their turn. */
 const SETTLE_SECONDS = 60;
+const RETRY_SECONDS = 10;
 const CLOSE_MS = 10_000;
 
-/** Posts a gateway's jobs, gets their results, and settles them afterwards. */
+/** Posts a gateway's jobs, has them checked, and settles them afterwards. */
 export class Jobs {
   readonly #parts: JobsParts;
-  /** Those that buyers wait for. */
-  readonly #awaited = new Set<string>();
+  /** The jobs that are being posted or run. A run goes on after its buyers have their results. */
+  readonly #running = new Map<string, Promise<void> | undefined>();
 
   constructor(parts: JobsParts) {
     this.#parts = parts;
@@ -47,7 +60,7 @@ export class Jobs {
    * @throws ConunError if no job was posted.
    */
   async compute(orders: readonly [Order, ...Order[]], stopping: AbortSignal): Promise<Computed> {
-    const { conun, records, waitSeconds } = this.#parts;
+    const { conun, records, waitSeconds, onError } = this.#parts;
     const [{ source, steps, outputBytes }] = orders;
     const signal = AbortSignal.any([stopping, AbortSignal.timeout((waitSeconds + CLAIM_SECONDS) * 1000)]);
     const program = await source.load();
@@ -65,59 +78,62 @@ export class Jobs {
     const id = jobIdOf({ chainId, market: deployment.market, spec });
     const block = await provider.getBlockNumber();
     records.addJob({ id, block, budget: spec.budget, ends: spec.postingDeadline * 1000 });
-    this.#awaited.add(id);
-    try {
-      const job = await conun.submit(prepared, { signal }).catch((error: unknown) => {
-        if (error instanceof ConunError && error.details.jobId === undefined) records.endJob(id);
-        throw error;
-      });
-      const results = await this.#gather(job, program, signal);
-      if (results.some((one) => one !== undefined)) records.postpone(id, spec.challengeWindow);
-      return { job, results };
-    } finally {
-      this.#awaited.delete(id);
-    }
-  }
-
-  async #gather(job: Job, program: LoadedProgram, outer: AbortSignal): Promise<Computed["results"]> {
-    const { checks, onError } = this.#parts;
-    const results = new Array<TaskResult | undefined>(Number(job.spec.taskCount)).fill(undefined);
-    const count = (): number => results.filter((one) => one !== undefined).length;
-    const over = new AbortController();
-    const signal = AbortSignal.any([outer, over.signal]);
-    const unlessOver = (error: unknown): void => void (signal.aborted || onError(error));
-    this.#closeLate(job, count, signal).then(() => over.abort(), unlessOver);
-    using checking = checks.of(program);
-    // Not at the last result: where a lie is found, earlier ones come again.
-    const onProgress = ({ isComplete }: { isComplete: boolean }): void => void (isComplete && over.abort());
-    try {
-      for await (const result of job.results({ final: false, check: { ...checking, onProgress }, signal })) {
-        results[result.index] = result;
-      }
-    } catch (error) {
-      unlessOver(error);
-    }
-    over.abort();
-    if (count() < results.length) {
-      onError(payNodeError("GATEWAY_JOB_FAILED", `Job ${job.id} has ${count()} results of ${results.length}.`));
+    this.#running.set(id, undefined);
+    const job = await conun.submit(prepared, { signal }).catch((error: unknown) => {
+      if (error instanceof ConunError && error.details.jobId === undefined) records.endJob(id);
+      this.#running.delete(id);
+      throw error;
+    });
+    const collected = new JobResults(tasks.length);
+    const late = setTimeout(() => job.leave().catch(onError), waitSeconds * 1000);
+    await within(
+      (waitSeconds + CLAIM_SECONDS) * 1000,
+      Promise.race([collected.ready, this.#run(job, stopping, collected)]),
+    );
+    clearTimeout(late);
+    const { results } = collected;
+    const count = results.filter((one) => one !== undefined).length;
+    if (count < tasks.length) {
+      onError(payNodeError("GATEWAY_JOB_FAILED", `Job ${id} has ${count} results of ${tasks.length}.`));
       await within(CLOSE_MS, job.leave().catch(onError));
     }
-    return results;
+    return { job, results };
   }
 
-  /** Closes a job when its time is over, and resolves once all has come that workers had begun by then. */
-  async #closeLate(job: Job, count: () => number, signal: AbortSignal): Promise<void> {
-    await sleep(this.#parts.waitSeconds * 1000, undefined, { signal });
-    await job.leave({ signal });
-    for (; ; await sleep(1000, undefined, { signal })) {
-      const { claimed, committed, revealed, settled } = progressOf(await job.state({ signal }), Date.now() / 1000);
-      if (claimed + committed === 0 && count() >= revealed + settled) return;
-    }
+  /** Runs a job until its results are checked and the wrong ones are refuted. Never rejects. */
+  #run(job: Job, signal: AbortSignal, collected?: JobResults): Promise<void> {
+    const { conun, records, check: share, maxCoins, onError } = this.#parts;
+    const onEvent = (event: RunEvent): void => {
+      collected?.see(event);
+      for (const problem of problemsOf(event)) onError(problem);
+    };
+    const challenge = { maxCoins, approve: async () => maxCoins === undefined };
+    const policy = { until: "checked", check: { share, wait: true, backup: false }, challenge } as const;
+    const running = runJob(conun, job, { policy, store: records.runs, signal, onEvent })
+      .then(({ settled }) => {
+        if (settled !== undefined) return records.endJob(job.id, settled.spent);
+        records.markChecked(job.id);
+        records.postpone(job.id, job.spec.challengeWindow);
+      })
+      .catch((error: unknown) => {
+        if (signal.aborted) return;
+        onError(error);
+        records.postpone(job.id, RETRY_SECONDS);
+      })
+      .catch(onError)
+      .finally(() => this.#running.delete(job.id));
+    this.#running.set(job.id, running);
+    return running;
+  }
+
+  /** Resolves when the runs that are under way have ended. */
+  async idle(): Promise<void> {
+    await Promise.all(this.#running.values());
   }
 
   /** Settles the jobs whose windows are over, and those that an earlier process has left without results. */
   async settle(signal: AbortSignal): Promise<void> {
-    const due = this.#parts.records.jobs(Date.now()).filter(({ id }) => !this.#awaited.has(id));
+    const due = this.#parts.records.jobs(Date.now()).filter(({ id }) => !this.#running.has(id));
     const work = async (): Promise<void> => {
       for (let next = due.shift(); next !== undefined && !signal.aborted; next = due.shift()) {
         await this.#settle(next, signal);
@@ -126,7 +142,7 @@ export class Jobs {
     await Promise.all(Array.from({ length: SETTLED_AT_ONCE }, work));
   }
 
-  async #settle({ id, block, ends }: OpenJob, signal: AbortSignal): Promise<void> {
+  async #settle({ id, block, ends, isChecked }: OpenJob, signal: AbortSignal): Promise<void> {
     const { conun, records, onError } = this.#parts;
     let pause = SETTLE_SECONDS;
     try {
@@ -134,6 +150,9 @@ export class Jobs {
       const job = await conun.attach(id, { fromBlock: Math.max(conun.client.deployment.block, block - 64), signal });
       pause = Math.max(pause, job.spec.challengeWindow / 4);
       await job.leave({ signal });
+      // An earlier run was interrupted: there may be results to check, or disputes to finish.
+      if (!isChecked && !progressOf(await job.state({ signal }), Date.now() / 1000).done)
+        return void this.#run(job, signal);
       records.endJob(id, (await job.settle({ timeouts: { total: SETTLE_SECONDS }, signal })).spent);
     } catch (error) {
       if (signal.aborted) return;
@@ -143,4 +162,17 @@ export class Jobs {
       records.postpone(id, pause);
     }
   }
+}
+
+/** What the gateway's owner should hear of. */
+function problemsOf(event: RunEvent): readonly unknown[] {
+  if (event.type === "trouble") return [event.error];
+  if (event.type !== "wrong" && event.type !== "unchallenged") return [];
+  const why =
+    event.type === "unchallenged" &&
+    (event.reason === "limit" ? "--max-coins does not allow it." : describeError(event.error).message);
+  const fate = why === false ? "" : ` It was not challenged: ${why}`;
+  return event.results.map(({ owner, batch, jobId }) =>
+    payNodeError("GATEWAY_RESULT_WRONG", `${owner} returned a wrong result in batch ${batch} of job ${jobId}.${fate}`),
+  );
 }

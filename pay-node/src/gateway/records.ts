@@ -1,6 +1,6 @@
 import { join } from "node:path";
 import type { DatabaseSync } from "node:sqlite";
-import type { JobId } from "@conun/sdk";
+import type { Address, JobId, RunStore } from "@conun/sdk";
 import { atomically, openDatabase } from "../seller/database.ts";
 
 const MIGRATIONS = [
@@ -11,6 +11,12 @@ const MIGRATIONS = [
   CREATE TABLE answer (sale TEXT PRIMARY KEY, key TEXT, at INTEGER NOT NULL, bytes INTEGER NOT NULL, body TEXT NOT NULL) STRICT;
   CREATE INDEX answer_by_key ON answer (key);
   CREATE INDEX answer_by_age ON answer (at, bytes);
+  `,
+  // A job that was postponed had its results.
+  `
+  ALTER TABLE job ADD COLUMN checked INTEGER NOT NULL DEFAULT 0;
+  UPDATE job SET checked = due > 0;
+  CREATE TABLE dishonest (owner TEXT PRIMARY KEY) STRICT;
   `,
 ];
 
@@ -24,9 +30,11 @@ export interface OpenJob {
   readonly budget: bigint;
   /** Milliseconds since 1970 after which it cannot be posted any more. */
   readonly ends: number;
+  /** Whether its results are checked and its disputes are over, so that it only has to be settled. */
+  readonly isChecked: boolean;
 }
 
-/** What a gateway must not forget beside its payments: jobs to settle, and answers that were paid for. */
+/** What a gateway must not forget beside its payments: jobs to settle, dishonest workers, and answers that were paid for. */
 export class Records {
   readonly #database: DatabaseSync;
 
@@ -38,8 +46,24 @@ export class Records {
     this.#database.close();
   }
 
-  addJob({ id, block, budget, ends }: OpenJob): void {
-    this.#database.prepare("INSERT INTO job VALUES (?, ?, ?, ?, 0)").run(id, block, String(budget), ends);
+  /** One record for all jobs: a worker that was dishonest in one is trusted in no other. */
+  readonly runs: RunStore = {
+    read: async () => {
+      const rows = this.#database.prepare("SELECT owner FROM dishonest").all();
+      return { dishonest: rows.map(({ owner }) => owner as Address) };
+    },
+    update: async (_, change) => {
+      const insert = this.#database.prepare("INSERT OR IGNORE INTO dishonest VALUES (?)");
+      for (const owner of change({}).dishonest ?? []) insert.run(owner);
+    },
+  };
+
+  addJob({ id, block, budget, ends }: Omit<OpenJob, "isChecked">): void {
+    this.#database.prepare("INSERT INTO job VALUES (?, ?, ?, ?, 0, 0)").run(id, block, String(budget), ends);
+  }
+
+  markChecked(id: JobId): void {
+    this.#database.prepare("UPDATE job SET checked = 1 WHERE id = ?").run(id);
   }
 
   /** Leaves a job alone for so many seconds. */
@@ -49,7 +73,9 @@ export class Records {
 
   jobs(dueBy = Number.MAX_SAFE_INTEGER): OpenJob[] {
     const rows = this.#database.prepare("SELECT * FROM job WHERE due <= ? ORDER BY due").all(dueBy);
-    return rows.map((row) => ({ ...row, budget: BigInt(row.budget as string) }) as OpenJob);
+    return rows.map(
+      ({ checked, ...row }) => ({ ...row, budget: BigInt(row.budget as string), isChecked: checked === 1 }) as OpenJob,
+    );
   }
 
   /** @param spent Undefined for one that was never posted. */

@@ -6,12 +6,13 @@ import { get } from "node:https";
 import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
 import { X402_ADDRESSES } from "@conun/contracts";
-import { type Address, CON, type ConunError, createClient } from "@conun/sdk";
+import { type Address, CON, type ConunError, createClient, getJobState } from "@conun/sdk";
 import { tokenContract } from "@conun/sdk/pay";
 import { wrapAxiosWithPayment } from "@x402/axios";
 import { decodePaymentRequiredHeader, decodePaymentSignatureHeader } from "@x402/core/http";
 import { wrapFetchWithPayment, x402HTTPClient } from "@x402/fetch";
 import axios from "axios";
+import { startForgers } from "../../../cli/src/local/forgers.ts";
 import { at } from "../../../scripts/lib/workspace.ts";
 import { openPayMarket, type PayMarket } from "../../../test/lib/pay-market.ts";
 import { until } from "../../../test/lib/until.ts";
@@ -132,6 +133,41 @@ describe("a gateway", function () {
       await restart(await gatewayOptions(pay, 0n));
       equal((await (await unpaid(RUN)).json()).error.code, "FUNDS_LOW");
       deepEqual(errors.splice(0), ["GATEWAY_FUNDS_LOW"]);
+    });
+  });
+
+  describe("with a forger", () => {
+    let forgers;
+    let owner;
+    before(async () => {
+      owner = await pay.market.account();
+      const { signal } = new AbortController();
+      forgers = await startForgers(pay.market.workplace, [owner], { signal, onError: () => undefined });
+      options = { ...options, ...(await gatewayOptions(pay)) };
+    });
+    after(async () => {
+      await forgers?.stop();
+      options = { ...options, ...(await gatewayOptions(pay)) };
+    });
+
+    async function buyAndRefute() {
+      const { result, receipt } = await (await (await buyer("exact")).ask("run", RUN)).json();
+      deepEqual([result.output, receipt.checked], ["168\n", { corrected: 1 }]);
+      await until("the settlement", () => gateway.earnings().open.jobs === 0);
+      const { batches } = await getJobState(pay.client, { jobId: receipt.jobId });
+      const attempts = batches.get(0n).assignments.filter(({ resultRoot }) => resultRoot !== undefined);
+      deepEqual(
+        attempts.map((one) => [one.owner, one.status]),
+        [[owner.address, "refuted"]],
+      );
+      deepEqual([gateway.earnings().settled.spent, errors.splice(0)], [0n, ["GATEWAY_RESULT_WRONG"]]);
+    }
+
+    it("sells the correct result, does not pay the forger, and still distrusts it after a restart", async () => {
+      await restart();
+      await buyAndRefute();
+      await restart({ check: 0 });
+      await buyAndRefute();
     });
   });
 

@@ -11,6 +11,7 @@ export { type FileContent, isTemporary, requirePrivate, temporaryBeside, writeAt
 export { Conun, fileLoader, type NetworkConnectOptions, type NodeConnectOptions } from "./conun.ts";
 export { assertKeyAllowed, developmentAddress, developmentSigner, isDevelopmentKey } from "./devkeys.ts";
 export * from "./keystore.ts";
+export { LocalRuntime } from "./local-runtime.ts";
 export { forgetAddress, isMemberAddress, type OpenOptions, openNetwork, rememberMembers } from "./members.ts";
 export { loadDeployment, loadNetwork, type NetworkDefinition, type NetworkOptions, saveNetwork } from "./networks.ts";
 export type { Following } from "./packages/progress.ts";

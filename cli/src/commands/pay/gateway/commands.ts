@@ -1,6 +1,7 @@
 import { type Actions, collect, whole } from "@conun/cli-kit";
 import { type Command, InvalidArgumentError, Option } from "commander";
 import type { Context } from "../../../globals.ts";
+import { amount } from "../../job/options.ts";
 import { GATEWAY_PORT } from "../defaults.ts";
 import { trustedProxyOption } from "./proxy-option.ts";
 
@@ -25,6 +26,11 @@ export function addGatewayCommands(program: Command, pay: Command, act: Actions<
       collect,
     )
     .option("--check <share>", "fraction of tasks to recompute here as spot checks, 0 to 1 (default: 0.02)", upTo(1))
+    .option(
+      "--max-coins <amount>",
+      "maximum native tokens for challenging the wrong results of one job (default: unlimited)",
+      amount,
+    )
     .option(
       "--capacity <n>",
       "maximum concurrent paid requests; further clients are asked to retry",

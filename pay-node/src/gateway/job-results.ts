@@ -1,0 +1,39 @@
+import type { Progress, RunEvent, TaskResult } from "@conun/sdk";
+
+/** Collects the results of a job's run for its buyers. */
+export class JobResults {
+  readonly #results: (TaskResult | undefined)[];
+  readonly #ready = Promise.withResolvers<void>();
+  #progress: Progress | undefined;
+  /** Whether results that have arrived may still be corrected, because a worker was found dishonest. */
+  #isInDoubt = false;
+
+  constructor(tasks: number) {
+    this.#results = new Array(tasks).fill(undefined);
+  }
+
+  /** Resolves when every task has a checked result, or when the job is closed and the missing ones cannot come. */
+  get ready(): Promise<void> {
+    return this.#ready.promise;
+  }
+
+  /** The results that may be sold now. */
+  get results(): readonly (TaskResult | undefined)[] {
+    const isCertain = (one?: TaskResult): boolean => one?.check === "recomputed" || one?.check === "corrected";
+    return this.#results.map((one) => (!this.#isInDoubt || isCertain(one) ? one : undefined));
+  }
+
+  see(event: RunEvent): void {
+    if (event.type === "result") this.#results[event.result.index] = event.result;
+    if (event.type === "progress") this.#progress = event.progress;
+    if (event.type === "wrong" || event.type === "complete") this.#isInDoubt = event.type === "wrong";
+    if (event.type === "complete" || this.#isCutShort) this.#ready.resolve();
+  }
+
+  get #isCutShort(): boolean {
+    if (this.#progress?.closed !== true) return false;
+    const { claimed, committed, revealed, settled } = this.#progress;
+    const count = this.#results.filter((one) => one !== undefined).length;
+    return claimed + committed === 0 && count >= revealed + settled && count < this.#results.length;
+  }
+}
