@@ -21,6 +21,7 @@ const PROGRAMS: Readonly<Record<string, (text: string) => string>> = {
   join: (text) => `<${text}>`,
 };
 const STEPS = [{ program: "double" }, { program: "join", group: 2 }];
+const OWNER = "0x01";
 const INPUTS = ["a", "", "c", "d", "e", "f"];
 
 /** A market in which each task costs 1 wei, and each job ties up twice that. */
@@ -38,7 +39,12 @@ class Market {
   }
 
   readonly requester: Requester = {
-    client: { provider: { getBlock: async () => ({ number: 9, hash: "0x", parentHash: "0x", timestamp: 10_000 }) } },
+    withReposts: async (job: Job) => job,
+    client: {
+      address: OWNER,
+      deployment: {},
+      provider: { getBlock: async () => ({ number: 9, hash: "0x", parentHash: "0x", timestamp: 10_000 }) },
+    },
     load: async (program: string) => ({ id: program, name: program }),
     find: async (key: string) => this.jobs.get(key),
     estimate: async (_: unknown, inputs: Iterable<string>) => ({ tiedUp: 2n * BigInt((await listed(inputs)).length) }),
@@ -63,7 +69,7 @@ class Market {
     }));
     const made = Object.assign(job, {
       id: key,
-      spec: { ...job.spec, budget, limits: { ...job.spec.limits, pages: 1n } },
+      spec: { ...job.spec, requester: OWNER, budget, limits: { ...job.spec.limits, pages: 1n } },
       settle: async () => ({ spent }),
       async *progress() {
         yield { done: true, settled: texts.length, spent };

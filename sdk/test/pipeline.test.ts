@@ -18,10 +18,11 @@ function requester(jobs: Readonly<Record<string, { done?: boolean; settled?: num
       const found = jobs[key];
       if (found === undefined) return undefined;
       const progress = { done: true, settled: 1, spent: found.settled === 0 ? 0n : 1n, ...found };
-      const spec = { limits: LIMITS, replicas: 1, resolver: NOBODY };
+      const spec = { limits: LIMITS, replicas: 1, resolver: NOBODY, taskCount: 1n, batchSize: 1 };
       return {
         id: key,
         spec,
+        state: async () => ({ batches: new Map() }),
         async *progress() {
           yield progress;
         },
@@ -82,6 +83,15 @@ describe("the steps of a pipeline", () => {
 });
 
 describe("the money that jobs share", () => {
+  it("is lent to a holder without waiting for that holder", async () => {
+    const purse = new Purse(5n);
+    await purse.take(3n);
+    expect(await purse.takeMore(4n)).to.equal(2n);
+    purse.add(2n);
+    purse.giveBack(1n);
+    expect(await purse.take(9n)).to.equal(3n);
+  });
+
   it("is waited for where others hold it, and all that is left is enough where nobody does", async () => {
     const purse = new Purse(con("5"));
     const taken: string[] = [];

@@ -263,7 +263,7 @@ export class Conun {
   }
 
   /**
-   * Runs a program on the outputs of another job, or of several, one behind another; they are waited for. Where a task
+   * Runs a program on the outputs of another job, or of several, one behind another; they are waited for and checked. Where a task
    * failed, its group is left out.
    *
    * @throws ConunError `PIPELINE_STOPPED` if no task gave anything, and as {@link map}.
@@ -277,9 +277,9 @@ export class Conun {
     program: Program,
     { group, onLeftOut, ...options }: MapOptions & JoinOptions = {},
   ): Promise<Job> {
-    const { outputSource } = await pipelines();
+    const { checkedOutputs } = await pipelines();
     const joining = { group, onLeftOut, signal: options.signal };
-    const source = await outputSource(jobs instanceof Job ? [jobs] : jobs, this.#requireStorages(), joining);
+    const source = await checkedOutputs(this, jobs instanceof Job ? [jobs] : jobs, this.#requireStorages(), joining);
     return this.map(program, source.read(), { ...source.stored, ...options });
   }
 

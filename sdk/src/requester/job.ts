@@ -72,6 +72,11 @@ export interface ResultsOptions extends GatherOptions {
    * posted comes at once, unless `check` is false.
    */
   readonly final?: boolean | undefined;
+  /**
+   * With false, results are checked by their hashes where the storage allows it, and `output` may be empty unless the result
+   * is `corrected` or comes from a repost.
+   */
+  readonly outputs?: boolean | undefined;
 }
 
 /** What a finished job cost. */
@@ -217,12 +222,15 @@ export class Job {
   async *results(options: ResultsOptions = {}): AsyncGenerator<TaskResult, void, undefined> {
     const { final = true, check = {}, signal, timeouts = {} } = options;
     const storages = this.#requireStorages();
-    const { readResults } = await import("./on-demand.ts");
+    const { fetchWithoutOutputs, readResults } = await import("./on-demand.ts");
     const { id, spec } = this;
     const job: FollowedJob = {
       ...{ id, spec, source: this.#source(), runtime: runtimeOf(this.#client) },
       looks: (either) => this.#follow({ ...options, signal: either }, true),
-      fetch: (candidate, hints, either) => fetchResults(spec, candidate, hints, storages, either),
+      fetch: async (candidate, hints, either) =>
+        (options.outputs === false
+          ? await fetchWithoutOutputs(candidate, hints, storages.storage, either)
+          : undefined) ?? fetchResults(spec, candidate, hints, storages, either),
     };
     const checking = check && {
       ...check,

@@ -12,6 +12,7 @@ export { prepareJob } from "./submit/prepare.ts";
 export { requireReachable } from "./submit/reach.ts";
 export { requestData } from "./track/data-request.ts";
 export { deliveredOutputs } from "./track/delivered-outputs.ts";
+export { fetchWithoutOutputs } from "./track/fetch-leaves.ts";
 export { readResults } from "./track/results.ts";
 export { challengeResults } from "./verify/challenge.ts";
 export { challengerOf } from "./verify/challenger.ts";

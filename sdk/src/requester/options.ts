@@ -80,6 +80,8 @@ export interface JobOptions {
   readonly repost?: boolean | undefined;
   /** Called when tasks are posted again, or cannot be. */
   readonly onRepost?: ((repost: Repost) => void) | undefined;
+  /** Gives wei of CON for a repost, up to what is wished, in addition to the budget. A pipeline lends its own this way. */
+  readonly extraFunds?: ((wished: bigint) => Promise<bigint>) | undefined;
   /** Idempotency: the same key of the same account never posts twice; the job that exists is returned. */
   readonly key?: string | undefined;
   readonly name?: string | undefined;

@@ -20,7 +20,7 @@ export async function finishedJob(outcomes: readonly Outcome[], batchSize: numbe
   const told: object[] = [];
   for (let firstTask = 0, batch = 0n; firstTask < outcomes.length; firstTask += batchSize, batch++) {
     const own = outcomes.slice(firstTask, firstTask + batchSize);
-    const place = { batch, firstTask: BigInt(firstTask), count: own.length };
+    const place = { batch, firstTask: BigInt(firstTask), count: own.length, assignments: [] };
     if (own.includes(undefined)) {
       batches.set(batch, { ...place, status: "refunded" });
       continue;
@@ -29,7 +29,7 @@ export async function finishedJob(outcomes: readonly Outcome[], batchSize: numbe
       const output = new TextEncoder().encode(text);
       return { kind: "halted", code: text === "failed" ? 1 : 0, steps: 7n, output };
     });
-    told.push(...results.map((result, i) => ({ ...result, index: firstTask + i })));
+    told.push(...results.map((result, i) => ({ ...result, index: firstTask + i, batch })));
     const { resultRoot, hint } = await publishOutputs({ firstTask, results }, storage);
     batches.set(batch, { ...place, status: "settled", resultRoot, paid: BigInt(own.length) });
     timeline.push({ name: "ResultRevealed", batch, slot: 0, turn: 0, resultRoot, hint });
@@ -38,7 +38,7 @@ export async function finishedJob(outcomes: readonly Outcome[], batchSize: numbe
     id: "0x01",
     spec,
     wait: async () => undefined,
-    state: async () => ({ spec, batches, timeline }),
+    state: async () => ({ spec, batches, timeline, spent: 0n }),
     async *results() {
       yield* told;
     },

@@ -131,7 +131,7 @@ export interface WaitingOptions {
 }
 
 export function addWaitingOptions(command: Command): Command {
-  return command
+  command
     .option("--timeout <seconds>", "stop waiting after this time; the job keeps running", whole(1, 2 ** 31))
     .option(
       "--early",
@@ -139,7 +139,13 @@ export function addWaitingOptions(command: Command): Command {
     )
     .addOption(
       new Option("--final", "wait until the results are final (default without a terminal)").conflicts("early"),
-    )
+    );
+  return addCheckOptions(command);
+}
+
+/** The options of all commands that check results. */
+export function addCheckOptions(command: Command): Command {
+  return command
     .option(
       "--check <share>",
       "fraction of tasks that this machine recomputes as spot checks, 0 to 1 (default: 0.02)",

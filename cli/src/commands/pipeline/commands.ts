@@ -1,20 +1,20 @@
 import { type Actions } from "@conun/cli-kit";
 import type { Command } from "commander";
 import type { Context } from "../../globals.ts";
-import { amount } from "../job/options.ts";
+import { addCheckOptions, amount } from "../job/options.ts";
 
 const FILE = "pipeline file in TOML (see docs/guides/pipelines.md)";
 
 /** Adds `conun pipeline`: jobs that follow jobs. */
 export function addPipelineCommands(program: Command, act: Actions<Context>): void {
   const group = program.command("pipeline").description("run jobs whose inputs are the outputs of other jobs");
-  group
+  const run = group
     .command("run")
     .description("run or resume all steps, and write the results of the last one")
     .argument("<file>", FILE)
     .option("--budget <con>", "maximum cost of all steps together, in CON (default: the file's budget, or 5)", amount)
-    .option("--out <folder>", "folder for the results (default: as in the file)")
-    .action(act(async () => (await import("./run.ts")).runCommand));
+    .option("--out <folder>", "folder for the results (default: as in the file)");
+  addCheckOptions(run).action(act(async () => (await import("./run.ts")).runCommand));
   group
     .command("explain")
     .description("show each step's status, cost and failed tasks")

@@ -10,13 +10,15 @@ import { conText, count, pairs, type Row } from "../../output/output.ts";
 import { waitingBar } from "../../output/progress.ts";
 import { argumentText } from "../../output/words.ts";
 import { folderOf } from "../job/map.ts";
+import type { WaitingOptions } from "../job/options.ts";
 import { confirmSpending } from "../job/plan/confirm.ts";
 import { showMeasuring } from "../job/plan/measuring.ts";
 import { loadTold } from "../job/plan/preparing.ts";
 import { QUORUM_WARNING } from "../job/plan/warnings.ts";
-import { updateRecord } from "../job/record/record.ts";
+import { records, updateRecord } from "../job/record/record.ts";
 import { type Collected, postingFailed, writeResults } from "../job/results/collect.ts";
 import { settledBy } from "../job/settle/leaving.ts";
+import { challengePolicy, runNotes } from "../job/track/run-notes.ts";
 import { AgainQuestions } from "./again.ts";
 import { moveEarlier, requireRoom } from "./earlier.ts";
 import { type Pipeline, readPipeline } from "./file.ts";
@@ -25,6 +27,8 @@ import { StepsProgress } from "./progress.ts";
 import { savedResults } from "./saved.ts";
 import { StepWindows } from "./windows.ts";
 
+type Checking = Pick<WaitingOptions, "check" | "maxCoins">;
+
 /** Later steps cannot be measured before their inputs are there. This pays for some fifteen hours of a thread. */
 const DEFAULT_BUDGET = con("5");
 
@@ -32,7 +36,7 @@ const DEFAULT_BUDGET = con("5");
 export async function runCommand(
   context: Context,
   path: string,
-  given: { readonly budget?: bigint; readonly out?: string },
+  given: Checking & { readonly budget?: bigint; readonly out?: string },
 ): Promise<void> {
   const { out } = context;
   const pipeline = await readPipeline(context, path);
@@ -61,7 +65,7 @@ export async function runCommand(
       return;
     }
     await confirmSpending(context, `Run ${what}?`);
-    const { stages, stopped } = await runSteps(context, conun, pipeline, { budget, out: target }).catch(
+    const { stages, stopped } = await runSteps(context, conun, pipeline, { ...given, budget, out: target }).catch(
       (error: unknown) => {
         throw context.signal.aborted ? detached(path) : postingFailed(context, conun, error);
       },
@@ -74,7 +78,12 @@ export async function runCommand(
       missed += leftOut;
     }
     if (stages.size > 1) out.note(`all steps: ${roughCon(all)}`);
-    await writeEnds(context, conun, pipeline, stages, { out: target, isWhole: missed === 0, spent: all });
+    await writeEnds(context, conun, pipeline, stages, {
+      ...given,
+      out: target,
+      isWhole: missed === 0,
+      spent: all,
+    });
     if (stopped !== undefined) throw stopped;
     if (missed > 0) {
       const hint = `For details: ${COMMAND} pipeline explain ${argumentText(path)}`;
@@ -98,7 +107,7 @@ async function runSteps(
   context: Context,
   conun: Conun,
   { steps, names, inputs, key }: Pipeline,
-  { budget, out }: { readonly budget: bigint; readonly out: string | undefined },
+  { budget, out, check, maxCoins }: Checking & { readonly budget: bigint; readonly out: string | undefined },
 ): Promise<Ended> {
   const { signal } = context;
   const programs: LoadedProgram[] = [];
@@ -114,6 +123,8 @@ async function runSteps(
   });
   const bar = waitingBar(context.out, () => windows.isNamed);
   const questions = new AgainQuestions(context, names, budget);
+  const warn = runNotes(context, conun.client);
+  let isAsking = false;
   const saved = savedResults((job, step) => [
     folderOf(job.id),
     ...(out === undefined ? [] : [out, join(out, folderNameOf(steps, step))]),
@@ -124,6 +135,16 @@ async function runSteps(
       key,
       signal,
       saved,
+      store: records,
+      check: { share: check },
+      challenge: challengePolicy(context, conun.client, maxCoins, (ask) => {
+        bar.end();
+        isAsking = true;
+        return ask().finally(() => {
+          isAsking = false;
+        });
+      }),
+      onEvent: (_, event) => warn(event),
       ...notes.hooks,
       onMeasuring: showMeasuring(context),
       onGone: (gone) => {
@@ -134,7 +155,7 @@ async function runSteps(
         notes.posted(told.step);
         progress.tell(told);
         void windows.see(told);
-        if (!questions.isOpen) bar.tell(progress.share, progress.text);
+        if (!questions.isOpen && !isAsking) bar.tell(progress.share, progress.text);
       },
       onStage: (step, stage) => {
         progress.end(step);
@@ -169,7 +190,12 @@ async function writeEnds(
   conun: Conun,
   { steps }: Pipeline,
   stages: Ended["stages"],
-  { out, isWhole, spent }: { readonly out: string | undefined; readonly isWhole: boolean; readonly spent: bigint },
+  {
+    out,
+    isWhole,
+    spent,
+    check,
+  }: Checking & { readonly out: string | undefined; readonly isWhole: boolean; readonly spent: bigint },
 ): Promise<void> {
   const ends = endsOf(steps, out);
   const collected: (Collected & { readonly step: number })[] = [];
@@ -182,7 +208,10 @@ async function writeEnds(
     const aside = named === undefined ? undefined : await moveEarlier(named, job.id);
     if (aside !== undefined) context.out.note(`the results of an earlier run are now in ${aside}`);
     const folder = named ?? folderOf(job.id);
-    collected.push({ step: step + 1, ...(await writeResults(context, conun, job, folder, {})) });
+    collected.push({
+      step: step + 1,
+      ...(await writeResults(context, conun, job, folder, { ...(check !== undefined && { check }), final: true })),
+    });
   }
   if (collected.length === 0) return;
   const ok = isWhole && collected.length === ends.length && collected.every(({ value }) => value.ok);

@@ -52,25 +52,28 @@ interface Parts extends AgainOptions, Reach {
 /**
  * Sees to it that the outputs of a step that was posted before can be had: tasks whose outputs are gone are run again.
  *
+ * @returns `gone` if some are, and there is no `onGone`.
  * @throws ConunError `PIPELINE_STOPPED` if they cannot be had.
  */
 export async function ensureOutputs(
   one: PlacedStep & { readonly job: Job },
   step: number,
   parts: Parts,
-): Promise<void> {
+): Promise<"kept" | "restored" | "gone"> {
   const { signal, saved, onGone } = parts;
   const { job } = one;
   const restore = (gone: readonly Candidate[], from: Parameters<typeof bringBack>[2]) =>
     gone.length === 0 ? gone : bringBack(gone, parts, from);
-  if (one.reposts.length > 0) return requireKept([job, ...one.reposts], parts);
+  if (one.reposts.length > 0) return requireKept([job, ...one.reposts], parts).then(() => "kept");
   let gone = await goneBatches(job, parts);
+  if (gone.length === 0) return "kept";
   if (saved !== undefined) gone = await restore(gone, (batch) => savedResults(batch, (task) => saved(job, step, task)));
   for (const again of one.again) {
     const isThere = gone.length > 0 && (await goneBatches(again, parts)).length === 0;
     if (isThere) gone = await restore(gone, resultsFrom(again, gone.length, signal));
   }
-  if (gone.length === 0 || onGone === undefined) return;
+  if (gone.length === 0) return "restored";
+  if (onGone === undefined) return "gone";
   const tasks = gone.reduce((sum, { batch }) => sum + batch.count, 0);
   await onGone({ step, job, tasks, paid: gone.reduce((sum, { batch }) => sum + (batch.paid ?? 0n), 0n) });
   const which = `The outputs of ${tasks} tasks of job ${job.id} are gone from storage`;
@@ -85,7 +88,7 @@ export async function ensureOutputs(
       throw failure("PIPELINE_STOPPED", message, { cause: error, hint, details: { jobId: job.id } });
     });
   const left = await restore(gone, resultsFrom(again, gone.length, signal));
-  if (left.length === 0) return;
+  if (left.length === 0) return "restored";
   const hint = `Run the pipeline again to try once more; \`conun job describe ${again.id}\` says what became of them.`;
   throw failure("PIPELINE_STOPPED", `${which}, and running them again did not give all of them.`, {
     hint,

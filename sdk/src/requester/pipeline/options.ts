@@ -1,9 +1,9 @@
-import type { Client } from "../../client/client.ts";
 import type { Job } from "../job.ts";
-import type { EstimateOptions, JobOptions, MapOptions } from "../options.ts";
+import type { EstimateOptions, JobOptions } from "../options.ts";
 import type { Estimate } from "../plan/estimate.ts";
 import type { TaskInputs } from "../plan/inputs.ts";
 import type { LoadedProgram } from "../plan/program.ts";
+import type { RunConnection, RunEvent, RunOptions, RunPolicy } from "../run/types.ts";
 import type { Repost } from "../submit/repost/options.ts";
 import type { Progress } from "../track/progress.ts";
 import type { AgainOptions } from "./again.ts";
@@ -17,7 +17,10 @@ export interface PipelineProgress {
   readonly progress: Progress;
 }
 
-export interface PipelineOptions extends AgainOptions {
+export interface PipelineOptions
+  extends AgainOptions,
+    Pick<RunPolicy, "check" | "challenge">,
+    Pick<RunOptions, "store"> {
   /** Wei of CON that all steps may cost together. */
   readonly budget: bigint;
   /** Names the pipeline: with the same key it goes on where it was, and no step is paid twice. */
@@ -34,6 +37,8 @@ export interface PipelineOptions extends AgainOptions {
   /** Called while a long task of a step is run here, before the step is posted. */
   readonly onMeasuring?: JobOptions["onMeasuring"];
   readonly onProgress?: ((progress: PipelineProgress) => void) | undefined;
+  /** Called with the events of a step's run, such as wrong results and challenges, but not with its results. */
+  readonly onEvent?: ((step: number, event: RunEvent) => unknown) | undefined;
   /**
    * Called with each step that is over, by its place: where others cannot be done, these were. Once more where tasks of it
    * were run again.
@@ -43,18 +48,18 @@ export interface PipelineOptions extends AgainOptions {
 
 /** A step that is over. */
 export interface PipelineStage {
-  /** Its `results` have those of tasks that were posted again in their places. */
+  /** Its `results` include those that were corrected here, and those of tasks that were posted again. */
   readonly job: Job;
   /** Wei that left the budget. */
   readonly spent: bigint;
   /** Tasks of the steps before whose outputs it did not get, because one of their group failed. */
   readonly leftOut: number;
+  /** Tasks whose spot checks were due and could not be run. */
+  readonly unchecked: number;
 }
 
 /** What posts and finds jobs. */
-export interface Requester extends Finder {
-  readonly client: Client;
+export interface Requester extends Finder, RunConnection {
   estimate(program: LoadedProgram, inputs: TaskInputs, options: EstimateOptions): Promise<Estimate>;
   map(program: LoadedProgram, inputs: TaskInputs, options: JobOptions): Promise<Job>;
-  withReposts(job: Job, options: MapOptions): Promise<Job>;
 }

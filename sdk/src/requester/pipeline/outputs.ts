@@ -81,7 +81,7 @@ async function* resultsOf(
 ): AsyncGenerator<Pick<TaskResult, "index" | "output" | "kind" | "code">, void, undefined> {
   let first = 0;
   for (const job of jobs) {
-    // What the chain has accepted, as a storage service joins it: a step has the same inputs each time.
+    // They were checked before, and another sample could give a step other inputs each time.
     for await (const { index, output, kind, code } of job.results({ check: false, signal })) {
       yield { index: first + index, output, kind, code };
     }

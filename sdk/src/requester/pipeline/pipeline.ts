@@ -1,12 +1,30 @@
 import type { Storages } from "../../storage/storages.ts";
 import type { Job } from "../job.ts";
 import type { TaskInputs } from "../plan/inputs.ts";
+import { runChecked } from "./checked.ts";
 import type { PipelineOptions, PipelineStage, Requester } from "./options.ts";
+import { checkGroup, type JoinOptions } from "./outputs.ts";
 import { PipelineRun } from "./run.ts";
-import { outputSource } from "./source.ts";
+import { type OutputSource, outputSource } from "./source.ts";
 import { type Finder, type PipelineStep, placeSteps } from "./steps.ts";
 
-export { outputSource };
+/** The outputs of jobs as the inputs of another one, once they are final and checked. Wrong ones are challenged meanwhile. */
+export async function checkedOutputs(
+  conun: Requester,
+  jobs: readonly Job[],
+  storages: Storages,
+  joining: JoinOptions,
+): Promise<OutputSource> {
+  checkGroup(joining.group ?? 1);
+  const options = { policy: { settle: false, leave: false }, signal: joining.signal };
+  const checked = await Promise.all(jobs.map((job) => runChecked(conun, job, options)));
+  for (const { refusal } of checked) if (refusal !== undefined) throw refusal;
+  return outputSource(
+    checked.map(({ job }) => job),
+    storages,
+    joining,
+  );
+}
 
 /** The jobs of each step of a pipeline: its own, then those that ran tasks of it again. */
 export async function pipelineJobs(

@@ -30,6 +30,17 @@ export class Purse {
     return taken;
   }
 
+  /** As {@link take}, for a holder, who does not wait for itself. */
+  async takeMore(wished: bigint, signal?: AbortSignal): Promise<bigint> {
+    this.giveBack(0n);
+    return this.take(wished, signal);
+  }
+
+  /** Returns money without ending a holding. */
+  add(amount: bigint): void {
+    this.#left += amount;
+  }
+
   /** Ends a holding. @param rest What of it was not spent. */
   giveBack(rest: bigint): void {
     this.#left += rest;

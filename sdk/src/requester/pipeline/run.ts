@@ -1,21 +1,18 @@
 import { ConunError } from "../../errors/error.ts";
-import { max } from "../../protocol/amounts.ts";
 import type { Storages } from "../../storage/storages.ts";
 import type { Job } from "../job.ts";
 import type { JobOptions } from "../options.ts";
 import type { TaskInputs } from "../plan/inputs.ts";
-import { mayRepost } from "../submit/prepare.ts";
-import type { Repost } from "../submit/repost/options.ts";
-import { postAgain } from "../submit/repost/post.ts";
+import type { RunEvent } from "../run/types.ts";
 import { ensureOutputs } from "./again.ts";
-import { cutTasks } from "./cut.ts";
-import { goneBatches, type Reach } from "./gone.ts";
+import { type CheckedJob, runChecked } from "./checked.ts";
+import type { Reach } from "./gone.ts";
 import type { TaskSpan } from "./groups.ts";
 import type { PipelineOptions, PipelineStage, Requester } from "./options.ts";
 import type { JoinOptions } from "./outputs.ts";
 import { Purse } from "./purse.ts";
 import { type OutputSource, outputSource } from "./source.ts";
-import type { PlacedStep } from "./steps.ts";
+import { type PlacedStep, progressNow } from "./steps.ts";
 
 interface Parts {
   readonly conun: Requester;
@@ -25,6 +22,16 @@ interface Parts {
   readonly placed: readonly PlacedStep[];
   readonly options: PipelineOptions;
 }
+
+/** A step that is over. */
+interface Stage extends PipelineStage, Pick<CheckedJob, "refusal"> {
+  /** The job as it was posted, until its results have been checked by this run. */
+  readonly toCheck?: Job | undefined;
+  /** Wei of `spent` that went to jobs which restored its outputs. */
+  readonly restoring: bigint;
+}
+
+const publicPart = ({ job, spent, leftOut, unchecked }: Stage): PipelineStage => ({ job, spent, leftOut, unchecked });
 
 /** The jobs of a step that stand on the chain already. */
 const postedOf = ({ job, isVoid, again, reposts }: PlacedStep): readonly Job[] =>
@@ -40,9 +47,9 @@ export class PipelineRun {
   readonly #broken = new AbortController();
   readonly #signal: AbortSignal;
   readonly #reach: Reach;
-  readonly #stages: Promise<PipelineStage>[] = [];
-  /** What it cost to have the outputs of steps again, by their places. */
-  readonly #ensured = new Map<number, Promise<bigint>>();
+  readonly #stages: Promise<Stage>[] = [];
+  /** The steps whose outputs are needed, by their places, once these are available and checked. */
+  readonly #ensured = new Map<number, Promise<Stage>>();
 
   constructor(parts: Parts) {
     const { placed, options } = parts;
@@ -59,17 +66,16 @@ export class PipelineRun {
     for (const place of this.#parts.placed.keys()) this.#stages.push(this.#run(place));
     await Promise.allSettled(this.#stages);
     this.#broken.signal.throwIfAborted();
-    return Promise.all(this.#stages.map(async (stage, place) => this.#withAgain(place, await stage)));
+    return Promise.all(this.#stages.map(async (stage, place) => publicPart(await (this.#ensured.get(place) ?? stage))));
   }
 
-  async #run(place: number): Promise<PipelineStage> {
+  async #run(place: number): Promise<Stage> {
     const { placed, options } = this.#parts;
     try {
-      const one = placed[place] as PlacedStep;
-      const stage = await this.#withReposts(one, place, await this.#runOnce(one, place));
+      const stage = await this.#runOnce(placed[place] as PlacedStep, place);
       const isRead = placed.some(({ sources }) => sources.includes(place));
-      if (!isRead) await this.#ensure(place);
-      options.onStage?.(place, await this.#withAgain(place, stage));
+      const ended = isRead ? stage : await this.#ensure(place, stage);
+      options.onStage?.(place, publicPart(ended));
       return stage;
     } catch (error) {
       if (!isStopped(error)) this.#broken.abort(error);
@@ -77,99 +83,113 @@ export class PipelineRun {
     }
   }
 
-  async #runOnce(one: PlacedStep, place: number): Promise<PipelineStage> {
+  async #runOnce(one: PlacedStep, place: number): Promise<Stage> {
+    const { conun } = this.#parts;
     const posted = postedOf(one);
-    let held = posted.length === 0 ? undefined : budgetOf(posted);
-    let spent = 0n;
+    const [known] = posted;
+    let held = known === undefined ? undefined : budgetOf(posted);
+    let spent: bigint | undefined;
     try {
-      const jobs = await this.#jobsBefore(one);
-      if (posted.length === 0) await this.#ensureAll(one.sources);
+      const jobs = await (known === undefined ? this.#checkedJobs(one) : this.#jobsBefore(one));
       let leftOut = 0;
       const onLeftOut = ({ count }: TaskSpan): void => {
         leftOut += count;
       };
-      const source = await this.#sourceOf(one, jobs, onLeftOut);
-      const read = (): TaskInputs => {
-        if (source.stored === undefined) leftOut = 0;
-        return source.read();
-      };
       const { group = 1 } = one.step;
       const post = async (): Promise<Job> => {
+        const source = await this.#sourceOf(one, jobs, onLeftOut);
+        // Its key names the jobs whose outputs it reads: there is nothing to compare.
+        if (known !== undefined && jobs.length > 0) return known;
+        const read = (): TaskInputs => {
+          if (source.stored === undefined) leftOut = 0;
+          return source.read();
+        };
         const posting = { ...settingsOf(one), ...source.stored, key: one.key };
         if (held !== undefined) return this.#map(one, read, { ...posting, budget: held });
         const job = await this.#pay(one, place, read, posting);
         held = job.spec.budget;
         return job;
       };
-      const [known, ...again] = posted;
-      // Its key names the jobs whose outputs it reads: there is nothing to compare.
-      const job = known !== undefined && jobs.length > 0 ? known : await post();
-      spent = held ?? 0n; // all of it, as far as is known before the end
-      const costs = await Promise.all([job, ...again].map((each) => this.#follow(each, place)));
-      spent = costs.reduce((sum, cost) => sum + cost);
+      // The step before may have no stored output at all, if an earlier run corrected them.
+      const job = await post().catch((error: unknown) => (known && isStopped(error) ? known : Promise.reject(error)));
       // Outputs that are gone do not tell which of them were left out, but the number of tasks does, more or less.
-      const tasks = jobs.reduce((sum, { spec }) => sum + Number(spec.taskCount), 0);
-      return { job, spent, leftOut: Math.max(leftOut, tasks - Number(job.spec.taskCount) * group) };
+      const [tasks, own] = [
+        jobs.reduce((sum, { spec }) => sum + Number(spec.taskCount), 0),
+        Number(job.spec.taskCount),
+      ];
+      const most = Math.max(0, Math.ceil(tasks / group) - own) * group;
+      leftOut = Math.min(most, Math.max(leftOut, tasks - own * group));
+      const restoring = await this.#settleAll(one.again);
+      let stage: Stage;
+      const states = await Promise.all(posted.map((each) => progressNow(each, this.#signal)));
+      if (known !== undefined && states.every(({ done }) => done)) {
+        // Its outputs may have expired, and are checked only if they are needed.
+        const whole = one.reposts.length === 0 ? job : await conun.withReposts(job, { repost: false });
+        const cost = restoring + (await this.#settleAll([job, ...one.reposts]));
+        stage = { job: whole, toCheck: job, spent: cost, restoring, leftOut, unchecked: 0, refusal: undefined };
+      } else {
+        const checked = await this.#check(job, place, true);
+        stage = { ...checked, spent: restoring + checked.spent, restoring, leftOut };
+      }
+      spent = stage.spent;
+      return stage;
     } finally {
-      if (held !== undefined) this.#purse.giveBack(max(0n, held - spent));
+      if (held !== undefined) this.#purse.giveBack(spent === undefined ? 0n : held - spent);
     }
   }
 
-  /** A step that is over, once its tasks that ran out of steps were posted again. */
-  async #withReposts(one: PlacedStep, place: number, stage: PipelineStage): Promise<PipelineStage> {
-    const { conun, placed } = this.#parts;
-    const jobs = [stage.job, ...one.reposts];
-    let { spent } = stage;
-    const isTooLate = placed.some((other) => other.sources.includes(place) && postedOf(other).length > 0);
-    while (!isTooLate && (await this.#mayRepost(one, jobs))) {
-      const again = await this.#repost(one, place, jobs.at(-1) as Job);
-      if (again === undefined) break;
-      jobs.push(again.job);
-      spent += again.spent;
-    }
-    return jobs.length === 1 ? stage : { ...stage, spent, job: await conun.withReposts(stage.job, { repost: false }) };
-  }
-
-  /** Whether tasks of the last of a step's jobs may be posted again. */
-  async #mayRepost(one: PlacedStep, jobs: readonly Job[]): Promise<boolean> {
-    const [last, before] = jobs.toReversed() as [Job, Job?];
-    // Tasks that needed no higher limit were lied about, which could go on until the budget is gone.
-    if (before !== undefined && last.spec.limits.steps <= before.spec.limits.steps) return false;
-    if (!mayRepost(settingsOf(one), last.spec) || one.again.length > 0) return false;
-    // Inputs go from storage when outputs do.
-    return !postedOf(one).includes(last) || (await goneBatches(last, this.#reach)).length === 0;
-  }
-
-  /** Posts the tasks of a job again that ran out of steps, out of the purse, and sees that to its end. */
-  async #repost(one: PlacedStep, place: number, job: Job): Promise<Omit<PipelineStage, "leftOut"> | undefined> {
-    const { conun, options } = this.#parts;
-    const tasks = await cutTasks(job, this.#reach);
-    if (tasks.length === 0) return undefined;
-    let held: bigint | undefined;
-    let spent = 0n;
-    const funds = async (_: bigint, wished: bigint): Promise<bigint> => {
-      held = await this.#purse.take(wished, this.#signal);
-      return held;
+  /**
+   * Runs a job of a step to its end. The caller holds a part of the purse, and accounts for all that this spends.
+   *
+   * @param mayRepost Whether tasks that run out of steps may be posted again, unless a later step has done without them.
+   */
+  async #check(job: Job, step: number, mayRepost: boolean): Promise<CheckedJob & { readonly spent: bigint }> {
+    const { conun, placed, options } = this.#parts;
+    const { check, challenge, store, prepaid, onMeasuring } = options;
+    const one = placed[step] as PlacedStep;
+    const isTooLate = placed.some((other) => other.sources.includes(step) && postedOf(other).length > 0);
+    let borrowed = 0n;
+    const extraFunds = async (wished: bigint): Promise<bigint> => {
+      const taken = await this.#purse.takeMore(wished, this.#signal);
+      borrowed += taken;
+      return taken;
     };
-    const posting = {
-      ...{ ...settingsOf(one), batchSize: undefined, repost: false, prepaid: options.prepaid, signal: this.#signal },
-      onMeasuring: options.onMeasuring,
-      onRepost: (repost: Repost) => options.onRepost?.(place, repost),
+    const reposts = mayRepost && !isTooLate && one.again.length === 0;
+    const repost = reposts ? { ...settingsOf(one), prepaid, onMeasuring, extraFunds } : { repost: false };
+    const onEvent = (event: RunEvent): unknown => {
+      if (event.type === "progress") options.onProgress?.({ step, job, progress: event.progress });
+      if (event.type === "repost") options.onRepost?.(step, event.repost);
+      return options.onEvent?.(step, event);
     };
-    try {
-      const again = await postAgain(conun, job, { tasks, program: one.program, funds }, posting);
-      if (again === undefined) return undefined;
-      spent = again.spec.budget;
-      spent = await this.#follow(again, place);
-      return { job: again, spent };
-    } finally {
-      if (held !== undefined) this.#purse.giveBack(held - spent);
-    }
+    const policy = { check, challenge, repost };
+    const checked = await runChecked(conun, job, { policy, store, onEvent, signal: this.#signal });
+    this.#purse.add(borrowed);
+    return { ...checked, spent: checked.spent ?? job.spec.budget };
+  }
+
+  /** Settles jobs whose results need no check, and gives what they cost. */
+  async #settleAll(jobs: readonly Job[]): Promise<bigint> {
+    const bills = await Promise.all(jobs.map((job) => job.settle({ signal: this.#signal })));
+    return bills.reduce((sum, { spent }) => sum + spent, 0n);
   }
 
   async #jobsBefore({ sources }: PlacedStep): Promise<readonly Job[]> {
-    const before = await Promise.all(sources.map((source) => this.#stages[source] as Promise<PipelineStage>));
+    const before = await Promise.all(sources.map((source) => this.#stages[source] as Promise<Stage>));
     return before.map(({ job }) => job);
+  }
+
+  /** The jobs that a step reads, once their outputs are available and checked. */
+  async #checkedJobs({ sources }: PlacedStep): Promise<readonly Job[]> {
+    const stages = await Promise.all(sources.map((source) => this.#stages[source] as Promise<Stage>));
+    const jobs: Job[] = [];
+    for (const [at, place] of sources.entries()) {
+      const [before, isKnown] = [stages[at] as Stage, this.#ensured.has(place)];
+      const stage = await this.#ensure(place, before);
+      if (!isKnown && stage.spent !== before.spent) this.#parts.options.onStage?.(place, publicPart(stage));
+      if (stage.refusal !== undefined) throw stage.refusal;
+      jobs.push(stage.job);
+    }
+    return jobs;
   }
 
   async #sourceOf(
@@ -210,68 +230,42 @@ export class PipelineRun {
     }
   }
 
-  /** Moves a job to its end, and tells how far it is. Gives what it cost. */
-  async #follow(job: Job, step: number): Promise<bigint> {
-    const over = new AbortController();
-    const either = AbortSignal.any([over.signal, this.#signal]);
-    const follow = async (): Promise<void> => {
-      for await (const progress of job.progress({ signal: either })) {
-        this.#parts.options.onProgress?.({ step, job, progress });
-      }
-    };
-    const following = follow().catch(() => undefined); // what goes wrong there ends the settling, too
-    try {
-      return (await job.settle({ signal: this.#signal })).spent;
-    } finally {
-      over.abort();
-      await following;
-    }
-  }
-
-  async #ensureAll(places: readonly number[]): Promise<void> {
-    for (const place of places) {
-      const isKnown = this.#ensured.has(place);
-      const cost = await this.#ensure(place);
-      if (isKnown || cost === 0n) continue;
-      const stage = await (this.#stages[place] as Promise<PipelineStage>);
-      this.#parts.options.onStage?.(place, await this.#withAgain(place, stage));
-    }
-  }
-
-  /** Sees to it, once, that the outputs of a step that is over can be had. Gives what that cost. */
-  #ensure(place: number): Promise<bigint> {
-    const ensured = this.#ensured.get(place) ?? this.#ensureOnce(this.#parts.placed[place] as PlacedStep, place);
+  /** Sees to it, once, that the outputs of a step that is over can be had, and are checked. */
+  #ensure(place: number, stage: Stage): Promise<Stage> {
+    const ensured = this.#ensured.get(place) ?? this.#ensureOnce(place, stage);
     this.#ensured.set(place, ensured);
     return ensured;
   }
 
-  async #ensureOnce(one: PlacedStep, place: number): Promise<bigint> {
-    const [job] = postedOf(one);
-    if (job === undefined) return 0n;
-    const { options } = this.#parts;
+  async #ensureOnce(place: number, stage: Stage): Promise<Stage> {
+    const { placed, options } = this.#parts;
+    const [one, job] = [placed[place] as PlacedStep, stage.toCheck];
+    if (job === undefined) return stage;
     let cost = 0n;
-    await ensureOutputs({ ...one, job }, place, {
+    const outputs = await ensureOutputs({ ...one, job }, place, {
       ...{ ...this.#reach, saved: options.saved, onGone: options.onGone, signal: this.#signal },
-      inputs: async () => {
-        await this.#ensureAll(one.sources);
-        return (await this.#sourceOf(one, await this.#jobsBefore(one))).read;
-      },
+      inputs: async () => (await this.#sourceOf(one, await this.#checkedJobs(one))).read,
       post: async (read, posting) => {
         const again = await this.#pay(one, place, read, { ...settingsOf(one), ...posting });
         cost = again.spec.budget;
         try {
-          cost = await this.#follow(again, place);
+          cost = (await this.#check(again, place, false)).spent;
         } finally {
           this.#purse.giveBack(again.spec.budget - cost);
         }
         return again;
       },
     });
-    return cost;
-  }
-
-  async #withAgain(place: number, stage: PipelineStage): Promise<PipelineStage> {
-    return { ...stage, spent: stage.spent + ((await this.#ensured.get(place)) ?? 0n) };
+    if (outputs === "gone") return { ...stage, unchecked: Number(job.spec.taskCount) };
+    let checked = { ...stage, spent: stage.spent - stage.restoring };
+    this.#purse.hold(0n);
+    try {
+      // A repost needs the inputs, which go from storage when the outputs do.
+      checked = { ...stage, ...(await this.#check(job, place, outputs === "kept")) };
+    } finally {
+      this.#purse.giveBack(stage.spent - stage.restoring - checked.spent);
+    }
+    return { ...checked, spent: checked.spent + stage.restoring + cost };
   }
 }
 

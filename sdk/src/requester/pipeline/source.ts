@@ -2,6 +2,7 @@ import type { Storages } from "../../storage/storages.ts";
 import type { Job } from "../job.ts";
 import type { EstimateOptions } from "../options.ts";
 import type { TaskInputs } from "../plan/inputs.ts";
+import { isCorrected } from "./checked.ts";
 import { checkGroup, type JoinOptions, joinOutputs, nothingLeft } from "./outputs.ts";
 import { StoredOutputs } from "./stored.ts";
 
@@ -26,7 +27,7 @@ export async function outputSource(
   const { group = 1, signal, onLeftOut } = joining;
   checkGroup(group);
   await Promise.all(jobs.map((job) => job.wait({ signal })));
-  const stored = await StoredOutputs.find(jobs, storages, group, signal);
+  const stored = jobs.some(isCorrected) ? undefined : await StoredOutputs.find(jobs, storages, group, signal);
   if (stored === undefined) return { read: () => joinOutputs(jobs, joining) };
   for (const tasks of stored.leftOut) onLeftOut?.(tasks);
   if (stored.count === 0) throw nothingLeft(jobs);

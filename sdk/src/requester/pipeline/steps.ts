@@ -2,11 +2,13 @@ import { keccak, toHex } from "@conun/vm";
 import { failure } from "../../errors/failure.ts";
 import type { JobSpec } from "../../protocol/market.ts";
 import { NOBODY, sameAddress } from "../../protocol/primitives.ts";
+import { batchCount } from "../../protocol/spec.ts";
 import type { Job } from "../job.ts";
 import type { JobOptions } from "../options.ts";
 import { planSpace } from "../plan/plan.ts";
 import type { LoadedProgram, Program } from "../plan/program.ts";
 import { repostKey } from "../submit/repost/key.ts";
+import type { Progress } from "../track/progress.ts";
 
 /**
  * One job of a pipeline. Where its program, `group`, `limits`, `resolver` or `replicas` are changed, it is another job. All
@@ -157,8 +159,21 @@ function isAsSet(spec: JobSpec, step: PipelineStep): boolean {
   );
 }
 
-/** Whether a job has ended without a result and without cost: nobody took it, or it was cancelled. */
+/**
+ * Whether a job has ended without a result and without cost: nobody took it, or it was cancelled. If all its batches were
+ * refuted, their results are computed here instead.
+ */
 async function cameToNothing(job: Job, signal: AbortSignal | undefined): Promise<boolean> {
-  for await (const { done, settled, spent } of job.progress({ signal })) return done && settled === 0 && spent === 0n;
-  return false;
+  const { done, settled, spent } = await progressNow(job, signal);
+  if (!done || settled > 0 || spent > 0n) return false;
+  const { batches } = await job.state({ signal });
+  const refuted = [...batches.values()].filter(({ assignments }) =>
+    assignments.some(({ status }) => status === "refuted"),
+  );
+  return BigInt(refuted.length) < batchCount(job.spec);
+}
+
+export async function progressNow(job: Job, signal: AbortSignal | undefined): Promise<Progress> {
+  for await (const progress of job.progress({ signal })) return progress;
+  return job.wait({ signal });
 }

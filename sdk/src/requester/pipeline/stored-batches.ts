@@ -1,10 +1,9 @@
-import { type ResultLeaf, resultTree, toHex } from "@conun/vm";
+import type { ResultLeaf } from "@conun/vm";
 import { mapAtOnce } from "../../concurrent.ts";
-import { StorageError, storageError } from "../../storage/errors.ts";
-import { decodeOutputsHead } from "../../storage/outputs/head.ts";
-import { byFirstUri } from "../../storage/read/objects.ts";
+import { StorageError } from "../../storage/errors.ts";
 import type { Storage } from "../../storage/storage.ts";
 import type { Job } from "../job.ts";
+import { fetchLeaves } from "../track/fetch-leaves.ts";
 import { type Candidate, settledOutputs } from "../track/outputs.ts";
 import { isOutOfSteps } from "../verify/short-run.ts";
 
@@ -65,20 +64,13 @@ export async function findBatches(
   });
 }
 
-/** Asks for one place after the other, until what is there is what the chain has accepted. */
-function describe(
-  { candidate: { batch, root }, hints }: Pick<StoredBatch, "candidate" | "hints">,
+async function describe(
+  { candidate, hints }: Pick<StoredBatch, "candidate" | "hints">,
   joiner: Joiner,
   signal: AbortSignal | undefined,
 ): Promise<Described> {
-  const read = async (cid: string, providers: readonly string[]): Promise<Described> => {
-    const leaves = decodeOutputsHead(await joiner.describeOutputs(cid, { providers, signal }));
-    const isTrue = leaves.length === batch.count && toHex(resultTree(leaves).root) === root.toLowerCase();
-    const cut = leaves.filter(isOutOfSteps).map(({ taskIndex }) => taskIndex);
-    if (isTrue && leaves[0]?.taskIndex === Number(batch.firstTask)) return { cid, sizes: sizesOf(leaves), cut };
-    throw storageError("STORAGE_WRONG_ROOT", `What is said of the outputs ${cid} does not hash to ${root}.`);
-  };
-  return byFirstUri(`The outputs of ${root}`, hints, read, signal);
+  const { cid, leaves } = await fetchLeaves(candidate, hints, joiner, signal);
+  return { cid, sizes: sizesOf(leaves), cut: leaves.filter(isOutOfSteps).map(({ taskIndex }) => taskIndex) };
 }
 
 const sizesOf = (leaves: readonly ResultLeaf[]): Float64Array =>

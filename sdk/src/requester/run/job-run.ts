@@ -156,7 +156,7 @@ export class JobRun {
       onProgress: (checks: CheckProgress) => this.#onChecks(checks),
       onWrong: (results: readonly WrongResult[]) => this.#onWrong(results),
     };
-    for await (const result of this.#job.results({ ...this.#waiting, final: false, check })) {
+    for await (const result of this.#job.results({ ...this.#waiting, final: false, outputs: policy.outputs, check })) {
       const { index, batch, root, repost } = result;
       if (repost !== undefined && !this.#reposts.has(repost)) this.#reposts.set(repost, undefined);
       const place = `${repost ?? this.#job.id} ${batch}`;

@@ -36,6 +36,8 @@ export interface RunPolicy {
   readonly leave?: boolean | undefined;
   /** Local backups are on by default for a job that this run closes. */
   readonly check?: Omit<CheckOptions, "onWrong" | "onProgress"> | undefined;
+  /** With `false`, outputs are not downloaded, as in `Job.results`. */
+  readonly outputs?: boolean | undefined;
   readonly challenge?: ChallengePolicy | false | undefined;
   /** Options for reposting tasks that run out of steps, as `withReposts` takes them. Without it, the job runs as given. */
   readonly repost?: MapOptions | undefined;

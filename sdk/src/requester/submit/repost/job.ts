@@ -158,7 +158,11 @@ class Reposts {
     const options = { ...this.#options, signal };
     if (!mayRepost(options, this.#job.spec)) return undefined;
     const onWait = () => options.onRepost?.({ kind: "waiting", tasks });
-    const funds = (needed: bigint) => leftFor(this.#conun.client, this.#job, needed, { ...options, onWait });
+    const funds = async (needed: bigint, wished: bigint): Promise<bigint> => {
+      const extra = (await options.extraFunds?.(wished)) ?? 0n;
+      if (extra >= needed) return extra;
+      return extra + (await leftFor(this.#conun.client, this.#job, needed - extra, { ...options, onWait }));
+    };
     return postAgain(this.#conun, this.#job, { tasks, funds }, options);
   }
 
@@ -189,7 +193,7 @@ function checkOf({ check = {} }: ResultsOptions): ResultsOptions["check"] {
 
 /** Results of the second job, as those of the first one's tasks. */
 async function* resultsOf({ job, tasks }: Again, options: ResultsOptions): AsyncGenerator<TaskResult, void, undefined> {
-  for await (const result of job.results(options)) {
+  for await (const result of job.results({ ...options, outputs: true })) {
     for (const index of tasks[result.index] ?? []) yield { ...result, index, repost: result.repost ?? job.id };
   }
 }
