@@ -58,6 +58,11 @@ describe("the other results of a refuted worker", () => {
     expect(withSuspectsShown(states, suspects)).to.deep.equal(["done", "suspect", "done", "working", "suspect"]);
   });
 
+  it("are suspect as soon as this browser has caught their worker", () => {
+    const findings = { ...NO_FINDINGS, lies: [{ ...lie(0, 0), owner: "0x1" }] };
+    expect([...suspectsOf(job, states, findings).batches]).to.deep.equal([0, 1, 2, 4]);
+  });
+
   it("stay suspect until each is recomputed", () => {
     const findings = { ...NO_FINDINGS, isOver: true, confirmed: new Set([2]), corrected: new Map([[8, {}]]) };
     expect([...suspectsOf(job, states, findings).tasks]).to.deep.equal([3]);

@@ -4,7 +4,7 @@ import type { Findings } from "./findings.ts";
 import { tasksOf } from "./job.ts";
 import { isReady } from "./ready.ts";
 
-/** Results of workers who were refuted in a job, as far as this browser has not recomputed them. */
+/** Results of workers who were refuted in a job or caught by this browser, as far as this browser has not recomputed them. */
 export interface Suspects {
   readonly owners: readonly string[];
   readonly batches: ReadonlySet<number>;
@@ -18,10 +18,10 @@ export const SUSPECT_SUFFIX = ".suspect";
 export function suspectsOf(
   job: Pick<JobView, "batches" | "tasks" | "batchSize">,
   states: readonly CellState[],
-  { confirmed, corrected, reposted }: Findings,
+  { lies, confirmed, corrected, reposted }: Findings,
   matched: readonly number[] = [],
 ): Suspects {
-  const refuted = new Set<string>();
+  const refuted = new Set(lies.map(({ owner }) => owner.toLowerCase()));
   for (const { attempts } of job.batches.values()) {
     for (const { owner, status } of attempts) if (status === "refuted") refuted.add(owner);
   }

@@ -1,4 +1,4 @@
-import type { TriedTask } from "@conun/sdk";
+import { type RunEvent, runJob, type TaskResult, type TriedTask } from "@conun/sdk";
 import type { JobView } from "@conun/sdk/history";
 import { Computer } from "../compute/computer.ts";
 import { runOn } from "../compute/run-task.ts";
@@ -25,7 +25,7 @@ interface Check {
 /**
  * Follows a job's results to its end, and checks them by the SDK's rule in a worker beside the page.
  *
- * @throws What `job.results` throws.
+ * @throws What `runJob` throws.
  */
 export async function checkJob(
   { id, postedBlock }: Pick<JobView, "id" | "postedBlock">,
@@ -39,35 +39,45 @@ export async function checkJob(
     findings = { ...findings, ...more };
     if (!signal.aborted) tell(findings, trouble);
   };
-  // Nothing is posted from here, but what was is found.
-  const job = await (await reader()).withReposts(await jobHandle(id, postedBlock), { repost: false });
+  const onResult = (result: TaskResult): void => {
+    const { index, check, repost } = result;
+    if (result.trap === "outOfSteps") cut.add(index);
+    else cut.delete(index);
+    if (repost !== undefined) reposted.set(index, { ended: endedOf(result), shown: outputOf(result) });
+    else if (check === "corrected") corrected.set(index, { ended: endedOf(result), shown: outputOf(result) });
+    if (check === "recomputed") confirmed.add(index);
+    learn({ repost: findings.repost ?? repost });
+  };
+  const onEvent = (event: RunEvent): void => {
+    if (event.type === "result") onResult(event.result);
+    if (event.type === "wrong")
+      learn({
+        lies: withLies(
+          findings.lies,
+          event.results.filter(({ jobId }) => jobId === id),
+        ),
+      });
+    if (event.type !== "checks") return;
+    const { results, recomputed, unchecked } = event.checks;
+    trouble = event.checks.trouble;
+    learn({ progress: { results, recomputed, unchecked } });
+  };
+  const onConfirmed = (tasks: readonly number[]): void => {
+    for (const task of tasks) confirmed.add(task);
+    learn({});
+  };
   const computer = new Computer();
   try {
-    const results = job.results({
-      final: false,
-      signal,
-      check: {
-        tried,
-        liars: before.lies.map(({ owner }) => owner),
-        run: runOn(computer),
-        onWrong: (wrong) => learn({ lies: withLies(findings.lies, wrong) }),
-        onProgress: ({ results, recomputed, unchecked, trouble: why }) => {
-          trouble = why;
-          learn({ progress: { results, recomputed, unchecked } });
-        },
-      },
-    });
-    for await (const result of results) {
-      const { index, check, repost } = result;
-      const isCut = result.trap === "outOfSteps";
-      const isNews = isCut !== cut.has(index) || repost !== undefined;
-      if (isCut) cut.add(index);
-      else cut.delete(index);
-      if (repost !== undefined) reposted.set(index, { ended: endedOf(result), shown: outputOf(result) });
-      else if (check === "corrected") corrected.set(index, { ended: endedOf(result), shown: outputOf(result) });
-      if (check === "recomputed") confirmed.add(index);
-      if (isNews) learn({ repost: findings.repost ?? repost });
-    }
+    const check = {
+      tried,
+      liars: before.lies.map(({ owner }) => owner),
+      run: runOn(computer),
+      onConfirmed,
+      backup: false,
+    };
+    // The reader approves each transaction, so this run only reads. It finds reposts, but posts none.
+    const policy = { check, settle: false, leave: false, challenge: false, repost: { repost: false } } as const;
+    await runJob(await reader(), await jobHandle(id, postedBlock), { policy, onEvent, signal });
     learn({ isOver: findings.progress.unchecked === 0 });
   } finally {
     computer.close();

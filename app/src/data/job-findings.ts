@@ -39,7 +39,7 @@ export function useChecks(job: JobView): Checks {
       if (!signal.aborted) known.value = { ...known.peek(), ...more };
     };
     const tell = (findings: Findings, trouble: unknown): void => {
-      if (findings.isOver || findings.lies !== known.peek().findings.lies) void keepFindings(job.id, findings);
+      if (findings.isOver || findings.lies.length > 0) void keepFindings(job.id, findings);
       show({ findings, trouble });
     };
     const run = async (): Promise<void> => {

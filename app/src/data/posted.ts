@@ -12,6 +12,19 @@ export const keepPosted = (job: string, posted: Posted): Promise<void> => keep(j
 /** Undefined for a job that was not posted in this browser. */
 export const recallPosted = (job: string): Promise<Posted | undefined> => recall(job);
 
-export const keepFindings = (job: string, findings: Findings): Promise<void> => keep(`${job} findings`, findings);
+/** The newest findings of each job that is being written. */
+const unwritten = new Map<string, Findings>();
+
+/** Findings change with every result: those that are outdated before their turn are skipped. */
+export async function keepFindings(job: string, findings: Findings): Promise<void> {
+  const isWriting = unwritten.has(job);
+  unwritten.set(job, findings);
+  if (isWriting) return;
+  for (let written: Findings | undefined; written !== unwritten.get(job); ) {
+    written = unwritten.get(job);
+    await keep(`${job} findings`, written);
+  }
+  unwritten.delete(job);
+}
 
 export const recallFindings = (job: string): Promise<Findings | undefined> => recall(`${job} findings`);
