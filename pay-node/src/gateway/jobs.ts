@@ -108,7 +108,8 @@ export class Jobs {
       for (const problem of problemsOf(event)) onError(problem);
     };
     const challenge = { maxCoins, approve: async () => maxCoins === undefined };
-    const policy = { until: "checked", check: { share, wait: true, backup: false }, challenge } as const;
+    // The price covers neither local backups nor bought checks.
+    const policy = { until: "checked", check: { share, wait: true, backup: false, buy: undefined }, challenge } as const;
     const running = runJob(conun, job, { policy, store: records.runs, signal, onEvent })
       .then(({ settled }) => {
         if (settled !== undefined) return records.endJob(job.id, settled.spent);
