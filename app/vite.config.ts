@@ -26,7 +26,7 @@ const shared = { name: "shared", test: /[\\/]app[\\/]src[\\/](?!text[\\/]wallet)
 /** The same of small things that the front page has from others. */
 const small = {
   name: "small",
-  test: /app[\\/]src[\\/].*[\\/](cells|time|use-width|manifest|market)\.tsx?$|protocol[\\/](units|speeds)|history[\\/](ids|percentiles|subgraph[\\/]manifest)\.ts$/,
+  test: /app[\\/]src[\\/].*[\\/](cells|time|use-width|manifest|market)\.tsx?$|protocol[\\/](units|speeds)|sdk[\\/]src[\\/]credentials|history[\\/](ids|percentiles|subgraph[\\/]manifest)\.ts$/,
 };
 
 /** What reads the chain and jobs' manifests, with all that it needs. Left alone, parts of it end up beside the machine. */
