@@ -180,6 +180,7 @@ const EXPORTS: readonly string[] = [
   "examine",
   "exitCode",
   "exitCodeOf",
+  "expectedWindow",
   "expire",
   "explainDispute",
   "failure",
