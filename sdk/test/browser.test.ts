@@ -267,6 +267,7 @@ const EXPORTS: readonly string[] = [
   "logRanges",
   "machineActions",
   "marketActions",
+  "mayLag",
   "midpointRoot",
   "midpointSteps",
   "monthOf",
