@@ -1,11 +1,11 @@
-import { forgeriesText, speedOf, speedText } from "../src/commands/job/results/summary.ts";
 import { readdir, readFile, writeFile } from "node:fs/promises";
-import { type Job, type TaskResult } from "@conun/sdk";
+import type { Job, TaskResult } from "@conun/sdk";
 import { expect } from "chai";
 import { until } from "../../test/lib/until.ts";
 import { requireAble } from "../src/commands/job/plan/warnings.ts";
 import { NotFinalFolder } from "../src/commands/job/results/not-final.ts";
 import { ResultFolder } from "../src/commands/job/results/results.ts";
+import { forgeriesText, speedOf, speedText } from "../src/commands/job/results/summary.ts";
 import { leavingText, type Standing } from "../src/commands/job/settle/leaving.ts";
 import { etaText, progressText } from "../src/commands/job/track/follow.ts";
 import { SILENT, watchSilence } from "../src/commands/job/track/silence.ts";

@@ -1,4 +1,3 @@
-import { updateRecord } from "./record/record.ts";
 import { roughCon, withoutCursor } from "@conun/cli-kit";
 import { describeError, type Job, type TaskResult } from "@conun/sdk";
 import { secretsWarning, withoutCredentials } from "@conun/sdk/node";
@@ -19,6 +18,7 @@ import { readerOf } from "./plan/plan-lines.ts";
 import { loadTold } from "./plan/preparing.ts";
 import { type Formed, findRowForm } from "./plan/row-form.ts";
 import { programName } from "./record/program-name.ts";
+import { updateRecord } from "./record/record.ts";
 import { describeInputs } from "./record/source.ts";
 import { repostOptions } from "./reposts.ts";
 import { collect, postingFailed, settleOne } from "./results/collect.ts";

@@ -1,4 +1,3 @@
-import { readRecord, updateRecord } from "./record/record.ts";
 import { createHash } from "node:crypto";
 import type { Job, TaskInput } from "@conun/sdk";
 import { sameTasks } from "@conun/sdk/node";
@@ -15,6 +14,7 @@ import { folderOf } from "./map.ts";
 import type { JobOptions, WaitingOptions } from "./options.ts";
 import { loadTold } from "./plan/preparing.ts";
 import { programName } from "./record/program-name.ts";
+import { readRecord, updateRecord } from "./record/record.ts";
 import { repostOptions } from "./reposts.ts";
 import { collect, postingFailed, writeResults } from "./results/collect.ts";
 import { outcome } from "./results/results.ts";

@@ -1,7 +1,5 @@
 /** `conun job map --stream`: a map for another program, which reads lines of JSON and holds our standard input. */
-import { forgeriesText } from "./results/summary.ts";
-import { updateRecord } from "./record/record.ts";
-import { type RunSettings, showRun } from "./track/run.ts";
+
 import type { Job, JobId, Repost, TaskResult } from "@conun/sdk";
 import type { Conun } from "@conun/sdk/node";
 import { ratesOf } from "@conun/sdk/protocol";
@@ -18,13 +16,16 @@ import type { JobOptions, WaitingOptions } from "./options.ts";
 import { loadTold } from "./plan/preparing.ts";
 import { findRowForm } from "./plan/row-form.ts";
 import { programName } from "./record/program-name.ts";
+import { updateRecord } from "./record/record.ts";
 import { repostOptions } from "./reposts.ts";
 import { left, postingFailed, waitFor } from "./results/collect.ts";
 import { outcome } from "./results/results.ts";
+import { forgeriesText } from "./results/summary.ts";
 import { cancelJob } from "./settle/cancel.ts";
 import { forgetCheckpoint } from "./submit/checkpoint.ts";
 import { type MapOrder, postMap } from "./submit/post-map.ts";
 import { forgetJob } from "./submit/unfinished.ts";
+import { type RunSettings, showRun } from "./track/run.ts";
 
 type StreamOptions = JobOptions & InputSource & WaitingOptions & SourceOptions & { readonly review?: boolean };
 

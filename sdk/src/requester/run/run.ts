@@ -1,9 +1,9 @@
-import { MILLION } from "../../protocol/units.ts";
 import { getTerms } from "../../client/actions/market/rules.ts";
 import type { Client } from "../../client/client.ts";
 import { PRICED_STEPS, sum } from "../../protocol/amounts.ts";
 import type { Address } from "../../protocol/primitives.ts";
 import type { JobState } from "../../protocol/state.ts";
+import { MILLION } from "../../protocol/units.ts";
 import type { Job } from "../job.ts";
 import type { TaskResult } from "../track/outputs.ts";
 import { countForgeries } from "./challenges.ts";

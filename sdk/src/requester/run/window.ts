@@ -1,8 +1,8 @@
-import { max } from "../../protocol/amounts.ts";
-import { allotmentsOnHold } from "../../protocol/windows.ts";
 import { getWindowEnd } from "../../client/actions/market/batches.ts";
 import type { Client } from "../../client/client.ts";
+import { max } from "../../protocol/amounts.ts";
 import type { JobState } from "../../protocol/state.ts";
+import { allotmentsOnHold } from "../../protocol/windows.ts";
 
 /** Unix seconds at which the last running challenge window of a job ends; undefined if none is running. */
 export async function lastWindowEnd(

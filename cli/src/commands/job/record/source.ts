@@ -1,5 +1,5 @@
 /** Where a job's inputs came from, kept on this machine: a table of its results can be asked for afterwards. */
-import { type JobRecord, readRecord } from "./record.ts";
+
 import { stat } from "node:fs/promises";
 import { resolve } from "node:path";
 import { withoutCredentials } from "@conun/sdk/node";
@@ -10,6 +10,7 @@ import { type InputSource, type MapInputs, type OpenInputsOptions, openInputs } 
 import { shortId } from "../job-id.ts";
 import { checkTable, rememberTable } from "../results/joined.ts";
 import { originsOf } from "../results/origins.ts";
+import { type JobRecord, readRecord } from "./record.ts";
 
 type Source = InputSource & Pick<OpenInputsOptions, "program" | "out" | "join">;
 

@@ -1,8 +1,4 @@
-import type { Computed } from "./outcomes.ts";
 import { resolve } from "node:path";
-import { readRecord, records, updateRecord } from "../record/record.ts";
-import { endsEarly, type ResultSink, type RunSettings, showRun } from "../track/run.ts";
-import { forgeriesText, runRows, speedOf, speedText } from "./summary.ts";
 import { Farewell, withHint } from "@conun/cli-kit";
 import {
   type ClientDeployment,
@@ -24,17 +20,21 @@ import type { ProgressBar } from "../../../output/progress.ts";
 import { argumentText } from "../../../output/words.ts";
 import { shortId } from "../job-id.ts";
 import type { WaitingOptions } from "../options.ts";
+import { readRecord, records, updateRecord } from "../record/record.ts";
 import { joinHint, recallOrigins } from "../record/source.ts";
 import { clockText, settledBy } from "../settle/leaving.ts";
 import { forgetJob } from "../submit/unfinished.ts";
 import { JobScreen } from "../track/follow.ts";
+import { endsEarly, type ResultSink, type RunSettings, showRun } from "../track/run.ts";
 import { windowRows } from "../track/window.ts";
 import { writeRevealed } from "../verify/revealed.ts";
 import { requireOwnIndex, writeIndex } from "./index-file.ts";
 import { writeTable } from "./joined.ts";
 import { NotFinalFolder } from "./not-final.ts";
 import { NAMED_TASKS } from "./origins.ts";
+import type { Computed } from "./outcomes.ts";
 import { failureRow, ResultFolder, tasksFailed } from "./results.ts";
+import { forgeriesText, runRows, speedOf, speedText } from "./summary.ts";
 
 /** What became of a job's results, for programs and for people. */
 export interface Collected {

@@ -1,4 +1,3 @@
-import { attachment, readRecord, rowsName, type TableRecord, updateRecord } from "../record/record.ts";
 import { isUtf8 } from "node:buffer";
 import { createHash } from "node:crypto";
 import { createReadStream } from "node:fs";
@@ -11,6 +10,7 @@ import Papa from "papaparse";
 import { cliError } from "../../../errors.ts";
 import { replaceFile, writing } from "../../../files.ts";
 import type { InputRows } from "../inputs/reading.ts";
+import { attachment, readRecord, rowsName, type TableRecord, updateRecord } from "../record/record.ts";
 import { ResultColumns } from "./result-columns.ts";
 import { checkFolder, outcome, type ResultFolder } from "./results.ts";
 import { printedIn } from "./task-files.ts";

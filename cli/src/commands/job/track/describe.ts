@@ -1,7 +1,7 @@
-import { lastWindowEnd } from "@conun/sdk/node";
 import { roughAmount, roughCon } from "@conun/cli-kit";
 import { type BatchState, failure, type JobState, NOBODY } from "@conun/sdk";
 import type { Conun } from "@conun/sdk/node";
+import { lastWindowEnd } from "@conun/sdk/node";
 import { connect } from "../../../connect.ts";
 import type { Context } from "../../../globals.ts";
 import { type Columns, pairs, table, timeText } from "../../../output/output.ts";

@@ -1,5 +1,5 @@
 /** Runs a job with the SDK's runner, and renders its events. */
-import { challengePolicy, runNotes } from "./run-notes.ts";
+
 import {
   type Job,
   type MapOptions,
@@ -18,6 +18,7 @@ import { records } from "../record/record.ts";
 import { describeRepost } from "../reposts.ts";
 import { leavingText, settledBy } from "../settle/leaving.ts";
 import type { JobScreen } from "./follow.ts";
+import { challengePolicy, runNotes } from "./run-notes.ts";
 
 /** Where the results go. */
 export interface ResultSink {
