@@ -1,9 +1,9 @@
 import { readFileSync } from "node:fs";
 import { expect } from "chai";
-import { openWire } from "../../test/lib/proxy.ts";
+import { openWire, type Wire } from "../../test/lib/proxy.ts";
 import { until } from "../../test/lib/until.ts";
-import { claim, con, runJob, workingCapital } from "../src/index.ts";
-import { Bench } from "./support/bench.ts";
+import { type Conun, claim, con, runJob, workingCapital } from "../src/index.ts";
+import { Bench, type TestWorker } from "./support/bench.ts";
 
 const PROGRAM = readFileSync(new URL("../../examples/primes/primes.wasm", import.meta.url));
 const PRIMES = { 10: "4\n", 20: "8\n", 30: "10\n" };
@@ -11,7 +11,12 @@ const WINDOW = 36_000;
 
 describe("runJob", function () {
   this.timeout(60_000);
-  let bench, wire, conun, honest, forger, stop;
+  let bench: Bench;
+  let wire: Wire;
+  let conun: Conun;
+  let honest: TestWorker;
+  let forger: TestWorker;
+  let stop: AbortController;
 
   before(async () => {
     bench = await Bench.start();
