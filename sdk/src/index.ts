@@ -170,11 +170,11 @@ export type {
   Withheld,
 } from "./requester/verify/challenge.ts";
 export type { ChallengerOptions } from "./requester/verify/challenger.ts";
+export type { TaskRun, TaskRuntime } from "./requester/verify/chosen-runtime.ts";
 export type { Contestable } from "./requester/verify/contest.ts";
 export type { BoughtResult, BuyChecks, CheckOptions, CheckProgress, WrongResult } from "./requester/verify/options.ts";
 export type { Recheck, RecheckOptions, RecheckProgress } from "./requester/verify/recheck.ts";
 export type { Replay } from "./requester/verify/replay.ts";
-export type { TaskRun, TaskRuntime } from "./requester/verify/runtime.ts";
 export type { Verification, VerifiedResult, VerifyOptions, VerifyProgress } from "./requester/verify/verify.ts";
 export type { Meaning } from "./rpc/answers.ts";
 export type { EndpointHealth } from "./rpc/endpoint.ts";

@@ -13,7 +13,7 @@ const lastReveal = (job) => Math.max(...job.revealedAt.values());
 describe("spot checks of long tasks", () => {
   const clock = useFakeClock();
   const pass = (seconds) => clock.advance(1000 * seconds);
-  let job;
+  let job: SimulatedJob;
   async function start(shape, check = {}) {
     job = new SimulatedJob(shape);
     await job.read(typeof check === "function" ? check() : check);
@@ -113,7 +113,7 @@ describe("spot checks of long tasks", () => {
 
   describe("that local threads cannot keep up with", () => {
     const SHAPE = { tasks: 1200, threads: 2 };
-    let offered;
+    let offered: number[];
     /** Answers after 45 s. */
     const seller = (answer) =>
       async function* (tasks, signal) {

@@ -5,7 +5,7 @@ import { pinBy } from "../pinning.ts";
 import { Conun as BrowserConun, type ConnectOptions as RpcOptions } from "../requester/conun.ts";
 import type { ProgramLoader } from "../requester/plan/program.ts";
 import { takeTurnsBy } from "../requester/submit/turns.ts";
-import { setRuntime } from "../requester/verify/runtime.ts";
+import { chosenRuntimes } from "../requester/verify/chosen-runtime.ts";
 import { openStorages, type StorageSource } from "../storage/storages.ts";
 import { assertKeyAllowed, developmentSigner } from "./devkeys.ts";
 import { LocalRuntime } from "./local-runtime.ts";
@@ -57,7 +57,7 @@ export class Conun extends BrowserConun {
       pinBy(pinCached);
       const storages = openStorages(resolved.storage, resolved.storageToken);
       const conun = new Conun(client, storages, resolved.loader ?? fileLoader);
-      setRuntime(client, resolved.runtime ?? conun.#runtime);
+      chosenRuntimes.set(client, resolved.runtime ?? conun.#runtime);
       return conun;
     } catch (error) {
       await client.close();

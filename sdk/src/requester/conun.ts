@@ -36,7 +36,7 @@ import { attemptRefs, payAndDeposit, payAndPost } from "./submit/pay.ts";
 import type { PreparedJob } from "./submit/prepare.ts";
 import type { PreparedRepost } from "./submit/repost/prepare.ts";
 import type { ChallengerOptions } from "./verify/challenger.ts";
-import { setRuntime, type TaskRuntime } from "./verify/runtime.ts";
+import { chosenRuntimes, type TaskRuntime } from "./verify/chosen-runtime.ts";
 
 const onDemand = () => import("./on-demand.ts");
 const reposts = () => import("./submit/repost/job.ts");
@@ -99,7 +99,7 @@ export class Conun {
   static async connect(options: ConnectOptions): Promise<Conun> {
     const storages = openStorages(options.storage, options.storageToken);
     const client = await createClient(options);
-    setRuntime(client, options.runtime);
+    chosenRuntimes.set(client, options.runtime);
     return new Conun(client, storages, options.loader);
   }
 

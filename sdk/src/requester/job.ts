@@ -23,10 +23,10 @@ import { type InputsReader, openInputs } from "../storage/read/inputs.ts";
 import { fetchJobManifest } from "../storage/read/objects.ts";
 import type { Storages } from "../storage/storages.ts";
 import type { TriedTask } from "./plan/measure.ts";
-import type { TrialFollower } from "./submit/early.ts";
 import { type ClaimOptions, Claims } from "./settle/claims.ts";
 import { type JobReceipt, receiptOf } from "./settle/receipt.ts";
 import { closeOnce, refundAll, Settling } from "./settle/settling.ts";
+import type { TrialFollower } from "./submit/early.ts";
 import { payAndFund } from "./submit/pay.ts";
 import { Sponsoring } from "./submit/sponsoring.ts";
 import type { ChunkOptions, RequestedData } from "./track/data-request.ts";
@@ -45,7 +45,6 @@ import type { CheckOptions } from "./verify/options.ts";
 import type { PledgeOptions } from "./verify/pledge.ts";
 import type { Recheck, RecheckOptions } from "./verify/recheck.ts";
 import type { Replay } from "./verify/replay.ts";
-import { runtimeOf } from "./verify/runtime.ts";
 import type { Verification, VerifyOptions } from "./verify/verify.ts";
 
 /** How to wait for a job. */
@@ -222,7 +221,7 @@ export class Job {
   async *results(options: ResultsOptions = {}): AsyncGenerator<TaskResult, void, undefined> {
     const { final = true, check = {}, signal, timeouts = {} } = options;
     const storages = this.#requireStorages();
-    const { fetchWithoutOutputs, readResults } = await import("./on-demand.ts");
+    const { fetchWithoutOutputs, readResults, runtimeOf } = await import("./on-demand.ts");
     const { id, spec } = this;
     const job: FollowedJob = {
       ...{ id, spec, source: this.#source(), runtime: runtimeOf(this.#client) },
@@ -625,10 +624,12 @@ export class Job {
   }
 
   #source(): DisputeSource {
-    const runtime = runtimeOf(this.#client);
     const source: DisputeSource = this.#material?.deref() ?? {
       ...storageSource(this.#client, this.#requireStorages()),
-      run: async (...task) => (await import("./on-demand.ts")).runOn(runtime)(...task),
+      run: async (...task) => {
+        const { runOn, runtimeOf } = await import("./on-demand.ts");
+        return runOn(runtimeOf(this.#client))(...task);
+      },
     };
     this.#material = new WeakRef(source);
     return source;

@@ -4,7 +4,6 @@
  */
 
 export { estimateJob } from "./plan/estimate.ts";
-export { run } from "./run/run.ts";
 export { bringReceipts } from "./settle/receipts.ts";
 export { TrialFollower } from "./submit/early.ts";
 export { findBySalt, isPosted, requireSameWork, saltOf, seedingOf } from "./submit/key.ts";
@@ -20,5 +19,5 @@ export { contestable } from "./verify/contest.ts";
 export { pledgeAgainst } from "./verify/pledge.ts";
 export { recheckTask } from "./verify/recheck.ts";
 export { replayOf } from "./verify/replay.ts";
-export { runInThread, runOn } from "./verify/run.ts";
+export { runOn, runtimeOf } from "./verify/runtime.ts";
 export { verifyJob } from "./verify/verify.ts";

@@ -13,5 +13,5 @@ import type { RunConnection, RunOptions, RunSummary } from "./types.ts";
  * });
  */
 export async function runJob(conun: RunConnection, job: Job, options: RunOptions = {}): Promise<RunSummary> {
-  return (await import("../on-demand.ts")).run(conun, job, options);
+  return (await import("./run.ts")).run(conun, job, options);
 }

@@ -1,5 +1,4 @@
 import type { Address, JobId } from "../../protocol/primitives.ts";
-import type { Conun } from "../conun.ts";
 import type { Job, Settled } from "../job.ts";
 import type { MapOptions } from "../options.ts";
 import type { ClaimedReward } from "../settle/claims.ts";
@@ -12,7 +11,10 @@ import type { BuyerConnection } from "../verify/check-buyer.ts";
 import type { CheckOptions, CheckProgress, WrongResult } from "../verify/options.ts";
 import type { VerifyProgress } from "../verify/verify.ts";
 
-export type RunConnection = Pick<Conun, "attach" | "withReposts"> & BuyerConnection;
+/** What a run needs of a `Conun`. */
+export interface RunConnection extends BuyerConnection {
+  withReposts(job: Job, options: MapOptions): Promise<Job>;
+}
 
 /** What one challenge needs at most, in wei of the native token. The bonds of a successful challenge are refunded. */
 export type ChallengeCost = Readonly<Record<"bonds" | "gas" | "total", bigint>>;

@@ -1,7 +1,9 @@
 /** Posting a job while its trial tasks still run. See docs/guides/pricing.md. */
+
+import type { WriteOptions } from "../../client/write.ts";
 import { describeError } from "../../errors/describe.ts";
 import { ConunError } from "../../errors/error.ts";
-import type { Job } from "../job.ts";
+import type { JobId } from "../../protocol/primitives.ts";
 import type { MapOptions } from "../options.ts";
 import type { Trial } from "../plan/measure.ts";
 
@@ -22,6 +24,12 @@ export function prepareTrial(trial: Trial, topUp: bigint, { onTrialEnded, onTopU
   return { ...trial, ended, topUp, onTopUpError };
 }
 
+interface FollowedJob {
+  readonly id: JobId;
+  fund(amount: bigint, options: WriteOptions): Promise<unknown>;
+  cancel(options: WriteOptions): Promise<unknown>;
+}
+
 /** Acts on a trial for the job that was posted beside it: tops up its budget, or cancels it. */
 export class TrialFollower {
   readonly running: Trial["running"];
@@ -34,7 +42,7 @@ export class TrialFollower {
   }
 
   /** Resolves when the trial has ended and its transaction, if any, is mined. Never rejects. */
-  async follow(job: Pick<Job, "id" | "fund" | "cancel">, maxFeePerGas: bigint | undefined): Promise<void> {
+  async follow(job: FollowedJob, maxFeePerGas: bigint | undefined): Promise<void> {
     const { ended, topUp, onTopUpError } = this.#trial;
     const funding = this.#isSound().then(async (isSound) => {
       if (isSound && topUp > 0n) await job.fund(topUp, { maxFeePerGas });

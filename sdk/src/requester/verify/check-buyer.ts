@@ -1,4 +1,5 @@
 import { type ParsedInput, parseInputRegion } from "@conun/vm";
+import type { Client } from "../../client/client.ts";
 import { max, sum } from "../../protocol/amounts.ts";
 import { decodeExtension } from "../../protocol/extension.ts";
 import type { JobSpec } from "../../protocol/market.ts";
@@ -6,11 +7,13 @@ import { type JobId, NOBODY } from "../../protocol/primitives.ts";
 import { batchOf } from "../../protocol/spec.ts";
 import { MODEST_STEPS } from "../../protocol/speeds.ts";
 import type { JobState } from "../../protocol/state.ts";
-import type { Conun } from "../conun.ts";
 import type { Job } from "../job.ts";
 import type { MapOptions } from "../options.ts";
-import type { LoadedProgram } from "../plan/program.ts";
+import type { Estimate } from "../plan/estimate.ts";
+import type { TaskInputs } from "../plan/inputs.ts";
+import type { LoadedProgram, Program } from "../plan/program.ts";
 import { saltOf } from "../submit/key.ts";
+import type { PreparedJob } from "../submit/prepare.ts";
 import { jobsPostedFor, leftOf } from "../submit/repost/funds.ts";
 import { checksKey, repostKey } from "../submit/repost/key.ts";
 import { sameSettings, sameTasks } from "../submit/repost/same.ts";
@@ -18,7 +21,15 @@ import type { TaskResult } from "../track/outputs.ts";
 import { stageOf } from "../track/progress.ts";
 import type { BoughtResult, BuyChecks, WrongResult } from "./options.ts";
 
-export type BuyerConnection = Pick<Conun, "client" | "attach" | "load" | "estimate" | "prepare" | "submit">;
+/** What buying needs of a `Conun`. */
+export interface BuyerConnection {
+  readonly client: Client;
+  attach(jobId: JobId, options: { fromBlock?: number | undefined; signal?: AbortSignal | undefined }): Promise<Job>;
+  load(program: Program, signal?: AbortSignal): Promise<LoadedProgram>;
+  estimate(program: LoadedProgram, inputs: TaskInputs, options: MapOptions): Promise<Estimate>;
+  prepare(program: LoadedProgram, inputs: TaskInputs, options: MapOptions): Promise<PreparedJob>;
+  submit(job: PreparedJob, options: Pick<MapOptions, "prepaid" | "maxFeePerGas">): Promise<Job>;
+}
 
 export interface BuyerOptions extends Pick<MapOptions, "prepaid" | "maxFeePerGas"> {
   /** Called with a wrong result in a job of checks. */

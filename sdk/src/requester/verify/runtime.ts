@@ -1,37 +1,36 @@
-import type { PinnedProgram, TaskLimits, TaskResult } from "@conun/vm";
+import { Runner } from "@conun/vm";
+import { sleep } from "../../abort.ts";
 import type { Client } from "../../client/client.ts";
 import { originOf } from "../../client/earlier.ts";
+import { compileOnce, pinnedOf } from "../../dispute/programs.ts";
+import type { DisputeSource } from "../../dispute/source.ts";
+import { chosenRuntimes, type TaskRuntime } from "./chosen-runtime.ts";
 
-/** One task to run. */
-export interface TaskRun {
-  readonly program: PinnedProgram;
-  readonly region: Uint8Array;
-  readonly limits: TaskLimits;
-  readonly signal?: AbortSignal | undefined;
-}
+export type { TaskRun, TaskRuntime } from "./chosen-runtime.ts";
 
-/** Where a requester computes: trial runs, spot checks and backups. */
-export interface TaskRuntime {
-  /** Tasks that run at the same time. Further ones wait. */
-  readonly threads: number;
-  /**
-   * @returns The result. `seconds` is the time that the task ran, without any wait for a thread, if the runtime knows it.
-   * @throws HostFailure if this machine cannot finish the task; the signal's reason.
-   */
-  run(task: TaskRun): Promise<TaskResult & { readonly seconds?: number }>;
-}
+let runner: Runner | undefined;
 
 /** Runs tasks in the calling thread, which is blocked meanwhile. The default in browsers. */
 export const THREAD_RUNTIME: TaskRuntime = {
   threads: 1,
-  run: async (task) => (await import("../on-demand.ts")).runInThread(task),
+  async run({ program, region, limits, signal }) {
+    const compiled = await compileOnce(program);
+    await sleep(0, signal); // other work has its turn
+    runner ??= new Runner();
+    const started = performance.now();
+    const result = runner.run(compiled, region, limits);
+    return { ...result, seconds: (performance.now() - started) / 1000 };
+  },
 };
 
-const runtimes = new WeakMap<Client, TaskRuntime>();
-
 /** The runtime that a client's tasks run in. */
-export const runtimeOf = (client: Client): TaskRuntime => runtimes.get(originOf(client)) ?? THREAD_RUNTIME;
+export const runtimeOf = (client: Client): TaskRuntime => chosenRuntimes.get(originOf(client)) ?? THREAD_RUNTIME;
 
-export function setRuntime(client: Client, runtime: TaskRuntime | undefined): void {
-  if (runtime !== undefined) runtimes.set(client, runtime);
+/** Runs a job's tasks in a runtime, with the job's limits. */
+export function runOn(runtime: TaskRuntime): NonNullable<DisputeSource["run"]> {
+  return async ({ program, spec }, { region }, options) => {
+    const { steps, pages, outputBytes } = spec.limits;
+    const limits = { steps, pages: Number(pages), outputBytes: Number(outputBytes) };
+    return runtime.run({ program: await pinnedOf(program, spec), region, limits, signal: options?.signal });
+  };
 }

@@ -1,0 +1,24 @@
+import type { PinnedProgram, TaskLimits, TaskResult } from "@conun/vm";
+import type { Client } from "../../client/client.ts";
+
+/** One task to run. */
+export interface TaskRun {
+  readonly program: PinnedProgram;
+  readonly region: Uint8Array;
+  readonly limits: TaskLimits;
+  readonly signal?: AbortSignal | undefined;
+}
+
+/** Where a requester computes: trial runs, spot checks and backups. */
+export interface TaskRuntime {
+  /** Tasks that run at the same time. Further ones wait. */
+  readonly threads: number;
+  /**
+   * @returns The result. `seconds` is the time that the task ran, without any wait for a thread, if the runtime knows it.
+   * @throws HostFailure if this machine cannot finish the task; the signal's reason.
+   */
+  run(task: TaskRun): Promise<TaskResult & { readonly seconds?: number }>;
+}
+
+/** The runtime that each client was connected with. Apart from `runtime.ts`, so that connecting does not load the engine. */
+export const chosenRuntimes: WeakMap<Client, TaskRuntime | undefined> = new WeakMap();
