@@ -39,7 +39,7 @@ export async function upgradeCommand(context: Context, options: MemberOption): P
     return out.result({ ok: true, upToDate: true, market }, `The market ${market} already has this release's code.`);
   }
   const open = await proposed(voter);
-  if (open !== undefined) return cast(voter, open, { asks: true });
+  if (open !== undefined) return await cast(voter, open, { asks: true });
   const plan = "this release's market, and vote to switch the network to it";
   if (dryRun) return out.result({ ok: true, dryRun }, `it would deploy ${plan}\nnothing was sent (--dry-run)`);
   await confirmSpending(voter, `Deploy ${plan}?`);
