@@ -72,9 +72,13 @@ export async function run(conun: RunConnection, job: Job, options: RunOptions = 
     ),
     cost: sum(await Promise.all([...states, ...bought].map((state) => costOf(job.client, state, options.signal)))),
     settled:
-      bills.length < outcomes.length
+      bills[0] === undefined || bills.length < outcomes.length
         ? undefined
-        : bills.reduce((a, b) => ({ ...a, spent: a.spent + b.spent, refunded: a.refunded + b.refunded })),
+        : {
+            ...bills[0],
+            spent: sum(bills.map(({ spent }) => spent)),
+            refunded: sum(bills.map(({ refunded }) => refunded)),
+          },
     unfinished: total(({ unfinished }) => unfinished),
     windowEnd: Math.max(...outcomes.map(({ windowEnd = 0 }) => windowEnd)) || undefined,
   };
