@@ -1,6 +1,6 @@
 import { CON, type Estimate, type LoadedProgram, NOBODY } from "@conun/sdk";
-import { encodeExtension } from "@conun/sdk/protocol";
 import type { Conun } from "@conun/sdk/node";
+import { encodeExtension } from "@conun/sdk/protocol";
 import { expect } from "chai";
 import type { JobOptions } from "../src/commands/job/options.ts";
 import { agreeOnBudget } from "../src/commands/job/plan/budget.ts";

@@ -113,7 +113,7 @@ describe("posting a job while its trial tasks run", function () {
   ]) {
     it(`measures to the end, on several threads, if ${why}`, async () => {
       const { conun, held } = await connect();
-      let measured;
+      let measured: unknown;
       // The first report comes a second after the point at which the job could have been posted.
       const onMeasuring = ({ seconds, isOver }) => {
         if (seconds > 0 && !isOver) for (const task of held) task.finish();

@@ -1,8 +1,8 @@
 import { failure } from "../../errors/failure.ts";
 import { ceilDiv, MILLION, max, min, PRICED_STEPS, UNIT } from "../../protocol/amounts.ts";
 import { encodeExtension } from "../../protocol/extension.ts";
-import { REFERENCE_PRICE } from "../../protocol/network-prices.ts";
 import type { ChainParameters, JobSpec, TaskLimits, Terms } from "../../protocol/market.ts";
+import { REFERENCE_PRICE } from "../../protocol/network-prices.ts";
 import { type Address, type Hex, NOBODY, ZERO_HASH } from "../../protocol/primitives.ts";
 import { PROVABLE_STEPS } from "../../protocol/slots.ts";
 import { MODEST_STEPS } from "../../protocol/speeds.ts";

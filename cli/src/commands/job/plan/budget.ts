@@ -11,8 +11,8 @@ import {
   requirePrepaid,
   type TaskInputs,
 } from "@conun/sdk";
-import { ratesOf } from "@conun/sdk/protocol";
 import type { Conun } from "@conun/sdk/node";
+import { ratesOf } from "@conun/sdk/protocol";
 import type { Context } from "../../../globals.ts";
 import { conText, pairs } from "../../../output/output.ts";
 import type { InputRows } from "../inputs/reading.ts";
