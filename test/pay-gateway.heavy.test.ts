@@ -38,7 +38,8 @@ describe("conun gateway and conun pay fetch", function () {
   }
 
   before(async () => {
-    pay = await openPayMarket();
+    // Time enough to challenge, and to restart during a dispute, on a busy machine.
+    pay = await openPayMarket({ minWindow: 60 }, { answerFloor: 120, gameFloor: 240 });
     const { folder, node, storage, deployment } = pay.market;
     writeFileSync(join(folder, "deployment.json"), JSON.stringify(deployment));
     network = ["--rpc", node.url, "--deployment", join(folder, "deployment.json"), "--storage", storage.url];

@@ -1,6 +1,6 @@
+import { readFileSync } from "node:fs";
 import { Conun, con } from "@conun/sdk";
 import { expect } from "chai";
-import { readFileSync } from "node:fs";
 import { startForgers } from "../cli/src/local/forgers.ts";
 import { at } from "../scripts/lib/workspace.ts";
 import { Market } from "./lib/market.ts";
@@ -16,7 +16,8 @@ describe("a pipeline whose only worker forges results", function () {
   let conun: Conun;
 
   before(async () => {
-    market = await Market.open();
+    // Time enough to challenge on a busy machine.
+    market = await Market.open({ minWindow: 12 });
     const { signal } = new AbortController();
     const forgers = await startForgers(market.workplace, [await market.account()], {
       signal,

@@ -20,8 +20,9 @@ export interface PayMarket {
   close(): Promise<void>;
 }
 
-export async function openPayMarket(): Promise<PayMarket> {
-  const market = await Market.open();
+/** @param parameters As for {@link Market.open}. */
+export async function openPayMarket(...parameters: Parameters<typeof Market.open>): Promise<PayMarket> {
+  const market = await Market.open(...parameters);
   const close = (): Promise<void> => market.stop().finally(() => market.remove());
   try {
     const { dollar } = await deployLocalPay(market.node.url);

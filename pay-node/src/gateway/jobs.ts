@@ -109,7 +109,11 @@ export class Jobs {
     };
     const challenge = { maxCoins, approve: async () => maxCoins === undefined };
     // The price covers neither local backups nor bought checks.
-    const policy = { until: "checked", check: { share, wait: true, backup: false, buy: undefined }, challenge } as const;
+    const policy = {
+      until: "checked",
+      check: { share, wait: true, backup: false, buy: undefined },
+      challenge,
+    } as const;
     const running = runJob(conun, job, { policy, store: records.runs, signal, onEvent })
       .then(({ settled }) => {
         if (settled !== undefined) return records.endJob(job.id, settled.spent);

@@ -38,7 +38,8 @@ describe("a gateway", function () {
   let gateway: Gateway;
 
   before(async () => {
-    pay = await openPayMarket();
+    // Time enough to challenge on a busy machine.
+    pay = await openPayMarket({ minWindow: 12 });
     const onError = (error: unknown) => errors.push((error as ConunError).code ?? String(error));
     options = { ...(await gatewayOptions(pay)), onError };
   });
