@@ -19,8 +19,8 @@ describe("a job that a liar works on, in a real browser", function () {
   const stage = new AsyncDisposableStack();
 
   const { signal } = new AbortController();
-  let market;
-  let app;
+  let market: Awaited<ReturnType<typeof startMarket>>;
+  let app: Awaited<ReturnType<typeof startApp>>;
 
   before(async function () {
     if (!hasBrowser) this.skip();

@@ -138,8 +138,8 @@ describe("a gateway", function () {
   });
 
   describe("with a forger", () => {
-    let forgers;
-    let owner;
+    let forgers: Awaited<ReturnType<typeof startForgers>>;
+    let owner: Awaited<ReturnType<PayMarket["account"]>>;
     before(async () => {
       owner = await pay.market.account();
       const { signal } = new AbortController();
