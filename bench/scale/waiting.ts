@@ -107,6 +107,7 @@ export class Machine {
       get gone() {
         return signal.aborted;
       },
+      keepAlive: () => undefined,
       suspend: () => false,
       resume: () => undefined,
       start: () => sleep(START_MS),

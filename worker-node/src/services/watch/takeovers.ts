@@ -44,7 +44,7 @@ export class Takeovers extends Component<TakeoversParts> implements Service {
 
   /** Whether a takeover in a job is still to be compared or refuted. */
   concerns(job: Hex): boolean {
-    return this.#kept.values().some((kept) => kept.job === job);
+    return [...this.#kept.values()].some((kept) => kept.job === job);
   }
 
   /** @returns Whether the result is still needed. */
