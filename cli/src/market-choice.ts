@@ -1,6 +1,7 @@
 // After an upgrade, a command about an earlier job works in that job's market.
-import { type Deployment, earlierDeployments } from "@conun/contracts";
+
 import { withClient } from "@conun/cli-kit";
+import { type Deployment, earlierDeployments } from "@conun/contracts";
 import { type Client, earlierClients, getJob, getMarketEvents, type JobId, sameAddress } from "@conun/sdk";
 import type { NetworkDefinition } from "@conun/sdk/node";
 import { cliError } from "./errors.ts";

@@ -109,7 +109,7 @@ describe("an upgrade of the market that c4cdf50f deployed", function () {
   });
 
   it("resumes an interrupted deployment", async () => {
-    let sent;
+    let sent = [];
     const interrupt = (creations) => {
       sent = [...creations];
       if (sent.length === 3) throw new Error("interrupted");

@@ -1,5 +1,5 @@
 import { stakeAmount } from "@conun/cli-kit";
-import { address, getCredit, withdraw, earlierClients } from "@conun/sdk";
+import { address, earlierClients, getCredit, withdraw } from "@conun/sdk";
 import { moveStake, planStakeMove } from "../cli/move-stake.ts";
 import type { CommandContext } from "./context.ts";
 import { operatorAddress, unlockOperator } from "./operator.ts";
