@@ -43,5 +43,6 @@ export {
   untilAborted,
   usageText,
 } from "./run.ts";
+export { asTypedHere, SYSTEM_VARIABLE } from "./system-service.ts";
 export { type Columns, table } from "./table.ts";
 export { problemsOf, readToml } from "./toml.ts";

@@ -1,7 +1,7 @@
 import { ConunError, describeError, formatCon, fromUnits } from "@conun/sdk";
-import { asTypedHere } from "../../worker-node/src/cli/system-service.ts";
 import { Farewell } from "./errors.ts";
 import { writeStdout } from "./stdout.ts";
+import { asTypedHere } from "./system-service.ts";
 
 /** How results are printed: for people, or as JSON for programs. */
 export type OutputFormat = "text" | "json";

@@ -1,5 +1,5 @@
+import { asTypedHere } from "@conun/cli-kit";
 import { type Logger, pino } from "pino";
-import { asTypedHere } from "./cli/system-service.ts";
 
 /** A log of JSON lines on standard error, written at once: nothing is lost when the process is killed. */
 export function createLog(level: string): Logger {

@@ -1,8 +1,8 @@
 import { hostname } from "node:os";
 import { join } from "node:path";
+import { asTypedHere } from "@conun/cli-kit";
 import { describeError } from "@conun/sdk";
 import type { Logger } from "pino";
-import { asTypedHere } from "../cli/system-service.ts";
 import { Component } from "../component.ts";
 import type { Config } from "../config/schema.ts";
 import { Loop } from "../services/loop.ts";

@@ -1,6 +1,6 @@
 import { mkdir, writeFile } from "node:fs/promises";
 import { dirname } from "node:path";
-import { type Settings } from "@conun/cli-kit";
+import type { Settings } from "@conun/cli-kit";
 import type { Address } from "@conun/sdk";
 import { createKeystore, isMemberAddress, type PasswordSource } from "@conun/sdk/node";
 import { withSettings } from "../config/edit.ts";

@@ -1,5 +1,5 @@
 import { existsSync } from "node:fs";
-import { SYSTEM_VARIABLE } from "../cli/system-service.ts";
+import { SYSTEM_VARIABLE } from "@conun/cli-kit";
 import type { LoadedConfig } from "../config/load.ts";
 import { leftOpen } from "../services/status/left-open.ts";
 import { readStatus } from "../services/status/status-file.ts";

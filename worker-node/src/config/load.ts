@@ -6,9 +6,9 @@ import {
   readConfigFile,
   readVariables,
   type Settings,
+  SYSTEM_VARIABLE,
   variableOf,
 } from "@conun/cli-kit";
-import { SYSTEM_VARIABLE } from "../cli/system-service.ts";
 import { workerError } from "../errors.ts";
 import { defaultPaths } from "./paths.ts";
 import { CONFIG_KEYS, type Config, type ConfigInput, configSchema } from "./schema.ts";

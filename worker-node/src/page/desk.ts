@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from "node:timers/promises";
-import { type Output } from "@conun/cli-kit";
+import type { Output } from "@conun/cli-kit";
 import { describeError } from "@conun/sdk";
 import type { CommandContext } from "../commands/context.ts";
 import { passwordBeside } from "../commands/service-password.ts";

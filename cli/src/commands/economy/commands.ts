@@ -1,4 +1,4 @@
-import { type Actions } from "@conun/cli-kit";
+import type { Actions } from "@conun/cli-kit";
 import { VAULT_NAMES } from "@conun/contracts";
 import { Argument, type Command } from "commander";
 import type { Context } from "../../globals.ts";

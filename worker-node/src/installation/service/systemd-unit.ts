@@ -1,4 +1,4 @@
-import { SYSTEM_VARIABLE } from "../../cli/system-service.ts";
+import { SYSTEM_VARIABLE } from "@conun/cli-kit";
 import { type Definition, GRACE_SECONDS, startArguments } from "./service.ts";
 
 /** Where the system's own worker keeps everything, and the password of its key. */
