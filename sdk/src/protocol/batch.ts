@@ -1,18 +1,19 @@
 import { isHeld } from "./attempts.ts";
 import type { MarketEvent } from "./events.ts";
 import type { JobSpec } from "./market.ts";
-import { type Address, sameAddress } from "./primitives.ts";
+import { type Address, sameAddress, ZERO_HASH } from "./primitives.ts";
 import { backupDelayOf, firstSlots, isAuditSlot } from "./slots.ts";
 import { batchRange } from "./spec.ts";
 import type { AssignmentState, BatchState } from "./state.ts";
 
 export type BatchEvent = Extract<MarketEvent, { readonly batch: bigint }>;
 
-/** What the course of a batch depends on. */
+/** What the course of a batch depends on. Without `extension`, it has no backups. */
 export type BatchRules = Pick<
   JobSpec,
-  "taskCount" | "batchSize" | "resolver" | "replicas" | "maxReplicas" | "asksInTurn" | "extension"
->;
+  "taskCount" | "batchSize" | "resolver" | "replicas" | "maxReplicas" | "asksInTurn"
+> &
+  Partial<Pick<JobSpec, "extension">>;
 
 /** Whether an event is about one batch. */
 export function isBatchEvent(event: MarketEvent): event is BatchEvent {
@@ -150,7 +151,7 @@ function letGo(state: BatchState): BatchState {
 
 /** A backup's claim follows the release of the claim before it, which costs nothing; giving a slot back has a penalty. */
 function markDisplaced(spec: BatchRules, state: BatchState, { slot, turn }: MarketEvent<"BatchClaimed">): BatchState {
-  if (slot !== 0 || turn === 0 || backupDelayOf(spec) === 0) return state;
+  if (slot !== 0 || turn === 0 || backupDelayOf({ extension: ZERO_HASH, ...spec }) === 0) return state;
   const wasDisplaced = (one: AssignmentState): boolean =>
     one.slot === 0 && one.turn === turn - 1 && one.status === "released" && one.penaltyUnits === 0n;
   return edit(state, wasDisplaced, { displaced: true });

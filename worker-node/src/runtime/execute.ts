@@ -20,8 +20,10 @@ export interface Task {
   readonly urgent?: boolean;
   /** It is short, and starts at once even while all cores are busy. */
   readonly spare?: boolean;
-  /** Where this machine runs it, it does so twice and compares: before the outcome counts, or on an idle core. */
-  readonly twice?: "at-once" | "when-idle";
+  /** Where this machine runs it, it does so twice and compares. */
+  readonly twice?: boolean;
+  /** The second run may wait for an idle core; otherwise it comes before the outcome counts. */
+  readonly repeatsWhenIdle?: boolean;
   /** Tasks of a batch that are executed at once with the same symbol are for one core, one after another. */
   readonly group?: symbol;
   /** Gives the outcome where it is known already, and has it computed otherwise. */

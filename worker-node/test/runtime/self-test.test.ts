@@ -88,7 +88,10 @@ describe("a machine's test of itself", function () {
     const soundness = { fail: (task: string) => void failed.push(task) };
     const { execute } = new IdleRepeats({ execute: inner, cores: 1, soundness, signal });
     const run = async (index: bigint) => {
-      const result = execute({ jobId: "0x01", index, twice: "when-idle" } as Task, new AbortController().signal);
+      const result = execute(
+        { jobId: "0x01", index, twice: true, repeatsWhenIdle: true } as Task,
+        new AbortController().signal,
+      );
       runs.at(-1)?.end(1);
       await result;
       await new Promise(setImmediate);

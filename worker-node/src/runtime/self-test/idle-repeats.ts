@@ -25,8 +25,8 @@ export class IdleRepeats extends Component<IdleRepeatsParts> {
   readonly execute: Execute = async (task, signal) => {
     const { cores, execute } = this.parts;
     if (task.spare) return execute(task, signal);
-    const isDeferred = task.twice === "when-idle" && this.#owed.length <= cores;
-    const { twice: _, ...once } = task;
+    const isDeferred = task.repeatsWhenIdle === true && this.#owed.length <= cores;
+    const { twice: _, repeatsWhenIdle: __, ...once } = task;
     if (++this.#running >= cores) this.#repeat?.abort();
     try {
       const outcome = await execute(isDeferred ? once : task, signal);

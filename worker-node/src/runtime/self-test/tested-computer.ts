@@ -34,12 +34,12 @@ export class TestedComputer extends ComputerAround<{
   #marked({ tasks, taskSeconds, work }: Run): readonly Task[] {
     if (work === undefined || ROOM * (taskSeconds ?? 0) > work.job.spec.commitTimeout) return tasks;
     const share = LEAST_CHECKED * checkedShare(stakeOf(work.job.spec), this.#credit);
-    const twice = (taskSeconds ?? Infinity) < LONG_SECONDS ? "at-once" : "when-idle";
+    const repeatsWhenIdle = (taskSeconds ?? Infinity) >= LONG_SECONDS;
     return tasks.map((task) => {
       this.#owed += share;
       if (this.#owed < 1) return task;
       this.#owed--;
-      return { ...task, twice };
+      return { ...task, twice: true, repeatsWhenIdle };
     });
   }
 }
