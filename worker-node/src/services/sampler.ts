@@ -52,6 +52,10 @@ export class Sampler extends Component<SamplerParts> implements Service {
     const { batchReader, client, config, log, market, works } = this.parts;
     // Whoever checks or defends the results of others has to see them all.
     if (!works || config.watch.enabled || config.defend.for.length > 0 || client.deployment.marketVersion !== 2) return;
+    for (const event of events) {
+      const job = event.name === "ResultCommitted" ? market.job(event.jobId) : undefined;
+      if (job !== undefined) this.#samples.get(job)?.expectAudits();
+    }
     const at = steadyNow();
     const byJob = Map.groupBy(events.filter(isBatchEvent), ({ jobId }) => jobId);
     this.#load = this.#load.filter((one) => one.at > at - LOAD_SECONDS * 1000);

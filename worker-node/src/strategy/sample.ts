@@ -3,6 +3,8 @@ import { type BatchScan, SCAN_BATCHES } from "@conun/sdk";
 /** Batches that others have begun which are candidates at a time, and how many one page may add. */
 const MAX_BEGUN = 16;
 const FROM_PAGE = { claimable: 4, overdue: 2 } as const;
+/** Empty pages after which a job of few pages counts as fruitless: an audit is drawn some blocks after its commitment. */
+const LEAST_EMPTY = 10;
 
 export interface ScanContext {
   /** The block at which the page was read. */
@@ -39,7 +41,12 @@ export class Sample {
 
   /** Whether a pass over the whole job has found nothing to do. */
   get isFruitless(): boolean {
-    return this.#empty >= this.#pages;
+    return this.#empty >= Math.max(this.#pages, LEAST_EMPTY);
+  }
+
+  /** Starts a new pass: results are being committed, so audits may be drawn on pages that were empty. */
+  expectAudits(): void {
+    this.#empty = 0;
   }
 
   /** All pages in turn. */

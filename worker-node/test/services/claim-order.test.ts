@@ -71,6 +71,16 @@ describe("the order of claims", () => {
     expect(workers.map(({ audits }) => audits()).indexOf(true)).to.equal(31);
   });
 
+  it("has a busy worker queue an audit sooner in a sampled job, where it may have found it late", () => {
+    const [, { job, audits }] = network(2, 2, [claimed(0, 7)]);
+    Object.assign(job, { sample: new Set([0n]) });
+    const taken = [4, 2].map((seconds) => {
+      time.tick(seconds * 1000);
+      return audits(true);
+    });
+    expect(taken).to.deep.equal([false, true]);
+  });
+
   it("has a busy worker queue an audit before it lapses, and a slow one after that", () => {
     const [slow, fast] = network(2, 2, [claimed(0, 7)], 5);
     const taken = [14, 4, 5].map((seconds) => {

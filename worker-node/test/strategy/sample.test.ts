@@ -35,6 +35,23 @@ describe("a worker's sample of a large job", () => {
     expect([...sample.untouched.keys()]).to.deep.equal([300n]);
   });
 
+  for (const [pages, scans] of [
+    [40, 40],
+    [2, 10],
+  ]) {
+    it(`looks for audits in ${scans} more scans of ${pages} pages after each new result`, () => {
+      const sample = new Sample(BigInt(256 * pages));
+      const scansUntilFruitless = () => {
+        let count = 0;
+        for (; !sample.isFruitless && count < 100; count++) add(sample, sample.nextPage(), {});
+        return count;
+      };
+      scansUntilFruitless();
+      sample.expectAudits();
+      expect(scansUntilFruitless()).to.equal(scans);
+    });
+  }
+
   it("takes audits at any time, overdue claims only when nothing is untouched, and a bounded number of both", () => {
     const sample = new Sample(256n);
     add(sample, 0, { untouched: [1n], claimable: [2n], overdue: [3n] });

@@ -15,6 +15,8 @@ import type { PreparedJob, Preparer } from "./preparer.ts";
 const SLOW = 2;
 /** Parts of the time to claim an audit for which a worker leaves it to others, if it has no free core, or is slow. */
 const AUDIT_PATIENCE = { busy: 1 / 2, slow: 2 / 3 } as const;
+/** Part of that patience in a sampled job, where half of the time may have passed before an audit is found. */
+const SAMPLED_PATIENCE = 1 / 3;
 /** Free batches that are compared at most. */
 const CANDIDATES = 1_000;
 /** Workers that share a turn to back up a batch of a sampled job. */
@@ -85,8 +87,9 @@ export class ClaimOrder extends Component<
   audits(prepared: PreparedJob, self: Self, open: Iterable<bigint>, isBusy: boolean, fillTimeout: number): Set<bigint> {
     const { place } = this.#places(prepared.job, self);
     const patience = this.#slowness(prepared) >= SLOW ? AUDIT_PATIENCE.slow : isBusy ? AUDIT_PATIENCE.busy : 0;
+    const seconds = patience * fillTimeout * (prepared.job.sample ? SAMPLED_PATIENCE : 1);
     const isDue = (batch: bigint): boolean => {
-      const waited = this.#secondsOffered(prepared, batch) - patience * fillTimeout;
+      const waited = this.#secondsOffered(prepared, batch) - seconds;
       return waited >= 0 && waited >= Math.min(this.#wait(place(batch).ahead), fillTimeout / 5);
     };
     return new Set([...open].filter(isDue));
