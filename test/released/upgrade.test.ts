@@ -5,16 +5,31 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { parseDeployment, withUpgrades } from "@conun/contracts";
 import { artifactOf, deployUpgrade, isUpToDate, upgradeDecision, upgradeFault } from "@conun/contracts/deploy";
-import { con, createClient, getAccount, getAllotment, getAllotmentOf, getCredit, toUnits, transfer } from "@conun/sdk";
-import { Conun, developmentSigner } from "@conun/sdk/node";
+import {
+  con,
+  createClient,
+  getAccount,
+  getAllotment,
+  getAllotmentOf,
+  getCredit,
+  getDefender,
+  NOBODY,
+  setDefender,
+  toUnits,
+  transfer,
+} from "@conun/sdk";
+import { Conun, developmentSigner, filePassword, writeKeystore } from "@conun/sdk/node";
 import { createStorageService } from "@conun/storage-node";
 import { createWorker } from "@conun/worker-node";
 import { deposit, employ, listen, moveStake, planStakeMove } from "@conun/worker-node/cli";
 import { expect } from "chai";
 import { Contract, JsonRpcProvider } from "ethers";
+import { pino } from "pino";
 import { conun as command } from "../../cli/test/lib/cli.ts";
 import { followUpgrades } from "../../sdk/src/members/upgrades.ts";
 import { chainLookup } from "../../sdk/src/storage/service/assignments.ts";
+import { stakeDefender, stakeRevoke } from "../../worker-node/src/commands/stake.ts";
+import { loadConfig } from "../../worker-node/src/config/load.ts";
 import { mixed, mixer, mixerInput, readMixed } from "../lib/programs.ts";
 import { until } from "../lib/until.ts";
 import { fixturesWith, resumeChain } from "./lib/fixtures.ts";
@@ -28,7 +43,7 @@ describe("an upgrade of the market that c4cdf50f deployed", function () {
   const old = facts.deployment;
   const stack = new AsyncDisposableStack();
   const { signal } = new AbortController();
-  const [owner, operator] = [developmentSigner(7), developmentSigner(8)];
+  const [owner, operator, defender] = [7, 8, 9].map((index) => developmentSigner(index));
   const jobs = {};
   let [chain, provider, governor, storage, folder, worker, upgrade, current] = [];
 
@@ -43,10 +58,10 @@ describe("an upgrade of the market that c4cdf50f deployed", function () {
       const moves = await planStakeMove(client, operator.address, signal);
       return moveStake(client, { operator: operator.address, signer: operator }, moves, signal);
     });
-  const startWorker = async (deployment) => {
+  const startWorker = async (deployment, config = {}) => {
     await worker?.stop();
     const places = { dataDir: join(folder, "worker"), lockDir: join(folder, "locks") };
-    const settings = { config: { work: { cores: 1 }, log: { level: "error" } } };
+    const settings = { config: { work: { cores: 1 }, log: { level: "error" }, ...config } };
     worker = await createWorker({ operator, rpc: chain.url, deployment, ...places, ...settings });
     await worker.start();
   };
@@ -87,6 +102,7 @@ describe("an upgrade of the market that c4cdf50f deployed", function () {
     await asOwner(old, async (client) => {
       await deposit(client, STAKE, signal);
       await employ(client, operator, { market: old.disputeGame, units: toUnits(STAKE) }, signal);
+      await setDefender(client, { defender: defender.address });
     });
     await startWorker(old);
     stack.defer(() => worker.stop());
@@ -178,16 +194,33 @@ describe("an upgrade of the market that c4cdf50f deployed", function () {
     expect(await councilOf(current)).to.equal(await councilOf(old));
   });
 
-  it("lets the worker settle in the old market before it switches, and keeps the whole stake", async () => {
+  it("keeps the worker and its defender in the old market until it has settled, and keeps the whole stake", async () => {
     await using conun = await connect(current);
     const [earlier] = await conun.earlier();
     const { spec } = await conun.attach(jobs.open);
     expect(await move()).to.equal(toUnits(spec.bond));
-    await startWorker(current);
+    await startWorker(current, { accept: { resolvers: [old.disputeGame, current.disputeGame] } });
     await until("it waits for its result", () => worker.status().commitments.length === 1);
     expect(worker.status().newMarket).to.equal(current.market);
+    const logged = [];
+    const startDefender = async (deployment) => {
+      const started = await createWorker({
+        ...{ operator: defender, rpc: chain.url, deployment, works: false },
+        ...{ dataDir: join(folder, "defender"), lockDir: join(folder, "locks") },
+        config: { work: { cores: 1 }, defend: { for: [owner.address] } },
+        log: pino({}, { write: (line) => void logged.push(line) }),
+      });
+      stack.defer(() => started.stop());
+      await started.start();
+      return started;
+    };
+    await (await startDefender(old)).stop();
+    const guard = await startDefender(current);
+    const stays = () => logged.some((line) => line.includes("staying in the old market"));
+    await until("the defender has decided", () => stays() || guard.superseded.aborted);
+    expect(guard.superseded.aborted, "the defender has left an open result").to.equal(false);
     await pass(700);
-    await until("it has left", () => worker.superseded.aborted, {
+    await until("both have left", () => worker.superseded.aborted && guard.superseded.aborted, {
       seconds: 30,
       context: () => JSON.stringify(worker.status()),
     });
@@ -238,5 +271,26 @@ describe("an upgrade of the market that c4cdf50f deployed", function () {
     const withdrawal = /conun (prepaid withdraw .*)/.exec(await typed("prepaid", "show"))[1];
     await typed(...withdrawal.split(" "));
     expect((await conun.balance()) - before).to.equal(con("3"));
+  });
+
+  it("revokes an operator and a defender that were not moved", async () => {
+    await using conun = await connect(current);
+    await transfer(conun.client, { to: owner.address, amount: STAKE });
+    const stolen = developmentSigner(6);
+    await asOwner(old, async (client) => {
+      await deposit(client, STAKE, signal);
+      await employ(client, stolen, { market: old.disputeGame, units: toUnits(STAKE) }, signal);
+    });
+    const keys = { wallet: join(folder, "wallet.json"), walletPasswordFile: join(folder, "password") };
+    writeFileSync(keys.walletPasswordFile, "correct horse", { mode: 0o600 });
+    await writeKeystore(keys.wallet, owner.privateKey, [filePassword(keys.walletPasswordFile)], { scryptN: 4096 });
+    const env = { CONUN_CONFIG_DIR: join(folder, "config"), CONUN_DATA_DIR: join(folder, "data") };
+    const loaded = loadConfig({ env, flags: { rpc: [chain.url], deployment: join(folder, "deployment.json") } });
+    const context = { loaded, out: { result: () => undefined, note: () => undefined }, yes: true, signal };
+
+    await stakeRevoke(context, stolen.address, keys);
+    expect(await getAllotmentOf(conun.client, { operator: stolen.address, market: old.disputeGame })).to.equal(0);
+    await stakeDefender(context, "none", keys);
+    expect(await getDefender(conun.client, { owner: owner.address, resolver: old.disputeGame })).to.equal(NOBODY);
   });
 });

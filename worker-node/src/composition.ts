@@ -272,7 +272,7 @@ export function compose({
   const unopened = new Unopened({ ...shared, commitments, clocks });
   const upgrade = new UpgradeWatch({
     ...{ ...shared, deployment: network.deployment, upgrades: network.upgrades, onLeft },
-    ...{ claims, commitments, disputes, pledges },
+    ...{ claims, commitments, defence, disputes, pledges },
   });
   const reporter = new Reporter({
     ...{ ...shared, upgrade, crew: phones?.crew, fleet, metrics },

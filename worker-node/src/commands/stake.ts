@@ -1,4 +1,5 @@
 import { conText, stakeAmount, timeText } from "@conun/cli-kit";
+import { earlierDeployments } from "@conun/contracts";
 import {
   type AllotmentId,
   address,
@@ -10,6 +11,7 @@ import {
   getAccount,
   getAllotment,
   getAllotmentOf,
+  getDefender,
   type Hex,
   NOBODY,
   revoke,
@@ -121,20 +123,22 @@ export function stakeAllocate(
   });
 }
 
-/** Ends an operator's authorisation, for one purpose or for all. */
+/** Ends an operator's authorisation, for one purpose or for all, also in markets that an upgrade has replaced. */
 export function stakeRevoke(context: CommandContext, operator: string, options: ScopeOptions): Promise<void> {
   return asOwner(context, options, async ({ client, signal, agree }) => {
     const { deployment } = client;
-    const scopes = options.for === undefined ? scopesOf(deployment) : [scopeNamed(deployment, options.for)];
-    const held = await allocationsOf(client, operator, scopes, options.for);
+    const scopes = [deployment, ...earlierDeployments(deployment)].flatMap((one) =>
+      options.for === undefined ? scopesOf(one) : [scopeNamed(one, options.for)],
+    );
+    const held = new Set(await allocationsOf(client, operator, scopes, options.for));
     await agree(`Revoke the authorisation of ${operator}? Work that it has started will be completed.`);
     for (const allotmentId of held) await revoke(client, { allotmentId, signal });
   });
 }
 
-/** Names a key that may defend the owner's results before the network's resolver. */
+/** Names a key that may defend the owner's results before the network's resolver. `none` also applies to earlier markets. */
 export function stakeDefender(context: CommandContext, given: string, options: OwnerOptions): Promise<void> {
-  return asOwner(context, options, async ({ client, signal, agree }) => {
+  return asOwner(context, options, async ({ client, owner, signal, agree }) => {
     const defender = given === "none" ? NOBODY : address(given, "address");
     await agree(
       defender === NOBODY
@@ -142,6 +146,11 @@ export function stakeDefender(context: CommandContext, given: string, options: O
         : `Let ${defender} defend your results? It can lose a dispute over them, and so their bonds.`,
     );
     await setDefender(client, { defender, signal });
+    if (defender !== NOBODY) return;
+    for (const { disputeGame: resolver } of client.deployment.previous ?? []) {
+      if (resolver !== undefined && (await getDefender(client, { owner, resolver, signal })) !== NOBODY)
+        await setDefender(client, { defender, resolver, signal });
+    }
   });
 }
 

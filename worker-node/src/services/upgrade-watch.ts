@@ -13,6 +13,7 @@ import { Component } from "../component.ts";
 import { steadyNow } from "../steady-time.ts";
 import { leaveFor } from "../store/served-market.ts";
 import type { WorkerOptions } from "../worker.ts";
+import type { Defence } from "./disputes/defence.ts";
 import type { Disputes } from "./disputes/disputes.ts";
 import type { Pledges } from "./disputes/pledges.ts";
 import type { OpenCommitments } from "./duties/open-commitments.ts";
@@ -30,6 +31,7 @@ type Parts = Pick<
   Pick<WorkerOptions, "deployment" | "upgrades"> & {
     readonly claims: Pick<NotedClaims, "all">;
     readonly commitments: Pick<OpenCommitments, "owes">;
+    readonly defence: Pick<Defence, "stakedOwners">;
     readonly disputes: Pick<Disputes, "status">;
     readonly pledges: Pick<Pledges, "isWaiting">;
     /** Stops the worker. */
@@ -42,6 +44,7 @@ export class UpgradeWatch extends Component<Parts> implements Service {
   #lookAt = this.#newer === undefined ? steadyNow() + LOOK_MS.upgrade : 0;
   #isAnnounced = false;
   #wasIdle = false;
+  #wasDefending = false;
 
   /** The deployment whose market has replaced the one that the worker serves. */
   get newer(): ClientDeployment | undefined {
@@ -70,7 +73,10 @@ export class UpgradeWatch extends Component<Parts> implements Service {
     this.#newer ??= this.#ifNewer(await upgrades?.latest(signal));
     const newer = this.#newer;
     if (newer === undefined) return LOOK_MS.upgrade;
-    const isStaked = (): boolean => account.total.units > 0n;
+    // `accept.resolvers` may list the new market's resolver too.
+    const isOld = (scope: string): boolean => !sameAddress(scope, newer.disputeGame);
+    const isStaked = (): boolean =>
+      [...account.state.allocations].some(([scope, { units }]) => units > 0n && isOld(scope));
     if (!this.#isAnnounced && isStaked() && upgrades?.moveStake === undefined) {
       log.warn({ market: newer.market, hint: MOVE_STAKE }, "the network has a new market, and new jobs go there");
     }
@@ -85,6 +91,7 @@ export class UpgradeWatch extends Component<Parts> implements Service {
     }
     const { owner, credit } = await account.refresh(signal);
     if (owner !== undefined && credit > 0n) await withdraw(client, { owner, signal });
+    if (await this.#isDefending(isOld)) return LOOK_MS.open;
     if (!(await this.#haveEnded()) || signal.aborted || isStaked() || !this.#isIdle()) return LOOK_MS.open;
     log.info({ market: newer.market }, "nothing is open in the old market: switching to the new one");
     journal.forget(journal.all().map(({ assignment }) => assignment));
@@ -99,6 +106,16 @@ export class UpgradeWatch extends Component<Parts> implements Service {
     const { running, waiting } = disputes.status();
     if (running.length > 0 || waiting > 0 || pledges.isWaiting) return false;
     return [...market.jobs].every((job) => job.mine.size === 0 && !commitments.owes(job));
+  }
+
+  /** Whether an owner that this worker defends can still lose stake in the old market. */
+  async #isDefending(isOld: (resolver: string) => boolean): Promise<boolean> {
+    const { defence, log } = this.parts;
+    const owners = await defence.stakedOwners(isOld);
+    if (owners.length > 0 && !this.#wasDefending)
+      log.warn({ owners }, "staying in the old market until the owners in defend.for have moved their stake");
+    this.#wasDefending = owners.length > 0;
+    return this.#wasDefending;
   }
 
   /** Whether the contract confirms that all results in the journal have ended: an endpoint may have left out logs. */

@@ -1,4 +1,4 @@
-import { type Address, getDefender, sameAddress } from "@conun/sdk";
+import { type Address, getDefender, getMarketCap, sameAddress } from "@conun/sdk";
 import { Component } from "../../component.ts";
 import type { Shared } from "../service.ts";
 
@@ -12,6 +12,22 @@ export class Defence extends Component<Pick<Shared, "account" | "client" | "conf
   covers({ owner, operator }: Holder): boolean {
     const { account, config } = this.parts;
     return sameAddress(operator, account.operator) || config.defend.for.includes(owner.toLowerCase());
+  }
+
+  /** The owners that have named this key as their defender at one of these resolvers, and have stake or bonds there. */
+  async stakedOwners(isAsked: (resolver: Address) => boolean): Promise<Address[]> {
+    const { account, client, config, resolvers, signal } = this.parts;
+    const staked = new Set<Address>();
+    for (const owner of config.defend.for as readonly Address[]) {
+      for (const resolver of resolvers.filter(isAsked)) {
+        const [key, { allottedUnits }] = await Promise.all([
+          getDefender(client, { owner, resolver, signal }),
+          getMarketCap(client, { owner, market: resolver, signal }),
+        ]);
+        if (allottedUnits > 0n && sameAddress(key, account.operator)) staked.add(owner);
+      }
+    }
+    return [...staked];
   }
 
   /** Owners that are to be defended have to say so themselves: warns where one has not. */
