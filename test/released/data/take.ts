@@ -4,12 +4,14 @@ import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { Release } from "../../../scripts/released/release.ts";
 import { recordPayments } from "./payments.ts";
+import { recordSidecars } from "./sidecars.ts";
 import { recordValidator } from "./validator.ts";
 import { recordEvidence, recordWork } from "./work.ts";
 
 const PARTS = {
   work: recordWork,
   evidence: recordEvidence,
+  sidecars: recordSidecars,
   payments: recordPayments,
   validator: recordValidator,
 } as const;
