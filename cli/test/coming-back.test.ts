@@ -1,5 +1,5 @@
 import { once } from "node:events";
-import { readFile, writeFile } from "node:fs/promises";
+import { mkdir, readFile, writeFile } from "node:fs/promises";
 import { con, exitCode, jobIdOf } from "@conun/sdk";
 import { Conun, developmentSigner } from "@conun/sdk/node";
 import { expect } from "chai";
@@ -86,6 +86,20 @@ describe("leaving a job and coming back to it", function () {
     expect(stdout).to.match(
       /^12 tasks in .* on 1 worker.*\nresults +12 of 12 in .*\nchecked .*\ncost +about .*\nfinal by/,
     );
+  });
+
+  it("`job get` adds the rest of the agreed budget to a job that was left on its starter budget", async () => {
+    await using own = await connect(0);
+    const { spec, hint, cost } = await own.prepare(PRIMES, ["10", "20"], { batchSize: 1, budget: con("1") });
+    // The second task cannot start on what the first one leaves.
+    const job = await own.submit({ spec: { ...spec, budget: cost.worstCase }, hint });
+    await mkdir(path("data", "jobs"), { recursive: true });
+    const record = JSON.stringify({ version: 1, budget: String(spec.budget) });
+    await writeFile(path("data", "jobs", `${job.id}.record.json`), record);
+    const { code, stderr } = await command("job", "get", job.id, "--early", "--out", path("topped-up"));
+    expect(code, stderr).to.equal(exitCode.ok);
+    expect(await readFile(path("topped-up", "1.out"), "utf8")).to.equal("8\n");
+    expect((await job.state()).funded).to.equal(spec.budget);
   });
 
   it("the beginning of an id will do, and the list tells a cancelled job from one that waits", async () => {

@@ -53,6 +53,10 @@ export async function mapCommand(
   await withInputs(context, program, options, async (opened, bar) => {
     const place = await programAt(context, program, options);
     await using conun = await connect(context, { signer: "required" });
+    let hasTrial = false;
+    const onTrial = (): void => {
+      hasTrial = true;
+    };
     const post = async (): Promise<Formed & { readonly job: Job | undefined }> => {
       const loaded = await loadTold(context, conun, place);
       const formed = await findRowForm(context, conun, loaded, opened, options);
@@ -60,7 +64,7 @@ export async function mapCommand(
       const out = options.wait ? options.out : undefined;
       const takeOwn = (results: readonly OwnResult[]) => writeOwn(context, results, inputs, options);
       const order = { program: loaded, inputs, rows: inputs.rows, options, out, table: options.join, takeOwn };
-      return { ...formed, job: await postMap(context, conun, { ...order, mayPostEarly: options.wait }, bar) };
+      return { ...formed, job: await postMap(context, conun, { ...order, mayPostEarly: options.wait, onTrial }, bar) };
     };
     const { job, inputs, form } = await post().catch((error: unknown) => {
       throw postingFailed(context, conun, error);
@@ -75,7 +79,7 @@ export async function mapCommand(
     await forgetCheckpoint(inputs, program);
     if (options.wait) {
       const repost = repostOptions(context, options);
-      await collect(context, conun, job, options.out ?? folderOf(job.id), { ...options, repost, since });
+      await collect(context, conun, job, options.out ?? folderOf(job.id), { ...options, repost, since, hasTrial });
       return;
     }
     const text = `posted ${job.id}\nfetch results with: ${COMMAND} job get ${job.id}`;

@@ -4,6 +4,7 @@ import type { WriteOptions } from "../../client/write.ts";
 import { describeError } from "../../errors/describe.ts";
 import { ConunError } from "../../errors/error.ts";
 import type { JobId } from "../../protocol/primitives.ts";
+import type { JobState } from "../../protocol/state.ts";
 import type { MapOptions } from "../options.ts";
 import type { Trial } from "../plan/measure.ts";
 
@@ -26,6 +27,7 @@ export function prepareTrial(trial: Trial, topUp: bigint, { onTrialEnded, onTopU
 
 interface FollowedJob {
   readonly id: JobId;
+  state(): Promise<Pick<JobState, "spec" | "funded" | "closed">>;
   fund(amount: bigint, options: WriteOptions): Promise<unknown>;
   cancel(options: WriteOptions): Promise<unknown>;
 }
@@ -45,7 +47,11 @@ export class TrialFollower {
   async follow(job: FollowedJob, maxFeePerGas: bigint | undefined): Promise<void> {
     const { ended, topUp, onTopUpError } = this.#trial;
     const funding = this.#isSound().then(async (isSound) => {
-      if (isSound && topUp > 0n) await job.fund(topUp, { maxFeePerGas });
+      if (!isSound || topUp === 0n) return;
+      // Another command may have topped it up, or closed it.
+      const { spec, funded, closed } = await job.state();
+      const missing = spec.budget + topUp - funded;
+      if (missing > 0n && !closed) await job.fund(missing, { maxFeePerGas });
     });
     const cancelling = ended.catch((reason: unknown) => {
       this.#refusal = job.cancel({ maxFeePerGas }).then(

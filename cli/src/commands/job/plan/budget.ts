@@ -1,5 +1,4 @@
 import {
-  describeError,
   type Estimate,
   type EstimateOptions,
   type LoadedProgram,
@@ -18,6 +17,7 @@ import { conText, pairs } from "../../../output/output.ts";
 import type { InputRows } from "../inputs/reading.ts";
 import { estimateOptions, type JobOptions } from "../options.ts";
 import { originsOf } from "../results/origins.ts";
+import { topUpFailure } from "../submit/top-up.ts";
 import { describeShortfall } from "../track/short.ts";
 import { askSpending, confirmSpending, describeEstimate, warningsOf } from "./confirm.ts";
 import { doneHere, doneHereText, type OwnResult } from "./done-here.ts";
@@ -84,8 +84,7 @@ export async function agreeOnBudget(
       warnOfResults(measured);
       warn(describeSlowness(measured));
     },
-    onTopUpError: (error) =>
-      warn(`the job keeps its starter budget, which may be too small: ${describeError(error).message}`),
+    onTopUpError: (error) => warn(topUpFailure(error)),
   } satisfies Partial<Agreed>;
   const short = (plan: Parameters<typeof shortPlan>[0], budget: bigint): string =>
     shortPlan(plan, budget, ratesOf(client.chainId, client.money), readerOf(context));

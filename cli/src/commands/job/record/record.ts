@@ -25,6 +25,8 @@ export interface JobRecord extends RunRecord {
     | { readonly source?: InputSource & Pick<OpenInputsOptions, "program" | "out" | "join">; readonly stamp: string }
     | undefined;
   readonly table?: TableRecord | undefined;
+  /** Wei of the whole budget that was agreed, in decimal, if the job was posted with a starter budget. */
+  readonly budget?: string | undefined;
 }
 
 /** A table of inputs and results that was requested with `--join`. */
@@ -52,7 +54,9 @@ const schema = z
       rows: z.string(),
       digests: strings,
     }),
+    budget: z.string().regex(/^\d+$/),
     dishonest: strings,
+    backups: z.array(z.int()),
     retries: z.array(z.object({ jobId: z.string(), tasks: z.array(z.int()) })),
   })
   .partial();

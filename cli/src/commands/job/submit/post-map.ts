@@ -5,6 +5,7 @@ import type { Context } from "../../../globals.ts";
 import type { MapInputs } from "../inputs/inputs.ts";
 import { estimateOptions, type JobOptions } from "../options.ts";
 import { agreeOnBudget, type Known } from "../plan/budget.ts";
+import { updateRecord } from "../record/record.ts";
 import { checkTable } from "../results/joined.ts";
 import { unmark } from "../results/not-final.ts";
 import { checkFolder } from "../results/results.ts";
@@ -23,6 +24,8 @@ export interface MapOrder extends Pick<Known, "rows" | "takeOwn" | "mayPostEarly
   readonly table?: string | undefined;
   /** Alone interrupts the transaction that posts it: whoever is to cancel a job has to hear that it is there. */
   readonly sending?: AbortSignal;
+  /** Called if the job is posted with a starter budget, which the trial of this process tops up. */
+  readonly onTrial?: () => void;
   /** Gets the results of the tasks that were run locally. Nothing is posted before it resolves, or if it rejects. */
   readonly review?: ((tried: NonNullable<PreparedJob["tried"]>) => Promise<void>) | undefined;
 }
@@ -72,6 +75,10 @@ export async function postMap(
       // The same command may have planned the job in another process, which then acts on its own trial.
       const isOwn = kept.spec.salt === prepared.spec.salt;
       if (!isOwn) trial?.stop();
+      else if (trial !== undefined && trial.topUp > 0n) {
+        await updateRecord(kept.jobId, { budget: String(kept.spec.budget + trial.topUp) });
+        order.onTrial?.();
+      }
       return submit(conun, unfinished, { ...kept, tried, trial: isOwn ? trial : undefined }, sending);
     });
   } finally {

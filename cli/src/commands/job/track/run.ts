@@ -17,6 +17,7 @@ import type { WaitingOptions } from "../options.ts";
 import { records } from "../record/record.ts";
 import { describeRepost } from "../reposts.ts";
 import { leavingText, settledBy } from "../settle/leaving.ts";
+import { topUpStarter } from "../submit/top-up.ts";
 import type { JobScreen } from "./follow.ts";
 import { challengePolicy, runNotes } from "./run-notes.ts";
 
@@ -36,6 +37,8 @@ export interface RunSettings extends WaitingOptions {
   /** The retry that the command has just posted. */
   readonly retried?: Job;
   readonly repost?: MapOptions;
+  /** Whether a trial in this process tops up the job's starter budget. Otherwise the first successful result does. */
+  readonly hasTrial?: boolean;
 }
 
 /** Whether a command ends before its results are final: by default, only if a person watches both of its outputs. */
@@ -65,6 +68,13 @@ export async function showRun(
   const games = new Map<string, PlayedGame>();
   let hasUnchallenged = false;
   const warn = runNotes(context, client);
+  let mayTopUp = settle && settings.hasTrial !== true;
+  const write = async (result: TaskResult, source: Job): Promise<void> => {
+    await sink.write(result, source);
+    if (!mayTopUp || result.kind !== "halted" || result.code !== 0) return;
+    mayTopUp = false;
+    await topUpStarter(context, job);
+  };
 
   const onEvent = (event: RunEvent): unknown => {
     switch (event.type) {
@@ -73,7 +83,7 @@ export async function showRun(
       case "checks":
         return screen.checked(event.checks);
       case "result":
-        return sink.write(event.result, event.job);
+        return write(event.result, event.job);
       case "complete":
         screen.complete();
         return sink.complete?.();
