@@ -1,6 +1,5 @@
 import { isHeld } from "../../protocol/attempts.ts";
 import { current } from "../../protocol/batch.ts";
-import { batchCount } from "../../protocol/spec.ts";
 import type { BatchState, JobState } from "../../protocol/state.ts";
 
 /** How far a job is. All counts are of tasks, each task in one stage. */
@@ -70,17 +69,12 @@ export function progressOf(state: JobState, now: number): Progress {
   const tasks = Number(state.spec.taskCount);
   counts.waiting += tasks - touched;
   const { funded, spent, closed, block } = state;
-  return { tasks, ...counts, funded, spent, closed, done: isDone(state, now), block };
+  const isAtWork = counts.claimed + counts.committed + counts.revealed > 0;
+  const done = !isAtWork && (counts.waiting === 0 || isOver(state, now));
+  return { tasks, ...counts, funded, spent, closed, done, block };
 }
 
 /** Whether no batch can get a result any more that it does not have. @param now Unix seconds. Pure. */
 export function isDone(state: JobState, now: number): boolean {
-  const stages = [...state.batches.values()].map((batch) => stageOf(batch, now));
-  const unfinished = stages.some((stage) => stage === "claimed" || stage === "committed" || stage === "revealed");
-  if (unfinished) return false;
-  if (isOver(state, now)) return true;
-  return (
-    BigInt(stages.length) === batchCount(state.spec) &&
-    stages.every((stage) => stage === "settled" || stage === "refunded")
-  );
+  return progressOf(state, now).done;
 }
