@@ -105,7 +105,8 @@ describe("runJob", function () {
   it("computes a dead worker's task locally, and does not wait for its deadline", async () => {
     const job = await answered([honest], ["10", "20"]);
     await claim(forger.operator, { spec: job.spec, claims: [{ batch: 1n, slot: 0 }] });
-    const run = start(await conun.attach(job.id));
+    const store = memoryStore();
+    const run = start(await conun.attach(job.id), {}, { store });
     await until("the first result is checked", () => run.of("checks").some(({ checks }) => checks.recomputed > 0));
     const now = performance.now.bind(performance);
     performance.now = () => now() + 100_000; // the batch is overdue
@@ -119,6 +120,10 @@ describe("runJob", function () {
       "settled",
       "claimed",
     ]);
+    await bench.pass(2 * WINDOW); // the claim expires, so the chain never gets that result
+    const later = start(await conun.attach(job.id), { check: { share: 0 } }, { store });
+    expect(await later.done).to.include({ results: 2, windowEnd: undefined });
+    expect(later.texts).to.deep.equal(["4\n", "8\n"]);
   });
 
   it("retries a challenge through an outage, and closes the job only after the refutation", async () => {

@@ -33,6 +33,28 @@ describe("spot checks of long tasks", () => {
     expect(job.progress.timed.seconds).to.be.closeTo(20 * job.runs.length, 0.1);
   });
 
+  it("calls a result unchecked if its check failed, although later ones succeed", async () => {
+    const run = async (_, { index }) => (index === 0 ? Promise.reject(new Error("out of memory")) : job.truth(index));
+    await start({ tasks: 3, batchSize: 3 }, { share: 1, wait: true, run });
+    job.claim(0, 0);
+    job.reveal(0, (result, task) => (task === 0 ? forged(result) : result));
+    await pass(3);
+    expect(job.results.map(({ check }) => check)).to.deep.equal(["unchecked", "recomputed", "recomputed"]);
+    expect(job.progress).to.include({ unchecked: 1, isComplete: true });
+  });
+
+  it("can challenge a forged task whose output is no longer served", async () => {
+    await start({ tasks: 2 }, { share: 0 });
+    for (const batch of [0, 1]) job.claim(batch, 0);
+    job.reveal(0, forged);
+    await pass(2);
+    job.withhold();
+    job.refute(1);
+    await pass(25);
+    expect(job.wrong.find(({ batch }) => batch === 0n)).to.deep.include({ wrong: [0n], isContestable: true });
+    expect(job.texts[0]).to.equal("right 0");
+  });
+
   it("with `wait`, no result of a worker that forges everything gets out", async () => {
     await start({ tasks: 64 }, { wait: true });
     job.work({ workers: 4, threads: 8, forge: (result, _, worker) => (worker === 2 ? forged(result) : result) });

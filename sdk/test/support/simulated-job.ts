@@ -84,6 +84,11 @@ export class SimulatedJob {
     this.revealedAt.set(batch, this.time);
   }
 
+  /** Stops serving all outputs that were revealed so far. */
+  withhold() {
+    this.#published.clear();
+  }
+
   /** Reveals a result that another party refutes at once. */
   refute(batch) {
     this.reveal(batch, (result) => ({ ...result, code: 1 }));

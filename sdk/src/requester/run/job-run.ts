@@ -12,7 +12,7 @@ import type { Progress } from "../track/progress.ts";
 import { CheckBuyer, mayBuyChecks } from "../verify/check-buyer.ts";
 import type { CheckProgress, WrongResult } from "../verify/options.ts";
 import { Challenges } from "./challenges.ts";
-import type { RunConnection, RunNews, RunOptions, RunPolicy } from "./types.ts";
+import type { RunConnection, RunNews, RunOptions, RunPolicy, RunRecord } from "./types.ts";
 import { lastWindowEnd } from "./window.ts";
 
 export interface JobRunOptions extends Pick<RunOptions, "store" | "signal" | "onAnswer"> {
@@ -103,8 +103,9 @@ export class JobRun {
 
   async run(): Promise<JobOutcome> {
     const { store, dishonest, signal } = this.#options;
-    for (const owner of (await store?.read(this.#job.id))?.dishonest ?? []) dishonest.add(owner);
-    const finished = this.#finish();
+    const record = (await store?.read(this.#job.id)) ?? {};
+    for (const owner of record.dishonest ?? []) dishonest.add(owner);
+    const finished = this.#finish(record);
     let ending: Ending;
     try {
       ending = await Promise.race([finished, this.#endSooner().then((sooner) => sooner ?? finished)]);
@@ -129,8 +130,8 @@ export class JobRun {
   }
 
   /** Follows the job until the chain has finished it. */
-  async #finish(): Promise<Ending> {
-    const [settled] = await Promise.all([this.#settle(), this.#read(), this.#follow()]);
+  async #finish(record: RunRecord): Promise<Ending> {
+    const [settled] = await Promise.all([this.#settle(), this.#read(record), this.#follow()]);
     await this.#challenges.end();
     // The job may have been settled before its tasks were reposted.
     return { settled: this.#reposts.size > 0 && settled?.repost === undefined ? await this.#settle() : settled };
@@ -142,7 +143,7 @@ export class JobRun {
       emit({ type: "progress", progress });
   }
 
-  async #read(): Promise<void> {
+  async #read({ backups }: RunRecord): Promise<void> {
     const { policy, dishonest, emit } = this.#options;
     const check = {
       backup: this.#isOurs && policy.leave !== false,
@@ -152,6 +153,9 @@ export class JobRun {
         for (const task of tasks) this.#isLocal[task] = 1;
         policy.check?.onConfirmed?.(tasks);
       },
+      backedUp: backups,
+      onBackup: (batch: number) =>
+        this.#remember(({ backups = [] }) => ({ backups: [...new Set([...backups, batch])] })),
       liars: [...dishonest, ...(policy.check?.liars ?? [])],
       onProgress: (checks: CheckProgress) => this.#onChecks(checks),
       onWrong: (results: readonly WrongResult[]) => this.#onWrong(results),
@@ -180,7 +184,7 @@ export class JobRun {
   }
 
   #onWrong(results: readonly WrongResult[]): void {
-    const { store, dishonest, emit } = this.#options;
+    const { dishonest, emit } = this.#options;
     const known = dishonest.size;
     for (const one of results) {
       this.#wrong.push(one);
@@ -189,12 +193,11 @@ export class JobRun {
     emit({ type: "wrong", results });
     this.#challenges.add(results);
     if (dishonest.size === known) return;
-    void this.#inTurn(() =>
-      store?.update(this.#job.id, (record) => ({
-        ...record,
-        dishonest: [...new Set([...(record.dishonest ?? []), ...dishonest])],
-      })),
-    );
+    this.#remember((record) => ({ dishonest: [...new Set([...(record.dishonest ?? []), ...dishonest])] }));
+  }
+
+  #remember(change: (record: RunRecord) => RunRecord): void {
+    void this.#inTurn(() => this.#options.store?.update(this.#job.id, (record) => ({ ...record, ...change(record) })));
   }
 
   get #claiming(): ClaimOptions {

@@ -37,7 +37,7 @@ export interface RunPolicy {
   /** With `false`, the job stays open until the chain has accepted a worker's result for every batch. Default: true. */
   readonly leave?: boolean | undefined;
   /** Local backups are on by default for a job that this run closes. */
-  readonly check?: Omit<CheckOptions, "onWrong" | "onProgress"> | undefined;
+  readonly check?: Omit<CheckOptions, "onWrong" | "onProgress" | "onBackup" | "backedUp"> | undefined;
   /** With `false`, outputs are not downloaded, as in `Job.results`. */
   readonly outputs?: boolean | undefined;
   readonly challenge?: ChallengePolicy | false | undefined;
@@ -57,6 +57,8 @@ export interface Retry {
 export interface RunRecord {
   /** Owners of workers that returned wrong results: a later run samples other tasks, and might not catch them again. */
   readonly dishonest?: readonly Address[] | undefined;
+  /** Batches that were computed locally because their workers were overdue. The chain may never get a result for them. */
+  readonly backups?: readonly number[] | undefined;
   /** Oldest first. A task's result comes from the last retry that contains it. */
   readonly retries?: readonly Retry[] | undefined;
 }

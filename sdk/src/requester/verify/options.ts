@@ -24,6 +24,10 @@ export interface CheckOptions {
    * `recomputed`. False if left out.
    */
   readonly backup?: boolean | undefined;
+  /** Called with a batch that is handed out from a local backup. */
+  readonly onBackup?: ((batch: number) => void) | undefined;
+  /** Such batches of an earlier look at the job. They are computed again if the job ends without a result for them. */
+  readonly backedUp?: readonly number[] | undefined;
   /** Has other workers compute the checks that local threads cannot keep up with. Not used with a `share` of 1. */
   readonly buy?: BuyChecks | undefined;
   /** Owners of workers that are known to have lied, from an earlier look at the job for example. */

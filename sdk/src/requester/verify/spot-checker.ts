@@ -56,6 +56,8 @@ interface Arrival {
   published: readonly TaskResult[] | undefined;
   /** Drawn checks that are not done. */
   pending: number;
+  /** Whether a drawn check could not be computed. */
+  hasFailedCheck?: true;
   isHandedOut: boolean;
   /** How far computing all of it is, if that is needed. */
   review?: "running" | "done";
@@ -156,7 +158,9 @@ export class SpotChecker {
     }
     if (!this.#hasStarted && changed.length > 0) this.#computeFixedSample();
     this.#checks.balance(progress, this.#sampling.size - this.#local.size - this.#checks.bought);
-    for (const batch of this.#overdue?.list(state, now, this.#local.taskSeconds) ?? []) this.#backUp(batch);
+    for (const batch of this.#overdue?.list(state, now, this.#local.taskSeconds) ?? []) {
+      if (!this.#backups.has(batch) && !this.#arrivals.has(batch)) void this.#backUp(batch);
+    }
   }
 
   /** Takes the results that a worker has published for a batch. */
@@ -180,13 +184,16 @@ export class SpotChecker {
     this.#clear(arrival);
   }
 
-  /** Nobody else will do anything any more: computes the batches whose result was not accepted. */
+  /** Nobody else will do anything any more: computes the batches whose result was not accepted, and earlier backups. */
   finish(): void {
     for (const batch of this.#batches.values()) {
       if (batch.status === "settled") continue;
       const root = batch.assignments.findLast(isRefuted)?.resultRoot;
       const arrival = this.#arrivals.get(batch.batch) ?? (root && this.#register({ batch, root, final: false }));
       if (arrival !== undefined) this.#review(arrival);
+      else if (!this.#counted.has(batch.batch) && this.#options.backedUp?.includes(Number(batch.batch))) {
+        this.#inBackground(() => this.#backUp(batch.batch));
+      }
     }
   }
 
@@ -263,6 +270,7 @@ export class SpotChecker {
         const leaf = leafOfResult(result);
         const isRight = await this.#checks.add({ ...arrival, leaf }).catch(() => undefined);
         arrival.pending--;
+        if (isRight === undefined) arrival.hasFailedCheck = true;
         if (isRight === false) this.#review(arrival, leaf);
         else if (arrival.isHandedOut && this.#isEqual(result)) this.#options.onConfirmed?.([index]);
         this.#clear(arrival);
@@ -281,14 +289,18 @@ export class SpotChecker {
       if (head.review !== undefined) continue;
       if (!head.isHandedOut) this.#handOut(head);
       this.#forgetOutputs(head);
-      if (this.#local.trouble === undefined) continue;
+      if (this.#isCheckable(head)) continue;
       this.#counts.unchecked += tasksOf(this.#stateOf(head.batch)).filter((task) => !this.#local.has(task)).length;
     }
     if (arrival.isHandedOut && isDone(arrival)) this.#forgetOutputs(arrival);
   }
 
+  #isCheckable({ hasFailedCheck }: Arrival): boolean {
+    return this.#local.trouble === undefined && hasFailedCheck !== true;
+  }
+
   #handOut(arrival: Arrival): void {
-    const rest = this.#local.trouble === undefined && this.#options.share !== 0 ? "sampled" : "unchecked";
+    const rest = this.#isCheckable(arrival) && this.#options.share !== 0 ? "sampled" : "unchecked";
     const marked = (one: TaskResult): TaskResult => ({ ...one, check: this.#isEqual(one) ? "recomputed" : rest });
     this.#emit(arrival, (arrival.published ?? []).map(marked));
   }
@@ -320,7 +332,9 @@ export class SpotChecker {
     const corrected = results.filter(({ check }) => check === "corrected");
     for (const { index } of corrected) this.#corrected.add(index);
     if (!isRight) {
-      const positions = reviewed.leaves.length === 0 ? [] : [...truth.corrections.keys()].sort((a, b) => a - b);
+      // Without the published results, the wrong task is known only in a batch of one.
+      const isLocated = reviewed.leaves.length > 0 || batch.count === 1;
+      const positions = !isLocated ? [] : [...truth.corrections.keys()].sort((a, b) => a - b);
       this.#findings.add(batch.batch, root, { positions, truth: new Map(truth.leaves.entries()) });
       this.#report(this.#stateOf(batch.batch));
     }
@@ -358,15 +372,15 @@ export class SpotChecker {
   }
 
   /** Computes an overdue batch here, and hands it out unless a worker's result comes first. */
-  #backUp(number: bigint): void {
-    if (this.#backups.has(number) || this.#arrivals.has(number)) return;
+  #backUp(number: bigint): Promise<void> {
     const batch = this.#stateOf(number);
     const tasks = tasksOf(batch);
     const isMeasured = this.#ownRoots.has(number);
     const tickets = isMeasured ? [] : tasks.map((task) => this.#local.compute(task, { priority: "ahead", order: 2 }));
     this.#backups.set(number, tickets);
     const handOut = (results: readonly RunResult[]): void => {
-      if (this.#arrivals.has(number)) return;
+      if (this.#arrivals.has(number) || this.#counted.has(number)) return;
+      this.#options.onBackup?.(Number(number));
       this.#counts.backups += batch.count;
       this.#count(batch);
       if (!isMeasured) {
@@ -379,7 +393,7 @@ export class SpotChecker {
       this.#job.onChange();
     };
     // If it cannot be computed here, the workers are waited for.
-    Promise.all(tickets.map(({ result }) => result)).then(handOut, this.#job.onChange);
+    return Promise.all(tickets.map(({ result }) => result)).then(handOut, this.#job.onChange);
   }
 
   #emitMeasured(tried: readonly TriedTask[]): void {
