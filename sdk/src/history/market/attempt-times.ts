@@ -33,15 +33,19 @@ export function attemptTimes(
 ): (batch: bigint, attempt: { slot: number; turn: number; deadline: number }) => AttemptTimes {
   const points = [...known].sort(([a], [b]) => a - b);
   const times = new Map<string, number>();
+  /** The newest attempt at each slot: payments and refutations do not name theirs. */
+  const turns = new Map<string, number>();
   let next = 0;
   for (const event of events) {
-    if (!("turn" in event)) continue;
+    if (!("slot" in event)) continue;
+    const slot = `${event.batch} ${event.slot}`;
+    if (event.name === "BatchClaimed") turns.set(slot, event.turn);
     const block = event.log.blockNumber;
     while (next < points.length - 1 && (points[next]?.[0] ?? 0) < block) next++;
     const [[from, start] = [0, 0], [to, end] = [0, 0]] = [points[next - 1], points[next]];
     const time = to <= block ? end : Math.round(start + ((end - start) * (block - from)) / (to - from));
     const stage = /^Assignment(Paid|Released|Expired|Refuted)$/.test(event.name) ? "ended" : event.name;
-    times.set(`${event.batch} ${event.slot} ${event.turn} ${stage}`, time);
+    times.set(`${slot} ${turns.get(slot)} ${stage}`, time);
   }
   return (batch, { slot, turn, deadline }) => {
     const of = (stage: MarketEvent["name"] | "ended") => times.get(`${batch} ${slot} ${turn} ${stage}`);
