@@ -1,3 +1,4 @@
+import type { BatchState } from "@conun/sdk";
 import { begins, canBeJoined, isProvable } from "@conun/sdk/protocol";
 import { Component } from "../component.ts";
 import type { JobView } from "../strategy/view.ts";
@@ -46,5 +47,8 @@ function mayBeWrong({ spec, batches }: JobView): boolean {
 /** Whether there is or may be work in a job: batches that somebody has committed to can be filled whatever has happened. */
 function isLive(job: JobView, now: number): boolean {
   if (job.mine.size > 0 || begins(job.spec, { closed: job.closed, now })) return true;
-  return [...job.batches.values()].some(canBeJoined);
+  // A claim in a closed job may still be committed to, and then needs its other votes or its audit.
+  const mayCommit = ({ assignments }: BatchState): boolean =>
+    assignments.some(({ status, deadline }) => status === "claimed" && deadline >= now);
+  return [...job.batches.values()].some((batch) => canBeJoined(batch) || mayCommit(batch));
 }
