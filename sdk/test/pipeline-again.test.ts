@@ -69,8 +69,9 @@ class Market {
     }));
     const made = Object.assign(job, {
       id: key,
+      client: this.requester.client,
       spec: { ...job.spec, requester: OWNER, budget, limits: { ...job.spec.limits, pages: 1n } },
-      settle: async () => ({ spent }),
+      settle: async () => ({ spent, refunded: budget - spent }),
       async *progress() {
         yield { done: true, settled: texts.length, spent };
       },

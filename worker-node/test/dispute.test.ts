@@ -182,6 +182,8 @@ describe("disputes of a worker", function () {
     });
     child.kill("SIGTERM");
     await once(child, "exit");
+    // The next test's worker has the same key, and would book a game that has ended only just now.
+    await stage.anvil.request("anvil_mine", "0x80", "0x4");
   });
 
   it("a worker defends its result against a lying challenger, killed with -9 in the middle of the game", async () => {
