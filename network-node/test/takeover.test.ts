@@ -56,6 +56,12 @@ describe("taking over CON with all that its contracts keep", function () {
     }
   });
 
+  it("finds what is left in a market that an upgrade has replaced", async () => {
+    // Any contract without CON can stand for the new market.
+    const deployment = { ...old.deployment, market: old.deployment.annex, previous: [old.deployment] };
+    expect((await make(deployment)).takeover.shares).to.deep.equal(made.takeover.shares);
+  });
+
   it("gives out the supply that was not burned, as a file proves it that is the same each time", async () => {
     const { file, takeover } = made;
     const amounts = takeover.shares.map((one) => ("amount" in one ? one.amount : one.lock.total - one.lock.released));

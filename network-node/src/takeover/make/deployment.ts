@@ -9,17 +9,20 @@ const sorted = (accounts: Iterable<Address>): Address[] => [...accounts].sort();
 
 /** The contracts of a deployment that hold CON for others, and who these may be. */
 export async function insidesOf(deployment: Deployment, seen: Sightings, state: ProvenState): Promise<Inside[]> {
-  const { sale, vaults = {}, registry, market } = deployment;
-  const unspent = await unspentOf(state, small(market), [...seen.jobs.keys()]);
-  const open = [...seen.jobs.values()].filter((_, index) => unspent[index] !== 0n);
+  const { sale, vaults = {}, registry } = deployment;
   const inside = (contract: Address, accounts: Iterable<Address> = []): Inside => {
     return { contract: small(contract), accounts: sorted(accounts), jobs: [] };
   };
+  const markets = [...seen.markets].map(async ([market, { customers, jobs }]): Promise<Inside> => {
+    const unspent = await unspentOf(state, market, [...jobs.keys()]);
+    const open = [...jobs.values()].filter((_, index) => unspent[index] !== 0n);
+    return { ...inside(market, customers), jobs: open.map(({ spec, payers }) => ({ spec, payers: sorted(payers) })) };
+  });
   return [
     ...(sale === undefined ? [] : [inside(sale, seen.buyers)]),
     ...Object.values<Address>(vaults).map((vault) => inside(vault)),
     inside(registry, seen.stakers),
-    { ...inside(market, seen.customers), jobs: open.map(({ spec, payers }) => ({ spec, payers: sorted(payers) })) },
+    ...(await Promise.all(markets)),
   ];
 }
 

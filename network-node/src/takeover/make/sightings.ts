@@ -1,6 +1,6 @@
 // Events only tell where to look: every amount comes from a proof.
 import "@conun/sdk/economy";
-import { conunTokenAbi, type Deployment, eventTopics } from "@conun/contracts";
+import { conunTokenAbi, type Deployment, earlierDeployments, eventTopics } from "@conun/contracts";
 import { type Address, type Client, encodeJobSpec, eventsNamed, type Hex, type JobId, logRanges } from "@conun/sdk";
 import { addressIn } from "../proof/slots.ts";
 
@@ -12,15 +12,20 @@ interface Span {
   readonly signal: AbortSignal;
 }
 
+interface MarketSightings {
+  /** Who has earned or prepaid there. */
+  readonly customers: Set<Address>;
+  readonly jobs: Map<JobId, { readonly spec: Hex; readonly payers: Set<Address> }>;
+}
+
 /** Who has ever had to do with a token, and with the contracts of its deployment. */
 export class Sightings {
   /** What each account got less what it sent. */
   readonly moved = new Map<Address, bigint>();
   readonly buyers = new Set<Address>();
   readonly stakers = new Set<Address>();
-  /** Who has earned or prepaid in the market. */
-  readonly customers = new Set<Address>();
-  readonly jobs = new Map<JobId, { readonly spec: Hex; readonly payers: Set<Address> }>();
+  /** The current market, and those that upgrades have replaced. */
+  readonly markets = new Map<Address, MarketSightings>();
   /** Of research projects. */
   readonly pots = new Set<Address>();
 
@@ -38,11 +43,18 @@ export class Sightings {
     }
   }
 
-  async readDeployment(client: Client, { sale, research, registry, market }: Deployment, span: Span): Promise<void> {
+  async readDeployment(client: Client, deployment: Deployment, span: Span): Promise<void> {
+    const { sale, registry } = deployment;
     if (sale !== undefined) {
       const bought = eventsNamed(client, { contract: "sale", address: sale }, ["Bought"], [], span);
       for await (const { buyer } of bought) this.buyers.add(small(buyer));
     }
+    const staked = eventsNamed(client, { contract: "registry", address: registry }, ["Staked"], [], span);
+    for await (const { owner } of staked) this.stakers.add(small(owner));
+    for (const one of [...earlierDeployments(deployment), deployment]) await this.#readMarket(client, one, span);
+  }
+
+  async #readMarket(client: Client, { research, market }: Deployment, span: Span): Promise<void> {
     if (research !== undefined) {
       const projects = eventsNamed(
         client,
@@ -53,14 +65,14 @@ export class Sightings {
       );
       for await (const { pot } of projects) this.pots.add(small(pot));
     }
-    const staked = eventsNamed(client, { contract: "registry", address: registry }, ["Staked"], [], span);
-    for await (const { owner } of staked) this.stakers.add(small(owner));
+    const seen: MarketSightings = { customers: new Set(), jobs: new Map() };
+    this.markets.set(small(market), seen);
     const names = ["JobPosted", "JobFunded", "PrepaidChanged", "AssignmentPaid", "PayReleased"] as const;
     for await (const event of eventsNamed(client, { contract: "market", address: market }, names, [], span)) {
       if (event.name === "JobPosted")
-        this.jobs.set(event.jobId, { spec: encodeJobSpec(event.spec), payers: new Set() });
-      else if (event.name === "JobFunded") this.jobs.get(event.jobId)?.payers.add(small(event.payer));
-      else this.customers.add(small(event.name === "PrepaidChanged" ? event.requester : event.owner));
+        seen.jobs.set(event.jobId, { spec: encodeJobSpec(event.spec), payers: new Set() });
+      else if (event.name === "JobFunded") seen.jobs.get(event.jobId)?.payers.add(small(event.payer));
+      else seen.customers.add(small(event.name === "PrepaidChanged" ? event.requester : event.owner));
     }
   }
 
