@@ -1,4 +1,5 @@
 import type { Hex } from "@conun/sdk";
+import { windowSeconds } from "@conun/sdk/protocol";
 import type { Market } from "../../test/lib/market.ts";
 import type { Person } from "../../test/lib/person.ts";
 import { until } from "../../test/lib/until.ts";
@@ -28,7 +29,7 @@ export function times(market: Market, person: Person, signal: AbortSignal): Prom
       results.push(seconds());
       await until("it is paid", async () => (await job.state()).batches.get(0n)?.status === "settled");
       payments.push(seconds());
-      window = job.spec.challengeWindow;
+      window = windowSeconds(job.spec, (await job.state()).batches.get(0n)?.totalSteps);
     }
     const row = (name: string, all: readonly number[], goal: number, what: string): Row => {
       const note = `a task of a second, from the block that posts it to ${what}, median of ${all.join(", ")}`;

@@ -79,7 +79,7 @@ export const long: Part = async (context, scale) => {
     await job.wait({ signal: context.signal });
     const unit = "times its time at home";
     const theirs = `computed while measuring; a worker's came after ${round(all / home.seconds)} times`;
-    const note = `with a window of ${windowSeconds(job.spec)} s`;
+    const note = `with a window of ${windowSeconds(job.spec, home.results[0]?.steps)} s`;
     return [
       { name: "long_over_local", value: round(here / home.seconds), unit, goal: 1.3, note: theirs },
       { name: "long_final_over_local", value: round(seconds() / home.seconds), unit, goal: 10, note },
