@@ -11,8 +11,48 @@ const DEFAULT_JOBS = {
   long_final_over_local: "The same task: result is final",
 };
 
+const SPEEDUPS = {
+  speedup_32: "32 workers of one thread, 128 tasks",
+  speedup_32_wall: "The same on the wall clock",
+  speedup_32_validators: "The same on four real validators",
+  dask_32: "The same tasks on Dask",
+  speedup_128: "16 workers of eight threads, 1,000 tasks",
+  dask_128: "The same tasks on Dask",
+  speedup_1024: "128 workers of eight threads, 10,000 tasks",
+  speedup_slow: "32 workers, two of them five times slower",
+  speedup_killed: "32 workers, three of them killed",
+  speedup_32_short: "32 workers, 2,560 tasks of 1 s",
+  speedup_32_long: "32 workers, 128 tasks of 200 s",
+  speedup_32_tail: "32 workers, 1,000 tasks of log-normal durations (σ = 1)",
+};
+
+const AT_SCALE = {
+  ...SPEEDUPS,
+  duplicate_share: "32 workers: computing beyond the tasks and their audits",
+  small_job_s: "8 tasks, while a large job keeps all 16 workers busy",
+  final_over_task: "Challenge window",
+  rpc_growth: "A worker's RPC traffic among 128 workers, compared with 16",
+  origin_copies: "What the storage service sends of a 200 MB program that 16 workers need",
+  bond_con: "Bond",
+  ...Object.fromEntries(
+    [32, 128, 1024].flatMap((threads) => [
+      [`gas_${threads}`, `${threads} threads: gas until all results are checked`],
+      [`rpc_${threads}`, `${threads} threads: RPC requests and answers`],
+      [`storage_${threads}`, `${threads} threads: traffic with storage`],
+    ]),
+  ),
+};
+
 /** What a requester waits for. */
 export const JOBS: Benchmarks = {
+  scale: {
+    title: "Speed-up on many workers",
+    about:
+      "`conun job map` with real workers, contracts and storage, and a private network's parameters. Tasks wait for 20 s instead of computing, also on the requester's eight threads. Speed-up is one thread's time over the time until all files are written and checked. The virtual clock stops during CPU work and I/O, so its figures leave out both. Each figure is one run; random audits move a speed-up by a few points.",
+    labels: AT_SCALE,
+    defaults: Object.keys(AT_SCALE).filter((name) => !name.startsWith("dask")),
+    atLeast: Object.keys(SPEEDUPS),
+  },
   plan: {
     title: "Jobs with default options",
     about: "Jobs that the SDK posts on `conun dev` from a program and its inputs alone, without any option.",
