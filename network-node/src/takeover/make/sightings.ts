@@ -65,7 +65,7 @@ export class Sightings {
       );
       for await (const { pot } of projects) this.pots.add(small(pot));
     }
-    const seen: MarketSightings = { customers: new Set(), jobs: new Map() };
+    const seen: MarketSightings = this.markets.get(small(market)) ?? { customers: new Set(), jobs: new Map() };
     this.markets.set(small(market), seen);
     const names = ["JobPosted", "JobFunded", "PrepaidChanged", "AssignmentPaid", "PayReleased"] as const;
     for await (const event of eventsNamed(client, { contract: "market", address: market }, names, [], span)) {
