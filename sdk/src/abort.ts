@@ -1,3 +1,6 @@
+/** The longest delay that timers accept: with a longer one they fire at once. */
+export const LONGEST_TIMER_MS: number = 2 ** 31 - 1;
+
 /** Waits; ends early with the signal's reason. */
 export function sleep(milliseconds: number, signal?: AbortSignal): Promise<void> {
   return new Promise((resolve, reject) => {

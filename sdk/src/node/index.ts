@@ -1,3 +1,4 @@
+export { LONGEST_TIMER_MS } from "../abort.ts";
 export { bareAddress, clientNetwork } from "../client-network.ts";
 export { basicAuthorization, withoutCredentials } from "../credentials.ts";
 export { jobParts } from "../requester/run/parts.ts";

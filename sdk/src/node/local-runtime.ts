@@ -2,7 +2,7 @@ import { availableParallelism, totalmem } from "node:os";
 import { HostFailure, type PinnedProgram, type ProgramId } from "@conun/vm";
 import type { Pool } from "@conun/vm/pool";
 import pLimit, { type LimitFunction } from "p-limit";
-import { abortable } from "../abort.ts";
+import { abortable, LONGEST_TIMER_MS } from "../abort.ts";
 import { min } from "../protocol/amounts.ts";
 import { type TaskRun, type TaskRuntime, THREAD_RUNTIME } from "../requester/verify/runtime.ts";
 import { isOutOfSteps, SHORT_STEPS, unlessUnable } from "../requester/verify/short-run.ts";
@@ -19,8 +19,6 @@ const THREAD_SECONDS = 0.5;
 /** A run with at most this limit is over too soon to wait for a busy process. */
 const BRIEF_STEPS = 100_000_000n;
 const IDLE_MS = 30_000;
-/** The step limit ends a task, however slow this machine is. */
-const NEVER_MS = 2 ** 31 - 1;
 
 /** Processes for tasks of up to a certain memory limit. */
 interface Processes {
@@ -123,8 +121,8 @@ export class LocalRuntime implements TaskRuntime {
     const known = this.#processes.get(taskMiB);
     if (known !== undefined) return known;
     const size = processCount(taskMiB);
-    // Room for the input, and for memory that is copied when it grows.
-    const options = { size, memoryMiB: 3 * taskMiB, lowPriority: false, taskTimeoutMs: NEVER_MS };
+    // Room for the input, and for memory that is copied when it grows. Only the step limit ends a task.
+    const options = { size, memoryMiB: 3 * taskMiB, lowPriority: false, taskTimeoutMs: LONGEST_TIMER_MS };
     const pool = import("@conun/vm/pool").then((vm) => vm.createPool({ ...options, idleMs: IDLE_MS, unref: true }));
     const processes = { pool, limit: pLimit(size), users: new Map<ProgramId, number>() };
     this.#processes.set(taskMiB, processes);

@@ -1,4 +1,5 @@
 import { batchRange, describeError } from "@conun/sdk";
+import { LONGEST_TIMER_MS } from "@conun/sdk/node";
 import { isProvable } from "@conun/sdk/protocol";
 import {
   fetchJobManifest,
@@ -53,7 +54,6 @@ export interface JobLibraryParts {
 const MAX_INDEX_BYTES = 32 * 2 ** 20;
 
 const BYTES_A_TIMEOUT = 2 * 2 ** 20;
-const LONGEST_TIMER_MS = 2 ** 31 - 1;
 
 /** The code of what is wrong with a job's material; reasons that are not named mean that it is not to be had. */
 const CODES: Partial<Record<RefusalReason, WorkerErrorCode>> = {

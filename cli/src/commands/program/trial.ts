@@ -1,3 +1,4 @@
+import { LONGEST_TIMER_MS } from "@conun/sdk/node";
 import { PROVABLE_STEPS } from "@conun/sdk/protocol";
 import type { ProgramId } from "@conun/vm";
 import type { ExecutedTask, Pool } from "@conun/vm/pool";
@@ -7,8 +8,6 @@ import { workOf } from "../vm/task.ts";
 
 /** Those of `conun vm run`. With no more steps than these a large program starts quickly. */
 const SHORT = { steps: 10_000_000_000, pages: 16_384, maxOutput: 2 ** 24 };
-/** The step limit ends a task, however slow this machine is. */
-const NEVER_MS = 2 ** 31 - 1;
 
 export interface Trial {
   readonly path: string;
@@ -24,7 +23,8 @@ export async function runTrial({ signal, out }: Context, pool: Pool, trial: Tria
   const { path, programId, stdin, arg } = trial;
   const run = (steps: number): Promise<ExecutedTask> => {
     const { region, limits } = workOf(path, stdin, { ...SHORT, steps, arg });
-    return pool.run(programId, region, limits, { signal, timeoutMs: NEVER_MS });
+    // The step limit ends a task, however slow this machine is.
+    return pool.run(programId, region, limits, { signal, timeoutMs: LONGEST_TIMER_MS });
   };
   if (trial.steps !== undefined) return run(trial.steps);
   const short = await run(SHORT.steps);

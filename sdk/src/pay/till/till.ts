@@ -1,3 +1,4 @@
+import { LONGEST_TIMER_MS } from "../../abort.ts";
 import type { Client } from "../../client/client.ts";
 import type { WriteOptions } from "../../client/write.ts";
 import { failure } from "../../errors/failure.ts";
@@ -194,7 +195,7 @@ export class Till {
   async wait({ id, expires }: Order, { signal, onProblem }: WaitForSaleOptions = {}): Promise<Sale> {
     const till = this.#parts;
     const left = (): number => expires * 1000 + GRACE_MS - till.now();
-    const timer = setTimeout(() => this.#follower.wake(), Math.min(Math.max(0, left()) + 1, 2 ** 31 - 1));
+    const timer = setTimeout(() => this.#follower.wake(), Math.min(Math.max(0, left()) + 1, LONGEST_TIMER_MS));
     try {
       for await (const _ of this.#follower.changes(signal, onProblem)) {
         const isOver = left() <= 0;

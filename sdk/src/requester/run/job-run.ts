@@ -1,4 +1,4 @@
-import { abortable, sleep } from "../../abort.ts";
+import { abortable, LONGEST_TIMER_MS, sleep } from "../../abort.ts";
 import { ConunError } from "../../errors/error.ts";
 import { isHeld } from "../../protocol/attempts.ts";
 import { current } from "../../protocol/batch.ts";
@@ -42,8 +42,6 @@ export interface JobOutcome extends Ending {
 /** How long a run that ends early waits for an auditor's reveal, which starts a batch's challenge window. */
 const REVEAL_MS = 10_000;
 const QUIET_MS = 50;
-/** The longest delay that timers accept. */
-const LONGEST_MS = 2 ** 31 - 1;
 
 const isRefuted = ({ assignments }: BatchState): boolean => assignments.some(({ status }) => status === "refuted");
 const heldBatches = ({ batches }: JobState): BatchState[] =>
@@ -288,7 +286,7 @@ export class JobRun {
         if (!heldBatches(await job.state({ signal })).some((batch) => this.#isAwaited(batch))) return;
       }
     };
-    await this.#atMost(this.#stays ? LONGEST_MS : REVEAL_MS, revealed);
+    await this.#atMost(this.#stays ? LONGEST_TIMER_MS : REVEAL_MS, revealed);
     const states = await this.#states(signal);
     const [state] = states as [JobState];
     const held = heldBatches(state);
@@ -318,7 +316,7 @@ export class JobRun {
   async #atMost(milliseconds: number, work: (tired: AbortSignal) => Promise<unknown>): Promise<void> {
     const over = new AbortController();
     const tired = AbortSignal.any([this.#signal, over.signal]);
-    const timer = setTimeout(() => over.abort(), Math.min(LONGEST_MS, milliseconds));
+    const timer = setTimeout(() => over.abort(), Math.min(LONGEST_TIMER_MS, milliseconds));
     try {
       await abortable(work(tired), tired);
     } catch (error) {

@@ -1,4 +1,5 @@
 import type { ResultLeaf } from "@conun/vm";
+import { LONGEST_TIMER_MS } from "../../abort.ts";
 import { leafOf } from "../../dispute/recompute.ts";
 import type { Address } from "../../protocol/primitives.ts";
 import type { Progress } from "../track/progress.ts";
@@ -8,8 +9,6 @@ import type { Priority } from "./task-queue.ts";
 
 /** Part of the challenge window after which a check that is not done interrupts other local work. */
 const URGENT_AFTER = 1 / 3;
-/** Timers take no more. */
-const LONGEST_MS = 2 ** 31 - 1;
 /** Seconds that a bought check takes beside the wait for a worker and the task: posting, claiming, committing, revealing. */
 const PURCHASE_SECONDS = 15;
 /** Least seconds between two purchases. */
@@ -139,7 +138,7 @@ export class PendingChecks {
     for (const check of checks) this.#ordered.add(check);
     const tasks = checks.map(({ leaf }) => ({ task: leaf.taskIndex, steps: leaf.steps }));
     const late = new AbortController();
-    const timer = setTimeout(() => late.abort(), Math.min(LONGEST_MS, 1000 * seconds));
+    const timer = setTimeout(() => late.abort(), Math.min(LONGEST_TIMER_MS, 1000 * seconds));
     let answers = 0;
     try {
       for await (const answer of buy(tasks, AbortSignal.any([this.#signal, late.signal]))) {
@@ -178,7 +177,7 @@ export class PendingChecks {
 
   #hurryLater(check: Check): void {
     const milliseconds = URGENT_AFTER * (check.deadline - performance.now());
-    if (milliseconds > LONGEST_MS) return;
+    if (milliseconds > LONGEST_TIMER_MS) return;
     check.timer = setTimeout(() => this.#prioritise(check, "urgent"), Math.max(0, milliseconds));
   }
 

@@ -1,4 +1,5 @@
 import { type ResultLeaf, resultTree, toHex } from "@conun/vm";
+import { LONGEST_TIMER_MS } from "../../abort.ts";
 import { getAssignment, getWindowEnd } from "../../client/actions/market/batches.ts";
 import type { Client } from "../../client/client.ts";
 import { chainTime } from "../../client/time.ts";
@@ -18,9 +19,6 @@ export interface PledgeOptions extends Pick<WriteOptions, "signal" | "maxFeePerG
   readonly run?: DisputeSource["run"] | undefined;
 }
 
-/** Timers take no more. */
-const LONGEST_MS = 2 ** 31 - 1;
-
 /**
  * Computes the batch of a wrong result, and pledges its root. It gives up when half of the time for a challenge is over.
  *
@@ -39,7 +37,7 @@ export async function pledgeAgainst(
   const material = await source.job(jobId, { signal });
   const seconds = isChallenged ? Number.POSITIVE_INFINITY : await secondsLeft(client, material.spec, batch, signal);
   if (seconds <= 0) return undefined;
-  const late = AbortSignal.timeout(Math.min(LONGEST_MS, Math.floor(seconds * 500)));
+  const late = AbortSignal.timeout(Math.min(LONGEST_TIMER_MS, Math.floor(seconds * 500)));
   const computing = { known, signal: signal === undefined ? late : AbortSignal.any([signal, late]) };
   const leaves = await recompute(run === undefined ? source : { ...source, run }, material, batch, computing).catch(
     (error: unknown) => (late.aborted ? undefined : Promise.reject(error)),

@@ -8,6 +8,7 @@ import {
   type JobId,
   type MarketEvent,
 } from "@conun/sdk";
+import { LONGEST_TIMER_MS } from "@conun/sdk/node";
 import { Component } from "../../component.ts";
 import { isOwnFailure } from "../../errors.ts";
 import { MaterialError } from "../../runtime/library.ts";
@@ -25,8 +26,6 @@ const AT_ONCE = 2;
 /** A look that failed is tried again so often, and so long after. */
 const ATTEMPTS = 3;
 const RETRY_MS = 5_000;
-/** Timers take no more. */
-const LONGEST_MS = 2 ** 31 - 1;
 /** Steps of a core for a second, before anything was measured. */
 const FIRST_SPEED = 100_000_000;
 /** Seconds that are kept for a challenge before a window ends: a part of it, and a few at least. */
@@ -184,7 +183,7 @@ export class Watcher
         const seconds = Math.min(job.spec.challengeWindow, until - clock.now()) / 2;
         await Promise.race([
           pledged,
-          sleep(Math.min(LONGEST_MS, Math.max(0, seconds * 1000)), undefined, { ref: false }),
+          sleep(Math.min(LONGEST_TIMER_MS, Math.max(0, seconds * 1000)), undefined, { ref: false }),
         ]);
       }
       this.#conclude(suspect, finding);
