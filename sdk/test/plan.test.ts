@@ -291,9 +291,9 @@ describe("planning a job", () => {
       }
     });
 
-    it("gives 1,024 threads several batches each, also where no worker was seen", () => {
+    it("groups short tasks into batches that grow with the job", () => {
       const sizes = [128, 1_000, 10_000, 1_000_000].map((tasks) => planned(tasks, 1).batchSize);
-      expect(sizes).to.deep.equal([1, 1, 2, 10]);
+      expect(sizes).to.deep.equal([1, 2, 7, 10]);
       expect(planned(5_000, 26.5e6 / SPEED).batchSize).to.equal(113);
     });
 

@@ -24,8 +24,10 @@ const WINDOW_WEIGHT = 0.1;
 
 /** Version 2: steps that a batch grows to, from one second of a thread in a small job to ten in a large one. */
 const GROWN_STEPS = { least: ORDINARY_STEPS, most: 10n * ORDINARY_STEPS } as const;
-/** Version 2: batches that a job keeps. An idle network shows no workers, so `large` is four rounds on 1,024 threads. */
-const KEPT_BATCHES = { small: 32n, large: 4_096n, perWorker: 32n } as const;
+/** Version 2: batches that a job keeps. */
+const KEPT_BATCHES = { small: 32n, perWorker: 32n } as const;
+/** Batches a second that one job can count on from a private network's chain. */
+const CHAIN_RATE = 100;
 
 /** What the size of batches depends on. */
 export interface Batching {
@@ -71,9 +73,14 @@ export function evenBatchSize(size: number, job: Batching): number {
   return best;
 }
 
-/** Tasks of a batch that is long against its transactions, and short against the job on a large network. */
+/**
+ * Tasks of a batch that is long against its transactions, and short against the job. With any number of threads, a job takes
+ * the chain's time for its batches, and the duration of a batch and of its audit. The sum is least where both are equal.
+ */
 function grownSize({ taskCount, workers }: Batching, steps: bigint): bigint {
-  const share = (taskCount * steps) / max(KEPT_BATCHES.large, KEPT_BATCHES.perWorker * BigInt(workers));
+  const work = taskCount * steps;
+  const balanced = BigInt(Math.floor(Math.sqrt(Number(work * ORDINARY_STEPS) / (2 * CHAIN_RATE))));
+  const share = min(balanced, work / (KEPT_BATCHES.perWorker * BigInt(workers)));
   return min(min(GROWN_STEPS.most, max(GROWN_STEPS.least, share)) / steps, taskCount / KEPT_BATCHES.small);
 }
 
