@@ -2,6 +2,7 @@ import { expect } from "chai";
 import fc from "fast-check";
 import { useFakeClock } from "../../test/lib/fake-clock.ts";
 import { sleep } from "../src/abort.ts";
+import { windowSeconds } from "../src/protocol/windows.ts";
 import { ownerOf, SimulatedJob } from "./support/simulated-job.ts";
 
 const range = (count) => [...Array(count).keys()];
@@ -136,12 +137,11 @@ describe("spot checks of long tasks", () => {
   describe("that local threads cannot keep up with", () => {
     const SHAPE = { tasks: 1200, threads: 2 };
     let offered: number[];
-    /** Answers after 45 s. */
-    const seller = (answer) =>
+    const seller = (answer, seconds = 30) =>
       async function* (tasks, signal) {
         offered.push(...tasks.map(({ task }) => task));
         expect(tasks.every(({ task }) => job.revealedAt.has(task))).to.equal(true);
-        await sleep(45_000, signal);
+        await sleep(1000 * seconds, signal);
         yield* tasks.map(({ task }) => ({ task, ...job.truth(task), owners: [ownerOf(500)], ...answer(task) }));
       };
     async function run(buy, seconds = 250) {
@@ -166,6 +166,24 @@ describe("spot checks of long tasks", () => {
         await job.stop();
       }
     });
+
+    for (const [when, seconds] of [
+      ["promptly", 30],
+      ["after the challenge window", 100],
+    ]) {
+      it(`find a forgery while it can be challenged, if the seller answers ${when}`, async () => {
+        offered = [];
+        await start({ tasks: 400, threads: 2 }, { share: 0.9, buy: seller(() => ({}), seconds) });
+        job.work({ workers: 1, threads: 2, order: range(400).slice(3) });
+        await pass(30);
+        // The first result of a new worker is always checked, and local threads are busy with the sample.
+        job.claim(0, 1);
+        job.reveal(0, forged);
+        await pass(windowSeconds(job.spec, job.truth(0).steps) - 2);
+        expect(offered).to.include(0);
+        expect(job.wrong.map(({ batch }) => batch)).to.deep.equal([0n]);
+      });
+    }
 
     it("are decided locally on a disagreement, and a wrong answer is reported", async () => {
       const exposed = [];

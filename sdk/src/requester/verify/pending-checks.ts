@@ -11,8 +11,10 @@ import type { Priority } from "./task-queue.ts";
 const URGENT_AFTER = 1 / 3;
 /** Seconds that a bought check takes beside the wait for a worker and the task: posting, claiming, committing, revealing. */
 const PURCHASE_SECONDS = 15;
-/** Least seconds between two purchases. */
-const PURCHASE_INTERVAL = 10;
+/** Least time between two purchases, in seconds and in tasks. */
+const PURCHASE_INTERVAL = { seconds: 10, tasks: 0.25 } as const;
+/** Time before the end of its window, in tasks and seconds, at which an unanswered purchase is computed here too. */
+const LAST_START = { tasks: 1.2, seconds: 5 } as const;
 /** Part of the job's remaining time that local checks may fill. The rest is a margin for errors of the estimate. */
 const LOCAL_SHARE = 0.6;
 
@@ -105,20 +107,21 @@ export class PendingChecks {
     const wait = 2 * taskSeconds + PURCHASE_SECONDS;
     const capacity = threads * (1 + Math.max(LOCAL_SHARE * remaining, wait) / taskSeconds);
     let excess = unchecked - this.#basket.size - this.#ordered.size - capacity;
-    for (const check of this.#checks) {
+    // The newest have the most of their window left.
+    for (const check of [...this.#checks].reverse()) {
       if (!(excess >= 1)) break;
       if (!check.isOffered || check.ticket.isRunning()) continue;
       check.isOffered = false;
-      clearTimeout(check.timer);
       this.#prioritise(check, "idle");
+      this.#hurryAt(check, check.deadline - 1000 * (LAST_START.tasks * taskSeconds + LAST_START.seconds));
       this.#basket.add(check);
       excess--;
     }
     if (this.#basket.size === 0) return;
     // Results arrive in waves: the first purchase waits a moment for the rest of its wave.
-    this.#nextPurchase ??= now + PURCHASE_INTERVAL / 2;
+    this.#nextPurchase ??= now + PURCHASE_INTERVAL.seconds / 2;
     if (now < this.#nextPurchase) return;
-    this.#nextPurchase = now + Math.max(PURCHASE_INTERVAL, taskSeconds);
+    this.#nextPurchase = now + Math.max(PURCHASE_INTERVAL.seconds, PURCHASE_INTERVAL.tasks * taskSeconds);
     void this.#purchase(this.#buy, 2 * wait);
   }
 
@@ -176,7 +179,13 @@ export class PendingChecks {
   }
 
   #hurryLater(check: Check): void {
-    const milliseconds = URGENT_AFTER * (check.deadline - performance.now());
+    const now = performance.now();
+    this.#hurryAt(check, now + URGENT_AFTER * (check.deadline - now));
+  }
+
+  #hurryAt(check: Check, time: number): void {
+    clearTimeout(check.timer);
+    const milliseconds = time - performance.now();
     if (milliseconds > LONGEST_TIMER_MS) return;
     check.timer = setTimeout(() => this.#prioritise(check, "urgent"), Math.max(0, milliseconds));
   }
