@@ -111,6 +111,14 @@ export const AGAINST_VERSION_2: Readonly<Record<string, readonly [event: string,
       moves: [{ wait: 300 }, { by: "ann", call: "market.claim", about: "JobPosted" }],
     },
   ],
+  "claims that would expire before their task ends": [
+    "AssignmentPaid",
+    {
+      world: "proofs",
+      coalition: ["bob"],
+      moves: [{ by: "bob", call: "market.post", args: { spec: "backups", "spec.commitTimeout": "5 minutes" } }],
+    },
+  ],
   "holding an honest worker's results by data requests": [
     "ChunkShown",
     {

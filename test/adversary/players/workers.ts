@@ -8,6 +8,7 @@ import { backupDelayOf, isProvable } from "../../../sdk/src/protocol/slots.ts";
 import { ORDINARY_STEPS } from "../../../sdk/src/protocol/speeds.ts";
 import type { AssignmentState, BatchState } from "../../../sdk/src/protocol/state.ts";
 import { type BatchClock, dutyOf } from "../../../worker-node/src/strategy/duty.ts";
+import { paceOf } from "../../../worker-node/src/strategy/timing.ts";
 import { STRANGER, WORKERS } from "../world/accounts.ts";
 import type { Job, Way } from "../world/board.ts";
 import type { Cast } from "../world/cast.ts";
@@ -48,6 +49,12 @@ export function playWorkers(cast: Cast): void {
   });
 }
 
+/** The worker's own rule: it computes before it claims where a claim would expire too soon. */
+function isClaimedFirst({ spec }: Job): boolean {
+  const timing = { taskSeconds: TASK_SECONDS, isKnown: true, recent: [] };
+  return paceOf(spec, timing, { cores: spec.batchSize, longSeconds: LATENCY, shortBatchSeconds: 0 }).isLong;
+}
+
 async function claimOf({ scene, board }: Cast, job: Job, batch: bigint, from: Address, way: Way, firstSlot = 0) {
   const { jobId, spec } = job;
   const state = board.batch({ jobId, batch });
@@ -59,7 +66,7 @@ async function claimOf({ scene, board }: Cast, job: Job, batch: bigint, from: Ad
   const slots = state.slots + ((await auditOf(scene, job, state)) === "drawn" ? 1 : 0);
   for (let slot = firstSlot; slot < slots; slot++) {
     const free = nextAttempt(state, slot, scene.now);
-    const claimsFirst = slot === 0 && backupDelayOf(spec) > 0 && WORKERS.includes(from);
+    const claimsFirst = slot === 0 && backupDelayOf(spec) > 0 && WORKERS.includes(from) && isClaimedFirst(job);
     if (claimsFirst && free !== undefined)
       return { from, name: "market.claim", args: { spec, claims: [{ batch, slot }] } };
     const backup = claimsFirst ? backupAttempt(spec, state, scene.now) : undefined;
