@@ -51,9 +51,8 @@ export class Release {
    *
    * @param home Where it runs and keeps what it has, in `config` and `data`: named from there, so that no file holds a path
    * of this machine.
-   * @param input Its standard input.
    */
-  start(command: keyof typeof SOURCES, args: readonly string[], home: string, input = ""): Running {
+  start(command: keyof typeof SOURCES, args: readonly string[], home: string): Running {
     const { PATH, TMPDIR, NODE_COMPILE_CACHE } = process.env;
     const env = {
       PATH,
@@ -69,7 +68,7 @@ export class Release {
       ["--conditions=conun-source", this.path(SOURCES[command]), ...args, "--output", "json"],
       { cwd: home, env, stdio: "pipe" },
     );
-    child.stdin.end(input);
+    child.stdin.end();
     this.#running.add(child);
     let [out, log] = ["", ""];
     child.stdout.on("data", (piece: Buffer) => {

@@ -19,7 +19,6 @@ import { tellChallenge } from "../../cli/src/commands/dispute/challenge.ts";
 import type { Anvil } from "../lib/anvil.ts";
 import { until } from "../lib/until.ts";
 import { fixturesWith } from "./lib/fixtures.ts";
-import { itUsesJobRecords } from "./lib/job-records.ts";
 import { type Facts, Recorded } from "./lib/recorded.ts";
 
 /** Numbers of primes below the inputs of the recorded jobs. */
@@ -155,15 +154,10 @@ for (const fixture of fixturesWith<Facts>("facts.json")) {
       expect(game.log).to.match(/CHALLENGE_LOST/);
     });
 
-    if (facts.records !== undefined) itUsesJobRecords(recorded, facts.records);
-
     it("the requester finds its jobs, comes back to one by its key, and keeps the files that it has", async () => {
       const { said } = await recorded.run("conun", ["job", "list"], "requester");
       const listed = (said.jobs as { jobId: string }[]).map(({ jobId }) => jobId);
-      expect(new Set(listed)).to.deep.equal(new Set(Object.values({ ...jobs, ...facts.records })));
-      if (facts.records !== undefined) {
-        for (const job of said.jobs as object[]) expect(job).to.include({ program: "primes.wasm" });
-      }
+      expect(new Set(listed)).to.deep.equal(new Set(Object.values(jobs)));
       const map = ["job", "map", "primes.wasm", "--lines", "committed.txt", "--key", "committed", "--out", "committed"];
       const again = await recorded.run("conun", [...map, "--budget", "100", "--yes"], "requester");
       expect(again.said.jobId, again.log).to.equal(jobs.committed);

@@ -2,8 +2,8 @@ import { copyFileSync, globSync, mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { FREE_PORTS, type Release, type Running } from "../../../scripts/released/release.ts";
+import { until } from "../../lib/until.ts";
 import { pack, packChain } from "./archive.ts";
-import { postAndCancel, postedBy, recordInterrupted, recordRetry } from "./job-records.ts";
 
 /** Jobs name their storage service on chain, so its ports are fixed. Each release gets its own, for parallel tests. */
 const OFFSET = 10 * globSync("*/facts.json", { cwd: import.meta.dirname }).length;
@@ -79,6 +79,10 @@ async function happens(
   }
   throw new Error(`${what} did not happen (${ended ?? "in time"})\n${by.out}\n${by.log.slice(-5000)}`);
 }
+
+/** The id of the job that a running command posts. */
+const postedBy = (command: Running): Promise<string> =>
+  until("the job is posted", () => /job (0x[0-9a-f]{64})/i.exec(command.log)?.[1], { context: () => command.log });
 
 /** Gives the worker a moment to send a transaction, then mines it. */
 const nextBlock = (): Promise<unknown> => sleep(1500).then(() => request("evm_mine"));
@@ -161,16 +165,11 @@ export async function recordWork(release: Release, folder: string, out: string):
   };
   // Long times to reveal and to answer: they grow with what a task may take.
   const proofs = ["--resolver", "proofs", "--steps", "20000000000", "--bond", "50", "--audit-rate", "0"];
-  const retried = await postAndCancel(release, requester);
   const working = release.start("conun-worker", ["start"], worker);
   await working.first();
 
   const finished = await release.run("conun", map("finished", [10, 1000, 100_000], "--votes"), requester);
   say("a job is finished");
-  const retry = await recordRetry(release, requester, retried, String(owner));
-  const detached = await recordInterrupted(release, requester);
-  await happens("interrupted: a reveal", [market.ResultRevealed, detached], working);
-  say("the CLI's job records are written");
   const jobs: Record<string, string> = { finished: String(finished.jobId) };
   for (const name of ["revealed", "challenged"]) {
     const posted = await release.run("conun", map(name, [2000], ...proofs, "--window", "3600", "--no-wait"), requester);
@@ -221,7 +220,6 @@ export async function recordWork(release: Release, folder: string, out: string):
     owner,
     operator,
     jobs,
-    records: { retried, retry, interrupted: detached },
   };
   writeFileSync(join(out, "facts.json"), `${JSON.stringify(facts, undefined, 2)}\n`);
   packChain(state, join(out, "chain.br"));

@@ -21,8 +21,6 @@ export interface Facts {
   readonly operator: Address;
   /** Jobs by how they were left. */
   readonly jobs: Readonly<Record<"finished" | "revealed" | "challenged" | "committed" | "claimed", Hex>>;
-  /** Jobs for which the CLI keeps records; 25cce15 has none. */
-  readonly records?: Readonly<Record<"retried" | "retry" | "interrupted", Hex>>;
 }
 
 /** Whose folders there are. */
@@ -62,24 +60,18 @@ export class Recorded {
   }
 
   /** Starts one of today's commands in a folder. */
-  start(command: keyof typeof SOURCES, args: readonly string[], home: Home, input?: string): Program {
+  start(command: keyof typeof SOURCES, args: readonly string[], home: Home): Program {
     const env = { CONUN_CONFIG_DIR: "config", CONUN_DATA_DIR: "data" };
     const name = `${home}-${this.#running.length}`;
     const cwd = join(this.folder, home);
-    const program = start(SOURCES[command], [...args, "--output", "json"], {
-      name,
-      folder: this.folder,
-      cwd,
-      env,
-      input,
-    });
+    const program = start(SOURCES[command], [...args, "--output", "json"], { name, folder: this.folder, cwd, env });
     this.#running.push(program);
     return program;
   }
 
   /** Runs one to its end. @returns What it printed, and its exit code. */
-  async run(command: keyof typeof SOURCES, args: readonly string[], home: Home, input?: string) {
-    const program = this.start(command, args, home, input);
+  async run(command: keyof typeof SOURCES, args: readonly string[], home: Home) {
+    const program = this.start(command, args, home);
     const code = await program.ended;
     const said = program.out === "" ? {} : (JSON.parse(program.out) as Record<string, unknown>);
     return { code, said, log: program.log };
