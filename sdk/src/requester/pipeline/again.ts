@@ -5,7 +5,6 @@ import { formatCon } from "../../protocol/amounts.ts";
 import { batchCount } from "../../protocol/spec.ts";
 import { pollUntilFound } from "../../rpc/poll.ts";
 import type { TaskResult } from "../../storage/codec/outputs-bundle.ts";
-import { StorageError } from "../../storage/errors.ts";
 import type { Job } from "../job.ts";
 import { seeded, type TaskInputs, toTask } from "../plan/inputs.ts";
 import { seedingOf } from "../submit/key.ts";
@@ -13,6 +12,7 @@ import { sameSettings } from "../submit/repost/same.ts";
 import type { Candidate } from "../track/outputs.ts";
 import { bringBack, goneBatches, type Reach } from "./gone.ts";
 import { againKey, type PlacedStep } from "./steps.ts";
+import { ifAble } from "./stored-batches.ts";
 
 /** Time between two looks for outputs of a job that has just ended. */
 const LATE_MS = 3_000;
@@ -136,13 +136,8 @@ function resultsFrom(again: Job, gone: number, signal: AbortSignal): Parameters<
   return async (_, place) => {
     if (skipped + place < 0) return undefined;
     const look = async () => (await again.resultsOf(BigInt(skipped + place), { signal })) ?? [];
-    const lookQuietly = () =>
-      look().catch((error: unknown) => {
-        signal.throwIfAborted();
-        if (error instanceof StorageError) return undefined;
-        throw error;
-      });
-    return pollUntilFound(lookQuietly, LATE_MS, signal); // workers hand out outputs of votes a little later
+    // Workers hand out outputs of votes a little later.
+    return pollUntilFound(() => ifAble(signal, look), LATE_MS, signal);
   };
 }
 
@@ -154,17 +149,17 @@ async function inputsOf(
   { signal, inputs }: Parts,
 ): Promise<() => TaskInputs> {
   const spans = gone.map(({ batch }) => [Number(batch.firstTask), Number(batch.firstTask) + batch.count] as const);
-  try {
-    const stored = await job.inputs({ signal });
-    for (const [first] of spans) await stored.tasks(first, first + 1, { signal });
+  const stored = await ifAble(signal, async () => {
+    const reader = await job.inputs({ signal });
+    for (const [first] of spans) await reader.tasks(first, first + 1, { signal });
+    return reader;
+  });
+  if (stored !== undefined) {
     return async function* () {
       for (const span of spans) {
         for (const { region } of await stored.tasks(...span, { signal })) yield parseInputRegion(region);
       }
     };
-  } catch (error) {
-    signal.throwIfAborted();
-    if (!(error instanceof StorageError)) throw error;
   }
   const read = await inputs();
   const isByIndex = (await seedingOf(job.spec, { name: program }, read(), { signal })) === "index";

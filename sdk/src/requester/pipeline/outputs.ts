@@ -29,33 +29,29 @@ export async function* joinOutputs(
   const tasks = jobs.reduce((sum, { spec }) => sum + Number(spec.taskCount), 0);
   const groups = Math.ceil(tasks / group);
   const sizeOf = (at: number): number => Math.min(group, tasks - at * group);
-  const open = new Map<number, Uint8Array[]>();
+  const open = new Map<number, Map<number, Uint8Array>>();
   const failed = new Set<number>();
   let [next, given] = [0, 0];
-  const leaveOut = (at: number): void => onLeftOut?.({ first: at * group, count: sizeOf(at) });
+  /** The groups whose turn has come. After the last result, incomplete ones are left out. */
+  const due = function* (isLast: boolean): Generator<Uint8Array> {
+    for (; next < groups; next++) {
+      const [outputs, count] = [open.get(next), sizeOf(next)];
+      if (outputs?.size === count) {
+        open.delete(next);
+        given++;
+        yield joinedOutputs([...outputs].sort(([a], [b]) => a - b).map(([, output]) => output));
+      } else if (isLast || failed.has(next)) onLeftOut?.({ first: next * group, count });
+      else return;
+    }
+  };
   for await (const { index, output, kind, code } of resultsOf(jobs, signal)) {
     const at = Math.floor(index / group);
     if (kind !== "halted" || code !== 0) failed.add(at);
     if (failed.has(at)) open.delete(at);
-    else open.set(at, withOutput(open.get(at), index % group, output));
-    for (; next < groups; next++) {
-      const outputs = open.get(next);
-      if (failed.has(next)) leaveOut(next);
-      else if (outputs !== undefined && Object.keys(outputs).length === sizeOf(next)) {
-        open.delete(next);
-        yield joinedOutputs(outputs);
-        given++;
-      } else break;
-    }
+    else open.set(at, (open.get(at) ?? new Map()).set(index, output));
+    yield* due(false);
   }
-  for (; next < groups; next++) {
-    const outputs = open.get(next);
-    if (outputs === undefined || Object.keys(outputs).length < sizeOf(next)) leaveOut(next);
-    else {
-      yield joinedOutputs(outputs);
-      given++;
-    }
-  }
+  yield* due(true);
   if (given === 0) throw nothingLeft(jobs);
 }
 
@@ -87,9 +83,4 @@ async function* resultsOf(
     }
     first += Number(job.spec.taskCount);
   }
-}
-
-function withOutput(outputs: Uint8Array[] = [], place: number, output: Uint8Array): Uint8Array[] {
-  outputs[place] = output;
-  return outputs;
 }
