@@ -31,7 +31,7 @@ describe("work that is run again", function () {
       expect(code, stderr).to.equal(exitCode.ok);
       return stderr;
     };
-    await run(PRIMES);
+    expect(await run(PRIMES)).to.match(/^step 1: all results are in, and final by \d\d:\d\d.*then continues$/m);
     expect(await run("picky.wasm")).to.contain(`earlier run are now in ${path("piped", "earlier-1")}`);
     await run("picky.wasm");
     expect(await readdir(path("piped"))).to.have.members(["0.out", "index.csv", "earlier-1"]);
@@ -45,7 +45,13 @@ describe("work that is run again", function () {
     expect(first.stderr).to.contain("job retry JOB --failed");
     const { jobId } = JSON.parse(first.stdout) as { jobId: string };
     expect(await text("counts.csv")).to.match(/^\uFEFFlimit,result,status\n10,4,ok\nword,,.+\n1000,168,ok\n$/);
-    expect((await command("job", "retry", jobId)).stderr).to.contain("--failed posts the 1 task that failed");
+    expect((await command("job", "retry", jobId, "--early")).stderr).to.contain(
+      "--failed posts the 1 task that failed",
+    );
+    const dry = await command("job", "retry", jobId, "--failed", "--dry-run", "--output", "json");
+    expect(JSON.parse(dry.stdout), dry.stderr).to.include({ ok: true, dryRun: true });
+    const poor = await command("job", "retry", jobId, path("picky.wasm"), "--failed", "--budget", "0.000000000001");
+    expect(poor.stderr).to.contain("BUDGET_TOO_SMALL").and.not.to.contain("is still running");
 
     const again = await command("job", "retry", jobId.slice(0, 10), path("picky.wasm"), "--failed", "--output", "json");
     expect(again.code, again.stderr).to.equal(exitCode.ok);

@@ -4,7 +4,6 @@ import { expect } from "chai";
 import { StepsProgress } from "../src/commands/pipeline/progress.ts";
 import { savedResults } from "../src/commands/pipeline/saved.ts";
 import { sourcesOf } from "../src/commands/pipeline/sources.ts";
-import { StepWindows } from "../src/commands/pipeline/windows.ts";
 import { conun, temporaryFolder } from "./lib/cli.ts";
 
 const PRIMES = new URL("../../examples/primes/primes.wasm", import.meta.url).pathname;
@@ -111,24 +110,18 @@ describe("a pipeline's file", () => {
     expect(steps.share).to.equal(0.5);
   });
 
-  it("a step whose results are all in names the end of its wait, once", async () => {
-    const said: string[] = [];
-    const windows = new StepWindows(
-      (line) => said.push(line),
-      async () => Date.now() / 1000 + 3600,
-    );
-    const see = (step: number, revealed: number, done = false) => {
-      const progress = { tasks: 2, settled: 0, refunded: 0, revealed, done };
-      return windows.see({ step, job: { id: `0x${step}` }, progress } as never);
-    };
-    await see(0, 1);
-    expect([said.length, windows.isNamed]).to.deep.equal([0, false]);
-    await Promise.all([see(0, 2), see(0, 2)]);
-    expect(said.join("\n")).to.match(/^step 1: all results are in, and final by \d\d:\d\d.*then continues$/);
-    expect(windows.isNamed).to.equal(true);
-    await see(1, 0);
-    expect(windows.isNamed, "another step is computed").to.equal(false);
-    await see(1, 2, true);
-    expect(windows.isNamed).to.equal(true);
+  it("the end of the wait counts as named while no other step is computed", () => {
+    const steps = new StepsProgress(["a", "b"]);
+    const tell = (step: number, done = false) => steps.tell({ step, progress: { done } } as never);
+    tell(0);
+    expect(steps.isEndNamed).to.equal(false);
+    steps.waitsUntil(0, Date.now() / 1000 + 3600);
+    expect(steps.isEndNamed).to.equal(true);
+    tell(1);
+    expect(steps.isEndNamed, "another step is computed").to.equal(false);
+    tell(1, true);
+    expect(steps.isEndNamed).to.equal(true);
+    steps.waitsUntil(0, Date.now() / 1000 - 1);
+    expect(steps.isEndNamed, "the time has passed").to.equal(false);
   });
 });

@@ -1,11 +1,10 @@
 import { readdir, readFile, writeFile } from "node:fs/promises";
-import { type BatchState, NOBODY, type ResultRoot, type TaskResult } from "@conun/sdk";
+import type { TaskResult } from "@conun/sdk";
 import { buildProgram } from "@conun/sdk/node";
 import { compileProgram, inputRegion, pin, Runner } from "@conun/vm";
 import { expect } from "chai";
 import { checkFolder, outcome, ResultFolder, requireAllOk } from "../src/commands/job/results/results.ts";
 import { writeFiles } from "../src/commands/job/results/task-files.ts";
-import { isWritten } from "../src/commands/job/verify/revealed.ts";
 import { count, pairs, table, toJson } from "../src/output/output.ts";
 import { temporaryFolder } from "./lib/cli.ts";
 
@@ -93,25 +92,12 @@ describe("results", () => {
     expect((await readFile(folder.path("out", "1.out"), "utf8")).slice(0, 2)).to.equal("1\n");
   });
 
-  it("what was written of a batch holds until another result is accepted, or more hold another one", () => {
-    const batch = (status: string, roots: readonly string[], resultRoot?: string) => {
-      const assignments = roots.map((root, slot) => ({ slot, round: 0, status: "revealed", resultRoot: root }));
-      return { status, round: 0, assignments, resultRoot } as unknown as BatchState;
-    };
-    const judged = { resolver: `0x${"ab".repeat(20)}`, replicas: 1 } as const;
-    const holds = (one: BatchState, root?: string) => isWritten(judged, one, root as ResultRoot | undefined);
-    expect(holds(batch("open", ["a"]))).to.equal(true); // others of the batch are still to come
-    expect(holds(batch("revealed", ["a"]))).to.equal(false);
-    expect(holds(batch("revealed", ["a"]), "a")).to.equal(true);
-    expect(holds(batch("revealed", ["a", "b", "b"]), "a")).to.equal(false);
-    expect(holds(batch("revealed", ["a", "b", "b"]), "b")).to.equal(true);
-    expect(holds(batch("settled", ["a"], "a"), "a")).to.equal(true);
-    expect(holds(batch("settled", ["a", "b"], "b"), "a")).to.equal(false);
-    const votes = { resolver: NOBODY, replicas: 2 };
-    const voted = (roots: readonly string[]) => ({ ...batch("revealed", roots), committed: roots.length });
-    expect(isWritten(votes, voted(["a", "b", "c"]), undefined)).to.equal(true); // nobody hands out any
-    expect(isWritten(votes, voted(["a", "b", "b"]), undefined)).to.equal(false);
-    expect(isWritten(votes, voted(["a", "b", "b"]), "b" as ResultRoot)).to.equal(true);
+  it("a result that is removed for a retry counts as missing", async () => {
+    const files = await ResultFolder.open(folder.path("out"), 2);
+    for (const index of [0, 1]) await files.write(result(index, "no", 3));
+    await files.remove(0);
+    expect(files.outcomes).to.include({ count: 1, failed: 1 });
+    expect([files.written(0), files.failures().map(({ index }) => index)]).to.deep.equal([undefined, [1]]);
   });
 
   it("a folder that cannot be made is an error", async () => {

@@ -98,15 +98,27 @@ describe("what is said while one waits", () => {
     expect(said).to.deep.equal([SILENT, "The network is responding again."]);
   });
 
+  it("a pause is no silence, and the network is watched again after it", async () => {
+    const [said, unpaused] = [[], []];
+    using silence = watchSilence(100, (line) => said.push(line), 1);
+    using _ = watchSilence(5_000, (line) => unpaused.push(line), 1);
+    silence.pause();
+    await until("twice its limit has passed", () => unpaused.length > 0);
+    expect(said).to.deep.equal([]);
+    silence.heard();
+    await until("it is told", () => said.length > 0);
+    expect(said).to.deep.equal([SILENT]);
+  });
+
   it("the line that lets one go promises only what is so", () => {
     const now = new Date(2030, 4, 6, 15, 0);
     const checked = { results: 12, recomputed: 12, corrected: 0, unchecked: 0, trouble: undefined, isComplete: true };
     const standing: Standing = {
       jobId: "0x12",
-      checked,
+      checks: checked,
       failed: 0,
       paidBy: +now / 1000 + 130,
-      rest: "workers",
+      refund: "workers",
       stays: false,
     };
     const line = (other: Partial<Standing>) => leavingText({ ...standing, ...other }, now);
@@ -116,14 +128,14 @@ describe("what is said while one waits", () => {
     expect(line({ hasUnchallenged: true })).to.include("15:03; wrong batches are paid unless you challenge them.");
     expect(line({ failed: 2 })).to.include("passed a full check; 2 tasks failed. The job");
     expect(line({ paidBy: standing.paidBy + 43_200 })).to.include("automatically by 03:03 on 7 May;");
-    expect(line({ rest: "requester" })).to.match(
+    expect(line({ refund: "requester" })).to.match(
       /The results are final by 15:03; .*job get 0x12` afterwards to refund the unspent budget/,
     );
-    expect(line({ checked: { ...checked, recomputed: 3 } })).to.include(
+    expect(line({ checks: { ...checked, recomputed: 3 } })).to.include(
       "arrived and passed spot checks (3 recomputed).",
     );
-    expect(line({ checked: { ...checked, recomputed: 0 } })).to.include("arrived, unchecked.");
-    expect(line({ checked: { ...checked, unchecked: 4 } })).to.include("arrived; 4 could not be checked.");
+    expect(line({ checks: { ...checked, recomputed: 0 } })).to.include("arrived, unchecked.");
+    expect(line({ checks: { ...checked, unchecked: 4 } })).to.include("arrived; 4 could not be checked.");
   });
 });
 

@@ -134,6 +134,7 @@ export type {
   ChallengePolicy,
   Forgeries,
   Retry,
+  RetryPolicy,
   RunEvent,
   RunOptions,
   RunPolicy,

@@ -62,6 +62,7 @@ class Market {
       this.storage,
     );
     const spent = BigInt(texts.length);
+    const progress = { done: true, settled: texts.length, spent };
     const results: TaskResult[] = [];
     for await (const result of job.results()) results.push(result);
     const regions = texts.map((text, i) => ({
@@ -72,8 +73,9 @@ class Market {
       client: this.requester.client,
       spec: { ...job.spec, requester: OWNER, budget, limits: { ...job.spec.limits, pages: 1n } },
       settle: async () => ({ spent, refunded: budget - spent }),
+      wait: async () => progress,
       async *progress() {
-        yield { done: true, settled: texts.length, spent };
+        yield progress;
       },
       explain: async () => ({ timeline: [{ time: 100 }] }),
       inputs: async () => {

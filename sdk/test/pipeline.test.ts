@@ -23,9 +23,7 @@ function requester(jobs: Readonly<Record<string, { done?: boolean; settled?: num
         id: key,
         spec,
         state: async () => ({ batches: new Map() }),
-        async *progress() {
-          yield progress;
-        },
+        wait: async () => progress,
       } as unknown as Job;
     },
   };

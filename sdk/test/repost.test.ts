@@ -1,6 +1,6 @@
 import { expect } from "chai";
 import { mixed, mixer, mixerInput, readMixed } from "../../test/lib/programs.ts";
-import { type Conun, con, type Job, type MapOptions, type Repost, type TaskResult } from "../src/index.ts";
+import { type Conun, con, type Job, type MapOptions, type Repost, runJob, type TaskResult } from "../src/index.ts";
 import { Bench, runAll, type TestWorker } from "./support/bench.ts";
 
 /** Turns of each task: one is far longer than all that are measured, and its input is no larger. */
@@ -59,6 +59,16 @@ describe("a task that ran out of steps", function () {
     expect((await firstOf(later))[9]).to.include({ repost, steps });
     expect((await firstOf(job))[9]).to.include({ repost, steps });
     expect(told).to.have.length(1);
+
+    // Both challenge windows are still running.
+    const revealed: TaskResult[] = [];
+    const { windowEnd } = await runJob(conun, await conun.attach(job.id), {
+      policy: { until: "revealed", repost: { repost: false } },
+      onEvent: (event) => event.type === "result" && revealed.push(event.result),
+    });
+    expect(revealed).to.have.length(11);
+    expect(revealed.at(-1)).to.include({ index: 9, repost, steps, final: false });
+    expect(windowEnd).to.be.a("number");
 
     await bench.pass(601);
     const { spent, refunded, receipt } = await job.settle();

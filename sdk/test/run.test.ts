@@ -189,4 +189,55 @@ describe("runJob", function () {
     const { settled, results } = await run.done;
     expect([results, settled.spent]).to.deep.equal([2, (await job.receipt()).spent + (await retry.receipt()).spent]);
   });
+
+  it("posts a retry for the tasks without a result, records it, and delivers each result once", async () => {
+    const job = await answered([honest], ["10", "20"]);
+    await bench.pass(WINDOW + 60);
+    await job.cancel();
+    const [store, asked] = [memoryStore(), []];
+    const post = (tasks) => {
+      asked.push(tasks);
+      return answered([honest], ["20"]);
+    };
+    const run = start(job, { until: "checked", retry: { post } }, { store });
+    const { results, lastJob, windowEnd } = await run.done;
+    expect([asked, results, run.texts, run.of("result").length]).to.deep.equal([[[1]], 2, ["4\n", "8\n"], 2]);
+    expect(store.records.get(job.id).retries).to.deep.equal([{ jobId: lastJob.id, tasks: [1] }]);
+    expect(run.of("retry").map(({ job }) => job.id)).to.deep.equal([lastJob.id]);
+    expect(run.of("released").map((event) => event.windowEnd)).to.deep.equal([windowEnd]);
+
+    // With nothing to retry, the run still ends only when the results are final.
+    const later = start(job, { retry: { post, failed: true } }, { store });
+    await later.next("released");
+    await bench.pass(WINDOW + 60);
+    expect(await later.done).to.include({ results: 2, windowEnd: undefined });
+    expect(asked).to.have.length(1);
+  });
+
+  it("a failed task has no result if its retry gives none", async () => {
+    const job = await answered([honest, honest], ["10", "word"]);
+    const post = async (tasks) => {
+      expect(tasks).to.deep.equal([1]);
+      const retry = await answered([], ["word"]);
+      await retry.cancel();
+      return retry;
+    };
+    expect(await start(job, { until: "checked", retry: { post } }).done).to.include({ results: 2, failed: 1 });
+    const { done } = start(job, { until: "checked", retry: { post, failed: true } });
+    expect(await done).to.include({ results: 1, failed: 0 });
+  });
+
+  it("until revealed, waits for all batches, and neither checks nor signs", async () => {
+    const job = await answered([forger], ["10", "20"]);
+    const run = start(job, { until: "revealed" });
+    expect((await run.next("result")).result).not.to.have.property("check");
+    await honest.commit({ jobId: job.id, spec: job.spec, hint: job.hint }, 1n, 0, false);
+    await bench.anvil.request("anvil_mine", "0x4");
+    await honest.reveal(job.id, 1n, 0);
+    const { results, forgeries, windowEnd, settled } = await run.done;
+    expect([results, run.texts[1], forgeries.detected, settled]).to.deep.equal([2, "8\n", 0, undefined]);
+    const { timestamp } = await conun.client.provider.getBlock("latest");
+    expect(windowEnd).to.be.at.least(timestamp + WINDOW - 60);
+    expect((await job.state()).closed).to.equal(false);
+  });
 });

@@ -1,7 +1,6 @@
 export { LONGEST_TIMER_MS } from "../abort.ts";
 export { bareAddress, clientNetwork } from "../client-network.ts";
 export { basicAuthorization, withoutCredentials } from "../credentials.ts";
-export { jobParts } from "../requester/run/parts.ts";
 export { lastWindowEnd } from "../requester/run/window.ts";
 export { sameSettings, sameTasks } from "../requester/submit/repost/same.ts";
 export { ENGINES, type Engine } from "../scripts/engines.ts";

@@ -76,6 +76,8 @@ export interface ResultsOptions extends GatherOptions {
    * is `corrected` or comes from a repost.
    */
   readonly outputs?: boolean | undefined;
+  /** With `final: false`, ends once no task is waiting or running, instead of after the challenge windows. */
+  readonly untilRevealed?: boolean | undefined;
 }
 
 /** What a finished job cost. */
@@ -219,7 +221,7 @@ export class Job {
    * `TIMED_OUT` by the timeouts given here, `CHAIN_UNAVAILABLE`; the signal's reason.
    */
   async *results(options: ResultsOptions = {}): AsyncGenerator<TaskResult, void, undefined> {
-    const { final = true, check = {}, signal, timeouts = {} } = options;
+    const { final = true, check = {}, untilRevealed = false, signal, timeouts = {} } = options;
     const storages = this.#requireStorages();
     const { fetchWithoutOutputs, readResults, runtimeOf } = await import("./on-demand.ts");
     const { id, spec } = this;
@@ -236,7 +238,7 @@ export class Job {
       tried: check.tried ?? this.#tried,
       running: check.running ?? this.#trial?.running,
     };
-    yield* readResults(job, { final, check: checking, timeout: timeouts.outputs, signal });
+    yield* readResults(job, { final, untilRevealed, check: checking, timeout: timeouts.outputs, signal });
   }
 
   /**
@@ -299,10 +301,15 @@ export class Job {
     }
   }
 
-  /** Resolves when no further result can come. Throws as {@link results}. */
-  async wait(options: WaitOptions = {}): Promise<Progress> {
+  /** Resolves when no further result can come, or at the first poll for which `until` holds. Throws as {@link results}. */
+  async wait(
+    options: WaitOptions & { readonly until?: (progress: Progress, state: JobState) => boolean } = {},
+  ): Promise<Progress> {
     let last: Progress | undefined;
-    for await (const { progress } of this.#follow(options)) last = progress;
+    for await (const { progress, state } of this.#follow(options)) {
+      last = progress;
+      if (options.until?.(progress, state) === true) break;
+    }
     if (last === undefined) throw failure("UNEXPECTED", "The job was never read.");
     return last;
   }

@@ -1,6 +1,5 @@
 import { duration, roughCon } from "@conun/cli-kit";
-import type { Job, MapOptions, Repost } from "@conun/sdk";
-import type { Conun } from "@conun/sdk/node";
+import type { MapOptions, Repost } from "@conun/sdk";
 import type { Context } from "../../globals.ts";
 import { count } from "../../output/output.ts";
 import { estimateOptions, type JobOptions } from "./options.ts";
@@ -10,9 +9,6 @@ import { showMeasuring } from "./plan/measuring.ts";
 export function repostOptions(context: Context, options: JobOptions): MapOptions {
   return { ...estimateOptions(options), onMeasuring: showMeasuring(context) };
 }
-
-/** A job with the results of the tasks that were posted again; it posts none. */
-export const withReposted = (conun: Conun, job: Job): Promise<Job> => conun.withReposts(job, { repost: false });
 
 export function describeRepost(repost: Repost): string {
   const cut = `${count(repost.tasks.length, "task")} ran out of steps`;

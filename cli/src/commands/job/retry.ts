@@ -1,4 +1,5 @@
 import { createHash } from "node:crypto";
+import { resolve } from "node:path";
 import type { Job, TaskInput } from "@conun/sdk";
 import { sameTasks } from "@conun/sdk/node";
 import { ChunkPlan } from "@conun/sdk/storage";
@@ -16,12 +17,11 @@ import { loadTold } from "./plan/preparing.ts";
 import { programName } from "./record/program-name.ts";
 import { readRecord, updateRecord } from "./record/record.ts";
 import { repostOptions } from "./reposts.ts";
-import { collect, postingFailed, writeResults } from "./results/collect.ts";
-import { outcome } from "./results/results.ts";
+import { postingFailed, writeResults } from "./results/collect.ts";
+import type { ResultFolder } from "./results/results.ts";
 import { forgetCheckpoint } from "./submit/checkpoint.ts";
 import { inputsBar } from "./submit/inputs-bar.ts";
 import { type MapOrder, postMap } from "./submit/post-map.ts";
-import { forgetJob } from "./submit/unfinished.ts";
 
 export interface RetryOptions extends JobOptions, WaitingOptions, SourceOptions {
   /** Whether tasks that ended with a trap or an exit code are posted too, and not only those without a result. */
@@ -45,51 +45,48 @@ export async function retryCommand(
   const job = await attachJob(context, conun, id);
   const record = await readRecord(job.id);
   const out = options.out ?? record.folder ?? folderOf(job.id);
-  const before = await writeResults(context, conun, job, out, {
+  const posting = { ...options, like: job.spec };
+
+  const post = async (tasks: readonly number[], folder: ResultFolder): Promise<Job | undefined> => {
+    const which =
+      given === undefined ? ", with the original program; to use a fixed one, give it after the job id" : "";
+    context.out.note(`posting ${tasks.length} of ${count(Number(job.spec.taskCount), "task")} again${which}`);
+    const source = given ?? (await doing(context.out, "fetching the program", false, () => job.program({ signal })));
+    const program = await loadTold(context, conun, source);
+    const inputs = await inputsOf(job, tasks, signal);
+    const order = { program, inputs, options: posting, out: undefined };
+    const again = await postMap(context, conun, order, inputsBar(context));
+    if (again === undefined) return undefined;
+    context.out.note(`job ${again.id}`);
+    await updateRecord(again.id, { program: mended === undefined ? record.program : programName(mended) });
+    await updateRecord(job.id, { folder: resolve(out) });
+    for (const task of tasks) await folder.remove(task);
+    await forgetCheckpoint(inputs, program.name);
+    return again;
+  };
+  let posted: Promise<Job | undefined> | undefined;
+  const { value, text, failure, folder } = await writeResults(context, conun, job, out, {
     ...options,
-    early: true,
-    goesOn: true,
-    repost: { repost: false },
-    settle: !context.dryRun,
+    ...(context.dryRun && { early: true, settle: false }),
+    repost: repostOptions(context, posting),
+    retry: {
+      failed: options.failed,
+      post: (tasks, folder) => {
+        posted = post(tasks, folder);
+        return posted;
+      },
+    },
+  }).catch(async (error: unknown) => {
+    // A failure of the posting is about the retry, not about the original job.
+    await posted?.catch((cause: unknown) => Promise.reject(postingFailed(context, conun, cause)));
+    throw error;
   });
-  const { folder } = before;
-  const tasks: number[] = [];
-  for (let task = 0; task < job.spec.taskCount; task++) {
-    const result = folder.written(task);
-    if (result === undefined || (options.failed === true && outcome(result) !== "ok")) tasks.push(task);
-  }
-  if (tasks.length === 0) {
+  if (posted === undefined) {
     const failed = `every task has a result; --failed posts the ${count(folder.outcomes.failed, "task")} that failed`;
-    context.out.note(`nothing is posted: ${before.failure === undefined ? "all tasks succeeded" : failed}`);
-    context.out.result(before.value, before.text);
-    if (before.failure !== undefined) throw before.failure;
-    return;
-  }
-  const which = mended === undefined ? ", with the original program; to use a fixed one, give it after the job id" : "";
-  context.out.note(`posting ${tasks.length} of ${count(Number(job.spec.taskCount), "task")} again${which}`);
-  const program = await loadTold(
-    context,
-    conun,
-    given ?? (await doing(context.out, "fetching the program", false, () => job.program({ signal }))),
-  );
-  const inputs = await inputsOf(job, tasks, signal);
-  const order = { program, inputs, options: { ...options, like: job.spec }, out: undefined };
-  const again = await postMap(context, conun, order, inputsBar(context)).catch((error: unknown) => {
-    throw postingFailed(context, conun, error);
-  });
-  if (again === undefined) return;
-  context.out.note(`job ${again.id}`);
-  await updateRecord(again.id, { program: mended === undefined ? record.program : programName(mended) });
-  for (const task of tasks) await folder.remove(task);
-  await updateRecord(job.id, ({ retries = [] }) => ({
-    retries: [...retries.filter(({ jobId }) => jobId !== again.id), { jobId: again.id, tasks }],
-  }));
-  await Promise.all([forgetJob(again.id), forgetCheckpoint(inputs, program.name)]);
-  await collect(context, conun, job, out, {
-    ...options,
-    retried: again,
-    repost: repostOptions(context, order.options),
-  });
+    context.out.note(`nothing is posted: ${failure === undefined ? "all tasks succeeded" : failed}`);
+  } else if (context.dryRun) return; // its plan was printed
+  context.out.result(value, text);
+  if (failure !== undefined) throw failure;
 }
 
 /** Some tasks of a job as the inputs of a map. */

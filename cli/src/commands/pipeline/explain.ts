@@ -1,10 +1,9 @@
 import { roughCon } from "@conun/cli-kit";
-import { type Job, progressOf } from "@conun/sdk";
+import type { Job } from "@conun/sdk";
 import { connect } from "../../connect.ts";
 import type { Context } from "../../globals.ts";
 import { COMMAND } from "../../name.ts";
 import { type Columns, table } from "../../output/output.ts";
-import { withReposted } from "../job/reposts.ts";
 import { outcome } from "../job/results/results.ts";
 import { readPipeline } from "./file.ts";
 
@@ -35,11 +34,10 @@ export async function explainCommand(context: Context, path: string): Promise<vo
       waiting.push(`step ${step.step}, ${step.program}, has not started`);
       continue;
     }
-    const now = Math.floor(Date.now() / 1000);
-    const { tasks, settled, done, spent: own } = progressOf(await job.state({ signal }), now);
+    const { tasks, settled, done, spent: own } = await job.wait({ until: () => true, signal });
     let spent = own;
-    for (const other of again) spent += progressOf(await other.state({ signal }), now).spent;
-    const failed = done ? await failuresOf(await withReposted(conun, job), signal) : [];
+    for (const other of again) spent += (await other.state({ signal })).spent;
+    const failed = done ? await failuresOf(await conun.withReposts(job, { repost: false }), signal) : [];
     found.push({ ...step, jobId: job.id, tasks, settled, failed, spent });
   }
   const [failure] = found.filter(({ failed }) => failed.length > 0);

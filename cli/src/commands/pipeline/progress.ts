@@ -6,6 +6,7 @@ export class StepsProgress {
   readonly #names: readonly string[];
   readonly #running = new Map<number, Progress>();
   readonly #over = new Set<number>();
+  readonly #finalAt = new Map<number, number>();
 
   /** @param names Of all steps. */
   constructor(names: readonly string[]) {
@@ -14,6 +15,17 @@ export class StepsProgress {
 
   tell({ step, progress }: Pick<PipelineProgress, "step" | "progress">): void {
     this.#running.set(step, progress);
+  }
+
+  /** A step has all its results. @param at Unix seconds by which they are final. */
+  waitsUntil(step: number, at: number): void {
+    this.#finalAt.set(step, at);
+  }
+
+  /** Whether all steps that run wait for a time that was named, and has not passed. */
+  get isEndNamed(): boolean {
+    const steps = [...this.#running].filter(([, { done }]) => !done);
+    return steps.length > 0 && steps.every(([step]) => (this.#finalAt.get(step) ?? 0) > Date.now() / 1000);
   }
 
   end(step: number): void {

@@ -1,7 +1,7 @@
 import { join } from "node:path";
 import { roughCon } from "@conun/cli-kit";
 import { ConunError, con, exitCode, type LoadedProgram, type PipelineStage } from "@conun/sdk";
-import { type Conun, lastWindowEnd } from "@conun/sdk/node";
+import type { Conun } from "@conun/sdk/node";
 import { connect } from "../../connect.ts";
 import { cliError } from "../../errors.ts";
 import type { Context } from "../../globals.ts";
@@ -17,7 +17,7 @@ import { loadTold } from "../job/plan/preparing.ts";
 import { QUORUM_WARNING } from "../job/plan/warnings.ts";
 import { records, updateRecord } from "../job/record/record.ts";
 import { type Collected, postingFailed, writeResults } from "../job/results/collect.ts";
-import { settledBy } from "../job/settle/leaving.ts";
+import { clockText, settledBy } from "../job/settle/leaving.ts";
 import { challengePolicy, runNotes } from "../job/track/run-notes.ts";
 import { AgainQuestions } from "./again.ts";
 import { moveEarlier, requireRoom } from "./earlier.ts";
@@ -25,7 +25,6 @@ import { type Pipeline, readPipeline } from "./file.ts";
 import { StepNotes } from "./notes.ts";
 import { StepsProgress } from "./progress.ts";
 import { savedResults } from "./saved.ts";
-import { StepWindows } from "./windows.ts";
 
 type Checking = Pick<WaitingOptions, "check" | "maxCoins">;
 
@@ -117,11 +116,7 @@ async function runSteps(
   using notes = new StepNotes(context.out, programs, askedForQuorum);
   const stages = new Map<number, PipelineStage>();
   const progress = new StepsProgress(names);
-  const windows = new StepWindows(context.out.note, async (job) => {
-    const end = await lastWindowEnd(conun.client, await job.state({ signal }), signal);
-    return end && settledBy(conun.client, end);
-  });
-  const bar = waitingBar(context.out, () => windows.isNamed);
+  const bar = waitingBar(context.out, () => progress.isEndNamed);
   const questions = new AgainQuestions(context, names, budget);
   const warn = runNotes(context, conun.client);
   let isAsking = false;
@@ -144,7 +139,14 @@ async function runSteps(
           isAsking = false;
         });
       }),
-      onEvent: (_, event) => warn(event),
+      onEvent: (step, event) => {
+        if (event.type !== "released") return warn(event);
+        const at = settledBy(conun.client, event.windowEnd);
+        progress.waitsUntil(step, at);
+        context.out.note(
+          `step ${step + 1}: all results are in, and final by ${clockText(at)}; the pipeline then continues`,
+        );
+      },
       ...notes.hooks,
       onMeasuring: showMeasuring(context),
       onGone: (gone) => {
@@ -154,12 +156,10 @@ async function runSteps(
       onProgress: (told) => {
         notes.posted(told.step);
         progress.tell(told);
-        void windows.see(told);
         if (!questions.isOpen && !isAsking) bar.tell(progress.share, progress.text);
       },
       onStage: (step, stage) => {
         progress.end(step);
-        windows.end(stage.job);
         stages.set(step, stage);
       },
     });

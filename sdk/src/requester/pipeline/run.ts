@@ -12,7 +12,7 @@ import type { PipelineOptions, PipelineStage, Requester } from "./options.ts";
 import type { JoinOptions } from "./outputs.ts";
 import { Purse } from "./purse.ts";
 import { type OutputSource, outputSource } from "./source.ts";
-import { type PlacedStep, progressNow } from "./steps.ts";
+import type { PlacedStep } from "./steps.ts";
 
 interface Parts {
   readonly conun: Requester;
@@ -121,7 +121,7 @@ export class PipelineRun {
       leftOut = Math.min(most, Math.max(leftOut, tasks - own * group));
       const restoring = await this.#settleAll(one.again);
       let stage: Stage;
-      const states = await Promise.all(posted.map((each) => progressNow(each, this.#signal)));
+      const states = await Promise.all(posted.map((each) => each.wait({ until: () => true, signal: this.#signal })));
       if (known !== undefined && states.every(({ done }) => done)) {
         // Its outputs may have expired, and are checked only if they are needed.
         const whole = one.reposts.length === 0 ? job : await conun.withReposts(job, { repost: false });

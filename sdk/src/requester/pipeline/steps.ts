@@ -8,7 +8,7 @@ import type { JobOptions } from "../options.ts";
 import { planSpace } from "../plan/plan.ts";
 import type { LoadedProgram, Program } from "../plan/program.ts";
 import { repostKey } from "../submit/repost/key.ts";
-import type { Progress } from "../track/progress.ts";
+import { hasRefuted } from "../track/progress.ts";
 
 /**
  * One job of a pipeline. Where its program, `group`, `limits`, `resolver` or `replicas` are changed, it is another job. All
@@ -164,16 +164,8 @@ function isAsSet(spec: JobSpec, step: PipelineStep): boolean {
  * refuted, their results are computed here instead.
  */
 async function cameToNothing(job: Job, signal: AbortSignal | undefined): Promise<boolean> {
-  const { done, settled, spent } = await progressNow(job, signal);
+  const { done, settled, spent } = await job.wait({ until: () => true, signal });
   if (!done || settled > 0 || spent > 0n) return false;
   const { batches } = await job.state({ signal });
-  const refuted = [...batches.values()].filter(({ assignments }) =>
-    assignments.some(({ status }) => status === "refuted"),
-  );
-  return BigInt(refuted.length) < batchCount(job.spec);
-}
-
-export async function progressNow(job: Job, signal: AbortSignal | undefined): Promise<Progress> {
-  for await (const progress of job.progress({ signal })) return progress;
-  return job.wait({ signal });
+  return BigInt([...batches.values()].filter(hasRefuted).length) < batchCount(job.spec);
 }

@@ -1,102 +1,90 @@
-import { getTerms } from "../../client/actions/market/rules.ts";
-import type { Client } from "../../client/client.ts";
-import { PRICED_STEPS, sum } from "../../protocol/amounts.ts";
-import type { Address } from "../../protocol/primitives.ts";
-import type { JobState } from "../../protocol/state.ts";
-import { MILLION } from "../../protocol/units.ts";
+import type { Address, JobId } from "../../protocol/primitives.ts";
 import type { Job } from "../job.ts";
-import type { TaskResult } from "../track/outputs.ts";
-import { countForgeries } from "./challenges.ts";
+import type { MapOptions } from "../options.ts";
+import type { Repost } from "../submit/repost/options.ts";
 import { type JobOutcome, JobRun } from "./job-run.ts";
-import { type JobPart, jobParts } from "./parts.ts";
+import { summarise } from "./summary.ts";
 import type { RunConnection, RunNews, RunOptions, RunSummary } from "./types.ts";
 
-const [SUCCEEDED, FAILED] = [1, 2];
+const [MISSING, SUCCEEDED, FAILED] = [0, 1, 2];
+const NO_NEW_REPOSTS = { repost: false } as const;
+
+/** The original job, or one of its retries. */
+interface Part {
+  readonly job: Job;
+  /** For each task of a retry, its index in the original job. */
+  readonly tasks: readonly number[] | undefined;
+}
 
 /** Runs a job and its retries as one. See `runJob`. */
-export async function run(conun: RunConnection, job: Job, options: RunOptions = {}): Promise<RunSummary> {
-  const { policy = {}, onEvent } = options;
-  const parts = await jobParts(conun, job, options);
-  const endings = new Uint8Array(Number(job.spec.taskCount));
+export async function run(conun: RunConnection, original: Job, options: RunOptions = {}): Promise<RunSummary> {
+  const { policy = {}, store, signal, onEvent } = options;
+  const { until = "final", retry, repost } = policy;
+  const endings = new Uint8Array(Number(original.spec.taskCount));
   const steps = new Float32Array(endings.length);
   const count = (ending: number): number => endings.reduce((all, one) => all + Number(one === ending), 0);
   const dishonest = new Set<Address>();
-  const record = (index: number, result: TaskResult): TaskResult => {
-    endings[index] = result.kind === "halted" && result.code === 0 ? SUCCEEDED : FAILED;
-    steps[index] = Number(result.steps);
-    return { ...result, index };
+  const parts = new Map<JobId, Part>();
+  const outcomes = new Map<JobId, JobOutcome>();
+  /** The last retry that contains a task. */
+  const retriedBy = new Map<number, JobId>();
+  let lastJob = original;
+
+  const addPart = async (job: Job, reposting: MapOptions | undefined, tasks?: readonly number[]): Promise<Part> => {
+    const onRepost = (news: Repost): void => {
+      reposting?.onRepost?.(news);
+      onEvent?.({ type: "repost", repost: news, job });
+    };
+    lastJob = reposting === undefined ? job : await conun.withReposts(job, { ...reposting, onRepost });
+    for (const task of tasks ?? []) {
+      retriedBy.set(task, job.id);
+      [endings[task], steps[task]] = [MISSING, 0];
+    }
+    const part = { job: lastJob, tasks };
+    parts.set(job.id, part);
+    return part;
   };
-  const runPart = ({ job, place }: JobPart, isLast: boolean): Promise<JobOutcome> => {
+  const runPart = async ({ job, tasks }: Part, isLast: boolean): Promise<void> => {
     const emit = (news: RunNews): unknown => {
       if (!isLast && (news.type === "complete" || news.type === "released")) return undefined;
       if (news.type !== "result") return onEvent?.({ ...news, job });
-      const index = place(news.result.index);
-      return index === undefined ? undefined : onEvent?.({ type: "result", result: record(index, news.result), job });
+      const { result } = news;
+      const index = tasks === undefined ? result.index : tasks[result.index];
+      if (index === undefined || (retriedBy.get(index) ?? original.id) !== job.id) return undefined;
+      endings[index] = result.kind === "halted" && result.code === 0 ? SUCCEEDED : FAILED;
+      steps[index] = Number(result.steps);
+      return onEvent?.({ type: "result", result: { ...result, index }, job });
     };
-    const own = { ...options, policy: isLast ? policy : { ...policy, until: "checked" as const } };
-    return new JobRun(conun, job, { ...own, emit, dishonest, failed: () => count(FAILED) }).run();
+    // Only the last part is awaited to its end at first, so that no result waits for another job's challenge window.
+    const own = isLast || until !== "final" ? policy : { ...policy, until: "checked" as const };
+    const running = new JobRun(conun, job, { ...options, policy: own, emit, dishonest, failed: () => count(FAILED) });
+    outcomes.set(job.id, await running.run());
   };
 
-  // Only the last part is awaited to its end at first, so that no result waits for another job's challenge window.
-  const outcomes: JobOutcome[] = [];
-  for (const part of parts) outcomes.push(await runPart(part, part === parts.at(-1)));
-  for (const [at, part] of parts.entries()) {
-    if (policy.until !== "checked" && outcomes[at]?.windowEnd !== undefined) outcomes[at] = await runPart(part, true);
+  await addPart(original, retry === undefined ? repost : NO_NEW_REPOSTS);
+  for (const { jobId, tasks } of (await store?.read(original.id))?.retries ?? []) {
+    await addPart(await conun.attach(jobId, { signal }), NO_NEW_REPOSTS, tasks);
+  }
+  for (const part of parts.values()) await runPart(part, retry === undefined && part.job === lastJob);
+
+  const needsRetry = (task: number): boolean =>
+    endings[task] === MISSING || (endings[task] === FAILED && retry?.failed === true);
+  const tasks = retry === undefined ? [] : [...endings.keys()].filter(needsRetry);
+  const job = tasks.length === 0 ? undefined : await retry?.post(tasks);
+  if (job !== undefined) {
+    // A retry that is posted with a key may be one of the earlier ones.
+    await store?.update(original.id, ({ retries = [], ...record }) => ({
+      ...record,
+      retries: [...retries.filter(({ jobId }) => jobId !== job.id), { jobId: job.id, tasks }],
+    }));
+    await onEvent?.({ type: "retry", tasks, job });
+    await runPart(await addPart(job, repost, tasks), true);
+  }
+  for (const part of until === "final" ? parts.values() : []) {
+    if (outcomes.get(part.job.id)?.windowEnd !== undefined) await runPart(part, true);
   }
 
-  const total = (of: (outcome: JobOutcome) => number | undefined): number =>
-    outcomes.reduce((all, outcome) => all + (of(outcome) ?? 0), 0);
-  const states = outcomes.flatMap((outcome) => outcome.states);
-  const bought = outcomes.flatMap((outcome) => outcome.bought);
-  const bills = outcomes.flatMap(({ settled, bought }) => {
-    const checks = sum(bought.map(({ spent }) => spent));
-    return settled ? { ...settled, spent: settled.spent + checks, refunded: settled.refunded - checks } : [];
-  });
-  const timedSteps = total(({ checks }) => Number(checks?.timed?.steps ?? 0n));
-  const secondsPerStep = total(({ checks }) => checks?.timed?.seconds) / timedSteps;
-  return {
-    results: endings.length - count(0),
-    failed: count(FAILED),
-    workers: new Set(states.flatMap(revealers)).size,
-    localSeconds: timedSteps === 0 ? undefined : steps.reduce((all, one) => all + one, 0) * secondsPerStep,
-    checked: {
-      recomputed: total(({ checks }) => checks?.recomputed),
-      corrected: total(({ checks }) => checks?.corrected),
-      unchecked: total(({ checks }) => checks?.unchecked),
-      liars: [...dishonest],
-    },
-    bought: total(({ checks }) => checks?.bought),
-    forgeries: countForgeries(
-      outcomes.flatMap(({ wrong }) => wrong),
-      [...states, ...bought],
-    ),
-    cost: sum(await Promise.all([...states, ...bought].map((state) => costOf(job.client, state, options.signal)))),
-    settled:
-      bills[0] === undefined || bills.length < outcomes.length
-        ? undefined
-        : {
-            ...bills[0],
-            spent: sum(bills.map(({ spent }) => spent)),
-            refunded: sum(bills.map(({ refunded }) => refunded)),
-          },
-    unfinished: total(({ unfinished }) => unfinished),
-    windowEnd: Math.max(...outcomes.map(({ windowEnd = 0 }) => windowEnd)) || undefined,
-  };
-}
-
-function revealers({ batches }: JobState): Address[] {
-  return [...batches.values()].flatMap(({ assignments }) =>
-    assignments.flatMap(({ resultRoot, operator }) => (resultRoot === undefined ? [] : [operator])),
-  );
-}
-
-async function costOf(client: Client, { spec, spent, batches }: JobState, signal?: AbortSignal): Promise<bigint> {
-  const prices = [...batches.values()].flatMap(({ assignments, count, stepPrice = spec.maxStepPrice }) =>
-    assignments
-      .filter(({ status }) => status === "revealed")
-      .map(({ totalSteps = 0n }) => BigInt(count) * spec.taskFee + (totalSteps * stepPrice) / PRICED_STEPS),
-  );
-  if (prices.length === 0) return spent;
-  const { requesterFee } = await getTerms(client, { number: spec.terms, signal });
-  return spent + (sum(prices) * (MILLION + BigInt(requesterFee))) / MILLION;
+  const totals = { steps: steps.reduce((all, one) => all + one, 0), dishonest, signal };
+  const summary = await summarise(original.client, [...outcomes.values()], totals);
+  return { results: endings.length - count(MISSING), failed: count(FAILED), lastJob, ...summary };
 }

@@ -30,8 +30,11 @@ export interface ChallengePolicy extends Pick<ChallengeOptions, "play"> {
 
 /** What a run may do, and when it ends. */
 export interface RunPolicy {
-  /** `checked` ends the run once every task has a checked result and all challenges are over. Default: `final`. */
-  readonly until?: "checked" | "final" | undefined;
+  /**
+   * `checked` ends the run once every task has a checked result and all challenges are over. `revealed` only downloads the
+   * results: nothing is checked, challenged or settled. Default: `final`.
+   */
+  readonly until?: "revealed" | "checked" | "final" | undefined;
   /** Whether to close and settle the signer's own job, and to claim rewards. Default: true with a signer. */
   readonly settle?: boolean | undefined;
   /** With `false`, the job stays open until the chain has accepted a worker's result for every batch. Default: true. */
@@ -43,7 +46,16 @@ export interface RunPolicy {
   readonly challenge?: ChallengePolicy | false | undefined;
   /** Options for reposting tasks that run out of steps, as `withReposts` takes them. Without it, the job runs as given. */
   readonly repost?: MapOptions | undefined;
+  /** Posts one more retry after the checked results are in. `repost` then applies to that retry only. */
+  readonly retry?: RetryPolicy | undefined;
   readonly timeouts?: WaitTimeouts | undefined;
+}
+
+export interface RetryPolicy {
+  /** Whether to retry tasks that ended with a trap or a non-zero exit code, beside those without a result. */
+  readonly failed?: boolean | undefined;
+  /** Posts a job with these tasks, in this order, or declines with undefined. Not called if no task needs a retry. */
+  readonly post: (tasks: readonly number[]) => Promise<Job | undefined>;
 }
 
 /** A job that runs some tasks of another job again. */
@@ -92,6 +104,8 @@ export type RunNews =
   /** The job stays open for a while, so that other workers can take the refuted batches. */
   | { readonly type: "reopened" }
   | { readonly type: "repost"; readonly repost: Repost }
+  /** A retry was posted and is in the store. The run waits for the listener. */
+  | { readonly type: "retry"; readonly tasks: readonly number[] }
   | { readonly type: "reward"; readonly reward: ClaimedReward }
   /** The results become final without this machine. */
   | {
@@ -116,8 +130,6 @@ export type RunEvent = RunNews & { readonly job: Job };
 export interface RunOptions {
   readonly policy?: RunPolicy | undefined;
   readonly store?: RunStore | undefined;
-  /** A retry of the record that was just posted. `policy.repost` then applies to it instead of the original job. */
-  readonly retried?: Job | undefined;
   /** Stops the run; the job continues. */
   readonly signal?: AbortSignal | undefined;
   readonly onEvent?: ((event: RunEvent) => unknown) | undefined;
@@ -132,6 +144,8 @@ export interface RunSummary {
   /** Tasks that have a result, and those of them that ended with a trap or a non-zero exit code. */
   readonly results: number;
   readonly failed: number;
+  /** The newest retry, or else the job itself. Its `unsolved` explains missing results. */
+  readonly lastJob: Job;
   /** Workers that revealed a result. */
   readonly workers: number;
   /** Time that one local thread would need for all results; undefined if no task was timed here. */

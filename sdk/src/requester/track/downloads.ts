@@ -2,13 +2,14 @@ import { isBatchEvent } from "../../protocol/batch.ts";
 import type { MarketEvent } from "../../protocol/events.ts";
 import type { ResultRoot } from "../../protocol/primitives.ts";
 import type { BatchState, JobState } from "../../protocol/state.ts";
-import { LateOutputs } from "./late-outputs.ts";
+import { StorageError, storageError } from "../../storage/errors.ts";
 import { type Candidate, candidateOf, keptOf, Places, type TaskResult } from "./outputs.ts";
 
 /** Downloads at the same time, with those that are done and not taken yet. */
 const AT_ONCE = 16;
 /** Results are taken in the order of the chain, but none waits longer than this for an earlier download. */
 const IN_ORDER_MS = 1_000;
+const DEFAULT_TIMEOUT = 120;
 
 export interface DownloadsOptions {
   /** Whether only results of settled batches are wanted. */
@@ -29,7 +30,6 @@ interface Download {
 /** Downloads the results of a job as the chain reveals them. A look at the chain costs only as much as its new events. */
 export class Downloads {
   readonly #options: DownloadsOptions;
-  readonly #late: LateOutputs;
   #state: JobState | undefined;
   #places = new Places([]);
   /** The root that was taken last, by batch. */
@@ -37,11 +37,12 @@ export class Downloads {
   readonly #wanted = new Set<bigint>();
   /** Batches whose outputs were not served: they are tried again at the next look. */
   readonly #missed = new Set<bigint>();
+  /** When the outputs of a result were first missed, by batch. */
+  readonly #late = new Map<bigint, { readonly root: ResultRoot; readonly since: number }>();
   readonly #running = new Map<bigint, Download>();
 
   constructor(options: DownloadsOptions) {
     this.#options = options;
-    this.#late = new LateOutputs(options.timeout);
   }
 
   /** Whether all results that the chain has revealed so far were taken. */
@@ -83,13 +84,12 @@ export class Downloads {
       }
       this.#running.delete(batch);
       if (outcome.status === "fulfilled") {
-        this.#late.came(candidate);
+        this.#late.delete(batch);
         this.#taken.set(batch, candidate.root);
         taken.push({ candidate, results: outcome.value });
         this.#want(batch);
       } else if (this.#candidateOf(batch)?.root === candidate.root) {
-        this.#late.missed(candidate, outcome.reason, now / 1000);
-        this.#missed.add(batch);
+        this.#miss(candidate, outcome.reason, now);
       } else this.#want(batch);
     }
     this.#startMore(now);
@@ -102,6 +102,20 @@ export class Downloads {
     const batch = state?.batches.get(number);
     if (state === undefined || batch === undefined) return [];
     return this.#options.fetch({ batch, root, final: false, kept: keptOf(state) }, this.#places.of(number, root));
+  }
+
+  /** Outputs may come later than their result: those of a quorum job are served only once a quorum has revealed the same. */
+  #miss({ batch: { batch }, root }: Candidate, error: unknown, now: number): void {
+    if (!(error instanceof StorageError)) throw error;
+    const { timeout = DEFAULT_TIMEOUT } = this.#options;
+    const before = this.#late.get(batch);
+    const since = before?.root === root ? before.since : now;
+    this.#late.set(batch, { root, since });
+    this.#missed.add(batch);
+    if (now - since < timeout * 1000) return;
+    const which = `The result of batch ${batch} is there, its outputs are not after ${timeout} s.`;
+    const hint = `${error.hint} Its workers may still bring them, or announce another place: try again later.`;
+    throw storageError(error.code, `${which} ${error.message}`, error, hint);
   }
 
   #startMore(now: number): void {

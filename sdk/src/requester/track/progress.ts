@@ -53,6 +53,10 @@ export function isLeft(batch: BatchState, now: number): boolean {
   return held.length > 0 && held.every(({ status, deadline }) => status === "claimed" && deadline < now);
 }
 
+/** Whether one of a batch's attempts was refuted. */
+export const hasRefuted = ({ assignments }: BatchState): boolean =>
+  assignments.some(({ status }) => status === "refuted");
+
 /** Whether nothing is claimed any more. @param now Unix seconds. */
 export function isOver({ closed, spec }: Pick<JobState, "closed" | "spec">, now: number): boolean {
   return closed || now >= spec.postingDeadline;

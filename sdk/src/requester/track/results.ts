@@ -22,8 +22,12 @@ export interface FollowedJob extends Pick<CheckedJob, "id" | "spec" | "source" |
 
 export interface ReadOptions extends Pick<DownloadsOptions, "final" | "timeout"> {
   readonly check: CheckOptions | false;
+  readonly untilRevealed: boolean;
   readonly signal: AbortSignal | undefined;
 }
+
+const isAllRevealed = ({ closed, waiting, claimed, committed }: Progress): boolean =>
+  (closed || waiting === 0) && claimed + committed === 0;
 
 /**
  * The results of a job, until no further one can come. Looks at the chain, downloads and checks run at the same time. The
@@ -33,7 +37,7 @@ export async function* readResults(
   job: FollowedJob,
   options: ReadOptions,
 ): AsyncGenerator<TaskResult, void, undefined> {
-  const { final, timeout, check } = options;
+  const { final, timeout, check, untilRevealed } = options;
   const over = new AbortController();
   const signal = AbortSignal.any([over.signal, ...(options.signal === undefined ? [] : [options.signal])]);
   let changed = Promise.withResolvers<void>();
@@ -54,7 +58,7 @@ export async function* readResults(
   const checker = check === false ? undefined : new SpotChecker(checked, check);
   const looks = job.looks(signal);
   let next: PromiseSettledResult<IteratorResult<Look>> | "asked" | undefined;
-  let [isDone, isFinished] = [false, final];
+  let [isDone, isFinished] = [false, final || untilRevealed];
   try {
     for (;;) {
       signal.throwIfAborted();
@@ -63,7 +67,7 @@ export async function* readResults(
         const { state, progress } = next.value.value as Look;
         const batches = downloads.see(state);
         checker?.see(state, batches, progress);
-        [isDone, next] = [progress.done, undefined];
+        [isDone, next] = [progress.done || (untilRevealed && isAllRevealed(progress)), undefined];
       }
       const hasRoom = checker === undefined ? ready.length === 0 : readyBytes + checker.heldBytes < WAITING_BYTES;
       for (const { candidate, results } of hasRoom ? downloads.take() : []) {

@@ -7,11 +7,12 @@ import {
   exitCode,
   type Job,
   LOCAL_CHAIN_ID,
+  type RetryPolicy,
   type RunSummary,
   sameAddress,
   type TaskResult,
 } from "@conun/sdk";
-import { type Conun, jobParts, lastWindowEnd } from "@conun/sdk/node";
+import type { Conun } from "@conun/sdk/node";
 import { cliError } from "../../../errors.ts";
 import type { Context } from "../../../globals.ts";
 import { COMMAND } from "../../../name.ts";
@@ -20,21 +21,18 @@ import type { ProgressBar } from "../../../output/progress.ts";
 import { argumentText } from "../../../output/words.ts";
 import { shortId } from "../job-id.ts";
 import type { WaitingOptions } from "../options.ts";
-import { readRecord, records, updateRecord } from "../record/record.ts";
+import { readRecord, updateRecord } from "../record/record.ts";
 import { joinHint, recallOrigins } from "../record/source.ts";
 import { clockText, settledBy } from "../settle/leaving.ts";
 import { forgetJob } from "../submit/unfinished.ts";
 import { JobScreen } from "../track/follow.ts";
 import { endsEarly, type ResultSink, type RunSettings, showRun } from "../track/run.ts";
-import { windowRows } from "../track/window.ts";
-import { writeRevealed } from "../verify/revealed.ts";
 import { requireOwnIndex, writeIndex } from "./index-file.ts";
 import { writeTable } from "./joined.ts";
 import { NotFinalFolder } from "./not-final.ts";
 import { NAMED_TASKS } from "./origins.ts";
-import type { Computed } from "./outcomes.ts";
 import { failureRow, ResultFolder, tasksFailed } from "./results.ts";
-import { forgeriesText, runRows, speedOf, speedText } from "./summary.ts";
+import { forgeriesText, runRows, speedOf, speedText, windowRows } from "./summary.ts";
 
 /** What became of a job's results, for programs and for people. */
 export interface Collected {
@@ -50,6 +48,10 @@ export interface Collected {
 export interface Receiving extends RunSettings {
   /** `performance.now()` at the start of the command that posted the job. */
   readonly since?: number;
+  /** As the runner's policy; `post` also gets the folder that holds the earlier results. */
+  readonly retry?: Omit<RetryPolicy, "post"> & {
+    readonly post: (tasks: readonly number[], folder: ResultFolder) => Promise<Job | undefined>;
+  };
 }
 
 /** As {@link writeResults}, and shows what became of them. Throws as it, and what failed of the job. */
@@ -80,14 +82,14 @@ export async function writeResults(
   options: Receiving,
 ): Promise<Collected> {
   const tasks = Number(job.spec.taskCount);
-  const { revealed = false } = options;
+  const { revealed = false, retry } = options;
   const signs = options.settle !== false && !revealed;
   const ours = signs && sameAddress(conun.address, job.spec.requester);
   const { names } = await readRecord(job.id);
   let told: string | undefined;
   const writeLists = async ({ out: screen, signal, verbose }: Context, folder: ResultFolder): Promise<void> => {
     if (names !== undefined) await writeIndex(out, names, folder, await source.state({ signal }));
-    const mayJoin = verbose && names === undefined && tasks > 1 && options.goesOn !== true;
+    const mayJoin = verbose && names === undefined && tasks > 1;
     const table = (await writeTable(job.id, folder)) ?? (mayJoin ? await joinHint(job.id, out) : undefined);
     if (table !== undefined && table !== told) screen.note(table);
     told = table;
@@ -95,22 +97,25 @@ export async function writeResults(
   const { signal } = context;
   /** The job as the runner follows it: its state is already read. */
   let source = job;
-  const { folder, run, windowEnd, completedAt } = await waitFor(context, conun, job, { ours, out }, async (screen) => {
+  const { folder, summary, completedAt } = await waitFor(context, conun, job, { ours, out }, async (screen) => {
     if (names !== undefined) await requireOwnIndex(out);
     const folder = await ResultFolder.open(out, tasks, names);
-    if (revealed) return { folder, windowEnd: await takeRevealed(screen, conun, job, folder, options) };
-    const files = await NotFinalFolder.open(job, out, folder, screen);
+    // Unchecked results never replace a file.
+    const files = revealed ? undefined : await NotFinalFolder.open(job, out, folder, screen);
     const sink: ResultSink = {
       write: (result, from) => {
         if (from.id === job.id) source = from;
-        return files.write(result, from);
+        return files === undefined ? folder.write(result) : files.write(result, from);
       },
-      complete: async () => (files.isMarked ? writeLists(screen.context, folder) : undefined),
+      complete: async () => (files?.isMarked === true ? writeLists(screen.context, folder) : undefined),
+      retry: retry && { ...retry, post: (tasks) => screen.alone(() => retry.post(tasks, folder)) },
     };
-    const run = await showRun(screen, conun, job, sink, options);
-    if (run.windowEnd === undefined) await files.end();
-    return { folder, run, windowEnd: run.windowEnd, completedAt: screen.completedAt };
+    const summary = await showRun(screen, conun, job, sink, options);
+    if (summary.windowEnd === undefined) await files?.end();
+    return { folder, summary, completedAt: screen.completedAt };
   });
+  const { windowEnd } = summary;
+  const run = revealed ? undefined : summary;
   await updateRecord(job.id, { folder: resolve(out) });
   await writeLists(context, folder);
   if (!revealed) await forgetJob(job.id);
@@ -140,7 +145,7 @@ export async function writeResults(
     forgeries: run?.forgeries,
     cost: run?.cost,
     ...speed,
-    ...(revealed || endsEarly(context, options) ? { windowEnd: windowEnd ?? null } : {}),
+    ...(revealed || retry !== undefined || endsEarly(context, options) ? { windowEnd: windowEnd ?? null } : {}),
   };
   const finalBy = (end: number): Row => ["final by", clockText(settledBy(conun.client, end))];
   const rows: Row[] = [
@@ -151,32 +156,9 @@ export async function writeResults(
   ];
   const [first] = failed;
   const notOk = first && tasksFailed(first, failures, written, { jobId: job.id });
-  const last = missing > 0 ? (await jobParts(conun, job, { store: records, signal })).at(-1) : undefined;
-  const failure = last === undefined ? notOk : await last.job.unsolved(missing, { signal });
+  const failure = missing > 0 ? await summary.lastJob.unsolved(missing, { signal }) : notOk;
   const text = speed === undefined || written === 0 ? pairs(rows) : `${speedText(written, speed)}\n${pairs(rows)}`;
   return { value, text, rows, folder, failure };
-}
-
-/** Writes the revealed results of a job and its retries. @returns Unix seconds at which their last window ends, if one runs. */
-async function takeRevealed(
-  screen: JobScreen,
-  conun: Conun,
-  original: Job,
-  folder: ResultFolder,
-  { repost, timeout }: Receiving,
-): Promise<number | undefined> {
-  const { signal } = screen.context;
-  let end = 0;
-  for (const { job, place } of await jobParts(conun, original, { policy: { repost }, store: records, signal })) {
-    const write = async (result: Computed): Promise<void> => {
-      const index = place(result.index);
-      if (index !== undefined) await folder.write({ ...result, index });
-    };
-    const waiting = { timeouts: { total: timeout }, signal, onAnswer: screen.heard };
-    await writeRevealed(job, { write }, waiting, (progress) => screen.progress(job, progress));
-    end = Math.max(end, (await lastWindowEnd(conun.client, await job.state({ signal }), signal)) ?? 0);
-  }
-  return end || undefined;
 }
 
 /**

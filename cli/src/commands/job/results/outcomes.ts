@@ -1,18 +1,7 @@
 import type { TaskResult } from "@conun/sdk";
 import { trapName } from "@conun/vm";
 
-/** Tasks whose outcomes are kept together. */
-const PAGE = 65_536;
-const HALTED = 1;
-const TRAPPED = 2;
-
-interface Page {
-  /** 0: no result. */
-  readonly kinds: Uint8Array;
-  readonly codes: Uint32Array;
-  readonly steps: BigUint64Array;
-  readonly bytes: Uint32Array;
-}
+const [MISSING, HALTED, TRAPPED] = [0, 1, 2];
 
 export interface Outcome extends Pick<TaskResult, "index" | "kind" | "code" | "trap" | "steps"> {
   /** Bytes of its output. */
@@ -22,66 +11,54 @@ export interface Outcome extends Pick<TaskResult, "index" | "kind" | "code" | "t
 /** What is written of a result, whoever has computed it. */
 export type Computed = Pick<TaskResult, "index" | "kind" | "code" | "steps" | "output">;
 
-/** How the tasks of a job ended, in 17 bytes for each, whatever their number. */
+/** How the tasks of a job ended, in 17 bytes for each. */
 export class Outcomes {
-  readonly #pages = new Map<number, Page>();
-  #count = 0;
-  #failed = 0;
-
+  readonly #kinds: Uint8Array;
+  readonly #codes: Uint32Array;
+  readonly #steps: BigUint64Array;
+  readonly #bytes: Uint32Array;
   /** Tasks that have a result. */
-  get count(): number {
-    return this.#count;
-  }
-
+  count = 0;
   /** Tasks that ended with a trap or with another exit code than 0. */
-  get failed(): number {
-    return this.#failed;
+  failed = 0;
+
+  constructor(tasks: number) {
+    this.#kinds = new Uint8Array(tasks);
+    this.#codes = new Uint32Array(tasks);
+    this.#steps = new BigUint64Array(tasks);
+    this.#bytes = new Uint32Array(tasks);
   }
 
   set({ index, kind, code, steps, output }: Computed): void {
-    const before = this.get(index);
-    if (before === undefined) this.#count++;
-    else if (isFailure(before)) this.#failed--;
-    if (isFailure({ kind, code })) this.#failed++;
-    const [page, at] = this.#placeOf(index);
-    page.kinds[at] = kind === "halted" ? HALTED : TRAPPED;
-    page.codes[at] = code;
-    page.steps[at] = steps;
-    page.bytes[at] = output.length;
+    this.delete(index);
+    this.#kinds[index] = kind === "halted" ? HALTED : TRAPPED;
+    this.#codes[index] = code;
+    this.#steps[index] = steps;
+    this.#bytes[index] = output.length;
+    this.count++;
+    if (this.#hasFailed(index)) this.failed++;
+  }
+
+  delete(index: number): void {
+    if (this.#kinds[index] !== MISSING) this.count--;
+    if (this.#hasFailed(index)) this.failed--;
+    this.#kinds[index] = MISSING;
   }
 
   get(index: number): Outcome | undefined {
-    const page = this.#pages.get(Math.floor(index / PAGE));
-    const at = index % PAGE;
-    if (page === undefined || page.kinds[at] === 0) return undefined;
-    const kind = page.kinds[at] === HALTED ? "halted" : "trapped";
-    const [code = 0, steps = 0n, bytes = 0] = [page.codes[at], page.steps[at], page.bytes[at]];
+    if ((this.#kinds[index] ?? MISSING) === MISSING) return undefined;
+    const kind = this.#kinds[index] === HALTED ? "halted" : "trapped";
+    const [code = 0, steps = 0n, bytes = 0] = [this.#codes[index], this.#steps[index], this.#bytes[index]];
     return { index, kind, code, trap: trapOf({ kind, code }), steps, bytes };
   }
 
   *failures(): Generator<Outcome> {
-    for (const number of [...this.#pages.keys()].sort((a, b) => a - b)) {
-      for (let at = 0; at < PAGE; at++) {
-        const outcome = this.get(number * PAGE + at);
-        if (outcome !== undefined && isFailure(outcome)) yield outcome;
-      }
-    }
+    for (const index of this.#kinds.keys()) if (this.#hasFailed(index)) yield this.get(index) as Outcome;
   }
 
-  #placeOf(index: number): [Page, number] {
-    const number = Math.floor(index / PAGE);
-    let page = this.#pages.get(number);
-    if (page === undefined) {
-      const [kinds, codes] = [new Uint8Array(PAGE), new Uint32Array(PAGE)];
-      page = { kinds, codes, steps: new BigUint64Array(PAGE), bytes: new Uint32Array(PAGE) };
-      this.#pages.set(number, page);
-    }
-    return [page, index % PAGE];
+  #hasFailed(index: number): boolean {
+    return this.#kinds[index] === TRAPPED || (this.#kinds[index] === HALTED && this.#codes[index] !== 0);
   }
-}
-
-function isFailure({ kind, code }: Pick<TaskResult, "kind" | "code">): boolean {
-  return kind === "trapped" || code !== 0;
 }
 
 /** The name of the trap with which a task has ended, if any. */

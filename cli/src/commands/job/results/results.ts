@@ -47,13 +47,14 @@ export class ResultFolder {
   readonly #digits: number;
   readonly #names: readonly string[] | undefined;
   /** How the tasks ended whose results were written, each once. */
-  readonly outcomes: Outcomes = new Outcomes();
+  readonly outcomes: Outcomes;
   /** Why files of a task are in one piece with what it printed; of the first one where that is so. */
   unreadable: string | undefined;
 
   private constructor(folder: string, tasks: number, names: readonly string[] | undefined) {
     this.#folder = folder;
     this.#names = names;
+    this.outcomes = new Outcomes(tasks);
     this.#digits = String(Math.max(0, tasks - 1)).length;
   }
 
@@ -82,6 +83,7 @@ export class ResultFolder {
   async remove(index: number): Promise<void> {
     const { path } = this.#placeOf({ index, kind: "halted", code: 0, bytes: 0 });
     if (path !== undefined) await rm(path, { recursive: true, force: true });
+    this.outcomes.delete(index);
   }
 
   /** What was written for a task, if anything was. */

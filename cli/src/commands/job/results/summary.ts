@@ -1,7 +1,7 @@
 import { roughCon } from "@conun/cli-kit";
-import type { RunSummary } from "@conun/sdk";
+import { type Job, NOBODY, type RunSummary } from "@conun/sdk";
 import { COMMAND } from "../../../name.ts";
-import { count, type Row } from "../../../output/output.ts";
+import { count, type Row, timeText } from "../../../output/output.ts";
 import { shortId } from "../job-id.ts";
 
 /** How fast a job was. Times are known only to the command that posted it. */
@@ -61,4 +61,12 @@ export function runRows(jobId: string, { checked, bought, forgeries, settled, co
       unfinished === 0 ? undefined : `for ${count(unfinished, "task")} that this machine finished first; ${later}`,
     ],
   ];
+}
+
+/** What has to be done with results that were taken before their window ended, and until when. */
+export function windowRows({ id, spec }: Job, end: number): Row[] {
+  const settle: Row = ["afterwards", `the requester settles the job with: ${COMMAND} job get ${id}`];
+  if (spec.resolver === NOBODY) return [["final after", timeText(end)], settle];
+  const check = `check the results before then with: ${COMMAND} audit-job ${id} --challenge`;
+  return [["challengeable until", timeText(end)], ["not checked yet", check], settle];
 }

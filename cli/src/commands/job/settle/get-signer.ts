@@ -31,15 +31,10 @@ export async function signerFor(context: Context, reader: Conun, job: Job): Prom
       if (kind === "pledged" || kind === "right") return unlock();
     }
   }
-  if (await isFinished(job, signal)) return undefined;
+  if ((await job.wait({ until: () => true, signal })).done) return undefined;
   return unlock().catch((error: unknown) => {
     if (!hasCode(error, "PASSWORD_MISSING")) throw error;
     out.note("the wallet stays locked without a password: wrong results are corrected, but not challenged");
     return undefined;
   });
-}
-
-async function isFinished(job: Job, signal: AbortSignal): Promise<boolean> {
-  for await (const { done } of job.progress({ signal })) return done;
-  return true;
 }

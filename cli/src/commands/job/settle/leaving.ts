@@ -1,4 +1,4 @@
-import { type CheckProgress, LOCAL_CHAIN_ID } from "@conun/sdk";
+import { type CheckProgress, LOCAL_CHAIN_ID, type RunEvent } from "@conun/sdk";
 import type { Conun } from "@conun/sdk/node";
 import { hasMembers } from "@conun/sdk/protocol";
 import { COMMAND } from "../../../name.ts";
@@ -8,15 +8,10 @@ import { count } from "../../../output/output.ts";
 const SETTLING = { quick: 30, elsewhere: 300 } as const;
 
 /** How a job stands whose results are all here. */
-export interface Standing {
+export interface Standing extends Pick<Extract<RunEvent, { type: "released" }>, "checks" | "failed" | "refund"> {
   readonly jobId: string;
-  readonly checked: CheckProgress;
-  /** Tasks that ended with a trap or an exit code other than 0. */
-  readonly failed: number;
   /** Unix seconds by which workers are paid. */
   readonly paidBy: number;
-  /** Who brings back the rest of the budget; undefined if it is not ours to care for. */
-  readonly rest: "workers" | "requester" | undefined;
   /** Whether the command goes on waiting. */
   readonly stays: boolean;
   /** Whether wrong results were found and not challenged. */
@@ -35,18 +30,18 @@ function hereText({ results, recomputed, unchecked }: CheckProgress): string {
 
 /** The line that lets a requester go. */
 export function leavingText(standing: Standing, now: Date = new Date()): string {
-  const { jobId, checked, failed, paidBy, rest, stays } = standing;
+  const { jobId, checks, failed, paidBy, refund, stays } = standing;
   const by = clockText(paidBy, now);
   const done =
     standing.hasUnchallenged === true ? "wrong batches are paid unless you challenge them" : "nothing more is needed";
   const go = stays ? "you can exit (ctrl-C)" : done;
   const money =
-    rest === "workers"
+    refund === "workers"
       ? `The job settles automatically by ${by}; ${go}.`
-      : rest === "requester"
+      : refund === "requester"
         ? `The results are final by ${by}; ${stays ? `${go}, and ` : ""}run \`${COMMAND} job get ${jobId}\` afterwards to refund the unspent budget.`
         : `The job is final by ${by}; ${go}.`;
-  return `${hereText(checked)}${failed === 0 ? "" : `; ${count(failed, "task")} failed`}. ${money}`;
+  return `${hereText(checks)}${failed === 0 ? "" : `; ${count(failed, "task")} failed`}. ${money}`;
 }
 
 /** The one time that people are told of a window that ends: results are final by then, and paid. Unix seconds. */

@@ -68,8 +68,8 @@ export class JobScreen implements Disposable {
       this.#explainUnclaimed(job).catch(() => undefined); // a hint that is missing is no failure
     }
     this.#shown.progress = progress;
-    // No more polls follow.
-    if (progress.done) this.#silence[Symbol.dispose]();
+    // No more polls of this job follow.
+    if (progress.done) this.#silence.pause();
     else void this.#hint(job, progress);
     this.#draw();
   }
@@ -87,6 +87,7 @@ export class JobScreen implements Disposable {
   async alone<T>(ask: () => Promise<T>): Promise<T> {
     const held: string[] = [];
     this.#bar.end();
+    this.#silence.pause();
     this.#held = held;
     try {
       return await ask();
@@ -134,8 +135,10 @@ export class JobScreen implements Disposable {
 
   async #explainUnclaimed(job: Job): Promise<void> {
     const { signal } = this.#over;
-    const isUnclaimed = (): boolean =>
-      this.#shown?.job === job && this.#shown.progress.waiting === this.#shown.progress.tasks;
+    const isUnclaimed = (): boolean => {
+      const progress = this.#shown?.job === job ? this.#shown.progress : undefined;
+      return progress?.done === false && progress.waiting === progress.tasks;
+    };
     await sleep(PATIENCE_MS, undefined, { signal });
     if (!isUnclaimed()) return;
     const manifest = await job.manifest({ signal }).catch(() => undefined);

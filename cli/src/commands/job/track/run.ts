@@ -18,6 +18,7 @@ import { records } from "../record/record.ts";
 import { describeRepost } from "../reposts.ts";
 import { leavingText, settledBy } from "../settle/leaving.ts";
 import { topUpStarter } from "../submit/top-up.ts";
+import { forgetJob } from "../submit/unfinished.ts";
 import type { JobScreen } from "./follow.ts";
 import { challengePolicy, runNotes } from "./run-notes.ts";
 
@@ -29,13 +30,10 @@ export interface ResultSink {
   complete?(): Promise<void>;
   /** Whether results are held back until their spot checks have passed, because printed ones cannot be replaced. */
   readonly waits?: boolean;
+  readonly retry?: RunPolicy["retry"];
 }
 
 export interface RunSettings extends WaitingOptions {
-  /** Whether the command has another job to post or to wait for after this one. */
-  readonly goesOn?: boolean;
-  /** The retry that the command has just posted. */
-  readonly retried?: Job;
   readonly repost?: MapOptions;
   /** Whether a trial in this process tops up the job's starter budget. Otherwise the first successful result does. */
   readonly hasTrial?: boolean;
@@ -55,20 +53,21 @@ export async function showRun(
 ): Promise<RunSummary> {
   const { context } = screen;
   const { client } = conun;
-  const { settle = true, maxCoins, repost, retried, goesOn } = settings;
+  const { settle = true, maxCoins, repost, revealed = false } = settings;
   const stays = !endsEarly(context, settings);
   const policy: RunPolicy = {
-    until: stays ? "final" : "checked",
+    until: revealed ? "revealed" : stays ? "final" : "checked",
     settle,
     check: { share: settings.check, wait: sink.waits },
     challenge: settle && challengePolicy(context, client, maxCoins, (ask) => screen.alone(ask)),
     repost,
+    retry: sink.retry,
     timeouts: { total: settings.timeout },
   };
   const games = new Map<string, PlayedGame>();
   let hasUnchallenged = false;
   const warn = runNotes(context, client);
-  let mayTopUp = settle && settings.hasTrial !== true;
+  let mayTopUp = settle && !revealed && settings.hasTrial !== true;
   const write = async (result: TaskResult, source: Job): Promise<void> => {
     await sink.write(result, source);
     if (!mayTopUp || result.kind !== "halted" || result.code !== 0) return;
@@ -89,6 +88,8 @@ export async function showRun(
         return sink.complete?.();
       case "repost":
         return screen.note(describeRepost(event.repost));
+      case "retry":
+        return forgetJob(event.job.id);
       case "dispute": {
         const move = event.progress.stage === "playing" ? event.progress.event : undefined;
         if (move?.type === "game") games.set(move.game.id, move.game);
@@ -99,19 +100,8 @@ export async function showRun(
         hasUnchallenged = true;
         return warn(event);
       case "released": {
-        if (goesOn === true) return undefined;
         screen.finalAt = settledBy(client, event.windowEnd);
-        return screen.note(
-          leavingText({
-            ...event,
-            jobId: job.id,
-            checked: event.checks,
-            rest: event.refund,
-            paidBy: screen.finalAt,
-            stays,
-            hasUnchallenged,
-          }),
-        );
+        return screen.note(leavingText({ ...event, jobId: job.id, paidBy: screen.finalAt, stays, hasUnchallenged }));
       }
       default:
         return warn(event);
@@ -120,7 +110,7 @@ export async function showRun(
 
   const { signal } = context;
   try {
-    return await runJob(conun, job, { policy, store: records, retried, signal, onEvent, onAnswer: screen.heard });
+    return await runJob(conun, job, { policy, store: records, signal, onEvent, onAnswer: screen.heard });
   } catch (error) {
     for (const game of games.values()) screen.note(leftAlone(game));
     throw error;

@@ -5,7 +5,7 @@ export const SILENT =
   "The network is not responding. Retrying for two more minutes; the job and the results already written are safe.";
 
 /**
- * Tells when the chain stops answering, and when it is back.
+ * Tells when the chain stops answering, and when it is back. After `pause`, no answer is expected until the next one.
  *
  * @param secondMs How long a second is.
  */
@@ -13,7 +13,7 @@ export function watchSilence(
   pollingMs: number,
   note: (line: string) => void,
   secondMs = 1_000,
-): Disposable & { readonly heard: () => void } {
+): Disposable & Readonly<Record<"heard" | "pause", () => void>> {
   const limit = PATIENCE + Math.ceil((2 * pollingMs) / 1_000);
   // Ticks, not the time: while this thread computes a task it hears nothing.
   let ticks = 0;
@@ -24,6 +24,9 @@ export function watchSilence(
     heard: () => {
       if (ticks >= limit) note("The network is responding again.");
       ticks = 0;
+    },
+    pause: () => {
+      ticks = Number.NEGATIVE_INFINITY;
     },
     [Symbol.dispose]: () => clearInterval(timer),
   };

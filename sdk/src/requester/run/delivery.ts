@@ -1,0 +1,128 @@
+import type { Address, JobId, ResultRoot } from "../../protocol/primitives.ts";
+import type { BatchState } from "../../protocol/state.ts";
+import type { Job, WaitOptions } from "../job.ts";
+import type { CheckOptions, CheckProgress, WrongResult } from "../verify/options.ts";
+import type { RunNews, RunOptions, RunPolicy, RunRecord } from "./types.ts";
+
+export interface DeliveryOptions extends Pick<RunOptions, "store"> {
+  readonly policy: RunPolicy;
+  readonly emit: (news: RunNews) => unknown;
+  /** Owners of dishonest workers, shared by a job and its retries. */
+  readonly dishonest: Set<Address>;
+}
+
+/** Passes the checked results of one job to the run's listener, and remembers what the checks found. */
+export class Delivery {
+  readonly wrong: WrongResult[] = [];
+  /** The jobs that have run some of its tasks again, because they ran out of steps. */
+  readonly reposts = new Set<JobId>();
+  checks: CheckProgress | undefined;
+  readonly #job: Job;
+  readonly #options: DeliveryOptions;
+  readonly #challenge: (results: readonly WrongResult[]) => void;
+  /** The root that was delivered, by job and batch. */
+  readonly #roots = new Map<string, ResultRoot>();
+  /** 1 for each task whose delivered result was computed on this machine. */
+  readonly #isLocal: Uint8Array;
+  readonly #complete = Promise.withResolvers<void>();
+  #isDelivering = false;
+  #writing: Promise<unknown> = Promise.resolve();
+
+  constructor(job: Job, options: DeliveryOptions, challenge: (results: readonly WrongResult[]) => void) {
+    this.#job = job;
+    this.#options = options;
+    this.#challenge = challenge;
+    this.#isLocal = new Uint8Array(Number(job.spec.taskCount));
+  }
+
+  /** Whether every task has a checked result, and the listener has taken it. */
+  get isIdle(): boolean {
+    return this.checks?.isComplete === true && !this.#isDelivering;
+  }
+
+  /** Delivers results until no further one can come. @param defaults For what the policy's `check` leaves out. */
+  async read(waiting: WaitOptions, defaults: CheckOptions): Promise<void> {
+    const { policy, store, dishonest, emit } = this.#options;
+    const record = (await store?.read(this.#job.id)) ?? {};
+    for (const owner of record.dishonest ?? []) dishonest.add(owner);
+    const untilRevealed = policy.until === "revealed";
+    const check = !untilRevealed && this.#checkOptions(record, defaults);
+    const reading = { ...waiting, final: false, outputs: policy.outputs, untilRevealed, check };
+    for await (const result of this.#job.results(reading)) {
+      const { index, batch, root, repost } = result;
+      if (repost !== undefined) this.reposts.add(repost);
+      const place = `${repost ?? this.#job.id} ${batch}`;
+      if ((this.#roots.get(place) ?? root) !== root && result.check !== "corrected") emit({ type: "replaced", batch });
+      this.#roots.set(place, root);
+      this.#isLocal[index] = Number(result.check === "recomputed" || result.check === "corrected");
+      this.#isDelivering = true;
+      await this.inTurn(() => emit({ type: "result", result }));
+      this.#isDelivering = false;
+    }
+  }
+
+  /** Waits until every task has a checked result, and tells the listener. */
+  async complete(): Promise<void> {
+    await this.#complete.promise;
+    await this.inTurn(() => this.#options.emit({ type: "complete" }));
+  }
+
+  readonly onWrong = (results: readonly WrongResult[]): void => {
+    const { dishonest, emit } = this.#options;
+    const known = dishonest.size;
+    for (const one of results) {
+      this.wrong.push(one);
+      dishonest.add(one.owner);
+    }
+    emit({ type: "wrong", results });
+    this.#challenge(results);
+    if (dishonest.size === known) return;
+    this.#remember((record) => ({ dishonest: [...new Set([...(record.dishonest ?? []), ...dishonest])] }));
+  };
+
+  isComputedHere({ firstTask, count }: BatchState): boolean {
+    return !this.#isLocal.subarray(Number(firstTask), Number(firstTask) + count).includes(0);
+  }
+
+  /** Whether a batch's delivered results can no longer change. */
+  isCertain(batch: BatchState): boolean {
+    const { status, resultRoot } = batch;
+    if (status === "settled" && this.#roots.get(`${this.#job.id} ${batch.batch}`) === resultRoot) return true;
+    return status !== "revealed" && this.isComputedHere(batch);
+  }
+
+  /** Results and changes of the store are written one after another. Without an argument, it waits for all of them. */
+  inTurn(write?: () => unknown): Promise<unknown> {
+    this.#writing = this.#writing.then(write);
+    this.#writing.catch(() => undefined); // the next writer, or the end of the run, throws it
+    return this.#writing;
+  }
+
+  #checkOptions(record: RunRecord, defaults: CheckOptions): CheckOptions {
+    const { policy, dishonest, emit } = this.#options;
+    return {
+      ...defaults,
+      ...policy.check,
+      liars: [...dishonest, ...(policy.check?.liars ?? [])],
+      backedUp: record.backups,
+      onBackup: (batch) => this.#remember(({ backups = [] }) => ({ backups: [...new Set([...backups, batch])] })),
+      onConfirmed: (tasks) => {
+        for (const task of tasks) this.#isLocal[task] = 1;
+        policy.check?.onConfirmed?.(tasks);
+      },
+      onProgress: (checks) => {
+        if (checks.trouble !== undefined && this.checks?.trouble === undefined) {
+          emit({ type: "trouble", doing: "checking", error: checks.trouble });
+        }
+        this.checks = checks;
+        emit({ type: "checks", checks });
+        if (checks.isComplete) this.#complete.resolve();
+      },
+      onWrong: this.onWrong,
+    };
+  }
+
+  #remember(change: (record: RunRecord) => RunRecord): void {
+    void this.inTurn(() => this.#options.store?.update(this.#job.id, (record) => ({ ...record, ...change(record) })));
+  }
+}

@@ -1,0 +1,70 @@
+import { getTerms } from "../../client/actions/market/rules.ts";
+import type { Client } from "../../client/client.ts";
+import { PRICED_STEPS, sum } from "../../protocol/amounts.ts";
+import type { Address } from "../../protocol/primitives.ts";
+import type { JobState } from "../../protocol/state.ts";
+import { MILLION } from "../../protocol/units.ts";
+import { countForgeries } from "./challenges.ts";
+import type { JobOutcome } from "./job-run.ts";
+import type { RunSummary } from "./types.ts";
+
+/** Adds up the outcomes of a job and its retries. @param steps Of all delivered results. */
+export async function summarise(
+  client: Client,
+  outcomes: readonly JobOutcome[],
+  { steps, dishonest, signal }: { steps: number; dishonest: Iterable<Address>; signal: AbortSignal | undefined },
+): Promise<Omit<RunSummary, "results" | "failed" | "lastJob">> {
+  const total = (of: (outcome: JobOutcome) => number | undefined): number =>
+    outcomes.reduce((all, outcome) => all + (of(outcome) ?? 0), 0);
+  const states = outcomes.flatMap((outcome) => outcome.states);
+  const bought = outcomes.flatMap((outcome) => outcome.bought);
+  const bills = outcomes.flatMap(({ settled, bought }) => {
+    const checks = sum(bought.map(({ spent }) => spent));
+    return settled ? { ...settled, spent: settled.spent + checks, refunded: settled.refunded - checks } : [];
+  });
+  const timedSteps = total(({ checks }) => Number(checks?.timed?.steps ?? 0n));
+  const secondsPerStep = total(({ checks }) => checks?.timed?.seconds) / timedSteps;
+  return {
+    workers: new Set(states.flatMap(revealers)).size,
+    localSeconds: timedSteps === 0 ? undefined : steps * secondsPerStep,
+    checked: {
+      recomputed: total(({ checks }) => checks?.recomputed),
+      corrected: total(({ checks }) => checks?.corrected),
+      unchecked: total(({ checks }) => checks?.unchecked),
+      liars: [...dishonest],
+    },
+    bought: total(({ checks }) => checks?.bought),
+    forgeries: countForgeries(
+      outcomes.flatMap(({ wrong }) => wrong),
+      [...states, ...bought],
+    ),
+    cost: sum(await Promise.all([...states, ...bought].map((state) => costOf(client, state, signal)))),
+    settled:
+      bills[0] === undefined || bills.length < outcomes.length
+        ? undefined
+        : {
+            ...bills[0],
+            spent: sum(bills.map(({ spent }) => spent)),
+            refunded: sum(bills.map(({ refunded }) => refunded)),
+          },
+    unfinished: total(({ unfinished }) => unfinished),
+    windowEnd: Math.max(...outcomes.map(({ windowEnd = 0 }) => windowEnd)) || undefined,
+  };
+}
+
+function revealers({ batches }: JobState): Address[] {
+  return [...batches.values()].flatMap(({ assignments }) =>
+    assignments.flatMap(({ resultRoot, operator }) => (resultRoot === undefined ? [] : [operator])),
+  );
+}
+
+async function costOf(client: Client, { spec, spent, batches }: JobState, signal?: AbortSignal): Promise<bigint> {
+  const prices = [...batches.values()].flatMap(({ assignments, count, stepPrice = spec.maxStepPrice }) =>
+    assignments
+      .filter(({ status }) => status === "revealed")
+      .map(({ totalSteps = 0n }) => BigInt(count) * spec.taskFee + (totalSteps * stepPrice) / PRICED_STEPS),
+  );
+  if (prices.length === 0) return spent;
+  const { requesterFee } = await getTerms(client, { number: spec.terms, signal });
+  return spent + (sum(prices) * (MILLION + BigInt(requesterFee))) / MILLION;
+}
