@@ -3,6 +3,7 @@ import fc from "fast-check";
 import { useFakeClock } from "../../test/lib/fake-clock.ts";
 import { sleep } from "../src/abort.ts";
 import { windowSeconds } from "../src/protocol/windows.ts";
+import { storageError } from "../src/storage/errors.ts";
 import { ownerOf, SimulatedJob } from "./support/simulated-job.ts";
 
 const range = (count) => [...Array(count).keys()];
@@ -54,6 +55,44 @@ describe("spot checks of long tasks", () => {
     await pass(25);
     expect(job.wrong.find(({ batch }) => batch === 0n)).to.deep.include({ wrong: [0n], isContestable: true });
     expect(job.texts[0]).to.equal("right 0");
+  });
+
+  it("locates the forged task of a batch whose outputs are no longer served", async () => {
+    await start({ tasks: 6, batchSize: 3 }, { share: 0 });
+    for (const batch of [0, 1]) job.claim(batch, 0);
+    job.reveal(0, (result, task) => (task === 2 ? forged(result) : result));
+    await pass(2);
+    job.withhold();
+    job.refute(1);
+    await pass(65);
+    expect(job.wrong.find(({ batch }) => batch === 0n)).to.deep.include({ wrong: [2n], isContestable: true });
+    expect(job.texts.slice(0, 3)).to.deep.equal(right(3));
+    expect(job.progress.corrected).to.equal(1);
+  });
+
+  it("reports each of many short forged batches soon after it is found, on one slow thread", async () => {
+    const run = (_, { index }, { signal }) => sleep(1000, signal).then(() => ({ ...job.truth(index), steps: 1000n }));
+    job = new SimulatedJob({ tasks: 200, batchSize: 2 });
+    job.spec.limits.steps = 4000n;
+    for (const batch of range(100)) {
+      job.claim(batch, 0);
+      job.reveal(batch, lazy);
+    }
+    await job.read({ run });
+    await pass(job.spec.challengeWindow);
+    expect(job.wrong.length).to.be.at.least(5);
+    await pass(300);
+    expect([job.wrong.length, job.texts]).to.deep.equal([100, right(200)]);
+  });
+
+  it("goes on exposing a dishonest worker after an outage of the storage", async () => {
+    const run = async (_, { index }) =>
+      job.time < 10 ? Promise.reject(storageError("STORAGE_UNREACHABLE", "No inputs.")) : job.truth(index);
+    await start({ tasks: 1 }, { run, liars: [ownerOf(0)] });
+    job.claim(0, 0);
+    job.reveal(0, forged);
+    await pass(12);
+    expect([job.wrong.length, job.texts]).to.deep.equal([1, right(1)]);
   });
 
   it("with `wait`, no result of a worker that forges everything gets out", async () => {

@@ -1,5 +1,6 @@
 import { type ResultLeaf, resultTree, toHex } from "@conun/vm";
 import pLimit from "p-limit";
+import { sleep } from "../../abort.ts";
 import { leafOf } from "../../dispute/recompute.ts";
 import type { DisputeSource, RunResult } from "../../dispute/source.ts";
 import { failure } from "../../errors/failure.ts";
@@ -12,12 +13,13 @@ import type { TriedTask } from "../plan/measure.ts";
 import { publishedLeaves } from "../track/fetch-leaves.ts";
 import { bytesOf, type Candidate, candidateOf, type TaskResult, taskResults } from "../track/outputs.ts";
 import type { Progress } from "../track/progress.ts";
-import { computeBatch, findWrongTask } from "./batch-review.ts";
+import { computeBatch, findWrongTask, throughOutage } from "./batch-review.ts";
 import { Findings } from "./findings.ts";
 import { LocalResults } from "./local-results.ts";
 import { measuredResults } from "./measured.ts";
 import type { CheckOptions } from "./options.ts";
 import { OverdueBatches } from "./overdue-batches.ts";
+import { packLeaves, unpackLeaves } from "./packed-leaves.ts";
 import { PendingChecks } from "./pending-checks.ts";
 import { runOn, type TaskRuntime } from "./runtime.ts";
 import { CHECKED_SHARE, Sampling } from "./sampling.ts";
@@ -54,6 +56,8 @@ interface Arrival {
   readonly deadline: number;
   /** Kept until they are handed out and their drawn checks are done. */
   published: readonly TaskResult[] | undefined;
+  /** Their packed leaves from then on, while they can be challenged: a dishonest worker may stop serving them. */
+  leaves?: Uint8Array | undefined;
   /** Drawn checks that are not done. */
   pending: number;
   /** Whether a drawn check could not be computed. */
@@ -65,6 +69,8 @@ interface Arrival {
 
 /** Downloads at the same time of results that are computed again in full. */
 const FETCHED_AT_ONCE = 8;
+/** For how long the report of a short wrong batch waits for its other tasks. */
+const REPORT_WITHIN_MS = 500;
 
 const secret = (): number => (crypto.getRandomValues(new Uint32Array(1))[0] as number) / 2 ** 32;
 const leafOfResult = (result: TaskResult): ResultLeaf => publishedLeaves.get(result) ?? leafOf(result.index, result);
@@ -217,6 +223,7 @@ export class SpotChecker {
   /** Reviews an arrival if one of its holders is dishonest, or an audit has found another result. */
   #watch(arrival: Arrival): void {
     const batch = this.#stateOf(arrival.batch);
+    if (batch.status === "settled") arrival.leaves = undefined;
     for (const { owner, resultRoot } of batch.assignments) {
       if (resultRoot !== arrival.root) continue;
       const holder = owner.toLowerCase();
@@ -317,22 +324,24 @@ export class SpotChecker {
   async #recompute(arrival: Arrival, isUnproved: boolean): Promise<void> {
     const { root, deadline } = arrival;
     const batch = this.#stateOf(arrival.batch);
-    let published = arrival.published;
+    const { signal } = this.#job;
+    const kept = arrival.leaves && unpackLeaves(arrival.leaves, Number(batch.firstTask));
+    let published = kept === undefined ? arrival.published : [];
     // Without the published results, all of the batch is handed out anew.
     published ??= await this.#fetching(() => this.#job.fetch(batch.batch, root)).catch(() => []);
-    this.#job.signal.throwIfAborted();
-    const reviewed = { batch, deadline, leaves: published.map(leafOfResult) };
+    signal.throwIfAborted();
+    const reviewed = { batch, deadline, leaves: kept ?? published.map(leafOfResult) };
     if (arrival.isHandedOut) published = [];
-    const position = isUnproved ? await findWrongTask(this.#local, reviewed) : undefined;
+    const position = isUnproved ? await throughOutage(() => findWrongTask(this.#local, reviewed), signal) : undefined;
     if (position !== undefined) this.#foundWrong(arrival, position);
-    const truth = await computeBatch(this.#local, reviewed);
+    const truth = await throughOutage(() => computeBatch(this.#local, reviewed), signal);
     const isRight = truth.root === root.toLowerCase();
     const final = batch.status === "settled";
     const results = reviewedResults({ batch, root: truth.root, final }, published, truth.corrections, isRight);
     const corrected = results.filter(({ check }) => check === "corrected");
     for (const { index } of corrected) this.#corrected.add(index);
     if (!isRight) {
-      // Without the published results, the wrong task is known only in a batch of one.
+      // Without the published leaves, the wrong task is known only in a batch of one.
       const isLocated = reviewed.leaves.length > 0 || batch.count === 1;
       const positions = !isLocated ? [] : [...truth.corrections.keys()].sort((a, b) => a - b);
       this.#findings.add(batch.batch, root, { positions, truth: new Map(truth.leaves.entries()) });
@@ -345,13 +354,17 @@ export class SpotChecker {
     this.#clear(arrival);
   }
 
-  /** Reports a batch at its first wrong task, unless computing the rest of it takes no more than a moment. */
-  #foundWrong({ batch, root, owners }: Arrival, position: number): void {
-    const state = this.#stateOf(batch);
-    if (BigInt(state.count) * this.#job.spec.limits.steps > SHORT_STEPS) {
+  /** Reports a batch at its first wrong task, unless the rest of it is computed within a moment. */
+  #foundWrong(arrival: Arrival, position: number): void {
+    const { batch, root, owners, deadline } = arrival;
+    const report = (): void => {
+      if (this.#job.signal.aborted || arrival.review === "done") return;
       this.#findings.add(batch, root, { positions: [position], truth: new Map() });
-      this.#report(state);
-    }
+      this.#report(this.#stateOf(batch));
+    };
+    if (BigInt(this.#stateOf(batch).count) * this.#job.spec.limits.steps > SHORT_STEPS) report();
+    // Even a short batch may wait for a thread until its window has ended.
+    else if (Number.isFinite(deadline)) sleep(REPORT_WITHIN_MS).then(report).catch(this.#job.onError);
     for (const owner of owners) this.#distrust(owner as Address);
   }
 
@@ -418,7 +431,11 @@ export class SpotChecker {
   }
 
   #forgetOutputs(arrival: Arrival): void {
-    this.heldBytes -= bytesOf(arrival.published ?? []);
+    const { published, review, deadline } = arrival;
+    if (published === undefined) return;
+    const isOpen = Number.isFinite(deadline) && this.#stateOf(arrival.batch).status !== "settled";
+    if (isOpen && review === undefined) arrival.leaves = packLeaves(published.map(leafOfResult));
+    this.heldBytes -= bytesOf(published);
     arrival.published = undefined;
   }
 
