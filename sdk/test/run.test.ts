@@ -160,6 +160,42 @@ describe("runJob", function () {
     expect([asked, run.of("unchallenged")[0].reason]).to.deep.equal([1, "limit"]);
   });
 
+  it("names the limit when a result's window ends while it waits for a refunded bond", async () => {
+    const job = await answered([forger, forger]);
+    const { total, gas } = await workingCapital(conun.client);
+    const run = start(job, { until: "checked", challenge: { maxCoins: total + gas + gas / 2n } });
+    await until("the first challenge", () => run.of("dispute").some(({ progress }) => progress.event.type === "game"));
+    await bench.pass(2 * WINDOW);
+    expect((await run.done).forgeries).to.include({ detected: 2, refuted: 1 });
+    expect(run.of("unchallenged").map(({ reason }) => reason)).to.deep.equal(["limit"]);
+  });
+
+  it("says so when the account could not pay for a challenge", async () => {
+    const job = await answered([forger]);
+    const balance = await conun.client.provider.getBalance(conun.address);
+    await bench.anvil.fund(conun.address, (await workingCapital(conun.client)).total / 2n);
+    const run = start(job, { until: "checked" });
+    await until("the shortage", () => run.of("dispute").some(({ progress }) => progress.event.rest === "poor"));
+    await bench.pass(2 * WINDOW);
+    await run.next("challenged");
+    await bench.anvil.fund(conun.address, balance);
+    expect(run.of("unchallenged").map(({ error }) => error.code)).to.deep.equal(["GAS_TOO_LOW"]);
+  });
+
+  it("challenges a result that it found too late once another challenge has reopened its window", async () => {
+    const job = await answered([forger], ["10", "20"]);
+    await bench.pass(WINDOW + 30); // a hold adds more than a minute
+    const run = start(job, { until: "checked", settle: false });
+    expect(await run.next("challenged")).to.include({ refuted: 0 });
+    await forger.commit({ jobId: job.id, spec: job.spec, hint: job.hint }, 1n, 0, true);
+    await bench.anvil.request("anvil_mine", "0x4");
+    await forger.reveal(job.id, 1n, 0);
+    await timeOut(job, 2);
+    await until("both disputes are over", () => run.of("challenged").length === 3, { seconds: 60 });
+    const { batches } = await job.state();
+    expect([...batches.values()].map(({ assignments }) => assignments[0].status)).to.deep.equal(["refuted", "refuted"]);
+  });
+
   it("challenges beyond the limit once that is approved", async () => {
     const job = await answered([forger]);
     const run = start(job, { until: "checked", challenge: { maxCoins: 0n, approve: async () => true } });

@@ -1,6 +1,7 @@
+import { deployNetwork, httpProvider, SUPPLY } from "@conun/contracts/deploy";
 import { createStorageService, type StorageService } from "@conun/storage-node";
 import { assignmentId, commitment, compileProgram, pin, Runner, toHex } from "@conun/vm";
-import { Wallet } from "ethers";
+import { id, Wallet } from "ethers";
 import { type Anvil, startAnvil } from "../../../test/lib/anvil.ts";
 import { loadDeployed } from "../../../test/lib/deployed.ts";
 import {
@@ -14,6 +15,7 @@ import {
   type ConnectOptions,
   Conun,
   claim,
+  claimAndCommit,
   commit,
   con,
   createClient,
@@ -34,6 +36,9 @@ import { publishOutputs } from "../../src/storage/publish/objects.ts";
 import { openInputs } from "../../src/storage/read/inputs.ts";
 import { fetchJobManifest, fetchProgram } from "../../src/storage/read/objects.ts";
 import { KEYS } from "./keys.ts";
+
+/** Batches in one transaction. */
+const BUNDLE = 50;
 
 /** A worker of tests: claims, runs, commits and reveals when it is told to, honestly or not. */
 export class TestWorker {
@@ -59,18 +64,42 @@ export class TestWorker {
   ): Promise<void> {
     const { jobId, spec } = job;
     await claim(this.operator, { spec, claims: [{ batch, slot }] });
-    const results = await this.#run(job, batch);
+    const { turn } = await getAssignment(this.operator, { jobId, batch, slot });
+    const hash = await this.#publish(job, await this.#load(job), { batch, slot, turn }, lie);
+    await commit(this.operator, { jobId, commits: [{ batch, slot, commitment: hash }] });
+  }
+
+  /** Claims and commits to wrong results for batches that nobody has claimed before, many in each transaction. */
+  async forge(job: Pick<PostedJob, "jobId" | "spec" | "hint">, batches: readonly bigint[]): Promise<void> {
+    const run = await this.#load(job);
+    const claims = [];
+    for (const batch of batches) {
+      const place = { batch, slot: 0, turn: 0 };
+      claims.push({ ...place, commitment: await this.#publish(job, run, place, true) });
+    }
+    while (claims.length > 0) await claimAndCommit(this.operator, { spec: job.spec, claims: claims.splice(0, BUNDLE) });
+  }
+
+  /** Reveals all that it has committed to in a job. */
+  async revealAll(jobId: JobId): Promise<void> {
+    const openings = [...this.#openings].filter(([key]) => key.startsWith(jobId)).map(([, opening]) => opening);
+    const sent = [];
+    while (openings.length > 0) sent.push(reveal(this.operator, { jobId, openings: openings.splice(0, BUNDLE) }));
+    await Promise.all(sent);
+  }
+
+  /** Stores a batch's outputs. @returns The commitment to them. */
+  async #publish({ jobId, spec }, run, { batch, slot, turn }, lie: boolean): Promise<Hex> {
+    const results = await run(batch);
     if (lie) for (const result of results) result.output = new TextEncoder().encode("a lie");
     const firstTask = Number(batch) * spec.batchSize;
     const { hint, resultRoot, totalSteps } = await publishOutputs({ firstTask, results }, this.#storage.storage);
-    const { turn } = await getAssignment(this.operator, { jobId, batch, slot });
     const { chainId, deployment } = this.operator;
     const salt = toHex(crypto.getRandomValues(new Uint8Array(32)));
-    const id = assignmentId({ chainId, market: deployment.market, jobId, batch, slot, turn });
+    const assignment = assignmentId({ chainId, market: deployment.market, jobId, batch, slot, turn });
     const allotment = `0x${this.allotmentId.toString(16).padStart(64, "0")}` as Hex;
-    const hash = commitment({ assignmentId: id, allotmentId: allotment, resultRoot, totalSteps, salt });
-    await commit(this.operator, { jobId, commits: [{ batch, slot, commitment: hash }] });
     this.#openings.set(`${jobId} ${batch} ${slot}`, { batch, slot, resultRoot, totalSteps, salt, hint });
+    return commitment({ assignmentId: assignment, allotmentId: allotment, resultRoot, totalSteps, salt });
   }
 
   /** Has the next reveal name a place that has nothing. @returns Where the outputs are. */
@@ -89,18 +118,21 @@ export class TestWorker {
     await reveal(this.operator, { jobId, openings: [opening] });
   }
 
-  async #run({ spec, hint }: Pick<PostedJob, "spec" | "hint">, batch: bigint) {
+  /** @returns A function that runs a batch of the job. */
+  async #load({ spec, hint }: Pick<PostedJob, "spec" | "hint">) {
     const { storage } = this.#storage;
     const manifest = await fetchJobManifest(hint, spec.manifestDigest, storage);
     const program = compileProgram(pin(await fetchProgram(manifest.program, storage)).module);
     if (program.id !== spec.programId) throw new Error("another program");
     const inputs = await openInputs(manifest.inputs.cid, spec.tasksRoot, storage);
-    const from = Number(batch) * spec.batchSize;
-    const to = Math.min(Number(spec.taskCount), from + spec.batchSize);
     const { steps, pages, outputBytes } = spec.limits;
     const limits = { steps, pages: Number(pages), outputBytes: Number(outputBytes) };
     const runner = new Runner();
-    return (await inputs.tasks(from, to)).map(({ region }) => ({ ...runner.run(program, region, limits) }));
+    return async (batch: bigint) => {
+      const from = Number(batch) * spec.batchSize;
+      const to = Math.min(Number(spec.taskCount), from + spec.batchSize);
+      return (await inputs.tasks(from, to)).map(({ region }) => ({ ...runner.run(program, region, limits) }));
+    };
   }
 }
 
@@ -121,6 +153,23 @@ export class Bench {
     const anvil = await startAnvil(...args);
     const storage = createStorageService({ dataDir: null });
     const [deployment] = await Promise.all([loadDeployed(anvil.url), storage.start()]);
+    return new Bench(anvil, deployment, storage);
+  }
+
+  /** With the contracts and parameters of a private network, where CON pays for gas. */
+  static async startPrivate(): Promise<Bench> {
+    // Anvil refuses its own tip once the base fee has fallen below it.
+    const anvil = await startAnvil("--chain-id", "4021", "--gas-limit", "100000000", "--base-fee", `${10n ** 13n}`);
+    const account = new Wallet(KEYS[0]).address as Address;
+    await anvil.fund(account, 2n * SUPPLY);
+    const profile = { name: "test", country: "0x4b52", url: "", consensusPeer: "", executionPeer: "" };
+    const deployment = await deployNetwork(httpProvider(anvil.url), {
+      members: [{ account, key: id("validator"), profile }],
+      grants: [{ account, con: con("10000000") }],
+    });
+    await anvil.request("anvil_setNextBlockBaseFeePerGas", "0xf4240");
+    const storage = createStorageService({ dataDir: null });
+    await storage.start();
     return new Bench(anvil, deployment, storage);
   }
 
@@ -156,9 +205,8 @@ export class Bench {
     return conun;
   }
 
-  /** A worker whose owner has 1,000 CON of stake. @param market A dispute resolver, for optimistic jobs. */
-  async worker(ownerKey: number, market: Address = this.deployment.market): Promise<TestWorker> {
-    const amount = con("1000");
+  /** A worker whose owner has so much stake. @param market A dispute resolver, for optimistic jobs. */
+  async worker(ownerKey: number, market: Address = this.deployment.market, amount = con("1000")): Promise<TestWorker> {
     const owner = await this.client(ownerKey);
     const operatorWallet = Wallet.createRandom();
     await this.anvil.request("anvil_setBalance", operatorWallet.address, "0x56bc75e2d63100000");

@@ -9,12 +9,15 @@ import { getGameClock } from "../actions/resolver.ts";
 import { eventsNamed, gameOf } from "../events.ts";
 import { sideOf } from "../game/game-moves.ts";
 import type { Rest } from "../game/play.ts";
+import { keyOf } from "../game/words.ts";
 import type { Sight } from "./dispute-reader.ts";
 import type { GameKnowledge } from "./knowledge.ts";
 import type { GameEnd, PlayedGame, PlayerContext } from "./player-types.ts";
 
 /** The games that a player is a side of, as they were last seen; tells what changes in them. */
 export class PlayedGames {
+  /** Keys of the results about which a game runs. Hundreds of callers may ask at every poll. */
+  contested: ReadonlySet<string> = new Set();
   readonly #context: PlayerContext;
   readonly #knowledge: GameKnowledge;
   readonly #games = new Map<Hex, PlayedGame>();
@@ -61,6 +64,7 @@ export class PlayedGames {
     }
     // A challenge that was undone is not there any more.
     for (const { id, end } of this.all) if (!games.has(id) && end === undefined) this.#games.delete(id);
+    this.contested = new Set(this.all.filter(({ end }) => end === undefined).map(({ game }) => keyOf(game)));
     for (const wait of [...this.#waiting]) {
       this.#waiting.delete(wait);
       wait();

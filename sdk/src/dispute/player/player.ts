@@ -161,8 +161,12 @@ export class DisputePlayer {
   /** Whether there is something to do about a result: a game of ours runs, or it may still be challenged. */
   isOpen(ref: AssignmentRef): boolean {
     const key = keyOf(ref);
-    const runs = this.#games.all.some(({ game, end }) => end === undefined && keyOf(game) === key);
-    return runs || (this.#findings.has(key) && !this.#past.has(key));
+    return this.isPlaying(ref) || (this.#findings.has(key) && !this.#past.has(key));
+  }
+
+  /** Whether a game of ours runs about a result. */
+  isPlaying(ref: AssignmentRef): boolean {
+    return this.#games.contested.has(keyOf(ref));
   }
 
   /** A game when it is over. */

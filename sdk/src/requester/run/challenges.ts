@@ -4,22 +4,26 @@ import { type Client, LOCAL_CHAIN_ID } from "../../client/client.ts";
 import { chainTime } from "../../client/time.ts";
 import { mapAtOnce } from "../../concurrent.ts";
 import { workingCapital } from "../../dispute/actions/bonds.ts";
+import { keyOf } from "../../dispute/game/words.ts";
 import { ConunError } from "../../errors/error.ts";
+import { failure } from "../../errors/failure.ts";
 import { silenceOf } from "../../errors/revert.ts";
-import type { Address, JobId } from "../../protocol/primitives.ts";
+import type { JobId } from "../../protocol/primitives.ts";
 import type { AssignmentState, JobState } from "../../protocol/state.ts";
-import { CON } from "../../protocol/units.ts";
+import { hasHolds } from "../../protocol/windows.ts";
 import type { Job } from "../job.ts";
 import type { WrongResult } from "../verify/options.ts";
+import type { VerifyProgress } from "../verify/verify.ts";
 import type { ChallengeCost, ChallengePolicy, Forgeries, RunNews } from "./types.ts";
 
 /** Failures that another attempt cannot cure. */
 const PERMANENT = new Set(["ARGUMENT_INVALID", "SIGNER_MISSING", "RESOLVER_MISSING", "STORAGE_MISSING"]);
 const isCurable = (error: unknown): boolean => !(error instanceof ConunError && PERMANENT.has(error.code));
 const isOutage = (error: unknown): boolean => silenceOf(error) !== undefined;
-const LONGEST_PAUSE_MS = 5_000;
+const LONGEST_PAUSE_MS = 1_000;
 const READS_AT_ONCE = 8;
 
+const holderOf = ({ jobId, owner }: WrongResult): string => `${jobId} ${owner}`;
 const statusOf = (state: JobState | undefined, wrong: WrongResult): AssignmentState["status"] | undefined =>
   state?.batches.get(wrong.batch)?.assignments.find(({ slot, turn }) => slot === wrong.slot && turn === wrong.turn)
     ?.status;
@@ -49,8 +53,13 @@ export class Challenges {
   readonly #funded = new Set<Promise<void>>();
   /** Wei left of the limit; undefined without a limit. */
   #left: bigint | undefined;
-  readonly #hasDefaultLimit: boolean;
-  readonly #challenged = new Set<Address>();
+  /** By job and owner: resolves when a dispute has begun, which extends the windows of the owner's other results. */
+  readonly #holds = new Map<string, PromiseWithResolvers<void>>();
+  /** By job and owner: resolves when the first challenge is on chain, or has met an obstacle. */
+  readonly #firsts = new Map<string, Promise<void>>();
+  readonly #retried = new WeakSet<WrongResult>();
+  /** Disputes are read from these blocks on: reading the whole chain could take longer than a window. */
+  readonly #postedBlocks = new Map<JobId, Promise<number>>();
   #pricing: Promise<ChallengeCost> | undefined;
   #approval: Promise<boolean> | undefined;
 
@@ -58,9 +67,9 @@ export class Challenges {
     const { chainId, deployment } = parts.client;
     this.#parts = parts;
     this.#policy = parts.policy || {};
-    const usual = deployment.exchange !== undefined ? CON : chainId === LOCAL_CHAIN_ID ? undefined : 0n;
-    this.#left = this.#policy.maxCoins ?? usual;
-    this.#hasDefaultLimit = this.#policy.maxCoins === undefined && usual === CON;
+    // Any limit on what is at risk at one time would let a silent worker outlast the windows of the challenges that wait.
+    const isCheap = chainId === LOCAL_CHAIN_ID || deployment.exchange !== undefined;
+    this.#left = this.#policy.maxCoins ?? (isCheap ? undefined : 0n);
   }
 
   get isIdle(): boolean {
@@ -68,16 +77,20 @@ export class Challenges {
   }
 
   add(wrong: readonly WrongResult[]): void {
-    const { signal, emit } = this.#parts;
     const contestable = wrong.filter(({ isContestable }) => isContestable);
     for (const [jobId, results] of Map.groupBy(contestable, (one) => one.jobId)) {
-      const running = this.#challengeAll(jobId, results)
-        .catch(
-          (error: unknown) => void (signal.aborted || emit({ type: "unchallenged", results, reason: "failed", error })),
-        )
-        .finally(() => this.#running.delete(running));
-      this.#running.add(running);
+      this.#track(results, this.#challengeAll(jobId, results));
     }
+  }
+
+  #track(results: readonly WrongResult[], challenging: Promise<void>): void {
+    const { signal, emit } = this.#parts;
+    const running = challenging
+      .catch(
+        (error: unknown) => void (signal.aborted || emit({ type: "unchallenged", results, reason: "failed", error })),
+      )
+      .finally(() => this.#running.delete(running));
+    this.#running.add(running);
   }
 
   /** Withdraws an unanswered request for approval, and waits for the challenges that run. */
@@ -94,12 +107,15 @@ export class Challenges {
     const job = await this.#persist(() => jobOf(jobId));
     const cost = await this.#costOf(job);
     const started: Promise<void>[] = [];
+    let hasWaited = false;
     for (const results = [...found]; results.length > 0; ) {
       const covered = this.#takeCovered(results, cost);
-      if (covered.length > 0) started.push(this.#fund(job, covered, cost));
-      else if (this.#funded.size > 0) await Promise.race(this.#funded);
+      if (covered.length > 0) started.push(this.#fund(job, covered, cost, hasWaited));
       else if (await this.#isApproved(results, cost)) this.#left = undefined;
-      else emit({ type: "unchallenged", results: results.splice(0), reason: "limit", cost });
+      else if (this.#covers(cost)) hasWaited = true;
+      else if (this.#funded.size === 0)
+        emit({ type: "unchallenged", results: results.splice(0), reason: "limit", cost });
+      else hasWaited = await Promise.race(this.#funded).then(() => true);
     }
     await Promise.all(started);
   }
@@ -112,30 +128,31 @@ export class Challenges {
     return this.#pricing;
   }
 
-  /** Removes from a list the results that the limit covers, and deducts their cost from it. */
-  #takeCovered(results: WrongResult[], { total }: ChallengeCost): WrongResult[] {
-    const covered: WrongResult[] = [];
-    for (const one of results.splice(0)) {
-      // An owner's first challenge extends the windows of its other results, so it never waits for the default limit.
-      const isUrgent = this.#hasDefaultLimit && !this.#challenged.has(one.owner);
-      if (this.#left === undefined || isUrgent || (this.#left > 0n && this.#left >= total)) {
-        if (this.#left !== undefined) this.#left -= total;
-        this.#challenged.add(one.owner);
-        covered.push(one);
-      } else results.push(one);
-    }
-    return covered;
+  #covers({ total }: ChallengeCost): boolean {
+    return this.#left === undefined || (this.#left > 0n && this.#left >= total);
   }
 
-  #fund(job: Job, results: readonly WrongResult[], cost: ChallengeCost): Promise<void> {
+  /** Removes from a list the results that the limit covers, and deducts their cost from it. */
+  #takeCovered(results: WrongResult[], cost: ChallengeCost): WrongResult[] {
+    let count = 0;
+    for (; count < results.length && this.#covers(cost); count++) this.#credit(-cost.total);
+    return results.splice(0, count);
+  }
+
+  #credit(wei: bigint): void {
+    if (this.#left !== undefined) this.#left += wei;
+  }
+
+  /** @param hasWaited Whether the limit has delayed them. */
+  #fund(job: Job, results: readonly WrongResult[], cost: ChallengeCost, hasWaited: boolean): Promise<void> {
     const { emit, signal } = this.#parts;
     emit({ type: "challenging", results, cost });
     const funded = this.#challenge(job, results)
       .then(
-        (refuted) => {
-          // The default limit only bounds what is at risk at one time. An explicit one also counts the gas that was spent.
-          if (this.#left !== undefined)
-            this.#left += BigInt(refuted) * (this.#hasDefaultLimit ? cost.total : cost.bonds);
+        ({ refuted, missed }) => {
+          this.#credit(BigInt(refuted) * cost.bonds + BigInt(missed.length) * cost.total);
+          if (hasWaited && missed.length > 0) emit({ type: "unchallenged", results: missed, reason: "limit", cost });
+          for (const one of missed) this.#retryOnHold(job, one);
           emit({ type: "challenged", results, refuted });
         },
         (error: unknown) => void (signal.aborted || emit({ type: "unchallenged", results, reason: "failed", error })),
@@ -145,23 +162,80 @@ export class Challenges {
     return funded;
   }
 
-  /** @returns How many of the results were refuted. */
-  async #challenge(job: Job, results: readonly WrongResult[]): Promise<number> {
+  /** @returns How many of the results were refuted, and those whose windows ended before a dispute began. */
+  async #challenge(job: Job, results: readonly WrongResult[]): Promise<{ refuted: number; missed: WrongResult[] }> {
     const { emit, signal } = this.#parts;
-    const { play } = this.#policy;
+    const byKey = new Map(results.map((one) => [keyOf(one), one]));
+    const [disputed, poor] = [new Set<string>(), new Set<string>()];
+    const letOthersGo = await this.#afterFirst(job, results);
+    const onProgress = (progress: VerifyProgress): void => {
+      const event = progress.stage === "playing" ? progress.event : undefined;
+      if (event?.type !== "sent" && event?.type !== "trouble") letOthersGo();
+      if (event?.type === "rest" && event.rest === "poor") poor.add(event.key);
+      const result = event?.type === "game" || event?.type === "over" ? byKey.get(keyOf(event.game.game)) : undefined;
+      if (result !== undefined) {
+        disputed.add(keyOf(result));
+        this.#holdOf(result).resolve();
+      }
+      emit({ type: "dispute", progress });
+    };
     let isRepeated = false;
     await this.#persist(async () => {
       const open = isRepeated ? await this.#stillOpen(job, results) : results;
       isRepeated = true;
-      await job.challenge(open, {
-        atOnce: true,
-        play,
-        signal,
-        onProgress: (progress) => emit({ type: "dispute", progress }),
-      });
-    }, isCurable);
+      // A challenge that comes too late costs only gas, so it is tried until the last second.
+      const play = { marginSeconds: 0, fromBlock: await this.#postedBlockOf(job), ...this.#policy.play };
+      await job.challenge(open, { atOnce: true, play, signal, onProgress });
+    }, isCurable).finally(letOthersGo);
     const state = await this.#persist(() => job.state({ signal }));
-    return results.filter((one) => statusOf(state, one) === "refuted").length;
+    const standing = results.filter((one) => statusOf(state, one) !== "refuted");
+    const missed = standing.filter((one) => !disputed.has(keyOf(one)));
+    const unfunded = missed.filter((one) => poor.has(keyOf(one)));
+    if (unfunded.length > 0) {
+      const error = failure("GAS_TOO_LOW", "The account had too few native tokens for the bond and gas.");
+      emit({ type: "unchallenged", results: unfunded, reason: "failed", error });
+    }
+    return { refuted: results.length - standing.length, missed };
+  }
+
+  /**
+   * An owner's first challenge puts its other results on hold. It goes alone, because preparing hundreds takes a busy machine
+   * longer than a window.
+   *
+   * @returns What the first one calls to let the others go.
+   */
+  async #afterFirst({ spec }: Job, [result]: readonly WrongResult[]): Promise<() => void> {
+    const { promise, resolve } = Promise.withResolvers<void>();
+    if (result === undefined || !hasHolds(spec)) return resolve;
+    const first = this.#firsts.get(holderOf(result));
+    if (first === undefined) this.#firsts.set(holderOf(result), promise);
+    await first;
+    return resolve;
+  }
+
+  #postedBlockOf(job: Job): Promise<number> {
+    const read = async (): Promise<number> => (await job.state({ signal: this.#parts.signal })).postedBlock;
+    const block = this.#postedBlocks.get(job.id) ?? this.#persist(read, isCurable);
+    this.#postedBlocks.set(job.id, block);
+    return block;
+  }
+
+  #holdOf(result: WrongResult): PromiseWithResolvers<void> {
+    const key = holderOf(result);
+    const hold = this.#holds.get(key) ?? Promise.withResolvers<void>();
+    this.#holds.set(key, hold);
+    return hold;
+  }
+
+  /** A hold reopens the window of a result that is not paid yet. */
+  #retryOnHold(job: Job, result: WrongResult): void {
+    if (this.#retried.has(result)) return;
+    this.#retried.add(result);
+    const retry = async (): Promise<void> => {
+      const open = await this.#persist(() => this.#stillOpen(job, [result]));
+      if (open.length > 0) await this.#challengeAll(job.id, open);
+    };
+    void this.#holdOf(result).promise.then(() => this.#track([result], retry()));
   }
 
   /** The results that can still be challenged by the chain's clock, or that have a dispute running. */

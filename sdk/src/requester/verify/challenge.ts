@@ -96,8 +96,7 @@ export async function challengeResults(
   const pause = () => sleep(Math.max(50, client.pollingMs), signal);
   /** A commitment counts as long as it comes before the refutation. */
   const pledgeDuringGame = async (result: Accused): Promise<void> => {
-    const hasGame = () => player.games().some(({ game }) => keyOf(game) === keyOf(result));
-    while (player.isOpen(result) && !hasGame()) await pause();
+    while (player.isOpen(result) && !player.isPlaying(result)) await pause();
     await pledges(pledge, client, source, result, options, true);
   };
   try {
@@ -160,7 +159,7 @@ async function search(
   const { jobId, batch, slot, turn } = accused;
   const result = { jobId, batch, slot, turn };
   const { root, totalSteps, truth } = withheld;
-  const write = { signal, maxFeePerGas: play?.maxFeePerGas };
+  const write = { signal, maxFeePerGas: play?.maxFeePerGas, fromBlock: play?.fromBlock };
   for (;;) {
     try {
       const held = await getAssignment(client, { jobId, batch, slot, signal });
