@@ -107,6 +107,7 @@ export async function startGateway(options: GatewayOptions): Promise<Gateway> {
   const upkeepMs = UPKEEP_LOOKS * conun.client.pollingMs;
   repeat(TARIFF_MS, async () => void Object.assign(standing, { tariff: await tariff() }), upkeep);
   repeat(upkeepMs, async () => void Object.assign(standing, { funds: await conun.balance() }), upkeep);
+  repeat(upkeepMs, () => jobs.resume(signal), upkeep);
   repeat(upkeepMs, () => jobs.settle(signal), upkeep);
   repeat(PRUNE_MS, async () => records.prune(), upkeep);
   let last: Earnings | undefined;

@@ -40,7 +40,8 @@ const CLAIM_SECONDS = 300;
 const SETTLED_AT_ONCE = 8;
 /** For which one job is watched; if it is not over then, others have their turn. */
 const SETTLE_SECONDS = 60;
-const RETRY_SECONDS = 10;
+/** Well within a challenge window. */
+const RETRY_SECONDS = 5;
 const CLOSE_MS = 10_000;
 
 /** Posts a gateway's jobs, has them checked, and settles them afterwards. */
@@ -136,9 +137,20 @@ export class Jobs {
     await Promise.all(this.#running.values());
   }
 
-  /** Settles the jobs whose windows are over, and those that an earlier process has left without results. */
-  async settle(signal: AbortSignal): Promise<void> {
-    const due = this.#parts.records.jobs(Date.now()).filter(({ id }) => !this.#running.has(id));
+  /** Settles the checked jobs whose windows are over. That can take a minute for each. */
+  settle(signal: AbortSignal): Promise<void> {
+    return this.#moveOn(true, signal);
+  }
+
+  /** Resumes the runs that a failure or a restart has interrupted. Their windows and dispute clocks go on meanwhile. */
+  resume(signal: AbortSignal): Promise<void> {
+    return this.#moveOn(false, signal);
+  }
+
+  async #moveOn(isChecked: boolean, signal: AbortSignal): Promise<void> {
+    const due = this.#parts.records
+      .jobs(Date.now())
+      .filter((job) => job.isChecked === isChecked && !this.#running.has(job.id));
     const work = async (): Promise<void> => {
       for (let next = due.shift(); next !== undefined && !signal.aborted; next = due.shift()) {
         await this.#settle(next, signal);
@@ -154,17 +166,32 @@ export class Jobs {
       // Where blocks are undone, it may be in an earlier one.
       const job = await conun.attach(id, { fromBlock: Math.max(conun.client.deployment.block, block - 64), signal });
       pause = Math.max(pause, job.spec.challengeWindow / 4);
+      if (!isChecked && !progressOf(await job.state({ signal }), Date.now() / 1000).done) {
+        void this.#run(job, signal);
+        return void this.#close(job, signal);
+      }
       await job.leave({ signal });
-      // An earlier run was interrupted: there may be results to check, or disputes to finish.
-      if (!isChecked && !progressOf(await job.state({ signal }), Date.now() / 1000).done)
-        return void this.#run(job, signal);
       records.endJob(id, (await job.settle({ timeouts: { total: SETTLE_SECONDS }, signal })).spent);
     } catch (error) {
       if (signal.aborted) return;
       const code = error instanceof ConunError ? error.code : undefined;
       if (code === "JOB_UNKNOWN" && Date.now() > ends) return records.endJob(id);
       if (code !== "JOB_UNKNOWN" && code !== "TIMED_OUT") onError(error);
-      records.postpone(id, pause);
+      records.postpone(id, isChecked || code === "JOB_UNKNOWN" ? pause : RETRY_SECONDS);
+    }
+  }
+
+  /** Closes a resumed job, which has no buyers any more. Never rejects. */
+  async #close(job: Job, signal: AbortSignal): Promise<void> {
+    const run = this.#running.get(job.id);
+    while (run !== undefined && this.#running.get(job.id) === run) {
+      try {
+        return await job.leave({ signal });
+      } catch (error) {
+        if (signal.aborted) return;
+        this.#parts.onError(error);
+        await within(SETTLE_SECONDS * 1000, run);
+      }
     }
   }
 }
