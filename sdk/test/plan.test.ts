@@ -294,7 +294,7 @@ describe("planning a job", () => {
     it("groups short tasks into batches that grow with the job", () => {
       const sizes = [128, 1_000, 10_000, 1_000_000].map((tasks) => planned(tasks, 1).batchSize);
       expect(sizes).to.deep.equal([1, 2, 7, 10]);
-      expect(planned(5_000, 26.5e6 / SPEED).batchSize).to.equal(113);
+      expect(planned(5_000, 26.5e6 / SPEED).batchSize).to.equal(128);
     });
 
     it("raises the step limit only as far as the budget and a default worker's stake hold all batches", () => {

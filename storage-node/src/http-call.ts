@@ -23,6 +23,8 @@ export interface HttpServerOptions {
   readonly token?: string | undefined;
   /** Largest object of one upload. */
   readonly maxObjectBytes: number;
+  /** False: blocks are never sent in gzip. */
+  readonly compress?: boolean | undefined;
   readonly logger: StorageLogger;
   /** Takes workers' outputs. */
   readonly uploads: OutputUploads;

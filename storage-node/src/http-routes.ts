@@ -34,7 +34,7 @@ export async function sendContent(c: Call): Promise<Response> {
   if (wantsBlock(c)) {
     const elsewhere = (error: unknown) => group?.findBlock(cid, signal) ?? Promise.reject(error);
     const block = await node.readBlock(cid).catch(elsewhere);
-    const packed = await gzipped(block, c.req.header("accept-encoding"));
+    const packed = c.env.compress === false ? undefined : await gzipped(block, c.req.header("accept-encoding"));
     c.header("vary", "accept-encoding", { append: true });
     if (packed === undefined) return sendBlock(c, block, caching);
     return sendBlock(c, packed, { ...caching, etag: `W/${caching.etag}`, "content-encoding": "gzip" });

@@ -106,6 +106,7 @@ class Service implements StorageService {
         port: httpPort,
         token,
         maxObjectBytes,
+        compress: this.#options.compress,
         uploads,
         keeper: this.#key && new Keeper(this.#node, { key: this.#key, group, ...signing }),
         group,

@@ -327,6 +327,25 @@ describe("storage service: two of them", () => {
   });
 });
 
+describe("storage service: compression", () => {
+  it("sends large blocks in gzip unless it is turned off", async () => {
+    const encodings = [];
+    for (const compress of [undefined, false]) {
+      const service = createStorageService({ dataDir: null, compress });
+      await service.start();
+      try {
+        const { cid } = await service.storage.put(new Uint8Array(100_000));
+        const response = await fetch(`${service.url}/ipfs/${cid}?format=raw`);
+        expect((await response.arrayBuffer()).byteLength).to.equal(100_000);
+        encodings.push(response.headers.get("content-encoding"));
+      } finally {
+        await service.stop();
+      }
+    }
+    expect(encodings).to.deep.equal(["gzip", null]);
+  });
+});
+
 describe("storage service: addresses", () => {
   it("on all addresses, it names only those that others can use", async () => {
     const open = await bench.service({ host: "0.0.0.0", token: "secret" });

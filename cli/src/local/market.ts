@@ -65,7 +65,12 @@ export async function startMarketOn(chain: Chain, options: Omit<LocalMarketOptio
   const { signal, quarantine = parametersOf.local.quarantine } = options;
   await using started = new AsyncDisposableStack();
   started.defer(() => chain.stop());
-  const storage = createStorageService({ dataDir: null, httpPort: options.storagePort ?? 0, keeper: true });
+  const storage = createStorageService({
+    dataDir: null,
+    httpPort: options.storagePort ?? 0,
+    keeper: true,
+    compress: false,
+  });
   const starting = startStorage(storage);
   started.defer(() => starting.catch(() => undefined).then(() => storage.stop()));
   const gameParameters = { ...parametersOf.local.gameParameters, ...CLOCKS };

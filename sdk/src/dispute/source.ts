@@ -71,8 +71,16 @@ export async function publishedOutputs(
   });
 }
 
-/** The program that a client has stored last: whoever checks the results of their own job need not fetch and pin it again. */
-export const lastStored: WeakMap<Client, { readonly cid: string; readonly bytes: Uint8Array }> = new WeakMap();
+interface OwnMaterial {
+  /** Of the program. */
+  readonly cid: string;
+  readonly bytes: Uint8Array;
+  /** CID of the inputs' index, if this client has hashed all of its chunks. */
+  readonly inputs: string | undefined;
+}
+
+/** What a client has stored last: whoever checks the results of their own job need not fetch, pin or hash it again. */
+export const lastStored: WeakMap<Client, OwnMaterial> = new WeakMap();
 
 /** Jobs that are kept open. */
 const KEPT = 8;
@@ -110,7 +118,7 @@ async function openJob(client: Client, { storage, providers: known }: Storages, 
   const own = lastStored.get(client);
   const [program, inputs] = await Promise.all([
     own?.cid === manifest.program.cid ? own.bytes : fetchProgram(manifest.program, storage, { providers }),
-    openInputs(manifest.inputs.cid, spec.tasksRoot, storage, { providers }),
+    openInputs(manifest.inputs.cid, spec.tasksRoot, storage, { providers, isOwn: own?.inputs === manifest.inputs.cid }),
   ]);
   if (BigInt(inputs.taskCount) !== spec.taskCount) {
     throw failure("SPEC_MISMATCH", `The inputs of ${jobId} are ${inputs.taskCount} tasks, not ${spec.taskCount}.`);

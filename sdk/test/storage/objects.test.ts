@@ -231,6 +231,12 @@ describe("storage: inputs of a job", () => {
     await failsWith("STORAGE_WRONG_ROOT", reader.tasks(0, 1));
     expect(await reader.tasks(8, 20)).to.have.length(12);
     await failsWith("STORAGE_WRONG_ROOT", reader.proof(3));
+
+    // Of an own index only the chunks of proofs are hashed.
+    const own = await openInputs(lying, mine.tasksRoot, storage, { isOwn: true });
+    expect((await own.tasks(0, 1))[0]?.region).to.deep.equal((await reader.tasks(8, 9))[0]?.region);
+    await failsWith("STORAGE_WRONG_ROOT", own.proof(3));
+    expect(verifyTask(await own.proof(9))).to.equal(true);
   });
 
   it("are refused when a chunk is larger than its index says", async () => {

@@ -28,6 +28,11 @@ const GROWN_STEPS = { least: ORDINARY_STEPS, most: 10n * ORDINARY_STEPS } as con
 const KEPT_BATCHES = { small: 32n, perWorker: 32n } as const;
 /** Batches a second that one job can count on from a private network's chain. */
 const CHAIN_RATE = 100;
+/**
+ * Version 2: tasks from which a grown batch has a power of two of them, as a chunk of inputs has. Otherwise two workers fetch
+ * and hash each chunk at the border of a batch.
+ */
+const ALIGNED_FROM = 32n;
 
 /** What the size of batches depends on. */
 export interface Batching {
@@ -81,7 +86,9 @@ function grownSize({ taskCount, workers }: Batching, steps: bigint): bigint {
   const work = taskCount * steps;
   const balanced = BigInt(Math.floor(Math.sqrt(Number(work * ORDINARY_STEPS) / (2 * CHAIN_RATE))));
   const share = min(balanced, work / (KEPT_BATCHES.perWorker * BigInt(workers)));
-  return min(min(GROWN_STEPS.most, max(GROWN_STEPS.least, share)) / steps, taskCount / KEPT_BATCHES.small);
+  const size = min(GROWN_STEPS.most, max(GROWN_STEPS.least, share)) / steps;
+  const aligned = size < ALIGNED_FROM ? size : 2n ** BigInt(Math.round(Math.log2(Number(size))));
+  return min(aligned, taskCount / KEPT_BATCHES.small);
 }
 
 const stepsOf = ({ measured, limits }: Batching): bigint => max(1n, measured?.meanSteps ?? limits.steps);

@@ -152,10 +152,15 @@ async function storeAndPlan(
   if (soFar !== undefined) options.onMeasured?.(soFar);
   signal?.throwIfAborted();
   const stored = await publishProgram(program.bytes, storage, { signal }, options.onProgramStored);
-  lastStored.set(client, { cid: stored.cid, bytes: program.bytes });
   const { checkpoint, onStored: onProgress } = options;
   const before = typeof checkpoint === "function" ? await checkpoint(program.name) : checkpoint;
+  const hashesAll = (before?.stored.size ?? 0) === 0;
   const published = await publishInputs(all, storage, { signal, onProgress, checkpoint: before });
+  lastStored.set(client, {
+    cid: stored.cid,
+    bytes: program.bytes,
+    inputs: hashesAll ? published.index.cid : undefined,
+  });
   // Inputs that come as a stream are known only now.
   const measured = await measuring?.largest(sizes(), earlyRule(client, options, chain, published.taskCount));
   if (soFar === undefined && measured !== undefined) options.onMeasured?.(measured);

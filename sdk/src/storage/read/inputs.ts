@@ -60,6 +60,8 @@ export interface OpenInputsOptions extends FetchOptions {
   readonly cacheBytes?: number | undefined;
   /** Largest chunk that is fetched. Default 256 MiB. */
   readonly maxChunkBytes?: number | undefined;
+  /** Whether the caller computed this index itself. A chunk's CID then implies its root, so only proofs hash it. */
+  readonly isOwn?: boolean | undefined;
 }
 
 /** The input of one task as it was stored, checked against the tasks root. */
@@ -104,8 +106,8 @@ export async function openInputs(
 
 interface Chunk {
   readonly regions: readonly Uint8Array[];
-  /** Packed input roots. */
-  readonly roots: Uint8Array;
+  /** Packed input roots, once they have been checked. */
+  roots?: Uint8Array;
 }
 
 class Reader implements InputsReader {
@@ -149,7 +151,10 @@ class Reader implements InputsReader {
     if (!(Number.isInteger(index) && index >= 0 && index < taskCount)) {
       throw new RangeError(`no task ${index} among ${taskCount}`);
     }
-    const { roots } = await this.#chunk(Math.floor(index / chunkTasks), signal);
+    const place = Math.floor(index / chunkTasks);
+    const chunk = await this.#chunk(place, signal);
+    chunk.roots ??= this.#checkedRoots(place, chunk.regions);
+    const { roots } = chunk;
     const at = 32 * (index % chunkTasks);
     const path = taskPath(this.#index, this.#chunkRoots, roots, index);
     return { tasksRoot: toBytes(this.tasksRoot), taskCount, index, inputRoot: roots.slice(at, at + 32), path };
@@ -168,8 +173,7 @@ class Reader implements InputsReader {
   }
 
   async #load(at: number): Promise<Chunk> {
-    const { taskCount, chunkTasks, chunks } = this.#index;
-    const entry = chunks[at];
+    const entry = this.#index.chunks[at];
     if (entry === undefined) throw new RangeError(`no chunk ${at}`);
     const maxBytes = Math.min(this.#options.maxChunkBytes ?? MAX_CHUNK_BYTES, MAX_CHUNK_BYTES);
     if (entry.size > maxBytes) {
@@ -177,13 +181,19 @@ class Reader implements InputsReader {
     }
     const bytes = await this.#storage.get(entry.cid, { ...this.#options, maxBytes: entry.size });
     const regions = decodeInputsChunk(bytes);
+    return this.#options.isOwn === true ? { regions } : { regions, roots: this.#checkedRoots(at, regions) };
+  }
+
+  #checkedRoots(at: number, regions: readonly Uint8Array[]): Uint8Array {
+    const { taskCount, chunkTasks, chunks } = this.#index;
+    const root = chunks[at]?.root;
     const roots = inputRoots(regions);
     if (
       regions.length !== Math.min(taskCount - at * chunkTasks, chunkTasks) ||
-      toHex(chunkRoot(this.#index, roots)) !== entry.root
+      toHex(chunkRoot(this.#index, roots)) !== root
     ) {
-      throw storageError("STORAGE_WRONG_ROOT", `Chunk ${at} of the inputs does not hash to ${entry.root}.`);
+      throw storageError("STORAGE_WRONG_ROOT", `Chunk ${at} of the inputs does not hash to ${root}.`);
     }
-    return { regions, roots };
+    return roots;
   }
 }

@@ -87,6 +87,8 @@ export interface StorageServiceOptions extends Omit<HeliaStorageOptions, "listen
   readonly assignments?: AssignmentLookup | undefined;
   /** Whether it signs receipts for outputs, with a key that it makes and keeps in its folder. Default false. */
   readonly keeper?: boolean | undefined;
+  /** Whether blocks are sent in gzip to clients that accept it. Default true; it only costs time if all clients are local. */
+  readonly compress?: boolean | undefined;
   /** The group of which it is a member. It then speaks HTTP alone, and keeps pins for 120 days at most by default. */
   readonly group?: GroupOptions | undefined;
 }
