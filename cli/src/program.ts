@@ -102,6 +102,12 @@ export function createProgram(
         "like --stream, but print the results of the local trial run first, and post only after `y` on standard input",
       ).implies({ stream: true }),
     )
+    .addOption(
+      new Option("--post-early", "like --review, but do not wait for local trial tasks that take long").implies({
+        stream: true,
+        review: true,
+      }),
+    )
     .action(act(async () => (await jobs()).mapCommand));
   addInputs(addSeedOption(addJobOptions(addSourceOptions(job.command("estimate")))))
     .description("estimate the cost of `job map`")

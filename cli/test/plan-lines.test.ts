@@ -1,7 +1,7 @@
 import { con, type Estimate, NOBODY } from "@conun/sdk";
 import { encodeExtension, ratesOf } from "@conun/sdk/protocol";
 import { expect } from "chai";
-import { planLines, shortPlan } from "../src/commands/job/plan/plan-lines.ts";
+import { describeTrialEnd, describeTrialWait, planLines, shortPlan } from "../src/commands/job/plan/plan-lines.ts";
 import { describeSlowness } from "../src/commands/job/plan/warnings.ts";
 import { aboutCon } from "../src/output/money.ts";
 
@@ -50,10 +50,22 @@ describe("the plan before a job", () => {
       "budget   at most 2 CON; the unspent part is refunded",
       "results  spot-checked and open to fraud proofs; final 39 s after they arrive",
     ]);
-    const [tasks, cost, , results] = short({ ...MEASURED, seconds: 2.9, cut: true, trial: {} });
+    const [tasks, cost, budget, results] = short({ ...MEASURED, seconds: 2.9, cut: true, trial: {} });
     expect(tasks).to.equal("tasks    12, of more than 2 s each; measuring continues");
-    expect(cost).to.equal("cost     0.324 CON (0.0097 USD) per thread-hour; test tokens, at an assumed rate");
+    expect(cost).to.equal(
+      "cost     not known yet: 0.324 CON (0.0097 USD) per thread-hour that tasks use; test tokens, at an assumed rate",
+    );
+    expect(budget).to.equal(
+      "budget   up to 2 CON is reserved in case every task runs to its limit, about 32 min; the unspent part is refunded",
+    );
     expect(results).to.contain("final more than 39 s after");
+  });
+
+  it("gives the cost once the trial has ended, and says why a job waits for it", () => {
+    const ended = describeTrialEnd({ ...MEASURED, seconds: 20 }, con("19"));
+    expect(ended).to.equal("measured: about 20 s per task, so the job should cost about 19 CON");
+    expect(describeTrialWait(con("674"), true)).to.match(/reserve 674 CON, more than its budget$/);
+    expect(describeTrialWait(con("674"), false)).to.match(/more than half of your CON$/);
   });
 
   it("tells won to a Korean, and whose rate it is", () => {

@@ -64,6 +64,23 @@ class Maps(unittest.TestCase):
             self.refusal(conun.ResultMayDiffer, f"(?s){2**43}.*{2**42}.*32-bit", results)
         self.assertRegex(shown.getvalue(), r"^conun: warning: possible secrets.*\.env")
 
+    def test_slow_tasks_are_posted_first_and_compared_before_the_first_result(self):
+        def slow(x):
+            width = struct.calcsize("P")
+            for _ in range(50_000_000 if width == 4 else 0):
+                pass
+            return x * width
+
+        # Workers refuse that much memory, so only the trial computes.
+        results = conun.map(slow, range(1, 21), options=["--memory", "2048"])
+        with contextlib.redirect_stderr(io.StringIO()) as shown, warnings.catch_warnings(record=True) as caught:
+            warnings.simplefilter("always")
+            for first in results:
+                self.assertEqual(first, 4)
+                self.assertRegex(str(caught[0].message), "(?s)Input 0.*here: +8.*workers: 4")
+                break
+        self.assertRegex(shown.getvalue(), "(?s)measuring continues.*job 0x")
+
     def test_files_that_the_function_writes_get_a_warning(self):
         self.enterContext(contextlib.chdir(self.enterContext(tempfile.TemporaryDirectory())))
         with contextlib.redirect_stderr(io.StringIO()) as shown:

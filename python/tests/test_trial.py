@@ -9,6 +9,7 @@ import sys
 import threading
 import time
 import unittest
+import warnings
 from pathlib import Path
 from unittest import mock
 
@@ -17,6 +18,7 @@ import pandas
 from tasks import Project, results_of
 
 import conun
+from conun.errors import Caller
 from conun.outline import differences, outline
 from conun.parcel import Parcel
 from conun.trial import Trial
@@ -36,6 +38,18 @@ def verdicts(function, inputs, results=None):
     parcel = Parcel(function, zip(inputs))
     pairs = zip(tried(parcel).reports.values(), results or results_of(parcel), strict=True)
     return [describe_difference(report, result, parcel) for report, result in pairs]
+
+
+class Strictness(unittest.TestCase):
+    def test_only_a_filter_that_can_stop_the_job_delays_its_posting(self):
+        for action, kind, is_strict in [
+            ("error", conun.ResultMayDiffer, True),
+            ("error", Warning, True),
+            ("error", DeprecationWarning, False),
+            ("always", conun.ResultMayDiffer, False),
+        ]:
+            with warnings.catch_warnings(action=action, category=kind):
+                self.assertEqual(Caller().is_strict, is_strict, (action, kind))
 
 
 class Comparison(unittest.TestCase):

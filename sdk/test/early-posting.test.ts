@@ -77,7 +77,9 @@ describe("posting a job while its trial tasks run", function () {
 
   it("cancels the job if the caller refuses the ended trial, and does not post one that is refused already", async () => {
     const { conun, held, account } = await connect();
-    const onTrialEnded = ({ tasks }) => {
+    const costs = [];
+    const onTrialEnded = ({ tasks }, expected) => {
+      costs.push(expected);
       throw new ConunError({ code: "PROGRAM_FAILED", message: `${tasks} failed`, hint: "", exitCode: 9 });
     };
     const options = { budget: con("1"), postEarly: "whole", onTrialEnded };
@@ -85,6 +87,8 @@ describe("posting a job while its trial tasks run", function () {
     for (const task of held.splice(0)) task.finish();
     expect((await job.wait().catch((one) => one)).message).to.match(/was cancelled.* 4 failed$/);
     expect((await account(job)).free).to.equal(0n);
+    // By the tasks' few steps, not by the lower bound of the plan.
+    expect(Number(costs[0]) / Number(9n * job.spec.taskFee)).to.be.within(1, 1.2);
 
     const prepared = await conun.prepare(mixer, inputs(9), options);
     for (const task of held) task.finish();
@@ -114,6 +118,7 @@ describe("posting a job while its trial tasks run", function () {
     it(`measures to the end, on several threads, if ${why}`, async () => {
       const { conun, held } = await connect();
       let measured: unknown;
+      const awaited = [];
       // The first report comes a second after the point at which the job could have been posted.
       const onMeasuring = ({ seconds, isOver }) => {
         if (seconds > 0 && !isOver) for (const task of held) task.finish();
@@ -121,9 +126,11 @@ describe("posting a job while its trial tasks run", function () {
       const job = await conun.map(mixer, inputs(count), {
         ...options,
         onMeasuring,
+        onTrialAwaited: (needed) => awaited.push(needed > con("0.6") && needed < con("0.61")),
         onMeasured: (one) => (measured = one),
       });
       expect(measured).to.include({ tasks: tried, cut: false });
+      expect(awaited).to.deep.equal(options.budget === con("0.5") ? [true] : []);
       expect(Number(job.spec.limits.steps)).to.be.at.most(10_000_000);
     });
   }

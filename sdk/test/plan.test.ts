@@ -256,14 +256,21 @@ describe("planning a job", () => {
     const SPEED = 3e9;
     /** A job of tasks of so many seconds on a private network, of which nine were measured. */
     function planned(taskCount: number, seconds: number, options: EstimateOptions = {}, changes: object = {}) {
-      const { minWindow = 5, version = 2, speed = SPEED, ...more } = changes as Record<string, number>;
+      const { minWindow = 5, version = 2, speed = SPEED, funds, ...more } = changes as Record<string, number>;
       const steps = BigInt(Math.round(seconds * speed));
       const measured = { tasks: 9, maxSteps: steps, meanSteps: steps, seconds, cut: false, ...more };
       const work = { programId: ZERO_HASH, tasksRoot: ZERO_HASH, taskCount, manifestDigest: ZERO_HASH, measured };
-      const chain = { ...CHAIN, parameters: { ...PARAMETERS, minWindow }, resolver, version };
+      const chain = { ...CHAIN, parameters: { ...PARAMETERS, minWindow }, resolver, version, funds };
       const spec = planJob(options, work, chain, IDENTITY);
       const window = windowSeconds(spec, steps * BigInt(spec.batchSize));
-      return { ...spec, ...decodeExtension(spec), spec, steps, window, cost: estimateCost(spec, measured, TERMS) };
+      return {
+        ...spec,
+        ...decodeExtension(spec),
+        spec,
+        steps,
+        window,
+        cost: estimateCost(spec, measured, TERMS, funds),
+      };
     }
 
     it("has windows of a few task durations, and backups soon after a batch is due", () => {
@@ -316,6 +323,18 @@ describe("planning a job", () => {
           expect((bonds * Number(job.bond)) / 1e18).to.be.below(500);
         }),
       );
+    });
+
+    it("fits a job to a small balance: first a lower step limit, then fewer batches at once", () => {
+      // The job costs 0.03 CON, and would reserve 1.08 CON at its usual limit.
+      const [some, little, none] = ["0.5", "0.05", "0"].map((has) => planned(16, 20, {}, { funds: con(has) }));
+      expect(some.limits.steps / some.steps).to.equal(4n);
+      expect(some.cost.suggestedBudget).to.equal(some.cost.tiedUp);
+      expect(some.cost.tiedUp <= con("0.25")).to.equal(true);
+      expect(little.limits.steps).to.equal(2n * little.steps);
+      const { suggestedBudget, expected, worstCase } = little.cost;
+      expect(suggestedBudget > expected + worstCase && suggestedBudget <= con("0.05")).to.equal(true);
+      expect(none.cost.suggestedBudget).to.equal(suggestedBudget);
     });
 
     it("keeps the short windows of short tasks on the local chain", () => {

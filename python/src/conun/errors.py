@@ -43,6 +43,11 @@ class Caller:
     def warn(self, text: str) -> None:
         warnings.warn_explicit(text, ResultMayDiffer, *self._place)
 
+    @property
+    def is_strict(self) -> bool:
+        """Whether a filter may turn `warn` into an error."""
+        return any(action == "error" and issubclass(ResultMayDiffer, kind) for action, _, kind, *_ in warnings.filters)
+
 
 class ResultReplaced(UserWarning):
     """A result that the loop has given was found wrong since."""

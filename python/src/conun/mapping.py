@@ -97,8 +97,9 @@ def map(
     progress: False shows nothing but warnings.
     options: further ones of `conun job map`, such as ["--memory", "2048"].
     seed: makes random numbers reproducible; else each map draws new ones.
-    trial: before paying, the function runs on the first two inputs in a fork of this process, side effects included,
-        and a `ResultMayDiffer` warns if the sandbox gives other results. False for none, or a time limit in seconds.
+    trial: the function runs on the first two inputs in a fork of this process, side effects included, and a
+        `ResultMayDiffer` warns if the sandbox gives other results: before paying, unless tasks take seconds and the
+        warning is not an error. False for none, or a time limit in seconds.
     """
     if not callable(function):
         raise TypeError("The function comes first: conun.map(function, inputs).")

@@ -11,7 +11,7 @@ from .arrivals import Answer, Arrivals
 from .command import Command
 from .display import Display
 from .errors import Caller, ConunError, ResultReplaced, TaskFailed
-from .parcel import Parcel
+from .parcel import TRIAL_INPUTS, Parcel
 from .receiving import answer_of, error_of
 from .trial import Trial
 from .verdict import describe_difference, obstacle_in
@@ -33,8 +33,10 @@ class Run:
         self._parcel, self.choices, self._caller = parcel, choices, caller
         self._arrivals = Arrivals(choices.ordered)
         self._trial: Trial | None = None
-        # The results of the command's own trial, while it waits for leave to post.
+        # The results of the command's own trial, until they are compared.
         self._tried: dict[int, Answer] | None = None
+        # If the job is posted before that trial ends: the results that the comparison still needs.
+        self._awaited: set[int] | None = None
         self._command: Command | None = None
         self._error: ConunError | None = None
         self._is_cancelled = False
@@ -50,7 +52,8 @@ class Run:
             raise ConunError("A task cannot start a map of its own.")
         if self.total and not self._is_cancelled:
             seconds = self.choices.trial_seconds
-            self._command = Command(self._parcel, [*self.choices.flags, *(["--review"] if seconds else [])])
+            review = "--review" if self._caller.is_strict else "--post-early"
+            self._command = Command(self._parcel, [*self.choices.flags, *([review] if seconds else [])])
             if seconds:
                 self._trial = Trial(self._parcel, seconds, self._command.wake)
             self._display = Display(self.total, self.choices.progress)
@@ -68,12 +71,15 @@ class Run:
         while self._arrivals.given < self.total and not self._is_cancelled:
             is_over = command.is_over
             self._hear(command)
-            if self._tried is not None and self._trial and self._trial.is_over:
+            if self._tried is not None and self._trial and self._trial.is_over and not self._awaited:
                 self._review(self._trial, self._tried)
                 self._tried = None
-                command.post()
+                if self._awaited is None:
+                    command.post()
+            # The warning comes before the first result, unless the command has failed.
+            is_comparing = self._tried is not None and not (is_over and (self._error or self._awaited != set()))
             # `zip` never asks for more than the last one, which so waits for the last checks.
-            is_held = self._arrivals.given == self.total - 1 and not is_over
+            is_held = is_comparing or (self._arrivals.given == self.total - 1 and not is_over)
             if not is_held and (taken := self._arrivals.take()):
                 index, answer = taken
                 value, printed = answer_of(index, *answer, self._parcel.decoder)
@@ -82,9 +88,9 @@ class Run:
                 if self.choices.raises and isinstance(value, TaskFailed):
                     raise value
                 yield index, value
-            elif is_over:
+            elif is_over and not is_comparing:
                 raise self._failure()
-            elif not command.is_over:
+            elif is_over or not command.is_over:
                 self._display.show(len(self._arrivals))
                 yield None
 
@@ -133,6 +139,9 @@ class Run:
                     self._tried = {
                         one["index"]: (one["outcome"], base64.b64decode(one["stdoutBase64"])) for one in results
                     }
+                    if "running" in event:
+                        self._awaited = set(range(TRIAL_INPUTS)).intersection(event["running"])
+                        command.post()
                 case {"event": "posted", "jobId": job}:
                     self.job = job
                     self._display.note(f"job {job}")
@@ -144,6 +153,9 @@ class Run:
                     self._error = error_of(event)
 
     def _arrived(self, index: int, outcome: str, output: bytes) -> None:
+        if self._tried is not None and self._awaited and index in self._awaited:
+            self._awaited.remove(index)
+            self._tried[index] = outcome, output
         if self._arrivals.add(index, (outcome, output)):
             self.replaced[index], _ = answer_of(index, outcome, output, self._parcel.decoder)
             words = f"The result of input {index} in job {self.job} was wrong: take `results.replaced[{index}]`."

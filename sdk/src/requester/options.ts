@@ -125,8 +125,13 @@ export interface JobOptions {
    * chain, or if the budget does not hold all tasks at the highest step limit.
    */
   readonly postEarly?: "whole" | "starter" | false | undefined;
-  /** Called when the trial of a job that was posted early has ended. If it throws, the job is cancelled. */
-  readonly onTrialEnded?: ((measured: Measurement) => void) | undefined;
+  /** Called if a job waits for its trial only because of its budget, with the wei that posting early would reserve. */
+  readonly onTrialAwaited?: ((needed: bigint) => void) | undefined;
+  /**
+   * Called when the trial of a job that was posted early has ended, with the job's expected cost in wei. If it throws, the job
+   * is cancelled.
+   */
+  readonly onTrialEnded?: ((measured: Measurement, expected: bigint) => void) | undefined;
   /** Called if a starter budget could not be topped up. The job goes on with what it has. */
   readonly onTopUpError?: ((error: unknown) => void) | undefined;
   /** Called with the result of each task that is run here, by its index in the job. */

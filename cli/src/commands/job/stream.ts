@@ -27,7 +27,10 @@ import { type MapOrder, postMap } from "./submit/post-map.ts";
 import { forgetJob } from "./submit/unfinished.ts";
 import { type RunSettings, showRun } from "./track/run.ts";
 
-type StreamOptions = JobOptions & InputSource & WaitingOptions & SourceOptions & { readonly review?: boolean };
+type StreamOptions = JobOptions &
+  InputSource &
+  WaitingOptions &
+  SourceOptions & { readonly review?: boolean; readonly postEarly?: boolean };
 
 export async function streamCommand(given: Context, program: string, options: StreamOptions): Promise<void> {
   if ([options.lines, options.csv, options.jsonl].includes("-")) {
@@ -42,13 +45,28 @@ export async function streamCommand(given: Context, program: string, options: St
     const loaded = await loadTold(context, conun, await programAt(context, program, options));
     const { inputs } = await findRowForm(context, conun, loaded, opened, options);
     const warnOfFiles = fileWarning(context);
-    const review: MapOrder["review"] = async (tried) => {
+    const review: MapOrder["review"] = async ({ tried = [], trial }) => {
       for (const one of tried) warnOfFiles(one);
       if (options.review !== true) return;
       const results = tried.map((one) => resultFields(one.task, one));
-      await Promise.all([reader.approval(context.signal), tell(context, { event: "trial", results })]);
+      const running = trial && [...trial.running.keys()];
+      await Promise.all([reader.approval(context.signal), tell(context, { event: "trial", results, running })]);
     };
-    const order = { program: loaded, inputs, options, out: undefined, sending: given.signal, review };
+    let hasTrial = false;
+    const onTrial = (): void => {
+      hasTrial = true;
+    };
+    const mayPostEarly = options.review !== true || options.postEarly === true;
+    const order = {
+      program: loaded,
+      inputs,
+      options,
+      out: undefined,
+      sending: given.signal,
+      review,
+      mayPostEarly,
+      onTrial,
+    };
     const job = await postMap({ ...context, yes }, conun, order, bar).catch((error: unknown) => {
       throw postingFailed(context, conun, error);
     });
@@ -60,7 +78,7 @@ export async function streamCommand(given: Context, program: string, options: St
     const onRepost = (repost: Repost): void => void (repost.kind === "posted" && posted.add(repost.jobId));
     const repost = { ...repostOptions(context, options), onRepost };
     try {
-      await tellResults(context, conun, job, { ...options, final: true, repost }, warnOfFiles);
+      await tellResults(context, conun, job, { ...options, final: true, repost, hasTrial }, warnOfFiles);
     } catch (error) {
       if (!reader.gone.aborted) throw error;
       for (const id of posted) {

@@ -86,7 +86,9 @@ export function estimateCost(
   const fees = ceilDiv(gross * BigInt(terms.requesterFee), MILLION);
   const expected = gross + fees;
   const atOnce = spec.resolver === NOBODY ? BATCHES_AT_ONCE.votes : BATCHES_AT_ONCE.proofs;
-  const wished = max(expected + expected / 5n + worstCase, atOnce * worstCase);
+  const several = min(tiedUp, atOnce * worstCase);
+  // An account that cannot reserve that much runs fewer batches at once.
+  const wished = max(expected + expected / 5n + worstCase, funds === undefined || several <= funds ? several : 0n);
   // While the trial runs, only the step limit bounds the cost.
   const suggestedBudget = measured?.trial === undefined ? min(tiedUp, max(wished, little(expected, funds))) : tiedUp;
   return { worstCase, tiedUp, expected, fees, suggestedBudget };

@@ -22,7 +22,7 @@ export function allowsEarly(options: EstimateOptions, chain: ChainView): boolean
 
 /**
  * Whether a job of single tasks at the highest step limit is affordable: the budget holds all of them at once, so that it
- * cannot stall, and workers can afford its bonds.
+ * cannot stall, and workers can afford its bonds. If only the budget is too small, `onTrialAwaited` is told.
  *
  * @param measured Lower bounds, from the trial so far.
  * @param funds Wei of CON that the requester has.
@@ -36,8 +36,11 @@ export function affordsEarly(
 ): boolean {
   const work = { programId: ZERO_HASH, tasksRoot: ZERO_HASH, manifestDigest: ZERO_HASH, taskCount, measured };
   const spec = planJob(options, work, chain, { requester: NOBODY, salt: ZERO_HASH });
+  if (spec.maxStepPrice > AMPLE_PRICE) return false;
   const { tiedUp } = estimateCost(spec, measured, chain.terms);
-  return tiedUp <= (options.budget ?? funds / FUNDS_PARTS) && spec.maxStepPrice <= AMPLE_PRICE;
+  const isAffordable = tiedUp <= (options.budget ?? funds / FUNDS_PARTS);
+  if (!isAffordable) options.onTrialAwaited?.(tiedUp);
+  return isAffordable;
 }
 
 /** Wei of a job's budget that go into escrow before any trial task has succeeded. */

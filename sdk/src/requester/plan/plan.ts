@@ -9,7 +9,7 @@ import { MODEST_STEPS } from "../../protocol/speeds.ts";
 import { DEFAULT_LIMITS, type EstimateOptions } from "../options.ts";
 import { bestBatchSize, evenBatchSize, LEAST_WORKERS } from "./batching.ts";
 import { isFastChain, measuredSpeed, planBackupDelay, planNotice, planReplaySpeed } from "./clocks.ts";
-import { BATCHES_AT_ONCE, type CostView, LITTLE, reservedBy, stepsHeldBy } from "./cost.ts";
+import { BATCHES_AT_ONCE, type CostView, FUNDS_PARTS, LITTLE, reservedBy, stepsHeldBy } from "./cost.ts";
 import { mostPaid, planAuditRate, planProvableBond, planResolver, planWindow, stepsInWindow } from "./judge.ts";
 import type { Measurement } from "./measure.ts";
 import { type Prices, planBatchPrices, planPrices, type Quote, stepsWorthGas } from "./prices.ts";
@@ -44,6 +44,8 @@ export interface ChainView {
   readonly version?: 1 | 2 | undefined;
   /** Workers that were at work of late. */
   readonly workers?: number | undefined;
+  /** Wei of CON that the requester has; plenty if left out. */
+  readonly funds?: bigint | undefined;
   /** Seconds until the project that pays for it may do so. */
   readonly notice?: number | undefined;
   /** What work costs there; the default prices if left out. */
@@ -85,7 +87,7 @@ export function planJob(
   const cost: CostView = { ...planPrices(options, chain.quote), replicas, maxReplicas, fee: chain.terms.requesterFee };
   const budget = isSponsored({ project, budget: options.budget }) ? undefined : options.budget;
   const isAmple = version === 2 && isFastChain(chain.parameters);
-  const limits = isAmple ? { ...tight, steps: max(tight.steps, ampleSteps(options, work, cost)) } : tight;
+  const limits = isAmple ? { ...tight, steps: max(tight.steps, ampleSteps(options, work, cost, chain)) } : tight;
   const workers = Math.max(LEAST_WORKERS, chain.workers ?? 0);
   const { asksInTurn } = chain;
   const kind = {
@@ -206,16 +208,22 @@ function planSteps(options: EstimateOptions, { measured, taskCount }: WorkView, 
  * A step limit that heavy-tailed tasks seldom reach, for version 2, where it does not lengthen the window; zero if the plan has
  * no such choice. It is bounded by what the limit still costs: the budget that batches reserve, and the workers' bonds.
  */
-function ampleSteps(options: EstimateOptions, { measured, taskCount }: WorkView, cost: CostView): bigint {
+function ampleSteps(
+  options: EstimateOptions,
+  { measured, taskCount }: WorkView,
+  cost: CostView,
+  { funds }: ChainView,
+): bigint {
   const isFixed = options.limits?.steps !== undefined || options.bond !== undefined || cost.stepPrice > AMPLE_PRICE;
   if (isFixed || measured === undefined || measured.cut || measured.tasks >= taskCount) return 0n;
   const { maxSteps, meanSteps } = measured;
   const tasks = BigInt(taskCount);
+  const available = options.budget ?? (funds === undefined ? undefined : funds / FUNDS_PARTS);
   const bounds = [
     (maxSteps < LONG_TASKS.steps ? STEP_MARGIN : LONG_TASKS.margin) * maxSteps,
     // A suggested budget then holds all batches at once, and has room for a repost.
     max(STEP_MARGIN * meanSteps, stepsHeldBy(LITTLE / 2n, tasks, cost)),
-    ...(options.budget === undefined ? [] : [stepsHeldBy(options.budget, tasks, cost)]),
+    ...(available === undefined ? [] : [stepsHeldBy(available, tasks, cost)]),
     PROVABLE_STEPS / BigInt(Math.max(1, Math.trunc(options.batchSize ?? 1) || 1)),
   ];
   return bounds.reduce(min, stepCeiling(options));

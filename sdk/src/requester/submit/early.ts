@@ -6,7 +6,7 @@ import { ConunError } from "../../errors/error.ts";
 import type { JobId } from "../../protocol/primitives.ts";
 import type { JobState } from "../../protocol/state.ts";
 import type { MapOptions } from "../options.ts";
-import type { Trial } from "../plan/measure.ts";
+import type { Measurement, Trial } from "../plan/measure.ts";
 
 /** The trial of a prepared job. */
 export interface PreparedTrial extends Trial {
@@ -15,10 +15,15 @@ export interface PreparedTrial extends Trial {
   readonly onTopUpError?: ((error: unknown) => void) | undefined;
 }
 
-/** A trial whose end the caller judges too. */
-export function prepareTrial(trial: Trial, topUp: bigint, { onTrialEnded, onTopUpError }: MapOptions): PreparedTrial {
+/** A trial whose end the caller judges too. @param costOf Wei that the job is expected to cost. */
+export function prepareTrial(
+  trial: Trial,
+  topUp: bigint,
+  costOf: (measured: Measurement) => bigint,
+  { onTrialEnded, onTopUpError }: MapOptions,
+): PreparedTrial {
   const ended = trial.ended.then((measured) => {
-    if (measured !== undefined) onTrialEnded?.(measured);
+    if (measured !== undefined) onTrialEnded?.(measured, costOf(measured));
     return measured;
   });
   ended.catch(() => undefined); // nobody listens unless the job is posted

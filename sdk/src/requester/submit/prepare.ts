@@ -190,7 +190,8 @@ async function storeAndPlan(
     await storage.expectOutputs(expectedOf(client, spec, manifest.cid, playing), { signal });
   }
   const tried = (measured ?? options.measured)?.results?.filter(({ steps }) => steps <= spec.limits.steps) ?? [];
-  const trial = measured?.trial && prepareTrial(measured.trial, whole.budget - spec.budget, options);
+  const costOf = (ended: Measurement): bigint => estimateCost(spec, ended, chain.terms).expected;
+  const trial = measured?.trial && prepareTrial(measured.trial, whole.budget - spec.budget, costOf, options);
   return { spec, hint: manifest.hint, measured, cost, tried, ...(trial && { trial }) };
 }
 
@@ -267,7 +268,7 @@ export async function planWork(
     hasChoice ? workersAtWork(client, options.signal) : undefined,
     fundsOf(client, options),
   ]);
-  const plan = planJob(options, work, { ...chain, workers }, identity);
+  const plan = planJob(options, work, { ...chain, workers, funds }, identity);
   const own = estimateCost(plan, work.measured, chain.terms, funds);
   const isSure = work.measured !== undefined && work.measured.tasks >= work.taskCount;
   const longest = { ...plan, taskCount: 1n, limits: { ...plan.limits, steps: stepCeiling(options) } };

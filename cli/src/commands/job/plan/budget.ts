@@ -22,7 +22,7 @@ import { describeShortfall } from "../track/short.ts";
 import { askSpending, confirmSpending, describeEstimate, warningsOf } from "./confirm.ts";
 import { doneHere, doneHereText, type OwnResult } from "./done-here.ts";
 import { showMeasuring } from "./measuring.ts";
-import { planLines, readerOf, shortPlan, timeRows } from "./plan-lines.ts";
+import { describeTrialEnd, describeTrialWait, planLines, readerOf, shortPlan, timeRows } from "./plan-lines.ts";
 import { showPreparing } from "./preparing.ts";
 import {
   describeEmptiness,
@@ -35,7 +35,8 @@ import {
   requireAble,
 } from "./warnings.ts";
 
-export interface Agreed extends Pick<EstimateOptions, "postEarly" | "onTrialEnded" | "onTopUpError"> {
+export interface Agreed
+  extends Pick<EstimateOptions, "postEarly" | "onTrialAwaited" | "onTrialEnded" | "onTopUpError"> {
   readonly budget: bigint;
   /** What the estimate found: no task is run here twice. */
   readonly measured?: Measurement | undefined;
@@ -78,8 +79,10 @@ export async function agreeOnBudget(
   };
   const early = {
     postEarly: mayPostEarly && !context.dryRun && (options.budget === undefined ? "starter" : "whole"),
-    onTrialEnded: (measured) => {
+    onTrialAwaited: (needed) => context.out.note(describeTrialWait(needed, options.budget !== undefined)),
+    onTrialEnded: (measured, expected) => {
       requireAble(measured, isUnseen, "posted");
+      context.out.note(describeTrialEnd(measured, expected));
       warn(describeFailures(measured));
       warnOfResults(measured);
       warn(describeSlowness(measured));
@@ -113,7 +116,7 @@ export async function agreeOnBudget(
     };
   }
   const { signal } = context;
-  const asked = { ...estimateOptions(options), taskCount, postEarly: early.postEarly };
+  const asked = { ...estimateOptions(options), taskCount, ...early };
   const estimate = await estimateTold(context, conun, program, inputs(), asked);
   const budget = options.budget ?? estimate.suggestedBudget;
   // With a key the job may be posted, and paid, already.

@@ -1,5 +1,5 @@
 import { duration } from "@conun/cli-kit";
-import { batchCount, type Estimate, expectedWindow, NOBODY } from "@conun/sdk";
+import { batchCount, type Estimate, expectedWindow, type Measurement, NOBODY } from "@conun/sdk";
 import { pricePerHour, type Rates } from "@conun/sdk/protocol";
 import type { Context } from "../../../globals.ts";
 import { aboutCon, describeRates, type Reader, withWorth } from "../../../output/money.ts";
@@ -22,14 +22,35 @@ export function shortPlan(
 ): string {
   const { spec, measured, expected } = plan;
   const hour = `${withWorth(pricePerHour(spec.maxStepPrice), rates, reader)} per thread-hour`;
-  const cost = measured?.trial ? hour : `${costBound(measured)} ${withWorth(expected, rates, reader)}`;
+  const cost = measured?.trial
+    ? `not known yet: ${hour} that tasks use`
+    : `${costBound(measured)} ${withWorth(expected, rates, reader)}`;
   const final = `final ${measured?.cut ? "more than " : ""}${duration(expectedWindow(plan))} after they arrive`;
   return pairs([
     ["tasks", describeTasks(plan)],
     ["cost", `${cost}; ${describeRates(rates, reader)}`],
-    ["budget", budget === 0n ? "its project pays" : `at most ${aboutCon(budget)}; the unspent part is refunded`],
+    ["budget", describeBudget(plan, budget)],
     ["results", `${describeGuarantee(spec)}; ${final}`],
   ]);
+}
+
+function describeBudget({ spec, measured }: Plan, budget: bigint): string {
+  if (budget === 0n) return "its project pays";
+  if (!measured?.trial) return `at most ${aboutCon(budget)}; the unspent part is refunded`;
+  const limit = duration((measured.seconds * Number(spec.limits.steps)) / Number(measured.meanSteps));
+  return `up to ${aboutCon(budget)} is reserved in case every task runs to its limit, about ${limit}; the unspent part is refunded`;
+}
+
+/** What replaces the plan's unknowns once the trial of a job that was posted early has ended. */
+export function describeTrialEnd({ seconds, cut }: Measurement, expected: bigint): string {
+  const bound = cut ? "at least" : "about";
+  return `measured: ${bound} ${duration(seconds)} per task, so the job should cost ${bound} ${aboutCon(expected)}`;
+}
+
+/** Why a job is not posted while its trial runs. @param needed Wei that this would reserve. */
+export function describeTrialWait(needed: bigint, hasBudget: boolean): string {
+  const limit = hasBudget ? "its budget" : "half of your CON";
+  return `measuring before posting: with tasks of unknown length, the job would reserve ${aboutCon(needed)}, more than ${limit}`;
 }
 
 function describeTasks({ spec, measured }: Plan): string {

@@ -26,8 +26,8 @@ export interface MapOrder extends Pick<Known, "rows" | "takeOwn" | "mayPostEarly
   readonly sending?: AbortSignal;
   /** Called if the job is posted with a starter budget, which the trial of this process tops up. */
   readonly onTrial?: () => void;
-  /** Gets the results of the tasks that were run locally. Nothing is posted before it resolves, or if it rejects. */
-  readonly review?: ((tried: NonNullable<PreparedJob["tried"]>) => Promise<void>) | undefined;
+  /** Gets the job with the results of its local trial so far. Nothing is posted before it resolves, or if it rejects. */
+  readonly review?: ((prepared: PreparedJob) => Promise<void>) | undefined;
 }
 
 /**
@@ -62,7 +62,7 @@ export async function postMap(
   try {
     return await postAgreed(context, conun, { program, inputs: inputs.read() }, posting, async (prepared) => {
       bar.end();
-      await order.review?.(prepared.tried ?? []);
+      await order.review?.(prepared);
       if (before !== undefined && job === "anew") {
         await forgetJob(before.jobId);
         if (out !== undefined) await unmark(out, before.jobId);
