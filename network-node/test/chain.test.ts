@@ -4,9 +4,10 @@ import { SUPPLY } from "@conun/contracts/deploy";
 import { con } from "@conun/sdk";
 import { httpStorage } from "@conun/sdk/storage";
 import { expect } from "chai";
-import { Contract, id, Wallet } from "ethers";
+import { Contract, Interface, id, Wallet } from "ethers";
 import { until } from "../../test/lib/until.ts";
 import { headOf } from "../src/consensus/head.ts";
+import { newReceipts } from "../src/gateway/new-receipts.ts";
 import type { Member, MemberFolder, OwnDeployment } from "../src/index.ts";
 import { describeWithEngines, startNetwork, type TestNetwork } from "./lib/network.ts";
 
@@ -47,6 +48,36 @@ describeWithEngines("a network of two members", () => {
     // Less than a gwei of what the founder has paid came with a member's first fees.
     expect(Number(outside.reduce((sum, coins) => sum + coins, burned) - held)).to.be.within(0, 1e9);
     expect((await coinsOf(deployment.exchange)) + held >= SUPPLY).to.equal(true);
+  });
+
+  it("reads the same gas and logs from raw receipts as geth reports, for each type of transaction", async () => {
+    const [provider, wallet] = [network.provider(), network.wallet()];
+    const first = await wallet.getNonce();
+    const data = new Interface(conunTokenAbi).encodeFunctionData("transfer", [Wallet.createRandom().address, 1]);
+    const requests = [
+      { type: 0, to: FRIEND },
+      { type: 1, to: deployment.token, data },
+      // Logs 100,000 bytes, so that geth's answer arrives in several parts.
+      { type: 2, data: "0x620186a05fa0" },
+    ];
+    const hashes = [];
+    // The first nonce goes last, so that they share a block.
+    for (const [index, request] of [...requests.entries()].reverse()) {
+      hashes.push((await wallet.sendTransaction({ ...request, nonce: first + index, gasLimit: 1_000_000 })).hash);
+    }
+    const { chain } = network.members[0] as Member;
+    const receiptsOf = newReceipts(chain);
+    const found = new Map();
+    await until("all are mined", async () => {
+      for (const [hash, receipt] of await receiptsOf(new Set(hashes))) found.set(hash, receipt);
+      return found.size === hashes.length;
+    });
+    for (const hash of hashes) {
+      await provider.waitForTransaction(hash);
+      const { gasUsed, logs } = await provider.send("eth_getTransactionReceipt", [hash]);
+      expect(found.get(hash)).to.deep.equal({ gasUsed, logs: logs.map(({ topics, data }) => ({ topics, data })) });
+    }
+    expect(hashes.map((hash) => found.get(hash).logs.length)).to.deep.equal([1, 1, 0]);
   });
 
   it("makes blocks while a member's storage process is stuck, and has its content again after it is killed", async () => {

@@ -147,4 +147,23 @@ describe("a proposed block", () => {
     await application.finalize(block([ZeroHash]));
     expect(executed.map(({ blobHashes }) => blobHashes)).to.deep.equal([[], [ZeroHash]]);
   });
+
+  it("stops the notices of pending transactions if it has transactions, and starts them again if it is empty", async () => {
+    const watched = [];
+    const nothing = async () => undefined;
+    const application = new ChainApplication(
+      { origin: ZeroHash, head: PARENT, onBlock: nothing },
+      {
+        execution: { execute: nothing, finalize: nothing, watchPool: async (isOn) => void watched.push(isOn) },
+        clock: new ChainClock(PARENT.time, true),
+      },
+    );
+    const [{ payload }] = fc.sample(proposals, 1);
+    for (const transactions of [["0x01"], []]) {
+      const fields = { logsBloom: `0x${"00".repeat(256)}`, transactions };
+      await application.finalize(encodeProposal({ payload: { ...payload, ...fields }, blobHashes: [] }));
+      await application.commit();
+    }
+    expect(watched).to.deep.equal([false, true]);
+  });
 });

@@ -1,6 +1,6 @@
 import { setImmediate as tick } from "node:timers/promises";
 import { expect } from "chai";
-import { Signature, Transaction, ZeroAddress } from "ethers";
+import { encodeRlp, Signature, Transaction, toBeHex, ZeroAddress } from "ethers";
 import fc from "fast-check";
 import "../../test/lib/seed.ts";
 import { until } from "../../test/lib/until.ts";
@@ -175,19 +175,20 @@ describe("a validator's limits for clients", () => {
       const blocks = [[], ["0xa", "0xb", "0xother"], ["0xforeign"], ["0xc"]];
       const asked = [];
       let number = 2;
-      const ask = async (method, block) => {
-        asked.push(`${method} ${Number(block)}`);
-        const transactions = blocks[Number(block)];
-        return method === "eth_getBlockReceipts"
-          ? transactions.map((hash) => ({ transactionHash: hash }))
-          : { transactions };
+      const ask = async (_, block) => {
+        asked.push(`block ${Number(block)}`);
+        return { transactions: blocks[Number(block)] };
       };
-      const receiptsOf = newReceipts({ current: { head: () => ({ number }), rpc: { ask } } });
-      expect([...(await receiptsOf(new Set(["0xa", "0xb", "0xc"]))).keys()]).to.include.members(["0xa", "0xb"]);
-      expect(asked.splice(0).filter((one) => one.includes("Receipt"))).to.deep.equal(["eth_getBlockReceipts 1"]);
+      const rawReceipts = async (block) => {
+        asked.push(`receipts ${block}`);
+        return blocks[block].map((_, index) => encodeRlp(["0x01", toBeHex(21_000 * (index + 1)), "0x", []]));
+      };
+      const receiptsOf = newReceipts({ current: { head: () => ({ number }), rpc: { ask }, rawReceipts } });
+      expect([...(await receiptsOf(new Set(["0xa", "0xb", "0xc"]))).keys()]).to.deep.equal(["0xa", "0xb"]);
+      expect(asked.splice(0).filter((one) => one.includes("receipts"))).to.deep.equal(["receipts 1"]);
       number = 3;
       expect([...(await receiptsOf(new Set(["0xc"]))).keys()]).to.deep.equal(["0xc"]);
-      expect(asked).to.deep.equal(["eth_getBlockByNumber 3", "eth_getBlockReceipts 3"]);
+      expect(asked).to.deep.equal(["block 3", "receipts 3"]);
     });
 
     it("read tip and gas of every kind of transaction", () => {

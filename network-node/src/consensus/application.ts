@@ -87,6 +87,8 @@ export class ChainApplication implements Application {
   async commit(): Promise<void> {
     const payload = this.#decided as Payload;
     await this.#modules.execution.finalize(payload.blockHash);
+    // Several blocks follow one with transactions in any case (see Waker), so a busy chain needs no notices.
+    await this.#modules.execution.watchPool(payload.transactions.length === 0);
     this.#head = headOf({
       ...payload,
       hash: payload.blockHash,

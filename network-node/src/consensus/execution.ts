@@ -11,7 +11,7 @@ export interface ExecutionOptions {
   readonly rpcPort: number;
   /** What geth and this program share. */
   readonly secret: Uint8Array;
-  /** Called when a transaction has come that can be mined. */
+  /** Called when a transaction has come that can be mined, while the pool is watched. */
   readonly onPending: () => void;
 }
 
@@ -39,13 +39,15 @@ export class Execution {
   /** For all that anybody may ask a node. */
   readonly rpc: Rpc;
   readonly #engine: Rpc;
+  #subscription: string | undefined;
 
   static async connect({ enginePort, rpcPort, secret, onPending }: ExecutionOptions): Promise<Execution> {
     const engine = await Rpc.connect(`ws://127.0.0.1:${enginePort}`, { authorization: `Bearer ${tokenOf(secret)}` });
     try {
       const rpc = await Rpc.connect(`ws://127.0.0.1:${rpcPort}`, {}, onPending);
-      await rpc.ask("eth_subscribe", "newPendingTransactions");
-      return new Execution(engine, rpc);
+      const execution = new Execution(engine, rpc);
+      await execution.watchPool(true);
+      return execution;
     } catch (error) {
       engine.close();
       throw error;
@@ -64,6 +66,15 @@ export class Execution {
 
   async block(which: "latest" | "earliest"): Promise<Head> {
     return headOf(await this.rpc.ask<BlockFields>("eth_getBlockByNumber", which, false));
+  }
+
+  /** Turns the calls of `onPending` on or off. geth sends one message for each transaction. */
+  async watchPool(isOn: boolean): Promise<void> {
+    if (isOn) this.#subscription ??= await this.rpc.ask<string>("eth_subscribe", "newPendingTransactions");
+    else if (this.#subscription !== undefined) {
+      await this.rpc.ask("eth_unsubscribe", this.#subscription);
+      this.#subscription = undefined;
+    }
   }
 
   /** Has geth build a block of the transactions that wait. */

@@ -1,4 +1,5 @@
 import { mkdir, rm } from "node:fs/promises";
+import { toQuantity } from "ethers";
 import { confirmSnapshot } from "../backup/confirm.ts";
 import { serveAbci } from "../consensus/abci.ts";
 import { ChainApplication } from "../consensus/application.ts";
@@ -11,7 +12,7 @@ import { askComet, startComet } from "../engines/cometbft.ts";
 import { askExternal } from "../engines/external.ts";
 import type { EngineName, Engines } from "../engines/find.ts";
 import { startGeth } from "../engines/geth.ts";
-import { newAdminSocket } from "../engines/geth-admin.ts";
+import { askGethAdmin, newAdminSocket } from "../engines/geth-admin.ts";
 import { type Guard, startProcess } from "../engines/process.ts";
 import { dataPath, type MemberFolder } from "../folder/folder.ts";
 import { accountOf } from "../folder/keys.ts";
@@ -39,6 +40,8 @@ export interface Chain extends Running {
   /** Its geth. */
   readonly rpc: Rpc;
   head(): Head;
+  /** The receipts of a block in their consensus encoding, as hexadecimal. */
+  rawReceipts(block: number): Promise<readonly string[] | undefined>;
   /** Whether it has the contracts, and has fetched the blocks that were made while it was away. Never throws. */
   isCaughtUp(): Promise<boolean>;
   /** Tells the engines who the other members are now. */
@@ -115,6 +118,7 @@ export async function startChain(options: ChainOptions): Promise<Chain> {
   return {
     rpc: execution.rpc,
     head: () => head,
+    rawReceipts: (block) => askGethAdmin(admin, "debug_getRawReceipts", toQuantity(block)),
     isCaughtUp: () => (caughtUp ??= askCaughtUp()),
     connect: peerKeeper(settings, admin, peers),
     // The end of geth says more than that of the connections to it.
