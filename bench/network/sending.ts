@@ -9,6 +9,8 @@ import { type Host, type Members, poll } from "./members.ts";
 const SAMPLES = 21;
 /** Transfers of each member's account, and of one request. */
 const [EACH, BATCH] = [1_500, 50];
+/** Between requests for the last receipt. They take processor time from the validators, and the delay counts as theirs. */
+const POLL_MS = 200;
 const TOKEN = new Interface(conunTokenAbi);
 
 /** So many transfers of CON from a member's account, each to somebody new, signed. */
@@ -56,7 +58,7 @@ export async function transfers({ hosts, context: { signal } }: Members): Promis
         if (refused !== undefined) throw new Error(`a transfer was refused: ${JSON.stringify(refused)}`);
         last = answers.at(-1)?.result;
       }
-      await poll(50, () => host.ask("eth_getTransactionReceipt", last), signal);
+      await poll(POLL_MS, () => host.ask("eth_getTransactionReceipt", last), signal);
     }),
   );
   const count = EACH * hosts.length;
