@@ -13,7 +13,7 @@ const scenario = (name: string): string => `test/scenarios/${name}.heavy.test.ts
  */
 export const FEATURES: Readonly<Record<string, readonly Entry[]>> = {
   "start/first-job": [`geth:${scenario("defaults")}`],
-  "start/first-worker": ["geth:test/scenarios/commands.test.ts"],
+  "start/first-worker": ["test/scenarios/commands.test.ts"],
   "start/install": [scenario("packages"), "scripts/test/release.heavy.test.ts"],
   "concepts/determinism": ["vm/test/browsers.test.ts"],
   "concepts/fraud-proofs": [`geth:${scenario("dispute-blocks")}`],
@@ -70,11 +70,11 @@ export const FEATURES: Readonly<Record<string, readonly Entry[]>> = {
     ...["chain", "coin", "engine-output", "gateway", "reach"].map((name) => `network-node/test/${name}.test.ts`),
   ],
   "operate/storage": ["test/scenarios/storage-group.test.ts", "sdk/test/storage/kubo.heavy.test.ts"],
-  "operate/worker": ["geth:test/scenarios/commands.test.ts", "worker-node/test/installation/update.heavy.test.ts"],
+  "operate/worker": ["test/scenarios/commands.test.ts", "worker-node/test/installation/update.heavy.test.ts"],
   "payments/channels": [browser("pay")],
   "payments/payouts": ["cli/test/pay-list.test.ts"],
   "payments/web-shop": ["cli/test/pay-shop.test.ts"],
-  "payments/x402": [["cli/test/demo-pay.heavy.test.ts", "all five scenes"], "geth:pay-node/test/x402/schemes.test.ts"],
+  "payments/x402": [["cli/test/demo-pay.heavy.test.ts", "all five scenes"], "pay-node/test/x402/schemes.test.ts"],
 };
 
 /** Each listed job with its pattern, if it has one. */

@@ -4,6 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect } from "chai";
 import { at } from "../../scripts/lib/workspace.ts";
+import { scriptOf } from "../lib/command.ts";
 import { type Program, start } from "../lib/process.ts";
 
 /** Runs a program in a folder of its own, with the home of the network. */
@@ -47,7 +48,7 @@ for (const commit of ["25cce15"]) {
     });
 
     it("a shell script around the commands", async () => {
-      const env = { CONUN_NODE: process.execPath, CONUN_MAIN: at("cli/src/main.ts") };
+      const env = { CONUN_NODE: process.execPath, CONUN_MAIN: scriptOf("cli/src/main.ts") };
       const { code, said } = await run(home, "script", ["sh", join(programs, "primes.sh"), primes], { env });
       expect(code, said).to.equal(0);
     });
