@@ -123,6 +123,13 @@ describe("a map that only a liar works for", function () {
     expect(await files("thrifty")).to.deep.equal({ texts: RIGHT, isMarked: false });
   });
 
+  it("fails, with right files, where --max-coins is too low for a challenge", async () => {
+    const { code, stderr } = await endOf(map("short", ...SLOW, "--max-coins", "0.000001"));
+    expect(code, stderr).to.equal(6);
+    expect(stderr).to.match(/RESULTS_UNCHALLENGED.*2 wrong batches could not be challenged.*--max-coins/s);
+    expect((await files("short")).texts).to.deep.equal(RIGHT);
+  });
+
   it("with play money its results are refuted without a question", async () => {
     const { code, stdout, stderr } = await endOf(map("refuted", ...SLOW, "--output", "json"));
     expect(code, stderr).to.equal(0);
