@@ -55,6 +55,16 @@ describe("what is said while one waits", () => {
     expect(said).to.deep.equal(["compiling", "posting"]);
   });
 
+  it("a log repeats the newest count, also one that it has left out", async () => {
+    const said: string[] = [];
+    const bar = waitingBar({ live: false, note: (line) => void said.push(line) } as Output, () => false, 200);
+    bar.tell(0.27, "27/100 results in");
+    bar.tell(0.29, "29/100 results in", true);
+    await until("it is repeated", () => said.length > 1);
+    bar.end();
+    expect(said[1]).to.match(/^29\/100 results in \(for /);
+  });
+
   it("a log has a line that stands still again, until the wait's end is named", async () => {
     const said: string[] = [];
     let [isNamed, asked] = [false, 0];

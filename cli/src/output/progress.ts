@@ -1,14 +1,17 @@
 import cliProgress from "cli-progress";
 import { type Drawn, hasLine, leaveLine, takeLine } from "./last-line.ts";
 import type { Output } from "./output.ts";
-import { remind } from "./reminder.ts";
+import { remind, SILENCE_MS } from "./reminder.ts";
 
 /** Milliseconds that anybody waits without hearing what for. */
 export const PATIENCE_MS = 2_000;
 
 export interface ProgressBar {
-  /** @param share From 0 to 1. */
-  tell(share: number, text: string): void;
+  /**
+   * @param share From 0 to 1.
+   * @param isMinor Whether a {@link waitingBar} may leave it out of a log that has had a line recently.
+   */
+  tell(share: number, text: string, isMinor?: boolean): void;
   end(): void;
 }
 
@@ -35,13 +38,17 @@ export function progressBar({ live, note }: Output, pauseMs = 0): ProgressBar {
  *
  * @param isNamed Whether the wait's end has been named.
  */
-export function waitingBar(out: Output, isNamed: () => boolean, silenceMs?: number): ProgressBar {
+export function waitingBar(out: Output, isNamed: () => boolean, silenceMs: number = SILENCE_MS): ProgressBar {
   const bar = progressBar(out);
   if (out.live) return bar;
   let last: { readonly text: string; readonly forget: () => void } | undefined;
+  let printedAt = Number.NEGATIVE_INFINITY;
   return {
-    tell(share, text) {
-      bar.tell(share, text);
+    tell(share, text, isMinor = false) {
+      if (!isMinor || performance.now() - printedAt >= silenceMs) {
+        bar.tell(share, text);
+        printedAt = performance.now();
+      }
       if (text === last?.text) return;
       last?.forget();
       last = { text, forget: remind(out.note, text, isNamed, silenceMs) };

@@ -27,7 +27,7 @@ export class JobScreen implements Disposable {
   readonly #conun: Conun;
   readonly #out: Context["out"];
   readonly #bar: ProgressBar;
-  /** Whether only each tenth of the job gets a line. */
+  /** Whether only each tenth of the job, and each minute, gets a line. */
   readonly #isSparse: boolean;
   readonly #silence: ReturnType<typeof watchSilence>;
   readonly #over = new AbortController();
@@ -114,14 +114,15 @@ export class JobScreen implements Disposable {
     const revealed = Math.max(progress.revealed, results - settled - refunded);
     const share = (settled + revealed + refunded) / tasks;
     const tenth = Math.floor(share * 10);
-    if (this.#isSparse && tenth === this.#tenth) return;
+    const isMinor = this.#isSparse && tenth === this.#tenth;
     this.#tenth = tenth;
     const checked = recomputed === 0 ? "" : `, ${recomputed} recomputed locally`;
     const text = this.context.verbose
       ? `${progressText({ ...progress, revealed })}${checked}`
       : `${settled + revealed}/${tasks} results in`;
     const seconds = (performance.now() - since) / 1000;
-    this.#bar.tell(share, text + etaText(settled + revealed - before, tasks - settled - revealed - refunded, seconds));
+    const eta = etaText(settled + revealed - before, tasks - settled - revealed - refunded, seconds);
+    this.#bar.tell(share, text + eta, isMinor);
   }
 
   /** Says once that the budget holds the job up. Where the chain is silent, it is tried again at the next change. */
