@@ -55,6 +55,8 @@ export interface Search extends Chances {
   readonly want: number;
   /** Batch to begin with; workers begin at different ones so that they seldom meet. */
   readonly cursor: bigint;
+  /** Whether to search from the cursor downwards. */
+  readonly isBackward?: boolean;
   /** Batches that are in hand already. */
   readonly busy: ReadonlySet<bigint>;
   /** Batches that could not be had a moment ago, and are left alone for a while. */
@@ -84,10 +86,11 @@ export function pickBatches(job: JobView, self: Self, options: Search): Picked {
     return { picks, skipped, cursor: options.cursor };
   }
   const window = batches < BigInt(WINDOW) ? Number(batches) : WINDOW;
+  const step = options.isBackward ? batches - 1n : 1n;
   let cursor = options.cursor % batches;
   for (let seen = 0; seen < window && picks.length < want; seen++) {
     if (!audits.has(cursor)) consider(cursor);
-    cursor = (cursor + 1n) % batches;
+    cursor = (cursor + step) % batches;
   }
   return { picks, skipped, cursor };
 }

@@ -23,6 +23,7 @@ function network(count: number, tasks: number, batches: readonly BatchView[] = [
   return atWork.map((self, n) => {
     const order = new ClaimOrder({
       ...{ clock: { now: () => NOW }, computer: { cores: 1 }, market: { jobs: [job], atWork } },
+      draws: { seedOf: () => undefined },
       ...{ pace: { seconds: () => 20, steps: () => 20 * SPEED }, preparer: { turnSeconds: TURN } },
     } as never);
     const prepared = { job, stepsPerSecond: SPEED / (n === 0 ? slowness : 1) } as PreparedJob;
@@ -31,6 +32,7 @@ function network(count: number, tasks: number, batches: readonly BatchView[] = [
     return {
       job,
       picks: (want = 1) => order.long(prepared, self, { ...search, want }, 1).picks.map(({ batch }) => batch),
+      short: (cursor) => order.short(prepared, self, { ...search, cursor, want: 3 }, 1).picks.map(({ batch }) => batch),
       audits: (isBusy = false) => order.audits(prepared, self, [0n], isBusy, FILL).size > 0,
     };
   });
@@ -46,6 +48,19 @@ describe("the order of claims", () => {
   it("fills 128 workers of 8 cores at once, without a collision", () => {
     const all = network(128, 10_000).flatMap(({ picks }) => picks(8));
     expect([all.length, new Set(all).size]).to.deep.equal([1_024, 1_024]);
+  });
+
+  it("takes another worker's short batches in the opposite direction, so that the two meet only once", () => {
+    const [owner, other] = network(2, 40);
+    const own = new Set([0n, 10n, 20n, 30n].flatMap(owner.short));
+    for (let batch = 0; batch < 40; batch++) {
+      if (!own.has(BigInt(batch))) owner.job.batches.set(BigInt(batch), claimed(batch, 7));
+    }
+    const left = [...own].sort((a, b) => Number(a - b));
+    expect(other.short(0n)).to.deep.equal([]);
+    time.tick(TURN * 1000);
+    expect(owner.short(0n)).to.deep.equal(left.slice(0, 3));
+    expect(other.short(39n)).to.deep.equal(left.slice(-3).reverse());
   });
 
   it("takes only batches of its sample where it has one, and waits for nobody", () => {

@@ -54,7 +54,8 @@ export class ClaimOrder extends Component<
     prepared.idleSince = idleSince;
     const turnMs = this.parts.preparer.turnSeconds * 1000;
     const isDue = (batch: bigint, slot: number) => steadyNow() >= idleSince + turns(batch, slot) * turnMs;
-    return pickBatches(job, self, { ...search, isDue });
+    // In their own direction, this worker would catch up with them and then repeat each batch that they run.
+    return pickBatches(job, self, { ...search, isDue, isBackward: true });
   }
 
   /**
