@@ -2,7 +2,9 @@ import { readFileSync } from "node:fs";
 import { expect } from "chai";
 import { openWire, type Wire } from "../../test/lib/proxy.ts";
 import { until } from "../../test/lib/until.ts";
+import { gasPriceOf } from "../src/dispute/actions/bonds.ts";
 import { type Conun, claim, con, runJob, workingCapital } from "../src/index.ts";
+import { Challenges } from "../src/requester/run/challenges.ts";
 import { Bench, type TestWorker } from "./support/bench.ts";
 
 const PROGRAM = readFileSync(new URL("../../examples/primes/primes.wasm", import.meta.url));
@@ -168,6 +170,39 @@ describe("runJob", function () {
     await bench.pass(2 * WINDOW);
     expect((await run.done).forgeries).to.include({ detected: 2, refuted: 1 });
     expect(run.of("unchallenged").map(({ reason }) => reason)).to.deep.equal(["limit"]);
+  });
+
+  it("spends at most 1 CON on a private network's challenges, and does not count bonds that are at stake", async () => {
+    const job = await answered([forger]);
+    const [wrong] = await job.contestable({
+      task: 0,
+      batch: 0n,
+      root: (await job.state()).batches.get(0n).assignments[0].resultRoot,
+      isEqual: false,
+    });
+    const client = { ...conun.client, deployment: { ...conun.client.deployment, exchange: conun.address } };
+    /** The first event about the wrong result, where a game's gas costs so much. */
+    async function firstAt(gas) {
+      const baseFee = (await client.provider.getBlock("latest")).baseFeePerGas;
+      const units = (await workingCapital(client)).gas / (await gasPriceOf(client));
+      await setBaseFee(gas / units);
+      const { promise, resolve } = Promise.withResolvers();
+      const over = new AbortController();
+      const emit = (news) => over.abort(resolve(news));
+      const challenges = new Challenges({ client, jobOf: async () => job, policy: {}, emit, signal: over.signal });
+      challenges.add([{ ...wrong, tasks: [0], isContestable: true }]);
+      const news = await promise;
+      await challenges.end();
+      await setBaseFee(baseFee);
+      return news;
+    }
+    async function setBaseFee(wei) {
+      await bench.anvil.request("anvil_setNextBlockBaseFeePerGas", `0x${wei.toString(16)}`);
+      await bench.anvil.request("anvil_mine", "0x1");
+    }
+    const cheap = await firstAt(con("0.9"));
+    expect([cheap.type, cheap.cost.total > con("1")]).to.deep.equal(["challenging", true]);
+    expect(await firstAt(con("1.3"))).to.include({ type: "unchallenged", reason: "limit" });
   });
 
   it("says so when the account could not pay for a challenge", async () => {

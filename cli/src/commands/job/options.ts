@@ -153,7 +153,7 @@ export function addCheckOptions(command: Command): Command {
     )
     .option(
       "--max-coins <amount>",
-      "maximum native tokens to use for challenging wrong results (default: none without confirmation; unlimited on the local network and on private networks)",
+      "maximum native tokens to use for challenging wrong results (default: none without confirmation; 1 CON for gas and lost bonds on a private network; unlimited on the local network)",
       amount,
     );
 }

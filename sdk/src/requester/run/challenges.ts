@@ -10,6 +10,7 @@ import { failure } from "../../errors/failure.ts";
 import { silenceOf } from "../../errors/revert.ts";
 import type { JobId } from "../../protocol/primitives.ts";
 import type { AssignmentState, JobState } from "../../protocol/state.ts";
+import { CON } from "../../protocol/units.ts";
 import { hasHolds } from "../../protocol/windows.ts";
 import type { Job } from "../job.ts";
 import type { WrongResult } from "../verify/options.ts";
@@ -53,6 +54,8 @@ export class Challenges {
   readonly #funded = new Set<Promise<void>>();
   /** Wei left of the limit; undefined without a limit. */
   #left: bigint | undefined;
+  /** Whether bonds count against the limit while they are at stake, or only once they are lost. */
+  readonly #reservesBonds: boolean;
   /** By job and owner: resolves when a dispute has begun, which extends the windows of the owner's other results. */
   readonly #holds = new Map<string, PromiseWithResolvers<void>>();
   /** By job and owner: resolves when the first challenge is on chain, or has met an obstacle. */
@@ -67,9 +70,10 @@ export class Challenges {
     const { chainId, deployment } = parts.client;
     this.#parts = parts;
     this.#policy = parts.policy || {};
-    // Any limit on what is at risk at one time would let a silent worker outlast the windows of the challenges that wait.
-    const isCheap = chainId === LOCAL_CHAIN_ID || deployment.exchange !== undefined;
-    this.#left = this.#policy.maxCoins ?? (isCheap ? undefined : 0n);
+    const usual = deployment.exchange !== undefined ? CON : chainId === LOCAL_CHAIN_ID ? undefined : 0n;
+    this.#left = this.#policy.maxCoins ?? usual;
+    // A silent worker could tie up the default limit in bonds until its other windows have ended.
+    this.#reservesBonds = this.#policy.maxCoins !== undefined;
   }
 
   get isIdle(): boolean {
@@ -128,14 +132,18 @@ export class Challenges {
     return this.#pricing;
   }
 
-  #covers({ total }: ChallengeCost): boolean {
-    return this.#left === undefined || (this.#left > 0n && this.#left >= total);
+  #reserveOf({ gas, total }: ChallengeCost): bigint {
+    return this.#reservesBonds ? total : gas;
+  }
+
+  #covers(cost: ChallengeCost): boolean {
+    return this.#left === undefined || (this.#left > 0n && this.#left >= this.#reserveOf(cost));
   }
 
   /** Removes from a list the results that the limit covers, and deducts their cost from it. */
   #takeCovered(results: WrongResult[], cost: ChallengeCost): WrongResult[] {
     let count = 0;
-    for (; count < results.length && this.#covers(cost); count++) this.#credit(-cost.total);
+    for (; count < results.length && this.#covers(cost); count++) this.#credit(-this.#reserveOf(cost));
     return results.splice(0, count);
   }
 
@@ -150,7 +158,9 @@ export class Challenges {
     const funded = this.#challenge(job, results)
       .then(
         ({ refuted, missed }) => {
-          this.#credit(BigInt(refuted) * cost.bonds + BigInt(missed.length) * cost.total);
+          const lost = results.length - refuted - missed.length;
+          const spent = BigInt(refuted) * cost.gas + BigInt(lost) * cost.total;
+          this.#credit(BigInt(results.length) * this.#reserveOf(cost) - spent);
           if (hasWaited && missed.length > 0) emit({ type: "unchallenged", results: missed, reason: "limit", cost });
           for (const one of missed) this.#retryOnHold(job, one);
           emit({ type: "challenged", results, refuted });

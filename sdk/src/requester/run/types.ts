@@ -20,7 +20,7 @@ export interface RunConnection extends BuyerConnection {
 export type ChallengeCost = Readonly<Record<"bonds" | "gas" | "total", bigint>>;
 
 export interface ChallengePolicy extends Pick<ChallengeOptions, "play"> {
-  /** Wei of the native token for challenges. Default: no limit on the local chain and on a private network, else 0. */
+  /** Wei of the native token for challenges. Default: no limit on the local chain, 1 CON for gas and lost bonds on a private network, else 0. */
   readonly maxCoins?: bigint | undefined;
   /** Asked once per job about challenges that `maxCoins` does not cover. The signal aborts when it is too late. */
   readonly approve?:
