@@ -75,11 +75,6 @@ export const cliErrors = {
     what: "A job has wrong results that have not been refuted.",
     hint: "Challenge them before their challenge window ends: `conun audit-job JOB --challenge`.",
   },
-  RESULTS_UNCHALLENGED: {
-    exit: exitCode.verification,
-    what: "Wrong results were found and corrected, but not challenged, so their worker is paid for them.",
-    hint: "Allow challenges with --max-coins, and keep that amount of the native token in the account: `conun job get JOB --max-coins AMOUNT` challenges what is not paid yet. `--max-coins 0` accepts the loss.",
-  },
   CHALLENGE_LOST: {
     exit: exitCode.verification,
     what: "A challenged result stands: it was correct at that position, or the dispute was lost on time.",

@@ -123,10 +123,10 @@ describe("a map that only a liar works for", function () {
     expect(await files("thrifty")).to.deep.equal({ texts: RIGHT, isMarked: false });
   });
 
-  it("fails, with right files, where --max-coins is too low for a challenge", async () => {
+  it("warns, with right files, where --max-coins is too low for a challenge", async () => {
     const { code, stderr } = await endOf(map("short", ...SLOW, "--max-coins", "0.000001"));
-    expect(code, stderr).to.equal(6);
-    expect(stderr).to.match(/RESULTS_UNCHALLENGED.*2 wrong batches could not be challenged.*--max-coins/s);
+    expect(code, stderr).to.equal(0);
+    expect(stderr).to.match(/^warning: .*--max-coins/m);
     expect((await files("short")).texts).to.deep.equal(RIGHT);
   });
 

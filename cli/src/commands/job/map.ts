@@ -136,7 +136,7 @@ export async function runCommand(
   context.out.note(`job ${job.id}`);
   await updateRecord(job.id, { program: programName(program) });
   const show = (screen: Context, result: TaskResult) => showOutput(screen, result, out ?? folderOf(job.id));
-  const { result, settled, failure } = await settleOne(context, conun, job, options, show);
+  const { result, settled } = await settleOne(context, conun, job, options, show);
   const { spent, refunded } = settled ?? {};
   if (isJson) {
     const { text: _text, ...shown } = result;
@@ -146,7 +146,6 @@ export async function runCommand(
     context.out.note(`${outcome(result)}, ${result.steps} steps${bill ?? ""}`);
   }
   requireAllOk([result], { jobId: job.id });
-  if (failure !== undefined) throw failure;
 }
 
 /** Prints what a task wrote, and puts the files that it left into a folder. JSON has both in its result. */

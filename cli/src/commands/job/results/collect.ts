@@ -8,6 +8,7 @@ import {
   type Job,
   LOCAL_CHAIN_ID,
   type RetryPolicy,
+  type RunSummary,
   sameAddress,
   type TaskResult,
 } from "@conun/sdk";
@@ -25,7 +26,7 @@ import { joinHint, recallOrigins } from "../record/source.ts";
 import { clockText, settledBy } from "../settle/leaving.ts";
 import { forgetJob } from "../submit/unfinished.ts";
 import { JobScreen } from "../track/follow.ts";
-import { endsEarly, type ResultSink, type RunSettings, type ShownRun, showRun } from "../track/run.ts";
+import { endsEarly, type ResultSink, type RunSettings, showRun } from "../track/run.ts";
 import { requireOwnIndex, writeIndex } from "./index-file.ts";
 import { writeTable } from "./joined.ts";
 import { NotFinalFolder } from "./not-final.ts";
@@ -70,7 +71,7 @@ export async function collect(
  * Writes results as {@link showRun} gives them, and sums up. Those that are taken as soon as they are `revealed` are neither
  * checked nor settled: it says until when they can be challenged.
  *
- * @returns With `failure`: CliError TASKS_FAILED, RESULTS_UNCHALLENGED, ConunError TASKS_UNSOLVED, NO_MATCH.
+ * @returns With `failure`: CliError TASKS_FAILED, ConunError TASKS_UNSOLVED, NO_MATCH.
  * @throws ConunError TIMED_OUT, DETACHED.
  */
 export async function writeResults(
@@ -155,7 +156,7 @@ export async function writeResults(
   ];
   const [first] = failed;
   const notOk = first && tasksFailed(first, failures, written, { jobId: job.id });
-  const failure = missing > 0 ? await summary.lastJob.unsolved(missing, { signal }) : (notOk ?? summary.failure);
+  const failure = missing > 0 ? await summary.lastJob.unsolved(missing, { signal }) : notOk;
   const text = speed === undefined || written === 0 ? pairs(rows) : `${speedText(written, speed)}\n${pairs(rows)}`;
   return { value, text, rows, folder, failure };
 }
@@ -171,7 +172,7 @@ export async function settleOne(
   job: Job,
   options: WaitingOptions,
   show: (context: Context, result: TaskResult) => Promise<void>,
-): Promise<ShownRun & { readonly result: TaskResult }> {
+): Promise<RunSummary & { readonly result: TaskResult }> {
   let last: TaskResult | undefined;
   let isShown = false;
   const received = await waitFor(context, conun, job, { ours: true }, (screen) => {

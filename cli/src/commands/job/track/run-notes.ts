@@ -10,7 +10,6 @@ import {
   type WrongResult,
 } from "@conun/sdk";
 import { feeCap } from "../../../connect.ts";
-import { cliError } from "../../../errors.ts";
 import type { Context } from "../../../globals.ts";
 import { COMMAND } from "../../../name.ts";
 import { count } from "../../../output/output.ts";
@@ -45,12 +44,6 @@ export function challengePolicy(
   };
   const asks = maxCoins === undefined && !context.yes && hasTerminal();
   return { maxCoins, approve: asks ? approve : undefined, play: feeCap(context) };
-}
-
-export function unchallengedError(jobId: string, batches: number): Error {
-  const which = count(batches, "wrong batch", "wrong batches");
-  const message = `Your results are correct, but ${which} could not be challenged.`;
-  return cliError("RESULTS_UNCHALLENGED", message, { details: { jobId } });
 }
 
 /** Prints a run's warnings. A dishonest worker can have hundreds of batches, so only `--verbose` repeats them per batch. */

@@ -20,7 +20,7 @@ import { leavingText, settledBy } from "../settle/leaving.ts";
 import { topUpStarter } from "../submit/top-up.ts";
 import { forgetJob } from "../submit/unfinished.ts";
 import type { JobScreen } from "./follow.ts";
-import { challengePolicy, runNotes, unchallengedError } from "./run-notes.ts";
+import { challengePolicy, runNotes } from "./run-notes.ts";
 
 /** Where the results go. */
 export interface ResultSink {
@@ -39,11 +39,6 @@ export interface RunSettings extends WaitingOptions {
   readonly hasTrial?: boolean;
 }
 
-export interface ShownRun extends RunSummary {
-  /** Set if a wrong result stands because its challenge was not allowed or could not be sent. */
-  readonly failure: Error | undefined;
-}
-
 /** Whether a command ends before its results are final: by default, only if a person watches both of its outputs. */
 export function endsEarly({ out }: Pick<Context, "out">, { early, final }: WaitingOptions): boolean {
   return early === true || (final !== true && out.live && process.stdout.isTTY === true);
@@ -55,7 +50,7 @@ export async function showRun(
   job: Job,
   sink: ResultSink,
   settings: RunSettings,
-): Promise<ShownRun> {
+): Promise<RunSummary> {
   const { context } = screen;
   const { client } = conun;
   const { settle = true, maxCoins, repost, revealed = false } = settings;
@@ -115,11 +110,7 @@ export async function showRun(
 
   const { signal } = context;
   try {
-    const run = await runJob(conun, job, { policy, store: records, signal, onEvent, onAnswer: screen.heard });
-    const standing = run.forgeries.accepted + run.forgeries.open;
-    // With `--max-coins 0`, or without a signer, the user has chosen not to challenge.
-    const fails = hasUnchallenged && standing > 0 && settle && maxCoins !== 0n && client.address !== undefined;
-    return { ...run, failure: fails ? unchallengedError(job.id, standing) : undefined };
+    return await runJob(conun, job, { policy, store: records, signal, onEvent, onAnswer: screen.heard });
   } catch (error) {
     for (const game of games.values()) screen.note(leftAlone(game));
     throw error;
