@@ -304,6 +304,10 @@ describe("planning a job", () => {
       expect(planned(5_000, 26.5e6 / SPEED).batchSize).to.equal(128);
     });
 
+    it("leaves tasks of half a second a step limit at which script engines start quickly", () => {
+      expect(planned(128, 0.5).limits.steps).to.equal(10_000_000_000n);
+    });
+
     it("raises the step limit only as far as the budget and a default worker's stake hold all batches", () => {
       expect(planned(128, 1).limits.steps).to.equal(32n * 3_000_000_000n);
       const seconds = fc.double({ min: 0.001, max: 300, noNaN: true });

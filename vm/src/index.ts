@@ -20,7 +20,7 @@ export {
   type TaskInput,
   taskSeed,
 } from "./formats/input.ts";
-export { MACHINE_LIMITS, MACHINE_VERSION, type MachineLimits } from "./formats/limits.ts";
+export { MACHINE_LIMITS, MACHINE_VERSION, type MachineLimits, QUICK_START_STEPS } from "./formats/limits.ts";
 export { limitsHash, programId } from "./formats/program.ts";
 export { TAGS } from "./formats/tags.ts";
 export { keccak } from "./hash/keccak.ts";

@@ -17,3 +17,9 @@ export const MACHINE_LIMITS: MachineLimits = {
   maxPages: 65_536,
   maxTableEntries: 1_000_000,
 };
+
+/**
+ * Highest step limit at which a large program starts before it is optimised. A call stays in the code in which it began, which
+ * may be three times slower.
+ */
+export const QUICK_START_STEPS = 10_000_000_000n;

@@ -1,3 +1,4 @@
+import { QUICK_START_STEPS } from "@conun/vm";
 import { failure } from "../../errors/failure.ts";
 import { ceilDiv, MILLION, max, min, PRICED_STEPS, UNIT } from "../../protocol/amounts.ts";
 import { encodeExtension } from "../../protocol/extension.ts";
@@ -21,7 +22,7 @@ const STEP_MARGIN = 10n;
 const LEAST_STEP_MARGIN = 2n;
 const LEAST_STEP_LIMIT = 10_000_000n;
 /** Version 2: the margin for tasks of so many steps or more, of which too few are measured to know their spread. */
-const LONG_TASKS = { steps: 1_000_000_000n, margin: 32n } as const;
+const LONG_TASKS = { steps: 2_000_000_000n, margin: 32n } as const;
 /** Highest price for 10^9 steps at which a default worker's stake holds the bonds of ample step limits on eight threads. */
 export const AMPLE_PRICE = 2n * REFERENCE_PRICE;
 const MAX_SLOTS = 16;
@@ -220,7 +221,7 @@ function ampleSteps(
   const tasks = BigInt(taskCount);
   const available = options.budget ?? (funds === undefined ? undefined : funds / FUNDS_PARTS);
   const bounds = [
-    (maxSteps < LONG_TASKS.steps ? STEP_MARGIN : LONG_TASKS.margin) * maxSteps,
+    maxSteps < LONG_TASKS.steps ? min(STEP_MARGIN * maxSteps, QUICK_START_STEPS) : LONG_TASKS.margin * maxSteps,
     // A suggested budget then holds all batches at once, and has room for a repost.
     max(STEP_MARGIN * meanSteps, stepsHeldBy(LITTLE / 2n, tasks, cost)),
     ...(available === undefined ? [] : [stepsHeldBy(available, tasks, cost)]),
