@@ -116,7 +116,7 @@ describe("leaving a job and coming back to it", function () {
       const { stdout, stderr } = await command(...argv, "--output", "json");
       expect(stdout, stderr).to.contain(`"jobId":"${id}"`);
     }
-    expect(await stateOf(id)).to.equal("cancelled");
+    expect(await stateOf(id)).to.equal("closed");
     expect((await command("job", "explain", short, "0")).code).to.equal(exitCode.ok);
     expect((await command("dispute", "list", "--job", short)).stdout).to.equal("no disputes\n");
     expect((await command("job", "describe", "primes")).stderr).to.match(/ARGUMENT_INVALID[\s\S]*job list/);

@@ -39,6 +39,11 @@ describe("the list of jobs", () => {
     expect([state(undefined, undefined, 200), state(100, undefined, 200)]).to.deep.equal(["expired", "expired"]);
   });
 
+  it("does not call a job cancelled that a run may have closed", () => {
+    const text = describeJobs([{ ...JOB, state: "cancelled" }], { requesters: false });
+    expect(text).to.match(/count\.py +closed .*\n\nclosed: cancelled, or finished by computing/);
+  });
+
   it("fits 100 columns with long names, large jobs and everybody's requesters", () => {
     const large = { tasks: 1_000_000n, batches: 10_000n, settledBatches: 10_000n, closed: true, spent: 1n };
     const jobs = [

@@ -5,9 +5,9 @@ import { until } from "../../test/lib/until.ts";
 import { requireAble } from "../src/commands/job/plan/warnings.ts";
 import { NotFinalFolder } from "../src/commands/job/results/not-final.ts";
 import { ResultFolder } from "../src/commands/job/results/results.ts";
-import { forgeriesText, speedOf, speedText } from "../src/commands/job/results/summary.ts";
+import { disputesText, forgeriesText, runRows, speedOf, speedText } from "../src/commands/job/results/summary.ts";
 import { leavingText, type Standing } from "../src/commands/job/settle/leaving.ts";
-import { etaText, progressText } from "../src/commands/job/track/follow.ts";
+import { etaText, JobScreen, progressText } from "../src/commands/job/track/follow.ts";
 import { SILENT, watchSilence } from "../src/commands/job/track/silence.ts";
 import { activity } from "../src/output/activity.ts";
 import { aside, type Drawn, leaveLine, takeLine } from "../src/output/last-line.ts";
@@ -42,6 +42,43 @@ describe("what is said while one waits", () => {
     expect(forgeriesText({ detected: 20, refuted: 7, accepted: 13, open: 0 })).to.equal(
       "20 wrong batches; 7 refuted; 13 paid although wrong",
     );
+  });
+
+  it("the summary says when disputes outlasted the results, and whose findings it counts", () => {
+    const speed = speedOf({ workers: 3 }, 10);
+    expect([129, 8, undefined].map((ended) => disputesText(speed, ended))).to.deep.equal([
+      "; disputes ended after 2 min 9 s",
+      "",
+      "",
+    ]);
+    const forgeries = { detected: 1, refuted: 1, accepted: 0, open: 0 };
+    const run = { checked: { recomputed: 3, corrected: 0, unchecked: 0 }, forgeries, cost: 0n };
+    const row = (foundEarlier) => Object.fromEntries(runRows("0x12", run, foundEarlier)).forgeries;
+    expect(row(false)).to.equal("1 wrong batch; 1 refuted");
+    expect(row(true)).to.equal("1 wrong batch; 1 refuted (counting only what this command found)");
+  });
+
+  it("a full bar names the disputes that it waits for, and does not look at the budget", () => {
+    let [line, looks] = ["", 0];
+    const bar = {
+      tell: (_, text) => {
+        line = text;
+      },
+      end() {},
+    };
+    using screen = new JobScreen({ out: { live: true, note() {} } }, { client: { pollingMs: 100 } }, bar);
+    const job = { id: "0x12", state: () => new Promise(() => looks++) };
+    const progress = { tasks: 4, settled: 0, refunded: 0, revealed: 3, waiting: 1, claimed: 0, committed: 0 };
+    const wrong = [{ batch: 0n }, { batch: 1n }];
+    screen.progress(job, progress);
+    screen.disputes(wrong, true);
+    expect([line, looks]).to.deep.equal(["3/4 results in", 1]);
+    screen.checked({ results: 4, recomputed: 2 });
+    screen.progress(job, progress);
+    expect([line, looks]).to.deep.equal(["4/4 results in, waiting for 2 disputes to end", 1]);
+    screen.disputes(wrong, false);
+    expect(line).to.equal("4/4 results in");
+    expect(screen.disputedUntil).to.be.a("number");
   });
 
   it("a log has what takes long, and at once what may hold the thread", async () => {
@@ -172,12 +209,16 @@ describe("results that are not final", () => {
       output: Buffer.from(text),
       ...more,
     }) as TaskResult;
+  const notes: string[] = [];
   /** @param roots That were revealed for the batch. */
   const open = async (...roots: string[]) => {
     const batches = new Map([[0n, { batch: 0n, assignments: roots.map((resultRoot) => ({ resultRoot })) }]]);
     const job = { id: "0x1234567890", state: async () => ({ batches }) } as unknown as Job;
     const out = folder.path("out");
-    return NotFinalFolder.open(job, out, await ResultFolder.open(out, 1, ["a.txt"]), { note() {}, detail() {} });
+    return NotFinalFolder.open(job, out, await ResultFolder.open(out, 1, ["a.txt"]), {
+      note: (line) => void notes.push(line),
+      detail() {},
+    });
   };
   const names = async () => (await readdir(folder.path("out"))).sort();
   const content = () => readFile(folder.path("out", "a.txt"), "utf8");
@@ -190,6 +231,15 @@ describe("results that are not final", () => {
     await files.write(result("", { code: 1 }));
     await files.end();
     expect(await names()).to.deep.equal([]);
+  });
+
+  it("a later command warns only of files that change", async () => {
+    notes.length = 0;
+    await (await open("a")).write(result("corrected"));
+    await (await open("a", "b")).write(result("corrected"));
+    expect(notes).to.deep.equal([]);
+    await (await open("a", "b")).write(result("another"));
+    expect(notes).to.deep.equal(["warning: batch 0 has a new result; rewriting its files"]);
   });
 
   it("a later command replaces what was refuted meanwhile, and nothing else", async () => {

@@ -13,7 +13,8 @@ export const jobWords = texts({
     working: (ready: string, all: string) => `${ready} of ${all} results are here.`,
     shown: (all: string) => `All ${all} results are here.`,
     done: (all: string) => `All ${all} results are here and final.`,
-    partly: (done: string, all: string) => `${done} of ${all} results are final. The rest was not computed.`,
+    partly: (done: string, all: string) =>
+      `${done} of ${all} results are final. Workers delivered no accepted result for the rest; the requester may have computed it locally.`,
     nothing: "This job ended without a result.",
     payAt: (when: string) => `They become final ${when}, unless one is proved wrong. Then the workers are paid.`,
     payNow: "They are final now, and the workers are being paid.",
@@ -139,7 +140,8 @@ export const jobWords = texts({
     working: (ready: string, all: string) => `결과 ${all}개 중 ${ready}개가 나왔습니다.`,
     shown: (all: string) => `결과 ${all}개가 모두 나왔습니다.`,
     done: (all: string) => `결과 ${all}개가 모두 나와 확정되었습니다.`,
-    partly: (done: string, all: string) => `결과 ${all}개 중 ${done}개가 확정되었습니다. 나머지는 계산되지 않았습니다.`,
+    partly: (done: string, all: string) =>
+      `결과 ${all}개 중 ${done}개가 확정되었습니다. 나머지는 채택된 결과가 없으며, 요청자가 직접 계산했을 수 있습니다.`,
     nothing: "이 작업은 결과 없이 끝났습니다.",
     payAt: (when: string) => `틀렸다고 증명한 사람이 없으면 ${when} 확정되고, 컴퓨터들이 보수를 받습니다.`,
     payNow: "이제 확정되어 컴퓨터들이 보수를 받고 있습니다.",

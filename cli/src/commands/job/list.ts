@@ -66,13 +66,16 @@ const GAP = "  ";
 
 /** The columns of `conun job list` after job and program, which takes what they leave. */
 const COLUMNS: Columns<ListedJob> = {
-  state: ({ state }) => state ?? "unknown",
+  // The chain does not tell a cancellation from a run that closed its job.
+  state: ({ state }) => (state === "cancelled" ? "closed" : (state ?? "unknown")),
   posted: ({ postedAt }) => timeText(postedAt),
   tasks: ({ tasks }) => tasks,
   batches: (job) => `${job.settledBatches + job.refundedBatches}/${job.batches}`,
   budget: ({ funded }) => amountText(funded),
   spent: ({ spent }) => amountText(spent),
 };
+
+const CLOSED = "closed: cancelled, or finished by computing the remaining batches on the requester's machine";
 
 /** A millionth of a CON: smaller amounts are too wide for a column. */
 const LEAST = 10n ** 12n;
@@ -94,7 +97,8 @@ export function describeJobs(jobs: readonly ListedJob[], { requesters }: { reado
     ...(name === undefined ? [] : [`${GAP}${fitted(name, WIDTH - GAP.length)}`]),
     ...(requesters ? [`${GAP}by ${requester}`] : []),
   ]);
-  return [titles, ...lines].join("\n");
+  const legend = jobs.some(({ state }) => state === "cancelled") ? ["", CLOSED] : [];
+  return [titles, ...lines, ...legend].join("\n");
 }
 
 /** A name within so many columns. Names are what strangers say: nothing in them may command the terminal. */

@@ -32,7 +32,7 @@ import { writeTable } from "./joined.ts";
 import { NotFinalFolder } from "./not-final.ts";
 import { NAMED_TASKS } from "./origins.ts";
 import { failureRow, ResultFolder, tasksFailed } from "./results.ts";
-import { forgeriesText, runRows, speedOf, speedText, windowRows } from "./summary.ts";
+import { disputesText, forgeriesText, runRows, speedOf, speedText, windowRows } from "./summary.ts";
 
 /** What became of a job's results, for programs and for people. */
 export interface Collected {
@@ -85,7 +85,7 @@ export async function writeResults(
   const { revealed = false, retry } = options;
   const signs = options.settle !== false && !revealed;
   const ours = signs && sameAddress(conun.address, job.spec.requester);
-  const { names } = await readRecord(job.id);
+  const { names, dishonest = [] } = await readRecord(job.id);
   let told: string | undefined;
   const writeLists = async ({ out: screen, signal, verbose }: Context, folder: ResultFolder): Promise<void> => {
     if (names !== undefined) await writeIndex(out, names, folder, await source.state({ signal }));
@@ -97,7 +97,7 @@ export async function writeResults(
   const { signal } = context;
   /** The job as the runner follows it: its state is already read. */
   let source = job;
-  const { folder, summary, completedAt } = await waitFor(context, conun, job, { ours, out }, async (screen) => {
+  const { folder, summary, screen } = await waitFor(context, conun, job, { ours, out }, async (screen) => {
     if (names !== undefined) await requireOwnIndex(out);
     const folder = await ResultFolder.open(out, tasks, names);
     // Unchecked results never replace a file.
@@ -112,7 +112,7 @@ export async function writeResults(
     };
     const summary = await showRun(screen, conun, job, sink, options);
     if (summary.windowEnd === undefined) await files?.end();
-    return { folder, summary, completedAt: screen.completedAt };
+    return { folder, summary, screen };
   });
   const { windowEnd } = summary;
   const run = revealed ? undefined : summary;
@@ -128,8 +128,9 @@ export async function writeResults(
   const missing = tasks - written;
   const { spent, refunded } = run?.settled ?? {};
   const { since } = options;
-  const speed =
-    run && speedOf(run, since === undefined || completedAt === undefined ? undefined : (completedAt - since) / 1000);
+  const secondsUntil = (time: number | undefined): number | undefined =>
+    since === undefined || time === undefined ? undefined : (time - since) / 1000;
+  const speed = run && speedOf(run, secondsUntil(screen.completedAt));
   const value = {
     ok: failures === 0 && missing === 0,
     jobId: job.id,
@@ -151,13 +152,14 @@ export async function writeResults(
   const rows: Row[] = [
     ["results", `${written} of ${tasks} in ${out}${failures === 0 ? "" : `, ${failures} of them failed`}`],
     ...failed.slice(0, NAMED_TASKS).map(failureRow),
-    ...(run === undefined ? [] : runRows(job.id, run)),
+    ...(run === undefined ? [] : runRows(job.id, run, dishonest.length > 0)),
     ...(windowEnd === undefined ? [] : revealed ? windowRows(job, windowEnd) : [finalBy(windowEnd)]),
   ];
   const [first] = failed;
   const notOk = first && tasksFailed(first, failures, written, { jobId: job.id });
   const failure = missing > 0 ? await summary.lastJob.unsolved(missing, { signal }) : notOk;
-  const text = speed === undefined || written === 0 ? pairs(rows) : `${speedText(written, speed)}\n${pairs(rows)}`;
+  const headline = speed && speedText(written, speed) + disputesText(speed, secondsUntil(screen.disputedUntil));
+  const text = headline === undefined || written === 0 ? pairs(rows) : `${headline}\n${pairs(rows)}`;
   return { value, text, rows, folder, failure };
 }
 

@@ -45,12 +45,14 @@ export class NotFinalFolder {
     if (!result.final && !this.#isMarked) await this.#mark();
     const { index, batch } = result;
     const isLeftOver = this.#folder.written(index) === undefined && (await this.#wasAnother(result, source));
-    if (isLeftOver && !this.#told.has(batch) && result.check !== "corrected") {
-      this.#told.add(batch);
-      this.#notes.note(`warning: batch ${batch} has a new result; rewriting its files`);
-    }
+    const mayWarn = isLeftOver && !this.#told.has(batch) && result.check !== "corrected";
+    // The earlier command may have corrected the files already.
+    const before = mayWarn ? await this.#folder.digest(index) : undefined;
     if (isLeftOver || this.#folder.written(index) !== undefined) await this.#folder.remove(index);
     await this.#folder.write(result);
+    if (before === undefined || before === (await this.#folder.digest(index))) return;
+    this.#told.add(batch);
+    this.#notes.note(`warning: batch ${batch} has a new result; rewriting its files`);
   }
 
   /** Nothing changes any more. */

@@ -1,4 +1,5 @@
-import { access, constants, mkdir, readdir, rm } from "node:fs/promises";
+import { createHash } from "node:crypto";
+import { access, constants, mkdir, readdir, readFile, rm } from "node:fs/promises";
 import { dirname, join, resolve, sep } from "node:path";
 import { writeFailure } from "@conun/cli-kit";
 import { describeError, type TaskResult } from "@conun/sdk";
@@ -86,6 +87,12 @@ export class ResultFolder {
     this.outcomes.delete(index);
   }
 
+  /** A hash of the file or folder that is at a task's place; undefined if there is none, or it cannot be read. */
+  async digest(index: number): Promise<string | undefined> {
+    const { path } = this.#placeOf({ index, kind: "halted", code: 0, bytes: 0 });
+    return path && digestOf(path).catch(() => undefined);
+  }
+
   /** What was written for a task, if anything was. */
   written(index: number): WrittenResult | undefined {
     const ended = this.outcomes.get(index);
@@ -143,6 +150,14 @@ export async function checkFolder(folder: string, repeated: boolean, names?: rea
   const there = found.find((name) => (names === undefined ? /^\d+\.out$/.test(name) : outputs.has(toSlashes(name))));
   if (there === undefined) return;
   throw cliError("OUTPUT_EXISTS", `${join(folder, there)} exists: ${folder} holds the results of an earlier job.`);
+}
+
+async function digestOf(path: string): Promise<string> {
+  const hash = createHash("sha256");
+  const names = await readdir(path).catch(() => undefined);
+  if (names === undefined) hash.update(await readFile(path));
+  for (const name of names?.sort() ?? []) hash.update(`${name}/${await digestOf(join(path, name))}`);
+  return hash.digest("hex");
 }
 
 function toSlashes(path: string): string {

@@ -27,6 +27,13 @@ export function speedText(results: number, { workers, seconds, speedup }: Speed)
   return `${tasks}${time}${where}, ${speedup < 0.1 ? "slower than" : `${factor}x`} one local thread`;
 }
 
+/** What follows {@link speedText} if disputes kept the command running. @param ended Seconds from its start until their end. */
+export function disputesText({ seconds }: Speed, ended: number | undefined): string {
+  return seconds === undefined || ended === undefined || ended < seconds + 1
+    ? ""
+    : `; disputes ended after ${elapsedText(ended)}`;
+}
+
 function elapsedText(seconds: number): string {
   const whole = Math.max(1, Math.round(seconds));
   if (whole < 60) return `${whole} s`;
@@ -44,8 +51,10 @@ export function forgeriesText({ detected, refuted, accepted, open }: RunSummary[
   return detected === 0 ? undefined : [count(detected, "wrong batch", "wrong batches"), ...fates].join("; ");
 }
 
-/** What was checked and what it cost. */
-export function runRows(jobId: string, { checked, bought, forgeries, settled, cost, unfinished }: RunSummary): Row[] {
+/** What was checked and what it cost. @param foundEarlier Whether an earlier command found wrong results in this job. */
+export function runRows(jobId: string, run: RunSummary, foundEarlier = false): Row[] {
+  const { checked, bought, forgeries, settled, cost, unfinished } = run;
+  const found = forgeriesText(forgeries);
   const { recomputed, corrected, unchecked, liars } = checked;
   const not = unchecked === 0 ? "" : `; ${unchecked} could not be checked`;
   const paid = bought === 0 ? "" : `, ${bought} by other workers`;
@@ -53,7 +62,7 @@ export function runRows(jobId: string, { checked, bought, forgeries, settled, co
   return [
     ["checked", `${count(recomputed, "task")} recomputed locally${paid}${not}`],
     ["corrected", corrected === 0 ? undefined : `${count(corrected, "wrong result")}, from ${liars.join(", ")}`],
-    ["forgeries", forgeriesText(forgeries)],
+    ["forgeries", found && foundEarlier ? `${found} (counting only what this command found)` : found],
     settled === undefined ? ["cost", `about ${roughCon(cost)}`] : ["spent", roughCon(settled.spent)],
     ["refunded", settled && roughCon(settled.refunded)],
     [

@@ -1,10 +1,10 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { duration, roughCon } from "@conun/cli-kit";
-import type { CheckProgress, Job, Progress } from "@conun/sdk";
+import type { CheckProgress, Job, Progress, WrongResult } from "@conun/sdk";
 import type { Conun } from "@conun/sdk/node";
 import type { Context } from "../../../globals.ts";
 import { COMMAND } from "../../../name.ts";
-import { mibText } from "../../../output/output.ts";
+import { count, mibText } from "../../../output/output.ts";
 import { PATIENCE_MS, type ProgressBar, waitingBar } from "../../../output/progress.ts";
 import { obstaclesOf } from "./obstacles.ts";
 import { shortText, usedUpText } from "./short.ts";
@@ -24,6 +24,9 @@ export class JobScreen implements Disposable {
   finalAt: number | undefined;
   /** `performance.now()` when every task had a checked result; undefined if some were there before this command. */
   completedAt: number | undefined;
+  /** `performance.now()` when the latest challenge ended. */
+  disputedUntil: number | undefined;
+  readonly #disputed = new Set<WrongResult>();
   readonly #conun: Conun;
   readonly #out: Context["out"];
   readonly #bar: ProgressBar;
@@ -70,13 +73,23 @@ export class JobScreen implements Disposable {
     this.#shown.progress = progress;
     // No more polls of this job follow.
     if (progress.done) this.#silence.pause();
-    else void this.#hint(job, progress);
+    // A batch that was computed locally still waits on the chain, but holds nothing up.
+    else if (this.#checked.results < progress.tasks) void this.#hint(job, progress);
     this.#draw();
   }
 
   checked(progress: CheckProgress): void {
     this.#checked = progress;
     if (this.#out.live) this.#draw();
+  }
+
+  /** The challenges of these results have begun or ended. */
+  disputes(results: readonly WrongResult[], areRunning: boolean): void {
+    for (const one of results) {
+      if (areRunning) this.#disputed.add(one);
+      else if (this.#disputed.delete(one)) this.disputedUntil = performance.now();
+    }
+    this.#draw();
   }
 
   complete(): void {
@@ -122,7 +135,9 @@ export class JobScreen implements Disposable {
       : `${settled + revealed}/${tasks} results in`;
     const seconds = (performance.now() - since) / 1000;
     const eta = etaText(settled + revealed - before, tasks - settled - revealed - refunded, seconds);
-    this.#bar.tell(share, text + eta, isMinor);
+    const { size } = this.#disputed;
+    const disputes = share < 1 || size === 0 ? "" : `, waiting for ${count(size, "dispute")} to end`;
+    this.#bar.tell(share, text + eta + disputes, isMinor);
   }
 
   /** Says once that the budget holds the job up. Where the chain is silent, it is tried again at the next change. */

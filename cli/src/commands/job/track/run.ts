@@ -96,7 +96,12 @@ export async function showRun(
         if (move?.type === "over") games.delete(move.game.id);
         return warn(event);
       }
+      case "challenging":
+      case "challenged":
+        screen.disputes(event.results, event.type === "challenging");
+        return warn(event);
       case "unchallenged":
+        screen.disputes(event.results, false);
         hasUnchallenged = true;
         return warn(event);
       case "released": {
