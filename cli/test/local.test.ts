@@ -460,6 +460,7 @@ describe("job commands on a local network", function () {
   it("a budget below one batch: exit 4; out of patience: exit 5, then cancel refunds", async () => {
     const small = await command("job", "map", PRIMES, "--lines", await lines("10"), "--budget", "0.000000001", "--yes");
     expect(small.stderr).to.match(/BUDGET_TOO_SMALL/);
+    expect(small.stderr).to.match(/Give 0\.0*\d{1,4} CON: .*the unspent part is refunded/);
     expect(small.code).to.equal(4);
     const { value } = await map(...NOBODY_TAKES, "--budget", "1", "--no-wait");
     const late = await command("job", "get", value.jobId, "--timeout", "1", "--out", path("late"));

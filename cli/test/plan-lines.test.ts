@@ -3,6 +3,7 @@ import { encodeExtension, ratesOf } from "@conun/sdk/protocol";
 import { expect } from "chai";
 import { describeTrialEnd, describeTrialWait, planLines, shortPlan } from "../src/commands/job/plan/plan-lines.ts";
 import { describeSlowness } from "../src/commands/job/plan/warnings.ts";
+import { describeShortfall } from "../src/commands/job/track/short.ts";
 import { aboutCon } from "../src/output/money.ts";
 
 const ENGLISH = { language: "en-US", hasOwnRate: false };
@@ -51,14 +52,14 @@ describe("the plan before a job", () => {
       "results  spot-checked and open to fraud proofs; final 39 s after they arrive",
     ]);
     const [tasks, cost, budget, results] = short({ ...MEASURED, seconds: 2.9, cut: true, trial: {} });
-    expect(tasks).to.equal("tasks    12, of more than 2 s each; measuring continues");
+    expect(tasks).to.equal("tasks    12; a task takes at least 2 s (measuring continues)");
     expect(cost).to.equal(
       "cost     not known yet: 0.324 CON (0.0097 USD) per thread-hour that tasks use; test tokens, at an assumed rate",
     );
     expect(budget).to.equal(
       "budget   up to 2 CON is reserved in case every task runs to its limit, about 32 min; the unspent part is refunded",
     );
-    expect(results).to.contain("final more than 39 s after");
+    expect(results).to.contain("final 39 s after they arrive, at the earliest");
   });
 
   it("gives the cost once the trial has ended, and says why a job waits for it", () => {
@@ -86,6 +87,23 @@ describe("the plan before a job", () => {
     const measured = { ...MEASURED, seconds: 40, meanSteps: 10n ** 11n };
     expect(describeSlowness({ ...measured, maxSteps: 7n * 10n ** 11n })).to.equal(undefined);
     expect(describeSlowness({ ...measured, maxSteps: 9n * 10n ** 11n })).to.match(/took 6 min locally.* after 5 min/);
+  });
+
+  it("warns of a budget that runs out, slows the job down or is barely enough, and names one that is ample", () => {
+    const warning = (budget, worstCase = "0.1", suggested = "20") => {
+      const spec = { ...SPEC, taskCount: 100n, batchSize: 1, budget: con(budget) };
+      const cost = { expected: con("1"), worstCase: con(worstCase), suggestedBudget: con(suggested) };
+      return describeShortfall(spec, { ...cost, tiedUp: 100n * cost.worstCase }, MEASURED);
+    };
+    expect(warning("1.05")).to.match(/will run out .*give at least 1\.09 CON; .*--budget 10 avoids this/);
+    expect(warning("1.2")).to.match(
+      /as few as 2 of 100 batches at once.* slow.*little room.*--budget 10 avoids.*refunded$/,
+    );
+    expect(warning("3", "0.5")).to.match(/as few as 4 of 100 batches at once[^;]*; --budget 20 avoids/);
+    expect(warning("1.4", "0.02")).to.match(/^the budget leaves little room.*--budget 2 avoids/);
+    expect([warning("2.6"), warning("2", "0.02"), warning("1.3", "0.1", "1.3")]).to.deep.equal(
+      Array(3).fill(undefined),
+    );
   });
 
   it("rounds amounts up, so that a budget can be copied", () => {

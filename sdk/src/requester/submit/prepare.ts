@@ -14,7 +14,7 @@ import { getGameParameters } from "../../dispute/actions/resolver.ts";
 import { ROUNDS } from "../../dispute/game/rounds.ts";
 import { lastStored } from "../../dispute/source.ts";
 import { failure } from "../../errors/failure.ts";
-import { formatCon, max, min } from "../../protocol/amounts.ts";
+import { CON, ceilDiv, formatCon, max, min } from "../../protocol/amounts.ts";
 import { termsFor } from "../../protocol/fees.ts";
 import type { JobSpec } from "../../protocol/market.ts";
 import { type Address, address, type Hex, NOBODY, ZERO_HASH } from "../../protocol/primitives.ts";
@@ -290,12 +290,18 @@ function requireEnough(budget: bigint, cost: CostEstimate, measured: Measurement
   }
 }
 
+/** Wei as CON with four significant digits, rounded up so that a budget copied from it is enough. */
+function roundedUp(wei: bigint): string {
+  const unit = min(CON, 10n ** BigInt(Math.max(0, String(wei).length - 4)));
+  return formatCon(ceilDiv(wei, unit) * unit);
+}
+
 function tooSmall(budget: bigint, cost: CostEstimate, what: string, needed: bigint): Error {
   return failure(
     "BUDGET_TOO_SMALL",
-    `The budget of ${formatCon(budget)} CON is below the ${formatCon(needed)} CON that ${what}.`,
+    `The budget of ${formatCon(budget)} CON is below the ${roundedUp(needed)} CON that ${what}.`,
     {
-      hint: `Give ${formatCon(cost.suggestedBudget)} CON, or lower step limit, price, replicas or batch size.`,
+      hint: `Give ${roundedUp(cost.suggestedBudget)} CON: you pay only for what the job uses, and the unspent part is refunded. Or lower step limit, price, replicas or batch size.`,
       details: { budget, needed, suggestedBudget: cost.suggestedBudget },
     },
   );

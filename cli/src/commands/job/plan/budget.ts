@@ -13,6 +13,7 @@ import {
 import type { Conun } from "@conun/sdk/node";
 import { ratesOf } from "@conun/sdk/protocol";
 import type { Context } from "../../../globals.ts";
+import { aboutCon } from "../../../output/money.ts";
 import { conText, pairs } from "../../../output/output.ts";
 import type { InputRows } from "../inputs/reading.ts";
 import { estimateOptions, type JobOptions } from "../options.ts";
@@ -123,7 +124,9 @@ export async function agreeOnBudget(
   const require = options.prepaid ? requirePrepaid : requireBalance;
   if (options.key === undefined) await require(client, budget, signal);
   if (estimate.spec.resolver === NOBODY) warn(QUORUM_WARNING);
+  const shortfall = describeShortfall(estimate.spec, estimate, estimate.measured);
   if (context.dryRun) {
+    warn(shortfall);
     const text = describeEstimate(estimate, client, readerOf(context));
     const value = { ok: true, dryRun: true, budget, estimate: withoutOutputs(estimate) };
     context.out.result(value, `${text}\nnothing was sent (--dry-run)`);
@@ -135,11 +138,12 @@ export async function agreeOnBudget(
   const failed = estimate.measured?.failures?.slice(0, 1).map(({ task }) => task) ?? [];
   for (const [task, origin] of rows ? await originsOf(rows, failed) : []) context.out.note(`task ${task} is ${origin}`);
   requireAble(estimate.measured, isUnseen);
-  warn(describeShortfall(estimate.spec, estimate, estimate.measured));
+  warn(shortfall);
   const isSound = warnings.length === 0;
   if (!isSound && context.yes) context.out.note("warning: posting anyway (--yes)");
   const all = isSound ? "" : " anyway";
-  const question = `Post this job${all} with a budget of ${conText(budget)}? (--dry-run shows details)`;
+  const amount = options.budget === undefined ? `up to ${aboutCon(budget)}` : conText(budget);
+  const question = `Post this job${all} with a budget of ${amount}? (--dry-run shows details)`;
   const agreed = { ...early, budget, measured: estimate.measured };
   const own = doneHere(estimate);
   if (own === undefined || takeOwn === undefined) {

@@ -25,7 +25,7 @@ export function shortPlan(
   const cost = measured?.trial
     ? `not known yet: ${hour} that tasks use`
     : `${costBound(measured)} ${withWorth(expected, rates, reader)}`;
-  const final = `final ${measured?.cut ? "more than " : ""}${duration(expectedWindow(plan))} after they arrive`;
+  const final = `final ${duration(expectedWindow(plan))} after they arrive${measured?.cut ? ", at the earliest" : ""}`;
   return pairs([
     ["tasks", describeTasks(plan)],
     ["cost", `${cost}; ${describeRates(rates, reader)}`],
@@ -57,7 +57,7 @@ function describeTasks({ spec, measured }: Plan): string {
   const tasks = spec.taskCount.toLocaleString("en");
   if (measured === undefined) return tasks;
   if (measured.trial)
-    return `${tasks}, of more than ${duration(Math.max(1, Math.floor(measured.seconds)))} each; measuring continues`;
+    return `${tasks}; a task takes at least ${duration(Math.max(1, Math.floor(measured.seconds)))} (measuring continues)`;
   const seconds = measured.seconds * Number(spec.taskCount);
   if (seconds < 1 && !measured.cut) return `${tasks}, less than a second on one thread`;
   return `${tasks}, ${measured.cut ? "more than" : "about"} ${duration(seconds)} on one thread`;
