@@ -56,6 +56,9 @@ export async function measure(scenario: Scenario, { signal }: BenchContext): Pro
   return measured;
 }
 
+/** Just below the five minutes after which a default worker stops a task. */
+const LONGEST_MS = 290_000;
+
 /** Milliseconds of each task; the same in every run. */
 export function durationsOf({ seconds, heavyTail = false }: Scenario, tasks: number): number[] {
   // Multiples of an irrational number cover the unit interval evenly.
@@ -66,5 +69,5 @@ export function durationsOf({ seconds, heavyTail = false }: Scenario, tasks: num
     heavyTail ? Math.exp(normal(task)) : 0.9 + 0.2 * uniform(task, Math.SQRT2),
   );
   const mean = weights.reduce((sum, weight) => sum + weight, 0) / tasks;
-  return weights.map((weight) => Math.round((1000 * seconds * weight) / mean));
+  return weights.map((weight) => Math.min(LONGEST_MS, Math.round((1000 * seconds * weight) / mean)));
 }

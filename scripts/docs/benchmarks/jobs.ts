@@ -23,7 +23,7 @@ const SPEEDUPS = {
   speedup_killed: "32 workers, three of them killed",
   speedup_32_short: "32 workers, 2,560 tasks of 1 s",
   speedup_32_long: "32 workers, 128 tasks of 200 s",
-  speedup_32_tail: "32 workers, 1,000 tasks of log-normal durations (σ = 1)",
+  speedup_32_tail: "32 workers, 1,000 tasks of log-normal durations (σ = 1), cut off at 290 s",
 };
 
 const AT_SCALE = {
