@@ -55,7 +55,8 @@ export const JOBS: Benchmarks = {
   },
   plan: {
     title: "Jobs with default options",
-    about: "Jobs that the SDK posts on `conun dev` from a program and its inputs alone, without any option. The requester, the chain, storage and two workers share the two cores. The 5,000 tasks miss their goal: hashing their 115 MB of inputs on both sides costs about 15 % of the loop's CPU time, deliberate repeats (self-tests, audits and spot checks) 10 %, and RPC, storage and journals most of the rest.",
+    about:
+      "Jobs that the SDK posts on `conun dev` from a program and its inputs alone, without any option. The requester, the chain, storage and two workers share the two cores. The 5,000 tasks miss their goal: hashing their 115 MB of inputs on both sides costs about 15 % of the loop's CPU time, deliberate repeats (self-tests, audits and spot checks) 10 %, and RPC, storage and journals most of the rest.",
     labels: DEFAULT_JOBS,
     defaults: Object.keys(DEFAULT_JOBS),
   },
