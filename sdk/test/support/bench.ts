@@ -37,6 +37,8 @@ import { openInputs } from "../../src/storage/read/inputs.ts";
 import { fetchJobManifest, fetchProgram } from "../../src/storage/read/objects.ts";
 import { KEYS } from "./keys.ts";
 
+type Computed = { -readonly [Key in keyof ReturnType<Runner["run"]>]: ReturnType<Runner["run"]>[Key] };
+
 /** Batches in one transaction. */
 const BUNDLE = 50;
 
@@ -89,7 +91,12 @@ export class TestWorker {
   }
 
   /** Stores a batch's outputs. @returns The commitment to them. */
-  async #publish({ jobId, spec }, run, { batch, slot, turn }, lie: boolean): Promise<Hex> {
+  async #publish(
+    { jobId, spec }: Pick<PostedJob, "jobId" | "spec">,
+    run: (batch: bigint) => Promise<Computed[]>,
+    { batch, slot, turn }: { batch: bigint; slot: number; turn: number },
+    lie: boolean,
+  ): Promise<Hex> {
     const results = await run(batch);
     if (lie) for (const result of results) result.output = new TextEncoder().encode("a lie");
     const firstTask = Number(batch) * spec.batchSize;
