@@ -11,6 +11,23 @@ export {
   toBytes,
   toHex,
 } from "./formats/bytes.ts";
+export {
+  CHECKPOINT_TRAILER_BYTES,
+  type Checkpoint,
+  checkpointParts,
+  hasResumeSeed,
+  isSuspended,
+  leastSegmentSteps,
+  linkRoots,
+  MAX_CHECKPOINT_BYTES,
+  printedSoFar,
+  RESUME_SEED,
+  readCheckpoint,
+  resumeInput,
+  resumeOffset,
+  resumePrefix,
+  SegmentExit,
+} from "./formats/checkpoint.ts";
 export { type AssignmentKey, assignmentId, type CommitmentOpening, commitment, jobId } from "./formats/ids.ts";
 export {
   INPUT_HEADER_BYTES,
@@ -73,6 +90,7 @@ export {
   type TaskResult,
 } from "./run/runner.ts";
 export { EXPORTS, HOST_MODULE, HOST_WORDS } from "./shim/host.ts";
+export { isResumable, resumable } from "./suspend/marker.ts";
 export { Status, TrapReason, trapName } from "./trap.ts";
 export { treeDepth, verifyPath, zeroSubtree } from "./trees/binary.ts";
 export {

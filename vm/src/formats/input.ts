@@ -34,10 +34,7 @@ export function inputRegion({ stdin, args = [], seed = ZERO_WORD }: TaskInput): 
   const argsLength = encoded.reduce((sum, arg) => sum + arg.length + 1, 0);
   const stdinAt = INPUT_HEADER_BYTES + pad32(argsLength);
   const region = new Uint8Array(stdinAt + stdin.length);
-  region.set(toWord(seed));
-  const view = new DataView(region.buffer);
-  writeLength(view, 32, argsLength);
-  writeLength(view, 40, stdin.length);
+  region.set(inputHeader(seed, argsLength, stdin.length));
   let at = INPUT_HEADER_BYTES;
   for (const arg of encoded) {
     region.set(arg, at);
@@ -45,6 +42,16 @@ export function inputRegion({ stdin, args = [], seed = ZERO_WORD }: TaskInput): 
   }
   region.set(stdin, stdinAt);
   return region;
+}
+
+/** The header of an input region with these lengths. */
+export function inputHeader(seed: BytesLike, argsLength: number, stdinLength: number): Uint8Array {
+  const header = new Uint8Array(INPUT_HEADER_BYTES);
+  header.set(toWord(seed));
+  const view = new DataView(header.buffer);
+  writeLength(view, 32, argsLength);
+  writeLength(view, 40, stdinLength);
+  return header;
 }
 
 /**

@@ -1,7 +1,7 @@
 import { keccak } from "../hash/keccak.ts";
 
 /** First word of a preimage: `keccak("conun/v1/<name>")`. */
-function tag(name: string): Uint8Array {
+export function tag(name: string): Uint8Array {
   return keccak(new TextEncoder().encode(`conun/v1/${name}`));
 }
 

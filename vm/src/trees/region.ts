@@ -26,8 +26,13 @@ export function regionTree(bytes: Uint8Array): Uint8Array {
   return binaryRoot(tops, depth - levels, levels);
 }
 
+/** Root of a region of `length` bytes, from the top of its tree. */
+export function regionRootOfTree(tag: Uint8Array, length: number, top: Uint8Array): Uint8Array {
+  return keccak(concat([tag, uintWord(length), top]));
+}
+
 function regionRoot(tag: Uint8Array, bytes: Uint8Array): Uint8Array {
-  return keccak(concat([tag, uintWord(bytes.length), regionTree(bytes)]));
+  return regionRootOfTree(tag, bytes.length, regionTree(bytes));
 }
 
 /** Root of an input region (see `inputRegion`): commits to everything a task depends on. */
