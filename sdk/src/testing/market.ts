@@ -114,6 +114,12 @@ export async function createTestMarket(provider: Eip1193Provider): Promise<TestM
     };
   };
 
+  const { fillTimeout } = await market.read<{ fillTimeout: bigint }>("chainParameters");
+  const skip = async (seconds: number): Promise<void> => {
+    await provider.request({ method: "evm_increaseTime", params: [seconds] });
+    await provider.request({ method: "evm_mine", params: [] });
+  };
+
   const answer: TestMarket["answer"] = async (spec, outputs, batch = 0n) => {
     const { firstTask, count } = batchRange(spec, batch);
     if (outputs.length !== count) throw new RangeError(`batch ${batch} has ${count} tasks, not ${outputs.length}`);
@@ -136,9 +142,10 @@ export async function createTestMarket(provider: Eip1193Provider): Promise<TestM
       allotmentId: toBeHex(allotments.get(scope.toLowerCase()) ?? 0n, 32) as Hex,
     });
     await market.send(worker, "claimAndCommit", spec, [{ batch, slot: 0, turn: 0, commitment: hash }]);
+    // Any batch can be drawn for an audit, which blocks the reveal until the auditor's slot has expired.
+    await skip(2 * Number(fillTimeout));
     await market.send(worker, "reveal", jobId, [{ batch, slot: 0, ...opening, hint: "" }]);
-    await provider.request({ method: "evm_increaseTime", params: [spec.challengeWindow + 1] });
-    await provider.request({ method: "evm_mine", params: [] });
+    await skip(spec.challengeWindow + 1);
     await market.send(worker, "settle", spec, [batch], true);
     if (BigInt(spec.callback) !== 0n) await market.send(worker, "notify", spec, batch);
     return {
