@@ -12,6 +12,17 @@ export function jobReport({ job, outcome, seconds, output }: JobResult, verbose:
   return output === "" || (status === "ok" && !verbose) ? line : `${line}\n${output}`;
 }
 
+const EXCERPT_LINES = 20;
+
+/** The start of a message: often only the end of a CI log is kept, and the cause has to be there. */
+const excerptOf = (message: string): string =>
+  message
+    .split("\n")
+    .filter((line) => line.trim() !== "")
+    .slice(0, EXCERPT_LINES)
+    .map((line) => line.slice(0, 300))
+    .join("\n    ");
+
 /** Totals per suite, the failures, and the summary line. */
 export function finalReport(results: readonly JobResult[], seconds: number): string {
   const suites = [...Map.groupBy(results, ({ job }) => suiteOf(job.files[0]))].map(
@@ -20,7 +31,7 @@ export function finalReport(results: readonly JobResult[], seconds: number): str
   const failures = results.flatMap(({ job, outcome }) =>
     outcome.failed.map(({ title, message }) => {
       // Mocha has printed the whole message of a failed test, but nobody has printed that of a leak.
-      return `- ${job.name}: ${title}: ${title === "clean-up" ? message : message.split("\n", 1)[0]}`;
+      return `- ${job.name}: ${title}: ${title === "clean-up" ? message : excerptOf(message)}`;
     }),
   );
   const failed = failures.length > 0 ? ["", "Failed:", ...failures] : [];
