@@ -2,10 +2,11 @@
 // options; tasks wait instead of computing. Arguments: parts to run, all if none is named.
 // With --trace, each run reports its progress every second.
 import { round } from "./lib/figures.ts";
+import { DASK_VERSION } from "./lib/native-python.ts";
 import { runParts } from "./lib/parts.ts";
 import type { Bench, BenchContext, Row } from "./lib/report.ts";
 import { startMembers } from "./network/members.ts";
-import { DASK_VERSION, daskSpeedup } from "./scale/dask.ts";
+import { daskSpeedup } from "./scale/dask.ts";
 import { originCopies } from "./scale/origin.ts";
 import { type Measured, measure, type Scenario } from "./scale/scenario.ts";
 

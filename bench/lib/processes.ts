@@ -25,12 +25,17 @@ const sumOver = (pid: number, each: (pid: number) => number): number =>
 export const residentBytes = (pid: number): number =>
   sumOver(pid, (one) => 1024 * Number(/VmRSS:\s*(\d+)/.exec(read(`/proc/${one}/status`))?.[1] ?? 0));
 
+/** The sum of the first `count` of a process's times: user and system, then the same of its ended children. */
+function secondsOf(pid: number, count: number): number {
+  const fields = read(`/proc/${pid}/stat`).replace(/.*\) /s, "").split(" ");
+  return fields.slice(11, 11 + count).reduce((sum, ticks) => sum + Number(ticks), 0) / TICKS_A_SECOND;
+}
+
 /** Of the processor, so far: other processes of a busy machine do not count. */
-export const processorSeconds = (pid: number): number =>
-  sumOver(pid, (one) => {
-    const [user = 0, system = 0] = read(`/proc/${one}/stat`).replace(/.*\) /s, "").split(" ").slice(11).map(Number);
-    return (user + system) / TICKS_A_SECOND;
-  });
+export const processorSeconds = (pid: number): number => sumOver(pid, (one) => secondsOf(one, 2));
+
+/** As {@link processorSeconds}, including the processes that have ended. */
+export const withChildrenSeconds = (pid: number): number => sumOver(pid, (one) => secondsOf(one, 4));
 
 /** The most that they hold together until something has happened, and how long that takes. */
 export async function withPeak(pid: number, end: Promise<unknown>): Promise<{ mib: number; seconds: number }> {

@@ -7,8 +7,15 @@ import { createInterface } from "node:readline";
 import { Conun, conunPaths, loadNetwork } from "@conun/sdk/node";
 import { at } from "../../scripts/lib/workspace.ts";
 
+/** A running `conun dev`. */
+export interface Dev {
+  readonly pid: number;
+  /** The variables with which a command finds it. */
+  readonly env: Readonly<Record<string, string>>;
+}
+
 /** Starts `conun dev` with its two honest workers, and gives a requester on it to some work. */
-export async function withDev<T>(forgers: number, work: (conun: Conun) => Promise<T>): Promise<T> {
+export async function withDev<T>(forgers: number, work: (conun: Conun, dev: Dev) => Promise<T>): Promise<T> {
   await using stage = new AsyncDisposableStack();
   const folder = await mkdtemp(join(tmpdir(), "conun-plan-"));
   stage.defer(() => rm(folder, { recursive: true, force: true }));
@@ -26,5 +33,5 @@ export async function withDev<T>(forgers: number, work: (conun: Conun) => Promis
   await Promise.race([once(createInterface({ input: dev.stdout }), "line"), ended]);
   if (dev.exitCode !== null) throw new Error(`conun dev ended with ${dev.exitCode}`);
   const network = await loadNetwork("local", { paths: conunPaths(env) });
-  return await work(stage.use(await Conun.connect({ network })));
+  return await work(stage.use(await Conun.connect({ network })), { pid: dev.pid as number, env });
 }

@@ -1,0 +1,22 @@
+import { execFile } from "node:child_process";
+import { readFile, writeFile } from "node:fs/promises";
+import { join } from "node:path";
+import { promisify } from "node:util";
+import { conunPaths } from "@conun/sdk/node";
+
+export const DASK_VERSION = "2026.11.0";
+const PACKAGES = [`dask[distributed]==${DASK_VERSION}`, "numpy==2.4.6", "tqdm==4.70.2"];
+
+const execute = promisify(execFile);
+
+/** The path of the machine's `python3` in an environment with Dask and numpy, which are installed the first time. */
+export async function nativePython(signal: AbortSignal): Promise<string> {
+  const venv = join(conunPaths().cache, "bench", "python");
+  const [python, installed] = [join(venv, "bin", "python"), join(venv, "installed")];
+  if ((await readFile(installed, "utf8").catch(() => "")) !== PACKAGES.join()) {
+    await execute("python3", ["-m", "venv", venv], { signal });
+    await execute(python, ["-m", "pip", "install", "--quiet", ...PACKAGES], { signal });
+    await writeFile(installed, PACKAGES.join());
+  }
+  return python;
+}
