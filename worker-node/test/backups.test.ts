@@ -1,12 +1,13 @@
-import { con, getAccount, getJobState, type Hex, type JobId, type JobState } from "@conun/sdk";
+import { close, con, getAccount, getJobState, type Hex, type JobId, type JobState } from "@conun/sdk";
 import { encodeExtension } from "@conun/sdk/protocol";
+import { resumable } from "@conun/vm";
 import { expect } from "chai";
 import { pino } from "pino";
 import type { ConfigInput } from "../src/config/schema.ts";
 import { createWorker } from "../src/node.ts";
 import type { Task } from "../src/runtime/execute.ts";
 import type { Worker, WorkerModules } from "../src/worker.ts";
-import { primesUpTo, Stage } from "./lib/stage.ts";
+import { PRIMES, primesUpTo, Stage } from "./lib/stage.ts";
 import { until } from "./lib/wait.ts";
 
 const [SLOW, BACKUP] = [1, 3];
@@ -78,6 +79,46 @@ describe("workers with long batches", function () {
     const whole = tasks.filter(({ limits: { steps } }) => steps === limits.steps);
     expect(whole.map(({ index }) => index)).to.have.members([0n, 1n, 2n]);
     for (const { assignments } of batches.values()) expect(Number(assignments[0]?.totalSteps)).to.be.above(1e9);
+  });
+
+  it("time a resumable program by a slice once, for all its jobs", async () => {
+    const { tasks, release, execute } = held();
+    await hire(SLOW, { cores: 1 }, execute);
+    const limits = { steps: 2n ** 35n, pages: 2048n, outputBytes: 2n ** 28n };
+    const post = (commitTimeout: number) =>
+      stage.post({
+        ...{ program: resumable(PRIMES), inputs: primesUpTo(LONG), batchSize: 1 },
+        ...stage.provable({ limits, commitTimeout, ...BACKED_UP }),
+      });
+    const runsOf = (job: JobId) => tasks.filter(({ jobId }) => jobId === job);
+    const wholeRunsOf = (job: JobId) => runsOf(job).filter((task) => task.limits.steps === limits.steps);
+
+    const { jobId: first } = await post(20_000);
+    await when(first, "BatchClaimed");
+    expect(runsOf(first).filter(({ spare }) => spare)).to.not.be.empty;
+    release();
+    await when(first, "ResultRevealed");
+    expect(wholeRunsOf(first)).to.have.length(1);
+
+    const { jobId: next } = await post(20_000);
+    await when(next, "ResultRevealed");
+    expect(runsOf(next)).to.have.length(1);
+  });
+
+  it("time a segment that is too long for them again by a slice, never by the whole task", async () => {
+    const { tasks, release, execute } = held();
+    release();
+    await hire(SLOW, { cores: 1, max_task_seconds: 20 }, execute);
+    const limits = { steps: 2n ** 39n, pages: 2048n, outputBytes: 2n ** 28n };
+    const shape = stage.provable({ limits, commitTimeout: 20_000, ...BACKED_UP });
+    const inputs = primesUpTo(LONG, LONG);
+    const { jobId, spec } = await stage.post({ program: resumable(PRIMES), inputs, batchSize: 1, ...shape });
+    const ofJob = () => tasks.filter((task) => task.jobId === jobId);
+    await until("it is timed again", () => ofJob().some(({ spare }) => !spare) || undefined);
+    expect(workers[0]?.status().refusals.map(({ reason }) => reason)).to.include("task-too-long");
+    expect(ofJob().filter((task) => task.limits.steps === limits.steps)).to.be.empty;
+    expect(count(await getJobState(stage.requester, { jobId }), "BatchClaimed")).to.equal(0);
+    await close(stage.requester, { spec });
   });
 
   it("take an overdue batch over; the displaced one loses nothing, and challenges a forged takeover", async () => {

@@ -121,6 +121,8 @@ const MAX_DEATHS = 2;
 /** From this size on a program counts beside the memory that every process has; so many copies of it there are at most. */
 const LARGE_BYTES = 32 * 2 ** 20;
 const COPIES = 6;
+/** Input and output limit from which a process needs more memory, and what holds the copies of 256 MiB of each. */
+const LARGE_DATA = { bytes: 128 * 2 ** 20, roomMiB: 1536 } as const;
 /** Regions that are handed over together, where one is not that long. */
 const MAX_TOGETHER_BYTES = 1 << 20;
 const LONG_PIN_SECONDS = 15;
@@ -142,6 +144,8 @@ export class Pool {
   #command: Command;
   /** MiB that processes have for programs that bring files. */
   #programMiB = 0;
+  /** MiB that they have for large inputs and outputs. */
+  #dataMiB = 0;
   readonly #pinned = new Map<ProgramId, Ready>();
   readonly #cache: CodeCache | undefined;
   /** Pools of one process each, which pin code for the cache. */
@@ -286,7 +290,18 @@ export class Pool {
     const needed = Math.ceil((COPIES * bytes) / 2 ** 20);
     if (bytes < LARGE_BYTES || needed <= this.#programMiB) return;
     this.#programMiB = needed;
-    this.#command = executorCommand(this.#memoryMiB, needed);
+    this.#renewProcesses();
+  }
+
+  /** Likewise for a task with a large input or output limit, such as a segment of a long task. */
+  #makeRoomForData(bytes: number): void {
+    if (bytes <= LARGE_DATA.bytes || this.#dataMiB > 0) return;
+    this.#dataMiB = LARGE_DATA.roomMiB;
+    this.#renewProcesses();
+  }
+
+  #renewProcesses(): void {
+    this.#command = executorCommand(this.#memoryMiB, this.#programMiB + this.#dataMiB);
     this.#idle.endAll();
   }
 
@@ -351,6 +366,7 @@ export class Pool {
     read: (frame: Frame) => T,
   ): Promise<T> {
     if (!this.#pinned.has(id)) throw new VmError("not-loaded", `Program ${id} is not loaded.`, "Call load() first.");
+    this.#makeRoomForData(region.length + limits.outputBytes);
     return await this.#submit({
       program: { id, form: kind === Kind.replay ? Kind.lower : Kind.load, steps: brief ? 0n : limits.steps },
       request: () => encodeRun(kind, { programId: toBytes(id), limits, region }),

@@ -65,7 +65,7 @@ mode = "${modeFor(network)}"           # auto: only while nobody uses this machi
 
 [work]
 # cores = 4               # tasks at a time; without it half the processors
-# max_task_seconds = 300
+# max_task_seconds = 1800
 
 [price]
 # per_billion_steps = "0" # CON, the least you work for

@@ -104,7 +104,7 @@ export const configSchema = z
          * Maximum run time of a task. The worker skips or releases longer ones. Only a job's first batches, claimed
          * before any task was timed, may take four times as long, because releasing them would cost stake.
          */
-        max_task_seconds: positive.default(300),
+        max_task_seconds: positive.default(1800),
         /**
          * Market events a second, averaged over 15 s, above which the worker follows only its own batches and a sample of
          * the others in jobs of more than 256 batches. A worker that watches or defends others always reads everything.
@@ -112,8 +112,8 @@ export const configSchema = z
         max_events_per_second: positive.default(64),
         /** Maximum memory limit of a task. */
         max_memory_mib: count.default(512),
-        /** Maximum output limit of a task. */
-        max_output_mib: count.default(10),
+        /** Maximum output limit of a task. The checkpoint of a long task counts as output. */
+        max_output_mib: count.default(256),
         /** Maximum total output of one batch. */
         max_batch_output_mib: count.default(1024),
         /**
@@ -346,7 +346,7 @@ export const configSchema = z
       .prefault({}),
     storage: z
       .strictObject({
-        /** Timeout for fetching one object of a job, or 2 MiB of its program. */
+        /** Timeout for fetching one object of a job, or 2 MiB of its program or inputs. */
         timeout_seconds: positive.default(60),
         /** Additional storage providers for outputs, besides those that the job names. */
         publish: listOf(z.string().min(1)).default([]),

@@ -1,3 +1,4 @@
+import { workerError } from "../errors.ts";
 import type { JobView } from "../strategy/view.ts";
 import type { Execute, Outcome, Task } from "./execute.ts";
 
@@ -24,6 +25,8 @@ export interface Run {
   readonly onDone?: () => void;
   /** Its tasks run only while no other batch waits for a core, and on some of the cores. */
   readonly idle?: boolean;
+  /** Bytes of all outputs at which the rest of the batch is dropped: they are held in memory. */
+  readonly maxOutputBytes?: number;
   /** What the tasks are of, where others may help with them. */
   readonly work?: BatchWork;
 }
@@ -56,6 +59,7 @@ interface Entry {
   next: number;
   missing: number;
   coreSeconds: number;
+  outputBytes: number;
   readonly settle: (result: Computed | Error) => void;
   over: boolean;
 }
@@ -112,7 +116,8 @@ export class Computer implements Computes {
     const { promise, resolve, reject } = Promise.withResolvers<Computed>();
     const settle = (result: Computed | Error) => (result instanceof Error ? reject(result) : resolve(result));
     const outcomes = new Array<Outcome | undefined>(run.tasks.length);
-    const entry: Entry = { run, outcomes, next: 0, missing: run.tasks.length, coreSeconds: 0, settle, over: false };
+    const counts = { next: 0, missing: run.tasks.length, coreSeconds: 0, outputBytes: 0 };
+    const entry: Entry = { run, outcomes, ...counts, settle, over: false };
     (run.idle ? this.#idleQueue : this.#queue).push(entry);
     const onAbort = () => this.#end(entry, asError(run.signal.reason));
     run.signal.addEventListener("abort", onAbort, { once: true });
@@ -175,7 +180,10 @@ export class Computer implements Computes {
     const group = end - first > 1 ? Symbol() : undefined;
     const one = async (task: Task, i: number): Promise<void> => {
       onStart?.();
-      entry.outcomes[first + i] = await this.#execute(group ? { ...task, group } : task, signal);
+      const outcome = await this.#execute(group ? { ...task, group } : task, signal);
+      entry.outcomes[first + i] = outcome;
+      entry.outputBytes += outcome.output.length;
+      checkOutputBytes(entry.outputBytes, entry.run.maxOutputBytes);
       entry.missing--;
       onDone?.();
     };
@@ -205,6 +213,15 @@ export class Computer implements Computes {
     }
     entry.settle(result);
   }
+}
+
+/** @throws WorkerError `HOST_FAILURE` if the outputs of a batch exceed the limit. */
+export function checkOutputBytes(bytes: number, limit = Number.POSITIVE_INFINITY): void {
+  if (bytes <= limit) return;
+  throw workerError(
+    "HOST_FAILURE",
+    `The outputs of the batch have ${bytes} bytes, more than work.max_batch_output_mib.`,
+  );
 }
 
 const isLong = ({ taskSeconds = Number.POSITIVE_INFINITY }: Run): boolean => taskSeconds >= SHORT_SECONDS;

@@ -46,7 +46,7 @@ export interface JobLibraryParts {
   /** Needs `blocks`. */
   readonly sharing?: ProgramSharing | undefined;
   readonly log?: Logger | undefined;
-  /** For each object; a large program has it for every 2 MiB. */
+  /** For each object; a large one has it for every 2 MiB. */
   readonly timeoutMs: number;
 }
 
@@ -54,6 +54,9 @@ export interface JobLibraryParts {
 const MAX_INDEX_BYTES = 32 * 2 ** 20;
 
 const BYTES_A_TIMEOUT = 2 * 2 ** 20;
+
+const timeoutFor = (bytes: number, timeout: number): number =>
+  Math.min(LONGEST_TIMER_MS, timeout * Math.max(1, Math.ceil(bytes / BYTES_A_TIMEOUT)));
 
 /** The code of what is wrong with a job's material; reasons that are not named mean that it is not to be had. */
 const CODES: Partial<Record<RefusalReason, WorkerErrorCode>> = {
@@ -110,14 +113,16 @@ export class JobLibrary {
     const large = {
       keepBlock,
       ...(keepBlock && sharing?.optionsFor(providers, keepBlock, signal)),
-      timeout: Math.min(LONGEST_TIMER_MS, timeout * Math.max(1, Math.ceil(size / BYTES_A_TIMEOUT))),
+      timeout: timeoutFor(size, timeout),
     };
     const program = await attempt("program-unavailable", signal, () =>
       fetchProgram(manifest.program, storage, { ...options, ...large }),
     );
     const reader = await attempt("inputs-unavailable", signal, async () => {
       const index = await storage.get(manifest.inputs.cid, { ...lasting, maxBytes: MAX_INDEX_BYTES });
-      return openInputs(index, spec.tasksRoot, storage, lasting);
+      const get: typeof storage.get = (cid, given) =>
+        storage.get(cid, { ...given, timeout: timeoutFor(given?.maxBytes ?? 0, timeout) });
+      return openInputs(index, spec.tasksRoot, Object.assign(Object.create(storage), { get }), lasting);
     });
     return { program, reader };
   }

@@ -1,7 +1,7 @@
-import type { BatchState } from "@conun/sdk";
+import { type BatchState, batchCount } from "@conun/sdk";
 import { begins, canBeJoined, isProvable } from "@conun/sdk/protocol";
 import { Component } from "../component.ts";
-import type { JobView } from "../strategy/view.ts";
+import type { BatchView, JobView } from "../strategy/view.ts";
 import type { OpenCommitments } from "./duties/open-commitments.ts";
 import type { Service, Shared } from "./service.ts";
 import type { Takeovers } from "./watch/takeovers.ts";
@@ -18,6 +18,8 @@ export class JobKeeper
   >
   implements Service
 {
+  readonly #released = new WeakSet<JobView>();
+
   /** What was drawn may be drawn anew. */
   takeUp(): void {
     this.parts.draws.clear();
@@ -28,12 +30,28 @@ export class JobKeeper
     const watches = config.watch.enabled || config.defend.for.length > 0;
     const now = clock.now();
     market.keep((job) => {
+      this.#release(job);
       if (isLive(job, now) || drafts.batches(job.id).size > 0) return true;
       if ((watches && mayBeWrong(job)) || commitments.owes(job) || this.parts.takeovers.concerns(job.id)) return true;
       for (const known of [drafts, preparer, draws, refusals]) known.forget(job.id);
       if (journal.all().every((entry) => entry.job !== job.id)) void jobData.forget(job.id);
       return false;
     });
+  }
+
+  /** Frees what a job that is still open no longer needs: each segment of a long task is a job with a large input. */
+  #release(job: JobView): void {
+    const { drafts, jobData, journal, market, preparer, takeovers } = this.parts;
+    const isBegun = BigInt(job.batches.size) === batchCount(job.spec);
+    if (!isBegun || this.#released.has(job) || drafts.batches(job.id).size > 0) return;
+    preparer.known(job)?.material.reader.clearCache?.();
+    const hasEnded = ({ status, block }: BatchView) =>
+      (status === "settled" || status === "refunded") && market.isDeep(block);
+    if (!job.batches.values().every(hasEnded) || takeovers.concerns(job.id)) return;
+    if (journal.all().some((entry) => entry.job === job.id)) return;
+    this.#released.add(job);
+    preparer.forget(job.id);
+    void jobData.forget(job.id);
   }
 }
 

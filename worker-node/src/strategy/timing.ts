@@ -115,6 +115,16 @@ export function judgeTime(options: {
  */
 export const PATIENCE_SECONDS = 600;
 
+/** Seconds of work left in a batch. What running tasks have done counts: a single long one is not given back half done. */
+export function secondsLeft(
+  { tasks, started, done }: { readonly tasks: number; readonly started: number; readonly done: number },
+  { taskSeconds, cores, elapsed }: { readonly taskSeconds: number; readonly cores: number; readonly elapsed: number },
+): number {
+  const secondsOf = (count: number): number => (count * taskSeconds) / cores;
+  const byClock = batchSeconds(tasks, taskSeconds, cores) - elapsed;
+  return Math.min(secondsOf(tasks - done), Math.max(secondsOf(tasks - started), byClock));
+}
+
 /** Whether a claimed batch has to be given back: the time left is not enough for the work left. */
 export function mustRelease(options: {
   readonly left: number;

@@ -37,6 +37,14 @@ describe("computer", () => {
     expect(computer.running).to.equal(0);
   });
 
+  it("drops the rest of a batch as soon as its outputs exceed the limit", async () => {
+    let runs = 0;
+    const computer = new Computer(async () => ({ ...OUTCOME, steps: BigInt(++runs), output: new Uint8Array(10) }), 1);
+    const error = await computer.run({ tasks: tasks(50, "a"), signal: never, maxOutputBytes: 25 }).catch((one) => one);
+    expect(error.message).to.include("30 bytes, more than work.max_batch_output_mib");
+    expect(runs).to.equal(3);
+  });
+
   it("runs idle batches on some cores, and only while nobody else waits for one", async () => {
     const began: string[] = [];
     let idle = 0;

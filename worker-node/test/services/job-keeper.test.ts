@@ -31,3 +31,33 @@ describe("a closed job", () => {
     expect(keeps({ status: "released", deadline: NOW + 60 })).to.equal(false);
   });
 });
+
+describe("an open job whose batches have all begun", () => {
+  function freed(status, { drafts = [], entries = [] } = {}) {
+    const job = jobOf({ taskCount: 1n }, [batchOf([], { status })]);
+    const calls = [];
+    const keeper = new JobKeeper({
+      ...{ clock: { now: () => NOW }, config: { watch: {}, defend: { for: [] } } },
+      market: { keep: (test) => expect(test(job)).to.equal(true), isDeep: () => true },
+      ...{ drafts: { batches: () => new Set(drafts) }, takeovers: { concerns: () => false } },
+      journal: { all: () => entries.map(() => ({ job: job.id })) },
+      jobData: { forget: () => calls.push("disk") },
+      preparer: {
+        known: () => ({ material: { reader: { clearCache: () => calls.push("inputs") } } }),
+        forget: () => calls.push("program"),
+      },
+    });
+    keeper.round();
+    return calls;
+  }
+
+  it("keeps its inputs in memory only while one of them runs here", () => {
+    expect(freed("open", { drafts: [0n] })).to.deep.equal([]);
+    expect(freed("revealed")).to.deep.equal(["inputs"]);
+  });
+
+  it("leaves the disk once all are settled and no result of ours needs it", () => {
+    expect(freed("settled", { entries: [0] })).to.deep.equal(["inputs"]);
+    expect(freed("settled")).to.deep.equal(["inputs", "program", "disk"]);
+  });
+});

@@ -8,6 +8,7 @@ import {
   lookaheadFor,
   mustRelease,
   paceOf,
+  secondsLeft,
 } from "../../src/strategy/timing.ts";
 
 describe("timing", () => {
@@ -92,6 +93,13 @@ describe("timing", () => {
     const at = (now: number) => mustRelease({ left: 30, deadline: 100, commitTimeout: 40, now });
     expect(at(60)).to.equal(false);
     expect(at(66)).to.equal(true);
+  });
+
+  it("counts what a long task has already done, but no task that has not begun", () => {
+    const machine = { taskSeconds: 200, cores: 1 };
+    expect(secondsLeft({ tasks: 1, started: 0, done: 0 }, { ...machine, elapsed: 0 })).to.equal(200);
+    expect(secondsLeft({ tasks: 1, started: 1, done: 0 }, { ...machine, elapsed: 150 })).to.equal(50);
+    expect(secondsLeft({ tasks: 3, started: 1, done: 0 }, { ...machine, elapsed: 500 })).to.equal(400);
   });
 
   it("counts whole rounds of the cores", () => {

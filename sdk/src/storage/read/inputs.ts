@@ -49,6 +49,11 @@ export class ByteCache<K, V> {
     }
   }
 
+  clear(): void {
+    this.#entries.clear();
+    this.#bytes = 0;
+  }
+
   delete(key: K): void {
     this.#bytes -= this.#entries.get(key)?.bytes ?? 0;
     this.#entries.delete(key);
@@ -79,6 +84,8 @@ export interface InputsReader {
   tasks(from: number, to: number, options?: AbortOptions): Promise<StoredTask[]>;
   /** What shows that a task has its input. */
   proof(index: number, options?: AbortOptions): Promise<TaskProof>;
+  /** Frees the chunks that are kept in memory. They are fetched again when needed. */
+  clearCache?(): void;
 }
 
 /**
@@ -158,6 +165,10 @@ class Reader implements InputsReader {
     const at = 32 * (index % chunkTasks);
     const path = taskPath(this.#index, this.#chunkRoots, roots, index);
     return { tasksRoot: toBytes(this.tasksRoot), taskCount, index, inputRoot: roots.slice(at, at + 32), path };
+  }
+
+  clearCache(): void {
+    this.#cache.clear();
   }
 
   /** Callers that want the same chunk share one download, so no single one may cancel it: they stop waiting. */

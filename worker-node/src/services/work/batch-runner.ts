@@ -2,7 +2,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { batchRange, ContractError, describeError, isContractError } from "@conun/sdk";
 import { Component } from "../../component.ts";
 import { isOwnFailure, workerError } from "../../errors.ts";
-import type { Computes } from "../../runtime/computer.ts";
+import { type Computes, checkOutputBytes } from "../../runtime/computer.ts";
 import type { Outcome } from "../../runtime/execute.ts";
 import { MaterialError } from "../../runtime/library.ts";
 import { type Result, resultOf } from "../../runtime/result.ts";
@@ -120,7 +120,7 @@ export class BatchRunner extends Component<
   }
 
   async #compute(draft: Draft, prepared: PreparedJob): Promise<DraftResult> {
-    const { bundles, computer, doubts, preparer, wake } = this.parts;
+    const { bundles, computer, config, doubts, preparer, wake } = this.parts;
     const { job, batch, abort } = draft;
     const { known, material } = prepared;
     // A lower bound would have long tasks handed out like short ones.
@@ -144,12 +144,14 @@ export class BatchRunner extends Component<
     const samples = tasks.flatMap(({ index }) => known.get(index) ?? []);
     const work = { job, batch, program: material.program, pay, samples };
     if (fresh.length === 0) computer.sampled?.(work);
-    const run = { tasks: fresh, ...taskSeconds, signal: abort.signal, onStart, onDone, work };
+    const maxOutputBytes = config.work.maxBatchOutputBytes;
+    const run = { tasks: fresh, ...taskSeconds, signal: abort.signal, onStart, onDone, maxOutputBytes, work };
     const { outcomes, coreSeconds } = fresh.length === 0 ? { outcomes: [], coreSeconds: 0 } : await computer.run(run);
     let next = 0;
     const all = tasks.map(({ index }) => known.get(index) ?? (outcomes[next++] as Outcome));
     for (const { index } of tasks) known.delete(index);
-    this.#checkSize(all);
+    const outputBytes = all.reduce((sum, { output }) => sum + output.length, 0);
+    checkOutputBytes(outputBytes, maxOutputBytes);
     if (fresh.length > 0) preparer.timed(prepared, outcomes, coreSeconds);
     const { resultRoot, totalSteps, bundle } = resultOf(batchRange(job.spec, batch).firstTask, all);
     const name = bundleName(job.id, batch, resultRoot);
@@ -170,13 +172,5 @@ export class BatchRunner extends Component<
         await sleep(pauseMs, undefined, { signal });
       }
     }
-  }
-
-  /** What a batch wrote is held in memory as a whole. */
-  #checkSize(outcomes: readonly Outcome[]): void {
-    const bytes = outcomes.reduce((sum, { output }) => sum + output.length, 0);
-    if (bytes <= this.parts.config.work.maxBatchOutputBytes) return;
-    const message = `The outputs of the batch have ${bytes} bytes, more than work.max_batch_output_mib.`;
-    throw workerError("HOST_FAILURE", message);
   }
 }

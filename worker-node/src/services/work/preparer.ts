@@ -1,6 +1,6 @@
 import { batchCount, batchRange, describeError, getJob, getWorstCase, type Hex, type JobId } from "@conun/sdk";
 import { keeperOf } from "@conun/sdk/protocol";
-import { TrapReason } from "@conun/vm";
+import { isResumable } from "@conun/vm";
 import PQueue from "p-queue";
 import { meetNewcomers } from "../../chain/newcomers.ts";
 import { Component } from "../../component.ts";
@@ -15,6 +15,7 @@ import { firstBatchOf } from "../../strategy/turns.ts";
 import type { JobView } from "../../strategy/view.ts";
 import type { Shared } from "../service.ts";
 import type { JobPace } from "./job-pace.ts";
+import { checkpointAllowance, isCutShort, isOutOfSteps, type SegmentTiming, SegmentTimings } from "./segments.ts";
 import { Setbacks } from "./setbacks.ts";
 
 /** A job whose program and inputs were fetched and checked, and of which a task was run or begun. */
@@ -23,9 +24,9 @@ export interface PreparedJob {
   readonly material: Material;
   /**
    * What `sample` and `taskSeconds` rest on: whole tasks that ran here, the steps that others have revealed, or only the
-   * beginning of a task, which makes them lower bounds.
+   * beginning of a task, which makes them lower bounds. `bounded`: the step limit of a segment, at its program's speed.
    */
-  timing: "measured" | "revealed" | "unknown";
+  timing: "measured" | "revealed" | "unknown" | "bounded";
   sample: Sample;
   /** Of a core of this machine. */
   stepsPerSecond: number;
@@ -66,6 +67,8 @@ const RETIMING_FACTOR = 4;
 const AT_ONCE = 2;
 /** Steps of a task that are run to judge its job: a third of a second on an ordinary core. */
 const SLICE_STEPS = 1_000_000_000n;
+/** A segment that seems too slow is timed again with a slice that is this many times as long. */
+const LONGER_SLICE = 4n;
 /** A slice that took more seconds than this is run again: the first run includes compiling the program. */
 const COLD_SECONDS = 0.5;
 /** Seconds of a turn at least: on a development chain blocks take no time. */
@@ -93,6 +96,7 @@ export class Preparer extends Component<
 > {
   readonly #jobs = new Map<Hex, PreparedJob | "pending">();
   readonly #setbacks = new Setbacks();
+  readonly #segments = new SegmentTimings();
   readonly #queue = new PQueue({ concurrency: AT_ONCE });
   /** Whole tasks that are run to time them. */
   readonly #timings = new PQueue({ concurrency: 1 });
@@ -148,8 +152,11 @@ export class Preparer extends Component<
 
   /** Takes in how long the tasks of a batch took here. */
   timed(prepared: PreparedJob, outcomes: readonly Outcome[], coreSeconds: number): void {
+    Object.assign(prepared, this.#segmentTiming(prepared, outcomes, coreSeconds));
+    // The last segment of a task is shorter than the others, and says nothing about them.
+    if (prepared.timing === "bounded") return;
     const { length } = outcomes;
-    const steps = outcomes.reduce((sum, outcome) => sum + outcome.steps, 0n);
+    const steps = stepsOf(outcomes);
     const weight = Math.max(LATEST_WEIGHT, 1 / ++prepared.timedBatches);
     prepared.taskSeconds += weight * (coreSeconds / length - prepared.taskSeconds);
     prepared.stepsPerSecond += weight * (speedOf(steps, coreSeconds) - prepared.stepsPerSecond);
@@ -161,7 +168,8 @@ export class Preparer extends Component<
 
   /**
    * Runs a whole task of a job that cannot be judged otherwise, or that is refused for its slowness alone: this machine may
-   * have been busy when it was timed. Between two runs it waits as long as the task took, then ever longer.
+   * have been busy when it was timed. Between two runs it waits as long as the task took, then ever longer. Of a segment
+   * it runs only a slice.
    */
   retime(prepared: PreparedJob): void {
     const { job, retiming } = prepared;
@@ -172,7 +180,8 @@ export class Preparer extends Component<
       const { log, wake } = this.parts;
       const began = steadyNow();
       try {
-        if (this.known(job) === prepared) await this.#timeWhole(prepared);
+        const isSegment = isResumable(prepared.material.program);
+        if (this.known(job) === prepared) await (isSegment ? this.#timeSegment(prepared) : this.#timeWhole(prepared));
         log.debug({ job: job.id, taskSeconds: prepared.taskSeconds }, "job was timed again");
       } catch (error) {
         log.debug({ job: job.id, error: describeError(error) }, "job could not be timed again");
@@ -184,6 +193,16 @@ export class Preparer extends Component<
     };
     // A repeated timing waits for an idle core, and must not hold up the first one of another job.
     void (isFirst ? this.#timings.add(time) : time());
+  }
+
+  async #timeSegment(prepared: PreparedJob): Promise<void> {
+    const [task] = (await this.tasks(prepared, prepared.cursor, this.parts.signal)) as [Task];
+    const steps = LONGER_SLICE * (SLICE_STEPS + checkpointAllowance(task.input.length));
+    const { outcome, seconds } = await this.#slice(task, steps, "idle");
+    prepared.timedBatches = 0;
+    // Only a job's sole task can be judged by a slice in which it ends.
+    if (!isCutShort(outcome) && prepared.job.spec.taskCount === 1n) prepared.timing = "unknown";
+    this.timed(prepared, [outcome], seconds);
   }
 
   async #timeWhole(prepared: PreparedJob): Promise<void> {
@@ -204,7 +223,8 @@ export class Preparer extends Component<
 
   /** Until a task has ended here, tasks are expected to take the steps that other workers have revealed. */
   #withRevealed(prepared: PreparedJob): PreparedJob {
-    const revealed = prepared.timing === "measured" ? undefined : this.parts.pace.steps(prepared.job);
+    const isTimed = prepared.timing === "measured" || prepared.timing === "bounded";
+    const revealed = isTimed ? undefined : this.parts.pace.steps(prepared.job);
     if (revealed === undefined) return prepared;
     const steps = Math.max(Number(SLICE_STEPS), Math.ceil(revealed));
     prepared.timing = "revealed";
@@ -303,40 +323,93 @@ export class Preparer extends Component<
     ]);
     await this.#requireKeeper(job, places);
     const cursor = firstBatchOf(job, account.operator, market.atWork);
-    const tasks = await this.tasks({ job, material }, cursor, signal);
-    const [task] = tasks;
-    if (task === undefined) throw new RangeError(`batch ${cursor} has no tasks`);
-    const first = await this.#slice(task);
-    const { outcome, seconds, isWhole } =
-      first.isWhole || first.seconds <= COLD_SECONDS ? first : await this.#slice(task);
-    const pauseMs = Math.max(RETIMING_MS, seconds * 1000);
+    const timing = await this.#firstTiming(job, material, cursor);
+    const pauseMs = Math.max(RETIMING_MS, timing.timing === "bounded" ? 0 : timing.taskSeconds * 1000);
     return {
-      ...{ job, material, postedAt, providerFee, cursor },
+      ...{ job, material, postedAt, providerFee, cursor, ...timing, timedBatches: 0 },
       worstCase: (batch) => (batch === last ? ofLast : full),
-      timing: isWhole ? "measured" : "unknown",
-      sample: { seconds, steps: outcome.steps, outputBytes: outcome.output.length },
-      inputBytes: tasks.reduce((sum, { input }) => sum + input.length, 0),
-      ...{ taskSeconds: seconds, stepsPerSecond: speedOf(outcome.steps, seconds), timedBatches: 0 },
-      retiming: { at: isWhole ? steadyNow() + pauseMs : 0, pauseMs },
+      retiming: { at: timing.timing === "unknown" ? 0 : steadyNow() + pauseMs, pauseMs },
       recent: [],
       ...{ notBefore: 0, short: undefined, idleSince: undefined, servedAt: undefined },
-      known: new Map(isWhole ? [[task.index, outcome]] : []),
     };
   }
 
-  /** Runs the beginning of a task, at once. `isWhole`: the outcome is that of the whole task. */
+  /** Times a job by a slice of one task. A segment of a program that was timed before needs neither a run nor its input. */
+  async #firstTiming(
+    job: JobView,
+    material: Material,
+    batch: bigint,
+  ): Promise<Timing & Pick<PreparedJob, "inputBytes" | "known">> {
+    const { spec } = job;
+    const remembered = this.#segments.get(spec.programId);
+    if (remembered !== undefined) {
+      const inputBytes = remembered.checkpointBytes * batchRange(spec, batch).count;
+      return { ...boundedTiming(job, remembered), inputBytes, known: new Map() };
+    }
+    const tasks = await this.tasks({ job, material }, batch, this.parts.signal);
+    const [task] = tasks;
+    if (task === undefined) throw new RangeError(`batch ${batch} has no tasks`);
+    const isSegment = isResumable(material.program);
+    const steps = SLICE_STEPS + (isSegment ? checkpointAllowance(task.input.length) : 0n);
+    const isCut = task.limits.steps > steps;
+    const isPartial = (outcome: Outcome): boolean => isCut && (isSegment ? isCutShort : isOutOfSteps)(outcome);
+    const first = await this.#slice(task, steps, "now");
+    const isCold = isPartial(first.outcome) && first.seconds > COLD_SECONDS;
+    const { outcome, seconds } = isCold ? await this.#slice(task, steps, "now") : first;
+    // A resumable program reads its step limit: with a lower one, even a run that ends may give another result.
+    const isResult = !(isCut && (isSegment || isOutOfSteps(outcome)));
+    const timing: Timing = {
+      timing: isPartial(outcome) ? "unknown" : "measured",
+      sample: { seconds, steps: outcome.steps, outputBytes: outcome.output.length },
+      ...{ taskSeconds: seconds, stepsPerSecond: speedOf(outcome.steps, seconds) },
+    };
+    return {
+      ...(this.#segmentTiming({ job, material }, [outcome], seconds) ?? timing),
+      inputBytes: tasks.reduce((sum, { input }) => sum + input.length, 0),
+      known: new Map(isResult ? [[task.index, outcome]] : []),
+    };
+  }
+
+  /** Remembers the speed of a resumable program. Undefined for other programs, and for tasks that ended by themselves. */
+  #segmentTiming(
+    { job, material }: Pick<PreparedJob, "job" | "material">,
+    outcomes: readonly Outcome[],
+    coreSeconds: number,
+  ): Timing | undefined {
+    if (!isResumable(material.program) || !outcomes.some(isCutShort)) return undefined;
+    const timing = {
+      stepsPerSecond: speedOf(stepsOf(outcomes), coreSeconds),
+      checkpointBytes: outcomes.reduce((most, { output }) => Math.max(most, output.length), 0),
+    };
+    this.#segments.set(job.spec.programId, timing);
+    return boundedTiming(job, timing);
+  }
+
+  /** Runs a task for so many steps at most: at once, or when a core is idle. */
   async #slice(
     task: Task,
-  ): Promise<{ readonly outcome: Outcome; readonly seconds: number; readonly isWhole: boolean }> {
+    steps: bigint,
+    when: "now" | "idle",
+  ): Promise<{ readonly outcome: Outcome; readonly seconds: number }> {
     const { computer, signal } = this.parts;
-    const isCut = task.limits.steps > SLICE_STEPS;
-    const limits = isCut ? { ...task.limits, steps: SLICE_STEPS } : task.limits;
-    const { outcomes, coreSeconds } = await computer.run({ tasks: [{ ...task, limits, spare: true }], signal });
-    const [outcome] = outcomes as [Outcome];
-    const isOutOfSteps = outcome.kind === "trapped" && outcome.code === TrapReason.outOfSteps;
-    return { outcome, seconds: coreSeconds, isWhole: !(isCut && isOutOfSteps) };
+    const limits = task.limits.steps > steps ? { ...task.limits, steps } : task.limits;
+    const tasks = [{ ...task, limits, spare: when === "now" }];
+    const { outcomes, coreSeconds } = await computer.run({ tasks, signal, idle: when === "idle" });
+    return { outcome: outcomes[0] as Outcome, seconds: coreSeconds };
   }
 }
+
+type Timing = Pick<PreparedJob, "timing" | "sample" | "taskSeconds" | "stepsPerSecond">;
+
+/** A segment is expected to use its whole step limit. */
+function boundedTiming({ spec }: JobView, { stepsPerSecond, checkpointBytes }: SegmentTiming): Timing {
+  const { steps } = spec.limits;
+  const seconds = Number(steps) / stepsPerSecond;
+  const sample = { seconds, steps, outputBytes: Math.min(checkpointBytes, Number(spec.limits.outputBytes)) };
+  return { timing: "bounded", sample, taskSeconds: seconds, stepsPerSecond };
+}
+
+const stepsOf = (outcomes: readonly Outcome[]): bigint => outcomes.reduce((sum, { steps }) => sum + steps, 0n);
 
 const speedOf = (steps: bigint, seconds: number): number => Math.max(1, Number(steps)) / Math.max(seconds, 1e-6);
 
