@@ -7,7 +7,8 @@ import { nativePatch } from "./instrument/native.ts";
 import { type Origins, OriginsRecorder } from "./instrument/origins.ts";
 import type { Image } from "./machine/image.ts";
 import { lower } from "./machine/lower/lower.ts";
-import type { Forms } from "./run/forms.ts";
+import type { Forms, SharedCode, SharedData } from "./run/forms.ts";
+import type { CompiledProgram } from "./run/runner.ts";
 import { link } from "./shim/link.ts";
 import { type CheckedProgram, inspect, type ProgramInfo, type ValidationReport } from "./validate.ts";
 import { explain } from "./validate-hints.ts";
@@ -40,8 +41,17 @@ export interface PinnedProgram {
   readonly id: ProgramId;
   /** What is known of the program it was made from. */
   readonly info: ProgramInfo;
-  /** What engines compile of it, where that is known already: `compileProgram` takes it. */
+  /** @deprecated Always undefined. */
   readonly forms?: Forms | undefined;
+  /** Set by a `CodeCache`. Running such a program does not need `module`, which is put together when it is first read. */
+  readonly shared?: SharedProgram | undefined;
+}
+
+/** A program as the code that it shares with others, and its own data. */
+export interface SharedProgram extends SharedData {
+  readonly code: SharedCode;
+  /** Compiles it in this thread; the code only once. */
+  compile(): CompiledProgram;
 }
 
 /**

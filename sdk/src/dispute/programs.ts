@@ -18,12 +18,15 @@ export async function pinnedOf(program: Uint8Array, spec: Pick<JobSpec, "program
 
 /** A pinned program, ready to run. It is compiled once: what the engine has optimised while measuring serves the checks too. */
 export function compileOnce(pinned: PinnedProgram): Promise<CompiledProgram> {
-  const found = compiled.get(pinned) ?? compileProgramAsync(pinned.module, pinned.id, pinned.forms);
+  const found = compiled.get(pinned) ?? compile(pinned);
   compiled.set(pinned, found);
   // What failed for want of memory is tried again.
   found.catch(() => compiled.delete(pinned));
   return found;
 }
+
+const compile = async (pinned: PinnedProgram): Promise<CompiledProgram> =>
+  pinned.shared?.compile() ?? compileProgramAsync(pinned.module, pinned.id);
 
 /** As {@link pinnedOf}, ready to run. */
 export async function compiledOf(program: Uint8Array, spec: Pick<JobSpec, "programId">): Promise<CompiledProgram> {

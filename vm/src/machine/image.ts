@@ -56,11 +56,15 @@ export function imageRoot(image: ImageStart): Uint8Array {
   return imageRootOf(codeRoot(image.code), image);
 }
 
-/** As {@link imageRoot}, where the root of the code is known. */
-export function imageRootOf(code: Uint8Array, image: ImageState): Uint8Array {
+/** As {@link imageRoot}, where the root of the code is known, and perhaps the {@link regionRoots}. */
+export function imageRootOf(
+  code: Uint8Array,
+  image: ImageState,
+  roots: readonly Uint8Array[] = regionRoots(image),
+): Uint8Array {
   const { entry, initialPages } = image;
   const start = [uintWord(entry), uintWord(initialPages)];
-  return keccak(concat([TAGS.image, code, ...regionRoots(image), ...start]));
+  return keccak(concat([TAGS.image, code, ...roots, ...start]));
 }
 
 /** Roots of the regions that an image fills: globals, memory, tables, segments. */

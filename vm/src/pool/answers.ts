@@ -1,5 +1,6 @@
 import { VmError } from "../errors.ts";
-import { ProgramRefused } from "../pin.ts";
+import { type ProgramId, toHex } from "../formats/bytes.ts";
+import { type PinnedProgram, ProgramRefused } from "../pin.ts";
 import { HostFailure } from "../run/failure.ts";
 import type { TaskLimits } from "../run/runner.ts";
 import type { ValidationReport } from "../validate.ts";
@@ -11,7 +12,6 @@ import {
   type FailureNote,
   type Frame,
   Kind,
-  type PinnedAnswer,
   splitParts,
 } from "./frames.ts";
 
@@ -38,11 +38,13 @@ export function readResults({ kind, payload }: Frame, limits: TaskLimits, asked:
 }
 
 /** A pinned program from an answer. Throws ProgramRefused, HostFailure. */
-export function readPinned({ kind, payload }: Frame): PinnedAnswer {
+export function readPinned({ kind, payload }: Frame): PinnedProgram {
   requireAccepted({ kind, payload });
   const pinned = kind === Kind.pinned ? decodePinned(payload) : undefined;
   if (!pinned) throw broken("answered no pinned program");
-  return pinned;
+  const { programId, report, module } = pinned;
+  if (report.info === undefined) throw broken("said nothing about the program");
+  return { module, id: toHex(programId) as ProgramId, info: report.info };
 }
 
 /** Pinned code from a process's last answer, not copied; undefined if the program has none. Throws as {@link readPinned}. */

@@ -7,33 +7,54 @@ import { isVariable } from "../wasm/initial.ts";
 import { Reader } from "../wasm/reader.ts";
 import { DATA_SECTION, GLOBAL_SECTION, MEMORY_SECTION, sectionsOf } from "../wasm/sections.ts";
 import { DiskCache } from "./disk-cache.ts";
-import { pinCode, pinWithCode, withoutData } from "./pinned-code.ts";
+import { decodeCode, type PinnedCode, pinCode, pinWithCode, withoutData } from "./pinned-code.ts";
+import { regionRoot } from "./region-roots.ts";
 
 /**
  * Stands for how code is pinned: what other versions have kept is not found. It is the digest of what some programs become,
  * and a test says which it has to be.
  */
-export const CODE_VERSION = "cf60ccce83b4a96e";
+export const CODE_VERSION = "686925c640afd7b7";
 
 /** Programs whose code is kept. Less is pinned in no time; more, or more sections, would hold up the thread that looks. */
 const WORTH = { leastBytes: 256 * 1024, mostBytes: 128 * 2 ** 20, sections: 100 } as const;
-const MOST_BYTES = 512 * 2 ** 20;
+const MOST_BYTES = 2 ** 30;
+/** The roots of 2,048 chunks of data, of 1 MiB each. */
+const ROOTS_BYTES = 128 * 1024;
+
+type MakeCode = () => Uint8Array | undefined | Promise<Uint8Array | undefined>;
 
 /**
- * Keeps the pinned code of large programs in a folder, so that an engine is pinned once for all its scripts. See {@link DiskCache}.
+ * Keeps the pinned code of large programs and the hashes of their data in a folder, so that an engine is pinned once for all its
+ * scripts. See {@link DiskCache}. Keys are computed here from the program's bytes.
  */
 export class CodeCache {
   readonly #files: DiskCache;
+  readonly #roots: DiskCache;
+  /** Code that programs in memory still use, by key. */
+  readonly #inUse = new Map<string, WeakRef<PinnedCode>>();
 
-  /** @param mostBytes Beyond these, what was not used for longest is deleted; 512 MiB if left out. */
+  /** @param mostBytes Beyond these, what was not used for longest is deleted; 1 GiB if left out. */
   constructor(folder: string, mostBytes: number = MOST_BYTES) {
     this.#files = new DiskCache(folder, "code", mostBytes);
+    this.#roots = new DiskCache(folder, "root", ROOTS_BYTES);
   }
 
   /** What `pin` gives, made in this thread. Throws ProgramRefused. */
   async pin(program: Uint8Array): Promise<PinnedProgram> {
-    const code = await this.codeOf(program, () => pinCode(withoutData(program)));
-    return code === undefined ? pin(program) : pinWithCode(program, code);
+    return (await this.pinWith(program, () => pinCode(withoutData(program)))) ?? pin(program);
+  }
+
+  /**
+   * What `pin` gives, from the program's cached code. Undefined if it has to be pinned whole, which also explains a refusal.
+   *
+   * @param make Pins the code if it is not there yet. Without it, only cached code is used.
+   */
+  async pinWith(program: Uint8Array, make?: MakeCode, signal?: AbortSignal): Promise<PinnedProgram | undefined> {
+    const key = keyOf(program);
+    if (key === undefined) return undefined;
+    const code = this.#inUse.get(key)?.deref() ?? this.#use(key, await this.#read(key, make));
+    return code && pinWithCode(program, code, (pieces) => regionRoot(pieces, this.#roots.keep, signal));
   }
 
   /**
@@ -41,22 +62,30 @@ export class CodeCache {
    *
    * @param make Called where it is not there yet.
    */
-  async codeOf(
-    program: Uint8Array,
-    make: () => Uint8Array | undefined | Promise<Uint8Array | undefined>,
-  ): Promise<Uint8Array | undefined> {
-    const key = keyOf(program);
-    if (key === undefined) return undefined;
-    // That a program has none is kept too: finding it out takes as long as pinning.
-    const code = await this.#files.keep(key, async () => (await make()) ?? new Uint8Array(0));
-    return code.length === 0 ? undefined : code;
+  async codeOf(program: Uint8Array, make: MakeCode): Promise<Uint8Array | undefined> {
+    return this.#read(keyOf(program), make);
   }
 
   /** As {@link codeOf}, if it is there. */
   async keptOf(program: Uint8Array): Promise<Uint8Array | undefined> {
-    const key = keyOf(program);
-    const code = key === undefined ? undefined : await this.#files.read(key);
+    return this.#read(keyOf(program));
+  }
+
+  async #read(key: string | undefined, make?: MakeCode): Promise<Uint8Array | undefined> {
+    if (key === undefined) return undefined;
+    // That a program has none is kept too: finding it out takes as long as pinning.
+    const code = await (make
+      ? this.#files.keep(key, async () => (await make()) ?? new Uint8Array(0))
+      : this.#files.read(key));
     return code?.length === 0 ? undefined : code;
+  }
+
+  #use(key: string, bytes: Uint8Array | undefined): PinnedCode | undefined {
+    if (bytes === undefined) return undefined;
+    for (const [other, code] of this.#inUse) if (code.deref() === undefined) this.#inUse.delete(other);
+    const code = decodeCode(key, bytes);
+    this.#inUse.set(key, new WeakRef(code));
+    return code;
   }
 }
 

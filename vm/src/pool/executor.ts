@@ -3,6 +3,7 @@
 import { readSync, writeSync } from "node:fs";
 import { type ProgramId, toHex } from "../formats/bytes.ts";
 import type { Image } from "../machine/image.ts";
+import { remembering } from "../remember.ts";
 import { HostFailure } from "../run/failure.ts";
 import { type CompiledProgram, compileProgram, Runner } from "../run/runner.ts";
 import { outputRoot } from "../trees/region.ts";
@@ -16,7 +17,7 @@ import {
   frameOf,
   HEADER_BYTES,
   joinParts,
-  KEPT,
+  KEPT_IMAGES,
   Kind,
   keep,
   type LoadRequest,
@@ -24,6 +25,7 @@ import {
   splitParts,
 } from "./frames.ts";
 import { compileQuickly, quickly } from "./quick-compiler.ts";
+import { type CompiledCode, compileCode, compileData } from "./shared-compiler.ts";
 
 const STREAM = 3;
 /** A parser's buffer beyond this is dropped once its request is done. */
@@ -36,7 +38,14 @@ const MANY = { ms: 250, bytes: 1 << 19 } as const;
 /** Less than this does not suffice to compile the fast interpreter and to run a program on it. */
 const FAST_MIB = 512;
 
-const programs = new Map<string, { readonly compiled: CompiledProgram; readonly isQuick: boolean }>();
+interface Compiled<T> {
+  readonly compiled: T;
+  readonly isQuick: boolean;
+}
+
+/** By id. A program whose shared code was evicted gives nothing until that is loaded again. */
+const programs = new Map<string, () => Compiled<CompiledProgram> | undefined>();
+const codes = new Map<string, Compiled<CompiledCode>>();
 const images = new Map<string, Image>();
 const collectGarbage = (globalThis as { gc?: () => void }).gc;
 const runner = new Runner({ collectGarbage });
@@ -45,7 +54,7 @@ async function answer({ kind, payload }: Frame): Promise<Uint8Array> {
   if (kind === Kind.run) return run(decodeRun(payload));
   if (kind === Kind.runMany) return runMany(decodeRun(payload));
   if (kind === Kind.load) return load(decodeLoad(payload));
-  if (kind === Kind.pin || kind === Kind.identify || kind === Kind.pinCode) {
+  if (kind === Kind.pin || kind === Kind.pinCode) {
     const { answerPin } = await import("./pinning.ts");
     return answerPin({ kind, payload }, collectGarbage);
   }
@@ -55,15 +64,41 @@ async function answer({ kind, payload }: Frame): Promise<Uint8Array> {
   throw new HostFailure("host-broken", `No request is of kind ${kind}.`);
 }
 
-function load({ programId, module, forms, isQuick }: LoadRequest): Uint8Array {
-  const id = toHex(programId) as ProgramId;
-  const compiled = (isQuick ? compileQuickly : compileProgram)(module, id, forms);
-  keep(programs, id, { compiled, isQuick }, KEPT[Kind.load]);
+function load(request: LoadRequest): Uint8Array {
+  const { key, evicted, parts } = request;
+  for (const old of evicted) for (const entries of [programs, codes]) entries.delete(old);
+  if (evicted.length > 0) collectGarbage?.();
+  const [first, exact] = parts as [Uint8Array, Uint8Array?];
+  if (request.type === "data") {
+    const { codeKey, pages } = request;
+    const withCode = remembering(compileData(key as ProgramId, { data: first, pages }));
+    programs.set(key, programOf(codeKey, withCode));
+  } else if (request.type === "code") {
+    const { isQuick } = request;
+    const compile = () => compileCode({ first, exact }, isQuick);
+    codes.set(key, { compiled: isQuick ? quickly(compile) : compile(), isQuick });
+  } else {
+    const { isQuick } = request;
+    programs.set(
+      key,
+      constant({ compiled: (isQuick ? compileQuickly : compileProgram)(first, key as ProgramId), isQuick }),
+    );
+  }
   return frameOf(Kind.ready);
 }
 
+// Closures made in `load` would keep the request's bytes alive.
+const constant =
+  <T>(value: T) =>
+  (): T =>
+    value;
+const programOf = (codeKey: string, withCode: (code: CompiledCode) => CompiledProgram) => () => {
+  const code = codes.get(codeKey);
+  return code && { compiled: withCode(code.compiled), isQuick: code.isQuick };
+};
+
 function run({ programId, limits, region }: RunRequest): Uint8Array {
-  const program = programs.get(toHex(programId));
+  const program = programs.get(toHex(programId))?.();
   if (!program) throw notLoaded();
   const task = () => runner.run(program.compiled, region, limits);
   const result = program.isQuick ? quickly(task) : task();
@@ -87,7 +122,7 @@ function runMany({ region: regions, ...request }: RunRequest): Uint8Array {
 /** The machine's code is loaded when it is needed first: few executors ever replay. */
 async function lowerProgram(id: Uint8Array, pinned: Uint8Array): Promise<Uint8Array> {
   const { lower } = await import("../machine/lower/lower.ts");
-  keep(images, toHex(id), lower(pinned), KEPT[Kind.lower]);
+  keep(images, toHex(id), lower(pinned), KEPT_IMAGES);
   return frameOf(Kind.ready);
 }
 
@@ -141,7 +176,8 @@ async function serve(): Promise<void> {
   let parser = new FrameParser();
   for (let frame = receive(parser); frame; frame = receive(parser)) {
     send(await answer(frame).catch(failure));
-    if (frame.payload.length > KEEP_BUFFER_BYTES) parser = new FrameParser();
+    // Compiled code may keep its bytes.
+    if (frame.kind === Kind.load || frame.payload.length > KEEP_BUFFER_BYTES) parser = new FrameParser();
   }
 }
 

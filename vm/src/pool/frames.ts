@@ -1,5 +1,4 @@
 import type { HostFailureCode } from "../run/failure.ts";
-import type { Forms } from "../run/forms.ts";
 import type { TaskLimits, TaskResult } from "../run/runner.ts";
 import type { ValidationReport } from "../validate.ts";
 
@@ -27,11 +26,6 @@ export const Kind = {
    * or `failure`.
    */
   trace: 7,
-  /**
-   * Request: a program and the outline of its pinned code, each after its `u32 length`. Answer: as for `pin`; without a module
-   * where the outline has sufficed.
-   */
-  identify: 8,
   /** Request: as `pin`. Answer: `code`, `refused` or `failure`. */
   pinCode: 9,
   ready: 128,
@@ -51,8 +45,8 @@ export const Kind = {
   code: 135,
 } as const;
 
-/** Programs that an executor keeps compiled, and lowered ones; a new one takes the place of the oldest. */
-export const KEPT = { [Kind.load]: 16, [Kind.lower]: 4 } as const;
+/** Lowered programs that an executor keeps; a new one takes the place of the oldest. */
+export const KEPT_IMAGES = 4;
 
 /** Keeps an entry in the place of the oldest ones: executor and pool do the same, so the pool knows what is kept. */
 export function keep<T>(entries: Map<string, T>, id: string, entry: T, most: number): void {
@@ -106,30 +100,34 @@ export function framePieces(kind: number, pieces: readonly Uint8Array[]): Uint8A
 }
 
 /** A frame of parts, each after its length, in pieces. */
-export function frameOfParts(kind: number, parts: readonly Uint8Array[]): Uint8Array[] {
+function frameOfParts(kind: number, parts: readonly Uint8Array[]): Uint8Array[] {
   return framePieces(
     kind,
     parts.flatMap((part) => [lengthOf(part), part]),
   );
 }
 
-export interface LoadRequest {
-  readonly programId: Uint8Array;
-  readonly module: Uint8Array;
-  readonly forms: Forms | undefined;
-  /** Whether it begins with the baseline compiler's code. */
-  readonly isQuick: boolean;
-}
+/** What an executor compiles, and keeps under `key`: a program's id, or the key of shared code. */
+export type Loadable = { readonly key: string; readonly parts: readonly Uint8Array[] } & (
+  | {
+      /** The parts are a pinned module, or `first` and `exact` of shared code. */
+      readonly type: "module" | "code";
+      /** Whether it begins with the baseline compiler's code. */
+      readonly isQuick: boolean;
+    }
+  | { readonly type: "data"; readonly codeKey: string; readonly pages: number }
+);
 
-export function encodeLoad({ programId, module, forms, isQuick }: LoadRequest): Uint8Array[] {
-  const patches = [forms?.exact, forms?.speculative].filter((patch) => patch !== undefined);
-  return frameOfParts(Kind.load, [programId, Uint8Array.of(Number(isQuick)), module, ...patches]);
+/** `evicted` are the keys that the executor forgets first. */
+export type LoadRequest = Loadable & { readonly evicted: readonly string[] };
+
+export function encodeLoad({ parts, ...header }: LoadRequest): Uint8Array[] {
+  return frameOfParts(Kind.load, [encodeJson(header), ...parts]);
 }
 
 export function decodeLoad(payload: Uint8Array): LoadRequest {
-  type Parts = [Uint8Array, Uint8Array, Uint8Array, Uint8Array?, Uint8Array?];
-  const [programId, [quick], module, exact, speculative] = splitParts(payload) as Parts;
-  return { programId, module, forms: exact && { exact, speculative }, isQuick: quick === 1 };
+  const [header, ...parts] = splitParts(payload) as [Uint8Array, ...Uint8Array[]];
+  return { ...(decodeJson(header) as LoadRequest), parts };
 }
 
 export interface RunRequest {

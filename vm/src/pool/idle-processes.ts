@@ -1,8 +1,5 @@
 import type { Executor } from "./process.ts";
 
-/** A process that would have to compile a program anew waits so many times as long. */
-const PATIENCE = 6;
-
 interface Waiting {
   readonly process: Executor;
   timer?: NodeJS.Timeout;
@@ -12,18 +9,18 @@ interface Waiting {
 export class IdleProcesses {
   readonly #waiting: Waiting[] = [];
   readonly #idleMs: number | undefined;
-  readonly #isNeeded: (program: string) => boolean;
+  readonly #patience: (program: string) => number;
   readonly #unref: boolean;
 
   /**
    * @param idleMs After which a process ends; never if undefined.
-   * @param isNeeded Whether tasks of a program may still come.
+   * @param patience How many times as long a process waits that holds this program.
    * @param unref Whether Node may exit while processes wait.
    */
-  constructor(idleMs: number | undefined, isNeeded: (program: string) => boolean, unref = false) {
+  constructor(idleMs: number | undefined, patience: (program: string) => number, unref = false) {
     this.#unref = unref;
     this.#idleMs = idleMs;
-    this.#isNeeded = isNeeded;
+    this.#patience = patience;
   }
 
   add(process: Executor): void {
@@ -33,8 +30,8 @@ export class IdleProcesses {
     if (this.#idleMs === undefined) return;
     let waited = 0;
     entry.timer = setInterval(() => {
-      const holds = Object.values(process.programs).some((held) => [...held.keys()].some(this.#isNeeded));
-      if (holds && ++waited < PATIENCE) return;
+      const held = Object.values(process.programs).flatMap((entries) => [...entries.keys()]);
+      if (++waited < Math.max(...held.map(this.#patience))) return;
       clearInterval(entry.timer);
       this.#waiting.splice(this.#waiting.indexOf(entry), 1);
       if (this.#unref) process.keepAlive(true);
@@ -42,12 +39,13 @@ export class IdleProcesses {
     }, this.#idleMs).unref();
   }
 
-  /** @param program A process that holds it goes first. */
-  take(program?: string): Executor | undefined {
-    const holds = ({ process }: Waiting): boolean =>
-      program !== undefined && Object.values(process.programs).some((held) => held.has(program));
+  /** @param keys A process that holds one of them goes first; an earlier key counts more. */
+  take(keys: readonly string[] = []): Executor | undefined {
+    const places = keys.map((key) =>
+      this.#waiting.findLastIndex(({ process }) => Object.values(process.programs).some((held) => held.has(key))),
+    );
     // Without one the index is -1: the last.
-    const [entry] = this.#waiting.splice(this.#waiting.findLastIndex(holds), 1);
+    const [entry] = this.#waiting.splice(places.find((place) => place >= 0) ?? -1, 1);
     clearInterval(entry?.timer);
     if (this.#unref) entry?.process.keepAlive(true);
     return entry?.process;

@@ -1,28 +1,29 @@
 // All scripts of an engine are the same program but for what they begin with, and nearly all the time of pinning goes into the code.
-import { concat, type ProgramId, toBytes, toHex } from "../formats/bytes.ts";
-import { idOfRoot, programId } from "../formats/program.ts";
+import { concat, equalBytes, toBytes, toHex } from "../formats/bytes.ts";
+import { idOfRoot } from "../formats/program.ts";
 import { codeRoot, imageRootOf } from "../machine/image.ts";
 import type { Layout } from "../machine/lower/layout.ts";
 import { entriesOf, layoutOf, lower, stateOf } from "../machine/lower/lower.ts";
-import { orRefused, type PinnedProgram, pin, pinWithoutId } from "../pin.ts";
-import { type Forms, formsToKeep } from "../run/forms.ts";
-import { describe, type ProgramInfo } from "../validate.ts";
+import { orRefused, type PinnedProgram, pinWithoutId } from "../pin.ts";
+import { remembering } from "../remember.ts";
+import type { SharedCode } from "../run/forms.ts";
+import type { Piece } from "../trees/sparse.ts";
+import { describe } from "../validate.ts";
 import { segmentProblems } from "../validate-module.ts";
 import { WITH_VECTORS } from "../vectors/section.ts";
 import { checkModule } from "../wasm/check.ts";
 import { decode } from "../wasm/decode.ts";
 import { dataPieces } from "../wasm/encode.ts";
 import { WasmError } from "../wasm/error.ts";
-import { type Initial, isVariable, withInitial, withVariables } from "../wasm/initial.ts";
+import { type Initial, isVariable, withInitial } from "../wasm/initial.ts";
 import { MAX_PAGES, PINNED_SCALE } from "../wasm/limits.ts";
 import { Op } from "../wasm/opcodes.ts";
-import { decodePatch, encodePatch } from "../wasm/patch.ts";
+import { encodePatch } from "../wasm/patch.ts";
 import {
   bodiesOf,
   bodyPieces,
   CODE_SECTION,
   DATA_SECTION,
-  GLOBAL_SECTION,
   headOf,
   lastCustomSection,
   replacedPieces,
@@ -30,14 +31,16 @@ import {
 } from "../wasm/sections.ts";
 import { type Module, V128 } from "../wasm/types.ts";
 import { decodeJson, encodeJson, joinParts, splitParts } from "./frames.ts";
+import { dataModule, type SegmentUse, splitCode } from "./shared-code.ts";
+import { compileCode, compileData } from "./shared-compiler.ts";
 
 /** What pinning makes of a program, as far as that does not depend on what it begins with. */
-export interface PinnedCode {
-  /** What ids are found with: a thousandth of the rest. */
-  readonly outline: Uint8Array;
-  /** The pinned module, with empty segments of data. */
-  readonly module: Uint8Array;
-  readonly forms: Forms;
+export interface PinnedCode extends SharedCode, Lowered {
+  readonly uses: readonly SegmentUse[];
+  /** The pinned module with empty bodies and segments: what ids are found with. */
+  readonly skeleton: Module;
+  /** The pinned module with empty segments. A body that `first` has too has no bytes here. */
+  readonly rest: Uint8Array;
 }
 
 /** What a program's id needs of its code in the machine. */
@@ -79,16 +82,16 @@ export function piecesWithoutData(program: Uint8Array): Uint8Array[] {
 }
 
 /**
- * A program's {@link PinnedCode}, as bytes. One with vectors among its globals has none: its forms differ in these.
+ * A program's {@link PinnedCode}, as bytes. One with vectors among its globals has none: its forms differ in these. Nor has
+ * one whose code cannot be shared.
  *
  * @param collectGarbage Called between its stages, each of which leaves several times the code behind.
  * @throws ProgramRefused If the program will not run.
  */
 export function pinCode(program: Uint8Array, collectGarbage?: () => void): Uint8Array | undefined {
   const { module, info } = pinWithoutId(program);
-  if (lastCustomSection(module, WITH_VECTORS) && decode(program).globalTypes.some(({ type }) => type === V128)) {
-    return undefined;
-  }
+  const { globals } = decode(program);
+  if (lastCustomSection(module, WITH_VECTORS) && globals.some(({ type }) => type.type === V128)) return undefined;
   collectGarbage?.();
   const decoded = decode(module, PINNED_SCALE);
   const lowered = orRefused(info, () => loweredOf(decoded));
@@ -100,10 +103,17 @@ export function pinCode(program: Uint8Array, collectGarbage?: () => void): Uint8
     ...decoded,
     data,
   });
-  const { exact, speculative } = formsToKeep(module);
+  const split = splitCode(module, { globals });
+  if (split === undefined) return undefined;
+  const { first, exactBodies, uses } = split;
+  const firstBodies = bodiesOf(first);
+  const differs = (body: Uint8Array, index: number): boolean => !equalBytes(body, firstBodies[index] as Uint8Array);
+  const changed = exactBodies && [...exactBodies.entries()].filter(([index, body]) => differs(body, index));
+  const exact = changed && encodePatch({ sections: new Map(), bodies: new Map(changed) });
+  const own = bodiesOf(module).map((body, index) => (differs(body, index) ? body : NOTHING));
+  const rest = withInitial(replaceSections(module, new Map([[CODE_SECTION, bodyPieces(own)]])), { ...decoded, data });
   collectGarbage?.();
-  const kept = decoded.data.some(({ bytes }) => bytes.length > 0) ? withInitial(module, { ...decoded, data }) : module;
-  return joinParts([joinParts([encodeJson(lowered), skeleton]), kept, exact, ...(speculative ? [speculative] : [])]);
+  return joinParts([encodeJson({ ...lowered, uses }), skeleton, rest, first, ...(exact ? [exact] : [])]);
 }
 
 function loweredOf(pinned: Module): Lowered {
@@ -116,58 +126,70 @@ function loweredOf(pinned: Module): Lowered {
 }
 
 /** What {@link pinCode} gave, taken apart; nothing is copied. */
-export function decodeCode(code: Uint8Array): PinnedCode {
-  type Parts = [Uint8Array, Uint8Array, Uint8Array, Uint8Array?];
-  const [outline, module, exact, speculative] = splitParts(code) as Parts;
-  return { outline, module, forms: { exact, speculative } };
+export function decodeCode(key: string, code: Uint8Array): PinnedCode {
+  type Parts = [Uint8Array, Uint8Array, Uint8Array, Uint8Array, Uint8Array?];
+  const [json, skeleton, rest, first, exact] = splitParts(code) as Parts;
+  const facts = decodeJson(json) as Lowered & Pick<PinnedCode, "uses">;
+  return { ...facts, key, skeleton: decode(skeleton, PINNED_SCALE), rest, first, exact };
 }
 
 /**
  * What `pin` gives, byte for byte, in a fraction of its time.
  *
  * @param code Of a program that differs from this one in nothing but what it begins with.
- * @throws ProgramRefused If the program will not run.
+ * @param rootOf Computes the root of one of the machine's regions.
+ * @returns Undefined if something is wrong with its data, or the code expects that in other places.
  */
-export function pinWithCode(program: Uint8Array, code: Uint8Array): PinnedProgram {
-  const parts = decodeCode(code);
-  const known = identify(program, parts.outline);
-  if (known !== undefined) return { ...assemble(program, parts), ...known };
-  const source = withSoundData(program);
-  if (source === undefined) return pin(program); // which says what is wrong
-  const [made, info] = [assemble(program, parts), describe(source)];
-  return { ...made, info, id: orRefused(info, () => programId(made.module)) };
-}
-
-/** A program's id; undefined if something is wrong with its data, or its code expects that in other places. */
-export function identify(program: Uint8Array, outline: Uint8Array): { id: ProgramId; info: ProgramInfo } | undefined {
+export async function pinWithCode(
+  program: Uint8Array,
+  code: PinnedCode,
+  rootOf: (pieces: readonly Piece[]) => Promise<Uint8Array>,
+): Promise<PinnedProgram | undefined> {
   const source = withSoundData(program);
   if (source === undefined) return undefined;
-  const [json, skeleton] = splitParts(outline) as [Uint8Array, Uint8Array];
-  const { root, entries, segments } = decodeJson(json) as Lowered;
-  const pinned = decode(skeleton, PINNED_SCALE);
-  const globals = pinned.globals.map((global, index) => {
+  // From here on only the copy is read: the caller may change its bytes.
+  const data = dataModule(source, code.uses);
+  const initial = { memories: source.memories, globals: source.globals, data: decode(data, PINNED_SCALE).data };
+  const globals = code.skeleton.globals.map((global, index) => {
     const own = source.globals[index];
     return own !== undefined && isVariable(own) ? own : global;
   });
-  const layout = layoutOf({ ...pinned, globals, memories: source.memories, data: source.data });
-  if (segmentsOf(layout) !== segments) return undefined;
+  const layout = layoutOf({ ...code.skeleton, ...initial, globals });
+  if (segmentsOf(layout) !== code.segments) return undefined;
+  const state = stateOf(layout, Int32Array.from(code.entries));
+  const regions = [[{ at: 0, bytes: state.globals }], state.memory, state.tables, [{ at: 0, bytes: state.segments }]];
+  const roots: Uint8Array[] = [];
+  for (const pieces of regions) roots.push(await rootOf(pieces));
+  const id = idOfRoot(imageRootOf(toBytes(code.root), state, roots));
+  return assembledOnDemand({ id, info: describe(source) }, code, data, initial);
+}
+
+const compiledCodeOf = remembering((code: PinnedCode) => compileCode(code));
+
+function assembledOnDemand(
+  { id, info }: Pick<PinnedProgram, "id" | "info">,
+  code: PinnedCode,
+  data: Uint8Array,
+  initial: Initial,
+): PinnedProgram {
+  const pages = initial.memories[0]?.min ?? 0;
+  let module: Uint8Array | undefined;
   return {
-    id: idOfRoot(imageRootOf(toBytes(root), stateOf(layout, Int32Array.from(entries)))),
-    info: describe(source),
+    id,
+    info,
+    shared: { code, data, pages, compile: () => compileData(id, { data, pages })(compiledCodeOf(code)) },
+    get module(): Uint8Array {
+      module ??= assemble(code, initial);
+      return module;
+    },
   };
 }
 
-/** The pinned module of a program whose data is sound, and its forms. They hold on to nothing of `code`. */
-export function assemble(program: Uint8Array, { module, forms }: PinnedCode): { module: Uint8Array; forms: Forms } {
-  const initial: Initial = decode(program);
-  const { sections, bodies } = decodePatch(forms.exact);
-  const own = [...sections].map(([id, contents]): [number, Uint8Array] => {
-    return [id, id === GLOBAL_SECTION ? withVariables(contents, initial.globals) : contents];
-  });
-  return {
-    module: withInitial(module, initial, initial.memories[0]?.max ?? MAX_PAGES),
-    forms: { exact: encodePatch({ sections: new Map(own), bodies }), speculative: forms.speculative?.slice() },
-  };
+function assemble({ rest, first }: PinnedCode, initial: Initial): Uint8Array {
+  const common = bodiesOf(first);
+  const bodies = bodiesOf(rest).map((body, index) => (body.length > 0 ? body : (common[index] as Uint8Array)));
+  const begun = withInitial(rest, initial, initial.memories[0]?.max ?? MAX_PAGES);
+  return replaceSections(begun, new Map([[CODE_SECTION, bodyPieces(bodies)]]));
 }
 
 /** The program, if validation finds nothing wrong with what depends on its data. */

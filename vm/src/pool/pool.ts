@@ -5,7 +5,16 @@ import type { PinnedProgram } from "../pin.ts";
 import { HostFailure } from "../run/failure.ts";
 import type { TaskLimits } from "../run/runner.ts";
 import type { ProgramInfo } from "../validate.ts";
-import { broken, failureOf, MAX_MODULE_BYTES, readCode, readResult, readResults, stopped } from "./answers.ts";
+import {
+  broken,
+  failureOf,
+  MAX_MODULE_BYTES,
+  readCode,
+  readPinned,
+  readResult,
+  readResults,
+  stopped,
+} from "./answers.ts";
 import { CodeCache } from "./code-cache.ts";
 import { EmptyFolder } from "./empty-folder.ts";
 import {
@@ -15,14 +24,15 @@ import {
   type Frame,
   framePieces,
   joinParts,
-  KEPT,
+  KEPT_IMAGES,
   Kind,
   keep,
+  type Loadable,
 } from "./frames.ts";
+import { evict, touch } from "./held.ts";
 import { IdleProcesses } from "./idle-processes.ts";
 import { type Command, executorCommand, type Isolation } from "./isolation.ts";
 import { PausableTimer } from "./pausable-timer.ts";
-import { pinRequest } from "./pin-request.ts";
 import { piecesWithoutData, pinningCost } from "./pinned-code.ts";
 import { type Executor, ExecutorProcess, type Held, ProcessGone } from "./process.ts";
 import { startsQuickly, staysQuick } from "./quick-start.ts";
@@ -39,8 +49,8 @@ export interface PoolOptions {
   /** Folder of a {@link CodeCache}; without one all of each program is pinned each time. */
   readonly cache?: string | undefined;
   /**
-   * Milliseconds without work after which a process ends; six times as many while it holds a program that is loaded. All
-   * start again when a program is loaded. They stay if this is left out.
+   * Milliseconds without work after which a process ends; six times as many while it holds a program that is loaded,
+   * and 24 times if that has cached code. All start again when a program is loaded. They stay if this is left out.
    */
   readonly idleMs?: number | undefined;
   /** Whether Node may exit while the processes are idle; they end with it. False if left out. */
@@ -81,17 +91,13 @@ export interface LoadedProgram {
 /** Forms in which processes hold programs: compiled, or lowered for the interpreter. */
 type Form = typeof Kind.load | typeof Kind.lower;
 
-/** An ArrayBuffer of Node's; the web app's types, which read this file too, are older. */
-interface Detachable {
-  transfer(length: number): unknown;
-}
-
 /** A program that is ready to run. */
-type Ready = Pick<PinnedProgram, "module" | "forms">;
+type Ready = Pick<PinnedProgram, "module" | "shared">;
 
 /** A program that a process needs for a task, and in which form. */
 interface Needed {
   readonly id: ProgramId;
+  readonly ready: Ready;
   readonly form: Form;
   /** The task's limit. */
   readonly steps: bigint;
@@ -121,6 +127,10 @@ const MAX_DEATHS = 2;
 /** From this size on a program counts beside the memory that every process has; so many copies of it there are at most. */
 const LARGE_BYTES = 32 * 2 ** 20;
 const COPIES = 6;
+/** Room grows in these steps, so that a slightly larger script does not end the processes that hold its engine. */
+const ROOM_STEP_MIB = 512;
+/** How many times `idleMs` a process waits that would have to compile a loaded program again. */
+const PATIENCE = { module: 6, shared: 24 } as const;
 /** Input and output limit from which a process needs more memory, and what holds the copies of 256 MiB of each. */
 const LARGE_DATA = { bytes: 128 * 2 ** 20, roomMiB: 1536 } as const;
 /** Regions that are handed over together, where one is not that long. */
@@ -176,7 +186,7 @@ export class Pool {
     this.#newProcess = options.spawn ?? ((...given) => new ExecutorProcess(...given));
     this.#command = executorCommand(this.#memoryMiB);
     this.#cache = options.cache === undefined ? undefined : new CodeCache(options.cache);
-    this.#idle = new IdleProcesses(options.idleMs, (id) => this.#pinned.has(id as ProgramId), options.unref);
+    this.#idle = new IdleProcesses(options.idleMs, (id) => this.#patienceFor(id as ProgramId), options.unref);
     this.#endsIdle = options.idleMs !== undefined;
   }
 
@@ -228,7 +238,7 @@ export class Pool {
   }
 
   /**
-   * Validates and pins a program in one of the processes, and keeps it ready to run.
+   * Validates and pins a program in one of the processes, unless its code is cached, and keeps it ready to run.
    *
    * @param program WebAssembly as its author built it.
    * @throws ProgramRefused if it will not run, HostFailure if this machine cannot say.
@@ -237,13 +247,18 @@ export class Pool {
     this.#makeRoom(program.length);
     // Its tasks are to find them ready.
     if (this.#endsIdle && !this.#paused) this.#grow(this.#size - this.#live);
-    const kept = this.#cache && (await this.#cache.codeOf(program, () => this.#pinCode(program, options)));
-    const { request, read } = pinRequest(program, kept);
-    const { id: programId, info, module, forms } = await this.#pin(program, request, read, options);
-    this.#pinned.set(programId, { module, forms });
-    // Given back at once: a collection would come only after a process has compiled the program, which takes the most.
-    if (kept && kept.length >= LARGE_BYTES) (kept.buffer as unknown as Detachable).transfer(0);
-    return { programId, module, info };
+    const pinned =
+      (await this.#cache?.pinWith(program, () => this.#pinCode(program, options), options.signal)) ??
+      (await this.#pin(program, () => framePieces(Kind.pin, [program]), readPinned, options));
+    if (this.#stopped) throw stopped();
+    this.#pinned.set(pinned.id, pinned);
+    return {
+      programId: pinned.id,
+      info: pinned.info,
+      get module(): Uint8Array {
+        return pinned.module;
+      },
+    };
   }
 
   /** What is kept outlasts a process that a stranger's program has broken: so it comes from one that never runs any. */
@@ -280,14 +295,15 @@ export class Pool {
   }
 
   /** Keeps a program ready to run that the caller has pinned itself. */
-  add({ id, module, forms }: Pick<PinnedProgram, "id" | "module" | "forms">): void {
-    this.#makeRoom(module.length);
-    this.#pinned.set(id, { module, forms });
+  add(program: Pick<PinnedProgram, "id" | "module" | "forms" | "shared">): void {
+    const { id, shared } = program;
+    this.#makeRoom(shared ? shared.code.first.length + shared.data.length : program.module.length);
+    this.#pinned.set(id, program);
   }
 
   /** Processes that were started with too little memory for a program end when they are idle; others take their place. */
   #makeRoom(bytes: number): void {
-    const needed = Math.ceil((COPIES * bytes) / 2 ** 20);
+    const needed = ROOM_STEP_MIB * Math.ceil((COPIES * bytes) / 2 ** 20 / ROOM_STEP_MIB);
     if (bytes < LARGE_BYTES || needed <= this.#programMiB) return;
     this.#programMiB = needed;
     this.#renewProcesses();
@@ -308,6 +324,16 @@ export class Pool {
   /** Forgets a program. */
   unload(id: ProgramId): void {
     this.#pinned.delete(id);
+  }
+
+  /** Whether a program was loaded and not unloaded. */
+  has(id: ProgramId): boolean {
+    return this.#pinned.has(id);
+  }
+
+  #patienceFor(id: ProgramId): number {
+    const ready = this.#pinned.get(id);
+    return ready === undefined ? 1 : PATIENCE[ready.shared ? "shared" : "module"];
   }
 
   /** The pinned module of a program that was loaded and not unloaded. */
@@ -365,10 +391,11 @@ export class Pool {
     { timeoutMs = this.#timeoutMs, signal, urgent = false, spare = false, brief = false }: RunOptions,
     read: (frame: Frame) => T,
   ): Promise<T> {
-    if (!this.#pinned.has(id)) throw new VmError("not-loaded", `Program ${id} is not loaded.`, "Call load() first.");
+    const ready = this.#pinned.get(id);
+    if (!ready) throw new VmError("not-loaded", `Program ${id} is not loaded.`, "Call load() first.");
     this.#makeRoomForData(region.length + limits.outputBytes);
     return await this.#submit({
-      program: { id, form: kind === Kind.replay ? Kind.lower : Kind.load, steps: brief ? 0n : limits.steps },
+      program: { id, ready, form: kind === Kind.replay ? Kind.lower : Kind.load, steps: brief ? 0n : limits.steps },
       request: () => encodeRun(kind, { programId: toBytes(id), limits, region }),
       maxPayload: limits.outputBytes,
       read,
@@ -433,7 +460,7 @@ export class Pool {
   #schedule(): void {
     while (this.#waiting.length > 0 && this.#vacancies > 0) {
       const [job] = this.#waiting as [Job<unknown>];
-      const process = this.#idle.take(job.program?.id);
+      const process = this.#idle.take(job.program && keysOf(job.program));
       if (!process) break;
       if (process.gone) continue;
       this.#queue.splice(this.#queue.indexOf(job), 1);
@@ -508,24 +535,34 @@ export class Pool {
     this.#schedule();
   }
 
-  /** Gives the process the program that it lacks, or that it holds too slow a form of. */
-  async #provide(process: Executor, { id, form, steps }: Needed): Promise<Held> {
-    const programs = process.programs[form];
-    const before = programs.get(id);
-    if (before !== undefined && (before.quickMs === undefined || staysQuick(steps, before.quickMs))) return before;
-    const ready = this.#pinned.get(id);
-    if (!ready) throw new VmError("not-loaded", `Program ${id} is not loaded any more.`, "Load it again.");
-    const { module, forms } = ready;
-    const programId = toBytes(id);
-    const isQuick = form === Kind.load && before === undefined && startsQuickly(module, steps);
-    const request =
-      form === Kind.load ? encodeLoad({ programId, module, forms, isQuick }) : framePieces(form, [programId, module]);
-    const { kind, payload } = await process.ask(request, 0);
-    if (kind === Kind.failure) throw failureOf(payload);
-    if (kind !== Kind.ready) throw broken(`answered ${kind} to a program`);
-    const held = isQuick ? { quickMs: 0 } : {};
-    keep(programs, id, held, KEPT[form]);
-    return held;
+  /** Gives the process what it lacks of a program, or holds too slow a form of. Returns how it holds the code. */
+  async #provide(process: Executor, { id, ready, form, steps }: Needed): Promise<Held> {
+    const held = process.programs[form];
+    if (form === Kind.lower) {
+      if (held.has(id)) return {};
+      await give(process, framePieces(form, [toBytes(id), ready.module]));
+      keep(held, id, {}, KEPT_IMAGES);
+      return {};
+    }
+    const { shared } = ready;
+    const key = shared?.code.key ?? id;
+    let code = held.get(key);
+    if (code === undefined || (code.quickMs !== undefined && !staysQuick(steps, code.quickMs))) {
+      const first = shared?.code.first ?? ready.module;
+      const isQuick = code === undefined && startsQuickly(first, steps);
+      const parts = shared?.code.exact ? [first, shared.code.exact] : [first];
+      code = await compileIn(process, { type: shared ? "code" : "module", key, parts, isQuick });
+    }
+    if (shared) {
+      const { data, pages } = shared;
+      touch(
+        held,
+        id,
+        held.get(id) ?? (await compileIn(process, { type: "data", key: id, codeKey: key, parts: [data], pages })),
+      );
+    }
+    touch(held, key, code);
+    return code;
   }
 
   #failed(process: Executor, job: Job<unknown>, error: unknown): void {
@@ -537,6 +574,25 @@ export class Pool {
         job.reject(new HostFailure("host-killed", `The process that ran the task ${error.message}`, { cause: error }));
     } else job.reject(error);
   }
+}
+
+/** The keys under which processes hold a program, and its shared code. */
+const keysOf = ({ id, ready: { shared } }: Needed): string[] => (shared ? [id, shared.code.key] : [id]);
+
+async function give(process: Executor, request: readonly Uint8Array[]): Promise<void> {
+  const { kind, payload } = await process.ask(request, 0);
+  if (kind === Kind.failure) throw failureOf(payload);
+  if (kind !== Kind.ready) throw broken(`answered ${kind} to a program`);
+}
+
+async function compileIn(process: Executor, loadable: Loadable): Promise<Held> {
+  const entries = process.programs[Kind.load];
+  const bytes = loadable.parts.reduce((sum, { length }) => sum + length, 0);
+  const evicted = evict(entries, loadable.key, bytes, loadable.type === "data" ? loadable.codeKey : undefined);
+  await give(process, encodeLoad({ ...loadable, evicted }));
+  const held = loadable.type !== "data" && loadable.isQuick ? { bytes, quickMs: 0 } : { bytes };
+  entries.set(loadable.key, held);
+  return held;
 }
 
 const priorityOf = ({ spare, urgent }: Pick<Job<unknown>, "spare" | "urgent">): number => (spare ? 2 : urgent ? 1 : 0);

@@ -27,6 +27,8 @@ const NOTE_BYTES = 2000;
 export interface Held {
   /** Milliseconds for which it has run since a quick start; undefined if it was compiled as usual. */
   quickMs?: number;
+  /** The size of what was sent. */
+  readonly bytes?: number;
 }
 
 /** What a pool needs of a process that runs programs. */
@@ -41,7 +43,7 @@ export class ExecutorProcess {
   #gone: Error | undefined;
   #suspended = false;
   #note = "";
-  /** Ids of the programs that it holds compiled, and of those that it holds lowered. */
+  /** Keys of what it holds compiled, least recently used first, and ids of the programs that it holds lowered. */
   readonly programs = { [Kind.load]: new Map<string, Held>(), [Kind.lower]: new Map<string, Held>() } as const;
   /** Settles when it has ended. */
   readonly ended: Promise<void>;

@@ -1,7 +1,7 @@
 // An executor's side of a quick start (`quick-start.ts`).
 import { setFlagsFromString } from "node:v8";
 import type { ProgramId } from "../formats/bytes.ts";
-import { type Forms, formsOf } from "../run/forms.ts";
+import { formsOf } from "../run/forms.ts";
 import { type CompiledProgram, compileForms } from "../run/runner.ts";
 
 /** What is hot is optimised in this thread: so an interpreter's loop is by the time that its script begins. */
@@ -20,6 +20,6 @@ export function quickly<T>(work: () => T): T {
 }
 
 /** As `compileProgram`. The bytes get a mark, or the engine would give the same code when they are compiled as usual. */
-export function compileQuickly(pinned: Uint8Array, id: ProgramId, forms?: Forms): CompiledProgram {
-  return quickly(() => compileForms(pinned, formsOf(pinned, forms, "conun.quick"), id));
+export function compileQuickly(pinned: Uint8Array, id: ProgramId): CompiledProgram {
+  return quickly(() => compileForms(pinned, formsOf(pinned, "conun.quick"), id));
 }

@@ -2,10 +2,9 @@ import { type ProgramId, toBytes } from "../formats/bytes.ts";
 import { HostFailure } from "../run/failure.ts";
 import type { TaskLimits } from "../run/runner.ts";
 import { headOf } from "../wasm/sections.ts";
-import { broken, failureOf, MAX_MODULE_BYTES } from "./answers.ts";
+import { broken, failureOf, MAX_MODULE_BYTES, readPinned } from "./answers.ts";
 import type { CodeCache } from "./code-cache.ts";
-import { decodeJson, encodeJson, encodeRun, framePieces, joinParts, KEPT, Kind, keep } from "./frames.ts";
-import { pinRequest } from "./pin-request.ts";
+import { decodeJson, encodeJson, encodeRun, framePieces, joinParts, KEPT_IMAGES, Kind, keep } from "./frames.ts";
 import { type ExecutorProcess, ProcessGone } from "./process.ts";
 import type { TraceAnswer, TraceRequest } from "./trace-frames.ts";
 
@@ -117,10 +116,11 @@ async function provide(
 ): Promise<void> {
   const held = process.programs[Kind.lower];
   if (held.has(programId)) return;
-  const { request, read } = pinRequest(program, await cache?.keptOf(program));
-  const { id, module } = read(await process.ask(request(), MAX_MODULE_BYTES));
+  const { id, module } =
+    (await cache?.pinWith(program)) ??
+    readPinned(await process.ask(framePieces(Kind.pin, [program]), MAX_MODULE_BYTES));
   if (id !== programId) throw new TypeError(`The program is ${id}, not ${programId}.`);
   const { kind, payload } = await process.ask(framePieces(Kind.lower, [toBytes(id), module]), 0);
   if (kind === Kind.failure) throw failureOf(payload);
-  keep(held, programId, {}, KEPT[Kind.lower]);
+  keep(held, programId, {}, KEPT_IMAGES);
 }

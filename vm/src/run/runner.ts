@@ -1,4 +1,4 @@
-import { engine, type WasmGlobal, type WasmInstance, type WasmMemory, type WasmModule } from "../engine.ts";
+import { engine, type WasmExports, type WasmGlobal, type WasmMemory, type WasmModule } from "../engine.ts";
 import { VmError } from "../errors.ts";
 import type { ProgramId } from "../formats/bytes.ts";
 import { programId } from "../formats/program.ts";
@@ -37,6 +37,8 @@ export interface CompiledProgram {
   readonly module: WasmModule;
   /** Its speculative form, if that may be faster. */
   readonly speculative: WasmModule | undefined;
+  /** Gives a new instance its data and initial values, if the modules are shared with other programs and lack them. */
+  readonly initialise?: ((exports: WasmExports) => void) | undefined;
 }
 
 /** From this size on the exact form is compiled when a task first needs it: the engine keeps a copy of each form. */
@@ -46,26 +48,26 @@ const LARGE_BYTES = 64 * 2 ** 20;
  * Compiles a pinned module (`pin`). In Node this is synchronous; a browser's main thread refuses large modules here, use
  * {@link compileProgramAsync} or a worker.
  *
+ * @param pinned May not be changed afterwards.
  * @param id What `pin` gave for it, if known; else it is computed.
- * @param forms Likewise. Neither they nor the module may be changed afterwards.
  * @throws VmError `not-pinned` if the bytes are no pinned module.
  */
-export function compileProgram(pinned: Uint8Array, id?: ProgramId, forms?: Forms): CompiledProgram {
-  return compileForms(pinned, formsOf(pinned, forms), id);
+export function compileProgram(pinned: Uint8Array, id?: ProgramId, _forms?: Forms): CompiledProgram {
+  return compileForms(pinned, formsOf(pinned), id);
 }
 
 /** As {@link compileProgram}, of these forms. */
 export function compileForms(pinned: Uint8Array, { exact, speculative }: WholeForms, id?: ProgramId): CompiledProgram {
   try {
-    const first = checked(new engine.Module((speculative ?? exact)()));
+    const first = checked(new engine.Module(speculative ?? exact));
     const compiled = { id: id ?? programId(pinned), speculative: speculative && first };
     if (speculative === undefined) return { ...compiled, module: first };
-    if (pinned.length < LARGE_BYTES) return { ...compiled, module: new engine.Module(exact()) };
+    if (pinned.length < LARGE_BYTES) return { ...compiled, module: new engine.Module(exact) };
     let module: WasmModule | undefined;
     return {
       ...compiled,
       get module(): WasmModule {
-        module ??= new engine.Module(exact());
+        module ??= new engine.Module(exact);
         return module;
       },
     };
@@ -75,11 +77,15 @@ export function compileForms(pinned: Uint8Array, { exact, speculative }: WholeFo
 }
 
 /** As {@link compileProgram}, without blocking. */
-export async function compileProgramAsync(pinned: Uint8Array, id?: ProgramId, forms?: Forms): Promise<CompiledProgram> {
+export async function compileProgramAsync(
+  pinned: Uint8Array,
+  id?: ProgramId,
+  _forms?: Forms,
+): Promise<CompiledProgram> {
   try {
-    const { exact, speculative } = formsOf(pinned, forms);
-    const module = checked(await engine.compile(exact()));
-    const form = speculative && (await engine.compile(speculative()));
+    const { exact, speculative } = formsOf(pinned);
+    const module = checked(await engine.compile(exact));
+    const form = speculative && (await engine.compile(speculative));
     return { id: id ?? programId(pinned), module, speculative: form };
   } catch (error) {
     throw error instanceof engine.CompileError ? notPinned(error) : error;
@@ -176,7 +182,7 @@ export class Runner {
   #attempt(program: CompiledProgram, region: Uint8Array, limits: TaskLimits): TaskResult {
     const speculated = this.#speculate ? this.#try(program, region, limits) : undefined;
     if (speculated) return speculated;
-    const run = this.#launch(program.module, region, limits);
+    const run = this.#launch(program, program.module, region, limits);
     return this.#settle(run, ending(run), limits);
   }
 
@@ -187,7 +193,7 @@ export class Runner {
     const { speculative } = program;
     if (!speculative) return undefined;
     this.#scores.set(program, score);
-    const run = this.#launch(speculative, region, limits);
+    const run = this.#launch(program, speculative, region, limits);
     const end = halting(run);
     if (end) {
       score.won++;
@@ -200,10 +206,10 @@ export class Runner {
     return undefined;
   }
 
-  #launch(module: WasmModule, region: Uint8Array, limits: TaskLimits): Run {
+  #launch(program: CompiledProgram, module: WasmModule, region: Uint8Array, limits: TaskLimits): Run {
     const host = this.#takeHost();
     host.begin(region, limits.outputBytes);
-    const exports = instantiate(module, host);
+    const exports = instantiate(program, module, host);
     const thrown = call(exports, limits);
     this.#garbage += exports[EXPORTS.memory]?.buffer.byteLength ?? 0;
     return { exports, host, thrown };
@@ -233,15 +239,15 @@ export class Runner {
   }
 }
 
-function instantiate(module: WasmModule, host: Host): PinnedExports {
-  let instance: WasmInstance;
+function instantiate({ initialise }: CompiledProgram, module: WasmModule, host: Host): PinnedExports {
   try {
-    instance = new engine.Instance(module, { [HOST_MODULE]: host.imports });
+    const { exports } = new engine.Instance(module, { [HOST_MODULE]: host.imports });
+    initialise?.(exports);
+    return exports as unknown as PinnedExports;
   } catch (error) {
     if (error instanceof engine.LinkError) throw notPinned(error);
     throw new HostFailure("host-memory", "No memory for the program.", { cause: error });
   }
-  return instance.exports as unknown as PinnedExports;
 }
 
 function call(exports: PinnedExports, { steps, pages }: TaskLimits): unknown {

@@ -1,6 +1,5 @@
-import { equalBytes } from "../formats/bytes.ts";
 import { Reader } from "./reader.ts";
-import { bodiesOf, bodyPieces, CODE_SECTION, DATA_SECTION, replaceSections, sectionsOf } from "./sections.ts";
+import { bodiesOf, bodyPieces, CODE_SECTION, replaceSections } from "./sections.ts";
 import { Writer } from "./writer.ts";
 
 /** What makes another form of a module of it. Forms share their data and most bodies, and large ones are 100 MB of code. */
@@ -19,20 +18,6 @@ export function applyPatch(module: Uint8Array, { sections, bodies }: Patch): Uin
     replaced.set(CODE_SECTION, bodyPieces(bodiesOf(module).map((body, index) => bodies.get(index) ?? body)));
   }
   return replaceSections(module, replaced);
-}
-
-/** @param form Has as many bodies as the module, and the same data. */
-export function patchBetween(module: Uint8Array, form: Uint8Array): Patch {
-  const contentsOf = (bytes: Uint8Array) =>
-    [...sectionsOf(bytes)]
-      .filter(({ id }) => id !== 0 && id !== CODE_SECTION && id !== DATA_SECTION)
-      .map(({ id, contents, end }) => [id, bytes.subarray(contents, end)] as const);
-  const changed = (before: ReadonlyMap<number, Uint8Array>, after: Iterable<readonly [number, Uint8Array]>) =>
-    new Map([...after].filter(([key, bytes]) => !equalBytes(before.get(key) ?? new Uint8Array(0), bytes)));
-  return {
-    sections: changed(new Map(contentsOf(module)), contentsOf(form)),
-    bodies: changed(new Map(bodiesOf(module).entries()), bodiesOf(form).entries()),
-  };
 }
 
 /** A patch as bytes: both lists with their length, each entry as key, size and bytes. */

@@ -1,18 +1,22 @@
-import { createHash } from "node:crypto";
+import { createHash, randomBytes } from "node:crypto";
 import { mkdtemp, readdir, readFile, rm, stat, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { inputRegion, ProgramRefused, pin } from "@conun/vm";
+import { compileProgram, inputRegion, ProgramRefused, pin, Runner } from "@conun/vm";
 import { CodeCache, createPool } from "@conun/vm/pool";
 import { expect } from "chai";
+import { REGION_DEPTH } from "../../src/machine/encoding.ts";
 import { withPlaces } from "../../src/pack/places.ts";
 import { CODE_VERSION } from "../../src/pool/code-cache.ts";
-import { pinCode, pinWithCode, withoutData } from "../../src/pool/pinned-code.ts";
-import { formsOf, type WholeForms } from "../../src/run/forms.ts";
+import { decodeLoad, HEADER_BYTES, Kind } from "../../src/pool/frames.ts";
+import { decodeCode, pinCode, pinWithCode, withoutData } from "../../src/pool/pinned-code.ts";
+import { ExecutorProcess } from "../../src/pool/process.ts";
+import { regionRoot } from "../../src/pool/region-roots.ts";
+import { sparseRoot } from "../../src/trees/sparse.ts";
 import { decode } from "../../src/wasm/decode.ts";
 import { isVariable, withInitial } from "../../src/wasm/initial.ts";
-import { headOf, withCustomSection } from "../../src/wasm/sections.ts";
-import { echo, floats, program } from "../lib/programs.ts";
+import { withCustomSection } from "../../src/wasm/sections.ts";
+import { echo, floats, program, wat } from "../lib/programs.ts";
 import { javascriptProgram, text } from "../lib/scripts.ts";
 
 const LIMITS = { steps: 10n ** 9n, pages: 1024, outputBytes: 1 << 16 };
@@ -23,14 +27,31 @@ const withData = (data: string) =>
 const large = (small: Uint8Array, filling = 0) =>
   withCustomSection(small, "filling", new Uint8Array(300_000).fill(filling));
 
-function expectAsPinned(bytes: Uint8Array, code: Uint8Array | undefined): void {
-  const [whole, found] = [pin(bytes), pinWithCode(bytes, code as Uint8Array)];
+const REGION = inputRegion({ stdin: new Uint8Array(0) });
+const withCode = (bytes: Uint8Array, code) =>
+  pinWithCode(bytes, decodeCode("", code), (pieces) => regionRoot(pieces, async (_, make) => make()));
+
+/** Also compares how both forms run, to the end and out of steps. Returns the result. */
+async function expectAsPinned(bytes: Uint8Array, code: Uint8Array | undefined) {
+  const [whole, found] = [pin(bytes), await withCode(bytes, code)];
   expect([found.id, digestOf(found.module), found.info]).to.deep.equal([whole.id, digestOf(whole.module), whole.info]);
-  const [known, made] = [formsOf(found.module, found.forms), formsOf(whole.module)];
-  const digests = (forms: WholeForms) =>
-    [forms.exact, forms.speculative].map((form) => form && digestOf(headOf(form())));
-  expect(digests(known)).to.deep.equal(digests(made));
+  const [plain, shared] = [compileProgram(whole.module, whole.id), found.shared.compile()];
+  expect(shared.speculative === undefined).to.equal(plain.speculative === undefined);
+  const limits = { ...LIMITS, steps: 10n ** 8n };
+  const result = new Runner().run(plain, REGION, limits);
+  for (const steps of [limits.steps, result.steps / 2n]) {
+    const expected = new Runner().run(plain, REGION, { ...limits, steps });
+    for (const speculate of [true, false]) {
+      expect(new Runner({ speculate }).run(shared, REGION, { ...limits, steps })).to.deep.equal(expected);
+    }
+  }
+  return result;
 }
+
+/** Prints its two segments. */
+const printing = (active: string, passive: string) =>
+  program(`(data (i32.const 100) "${active}") (data "${passive}") (func (export "_start")
+    (memory.init 1 (i32.const 101) (i32.const 0) (i32.const 1)) (call $write (i32.const 1) (i32.const 100) (i32.const 2)))`);
 
 describe("pinned code", function () {
   this.timeout(120_000);
@@ -39,17 +60,50 @@ describe("pinned code", function () {
     engine = pinCode(javascriptProgram("1")) as Uint8Array;
   });
 
-  it("of one script makes of another what pinning all of it does", () => {
+  it("of one script makes of another what pinning all of it does", async () => {
     const files = new Map([["data/a", new Uint8Array(70_000).fill(7)]]);
-    expectAsPinned(withPlaces(javascriptProgram("console.log(2)", { files }), Uint8Array.of(1)), engine);
+    const script = withPlaces(javascriptProgram("console.log(2)", { files }), Uint8Array.of(1));
+    expect(text((await expectAsPinned(script, engine)).output)).to.equal("2\n");
   });
 
-  it("holds where segments move, and where there are none", () => {
+  it("holds where active segments move and where there are none, and is not used where passive ones move", async () => {
     const code = pinCode(withData(`(data (i32.const 0) "a") (data "b") (data "c")`));
-    expectAsPinned(withData(`(data (i32.const 9) "other") (data "x") (data "longer")`), code);
-    expectAsPinned(withData(`(data (i32.const 0) "a") (data "${"b".repeat(99)}") (data "c")`), code);
-    expectAsPinned(withData(`(data "a") (data (i32.const 0) "b") (data "c")`), code);
-    expectAsPinned(floats, pinCode(floats));
+    await expectAsPinned(withData(`(data (i32.const 9) "other") (data "x") (data "longer")`), code);
+    await expectAsPinned(floats, pinCode(floats));
+    const bare = wat(`(module (func (export "_start")))`);
+    await expectAsPinned(bare, pinCode(bare));
+    const moved = withData(`(data (i32.const 0) "a") (data "${"b".repeat(99)}") (data "c")`);
+    expect(await withCode(moved, code)).to.equal(undefined);
+  });
+
+  it("faults where a segment is too short, active or dropped, and has it whole again for each task", async () => {
+    const reading = (last: string, before = "") =>
+      program(`(data (i32.const 9) "a") (data ${last}) (func (export "_start") ${before}
+        (memory.init 1 (i32.const 0) (i32.const 1) (i32.const 2)) (data.drop 1))`);
+    const code = pinCode(reading(`"abc"`));
+    const kinds = [];
+    for (const last of [`"xyz"`, `"xy"`, `(i32.const 0) "xyz"`])
+      kinds.push((await expectAsPinned(reading(last), code)).kind);
+    const dropping = reading(`"abc"`, "(data.drop 1)");
+    kinds.push((await expectAsPinned(dropping, pinCode(dropping))).kind);
+    expect(kinds).to.deep.equal(["halted", "trapped", "trapped", "trapped"]);
+  });
+
+  it("gives variables and the size of memory their own first values, bit for bit", async () => {
+    const showing = (single: string, long: string, pages: number) =>
+      program(
+        `(global $fixed i32 (i32.const 5)) (global $single (mut f32) (f32.const ${single})) (global $long (mut i64) (i64.const ${long}))
+        (func (export "_start") (f32.store (i32.const 100) (global.get $single)) (i64.store (i32.const 104) (global.get $long))
+          (i32.store (i32.const 112) (memory.size)) (call $write (i32.const 1) (i32.const 100) (i32.const 13)))`,
+        pages,
+      );
+    const { output } = await expectAsPinned(showing("nan:0x1", "-2", 3), pinCode(showing("1", "1", 9)));
+    expect(Buffer.from(output).toString("hex")).to.equal("0100807ffeffffffffffffff03");
+  });
+
+  it("is not made of a program with more variables than tasks should set", () => {
+    const globals = "(global (mut i32) (i32.const 1))".repeat(1001);
+    expect(pinCode(program(`${globals} (func (export "_start"))`))).to.equal(undefined);
   });
 
   it("holds where memory and variables begin otherwise, with vectors and exceptions too", async () => {
@@ -61,15 +115,17 @@ describe("pinned code", function () {
         globals: globals.map((one) => (isVariable(one) ? { ...one, init: { ...one.init, low: 1 << 20 } } : one)),
         data: data.map((one) => ({ ...one, bytes: one.bytes.subarray(1) })),
       });
-      expectAsPinned(other, pinCode(withoutData(bytes)));
+      await expectAsPinned(other, pinCode(withoutData(bytes)));
     }
   });
 
-  it("lets no program through whose data is wrong", () => {
-    const code = pinCode(withData(`(data (i32.const 0) "a") (data "b") (data "c")`)) as Uint8Array;
+  it("lets no program through whose data is wrong", async () => {
+    const code = pinCode(withData(`(data (i32.const 0) "a") (data "b") (data "c")`));
     const outside = withData(`(data (i32.const 65536) "a") (data "b") (data "c")`);
-    expect(() => pinWithCode(outside, code)).to.throw(ProgramRefused, "outside of the initial memory");
-    expect(() => pinWithCode(outside.subarray(0, -1), code)).to.throw(ProgramRefused);
+    expect([await withCode(outside, code), await withCode(outside.subarray(0, -1), code)]).to.deep.equal([
+      undefined,
+      undefined,
+    ]);
   });
 
   it("has a version that changes with it", async () => {
@@ -78,6 +134,28 @@ describe("pinned code", function () {
       hash.update(pinCode(await readFile(new URL(`../fixtures/${name}.wasm`, import.meta.url))) ?? "");
     }
     expect(CODE_VERSION, "CODE_VERSION of code-cache.ts").to.equal(hash.digest("hex").slice(0, 16));
+  });
+});
+
+describe("the root of a region", () => {
+  it("is that of the whole tree, and only changed chunks are hashed again", async () => {
+    const kept = new Map();
+    const keep = async (key, make) => kept.get(key) ?? kept.set(key, make()).get(key);
+    const bytes = randomBytes(3 * 2 ** 20);
+    const pieces = [
+      { at: 77, bytes },
+      { at: 2 ** 20 - 3, bytes: randomBytes(9) },
+      { at: 2 ** 32 - 1, bytes: Uint8Array.of(1) },
+    ];
+    const chunksHashed = async (some) => {
+      const before = kept.size;
+      expect(await regionRoot(some, keep)).to.deep.equal(sparseRoot(some, REGION_DEPTH));
+      return kept.size - before;
+    };
+    expect([await chunksHashed([]), await chunksHashed(pieces), await chunksHashed(pieces)]).to.deep.equal([0, 3, 0]);
+    bytes[1_500_000] ^= 1;
+    expect(await chunksHashed(pieces)).to.equal(1);
+    expect(await chunksHashed(pieces.toReversed())).to.equal(2);
   });
 });
 
@@ -113,6 +191,51 @@ describe("the cache of pinned code", function () {
     await writeFile(path, (await readFile(path)).fill(0, 100, 200));
     expect([digestOf(await ask(large(echo))), made]).to.deep.equal([digestOf(code), 2]);
     expect((await new CodeCache(join(path, "below")).pin(large(echo))).id).to.equal(pin(echo).id);
+  });
+
+  it("hashes data again where its root is damaged", async () => {
+    const bytes = large(printing("a", "b".repeat(70_000)));
+    await new CodeCache(folder).pin(bytes);
+    const roots = (await readdir(folder)).filter((name) => name.endsWith(".root"));
+    expect(roots).to.have.length(1);
+    const path = join(folder, roots[0]);
+    await writeFile(path, (await readFile(path)).fill(0, 40));
+    expect((await new CodeCache(folder).pin(bytes)).id).to.equal(pin(bytes).id);
+  });
+
+  it("has a thread compile code once, and runs what was pinned even if the bytes change later", async () => {
+    const cache = new CodeCache(folder);
+    const bytes = large(printing("a", "b"));
+    const programs = [await cache.pin(bytes), await cache.pin(large(printing("c", "d")))];
+    bytes.fill(0);
+    const compiled = programs.map(({ shared }) => shared.compile());
+    expect(compiled[0].module).to.equal(compiled[1].module);
+    expect(compiled.map((one) => text(new Runner().run(one, REGION, LIMITS).output))).to.deep.equal(["ab", "cd"]);
+    expect(digestOf(programs[0].module)).to.equal(digestOf(pin(printing("a", "b")).module));
+  });
+
+  it("has a process compile code once for all programs, also after it has forgotten some of them", async () => {
+    const sent = [];
+    const spawn = (...given) => {
+      const process = new ExecutorProcess(...given);
+      const ask = process.ask.bind(process);
+      process.ask = (frame, most) => {
+        const bytes = Buffer.concat([frame].flat());
+        if (bytes[HEADER_BYTES - 1] === Kind.load) sent.push(decodeLoad(bytes.subarray(HEADER_BYTES)).type);
+        else if (bytes[HEADER_BYTES - 1] !== Kind.run) sent.push("pin");
+        return ask(frame, most);
+      };
+      return process;
+    };
+    await using pool = createPool({ size: 1, lowPriority: false, cache: folder, spawn });
+    const outputOf = async (bytes) => text((await pool.run((await pool.load(bytes)).programId, REGION, LIMITS)).output);
+    for (const letter of "abcdefghijklmnopqq")
+      expect(await outputOf(large(printing(letter, "!")))).to.equal(`${letter}!`);
+    expect(sent.splice(0)).to.deep.equal(["pin", "code", ...Array(17).fill("data")]);
+    expect(await outputOf(large(printing("a", "!")))).to.equal("a!");
+    expect(sent).to.deep.equal(["data"]);
+    const outside = large(program(`(data (i32.const 65536) "a") (func (export "_start"))`));
+    expect(await pool.load(outside).catch(String)).to.contain("outside of the initial memory");
   });
 
   it("stays within its size, and leaves other files alone", async () => {

@@ -33,7 +33,7 @@ export function disputeSource(parts: DisputeSourceParts): DisputeSource {
     const previous = last;
     last = library.hold(id);
     previous?.[Symbol.dispose]();
-    if (pool.module(id) !== undefined) return id;
+    if (pool.has(id)) return id;
     return remembered(loading, id, async () => (await pool.load(program)).programId).finally(() => loading.delete(id));
   };
   /** Of any job: one in view, or one that is read from the chain. */
