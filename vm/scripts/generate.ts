@@ -5,13 +5,13 @@ import { assemblyFiles } from "./assembly.ts";
 import type { BuiltFile } from "./built-file.ts";
 import { opcodeFiles } from "./opcodes.ts";
 import { preludeFile } from "./prelude.ts";
-import { shimFile } from "./shim.ts";
+import { shimFiles } from "./shim.ts";
 import { vectorHelpersFile } from "./vector-helpers.ts";
 
 /** In this order: the last ones are compiled from those before. */
 export const BUILT_FILES: readonly BuiltFile[] = [
   ...opcodeFiles,
-  shimFile,
+  ...shimFiles,
   preludeFile,
   vectorHelpersFile,
   ...assemblyFiles,

@@ -90,7 +90,7 @@ export {
   type TaskResult,
 } from "./run/runner.ts";
 export { EXPORTS, HOST_MODULE, HOST_WORDS } from "./shim/host.ts";
-export { isResumable, resumable } from "./suspend/marker.ts";
+export { isResumable, resumable, withoutCheckpoints } from "./suspend/marker.ts";
 export { Status, TrapReason, trapName } from "./trap.ts";
 export { treeDepth, verifyPath, zeroSubtree } from "./trees/binary.ts";
 export {

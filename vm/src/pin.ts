@@ -9,12 +9,13 @@ import type { Image } from "./machine/image.ts";
 import { lower } from "./machine/lower/lower.ts";
 import type { Forms, SharedCode, SharedData } from "./run/forms.ts";
 import type { CompiledProgram } from "./run/runner.ts";
-import { link } from "./shim/link.ts";
-import { type CheckedProgram, inspect, type ProgramInfo, type ValidationReport } from "./validate.ts";
+import { link, type Program, rewire } from "./shim/link.ts";
+import { type CheckedProgram, inspect, inspectToRun, type ProgramInfo, type ValidationReport } from "./validate.ts";
 import { explain } from "./validate-hints.ts";
 import { hasVectors, lowerVectors } from "./vectors/lower.ts";
 import { WITH_VECTORS } from "./vectors/section.ts";
 import { WasmError } from "./wasm/error.ts";
+import { RESUMABLE_SCALE } from "./wasm/limits.ts";
 import { encodePatch } from "./wasm/patch.ts";
 import { sourceOffsets } from "./wasm/places.ts";
 import { withCustomSection } from "./wasm/sections.ts";
@@ -105,7 +106,9 @@ interface Built {
 }
 
 function build(bytes: Uint8Array, options: InstrumentOptions = {}): Built {
-  const { report, program } = inspect(bytes, { places: options.origins !== undefined });
+  const { report, program } = (options.metered === false ? inspect : inspectToRun)(bytes, {
+    places: options.origins !== undefined,
+  });
   if (!report.ok || program === undefined || report.info === undefined) throw new ProgramRefused(report);
   const { info } = report;
   const isPlain = options.metered === false || !hasVectors(program.context);
@@ -117,25 +120,32 @@ function build(bytes: Uint8Array, options: InstrumentOptions = {}): Built {
  * The pinned module of a program with vectors has none: it is what proofs are about. Its functions with their vectors,
  * metered alike, go with it for engines.
  */
-function withoutVectors({ context }: CheckedProgram, options: InstrumentOptions): Omit<Built, "info"> {
+function withoutVectors(program: CheckedProgram, options: InstrumentOptions): Omit<Built, "info"> {
+  const { context, suspension } = program;
   const lowered = lowerVectors(context, options.origins !== undefined);
-  const { report, program: plain } = inspect(lowered.bytes);
+  const { report, program: plain } = inspect(lowered.bytes, { scale: suspension ? RESUMABLE_SCALE : 1 });
   if (plain === undefined) throw new ProgramRefused(report);
-  const proved = assemble(plain, { ...options, prepaidFrom: context.module.funcs.length });
-  const patch = nativePatch(proved, link(context, calleesOf), lowered.changed);
+  const proved = assemble({ ...plain, suspension }, { ...options, prepaidFrom: context.module.funcs.length });
+  const patch = nativePatch(proved, linkOf(program), lowered.changed);
   return {
     module: withCustomSection(proved.module, WITH_VECTORS, encodePatch(patch)),
     origins: proved.origins?.from(sourceOffsets(lowered, plain.context.module)),
   };
 }
 
-function assemble({ context, facts: known, entry: start }: CheckedProgram, options: InstrumentOptions): Instrumented {
+function linkOf({ context, suspension }: CheckedProgram): Program {
   const linked = link(context, calleesOf);
-  const facts: BodyFacts[] = linked.funcs.map(({ source, func }) =>
-    source === linked.user
-      ? (known[func - context.module.importedFuncs] as BodyFacts)
-      : bodyFacts(source.context, func),
-  );
+  return suspension ? rewire(linked, suspension.rewiring) : linked;
+}
+
+function assemble(program: CheckedProgram, options: InstrumentOptions): Instrumented {
+  const { facts: known, entry: start, suspension } = program;
+  const linked = linkOf(program);
+  const facts: BodyFacts[] = linked.funcs.map(({ source, func }, body) => {
+    if (source !== linked.user) return bodyFacts(source.context, func);
+    const own = known[body] as BodyFacts;
+    return { ...own, slots: own.slots - (suspension?.uncounted[body] ?? 0) };
+  });
   return instrument(linked, facts, linked.user.target[start], options);
 }
 

@@ -34,6 +34,8 @@ const FEATURE_HINT: Readonly<Record<Feature, string>> = {
     "Build without wide arithmetic: clang -mno-wide-arithmetic, Rust RUSTFLAGS=-Ctarget-feature=-wide-arithmetic.",
   component:
     "This is a component; a core module is needed: build for wasm32-wasip1 (Rust: --target wasm32-wasip1, not wasip2), or take the core module out of it.",
+  checkpoints:
+    "A checkpoint holds memory and numbers, but no tables or references. Link statically, or run the program without checkpoints.",
   unknown: `${WITHOUT}.`,
 };
 

@@ -1,11 +1,15 @@
 import { hasExceptions, lowerExceptions } from "./exceptions/lower.ts";
 import { type BodyFacts, bodyFacts } from "./instrument/analyse.ts";
+import type { Rewiring } from "./shim/link.ts";
+import { isResumable } from "./suspend/marker.ts";
+import { makeSuspendable, uncountedSlots } from "./suspend/rewrite.ts";
 import { explain, type Problem } from "./validate-hints.ts";
 import { entryProblems, importProblems, segmentProblems } from "./validate-module.ts";
 import { checkModule } from "./wasm/check.ts";
 import type { CheckContext } from "./wasm/checker.ts";
 import { decode } from "./wasm/decode.ts";
 import { WasmError } from "./wasm/error.ts";
+import { RESUMABLE_SCALE } from "./wasm/limits.ts";
 import { sourceOffsets } from "./wasm/places.ts";
 import { dataBytes, type Module } from "./wasm/types.ts";
 
@@ -43,6 +47,15 @@ export interface CheckedProgram {
   readonly entry: number;
   /** Where a place of it lies in the program as it was written, if that differs and was asked for. */
   readonly written?: ((offset: number) => number) | undefined;
+  /** Of a program that was made resumable. */
+  readonly suspension?: Suspension | undefined;
+}
+
+/** What the stages behind `suspend/` need to know of it. */
+export interface Suspension {
+  readonly rewiring: Rewiring;
+  /** For each body the slots of its frame that the call-depth budget does not count. */
+  readonly uncounted: readonly number[];
 }
 
 export interface InspectOptions {
@@ -52,6 +65,8 @@ export interface InspectOptions {
   readonly isLibrary?: boolean;
   /** Modules that it imports from, and can do without. */
   readonly absent?: readonly string[];
+  /** By what size limits are multiplied. */
+  readonly scale?: number;
 }
 
 /** Problems after which the search in function bodies stops. */
@@ -98,9 +113,26 @@ export function inspect(bytes: Uint8Array, options: InspectOptions = {}): Inspec
   return { report, program: { ...plain, written } };
 }
 
+/** As {@link inspect}, for a program that is to run: one that asks for it is also made resumable. */
+export function inspectToRun(bytes: Uint8Array, options: InspectOptions = {}): Inspection {
+  const inspection = inspect(bytes, options);
+  const { report, program } = inspection;
+  if (program === undefined || !isResumable(bytes)) return inspection;
+  const { context, facts, entry, written: before = (offset) => offset } = program;
+  const problems: Problem[] = [];
+  const made = attempt(problems, "module", () => makeSuspendable(context, facts, entry, options.places));
+  if (made === undefined) return failed(problems, report.info);
+  const { report: after, program: result } = check(made.bytes, { ...options, scale: RESUMABLE_SCALE });
+  if (result === undefined) return failed(after.problems, report.info);
+  const source = options.places ? sourceOffsets(made, result.context.module) : undefined;
+  const written = source && ((offset: number) => (source(offset) < 0 ? -1 : before(source(offset))));
+  const suspension = { rewiring: made.rewiring, uncounted: uncountedSlots(result.context, facts, result.facts) };
+  return { report, program: { ...result, written, suspension } };
+}
+
 function check(bytes: Uint8Array, options: InspectOptions): Inspection {
   const problems: Problem[] = [];
-  const module = attempt(problems, "module", () => decode(bytes));
+  const module = attempt(problems, "module", () => decode(bytes, options.scale));
   if (module === undefined) return failed(problems);
   const info = describe(module);
   const context = attempt(problems, "module", () => checkModule(module));
@@ -125,5 +157,5 @@ function check(bytes: Uint8Array, options: InspectOptions): Inspection {
  * @returns The report; never throws on bad input, and takes time linear in the size.
  */
 export function validate(bytes: Uint8Array): ValidationReport {
-  return inspect(bytes).report;
+  return inspectToRun(bytes).report;
 }

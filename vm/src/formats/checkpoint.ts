@@ -149,13 +149,19 @@ export function linkRoots(length: number, parts: Uint8Array): { outputRoot: Uint
 }
 
 /**
+ * Steps that a segment keeps back: for its call stack, which may be a deep one, and for each byte of memory and input. Saving
+ * takes less than half of them. The rest covers what runs between two polls, such as a WASI call that fills all memory.
+ */
+export const RESERVE = { base: 2 ** 23, deepStack: 2 ** 26, perByte: 8 } as const;
+
+/**
  * The least step limit with which a segment loads its checkpoint, makes progress and saves the next one. With a lower
  * limit a segment may run on without suspending, and end with the trap `outOfSteps`.
  *
  * @param bytes The program's memory, its input region and what it has printed, together.
  */
 export function leastSegmentSteps(bytes: number): bigint {
-  return 2n ** 26n + 16n * BigInt(Math.ceil(bytes));
+  return BigInt(RESERVE.deepStack + RESERVE.base + 2 * RESERVE.perByte * Math.ceil(bytes));
 }
 
 function malformed(why: string): FormatError {

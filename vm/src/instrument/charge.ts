@@ -35,6 +35,7 @@ interface Frame {
  *
  * @param cost Steps of the instruction at an index (`costs.ts`).
  * @param sinks Instructions followed by a canonicalisation (non-zero): behind an `end` it runs whichever way control came.
+ * @param isCold Whether the code behind an `if` or `end` runs so rarely that it always pays for itself.
  */
 export function planCharges(
   code: Code,
@@ -42,6 +43,7 @@ export function planCharges(
   cost: (index: number) => number,
   sinks: Uint8Array | undefined,
   topUp = TOP_UP,
+  isCold: (index: number) => boolean = () => false,
 ): Charges {
   const { length, op, a } = code;
   const after = new Int32Array(length);
@@ -69,7 +71,7 @@ export function planCharges(
         if (joined) need += cost(index);
         const opener = shape.opener[index] as number;
         const loop = opener >= 0 && op[opener] === Op.loop;
-        if (!loop && live === JOINED && need > topUp) {
+        if (!loop && live === JOINED && (need > topUp || isCold(index))) {
           after[index] = need + CHARGE;
           need = 0;
         }
@@ -102,8 +104,8 @@ export function planCharges(
       case Op.if: {
         const frame = frames.pop() as Frame;
         const other = frame.otherwise >= 0 ? frame.otherwise : frame.need;
-        if (need > other + topUp) {
-          after[index] = need - other + CHARGE;
+        if (need > other + topUp || isCold(index)) {
+          after[index] = Math.max(0, need - other) + CHARGE;
           need = other;
         } else if (other > need + topUp) {
           if (frame.elseAt >= 0) after[frame.elseAt] = other - need + CHARGE;

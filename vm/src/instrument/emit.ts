@@ -21,6 +21,7 @@ import { type CountedLoop, emitGuard, emitRounds, type RoundsTarget } from "./co
 import type { Helpers, Layout } from "./layout.ts";
 import type { Shape } from "./live.ts";
 import { type Body, bodyOf, type Meter, meterOf, takesDepth } from "./meter.ts";
+import { endsPoll, pollsFirst, readsFuel } from "./polls.ts";
 import { canonicaliseVector } from "./vector-nan.ts";
 import { CHARGE, COUNTED, DEPTH_CHECK, MEMORY_SHIFT, TABLE_ENTRY_SHIFT } from "./weights.ts";
 
@@ -180,6 +181,7 @@ class Emitter {
    */
   private loopTests(head: number): boolean {
     const { code, layout } = this;
+    if (pollsFirst(this.func.source, code, head + 1)) return false;
     for (let index = head + 1; index < code.length; index++) {
       const op = code.op[index] as number;
       if (op === Op.call) {
@@ -258,7 +260,7 @@ class Emitter {
   private enter(entry: number): void {
     const { out, plan } = this;
     if (!plan.recursive) {
-      this.charge(entry + CHARGE, plan.tests);
+      this.charge(entry + CHARGE, plan.tests && !pollsFirst(this.func.source, this.code, 0));
       return;
     }
     // Fuel and depth are tested together: either one negative makes their union negative.
@@ -301,7 +303,9 @@ class Emitter {
       if (lanes !== 0) canonicaliseVector(out, lanes, this.temporary(V128));
       const steps = charges?.after[index] ?? 0;
       if (steps === 0 || index === paid.head || index === paid.arm) continue;
-      this.charge(steps, op === Op.loop ? this.loopTests(index) : index < paid.end);
+      const tests =
+        op === Op.loop ? this.loopTests(index) : index < paid.end || endsPoll(this.func.source, code, index);
+      this.charge(steps, tests);
     }
   }
 
@@ -365,7 +369,8 @@ class Emitter {
         return;
       case Op.globalGet:
       case Op.globalSet:
-        out.indexed(op, a + this.func.source.globalBase);
+        if (readsFuel(this.func.source, code, index)) out.get(this.fuel);
+        else out.indexed(op, a + this.func.source.globalBase);
         return;
       case Op.call:
         this.callTo(this.target(a));

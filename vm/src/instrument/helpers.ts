@@ -4,7 +4,7 @@ import { type FuncType, I32, I64, type LocalRun, type Module, VOID } from "../wa
 import { Writer } from "../wasm/writer.ts";
 import type { FunctionPlan } from "./analyse.ts";
 import type { Layout } from "./layout.ts";
-import { DEEP_STACK_SLOTS, STACK_SLOTS } from "./limits.ts";
+import { DEEP_STACK_SLOTS, RUNTIME_SLOTS, STACK_SLOTS } from "./limits.ts";
 import { PAGE, RUN } from "./weights.ts";
 
 /** A function that the instrumenter adds: name, type and body (locals included). */
@@ -73,6 +73,14 @@ export function buildHelpers(layout: Layout, memory: boolean): Helper[] {
 const stopIfSpent = (out: Writer, { helpers }: Layout): Writer =>
   out.i64(0).op(Op.i64LtS, Op.if, VOID).call(helpers.outOfSteps).op(Op.end);
 
+/** What is left of the call-depth budget for the first function that checks it. */
+function firstDepth({ program }: Layout, { deepStack }: Module, { recursive, reserve }: FunctionPlan): number {
+  const left = (deepStack ? DEEP_STACK_SLOTS : STACK_SLOTS) - (recursive ? 0 : reserve);
+  if (program.user.fuel === undefined || deepStack) return left;
+  // The runtime of a resumable program may call any function first, so its reserve says little about the calls that follow.
+  return left + RUNTIME_SLOTS < 0 ? left : STACK_SLOTS + RUNTIME_SLOTS;
+}
+
 /**
  * `conun_run(stepsLow, stepsHigh, pages)`: sets the limits, charges the initial pages, runs the module's start function
  * and `_start`.
@@ -98,7 +106,7 @@ export function buildRun(layout: Layout, module: Module, entries: readonly numbe
       out.call(layout.funcIndex(entry));
       continue;
     }
-    const depth = (module.deepStack ? DEEP_STACK_SLOTS : STACK_SLOTS) - (plan.recursive ? 0 : plan.reserve);
+    const depth = firstDepth(layout, module, plan);
     if (depth < 0) out.i32(TrapReason.stackOverflow).get(fuel).call(helpers.trap);
     out.get(fuel);
     if (plan.depth) out.i64(depth);

@@ -1,6 +1,6 @@
 import { concat } from "../formats/bytes.ts";
 import { EXPORTS, HOST_MODULE, HOST_WORDS } from "../shim/host.ts";
-import type { Program } from "../shim/link.ts";
+import { type Program, shimGlobals } from "../shim/link.ts";
 import {
   dataPieces,
   EXTERN_KIND,
@@ -191,19 +191,10 @@ function writeGlobals(out: Writer, layout: Layout, module: Module): void {
   });
   const globals = [
     ...module.globals,
-    ...shimGlobals(layout.program.shim.context.module, module),
+    ...shimGlobals(module, layout.program.shim.context.module),
     ...[I32, I32, I64, I32].map(machine),
   ];
   encodeGlobals(out, globals, pinnedIndex(layout));
-}
-
-/** The shim's globals. Go's runtime stops where the clock says 0, so that its programs begin a nanosecond later. */
-function shimGlobals({ exports, globals }: Module, { isGo }: Module): readonly Global[] {
-  if (!isGo) return globals;
-  const slept = exports.find(({ kind, name }) => kind === "global" && name === "slept")?.index;
-  return globals.map((global, index) =>
-    index === slept ? { ...global, init: { kind: "const", type: I64, low: 1, high: 0 } } : global,
-  );
 }
 
 /** Index in the pinned module of a function of the program, by its index there. */

@@ -12,6 +12,9 @@ export const STACK_SLOTS = MACHINE_LIMITS.callDepthBudget;
  */
 export const DEEP_STACK_SLOTS = 1_000_000;
 
+/** What a resumable program gets beyond the budget, for the calls of its runtime. */
+export const RUNTIME_SLOTS = 1024;
+
 /** Slots of a function's frame: return address and bookkeeping, parameters, locals, operands, spilled values. */
 export function frameSlots(locals: number, operands: number, instructions: number): number {
   return 14 + locals + operands + (instructions >> 4);

@@ -9,8 +9,10 @@ import { calleeOf, type FunctionPlan, type Plan, typeKey } from "./analyse.ts";
 import { type Charges, planCharges } from "./charge.ts";
 import { type Callee, costsOf } from "./costs.ts";
 import { type Amount, type CountedLoop, findCounted } from "./counted.ts";
+import { TOP_UP } from "./limits.ts";
 import { type Shape, shapeOf } from "./live.ts";
 import { findSinks, hasArithmetic } from "./nan.ts";
+import { isCold, startsPoll } from "./polls.ts";
 import { findVectorSinks } from "./vector-nan.ts";
 
 /** What a function charges, and where; by the indices of its own code. */
@@ -57,7 +59,9 @@ export function meterOf(func: LinkedFunction, { code, shape, sinks }: Body, own:
     return { builtin: undefined, prepaid: 0, metered: true, depth };
   };
   const costs = costsOf(func, code, sinks, true, callee);
-  const charges = planCharges(code, shape, costs.of, sinks);
+  // A poll reads the fuel where it is.
+  const cost = (index: number): number => (startsPoll(func.source, code, index) ? 0 : costs.of(index));
+  const charges = planCharges(code, shape, cost, sinks, TOP_UP, (index) => isCold(func.source, code, index));
   const leavesFuel = (index: number): boolean => plan.funcs[target(index)]?.prepaid === true;
   return {
     charges: { ...charges, entry: charges.entry + costs.entry },

@@ -2,7 +2,7 @@ import { type Hex, toBytes } from "../formats/bytes.ts";
 import { checkModule, typeOf } from "../wasm/check.ts";
 import type { CheckContext } from "../wasm/checker.ts";
 import { decode } from "../wasm/decode.ts";
-import type { FuncType, Module } from "../wasm/types.ts";
+import { type FuncType, type Global, I64, type Module } from "../wasm/types.ts";
 import { wasiWasm } from "./wasi-wasm.ts";
 
 /** Callees that are no functions of the program: host words, and what ends the task. */
@@ -23,6 +23,19 @@ export interface Source {
   readonly target: (number | undefined)[];
   /** What to add to a global's index. */
   readonly globalBase: number;
+  /** Of a resumable program: the global that reads as the steps that are left. */
+  readonly fuel?: number | undefined;
+}
+
+/** How a resumable program is linked: its runtime stands between the shim and the builtins. Indices are the program's. */
+export interface Rewiring {
+  /** The global that reads as the steps that are left. */
+  readonly fuel: number;
+  /** The first of the globals that the shim uses in place of its own. */
+  readonly shimGlobals: number;
+  /** Functions that stand for builtins, and those that the shim calls in place of builtins; by `module.name`. */
+  readonly builtins: ReadonlyMap<string, number>;
+  readonly wrappers: ReadonlyMap<string, number>;
 }
 
 export interface LinkedFunction {
@@ -116,6 +129,36 @@ export function link(
   });
   return { user, shim: shimSource, funcs };
 }
+
+/** Links a program that was made resumable. */
+export function rewire({ user, shim, funcs }: Program, { fuel, shimGlobals, builtins, wrappers }: Rewiring): Program {
+  const sources = new Map([
+    [user, { ...user, target: [...user.target], fuel }],
+    [shim, { ...shim, target: [...shim.target], globalBase: shimGlobals }],
+  ]);
+  const [newUser, newShim] = [...sources.values()] as [Source, Source];
+  for (const [key, func] of builtins) newUser.target[func] = BUILTINS[key] ?? user.target[func];
+  importedFunctions(shim.context.module).forEach((key, func) => {
+    const wrapper = wrappers.get(key);
+    if (wrapper !== undefined) newShim.target[func] = user.target[wrapper];
+  });
+  return {
+    user: newUser,
+    shim: newShim,
+    funcs: funcs.map((func) => ({ ...func, source: sources.get(func.source) as Source })),
+  };
+}
+
+/** The shim's globals. Go's runtime stops where the clock says 0, so that its programs begin a nanosecond later. */
+export function shimGlobals({ isGo }: Module, { exports, globals }: Module = wasiModule()): readonly Global[] {
+  if (!isGo) return globals;
+  const slept = exports.find(({ kind, name }) => kind === "global" && name === "slept")?.index;
+  return globals.map((global, index) =>
+    index === slept ? { ...global, init: { kind: "const", type: I64, low: 1, high: 0 } } : global,
+  );
+}
+
+const wasiModule = (): Module => decode(toBytes(wasiWasm as Hex));
 
 /** Keys `module.name` of the imported functions, by function index. */
 export function importedFunctions(module: Module): string[] {

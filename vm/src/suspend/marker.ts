@@ -11,6 +11,11 @@ export function isResumable(program: Uint8Array): boolean {
   return equalBytes(program.subarray(AT, AT + MARKER.length), MARKER);
 }
 
+/** The program without the marker. */
+export function withoutCheckpoints(program: Uint8Array): Uint8Array {
+  return isResumable(program) ? concat([program.subarray(0, AT), program.subarray(AT + MARKER.length)]) : program;
+}
+
 /**
  * The program with the marker that makes it resumable, which gives it another id. Nothing is checked here: `pin` and
  * `validate` refuse a marked program that cannot be suspended.

@@ -17,6 +17,7 @@ export type Feature =
   | "custom-page-sizes"
   | "wide-arithmetic"
   | "component"
+  | "checkpoints"
   | "unknown";
 
 /** A module that is malformed, invalid, beyond a size limit, or uses an unsupported feature. */

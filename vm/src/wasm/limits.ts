@@ -30,3 +30,5 @@ export const MAX_PAGES = MACHINE_LIMITS.maxPages;
 
 /** Instrumentation makes bodies and modules larger: what is written by it may have so many times the sizes above. */
 export const PINNED_SCALE = 8;
+/** The same for a program that was made resumable, before it is instrumented. */
+export const RESUMABLE_SCALE = 3;

@@ -16,6 +16,8 @@ export interface GrammarOptions {
   readonly vectors?: boolean;
   /** Whether programs use files: they want to be packed. */
   readonly files?: boolean;
+  /** Whether programs change tables and keep references, which no checkpoint holds. True if left out. */
+  readonly references?: boolean;
 }
 
 /** Functions that a program calls, directly and through tables. */
@@ -39,9 +41,16 @@ export abstract class Expressions {
   protected scope: [string, Type | undefined][] = [];
 
   constructor(seed: number, options: GrammarOptions) {
-    const { canonical = true, traps = true, brief = false, vectors = false, files = false } = options;
+    const {
+      canonical = true,
+      traps = true,
+      brief = false,
+      vectors = false,
+      files = false,
+      references = true,
+    } = options;
     this.random = new Random(seed);
-    this.options = { canonical, traps, brief, vectors, files };
+    this.options = { canonical, traps, brief, vectors, files, references };
     this.moreTraps = this.random.once(3) && traps;
     this.reckless = this.moreTraps ? 12 : 400;
   }
@@ -154,6 +163,7 @@ export abstract class Expressions {
       case 2:
         return `(table.size ${random.pick(["$t", "$u"])})`;
       case 3:
+        if (!this.options.references) return "(call $more)";
         return `(table.grow $u ${this.reference()} ${this.risky() ? this.expr("i32", 1) : this.small(depth - 2, 3)})`;
       case 4:
         return `(ref.is_null ${this.reference()})`;
@@ -166,7 +176,7 @@ export abstract class Expressions {
 
   protected reference(): string {
     const { random } = this;
-    const other = random.once(2) ? "(ref.null func)" : "(local.get $ref)";
+    const other = random.once(2) || !this.options.references ? "(ref.null func)" : "(local.get $ref)";
     return random.once(3)
       ? `(select (result funcref) (ref.func $f${random.below(FUNCTIONS)}) ${other} ${this.expr("i32", 1)})`
       : random.pick([other, `(ref.func $f${random.below(FUNCTIONS)})`]);

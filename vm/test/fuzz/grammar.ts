@@ -72,7 +72,7 @@ class Grammar extends Statements {
       (global $budget (mut i32) (i32.const ${budget}))
       (global $i32 (mut i32) (i32.const 3)) (global $i64 (mut i64) (i64.const 5))
       (global $f32 (mut f32) (f32.const nan:0x200003)) (global $f64 (mut f64) (f64.const -1))
-      (global $ref (mut funcref) (ref.func $f0)) (global $sum (mut i64) (i64.const 1))
+      (global $ref ${this.options.references ? "(mut funcref)" : "funcref"} (ref.func $f0)) (global $sum (mut i64) (i64.const 1))
       (data (i32.const 0) "\\01\\00\\00\\00\\00\\00\\f4\\7f\\ff\\ff\\ff\\ff\\03\\00\\80\\7f")
       (data (i32.const 16) "${noise}")
       (data $passive "0123456789abcdef")

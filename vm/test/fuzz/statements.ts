@@ -149,7 +149,7 @@ export abstract class Statements extends Files {
   private tables(depth: number): string {
     const { random } = this;
     const three = (): string => (this.risky() ? this.expr("i32", 1) : this.small(depth - 2, 3));
-    switch (random.below(8)) {
+    switch (this.options.references ? random.below(8) : 6) {
       case 0:
         return `(table.set $u ${three()} ${this.reference()})`;
       case 1:
