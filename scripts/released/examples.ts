@@ -46,6 +46,7 @@ export const EXAMPLES: Readonly<Record<string, string>> = {
   "work.max_events_per_second": "8",
   "storage.share": "false",
   "storage.share_mbit": "20",
+  "price.per_hour": "0.125",
   "price.per_billion_steps": "0.25",
   "price.per_task": "0.001",
   "price.at_a_loss": "true",

@@ -12,9 +12,10 @@ import {
 import { PRICED_STEPS } from "../src/protocol/amounts.ts";
 import { referencePriceOf } from "../src/protocol/network-prices.ts";
 import { ratesOf, worthOf } from "../src/protocol/rates.ts";
-import { ORDINARY_STEPS, pricePerHour } from "../src/protocol/speeds.ts";
+import { ORDINARY_STEPS, ordinaryPrice, priceAtSpeed, pricePerHour, speedOfPrice } from "../src/protocol/speeds.ts";
 import { medianPrice } from "../src/requester/plan/median.ts";
-import { planBatchPrices, planPrices } from "../src/requester/plan/prices.ts";
+import { planBatchPrices, planPrices, quoteFor } from "../src/requester/plan/prices.ts";
+import { sameSettings } from "../src/requester/submit/repost/same.ts";
 import { Loopback } from "./history/loopback.ts";
 import { Bench } from "./support/bench.ts";
 
@@ -33,6 +34,49 @@ describe("the price of a job", () => {
     }
   });
 
+  describe("by the speed of its program", () => {
+    const measuredAt = (speed: number, more = {}) => ({ speed, ...more });
+    const pricesAt = (speed: number, options: EstimateOptions = {}, more = {}) =>
+      planPrices(options, quoteFor(options, measuredAt(speed, more)));
+
+    it("is the same by the hour within a tenth, with the same task fee, and tells that speed", () => {
+      for (let speed = 0.375e9; speed <= 96e9; speed *= 1.07) {
+        const { stepPrice, taskFee } = pricesAt(speed);
+        const hour = (Number(stepPrice) * speed * 3_600) / 1e27;
+        expect(hour / 0.324, `${speed}`).to.be.within(0.91, 1.1);
+        expect(speedOfPrice(stepPrice) / speed).to.be.within(0.91, 1.1);
+        expect(pricePerHour(stepPrice)).to.equal(con("0.324"));
+        expect(taskFee).to.equal(DEFAULT_PRICES.taskFee);
+      }
+    });
+
+    it("is from a 32nd to eight times the price of ordinary steps, and at most twice in an early posting", () => {
+      const factor = (speed: number, more = {}) => Number(pricesAt(speed, {}, more).stepPrice) / Number(REFERENCE);
+      expect(factor(1e15)).to.be.closeTo(1 / 32, 1e-6);
+      expect(factor(1)).to.be.closeTo(8, 1e-6);
+      expect(factor(1, { trial: {} })).to.be.within(1.999, 2);
+      expect(pricesAt(3.1e9).stepPrice).to.equal(REFERENCE);
+      expect(priceAtSpeed(1_000n, 12e9)).to.equal(1_000n);
+    });
+
+    it("follows no measurement with a named price or speed, a key or a project", () => {
+      expect(pricesAt(12e9, { price: { stepPrice: 7_051n } }).stepPrice).to.equal(7_051n);
+      expect(ordinaryPrice(7_051n)).to.equal(7_051n);
+      expect(pricesAt(12e9, { key: "a" }).stepPrice).to.equal(REFERENCE);
+      expect(pricesAt(12e9, { project: PROJECT }).stepPrice).to.equal(REFERENCE);
+      expect(pricesAt(12e9, { key: "a", price: { stepsPerSecond: 6e9 } })).to.deep.equal(pricesAt(6e9));
+      for (const stepsPerSecond of [0, -1, Number.NaN, Number.POSITIVE_INFINITY]) {
+        expect(() => pricesAt(12e9, { price: { stepsPerSecond } })).to.throw(ConunError, "price.stepsPerSecond");
+      }
+    });
+
+    it("stays when tasks are posted again under a key", () => {
+      const { stepPrice } = pricesAt(12e9);
+      const spec = { maxStepPrice: stepPrice, limits: { pages: 1n, outputBytes: 1n }, replicas: 1 };
+      expect(pricesAt(3e9, sameSettings(spec, { key: "again" })).stepPrice).to.equal(stepPrice);
+    });
+  });
+
   describe("median", () => {
     const deal = (stepPrice: string, spent: string) => ({ stepPrice: con(stepPrice), spent: con(spent) });
     const market = [deal("0.00002", "4000"), deal("0.00004", "9000"), deal("0.00005", "5000")];
@@ -41,6 +85,11 @@ describe("the price of a job", () => {
       expect(medianPrice([], REFERENCE)).to.equal(REFERENCE);
       expect(medianPrice([deal("0.00005", "3000")], REFERENCE)).to.equal(REFERENCE);
       expect(medianPrice(market, REFERENCE)).to.equal(con("0.00004"));
+    });
+
+    it("compares jobs by the hour, so fast programs do not pull it down", () => {
+      const fast = market.map((one, i) => ({ ...one, stepPrice: priceAtSpeed(one.stepPrice, 9e9 * (i + 1)) }));
+      expect(medianPrice(fast, REFERENCE)).to.equal(con("0.00004"));
     });
 
     it("does not move for many small jobs, however dear or cheap", () => {
@@ -109,6 +158,28 @@ describe("the price of a job on a chain", function () {
     expect(spec).to.include({ maxStepPrice: con("0.0001"), taskFee: con("0.0000006") });
     expect(price).to.include({ source: "reference", perHour: con("1.08"), workersGas: 0n });
     expect(price.worth).to.deep.equal({ USD: { job: (Number(expected) / 1e18) * 2, hour: 2.16 } });
+  });
+
+  it("follows the speed that a real task shows, unless the job has a key", async () => {
+    const conun = await bench.conun(0, { deployment: bench.deployment });
+    const { measured, spec, price } = await conun.estimate(PROGRAM, ["40000000"]);
+    expect(measured?.speed).to.be.above(0);
+    expect(spec.maxStepPrice).to.equal(priceAtSpeed(REFERENCE, measured?.speed ?? 0));
+    expect(price).to.include({ perHour: con("0.324"), workersGas: 0n });
+    const again = { measured: { ...measured, speed: 12e9 } };
+    expect((await conun.estimate(PROGRAM, ["1"], again)).spec.maxStepPrice).to.equal(priceAtSpeed(REFERENCE, 12e9));
+    expect((await conun.estimate(PROGRAM, ["1"], { ...again, key: "a" })).spec.maxStepPrice).to.equal(REFERENCE);
+  });
+
+  it("fits the budget of an earlier estimate that measured a somewhat higher speed", async () => {
+    const conun = await bench.conun(0, { deployment: bench.deployment });
+    const task = { tasks: 1, maxSteps: 10n ** 10n, meanSteps: 10n ** 10n, seconds: 1, cut: false };
+    const estimateAt = (speed: number, budget?: bigint) =>
+      conun.estimate(PROGRAM, ["1"], { measured: { ...task, speed }, budget });
+    const { suggestedBudget: budget, spec } = await estimateAt(12e9);
+    expect((await estimateAt(7e9, budget)).spec.maxStepPrice).to.equal(spec.maxStepPrice);
+    expect((await estimateAt(7e9, con("1"))).spec.maxStepPrice).to.equal(priceAtSpeed(REFERENCE, 7e9));
+    expect((await estimateAt(3e9, budget)).spec.maxStepPrice).to.equal(REFERENCE);
   });
 
   it("pays for gas where a coin is worth something, says how much, and the bond grows with it", async () => {

@@ -89,6 +89,7 @@ export {
   type TaskLimits,
   type TaskResult,
 } from "./run/runner.ts";
+export { cpuStopwatch } from "./run/stopwatch.ts";
 export { EXPORTS, HOST_MODULE, HOST_WORDS } from "./shim/host.ts";
 export { isResumable, resumable, withoutCheckpoints } from "./suspend/marker.ts";
 export { Status, TrapReason, trapName } from "./trap.ts";

@@ -73,9 +73,9 @@ export class LocalRuntime implements TaskRuntime {
     await Promise.all([...this.#processes.values()].map(async ({ pool }) => (await pool).stop()));
   }
 
-  #mayRunInThread({ program, limits }: TaskRun): boolean {
+  #mayRunInThread({ program, limits, isRepeat }: TaskRun): boolean {
     if (this.#threadSeconds === 0) return false;
-    if ((this.#spent.get(program) ?? 0) < this.#threadSeconds) return true;
+    if (isRepeat || (this.#spent.get(program) ?? 0) < this.#threadSeconds) return true;
     const isBusy = [...this.#processes.values()].some(({ limit }) => limit.activeCount >= limit.concurrency);
     return isBusy && limits.steps <= BRIEF_STEPS;
   }
@@ -102,8 +102,12 @@ export class LocalRuntime implements TaskRuntime {
       pool.add(program);
       try {
         const started = performance.now();
-        const result = await pool.run(program.id, region, limits, { signal });
-        return { ...result, seconds: (performance.now() - started) / 1000 };
+        let cpuSeconds = 0;
+        const onTimed = (seconds: number): void => {
+          cpuSeconds = seconds;
+        };
+        const result = await pool.run(program.id, region, limits, { signal, onTimed });
+        return { ...result, cpuSeconds, seconds: (performance.now() - started) / 1000 };
       } finally {
         const others = (users.get(program.id) ?? 1) - 1;
         if (others > 0) users.set(program.id, others);

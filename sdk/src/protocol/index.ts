@@ -24,7 +24,15 @@ export { type NetworkMoney, type Rates, ratesOf, type Worth, worthOf } from "./r
 export { EXCHANGE_GAS, RELAY_METHOD, type RelayedPermit } from "./relay.ts";
 export { replaySeconds, revealDeadline } from "./revealing.ts";
 export { backupDelayOf, firstSlots, isAuditSlot, isProvable, PROVABLE_STEPS, quorum } from "./slots.ts";
-export { ORDINARY_STEPS, pricePerHour, SLOWEST_STEPS, threadSeconds } from "./speeds.ts";
+export {
+  ORDINARY_STEPS,
+  ordinaryPrice,
+  ordinarySteps,
+  pricePerHour,
+  SLOWEST_STEPS,
+  speedOfPrice,
+  threadSeconds,
+} from "./speeds.ts";
 export { fromUnits, PRICED_STEPS } from "./units.ts";
 export { hasQuorum } from "./votes.ts";
 export {

@@ -32,8 +32,13 @@ export interface LimitOptions {
 export interface PriceOptions {
   /** Wei for each task and replica, whatever its steps; the network's price of 2 ms and what gas takes, for a research project 0. */
   readonly taskFee?: bigint | undefined;
-  /** Wei for 10^9 steps; the network's median, else its reference price. */
+  /** Wei for 10^9 steps. If left out, the price at which a thread-hour of the program costs the network's price. */
   readonly stepPrice?: bigint | undefined;
+  /**
+   * The program's speed on an ordinary thread, from which the default step price follows. If left out, it is measured; a job with
+   * a `key` or a `project` counts as 3 * 10^9.
+   */
+  readonly stepsPerSecond?: number | undefined;
 }
 
 /** Seconds that a stage may take. */

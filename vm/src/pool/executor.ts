@@ -102,7 +102,7 @@ function run({ programId, limits, region }: RunRequest): Uint8Array {
   if (!program) throw notLoaded();
   const task = () => runner.run(program.compiled, region, limits);
   const result = program.isQuick ? quickly(task) : task();
-  return encodeResult(result, outputRoot(result.output));
+  return encodeResult(result, outputRoot(result.output), runner.cpuSeconds);
 }
 
 /** Runs tasks one after another; those that are not answered in the end are asked for again. */

@@ -29,7 +29,7 @@ export const Kind = {
   /** Request: as `pin`. Answer: `code`, `refused` or `failure`. */
   pinCode: 9,
   ready: 128,
-  /** `u8 kind, u32 code, u64 steps, outputRoot, u32 logLength, log, output`. */
+  /** `u8 kind, u32 code, u64 steps, outputRoot, u32 logLength, f64 cpuSeconds, log, output`. */
   result: 129,
   /** `programId, u32 length, report as JSON, pinned module`. */
   pinned: 130,
@@ -60,7 +60,7 @@ export function keep<T>(entries: Map<string, T>, id: string, entry: T, most: num
 /** Bytes before a payload. */
 export const HEADER_BYTES = 5;
 const RUN_BYTES = 32 + 8 + 4 + 8;
-const RESULT_BYTES = 1 + 4 + 8 + 32 + 4;
+const RESULT_BYTES = 1 + 4 + 8 + 32 + 4 + 8;
 /** Bytes that an answer may have beside the output: header, fixed fields, log; or a report. */
 export const ANSWER_SLACK_BYTES = 1 << 20;
 
@@ -190,7 +190,7 @@ export interface ExecutedTask extends TaskResult {
   readonly outputLength: number;
 }
 
-export function encodeResult(result: TaskResult, outputRoot: Uint8Array): Uint8Array {
+export function encodeResult(result: TaskResult, outputRoot: Uint8Array, cpuSeconds = 0): Uint8Array {
   const { log, output } = result;
   const { frame, payload } = newFrame(Kind.result, RESULT_BYTES + log.length + output.length);
   const view = viewOf(payload);
@@ -199,6 +199,7 @@ export function encodeResult(result: TaskResult, outputRoot: Uint8Array): Uint8A
   view.setBigUint64(5, result.steps, true);
   payload.set(outputRoot, 13);
   view.setUint32(45, log.length, true);
+  view.setFloat64(49, cpuSeconds, true);
   payload.set(log, RESULT_BYTES);
   payload.set(output, RESULT_BYTES + log.length);
   return frame;
@@ -224,6 +225,9 @@ export function decodeResult(payload: Uint8Array, limits: TaskLimits): ExecutedT
     output: payload.slice(outputAt),
   };
 }
+
+/** CPU seconds of the task in an answer that {@link decodeResult} accepts. */
+export const cpuSecondsOf = (payload: Uint8Array): number => viewOf(payload).getFloat64(49, true);
 
 export interface PinnedAnswer {
   readonly programId: Uint8Array;

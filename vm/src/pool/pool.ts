@@ -18,6 +18,7 @@ import {
 import { CodeCache } from "./code-cache.ts";
 import { EmptyFolder } from "./empty-folder.ts";
 import {
+  cpuSecondsOf,
   type ExecutedTask,
   encodeLoad,
   encodeRun,
@@ -63,6 +64,8 @@ export interface PoolOptions {
 export type Spawn = (command: Command, directory: string, lowPriority: boolean) => Executor;
 
 export interface RunOptions {
+  /** Gets the CPU seconds that the program took in {@link Pool.run}. */
+  readonly onTimed?: ((cpuSeconds: number) => void) | undefined;
   /** Ends the task; the promise rejects with the signal's reason. */
   readonly signal?: AbortSignal;
   /** Instead of the pool's `taskTimeoutMs`. Time in which the pool is paused does not count. */
@@ -349,7 +352,11 @@ export class Pool {
    * @throws HostFailure if this machine cannot finish it, VmError `not-loaded` if the program is unknown.
    */
   async run(id: ProgramId, region: Uint8Array, limits: TaskLimits, options: RunOptions = {}): Promise<ExecutedTask> {
-    return await this.#execute(Kind.run, id, region, limits, options, (frame) => readResult(frame, limits));
+    return await this.#execute(Kind.run, id, region, limits, options, (frame) => {
+      const result = readResult(frame, limits);
+      options.onTimed?.(cpuSecondsOf(frame.payload));
+      return result;
+    });
   }
 
   /**

@@ -8,6 +8,7 @@ import type { ResultKind } from "../trees/results.ts";
 import { HostFailure } from "./failure.ts";
 import { type Forms, formsOf, type WholeForms } from "./forms.ts";
 import { Host } from "./host.ts";
+import { cpuStopwatch } from "./stopwatch.ts";
 
 /** A job's limits for one task, as in `JobSpec`. */
 export interface TaskLimits {
@@ -150,10 +151,16 @@ export class Runner {
   #host: Host | undefined;
   /** Bytes of memory that ended tasks have left behind. */
   #garbage = 0;
+  #cpuSeconds = 0;
 
   constructor({ collectGarbage, speculate = true }: RunnerOptions = {}) {
     this.#collectGarbage = collectGarbage;
     this.#speculate = speculate;
+  }
+
+  /** CPU seconds of the run that gave the last result. A speculative run that was in vain does not count. */
+  get cpuSeconds(): number {
+    return this.#cpuSeconds;
   }
 
   /**
@@ -210,7 +217,9 @@ export class Runner {
     const host = this.#takeHost();
     host.begin(region, limits.outputBytes);
     const exports = instantiate(program, module, host);
+    const seconds = cpuStopwatch();
     const thrown = call(exports, limits);
+    this.#cpuSeconds = seconds();
     this.#garbage += exports[EXPORTS.memory]?.buffer.byteLength ?? 0;
     return { exports, host, thrown };
   }

@@ -68,7 +68,7 @@ mode = "${modeFor(network)}"           # auto: only while nobody uses this machi
 # max_task_seconds = 1800
 
 [price]
-# per_billion_steps = "0" # CON, the least you work for
+# per_hour = "0"          # CON for an hour of a core, the least you work for
 # per_task = "0"
 
 [stake]

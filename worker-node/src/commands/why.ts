@@ -1,6 +1,6 @@
 import { duration, pairs, roughCon } from "@conun/cli-kit";
 import { batchRange, type Client, describeError, getGasTariff, getMarketEvents, type Hex } from "@conun/sdk";
-import { isProvable, threadSeconds } from "@conun/sdk/protocol";
+import { isProvable, ordinarySteps, threadSeconds } from "@conun/sdk/protocol";
 import { Account } from "../chain/account.ts";
 import { MarketView } from "../chain/market-view.ts";
 import { resolversOf } from "../chain/resolvers.ts";
@@ -128,7 +128,10 @@ async function summaryOf(
     const [reason] = Object.keys(skipped) as RefusalReason[];
     // At best: its tasks take all the steps that they may, on an ordinary core.
     const { spec } = job;
-    const task = { steps: spec.limits.steps, seconds: threadSeconds(spec.limits.steps) };
+    const task = {
+      steps: spec.limits.steps,
+      seconds: threadSeconds(ordinarySteps(spec.limits.steps, spec.maxStepPrice)),
+    };
     const load = loadOf(batchRange(spec, 0n).count, task, spec.maxStepPrice);
     const best = reckonFewest({ spec, providerFee, claimsFirst: false }, load, basis, tariff);
     const loss = countsCosts(basis) ? judgeReckoning(best) : undefined;

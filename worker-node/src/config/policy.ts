@@ -9,6 +9,7 @@ import type { Config } from "./schema.ts";
  */
 export function policyOf({ accept, price, refuse, stake, work }: Config, resolvers: readonly Address[] = []): Policy {
   return {
+    minPerHour: price.per_hour,
     minPerBillionSteps: price.per_billion_steps,
     minPerTask: price.per_task,
     maxTaskSeconds: work.max_task_seconds,

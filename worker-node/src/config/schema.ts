@@ -137,7 +137,9 @@ export const configSchema = z
       .prefault({}),
     price: z
       .strictObject({
-        /** Minimum price in CON per 10^9 steps, after the protocol fee. */
+        /** Minimum pay in CON per hour of one core, by the time that a job's tasks take here, after the protocol fee. */
+        per_hour: amount.default(0n),
+        /** Additional minimum price in CON per 10^9 steps. It refuses fast programs, whose steps cost less. */
         per_billion_steps: amount.default(0n),
         /** Additional minimum price in CON per task. */
         per_task: amount.default(0n),

@@ -1,4 +1,5 @@
 import { type Address, type AllotmentId, type Client, getAllotmentOf, getMarketEvents, sameAddress } from "@conun/sdk";
+import { ordinarySteps } from "@conun/sdk/protocol";
 import { resolversOf } from "../chain/resolvers.ts";
 import { feesOf, timesOf } from "../chain/sample.ts";
 
@@ -10,7 +11,7 @@ export interface OwnEvent {
   readonly earned: bigint;
   /** Wei of the chain's own coin that it took. */
   readonly coins: bigint;
-  /** That were computed for it. */
+  /** That were computed for it, as steps of an ordinary program that take as long. */
   readonly steps: bigint;
 }
 
@@ -32,12 +33,14 @@ export async function readOwnWork(
   const found: { readonly block: number; readonly hash: string; readonly earned: bigint; readonly steps: bigint }[] =
     [];
   const nothing = { earned: 0n, steps: 0n };
+  const stepPrices = new Map<string, bigint>();
   const byOwner = { since, signal, workers: [owner], names: ["BatchClaimed", "AssignmentPaid"] } as const;
   for await (const { events } of getMarketEvents(client, byOwner)) {
     for (const event of events) {
       const { blockNumber: block, transactionHash: hash } = event.log;
       if (event.name === "BatchClaimed" && (operator === undefined || sameAddress(event.operator, operator))) {
         ours.add(event.allotmentId);
+        stepPrices.set(event.jobId, event.stepPrice);
         found.push({ block, hash, ...nothing });
       }
       if (event.name !== "AssignmentPaid" || (operator !== undefined && !ours.has(event.allotmentId))) continue;
@@ -51,7 +54,9 @@ export async function readOwnWork(
     for (const event of events) {
       if (!("allotmentId" in event) || !ours.has(event.allotmentId)) continue;
       const { blockNumber: block, transactionHash: hash } = event.log;
-      found.push({ block, hash, ...nothing, steps: event.name === "ResultRevealed" ? event.totalSteps : 0n });
+      const steps =
+        event.name === "ResultRevealed" ? ordinarySteps(event.totalSteps, stepPrices.get(event.jobId) ?? 0n) : 0n;
+      found.push({ block, hash, ...nothing, steps });
     }
   }
   const hashes = new Set(found.map(({ hash }) => hash));

@@ -1,4 +1,4 @@
-import type { GasTariff } from "@conun/sdk/protocol";
+import { type GasTariff, ordinarySteps } from "@conun/sdk/protocol";
 import type { Config } from "../config/schema.ts";
 import { judgeReckoning } from "../strategy/loss.ts";
 import { judgeSample, judgeSpec, type Policy } from "../strategy/policy.ts";
@@ -21,7 +21,7 @@ export function judgeWork(
 ): Refusal | undefined {
   const { spec } = job;
   const taskSteps = steps / BigInt(batch.count);
-  const taskSeconds = Number(taskSteps) / stepsPerSecond;
+  const taskSeconds = Number(ordinarySteps(taskSteps, stepPrice)) / stepsPerSecond;
   const sample = { seconds: taskSeconds, steps: taskSteps, outputBytes: 0 };
   const seconds = batchSeconds(batch.count, taskSeconds, cores);
   // Somebody was in time for it, so there was time until postings ended.

@@ -1,4 +1,5 @@
 import { type Address, sameAddress } from "@conun/sdk";
+import { ordinarySteps } from "@conun/sdk/protocol";
 import type { PaidWork } from "./paid-work.ts";
 
 export const HOUR = 3600;
@@ -55,7 +56,7 @@ export function shareHours(options: {
     const start = from + hour * HOUR;
     const work = byHour.get(hour) ?? [];
     const freely = free.shareOf(start);
-    const steps = work.reduce((sum, one) => sum + Number(one.steps), 0);
+    const steps = work.reduce((sum, one) => sum + Number(ordinarySteps(one.steps, one.stepPrice)), 0);
     const rivals = [...operatorsAround(byHour, hour, hours)].filter((one) => !sameAddress(one, self));
     const part = freely / (rivals.length + freely);
     const possible = (freely * stepsPerSecond * HOUR) / steps;

@@ -1,5 +1,5 @@
 import { formatCon, type JobSpec } from "@conun/sdk";
-import { begins, canBeJoined, isProvable, PROVABLE_STEPS, windowSeconds } from "@conun/sdk/protocol";
+import { begins, canBeJoined, isProvable, PROVABLE_STEPS, shareOf, windowSeconds } from "@conun/sdk/protocol";
 import { taskPay } from "./price.ts";
 import { type Refusal, refuse } from "./refusal.ts";
 import type { JobView } from "./view.ts";
@@ -9,6 +9,8 @@ const BILLION = 10n ** 9n;
 
 /** What a worker takes. Amounts in wei, sizes in bytes, addresses and ids in lower case. */
 export interface Policy {
+  /** Of a core. */
+  readonly minPerHour: bigint;
   readonly minPerBillionSteps: bigint;
   readonly minPerTask: bigint;
   readonly maxTaskSeconds: number;
@@ -94,7 +96,7 @@ export function judgeSample(
   if (outputs > policy.maxBatchOutputBytes) {
     return refuse("output-too-large", `about ${mib(BigInt(outputs))} MiB a batch`);
   }
-  return judgePrice(spec, policy, { steps: sample.steps, stepPrice, providerFee });
+  return judgePrice(spec, policy, { ...sample, stepPrice, providerFee });
 }
 
 function judgeLists(spec: JobSpec, policy: Policy): Refusal | undefined {
@@ -138,10 +140,16 @@ function judgeCeiling(spec: JobSpec, policy: Policy, stepPrice: bigint, provider
 function judgePrice(
   spec: JobSpec,
   policy: Policy,
-  { steps, stepPrice, providerFee }: { steps: bigint; stepPrice: bigint; providerFee: number },
+  {
+    steps,
+    seconds = 0,
+    stepPrice,
+    providerFee,
+  }: { steps: bigint; seconds?: number; stepPrice: bigint; providerFee: number },
 ): Refusal | undefined {
   const pay = taskPay(spec, stepPrice, steps, providerFee);
-  const floor = policy.minPerTask + (policy.minPerBillionSteps * steps) / BILLION;
+  const forTime = shareOf(policy.minPerHour, seconds) / 3600n;
+  const floor = policy.minPerTask + (policy.minPerBillionSteps * steps) / BILLION + forTime;
   if (pay >= floor) return undefined;
   return refuse(
     "too-cheap",

@@ -20,7 +20,7 @@ export const REFUSALS = {
     "`conun-worker stake setup`, or `stake authorise`.",
   "price-rising":
     "It pays less than your floor or its costs now, but its price rises: it is taken once the price is high enough.",
-  "too-cheap": "It pays less than your floor (`price.per_billion_steps`, `price.per_task`).",
+  "too-cheap": "It pays less than your floor (`price.per_hour`, `price.per_billion_steps`, `price.per_task`).",
   "at-a-loss":
     "It pays less than its gas, its electricity and its risk. It is taken when gas is cheaper, or with " +
     "`price.at_a_loss`.",

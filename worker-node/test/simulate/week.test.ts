@@ -1,5 +1,6 @@
 import { type Address, con, type JobSpec } from "@conun/sdk";
 import { expect } from "chai";
+import { priceAtSpeed } from "../../../sdk/src/protocol/speeds.ts";
 import { parseConfig } from "../../src/config/load.ts";
 import type { ConfigInput } from "../../src/config/schema.ts";
 import { adviceOn } from "../../src/simulate/advice.ts";
@@ -57,6 +58,11 @@ describe("simulation of a week", () => {
     expect(simulate(work, {}, 0.5).hours[3]?.share).to.be.closeTo(1 / 20, 1e-9);
     expect(simulate(workIn(3, 1), {}, 0.5).hours[3]?.share).to.be.closeTo(1 / 3, 1e-9);
     expect(simulate(work, {}, 0).earned).to.equal(0n);
+  });
+
+  it("counts less time for the steps of a program that was priced as a fast one", () => {
+    const fast = workIn(3, 1, 36).map((one) => ({ ...one, stepPrice: priceAtSpeed(con("0.004"), 12e9) }));
+    expect(simulate(fast, { work: { max_task_seconds: 50 } }).hours[3]?.share).to.be.closeTo(4 / 10, 1e-9);
   });
 
   it("judges by the worker's own rules, and says what held it back most", () => {

@@ -94,6 +94,16 @@ describe("policy", () => {
     expect(judge(1, con("2"), 2 ** 28)).to.equal("output-too-large");
   });
 
+  it("judges a floor per hour by the time that a task takes here, whatever its steps", () => {
+    const policy = policyOf(parseConfig({ price: { per_hour: "3600" } }));
+    const judge = (seconds: number, steps: bigint, stepPrice: bigint) =>
+      judgeSample(specOf(), policy, { sample: { seconds, steps, outputBytes: 0 }, stepPrice, providerFee: 0 })?.reason;
+    expect(judge(1, 10n ** 9n, con("1"))).to.equal(undefined);
+    expect(judge(1, 10n ** 10n, con("0.1"))).to.equal(undefined);
+    expect(judge(1.01, 10n ** 10n, con("0.1"))).to.equal("too-cheap");
+    expect(judgeJob(jobOf(), policy, NOW)).to.equal(undefined);
+  });
+
   it("raises the price on a straight line and stops at its top", () => {
     const spec = specOf({ minStepPrice: 100n, maxStepPrice: 200n, rampSeconds: 50 });
     expect([0, 1_000, 1_025, 1_050, 9_999].map((time) => stepPriceAt(spec, 1_000, time))).to.deep.equal([

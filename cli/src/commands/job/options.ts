@@ -37,7 +37,7 @@ export function addJobOptions(command: Command): Command {
     )
     .option(
       "--step-price <con>",
-      "price per 10^9 steps, in CON (default: the network's median, or else its reference price)",
+      "price per 10^9 steps, in CON (default: the network's price of a thread-hour, at the program's measured speed)",
       amount,
     )
     .option("--bond <con>", "stake that a worker locks per batch, in CON (default: based on the batch's price)", amount)
@@ -173,7 +173,8 @@ export function estimateOptions(options: JobOptions): EstimateOptions {
     ...(options.keeper === false && { keeper: false }),
     ...(options.seed !== undefined && { seed: options.seed }),
   };
-  return options.like === undefined ? chosen : sameSettings(options.like, chosen);
+  // A retry may have another program, so its speed is measured anew.
+  return options.like === undefined ? chosen : { ...sameSettings(options.like, chosen), price: { taskFee, stepPrice } };
 }
 
 /** Bytes of so many MiB. */

@@ -11,8 +11,8 @@ export const LEAST_BATCHES = 8;
 export const LEAST_WORKERS = 2;
 /** Steps of a batch that is neither too short to be worth its gas nor too long to be lost. */
 const BATCH_STEPS = 5_000_000_000n;
-/** Steps that a batch grows to at most in order to save gas that the job pays: ten minutes of a thread. */
-const SAVING_STEPS = 600n * ORDINARY_STEPS;
+/** Seconds of a thread that a batch grows to at most in order to save gas that the job pays. */
+const SAVING_SECONDS = 600;
 const BATCH_STEPS_BOUND = 1n << 48n;
 const MAX_BATCH = 1_000n;
 /** Bytes of output of a batch, which is fetched and checked as a whole. */
@@ -47,6 +47,8 @@ export interface Batching {
   readonly workers: number;
   /** Steps of a batch whose pay bears its gas; none where the job pays for no gas. */
   readonly worthGas: bigint;
+  /** Steps per second that its step price was set for. */
+  readonly pricedSpeed: number;
 }
 
 /** Tasks of a batch with which a job is there and final soonest, and no fewer than are worth a batch's gas. */
@@ -54,7 +56,7 @@ export function bestBatchSize(job: Batching): bigint {
   const { taskCount, limits, measured, provable, parameters, workers } = job;
   const steps = stepsOf(job);
   const output = BigInt(Math.max(1, ...(measured?.results ?? []).map(({ output }) => output.length)));
-  const saving = min(taskCount, min(job.worthGas, SAVING_STEPS) / steps);
+  const saving = min(taskCount, min(job.worthGas, BigInt(Math.round(SAVING_SECONDS * job.pricedSpeed))) / steps);
   const short = provable ? max(provableBatchSize(limits, parameters), soonest(job, steps)) : MAX_BATCH;
   const usual = min(short, max(BATCH_STEPS / steps, saving));
   const bounds = [

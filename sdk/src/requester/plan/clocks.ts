@@ -14,7 +14,7 @@ const FAST_WINDOW = 60;
 /** A challenger may be this many times slower than the requester's machine. */
 const REPLAY_SLOWDOWN = 3;
 /** Below this many steps, a task's time is mostly start-up and says little about speed. */
-const TIMED_STEPS = 500_000_000n;
+export const TIMED_STEPS = 500_000_000n;
 /** A batch gets a backup after this multiple of its expected time, or after so many seconds if that is unknown. */
 const BACKUP = { factor: 1.25, unknownSeconds: 10 } as const;
 /** Seconds of a few blocks, on the fastest and on the slowest chains. In between it is a tenth of the minimum window. */

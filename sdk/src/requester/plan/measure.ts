@@ -10,6 +10,8 @@ export interface Measurement {
   readonly meanSteps: bigint;
   /** Seconds of one on average, likewise, on this machine. */
   readonly seconds: number;
+  /** Steps per second of the program on an ordinary thread, if a task was long enough to tell. The default price follows it. */
+  readonly speed?: number;
   /** Whether one of them used up what a measurement allows: then all figures are lower bounds. */
   readonly cut: boolean;
   /** Tasks that ended with a trap or with another exit code than 0, but for those that the job may let run longer. */

@@ -6,7 +6,7 @@ import { max } from "../../protocol/amounts.ts";
 import { PROVABLE_STEPS } from "../../protocol/slots.ts";
 import { ownWords } from "../../scripts/places.ts";
 import type { EstimateOptions } from "../options.ts";
-import { type TaskRuntime, THREAD_RUNTIME } from "../verify/runtime.ts";
+import { blocksPage, type TaskRuntime, THREAD_RUNTIME } from "../verify/runtime.ts";
 import { isOutOfSteps, SHORT_STEPS, unlessUnable } from "../verify/short-run.ts";
 import type { InputSizes, SizedTask } from "./inputs.ts";
 import type { Measurement, Trial, TriedTask } from "./measure.ts";
@@ -135,7 +135,7 @@ export class Measuring {
     this.#compileMs ??= performance.now() - started - 1000 * (slice?.seconds ?? 0);
     const isFinal = slice !== undefined && !(this.#mostSteps > SHORT_STEPS && isOutOfSteps(slice));
     // A page must not stand still for a minute; its workers may.
-    const isPage = this.#runtime === THREAD_RUNTIME && "document" in globalThis;
+    const isPage = blocksPage(this.#runtime);
     if (isFinal || isPage || this.#options.limits?.steps !== undefined) return slice && this.#keep(task, slice);
     this.#slice = slice;
     this.#longBegan = performance.now() + this.#compileMs;

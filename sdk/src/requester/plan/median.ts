@@ -2,7 +2,7 @@ import type { Client } from "../../client/client.ts";
 import { ConunError } from "../../errors/error.ts";
 import type { Deal } from "../../history/subgraph/deals.ts";
 import { max, min } from "../../protocol/amounts.ts";
-import { pricePerHour } from "../../protocol/speeds.ts";
+import { ordinaryPrice, pricePerHour } from "../../protocol/speeds.ts";
 
 /** Seconds of the past that a median is of. */
 const WEEK = 7 * 86_400;
@@ -14,11 +14,13 @@ const REFERENCE_HOURS = 10_000n;
 const FARTHEST = 2n;
 
 /**
- * The price at which half of the money was spent. Batches, steps and accounts cost nothing to one who deals with itself, but
+ * The price at which half of the money was spent, for a program of ordinary speed: jobs are compared by the hour. Batches,
+ * steps and accounts cost nothing to one who deals with itself, but
  * money costs fees: to set the price it has to outspend all others and the reference, and moves it by {@link FARTHEST} at most.
  */
 export function medianPrice(deals: readonly Deal[], reference: bigint): bigint {
-  const all = [...deals, { stepPrice: reference, spent: REFERENCE_HOURS * pricePerHour(reference) }];
+  const hourly = deals.map((deal) => ({ ...deal, stepPrice: ordinaryPrice(deal.stepPrice) }));
+  const all = [...hourly, { stepPrice: reference, spent: REFERENCE_HOURS * pricePerHour(reference) }];
   all.sort((a, b) => Number(a.stepPrice - b.stepPrice));
   const total = all.reduce((sum, { spent }) => sum + spent, 0n);
   let below = 0n;

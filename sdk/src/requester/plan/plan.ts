@@ -6,14 +6,14 @@ import type { ChainParameters, JobSpec, TaskLimits, Terms } from "../../protocol
 import { REFERENCE_PRICE } from "../../protocol/network-prices.ts";
 import { type Address, type Hex, NOBODY, ZERO_HASH } from "../../protocol/primitives.ts";
 import { PROVABLE_STEPS } from "../../protocol/slots.ts";
-import { MODEST_STEPS } from "../../protocol/speeds.ts";
+import { MODEST_STEPS, ordinaryPrice, speedOfPrice } from "../../protocol/speeds.ts";
 import { DEFAULT_LIMITS, type EstimateOptions } from "../options.ts";
 import { bestBatchSize, evenBatchSize, LEAST_WORKERS } from "./batching.ts";
 import { isFastChain, measuredSpeed, planBackupDelay, planNotice, planReplaySpeed } from "./clocks.ts";
 import { BATCHES_AT_ONCE, type CostView, FUNDS_PARTS, LITTLE, reservedBy, stepsHeldBy } from "./cost.ts";
 import { mostPaid, planAuditRate, planProvableBond, planResolver, planWindow, stepsInWindow } from "./judge.ts";
 import type { Measurement } from "./measure.ts";
-import { type Prices, planBatchPrices, planPrices, type Quote, stepsWorthGas } from "./prices.ts";
+import { type Prices, planBatchPrices, planPrices, type Quote, quoteFor, stepsWorthGas } from "./prices.ts";
 
 /** Bytes of a page of linear memory. */
 export const PAGE = 65_536;
@@ -85,7 +85,8 @@ export function planJob(
   // Where results can be proved wrong, further replicas decide nothing; of votes never more are asked than settle it.
   const maxReplicas = provable ? replicas : Math.min(MAX_SLOTS, replicas + retries, 2 * replicas - 1);
   const taskCount = BigInt(work.taskCount);
-  const cost: CostView = { ...planPrices(options, chain.quote), replicas, maxReplicas, fee: chain.terms.requesterFee };
+  const quote = quoteFor(options, measured, chain.quote);
+  const cost: CostView = { ...planPrices(options, quote), replicas, maxReplicas, fee: chain.terms.requesterFee };
   const budget = isSponsored({ project, budget: options.budget }) ? undefined : options.budget;
   const isAmple = version === 2 && isFastChain(chain.parameters);
   const limits = isAmple ? { ...tight, steps: max(tight.steps, ampleSteps(options, work, cost, chain)) } : tight;
@@ -98,9 +99,20 @@ export function planJob(
     maxReplicas,
     ...(asksInTurn && { asksInTurn: true as const }),
   };
-  const worthGas = stepsWorthGas({ ...kind, batchSize: 1 }, chain.quote);
+  const worthGas = stepsWorthGas({ ...kind, batchSize: 1 }, quote);
   const { parameters } = chain;
-  const batching = { taskCount, limits: tight, measured, provable, version, parameters, workers, worthGas };
+  const pricedSpeed = speedOfPrice(cost.stepPrice);
+  const batching = {
+    taskCount,
+    limits: tight,
+    measured,
+    provable,
+    version,
+    parameters,
+    workers,
+    worthGas,
+    pricedSpeed,
+  };
   const atOnce = provable ? BATCHES_AT_ONCE.proofs : BATCHES_AT_ONCE.votes;
   const holds = (size: bigint) => {
     return budget === undefined || reservedBy(min(taskCount, atOnce * size), size, limits, cost) <= budget;
@@ -121,7 +133,7 @@ export function planJob(
     (provable
       ? planProvableBond(mostPaid(shapeAt(at)), chain.terms)
       : planBond(batchSize, limits, measured, at, chain.terms));
-  const prices = planBatchPrices(options, { ...kind, batchSize }, bondAt, chain.terms.providerFee, chain.quote);
+  const prices = planBatchPrices(options, { ...kind, batchSize }, bondAt, chain.terms.providerFee, quote);
   const shape = shapeAt(prices);
   const bond = bondAt(prices);
   const speed = measuredSpeed(measured, options.key !== undefined);
@@ -215,7 +227,9 @@ function ampleSteps(
   cost: CostView,
   { funds }: ChainView,
 ): bigint {
-  const isFixed = options.limits?.steps !== undefined || options.bond !== undefined || cost.stepPrice > AMPLE_PRICE;
+  // These limits are multiples of a measured task, so their bonds follow the price of an hour.
+  const isDear = ordinaryPrice(cost.stepPrice) > AMPLE_PRICE;
+  const isFixed = options.limits?.steps !== undefined || options.bond !== undefined || isDear;
   if (isFixed || measured === undefined || measured.cut || measured.tasks >= taskCount) return 0n;
   const { maxSteps, meanSteps } = measured;
   const tasks = BigInt(taskCount);

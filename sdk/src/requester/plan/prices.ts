@@ -1,9 +1,10 @@
+import { failure } from "../../errors/failure.ts";
 import { ceilDiv, MILLION, PRICED_STEPS } from "../../protocol/amounts.ts";
 import { keeperExtension } from "../../protocol/keeper.ts";
 import { REFERENCE_PRICE } from "../../protocol/network-prices.ts";
 import { ZERO_HASH } from "../../protocol/primitives.ts";
 import { batchCount, batchRange } from "../../protocol/spec.ts";
-import { ORDINARY_STEPS } from "../../protocol/speeds.ts";
+import { ORDINARY_STEPS, priceAtSpeed } from "../../protocol/speeds.ts";
 import {
   BOND_RISK,
   GAS_RESERVE,
@@ -14,6 +15,7 @@ import {
   shareOf,
 } from "../../protocol/worker-costs.ts";
 import type { EstimateOptions } from "../options.ts";
+import type { Measurement } from "./measure.ts";
 
 /** Starting a task and keeping its result take a worker about 2 ms: the fee for a task pays for that time as for steps. */
 const TASK_STEPS = ORDINARY_STEPS / 500n;
@@ -37,8 +39,10 @@ export interface Prices {
 
 /** What work costs on a network now. */
 export interface Quote {
-  /** Wei for 10^9 steps. */
+  /** Wei for 10^9 steps of a program of ordinary speed. */
   readonly stepPrice: bigint;
+  /** Steps per second of the job's program, where its price follows them. */
+  readonly speed?: number | undefined;
   readonly source: "median" | "reference";
   /** Undefined where the chain's coin has no known worth. */
   readonly gas?: GasTariff | undefined;
@@ -51,11 +55,34 @@ export const DEFAULT_PRICES: Prices = { taskFee: taskFeeAt(REFERENCE_PRICE), ste
 
 const DEFAULT_QUOTE: Quote = { stepPrice: REFERENCE_PRICE, source: "reference" };
 
+/** The lowest speed that the price of an early posting follows: its bonds are for the highest step limit. */
+const LEAST_EARLY_SPEED = Number(ORDINARY_STEPS) / 2;
+
+/**
+ * Whether the default step price follows a measurement. Two commands with one key must plan the same job, and a research
+ * project has agreed to a price per step.
+ */
+export const followsMeasurement = ({ price = {}, key, project = ZERO_HASH }: EstimateOptions): boolean =>
+  price.stepPrice === undefined && price.stepsPerSecond === undefined && key === undefined && project === ZERO_HASH;
+
+/** The network's quote for one job's program. Throws `ARGUMENT_INVALID` for a speed that is none. */
+export function quoteFor(options: EstimateOptions, measured: Measurement | undefined, quote = DEFAULT_QUOTE): Quote {
+  const { stepsPerSecond: named } = options.price ?? {};
+  if (named !== undefined && !(named > 0 && Number.isFinite(named))) {
+    throw failure("ARGUMENT_INVALID", `price.stepsPerSecond: ${named} is not a number above 0.`);
+  }
+  if (!followsMeasurement(options) || measured?.speed === undefined) return { ...quote, speed: named };
+  return { ...quote, speed: Math.max(measured.speed, measured.trial === undefined ? 0 : LEAST_EARLY_SPEED) };
+}
+
+const stepPriceOf = ({ stepPrice, speed }: Quote): bigint =>
+  speed === undefined ? stepPrice : priceAtSpeed(stepPrice, speed);
+
 /** What a job pays for computing: what its requester names, else the network's price. A research project pays no task fee. */
 export function planPrices({ price = {}, project = ZERO_HASH }: EstimateOptions, quote = DEFAULT_QUOTE): Prices {
   return {
     taskFee: price.taskFee ?? (project === ZERO_HASH ? taskFeeAt(quote.stepPrice) : 0n),
-    stepPrice: price.stepPrice ?? quote.stepPrice,
+    stepPrice: price.stepPrice ?? stepPriceOf(quote),
   };
 }
 
@@ -70,8 +97,8 @@ function batchGasOf(shape: Shape, tariff: GasTariff): bigint {
 }
 
 /** Steps of a batch beside whose pay its gas is small; none where gas has no known worth. */
-export const stepsWorthGas = (shape: Shape, { gas, stepPrice } = DEFAULT_QUOTE): bigint =>
-  gas === undefined ? 0n : (GAS_PARTS * batchGasOf(shape, gas) * PRICED_STEPS) / stepPrice;
+export const stepsWorthGas = (shape: Shape, quote = DEFAULT_QUOTE): bigint =>
+  quote.gas === undefined ? 0n : (GAS_PARTS * batchGasOf(shape, quote.gas) * PRICED_STEPS) / stepPriceOf(quote);
 
 /**
  * {@link planPrices}, with what a batch costs its worker in the fees of its tasks, however few steps these turn out to take.

@@ -33,12 +33,13 @@ import { peekInputs, type TaskInputs } from "../plan/inputs.ts";
 import type { Measurement, TriedTask } from "../plan/measure.ts";
 import { MEASURED_TASKS, Measuring } from "../plan/measuring.ts";
 import { type ChainView, isSponsored, planJob, stepCeiling, type WorkView } from "../plan/plan.ts";
-import type { Quote } from "../plan/prices.ts";
+import { followsMeasurement, type Quote } from "../plan/prices.ts";
 import type { LoadedProgram } from "../plan/program.ts";
 import { getQuote } from "../plan/quote.ts";
+import { SpeedMeter, withinBudget } from "../plan/speed.ts";
 import { workersAtWork } from "../plan/workers-at-work.ts";
 import { OUTPUTS_KEPT_SECONDS } from "../track/outputs.ts";
-import { runtimeOf } from "../verify/runtime.ts";
+import { blocksPage, runtimeOf } from "../verify/runtime.ts";
 import { type PreparedTrial, prepareTrial } from "./early.ts";
 import { requireBalance, requirePrepaid } from "./pay.ts";
 import { noticeOf } from "./sponsoring.ts";
@@ -246,7 +247,10 @@ export function measuringFor(
   if (measured !== undefined) {
     return { first: async () => measured, largest: async () => measured, stop: () => measured.trial?.stop() };
   }
-  return new Measuring(program, options, runtimeOf(client));
+  const runtime = runtimeOf(client);
+  if (!followsMeasurement(options) || blocksPage(runtime)) return new Measuring(program, options, runtime);
+  const meter = new SpeedMeter(runtime, options.signal);
+  return meter.around(new Measuring(program, options, meter));
 }
 
 /** Whether tasks of a job that run out of steps may be posted again. A contract that is called back expects one job. */
@@ -268,7 +272,13 @@ export async function planWork(
     hasChoice ? workersAtWork(client, options.signal) : undefined,
     fundsOf(client, options),
   ]);
-  const plan = planJob(options, work, { ...chain, workers, funds }, identity);
+  const planOf = (measured: Measurement | undefined) =>
+    planJob(options, { ...work, measured }, { ...chain, workers, funds }, identity);
+  const suffices = (measured: Measurement): boolean => {
+    const { tiedUp, expected, worstCase } = estimateCost(planOf(measured), measured, chain.terms);
+    return (options.budget ?? tiedUp) >= min(tiedUp, expected + worstCase);
+  };
+  const plan = planOf(work.measured && withinBudget(work.measured, suffices));
   const own = estimateCost(plan, work.measured, chain.terms, funds);
   const isSure = work.measured !== undefined && work.measured.tasks >= work.taskCount;
   const longest = { ...plan, taskCount: 1n, limits: { ...plan.limits, steps: stepCeiling(options) } };

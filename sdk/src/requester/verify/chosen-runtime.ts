@@ -6,6 +6,8 @@ export interface TaskRun {
   readonly program: PinnedProgram;
   readonly region: Uint8Array;
   readonly limits: TaskLimits;
+  /** It has run before, and is now timed: it should run where its code is already optimised. */
+  readonly isRepeat?: boolean | undefined;
   readonly signal?: AbortSignal | undefined;
 }
 
@@ -15,9 +17,10 @@ export interface TaskRuntime {
   readonly threads: number;
   /**
    * @returns The result. `seconds` is the time that the task ran, without any wait for a thread, if the runtime knows it.
+   * `cpuSeconds` is the processor time of the program alone; without it, the step price does not follow the program's speed.
    * @throws HostFailure if this machine cannot finish the task; the signal's reason.
    */
-  run(task: TaskRun): Promise<TaskResult & { readonly seconds?: number }>;
+  run(task: TaskRun): Promise<TaskResult & { readonly seconds?: number; readonly cpuSeconds?: number }>;
 }
 
 /** The runtime that each client was connected with. Apart from `runtime.ts`, so that connecting does not load the engine. */

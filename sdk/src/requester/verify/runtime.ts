@@ -19,9 +19,12 @@ export const THREAD_RUNTIME: TaskRuntime = {
     runner ??= new Runner();
     const started = performance.now();
     const result = runner.run(compiled, region, limits);
-    return { ...result, seconds: (performance.now() - started) / 1000 };
+    return { ...result, seconds: (performance.now() - started) / 1000, cpuSeconds: runner.cpuSeconds };
   },
 };
+
+/** Whether a runtime's tasks make a web page stand still. Those of a page's workers do not. */
+export const blocksPage = (runtime: TaskRuntime): boolean => runtime === THREAD_RUNTIME && "document" in globalThis;
 
 /** The runtime that a client's tasks run in. */
 export const runtimeOf = (client: Client): TaskRuntime => chosenRuntimes.get(originOf(client)) ?? THREAD_RUNTIME;

@@ -55,7 +55,9 @@ export class JobChoice extends Component<JobChoiceParts> {
         continue;
       }
       if (refusal !== undefined) {
-        if (refusal.reason === "task-too-long" || isForElectricity(refusal)) preparer.retime(prepared);
+        const isForTime =
+          refusal.reason === "task-too-long" || (refusal.reason === "too-cheap" && policy.minPerHour > 0n);
+        if (isForTime || isForElectricity(refusal)) preparer.retime(prepared);
         const isRising = judge(spec.maxStepPrice) === undefined;
         refusals.refused(job.id, isRising ? { ...refusal, reason: "price-rising" } : refusal);
         continue;

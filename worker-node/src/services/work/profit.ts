@@ -62,7 +62,8 @@ export class Profit extends Component<
     const { policy, preparer } = this.parts;
     const known = preparer.known(job);
     if (known === undefined) return true;
-    const { sample, providerFee } = known;
+    const { providerFee, taskSeconds } = known;
+    const sample = { ...known.sample, seconds: taskSeconds };
     return (
       (judgeSample(job.spec, policy, { sample, stepPrice, providerFee }) ?? this.judge(known, stepPrice)) === undefined
     );

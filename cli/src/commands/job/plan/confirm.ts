@@ -18,7 +18,7 @@ import {
   type PastPrices,
   type Provenance,
 } from "@conun/sdk";
-import { firstSlots } from "@conun/sdk/protocol";
+import { firstSlots, ORDINARY_STEPS, speedOfPrice } from "@conun/sdk/protocol";
 import { cliError } from "../../../errors.ts";
 import type { Context } from "../../../globals.ts";
 import { aboutCon, type Reader } from "../../../output/money.ts";
@@ -57,7 +57,7 @@ export function describeEstimate(estimate: Estimate, client: Client, reader: Rea
     ["tasks", `${estimate.tasks} in ${count(estimate.batches, "batch", "batches")}`],
     ["one task", measured === undefined ? "not measured" : describeMeasurement(measured)],
     ["expected cost", `${aboutCon(estimate.expected)}, including ${aboutCon(estimate.fees)} in fees`],
-    ["priced by", `${SOURCES[estimate.price.source]}; plus ${aboutCon(estimate.spec.taskFee)} per task`],
+    ["priced by", `${describePricing(estimate)}; plus ${aboutCon(estimate.spec.taskFee)} per task`],
     [
       "reserved at most",
       `${aboutCon(estimate.tiedUp)} while all batches run; ${aboutCon(estimate.worstCase)} for one batch`,
@@ -75,6 +75,12 @@ export function describeEstimate(estimate: Estimate, client: Client, reader: Rea
     ...(prices === undefined ? [] : priceRows(estimate.spec.maxStepPrice, prices)),
   ]);
   return [planLines(estimate, reader), rows, ...warningsOf(estimate, client)].join("\n\n");
+}
+
+function describePricing({ price, spec }: Estimate): string {
+  const speed = speedOfPrice(spec.maxStepPrice);
+  if (price.source === "named" || speed === Number(ORDINARY_STEPS)) return SOURCES[price.source];
+  return `${SOURCES[price.source]} per thread-hour, at ${Number((speed / 1e9).toPrecision(2))} * 10^9 steps a second`;
 }
 
 function priceRows(own: bigint, prices: Prices): Row[] {

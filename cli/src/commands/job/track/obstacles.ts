@@ -1,7 +1,7 @@
 import { roughAmount, roughCon } from "@conun/cli-kit";
 import { getJob, getWorstCase, type Job } from "@conun/sdk";
 import type { Conun } from "@conun/sdk/node";
-import { referencePriceOf } from "@conun/sdk/protocol";
+import { ordinaryPrice, referencePriceOf } from "@conun/sdk/protocol";
 import { COMMAND } from "../../../name.ts";
 import { describeHurry, describeRefusal } from "../plan/warnings.ts";
 import { usedUpAdvice } from "./short.ts";
@@ -43,7 +43,7 @@ async function lowPrice(
   const paid = await history.prices({ signal }).catch(() => undefined); // a hint that is missing is no failure
   signal.throwIfAborted();
   const usual = paid?.percentiles?.p10 ?? referencePriceOf(client.money);
-  if (maxStepPrice >= usual || BigInt(project) !== 0n) return undefined; // who works for a project asks for nothing
+  if (ordinaryPrice(maxStepPrice) >= usual || BigInt(project) !== 0n) return undefined; // who works for a project asks for nothing
   const own = `${roughAmount(maxStepPrice)} CON per 10^9 steps`;
   return `the price may be too low for workers: the job pays ${own}, and ${roughAmount(usual)} is typical; raise --step-price`;
 }

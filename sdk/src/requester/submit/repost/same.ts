@@ -1,6 +1,7 @@
 /** What stays the same where tasks of a job are posted again, whoever does it and why. */
 import type { JobSpec } from "../../../protocol/market.ts";
 import { NOBODY } from "../../../protocol/primitives.ts";
+import { speedOfPrice } from "../../../protocol/speeds.ts";
 import type { Job } from "../../job.ts";
 import type { MapOptions } from "../../options.ts";
 import { PAGE } from "../../plan/plan.ts";
@@ -22,14 +23,16 @@ export async function* sameTasks(
   }
 }
 
-/** Options with the room and the judges of a job, where they name none. Steps are measured anew, and prices are today's. */
+/** Options with the room and the judges of a job, where they name none. Steps are measured anew, and prices are today's, for the same speed. */
 export function sameSettings(spec: JobSpec, options: MapOptions = {}): MapOptions {
-  const { limits = {}, resolver, replicas = spec.replicas } = options;
+  const { limits = {}, price = {}, resolver, replicas = spec.replicas } = options;
   const { memoryBytes = Number(spec.limits.pages) * PAGE, outputBytes = Number(spec.limits.outputBytes) } = limits;
   const keepsVotes = spec.resolver === NOBODY && resolver === undefined;
+  const { stepsPerSecond = speedOfPrice(spec.maxStepPrice) } = price;
   return {
     ...options,
     limits: { ...limits, memoryBytes, outputBytes },
+    price: { ...price, stepsPerSecond },
     ...(keepsVotes && { resolver: "votes", replicas }),
   };
 }

@@ -1,0 +1,63 @@
+import { cpuStopwatch, TrapReason } from "@conun/vm";
+import { expect } from "chai";
+import { SpeedMeter } from "../src/requester/plan/speed.ts";
+
+const SLICE = 2_000_000_000n;
+const WHOLE = 2n ** 39n;
+const halted = (steps: bigint, cpuSeconds?: number) => ({ kind: "halted", code: 0, steps, cpuSeconds });
+const cutOff = (cpuSeconds: number) => ({ kind: "trapped", code: TrapReason.outOfSteps, steps: SLICE, cpuSeconds });
+
+/** A meter after trial runs with these step limits, on a runtime that gives these results in turn. */
+async function meterAfter(limits, results, machine = 1) {
+  const runs = [];
+  const run = async (task) => results[runs.push(task) - 1];
+  const meter = new SpeedMeter({ threads: 1, run }, undefined, () => machine);
+  for (const steps of limits) await meter.run({ limits: { steps } });
+  return { meter, runs, speed: async () => (await meter.timed({})).speed };
+}
+
+describe("the speed of a program", () => {
+  it("is that of a repeated slice, where the first runs were slowed by compiling", async () => {
+    const { runs, speed } = await meterAfter([SLICE, WHOLE], [cutOff(0.5), halted(10n ** 10n, 3), cutOff(0.25)]);
+    expect(await speed()).to.equal(8e9);
+    expect(await speed()).to.equal(8e9);
+    expect(runs.map(({ isRepeat }) => isRepeat)).to.deep.equal([undefined, undefined, true]);
+  });
+
+  it("is that of long runs, even if their start was faster", async () => {
+    const results = [cutOff(0.25), halted(10n ** 10n, 10), halted(7n * 10n ** 10n, 30)];
+    const { runs, speed } = await meterAfter([SLICE, WHOLE, WHOLE], results);
+    expect(await speed()).to.equal(2e9);
+    expect(runs).to.have.length(3);
+  });
+
+  it("is corrected for this machine, and a slow slice is not repeated", async () => {
+    const { runs, speed } = await meterAfter([SLICE], [cutOff(4)], 0.5);
+    expect(await speed()).to.equal(1e9);
+    expect(runs).to.have.length(1);
+  });
+
+  it("is unknown after short tasks, faults, and runs without CPU time", async () => {
+    const fault = { ...cutOff(0.001), code: TrapReason.outOfSteps + 1 };
+    const { speed } = await meterAfter([SLICE, SLICE, SLICE], [halted(10n ** 8n, 0.01), fault, halted(SLICE)]);
+    expect(await speed()).to.equal(undefined);
+  });
+
+  it("stays the one with which an early posting was found affordable", async () => {
+    const { meter } = await meterAfter([SLICE], [cutOff(0.5), cutOff(0.25), halted(10n ** 10n, 10)]);
+    const soFar = { trial: {} };
+    const largest = async (_, mayStop) => {
+      await mayStop(soFar);
+      await meter.run({ limits: { steps: WHOLE } });
+      return soFar;
+    };
+    const measured = await meter.around({ largest }).largest({}, async ({ speed }) => speed === 8e9);
+    expect(measured?.speed).to.equal(8e9);
+  });
+
+  it("does not count the time in which the thread waits", () => {
+    const seconds = cpuStopwatch();
+    Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 300);
+    expect(seconds()).to.be.below(0.15);
+  });
+});
