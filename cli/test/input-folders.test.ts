@@ -94,6 +94,11 @@ describe("what a job's inputs include and skip", () => {
     });
   }
 
+  it("warns of a secret in binary input of JSON Lines", async () => {
+    await write({ "in.jsonl": `{"stdinBase64": "${Buffer.from(`\x01 ${TOKEN}`).toString("base64")}"}\n` });
+    expect((await opened({ jsonl: path("in.jsonl") })).notes).to.contain("in.jsonl (access token)");
+  });
+
   it("names the subfolders that --inputs skips, and says why a folder has no inputs", async () => {
     await write({ "in/a": "1", "in/more/b": "2" });
     expect((await opened({ inputs: path("in") })).notes).to.match(/^warning: skipped subfolders .*: in\/more$/);

@@ -28,6 +28,21 @@ class Files(Project):
         Parcel(function, [], files).write(folder)
         return sorted(path.relative_to(folder / part).as_posix() for path in (folder / part).rglob("*.*"))
 
+    def test_small_functions_with_the_same_imports_make_the_same_program(self):
+        def program_of(function, tasks=1):
+            folder = Path(self.enterContext(tempfile.TemporaryDirectory()))
+            Parcel(function, [(1,)] * tasks).write(folder)
+            files = [*folder.glob("program/**/*.py"), *folder.glob("data/*")]
+            return {path.relative_to(folder): path.read_bytes() for path in files}
+
+        small, medium, large = 7, bytes(30_000), bytes(40_000)
+        usual = program_of(lambda x: x)
+        self.assertEqual(program_of(lambda x: x + small), usual)
+        self.assertEqual(program_of(lambda x: x + len(medium)), usual)
+        self.assertNotEqual(program_of(lambda x: x + len(medium), tasks=200), usual)
+        self.assertNotEqual(program_of(lambda x: x + len(large)), usual)
+        self.assertEqual([called(lambda x: x + len(medium), 1), called(lambda x: x + len(large), 1)], [30_001, 40_001])
+
     def test_links_that_leave_the_folder_or_lead_nowhere_are_refused(self):
         link = self.folder / "inner/link"
         for target, words in [

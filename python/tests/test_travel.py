@@ -41,8 +41,9 @@ class Travel(unittest.TestCase):
             return "visible", environ  # confidential
 
         with tempfile.TemporaryDirectory() as folder:
-            Parcel(function, []).write(Path(folder))
-            sent = next(Path(folder, "data").iterdir()).read_bytes()
+            parcel = Parcel(function, [()])
+            parcel.write(Path(folder))
+            sent = next(Path(folder, "data").iterdir()).read_bytes() + parcel.inputs[0]
         self.assertIn(b"visible", sent)
         for secret in "confidential", os.path.dirname(__file__), environ["PATH"]:
             self.assertNotIn(secret.encode(), sent)

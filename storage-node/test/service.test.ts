@@ -84,6 +84,15 @@ describe("storage service: a program of which it has a part", () => {
     expect(counts).to.deep.equal([4, 0, 1]);
   }).timeout(20_000);
 
+  it("takes two requests if it has all of it", async () => {
+    const { url } = await bench.service();
+    const program = noise(4 * MIB, 72);
+    const stored = await publishProgram(program, httpStorage({ url }));
+    let requests = 0;
+    const storage = httpStorage({ url, fetch: (place, request) => ++requests && fetch(place, request) });
+    expect([await publishProgram(program, storage), requests]).to.deep.equal([stored, 2]);
+  }).timeout(20_000);
+
   it("is sent whole where blocks that were there are gone before it is pinned", async () => {
     const { sent, storage } = counting((await bench.service()).url, true);
     const program = noise(2 * MIB, 71);

@@ -5,6 +5,7 @@ import base64
 import collections
 import inspect
 import json
+import re
 import shutil
 from collections.abc import Iterable
 from pathlib import Path
@@ -20,7 +21,7 @@ from .excerpt import excerpt
 from .files import copy_files
 from .generators import describe_seeded, is_generator, task_seed
 from .modules import Source, imported_sources, own_modules
-from .remote.task import FUNCTION
+from .remote.task import FUNCTION, SEED_BYTES
 from .sending import InputSender, Needs, Sender
 from .settings import ModuleSettings, interpreter_settings
 
@@ -28,6 +29,11 @@ SCRIPT = "conun_map.py"
 # The second one shows whether a call depends on the one before.
 TRIAL_INPUTS = 2
 READS_HINTS = {"fields", "__dataclass_fields__", "__annotations__", "get_annotations", "get_type_hints", "signature"}
+# A function within these limits is sent with each input. The program is then the same for all functions with the same
+# imports, and workers that have it start at once. The command searches the first 48 KiB of the inputs for secrets.
+INLINE_FUNCTION_BYTES, INLINE_TOTAL_BYTES = 32 * 2**10, 4 * 2**20
+# What most functions need of cloudpickle. It is always sent, so that it does not change the program either.
+USUAL_HELPERS = {"_function_setstate", "_make_cell", "_make_empty_cell", "_make_function", "subimport"}
 
 Call = tuple[Any, ...]
 
@@ -51,6 +57,10 @@ class Parcel:
         self._function = sender.pickled(self.generators, "A random generator")
         self._sources = self._imported()
         self.inputs = [task_seed(seed, index, one) + one for index, one in enumerate(pickles)]
+        size = len(self._function)
+        self._is_inline = size <= INLINE_FUNCTION_BYTES and size * len(pickles) <= INLINE_TOTAL_BYTES
+        if self._is_inline:
+            self.inputs = [one[:SEED_BYTES] + self._function + one[SEED_BYTES:] for one in self.inputs]
         self.decoder = Decoder(needs.own, needs.classes)
         # For maps without `seed=`.
         self.seed_warning = describe_seeded(self.generators, settings.names, self._sources)
@@ -73,7 +83,7 @@ class Parcel:
             copy_files(self.files, data)
         if (data / FUNCTION).exists():
             raise CannotTravel(f"The name {FUNCTION} is reserved: rename that file in {self.files}.")
-        (data / FUNCTION).write_bytes(self._function)
+        (data / FUNCTION).write_bytes(b"" if self._is_inline else self._function)
         with inputs.open("w") as file:
             file.writelines(json.dumps({"stdinBase64": base64.b64encode(one).decode()}) + "\n" for one in self.inputs)
         return [str(program / SCRIPT), "--jsonl", str(inputs), "--files", str(data)]
@@ -126,13 +136,13 @@ class Parcel:
         for package in "conun", "cloudpickle":
             (program / package).mkdir(exist_ok=True)
             (program / package / "__init__.py").touch()
-        helpers = excerpt(inspect.getsource(cloudpickle.cloudpickle), self._needs.helpers)
+        helpers = excerpt(inspect.getsource(cloudpickle.cloudpickle), self._needs.helpers | USUAL_HELPERS)
         (program / "cloudpickle" / "cloudpickle.py").write_text(helpers, "utf-8")
         (program / SCRIPT).write_text(self._script(), "utf-8")
 
     def _script(self) -> str:
         """Its imports choose the engine, and are done once for all tasks. A missing one fails before any is paid."""
-        statements = set(self._needs.imports)
+        statements = {(re.sub(r" as \w+", "", statement), is_tried) for statement, is_tried in self._needs.imports}
         # numpy loads it on first use, which is too late for it to get the task's seed.
         top = [ast.unparse(node) for one in self._sources for node in one.tree.body if isinstance(node, ast.Import)]
         required = [*top, *[statement for statement, is_tried in statements if not is_tried]]

@@ -16,6 +16,8 @@ const TASK_MIB = 512;
 const PROCESS_MIB = 128;
 /** Seconds that a program may run in the calling thread. After that, starting processes for it pays off. */
 const THREAD_SECONDS = 0.5;
+/** A process would compile the program again, so it gets that time once more for each 20 MiB of cached code. */
+const CODE_BYTES = 20 * MIB;
 /** A run with at most this limit is over too soon to wait for a busy process. */
 const BRIEF_STEPS = 100_000_000n;
 const IDLE_MS = 30_000;
@@ -75,7 +77,8 @@ export class LocalRuntime implements TaskRuntime {
 
   #mayRunInThread({ program, limits, isRepeat }: TaskRun): boolean {
     if (this.#threadSeconds === 0) return false;
-    if (isRepeat || (this.#spent.get(program) ?? 0) < this.#threadSeconds) return true;
+    const allowed = this.#threadSeconds * (1 + (program.shared?.code.first.length ?? 0) / CODE_BYTES);
+    if (isRepeat || (this.#spent.get(program) ?? 0) < allowed) return true;
     const isBusy = [...this.#processes.values()].some(({ limit }) => limit.activeCount >= limit.concurrency);
     return isBusy && limits.steps <= BRIEF_STEPS;
   }

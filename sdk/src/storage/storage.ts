@@ -26,6 +26,8 @@ export interface PutOptions extends AbortOptions {
    * `STORAGE_NOT_FOUND` if it drops one of the others before all is there.
    */
   readonly onlyMissing?: boolean | undefined;
+  /** The CID of large content, if the caller has computed it. A storage service that has all of it only renews its pin. */
+  readonly cid?: string | undefined;
 }
 
 export interface GetOptions extends AbortOptions {
@@ -42,7 +44,9 @@ export interface GetOptions extends AbortOptions {
 }
 
 /** A pin is prolonged, never shortened, by pinning again; what is missing is fetched from `providers`. */
-export interface PinOptions extends Omit<PutOptions, "onlyMissing">, Pick<GetOptions, "providers" | "timeout"> {}
+export interface PinOptions
+  extends Omit<PutOptions, "onlyMissing" | "cid">,
+    Pick<GetOptions, "providers" | "timeout"> {}
 
 /** How one place that was asked to keep something keeps it. */
 export interface Pin extends Stored {

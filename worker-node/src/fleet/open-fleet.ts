@@ -129,6 +129,7 @@ export function openFleet(given: Given) {
         programs.set(loaded.programId, program);
         return loaded;
       },
+      has: (id: ProgramId): boolean => programs.has(id),
       unload(id: ProgramId): void {
         pool.unload(id);
         programs.delete(id);

@@ -7,6 +7,7 @@ import {
   type InputsReader,
   openInputs,
   parseHint,
+  type Storage,
   StorageError,
 } from "@conun/sdk/storage";
 import { type ProgramId, VmError } from "@conun/vm";
@@ -17,6 +18,7 @@ import type { EngineBlocks } from "../store/engine-blocks.ts";
 import type { JobDataCache } from "../store/job-data-cache.ts";
 import { type Refusal, type RefusalReason, refuse } from "../strategy/refusal.ts";
 import type { JobView } from "../strategy/view.ts";
+import { RecentPrograms } from "./recent-programs.ts";
 import type { StorageClients } from "./storage.ts";
 import type { ProgramSharing } from "./storage-sharing.ts";
 
@@ -29,7 +31,7 @@ export interface Parts {
 
 /** Program and inputs of a job, checked against what the chain says. */
 export interface Material extends Parts, Disposable {
-  /** The program. It stays loaded until the material is disposed of. */
+  /** The program. It stays loaded until the material is disposed of, a large one a little longer. */
   readonly programId: ProgramId;
   /** Input regions of a batch, proven to belong to the tasks root. Throws MaterialError. */
   inputs(batch: bigint, signal: AbortSignal): Promise<readonly Uint8Array[]>;
@@ -41,7 +43,7 @@ export interface JobLibraryParts {
   readonly storages: Pick<StorageClients, "reader">;
   /** Keeps what is fetched of jobs whose results may have to be defended. */
   readonly jobData: Pick<JobDataCache, "keeping">;
-  readonly pool: Pick<Pool, "load" | "unload">;
+  readonly pool: Pick<Pool, "load" | "unload" | "has">;
   readonly blocks?: EngineBlocks | undefined;
   /** Needs `blocks`. */
   readonly sharing?: ProgramSharing | undefined;
@@ -83,6 +85,9 @@ export class JobLibrary {
   readonly #parts: JobLibraryParts;
   /** The holds on each program. Jobs, checks and disputes share the pool's one copy. */
   readonly #holds = new Map<string, Set<Disposable>>();
+  readonly #recent = new RecentPrograms();
+  /** The ids that this worker has computed, by the programs that are still in memory. */
+  readonly #ids = new WeakMap<Uint8Array, ProgramId>();
 
   constructor(parts: JobLibraryParts) {
     this.#parts = parts;
@@ -97,7 +102,8 @@ export class JobLibrary {
     const { blocks, sharing, storages, jobData, log, timeoutMs: timeout } = this.#parts;
     const { providers } = await attempt("manifest-unavailable", signal, async () => parseHint(hint));
     const plain = storages.reader(providers);
-    const storage = isProvable(spec) ? jobData.keeping(id, plain) : plain;
+    const keeping = (from: Storage): Storage => (isProvable(spec) ? jobData.keeping(id, from) : from);
+    const storage = keeping(plain);
     const lasting = { providers, timeout };
     const options = { ...lasting, signal };
     const manifest = await attempt("manifest-unavailable", signal, () =>
@@ -116,7 +122,10 @@ export class JobLibrary {
       timeout: timeoutFor(size, timeout),
     };
     const program = await attempt("program-unavailable", signal, () =>
-      fetchProgram(manifest.program, storage, { ...options, ...large }),
+      fetchProgram(manifest.program, keeping(this.#recent.sharing(manifest.program.cid, plain)), {
+        ...options,
+        ...large,
+      }),
     );
     const reader = await attempt("inputs-unavailable", signal, async () => {
       const index = await storage.get(manifest.inputs.cid, { ...lasting, maxBytes: MAX_INDEX_BYTES });
@@ -133,23 +142,40 @@ export class JobLibrary {
    * @throws MaterialError, or the signal's reason.
    */
   async material(job: MaterialJob, signal: AbortSignal): Promise<Material> {
-    const { log, pool, timeoutMs } = this.#parts;
+    const { pool } = this.#parts;
     const parts = await this.parts(job, signal);
     const hold = this.hold(job.spec.programId);
     try {
-      const { programId } = await attempt("program-invalid", signal, () =>
-        pool.load(parts.program, { signal, timeoutMs, onLongPin: (words) => log?.info({ job: job.id }, words) }),
-      );
+      const programId = await attempt("program-invalid", signal, () => this.#load(job, parts.program, signal));
       if (programId !== job.spec.programId) {
         if (!this.#holds.has(programId)) pool.unload(programId);
         const detail = `the program in storage has the id ${programId}, the job names ${job.spec.programId}`;
         throw new MaterialError(refuse("program-invalid", detail), undefined);
       }
-      return { ...parts, ...hold, programId, inputs: (batch, stop) => inputsOf(job, parts.reader, batch, stop) };
+      let isDisposed = false;
+      return {
+        ...parts,
+        programId,
+        inputs: (batch, stop) => inputsOf(job, parts.reader, batch, stop),
+        [Symbol.dispose]: () => {
+          if (!isDisposed) this.#recent.linger(parts.program, hold);
+          isDisposed = true;
+        },
+      };
     } catch (error) {
       hold[Symbol.dispose]();
       throw error;
     }
+  }
+
+  async #load(job: MaterialJob, program: Uint8Array, signal: AbortSignal): Promise<ProgramId> {
+    const { log, pool, timeoutMs } = this.#parts;
+    const known = this.#ids.get(program);
+    if (known !== undefined && pool.has(known)) return known;
+    const onLongPin = (words: string) => log?.info({ job: job.id }, words);
+    const { programId } = await pool.load(program, { signal, timeoutMs, onLongPin });
+    this.#ids.set(program, programId);
+    return programId;
   }
 
   /** Keeps a program from being unloaded. Take the hold before loading it; disposing of the last hold unloads it. */

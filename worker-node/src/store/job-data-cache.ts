@@ -1,8 +1,11 @@
-import { readdir, rm } from "node:fs/promises";
-import { join } from "node:path";
+import { link, mkdir, readdir, rm } from "node:fs/promises";
+import { dirname, join } from "node:path";
 import type { Hex } from "@conun/sdk";
 import type { GetOptions, Storage } from "@conun/sdk/storage";
 import { readIfThere, writeWhole } from "./whole-file.ts";
+
+/** From this size on, jobs with the same content share one file. */
+const LINKED_BYTES = 2 ** 20;
 
 /**
  * What was fetched of jobs whose results may have to be defended: manifest, program, index and inputs, by job and CID.
@@ -10,6 +13,8 @@ import { readIfThere, writeWhole } from "./whole-file.ts";
  */
 export class JobDataCache {
   readonly #folder: string;
+  /** For each large content, by CID, the last job that has its file. */
+  readonly #owners = new Map<string, Hex>();
 
   constructor(folder: string) {
     this.#folder = folder;
@@ -23,14 +28,29 @@ export class JobDataCache {
       const kept = await readIfThere(path);
       if (kept !== undefined && kept.length <= (options.maxBytes ?? Number.POSITIVE_INFINITY)) return kept;
       const fetched = await storage.get(cid, options);
-      await writeWhole(path, fetched);
+      if (!(await this.#link(cid, path))) await writeWhole(path, fetched);
+      if (fetched.length >= LINKED_BYTES) this.#owners.set(cid, job);
       return fetched;
     };
     return Object.assign(Object.create(storage), { get }) as Storage;
   }
 
+  /** Gives another job's file a second name. False if there is none, or the file system has no hard links. */
+  async #link(cid: string, path: string): Promise<boolean> {
+    const owner = this.#owners.get(cid);
+    if (owner === undefined) return false;
+    try {
+      await mkdir(dirname(path), { recursive: true, mode: 0o700 });
+      await link(join(this.#folder, owner, cid), path);
+      return true;
+    } catch {
+      return false;
+    }
+  }
+
   /** Never fails: what is being written at that moment, or cannot be removed, goes with the next start. */
   async forget(job: Hex): Promise<void> {
+    for (const [cid, owner] of this.#owners) if (owner === job) this.#owners.delete(cid);
     await rm(join(this.#folder, job), { recursive: true, force: true }).catch(() => undefined);
   }
 

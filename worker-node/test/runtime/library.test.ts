@@ -1,5 +1,5 @@
 import { randomBytes } from "node:crypto";
-import { mkdtemp, readdir, rm, truncate } from "node:fs/promises";
+import { mkdtemp, readdir, rm, stat, truncate } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { NOBODY } from "@conun/sdk";
@@ -9,6 +9,7 @@ import { pin } from "@conun/vm";
 import { createPool } from "@conun/vm/pool";
 import { expect } from "chai";
 import { pino } from "pino";
+import { withCustomSection } from "../../../vm/src/wasm/sections.ts";
 import { Computer } from "../../src/runtime/computer.ts";
 import { disputeSource } from "../../src/runtime/dispute-source.ts";
 import { poolExecute } from "../../src/runtime/execute.ts";
@@ -122,6 +123,51 @@ describe("material of a job", () => {
       (await library.material(job, signal))[Symbol.dispose]();
       expect((await check()).steps).to.equal(steps);
     });
+  });
+
+  it("jobs with the same large program fetch, store and load it once, and each one's id is checked", async () => {
+    const folder = await mkdtemp(join(tmpdir(), "conun-shared-"));
+    const { signal } = new AbortController();
+    await using pool = createPool({ size: 1, lowPriority: false });
+    const counts = { fetched: 0, loaded: 0 };
+    const reader = (providers) => {
+      const storage = storages.reader(providers);
+      const get = async (cid, options) => {
+        const bytes = await storage.get(cid, options);
+        if (bytes.length > 2 ** 20) counts.fetched++;
+        return bytes;
+      };
+      return { get };
+    };
+    const load = (...given) => ++counts.loaded && pool.load(...given);
+    const jobData = new JobDataCache(folder);
+    const counting = { load, has: (id) => pool.has(id), unload: (id) => pool.unload(id) };
+    const library = new JobLibrary({ storages: { reader }, jobData, pool: counting, timeoutMs: 60_000 });
+    const { tasksRoot, index: inputs } = await publishInputs([{ stdin: new Uint8Array() }], service.storage);
+    const programId = pin(PROGRAM).id;
+    const jobOf = async (number: number, filling: number) => {
+      const program = await service.storage.put(withCustomSection(PROGRAM, "x", new Uint8Array(2 ** 20).fill(filling)));
+      const { cid, digest: manifestDigest } = await publishJobManifest(
+        { ...MANIFEST, program, inputs },
+        service.storage,
+      );
+      const spec = { ...specOf(), manifestDigest, tasksRoot, programId, resolver: `0x${"12".repeat(20)}` };
+      return { id: word(number), hint: `${cid} ${service.url}`, spec, file: join(folder, word(number), program.cid) };
+    };
+    const use = async (job) => (await library.material(job, signal))[Symbol.dispose]();
+    try {
+      const [first, second, third] = [await jobOf(1, 0), await jobOf(2, 0), await jobOf(3, 0)];
+      for (const job of [first, second]) await use(job);
+      expect((await stat(second.file)).nlink).to.equal(2);
+      await jobData.forget(first.id);
+      const wrong = { ...third, spec: { ...third.spec, programId: word(9) } };
+      expect(await use(wrong).catch(({ code }) => code)).to.equal("PROGRAM_MISMATCH");
+      expect([counts, pool.has(programId)]).to.deep.equal([{ fetched: 1, loaded: 1 }, true]);
+      await use(await jobOf(4, 1));
+      expect(counts).to.deep.equal({ fetched: 2, loaded: 2 });
+    } finally {
+      await rm(folder, { recursive: true });
+    }
   });
 
   it("an engine is fetched once, which the log says; of other scripts their own blocks, and those that were damaged", async () => {

@@ -13,7 +13,7 @@ from .values import encoded
 
 FUNCTION = "conun-function.pickle"
 LAST_FRAMES = 10
-# An input is a seed of this length, and the pickled arguments.
+# An input is a seed of this length, the function if its file is empty, and the pickled arguments.
 SEED_BYTES = 16
 
 
@@ -43,8 +43,9 @@ def main(script: str) -> None:
     stdout, value, words = sys.stdout, None, None
     printed = sys.stdout = io.StringIO()
     try:
+        seed = sys.stdin.buffer.read(SEED_BYTES)
         with open(os.path.join(os.path.dirname(folder), "data", FUNCTION), "rb") as file:
-            load = pickle.Unpickler(file).load
+            load = pickle.Unpickler(file if file.peek(1) else sys.stdin.buffer).load
             function, _ = load()
             for apply, *setting in load():
                 apply(*setting)
@@ -54,7 +55,7 @@ def main(script: str) -> None:
             def persistent_load(self, number: int) -> object:
                 return shared[number]
 
-        seed, arguments = sys.stdin.buffer.read(SEED_BYTES), Arguments(sys.stdin.buffer).load()
+        arguments = Arguments(sys.stdin.buffer).load()
         seed_generators(seed, generators)
         value = encoded(function(*arguments), own_names())
     except BaseException as error:

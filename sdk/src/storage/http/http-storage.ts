@@ -107,12 +107,15 @@ class HttpStorage implements ServiceClient {
     this.#book = options.book ?? new ProviderBook();
   }
 
-  async put(content: Content, { until, signal, onlyMissing }: PutOptions = {}): Promise<Stored> {
+  async put(content: Content, { until, signal, onlyMissing, cid: known }: PutOptions = {}): Promise<Stored> {
     const query = until === undefined ? "" : `&until=${until}`;
     if (content instanceof Uint8Array && content.length <= LEAF_BYTES) {
       const cid = await rawCid(content);
       await this.#send({ method: "PUT", path: `v0/blocks/${cid}?pin=true${query}`, body: content }, signal);
       return { cid: cid.toString(), size: content.length };
+    }
+    if (known !== undefined && (await this.has(known, { signal }))) {
+      return { cid: known, size: (await this.pin(known, { until, signal })).size };
     }
     const stored = await writeFile(
       content,

@@ -1,4 +1,5 @@
 import { type Hex, toHex } from "@conun/vm";
+import { contentCid } from "../blocks/write-file.ts";
 import { LEAF_BYTES } from "../cid.ts";
 import { encodeJobManifest, type JobManifest, manifestDigest } from "../codec/manifest.ts";
 import { bundleTree, encodeOutputsBundle, type OutputsBundle } from "../codec/outputs-bundle.ts";
@@ -31,10 +32,11 @@ export async function publishProgram(
     throw storageError("STORAGE_TOO_LARGE", `The program has ${program.length} bytes, more than ${MAX_PROGRAM_BYTES}.`);
   }
   const isSmall = program.length <= LEAF_BYTES;
-  const put = (onlyMissing: boolean): Promise<Stored> =>
-    storage.put(isSmall || onProgress === undefined ? program : told(program, onProgress), { ...options, onlyMissing });
-  const stored = await put(true).catch((error: unknown) => {
-    if (error instanceof StorageError && error.code === "STORAGE_NOT_FOUND") return put(false);
+  const cid = isSmall ? undefined : await contentCid(program);
+  const put = (how: PutOptions): Promise<Stored> =>
+    storage.put(isSmall || onProgress === undefined ? program : told(program, onProgress), { ...options, ...how });
+  const stored = await put({ onlyMissing: true, cid }).catch((error: unknown) => {
+    if (error instanceof StorageError && error.code === "STORAGE_NOT_FOUND") return put({ onlyMissing: false });
     throw error;
   });
   onProgress?.(program.length);

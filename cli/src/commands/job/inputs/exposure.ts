@@ -10,6 +10,8 @@ import { LISTED, listed } from "./reading.ts";
 /** Files of a folder whose content is searched for secrets, apart from links out of it. All names are checked. */
 const SEARCHED_FILES = 10_000;
 const OPEN_AT_ONCE = 32;
+/** Binary input in JSON Lines. `conun.map` sends small functions there, with the values that they use. */
+const BASE64_STDIN = /"stdinBase64":\s*"([A-Za-z0-9+/]+)/g;
 
 /**
  * Warnings about likely secrets in a folder of inputs, and about its links to files outside it.
@@ -51,7 +53,10 @@ function linksWarning(folder: string, outside: Listing["outside"]): string {
 
 /** The warning about a likely secret in a file of inputs, if there is one. @param name What the user calls it. */
 export async function fileWarnings(name: string, path: string): Promise<readonly string[]> {
-  return [secretsWarning([[name, await headOf(path, name)]]) ?? []].flat();
+  const head = await headOf(path, name);
+  const encoded = [...Buffer.from(head).toString("latin1").matchAll(BASE64_STDIN)];
+  const contents = [head, ...encoded.map(([, text = ""]) => Buffer.from(text, "base64"))];
+  return [secretsWarning(contents.map((content) => [name, content])) ?? []].flat();
 }
 
 async function headOf(path: string, name = path): Promise<Uint8Array> {
