@@ -227,6 +227,7 @@ export function createProgram(
       "--no-keeper",
       "do not act as a storage attester: sign no receipts for outputs, so jobs stored here have no attester",
     )
+    .option("--relay", "continue long tasks while their requesters are offline; the service then holds their run keys")
     .action(act(async () => (await import("./commands/storage.ts")).storageCommand));
 
   program.commandsGroup("Token:");

@@ -142,6 +142,18 @@ export type {
   RunStore,
   RunSummary,
 } from "./requester/run/types.ts";
+export type {
+  CancelledLongRun,
+  DriveOptions,
+  FollowOptions,
+  LongRun,
+  LongRunOptions,
+  LongRunState,
+  LongTask,
+  Pause,
+  Segment,
+  StartLongRunOptions,
+} from "./requester/segments/types.ts";
 export type { ClaimedReward, ClaimOptions } from "./requester/settle/claims.ts";
 export { unlessDone } from "./requester/settle/late.ts";
 export { type JobReceipt, type ReceiptBatch, receiptOf } from "./requester/settle/receipt.ts";

@@ -119,14 +119,23 @@ export class HeliaStorage implements StorageNode {
     running?.ledger.close();
   }
 
-  async put(content: Content, { until, signal }: PutOptions = {}): Promise<Stored> {
+  put(content: Content, options: PutOptions = {}): Promise<Stored> {
+    return this.#put(content, options, false);
+  }
+
+  /** @internal Stores a file whose leaves are these blocks. Those that other files have too are stored once. */
+  putBlocks(blocks: AsyncIterable<Uint8Array>, options: PutOptions): Promise<Stored> {
+    return this.#put(blocks, options, true);
+  }
+
+  async #put(content: Content, { until, signal }: PutOptions, keepsParts: boolean): Promise<Stored> {
     const { files, pins } = this.#started();
     const cids: CID[] = [];
     const put = async (cid: CID, bytes: Uint8Array): Promise<void> => {
       await files.put(cid, bytes);
       cids.push(cid);
     };
-    const stored = await writeFile(content, put, { signal, maxBytes: this.#quotaBytes });
+    const stored = await writeFile(content, put, { signal, maxBytes: this.#quotaBytes, keepsParts });
     const pin = await pins.enter({ ...stored, until: pins.until(until) }, cids.map(hashOf));
     if (pin === null)
       throw storageError("STORAGE_UNREACHABLE", `Blocks of ${stored.cid} were removed while it was stored.`);

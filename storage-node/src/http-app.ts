@@ -20,6 +20,7 @@ import { describeJob, expectJob, takeOutputs } from "./job-routes.ts";
 import { describeOutputs, joinOutputs } from "./join-routes.ts";
 import { storeAs } from "./quota-shares.ts";
 import { findOutputs, findOwnOutputs, signOutputs } from "./receipt-routes.ts";
+import { describeRun, resumeOutput, takeRun } from "./run-routes.ts";
 
 const STATUS_OF_CODE: Readonly<Record<StorageErrorCode, ContentfulStatusCode>> = {
   STORAGE_BAD_INPUT: 400,
@@ -50,6 +51,9 @@ export function createApp(): Hono<Env> {
     .delete("/v0/pins/:rest{.*}", writer, member, blocks, unpinObject)
     .get("/v0/outputs/:rest{.*}", noHead, writer, member, files, describeOutputs)
     .post("/v0/inputs", writer, member, admit(REQUESTS.joins), joinOutputs)
+    .post("/v0/checkpoints", writer, member, admit(REQUESTS.checkpoints), resumeOutput)
+    .get("/v0/runs/:rest{.*}", noHead, describeRun)
+    .put("/v0/runs/:rest{.*}", writer, member, admit(REQUESTS.runs), takeRun)
     .get("/v0/jobs/:rest{.*}", noHead, blocks, describeJob)
     .put("/v0/jobs/:job/outputs/:rest{.*}", member, files, takeOutputs)
     .put("/v0/jobs/:rest{.*}", writer, member, admit(REQUESTS.jobs), expectJob)

@@ -14,6 +14,7 @@ import type { Group } from "./group/group.ts";
 import type { HeliaStorage } from "./helia-storage.ts";
 import type { Keeper } from "./keeper.ts";
 import type { OutputUploads } from "./output-uploads.ts";
+import type { Relay } from "./relay.ts";
 
 export interface HttpServerOptions {
   readonly node: HeliaStorage;
@@ -30,6 +31,8 @@ export interface HttpServerOptions {
   readonly uploads: OutputUploads;
   /** Signs receipts; undefined where nobody does. */
   readonly keeper: Keeper | undefined;
+  /** Undefined where the service drives no long runs. */
+  readonly relay: Relay | undefined;
   /** Undefined where the service stands alone. */
   readonly group: Group | undefined;
   /** Called for the status, with what the node says. */

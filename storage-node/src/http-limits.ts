@@ -16,6 +16,8 @@ export const REQUESTS = {
   peers: { client: 32, total: 128 },
   joins: { client: 1, total: 4 },
   jobs: { client: 2, total: 4 },
+  checkpoints: { client: 4, total: 8 },
+  runs: { client: 2, total: 8 },
   group: { client: 16, total: 64 },
 } as const;
 const CONNECTIONS: GateLimits = { client: 1024, total: 4096 };

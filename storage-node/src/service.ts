@@ -1,11 +1,12 @@
 import type { Server } from "node:http";
 import { isIP } from "node:net";
-import type {
-  GroupStatus,
-  Storage,
-  StorageLogger,
-  StorageService,
-  StorageServiceOptions,
+import {
+  type GroupStatus,
+  httpStorage,
+  type Storage,
+  type StorageLogger,
+  type StorageService,
+  type StorageServiceOptions,
 } from "@conun/sdk/storage/parts";
 import type { Hex } from "@conun/vm";
 import type { Group } from "./group/group.ts";
@@ -16,6 +17,7 @@ import { Keeper } from "./keeper.ts";
 import { type KeeperKey, openKeeperKey } from "./keeper-key.ts";
 import { LateJobs } from "./late-jobs.ts";
 import { OutputUploads } from "./output-uploads.ts";
+import { Relay } from "./relay.ts";
 import { DEFAULT_QUOTA, silent } from "./settings.ts";
 
 /** Addresses that mean "all of this machine", and the one to use on the machine itself. */
@@ -39,6 +41,7 @@ class Service implements StorageService {
   #server: Server | undefined;
   #key: KeeperKey | undefined;
   #late: LateJobs | undefined;
+  #relay: Relay | undefined;
 
   constructor(options: StorageServiceOptions) {
     this.#options = options;
@@ -53,7 +56,10 @@ class Service implements StorageService {
   }
 
   get url(): string {
-    if (this.#options.publicUrl !== undefined) return this.#options.publicUrl;
+    return this.#options.publicUrl ?? this.#localUrl;
+  }
+
+  get #localUrl(): string {
     if (this.#server === undefined) throw new Error("the storage service does not run");
     const host = UNSPECIFIED.get(this.#host) ?? this.#host;
     return `http://${isIP(host) === 6 ? `[${host}]` : host}:${portOf(this.#server)}`;
@@ -99,7 +105,8 @@ class Service implements StorageService {
       else if (isKeeper) this.#key ??= openKeeperKey(dataDir);
       const group = await member?.join({ node: this.#node, uploads, now }, this.#options);
       const signing = { book: this.#node.receipts, uploads: token === undefined ? undefined : uploads, ...keeping };
-      const offered = { service: "conun-storage", version: 1, writes, keeper: this.keeper };
+      const relay = this.#createRelay();
+      const offered = { service: "conun-storage", version: 1, writes, keeper: this.keeper, relay: relay !== undefined };
       this.#server = await startHttpServer({
         node: this.#node,
         host: this.#host,
@@ -109,12 +116,15 @@ class Service implements StorageService {
         compress: this.#options.compress,
         uploads,
         keeper: this.#key && new Keeper(this.#node, { key: this.#key, group, ...signing }),
+        relay,
         group,
         logger: this.#logger,
         status: () => ({ ...this.#node.status(), ...offered, url: this.url, group: group?.status() }),
       });
       this.#group = group;
       group?.start();
+      this.#relay = relay;
+      relay?.start();
       const isSettled = lookup?.isSettled;
       const { jobs } = this.#node;
       this.#late = isSettled && new LateJobs({ jobs, uploads, isSettled, logger: this.#logger, ...keeping });
@@ -133,11 +143,24 @@ class Service implements StorageService {
     const server = this.#server;
     if (server === undefined) return;
     this.#server = undefined;
+    await this.#relay?.stop();
     await this.#late?.stop();
     await Promise.all([this.#group?.stop(), stopHttpServer(server)]);
     this.#group = undefined;
     await this.#node.stop();
     this.#logger.info("storage service stopped");
+  }
+
+  #createRelay(): Relay | undefined {
+    const { relay: network, dataDir, token, group } = this.#options;
+    if (network === undefined) return undefined;
+    const isOther = ({ account }: { account: Hex }): boolean => account.toLowerCase() !== group?.self.toLowerCase();
+    return new Relay({
+      ...{ network, dataDir, logger: this.#logger },
+      storage: () => httpStorage({ url: this.#localUrl, token }),
+      release: group === undefined ? (cid) => this.#node.unpin(cid) : undefined,
+      others: () => (group?.members() ?? []).filter(isOther).map(({ url }) => url),
+    });
   }
 
   /** Listening on all addresses says nothing about which of them others can reach. */

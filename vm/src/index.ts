@@ -14,6 +14,7 @@ export {
 export {
   CHECKPOINT_TRAILER_BYTES,
   type Checkpoint,
+  checkpointPart,
   checkpointParts,
   hasResumeSeed,
   isSuspended,

@@ -25,6 +25,8 @@ export interface StorageOptions {
   readonly tokenFile?: string;
   /** False: it signs no receipts. */
   readonly keeper?: boolean;
+  /** Whether it drives long runs. */
+  readonly relay?: boolean;
 }
 
 const MIB = 2 ** 20;
@@ -32,7 +34,7 @@ const HOUR_SECONDS = 3600;
 
 /**
  * `conun storage start`: keeps programs, inputs and outputs until it is interrupted. The chain is asked only where a
- * worker brings outputs without the token.
+ * worker brings outputs without the token, and by the relay.
  */
 export async function storageCommand(context: Context, options: StorageOptions): Promise<void> {
   const log = pino({ name: "conun-storage" }, pino.destination({ dest: 2, sync: true }));
@@ -61,6 +63,7 @@ export async function storageCommand(context: Context, options: StorageOptions):
     token: options.tokenFile === undefined ? undefined : await readToken(options.tokenFile),
     assignments: chainLookup(connect),
     keeper: options.keeper !== false,
+    relay: options.relay ? () => networkOf(context).then(({ rpc, deployment }) => ({ rpc, deployment })) : undefined,
     logger: {
       debug: (message, fields) => log.debug(fields ?? {}, message),
       info: (message, fields) => log.info(fields ?? {}, message),

@@ -70,6 +70,7 @@ export async function startMarketOn(chain: Chain, options: Omit<LocalMarketOptio
     httpPort: options.storagePort ?? 0,
     keeper: true,
     compress: false,
+    relay: () => ({ rpc: chain.rpc, deployment }),
   });
   const starting = startStorage(storage);
   started.defer(() => starting.catch(() => undefined).then(() => storage.stop()));
@@ -77,7 +78,8 @@ export async function startMarketOn(chain: Chain, options: Omit<LocalMarketOptio
   const parameters = { ...parametersOf.local, gameParameters, quarantine };
   const [base] = await Promise.all([deployLocal(chain.rpc, { parameters, signal }), starting]);
   const { sale } = options;
-  const deployment = sale === undefined ? base : await deployLocalEconomy(chain.rpc, base, { ...sale, signal });
+  const deployment: Deployment =
+    sale === undefined ? base : await deployLocalEconomy(chain.rpc, base, { ...sale, signal });
   const mnemonic = Mnemonic.fromPhrase(chain.mnemonic);
   const account = (index: number) => HDNodeWallet.fromMnemonic(mnemonic, PATH + index);
   const holder = await createClient({ rpc: chain.rpc, deployment, signer: account(0), signal });

@@ -13,6 +13,7 @@ import { serveMonitor } from "../health/monitor.ts";
 import { askOwnStatus } from "../health/survey.ts";
 import type { Logger } from "../log.ts";
 import { type Chain, startChain } from "./chain.ts";
+import { ownRpcOf } from "./client.ts";
 import { Duties } from "./duties.ts";
 import { keepIndex, type StartIndex } from "./index-part.ts";
 import { OnNews } from "./on-news.ts";
@@ -91,7 +92,8 @@ export async function startMember(options: MemberOptions): Promise<Member> {
   votes.start(readUpgrades, logger);
   started.defer(() => votes.stop());
 
-  const startOwnStorage = (signal: AbortSignal) => startStorage(folder, roster, { guard, logger, signal });
+  const network = () => ({ rpc: ownRpcOf(folder), deployment: upgrades.deployment });
+  const startOwnStorage = (signal: AbortSignal) => startStorage(folder, roster, { network, guard, logger, signal });
   const storage = await supervise("storage", startOwnStorage, { logger, signal });
   started.defer(() => storage.stop());
   const founded = async (signal: AbortSignal): Promise<void> => {

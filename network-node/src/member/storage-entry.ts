@@ -2,7 +2,14 @@
 // standard input and output.
 import { isSea } from "node:sea";
 import { fileURLToPath } from "node:url";
-import type { GroupMember, GroupOptions, GroupStatus, StorageErrorCode, StorageService } from "@conun/sdk/storage";
+import type {
+  GroupMember,
+  GroupOptions,
+  GroupStatus,
+  RelayNetwork,
+  StorageErrorCode,
+  StorageService,
+} from "@conun/sdk/storage";
 import type { Logger } from "../log.ts";
 
 /** First argument that makes a single executable the storage process. */
@@ -29,6 +36,7 @@ export interface StorageSettings {
 export type ToStorage =
   | { readonly kind: "start"; readonly settings: StorageSettings }
   | { readonly kind: "members"; readonly members: readonly GroupMember[] }
+  | { readonly kind: "network"; readonly network: RelayNetwork }
   | { readonly kind: "collect" };
 
 export type FromStorage =

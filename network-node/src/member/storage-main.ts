@@ -1,7 +1,7 @@
 // A validator's storage process. It ends when its standard input does, so also when the validator is killed.
 import { writeFile } from "node:fs/promises";
 import { createInterface } from "node:readline";
-import { StorageError } from "@conun/sdk/storage/parts";
+import { type RelayNetwork, StorageError } from "@conun/sdk/storage/parts";
 import { createStorageService, type GroupMember, type StorageService } from "@conun/storage-node";
 import type { Logger } from "../log.ts";
 import type { FromStorage, StorageSettings, ToStorage } from "./storage-entry.ts";
@@ -19,6 +19,7 @@ const log =
     send({ kind: "log", level, message, fields });
 
 let members: readonly GroupMember[] = [];
+let network: RelayNetwork | undefined;
 
 async function start({ group, ...settings }: StorageSettings): Promise<StorageService> {
   // Where memory runs out, Linux then ends this process rather than consensus.
@@ -28,7 +29,8 @@ async function start({ group, ...settings }: StorageSettings): Promise<StorageSe
   if (Object.keys(process.env).some((name) => /_proxy$/i.test(name))) {
     await (await import("@conun/sdk/node")).useProxy({ onProblem: logger.warn });
   }
-  const service = createStorageService({ ...settings, group: { ...group, members: () => members }, logger });
+  const relay = network && (() => network as RelayNetwork);
+  const service = createStorageService({ ...settings, group: { ...group, members: () => members }, relay, logger });
   await service.start();
   const report = (): void => send({ kind: "status", group: service.group });
   report();
@@ -42,6 +44,7 @@ async function serve(): Promise<void> {
   for await (const line of createInterface(process.stdin)) {
     const message = JSON.parse(line) as ToStorage;
     if (message.kind === "members") members = message.members;
+    else if (message.kind === "network") network = message.network;
     else if (message.kind === "start") service = await start(message.settings);
     else {
       await service?.collect().then(

@@ -1,6 +1,12 @@
 import { spawn } from "node:child_process";
 import { createInterface } from "node:readline";
-import { type GroupMember, type GroupStatus, httpStorage, type StorageService } from "@conun/sdk/storage";
+import {
+  type GroupMember,
+  type GroupStatus,
+  httpStorage,
+  type RelayNetwork,
+  type StorageService,
+} from "@conun/sdk/storage";
 import { storageError } from "@conun/sdk/storage/parts";
 import type { Guard } from "../engines/process.ts";
 import type { Logger } from "../log.ts";
@@ -9,6 +15,8 @@ import type { Running } from "./supervise.ts";
 
 export interface StorageProcessOptions {
   readonly members: () => readonly GroupMember[];
+  /** How its relay reaches the chain. The deployment changes with an upgrade. */
+  readonly network?: (() => RelayNetwork) | undefined;
   readonly guard?: Guard | undefined;
   readonly logger: Logger;
   /** Ends the start. */
@@ -31,7 +39,7 @@ const STOP_MS = 10_000;
 /** Starts the process, and resolves when it listens. Throws StorageError with the reason if it does not. */
 export async function startStorageProcess(
   settings: StorageSettings,
-  { members, guard, logger, signal }: StorageProcessOptions,
+  { members, network, guard, logger, signal }: StorageProcessOptions,
 ): Promise<StorageProcess> {
   signal.throwIfAborted();
   // A group of its own: the terminal's ctrl-C is for the validator.
@@ -72,11 +80,15 @@ export async function startStorageProcess(
     else failure = storageError(message.code ?? "STORAGE_UNREACHABLE", message.message, undefined, message.hint);
   });
 
-  let listed = "";
+  const sent = new Map<ToStorage["kind"], string>();
+  const sendChange = (message: ToStorage): void => {
+    const text = JSON.stringify(message);
+    if (sent.get(message.kind) !== text) send(message);
+    sent.set(message.kind, text);
+  };
   const tick = (): void => {
-    const list = members();
-    if (JSON.stringify(list) !== listed) send({ kind: "members", members: list });
-    listed = JSON.stringify(list);
+    sendChange({ kind: "members", members: members() });
+    if (network !== undefined) sendChange({ kind: "network", network: network() });
     if (group === undefined || ++silence < SILENT_TICKS) return;
     failure = storageError("STORAGE_TIMEOUT", "The storage process has stopped answering.");
     child.kill("SIGKILL");

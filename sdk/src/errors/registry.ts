@@ -56,6 +56,10 @@ export const sdkErrors = {
       "The evidence bundle is malformed, or does not prove its claim.",
       "Get the bundle again, or make one from the chain: `conun dispute evidence GAME`.",
     ],
+    SEGMENT_FORGED: [
+      "A job of a long run does not continue its checkpoints on the terms of the first job.",
+      "Do not trust this relay. Cancel the run to get the rest of its budget back, and post it again.",
+    ],
     SPEC_MISMATCH: ["A specification does not hash to its job's id.", "An RPC address serves wrong logs: use another."],
   }),
   ...errorTable(exitCode.noMatch, {
@@ -136,6 +140,10 @@ export const sdkErrors = {
     SIGNER_REFUSED: [
       "The external signer does not respond, or refused the request.",
       "Check that it runs at this address, holds the account, and is set up for this chain.",
+    ],
+    RUN_KEY_INVALID: [
+      "The key of a long run cannot be derived, or is not the one that the run was started with.",
+      "Use the wallet that started the run. For a contract account, or a signer whose signatures vary, pass the same secret as `key` each time.",
     ],
     SIGNATURE_WRONG: [
       "The external signer signed different data, or used another key.",

@@ -31,6 +31,8 @@ import type { PipelineStep } from "./pipeline/steps.ts";
 import type { Estimate } from "./plan/estimate.ts";
 import type { TaskInputs } from "./plan/inputs.ts";
 import { type LoadedProgram, loadProgram, type Program, type ProgramLoader } from "./plan/program.ts";
+import type { RunParts } from "./segments/long-run.ts";
+import type { LongRun, LongRunOptions, StartLongRunOptions } from "./segments/types.ts";
 import { type Solvency, solvency } from "./settle/solvency.ts";
 import { attemptRefs, payAndDeposit, payAndPost } from "./submit/pay.ts";
 import type { PreparedJob } from "./submit/prepare.ts";
@@ -40,6 +42,7 @@ import { chosenRuntimes, type TaskRuntime } from "./verify/chosen-runtime.ts";
 
 const onDemand = () => import("./on-demand.ts");
 const reposts = () => import("./submit/repost/job.ts");
+const longRuns = () => import("./segments/long-run.ts");
 const pipelines = () => import("./pipeline/pipeline.ts");
 
 /** How to connect as a requester. */
@@ -354,6 +357,32 @@ export class Conun {
     for (const earlier of await earlierClients(client))
       if ((await getJob(earlier, asked)).postedAt !== 0) client = earlier;
     return new Job(client, this.#storages, await getJobSpec(client, asked));
+  }
+
+  /**
+   * Funds a run key that continues the suspended tasks of a job, and hands it to the storage service's relay if there is one.
+   * Called again, it sends only what is missing of the budget.
+   *
+   * @param job Posted by this signer, with a resumable program. All later segments have its limits, prices and timeouts.
+   * @throws ConunError `ARGUMENT_INVALID`, `RUN_KEY_INVALID`, `BALANCE_TOO_LOW`, and what sending transactions throws.
+   */
+  async startLongRun(job: Job, options: StartLongRunOptions): Promise<LongRun> {
+    return (await longRuns()).startLongRun(job, this.#runParts(), options);
+  }
+
+  /** The long run that starts with a job; undefined if none was started. Reading it needs no signer. */
+  async longRun(job: Job, options: LongRunOptions = {}): Promise<LongRun | undefined> {
+    return (await longRuns()).openLongRun(job, this.#runParts(), options);
+  }
+
+  /** Whether the storage service has a relay, so that long runs continue without this process. */
+  async hasRelay(options: { signal?: AbortSignal | undefined } = {}): Promise<boolean> {
+    return (await longRuns()).hasRelay(this.client, this.#requireStorages(), options);
+  }
+
+  #runParts(): RunParts {
+    const storages = this.#requireStorages();
+    return { storages, jobOf: (client, posted) => new Job(client, storages, posted) };
   }
 
   /** The markets that upgrades have replaced, oldest first, with their jobs and prepaid balances. They share this connection. */

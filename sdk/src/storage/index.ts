@@ -43,6 +43,7 @@ export { createStorageService, HeliaStorage } from "./service/stand-ins.ts";
 export type {
   HeliaStorageOptions,
   NodeStatus,
+  RelayNetwork,
   Retention,
   StorageLogger,
   StorageService,

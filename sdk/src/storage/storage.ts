@@ -71,6 +71,33 @@ export interface OutputsJoin {
   readonly inputs: readonly (readonly [first: number, count: number])[];
 }
 
+/** One output of a stored bundle. */
+export interface OutputRef {
+  /** CID of the bundle. */
+  readonly bundle: string;
+  readonly position: number;
+}
+
+/** The inputs chunk of one task that resumes a checkpoint. */
+export interface ResumeChunk extends Stored {
+  /** The checkpoint's `checkpointParts`. */
+  readonly parts: Hex;
+}
+
+/** What a relay needs to drive a long run. */
+export interface RelayedRun {
+  /** Its first job, and the block in which that was posted. */
+  readonly jobId: Hex;
+  readonly fromBlock: number;
+  /** The run key. */
+  readonly key: Hex;
+}
+
+export interface RelayOptions extends AbortOptions {
+  /** Whether a run key may be sent to a URL. */
+  readonly mayReceive: (url: string) => boolean;
+}
+
 /**
  * A place for content that is addressed by its CID. Every implementation checks all bytes against the CID, so it does
  * not matter who delivers them. All methods throw {@link StorageError}.
@@ -96,6 +123,12 @@ export interface Storage {
   describeOutputs?(cid: string, options?: Pick<PinOptions, "providers" | "signal">): Promise<Uint8Array>;
   /** Where storage is elsewhere: makes inputs of outputs there, which need not come here for it. */
   joinOutputs?(join: OutputsJoin, options?: AbortOptions): Promise<InputsIndex["chunks"]>;
+  /** Where storage is elsewhere: makes the input that resumes a checkpoint there. */
+  resumeOutput?(output: OutputRef, options?: Omit<PutOptions, "onlyMissing">): Promise<ResumeChunk>;
+  /** Whether the service has a relay that may receive run keys. */
+  hasRelay?(options: RelayOptions): Promise<boolean>;
+  /** Hands a long run to the service's relay. Without one it sends nothing, and returns false. */
+  relayRun?(run: RelayedRun, options: RelayOptions): Promise<boolean>;
 }
 
 /** A storage that runs in this process and must be started and stopped. */

@@ -117,12 +117,16 @@ const partDepth = (length: number): number => regionDepth(resumeOffset(length));
 export function checkpointParts(checkpoint: Uint8Array): Uint8Array {
   const { length } = readCheckpoint(checkpoint);
   const size = resumeOffset(length);
-  const depth = Math.min(partDepth(length), regionDepth(length));
-  const parts = Array.from({ length: Math.ceil(length / size) }, (_, index) => {
-    const part = checkpoint.subarray(index * size, (index + 1) * size);
-    return binaryRoot(part.length % 32 === 0 ? part : concat([part, new Uint8Array(-part.length & 31)]), depth);
-  });
+  const parts = Array.from({ length: Math.ceil(length / size) }, (_, index) =>
+    checkpointPart(checkpoint.subarray(index * size, (index + 1) * size), length),
+  );
   return concat(parts);
+}
+
+/** The subtree root of one part of a checkpoint of this length. A part has {@link resumeOffset} bytes, except the last. */
+export function checkpointPart(part: Uint8Array, length: number): Uint8Array {
+  const depth = Math.min(partDepth(length), regionDepth(length));
+  return binaryRoot(part.length % 32 === 0 ? part : concat([part, new Uint8Array(-part.length & 31)]), depth);
 }
 
 /**

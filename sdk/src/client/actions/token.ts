@@ -62,14 +62,17 @@ const HOUR = 3_600;
  */
 export async function signPermit(
   client: Client,
-  parameters: ReadParameters<"spender" | "amount", "deadline">,
+  parameters: ReadParameters<"spender" | "amount", "deadline"> & {
+    /** The permit's number; the account's next one if left out. */
+    readonly nonce?: bigint | undefined;
+  },
 ): Promise<SignPermitReturn> {
   const { address: owner, signer } = signing(client);
   const { spender, amount: value } = parameters;
   try {
     const [domain, nonce, block] = await Promise.all([
       readContract(client, "token", "eip712Domain", [], parameters),
-      readContract(client, "token", "nonces", [owner], parameters),
+      parameters.nonce ?? readContract(client, "token", "nonces", [owner], parameters),
       client.provider.getBlock("latest"),
     ]);
     const deadline = parameters.deadline ?? (block?.timestamp ?? Math.floor(Date.now() / 1000)) + HOUR;

@@ -211,7 +211,7 @@ export function earlyRule(
  * Seconds that a game about a result may go on after its window, if its worker has nothing else to defend. Where it has, the
  * storage service sees on the chain that the job is late, and keeps it on.
  */
-async function gameSeconds(client: Client, spec: JobSpec, signal: AbortSignal | undefined): Promise<number> {
+export async function gameSeconds(client: Client, spec: JobSpec, signal: AbortSignal | undefined): Promise<number> {
   if (spec.resolver === NOBODY) return 0;
   const { answerFloor, gameFloor } = await getGameParameters(client, { resolver: spec.resolver, signal });
   const replay = replaySeconds(spec.limits.steps);
@@ -219,7 +219,12 @@ async function gameSeconds(client: Client, spec: JobSpec, signal: AbortSignal | 
 }
 
 /** What a storage has to know to take the outputs of a job from its workers. */
-function expectedOf({ chainId, deployment }: Client, spec: JobSpec, manifest: string, playing: number): ExpectedJob {
+export function expectedOf(
+  { chainId, deployment }: Client,
+  spec: JobSpec,
+  manifest: string,
+  playing: number,
+): ExpectedJob {
   const { market } = deployment;
   // The chain's reveal floor, which a hold adds too, is within the spare time.
   const window = heldWindowSeconds(spec, { revealFloor: 0 });

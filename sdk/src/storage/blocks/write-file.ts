@@ -12,6 +12,8 @@ export interface WriteOptions {
   readonly signal?: AbortSignal | undefined;
   /** Blocks handed to `putBlock` at once. Default 4. */
   readonly concurrency?: number | undefined;
+  /** Makes each part of a stream one leaf, so that files can share leaves. The CID then depends on the parts. */
+  readonly keepsParts?: boolean | undefined;
 }
 
 /**
@@ -47,6 +49,7 @@ export async function writeFile(content: Content, putBlock: PutBlock, options: W
   const { cid } = await importFile({ content: counted() }, blockstore, {
     profile: "unixfs-v1-2025",
     blockWriteConcurrency: options.concurrency ?? 4,
+    ...(options.keepsParts && { chunker: (parts: AsyncIterable<Uint8Array>) => parts }),
   });
   return { cid: cid.toString(), size };
 }

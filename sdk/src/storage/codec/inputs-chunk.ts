@@ -1,3 +1,4 @@
+import { concat } from "@conun/vm";
 import { storageError } from "../errors.ts";
 
 const WORD = 4;
@@ -7,19 +8,16 @@ export function inputsChunkSize(count: number, regionBytes: number): number {
   return WORD + WORD * count + regionBytes;
 }
 
+/** The bytes in front of input regions of these lengths. */
+export function inputsChunkHeader(lengths: readonly number[]): Uint8Array {
+  const view = new DataView(new ArrayBuffer(inputsChunkSize(lengths.length, 0)));
+  for (const [i, word] of [lengths.length, ...lengths].entries()) view.setUint32(WORD * i, word, true);
+  return new Uint8Array(view.buffer);
+}
+
 /** Puts input regions into one chunk: `docs/design/formats.md`, section 7. */
 export function encodeInputsChunk(regions: readonly Uint8Array[]): Uint8Array {
-  const total = regions.reduce((sum, region) => sum + region.length, 0);
-  const chunk = new Uint8Array(inputsChunkSize(regions.length, total));
-  const view = new DataView(chunk.buffer);
-  view.setUint32(0, regions.length, true);
-  let at = inputsChunkSize(regions.length, 0);
-  regions.forEach((region, i) => {
-    view.setUint32(WORD * (i + 1), region.length, true);
-    chunk.set(region, at);
-    at += region.length;
-  });
-  return chunk;
+  return concat([inputsChunkHeader(regions.map(({ length }) => length)), ...regions]);
 }
 
 /**

@@ -79,5 +79,8 @@ export function anyMember(first: string, others: readonly string[]): Storage {
     keeper: (options) => ask((one) => one.keeper(options), options),
     describeOutputs: (cid, options) => ask((one) => one.describeOutputs(cid, options), options),
     joinOutputs: (join, options) => ask((one) => one.joinOutputs(join, options), options),
+    resumeOutput: (output, options) => ask((one) => one.resumeOutput(output, options), options),
+    hasRelay: (options) => ask((one) => one.hasRelay(options), options),
+    relayRun: (run, options) => ask((one) => one.relayRun(run, options), options),
   };
 }

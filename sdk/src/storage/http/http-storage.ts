@@ -22,10 +22,14 @@ import type {
   AbortOptions,
   Content,
   GetOptions,
+  OutputRef,
   OutputsJoin,
   Pin,
   PinOptions,
   PutOptions,
+  RelayedRun,
+  RelayOptions,
+  ResumeChunk,
   Storage,
   Stored,
 } from "../storage.ts";
@@ -72,10 +76,16 @@ const objectSchema = z.object({ complete: z.boolean() });
 const statusSchema = z.object({
   addresses: z.array(z.string()),
   writes: z.optional(z.string()),
+  relay: z.optional(z.boolean()),
   keeper: z.optional(z.string().check(z.regex(/^0x[0-9a-fA-F]{40}$/))),
 });
 const jobSchema = z.object({ jobId: z.string() });
 const chunksSchema = z.object({ chunks: z.array(z.extend(storedSchema, { root: z.string() })) });
+const resumedSchema = z.extend(storedSchema, {
+  parts: z.templateLiteral(["0x", z.string().check(z.regex(/^([0-9a-f]{64})*$/))]),
+});
+/** Milliseconds in which a relay checks a run on the chain. */
+const RELAY_TIMEOUT = 45_000;
 /** Milliseconds for what is done with whole bundles: what a service allows for one request. */
 const BUNDLE_TIMEOUT = 600_000;
 /** Most that a service says of the outputs of a batch. */
@@ -227,6 +237,28 @@ class HttpStorage implements ServiceClient {
     const request = { method: "POST", path: "v0/inputs", body: JSON.stringify(join), headers } as const;
     const { chunks } = await this.#json(request, chunksSchema, signal, BUNDLE_TIMEOUT);
     return chunks as InputsIndex["chunks"];
+  }
+
+  async resumeOutput(output: OutputRef, { until, signal }: PutOptions = {}): Promise<ResumeChunk> {
+    const [headers, body] = [{ "content-type": "application/json" }, JSON.stringify({ ...output, until })];
+    return this.#json({ method: "POST", path: "v0/checkpoints", body, headers }, resumedSchema, signal, BUNDLE_TIMEOUT);
+  }
+
+  async hasRelay({ mayReceive, signal }: RelayOptions): Promise<boolean> {
+    if (!mayReceive(this.#endpoint.url)) return false;
+    return (await this.#json({ path: "v0/status" }, statusSchema, signal)).relay === true;
+  }
+
+  async relayRun({ jobId, ...run }: RelayedRun, options: RelayOptions): Promise<boolean> {
+    if (!(await this.hasRelay(options))) return false;
+    const [headers, body] = [{ "content-type": "application/json" }, JSON.stringify(run)];
+    await this.#json(
+      { method: "PUT", path: `v0/runs/${jobId}`, body, headers },
+      jobSchema,
+      options.signal,
+      RELAY_TIMEOUT,
+    );
+    return true;
   }
 
   /** Another service: it gets neither our token nor our long timeouts. */

@@ -70,6 +70,23 @@ export class StoredBundle {
     for await (const { runs } of this.#groups()) for (const run of runs) yield* await this.#outputsOf(run);
   }
 
+  /** Where an output is in the bundle. Throws StorageError `STORAGE_BAD_INPUT` if there is none at that position. */
+  async locate(position: number): Promise<{ readonly offset: number; readonly length: number }> {
+    let [offset, at] = [outputsBundleSize(this.count, 0), 0];
+    for await (const { lengths } of this.#groups()) {
+      for (const length of lengths) {
+        if (at++ === position) return { offset, length };
+        offset += length;
+      }
+    }
+    throw storageError("STORAGE_BAD_INPUT", `The bundle has ${this.count} outputs, so none at position ${position}.`);
+  }
+
+  /** A range of the bundle's bytes. */
+  read(offset: number, length: number): Promise<Uint8Array> {
+    return this.#read(offset, length);
+  }
+
   /** The leaves of the result tree, in groups of `RESULT_GROUP`. */
   async *leaves(): AsyncGenerator<ResultLeaf[]> {
     for await (const { firstTask, records, lengths, runs } of this.#groups()) {

@@ -2,6 +2,7 @@
 
 export { bareAddress, clientNetwork } from "../../client-network.ts";
 export { LONGEST_QUEUE } from "../../protocol/queue.ts";
+export type { OpenedRun } from "../../requester/segments/relayed.ts";
 export { decodeFileNode, MAX_DEPTH } from "../blocks/file-node.ts";
 export { type GetBlock, type OpenFile, openFile, type ReadOptions, readFile, readRange } from "../blocks/read-file.ts";
 export { type BlockSource, fetchBlock, ProviderBook } from "../blocks/source.ts";
@@ -13,12 +14,14 @@ export { bundleLimits, checkedBundle } from "../codec/outputs-bundle.ts";
 export { StorageError, type StorageErrorCode, storageError } from "../errors.ts";
 export { firstOf } from "../first-of.ts";
 export { announceBlock, type Holder } from "../http/holders.ts";
+export { httpStorage } from "../http/http-storage.ts";
 export { httpBlockSource, readBytes, readJson, send } from "../http/requests.ts";
 export { isHttpAddress, isPeerAddress, MAX_PROVIDERS } from "../manifest-uri.ts";
 export { outputsHead, outputsHeadSize, streamOutputsHead } from "../outputs/head.ts";
 export { MAX_JOINED_BUNDLE, storeJoined } from "../outputs/join.ts";
 export { type ExpectedJob, type OutputsPush, SIGNATURE_HEADER, signerOfPush } from "../outputs/push.ts";
 export { type Receipt, type ReceiptPlace, type SignedBundle, signerOfKey, signReceipt } from "../outputs/receipt.ts";
+export { storeResumed } from "../outputs/resume.ts";
 export { StoredBundle, storedRoot } from "../outputs/stored-bundle.ts";
 export { DEFAULT_MAX_BYTES, DEFAULT_TIMEOUT, reasonOf, storageErrorIn, within } from "../signals.ts";
 export type {
@@ -28,6 +31,7 @@ export type {
   Pin,
   PinOptions,
   PutOptions,
+  RelayedRun,
   Storage,
   StorageNode,
   Stored,
@@ -39,9 +43,14 @@ export type {
   HeliaStorageOptions,
   LedgerTotals,
   NodeStatus,
+  RelayNetwork,
   Retention,
   StorageLogger,
   StorageService,
   StorageServiceOptions,
   UploadTerms,
 } from "./types.ts";
+
+/** The relay's side of long runs. It takes most of the SDK, so it is loaded with the first run. */
+export const loadRelayed = (): Promise<typeof import("../../requester/segments/relayed.ts")> =>
+  import("../../requester/segments/relayed.ts");

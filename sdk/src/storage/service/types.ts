@@ -1,4 +1,5 @@
 import type { Hex } from "@conun/vm";
+import type { ClientOptions } from "../../client/client.ts";
 import type { AbortOptions, Storage } from "../storage.ts";
 import type { AssignmentLookup } from "./assignments.ts";
 import type { GroupOptions, GroupStatus } from "./group.ts";
@@ -64,6 +65,9 @@ export interface UploadTerms extends AbortOptions {
   readonly until: number;
 }
 
+/** How a relay reaches the chain. */
+export type RelayNetwork = Pick<ClientOptions, "rpc" | "deployment" | "pollingMs">;
+
 /** Beside what every node takes, but for the places where it listens and is reached. */
 export interface StorageServiceOptions extends Omit<HeliaStorageOptions, "listen" | "otherAddresses"> {
   /** Address to listen on. Default 127.0.0.1. */
@@ -87,6 +91,8 @@ export interface StorageServiceOptions extends Omit<HeliaStorageOptions, "listen
   readonly assignments?: AssignmentLookup | undefined;
   /** Whether it signs receipts for outputs, with a key that it makes and keeps in its folder. Default false. */
   readonly keeper?: boolean | undefined;
+  /** Makes it a relay, which drives long runs with their keys. Called for each run that it takes or resumes. */
+  readonly relay?: (() => RelayNetwork | Promise<RelayNetwork>) | undefined;
   /** Whether blocks are sent in gzip to clients that accept it. Default true; it only costs time if all clients are local. */
   readonly compress?: boolean | undefined;
   /** The group of which it is a member. It then speaks HTTP alone, and keeps pins for 120 days at most by default. */

@@ -1,0 +1,66 @@
+import { concat, keccak, toBytes, toHex } from "@conun/vm";
+import { computeAddress, Signature, verifyTypedData, Wallet } from "ethers";
+import type { Client } from "../../client/client.ts";
+import { createClient } from "../../client/create.ts";
+import { signing } from "../../client/write.ts";
+import { failure } from "../../errors/failure.ts";
+import { chainError } from "../../errors/revert.ts";
+import { hasMembers } from "../../protocol/own-chain.ts";
+import { type Address, type Hex, sameAddress } from "../../protocol/primitives.ts";
+import type { Job } from "../job.ts";
+
+const TYPES = {
+  RunKey: [
+    { name: "warning", type: "string" },
+    { name: "jobId", type: "bytes32" },
+  ],
+};
+const WARNING = "Whoever has this signature can spend the budget of this long run.";
+
+/** The private key of a run: from a secret if one is given, else from the requester's signature. Throws `RUN_KEY_INVALID`. */
+export async function deriveRunKey(job: Job, secret: Hex | undefined): Promise<Hex> {
+  if (secret !== undefined && !/^0x[0-9a-fA-F]{64}$/.test(secret)) {
+    throw failure("RUN_KEY_INVALID", "key: give 32 bytes in hexadecimal, after 0x.");
+  }
+  const seed = secret === undefined ? await signatureOf(job) : toBytes(secret);
+  return toHex(keccak(concat([new TextEncoder().encode("conun/v1/run-key"), toBytes(job.id), seed])));
+}
+
+export const accountOfKey = (key: Hex): Address => computeAddress(key) as Address;
+
+async function signatureOf({ client, id, spec }: Job): Promise<Uint8Array> {
+  const { chainId, deployment } = client;
+  const domain = { name: "CONUN long runs", version: "1", chainId, verifyingContract: deployment.market };
+  const message = { warning: WARNING, jobId: id };
+  const signature = await signing(client)
+    .signer.signTypedData(domain, TYPES, message)
+    .catch((error: unknown) => {
+      throw chainError(error, "Signing for the run key");
+    });
+  try {
+    // A contract's signature may be public, or empty.
+    if (sameAddress(verifyTypedData(domain, TYPES, message, signature), spec.requester)) {
+      const { r, s } = Signature.from(signature);
+      return concat([toBytes(r as Hex), toBytes(s as Hex)]);
+    }
+  } catch {
+    // The parser's error quotes the signature, which is secret.
+  }
+  throw failure("RUN_KEY_INVALID", `${spec.requester} does not sign with a private key, so no run key can be derived.`);
+}
+
+const LOOPBACK = /^(localhost|127(\.\d+){3}|\[::1\])$/;
+
+/** Whether a run key may be sent to a URL: over TLS, on this machine, or to a validator that is also the client's RPC endpoint. */
+export function mayReceiveKey({ deployment, rpc }: Pick<Client, "deployment" | "rpc">, url: string): boolean {
+  const { protocol, hostname, origin } = new URL(url);
+  if (protocol === "https:" || LOOPBACK.test(hostname)) return true;
+  const isValidator = (endpoint: { url: string }) =>
+    URL.canParse(endpoint.url) && new URL(endpoint.url).origin === origin;
+  return hasMembers(deployment) && rpc?.health().some(isValidator) === true;
+}
+
+/** A client that shares a connection and signs with a run key. Closing it leaves the connection open. */
+export function clientOfKey({ provider, deployment, pollingMs, maxLogRange }: Client, key: Hex): Promise<Client> {
+  return createClient({ rpc: provider, signer: new Wallet(key), deployment, pollingMs, maxLogRange });
+}

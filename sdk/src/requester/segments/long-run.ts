@@ -1,0 +1,351 @@
+// Loaded on demand. It takes jobs from its caller, because importing `Job` here would split the SDK's entry into more files.
+import pLimit from "p-limit";
+import { sleep } from "../../abort.ts";
+import { transfer } from "../../client/actions/token.ts";
+import type { Client } from "../../client/client.ts";
+import type { PostedJob } from "../../client/events/jobs.ts";
+import { eventsNamed } from "../../client/events/logs.ts";
+import { signing } from "../../client/write.ts";
+import { ConunError } from "../../errors/error.ts";
+import { failure } from "../../errors/failure.ts";
+import { type Address, type Hex, type JobId, NOBODY, sameAddress, ZERO_HASH } from "../../protocol/primitives.ts";
+import { batchOf } from "../../protocol/spec.ts";
+import { nextLook } from "../../rpc/poll.ts";
+import { StorageError } from "../../storage/errors.ts";
+import type { Storages } from "../../storage/storages.ts";
+import type { Job } from "../job.ts";
+import { closeOnce, refundAll, Settling } from "../settle/settling.ts";
+import { requireBalance } from "../submit/pay.ts";
+import { othersMined } from "../submit/pending.ts";
+import type { TaskResult } from "../track/outputs.ts";
+import { isDone } from "../track/progress.ts";
+import { Chains } from "./chains.ts";
+import { fillGas, gasFor, gasToEnd, getPrices, sendGas } from "./funds.ts";
+import { RunJobs, type RunView } from "./jobs.ts";
+import { accountOfKey, clientOfKey, deriveRunKey, mayReceiveKey } from "./key.ts";
+import { Loop, type LoopOptions } from "./loop.ts";
+import { readRecord, writeRecord } from "./record.ts";
+import { stateOf } from "./state.ts";
+import type {
+  CancelledLongRun,
+  DriveOptions,
+  FollowOptions,
+  LongRun,
+  LongRunOptions,
+  LongRunState,
+  StartLongRunOptions,
+} from "./types.ts";
+
+/** The largest first job. The links of a later job list the leaves of whole batches. */
+const LONG_RUN_LIMITS = { tasks: 4_096n, batchSize: 256 } as const;
+const DEFAULT_UNCONFIRMED = 32;
+/** A follower that drives makes sure this often that a relay still has the run. */
+const HAND_OVER_MS = 60_000;
+/** A follower gives up after the storage has failed for this long. */
+const STORAGE_PATIENCE_MS = 600_000;
+
+/** What a run needs of its caller. */
+export interface RunParts {
+  readonly storages: Storages;
+  readonly jobOf: (client: Client, posted: PostedJob) => Job;
+}
+
+type Signal = Pick<DriveOptions, "signal">;
+
+/** Whether the storage service would take a long run of this client. */
+export async function hasRelay(client: Client, { storage }: Storages, { signal }: Signal = {}): Promise<boolean> {
+  return (await storage.hasRelay?.({ mayReceive: (url) => mayReceiveKey(client, url), signal })) === true;
+}
+
+/** See `Conun.longRun`. */
+export async function openLongRun(
+  job: Job,
+  parts: RunParts,
+  options: LongRunOptions = {},
+): Promise<LongRun | undefined> {
+  const record = await readRecord(job, { signal: options.signal });
+  return record && new Run(job, record.account, parts, () => deriveRunKey(job, options.key));
+}
+
+/** See `Conun.startLongRun`. */
+export async function startLongRun(job: Job, parts: RunParts, options: StartLongRunOptions): Promise<LongRun> {
+  const { budget, gas, maxUnconfirmed = DEFAULT_UNCONFIRMED, signal } = options;
+  const { client, spec } = job;
+  requireRequester(job);
+  requireContinuable(job);
+  requireAmounts(budget, gas);
+  if (!Number.isInteger(maxUnconfirmed) || maxUnconfirmed < 1 || maxUnconfirmed > 65_535) {
+    throw failure("ARGUMENT_INVALID", `maxUnconfirmed: ${maxUnconfirmed} is not a whole number from 1 to 65,535.`);
+  }
+  await client.tx?.idle(signal);
+  await othersMined(client, spec.requester, signal);
+  const key = await deriveRunKey(job, options.key);
+  const account = accountOfKey(key);
+  const record = await readRecord(job, { signal });
+  if (record !== undefined) requireAccount(job, key, record.account);
+  else if (key !== (await deriveRunKey(job, options.key))) {
+    throw failure("RUN_KEY_INVALID", "The signer signs the same message differently, so the run key would get lost.");
+  }
+  const missing = record?.cancelled ? 0n : budget - (await transferred(job, spec.requester, account, { signal }));
+  if (missing > 0n) await requireBalance(client, missing, signal);
+  if (record === undefined) await writeRecord(job, { account, maxUnconfirmed, cancelled: false }, signal);
+  if (missing > 0n) {
+    await fillGas(client, account, gas ?? (await gasFor(client, spec, missing, signal)), signal);
+    await transfer(client, { to: account, amount: missing, signal });
+  }
+  const run = new Run(job, account, parts, async () => key);
+  await run.handOver({ signal });
+  return run;
+}
+
+class Run implements LongRun {
+  readonly id: JobId;
+  readonly job: Job;
+  readonly account: Address;
+  readonly #parts: RunParts;
+  readonly #deriveKey: () => Promise<Hex>;
+  readonly #jobs: RunJobs;
+  readonly #chains: Chains;
+  readonly #inTurn = pLimit(1);
+  readonly #states = new WeakMap<object, LongRunState>();
+  #key: Hex | undefined;
+  #relayed = false;
+
+  constructor(job: Job, account: Address, parts: RunParts, deriveKey: () => Promise<Hex>) {
+    this.id = job.id;
+    this.job = job;
+    this.account = account;
+    this.#parts = parts;
+    this.#deriveKey = deriveKey;
+    this.#jobs = this.#jobsOf(job.client);
+    this.#chains = new Chains(parts.storages);
+  }
+
+  get relayed(): boolean {
+    return this.#relayed;
+  }
+
+  async handOver({ signal, onTrouble }: DriveOptions = {}): Promise<boolean> {
+    const { client } = this.job;
+    const [key, { postedBlock: fromBlock }] = [await this.#getKey(), await this.job.state({ signal })];
+    const options = { mayReceive: (url: string) => mayReceiveKey(client, url), signal };
+    try {
+      this.#relayed =
+        (await this.#parts.storages.storage.relayRun?.({ jobId: this.id, fromBlock, key }, options)) === true;
+    } catch (error) {
+      if (!(error instanceof StorageError)) throw error;
+      onTrouble?.(error);
+      this.#relayed = false;
+    }
+    return this.#relayed;
+  }
+
+  async drive(options: DriveOptions = {}): Promise<LongRunState> {
+    await this.#loop(options);
+    return this.state(options);
+  }
+
+  async state({ signal }: Signal = {}): Promise<LongRunState> {
+    return (await this.#read(signal)).state;
+  }
+
+  async *follow(options: FollowOptions = {}): AsyncGenerator<LongRunState, void, undefined> {
+    const { until = "final", drive = false, onTrouble } = options;
+    const over = new AbortController();
+    const signal = AbortSignal.any([over.signal, ...(options.signal ? [options.signal] : [])]);
+    if (drive) await this.#getKey();
+    let looping: Promise<void> | undefined;
+    const driving = drive
+      ? this.#keepDriven({ signal, onTrouble }, (loop) => (looping = loop)).catch((error: unknown) => over.abort(error))
+      : undefined;
+    try {
+      let [last, readAt] = ["", performance.now()];
+      for (; ; await nextLook(this.job.client.pollingMs, signal)) {
+        const read = await this.#read(signal).catch((error: unknown) => {
+          const isPassing =
+            error instanceof StorageError
+              ? performance.now() < readAt + STORAGE_PATIENCE_MS
+              : error instanceof ConunError && error.code === "CHAIN_UNAVAILABLE";
+          if (!isPassing) throw error;
+          onTrouble?.(error);
+          return sleep(10 * this.job.client.pollingMs, signal);
+        });
+        if (read === undefined) continue;
+        readAt = performance.now();
+        const { view, state } = read;
+        const summary = summaryOf(state);
+        if (summary !== last) yield state;
+        last = summary;
+        if (until === "revealed" && state.tasks.every(({ status }) => status === "ended" || status === "unsolved"))
+          return;
+        if (state.status === "running" || (state.status === "finished" && state.left > 0n)) continue;
+        if (drive && isDone(view.first.state, view.now)) await this.#closeFirst(signal);
+        // The loop's last steps renew the pins and return the gas.
+        if (state.status !== "cancelled") await looping;
+        return;
+      }
+    } finally {
+      over.abort();
+      await driving;
+    }
+  }
+
+  async result(task: number, { signal }: Signal = {}): Promise<TaskResult | undefined> {
+    const { tasks } = await this.state({ signal });
+    const found = tasks[task];
+    if (found === undefined) {
+      throw failure("ARGUMENT_INVALID", `task: ${task} is not one of ${tasks.length}, which are counted from 0.`);
+    }
+    const last = found.segments.at(-1);
+    if (found.status !== "ended" || last === undefined) return undefined;
+    const { job, index } = last;
+    const results = await job.resultsOf(batchOf(job.spec, index), { signal });
+    // A refutation may have replaced the result since the state was read.
+    const result = results?.find((one) => one.index === index && one.root === last.result?.root);
+    const { steps, final } = found;
+    return result && { ...result, index: task, steps, final, ...(job.id !== this.id && { repost: job.id }) };
+  }
+
+  async topUp(amount: bigint, { gas, signal }: Pick<StartLongRunOptions, "gas" | "signal"> = {}): Promise<void> {
+    const { client, spec } = this.job;
+    requireAmounts(amount, gas);
+    await this.#getKey();
+    await requireBalance(client, amount, signal);
+    const { record, balance, held } = await this.#view(signal);
+    if (record.cancelled) {
+      const maxUnconfirmed = record.maxUnconfirmed || DEFAULT_UNCONFIRMED;
+      await writeRecord(this.job, { ...record, maxUnconfirmed, cancelled: false }, signal);
+    }
+    if (gas !== undefined) await sendGas(client, this.account, gas, signal);
+    else await fillGas(client, this.account, await gasFor(client, spec, balance + held + amount, signal), signal);
+    if (amount > 0n) await transfer(client, { to: this.account, amount, signal });
+    await this.handOver({ signal });
+  }
+
+  async cancel(options: DriveOptions & { readonly wait?: boolean | undefined } = {}): Promise<CancelledLongRun> {
+    const { wait = true, signal, onTrouble } = options;
+    const { client, spec } = this.job;
+    requireRequester(this.job);
+    const before = await this.#view(signal);
+    // First, because a relay then returns the money even if the key is lost.
+    if (!before.record.cancelled) await writeRecord(this.job, { ...before.record, cancelled: true }, signal);
+    await this.#closeFirst(signal);
+    await this.#getKey();
+    const view = await this.#view(signal);
+    if (view.balance + view.held > 0n) {
+      await fillGas(client, this.account, gasToEnd(view) * (await getPrices(client, signal)).fee, signal);
+    }
+    await Promise.all([this.#loop({ signal, onTrouble, leaves: !wait }), wait ? this.#settleFirst(signal) : undefined]);
+    const returned = await transferred(this.job, this.account, spec.requester, { fromBlock: before.block + 1, signal });
+    return { returned, reserved: (await this.#view(signal)).held };
+  }
+
+  #jobsOf(client: Client): RunJobs {
+    return new RunJobs(client, this.job, this.account, (posted) => this.#parts.jobOf(client, posted));
+  }
+
+  async #getKey(): Promise<Hex> {
+    requireRequester(this.job);
+    const key = this.#key ?? (await this.#deriveKey());
+    requireAccount(this.job, key, this.account);
+    this.#key = key;
+    return key;
+  }
+
+  #view(signal: AbortSignal | undefined): Promise<RunView> {
+    return this.#inTurn(() => this.#jobs.read(signal));
+  }
+
+  async #read(signal: AbortSignal | undefined): Promise<{ view: RunView; state: LongRunState }> {
+    const view = await this.#view(signal);
+    const chains = await this.#chains.read(view, signal);
+    const state = this.#states.get(chains) ?? (await stateOf(this.job.client, view, chains, signal));
+    this.#states.set(chains, state);
+    return { view, state };
+  }
+
+  async #loop(options: LoopOptions): Promise<void> {
+    const client = await clientOfKey(this.job.client, await this.#getKey());
+    try {
+      await new Loop(this.#jobsOf(client), this.#chains, this.#parts.storages, options).run();
+    } finally {
+      await client.close();
+    }
+  }
+
+  /** Leaves the run to a relay for as long as one takes it, and runs the loop here otherwise. */
+  async #keepDriven(options: DriveOptions, onLoop: (loop: Promise<void>) => unknown): Promise<void> {
+    const { signal, onTrouble } = options;
+    const isRelayed = (): Promise<boolean> =>
+      this.handOver(options).catch((error: unknown) => {
+        signal?.throwIfAborted();
+        onTrouble?.(error);
+        return false;
+      });
+    for (; ; await sleep(HAND_OVER_MS, signal)) if (!(await isRelayed())) await onLoop(this.#loop(options));
+  }
+
+  async #closeFirst(signal: AbortSignal | undefined): Promise<void> {
+    const { client } = this.job;
+    await closeOnce(client, await this.job.state({ signal }), { signal });
+    await refundAll(client, await this.job.state({ signal }), { signal });
+  }
+
+  async #settleFirst(signal: AbortSignal | undefined): Promise<void> {
+    const settling = new Settling(this.job.client, { signal });
+    for (; ; await nextLook(this.job.client.pollingMs, signal)) {
+      const { first, now } = await this.#view(signal);
+      if (isDone(first.state, now)) return this.#closeFirst(signal);
+      await settling.moveOn(first.state, now);
+    }
+  }
+}
+
+function summaryOf({ status, paused, tasks, spent, left, jobs }: LongRunState): string {
+  const ofTasks = tasks.map(({ status, problem, segments }) => {
+    const final = segments.filter(({ result }) => result?.final).length;
+    return [status, problem, segments.length, final, segments.at(-1)?.result?.root];
+  });
+  return [status, paused?.reason, spent, left, jobs.length, ofTasks].join();
+}
+
+/** Wei of CON that one account has sent another, since the job was posted unless a block is given. */
+async function transferred(
+  job: Job,
+  from: Address,
+  to: Address,
+  { fromBlock, signal }: Signal & { readonly fromBlock?: number },
+): Promise<bigint> {
+  const { postedBlock, block: toBlock } = await job.state({ signal });
+  const span = { fromBlock: fromBlock ?? postedBlock, toBlock, signal };
+  let total = 0n;
+  for await (const { value } of eventsNamed(job.client, "token", ["Transfer"], [[from], [to]], span)) total += value;
+  return total;
+}
+
+function requireRequester({ client, id, spec }: Job): void {
+  if (sameAddress(signing(client).address, spec.requester)) return;
+  throw failure("ARGUMENT_INVALID", `Only ${spec.requester}, who posted job ${id}, controls its long run.`);
+}
+
+function requireAccount({ id }: Job, key: Hex, account: Address): void {
+  if (sameAddress(accountOfKey(key), account)) return;
+  throw failure("RUN_KEY_INVALID", `The long run ${id} was started with another key: its account is ${account}.`);
+}
+
+function requireAmounts(con: bigint, gas: bigint | undefined): void {
+  if (con < 0n || (gas ?? 0n) < 0n) throw failure("AMOUNT_INVALID", "The funds of a long run cannot be negative.");
+}
+
+/** Throws `ARGUMENT_INVALID` for a job that later jobs cannot continue. */
+export function requireContinuable({ id, spec }: Job): void {
+  const { tasks, batchSize } = LONG_RUN_LIMITS;
+  const reasons = [
+    spec.project !== ZERO_HASH && "it belongs to a research project",
+    spec.callback !== NOBODY && "it has a callback",
+    spec.taskCount > tasks && `it has more than ${tasks} tasks`,
+    Math.min(spec.batchSize, Number(spec.taskCount)) > batchSize && `its batches have more than ${batchSize} tasks`,
+  ];
+  const reason = reasons.find((one) => one !== false);
+  if (reason !== undefined) throw failure("ARGUMENT_INVALID", `Job ${id} cannot start a long run: ${reason}.`);
+}

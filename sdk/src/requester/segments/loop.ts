@@ -1,0 +1,193 @@
+import { sleep } from "../../abort.ts";
+import { transfer } from "../../client/actions/token.ts";
+import { ConunError } from "../../errors/error.ts";
+import type { JobId } from "../../protocol/primitives.ts";
+import { nextLook } from "../../rpc/poll.ts";
+import type { Storages } from "../../storage/storages.ts";
+import { closeOnce, Settling } from "../settle/settling.ts";
+import { OUTPUTS_KEPT_SECONDS } from "../track/outputs.ts";
+import { isDone } from "../track/progress.ts";
+import type { Chain, Chains } from "./chains.ts";
+import { returnGas } from "./funds.ts";
+import { KEPT_SECONDS, type RunJobs, type RunView } from "./jobs.ts";
+import { Poster } from "./post.ts";
+import { keepRun, takeObsolete } from "./retention.ts";
+import { stateOf } from "./state.ts";
+import type { DriveOptions } from "./types.ts";
+
+export interface LoopOptions extends DriveOptions {
+  /** For a relay: it waits for a top-up while the run is paused, and for a cancellation after a forged link. */
+  readonly stays?: boolean | undefined;
+  /** Ends a cancelled run without waiting for the segments that are running. */
+  readonly leaves?: boolean | undefined;
+  /** Removes content that the run no longer needs. Without it, old checkpoints expire. */
+  readonly release?: ((cid: string) => Promise<void>) | undefined;
+}
+
+const RETRY_MS = { first: 250, longest: 30_000 } as const;
+const RENEW_MS = 3_600_000;
+/** A paused run looks at the chain this many times less often. */
+const PAUSED_PACE = 10;
+
+/**
+ * Takes a long run to its end with the run key. It keeps no state of its own: each step starts from the chain and the stored
+ * links, so it can be killed at any moment, and several can run at once.
+ */
+export class Loop {
+  readonly #jobs: RunJobs;
+  readonly #chains: Chains;
+  readonly #storages: Storages;
+  readonly #options: LoopOptions;
+  readonly #poster: Poster;
+  readonly #over = new AbortController();
+  readonly #signal: AbortSignal;
+  readonly #firstSettling: Settling;
+  /** What runs beside the steps, by name. */
+  readonly #background = new Map<string, Promise<void>>();
+  #renewedAt = -Infinity;
+  /** No view of an earlier block shows what this loop has sent. */
+  #sentAt = 0;
+  #lastStep: { readonly view: RunView; readonly isPaused: boolean } | undefined;
+  #hasFailed = false;
+
+  /** @param jobs With a client that signs with the run key. */
+  constructor(jobs: RunJobs, chains: Chains, storages: Storages, options: LoopOptions) {
+    this.#jobs = jobs;
+    this.#chains = chains;
+    this.#storages = storages;
+    this.#options = options;
+    this.#poster = new Poster(jobs.client, storages, jobs.first, chains.results);
+    this.#signal = AbortSignal.any([this.#over.signal, ...(options.signal ? [options.signal] : [])]);
+    this.#firstSettling = new Settling(jobs.client, { signal: this.#signal });
+  }
+
+  /** Resolves when the money is back, or the run is paused. Throws `SEGMENT_FORGED`, and the signal's reason. */
+  async run(): Promise<void> {
+    const { pollingMs } = this.#jobs.client;
+    try {
+      for (let failures = 0; ; ) {
+        this.#hasFailed = false;
+        const isOver = await this.#step().catch((error: unknown) => {
+          const isForged = error instanceof ConunError && error.code === "SEGMENT_FORGED";
+          if (isForged && this.#options.stays !== true) throw error;
+          this.#trouble(error);
+        });
+        this.#signal.throwIfAborted();
+        if (isOver === true) return;
+        if (this.#hasFailed) {
+          this.#lastStep = undefined;
+          await sleep(Math.min(RETRY_MS.longest, RETRY_MS.first * 2 ** failures++), this.#signal);
+        } else failures = 0;
+        await nextLook(pollingMs * (this.#lastStep?.isPaused ? PAUSED_PACE : 1), this.#signal);
+      }
+    } finally {
+      this.#over.abort();
+      await Promise.all(this.#background.values());
+    }
+  }
+
+  readonly #trouble = (error: unknown): undefined => {
+    this.#hasFailed = true;
+    if (!this.#signal.aborted) this.#options.onTrouble?.(error);
+  };
+
+  /** @returns Whether the loop is over. */
+  async #step(): Promise<boolean> {
+    const signal = this.#signal;
+    const view = await this.#jobs.read(signal);
+    if (view.block < this.#sentAt) return false;
+    for (const { job, isRefunded } of view.later) {
+      if (!isRefunded) this.#beside(`settle ${job.id}`, () => job.settle({ signal }));
+    }
+    if (view.record.cancelled) return this.#refund(view);
+    if (!view.first.isRefunded) this.#beside("settle the first job", () => this.#settleFirst(view));
+    if (view === this.#lastStep?.view) return false;
+
+    const isExpired = view.now > (view.keptUntil ?? Infinity);
+    const chains = await this.#chains.read(view, signal).catch((error: unknown) => {
+      if (!isExpired) throw error;
+    });
+    if (chains === undefined) return this.#refund(view);
+    const { status } = await stateOf(this.#jobs.client, view, chains, signal);
+    if (status === "finished") {
+      await this.#keep(chains, OUTPUTS_KEPT_SECONDS, this.#renewedAt !== Infinity);
+      this.#renewedAt = Infinity;
+      return this.#refund(view);
+    }
+    const heads = chains.flatMap(({ head, isReady }) => (isReady && head ? [head] : []));
+    const postedAt = heads.length === 0 ? undefined : await this.#poster.post(view, heads, signal, this.#trouble);
+    if (postedAt !== undefined) this.#sentAt = postedAt;
+    else if (isExpired) return this.#refund(view);
+
+    const isPaused = status === "paused";
+    const isLeaving = isPaused && this.#options.stays !== true;
+    await this.#keep(chains, KEPT_SECONDS, isLeaving || performance.now() > this.#renewedAt + RENEW_MS);
+    const problem = chains.find(({ task }) => task.problem !== undefined);
+    if (problem === undefined) this.#closeVoid(view, chains);
+    this.#lastStep = problem === undefined ? { view, isPaused } : undefined;
+    return isLeaving;
+  }
+
+  /** Starts work unless it is still running. After a failure a later step starts it again. */
+  #beside(name: string, work: () => Promise<unknown>): void {
+    if (this.#background.has(name)) return;
+    const { pollingMs } = this.#jobs.client;
+    const running = work().then(
+      () => pollingMs,
+      (error: unknown) => {
+        if (!this.#signal.aborted) this.#options.onTrouble?.(error);
+        return 20 * pollingMs;
+      },
+    );
+    const rested = running.then((pauseMs) => sleep(pauseMs, this.#signal)).catch(() => undefined);
+    this.#background.set(
+      name,
+      rested.finally(() => this.#background.delete(name)),
+    );
+  }
+
+  /** Only its requester can close the first job before its deadline. */
+  async #settleFirst({ first: { state }, now }: RunView): Promise<void> {
+    if (!isDone(state, now)) await this.#firstSettling.moveOn(state, now);
+    else if (now >= state.spec.postingDeadline) await closeOnce(this.#jobs.client, state, { signal: this.#signal });
+  }
+
+  /** Closes the jobs that only continue refuted results, so that no further worker is paid for them. */
+  #closeVoid({ later }: RunView, chains: readonly Chain[]): void {
+    const used = new Set<JobId>(chains.flatMap(({ task }) => task.segments.map(({ job }) => job.id)));
+    for (const { job, state } of later) {
+      if (!state.closed && !used.has(job.id))
+        this.#beside(`close ${job.id}`, () => job.leave({ signal: this.#signal }));
+    }
+  }
+
+  /** Releases old checkpoints, and renews the pins of what is still needed. A failure does not hold the run up. */
+  async #keep(chains: readonly Chain[], seconds: number, renews: boolean): Promise<void> {
+    const { first } = this.#jobs;
+    const { release, onTrouble } = this.#options;
+    const report = (error: unknown): void => void (this.#signal.aborted || onTrouble?.(error));
+    for (const cid of takeObsolete(first, chains, this.#poster.stored)) await release?.(cid).catch(report);
+    if (!renews) return;
+    this.#renewedAt = performance.now();
+    await keepRun(first, this.#storages, this.#chains, chains, { seconds, signal: this.#signal }).catch(report);
+  }
+
+  /**
+   * One step of ending the run: closes its jobs, returns its CON, and then its gas. It sends the amounts of the view, so a
+   * top-up that has arrived since stays in the account.
+   */
+  async #refund({ first, later, balance, gas }: RunView): Promise<boolean> {
+    const { client } = this.#jobs;
+    const [to, signal] = [first.state.spec.requester, this.#signal];
+    const open = later.filter(({ state }) => !state.closed);
+    for (const { job } of open) this.#beside(`close ${job.id}`, () => job.leave({ signal }));
+    if (open.length > 0) return false;
+    if (balance > 0n) {
+      this.#sentAt = (await transfer(client, { to, amount: balance, signal })).receipt.blockNumber;
+      return false;
+    }
+    if (!later.every(({ isRefunded }) => isRefunded)) return this.#options.leaves === true;
+    await returnGas(client, to, gas, signal);
+    return true;
+  }
+}

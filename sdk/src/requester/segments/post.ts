@@ -1,0 +1,157 @@
+import { concat, type Hex, linkRoots, tasksRoot, toBytes, toHex } from "@conun/vm";
+import { getJob } from "../../client/actions/market/jobs.ts";
+import { signPermit } from "../../client/actions/token.ts";
+import type { Client } from "../../client/client.ts";
+import { readContract } from "../../client/read.ts";
+import { signing, writeContract } from "../../client/write.ts";
+import { mapAtOnce } from "../../concurrent.ts";
+import { isContractError } from "../../errors/contracts.ts";
+import type { JobSpec } from "../../protocol/market.ts";
+import { encodeInputsIndex, type JobManifest } from "../../storage/codec/manifest.ts";
+import { storageError } from "../../storage/errors.ts";
+import { resumeOutput } from "../../storage/outputs/resume.ts";
+import { publishJobManifest } from "../../storage/publish/objects.ts";
+import type { ResumeChunk } from "../../storage/storage.ts";
+import type { Storages } from "../../storage/storages.ts";
+import type { Job } from "../job.ts";
+import { saltOf } from "../submit/key.ts";
+import { expectedOf, gameSeconds } from "../submit/prepare.ts";
+import type { Head } from "./chains.ts";
+import { costOf, getPrices, shortageOf } from "./funds.ts";
+import { KEPT_SECONDS, type RunView } from "./jobs.ts";
+import { describeLinks, encodeLinks, type Link } from "./links.ts";
+import type { RunResults } from "./results.ts";
+
+/** Tasks of one later job at most. */
+const MAX_GROUP = 256;
+const LEAST_MATCH_SECONDS = 60;
+const CHUNKS_AT_ONCE = 2;
+
+interface Input extends Link, ResumeChunk {
+  readonly root: Hex;
+}
+
+/** What later jobs take from the first one. */
+interface Template {
+  readonly manifest: JobManifest;
+  readonly matchSeconds: number;
+  readonly gameSeconds: number;
+}
+
+/** Posts suspended tasks as the next job of their run, with the run key. */
+export class Poster {
+  /** CIDs of the chunks that it has made, by their checkpoint's output root, and of their bundles, by result root. */
+  readonly stored: Map<Hex, string> = new Map();
+  readonly #client: Client;
+  readonly #storages: Storages;
+  readonly #first: Job;
+  readonly #results: RunResults;
+  #template: Template | undefined;
+
+  constructor(client: Client, storages: Storages, first: Job, results: RunResults) {
+    this.#client = client;
+    this.#storages = storages;
+    this.#first = first;
+    this.#results = results;
+  }
+
+  /**
+   * Posts as many of these tasks as the account can pay for, unless it has posted a job since the view's block.
+   *
+   * @param onTrouble Called for a checkpoint that cannot be resumed now. The others are posted without it.
+   * @returns The block of the posting.
+   */
+  async post(
+    view: RunView,
+    heads: readonly Head[],
+    signal: AbortSignal,
+    onTrouble: (error: unknown) => void,
+  ): Promise<number | undefined> {
+    const [client, { spec: first, id: run }] = [this.#client, this.#first];
+    const { storage, providers } = this.#storages;
+    const { address: requester, tx } = signing(client);
+    const prices = await getPrices(client, signal);
+    if (shortageOf(view, prices) !== undefined) return undefined;
+    let count = Math.min(MAX_GROUP, heads.length);
+    while (costOf(first, count, prices).tiedUp > view.balance) count--;
+
+    this.#template ??= await this.#readTemplate(signal);
+    const { manifest, matchSeconds, gameSeconds } = this.#template;
+    const draft = { ...first, requester, terms: prices.terms.number, postingDeadline: view.now + matchSeconds };
+    const { ends } = expectedOf(client, draft, "", gameSeconds);
+    const keeping = { until: Math.max(ends, Math.ceil(Date.now() / 1000) + KEPT_SECONDS), signal };
+    const inputs: Input[] = [];
+    for (let from = 0; inputs.length < count && from < heads.length; ) {
+      const some = heads.slice(from, from + count - inputs.length);
+      from += some.length;
+      const made = await mapAtOnce(CHUNKS_AT_ONCE, some, (head) =>
+        this.#inputOf(head, { ...keeping, providers }).catch(onTrouble),
+      );
+      inputs.push(...made.filter((input) => input !== undefined));
+    }
+    if (inputs.length === 0) return undefined;
+
+    const chunks = inputs.map(({ cid, size, root }) => ({ cid, size, root }));
+    const index = encodeInputsIndex({
+      kind: "conun/inputs",
+      version: 1,
+      taskCount: chunks.length,
+      chunkTasks: 1,
+      chunks,
+    });
+    const [stored, links] = await Promise.all([storage.put(index, keeping), storage.put(encodeLinks(inputs), keeping)]);
+    const described = { description: describeLinks(run, links.cid), inputs: { cid: stored.cid, size: stored.size } };
+    const { cid, hint, digest } = await publishJobManifest({ ...manifest, ...described }, storage, keeping);
+    const spec: JobSpec = {
+      ...draft,
+      salt: saltOf(requester, `segments:${run}:${view.later.length}`),
+      tasksRoot: toHex(tasksRoot(concat(chunks.map(({ root }) => toBytes(root))))),
+      taskCount: BigInt(chunks.length),
+      budget: costOf(first, chunks.length, prices).tiedUp,
+      manifestDigest: digest,
+    };
+    await storage.expectOutputs?.(expectedOf(client, spec, cid, gameSeconds), { signal });
+
+    // Each posting uses up the permit number that the account had at the view's block. So of all processes that have seen the
+    // same jobs only one can post, and no process can post without having seen them all.
+    await tx.topUp?.(spec.budget, signal);
+    const nonce = await readContract(client, "token", "nonces", [requester], { block: view.block, signal });
+    const permit = await signPermit(client, { spender: client.deployment.market, amount: spec.budget, nonce, signal });
+    try {
+      const { receipt } = await writeContract(
+        client,
+        "market",
+        "postWithPermit",
+        { spec, hint, ...permit },
+        { signal },
+      );
+      return receipt.blockNumber;
+    } catch (error) {
+      if (isContractError(error, "ERC20InsufficientAllowance", "JobAlreadyPosted")) return undefined;
+      throw error;
+    }
+  }
+
+  async #readTemplate(signal: AbortSignal): Promise<Template> {
+    const { id: jobId, spec } = this.#first;
+    const [manifest, { postedAt }, seconds] = await Promise.all([
+      this.#first.manifest({ signal }),
+      getJob(this.#client, { jobId, signal }),
+      gameSeconds(this.#client, spec, signal),
+    ]);
+    const matchSeconds = Math.max(LEAST_MATCH_SECONDS, spec.postingDeadline - postedAt);
+    return { manifest, matchSeconds, gameSeconds: seconds };
+  }
+
+  async #inputOf({ state, candidate, leaf }: Head, options: Parameters<typeof resumeOutput>[2]): Promise<Input> {
+    const { cid: bundle, leaves } = await this.#results.bundle(state, candidate);
+    const position = leaf.taskIndex - Number(candidate.batch.firstTask);
+    const chunk = await resumeOutput(this.#storages.storage, { bundle, position }, options);
+    const { outputRoot, inputRoot } = linkRoots(leaf.outputLength, toBytes(chunk.parts));
+    if (toHex(outputRoot) !== toHex(leaf.outputRoot)) {
+      throw storageError("STORAGE_WRONG_ROOT", `The storage did not resume output ${position} of ${bundle}.`);
+    }
+    this.stored.set(toHex(outputRoot), chunk.cid).set(candidate.root, bundle);
+    return { ...chunk, jobId: state.jobId, leaves, position, root: toHex(inputRoot) };
+  }
+}

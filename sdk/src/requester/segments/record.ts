@@ -1,0 +1,36 @@
+// What a requester states on the chain about a long run (docs/design/formats.md, section 15). It is stored as the requester's
+// CON allowance for an address that nobody controls, so it needs no contract of its own and only the requester can change it.
+import { concat, keccak, toBytes, toHex } from "@conun/vm";
+import { approve, getAllowance } from "../../client/actions/token.ts";
+import type { ReadOptions } from "../../client/read.ts";
+import { type Address, address, type JobId } from "../../protocol/primitives.ts";
+import type { Job } from "../job.ts";
+
+export interface RunRecord {
+  readonly account: Address;
+  readonly maxUnconfirmed: number;
+  readonly cancelled: boolean;
+}
+
+type FirstJob = Pick<Job, "id" | "spec" | "client">;
+
+function spenderOf(id: JobId): Address {
+  return address(toHex(keccak(concat([new TextEncoder().encode("conun/v1/long-run"), toBytes(id)])).subarray(12)));
+}
+
+/** The record of the run that starts with a job; undefined if there is none. */
+export async function readRecord({ client, id, spec }: FirstJob, options: ReadOptions): Promise<RunRecord | undefined> {
+  const word = await getAllowance(client, { ...options, owner: spec.requester, spender: spenderOf(id) });
+  if (word === 0n) return undefined;
+  return {
+    account: address(`0x${BigInt.asUintN(160, word).toString(16).padStart(40, "0")}`),
+    maxUnconfirmed: Number(BigInt.asUintN(16, word >> 160n)),
+    cancelled: word >> 176n !== 0n,
+  };
+}
+
+/** Writes the record with the signer of the job's client, which must be its requester. */
+export async function writeRecord({ client, id }: FirstJob, record: RunRecord, signal?: AbortSignal): Promise<void> {
+  const amount = BigInt(record.account) | (BigInt(record.maxUnconfirmed) << 160n) | (BigInt(record.cancelled) << 176n);
+  await approve(client, { spender: spenderOf(id), amount, signal });
+}

@@ -1,0 +1,125 @@
+import type { ResultLeaf } from "@conun/vm";
+import type { Address, Hex, JobId, ResultRoot } from "../../protocol/primitives.ts";
+import type { Job } from "../job.ts";
+import type { TaskResult } from "../track/outputs.ts";
+
+export interface LongRunOptions {
+  /**
+   * A secret of 32 bytes from which the run key is derived. Only needed for a signer that is a contract, or that signs the same
+   * message differently each time. Keep it: without it the run's money cannot be taken back.
+   */
+  readonly key?: Hex | undefined;
+  readonly signal?: AbortSignal | undefined;
+}
+
+export interface StartLongRunOptions extends LongRunOptions {
+  /** Wei of CON for the segments after the first. What is not spent comes back. */
+  readonly budget: bigint;
+  /** Wei of the native token for their transactions. By default, enough for the segments that the budget pays, up to 2,000. */
+  readonly gas?: bigint | undefined;
+  /** Segments of one task that may be unconfirmed at a time, 1 to 65,535. Those after a refuted one are still paid. Default: 32. */
+  readonly maxUnconfirmed?: number | undefined;
+}
+
+export interface DriveOptions {
+  /** Stops waiting. The run continues if a relay has it. */
+  readonly signal?: AbortSignal | undefined;
+  /** Called with a failure after which the step is tried again. */
+  readonly onTrouble?: ((error: unknown) => void) | undefined;
+}
+
+export interface FollowOptions extends DriveOptions {
+  /** `revealed`: until every task has ended. `final`, the default: until all results are final and the CON is back. */
+  readonly until?: "revealed" | "final" | undefined;
+  /** Hands the run to the relay, or else drives it in this process, and closes the first job. Needs the requester's signer. */
+  readonly drive?: boolean | undefined;
+}
+
+/** One task of one job, as a part of a long task. */
+export interface Segment {
+  readonly job: Job;
+  /** Index of the task in that job. */
+  readonly index: number;
+  /** Undefined until a worker has revealed one. */
+  readonly result?: { readonly root: ResultRoot; readonly leaf: ResultLeaf; readonly final: boolean } | undefined;
+}
+
+/** A task of the first job, with the verified chain of segments that continue it. */
+export interface LongTask {
+  readonly index: number;
+  /** `suspended`: its next segment is not posted yet. `unsolved`: it will get no result. */
+  readonly status: "running" | "suspended" | "ended" | "unsolved";
+  /** Whether it has ended, and all its segments are final. */
+  readonly final: boolean;
+  readonly steps: bigint;
+  readonly segments: readonly Segment[];
+  /** Why the outputs that were revealed for its last segment cannot be read. */
+  readonly problem?: string | undefined;
+}
+
+/** What a paused run lacks. */
+export interface Pause {
+  readonly reason: "budget" | "gas";
+  /** Wei of CON, or of the native token, that are missing for the next segment of one task. */
+  readonly needed: bigint;
+  /** Unix seconds until which the checkpoints are kept. The relay then returns what is left. */
+  readonly keptUntil: number;
+}
+
+export interface LongRunState {
+  /** `finished`: every task is final or unsolved. */
+  readonly status: "running" | "paused" | "cancelled" | "finished";
+  readonly paused?: Pause | undefined;
+  readonly tasks: readonly LongTask[];
+  /** Revealed segments and their steps, without those that follow a refuted one. */
+  readonly segments: number;
+  readonly steps: bigint;
+  /** Wei of CON that were paid, by the first job too. */
+  readonly spent: bigint;
+  /** Wei of CON in the run's account and in its jobs, without the first job. */
+  readonly left: bigint;
+  /** Wei of the native token in the run's account. */
+  readonly gas: bigint;
+  /** All jobs in the order of their posting, from the first one. */
+  readonly jobs: readonly Job[];
+}
+
+export interface CancelledLongRun {
+  /** Wei of CON that went back from the run's account during the call. */
+  readonly returned: bigint;
+  /** Wei of CON that running segments still hold. The relay returns what they leave, and so does another `cancel`. */
+  readonly reserved: bigint;
+}
+
+/** A job of a resumable program, and the jobs that continue its suspended tasks. */
+export interface LongRun {
+  /** The id of the first job. */
+  readonly id: JobId;
+  readonly job: Job;
+  /** The account of the run key, which holds the budget and posts the later segments. */
+  readonly account: Address;
+  /** What the last `handOver` returned. */
+  readonly relayed: boolean;
+  /**
+   * Gives the run key to the storage service's relay. It can be repeated.
+   *
+   * @returns False if the service has no relay, refuses the run, or is not reached over a connection that protects the key.
+   */
+  handOver(options?: DriveOptions): Promise<boolean>;
+  /** Posts and settles segments in this process until the run is paused, or over and refunded. A relay may do so too. */
+  drive(options?: DriveOptions): Promise<LongRunState>;
+  /** Reads and verifies the run. Throws `SEGMENT_FORGED`, `STORAGE_*`, `CHAIN_UNAVAILABLE`. */
+  state(options?: Pick<DriveOptions, "signal">): Promise<LongRunState>;
+  /** The state, now and after each change. It also ends when the run is paused or cancelled. Throws `SEGMENT_FORGED`, `STORAGE_*`. */
+  follow(options?: FollowOptions): AsyncGenerator<LongRunState, void, undefined>;
+  /** The result of a task's last segment, with the steps of all of them; undefined unless the task has ended. */
+  result(task: number, options?: Pick<DriveOptions, "signal">): Promise<TaskResult | undefined>;
+  /** Adds wei of CON, and gas for them. A paused or cancelled run continues from its checkpoints. */
+  topUp(amount: bigint, options?: Pick<StartLongRunOptions, "gas" | "signal">): Promise<void>;
+  /**
+   * Closes all jobs, and returns CON and gas to the requester. It needs neither the relay nor the storage service.
+   *
+   * @param options `wait`: whether to wait until running segments are settled. Default: true.
+   */
+  cancel(options?: DriveOptions & { readonly wait?: boolean | undefined }): Promise<CancelledLongRun>;
+}
