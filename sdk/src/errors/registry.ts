@@ -202,6 +202,10 @@ export const sdkErrors = {
       "A task that was run here did not end within the 2^40 steps that the market allows.",
       "Look for an infinite loop. If the task is just long, split it into several inputs. To post anyway, and have such tasks cut off and paid, pass `--seconds 300`.",
     ],
+    REQUIREMENTS_UNMET: [
+      "A Python script's requirements cannot be packed with it.",
+      "Each package needs a pure-Python wheel on your index: native code and source distributions cannot be used.",
+    ],
     SCRIPT_INVALID: ["A script, or what it imports, cannot be read.", "Fix the error in the message."],
     PROGRAM_REFUSED: [
       "The machine does not run this program.",

@@ -14,7 +14,7 @@ import type { NamedProgram } from "../requester/plan/program.ts";
 import { ENGINES, SCIENCE } from "./engines.ts";
 import { withData } from "./files.ts";
 import { packPlaces } from "./places.ts";
-import { pythonNeeds } from "./python-needs.ts";
+import { type PythonPackages, pythonNeeds } from "./python-needs.ts";
 import { decodeText, encodingOf } from "./text.ts";
 
 /** Languages by the endings of scripts' names. */
@@ -61,6 +61,8 @@ export interface ScriptOptions {
   readonly files?: ReadonlyMap<string, Uint8Array> | undefined;
   /** What a script in Python or Ruby imports of its own: files that it finds beside itself, by their paths there. */
   readonly modules?: ReadonlyMap<string, Uint8Array> | undefined;
+  /** The packages that a script in Python requires. */
+  readonly required?: PythonPackages | undefined;
   /**
    * Puts a script in JavaScript or TypeScript and what it imports into one text. Without it, a script has nothing but
    * what its engine brings.
@@ -95,9 +97,14 @@ export async function programOf({ name, bytes }: NamedProgram, options: ScriptOp
     return { bytes: data.size === 0 ? bytes : packProgram(bytes, { files: withData(data) }), name };
   const { source, map, packages = new Map() } = await sourceOf(language, name, bytes, options.bundle);
   const places = map === undefined ? undefined : await packPlaces(map, name);
-  const script = { name, source, places, files: new Map([...modules, ...packages, ...withData(data)]) };
+  const script = {
+    name,
+    source,
+    places,
+    files: new Map([...(options.required?.files ?? []), ...modules, ...packages, ...withData(data)]),
+  };
   const { science = [], imports = [...packages.keys()].map((path) => `/${path}`) } =
-    language === "python" ? pythonNeeds(source, modules, data.keys()) : {};
+    language === "python" ? pythonNeeds(source, modules, data.keys(), options.required) : {};
   if (science.length > 0 && options.science !== undefined) {
     const engine = { engine: "science", version: SCIENCE.wheel.sha256, ...(await options.science()) } as const;
     return { bytes: await snapshotScript({ ...script, ...engine, imports }, preparer), name };

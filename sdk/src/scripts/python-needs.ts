@@ -1,5 +1,5 @@
 import { SCIENCE } from "./engines.ts";
-import { pythonImports } from "./python-imports.ts";
+import { type PythonImport, pythonImports } from "./python-imports.ts";
 import { decodeText } from "./text.ts";
 
 /** What a script in Python needs of its engine. */
@@ -10,33 +10,56 @@ export interface PythonNeeds {
   readonly imports: readonly string[];
 }
 
+/** The packages that a script's requirements add. */
+export interface PythonPackages {
+  /** By their paths beside the script. */
+  readonly files: ReadonlyMap<string, Uint8Array>;
+  /** What they import when the script imports them. */
+  readonly imports: readonly PythonImport[];
+  /** The distributions that they need of the engine with numpy. */
+  readonly provided: readonly string[];
+}
+
 /** Of the standard library, what works with that engine alone: pools, time zones, `.xz`. */
 const STANDARD = ["concurrent", "multiprocessing", "zoneinfo", "lzma"];
 
 /** More are left to the script. */
 const MOST_IMPORTS = 500;
 
+export const rootOf = (module: string): string => module.split(".", 1)[0] as string;
+
 /**
+ * What a script imports, apart from what comes with it.
+ *
  * @param modules The files beside it that it imports, by their paths.
  * @param data Paths of what it finds below `/data`.
  */
-export function pythonNeeds(
+export function foreignImports(
   source: Uint8Array,
   modules: ReadonlyMap<string, Uint8Array>,
   data: Iterable<string>,
-): PythonNeeds {
+  packages?: PythonPackages,
+): PythonImport[] {
   const nameOf = (path: string): string => path.replace(/\/.*|\.py$/, "");
   const isCode = (path: string): boolean => /^[^/]+(\/__init__)?\.py$/.test(path);
-  const own = new Set(["", ...[...modules.keys(), ...[...data].filter(isCode)].map(nameOf)]);
-  const rootOf = (module: string): string => module.split(".", 1)[0] as string;
+  const own = new Set([
+    "",
+    ...[...modules.keys(), ...(packages?.files.keys() ?? []), ...[...data].filter(isCode)].map(nameOf),
+  ]);
   const all = [source, ...modules.values()].flatMap((bytes) => pythonImports(decodeText(bytes)));
-  const others = all.filter(({ module }) => !own.has(rootOf(module)));
+  return [...all, ...(packages?.imports ?? [])].filter(({ module }) => !own.has(rootOf(module)));
+}
+
+/** Takes the arguments of {@link foreignImports}. */
+export function pythonNeeds(...script: Parameters<typeof foreignImports>): PythonNeeds {
+  const [others, provided = []] = [foreignImports(...script), script[3]?.provided];
   const roots = others.filter(({ place }) => place !== "tried").map(({ module }) => rootOf(module));
   const imports = others
     .filter(({ module, place }) => place === "top" && module !== "__future__" && module !== "__main__")
     .flatMap(({ module, names }) => (names.length === 0 ? [module] : names.map((name) => `${module}:${name}`)));
+  const science = roots.filter((root) => SCIENCE.packages.includes(root) || STANDARD.includes(root));
   return {
-    science: [...new Set(roots)].filter((root) => SCIENCE.packages.includes(root) || STANDARD.includes(root)),
+    science: [...new Set([...science, ...provided])],
     imports: [...new Set(imports)].slice(0, MOST_IMPORTS),
   };
 }

@@ -23,6 +23,7 @@ export const LANGUAGES = ["javascript", "python", "ruby"] as const;
 export interface SourceOptions {
   readonly files?: string | undefined;
   readonly snapshot?: boolean | undefined;
+  readonly requirements?: string | false | undefined;
   readonly lang?: (typeof LANGUAGES)[number] | undefined;
 }
 
@@ -31,6 +32,11 @@ export function addSourceOptions(command: Command): Command {
   return command
     .option("--files <folder>", "folder or file that the program can read under /data")
     .option("--no-snapshot", "start the script engine and run imports in every task, instead of using a snapshot")
+    .option(
+      "--requirements <file>",
+      "a Python script's requirements (default: its PEP 723 header, or the requirements.txt next to it)",
+    )
+    .option("--no-requirements", "ignore a Python script's requirements")
     .addOption(
       new Option(
         "--lang <language>",
@@ -47,7 +53,7 @@ export function addSourceOptions(command: Command): Command {
 export async function readProgram(
   { out, signal }: Pick<Context, "out" | "signal">,
   place: string,
-  { files, lang, snapshot }: SourceOptions = {},
+  { files, lang, snapshot, requirements }: SourceOptions = {},
   onModules?: BuildOptions["onModules"],
 ): Promise<NamedProgram> {
   if (lang === undefined && SOURCES.test(place)) {
@@ -62,6 +68,7 @@ export async function readProgram(
     files,
     language: lang,
     snapshot,
+    requirements,
     onFetch: ({ name, version }) => out.note(`downloading ${name} (${version}), once for this machine`),
     onModules: (paths) => {
       onModules?.(paths);
@@ -98,12 +105,13 @@ export async function programAt(
   context: Pick<Context, "out" | "signal">,
   place: string,
   options: SourceOptions = {},
+  onModules?: BuildOptions["onModules"],
 ): Promise<NamedProgram | string> {
   if (!/^https?:/.test(place)) {
     const language = options.lang ?? languageOf(place);
     const what = language === undefined ? "preparing the program and its files" : "packing the script with its engine";
     const hasLargeEngine = language === "python" || language === "ruby";
-    return doing(context.out, what, hasLargeEngine, () => readProgram(context, place, options));
+    return doing(context.out, what, hasLargeEngine, () => readProgram(context, place, options, onModules));
   }
   if (options.files === undefined && options.lang === undefined) return place;
   throw cliError("USAGE", "Files and scripts can be packed only with a local program, not with a URL.", {

@@ -1,7 +1,7 @@
 import { readFile, stat } from "node:fs/promises";
 import { dirname, join, posix } from "node:path";
 import type { ScriptLanguage } from "@conun/vm/pack";
-import { pythonImports } from "../../scripts/python-imports.ts";
+import { type PythonImport, pythonImports } from "../../scripts/python-imports.ts";
 import { decodeText } from "../../scripts/text.ts";
 
 /** Paths below the script's folder that a file may import, with `/` between names. @param path That of the file itself. */
@@ -9,9 +9,10 @@ type Imports = (text: string, path: string) => readonly string[];
 
 const REQUIRE_RELATIVE = /^[^#\n]*\brequire_relative[ \t(]+["']([^"'\n]+)["']/gm;
 
-const pythonFiles: Imports = (text, path) => {
+/** The paths that these statements of the file at `path` may load. */
+export function pythonPaths(imports: readonly PythonImport[], path: string): string[] {
   // What is taken from a package may be a module of it.
-  const modules = pythonImports(text).flatMap(({ module, names }) => [
+  const modules = imports.flatMap(({ module, names }) => [
     module,
     ...names.map((name) => `${module}${module.endsWith(".") ? "" : "."}${name}`),
   ]);
@@ -22,7 +23,9 @@ const pythonFiles: Imports = (text, path) => {
     const places = parts.map((_, last) => posix.join(base, ...parts.slice(0, last + 1)));
     return places.flatMap((place) => [`${place}.py`, posix.join(place, "__init__.py")]);
   });
-};
+}
+
+const pythonFiles: Imports = (text, path) => pythonPaths(pythonImports(text), path);
 
 const rubyImports: Imports = (text, path) =>
   [...text.matchAll(REQUIRE_RELATIVE)].map(([, name = ""]) => posix.join(path, "..", name.replace(/(\.rb)?$/, ".rb")));

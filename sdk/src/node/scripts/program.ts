@@ -7,8 +7,11 @@ import { pinBy } from "../../pinning.ts";
 import type { NamedProgram } from "../../requester/plan/program.ts";
 import { withData } from "../../scripts/files.ts";
 import { languageOf, programOf } from "../../scripts/program.ts";
+import { foreignImports, type PythonPackages } from "../../scripts/python-needs.ts";
+import { decodeText } from "../../scripts/text.ts";
 import type { Following } from "../packages/progress.ts";
 import { pinCached } from "../pin-cached.ts";
+import { findDeclaration } from "../requirements/declared.ts";
 import { reviewBundle, reviewSources } from "../upload/sources.ts";
 import { type EngineOptions, engineOf } from "./engines.ts";
 import { readFiles } from "./folder.ts";
@@ -21,6 +24,11 @@ export interface BuildOptions extends EngineOptions, Following {
   readonly files?: string | undefined;
   /** Language of a script whose name does not tell; with it the place may be the script's text itself. */
   readonly language?: ScriptLanguage | undefined;
+  /**
+   * Where the requirements of a script in Python are declared: a requirements file, a folder with a requirements.txt, or
+   * another script. Default: the script's PEP 723 header, or else the requirements.txt beside it. `false` ignores them.
+   */
+  readonly requirements?: string | false | undefined;
   /** Called with the files beside a script or a source that it imports, if there are any: they go with it. */
   readonly onModules?: ((paths: readonly string[]) => void) | undefined;
   /** Whether scripts in Python and JavaScript begin with their engine started; true if left out. With numpy they always do. */
@@ -41,7 +49,7 @@ const NAMES: Readonly<Record<ScriptLanguage, string>> = {
  *
  * @param place A path or a name, or a script's text if its language is given.
  * @throws ConunError `PROGRAM_UNREADABLE`, `ENGINE_MISSING`, `PACKAGE_MISSING`, `FILES_UNREADABLE`, `SCRIPT_INVALID`,
- *   `COMPILE_FAILED`, `CACHE_UNWRITABLE`, `PROGRAM_REFUSED`.
+ *   `COMPILE_FAILED`, `CACHE_UNWRITABLE`, `PROGRAM_REFUSED`, `REQUIREMENTS_UNMET`.
  *
  * @example
  * const program = await buildProgram("fit.py", { files: "reference" });
@@ -71,14 +79,34 @@ export async function buildProgram(place: string, options: BuildOptions = {}): P
   const modules = found && written && (await modulesBeside({ path, bytes: found, language: written }, files));
   if (modules !== undefined && modules.size > 0) options.onModules?.([...modules.keys()]);
   if (found && written) await reviewSources(dirname(path), [source.name, ...(modules?.keys() ?? [])], options);
+  const required =
+    written === "python" ? await requiredBy(found && path, source.bytes, modules, files, options) : undefined;
   return programOf(source, {
-    ...{ language, files, modules, snapshot },
+    ...{ language, files, modules, required, snapshot },
     engine: (needed) => engineOf(needed, options),
     science: async () => (await import("./science.ts")).scienceFiles(options),
     preparer: nodePreparer(options),
     bundle: async (name, text) =>
       reviewBundle(name, text, await bundled(found === undefined ? name : path, text), options),
   });
+}
+
+/** @param path Undefined for a script that was given as text. */
+async function requiredBy(
+  path: string | undefined,
+  script: Uint8Array,
+  modules: ReadonlyMap<string, Uint8Array> | undefined,
+  data: ReadonlyMap<string, Uint8Array>,
+  options: BuildOptions,
+): Promise<PythonPackages | undefined> {
+  const { requirements } = options;
+  if (requirements === false) return undefined;
+  const declared = await (requirements === undefined
+    ? findDeclaration(path ?? NAMES.python, decodeText(script))
+    : findDeclaration(requirements));
+  if (declared === undefined || (declared.isImplicit && (requirements ?? path) === undefined)) return undefined;
+  const { packagesFor } = await import("../requirements/packages.ts");
+  return packagesFor(declared, foreignImports(script, modules ?? new Map(), data.keys()), options);
 }
 
 const filesOf = async (options: BuildOptions): Promise<Map<string, Uint8Array>> =>

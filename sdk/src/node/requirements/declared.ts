@@ -1,0 +1,82 @@
+/** Finds and reads a script's requirements: its PEP 723 header, or a requirements.txt. */
+import { readFile, stat } from "node:fs/promises";
+import { dirname, join, resolve } from "node:path";
+import { failure } from "../../errors/failure.ts";
+import { decodeText } from "../../scripts/text.ts";
+
+export interface Declaration {
+  readonly path: string;
+  /** The TOML of a script's header. Without it, the file is a requirements file. */
+  readonly header?: string;
+  /** Whether the file was only found nearby, so that it may describe another environment than the job's. */
+  readonly isImplicit: boolean;
+}
+
+export interface Requirement {
+  /** Normalized. Undefined for a folder or URL that does not tell. */
+  readonly name: string | undefined;
+  /** As pip reads it, without hashes. */
+  readonly text: string;
+  /** As `ALGORITHM:HEX`. If there are any, the wheel must have one of them. */
+  readonly hashes: readonly string[];
+}
+
+export interface Requirements {
+  readonly listed: readonly Requirement[];
+  /** Lines with options for pip, such as its index. */
+  readonly options: readonly string[];
+}
+
+const HEADER = /^# \/\/\/ script\r?\n((?:#(?: .*)?\r?\n)+)# \/\/\/\r?$/m;
+const HASH = /\s--hash[ =](\S+)/g;
+const MAX_NESTING = 20;
+
+export const normalized = (name: string): string => name.toLowerCase().replace(/[-_.]+/g, "-");
+
+/**
+ * @param place A script, a folder or a requirements file.
+ * @param script The text of the script at that place, if it has been read.
+ */
+export async function findDeclaration(place: string, script?: string): Promise<Declaration | undefined> {
+  const path = resolve(place);
+  const found = await stat(path).catch(() => undefined);
+  const text = script ?? (found?.isDirectory() ? "" : await textAt(path));
+  if (script === undefined && !found?.isDirectory() && !path.endsWith(".py")) return { path, isImplicit: false };
+  const header = HEADER.exec(text)?.[1]?.replace(/^# ?/gm, "");
+  if (header !== undefined) return { path, header, isImplicit: false };
+  const beside = join(found?.isDirectory() ? path : dirname(path), "requirements.txt");
+  const isThere = found !== undefined && (await stat(beside).catch(() => undefined))?.isFile() === true;
+  return isThere ? { path: beside, isImplicit: true } : undefined;
+}
+
+export function requirementOf(line: string): Requirement {
+  const text = line.replace(HASH, "").trim();
+  const name = /^(\w[\w.-]*)\s*(?:$|[[(<>=!~;@])/.exec(text)?.[1];
+  const wheel = /([^/\\@\s-]+)-[^/\\]*\.whl\b/.exec(text)?.[1];
+  const either = wheel ?? name;
+  return { name: either && normalized(either), text, hashes: [...line.matchAll(HASH)].map(([, hash = ""]) => hash) };
+}
+
+/** Reads a requirements file and those that it includes. Editable projects are left out: they have no wheel. */
+export async function readRequirements(path: string, depth = 0): Promise<Requirements> {
+  if (depth > MAX_NESTING) throw failure("REQUIREMENTS_UNMET", `${path} includes itself.`, { hint: "Fix the file." });
+  const [listed, options]: [Requirement[], string[]] = [[], []];
+  const text = (await textAt(path)).replace(/(^|\s)#.*/gm, "").replace(/\\\r?\n/g, " ");
+  for (const line of text.split("\n").map((one) => one.trim())) {
+    const [, option = "", value = ""] = /^(--[\w-]+|-\w)[ =]*["']?(.*?)["']?$/.exec(line) ?? [];
+    const file = /^https?:/.test(value) ? undefined : resolve(dirname(path), value);
+    if (line === "" || ["-e", "--editable", "--no-binary", "--require-hashes"].includes(option)) continue;
+    if (option === "") listed.push(requirementOf(line));
+    else if (file && ["-r", "--requirement"].includes(option)) {
+      const included = await readRequirements(file, depth + 1);
+      listed.push(...included.listed);
+      options.push(...included.options);
+    } else options.push(file && ["-c", "--constraint"].includes(option) ? `-c ${JSON.stringify(file)}` : line);
+  }
+  return { listed, options };
+}
+
+const textAt = (path: string): Promise<string> =>
+  readFile(path).then(decodeText, (cause: unknown) => {
+    throw failure("REQUIREMENTS_UNMET", `${path} cannot be read.`, { cause, hint: "Name an existing file." });
+  });

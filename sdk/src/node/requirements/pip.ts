@@ -1,0 +1,167 @@
+/** Resolves and downloads wheels with the user's pip, which follows the user's settings for indexes. */
+import { execFile } from "node:child_process";
+import { mkdir, readdir, readFile, writeFile } from "node:fs/promises";
+import { join } from "node:path";
+import { pathToFileURL } from "node:url";
+import { promisify } from "node:util";
+import { failure } from "../../errors/failure.ts";
+import { ENGINES } from "../../scripts/engines.ts";
+import { withFolder } from "../packages/folders.ts";
+import { normalized } from "./declared.ts";
+import { PROVIDED } from "./provided.ts";
+
+const PYTHON_VERSION = ENGINES.python.version;
+const TIMEOUT_MS = 300_000;
+const SHOWN_LINES = 20;
+
+/** An environment made by uv has no pip, but its Python usually carries the wheel. */
+const FIND_PIP = `
+import glob, importlib.util, json, os, sys, tomllib
+if not importlib.util.find_spec("pip"):
+    import ensurepip
+    sys.path[:0] = glob.glob(os.path.join(ensurepip.__path__[0], "_bundled", "pip-*.whl"))
+import pip
+`;
+
+const INSPECT = `${FIND_PIP}
+found = {"standard": sorted(sys.stdlib_module_names)}
+try:
+    found["dependencies"] = tomllib.loads(sys.argv[1]).get("dependencies", [])
+except ValueError as error:
+    found["error"] = str(error)
+print(json.dumps(found))
+`;
+
+/**
+ * pip runs a package's build code in a child Python, even with --only-binary if a requirement is a path or a URL: the hook
+ * stops it first. pip also evaluates markers for its own interpreter, whatever --python-version says.
+ */
+const DOWNLOAD = `${FIND_PIP}
+import runpy
+from pip._vendor.packaging import markers
+
+def refuse_builds(event, arguments):
+    if event == "subprocess.Popen" and sys.executable in str(arguments[1]).replace("\\\\\\\\", "\\\\"):
+        print("ERROR: A requirement is source code, which would have to be built. Only wheels are used.", flush=True)
+        os._exit(1)
+
+sys.addaudithook(refuse_builds)
+target = markers.default_environment() | {
+    "python_version": "${PYTHON_VERSION.replace(/\.\d+$/, "")}", "python_full_version": "${PYTHON_VERSION}",
+    "implementation_version": "${PYTHON_VERSION}", "implementation_name": "cpython",
+    "platform_python_implementation": "CPython", "os_name": "posix", "sys_platform": "wasi",
+    "platform_system": "wasi", "platform_machine": "wasm32",
+}
+markers.default_environment = target.copy
+runpy.run_module("pip", run_name="__main__", alter_sys=True)
+`;
+
+export const interpreter = (): string =>
+  process.env.CONUN_PYTHON || (process.platform === "win32" ? "python" : "python3");
+
+function python(code: string, args: readonly string[], options: { cwd?: string; signal: AbortSignal | undefined }) {
+  const index = process.env.CONUN_PYPI_INDEX;
+  const env = {
+    ...process.env,
+    ...(index && { PIP_INDEX_URL: index }),
+    // Each of these would make pip refuse the download, or start again without the hook.
+    ...{ PIP_REQUIRE_VIRTUALENV: "0", PIP_REQUIRE_HASHES: "0", _PIP_RUNNING_IN_SUBPROCESS: "1" },
+  };
+  const limits = { timeout: TIMEOUT_MS, maxBuffer: 2 ** 26 };
+  return promisify(execFile)(interpreter(), ["-P", "-c", code, ...args], { ...options, ...limits, env });
+}
+
+export interface Inspected {
+  /** The modules of the standard library. */
+  readonly standard: readonly string[];
+  readonly dependencies?: unknown;
+  /** Why the header is not TOML. */
+  readonly error?: string;
+}
+
+/** Parses a header. Undefined if this machine has no Python 3.11 or newer with pip. */
+export async function inspect(header: string, signal: AbortSignal | undefined): Promise<Inspected | undefined> {
+  const said = await python(INSPECT, [header], { signal }).catch(() => signal?.throwIfAborted());
+  return said ? JSON.parse(said.stdout) : undefined;
+}
+
+export interface Resolution {
+  /** By file name. */
+  readonly wheels: ReadonlyMap<string, Uint8Array>;
+  /** The engine's distributions that the requirements need. They are not downloaded. */
+  readonly provided: readonly string[];
+}
+
+export interface Wanted {
+  /** The lines of a requirements file. */
+  readonly lines: readonly string[];
+  readonly constraints: readonly string[];
+  /** The folder that relative paths start from. */
+  readonly cwd: string;
+  /** For messages. */
+  readonly source: string;
+}
+
+/** @throws ConunError `REQUIREMENTS_UNMET`, `CACHE_UNWRITABLE`. */
+export function resolveWheels(wanted: Wanted, signal: AbortSignal | undefined): Promise<Resolution> {
+  return withFolder(async (folder) => {
+    const [requirements, constraints, wheels] = [join(folder, "r.txt"), join(folder, "c.txt"), join(folder, "wheels")];
+    await mkdir(wheels);
+    await writeFile(requirements, wanted.lines.join("\n"));
+    await writeFile(constraints, [...wanted.constraints, ...(await writePlaceholders(folder))].join("\n"));
+    const args = [
+      ...["download", "--dest", wheels, "--requirement", requirements, "--constraint", constraints],
+      ...["--only-binary=:all:", "--platform=any", "--abi=none", `--python-version=${PYTHON_VERSION}`],
+      ...["--no-input", "--disable-pip-version-check", "--progress-bar=off", "--no-color"],
+    ];
+    await python(DOWNLOAD, args, { cwd: wanted.cwd, signal }).catch((cause: unknown) => {
+      signal?.throwIfAborted();
+      throw unmet(wanted.source, cause as Failed);
+    });
+    const found = { wheels: new Map<string, Uint8Array>(), provided: [] as string[] };
+    for (const file of (await readdir(wheels)).sort()) {
+      if (PROVIDED.has(distributionOf(file))) found.provided.push(distributionOf(file));
+      else found.wheels.set(file, await readFile(join(wheels, file)));
+    }
+    return found;
+  });
+}
+
+export const distributionOf = (wheel: string): string => normalized(wheel.split("-")[0] as string);
+
+/** Writes an empty wheel for each of the engine's distributions. Returns the constraints that make pip take those. */
+async function writePlaceholders(folder: string): Promise<string[]> {
+  const { strToU8, zipSync } = await import("fflate");
+  const written = [...PROVIDED].map(async ([name, version]) => {
+    const stem = `${name.replaceAll("-", "_")}-${version}`;
+    const path = join(folder, `${stem}-py3-none-any.whl`);
+    const METADATA = strToU8(`Metadata-Version: 2.1\nName: ${name}\nVersion: ${version}\n`);
+    const WHEEL = strToU8("Wheel-Version: 1.0\nRoot-Is-Purelib: true\nTag: py3-none-any\n");
+    await writeFile(path, zipSync({ [`${stem}.dist-info`]: { METADATA, WHEEL } }, { level: 0 }));
+    return `${name} @ ${pathToFileURL(path)}`;
+  });
+  return Promise.all(written);
+}
+
+interface Failed {
+  readonly stdout?: string;
+  readonly stderr?: string;
+  readonly killed?: boolean;
+}
+
+function unmet(source: string, { stdout = "", stderr = "", killed }: Failed): Error {
+  const conflict = /The conflict is caused by:\r?\n((?: +.*\r?\n)+)/.exec(stdout)?.[1] ?? "";
+  const errors = `${stdout}\n${stderr}`.match(/^(ERROR: (?!ResolutionImpossible|Ignored)|WARNING: Retrying).*/gm);
+  const lines = [
+    ...(errors ?? stderr.trim().split("\n")).slice(-SHOWN_LINES),
+    ...conflict.split("\n").slice(0, SHOWN_LINES),
+  ];
+  const shown = lines.filter((line) => line.trim() !== "" && !line.includes("(constraint)")).join("\n");
+  const words = new Set(conflict.split(/[^\w-]+/).map(normalized));
+  const fixed = [...PROVIDED].filter(([name]) => words.has(name)).map((pin) => pin.join(" "));
+  const why = killed ? `pip did not finish within ${TIMEOUT_MS / 1000} s.` : shown;
+  const hint = `Workers have ${fixed.join(", ")}, and no other version can be used: allow it, or give --no-requirements.`;
+  return failure("REQUIREMENTS_UNMET", `The requirements in ${source} cannot be met on workers.\n${why}`, {
+    ...(fixed.length > 0 && { hint }),
+  });
+}

@@ -1,0 +1,162 @@
+import { createHash } from "node:crypto";
+import { existsSync } from "node:fs";
+import { mkdir, mkdtemp, rm, writeFile } from "node:fs/promises";
+import { createServer } from "node:http";
+import type { AddressInfo } from "node:net";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { expect } from "chai";
+import { strToU8, zipSync } from "fflate";
+import { findDeclaration } from "../src/node/requirements/declared.ts";
+import { packagesFor } from "../src/node/requirements/packages.ts";
+import { PROVIDED } from "../src/node/requirements/provided.ts";
+import { foreignImports, pythonNeeds } from "../src/scripts/python-needs.ts";
+
+const wheels = new Map();
+function publish(name, version, files, requires = [], tag = "py3-none-any") {
+  const metadata = [
+    `Metadata-Version: 2.1\nName: ${name}\nVersion: ${version}`,
+    ...requires.map((one) => `Requires-Dist: ${one}`),
+  ];
+  const info = { METADATA: `${metadata.join("\n")}\n`, WHEEL: `Wheel-Version: 1.0\nTag: ${tag}\n` };
+  const all = [
+    ...Object.entries(files),
+    ...Object.entries(info).map(([file, text]) => [`${name}-${version}.dist-info/${file}`, text]),
+  ];
+  wheels.set(
+    `${name}-${version}-${tag}.whl`,
+    zipSync(Object.fromEntries(all.map(([path, text]) => [path, strToU8(text)]))),
+  );
+}
+publish(
+  "greet",
+  "1.0",
+  {
+    "greet/__init__.py": "from . import core",
+    "greet/core.py": "import textwrap, words",
+    "greet/extra.py": "import pandas",
+  },
+  ["words>=1", 'speedy; sys_platform != "wasi"', 'modern; python_version >= "3.12"'],
+);
+for (const version of ["1.0", "2.0"]) publish("words", version, { "words.py": version });
+publish("modern", "1.0", { "modern-1.0.data/purelib/modern.py": "", "modern-1.0.data/scripts/run": "" });
+publish("fitting", "1.0", { "fitting.py": "" }, ["numpy>=2"]);
+publish("dated", "1.0", { "dated.py": "" }, ["numpy<2"]);
+publish("speedy", "1.0", { "speedy.so": "" }, [], "cp311-cp311-manylinux2014_x86_64");
+publish("disguised", "1.0", { "disguised/fast.so": "" });
+
+describe("the requirements of a Python script", function () {
+  this.timeout(60_000);
+  let folder: string;
+  let asked: string[];
+  let notices: string[];
+  const environment = { ...process.env };
+  const index = createServer((request, response) => {
+    const [, kind, name = ""] = (request.url ?? "").split("/");
+    asked.push(name);
+    if (kind === "files") return void response.end(wheels.get(name));
+    const links = [...wheels.keys()].filter((file) => file.startsWith(`${name}-`));
+    response
+      .setHeader("content-type", "text/html")
+      .end(links.map((file) => `<a href="/files/${file}">${file}</a>`).join(""));
+  });
+
+  before(() => new Promise((resolve) => index.listen(0, "127.0.0.1", resolve)));
+  after(() => new Promise((resolve) => index.close(resolve)));
+  beforeEach(async () => {
+    [folder, asked, notices] = [await mkdtemp(join(tmpdir(), "conun-requirements-")), [], []];
+    for (const name of Object.keys(process.env)) if (/^(PIP_|CONUN_PYPI)/.test(name)) delete process.env[name];
+    const url = `http://127.0.0.1:${(index.address() as AddressInfo).port}/simple`;
+    Object.assign(process.env, {
+      PIP_CONFIG_FILE: "/dev/null",
+      PIP_INDEX_URL: url,
+      PIP_NO_CACHE_DIR: "1",
+      no_proxy: "127.0.0.1",
+    });
+  });
+  afterEach(async () => {
+    for (const name of Object.keys(process.env)) if (!(name in environment)) delete process.env[name];
+    Object.assign(process.env, environment);
+    await rm(folder, { recursive: true });
+  });
+
+  const header = (...lines) =>
+    `# /// script\n# dependencies = [\n${lines.map((one) => `#   "${one}",\n`).join("")}# ]\n# ///\n`;
+  async function packed(script, requirements?) {
+    await writeFile(join(folder, "a.py"), script);
+    if (requirements !== undefined) await writeFile(join(folder, "requirements.txt"), requirements);
+    const source = strToU8(script);
+    const onNotice = (text) => notices.push(text);
+    const packages = await packagesFor(
+      await findDeclaration(join(folder, "a.py")),
+      foreignImports(source, new Map(), []),
+      { onNotice },
+    );
+    const files = [...(packages?.files.keys() ?? [])].filter((path) => !path.includes(".dist-info"));
+    return { files, ...pythonNeeds(source, new Map(), [], packages) };
+  }
+  const refusal = (...given) =>
+    packed(...given).then(
+      () => "accepted",
+      ({ code, message, hint }) => `${code}: ${message} ${hint}`,
+    );
+
+  it("come from the header, for the workers' platform, without what the script does not import", async () => {
+    const { files, science, imports } = await packed(
+      `${header("greet", "speedy", "conun")}import greet, json`,
+      "dated",
+    );
+    expect(files).to.have.members(["greet/__init__.py", "greet/core.py", "greet/extra.py", "words.py", "modern.py"]);
+    expect({ science, imports }).to.deep.equal({ science: [], imports: ["json", "textwrap"] });
+    expect(notices).to.have.length(1);
+    expect(notices[0]).to.match(/a\.py: greet 1\.0, modern 1\.0, words 2\.0$/);
+  });
+
+  it("come from requirements.txt, with its includes, pins and hashes", async () => {
+    const hash = createHash("sha256").update(wheels.get("words-1.0-py3-none-any.whl")).digest("hex");
+    await writeFile(join(folder, "base.txt"), `words==1.0 \\\n  --hash=sha256:${hash}  # via greet\n`);
+    await packed("import greet", "-e .\n-r base.txt\nGreet\nspeedy\nnumpy==1.0");
+    expect(notices[0]).to.match(/words 1\.0$/);
+    expect(await refusal("import words", `words --hash=sha256:${hash}`)).to.match(/words-2\.0.* none of the hashes/);
+  });
+
+  it("do not fetch what the engine has, and choose that engine", async () => {
+    const { files, science } = await packed(`${header("fitting")}import fitting`);
+    expect({ files, science }).to.deep.equal({ files: ["fitting.py"], science: ["numpy"] });
+    expect(asked.join()).not.to.contain("numpy");
+  });
+
+  it("are refused if they conflict with the engine's versions", async () => {
+    const said = await refusal("import dated", "dated");
+    expect(said).to.match(/^REQUIREMENTS_UNMET: .*dated 1\.0 depends on numpy<2/s);
+    expect(said).to.contain(`Workers have numpy ${PROVIDED.get("numpy")}`);
+    expect(await refusal(`${header("scikit-learn<1")}import sklearn`)).to.contain("Workers have scikit-learn");
+  });
+
+  it("are refused with native code, unless the script can do without", async () => {
+    expect(await refusal(`${header("speedy")}import speedy`)).to.match(/speedy.*native code/s);
+    expect(await refusal("import disguised", "disguised")).to.contain("native code: disguised/fast.so");
+    expect((await packed("try:\n  import speedy\nexcept ImportError:\n  pass", "speedy")).files).to.deep.equal([]);
+    expect(notices.join()).to.match(/warning: .*left out.*speedy/s);
+  });
+
+  it("never run build code", async () => {
+    await mkdir(join(folder, "source"));
+    await writeFile(join(folder, "source/setup.py"), `open(${JSON.stringify(join(folder, "built"))}, "w")`);
+    expect(await refusal("import anything", "./source")).to.contain("would have to be built");
+    expect(existsSync(join(folder, "built"))).to.equal(false);
+  });
+
+  it("leave alone a project's file if the engine has all that the script imports", async () => {
+    expect(await packed("import numpy, os", "numpy==1.0\nspeedy")).to.deep.include({ files: [], science: ["numpy"] });
+    expect([...asked, ...notices]).to.deep.equal([]);
+  });
+
+  it("say what is wrong with a header, or with this machine", async () => {
+    expect(await refusal("# /// script\n# dependencies = [\n# ///\n")).to.match(/header of .*a\.py is invalid/);
+    expect(await refusal(header("--index-url x"))).to.contain("not a list of requirements");
+    process.env.CONUN_PYTHON = join(folder, "none");
+    await packed(`${header("greet")}import greet`);
+    expect(notices.join()).to.match(/ignored: .*none is not Python 3\.11/);
+  });
+});
