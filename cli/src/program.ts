@@ -136,6 +136,11 @@ export function createProgram(
       "download results as soon as they are revealed, without checking them, waiting for the challenge window or signing",
     )
     .option("--no-settle", "do not settle the job or sign anything")
+    .addOption(
+      new Option("--stream", "for scripts: print results as JSON lines, and exit when standard input closes").conflicts(
+        ["out", "join", "revealed"],
+      ),
+    )
     .action(act(async () => (await import("./commands/job/get.ts")).getCommand));
   addWaitingOptions(addJobOptions(addSourceOptions(job.command("retry"))))
     .description("repost a job's tasks that have no result, and merge the new results with the others")

@@ -15,3 +15,9 @@ async def maps() -> None:
     async for one in conun.map(repeated, ["a"], return_exceptions=True):
         assert_type(one, str | conun.TaskFailed)
     conun.map(repeated, [1])  # type: ignore[arg-type]
+
+
+def futures(executor: conun.Executor) -> None:
+    assert_type(executor.submit(repeated, "a", times=3).result(), str)
+    assert_type(list(executor.map(repeated, ["a"], chunksize=2)), list[str])
+    executor.submit(repeated, 1)  # type: ignore[arg-type]

@@ -14,10 +14,12 @@ describe("the package for Python", function () {
   it("passes its unit tests", () => python.tests("test_*.py"));
 
   it("runs the manual's examples, a thousand inputs among them, and says the price before", async () => {
-    const [dice, powers] = await python.examples("python run");
+    const [dice, powers, futures, attached] = await python.examples("python run");
     expect(dice?.stdout).to.match(/^35\n([1-6]\d\n){999}$/);
     expect(dice?.stderr).to.match(/cost .*test tokens.*conun: job 0x/s);
     expect(powers?.stdout.trim().split("\n")).to.have.members(["0 1024", "1 81"]);
+    expect(futures?.stdout).to.equal("1024\n[1, 2, 6, 24]\ninvalid: x\n");
+    expect(attached?.stdout).to.equal("[1024, 81]\n");
   });
 
   it("runs the README's example", async () => {
@@ -26,6 +28,9 @@ describe("the package for Python", function () {
   });
 
   it("maps in a notebook, and refuses before anything is paid", () => python.tests("network_maps.py"));
+
+  it("shares a budget between jobs, detaches, attaches, and packs requirements", () =>
+    python.tests("network_conventions.py"));
 
   it("cancels in every way, and the money comes back", () => python.tests("network_cancelling.py"));
 });

@@ -1,16 +1,22 @@
 """Runs a function on many inputs, on the CONUN market: `for result in conun.map(simulate, range(1000))`."""
 
 from .errors import CannotTravel, ConunError, ResultMayDiffer, ResultReplaced, TaskFailed, UnreadableResult
-from .mapping import map
+from .executor import Executor
+from .joblib_hook import register_backend
+from .mapping import attach, map
 from .results import Results
 
 __all__ = [
     "CannotTravel",
     "ConunError",
+    "Executor",
     "ResultMayDiffer",
     "ResultReplaced",
     "Results",
     "TaskFailed",
     "UnreadableResult",
+    "attach",
     "map",
 ]
+
+register_backend()

@@ -1,28 +1,48 @@
-"""Runs `conun job map --stream`, which plans, posts, checks, pays and cancels."""
+"""Runs `conun job`, which plans, posts, checks, pays and cancels."""
 
 import collections
 import contextlib
 import json
+import os
+import signal
 import subprocess
+import sys
 import tempfile
 import threading
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from pathlib import Path
 from typing import IO, Any
 
+from .errors import ConunError
 from .launcher import find_command
-from .parcel import Parcel
+from .receiving import error_of
+
+
+def ask(*arguments: str) -> dict[str, Any]:
+    """The JSON result of a command that has no events."""
+    words = [*find_command(), "job", *arguments, "--output", "json", "--log-format", "json"]
+    ended = subprocess.run(words, stdin=subprocess.DEVNULL, capture_output=True)
+    if ended.returncode == 0:
+        return dict(json.loads(ended.stdout))
+    for line in ended.stderr.splitlines():
+        with contextlib.suppress(ValueError):
+            match json.loads(line):
+                case {"ok": False, "code": _} as failure:
+                    raise error_of(failure)
+    raise ConunError(f"`conun job {arguments[0]}` failed: {ended.stderr.decode(errors='replace')}")
 
 
 class Command:
     """Its lines are read as they come, so that it goes on checking while the loop's body runs."""
 
-    def __init__(self, parcel: Parcel, options: list[str]) -> None:
+    def __init__(self, arguments_in: Callable[[Path], list[str]]) -> None:
+        """arguments_in: gives the words after `conun job`, and may write files into a folder that ends with it."""
         program = find_command()
         self._folder = tempfile.TemporaryDirectory(prefix="conun-")
-        arguments = [*parcel.write(Path(self._folder.name)), "--stream", "--early", "--log-format", "json", *options]
+        arguments = [*arguments_in(Path(self._folder.name)), "--stream", "--log-format", "json"]
         self._process = subprocess.Popen(
-            [*program, "job", "map", *arguments],
+            [*program, "job", *arguments],
+            env={"CONUN_PYTHON": sys.executable, **os.environ},
             stdin=subprocess.PIPE,
             stdout=subprocess.PIPE,
             stderr=subprocess.PIPE,
@@ -64,6 +84,14 @@ class Command:
         assert self._process.stdin
         with contextlib.suppress(OSError, ValueError), self._process.stdin as pipe:
             pipe.write(b"\n")
+
+    def interrupt(self) -> None:
+        """Ends the command as Ctrl-C would, which leaves its job running."""
+        with contextlib.suppress(OSError):
+            if sys.platform == "win32":
+                self._process.send_signal(signal.CTRL_BREAK_EVENT)
+            elif self._process.returncode is None:
+                os.killpg(self._process.pid, signal.SIGINT)
 
     def _follow(self) -> None:
         try:

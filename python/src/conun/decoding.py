@@ -6,13 +6,14 @@ import datetime
 import decimal
 import enum
 import fractions
+import importlib
 import inspect
 import pathlib
 import sys
 import types
 import uuid
 from collections.abc import Callable
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from typing import Any
 
 from .limits import MAX_FLAG_BITS, checked_keys, checked_numbers
@@ -55,6 +56,8 @@ class Decoder:
 
     own: set[str]
     sent: dict[tuple[str, str], type]
+    # Modules that an earlier process of the requester sent with the job. No other name in a result is ever imported.
+    importable: set[str] = field(default_factory=set)
 
     def value(self, written: Any) -> Any:
         if isinstance(written, dict):
@@ -76,13 +79,20 @@ class Decoder:
                 return object_of(self._class(module, name), state)
         raise ValueError("it holds an unknown kind of value")
 
-    def _class(self, module: str, name: str) -> type:
+    def find(self, module: str, name: str) -> type | None:
+        """Any class that is sent or loaded."""
         kind: Any = self.sent.get((module, name))
-        if kind is None and module != "__main__":
+        if kind is None and (module != "__main__" or module in self.importable):
+            if module in self.importable and module.partition(".")[0] in self.own:
+                importlib.import_module(module)
             kind = sys.modules.get(module)
             for part in name.split("."):
                 kind = inspect.getattr_static(kind, part, None)
-        if isinstance(kind, type) and kind.__module__ == module and is_plain_own(kind, self.own):
+        # A script that attaches to a job may have imported the classes of the script that posted it.
+        return kind if isinstance(kind, type) and module in (kind.__module__, "__main__") else None
+
+    def _class(self, module: str, name: str) -> type:
+        if (kind := self.find(module, name)) and is_plain_own(kind, self.own):
             return kind
         raise ValueError(f"{module}.{name} is not one of your classes defined or imported outside of the function")
 

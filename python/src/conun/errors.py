@@ -17,6 +17,9 @@ class CannotTravel(ConunError):
 class TaskFailed(ConunError):
     """The function has raised on input `index`, or its task has run into a limit."""
 
+    # The function's own exception, if it could be rebuilt safely.
+    original: Exception | None = None
+
     def __init__(self, index: int, words: str) -> None:
         super().__init__(index, words)
         self.index = index

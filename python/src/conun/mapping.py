@@ -1,25 +1,22 @@
-"""`conun.map`."""
+"""`conun.map` and `conun.attach`."""
 
-import inspect
-import operator
 import os
-import secrets
+import re
 from collections.abc import Callable, Iterable, Sequence
 from decimal import Decimal
-from pathlib import Path
 from typing import Any, Literal, TypedDict, TypeVar, Unpack, overload
 
-from .errors import Caller, CannotTravel, TaskFailed
+from .budget import con_text
+from .command import ask
+from .errors import Caller, TaskFailed
+from .options import JobOptions, check_function
 from .parcel import Parcel
 from .results import Results
-from .run import Choices, Run
-from .trial import DEFAULT_SECONDS
+from .run import Choices, Posted, Run
 
 A = TypeVar("A")
 B = TypeVar("B")
 R = TypeVar("R")
-SEED_BITS = 256
-MAX_TRIAL_SECONDS = 86_400
 
 
 class Options(TypedDict, total=False):
@@ -101,31 +98,39 @@ def map(
         `ResultMayDiffer` warns if the sandbox gives other results: before paying, unless tasks take seconds and the
         warning is not an error. False for none, or a time limit in seconds.
     """
-    if not callable(function):
-        raise TypeError("The function comes first: conun.map(function, inputs).")
-    if isinstance(options, str):
-        raise TypeError('Give options as a list of words: options=["--memory", "2048"].')
-    if inspect.iscoroutinefunction(function):
-        raise CannotTravel("Tasks have no event loop: define the function without `async`. The loop may keep it.")
-    if any(str(one).partition("=")[0] == "--seed" for one in options):
-        raise TypeError("Give the seed as an argument of its own: seed=7.")
-    chosen = secrets.randbits(SEED_BITS) if seed is None else operator.index(seed)
-    if not 0 <= chosen < 2**SEED_BITS:
-        raise ValueError(f"seed must be an integer from 0 to 2**{SEED_BITS} - 1.")
-    if not 0 <= trial <= MAX_TRIAL_SECONDS:
-        raise ValueError(f"trial must be True, False, or a time limit of at most {MAX_TRIAL_SECONDS} seconds.")
-    flags = [*options, "--seed", str(chosen)]
-    if budget is not None:
-        flags += ["--budget", f"{Decimal(str(budget)):.18f}", "--yes"]
-    if network is not None:
-        flags += ["--network", network]
+    check_function(function, "conun.map(function, inputs)")
+    job = JobOptions.of(budget, network, files, progress, options, seed, trial)
+    flags = job.map_flags
+    if job.budget is not None:
+        flags += ["--budget", con_text(job.budget), "--yes"]
     if return_exceptions:
         flags.append("--allow-failures")
-    data = None if files is None else Path(files).resolve(strict=True)
-    parcel = Parcel(function, zip(first, *more, strict=False), data, chosen)
+    parcel = Parcel(function, zip(first, *more, strict=False), job.files, job.seed)
     caller = Caller()
-    for text in filter(None, [*parcel.warnings, parcel.seed_warning if seed is None else None]):
-        caller.warn(text)
-    seconds = DEFAULT_SECONDS if trial is True else float(trial)
-    choices = Choices(flags, ordered, not return_exceptions, progress, chosen, seconds)
-    return Results(Run(parcel, choices, caller), lambda _, value: value)
+    job.warn_of(parcel, caller)
+    choices = Choices(flags, ordered, not return_exceptions, progress, job.trial_seconds)
+    return Results(Run(parcel, choices, caller), lambda _, value: value, job.network_flags, job.seed)
+
+
+def attach(
+    job: str,
+    /,
+    *,
+    network: str | None = None,
+    ordered: bool = True,
+    return_exceptions: bool = False,
+    progress: bool = True,
+    options: Sequence[str] = (),
+) -> Results[Any]:
+    """The results of a job that `map` has posted, in this process or another. Leaving their loop does not cancel it.
+
+    job: its id, or the beginning of it.
+    options: further ones of `conun job get`, such as ["--check", "1"]. The others are those of `map`.
+    """
+    if not re.fullmatch(r"(0x)?[0-9a-fA-F]{1,64}", job):
+        raise ValueError(f"{job!r} is not a job id.")
+    chosen = JobOptions.of(network=network, options=options)
+    state = ask("describe", job, *chosen.network_flags)
+    posted = Posted(state["jobId"], int(state["spec"]["taskCount"]))
+    choices = Choices([*chosen.flags, *chosen.network_flags], ordered, not return_exceptions, progress)
+    return Results(Run(posted, choices, Caller()), lambda _, value: value, chosen.network_flags, None)

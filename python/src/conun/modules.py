@@ -22,7 +22,11 @@ class Source:
 
     @property
     def module(self) -> str:
-        return ".".join(self.path.with_suffix("").parts).removesuffix(".__init__")
+        return module_of(self.path)
+
+
+def module_of(path: Path) -> str:
+    return ".".join(path.with_suffix("").parts).removesuffix(".__init__")
 
 
 def own_folders() -> list[Path]:

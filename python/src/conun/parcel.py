@@ -7,7 +7,8 @@ import inspect
 import json
 import re
 import shutil
-from collections.abc import Iterable
+import sys
+from collections.abc import Iterable, Mapping, Sequence
 from pathlib import Path
 from typing import Any
 
@@ -20,7 +21,7 @@ from .errors import CannotTravel
 from .excerpt import excerpt
 from .files import copy_files
 from .generators import describe_seeded, is_generator, task_seed
-from .modules import Source, imported_sources, own_modules
+from .modules import Source, imported_sources, is_library, own_modules
 from .remote.task import FUNCTION, SEED_BYTES
 from .sending import InputSender, Needs, Sender
 from .settings import ModuleSettings, interpreter_settings
@@ -38,8 +39,26 @@ USUAL_HELPERS = {"_function_setstate", "_make_cell", "_make_empty_cell", "_make_
 Call = tuple[Any, ...]
 
 
+def project() -> str:
+    """Where the command looks for requirements: the requester's script, or a notebook's folder."""
+    script = Path(getattr(sys.modules.get("__main__"), "__file__", None) or "")
+    is_own = script.suffix == ".py" and script.is_file() and not is_library(script.resolve().parent)
+    return str(script.resolve() if is_own else Path.cwd())
+
+
 class Parcel:
-    def __init__(self, function: Any, calls: Iterable[Call], files: Path | None = None, seed: int = 0) -> None:
+    """common: objects, by id, that are sent once for all inputs. numbers: these alone choose each task's seed."""
+
+    def __init__(
+        self,
+        function: Any,
+        calls: Iterable[Call],
+        files: Path | None = None,
+        seed: int = 0,
+        common: Mapping[int, Any] | None = None,
+        numbers: Sequence[int] | None = None,
+    ) -> None:
+        self._common = common or {}
         self.function, self.files, self._modules = function, files, own_modules()
         needs = self._needs = Needs({"__main__", *self._modules})
         # Inputs that may be pickled again: each with its objects, and as it was first pickled.
@@ -56,7 +75,10 @@ class Parcel:
         self.generators = list(needs.generators.values())
         self._function = sender.pickled(self.generators, "A random generator")
         self._sources = self._imported()
-        self.inputs = [task_seed(seed, index, one) + one for index, one in enumerate(pickles)]
+        self.inputs = [
+            (task_seed(seed, numbers[index], b"") if numbers else task_seed(seed, index, one)) + one
+            for index, one in enumerate(pickles)
+        ]
         size = len(self._function)
         self._is_inline = size <= INLINE_FUNCTION_BYTES and size * len(pickles) <= INLINE_TOTAL_BYTES
         if self._is_inline:
@@ -86,7 +108,7 @@ class Parcel:
         (data / FUNCTION).write_bytes(b"" if self._is_inline else self._function)
         with inputs.open("w") as file:
             file.writelines(json.dumps({"stdinBase64": base64.b64encode(one).decode()}) + "\n" for one in self.inputs)
-        return [str(program / SCRIPT), "--jsonl", str(inputs), "--files", str(data)]
+        return [str(program / SCRIPT), "--jsonl", str(inputs), "--files", str(data), "--requirements", project()]
 
     def _send_function(self) -> tuple[Sender, ModuleSettings]:
         """What the sender pickles next is appended, and refers to the same objects."""
@@ -95,7 +117,7 @@ class Parcel:
         return sender, ModuleSettings(self._needs, self._imported())
 
     def _input(self, index: int, call: Call) -> bytes:
-        sender = InputSender(self._needs)
+        sender = InputSender(self._needs, self._common)
         pickled = sender.pickled(call, f"Input {index}")
         if sender.objects or index < TRIAL_INPUTS:
             self._kept[index] = call, sender.objects, pickled
@@ -106,7 +128,7 @@ class Parcel:
         if index not in self._kept:
             return False
         call, _, pickled = self._kept[index]
-        return InputSender(self._needs).pickled(call, f"Input {index}") == pickled
+        return InputSender(self._needs, self._common).pickled(call, f"Input {index}") == pickled
 
     def _share_objects(self, pickles: list[bytes], sender: Sender) -> None:
         """An object that the function has too stays one object. So does a generator that several inputs have."""
@@ -115,9 +137,10 @@ class Parcel:
         common = {key for key, count in generators.items() if count > 1}
         if objects:
             common |= sender.memo.copy().keys() & {key for key, _ in objects}
+        referred = {*common, *self._common}
         for index, (call, found, _) in self._kept.items():
             if not common.isdisjoint(found) and self._is_unchanged(index):
-                pickles[index] = InputSender(self._needs, common).pickled(call, f"Input {index}")
+                pickles[index] = InputSender(self._needs, referred).pickled(call, f"Input {index}")
         self._kept = {index: one for index, one in self._kept.items() if index < TRIAL_INPUTS}
 
     def _shared(self) -> list[Any]:
@@ -152,6 +175,6 @@ class Parcel:
             f"try:\n    {statement}\nexcept Exception:\n    pass" if is_tried else statement
             for statement, is_tried in sorted(statements)
         ]
-        remote = ", ".join(f"conun.remote.{name}" for name in ("code", "making", "restoring"))
+        remote = ", ".join(f"conun.remote.{name}" for name in ("calls", "code", "making", "restoring"))
         named_by_pickles = f"if False:\n    import cloudpickle.cloudpickle, {remote}"
         return "\n".join([*imports, named_by_pickles, "from conun.remote.task import main", "main(__file__)\n"])

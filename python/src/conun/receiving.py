@@ -1,16 +1,18 @@
 """Says in Python's terms what a task has answered, and why the command has failed."""
 
+import contextlib
 import re
 from typing import Any
 
 from .decoding import Decoder
 from .errors import CannotTravel, ConunError, TaskFailed, UnreadableResult
+from .exceptions import exception_of
 from .limits import parsed
 
 LIMITS = 'If it needs more room: options=["--memory", "2048"], "--max-output" or "--steps".'
 MISSING = {
     "module": "Workers have the standard library and the packages of docs/guides/python-packages.md. "
-    "Another module is sent along if it is pure Python and is next to your script.",
+    "Another one is sent along if it is pure Python, and is next to your script or in its requirements.",
     "file": 'Name the folder that it reads with files="folder": it finds those files below /data.',
     "writable": "Return what it would write.",
     "network": "Tasks have no network: fetch what they need locally, and pass it as input.",
@@ -26,14 +28,28 @@ def ended_with(outcome: str) -> str:
     return f"Its task ended with {outcome}. {LIMITS}"
 
 
+def original_of(raised: Any, decoder: Decoder) -> Exception | None:
+    def cleaned(value: Any) -> Any:
+        return as_text(value) if isinstance(value, str) else value
+
+    with contextlib.suppress(Exception):
+        match decoder.value(raised):
+            case str(module), str(name), tuple(arguments), dict(attributes):
+                attributes = {key: cleaned(value) for key, value in attributes.items()}
+                return exception_of(decoder, module, name, tuple(map(cleaned, arguments)), attributes)
+    return None
+
+
 def answer_of(index: int, outcome: str, output: bytes, decoder: Decoder) -> tuple[Any, str]:
     """A task's value or its `TaskFailed`, and what it has printed."""
     try:
         match parsed(output):
             case value, None, str(printed) if outcome == "ok":
                 return decoder.value(value), as_text(printed)
-            case None, str(words), str(printed):
-                return TaskFailed(index, as_text(words)), as_text(printed)
+            case None | list() as raised, str(words), str(printed):
+                failure = TaskFailed(index, as_text(words))
+                failure.original = original_of(raised, decoder)
+                return failure, as_text(printed)
         raise ValueError("it is not an answer of this function")
     except Exception as error:
         if outcome != "ok":
@@ -55,6 +71,8 @@ def error_of(failure: dict[str, Any]) -> ConunError:
         case {"code": "PROGRAM_FAILED", "details": {"task": index, "log": log, "outcome": outcome}}:
             words = log or ended_with(outcome)
             error = TaskFailed(index, f"{words}\nAll inputs that were tried here have failed; nothing was paid.")
+        case {"code": "REQUIREMENTS_UNMET"}:
+            error = CannotTravel(as_text(f"{failure['message']}\n{failure['hint']} Nothing was paid."))
         case _:
             error = ConunError(as_text("\n".join([failure["message"], *failure["causes"], failure["hint"]])))
     error.code = failure["code"]

@@ -3,8 +3,12 @@
 import asyncio
 import weakref
 from collections.abc import AsyncGenerator, Callable, Generator
+from decimal import Decimal
 from typing import Any, Generic, TypeVar
 
+from .budget import con_text, wei_of
+from .command import ask
+from .errors import ConunError
 from .run import Run
 
 Result = TypeVar("Result", covariant=True)
@@ -13,8 +17,8 @@ Result = TypeVar("Result", covariant=True)
 class Results(Generic[Result]):
     """Results, for one `for` or `async for`. The job begins with the loop; leaving that early cancels it."""
 
-    def __init__(self, run: Run, shape: Callable[[int, Any], Result]) -> None:
-        self._run, self._shape = run, shape
+    def __init__(self, run: Run, shape: Callable[[int, Any], Result], network: list[str], seed: int | None) -> None:
+        self._run, self._shape, self._network, self._seed = run, shape, network, seed
 
     @property
     def job(self) -> str | None:
@@ -24,7 +28,14 @@ class Results(Generic[Result]):
     @property
     def seed(self) -> int:
         """Pass it as `seed=` to draw the same random numbers again."""
-        return self._run.choices.seed
+        if self._seed is None:
+            raise ConunError("Only the process that posted a job knows its seed.")
+        return self._seed
+
+    @property
+    def status(self) -> str:
+        """The latest line of progress. For long tasks it includes their checkpoints and the cost so far."""
+        return self._run.status
 
     @property
     def replaced(self) -> dict[int, Any]:
@@ -33,11 +44,39 @@ class Results(Generic[Result]):
 
     def indexed(self) -> "Results[tuple[int, Result]]":
         """The same results, each behind the index of its input."""
-        return Results(self._run, lambda index, value: (index, self._shape(index, value)))
+        return Results(self._run, lambda index, value: (index, self._shape(index, value)), self._network, self._seed)
 
     def cancel(self) -> None:
         """Ends the loop, from any thread; what nobody has begun is refunded."""
-        self._run.cancel()
+        self._run.stop()
+        if self.job and not self._run.owns_job:
+            ask("cancel", self.job, "--yes", *self._network)
+
+    def detach(self) -> str:
+        """Leaves the job running without this process, and returns its id for `conun.attach`.
+
+        Before a loop, it posts the job first. Within a loop, or from another thread, it ends the loop.
+        """
+        if not self.job and not self._run.is_started and (command := self._run.start()):
+            try:
+                for _ in self._run.posting(command):
+                    command.wait()
+                self._run.detach()
+            finally:
+                for _ in self._run.ending(command):
+                    command.wait()
+        job = self._posted()
+        self._run.detach()
+        return job
+
+    def top_up(self, amount: float | Decimal) -> None:
+        """Adds CON to the job's budget. Long tasks that have used it up continue from their checkpoints."""
+        ask("fund", self._posted(), con_text(wei_of(amount)), "--yes", *self._network)
+
+    def _posted(self) -> str:
+        if not self.job:
+            raise ConunError("No job has been posted.")
+        return self.job
 
     def __len__(self) -> int:
         return self._run.total
@@ -60,7 +99,7 @@ class Results(Generic[Result]):
     def __aiter__(self) -> AsyncGenerator[Result, None]:
         results = self._awaited()
         # After `break` it is closed by the event loop, which may have ended by then.
-        weakref.finalize(results, self.cancel)
+        weakref.finalize(results, self._run.stop)
         return results
 
     async def _awaited(self) -> AsyncGenerator[Result, None]:

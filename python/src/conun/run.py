@@ -4,15 +4,18 @@ import base64
 import dataclasses
 import sys
 import warnings
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
+from pathlib import Path
 from typing import Any
 
 from .arrivals import Answer, Arrivals
 from .command import Command
+from .decoding import Decoder
 from .display import Display
 from .errors import Caller, ConunError, ResultReplaced, TaskFailed
+from .modules import module_of, own_modules
 from .parcel import TRIAL_INPUTS, Parcel
-from .receiving import answer_of, error_of
+from .receiving import answer_of, as_text, error_of
 from .trial import Trial
 from .verdict import describe_difference, obstacle_in
 
@@ -23,14 +26,47 @@ class Choices:
     ordered: bool
     raises: bool
     progress: bool
-    seed: int
     # 0 for no local trial.
-    trial_seconds: float
+    trial_seconds: float = 0
+    # Whether a task that fails in the sandbox on this machine is raised before the job is posted.
+    stops_at_failure: bool = False
+
+
+@dataclasses.dataclass(frozen=True)
+class Posted:
+    """A job that another process has posted."""
+
+    job: str
+    tasks: int
+
+
+@dataclasses.dataclass(frozen=True)
+class Cost:
+    """In wei. most: what the job may cost in the end; None if that is not known."""
+
+    spent: int
+    most: int | None
+
+    @staticmethod
+    def of(event: dict[str, Any]) -> "Cost":
+        return Cost(int(event["spent"]), int(event["most"]) if "most" in event else None)
+
+
+def in_results(index: int, _: Any) -> str | None:
+    return f"take `results.replaced[{index}]`"
 
 
 class Run:
-    def __init__(self, parcel: Parcel, choices: Choices, caller: Caller) -> None:
-        self._parcel, self.choices, self._caller = parcel, choices, caller
+    """on_replaced: gets the correction of a result that was given, and returns the advice for a warning, or None."""
+
+    def __init__(
+        self,
+        work: Parcel | Posted,
+        choices: Choices,
+        caller: Caller,
+        on_replaced: Callable[[int, Any], str | None] = in_results,
+    ) -> None:
+        self._work, self._choices, self._caller, self._on_replaced = work, choices, caller, on_replaced
         self._arrivals = Arrivals(choices.ordered)
         self._trial: Trial | None = None
         # The results of the command's own trial, until they are compared.
@@ -39,53 +75,92 @@ class Run:
         self._awaited: set[int] | None = None
         self._command: Command | None = None
         self._error: ConunError | None = None
-        self._is_cancelled = False
-        self.total = len(parcel.inputs)
+        self._is_stopped = False
+        self.is_detached = False
         self.job: str | None = None
+        if isinstance(work, Posted):
+            self.job, self.total = work.job, work.tasks
+            self._decoder = Decoder({"__main__", *own_modules()}, {}, {"__main__"})
+        else:
+            self.total, self._decoder = len(work.inputs), work.decoder
+        self.cost: Cost | None = None
+        self.status = ""
         self.replaced: dict[int, Any] = {}
+
+    @property
+    def is_started(self) -> bool:
+        return self._command is not None
+
+    @property
+    def owns_job(self) -> bool:
+        """Whether the job ends with this run."""
+        return isinstance(self._work, Parcel) and not self.is_detached
 
     def start(self) -> Command | None:
         """None where there is nothing to do."""
+        if self.is_detached:
+            raise ConunError(f'This job was detached: read its results with conun.attach("{self.job}").')
         if self._command:
             raise ConunError("These results have been read, and another loop would pay again: keep them in a list.")
         if Trial.is_child:
             raise ConunError("A task cannot start a map of its own.")
-        if self.total and not self._is_cancelled:
-            seconds = self.choices.trial_seconds
-            review = "--review" if self._caller.is_strict else "--post-early"
-            self._command = Command(self._parcel, [*self.choices.flags, *([review] if seconds else [])])
-            if seconds:
-                self._trial = Trial(self._parcel, seconds, self._command.wake)
-            self._display = Display(self.total, self.choices.progress)
+        if self.total and not self._is_stopped:
+            self._command = Command(self._arguments)
+            if isinstance(self._work, Parcel) and self._choices.trial_seconds:
+                self._trial = Trial(self._work, self._choices.trial_seconds, self._command.wake)
+            self._display = Display(self.total, self._choices.progress)
         return self._command
 
-    def cancel(self) -> None:
-        self._is_cancelled = True
-        if self._command:
+    def _arguments(self, folder: Path) -> list[str]:
+        choices = self._choices
+        if isinstance(self._work, Posted):
+            return ["get", self._work.job, "--early", *choices.flags]
+        review = "--review" if choices.trial_seconds and self._caller.is_strict else "--post-early"
+        is_reviewed = choices.trial_seconds or choices.stops_at_failure
+        return ["map", *self._work.write(folder), "--early", *choices.flags, *([review] if is_reviewed else [])]
+
+    def stop(self) -> None:
+        """Ends the command, which cancels a job that this run owns."""
+        self._is_stopped = True
+        if self._command and not self.is_detached:
             self._command.cancel()
         if self._trial:
             self._trial.stop()
 
+    def detach(self) -> None:
+        """Ends the command and leaves its job running. The job must be posted."""
+        if not self.is_detached:
+            self.is_detached = True
+            if self._command:
+                self._command.interrupt()
+        self.stop()
+
+    def posting(self, command: Command) -> Iterator[None]:
+        """Ends when the job is posted. Yields where the command has to be waited for."""
+        while True:
+            is_over = command.is_over
+            self._advance(command)
+            if self.job:
+                return
+            if is_over or self._is_stopped:
+                raise self._failure()
+            yield None
+
     def results(self, command: Command) -> Iterator[tuple[int, Any] | None]:
         """With their indexes; None where the command has to be waited for."""
-        while self._arrivals.given < self.total and not self._is_cancelled:
+        while self._arrivals.given < self.total and not self._is_stopped:
             is_over = command.is_over
-            self._hear(command)
-            if self._tried is not None and self._trial and self._trial.is_over and not self._awaited:
-                self._review(self._trial, self._tried)
-                self._tried = None
-                if self._awaited is None:
-                    command.post()
+            self._advance(command)
             # The warning comes before the first result, unless the command has failed.
             is_comparing = self._tried is not None and not (is_over and (self._error or self._awaited != set()))
             # `zip` never asks for more than the last one, which so waits for the last checks.
             is_held = is_comparing or (self._arrivals.given == self.total - 1 and not is_over)
             if not is_held and (taken := self._arrivals.take()):
                 index, answer = taken
-                value, printed = answer_of(index, *answer, self._parcel.decoder)
+                value, printed = answer_of(index, *answer, self._decoder)
                 self._display.make_room()
                 sys.stdout.write(printed)
-                if self.choices.raises and isinstance(value, TaskFailed):
+                if self._choices.raises and isinstance(value, TaskFailed):
                     raise value
                 yield index, value
             elif is_over and not is_comparing:
@@ -96,28 +171,44 @@ class Run:
 
     def ending(self, command: Command) -> Iterator[None]:
         """Cancels what still runs; the command does that also where nobody waits for it."""
-        self.cancel()
+        self.stop()
         if sys.is_finalizing():
             return
         try:
             while not command.is_over:
                 yield None
                 self._hear(command)
-            if self._error and self._error.code != "INTERRUPTED":
+            if self._error and self._error.code not in ("INTERRUPTED", "DETACHED"):
                 self._display.note(f"warning: {self._error}")
             self._display.show(len(self._arrivals))
         finally:
             self._display.close()
 
+    def _advance(self, command: Command) -> None:
+        """Takes the command's events, and compares the two trials as soon as that is possible."""
+        self._hear(command)
+        trial, tried = self._trial, self._tried
+        if tried is None or trial is None or not trial.is_over:
+            return
+        if self._awaited:
+            # A task may take hours, and there is nothing to compare it with if the local call did not end.
+            self._awaited &= trial.reports.keys()
+        if not self._awaited:
+            self._review(trial, tried)
+            self._tried = None
+            if self._awaited is None:
+                command.post()
+
     def _review(self, trial: Trial, tried: dict[int, Answer]) -> None:
         """Warns of the first difference. If the requester has made that an error, nothing is posted."""
+        assert isinstance(self._work, Parcel)
         obstacle = None if 0 in trial.reports else trial.obstacle
-        if 0 not in tried:
+        if 0 not in tried and not obstacle:
             obstacle = "no task ran to its end in the sandbox on this machine"
         for index in sorted(tried.keys() & trial.reports.keys()):
-            result, _ = answer_of(index, *tried[index], self._parcel.decoder)
-            if difference := describe_difference(trial.reports[index], result, self._parcel):
-                obstacle = obstacle_in(trial.reports[index], self._parcel)
+            result, _ = answer_of(index, *tried[index], self._decoder)
+            if difference := describe_difference(trial.reports[index], result, self._work):
+                obstacle = obstacle_in(trial.reports[index], self._work)
                 if obstacle is None:
                     self._display.make_room()
                     self._caller.warn(difference)
@@ -136,27 +227,42 @@ class Run:
                 case {"event": "result", "index": index, "outcome": outcome, "stdoutBase64": output}:
                     self._arrived(index, outcome, base64.b64decode(output))
                 case {"event": "trial", "results": results}:
-                    self._tried = {
-                        one["index"]: (one["outcome"], base64.b64decode(one["stdoutBase64"])) for one in results
-                    }
-                    if "running" in event:
-                        self._awaited = set(range(TRIAL_INPUTS)).intersection(event["running"])
-                        command.post()
+                    self._tried_here(command, results, event.get("running"))
+                case {"event": "attached", "imports": paths}:
+                    self._decoder.importable.update(module_of(Path(path)) for path in paths)
+                case {"event": "cost"}:
+                    self.cost = Cost.of(event)
                 case {"event": "posted", "jobId": job}:
                     self.job = job
                     self._display.note(f"job {job}")
                 case {"event": "progress", "text": text}:
-                    self._display.standing = text
+                    self.status = self._display.standing = as_text(text)
                 case {"note": text}:
                     self._display.note(text)
                 case {"ok": False, "code": _}:
                     self._error = error_of(event)
+                    # The job may have been posted although the command failed before it could say so.
+                    self.job = self.job or event.get("details", {}).get("jobId")
+
+    def _tried_here(self, command: Command, results: list[dict[str, Any]], running: list[int] | None) -> None:
+        tried = {one["index"]: (one["outcome"], base64.b64decode(one["stdoutBase64"])) for one in results}
+        for index, answer in sorted(tried.items()) if self._choices.stops_at_failure else ():
+            if isinstance(failure := answer_of(index, *answer, self._decoder)[0], TaskFailed):
+                failure.add_note("It failed in the sandbox on this machine; nothing was paid.")
+                raise failure
+        if self._trial:
+            self._tried = tried
+        # Without a result to compare, posting does not wait for the local trial.
+        if running is not None or not tried or not self._trial:
+            self._awaited = set(range(TRIAL_INPUTS)).intersection(running or ())
+            command.post()
 
     def _arrived(self, index: int, outcome: str, output: bytes) -> None:
         if self._tried is not None and self._awaited and index in self._awaited:
             self._awaited.remove(index)
             self._tried[index] = outcome, output
         if self._arrivals.add(index, (outcome, output)):
-            self.replaced[index], _ = answer_of(index, outcome, output, self._parcel.decoder)
-            words = f"The result of input {index} in job {self.job} was wrong: take `results.replaced[{index}]`."
-            warnings.warn(words, ResultReplaced, stacklevel=1)
+            self.replaced[index], _ = answer_of(index, outcome, output, self._decoder)
+            if advice := self._on_replaced(index, self.replaced[index]):
+                words = f"The result of input {index} in job {self.job} was wrong: {advice}."
+                warnings.warn(words, ResultReplaced, stacklevel=1)

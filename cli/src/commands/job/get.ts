@@ -1,5 +1,6 @@
 import { connect } from "../../connect.ts";
 import type { Context } from "../../globals.ts";
+import { streamJob } from "./get-stream.ts";
 import { attachJob } from "./job-id.ts";
 import { folderOf } from "./map.ts";
 import type { WaitingOptions } from "./options.ts";
@@ -13,6 +14,7 @@ export interface GetOptions extends WaitingOptions {
   readonly join?: string;
   /** False: nothing is signed; the job is left as it is. */
   readonly settle: boolean;
+  readonly stream?: boolean;
 }
 
 /** `conun job get JOB`: fetches, checks and writes the results of a job, waiting for those that are not there yet. */
@@ -26,10 +28,8 @@ export async function getCommand(context: Context, id: string, options: GetOptio
   await using unlocked = signer === reader ? undefined : signer;
   const conun = unlocked ?? reader;
   const job = unlocked === undefined ? found : await attachJob(context, unlocked, id);
+  const settings = { ...options, settle: signer !== undefined, repost: { repost: false } };
+  if (options.stream === true) return await streamJob(context, conun, job, settings);
   if (options.join !== undefined) await joinLater(job.id, options.join, context.signal);
-  await collect(context, conun, job, options.out ?? folderOf(job.id), {
-    ...options,
-    settle: signer !== undefined,
-    repost: { repost: false },
-  });
+  await collect(context, conun, job, options.out ?? folderOf(job.id), settings);
 }

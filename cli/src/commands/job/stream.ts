@@ -1,6 +1,6 @@
 /** `conun job map --stream`: a map for another program, which reads lines of JSON and holds our standard input. */
 
-import type { Job, JobId, Repost, TaskResult } from "@conun/sdk";
+import { getJob, type Job, type JobId, type Repost, type RunSummary, type TaskResult } from "@conun/sdk";
 import type { Conun } from "@conun/sdk/node";
 import { ratesOf } from "@conun/sdk/protocol";
 import { splitOutput } from "@conun/vm/pack";
@@ -42,7 +42,9 @@ export async function streamCommand(given: Context, program: string, options: St
     // Before an engine is fetched: the network may not be there.
     await using conun = await connect(given, { signer: "required" });
     const yes = context.yes || ratesOf(conun.client.chainId, conun.client.money).playMoney;
-    const loaded = await loadTold(context, conun, await programAt(context, program, options));
+    const imports: string[] = [];
+    const place = await programAt(context, program, options, (paths) => imports.push(...paths));
+    const loaded = await loadTold(context, conun, place);
     const { inputs } = await findRowForm(context, conun, loaded, opened, options);
     const warnOfFiles = fileWarning(context);
     const review: MapOrder["review"] = async ({ tried = [], trial }) => {
@@ -71,8 +73,10 @@ export async function streamCommand(given: Context, program: string, options: St
       throw postingFailed(context, conun, error);
     });
     if (job === undefined) return;
-    await tell(context, { event: "posted", jobId: job.id });
-    await updateRecord(job.id, { program: programName(program) });
+    // The reader may end this command as soon as it has the id.
+    await updateRecord(job.id, { program: programName(program), imports }).finally(() =>
+      tell(context, { event: "posted", jobId: job.id }),
+    );
     await forgetCheckpoint(inputs, program);
     const posted = new Set<JobId>([job.id]);
     const onRepost = (repost: Repost): void => void (repost.kind === "posted" && posted.add(repost.jobId));
@@ -94,7 +98,7 @@ export async function streamCommand(given: Context, program: string, options: St
 }
 
 /** A task that fails is a result like others. @throws As `waitFor`, and where tasks stay without a result. */
-async function tellResults(
+export async function tellResults(
   context: Context,
   conun: Conun,
   job: Job,
@@ -111,9 +115,17 @@ async function tellResults(
     tell: (_: number, text: string) => void tell(context, { event: "progress", text }),
     end: () => undefined,
   };
-  const { checked, forgeries } = await waitFor(context, conun, job, { ours: true, bar }, (screen) =>
-    showRun(screen, conun, job, { write, waits: true }, options),
+  let hasReposted = false;
+  const onRepost = (repost: Repost): void => {
+    hasReposted = true;
+    options.repost?.onRepost?.(repost);
+  };
+  const summary = await waitFor(context, conun, job, { ours: true, bar }, (screen) =>
+    showRun(screen, conun, job, { write, waits: true }, { ...options, repost: { ...options.repost, onRepost } }),
   );
+  const { checked, forgeries, cost: spent } = summary;
+  const most = await mostCost(job, summary, hasReposted, context.signal).catch(() => undefined);
+  await tell(context, { event: "cost", spent, most });
   await forgetJob(job.id);
   if (forgeries.detected > 0) context.out.note(`warning: ${forgeriesText(forgeries)}`);
   const missing = Number(job.spec.taskCount) - told.size;
@@ -121,8 +133,17 @@ async function tellResults(
   await tell(context, { event: "done", checked, forgeries });
 }
 
+/** Wei that a run may cost in the end; undefined if that is not known yet. */
+async function mostCost(job: Job, summary: RunSummary, hasReposted: boolean, signal: AbortSignal) {
+  const { cost, settled, unfinished } = summary;
+  if (settled !== undefined && unfinished === 0) return cost;
+  const { closed } = await job.state({ signal });
+  if (hasReposted || !closed) return undefined;
+  return cost + (await getJob(job.client, { jobId: job.id, signal })).reserved;
+}
+
 /** Warns once of a result with files: events carry only what a task printed. */
-function fileWarning({ out }: Context): (result: Pick<TaskResult, "output">) => void {
+export function fileWarning({ out }: Context): (result: Pick<TaskResult, "output">) => void {
   let hasWarned = false;
   return ({ output }) => {
     const [name] = hasWarned ? [] : splitOutput(output).files.keys();
@@ -141,7 +162,7 @@ function resultFields(index: number, result: Pick<TaskResult, "kind" | "code" | 
 }
 
 /** That nobody reads any more is heard by {@link watchReader}. */
-const tell = ({ out }: Context, event: Readonly<Record<string, unknown>>): Promise<void> =>
+export const tell = ({ out }: Context, event: Readonly<Record<string, unknown>>): Promise<void> =>
   out.raw(Buffer.from(`${toJson(event)}\n`)).catch(() => undefined);
 
 interface Reader extends Disposable {
@@ -151,7 +172,7 @@ interface Reader extends Disposable {
 }
 
 /** Hears when the reader wants no more, or has died. A broken pipe does not end this command, which has a job to cancel. */
-function watchReader(): Reader {
+export function watchReader(): Reader {
   const gone = new AbortController();
   const leave = (): void => gone.abort(cliError("INTERRUPTED", "Cancelled through standard input; nothing was spent."));
   let approve: (() => void) | undefined;

@@ -1,4 +1,7 @@
-"""A task: reads its arguments, calls the function, and prints `[value, error, printed]` as JSON."""
+"""A task: reads its arguments, calls the function, and prints `[value, error, printed]` as JSON.
+
+With an error, the value describes the exception if the function raised it.
+"""
 
 import io
 import json
@@ -13,6 +16,7 @@ from .values import encoded
 
 FUNCTION = "conun-function.pickle"
 LAST_FRAMES = 10
+MAX_EXCEPTION_CHARACTERS = 100_000
 # An input is a seed of this length, the function if its file is empty, and the pickled arguments.
 SEED_BYTES = 16
 
@@ -38,6 +42,21 @@ def own_names() -> set[str]:
     return {name.removesuffix(".py") for name in os.listdir(folder)} | {"__main__"}
 
 
+def described(error: BaseException) -> Any:
+    """Its class, arguments and attributes; with only its message if those cannot be returned."""
+    kind = type(error)
+    builtin: Any = next(base for base in kind.__mro__ if base.__module__ == "builtins")
+    name = kind.__module__, kind.__qualname__
+    try:
+        whole = encoded((*name, builtin.__reduce__(error)[1], vars(error)), own_names())
+    except Exception:
+        whole = None
+    if whole and len(json.dumps(whole)) <= MAX_EXCEPTION_CHARACTERS:
+        return whole
+    # Code that catches the exception may rely on its attributes.
+    return None if vars(error) else encoded((*name, (str(error)[:MAX_EXCEPTION_CHARACTERS],), {}), set())
+
+
 def main(script: str) -> None:
     folder = os.path.dirname(script)
     stdout, value, words = sys.stdout, None, None
@@ -57,7 +76,12 @@ def main(script: str) -> None:
 
         arguments = Arguments(sys.stdin.buffer).load()
         seed_generators(seed, generators)
-        value = encoded(function(*arguments), own_names())
+        try:
+            result = function(*arguments)
+        except Exception as error:
+            value = described(error)
+            raise
+        value = encoded(result, own_names())
     except BaseException as error:
         # Python's own report costs so many steps that a small task would run out of them.
         places = [(frame.f_code, line) for frame, line in traceback.walk_tb(error.__traceback__)]

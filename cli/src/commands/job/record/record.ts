@@ -16,6 +16,8 @@ const STALE_MS = 30_000;
 export interface JobRecord extends RunRecord {
   /** The program's name: the chain has only its id. */
   readonly program?: string | undefined;
+  /** The files that a streamed script imports from its folder. A reader may import them to decode the results. */
+  readonly imports?: readonly string[] | undefined;
   /** The input files, in task order. */
   readonly names?: readonly string[] | undefined;
   /** The folder that last received the results. */
@@ -44,6 +46,7 @@ const strings = z.array(z.string());
 const schema = z
   .looseObject({
     program: z.string(),
+    imports: strings,
     names: strings,
     folder: z.string(),
     inputs: z.looseObject({ stamp: z.string() }),

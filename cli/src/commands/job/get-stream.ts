@@ -1,0 +1,15 @@
+import type { Job } from "@conun/sdk";
+import type { Conun } from "@conun/sdk/node";
+import type { Context } from "../../globals.ts";
+import { readRecord } from "./record/record.ts";
+import { fileWarning, tell, tellResults, watchReader } from "./stream.ts";
+import type { RunSettings } from "./track/run.ts";
+
+/** `conun job get --stream`: the events of `job map --stream`. The job keeps running if standard input closes. */
+export async function streamJob(given: Context, conun: Conun, job: Job, options: RunSettings): Promise<void> {
+  using reader = watchReader();
+  const context = { ...given, signal: AbortSignal.any([given.signal, reader.gone]) };
+  const { imports = [] } = await readRecord(job.id);
+  await tell(context, { event: "attached", jobId: job.id, imports });
+  await tellResults(context, conun, job, { ...options, final: true }, fileWarning(context));
+}

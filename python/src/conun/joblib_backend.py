@@ -1,0 +1,115 @@
+"""The joblib backend `conun`: each call of `Parallel` is one job."""
+
+import contextlib
+import functools
+import inspect
+import sys
+from collections.abc import Callable, Iterator
+from concurrent.futures import Future
+from typing import Any
+
+import joblib
+from joblib.parallel import FallbackToBackend, ParallelBackendBase, SequentialBackend, ThreadingBackend
+
+from .call import Call
+from .dispatcher import MAX_CALLS_PER_JOB, Dispatcher
+from .errors import Caller, CannotTravel, ConunError
+from .options import JobOptions
+from .remote.calls import call_batch, fit_and_score, require_sklearn
+from .sending import Reference
+
+# The n_jobs of a `Parallel` that has none.
+UNSET_JOBS = 2**16
+# The loops of these modules return scores. scikit-learn's other loops are steps of a fit or a prediction.
+SCORING_MODULES = "sklearn.model_selection._search", "sklearn.model_selection._validation"
+# Filters for the warnings of other packages would make tasks import those.
+WARNING_PACKAGES = "builtins", "numpy", "scipy", "sklearn"
+
+
+class Backend(ParallelBackendBase):  # type: ignore[misc]
+    """options: those of `conun.Executor`. The budget covers all loops within one `parallel_config`."""
+
+    default_n_jobs = UNSET_JOBS
+    supports_retrieve_callback = True
+
+    def __init__(self, nesting_level: int | None = None, **options: Any) -> None:
+        if not hasattr(ParallelBackendBase, "submit"):
+            raise ConunError(f"The backend needs joblib 1.5 or newer, and this is {joblib.__version__}.")
+        super().__init__(nesting_level=nesting_level)
+        self._dispatcher = Dispatcher(JobOptions.of(**options), Caller(), stops_at_failure=True)
+        # The calls of a loop that is still being read.
+        self._collected: list[Call] | None = None
+
+    def effective_n_jobs(self, n_jobs: int | None) -> int:
+        """Libraries split their data into so many parts, so it is as for local processes; but 1 would run locally."""
+        if n_jobs == 0:
+            raise ValueError("n_jobs == 0 in Parallel has no meaning")
+        return 1 if n_jobs is None else n_jobs if n_jobs > 0 else max(2, int(joblib.cpu_count()) + 1 + n_jobs)
+
+    def configure(self, n_jobs: int = 1, parallel: Any = None, prefer: str | None = None, **_: Any) -> int:
+        module = calling_module()
+        if prefer == "threads" or (module.startswith("sklearn.") and module not in SCORING_MODULES):
+            local = SequentialBackend if n_jobs == UNSET_JOBS else ThreadingBackend
+            raise FallbackToBackend(local(nesting_level=self.nesting_level))
+        # With joblib's default, every few calls would be a job of their own.
+        parallel.pre_dispatch = MAX_CALLS_PER_JOB
+        self.parallel = parallel
+        return self.effective_n_jobs(n_jobs)
+
+    def start_call(self) -> None:
+        self._collected = self._collected or []
+        sklearn = sys.modules.get("sklearn")
+        self._run_batch = functools.partial(call_batch, sklearn and Reference(require_sklearn, (sklearn.__version__,)))
+
+    def submit(self, func: Any, callback: Callable[[Future[Any]], None]) -> Future[Any]:
+        call = Call(self._run_batch, ([adapted(*one) for one in func.items],), {})
+        call.waits_for_checks = not self.parallel.return_generator
+        call.future.add_done_callback(callback)
+        if self._collected is None:
+            self._dispatcher.submit([call])
+        else:
+            self._collected.append(call)
+        return call.future
+
+    @contextlib.contextmanager
+    def retrieval_context(self) -> Iterator[None]:
+        calls, self._collected = self._collected or [], None
+        self._dispatcher.submit([call for call in calls if not call.future.done()])
+        yield
+
+    def retrieve_result_callback(self, out: Future[Any]) -> Any:
+        return out.result()
+
+    def abort_everything(self, ensure_ready: bool = True) -> None:
+        self._collected = None
+        self._dispatcher.cancel()
+
+
+def calling_module() -> str:
+    """The module that has called `Parallel`."""
+    frame = inspect.currentframe()
+    while frame and frame.f_globals.get("__name__") in (__name__, "joblib.parallel", "sklearn.utils.parallel"):
+        frame = frame.f_back
+    return str(frame.f_globals.get("__name__")) if frame else ""
+
+
+def adapted(function: Any, arguments: tuple[Any, ...], named: dict[str, Any]) -> tuple[Any, ...]:
+    """A call as tasks get it. Only those of scikit-learn change."""
+    if type(function).__module__ != "sklearn.utils.parallel":
+        return function, arguments, named
+    filters = getattr(function, "warning_filters", [])
+    function.warning_filters = [one for one in filters if is_sent(one[2])]
+    if getattr(function, "__name__", None) != "_fit_and_score":
+        return function, arguments, named
+    if named.get("return_estimator"):
+        raise CannotTravel("Fitted models cannot be returned from workers: leave out return_estimator, or fit locally.")
+    if getattr(named.get("callback_ctx"), "_callbacks", None):
+        raise CannotTravel("Callbacks of a search cannot run on workers: remove them, or search locally.")
+    # These only serve callbacks, and hold an object for every fit of the search.
+    unused = {name: None for name in ("caller", "callback_ctx") if name in named}
+    return fit_and_score, (function, *arguments), named | unused
+
+
+def is_sent(category: Any) -> bool:
+    kinds = category if isinstance(category, tuple) else [category]
+    return all(kind.__module__.partition(".")[0] in WARNING_PACKAGES for kind in kinds)

@@ -1,0 +1,79 @@
+"""The options that `map`, the executor and the joblib backend have in common."""
+
+import dataclasses
+import inspect
+import operator
+import os
+import secrets
+from collections.abc import Sequence
+from decimal import Decimal
+from pathlib import Path
+
+from .budget import wei_of
+from .errors import Caller, CannotTravel
+from .parcel import Parcel
+from .trial import DEFAULT_SECONDS
+
+SEED_BITS = 256
+MAX_TRIAL_SECONDS = 86_400
+
+
+def check_function(function: object, usage: str) -> None:
+    if not callable(function):
+        raise TypeError(f"The function comes first: {usage}.")
+    if inspect.iscoroutinefunction(function):
+        raise CannotTravel("Tasks have no event loop: define the function without `async`. The loop may keep it.")
+
+
+@dataclasses.dataclass(frozen=True)
+class JobOptions:
+    # In wei.
+    budget: int | None
+    network_flags: list[str]
+    files: Path | None
+    progress: bool
+    # The requester's further options of the command.
+    flags: list[str]
+    seed: int
+    is_seeded: bool
+    trial_seconds: float
+
+    @staticmethod
+    def of(
+        budget: float | Decimal | None = None,
+        network: str | None = None,
+        files: str | os.PathLike[str] | None = None,
+        progress: bool = True,
+        options: Sequence[str] = (),
+        seed: int | None = None,
+        trial: bool | float = True,
+    ) -> "JobOptions":
+        if isinstance(options, str):
+            raise TypeError('Give options as a list of words: options=["--memory", "2048"].')
+        flags = [str(one) for one in options]
+        if any(one.partition("=")[0] == "--seed" for one in flags):
+            raise TypeError("Give the seed as an argument of its own: seed=7.")
+        chosen = secrets.randbits(SEED_BITS) if seed is None else operator.index(seed)
+        if not 0 <= chosen < 2**SEED_BITS:
+            raise ValueError(f"seed must be an integer from 0 to 2**{SEED_BITS} - 1.")
+        if not 0 <= trial <= MAX_TRIAL_SECONDS:
+            raise ValueError(f"trial must be True, False, or a time limit of at most {MAX_TRIAL_SECONDS} seconds.")
+        return JobOptions(
+            budget=None if budget is None else wei_of(budget),
+            network_flags=[] if network is None else ["--network", network],
+            files=None if files is None else Path(files).resolve(strict=True),
+            progress=progress,
+            flags=flags,
+            seed=chosen,
+            is_seeded=seed is not None,
+            trial_seconds=DEFAULT_SECONDS if trial is True else float(trial),
+        )
+
+    @property
+    def map_flags(self) -> list[str]:
+        """For `conun job map`, without the budget."""
+        return [*self.flags, "--seed", str(self.seed), *self.network_flags]
+
+    def warn_of(self, parcel: Parcel, caller: Caller) -> None:
+        for text in filter(None, [*parcel.warnings, None if self.is_seeded else parcel.seed_warning]):
+            caller.warn(text)

@@ -1,0 +1,39 @@
+"""What tasks of an executor and of joblib run."""
+
+import sys
+from collections.abc import Callable, Iterable
+from typing import Any
+
+
+def call(function: Callable[..., Any], arguments: tuple[Any, ...], named: dict[str, Any]) -> Any:
+    return function(*arguments, **named)
+
+
+def call_chunk(function: Callable[..., Any], chunk: Iterable[tuple[Any, ...]]) -> list[Any]:
+    return [function(*arguments) for arguments in chunk]
+
+
+def call_batch(_check: object, calls: Iterable[tuple[Any, ...]]) -> list[Any]:
+    """_check: a value that is unpickled before any of the calls, such as a reference to `require_sklearn`."""
+    return [call(*one) for one in calls]
+
+
+def require_sklearn(version: str) -> None:
+    """Estimators and the private functions that fit them change between minor versions."""
+    here = getattr(sys.modules.get("sklearn"), "__version__", version)
+    if here.split(".")[:2] != version.split(".")[:2]:
+        advice = f"pip install scikit-learn=={here}"
+        raise RuntimeError(f"Workers have scikit-learn {here} and you have {version}, so results may differ: {advice}")
+
+
+def fit_and_score(function: Callable[..., dict[str, Any]], /, *arguments: Any, **named: Any) -> dict[str, Any]:
+    """Calls scikit-learn's function of that name, and leaves out what depends on the machine."""
+    result = function(*arguments, **named)
+    if trace := result.get("fit_error"):
+        lines = [line for line in trace.splitlines() if line and not line.startswith(("  ", "Traceback"))]
+        # scikit-learn would give the candidate the score of a failed fit, although it may be the best one.
+        if any(line.partition(":")[0].endswith("MemoryError") for line in lines):
+            raise MemoryError('A fit ran out of memory on a worker: allow more with options=["--memory", "2048"].')
+        result["fit_error"] = "\n".join(lines) + "\n"
+    # The clock of a task does not measure time.
+    return result | {name: float("nan") for name in ("fit_time", "score_time") if name in result}
