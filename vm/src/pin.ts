@@ -10,6 +10,7 @@ import { lower } from "./machine/lower/lower.ts";
 import type { Forms, SharedCode, SharedData } from "./run/forms.ts";
 import type { CompiledProgram } from "./run/runner.ts";
 import { link, type Program, rewire } from "./shim/link.ts";
+import type { SuspendOptions } from "./suspend/rewrite.ts";
 import { type CheckedProgram, inspect, inspectToRun, type ProgramInfo, type ValidationReport } from "./validate.ts";
 import { explain } from "./validate-hints.ts";
 import { hasVectors, lowerVectors } from "./vectors/lower.ts";
@@ -67,8 +68,11 @@ export function pin(bytes: Uint8Array): PinnedProgram {
 }
 
 /** As {@link pin}, for those who have no use for the id: a quarter of the time goes into it. */
-export function pinWithoutId(bytes: Uint8Array): Omit<PinnedProgram, "id"> {
-  const { module, info } = build(bytes);
+export function pinWithoutId(
+  bytes: Uint8Array,
+  options: Pick<SuspendOptions, "compact"> = {},
+): Omit<PinnedProgram, "id"> {
+  const { module, info } = build(bytes, options);
   return { module, info };
 }
 
@@ -105,10 +109,9 @@ interface Built {
   readonly info: ProgramInfo;
 }
 
-function build(bytes: Uint8Array, options: InstrumentOptions = {}): Built {
-  const { report, program } = (options.metered === false ? inspect : inspectToRun)(bytes, {
-    places: options.origins !== undefined,
-  });
+function build(bytes: Uint8Array, options: InstrumentOptions & SuspendOptions = {}): Built {
+  const reading = { ...options, places: options.origins !== undefined };
+  const { report, program } = options.metered === false ? inspect(bytes, reading) : inspectToRun(bytes, reading);
   if (!report.ok || program === undefined || report.info === undefined) throw new ProgramRefused(report);
   const { info } = report;
   const isPlain = options.metered === false || !hasVectors(program.context);

@@ -2,7 +2,7 @@ import { hasExceptions, lowerExceptions } from "./exceptions/lower.ts";
 import { type BodyFacts, bodyFacts } from "./instrument/analyse.ts";
 import type { Rewiring } from "./shim/link.ts";
 import { isResumable } from "./suspend/marker.ts";
-import { makeSuspendable, uncountedSlots } from "./suspend/rewrite.ts";
+import { makeSuspendable, type SuspendOptions, uncountedSlots } from "./suspend/rewrite.ts";
 import { explain, type Problem } from "./validate-hints.ts";
 import { entryProblems, importProblems, segmentProblems } from "./validate-module.ts";
 import { checkModule } from "./wasm/check.ts";
@@ -114,13 +114,13 @@ export function inspect(bytes: Uint8Array, options: InspectOptions = {}): Inspec
 }
 
 /** As {@link inspect}, for a program that is to run: one that asks for it is also made resumable. */
-export function inspectToRun(bytes: Uint8Array, options: InspectOptions = {}): Inspection {
+export function inspectToRun(bytes: Uint8Array, options: SuspendOptions = {}): Inspection {
   const inspection = inspect(bytes, options);
   const { report, program } = inspection;
   if (program === undefined || !isResumable(bytes)) return inspection;
   const { context, facts, entry, written: before = (offset) => offset } = program;
   const problems: Problem[] = [];
-  const made = attempt(problems, "module", () => makeSuspendable(context, facts, entry, options.places));
+  const made = attempt(problems, "module", () => makeSuspendable(context, facts, entry, options));
   if (made === undefined) return failed(problems, report.info);
   const { report: after, program: result } = check(made.bytes, { ...options, scale: RESUMABLE_SCALE });
   if (result === undefined) return failed(after.problems, report.info);

@@ -8,7 +8,7 @@ import { type Callee, costsOf } from "./costs.ts";
 import { frameSlots, PREPAID, UNTESTED } from "./limits.ts";
 import { shapeOf } from "./live.ts";
 import { findSinks, hasArithmetic } from "./nan.ts";
-import { readsFuel } from "./polls.ts";
+import { usesFuel } from "./polls.ts";
 
 /** What one pass over a body tells. */
 export interface BodyFacts {
@@ -253,7 +253,7 @@ function prepay(
   }
   const checker = openFunction(source.context, func.func);
   const { code } = checker;
-  if (code.op.some((_, index) => readsFuel(source, code, index))) return;
+  if (code.op.some((_, index) => usesFuel(source, code, index))) return;
   const shape = shapeOf(code);
   const sinks = hasArithmetic(code.op, code.length)
     ? findSinks(checker, source.context.module, func.type, shape)

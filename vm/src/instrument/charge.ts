@@ -26,6 +26,8 @@ interface Frame {
   readonly loops: number;
   /** For a loop: what the code around it must have paid for whoever leaves the loop. */
   exit: number;
+  /** Whether its label leads to cold code. */
+  readonly cold: boolean;
 }
 
 /**
@@ -42,7 +44,7 @@ export function planCharges(
   shape: Shape,
   cost: (index: number) => number,
   sinks: Uint8Array | undefined,
-  topUp = TOP_UP,
+  usualTopUp = TOP_UP,
   isCold: (index: number) => boolean = () => false,
 ): Charges {
   const { length, op, a } = code;
@@ -51,6 +53,8 @@ export function planCharges(
   const frames: Frame[] = [];
   const loops: Frame[] = [];
   let need = 0;
+  /** Infinite inside a cold arm, which pays for its longest path at once: that takes less code. */
+  let topUp = usualTopUp;
 
   function labelNeed(depth: number): number {
     const frame = frames[frames.length - 1 - depth] as Frame;
@@ -71,7 +75,8 @@ export function planCharges(
         if (joined) need += cost(index);
         const opener = shape.opener[index] as number;
         const loop = opener >= 0 && op[opener] === Op.loop;
-        if (!loop && live === JOINED && (need > topUp || isCold(index))) {
+        const cold = live === JOINED && isCold(index);
+        if (!loop && live === JOINED && (need > topUp || cold)) {
           after[index] = need + CHARGE;
           need = 0;
         }
@@ -83,7 +88,9 @@ export function planCharges(
           elseAt: -1,
           loops: loops.length + (loop ? 1 : 0),
           exit: live === LIVE ? need : 0,
+          cold,
         };
+        if (op[opener] === Op.if && isCold(opener)) topUp = Number.POSITIVE_INFINITY;
         frames.push(frame);
         if (loop) {
           loops.push(frame);
@@ -104,6 +111,7 @@ export function planCharges(
       case Op.if: {
         const frame = frames.pop() as Frame;
         const other = frame.otherwise >= 0 ? frame.otherwise : frame.need;
+        if (isCold(index)) topUp = usualTopUp;
         if (need > other + topUp || isCold(index)) {
           after[index] = Math.max(0, need - other) + CHARGE;
           need = other;
@@ -133,7 +141,8 @@ export function planCharges(
         break;
       case Op.brIf: {
         const depth = a[index] as number;
-        const inside = (frames[frames.length - 1 - depth] as Frame).loops === loops.length;
+        const target = frames[frames.length - 1 - depth] as Frame;
+        const inside = target.loops === loops.length && !target.cold;
         const taken = labelNeed(depth);
         if (inside && need > taken + topUp) {
           after[index] = need - taken + CHARGE;

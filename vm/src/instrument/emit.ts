@@ -21,7 +21,7 @@ import { type CountedLoop, emitGuard, emitRounds, type RoundsTarget } from "./co
 import type { Helpers, Layout } from "./layout.ts";
 import type { Shape } from "./live.ts";
 import { type Body, bodyOf, type Meter, meterOf, takesDepth } from "./meter.ts";
-import { endsPoll, pollsFirst, readsFuel } from "./polls.ts";
+import { pollsFirst, usesFuel } from "./polls.ts";
 import { canonicaliseVector } from "./vector-nan.ts";
 import { CHARGE, COUNTED, DEPTH_CHECK, MEMORY_SHIFT, TABLE_ENTRY_SHIFT } from "./weights.ts";
 
@@ -303,9 +303,7 @@ class Emitter {
       if (lanes !== 0) canonicaliseVector(out, lanes, this.temporary(V128));
       const steps = charges?.after[index] ?? 0;
       if (steps === 0 || index === paid.head || index === paid.arm) continue;
-      const tests =
-        op === Op.loop ? this.loopTests(index) : index < paid.end || endsPoll(this.func.source, code, index);
-      this.charge(steps, tests);
+      this.charge(steps, op === Op.loop ? this.loopTests(index) : index < paid.end);
     }
   }
 
@@ -369,7 +367,8 @@ class Emitter {
         return;
       case Op.globalGet:
       case Op.globalSet:
-        if (readsFuel(this.func.source, code, index)) out.get(this.fuel);
+        if (usesFuel(this.func.source, code, index))
+          out.indexed(op === Op.globalGet ? Op.localGet : Op.localSet, this.fuel);
         else out.indexed(op, a + this.func.source.globalBase);
         return;
       case Op.call:

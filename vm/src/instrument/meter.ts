@@ -12,7 +12,7 @@ import { type Amount, type CountedLoop, findCounted } from "./counted.ts";
 import { TOP_UP } from "./limits.ts";
 import { type Shape, shapeOf } from "./live.ts";
 import { findSinks, hasArithmetic } from "./nan.ts";
-import { isCold, startsPoll } from "./polls.ts";
+import { comparesFuel, isCold } from "./polls.ts";
 import { findVectorSinks } from "./vector-nan.ts";
 
 /** What a function charges, and where; by the indices of its own code. */
@@ -59,8 +59,7 @@ export function meterOf(func: LinkedFunction, { code, shape, sinks }: Body, own:
     return { builtin: undefined, prepaid: 0, metered: true, depth };
   };
   const costs = costsOf(func, code, sinks, true, callee);
-  // A poll reads the fuel where it is.
-  const cost = (index: number): number => (startsPoll(func.source, code, index) ? 0 : costs.of(index));
+  const cost = (index: number): number => (comparesFuel(func.source, code, index) ? 0 : costs.of(index));
   const charges = planCharges(code, shape, cost, sinks, TOP_UP, (index) => isCold(func.source, code, index));
   const leavesFuel = (index: number): boolean => plan.funcs[target(index)]?.prepaid === true;
   return {

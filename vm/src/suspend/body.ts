@@ -82,7 +82,7 @@ class BodyRewriter {
     this.isSite = new Uint8Array(this.code.length);
     this.holdsSite = new Uint8Array(this.code.length);
     this.findSites();
-    this.live = liveLocals(this.code, this.shape, this.locals.length, this.isSite);
+    this.live = liveLocals(this.code, this.shape, checker.locals.length, this.isSite);
     this.counted = findCounted(this.code, this.shape, () => true);
   }
 
@@ -171,8 +171,8 @@ class BodyRewriter {
   }
 
   /** Moves the operands from a height on into locals. */
-  private spill(from: number): void {
-    const locals = this.operands(from, this.checker.height).reverse();
+  private spill(from: number, to = this.checker.height): void {
+    const locals = this.operands(from, to).reverse();
     if (locals.length > 0) this.write(() => locals.map((local) => this.out.set(local)));
   }
 
@@ -355,18 +355,22 @@ class BodyRewriter {
     this.copy(index);
     checker.step(index);
     const below = checker.height - results.length;
-    const carries = below === base;
+    const shared = this.frame.resultLocal(scope, results);
+    const carries = below === base && shared === undefined;
     const site: Site = {
       label: labelOf(carries ? { params: [], results } : NO_VALUES),
       values: [...(this.live.get(index) as number[]), ...this.operands(0, below)],
-      results,
-      resultLocals: carries ? undefined : this.operands(below, checker.height),
+      results: shared === undefined ? results : [],
+      resultLocals: carries || shared !== undefined ? [] : this.operands(below, checker.height),
     };
     const number = scope.sites.push(site);
-    if (!carries) this.spill(base);
+    const spilled = shared === undefined ? checker.height : below;
+    if (shared !== undefined) this.write(() => this.out.set(shared));
+    if (!carries) this.spill(base, spilled);
     this.write(() => this.frame.afterCall(scope, site, number));
     this.place(scope, site.label);
-    if (!carries) this.reload(base);
+    if (!carries) this.reload(base, spilled);
+    if (shared !== undefined) this.write(() => this.out.get(shared));
   }
 
   /** More memory needs a larger reserve: polls with that reserve first, in a loop of one round. */

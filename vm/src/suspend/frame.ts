@@ -38,7 +38,7 @@ export interface Site {
   readonly inner?: Scope;
   /** Of a call: what it gives, and the locals that take it unless the label does. */
   readonly results?: readonly ValType[];
-  readonly resultLocals?: readonly number[] | undefined;
+  readonly resultLocals?: readonly number[];
 }
 
 /** A function or a loop, without the loops inside it. */
@@ -75,7 +75,7 @@ export interface Scope {
  */
 export class FrameWriter {
   private readonly out: Writer;
-  private readonly locals: readonly ValType[];
+  private readonly locals: ValType[];
   private readonly at: number;
   private readonly around: Surroundings;
   private readonly slots: Slots;
@@ -84,14 +84,26 @@ export class FrameWriter {
   /** Outer scopes before inner ones. */
   private readonly scopes: Scope[] = [];
   private depth = 0;
+  /** In compact code: the local that takes the position to the exit, and the one that takes most results of calls. */
+  private readonly positionLocal: number | undefined;
+  private sharedResult: number | undefined;
 
   /** @param at Where the function is in its module. */
-  constructor(out: Writer, locals: readonly ValType[], at: number, around: Surroundings) {
+  constructor(out: Writer, locals: ValType[], at: number, around: Surroundings) {
     this.out = out;
     this.locals = locals;
     this.at = at;
     this.around = around;
     this.slots = new Slots(around.frames, at);
+    this.positionLocal = around.compact ? locals.push(I32) - 1 : undefined;
+  }
+
+  /** The local for the result of a call, if it is restored once for the whole function instead of for each site. */
+  resultLocal(scope: Scope, results: readonly ValType[]): number | undefined {
+    if (!this.around.compact || scope.outer !== undefined || results.length !== 1 || results[0] !== I32)
+      return undefined;
+    this.sharedResult ??= this.locals.push(I32) - 1;
+    return this.sharedResult;
   }
 
   /** A new scope, which is to be the next site of `outer`. */
@@ -151,13 +163,16 @@ export class FrameWriter {
   private chooseKept({ outer, head, assigned, sites, kept }: Scope): void {
     for (const local of outer?.kept ?? []) kept.add(local);
     for (const local of outer ? head : []) if (!assigned.has(local)) kept.add(local);
-    const least = this.around.compact ? 2 : Math.max(2, sites.length / 2);
+    const loops = sites.flatMap(({ inner }) => inner ?? []);
     const counts = new Map<number, number>();
     for (const values of [head, ...sites.map((site) => site.values)]) {
       for (const local of values) counts.set(local, (counts.get(local) ?? 0) + 1);
     }
     for (const [local, count] of counts) {
-      if (count >= least && (this.locals[local] === I32 || this.locals[local] === I64)) kept.add(local);
+      if (count < 2 || (this.locals[local] !== I32 && this.locals[local] !== I64)) continue;
+      // To keep a local is to keep it alive everywhere in the scope, which costs the loops that assign it a register.
+      const isCheap = () => outer === undefined && !loops.some((loop) => loop.assigned.has(local));
+      if (2 * count >= sites.length || (this.around.compact && isCheap())) kept.add(local);
     }
   }
 
@@ -178,6 +193,10 @@ export class FrameWriter {
     this.close();
     out.indexed(Op.globalGet, reserve).indexed(Op.globalSet, threshold);
     if (scope.outer === undefined) this.restore(needed(scope));
+    if (scope.outer === undefined && this.sharedResult !== undefined) {
+      new Slots(this.around.results, this.at).take(I32).load(out);
+      out.set(this.sharedResult);
+    }
     if (scope.sites.length > 0) this.dispatch(scope, onward);
     this.close();
   }
@@ -204,7 +223,14 @@ export class FrameWriter {
 
   /** Leaves the function if the call before has suspended. */
   afterCall(scope: Scope, site: Site, number: number): void {
-    this.out.indexed(Op.globalGet, this.around.runtime.unwinding);
+    const { out, around } = this;
+    if (around.compact && site.values.every((local) => scope.kept.has(local))) {
+      this.setPosition(scope, number);
+      hasSuspended(out, around.runtime);
+      this.branch(Op.brIf, scope.exit);
+      return;
+    }
+    hasSuspended(out, around.runtime);
     this.openCold(labelOf());
     this.save(site.values, scope.kept);
     this.setPosition(scope, number);
@@ -218,6 +244,10 @@ export class FrameWriter {
       if (!hasExit(scope)) continue;
       this.close();
       this.out.op(Op.nop);
+      const { positionLocal } = this;
+      if (positionLocal !== undefined && scope.sites.length > 0) {
+        this.position(scope).store(this.out, () => this.out.get(positionLocal));
+      }
       this.leave(scope);
     }
     const { narrow, wide } = this.slots;
@@ -242,7 +272,8 @@ export class FrameWriter {
   }
 
   private setPosition(scope: Scope, number: number): void {
-    this.position(scope).store(this.out, () => this.out.i32(number));
+    if (this.positionLocal === undefined) this.position(scope).store(this.out, () => this.out.i32(number));
+    else this.out.i32(number).set(this.positionLocal);
   }
 
   private slot(local: number): Slot {
@@ -271,6 +302,11 @@ const hasExit = ({ outer, sites }: Scope): boolean => outer === undefined || sit
 
 /** What is restored before a scope is entered. */
 const needed = ({ head, kept }: Scope): Set<number> => new Set([...head, ...kept]);
+
+/** Leaves whether the call before has suspended, or has spent the fuel. */
+export function hasSuspended(out: Writer, { fuel }: Runtime): Writer {
+  return out.indexed(Op.globalGet, fuel).i64(0).op(Op.i64LtS);
+}
 
 function pushResuming(out: Writer): Writer {
   out.op(Op.i64Const).s64(-1, Number(RESUMING >> 32n));

@@ -5,7 +5,7 @@ import { encodeValue } from "../wasm/encode.ts";
 import { Op } from "../wasm/opcodes.ts";
 import { type Body, type FuncType, I32, type Module, type ValType, VOID } from "../wasm/types.ts";
 import type { Writer } from "../wasm/writer.ts";
-import type { Surroundings } from "./frame.ts";
+import { hasSuspended, type Surroundings } from "./frame.ts";
 import type { Additions } from "./runtime.ts";
 import { Slots, wordsOf } from "./slots.ts";
 
@@ -79,6 +79,7 @@ function resumeSwitch(module: Module, additions: Additions, around: Surroundings
     const func =
       keepers.get(params.join()) ??
       additions.define(additions.declare({ params, results: [] }), (out) => {
+        hasSuspended(out, around.runtime).op(Op.brIf, 0);
         const slots = new Slots(around.results, at);
         params.forEach((type, local) => {
           slots.take(type).store(out, () => out.get(local));

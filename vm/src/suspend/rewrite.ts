@@ -28,10 +28,17 @@ import { Additions, addRuntime } from "./runtime.ts";
 import { Bank } from "./slots.ts";
 
 /** Above so many bytes of code the rewritten program must be small to fit the machine. */
-const COMPACT_FROM = 16 * 2 ** 20;
+const COMPACT_FROM = 32 * 2 ** 20;
 
 /** The export that keeps the name of the program's own `_start`. */
 const MAIN = "conun.main";
+
+export interface SuspendOptions {
+  /** Whether to take down where its code comes from. */
+  readonly places?: boolean;
+  /** Whether small code matters more than fast code. Only tests say so: it follows from the program's size. */
+  readonly compact?: boolean;
+}
 
 /** A program that suspends itself, and how to link it. */
 export interface Suspendable extends Rewritten {
@@ -44,14 +51,13 @@ export interface Suspendable extends Rewritten {
  * nor its initial memory, nor the initial values of its variables.
  *
  * @param entry Index of `_start`.
- * @param withPlaces Whether to take down where its code comes from.
  * @throws WasmError If it has state that a checkpoint cannot hold.
  */
 export function makeSuspendable(
   context: CheckContext,
   facts: readonly BodyFacts[],
   entry: number,
-  withPlaces = false,
+  { places: withPlaces = false, compact = codeBytes(context.module) > COMPACT_FROM }: SuspendOptions = {},
 ): Suspendable {
   const { module } = context;
   const additions = new Additions(module);
@@ -71,7 +77,7 @@ export function makeSuspendable(
       droppable.set(`${op} ${segment}`, known);
       return known.global;
     },
-    compact: codeBytes(module) > COMPACT_FROM,
+    compact,
     withPlaces,
   };
   const bodies = bodiesOf(module.bytes).map((bytes, index): RewrittenBody => {

@@ -62,7 +62,6 @@ export interface Runtime {
   readonly fuel: number;
   readonly reserve: number;
   readonly threshold: number;
-  readonly unwinding: number;
   readonly run: number;
   readonly beforeGrow: number;
   readonly grow: number;
@@ -103,7 +102,6 @@ export function addRuntime(program: Module, additions: Additions): Runtime {
     fuel: of("fuel"),
     reserve: of("reserve"),
     threshold: of("threshold"),
-    unwinding: of("unwinding"),
     run: of("run"),
     beforeGrow: of("before_grow"),
     grow: of("grow"),

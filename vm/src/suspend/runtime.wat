@@ -35,14 +35,15 @@
   (import "constant" "badCheckpoint" (global $bad_checkpoint i32))
   (import "constant" "reservedCode" (global $reserved_code i32))
 
-  ;; The meter replaces each read of this global by the steps that are left.
+  ;; The meter puts the steps that are left in the place of this global. While functions save their frames and return, it
+  ;; is lowered by 2^50: a caller tells by its sign that its callee has suspended.
   (global $fuel (export "fuel") (mut i64) (i64.const 0))
   ;; Steps to keep for the checkpoint; 0 if this segment cannot afford one.
   (global $reserve (export "reserve") (mut i64) (i64.const 0))
   ;; What polls compare the fuel with: the reserve, or $resuming on the way into a saved frame.
   (global $threshold (export "threshold") (mut i64) (i64.const 0))
   ;; 1 while functions save their frames and return.
-  (global $unwinding (export "unwinding") (mut i32) (i32.const 0))
+  (global $unwinding (mut i32) (i32.const 0))
 
   (global $limit (mut i64) (i64.const 0))
   (global $segment (mut i64) (i64.const 0))
@@ -194,8 +195,18 @@
   (func $wide_slots (param $header i64) (result i32)
     (i32.shr_u (i32.wrap_i64 (local.get $header)) (i32.const 16)))
 
-  ;; Writes the frame that a function has put into the slots. The innermost frame begins the checkpoint.
+  ;; The meter does not test the fuel where a function starts by comparing it.
+  (func $restore_fuel
+    (if (i64.lt_s (global.get $fuel) (i64.const -0x2000000000000))
+      (then (global.set $fuel (i64.add (global.get $fuel) (i64.const 0x4000000000000))))))
+
   (func (export "save_frame") (param $header i64)
+    (if (i64.lt_s (global.get $fuel) (i64.const 0)) (then (call $restore_fuel)))
+    (call $put_frame (local.get $header))
+    (global.set $fuel (i64.sub (global.get $fuel) (i64.const 0x4000000000000))))
+
+  ;; Writes the frame that a function has put into the slots. The innermost frame begins the checkpoint.
+  (func $put_frame (param $header i64)
     (if (i32.eqz (global.get $unwinding))
       (then
         (global.set $unwinding (i32.const 1))
@@ -311,6 +322,7 @@
       (call $require (i32.le_u (global.get $cursor) (global.get $frames_end)))
       (global.set $threshold (global.get $resuming))
       (call $resume_frame (i32.wrap_i64 (i64.shr_u (local.get $header) (i64.const 32))))
+      (call $restore_fuel)
       (br_if $next (i32.and (i32.eqz (global.get $unwinding)) (i32.lt_u (global.get $cursor) (global.get $frames_end))))))
 
   ;; ---- a segment ------------------------------------------------------------------------------------------------------
@@ -337,10 +349,12 @@
         (global.set $input_bytes (local.get $bytes))
         (global.set $input_words (call $words (local.get $bytes)))
         (call $arm)
-        (call $start)))
+        (call $start)
+        (call $restore_fuel)))
     (if (i32.eqz (i32.or (global.get $unwinding) (global.get $main_called)))
       (then
         (global.set $main_called (i32.const 1))
-        (call $main)))
+        (call $main)
+        (call $restore_fuel)))
     (if (global.get $unwinding) (then (call $end_checkpoint))))
 )

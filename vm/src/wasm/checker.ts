@@ -188,7 +188,8 @@ export class Checker {
   }
 
   private pushFrame(op: number, type: FuncType): void {
-    if (this.depth > MAX_NESTING) throw new WasmError("limit", `blocks nested deeper than ${MAX_NESTING}`, this.at);
+    if (this.depth > MAX_NESTING * this.module.scale)
+      throw new WasmError("limit", `blocks nested deeper than ${MAX_NESTING}`, this.at);
     const reused = this.frames[this.depth];
     if (reused) {
       reused.op = op;

@@ -218,6 +218,7 @@ export function decode(bytes: Uint8Array, scale = 1): Module {
     names,
     deepStack,
     isGo,
+    scale,
     funcs: importedFuncs.concat(declared),
     importedFuncs: importedFuncs.length,
     tags: importedTags.concat(rest.tags),
@@ -234,7 +235,10 @@ function items<T>(reader: Reader, what: string, max: number, read: (reader: Read
 }
 
 /** What the sections of a module hold: of functions, tables and memories those that it defines itself. */
-type Sections = Omit<Module, "bytes" | "names" | "deepStack" | "isGo" | "funcs" | "importedFuncs" | "globalTypes"> & {
+type Sections = Omit<
+  Module,
+  "bytes" | "names" | "deepStack" | "isGo" | "scale" | "funcs" | "importedFuncs" | "globalTypes"
+> & {
   readonly declared: readonly number[];
   readonly importedTags: readonly number[];
 };

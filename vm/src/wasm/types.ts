@@ -131,6 +131,8 @@ export interface Module {
   readonly deepStack: boolean;
   /** Whether Go's compiler made it. */
   readonly isGo: boolean;
+  /** By what size limits were multiplied when it was decoded. */
+  readonly scale: number;
 }
 
 const NAMES: Readonly<Record<ValType, string>> = {

@@ -4,7 +4,7 @@ import {
   compileProgram,
   concat,
   isSuspended,
-  pin,
+  type ProgramId,
   printedSoFar,
   Runner,
   readCheckpoint,
@@ -18,9 +18,11 @@ import {
 import { expect } from "chai";
 import { RESERVE } from "../../src/formats/checkpoint.ts";
 import { PAGE } from "../../src/instrument/weights.ts";
+import { pinWithoutId } from "../../src/pin.ts";
 import { decode } from "../../src/wasm/decode.ts";
 
 export const LIMITS: TaskLimits = { steps: 2n ** 40n, pages: 4096, outputBytes: 2 ** 27 };
+const NO_ID = "0x" as ProgramId;
 const runner = new Runner();
 
 /** A program in both forms, compiled. */
@@ -31,10 +33,11 @@ export class Resumable {
   readonly #base: number;
   readonly #pages: number;
 
-  constructor(bytes: Uint8Array) {
-    const [plain, pinned] = [pin(bytes), pin(resumable(bytes))];
-    this.plain = compileProgram(plain.module, plain.id);
-    this.program = compileProgram(pinned.module, pinned.id);
+  /** @param compact Whether to write it as the largest programs are written. */
+  constructor(bytes: Uint8Array, compact = false) {
+    const [plain, pinned] = [pinWithoutId(bytes), pinWithoutId(resumable(bytes), { compact })];
+    this.plain = compileProgram(plain.module, NO_ID);
+    this.program = compileProgram(pinned.module, NO_ID);
     this.module = pinned.module;
     this.#base = decode(bytes).deepStack ? RESERVE.deepStack : RESERVE.base;
     this.#pages = plain.info.memory?.initialPages ?? 0;

@@ -41,8 +41,12 @@ describe("checkpoints: any sequence of segments ends like the plain program", fu
   ];
   for (const [name, stdin, ...args] of FIXTURES) {
     it(name, () => {
-      const program = new Resumable(fixture(name));
-      expect(program.compare(regionOf(stdin, ...args), shares(2, 60), name)).to.be.greaterThan(2);
+      for (const compact of [false, true]) {
+        const program = new Resumable(fixture(name), compact);
+        // Each segment of these scans megabytes of memory.
+        const count = /throws|emscripten|cpp/.test(name) ? 8 : 40;
+        expect(program.compare(regionOf(stdin, ...args), shares(2, count), name)).to.be.greaterThan(1);
+      }
     });
   }
 
@@ -58,7 +62,7 @@ describe("checkpoints: any sequence of segments ends like the plain program", fu
       let checkpoints = 0;
       for (let seed = 0; seed < SEEDS; seed++) {
         const bytes = wat(grammarProgram(seed, { ...options, references: false }));
-        const program = new Resumable(options.files ? packed(bytes, seed) : bytes);
+        const program = new Resumable(options.files ? packed(bytes, seed) : bytes, seed % 2 === 1);
         checkpoints += program.compare(regionOf("input"), shares(seed, 40), `program ${seed}`, { pages: 64 });
       }
       expect(checkpoints).to.be.greaterThan(3 * SEEDS);
