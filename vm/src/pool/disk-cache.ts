@@ -1,8 +1,9 @@
 import { createHash, randomBytes } from "node:crypto";
-import { mkdir, readdir, readFile, rename, rm, stat, utimes, writeFile } from "node:fs/promises";
+import { mkdir, open, readdir, rename, rm, stat, utimes, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 
 const DIGEST_BYTES = 32;
+const READ_BYTES = 8 * 2 ** 20;
 /** The folder is looked through after this part of its greatest size was written. */
 const TRIM_SHARE = 1 / 16;
 
@@ -42,10 +43,8 @@ export class DiskCache {
 
   async read(key: string): Promise<Uint8Array | undefined> {
     const path = this.#pathOf(key);
-    const file = await readFile(path).catch(() => undefined);
-    if (file === undefined || file.length < DIGEST_BYTES) return undefined;
-    const bytes = new Uint8Array(file.buffer, file.byteOffset + DIGEST_BYTES, file.length - DIGEST_BYTES);
-    if (!digestOf(key, bytes).equals(file.subarray(0, DIGEST_BYTES))) return undefined;
+    const bytes = await readChecked(path, key).catch(() => undefined);
+    if (bytes === undefined) return undefined;
     const now = new Date();
     await utimes(path, now, now).catch(() => undefined);
     return bytes;
@@ -90,6 +89,26 @@ export class DiskCache {
       if (bytes > this.#mostBytes) await rm(path, { force: true });
     }
   }
+}
+
+/** A file's content, if it has the digest that it begins with. One part is hashed while another thread reads the next. */
+async function readChecked(path: string, key: string): Promise<Uint8Array | undefined> {
+  await using file = await open(path);
+  const whole = Buffer.allocUnsafeSlow((await file.stat()).size);
+  if (whole.length < DIGEST_BYTES) return undefined;
+  const hash = createHash("sha256").update(key);
+  let hashed = DIGEST_BYTES;
+  for (let read = 0; read < whole.length; ) {
+    const next = file.read(whole, read, Math.min(READ_BYTES, whole.length - read), read);
+    hash.update(whole.subarray(hashed, read));
+    hashed = Math.max(hashed, read);
+    const { bytesRead } = await next;
+    if (bytesRead === 0) return undefined;
+    read += bytesRead;
+  }
+  hash.update(whole.subarray(hashed));
+  const isWhole = hash.digest().equals(whole.subarray(0, DIGEST_BYTES));
+  return isWhole ? new Uint8Array(whole.buffer, DIGEST_BYTES) : undefined;
 }
 
 const digestOf = (key: string, bytes: Uint8Array): Buffer => createHash("sha256").update(key).update(bytes).digest();

@@ -2,8 +2,17 @@ import { createHash, randomBytes } from "node:crypto";
 import { mkdtemp, readdir, readFile, rm, stat, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { compileProgram, inputRegion, ProgramRefused, pin, Runner } from "@conun/vm";
-import { CodeCache, createPool } from "@conun/vm/pool";
+import {
+  compileProgram,
+  inputRegion,
+  isSuspended,
+  ProgramRefused,
+  pin,
+  Runner,
+  resumable,
+  resumeInput,
+} from "@conun/vm";
+import { CodeCache, createPool, DiskCache } from "@conun/vm/pool";
 import { expect } from "chai";
 import { REGION_DEPTH } from "../../src/machine/encoding.ts";
 import { withPlaces } from "../../src/pack/places.ts";
@@ -101,6 +110,28 @@ describe("pinned code", function () {
     expect(Buffer.from(output).toString("hex")).to.equal("0100807ffeffffffffffffff03");
   });
 
+  it("of a resumable program gives the same checkpoints, and continues from them", async () => {
+    const summing = (count: string) =>
+      resumable(
+        program(`(data (i32.const 100) "${count}") (data "!") (func (export "_start") (local $n i32)
+          (loop $next (br_if $next (i32.lt_u (local.tee $n (i32.add (local.get $n) (i32.const 1))) (i32.load (i32.const 100)))))
+          (memory.init 1 (i32.const 104) (i32.const 0) (i32.const 1)) (call $write (i32.const 1) (i32.const 104) (i32.const 1)))`),
+      );
+    const bytes = summing("\\00\\00\\00\\04");
+    const [whole, found] = [pin(bytes), await withCode(bytes, pinCode(summing("\\01")))];
+    expect(found.id).to.equal(whole.id);
+    const [plain, shared] = [compileProgram(whole.module, whole.id), found.shared.compile()];
+    const limits = { ...LIMITS, steps: 10n ** 8n, outputBytes: 1 << 20 };
+    const outputs = [];
+    for (let region = REGION; region !== undefined; ) {
+      const result = new Runner().run(shared, region, limits);
+      expect(result).to.deep.equal(new Runner().run(plain, region, limits));
+      outputs.push(result.output);
+      region = isSuspended(result) ? resumeInput(result.output) : undefined;
+    }
+    expect([outputs.length > 1, text(outputs.at(-1))]).to.deep.equal([true, "!"]);
+  });
+
   it("is not made of a program with more variables than tasks should set", () => {
     const globals = "(global (mut i32) (i32.const 1))".repeat(1001);
     expect(pinCode(program(`${globals} (func (export "_start"))`))).to.equal(undefined);
@@ -183,6 +214,18 @@ describe("the cache of pinned code", function () {
     await ask(large(echo));
     expect(made).to.equal(2);
     expect((await new CodeCache(folder).pin(other)).id).to.equal(pin(other).id);
+  });
+
+  it("reads a file of several parts, unless a late one is damaged or missing", async () => {
+    const [files, key, bytes] = [new DiskCache(folder, "big", 2 ** 30), "0".repeat(64), randomBytes(17 * 2 ** 20)];
+    await files.keep(key, () => bytes);
+    expect(digestOf(await files.read(key))).to.equal(digestOf(bytes));
+    const path = join(folder, `${key}.big`);
+    const file = await readFile(path);
+    for (const damaged of [file.subarray(0, -1), file.subarray(0, 9), file.with(-1, file.at(-1) ^ 1)]) {
+      await writeFile(path, damaged);
+      expect(await files.read(key)).to.equal(undefined);
+    }
   });
 
   it("makes it again where its file is damaged, and does without a folder", async () => {
