@@ -84,9 +84,9 @@ describe("the plan before a job", () => {
   });
 
   it("warns where the longest task took more time than workers give one", () => {
-    const measured = { ...MEASURED, seconds: 240, meanSteps: 10n ** 11n };
+    const measured = { ...MEASURED, seconds: 40, meanSteps: 10n ** 11n };
     expect(describeSlowness({ ...measured, maxSteps: 7n * 10n ** 11n })).to.equal(undefined);
-    expect(describeSlowness({ ...measured, maxSteps: 9n * 10n ** 11n })).to.match(/took 36 min locally.* after 30 min/);
+    expect(describeSlowness({ ...measured, maxSteps: 9n * 10n ** 11n })).to.match(/took 6 min locally.* after 5 min/);
   });
 
   it("warns of a budget that runs out, slows the job down or is barely enough, and names one that is ample", () => {

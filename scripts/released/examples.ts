@@ -37,6 +37,8 @@ export const EXAMPLES: Readonly<Record<string, string>> = {
   "fleet.file": "/etc/conun/fleet.toml",
   "work.cores": "3",
   "work.max_task_seconds": "12.5",
+  "work.max_segment_seconds": "90",
+  "work.max_checkpoint_mib": "32",
   "work.max_memory_mib": "64",
   "work.max_output_mib": "3",
   "work.max_batch_output_mib": "30",

@@ -200,7 +200,10 @@ export function compose({
   const shared: Shared = {
     ...{ ...given, ...chain, ...stores, wake: () => loop.wake() },
     ...{ ...computing, config, resolvers, timeoutMs, storages, library },
-    ...{ policy: policyOf(config, resolvers), maxTaskSeconds: config.work.max_task_seconds },
+    ...{
+      policy: policyOf(config, resolvers),
+      maxTaskSeconds: Math.max(config.work.max_task_seconds, config.work.max_segment_seconds),
+    },
     costs: new Costs({ client, follower, basis }),
     draws: new Draws({ ...chain, signal }),
     outbox: new Outbox({ ...chain, confirmed: () => keeper.confirmed(), log, signal }),

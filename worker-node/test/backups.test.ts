@@ -85,9 +85,9 @@ describe("workers with long batches", function () {
     const { tasks, release, execute } = held();
     await hire(SLOW, { cores: 1 }, execute);
     const limits = { steps: 2n ** 35n, pages: 2048n, outputBytes: 2n ** 28n };
-    const post = (commitTimeout: number) =>
+    const post = (commitTimeout: number, program = resumable(PRIMES)) =>
       stage.post({
-        ...{ program: resumable(PRIMES), inputs: primesUpTo(LONG), batchSize: 1 },
+        ...{ program, inputs: primesUpTo(LONG), batchSize: 1 },
         ...stage.provable({ limits, commitTimeout, ...BACKED_UP }),
       });
     const runsOf = (job: JobId) => tasks.filter(({ jobId }) => jobId === job);
@@ -103,12 +103,18 @@ describe("workers with long batches", function () {
     const { jobId: next } = await post(20_000);
     await when(next, "ResultRevealed");
     expect(runsOf(next)).to.have.length(1);
+
+    const { jobId: plain, spec } = await post(20_000, PRIMES);
+    const isRefused = () => workers[0]?.status().refusals.some(({ reason }) => reason === "output-too-large");
+    await until("a plain program gets no room for a checkpoint", () => isRefused() || undefined);
+    expect(runsOf(plain)).to.be.empty;
+    await close(stage.requester, { spec });
   });
 
   it("time a segment that is too long for them again by a slice, never by the whole task", async () => {
     const { tasks, release, execute } = held();
     release();
-    await hire(SLOW, { cores: 1, max_task_seconds: 20 }, execute);
+    await hire(SLOW, { cores: 1, max_segment_seconds: 20 }, execute);
     const limits = { steps: 2n ** 39n, pages: 2048n, outputBytes: 2n ** 28n };
     const shape = stage.provable({ limits, commitTimeout: 20_000, ...BACKED_UP });
     const inputs = primesUpTo(LONG, LONG);

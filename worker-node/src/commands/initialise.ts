@@ -65,7 +65,7 @@ mode = "${modeFor(network)}"           # auto: only while nobody uses this machi
 
 [work]
 # cores = 4               # tasks at a time; without it half the processors
-# max_task_seconds = 1800
+# max_task_seconds = 300
 
 [price]
 # per_hour = "0"          # CON for an hour of a core, the least you work for

@@ -95,7 +95,14 @@ function strangersIn(env: Environment): string[] {
 /** Checks a configuration and fills in its defaults. Throws WorkerError CONFIG_INVALID naming the keys. */
 export function parseConfig(values: ConfigInput, source = "the configuration"): Config {
   const result = configSchema.safeParse(values);
-  if (result.success) return result.data;
+  if (result.success) return configSchema.parse(withSegmentLimits(values));
   const lines = problemsOf(result.error);
   throw workerError("CONFIG_INVALID", `In ${source}: ${lines.join("; ")}.`, { details: { problems: lines } });
+}
+
+/** An owner's own limits on tasks apply to segments too, unless those have theirs. */
+function withSegmentLimits(values: ConfigInput): ConfigInput {
+  const { work = {} } = values;
+  const { max_segment_seconds = work.max_task_seconds, max_checkpoint_mib = work.max_output_mib } = work;
+  return { ...values, work: { ...work, max_segment_seconds, max_checkpoint_mib } };
 }

@@ -15,6 +15,7 @@ export function policyOf({ accept, price, refuse, stake, work }: Config, resolve
     maxTaskSeconds: work.max_task_seconds,
     maxMemoryBytes: work.maxMemoryBytes,
     maxOutputBytes: work.maxOutputBytes,
+    segments: { maxTaskSeconds: work.max_segment_seconds, maxOutputBytes: work.maxCheckpointBytes },
     maxBatchOutputBytes: work.maxBatchOutputBytes,
     maxBondPerBatch: stake.max_per_batch,
     withoutSpare: accept.without_spare,

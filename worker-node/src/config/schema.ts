@@ -104,7 +104,9 @@ export const configSchema = z
          * Maximum run time of a task. The worker skips or releases longer ones. Only a job's first batches, claimed
          * before any task was timed, may take four times as long, because releasing them would cost stake.
          */
-        max_task_seconds: positive.default(1800),
+        max_task_seconds: positive.default(300),
+        /** The same for a segment of a long task. If only `work.max_task_seconds` is set, that applies. */
+        max_segment_seconds: positive.default(1800),
         /**
          * Market events a second, averaged over 15 s, above which the worker follows only its own batches and a sample of
          * the others in jobs of more than 256 batches. A worker that watches or defends others always reads everything.
@@ -112,8 +114,10 @@ export const configSchema = z
         max_events_per_second: positive.default(64),
         /** Maximum memory limit of a task. */
         max_memory_mib: count.default(512),
-        /** Maximum output limit of a task. The checkpoint of a long task counts as output. */
-        max_output_mib: count.default(256),
+        /** Maximum output limit of a task. */
+        max_output_mib: count.default(10),
+        /** The same for a segment, whose output is a checkpoint. If only `work.max_output_mib` is set, that applies. */
+        max_checkpoint_mib: count.default(256),
         /** Maximum total output of one batch. */
         max_batch_output_mib: count.default(1024),
         /**
@@ -400,6 +404,7 @@ export const configSchema = z
       ...config.work,
       maxMemoryBytes: config.work.max_memory_mib * MIB,
       maxOutputBytes: config.work.max_output_mib * MIB,
+      maxCheckpointBytes: config.work.max_checkpoint_mib * MIB,
       maxBatchOutputBytes: config.work.max_batch_output_mib * MIB,
     },
     stake: {

@@ -72,7 +72,10 @@ export function openFleet(given: Given) {
   const hub = new Hub({
     others,
     ...{ key, dispatcher, log, roster, policyOf: (group) => groups.policyOf(group), onChange: look },
-    ...{ programs: { bytes: (id) => programs.get(id) }, maxBytes: config.work.maxOutputBytes + SLACK_BYTES },
+    ...{
+      programs: { bytes: (id) => programs.get(id) },
+      maxBytes: Math.max(config.work.maxOutputBytes, config.work.maxCheckpointBytes) + SLACK_BYTES,
+    },
   });
   const readGroups = () => {
     if (!groups.read()) return;

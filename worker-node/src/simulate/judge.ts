@@ -1,7 +1,7 @@
 import { type GasTariff, ordinarySteps } from "@conun/sdk/protocol";
 import type { Config } from "../config/schema.ts";
 import { judgeReckoning } from "../strategy/loss.ts";
-import { judgeSample, judgeSpec, type Policy } from "../strategy/policy.ts";
+import { judgeSample, judgeSpec, looksSegmented, type Policy, policyFor } from "../strategy/policy.ts";
 import { type CostBasis, countsCosts, reckonFewest } from "../strategy/reckoning.ts";
 import type { Refusal } from "../strategy/refusal.ts";
 import { batchSeconds, chooseMode, judgeTime } from "../strategy/timing.ts";
@@ -14,12 +14,13 @@ import type { Speed } from "./speed.ts";
  */
 export function judgeWork(
   { job, batch, steps, stepPrice, providerFee }: PaidWork,
-  policy: Policy,
+  general: Policy,
   { short_batch_seconds: short }: Pick<Config["work"], "short_batch_seconds">,
   { cores, stepsPerSecond }: Pick<Speed, "cores" | "stepsPerSecond">,
   { basis, tariff }: { readonly basis: CostBasis; readonly tariff: GasTariff | undefined },
 ): Refusal | undefined {
   const { spec } = job;
+  const policy = policyFor(general, looksSegmented(spec, general));
   const taskSteps = steps / BigInt(batch.count);
   const taskSeconds = Number(ordinarySteps(taskSteps, stepPrice)) / stepsPerSecond;
   const sample = { seconds: taskSeconds, steps: taskSteps, outputBytes: 0 };

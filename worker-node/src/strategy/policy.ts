@@ -16,6 +16,8 @@ export interface Policy {
   readonly maxTaskSeconds: number;
   readonly maxMemoryBytes: number;
   readonly maxOutputBytes: number;
+  /** The limits that differ for segments of long tasks. */
+  readonly segments: Pick<Policy, "maxTaskSeconds" | "maxOutputBytes">;
   readonly maxBatchOutputBytes: number;
   readonly maxBondPerBatch: bigint | undefined;
   /** Takes jobs where several results have to agree, and none may be added where they do not. */
@@ -29,6 +31,14 @@ export interface Policy {
   readonly refuseRequesters: readonly string[];
   readonly refusePrograms: readonly string[];
 }
+
+/** The policy for a job whose tasks are segments, or are not. */
+export const policyFor = (policy: Policy, isSegment: boolean): Policy =>
+  isSegment ? { ...policy, ...policy.segments } : policy;
+
+/** Whether a job is taken for one of segments while its program is not known: single tasks that may write more than others. */
+export const looksSegmented = ({ batchSize, limits }: JobSpec, policy: Policy): boolean =>
+  batchSize === 1 && limits.outputBytes > policy.maxOutputBytes;
 
 /** What running one task showed. */
 export interface Sample {
@@ -54,7 +64,10 @@ export function judgeJob(
     if (job.closed) return refuse("job-closed", "closed");
     return refuse("posting-over", `over since ${now - spec.postingDeadline} s`);
   }
-  return judgeSpec(spec, policy) ?? judgeCeiling(spec, policy, stepPrice, providerFee);
+  return (
+    judgeSpec(spec, policyFor(policy, looksSegmented(spec, policy))) ??
+    judgeCeiling(spec, policy, stepPrice, providerFee)
+  );
 }
 
 /** What of a specification is against the policy, whatever time it is and whatever is paid; undefined if nothing. */

@@ -24,9 +24,11 @@ export const REFUSALS = {
   "at-a-loss":
     "It pays less than its gas, its electricity and its risk. It is taken when gas is cheaper, or with " +
     "`price.at_a_loss`.",
-  "task-too-long": "A task would take longer than `work.max_task_seconds`.",
+  "task-too-long":
+    "A task would take longer than `work.max_task_seconds`, or a segment than `work.max_segment_seconds`.",
   "memory-too-large": "A task may use more memory than `work.max_memory_mib`.",
-  "output-too-large": "The outputs may be larger than `work.max_output_mib` or `work.max_batch_output_mib`.",
+  "output-too-large":
+    "The outputs may be larger than `work.max_output_mib`, `work.max_checkpoint_mib` or `work.max_batch_output_mib`.",
   "too-slow": "This machine cannot finish a batch in the time that the job gives.",
   "no-stake": "The operator has no allocation of stake. The owner authorises it with `conun-worker stake`.",
   "bond-too-high": "The bond of one batch is above `stake.max_per_batch`.",

@@ -94,6 +94,19 @@ describe("policy", () => {
     expect(judge(1, con("2"), 2 ** 28)).to.equal("output-too-large");
   });
 
+  it("lets single tasks write a checkpoint, unless the owner has set a limit of their own", () => {
+    const limits = { steps: 1n, pages: 1n, outputBytes: 2n ** 28n };
+    const policy = (work) => policyOf(parseConfig({ work }));
+    expect(reason({ limits, batchSize: 1 })).to.equal(undefined);
+    expect(reason({ limits, batchSize: 2 })).to.equal("output-too-large");
+    expect(reason({ limits, batchSize: 1 }, policy({ max_output_mib: 10 }))).to.equal("output-too-large");
+    expect(reason({ limits, batchSize: 1 }, policy({ max_output_mib: 10, max_checkpoint_mib: 256 }))).to.equal(
+      undefined,
+    );
+    const seconds = [{}, { max_task_seconds: 300 }, { max_task_seconds: 300, max_segment_seconds: 900 }];
+    expect(seconds.map((work) => policy(work).segments.maxTaskSeconds)).to.deep.equal([1800, 300, 900]);
+  });
+
   it("judges a floor per hour by the time that a task takes here, whatever its steps", () => {
     const policy = policyOf(parseConfig({ price: { per_hour: "3600" } }));
     const judge = (seconds: number, steps: bigint, stepPrice: bigint) =>

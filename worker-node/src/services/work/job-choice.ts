@@ -46,7 +46,8 @@ export class JobChoice extends Component<JobChoiceParts> {
       const stepPrice = await profit.stepPrice(prepared);
       const sample = { ...prepared.sample, seconds: prepared.taskSeconds };
       const judge = (stepPrice: bigint) =>
-        judgeSample(spec, policy, { sample, stepPrice, providerFee }) ?? profit.judge(prepared, stepPrice);
+        judgeSample(spec, preparer.policyOf(prepared), { sample, stepPrice, providerFee }) ??
+        profit.judge(prepared, stepPrice);
       await costs.look();
       const refusal = judge(stepPrice);
       if (prepared.timing === "unknown" && (refusal !== undefined || !this.#isSafeUntimed(prepared, stepPrice))) {

@@ -8,7 +8,7 @@ import { isOwnFailure } from "../../errors.ts";
 import { type Outcome, type Task, taskOf } from "../../runtime/execute.ts";
 import { type Material, MaterialError, release } from "../../runtime/library.ts";
 import { steadyNow } from "../../steady-time.ts";
-import type { Sample } from "../../strategy/policy.ts";
+import { judgeSpec, type Policy, policyFor, type Sample } from "../../strategy/policy.ts";
 import { type Refusal, refuse } from "../../strategy/refusal.ts";
 import { OVERTIME, type Pace, paceOf } from "../../strategy/timing.ts";
 import { firstBatchOf } from "../../strategy/turns.ts";
@@ -123,6 +123,11 @@ export class Preparer extends Component<
     const worker = { cores: computer.cores, longSeconds: this.longSeconds };
     const times = { taskSeconds, isKnown: timing !== "unknown", recent };
     return paceOf(spec, times, { ...worker, shortBatchSeconds: config.work.short_batch_seconds });
+  }
+
+  /** The policy with the limits for a job's kind of tasks. */
+  policyOf({ material }: Pick<PreparedJob, "material">): Policy {
+    return policyFor(this.parts.policy, isResumable(material.program));
   }
 
   /** The prepared job, or why nothing new of it is begun. The first call begins the work. */
@@ -243,7 +248,7 @@ export class Preparer extends Component<
     signal: AbortSignal,
   ): Promise<readonly Task[]> {
     const { firstTask } = batchRange(job.spec, batch);
-    const timeoutSeconds = this.parts.policy.maxTaskSeconds * (timing === "measured" ? 1 : OVERTIME);
+    const timeoutSeconds = this.policyOf({ material }).maxTaskSeconds * (timing === "measured" ? 1 : OVERTIME);
     const inputs = await material.inputs(batch, signal);
     return inputs.map((input, i) =>
       taskOf(job, material.programId, { index: firstTask + BigInt(i), input, timeoutSeconds }),
@@ -321,6 +326,9 @@ export class Preparer extends Component<
       account.terms(spec),
       meetNewcomers(client, market, signal),
     ]);
+    // Only its program tells whether a job has the limits of segments.
+    const refusal = judgeSpec(spec, this.policyOf({ material }));
+    if (refusal !== undefined) throw new MaterialError(refusal, undefined);
     await this.#requireKeeper(job, places);
     const cursor = firstBatchOf(job, account.operator, market.atWork);
     const timing = await this.#firstTiming(job, material, cursor);

@@ -28,7 +28,7 @@ const BEFORE_AUDIT = 60_000n;
 
 /** Holds the jobs and batches that are at hand against the worker's costs. Where none are counted, everything pays. */
 export class Profit extends Component<
-  Pick<Shared, "account" | "clock" | "costs" | "drafts" | "policy"> & {
+  Pick<Shared, "account" | "clock" | "costs" | "drafts"> & {
     readonly preparer: Preparer;
   }
 > {
@@ -59,10 +59,11 @@ export class Profit extends Component<
 
   /** Whether batches of a job are worth it at a price, by the owner's floor and by their costs, as far as that is known. */
   isWorth(job: JobView, stepPrice: bigint): boolean {
-    const { policy, preparer } = this.parts;
+    const { preparer } = this.parts;
     const known = preparer.known(job);
     if (known === undefined) return true;
     const { providerFee, taskSeconds } = known;
+    const policy = preparer.policyOf(known);
     const sample = { ...known.sample, seconds: taskSeconds };
     return (
       (judgeSample(job.spec, policy, { sample, stepPrice, providerFee }) ?? this.judge(known, stepPrice)) === undefined
