@@ -19,7 +19,7 @@ import { policyOf } from "./config/policy.ts";
 import { FreeHours } from "./idle/free-hours.ts";
 import type { Metrics } from "./monitor/metrics.ts";
 import { Takings } from "./monitor/takings.ts";
-import { openCrew } from "./phones/open-crew.ts";
+import { Crew } from "./phones/crew.ts";
 import { openComputing } from "./runtime/computing.ts";
 import { disputeSource } from "./runtime/dispute-source.ts";
 import { JobLibrary } from "./runtime/library.ts";
@@ -138,7 +138,7 @@ export function compose({
 
   const stores = openStores(database, dataDir);
   const { counts } = metrics;
-  const { execute, fleet, ownGate, programs, soundness, ...computing } = openComputing({
+  const { fleet, ownGate, programs, scheduler, soundness, ...computing } = openComputing({
     ...{ ...stores, cacheDir, config, counts, database, dataDir, idleMs, keeper, log, modules, signal, works },
     wake: () => loop.wake(),
   });
@@ -221,10 +221,10 @@ export function compose({
   });
   const pace = new JobPace(shared);
   const preparer = new Preparer({ ...shared, pace });
-  const phones = works && config.phones.enabled ? openCrew({ ...shared, database, execute }) : undefined;
-  const helpers = [phones, fleet].flatMap((one) => one?.isDoubtful ?? []);
+  const phones = scheduler && works && config.phones.enabled ? new Crew({ ...shared, ...scheduler }) : undefined;
+  const helpers = scheduler === undefined ? [] : [scheduler.isDoubtful];
   const doubts = new Doubts({ ...shared, sources: [...helpers, () => soundness.hold !== undefined] });
-  const runner = new BatchRunner({ ...shared, ...phones?.work, doubts, preparer });
+  const runner = new BatchRunner({ ...shared, doubts, preparer });
   const doubtCheck = new DoubtCheck({ ...shared, doubts, preparer, runner, soundness });
   const retries = new Retries({ ...shared, preparer });
   const profit = new Profit({ ...shared, preparer });
@@ -239,7 +239,7 @@ export function compose({
   const blocks = new BlockMaker(shared);
   const replays: ReplayLoad = new ReplayLoad({ ...shared, preparer, timeOf: (resolver) => disputes.timeOf(resolver) });
   const lotteries = new LotteryOpener({ ...shared, profit });
-  const helped = phones?.work.helped;
+  const helped = phones?.ahead.bind(phones);
   const order = new ClaimOrder({ ...shared, pace, preparer });
   const batches = new BatchChoice({ ...shared, order, preparer, profit, blocks, lotteries, replays, helped });
   const producer = new Producer({ ...shared, jobs, batches, runner, committer, claims, stateCheck });
@@ -278,7 +278,7 @@ export function compose({
     ...{ claims, commitments, defence, disputes, pledges },
   });
   const reporter = new Reporter({
-    ...{ ...shared, upgrade, crew: phones?.crew, fleet, metrics },
+    ...{ ...shared, upgrade, crew: phones, fleet, metrics },
     ...{ disputes, doubtCheck, duties, refutations, replays, unopened, watcher },
   });
   const treasurer = new Treasurer(shared);
@@ -297,7 +297,6 @@ export function compose({
         producer,
         new ClaimCheck({ ...shared, pace, preparer, retries, stateCheck }),
       ],
-      ...(phones === undefined ? [] : [phones.payments]),
       ...[new StandDown({ ...shared, preparer, soundness }), doubtCheck, committer],
       ...[new LapsedClaims(shared), duties, unopened, watcher, disputes],
       ...[rewards, bookmark, reporter, treasurer, rewardClaims],
@@ -311,13 +310,14 @@ export function compose({
       new FreeHours(shared),
       new Pruner({ ...shared, database }),
       new Takings({ ...shared, counts }),
-      ...(fleet?.services(shared) ?? []),
+      ...(fleet === undefined ? [] : [fleet.keepSeats]),
+      ...(scheduler?.services(shared) ?? []),
     ],
   });
 
   return {
     ...shared,
-    phones: phones?.crew,
+    phones,
     fleet,
     ...{ ownGate, loop, rounds, soundness },
     outlooks: new Outlooks({ ...shared, preparer }),

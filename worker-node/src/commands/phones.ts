@@ -1,8 +1,8 @@
 import { workerError } from "../errors.ts";
-import { PhoneBooks } from "../phones/books.ts";
+import { SeatBooks } from "../fleet/books.ts";
+import { TOKEN } from "../phones/crew.ts";
 import { phoneText } from "../phones/describe.ts";
 import { invitation } from "../phones/invitation.ts";
-import { TOKEN } from "../phones/open-crew.ts";
 import { writeStatus } from "../services/status/status-file.ts";
 import { Notes } from "../store/notes.ts";
 import type { CommandContext } from "./context.ts";
@@ -30,7 +30,7 @@ export async function phonesCommand(context: CommandContext, options: { readonly
 async function forget(context: CommandContext, running: boolean): Promise<void> {
   if (running) throw workerError("WORKER_LOCKED", "The worker is running, so its phones cannot be removed.");
   await editJournal(context, (database) => {
-    new PhoneBooks(database).forget();
+    new SeatBooks(database).forgetPhones();
     new Notes(database).set(TOKEN, null);
   });
   context.out.result({ forgotten: true }, "All phones were removed. The next start shows a new code.");

@@ -3,7 +3,7 @@ import type { Hex } from "@conun/sdk";
 import { relaxed } from "../store/database.ts";
 import { type Fields, Table } from "../store/table.ts";
 
-/** What a seat did of a batch. */
+/** What a fleet node or a phone did of a batch. */
 export interface SeatShare {
   readonly job: Hex;
   readonly batch: bigint;
@@ -11,13 +11,22 @@ export interface SeatShare {
   readonly steps: bigint;
   /** Whether some of it rests on the seat's word alone. */
   readonly unchecked: boolean;
+  /** Steps of the answers that were checked. */
+  readonly checked: bigint;
+  /** Wei that it will bring. */
+  readonly pay: bigint;
 }
 
-/** A seat that has joined. Times in Unix milliseconds. */
+/** A fleet node or a phone that has joined. Times in Unix milliseconds. */
 export interface SeatRecord {
   readonly seat: string;
   readonly name: string;
   readonly groupName: string;
+  readonly isPhone: boolean;
+  readonly joinedAt: number;
+  /** A phone's accepted answers, and the wei that were paid for them. Those of nodes are kept by day. */
+  readonly tasks: number;
+  readonly earned: bigint;
   /** When it was connected last. */
   readonly seenAt: number;
   /** Answers that another machine had as well, and the wei that they bring. */
@@ -41,24 +50,31 @@ export interface SeatDay {
   readonly earned: bigint;
 }
 
-const SHARE: Fields<SeatShare> = { plain: ["job", "seat"], bigints: ["batch", "steps"], flags: ["unchecked"] };
+const SHARE: Fields<SeatShare> = {
+  plain: ["job", "seat"],
+  bigints: ["batch", "steps", "checked", "pay"],
+  flags: ["unchecked"],
+};
 const SEAT: Fields<SeatRecord> = {
-  plain: ["seat", "name", "groupName", "seenAt", "agreed", "outAt", "outFor"],
-  bigints: ["credit"],
+  plain: ["seat", "name", "groupName", "joinedAt", "tasks", "seenAt", "agreed", "outAt", "outFor"],
+  bigints: ["credit", "earned"],
+  flags: ["isPhone"],
 };
 const UPDATE = `ON CONFLICT (seat) DO UPDATE SET name = excluded.name, group_name = excluded.group_name,
   seen_at = excluded.seen_at, agreed = excluded.agreed, credit = excluded.credit, out_at = excluded.out_at,
-  out_for = excluded.out_for`;
+  out_for = excluded.out_for, tasks = excluded.tasks, earned = excluded.earned`;
 const DAY: Fields<SeatDay> = { plain: ["seat", "name", "day", "tasks", "seconds"], bigints: ["earned"] };
 const REPLACE = `ON CONFLICT (seat, day) DO UPDATE SET name = excluded.name, tasks = excluded.tasks,
   seconds = excluded.seconds, earned = excluded.earned`;
 
-/** What seats did, and their part of what was paid for it. */
+/** What fleet nodes and phones did, and their part of what was paid for it. */
 export class SeatBooks {
   readonly #database: DatabaseSync;
   readonly #days: Table<SeatDay>;
   readonly #seats: Table<SeatRecord>;
   readonly #shares: Table<SeatShare>;
+  /** Unpaid wei by device, until a share changes. */
+  #awaited: Map<string, bigint> | undefined;
 
   constructor(database: DatabaseSync) {
     this.#database = database;
@@ -70,7 +86,7 @@ export class SeatBooks {
   /** None in a journal that was only read since the worker was updated. */
   seats(): readonly SeatRecord[] {
     const table = this.#database.prepare("SELECT 1 FROM sqlite_schema WHERE name = 'seat'").get();
-    return table === undefined ? [] : this.#seats.select("");
+    return table === undefined ? [] : this.#seats.select("ORDER BY rowid");
   }
 
   put(seat: SeatRecord): void {
@@ -79,13 +95,31 @@ export class SeatBooks {
 
   /** Forgets seats that were not there since a time, unless they are out. */
   forgetSeats(before: number): void {
-    const statement = this.#database.prepare("DELETE FROM seat WHERE seen_at < ? AND out_at IS NULL");
+    const statement = this.#database.prepare("DELETE FROM seat WHERE seen_at < ? AND out_at IS NULL AND NOT is_phone");
     relaxed(this.#database, () => statement.run(before));
+  }
+
+  forgetPhones(): void {
+    const sql = `DELETE FROM seat_share WHERE seat IN (SELECT seat FROM seat WHERE is_phone);
+      DELETE FROM seat WHERE is_phone`;
+    relaxed(this.#database, () => this.#database.exec(sql));
+  }
+
+  sharesOf(job: Hex, batch: bigint): readonly SeatShare[] {
+    return this.#shares.select("WHERE job = ? AND batch = ?", job, String(batch));
   }
 
   /** Seats on whose word alone some of a batch rests. */
   uncheckedIn(job: Hex, batch: bigint): readonly string[] {
-    return this.#shares.select("WHERE job = ? AND batch = ? AND unchecked", job, String(batch)).map(({ seat }) => seat);
+    return this.sharesOf(job, batch).flatMap(({ seat, unchecked }) => (unchecked ? [seat] : []));
+  }
+
+  /** Wei that a device can expect for results that are not final yet. */
+  awaited(device: string): bigint {
+    this.#awaited ??= this.#shares
+      .select("")
+      .reduce((sums, { seat, pay }) => sums.set(seat, (sums.get(seat) ?? 0n) + pay), new Map<string, bigint>());
+    return this.#awaited.get(device) ?? 0n;
   }
 
   /** Days from one on, the last first. */
@@ -109,18 +143,9 @@ export class SeatBooks {
     });
   }
 
-  /** Gives seats their part of what was paid for a batch. */
-  paid(job: Hex, batch: bigint, { amount, steps }: { readonly amount: bigint; readonly steps: bigint }): void {
-    for (const { seat, steps: done } of this.#shares.select("WHERE job = ? AND batch = ?", job, String(batch))) {
-      const [last] = this.#days.select("WHERE seat = ? ORDER BY day DESC LIMIT 1", seat);
-      const earned = steps === 0n ? 0n : (amount * done) / steps;
-      this.add({ seat, name: last?.name ?? seat, tasks: 0, seconds: 0, earned });
-    }
-    this.settle(job, batch);
-  }
-
   /** Forgets who computed a batch: it is over. */
   settle(job: Hex, batch: bigint): void {
+    this.#awaited = undefined;
     const statement = this.#database.prepare("DELETE FROM seat_share WHERE job = ? AND batch = ?");
     relaxed(this.#database, () => statement.run(job, String(batch)));
   }

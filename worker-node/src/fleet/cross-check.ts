@@ -1,11 +1,12 @@
+import PQueue from "p-queue";
 import { Component } from "../component.ts";
 import { workerError } from "../errors.ts";
 import { isSame, type Outcome, type Task, taskText } from "../runtime/execute.ts";
-import type { Dispatcher, Done, Place } from "./dispatcher.ts";
+import type { Device, Dispatcher, Done, Place } from "./dispatcher.ts";
 import type { LocalPlace } from "./local-place.ts";
 import type { Roster } from "./roster.ts";
 import { OWN } from "./status.ts";
-import { type Opinion, verdictOf } from "./verdict.ts";
+import { hubVerdictOf, type Opinion, verdictOf } from "./verdict.ts";
 
 /** What a machine of the fleet said of a task. */
 export interface Answer extends Done, Opinion {
@@ -22,7 +23,7 @@ export interface Checked {
 
 interface CrossCheckParts {
   readonly dispatcher: Pick<Dispatcher, "ask">;
-  readonly own: Place & Pick<LocalPlace, "check" | "replay">;
+  readonly own: Place & Pick<LocalPlace, "check" | "replay" | "size">;
   readonly roster: Pick<Roster, "agreed" | "isOut" | "isProven" | "putOut">;
   /** Hears that it was the hub's own machine that was wrong, and about what. */
   readonly onHubWrong: (task: string) => void;
@@ -31,18 +32,26 @@ interface CrossCheckParts {
 /** Machines that are asked about one task, at most. */
 const MOST_ASKED = 7;
 
-/** Has answers of seats computed again on other machines, and puts out whoever is wrong. */
+/** Has answers of seats and phones computed again on other machines, and puts out whoever is wrong. */
 export class CrossCheck extends Component<CrossCheckParts> {
   #answers = 0;
   /** By seat: the number of its last answer that was found right, and of the last one before it was found wrong. */
   readonly #rightUpTo = new Map<string, number>();
   readonly #voidUpTo = new Map<string, number>();
+  /** Checks of phones get half of the cores: the other half goes on with the batches that are due first. */
+  readonly #phoneChecks = new PQueue({ concurrency: Math.ceil(this.parts.own.size / 2) });
+  readonly #pending = new WeakMap<Device, Promise<unknown>>();
 
   /** Takes in what a machine has just said. */
   hear(done: Done): Answer {
     const { own, roster } = this.parts;
     const { place } = done;
-    return { ...done, number: ++this.#answers, isHub: place === own, isProven: roster.isProven(place.who.seat) };
+    return {
+      ...done,
+      number: ++this.#answers,
+      isHub: place.who === own.who,
+      isProven: roster.isProven(place.who.seat),
+    };
   }
 
   /** Whether its seat was found wrong since, whatever about. */
@@ -55,17 +64,30 @@ export class CrossCheck extends Component<CrossCheckParts> {
     return number <= (this.#rightUpTo.get(place.who.seat) ?? 0);
   }
 
+  /** Resolves when the checks of a phone's earlier answers are over. */
+  async pending(phone: Device): Promise<void> {
+    await this.#pending.get(phone);
+  }
+
   /**
    * Asks other machines until it is known what is right.
    *
    * @param pay Wei that a task of so many steps brings.
    * @throws WorkerError `HOST_FAILURE` if they do not come to agree.
    */
-  async check(first: Answer, pay: (steps: bigint) => bigint, signal: AbortSignal): Promise<Checked> {
+  check(first: Answer, pay: (steps: bigint) => bigint, signal: AbortSignal): Promise<Checked> {
+    const { place } = first;
+    if (!place.isPhone) return this.#check(first, pay, signal);
+    const checked = this.#phoneChecks.add(() => this.#check(first, pay, signal));
+    this.#pending.set(place, Promise.all([this.pending(place), checked.catch(() => undefined)]));
+    return checked;
+  }
+
+  async #check(first: Answer, pay: (steps: bigint) => bigint, signal: AbortSignal): Promise<Checked> {
     const answers = [first];
     for (;;) {
       const valid = answers.filter((answer) => !this.isVoid(answer));
-      const right = verdictOf(valid);
+      const right = first.place.isPhone ? hubVerdictOf(valid) : verdictOf(valid);
       if (right !== undefined) {
         const { outcome } = right[0] as Answer;
         for (const answer of right) this.#right(answer, pay(outcome.steps));
@@ -83,7 +105,8 @@ export class CrossCheck extends Component<CrossCheckParts> {
     const times = (seat: string) => asked.filter(({ place }) => place.who.seat === seat).length;
     const ofHub = times(OWN.seat);
     if (asked.length < MOST_ASKED && (!differ || ofHub > 0)) {
-      const other = await dispatcher.ask(task, signal, ({ who }) => times(who.seat) === 0);
+      const fits = (place: Place) => (asked[0]?.place.isPhone ? place === own : times(place.who.seat) === 0);
+      const other = await dispatcher.ask(task, signal, fits);
       if (other !== undefined) return other;
     }
     if (ofHub < 2) {

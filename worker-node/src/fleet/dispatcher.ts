@@ -8,10 +8,15 @@ export interface Timed {
   readonly seconds: number;
 }
 
-/** A machine that runs tasks. */
-export interface Place {
+/** A device that answers tasks. */
+export interface Device {
   /** Its id and its name in the books. */
   readonly who: { readonly seat: string; readonly name: string };
+  readonly isPhone?: boolean;
+}
+
+/** A machine that is given tasks. Phones ask for theirs instead: see {@link Dispatcher.answer}. */
+export interface Place extends Device {
   /** Those that are free for us now. */
   readonly cores: number;
   /** Fails with {@link HandedBack} if the task shall go elsewhere. */
@@ -21,7 +26,7 @@ export interface Place {
 /** What a machine made of a task. */
 export interface Done extends Timed {
   readonly task: Task;
-  readonly place: Place;
+  readonly place: Device;
 }
 
 /** A machine left, or its user came back: nothing is wrong with the task. */
@@ -29,13 +34,21 @@ export class HandedBack extends Error {
   override readonly name = "HandedBack";
 }
 
-interface Entry {
+/** A task that waits for a machine. */
+export interface Waiting {
   readonly task: Task;
-  readonly batch: Batch;
-  readonly onStart: (() => void) | undefined;
+  readonly run: Run;
+}
+
+interface Entry extends Waiting {
+  /** Fires when its run is stopped, or has failed. */
+  readonly signal: AbortSignal;
+  /** Resolves with the outcome that counts. */
+  readonly judged: Promise<Outcome>;
   readonly resolve: (done: Done) => void;
   readonly reject: (error: unknown) => void;
   failures: number;
+  isStarted: boolean;
 }
 
 /** What is known of a place: tasks in its hands, leave to take more, and how long they take there. */
@@ -45,15 +58,12 @@ interface Standing {
   seconds: number;
 }
 
-interface Batch {
-  readonly signal: AbortSignal;
-  readonly idle: boolean;
-}
-
 /** Machines on which a task may fail before it counts as failed. */
 const MOST_FAILURES = 3;
 /** Seconds of work that a machine has in hand beyond what it runs, so that it never waits for the network; and tasks at most. */
 const AHEAD = { seconds: 0.2, tasksPerCore: 32 } as const;
+/** A task of this many seconds waits for a free core, never behind another task. */
+const LONG_SECONDS = 10;
 
 /** Hands tasks to many machines: to free cores first, then to those that will be free next. */
 export class Dispatcher {
@@ -63,6 +73,14 @@ export class Dispatcher {
   /** Leave to hand out one task each, by whether a core waits for it. */
   readonly #tokens: { readonly free: Place[]; readonly ahead: Place[] } = { free: [], ahead: [] };
   #running = 0;
+  #onStandby = 0;
+  /** Runs only tasks on which stake depends, and has cores only while no other machine is free. */
+  standby: Place | undefined;
+
+  /** Tasks that no machine has, in the order in which machines will get them. */
+  get waiting(): readonly Waiting[] {
+    return this.#queue;
+  }
 
   /** Tasks that machines have in hand. */
   get running(): number {
@@ -81,8 +99,9 @@ export class Dispatcher {
   }
 
   /** Whether a machine works, and will answer again. */
-  isBusy(place: Place): boolean {
-    return place.cores > 0 && (this.#places.get(place)?.taken ?? 0) > 0;
+  isBusy(device: Device): boolean {
+    const place = device as Place;
+    return (this.#places.get(place)?.taken ?? 0) > 0 && place.cores > 0;
   }
 
   /** A machine came, or has other free cores than before. */
@@ -102,30 +121,44 @@ export class Dispatcher {
    * @throws the reason of the run's signal, or what kept a task from being done; then the rest is dropped.
    */
   async run(
-    { tasks, signal, onStart, onDone, idle = false }: Run,
+    run: Run,
     judge: (done: Done, signal: AbortSignal) => Promise<Outcome> = async ({ outcome }) => outcome,
   ): Promise<readonly Outcome[]> {
-    signal.throwIfAborted();
+    run.signal.throwIfAborted();
     const failed = new AbortController();
-    const batch: Batch = { signal: AbortSignal.any([signal, failed.signal]), idle };
-    const onAbort = () => this.#drop(batch);
-    batch.signal.addEventListener("abort", onAbort, { once: true });
+    const signal = AbortSignal.any([run.signal, failed.signal]);
+    const onAbort = () => this.#drop(signal);
+    signal.addEventListener("abort", onAbort, { once: true });
     const one = async (task: Task): Promise<Outcome> => {
-      const compute = async (): Promise<Outcome> => {
-        const outcome = await judge(await this.#submit(task, batch, onStart), batch.signal);
-        onDone?.();
-        return outcome;
-      };
-      return task.answer?.(compute) ?? compute();
+      const { promise, resolve, reject } = Promise.withResolvers<Done>();
+      const judged = promise.then((done) => judge(done, signal));
+      this.#queueOf(run).push({ task, run, signal, judged, resolve, reject, failures: 0, isStarted: false });
+      this.#pump();
+      const outcome = await judged;
+      run.onDone?.();
+      return outcome;
     };
     try {
-      return await Promise.all(tasks.map(one));
+      return await Promise.all(run.tasks.map(one));
     } catch (error) {
       failed.abort(error);
       throw error;
     } finally {
-      batch.signal.removeEventListener("abort", onAbort);
+      signal.removeEventListener("abort", onAbort);
     }
+  }
+
+  /**
+   * Takes a phone's answer to a waiting task. The task kept its place in the queue, so nothing ever waits for a phone.
+   *
+   * @returns Settles when the answer was judged; undefined if a machine has taken the task meanwhile.
+   */
+  answer(waiting: Waiting, place: Device, timed: Timed): Promise<unknown> | undefined {
+    const at = this.#queue.lastIndexOf(waiting as Entry);
+    if (at < 0) return undefined;
+    const entry = this.#take(this.#queue, at);
+    entry.resolve({ ...timed, task: entry.task, place });
+    return entry.judged;
   }
 
   /**
@@ -160,29 +193,39 @@ export class Dispatcher {
     return best;
   }
 
-  #submit(task: Task, batch: Batch, onStart: (() => void) | undefined): Promise<Done> {
-    const { promise, resolve, reject } = Promise.withResolvers<Done>();
-    (batch.idle ? this.#idleQueue : this.#queue).push({ task, batch, onStart, resolve, reject, failures: 0 });
-    this.#pump();
-    return promise;
+  #queueOf({ idle }: Run): Entry[] {
+    return idle ? this.#idleQueue : this.#queue;
   }
 
-  #drop(batch: Batch): void {
+  #take(queue: Entry[], at = 0): Entry {
+    const entry = (at === 0 ? queue.shift() : queue.splice(at, 1)[0]) as Entry;
+    if (!entry.isStarted) entry.run.onStart?.();
+    entry.isStarted = true;
+    return entry;
+  }
+
+  #drop(signal: AbortSignal): void {
     for (const queue of [this.#queue, this.#idleQueue]) {
-      const ours = queue.filter((entry) => entry.batch === batch);
+      const ours = queue.filter((entry) => entry.signal === signal);
       if (ours.length === 0) continue;
-      queue.splice(0, queue.length, ...queue.filter((entry) => entry.batch !== batch));
-      for (const { reject } of ours) reject(batch.signal.reason);
+      queue.splice(0, queue.length, ...queue.filter((entry) => entry.signal !== signal));
+      for (const { reject } of ours) reject(signal.reason);
     }
   }
 
   #pump(): void {
+    const isFree = (place: Place) => (this.#places.get(place) as Standing).taken < place.cores;
     for (;;) {
       const queue = this.#queue.length > 0 ? this.#queue : this.#idleQueue;
-      if (queue.length === 0) return;
-      const place = this.#next();
-      if (place === undefined) return;
-      void this.#hand(queue.shift() as Entry, place);
+      if (queue[0] === undefined) return;
+      const place = isLong(queue[0].run) ? this.#leastBusy(isFree) : this.#next();
+      if (place === undefined) break;
+      void this.#hand(this.#take(queue), place);
+    }
+    while (this.standby !== undefined && this.#onStandby < this.standby.cores) {
+      const at = this.#queue.findIndex(({ run, task }) => run.work?.isClaimed || task.urgent);
+      if (at < 0) return;
+      void this.#hand(this.#take(this.#queue, at), this.standby);
     }
   }
 
@@ -217,23 +260,24 @@ export class Dispatcher {
   }
 
   async #hand(entry: Entry, place: Place): Promise<void> {
-    const { task, batch, resolve, reject } = entry;
-    if (entry.failures === 0) entry.onStart?.();
+    const { task, run, signal, resolve, reject } = entry;
+    if (place === this.standby) this.#onStandby++;
     try {
-      resolve(await this.#runOn(place, task, batch.signal));
+      resolve(await this.#runOn(place, task, signal));
     } catch (error) {
       if (isHostFailure(error)) entry.failures++;
       const again = error instanceof HandedBack || (isHostFailure(error) && entry.failures < MOST_FAILURES);
-      if (batch.signal.aborted) reject(batch.signal.reason);
-      else if (again) (batch.idle ? this.#idleQueue : this.#queue).unshift(entry);
+      if (signal.aborted) reject(signal.reason);
+      else if (again) this.#queueOf(run).unshift(entry);
       else reject(error);
     } finally {
+      if (place === this.standby) this.#onStandby--;
       this.#refill(place);
     }
   }
 
   async #runOn(place: Place, task: Task, signal: AbortSignal): Promise<Done> {
-    const standing = this.#places.get(place) as Standing;
+    const standing = this.#places.get(place) ?? { taken: 0, seconds: 0 };
     standing.taken++;
     this.#running++;
     try {
@@ -251,5 +295,9 @@ export class Dispatcher {
     this.#pump();
   }
 }
+
+/** The tasks of a batch that was not timed yet may be long. */
+const isLong = ({ taskSeconds, work }: Run): boolean =>
+  taskSeconds === undefined ? work !== undefined : taskSeconds >= LONG_SECONDS;
 
 const isHostFailure = (error: unknown): boolean => error instanceof WorkerError && error.code === "HOST_FAILURE";

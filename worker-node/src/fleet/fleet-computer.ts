@@ -14,9 +14,11 @@ interface FleetComputerParts {
   readonly roster: Roster;
   readonly own: Place & Pick<LocalPlace, "size">;
   readonly books: Pick<SeatBooks, "add" | "share">;
+  /** Given where there are phones but no fleet: it runs what phones cannot help with, and no machine is in the books. */
+  readonly alone: Computes | undefined;
 }
 
-/** Runs batches on all machines of a fleet, and notes which of them did what. */
+/** Runs batches on this machine, its fleet and its phones, and notes which of them did what. */
 export class FleetComputer extends Component<FleetComputerParts> implements Computes {
   /** Checks for each answer of a seat, by the last batches. */
   #checked = 1;
@@ -24,28 +26,39 @@ export class FleetComputer extends Component<FleetComputerParts> implements Comp
   readonly #samples = new WeakMap<Outcome, Line>();
 
   get running(): number {
+    const { alone, dispatcher } = this.parts;
     // Machines have some tasks in hand beyond what they run.
-    return Math.min(this.parts.dispatcher.running, this.parts.dispatcher.cores, this.cores);
+    return Math.min(dispatcher.running + (alone?.running ?? 0), this.cores);
   }
 
   /** A seat is of no more use than the others can check. */
   get cores(): number {
     const { dispatcher, own } = this.parts;
-    const { cores, places } = dispatcher;
-    const largest = places.reduce((most, place) => (place === own ? most : Math.max(most, place.cores)), 0);
-    const others = cores - largest || own.size;
-    return Math.max(1, Math.min(cores, Math.ceil(others * (1 + 1 / this.#checked))));
+    return Math.min(dispatcher.cores || own.size, Math.ceil(this.#others * (1 + 1 / this.#checked)));
+  }
+
+  get fallbackCores(): number | undefined {
+    return this.parts.alone === undefined ? this.#others : undefined;
+  }
+
+  /** Free cores without those of the largest node. */
+  get #others(): number {
+    const { dispatcher, own } = this.parts;
+    const largest = dispatcher.places.reduce((most, place) => (place === own ? most : Math.max(most, place.cores)), 0);
+    return dispatcher.cores - largest || own.size;
   }
 
   async run(run: Run): Promise<Computed> {
-    const { books } = this.parts;
+    const { alone, books } = this.parts;
+    if (alone !== undefined && run.work === undefined) return alone.run(run);
     const fleetRun = new FleetRun({ ...this.parts, run });
     const outcomes = await fleetRun.outcomes();
-    const { answers, lines } = fleetRun;
-    for (const [{ who }, own] of Map.groupBy(answers, ({ place }) => place)) {
+    const { lines } = fleetRun;
+    const answers = fleetRun.answers.filter(({ place }) => !place.isPhone);
+    for (const [who, own] of Map.groupBy(alone === undefined ? answers : [], ({ place }) => place.who)) {
       books.add({ ...who, earned: 0n, tasks: own.length, seconds: secondsOf(own) });
     }
-    const ofSeats = lines.flatMap(({ answer }) => (answer.isHub ? [] : [answer]));
+    const ofSeats = lines.flatMap(({ answer }) => (answer.isHub || answer.place.isPhone ? [] : [answer]));
     if (run.work === undefined) {
       for (const line of lines) this.#samples.set(line.outcome, line);
       // A sample tells what batches will take, and they are not checked all through.
@@ -53,25 +66,32 @@ export class FleetComputer extends Component<FleetComputerParts> implements Comp
       return { outcomes, coreSeconds: seconds };
     }
     if (ofSeats.length > 0) {
-      this.#checked = 0.7 * this.#checked + 0.3 * Math.min(1, (answers.length - lines.length) / ofSeats.length);
+      this.#checked =
+        0.7 * this.#checked + 0.3 * Math.min(1, (fleetRun.answers.length - lines.length) / ofSeats.length);
     }
     this.#share(run.work, lines);
-    return { outcomes, coreSeconds: secondsOf(answers) };
+    // Batches are chosen as if no phone helped.
+    const spared = lines.filter(({ answer, isChecked }) => answer.place.isPhone && !isChecked).length;
+    const each = answers.length === 0 ? (run.taskSeconds ?? 0) : secondsOf(answers) / answers.length;
+    return { outcomes, coreSeconds: secondsOf(answers) + spared * each };
   }
 
   sampled(work: BatchWork): void {
     this.#share(work, []);
   }
 
-  #share({ job, batch, samples = [] }: BatchWork, fresh: readonly Line[]): void {
-    const lines = [...fresh, ...samples.flatMap((outcome) => this.#samples.get(outcome) ?? [])];
-    const bySeat = Map.groupBy(lines, ({ answer }) => answer.place.who.seat);
-    const shares = [...bySeat].map(([seat, own]) => ({
-      ...{ job: job.id, batch, seat },
-      steps: own.reduce((sum, { outcome }) => sum + outcome.steps, 0n),
+  #share({ job, batch, pay, samples = [] }: BatchWork, fresh: readonly Line[]): void {
+    const { alone, books, checks } = this.parts;
+    const lines = [...fresh, ...samples.flatMap((outcome) => this.#samples.get(outcome) ?? [])].filter(
+      ({ answer, isChecked }) => (alone === undefined || answer.place.isPhone) && !(isChecked && checks.isVoid(answer)),
+    );
+    const stepsOf = (some: readonly Line[]) => some.reduce((sum, { outcome }) => sum + outcome.steps, 0n);
+    const shares = [...Map.groupBy(lines, ({ answer }) => answer.place.who.seat)].map(([seat, own]) => ({
+      ...{ job: job.id, batch, seat, steps: stepsOf(own), checked: stepsOf(own.filter(({ isChecked }) => isChecked)) },
       unchecked: own.some(({ isChecked }) => !isChecked),
+      pay: own.reduce((sum, { outcome }) => sum + pay(outcome.steps), 0n),
     }));
-    this.parts.books.share(job.id, batch, shares);
+    books.share(job.id, batch, shares);
   }
 }
 

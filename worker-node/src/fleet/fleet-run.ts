@@ -1,12 +1,12 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { Component } from "../component.ts";
-import { draw, stakeOf } from "../phones/trust.ts";
 import type { Run } from "../runtime/computer.ts";
 import type { Outcome, Task } from "../runtime/execute.ts";
 import { steadyNow } from "../steady-time.ts";
 import type { Answer, CrossCheck } from "./cross-check.ts";
 import type { Dispatcher, Done } from "./dispatcher.ts";
 import type { Roster } from "./roster.ts";
+import { draw, stakeOf } from "./trust.ts";
 
 /** A task's outcome, and on whose word it rests. */
 export interface Line {
@@ -43,13 +43,13 @@ export class FleetRun extends Component<FleetRunParts> {
   async outcomes(): Promise<readonly Outcome[]> {
     const { checks, dispatcher, run } = this.parts;
     const judge = (done: Done, signal: AbortSignal) => this.#judge(done, signal);
-    const first = await dispatcher.run(run, judge);
+    await dispatcher.run(run, judge);
     for (;;) {
       await this.#close();
       const again = this.lines.filter(({ answer, isChecked }) => !isChecked && checks.isVoid(answer));
-      if (again.length === 0)
-        return run.tasks.map((task, i) => this.#lines.get(task)?.outcome ?? (first[i] as Outcome));
-      await dispatcher.run({ tasks: again.map(({ answer }) => answer.task), signal: run.signal }, judge);
+      if (again.length === 0) return run.tasks.map((task) => (this.#lines.get(task) as Line).outcome);
+      const { onStart: _, onDone: __, ...rest } = run;
+      await dispatcher.run({ ...rest, tasks: again.map(({ answer }) => answer.task) }, judge);
     }
   }
 
@@ -60,6 +60,8 @@ export class FleetRun extends Component<FleetRunParts> {
     // What is no batch of ours has no second look before stake depends on it: a sample, or what a challenge rests on.
     const share = run.work === undefined ? 1 : roster.checkedShare(done.place.who.seat, stakeOf(run.work.job.spec));
     if (!answer.isHub && draw() < share) return this.#check(answer, signal);
+    // A phone that lies must be dropped before its next lie counts: see trust.ts.
+    if (done.place.isPhone) await checks.pending(done.place);
     this.#lines.set(answer.task, { answer, outcome: answer.outcome, isChecked: answer.isHub });
     return answer.outcome;
   }
@@ -72,10 +74,10 @@ export class FleetRun extends Component<FleetRunParts> {
     return outcome;
   }
 
-  /** Sees to it that each seat was found right in its last answer to this batch, or later; or else is out. */
+  /** Sees to it that each seat was found right in its last answer to this batch, or later; or else is out. Phones get random checks only. */
   async #close(): Promise<void> {
     const { checks, dispatcher, run } = this.parts;
-    const open = this.lines.flatMap(({ answer, isChecked }) => (isChecked ? [] : [answer]));
+    const open = this.lines.flatMap(({ answer, isChecked }) => (isChecked || answer.place.isPhone ? [] : [answer]));
     const last = new Map(open.toSorted((a, b) => a.number - b.number).map((one) => [one.place.who.seat, one]));
     const seconds = Math.min(PATIENCE.seconds, PATIENCE.share * (run.work?.job.spec.commitTimeout ?? 0));
     const until = steadyNow() + seconds * 1000;

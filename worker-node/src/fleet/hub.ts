@@ -1,6 +1,6 @@
 import { once } from "node:events";
 import { createServer, type Server } from "node:https";
-import type { AddressInfo } from "node:net";
+import type { AddressInfo, Socket } from "node:net";
 import type { Logger } from "pino";
 import { type WebSocket, WebSocketServer } from "ws";
 import { steadyNow } from "../steady-time.ts";
@@ -61,7 +61,7 @@ export class Hub {
       maxPayload: options.maxBytes,
       perMessageDeflate: false,
     });
-    this.#sockets.on("connection", (socket) => this.#welcome(socket));
+    this.#sockets.on("connection", (socket, request) => this.#welcome(socket, request.socket));
     this.#sockets.on("error", () => {}); // It repeats the server's: `start` tells.
     this.#server.on("tlsClientError", (error, { remoteAddress }) => this.#refused(error, remoteAddress));
   }
@@ -74,7 +74,8 @@ export class Hub {
   async start(host: string, port: number): Promise<number> {
     this.#server.listen(port, host);
     await once(this.#server, "listening");
-    this.#beat = setInterval(() => this.#look(), BEAT_MS);
+    // What arrived while this process was busy is read first.
+    this.#beat = setInterval(() => setImmediate(() => this.#look()), BEAT_MS);
     return (this.#server.address() as AddressInfo).port;
   }
 
@@ -123,11 +124,12 @@ export class Hub {
     for (const seat of this.#seats.values()) seat.unload(program);
   }
 
-  #welcome(socket: WebSocket): void {
+  #welcome(socket: WebSocket, connection: Socket): void {
     let seat: SeatLink | undefined;
     const late = setTimeout(() => socket.terminate(), HELLO_MS);
     alive.add(socket);
-    socket.on("pong", () => alive.add(socket));
+    // Any byte is a sign of life: a pong waits behind a large output.
+    connection.on("data", () => alive.add(socket));
     socket.on("error", () => {});
     socket.on("message", (bytes: Buffer) => {
       try {
@@ -165,7 +167,7 @@ export class Hub {
       socket.close(4002, `There is no group "${hello.group}": check the coordinator's fleet.toml.`);
       return undefined;
     }
-    const seat = new SeatLink(hello, socket, programs);
+    const seat = new SeatLink(hello, socket, programs, () => alive.add(socket));
     // A machine that started again is there before its old connection is found dead.
     const before = this.#seats.get(hello.seat);
     if (before !== undefined) this.#leave(before);

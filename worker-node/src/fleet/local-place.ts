@@ -3,7 +3,7 @@ import { Component } from "../component.ts";
 import type { RunGate } from "../idle/gate.ts";
 import type { Execute, Task } from "../runtime/execute.ts";
 import { MAX_REPLAYED_STEPS } from "../runtime/replay.ts";
-import type { Place, Timed } from "./dispatcher.ts";
+import { HandedBack, type Place, type Timed } from "./dispatcher.ts";
 import { OWN } from "./status.ts";
 
 interface LocalPlaceParts {
@@ -18,6 +18,9 @@ interface LocalPlaceParts {
 export class LocalPlace extends Component<LocalPlaceParts> implements Place {
   readonly who = OWN;
   readonly #checks = new PQueue({ concurrency: this.parts.cores });
+  /** What is in hand beyond the cores waits here, so that it is known how long a task takes. */
+  readonly #tasks = new PQueue({ concurrency: this.parts.cores });
+  readonly #inHand = new Set<AbortController>();
   #running = 0;
 
   /** Tasks that run now. */
@@ -34,8 +37,24 @@ export class LocalPlace extends Component<LocalPlaceParts> implements Place {
     return this.parts.gate.hold === undefined ? this.size : 0;
   }
 
-  run(task: Task, signal: AbortSignal): Promise<Timed> {
-    return this.#time(this.parts.execute, task, signal, this.parts.gate.workingMs);
+  async run(task: Task, signal: AbortSignal): Promise<Timed> {
+    const { execute, gate } = this.parts;
+    const back = new AbortController();
+    const either = AbortSignal.any([signal, back.signal]);
+    this.#inHand.add(back);
+    try {
+      return await this.#tasks.add(() => {
+        either.throwIfAborted();
+        return this.#time(execute, task, either, gate.workingMs);
+      });
+    } finally {
+      this.#inHand.delete(back);
+    }
+  }
+
+  /** Stops the tasks in hand, so that other machines get them. */
+  handBack(): void {
+    for (const back of this.#inHand) back.abort(new HandedBack("the coordinator's machine is in use"));
   }
 
   /** Runs a task whatever this machine's rules say: stake depends on it, and no other machine can. */

@@ -1,33 +1,22 @@
-import type { DatabaseSync } from "node:sqlite";
-import type { Hex } from "@conun/sdk";
 import type { ProgramId } from "@conun/vm";
 import type { LoadedProgram, Pool } from "@conun/vm/pool";
 import { defaultPaths } from "../config/paths.ts";
 import { workerError } from "../errors.ts";
 import type { RunGate } from "../idle/gate.ts";
-import { Payments } from "../phones/payments.ts";
-import { type Execute, poolReplay } from "../runtime/execute.ts";
 import type { Service, Shared } from "../services/service.ts";
 import { steadyNow } from "../steady-time.ts";
-import { SeatBooks } from "./books.ts";
-import { CrossCheck } from "./cross-check.ts";
-import { Dispatcher } from "./dispatcher.ts";
-import { FleetComputer } from "./fleet-computer.ts";
 import { FleetGate } from "./fleet-gate.ts";
 import { Groups } from "./groups.ts";
 import { Hub } from "./hub.ts";
 import { newFleetKey, readPlace, writeJoinCode } from "./join-code.ts";
-import { LocalPlace } from "./local-place.ts";
 import { admittedOf } from "./out.ts";
-import { Roster } from "./roster.ts";
+import type { Scheduler } from "./scheduler.ts";
+import { PATIENCE_MS } from "./seat-tasks.ts";
 import { type FleetStatus, OWN, seatStatus } from "./status.ts";
 
 interface Given extends Pick<Shared, "config" | "dataDir" | "log" | "notes"> {
-  readonly database: DatabaseSync;
-  readonly execute: Execute;
+  readonly scheduler: Scheduler;
   readonly gate: RunGate;
-  /** Hears that other machines have outvoted this one, and about what. */
-  readonly onHubWrong: (task: string) => void;
   readonly pool: Pool;
   /** Addresses of hubs that may take over. */
   readonly neighbours: () => readonly string[];
@@ -47,10 +36,9 @@ export type Fleet = ReturnType<typeof openFleet>;
 
 /** What a worker needs so that other machines compute for it. */
 export function openFleet(given: Given) {
-  const { config, database, dataDir, execute, gate, log, neighbours, notes, onHubWrong, pool, wake } = given;
-  const dispatcher = new Dispatcher();
-  const books = new SeatBooks(database);
-  const roster: Roster = new Roster({ books, log, risk: config.fleet.risk, onChange: (seat) => hub.reconsider(seat) });
+  const { config, dataDir, gate, log, neighbours, notes, pool, wake } = given;
+  const { dispatcher, own, roster } = given.scheduler;
+  roster.onChange = (seat) => hub.reconsider(seat);
   const groups = new Groups(config.fleet.file ?? defaultPaths().fleet);
   const key = Buffer.from(notes.get<string>(KEY)?.value ?? newFleetKey().toString("base64url"), "base64url");
   notes.set(KEY, key.toString("base64url"));
@@ -60,12 +48,17 @@ export function openFleet(given: Given) {
     () => dispatcher.cores,
     () => gate.hold,
   );
-  const own = new LocalPlace({ execute, interpret: poolReplay(pool), cores: config.work.cores, gate });
-  const checks = new CrossCheck({ dispatcher, own, roster, onHubWrong });
+  dispatcher.standby = {
+    who: own.who,
+    get cores() {
+      return standstill.hold?.reason === "no-seat" && gate.hold?.reason !== "wrong" ? own.size : 0;
+    },
+    run: (task, signal) => own.check(task, signal),
+  };
   const look = () => {
     hub.rest(gate.hold?.reason === "paused");
-    dispatcher.changed(own);
     standstill.look();
+    dispatcher.changed(own);
     wake();
   };
   const others = () => neighbours().flatMap((address) => readPlace(address) ?? []);
@@ -91,18 +84,11 @@ export function openFleet(given: Given) {
     round() {
       hub.tellOthers();
       readGroups();
+      if (gate.standsMs > PATIENCE_MS && gate.hold?.reason !== "paused") own.handBack();
       for (const seat of admittedOf(dataDir, roster.out)) roster.admit(seat);
       if (steadyNow() < seenAt + SEEN_MS) return;
       seenAt = steadyNow();
       for (const { hello } of hub.seats) roster.seen(hello);
-    },
-  };
-  const crew = {
-    paid: books.paid.bind(books),
-    /** Nobody knows which of them was wrong, or whether any was: checks will tell. */
-    refuted(job: Hex, batch: bigint): void {
-      for (const seat of books.uncheckedIn(job, batch)) roster.distrust(seat);
-      books.settle(job, batch);
     },
   };
 
@@ -111,20 +97,12 @@ export function openFleet(given: Given) {
   const joinCode = () =>
     served === undefined ? undefined : writeJoinCode({ host: config.fleet.host, port: served, key, others: others() });
   return {
-    ...{ books, hub, look, standstill },
+    ...{ hub, keepSeats, look, standstill },
     status: (): FleetStatus => ({
       ...{ joinCode: joinCode(), problem: groups.problem, seats: [...hub.seats].map(seatStatus) },
       out: roster.out,
       own: { ...OWN, group: "", cores: config.work.cores, running: own.running, hold: gate.hold, since: startedAt },
     }),
-    computer: new FleetComputer({ dispatcher, books, checks, own, roster }),
-    isDoubtful: (job: Hex, batch: bigint): boolean =>
-      roster.out.length > 0 && books.uncheckedIn(job, batch).some((seat) => roster.isOut(seat)),
-    services: ({ journal }: Pick<Shared, "journal">): readonly Service[] => [
-      keepSeats,
-      new Payments({ journal, books, crew }),
-      { round: () => roster.save() },
-    ],
     /** The pool as those see it who load programs: seats get them too. */
     programs: {
       async load(program: Uint8Array, options?: Parameters<Pool["load"]>[1]): Promise<LoadedProgram> {

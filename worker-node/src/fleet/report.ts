@@ -57,7 +57,7 @@ export function reportSeats(
     found.set(now.seat, { ...NOTHING, seat: now.seat, name: now.name, group: now.group, now });
   const active = books?.days(from) ?? [];
   const busy = new Set(active.map(({ seat }) => seat));
-  for (const record of books?.seats() ?? []) {
+  for (const record of books?.seats().filter(({ isPhone }) => !isPhone) ?? []) {
     const { seat, name, groupName: group, seenAt } = record;
     const [known, out] = [found.get(seat), outOf(record)];
     if (known === undefined && out === undefined && !busy.has(seat) && seenAt < Date.parse(from)) continue;

@@ -1,27 +1,32 @@
+import type { Hex } from "@conun/sdk";
 import type { Logger } from "pino";
 import { Component } from "../component.ts";
-import { checkedShare } from "../phones/trust.ts";
 import type { SeatBooks, SeatRecord } from "./books.ts";
-import type { Hello } from "./messages.ts";
 import { type OutSeat, outOf, outTodo } from "./out.ts";
+import { OWN } from "./status.ts";
+import { checkedShare } from "./trust.ts";
 
 interface RosterParts {
-  readonly books: Pick<SeatBooks, "forgetSeats" | "put" | "seats">;
-  readonly log: Pick<Logger, "error" | "info">;
-  /** Wei of credit that all seats have while none is out. */
-  readonly risk: bigint;
-  /** Called when a seat is put out, or let in again. */
-  readonly onChange: (seat: string) => void;
+  readonly books: SeatBooks;
+  readonly log: Pick<Logger, "error" | "info" | "warn">;
+  /** Wei of credit that all devices of a kind have while none of them is out. */
+  readonly risk: Readonly<Record<Kind, bigint>>;
 }
+
+type Kind = "node" | "phone";
 
 /** A seat that stays away for so long begins as a new one. */
 const FORGET_MS = 90 * 86_400_000;
 const STRANGER = { agreed: 0, credit: 0n, outAt: undefined, outFor: undefined } as const;
 
-/** The seats that a hub has known: when each was there last, how far it is trusted, and which are out. */
+const kindOf = (record: SeatRecord | undefined): Kind => (record?.isPhone ? "phone" : "node");
+
+/** The fleet nodes and phones that a worker has known: when each was there last, how far it is trusted, and which are out. */
 export class Roster extends Component<RosterParts> {
+  /** Called when a fleet node is put out, or let in again. */
+  onChange: ((seat: string) => void) | undefined;
   readonly #records = new Map<string, SeatRecord>();
-  readonly #out = new Map<string, OutSeat>();
+  readonly #out = { node: new Map<string, OutSeat>(), phone: new Map<string, OutSeat>() };
   readonly #unsaved = new Set<string>();
 
   constructor(parts: RosterParts) {
@@ -30,12 +35,25 @@ export class Roster extends Component<RosterParts> {
     for (const record of parts.books.seats()) this.#keep(record);
   }
 
+  /** Fleet nodes that are out. */
   get out(): readonly OutSeat[] {
-    return [...this.#out.values()];
+    return [...this.#out.node.values()];
+  }
+
+  get isAnyOut(): boolean {
+    return this.#out.node.size + this.#out.phone.size > 0;
+  }
+
+  get phones(): readonly SeatRecord[] {
+    return [...this.#records.values()].filter(({ isPhone }) => isPhone);
+  }
+
+  get(seat: string): SeatRecord | undefined {
+    return this.#records.get(seat);
   }
 
   isOut(seat: string): boolean {
-    return this.#out.has(seat);
+    return this.#records.get(seat)?.outAt !== undefined;
   }
 
   isProven(seat: string): boolean {
@@ -44,35 +62,76 @@ export class Roster extends Component<RosterParts> {
 
   /** The share of a seat's answers that is computed again. @param stake Wei that a wrong one can cost. */
   checkedShare(seat: string, stake: bigint): number {
-    const purse = this.#out.size === 0 ? this.parts.risk : 0n;
-    return checkedShare(stake, (this.#records.get(seat)?.credit ?? 0n) + purse);
+    const record = this.#records.get(seat);
+    const kind = kindOf(record);
+    return checkedShare(stake, (record?.credit ?? 0n) + (this.#out[kind].size === 0 ? this.parts.risk[kind] : 0n));
   }
 
-  /** A seat is there now, or was until now. */
-  seen({ seat, name, group }: Pick<Hello, "group" | "name" | "seat">): void {
-    this.#keep({ ...STRANGER, ...this.#records.get(seat), seat, name, groupName: group, seenAt: Date.now() });
+  /** A device is there now, or was until now. */
+  seen(
+    { seat, name, group = "" }: Pick<SeatRecord, "name" | "seat"> & { readonly group?: string },
+    isPhone = false,
+  ): void {
+    const fresh = { ...STRANGER, isPhone, joinedAt: Date.now(), tasks: 0, earned: 0n };
+    this.#keep({ ...fresh, ...this.#records.get(seat), seat, name, groupName: group, seenAt: Date.now() });
     this.#unsaved.add(seat);
   }
 
-  /** Another machine had the same answer. @param pay Wei that the task brings. */
-  agreed(seat: string, pay: bigint): void {
-    this.#change(seat, ({ agreed, credit }) => ({ agreed: agreed + 1, credit: credit + pay }));
+  /** Answers of a phone were accepted. */
+  answered(phone: string, count: number): void {
+    this.#change(phone, ({ tasks }) => ({ tasks: tasks + count }));
   }
 
-  /** All of a seat's answers are checked again, until it has earned its trust anew. */
-  distrust(seat: string): void {
-    this.#change(seat, () => ({ credit: 0n }));
+  /**
+   * Another machine had the same answer. A phone gets its credit only when the batch is paid: its owner may be the requester.
+   *
+   * @param pay Wei that the task brings.
+   */
+  agreed(seat: string, pay: bigint): void {
+    this.#change(seat, ({ agreed, credit, isPhone }) => ({
+      agreed: agreed + 1,
+      credit: isPhone ? credit : credit + pay,
+    }));
+  }
+
+  /** Shares out what was paid for a batch, by steps. */
+  paid(job: Hex, batch: bigint, paid: { readonly amount: bigint; readonly steps: bigint }): void {
+    const { books } = this.parts;
+    const part = (steps: bigint) => (paid.steps === 0n ? 0n : (paid.amount * steps) / paid.steps);
+    for (const { seat, steps, checked } of books.sharesOf(job, batch)) {
+      const { isPhone, name = seat === OWN.seat ? OWN.name : seat } = this.#records.get(seat) ?? {};
+      if (!isPhone) books.add({ seat, name, tasks: 0, seconds: 0, earned: part(steps) });
+      else this.#change(seat, (was) => ({ earned: was.earned + part(steps), credit: was.credit + part(checked) }));
+    }
+    this.save();
+    books.settle(job, batch);
+  }
+
+  /** A result was refuted. Of the devices with unchecked answers in it, phones are dropped, and nodes lose their credit. */
+  refuted(job: Hex, batch: bigint): void {
+    const { books } = this.parts;
+    for (const seat of books.uncheckedIn(job, batch)) {
+      if (!this.#records.get(seat)?.isPhone) this.#change(seat, () => ({ credit: 0n }));
+      else this.putOut(seat, `a task in batch ${batch} of job ${job.slice(0, 12)}..`);
+    }
+    books.settle(job, batch);
   }
 
   /** @param task What it was wrong about, in words. */
   putOut(seat: string, task: string): void {
-    if (this.isOut(seat)) return;
-    this.#change(seat, () => ({ ...STRANGER, outAt: Date.now(), outFor: task }));
-    const out = this.#out.get(seat);
-    if (out === undefined) return;
-    const facts = { seat: out.name, group: out.group, task, hint: outTodo(out) };
-    this.parts.log.error(facts, `the fleet node ${out.name} computed a wrong result: it gets no more tasks`);
-    this.parts.onChange(seat);
+    const { log } = this.parts;
+    const record = this.#records.get(seat);
+    if (record === undefined || this.isOut(seat)) return;
+    const outFor = record.isPhone ? `its answer to ${task} was wrong` : task;
+    this.#change(seat, () => ({ ...STRANGER, outAt: Date.now(), outFor }));
+    const out = this.#out.node.get(seat);
+    if (out === undefined) {
+      log.warn({ phone: record.name, reason: outFor }, "a phone is not trusted any more: it gets no tasks");
+    } else {
+      const facts = { seat: out.name, group: out.group, task, hint: outTodo(out) };
+      log.error(facts, `the fleet node ${out.name} computed a wrong result: it gets no more tasks`);
+      this.onChange?.(seat);
+    }
     this.save();
   }
 
@@ -80,7 +139,7 @@ export class Roster extends Component<RosterParts> {
   admit({ seat, name }: OutSeat): void {
     this.#change(seat, () => STRANGER);
     this.parts.log.info({ seat: name }, "a fleet node was readmitted: all its answers are checked at first");
-    this.parts.onChange(seat);
+    this.onChange?.(seat);
     this.save();
   }
 
@@ -102,7 +161,7 @@ export class Roster extends Component<RosterParts> {
   #keep(record: SeatRecord): void {
     this.#records.set(record.seat, record);
     const out = outOf(record);
-    if (out === undefined) this.#out.delete(record.seat);
-    else this.#out.set(record.seat, out);
+    if (out === undefined) this.#out[kindOf(record)].delete(record.seat);
+    else this.#out[kindOf(record)].set(record.seat, out);
   }
 }

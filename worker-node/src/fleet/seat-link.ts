@@ -3,6 +3,7 @@ import type { WebSocket } from "ws";
 import { workerError } from "../errors.ts";
 import type { Task } from "../runtime/execute.ts";
 import { HandedBack, type Place, type Timed } from "./dispatcher.ts";
+import { FragmentSender } from "./fragment-sender.ts";
 import type { HubPlace } from "./join-code.ts";
 import {
   encodeMessage,
@@ -29,6 +30,7 @@ export class SeatLink implements Place {
   readonly hello: Hello;
   readonly #socket: WebSocket;
   readonly #programs: Programs;
+  readonly #outgoing: FragmentSender;
   readonly #sent = new Set<ProgramId>();
   readonly #waiting = new Map<number, Waiting>();
   #next = 0;
@@ -39,9 +41,10 @@ export class SeatLink implements Place {
   /** When that began, in Unix milliseconds. */
   since = Date.now();
 
-  constructor(hello: Hello, socket: WebSocket, programs: Programs) {
+  constructor(hello: Hello, socket: WebSocket, programs: Programs, onProgress: () => void) {
     this.hello = hello;
     this.#socket = socket;
+    this.#outgoing = new FragmentSender(socket, onProgress);
     this.#programs = programs;
   }
 
@@ -148,6 +151,6 @@ export class SeatLink implements Place {
   }
 
   #say(said: HubSays | HubNews, payload?: Uint8Array): void {
-    this.#socket.send(encodeMessage(said, payload));
+    this.#outgoing.send(encodeMessage(said), payload);
   }
 }

@@ -38,7 +38,7 @@ interface Parts extends Surroundings {
 }
 
 /** Milliseconds for which tasks stand still before others get them. */
-const PATIENCE_MS = 5000;
+export const PATIENCE_MS = 5000;
 const RESTS: Hold = {
   ...{ reason: "paused", text: "The fleet is paused" },
   ...{ todo: "On the coordinator: conun-worker resume", until: undefined },

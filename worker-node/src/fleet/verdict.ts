@@ -12,6 +12,12 @@ export interface Opinion {
 /** So many that agree are believed, whoever they are. */
 const CROWD = 3;
 
+/** Those who agree with the hub, whose word alone decides about a phone's answer; undefined until it has answered. */
+export function hubVerdictOf<T extends Opinion>(opinions: readonly T[]): readonly T[] | undefined {
+  const hub = opinions.find(({ isHub }) => isHub);
+  return hub && opinions.filter(({ outcome }) => isSame(outcome, hub.outcome));
+}
+
 /**
  * Those who are right about a task; undefined while another machine has to be asked.
  *

@@ -1,6 +1,6 @@
 import type { Hex, MarketEvent } from "@conun/sdk";
 import { Component } from "../component.ts";
-import { Payments } from "../phones/payments.ts";
+import { Payments } from "../fleet/payments.ts";
 import type { Service, Shared } from "../services/service.ts";
 import { batchKey } from "../strategy/view.ts";
 import type { Counts } from "./counts.ts";

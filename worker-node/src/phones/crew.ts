@@ -1,60 +1,68 @@
 import { randomBytes } from "node:crypto";
-import type { Hex } from "@conun/sdk";
-import type { Logger } from "pino";
+import { setTimeout as sleep } from "node:timers/promises";
+import { untilAborted } from "@conun/cli-kit";
 import { Component } from "../component.ts";
-import { PHONE_SECONDS, phoneShare, phonesAhead } from "../strategy/capacity.ts";
-import type { PhoneBooks, PhoneRecord } from "./books.ts";
-import type { Judge, Told } from "./judge.ts";
-import { type Member, member, speedAfter } from "./member.ts";
-import type { PhoneReport, PhoneStatus, Pile } from "./messages.ts";
-import type { Lent, Offers } from "./offers.ts";
-import { checkedShare, stakeOf } from "./trust.ts";
+import type { Device, Waiting } from "../fleet/dispatcher.ts";
+import type { Scheduler } from "../fleet/scheduler.ts";
+import { stakeOf } from "../fleet/trust.ts";
+import type { Shared } from "../services/service.ts";
+import { type Helper, PHONE_SECONDS, phoneShare, phonesAhead } from "../strategy/capacity.ts";
+import type { Lent, PhoneReport, PhoneStatus, Pile } from "./messages.ts";
+import { pick, secondsOf } from "./pick.ts";
 
-interface CrewParts {
-  readonly books: PhoneBooks;
-  readonly offers: Offers;
-  readonly judge: Pick<Judge, "judge">;
-  readonly cores: number;
-  readonly log: Pick<Logger, "info" | "warn">;
-  readonly token: string;
-  /** Wei of credit that all phones have until one of them lies. */
-  readonly risk?: bigint | undefined;
+interface CrewParts
+  extends Pick<Shared, "log" | "notes">,
+    Pick<Scheduler, "books" | "computer" | "dispatcher" | "roster"> {
   /** Milliseconds since 1970. */
   readonly clock?: (() => number) | undefined;
 }
 
+/** A phone that has called since the worker started. */
+interface Phone extends Device, Helper {
+  memoryBytes: number;
+  speed: number;
+  /** The share of its answers that was last computed again. */
+  checked: number;
+  readonly unfit: Set<string>;
+  pile: number;
+  lent: readonly Lent[];
+  /** Until when it should have come back; milliseconds since 1970. */
+  due: number;
+  judged: Promise<unknown>;
+}
+
+/** The crew keeps its token: phones come back after a restart. */
+export const TOKEN = "phones-token";
 /** How long a phone waits for tasks, and how often it is looked whether there are some. */
 const WAIT_MS = 20_000;
-const LOOK_MS = 2_000;
+const LOOK_MS = 500;
 /** How much longer than expected a phone may take. */
 const PATIENCE = { factor: 4, ms: 60_000 } as const;
+/** Speed that a phone is taken to have before it has shown one, and what is believed of what it says. */
+const SPEED = { first: 0.3, least: 0.02, most: 4 } as const;
 
-/** The phones that compute for this worker: who they are, what they have in hand, and how far they are trusted. */
+/** Lends the scheduler's waiting tasks to phones, and brings their answers back. */
 export class Crew extends Component<CrewParts> {
   /** What phones show with every request. */
-  readonly token: string;
+  readonly token: string = this.parts.notes.get<string>(TOKEN)?.value ?? randomBytes(18).toString("base64url");
   /** Where phones join, once that is served. */
   address: string | undefined;
-  readonly #members = new Map<string, Member>();
+  readonly #phones = new Map<string, Phone>();
 
   constructor(parts: CrewParts) {
     super(parts);
-    this.token = parts.token;
-    for (const record of parts.books.phones()) this.#members.set(record.id, member(record));
+    parts.notes.set(TOKEN, this.token);
   }
 
   /** Takes a phone in, or back. Returns its id, which it keeps for itself; undefined if it was dropped. */
-  join(name: string, memoryBytes: number, id?: string): string | undefined {
-    const known = id === undefined ? undefined : this.#members.get(id);
-    const seen = Math.floor(this.#now / 1000);
-    const fresh = { id: randomBytes(16).toString("hex"), since: seen, tasks: 0, earned: 0n, credit: 0n };
-    const one = known ?? member({ ...fresh, name, seen, dropped: undefined });
-    if (one.record.dropped !== undefined) return undefined;
-    one.memoryBytes = memoryBytes;
-    this.#members.set(one.record.id, one);
-    this.#note(one, { name, seen });
-    if (known === undefined) this.parts.log.info({ phone: name }, "a phone joined");
-    return one.record.id;
+  join(name: string, memoryBytes: number, id = ""): string | undefined {
+    const { log, roster } = this.parts;
+    const seat = roster.get(id)?.isPhone ? id : randomBytes(16).toString("hex");
+    if (roster.isOut(seat)) return undefined;
+    roster.seen({ seat, name }, true);
+    (this.#active(seat) as Phone).memoryBytes = memoryBytes;
+    if (seat !== id) log.info({ phone: name }, "a phone joined");
+    return seat;
   }
 
   /** Whether a phone is of the crew, and was not dropped. */
@@ -62,180 +70,123 @@ export class Crew extends Component<CrewParts> {
     return this.#active(id) !== undefined;
   }
 
-  /** Takes the answers of a phone in, to be judged after its earlier ones, and everything else back. */
+  /** Takes the answers of a phone in, and everything else back. */
   report(id: string, { pile, answers, unfit }: PhoneReport): void {
-    const one = this.#active(id);
-    if (one === undefined) return;
-    const held = one.lent.map((task) =>
-      task.slot.lease?.phone === id && !task.offer.signal.aborted ? task : undefined,
-    );
-    this.#giveBack(one);
-    this.#note(one, { seen: Math.floor(this.#now / 1000) });
-    if (pile !== one.pile) return;
-    const tooLarge = unfit === undefined ? undefined : held[unfit];
-    if (tooLarge !== undefined) one.unfit.add(tooLarge.offer.job.id);
-    const told = new Map<Lent, Told>();
+    const { dispatcher, roster } = this.parts;
+    const phone = this.#active(id);
+    if (phone === undefined) return;
+    const { lent } = phone;
+    phone.lent = [];
+    roster.seen({ seat: id, name: roster.get(id)?.name ?? "" }, true);
+    // While the worker is paused it checks nothing.
+    if (pile !== phone.pile || dispatcher.cores === 0) return;
+    const tooLarge = lent[unfit ?? -1];
+    if (tooLarge !== undefined) phone.unfit.add(tooLarge.run.work.job.id);
+    const judged: Promise<unknown>[] = [];
     let [core, took] = [0, 0];
     for (const { task, outcome, seconds } of answers) {
-      const asked = held[task];
+      const asked = lent[task];
       if (asked === undefined) continue;
-      // Nobody else gets it while it is looked at.
-      asked.slot.lease = { phone: id, until: this.#now + PATIENCE.ms };
-      told.set(asked, { ...asked, outcome });
-      core += asked.offer.taskSeconds;
+      phone.checked = roster.checkedShare(id, stakeOf(asked.run.work.job.spec));
+      core += secondsOf([asked]);
       took += seconds;
+      const taken = dispatcher.answer(asked, phone, { outcome, seconds });
+      if (taken !== undefined) judged.push(taken);
     }
-    if (took > 0) one.speed = speedAfter(one.speed, core / took);
-    if (told.size > 0) one.judged = one.judged.then(() => this.#judge(one, [...told.values()]));
+    if (took > 0) phone.speed = (phone.speed + Math.min(SPEED.most, Math.max(SPEED.least, core / took))) / 2;
+    phone.judged = Promise.allSettled([phone.judged, ...judged]).then(() => {
+      if (!roster.isOut(id)) roster.answered(id, judged.length);
+    });
   }
 
-  /** Tasks for a phone as soon as there are some, and all that it said before was looked at; none after some time. */
+  /** Tasks for a phone as soon as there are some, and all that it said before was judged; none after some time. */
   async next(id: string, gone: AbortSignal): Promise<Pile> {
-    const { offers } = this.parts;
-    const end = AbortSignal.any([gone, AbortSignal.timeout(WAIT_MS)]);
-    const over = new Promise<true>((resolve) => end.addEventListener("abort", () => resolve(true), { once: true }));
-    if (await Promise.race([this.judged(id), over])) return { pile: 0, tasks: [] };
-    for (;;) {
+    const signal = AbortSignal.any([gone, AbortSignal.timeout(WAIT_MS)]);
+    await Promise.race([this.judged(id), untilAborted(signal)]);
+    while (!signal.aborted && this.has(id)) {
       const pile = this.hand(id);
-      if (pile.tasks.length > 0 || end.aborted || !this.has(id)) return pile;
-      await offers.news(LOOK_MS, end);
+      if (pile.tasks.length > 0) return pile;
+      await sleep(LOOK_MS, undefined, { signal }).catch(() => undefined);
     }
+    return { pile: 0, tasks: [] };
   }
 
-  /** Resolves when all that a phone has said so far was looked at. */
+  /** Resolves when all that a phone has said so far was judged. */
   async judged(id: string): Promise<void> {
-    await this.#members.get(id)?.judged;
+    await this.#phones.get(id)?.judged;
   }
 
   /** A program that phones need now. */
   program(id: string): Uint8Array | undefined {
-    return this.parts.offers.program(id);
+    return this.#here.flatMap(({ lent }) => lent).find(({ run }) => run.work.job.spec.programId === id)?.run.work
+      .program;
   }
 
   /** Tasks for a phone that has nothing in hand; none if there are none for it. */
   hand(id: string): Pile {
-    const one = this.#active(id);
-    if (one === undefined) return { pile: 0, tasks: [] };
-    const { cores, offers } = this.parts;
-    const { memoryBytes, speed, unfit } = one;
-    const now = this.#now;
-    const most = phoneShare(offers.waiting(now), cores, one);
-    one.lent = offers.pick({ seconds: PHONE_SECONDS * speed, most, memoryBytes, unfit }, now);
-    const seconds = one.lent.reduce((sum, { offer }) => sum + offer.taskSeconds, 0) / speed;
-    one.due = now + PATIENCE.ms + PATIENCE.factor * seconds * 1000;
-    for (const { slot } of one.lent) slot.lease = { phone: id, until: one.due };
-    if (one.lent.length > 0) one.pile++;
-    return { pile: one.pile, tasks: one.lent };
+    const { computer, dispatcher } = this.parts;
+    const phone = this.#active(id);
+    if (phone === undefined) return { pile: 0, tasks: [] };
+    const taken = new Set<Waiting>(this.#here.flatMap(({ lent }) => lent));
+    const isFree = (one: Waiting): one is Lent => one.run.work !== undefined && !taken.has(one);
+    const free = dispatcher.cores === 0 ? [] : dispatcher.waiting.filter(isFree);
+    const most = phoneShare(secondsOf(free), computer.cores, phone);
+    phone.lent = pick(free, { ...phone, seconds: PHONE_SECONDS * phone.speed, most });
+    phone.due = this.#now + PATIENCE.ms + (PATIENCE.factor * secondsOf(phone.lent) * 1000) / phone.speed;
+    if (phone.lent.length > 0) phone.pile++;
+    return { pile: phone.pile, tasks: phone.lent };
   }
 
   /** Gives back what a phone has in hand. */
   leave(id: string): void {
-    const one = this.#members.get(id);
-    if (one === undefined) return;
-    this.#giveBack(one);
-    one.due = 0;
-  }
-
-  /** What was paid for a batch goes to those who computed it, by their steps. */
-  paid(job: Hex, batch: bigint, { amount, steps: all }: { readonly amount: bigint; readonly steps: bigint }): void {
-    const { books } = this.parts;
-    for (const { phone, steps, checked } of books.sharesOf(job, batch)) {
-      const one = this.#members.get(phone);
-      if (one === undefined || all === 0n) continue;
-      const { earned, credit } = one.record;
-      this.#note(one, { earned: earned + (amount * steps) / all, credit: credit + (amount * checked) / all });
-    }
-    books.settle(job, batch);
-  }
-
-  /** A result did not stand: whoever had a part in it that nobody had looked at may have lied. */
-  refuted(job: Hex, batch: bigint): void {
-    const { books } = this.parts;
-    for (const { phone, steps, checked } of books.sharesOf(job, batch)) {
-      const one = this.#members.get(phone);
-      if (one !== undefined && steps > checked)
-        this.#drop(one, `it had a part in batch ${batch} of ${short(job)}, which was wrong`);
-    }
-    books.settle(job, batch);
+    const phone = this.#phones.get(id);
+    if (phone !== undefined) Object.assign(phone, { lent: [], due: 0 });
   }
 
   /** Seconds of a core to prepare ahead for the phones that are here. */
   ahead(taskSeconds: number): number {
-    const here = [...this.#members.values()].filter((one) => this.#isHere(one));
-    return here.length === 0 ? 0 : phonesAhead(here, this.parts.cores, taskSeconds);
+    return phonesAhead(this.#here, this.parts.computer.cores, taskSeconds);
   }
 
   status(): readonly PhoneStatus[] {
-    return [...this.#members.keys()].flatMap((id) => this.statusOf(id) ?? []);
+    return this.parts.roster.phones.flatMap(({ seat }) => this.statusOf(seat) ?? []);
   }
 
   statusOf(id: string): PhoneStatus | undefined {
-    const one = this.#members.get(id);
-    if (one === undefined) return undefined;
-    const { name, since, seen, tasks, earned, dropped } = one.record;
-    const awaited = `${this.parts.books.awaited(id)}`;
-    const { checked } = one;
-    return { name, since, seen, tasks, dropped, earned: `${earned}`, awaited, here: this.#isHere(one), checked };
+    const { books, roster } = this.parts;
+    const [record, phone] = [roster.get(id), this.#phones.get(id)];
+    if (record === undefined) return undefined;
+    const { name, tasks, outFor: dropped } = record;
+    return {
+      ...{ name, since: Math.floor(record.joinedAt / 1000), seen: Math.floor(record.seenAt / 1000), tasks, dropped },
+      ...{ earned: `${record.earned}`, awaited: `${books.awaited(id)}` },
+      ...{ here: phone !== undefined && this.#isHere(phone), checked: phone?.checked ?? 1 },
+    };
   }
 
-  async #judge(one: Member, told: readonly Told[]): Promise<void> {
-    const { judge } = this.parts;
-    const { id, dropped, tasks } = one.record;
-    if (dropped !== undefined) return;
-    const credit = one.record.credit + this.#purse;
-    const [first] = told;
-    if (first !== undefined) one.checked = checkedShare(stakeOf(first.offer.job.spec), credit);
-    const lie = await judge.judge(id, credit, told);
-    if (lie === undefined) this.#note(one, { tasks: tasks + told.length });
-    else this.#drop(one, `its answer to task ${lie.task} of ${short(lie.job)} was wrong`);
+  #active(id: string): Phone | undefined {
+    const record = this.parts.roster.get(id);
+    if (!record?.isPhone || record.outAt !== undefined) return undefined;
+    const phone = this.#phones.get(id) ?? {
+      ...{ who: { seat: id, name: record.name }, isPhone: true, memoryBytes: 0, speed: SPEED.first, checked: 1 },
+      ...{ unfit: new Set<string>(), pile: 0, lent: [], due: 0, judged: Promise.resolve() },
+    };
+    this.#phones.set(id, phone);
+    return phone;
   }
 
-  /** Sends a phone away; what of its answers nobody has looked at is forgotten, and computed again. */
-  #drop(one: Member, dropped: string): void {
-    const { log, offers } = this.parts;
-    const { id, name } = one.record;
-    this.#giveBack(one);
-    for (const { slots } of offers.all) {
-      for (const slot of slots) {
-        slot.doubt(id);
-        if (slot.lease?.phone === id) slot.lease = undefined;
-      }
-    }
-    this.#note(one, { dropped });
-    log.warn({ phone: name, reason: dropped }, "a phone is not trusted any more: it gets no tasks");
-  }
-
-  #giveBack(one: Member): void {
-    for (const { slot } of one.lent) if (slot.lease?.phone === one.record.id) slot.lease = undefined;
-    one.lent = [];
-  }
-
-  #active(id: string): Member | undefined {
-    const one = this.#members.get(id);
-    return one?.record.dropped === undefined ? one : undefined;
+  get #here(): readonly Phone[] {
+    return [...this.#phones.values()].filter((phone) => this.#isHere(phone));
   }
 
   /** A phone that does not come back holds nothing any more. */
-  #isHere(one: Member): boolean {
-    if (one.record.dropped === undefined && one.due >= this.#now) return true;
-    this.#giveBack(one);
+  #isHere(phone: Phone): boolean {
+    if (phone.due >= this.#now && !this.parts.roster.isOut(phone.who.seat)) return true;
+    phone.lent = [];
     return false;
-  }
-
-  #note(one: Member, changes: Partial<PhoneRecord>): void {
-    one.record = { ...one.record, ...changes };
-    this.parts.books.put(one.record);
-  }
-
-  /** What the owner puts up for phones that have not shown yet what they are worth. */
-  get #purse(): bigint {
-    const lied = [...this.#members.values()].some(({ record }) => record.dropped !== undefined);
-    return lied ? 0n : (this.parts.risk ?? 0n);
   }
 
   get #now(): number {
     return (this.parts.clock ?? Date.now)();
   }
 }
-
-const short = (job: string): string => `job ${job.slice(0, 12)}..`;

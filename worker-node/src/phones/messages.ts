@@ -1,6 +1,11 @@
+import type { Waiting } from "../fleet/dispatcher.ts";
+import type { BatchWork } from "../runtime/computer.ts";
 import type { Outcome } from "../runtime/execute.ts";
-import type { PhoneRecord } from "./books.ts";
-import type { Lent } from "./offers.ts";
+
+/** A task of a batch that a phone may have. */
+export interface Lent extends Waiting {
+  readonly run: Waiting["run"] & { readonly work: BatchWork };
+}
 
 /** What a phone brings when it asks for more. */
 export interface PhoneReport {
@@ -18,7 +23,15 @@ export interface Pile {
 }
 
 /** A phone as `conun-worker phones` and the phone itself show it. Amounts as decimal text in wei. */
-export interface PhoneStatus extends Pick<PhoneRecord, "name" | "since" | "seen" | "tasks" | "dropped"> {
+export interface PhoneStatus {
+  readonly name: string;
+  /** Unix seconds. */
+  readonly since: number;
+  readonly seen: number;
+  /** Answers that were accepted. */
+  readonly tasks: number;
+  /** Why it gets no tasks any more. */
+  readonly dropped: string | undefined;
   readonly earned: string;
   /** What it can expect for results that are not final yet. */
   readonly awaited: string;

@@ -14,6 +14,10 @@ export abstract class ComputerAround<Parts extends { readonly computer: Computes
     return this.parts.computer.cores;
   }
 
+  get fallbackCores(): number | undefined {
+    return this.parts.computer.fallbackCores;
+  }
+
   sampled(work: BatchWork): void {
     this.parts.computer.sampled?.(work);
   }

@@ -10,6 +10,8 @@ export interface BatchWork {
   readonly program: Uint8Array;
   /** Wei that a task of so many steps brings. */
   readonly pay: (steps: bigint) => bigint;
+  /** Whether it was claimed before it ran: not finishing it costs stake. */
+  readonly isClaimed?: boolean;
   /** Outcomes of those of its tasks that were run before, as the job's sample. */
   readonly samples?: readonly Outcome[];
 }
@@ -43,6 +45,8 @@ export interface Computes {
   readonly running: number;
   /** Tasks that can run at a time. */
   readonly cores: number;
+  /** In a fleet: the cores that remain if its largest node loses power. */
+  readonly fallbackCores?: number | undefined;
   /**
    * Runs all tasks of a batch.
    *

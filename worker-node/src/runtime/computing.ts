@@ -4,6 +4,7 @@ import { createPool, TracePool } from "@conun/vm/pool";
 import type { Logger } from "pino";
 import type { Config } from "../config/schema.ts";
 import { type Fleet, openFleet } from "../fleet/open-fleet.ts";
+import { openScheduler, type Scheduler } from "../fleet/scheduler.ts";
 import { RunGate } from "../idle/gate.ts";
 import { thisMachine } from "../idle/machine.ts";
 import { rulesOf } from "../idle/rules.ts";
@@ -13,7 +14,7 @@ import type { Keeper } from "../store/keeper.ts";
 import type { Notes } from "../store/notes.ts";
 import type { WorkerModules } from "../worker.ts";
 import { Computer } from "./computer.ts";
-import { answering, poolExecute, poolReplay } from "./execute.ts";
+import { poolExecute, poolReplay } from "./execute.ts";
 import { replaying } from "./replay.ts";
 import { IdleRepeats } from "./self-test/idle-repeats.ts";
 import { passesSelfTest } from "./self-test/known-answer.ts";
@@ -53,34 +54,53 @@ export function openComputing({ cacheDir, config, counts, dataDir, modules, sign
   const soundness = new Soundness({ passes: () => passesSelfTest(pool, hardware, signal), dataDir, log, signal, wake });
   const ownGate = new RunGate({
     ...{ rules: rulesOf(config.run), stateDir: dataDir, runner: pool, log, ordered: () => soundness.hold },
-    ...{ onChange: () => (fleet === undefined ? wake() : fleet.look()), machine: modules.machine ?? thisMachine },
+    ...{ onChange: () => onGate(), machine: modules.machine ?? thisMachine },
   });
   const honest = new IdleRepeats({ execute: soundness.repeating(hardware), cores, soundness, signal }).execute;
   const execute = replaying(modules.execute?.(honest) ?? honest, {
     ...{ share, replay, folder: join(dataDir, "reports"), log },
   });
-  const fleet: Fleet | undefined = config.fleet.enabled
-    ? openFleet({
-        ...{ ...given, config, dataDir, execute, gate: ownGate, neighbours: () => keeper.neighbours, pool, wake },
-        onHubWrong: (task) => soundness.fail(task),
-      })
-    : undefined;
   // Looks at results of others leave the worker's own tasks cores.
   const concurrency = Math.min(cores, config.watch.cores ?? (works ? Math.max(1, Math.floor(cores / 2)) : cores));
-  const own = new Computer(answering(execute), cores + 1, ownGate.workingMs, concurrency, cores);
-  const tested = new TestedComputer({ soundness, computer: fleet?.computer ?? own });
+  const own = new Computer(execute, cores + 1, ownGate.workingMs, concurrency, cores);
+  const scheduler: Scheduler | undefined =
+    config.fleet.enabled || (works && config.phones.enabled)
+      ? openScheduler({
+          ...{ ...given, config, execute, gate: ownGate, interpret: replay },
+          ...{ alone: config.fleet.enabled ? undefined : own, onHubWrong: (task) => soundness.fail(task) },
+        })
+      : undefined;
+  const fleet: Fleet | undefined =
+    scheduler && config.fleet.enabled
+      ? openFleet({
+          ...given,
+          config,
+          dataDir,
+          gate: ownGate,
+          neighbours: () => keeper.neighbours,
+          pool,
+          scheduler,
+          wake,
+        })
+      : undefined;
+  const onGate = (): void => {
+    scheduler?.dispatcher.changed(scheduler.own);
+    fleet?.look();
+    wake();
+  };
+  const tested = new TestedComputer({ soundness, computer: scheduler?.computer ?? own });
   const computer = new MeteredComputer({ counts, computer: tested });
   const gate = soundness.before(fleet?.standstill ?? ownGate);
   return {
     computer,
     concurrency,
-    execute,
     fleet,
     gate,
     ownGate,
     pool,
     programs: fleet?.programs ?? pool,
     replay,
+    scheduler,
     soundness,
     traces,
   };

@@ -26,8 +26,6 @@ export interface Task {
   readonly repeatsWhenIdle?: boolean;
   /** Tasks of a batch that are executed at once with the same symbol are for one core, one after another. */
   readonly group?: symbol;
-  /** Gives the outcome where it is known already, and has it computed otherwise. */
-  readonly answer?: (compute: () => Promise<Outcome>) => Promise<Outcome>;
 }
 
 export function taskOf(
@@ -76,11 +74,6 @@ export function poolExecute(pool: Pick<Pool, "run" | "runMany">): Execute {
     const { kind, code, output, steps } = result;
     return { kind, code, output, steps };
   };
-}
-
-/** Runs tasks, but for those that have their answer. */
-export function answering(execute: Execute): Execute {
-  return (task, signal) => task.answer?.(() => execute(task, signal)) ?? execute(task, signal);
 }
 
 interface Asked {

@@ -134,4 +134,20 @@ export const MIGRATIONS: readonly string[] = [
 
   ALTER TABLE seat_share ADD COLUMN unchecked INTEGER NOT NULL DEFAULT 1;
   `,
+  `
+  ALTER TABLE seat ADD COLUMN is_phone INTEGER NOT NULL DEFAULT 0;
+  ALTER TABLE seat ADD COLUMN joined_at INTEGER NOT NULL DEFAULT 0;
+  ALTER TABLE seat ADD COLUMN tasks INTEGER NOT NULL DEFAULT 0;
+  ALTER TABLE seat ADD COLUMN earned TEXT NOT NULL DEFAULT '0';
+  ALTER TABLE seat_share ADD COLUMN checked TEXT NOT NULL DEFAULT '0';
+  ALTER TABLE seat_share ADD COLUMN pay TEXT NOT NULL DEFAULT '0';
+
+  INSERT INTO seat (seat, name, group_name, seen_at, agreed, credit, out_at, out_for, is_phone, joined_at, tasks, earned)
+    SELECT id, name, '', seen * 1000, 0, credit, iif(dropped IS NULL, NULL, seen * 1000), dropped, 1, since * 1000, tasks, earned
+    FROM phone ORDER BY since, rowid;
+  INSERT INTO seat_share (job, batch, seat, steps, unchecked, checked, pay)
+    SELECT job, batch, phone, steps, checked <> steps, checked, pay FROM phone_share;
+  DROP TABLE phone;
+  DROP TABLE phone_share;
+  `,
 ];

@@ -17,17 +17,15 @@ export function pruneJournal(database: DatabaseSync, isOpen: (job: Hex) => boole
   const firstDay = new Date((now - MAX_REPORT_DAYS * 86_400) * 1000).toISOString().slice(0, 10);
   relaxed(database, () => {
     // A share normally goes when its batch is settled, but a batch that was given back may never be.
-    for (const table of ["phone_share", "seat_share"]) {
-      const uncommitted = database.prepare(`SELECT job FROM ${table} EXCEPT SELECT job FROM commitment`).all();
-      const remove = database.prepare(`DELETE FROM ${table} WHERE job = ?`);
-      for (const { job } of uncommitted) if (!isOpen(job as Hex)) remove.run(job as Hex);
-    }
+    const uncommitted = database.prepare("SELECT job FROM seat_share EXCEPT SELECT job FROM commitment").all();
+    const remove = database.prepare("DELETE FROM seat_share WHERE job = ?");
+    for (const { job } of uncommitted) if (!isOpen(job as Hex)) remove.run(job as Hex);
     database
       .prepare(
-        `DELETE FROM phone WHERE seen < ? AND earned = '0' AND dropped IS NULL
-           AND id NOT IN (SELECT phone FROM phone_share)`,
+        `DELETE FROM seat WHERE is_phone AND seen_at < ? AND earned = '0' AND out_at IS NULL
+           AND seat NOT IN (SELECT seat FROM seat_share)`,
       )
-      .run(now - KEEP_SECONDS);
+      .run((now - KEEP_SECONDS) * 1000);
     database.prepare("DELETE FROM seat_day WHERE day < ?").run(firstDay);
   });
 }

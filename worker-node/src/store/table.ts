@@ -48,7 +48,9 @@ export class Table<T extends object> {
     return rows.map((row) => {
       const record: Record<string, unknown> = {};
       for (const [column, field, read] of this.#columns) {
-        record[field] = row[column] === null ? undefined : read(row[column]);
+        // A journal that was only read since an update lacks the newer columns.
+        const value = row[column] ?? undefined;
+        record[field] = value === undefined ? undefined : read(value);
       }
       return record as T;
     });

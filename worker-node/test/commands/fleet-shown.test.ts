@@ -47,7 +47,10 @@ describe("what fleet says of the machines", () => {
     const stateDir = mkdtempSync(join(tmpdir(), "conun-fleet-"));
     const databaseFile = join(stateDir, "worker.db");
     const database = await openDatabase(databaseFile);
-    const seat = { groupName: "vip", seenAt: Date.now() - 3 * 3_600_000, agreed: 0, credit: 0n };
+    const seat = {
+      ...{ groupName: "vip", seenAt: Date.now() - 3 * 3_600_000, agreed: 0, credit: 0n },
+      ...{ isPhone: false, joinedAt: 0, tasks: 0, earned: 0n },
+    };
     const real = new SeatBooks(database);
     real.put({ ...seat, seat: "1", name: "pc-1", outAt: undefined, outFor: undefined });
     real.put({ ...seat, seat: "2", name: "pc; rm", seenAt: 0, outAt: 1000, outFor: "task 3" });

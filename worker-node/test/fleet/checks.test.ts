@@ -11,9 +11,10 @@ import { echo } from "../../../vm/test/lib/programs.ts";
 import { parseConfig } from "../../src/config/load.ts";
 import { type Fleet, openFleet } from "../../src/fleet/open-fleet.ts";
 import { writeAdmitted } from "../../src/fleet/out.ts";
+import { openScheduler, type Scheduler } from "../../src/fleet/scheduler.ts";
 import { verdictOf } from "../../src/fleet/verdict.ts";
 import type { RunGate } from "../../src/idle/gate.ts";
-import { type Execute, poolExecute, taskOf } from "../../src/runtime/execute.ts";
+import { type Execute, poolExecute, poolReplay, taskOf } from "../../src/runtime/execute.ts";
 import { openDatabase } from "../../src/store/database.ts";
 import { Notes } from "../../src/store/notes.ts";
 import { jobOf } from "../lib/samples.ts";
@@ -31,6 +32,7 @@ describe("fleet: checks of seats", function () {
   let folder: string;
   let database: DatabaseSync;
   let fleet: Fleet;
+  let scheduler: Scheduler;
   let code: string;
   let programId: ProgramId;
   let seats: TestSeat[];
@@ -48,18 +50,21 @@ describe("fleet: checks of seats", function () {
       const outcome = await poolExecute(pool)(...asked);
       return hub.isWrong ? spoiled(outcome) : outcome;
     };
-    fleet = openFleet({
-      ...{ database, dataDir: folder, execute, pool, notes: new Notes(database) },
+    const given = {
+      ...{ database, dataDir: folder, execute, interpret: poolReplay(pool), pool, notes: new Notes(database) },
       config: parseConfig({ work: { cores: 1 }, fleet: { enabled: true, port: 0, file } }),
       gate: { hold: { reason: "never" }, workingMs: () => 0 } as RunGate,
       log: pino({ level: "error" }, { write: (line) => void logged.push(line) }),
       ...{ neighbours: () => [], wake: () => undefined, onHubWrong: (task) => void hub.outvoted.push(task) },
-    });
+    };
+    scheduler = openScheduler(given);
+    fleet = openFleet({ ...given, scheduler });
     code = await fleet.start();
     ({ programId } = await fleet.programs.load(echo));
   }
   async function round(): Promise<void> {
-    for (const service of fleet.services({ journal: undefined as never })) await service.round();
+    for (const service of [fleet.keepSeats, ...scheduler.services({ journal: undefined as never })])
+      await service.round();
   }
   async function stopHub(): Promise<void> {
     await Promise.all(seats.splice(0).map((seat) => seat.leave()));
@@ -85,7 +90,7 @@ describe("fleet: checks of seats", function () {
       }),
     );
     const work = { job, batch: ++batch, program: echo, pay: () => pay };
-    const { outcomes } = await fleet.computer.run({ tasks, signal, work });
+    const { outcomes } = await scheduler.computer.run({ tasks, signal, work });
     return outcomes.filter(({ output }, i) => Buffer.from(output).toString() !== texts[i]).length;
   }
   const out = () => fleet.status().out?.map(({ name }) => name);
@@ -138,12 +143,12 @@ describe("fleet: checks of seats", function () {
     await wrongIn(100);
     expect(answers() - warm, "little is checked later").to.be.within(101, 150);
     const before = batch;
-    expect(fleet.isDoubtful(job.id, before)).to.equal(false);
+    expect(scheduler.isDoubtful(job.id, before)).to.equal(false);
 
     failing.isWrong = true;
     for (const sound = failing.answers; failing.answers === sound; ) expect(await wrongIn(1)).to.equal(0);
     expect(out()).to.deep.equal(["pc-2"]);
-    expect([before, batch].map((one) => fleet.isDoubtful(job.id, one))).to.deep.equal([true, false]);
+    expect([before, batch].map((one) => scheduler.isDoubtful(job.id, one))).to.deep.equal([true, false]);
   });
 
   it("the hub checks its only seat, and a seat that is right is not put out by a hub that is wrong", async () => {

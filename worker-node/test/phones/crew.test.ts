@@ -1,16 +1,9 @@
-import { DatabaseSync } from "node:sqlite";
 import { expect } from "chai";
 import PQueue from "p-queue";
-import { createLog } from "../../src/log.ts";
-import { PhoneBooks } from "../../src/phones/books.ts";
-import { Crew } from "../../src/phones/crew.ts";
-import { HelpedComputer } from "../../src/phones/helped-computer.ts";
-import { Judge } from "../../src/phones/judge.ts";
 import type { PhoneReport } from "../../src/phones/messages.ts";
-import { Offers } from "../../src/phones/offers.ts";
-import { Computer } from "../../src/runtime/computer.ts";
-import { answering, type Execute, type Outcome, type Task, taskOf } from "../../src/runtime/execute.ts";
+import { type Execute, type Outcome, type Task, taskOf } from "../../src/runtime/execute.ts";
 import { MIGRATIONS } from "../../src/store/migrations.ts";
+import { crewOf, journal } from "../lib/phones.ts";
 import { account, jobOf } from "../lib/samples.ts";
 import { seeded } from "../lib/seeded.ts";
 import { VirtualTime } from "../lib/virtual-time.ts";
@@ -50,21 +43,12 @@ const patient: Character = { name: "patient", lies: (answers) => answers > 150, 
 function stage(seed: number, risk = 0n) {
   const time = new VirtualTime();
   const draw = seeded(seed);
-  const database = new DatabaseSync(":memory:");
-  for (const step of MIGRATIONS) database.exec(step);
-  const books = new PhoneBooks(database);
-  const offers = new Offers();
   const pool = new PQueue({ concurrency: CORES });
   const execute: Execute = async (task) => {
     await pool.add(() => time.sleep(TASK_MS));
     return truth(task);
   };
-  const clock = () => time.now;
-  const judge = new Judge({ execute, cores: 1, draw });
-  const crew = new Crew({ books, offers, judge, cores: CORES, log: createLog("silent"), token: "", risk, clock });
-  const own = new Computer(answering(execute), CORES, clock);
-  const computer = new HelpedComputer({ computer: own, offers, books });
-  return { time, draw, books, crew, computer };
+  return { time, draw, ...crewOf(execute, { cores: CORES, risk, clock: () => time.now }) };
 }
 
 type Stage = ReturnType<typeof stage>;
@@ -87,8 +71,8 @@ async function phone(
     if (leaves(draw())) await time.sleep(HOUR);
     report = {
       pile,
-      answers: tasks.map(({ slot }, task) => {
-        const outcome = truth(slot.task);
+      answers: tasks.map((lent, task) => {
+        const outcome = truth(lent.task);
         const isLie = lies(++answers, draw());
         return { task, seconds, outcome: isLie ? { ...outcome, steps: outcome.steps + 1n } : outcome };
       }),
@@ -104,7 +88,7 @@ const tasksOf = (batch: bigint): readonly Task[] =>
 
 /** Has a worker compute batches with fifty phones. Returns how many results were wrong, and the seconds that it took. */
 async function work(all: Stage, batches: number, characters: readonly Character[]) {
-  const { books, computer, crew, time } = all;
+  const { computer, isDoubtful, roster, time } = all;
   let [next, wrong, isOver] = [0n, 0, false];
   const line = async (): Promise<void> => {
     while (next < batches) {
@@ -117,10 +101,10 @@ async function work(all: Stage, batches: number, characters: readonly Character[
         work: { job, batch, program: new Uint8Array(), pay: () => 0n },
       };
       let { outcomes } = await computer.run(run);
-      while (books.isDoubtful(job.id, batch)) ({ outcomes } = await computer.run(run));
+      while (isDoubtful(job.id, batch)) ({ outcomes } = await computer.run(run));
       if (outcomes.some(({ steps }, i) => steps !== truth(tasks[i] as Task).steps)) wrong++;
       const steps = outcomes.reduce((sum, one) => sum + one.steps, 0n);
-      void time.sleep(60_000).then(() => crew.paid(job.id, batch, { amount: PAY, steps }));
+      void time.sleep(60_000).then(() => roster.paid(job.id, batch, { amount: PAY, steps }));
     }
   };
   const phones = Array.from({ length: 50 }, (_, i) =>
@@ -144,10 +128,10 @@ describe("a worker with fifty phones", function () {
     const { wrong, seconds } = await work(all, 300, characters);
     expect(wrong).to.equal(0);
     expect(seconds).to.be.lessThan(1.01 * secondsAlone(300));
-    const crewOf = (name: string) => all.crew.status().filter((one) => one.name === name);
-    expect([...crewOf("honest"), ...crewOf("sleepy")].filter(({ dropped }) => dropped)).to.deep.equal([]);
-    expect(crewOf("liar").every(({ dropped }) => dropped?.includes("was wrong"))).to.equal(true);
-    expect(crewOf("honest").every(({ earned }) => BigInt(earned) > 0n)).to.equal(true);
+    const named = (name: string) => all.crew.status().filter((one) => one.name === name);
+    expect([...named("honest"), ...named("sleepy")].filter(({ dropped }) => dropped)).to.deep.equal([]);
+    expect(named("liar").every(({ dropped }) => dropped?.includes("was wrong"))).to.equal(true);
+    expect(named("honest").every(({ earned }) => BigInt(earned) > 0n)).to.equal(true);
   });
 
   it("is several times as fast with phones that are trusted", async () => {
@@ -169,5 +153,23 @@ describe("a worker with fifty phones", function () {
     expect(crew.hand(id).tasks).to.have.length.greaterThan(0);
     await time.until(done);
     expect(time.now / 1000).to.equal(secondsAlone(1));
+  });
+
+  it("keeps the phones, their earnings and their unchecked answers from a journal of an earlier release", () => {
+    const database = journal(6);
+    database.exec(`
+      INSERT INTO phone VALUES ('a', 'Pixel', 100, 200, 7, '70', '30', NULL), ('b', 'iPad', 150, 250, 1, '0', '0', 'it lied');
+      INSERT INTO phone_share VALUES ('0x01', '0', 'a', '10', '4', '50'), ('0x01', '1', 'b', '10', '0', '9')`);
+    for (const step of MIGRATIONS.slice(6)) database.exec(step);
+    const { crew, isDoubtful, roster } = crewOf(async (task) => truth(task), { database });
+    const away = { here: false, checked: 1 };
+    expect(crew.status()).to.deep.equal([
+      { name: "Pixel", since: 100, seen: 200, tasks: 7, earned: "70", awaited: "50", dropped: undefined, ...away },
+      { name: "iPad", since: 150, seen: 250, tasks: 1, earned: "0", awaited: "9", dropped: "it lied", ...away },
+    ]);
+    expect([crew.join("Pixel", 1, "a"), crew.join("iPad", 1, "b"), roster.out]).to.deep.equal(["a", undefined, []]);
+    expect([0n, 1n].map((batch) => isDoubtful("0x01", batch))).to.deep.equal([false, true]);
+    roster.paid("0x01", 0n, { amount: 100n, steps: 20n });
+    expect(roster.get("a")).to.include({ earned: 120n, credit: 50n });
   });
 });

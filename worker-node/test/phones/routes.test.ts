@@ -1,18 +1,13 @@
 import { once } from "node:events";
 import { createServer, type Server } from "node:http";
 import type { AddressInfo } from "node:net";
-import { DatabaseSync } from "node:sqlite";
 import { expect } from "chai";
 import { WorkerError } from "../../src/errors.ts";
-import { createLog } from "../../src/log.ts";
 import { isNear, lanAddress, nearAddresses, withoutSecrets } from "../../src/phones/address.ts";
-import { PhoneBooks } from "../../src/phones/books.ts";
-import { Crew } from "../../src/phones/crew.ts";
-import { Offers } from "../../src/phones/offers.ts";
 import { phoneRoutes } from "../../src/phones/routes.ts";
 import { servePhones } from "../../src/phones/serve.ts";
 import { taskOf } from "../../src/runtime/execute.ts";
-import { MIGRATIONS } from "../../src/store/migrations.ts";
+import { crewOf } from "../lib/phones.ts";
 import { jobOf } from "../lib/samples.ts";
 
 const TOKEN = "the-code";
@@ -20,9 +15,12 @@ const job = jobOf({ taskCount: 40n, batchSize: 40 });
 
 describe("what phones ask their worker", () => {
   const { signal } = new AbortController();
-  const offers = new Offers();
+  const outcome = { kind: "halted", code: 0, steps: 12n, output: Uint8Array.of(7) } as const;
+  // The worker's own core is stuck in its first task until the test lets it go on. It checks answers at once.
+  const ownTasks = Promise.withResolvers<typeof outcome>();
+  const { computer, crew, own } = crewOf(async () => outcome, { token: TOKEN });
+  own.run = async ({ index }) => ({ outcome: index < 4n ? await ownTasks.promise : outcome, seconds: 1 });
   let server: Server;
-  let crew: Crew;
   let url: string;
 
   const ask = (path: string, options: RequestInit = {}, token = TOKEN) =>
@@ -36,11 +34,6 @@ describe("what phones ask their worker", () => {
   };
 
   before(async () => {
-    const database = new DatabaseSync(":memory:");
-    for (const step of MIGRATIONS) database.exec(step);
-    const judge = { judge: async () => undefined };
-    const log = createLog("silent");
-    crew = new Crew({ books: new PhoneBooks(database), offers, judge, cores: 1, log, token: TOKEN });
     const route = phoneRoutes(crew);
     server = createServer(
       (request, response) =>
@@ -69,9 +62,9 @@ describe("what phones ask their worker", () => {
       taskOf(job, job.spec.programId as never, { index: BigInt(i), input: Uint8Array.of(i), timeoutSeconds: 1 }),
     );
     const program = Uint8Array.of(0, 97, 115, 109);
-    const work = { job, batch: 0n, program, pay: () => 1n, taskSeconds: 1, signal, onPassed: () => undefined };
+    const work = { job, batch: 0n, program, pay: () => 1n };
     const waiting = ask(`tasks?phone=${phone}`, report([]));
-    const offer = offers.open(work, tasks);
+    const running = computer.run({ tasks, work, signal, taskSeconds: 1 });
     const form = await (await waiting).formData();
     const { pile, tasks: given } = JSON.parse(String(form.get("tasks")));
     const inputs = form.getAll("input") as File[];
@@ -84,8 +77,10 @@ describe("what phones ask their worker", () => {
     const next = await (await ask(`tasks?phone=${phone}`, report([answer], pile, [Uint8Array.of(7)]))).formData();
     expect(JSON.parse(String(next.get("tasks"))).me).to.include({ name: "iPhone", tasks: 1, here: true });
     expect((await ask(`leave?phone=${phone}`, { method: "POST" })).status).to.equal(204);
-    expect(offer.slots.every(({ lease }) => lease === undefined || lease.until > 0)).to.equal(true);
-    offers.close(offer);
+    expect(crew.statusOf(phone)).to.include({ here: false });
+    ownTasks.resolve(outcome);
+    expect((await running).outcomes).to.have.length(40);
+    expect(crew.statusOf(phone)).to.include({ awaited: "1" });
   });
 
   it("says so where it cannot read what it gets, or does not know the phone", async () => {

@@ -8,7 +8,6 @@ import { useFakeClock } from "../../../test/lib/fake-clock.ts";
 import { SeatBooks } from "../../src/fleet/books.ts";
 import { MAX_LOG_BYTES, rotateLog } from "../../src/installation/service/log-rotation.ts";
 import { createLog } from "../../src/log.ts";
-import { PhoneBooks } from "../../src/phones/books.ts";
 import { Pruner } from "../../src/services/pruner.ts";
 import { beginChain } from "../../src/store/chain-mark.ts";
 import { openDatabase } from "../../src/store/database.ts";
@@ -61,38 +60,32 @@ describe("what a worker prunes", () => {
   });
 
   it("shares of jobs that are over, but not of open or committed ones", () => {
-    const [phones, seats] = [new PhoneBooks(database), new SeatBooks(database)];
+    const seats = new SeatBooks(database);
     const [open, committed, over] = [word(1), word(2), word(3)];
     for (const job of [open, committed, over]) {
-      phones.share(job, 0n, [{ job, batch: 0n, phone: "p", steps: 1n, checked: 0n, pay: 1n }]);
-      seats.share(job, 0n, [{ job, batch: 0n, seat: "s", steps: 1n, unchecked: true }]);
+      seats.share(job, 0n, [{ job, batch: 0n, seat: "s", steps: 1n, unchecked: true, checked: 0n, pay: 1n }]);
     }
     new Journal(database).commit({
       ...{ assignment: word(4), job: committed, batch: 0n, slot: 0, turn: 0, allotment: 1, commitment: word(5) },
       ...{ resultRoot: word(6), totalSteps: 1n, salt: word(7), bundle: "b", stored: false, createdAt: 0 },
     });
     pruneJournal(database, (job) => job === open, NOW);
-    const left = [open, committed, over].map((job) => [
-      phones.sharesOf(job, 0n).length,
-      seats.uncheckedIn(job, 0n).length,
-    ]);
-    expect(left).to.deep.equal([
-      [1, 1],
-      [1, 1],
-      [0, 0],
-    ]);
+    expect([open, committed, over].map((job) => seats.sharesOf(job, 0n).length)).to.deep.equal([1, 1, 0]);
   });
 
   it("long-gone phones that earned nothing, and days that no report reaches", () => {
-    const [phones, seats] = [new PhoneBooks(database), new SeatBooks(database)];
-    const phone = { name: "", since: 0, seen: NOW - 91 * DAY, tasks: 0, earned: 0n, credit: 0n };
-    const changes = { gone: {}, recent: { seen: NOW }, paid: { earned: 1n }, liar: { dropped: "wrong" }, owed: {} };
-    for (const [id, change] of Object.entries(changes)) phones.put({ ...phone, ...change, id });
-    phones.share(word(1), 0n, [{ job: word(1), batch: 0n, phone: "owed", steps: 1n, checked: 0n, pay: 1n }]);
+    const seats = new SeatBooks(database);
+    const phone = { name: "", groupName: "", isPhone: true, joinedAt: 0, tasks: 0, agreed: 0, earned: 0n, credit: 0n };
+    const changes = { gone: {}, recent: { seenAt: NOW * 1000 }, paid: { earned: 1n }, liar: { outAt: 1 }, owed: {} };
+    for (const [seat, change] of Object.entries(changes))
+      seats.put({ ...phone, seenAt: (NOW - 91 * DAY) * 1000, ...change, seat });
+    seats.share(word(1), 0n, [
+      { job: word(1), batch: 0n, seat: "owed", steps: 1n, unchecked: true, checked: 0n, pay: 1n },
+    ]);
     for (const day of ["2014-01-01", "2015-01-01"])
       seats.add({ seat: "s", name: "", tasks: 1, seconds: 1, earned: 1n }, day);
     pruneJournal(database, () => true, NOW);
-    expect(phones.phones().map(({ id }) => id)).to.deep.equal(["recent", "paid", "liar", "owed"]);
+    expect(seats.seats().map(({ seat }) => seat)).to.deep.equal(["recent", "paid", "liar", "owed"]);
     expect(seats.days("").map(({ day }) => day)).to.deep.equal(["2015-01-01"]);
   });
 

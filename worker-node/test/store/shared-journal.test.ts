@@ -115,7 +115,10 @@ withPostgres("a journal that hubs share", () => {
     old.close();
 
     const first = await hub(newFolder(), url);
-    const seat = { seat: "a", name: "pc", groupName: "vip", seenAt: 1, agreed: 2, credit: 3n, outAt: 4, outFor: "it" };
+    const seat = {
+      ...{ seat: "a", name: "pc", groupName: "vip", seenAt: 1, agreed: 2, credit: 3n, outAt: 4, outFor: "it" },
+      ...{ isPhone: false, joinedAt: 1, tasks: 0, earned: 0n },
+    };
     new SeatBooks(await first.open(soon())).put(seat);
     await first.confirmed();
     await close(first);

@@ -1,4 +1,4 @@
-import { checkedShare, LEAST_CHECKED, stakeOf } from "../../phones/trust.ts";
+import { checkedShare, LEAST_CHECKED, stakeOf } from "../../fleet/trust.ts";
 import type { Computed, Computes, Run } from "../computer.ts";
 import { ComputerAround } from "../computer-around.ts";
 import type { Task } from "../execute.ts";

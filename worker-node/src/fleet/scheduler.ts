@@ -1,0 +1,46 @@
+import type { DatabaseSync } from "node:sqlite";
+import type { Hex } from "@conun/sdk";
+import type { RunGate } from "../idle/gate.ts";
+import type { Computes } from "../runtime/computer.ts";
+import type { Execute } from "../runtime/execute.ts";
+import type { Service, Shared } from "../services/service.ts";
+import { SeatBooks } from "./books.ts";
+import { CrossCheck } from "./cross-check.ts";
+import { Dispatcher } from "./dispatcher.ts";
+import { FleetComputer } from "./fleet-computer.ts";
+import { LocalPlace } from "./local-place.ts";
+import { Payments } from "./payments.ts";
+import { Roster } from "./roster.ts";
+
+interface Given extends Pick<Shared, "config" | "log"> {
+  readonly database: DatabaseSync;
+  readonly execute: Execute;
+  readonly interpret: Execute;
+  readonly gate: Pick<RunGate, "hold" | "workingMs">;
+  /** This machine's own computer, where there are phones but no fleet. */
+  readonly alone: Computes | undefined;
+  /** Hears that other machines have outvoted this one, and about what. */
+  readonly onHubWrong: (task: string) => void;
+}
+
+export type Scheduler = ReturnType<typeof openScheduler>;
+
+/** The one queue of tasks, the checks and the books that fleet nodes and phones share. */
+export function openScheduler({ alone, config, database, execute, gate, interpret, log, onHubWrong }: Given) {
+  const dispatcher = new Dispatcher();
+  const books = new SeatBooks(database);
+  const roster = new Roster({ books, log, risk: { node: config.fleet.risk, phone: config.phones.risk } });
+  const own = new LocalPlace({ execute, interpret, cores: config.work.cores, gate });
+  const checks = new CrossCheck({ dispatcher, own, roster, onHubWrong });
+  dispatcher.changed(own);
+  return {
+    ...{ books, dispatcher, own, roster },
+    computer: new FleetComputer({ alone, books, checks, dispatcher, own, roster }),
+    isDoubtful: (job: Hex, batch: bigint): boolean =>
+      roster.isAnyOut && books.uncheckedIn(job, batch).some((seat) => roster.isOut(seat)),
+    services: ({ journal }: Pick<Shared, "journal">): readonly Service[] => [
+      new Payments({ journal, books, crew: roster }),
+      { round: () => roster.save() },
+    ],
+  };
+}
