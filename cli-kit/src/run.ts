@@ -21,9 +21,11 @@ export async function runProgram(
   signals: readonly NodeJS.Signals[] = ["SIGINT", "SIGTERM"],
 ): Promise<number> {
   const abort = new AbortController();
+  let asked = 0;
   const interrupt = (name: NodeJS.Signals) => {
-    if (abort.signal.aborted) process.exit(exitCode.detached);
-    abort.abort(fail("INTERRUPTED", `Interrupted by ${name}.`));
+    // A logout sends SIGHUP together with SIGTERM, and a closing terminal may send it twice.
+    if (name !== "SIGHUP" && ++asked > 1) process.exit(exitCode.detached);
+    abort.abort(Object.assign(fail("INTERRUPTED", `Interrupted by ${name}.`), { signal: name }));
   };
   for (const name of signals) process.on(name, interrupt);
   let code: number = exitCode.ok;

@@ -43,6 +43,7 @@ export const EXAMPLES: Readonly<Record<string, string>> = {
   "work.max_output_mib": "3",
   "work.max_batch_output_mib": "30",
   "work.short_batch_seconds": "0",
+  "work.claim": "after",
   "work.lookahead_seconds": "2.5",
   "work.replay_share": "0.5",
   "work.max_events_per_second": "8",

@@ -89,6 +89,7 @@ import { Profit } from "./services/work/profit.ts";
 import { RefusalBook } from "./services/work/refusal-book.ts";
 import { Retries } from "./services/work/retries.ts";
 import { StandDown } from "./services/work/stand-down.ts";
+import { WindDown } from "./services/work/wind-down.ts";
 import { EngineBlocks } from "./store/engine-blocks.ts";
 import type { Keeper } from "./store/keeper.ts";
 import { OwnResults } from "./store/own-results.ts";
@@ -242,7 +243,8 @@ export function compose({
   const helped = phones?.ahead.bind(phones);
   const order = new ClaimOrder({ ...shared, pace, preparer });
   const batches = new BatchChoice({ ...shared, order, preparer, profit, blocks, lotteries, replays, helped });
-  const producer = new Producer({ ...shared, jobs, batches, runner, committer, claims, stateCheck });
+  const windDown = new WindDown({ ...shared, preparer });
+  const producer = new Producer({ ...shared, jobs, batches, runner, committer, claims, stateCheck, windDown });
   if (!works) producer.drain();
 
   const commitments = new OpenCommitments({ ...shared, stateCheck, spares: new SpareJournals(shared) });
@@ -279,7 +281,7 @@ export function compose({
   });
   const reporter = new Reporter({
     ...{ ...shared, upgrade, crew: phones, fleet, metrics },
-    ...{ disputes, doubtCheck, duties, refutations, replays, unopened, watcher },
+    ...{ disputes, doubtCheck, duties, refutations, replays, unopened, watcher, windDown },
   });
   const treasurer = new Treasurer(shared);
   const rewardClaims = new RewardClaims(shared);
@@ -294,6 +296,7 @@ export function compose({
         pace,
         takeovers,
         jobKeeper,
+        windDown,
         producer,
         new ClaimCheck({ ...shared, pace, preparer, retries, stateCheck }),
       ],
@@ -322,6 +325,7 @@ export function compose({
     ...{ ownGate, loop, rounds, soundness },
     outlooks: new Outlooks({ ...shared, preparer }),
     producer,
+    windDown,
     duties,
     disputes,
     budget,

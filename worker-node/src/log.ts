@@ -9,5 +9,10 @@ export function createLog(level: string): Logger {
     timestamp: pino.stdTimeFunctions.isoTime,
     hooks: { streamWrite: (line: string) => asTypedHere(line) },
   };
-  return pino(options, pino.destination({ fd: 2, sync: true }));
+  const destination = pino.destination({ fd: 2, sync: true });
+  // A worker whose terminal was closed still has to hand its work back.
+  destination.on("error", (error: NodeJS.ErrnoException) => {
+    if (error.code !== "EIO" && error.code !== "EPIPE") throw error;
+  });
+  return pino(options, destination);
 }

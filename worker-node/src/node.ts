@@ -15,7 +15,9 @@ import { createLog } from "./log.ts";
 import { Metrics } from "./monitor/metrics.ts";
 import { Monitor } from "./monitor/monitor.ts";
 import { leftOpen } from "./services/status/left-open.ts";
+import { SAFE_TO_SWITCH_OFF } from "./services/status/switch-off.ts";
 import { knownSpeed } from "./simulate/speed.ts";
+import { steadyNow } from "./steady-time.ts";
 import { lockOperator } from "./store/lock.ts";
 import { Notes } from "./store/notes.ts";
 import { openKeeper } from "./store/open-keeper.ts";
@@ -161,16 +163,22 @@ export async function createWorker(options: WorkerOptions, modules: WorkerModule
 
   const drain = async (seconds = DRAIN_SECONDS): Promise<void> => {
     if (parts?.reporter.state === "working") {
-      const { duties, loop, producer, reporter } = parts;
+      const { duties, loop, producer, reporter, windDown } = parts;
       reporter.state = "draining";
-      producer.drain();
-      const until = Date.now() + seconds * 1000;
-      const owes = () => producer.unfinished || duties.active || duties.owesWithin((until - Date.now()) / 1000);
-      while (Date.now() < until && !signal.aborted && owes()) {
+      const until = steadyNow() + seconds * 1000;
+      const left = () => (until - steadyNow()) / 1000;
+      // A commitment that was just mined becomes a duty only in the next whole round.
+      for (let owedIn = loop.rounds; left() > 0 && !signal.aborted && loop.rounds < owedIn + 2; ) {
+        producer.drain();
+        // The second half of the time is for releases and reveals.
+        windDown.handBack(left() - seconds / 2);
+        if (producer.unfinished || duties.active || duties.owesWithin(left())) owedIn = loop.rounds;
         loop.wake();
-        await sleep(100, undefined, { signal }).catch(() => undefined);
+        await sleep(50, undefined, { signal }).catch(() => undefined);
       }
-      for (const sentence of leftOpen(reporter.status())) log.warn(sentence);
+      const [open] = leftOpen(reporter.status());
+      if (open === undefined) log.info(SAFE_TO_SWITCH_OFF);
+      else log.warn(open);
     }
     await stop();
   };

@@ -67,7 +67,10 @@ export interface Worker {
   readonly operator: Address;
   /** Waits while another hub is active, connects (again and again until the chain answers), takes up old duties, begins to work. */
   start(signal?: AbortSignal): Promise<void>;
-  /** Begins nothing new, finishes or gives back what was claimed, and stops: in `seconds` at most. */
+  /**
+   * Begins nothing new, and stops in `seconds` at most. Claimed batches that can be computed in half of that time are finished,
+   * and the others released at once; a fleet coordinator keeps them.
+   */
   drain(seconds?: number): Promise<void>;
   /** Stops at once; what is promised on chain is taken up by the next start. */
   stop(): Promise<void>;

@@ -36,7 +36,13 @@ export const runWords = texts({
       `Some results are awaiting payment. If the worker is off, start it again before ${time}, or you can lose up to ${con}.`,
     backAtOnce: (con: string) =>
       `Some work has not been paid yet. If the worker is off, start it again immediately, or you can lose up to ${con}.`,
-    pauseInstead: "Pausing costs nothing. Pause now, and turn the worker off once everything is paid.",
+    finishInstead: "To lose nothing, let it finish first. This page tells you when you can switch the machine off.",
+    finish: "Finish first",
+    finishingLead: "It takes no new work, and is finishing what it has begun.",
+    offNow: "You can switch this machine off now at no cost.",
+    onUntil: (con: string, time: string) => `Keep this machine on until ${time}: ${con} of your stake depends on it.`,
+    onUntilFinal: (con: string) =>
+      `Keep this machine on until its results are final: ${con} of your stake depends on it.`,
     first: "You have earned your first CON.",
     practiceLead: "This test network has no other work, so this page posts small practice jobs.",
     practise: "Post one more",
@@ -146,7 +152,12 @@ export const runWords = texts({
       `보수를 기다리는 결과가 있습니다. 껐다면 ${time} 전에 다시 시작하세요. 그러지 않으면 최대 ${con}을 잃을 수 있습니다.`,
     backAtOnce: (con: string) =>
       `아직 보수를 받지 못한 일이 있습니다. 껐다면 바로 다시 시작하세요. 그러지 않으면 최대 ${con}을 잃을 수 있습니다.`,
-    pauseInstead: "잠시 멈추기는 손해가 없습니다. 멈춰 두었다가 보수를 다 받은 뒤에 끄세요.",
+    finishInstead: "손해를 피하려면 하던 일을 먼저 마치게 하세요. 컴퓨터를 꺼도 될 때가 되면 이 페이지가 알려 줍니다.",
+    finish: "하던 일 먼저 마치기",
+    finishingLead: "새 일은 맡지 않고, 하던 일을 마치는 중입니다.",
+    offNow: "지금은 컴퓨터를 꺼도 손해가 없습니다.",
+    onUntil: (con: string, time: string) => `${time}까지 컴퓨터를 켜 두세요. 보증금 ${con}이 걸려 있습니다.`,
+    onUntilFinal: (con: string) => `결과가 확정될 때까지 컴퓨터를 켜 두세요. 보증금 ${con}이 걸려 있습니다.`,
     first: "첫 CON을 벌었습니다.",
     practiceLead: "연습용 네트워크에는 일을 맡기는 사람이 없어서, 이 페이지가 작은 작업을 올립니다.",
     practise: "하나 더 올리기",

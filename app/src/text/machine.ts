@@ -84,6 +84,7 @@ const OBSTACLES = {
   "fleet-file": "fleet.toml에 잘못된 곳이 있습니다. conun-worker why로 확인하세요.",
   "endpoint-logs": "연결한 노드가 기록을 빠뜨립니다. conun-worker why로 확인하고 다른 주소를 추가하세요.",
   "chain-silent": "네트워크에서 한동안 소식이 없습니다. 인터넷 연결을 확인하세요.",
+  finishing: "컴퓨터를 끌 수 있도록 새 일을 맡지 않습니다.",
   stopping: "작업 프로그램이 멈추는 중입니다.",
   watching: "다른 작업자의 결과를 검사하기만 합니다.",
   "no-owner": "아직 보증금을 맡긴 소유자가 없습니다. conun-worker simulate로 예상 수입을 먼저 볼 수 있습니다.",

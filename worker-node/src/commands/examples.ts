@@ -16,6 +16,7 @@ export const EXAMPLES = [
   "start --fleet 192.168.1.10",
   "watch --share 0.5",
   "pause 2h",
+  "finish",
   "resume",
   "status",
   "status --output json",

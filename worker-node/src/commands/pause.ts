@@ -1,6 +1,8 @@
 import { workerError } from "../errors.ts";
+import { clearIntent, intentSince } from "../idle/intent.ts";
 import { endPause, pauseEnd, setPause } from "../idle/pause.ts";
 import { clearFault, faultHold, REPAIR, readFault } from "../runtime/self-test/fault.ts";
+import { readStatus } from "../services/status/status-file.ts";
 import type { CommandContext } from "./context.ts";
 import { seatText } from "./seat-shown.ts";
 import { localState } from "./status.ts";
@@ -27,7 +29,9 @@ export async function resumeCommand(
   { repaired = false }: { readonly repaired?: boolean } = {},
 ): Promise<void> {
   const wasFaulty = repaired && clearFault(loaded.stateDir);
-  const ended = endPause(loaded.stateDir, Date.now());
+  const wasFinishing = intentSince(loaded.stateDir, "finish") > (readStatus(loaded.stateDir)?.startedAt ?? 0);
+  clearIntent(loaded.stateDir, "finish");
+  const ended = endPause(loaded.stateDir, Date.now()) || wasFinishing;
   const { mode } = loaded.config.run;
   const rules = mode === "always" ? "" : ` as run.mode = "${mode}" allows; \`conun-worker why\` shows what blocks them`;
   const fault = readFault(loaded.stateDir);

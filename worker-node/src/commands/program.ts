@@ -83,8 +83,12 @@ export function createProgram(signal: AbortSignal, exit: (code: number) => void)
     .argument("[time...]", "duration, such as 30m, 2h or 1d; default: until `resume`")
     .action(act(async () => (await import("./pause.ts")).pauseCommand));
   program
+    .command("finish")
+    .description("take no new work, and wait until this machine can be switched off at no cost")
+    .action(act(async () => (await import("./finish.ts")).finishCommand));
+  program
     .command("resume")
-    .description("resume tasks after a pause")
+    .description("resume tasks after a pause, or after `finish`")
     .option("--repaired", "after repairing a machine that computed a wrong result: run the self-test and resume work")
     .action(act(async () => (await import("./pause.ts")).resumeCommand));
 

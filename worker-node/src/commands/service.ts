@@ -3,6 +3,7 @@ import { resolve } from "node:path";
 import { confirm, hasTerminal, pairs, variableOf } from "@conun/cli-kit";
 import { workerError } from "../errors.ts";
 import { isSavedSeat } from "../fleet/saved-code.ts";
+import { announceIntent } from "../idle/intent.ts";
 import { typed } from "../installation/commands.ts";
 import { DEBIAN_UNIT, thisProgram } from "../installation/program.ts";
 import { requireReachable } from "../installation/reach.ts";
@@ -71,7 +72,8 @@ async function define(context: CommandContext, service: Service, definition: Def
   if (isOurs && readNote(service)?.wanted === digestOf(steps)) return;
   if (!isOurs) await requireConsent(context, service);
   if ((await service.state()).running) {
-    context.out.note("The worker is finishing or releasing its batches, and will restart...");
+    context.out.note("The worker is finishing its batches, and will restart...");
+    announceIntent(configurationOf(service).stateDir, "restart");
     await stopService(service);
   }
   await perform(steps, service.env);

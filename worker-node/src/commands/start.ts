@@ -17,6 +17,7 @@ import { IDLE_MS, spareMemory } from "../runtime/spare-memory.ts";
 import { leftOpen } from "../services/status/left-open.ts";
 import { cannotTell } from "../services/status/profit.ts";
 import { readStatus } from "../services/status/status-file.ts";
+import { SAFE_TO_SWITCH_OFF } from "../services/status/switch-off.ts";
 import { type CommandContext, networkOf } from "./context.ts";
 import { poorWatcher } from "./dispute-rows.ts";
 import { CODE_HINT, joinText } from "./fleet-shown.ts";
@@ -33,6 +34,9 @@ interface Role {
   readonly watches: boolean;
   readonly drainSeconds: number;
 }
+
+/** After a hang-up the session is ending, and Windows allows a process five seconds. */
+const HANG_UP_SECONDS = 4;
 
 /** Runs the worker until it is asked to stop; then it finishes or gives back what it holds. */
 export async function startCommand(context: CommandContext, options: StartOptions): Promise<void> {
@@ -68,7 +72,12 @@ async function runWorker(context: CommandContext, role: Role): Promise<void> {
   if (watches && !works && resolversOf(loaded.config.accept.resolvers, deployment).length === 0) {
     throw workerError("NOTHING_TO_WATCH", "This network has no dispute resolver, or none is accepted.");
   }
-  const operator = await unlockOperator(loaded, deployment.chainId, signal);
+  // An external signer is needed for as long as a stopping worker releases and reveals.
+  const signing = new AbortController();
+  let graceMs = 0;
+  void untilAborted(signal).then(() => setTimeout(() => signing.abort(signal.reason), graceMs).unref());
+  const operator = await unlockOperator(loaded, deployment.chainId, signing.signal);
+  graceMs = role.drainSeconds * 1000;
   const log = createLog(loaded.config.log.level);
   if (loaded.strangers.length > 0) log.warn({ variables: loaded.strangers }, "ignoring unknown CONUN_* variables");
   spareMemory(signal);
@@ -151,7 +160,9 @@ async function serve(
   }
   log.info("stopping: finishing or releasing claimed batches; a second signal exits immediately");
   await page?.stop();
-  await worker.drain(drainSeconds);
+  const isHungUp = signal.reason?.signal === "SIGHUP";
+  await worker.drain(isHungUp ? Math.min(drainSeconds, HANG_UP_SECONDS) : drainSeconds);
+  if (out.live && !isHungUp) out.note(`Stopped; ${leftOpen(worker.status())[0] ?? SAFE_TO_SWITCH_OFF}.`);
   log.info("stopped");
   return undefined;
 }

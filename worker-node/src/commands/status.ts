@@ -7,6 +7,7 @@ import { leftOpen, unopenedText } from "../services/status/left-open.ts";
 import { type Obstacle, runText } from "../services/status/obstacles.ts";
 import { putOffText, takesText } from "../services/status/profit.ts";
 import { readStatus } from "../services/status/status-file.ts";
+import { switchOffText } from "../services/status/switch-off.ts";
 import type { WorkerStatus } from "../services/status/worker-status.ts";
 import { isLocked, lockHolder } from "../store/lock.ts";
 import { readMembership } from "../store/shared/membership.ts";
@@ -96,6 +97,7 @@ function statusText({ running, pid, operator, status, stuck, active }: LocalStat
         ? `${run?.hold === undefined ? status.state : "resting"}, as of ${ago}`
         : `${ended}; the values below are from that time`,
     ],
+    ["new work", running && status.finishing ? "none, until `conun-worker resume` or the next start" : undefined],
     ["owner", status.owner ?? "none: not authorised yet"],
     ["chain", `${chain.chainId}, block ${chain.block}${chain.error === undefined ? "" : `, ${chain.error}`}`],
     ["endpoints", lacking.length === 0 ? undefined : `${lacking.join(", ")}: logs are left out; see conun-worker why`],
@@ -108,6 +110,7 @@ function statusText({ running, pid, operator, status, stuck, active }: LocalStat
       "stake",
       `${roughCon(fromUnits(BigInt(account.reservedUnits)))} of ${roughCon(fromUnits(BigInt(account.allottedUnits)))} reserved`,
     ],
+    ["switching off", running && !stuck ? switchOffText(status) : undefined],
     ["not revealed", unopened && `${unopened}; see conun-worker why`],
     ["can be lost", status.exposure && exposureText(mapExposure(status.exposure, BigInt))],
     ["deferred", status.profit?.putOff ? putOffText(status.profit.putOff) : undefined],

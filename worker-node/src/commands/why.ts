@@ -77,6 +77,10 @@ export function obstaclesOf(state: LocalState, context: CommandContext): Obstacl
     if (absence !== undefined) found.push(absence);
   }
   if (status === undefined || !running) return found;
+  if (status.finishing) {
+    const what = "The worker takes no new work, so that this machine can be switched off.";
+    found.push({ code: "finishing", what, todo: "conun-worker resume" });
+  }
   return [...found, ...obstaclesIn(status, context.loaded.config.gas.min_balance)];
 }
 

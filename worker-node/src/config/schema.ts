@@ -126,6 +126,12 @@ export const configSchema = z
          */
         short_batch_seconds: z.coerce.number().nonnegative().default(20),
         /**
+         * When to claim a batch. `before` it is computed: no other worker takes it meanwhile, but releasing it costs a
+         * small penalty. `after`: a shutdown or a pause costs no stake, but the work is unpaid if another worker claims
+         * the batch first. `auto` means `after` with `run.mode = "auto"` and no fleet, and `before` otherwise.
+         */
+        claim: z.enum(["auto", "before", "after"]).default("auto"),
+        /**
          * Maximum seconds of work to queue, so that no core is idle. A fleet queues this much; a single machine at most
          * about two blocks of short tasks, and no long ones.
          */

@@ -1,5 +1,5 @@
 import { WorkerError } from "../errors.ts";
-import type { Run } from "../runtime/computer.ts";
+import { checkOutputBytes, type Run } from "../runtime/computer.ts";
 import type { Outcome, Task } from "../runtime/execute.ts";
 
 /** An outcome, and the seconds of a core that it took. */
@@ -129,12 +129,15 @@ export class Dispatcher {
     const signal = AbortSignal.any([run.signal, failed.signal]);
     const onAbort = () => this.#drop(signal);
     signal.addEventListener("abort", onAbort, { once: true });
+    let outputBytes = 0;
     const one = async (task: Task): Promise<Outcome> => {
       const { promise, resolve, reject } = Promise.withResolvers<Done>();
       const judged = promise.then((done) => judge(done, signal));
       this.#queueOf(run).push({ task, run, signal, judged, resolve, reject, failures: 0, isStarted: false });
       this.#pump();
       const outcome = await judged;
+      outputBytes += outcome.output.length;
+      checkOutputBytes(outputBytes, run.maxOutputBytes);
       run.onDone?.();
       return outcome;
     };

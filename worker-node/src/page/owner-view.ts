@@ -49,6 +49,8 @@ export interface AtRisk {
   readonly con: number;
   /** A time that is past means at once. */
   readonly backBy: number;
+  /** From when on it can be off, if it takes no new work; undefined while that is not known. */
+  readonly safeAt?: number | undefined;
 }
 
 export interface RunStep {
@@ -64,6 +66,8 @@ export interface RunStep {
   /** Whether it was started since. */
   readonly hasRun: boolean;
   readonly paused: boolean;
+  /** Whether it takes no new work, so that the machine can be switched off. */
+  readonly finishing?: boolean | undefined;
   /** Whether it rests while somebody uses the machine, and until when it computes all the same. */
   readonly rests: { readonly isNow: boolean; readonly anywayUntil: number | undefined } | undefined;
   /** If it stops now, or since it has. */

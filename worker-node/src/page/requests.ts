@@ -24,6 +24,7 @@ export const ownerRequest = z.discriminatedUnion("act", [
   plain("start").extend({ withMachine: z.boolean() }),
   plain("stop"),
   plain("pause"),
+  plain("finish"),
   plain("resume"),
   plain("computeNow").extend({ on: z.boolean() }),
   plain("practise"),

@@ -4,6 +4,7 @@ import type { LocalState } from "../commands/status.ts";
 import type { LoadedConfig } from "../config/load.ts";
 import { readJoinCode } from "../fleet/join-code.ts";
 import { anywayUntil } from "../idle/anyway.ts";
+import { intentSince } from "../idle/intent.ts";
 import { readPause } from "../idle/pause.ts";
 import { isNear, isOwn } from "../phones/address.ts";
 import { atRisk } from "../services/status/left-open.ts";
@@ -44,10 +45,12 @@ export function runStep(
     hasRun: (status?.updatedAt ?? 0) > stakedAt,
     mayChange: !running && (isLocal || isEmpty),
     paused: readPause(stateDir, now) !== undefined,
+    finishing: live && intentSince(stateDir, "finish") >= live.startedAt,
     rests: config.run.mode === "auto" ? { isNow: isHeld, anywayUntil: until && until / 1000 } : undefined,
     atRisk: open && {
       con: toNumber(open.bonds || fromUnits(BigInt(status?.account.reservedUnits ?? 0))),
       backBy: open.due,
+      safeAt: open.safeAt,
     },
     unpaid: live?.commitments.length ?? 0,
     wantsPractice: standing?.isLocal === true && isNew && isIdle && (holdings?.allocated ?? 0n) > 0n,

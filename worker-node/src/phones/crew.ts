@@ -14,7 +14,7 @@ interface CrewParts
   extends Pick<Shared, "log" | "notes">,
     Pick<Scheduler, "books" | "computer" | "dispatcher" | "roster"> {
   /** Milliseconds since 1970. */
-  readonly clock?: (() => number) | undefined;
+  readonly now?: (() => number) | undefined;
 }
 
 /** A phone that has called since the worker started. */
@@ -187,6 +187,6 @@ export class Crew extends Component<CrewParts> {
   }
 
   get #now(): number {
-    return (this.parts.clock ?? Date.now)();
+    return (this.parts.now ?? Date.now)();
   }
 }

@@ -22,12 +22,18 @@ export class Loop {
   #woken = Promise.withResolvers<void>();
   #stopping = new AbortController();
   #running: Promise<void> | undefined;
+  #rounds = 0;
   /** What went wrong in the last round, and when that was told. */
   #failed: { readonly message: string; readonly toldAt: number } | undefined;
 
   constructor(round: () => Promise<void>, options: LoopOptions) {
     this.#round = round;
     this.#options = options;
+  }
+
+  /** Rounds that have ended. */
+  get rounds(): number {
+    return this.#rounds;
   }
 
   start(): void {
@@ -62,6 +68,7 @@ export class Loop {
           this.#failed = { message, toldAt: steadyNow() };
         }
       }
+      this.#rounds++;
       const pause = new AbortController();
       const quiet = AbortSignal.any([signal, pause.signal]);
       await sleep(minMs, undefined, { signal }).catch(() => undefined);

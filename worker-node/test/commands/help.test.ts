@@ -44,7 +44,7 @@ describe("conun-worker --help", () => {
       .filter(([heading]) => /^\w+:$/.test(String(heading)) && heading !== "Options:" && heading !== "Examples:");
     expect(groups).to.deep.equal([
       ["Setup:", ["simulate", "init", "stake", "doctor", "page"]],
-      ["Run:", ["start", "watch", "pause", "resume"]],
+      ["Run:", ["start", "watch", "pause", "finish", "resume"]],
       ["Monitoring:", ["status", "why", "earnings", "alert-test"]],
       ["Fleet:", ["join", "fleet", "phones"]],
       ["Installation:", ["service", "update"]],

@@ -92,6 +92,37 @@ describe("fleet: dispatcher", () => {
     expect(dispatcher.cores).to.equal(4);
   });
 
+  it("a long task waits for a free core, never behind another one", async () => {
+    const dispatcher = new Dispatcher();
+    const places = [new TestPlace(2), new TestPlace(1)];
+    for (const place of places) dispatcher.changed(place);
+    await dispatcher.run({ tasks: tasks(12), signal: never, taskSeconds: 180 });
+    expect(places.map(({ most }) => most)).to.deep.equal([2, 1]);
+  });
+
+  it("the standby runs only claimed batches, and a task that is handed back starts once", async () => {
+    const dispatcher = new Dispatcher();
+    const standby = new TestPlace(1);
+    const last = new TestPlace(1, async (place) => {
+      dispatcher.left(place);
+      dispatcher.standby = standby;
+      throw new HandedBack("it lost power");
+    });
+    dispatcher.changed(last);
+    let starts = 0;
+    const claimed = dispatcher.run({
+      tasks: tasks(3),
+      signal: never,
+      work: { isClaimed: true },
+      onStart: () => starts++,
+    });
+    const unclaimed = dispatcher.run({ tasks: tasks(2), signal: never, work: { isClaimed: false } });
+    await claimed;
+    expect([standby.done, standby.most, starts, dispatcher.waiting.length]).to.deep.equal([3, 1, 3, 2]);
+    dispatcher.changed(new TestPlace(1));
+    expect(await unclaimed).to.have.length(2);
+  });
+
   it("a task that fails on one machine is tried on others, three in all", async () => {
     const dispatcher = new Dispatcher();
     let tries = 0;

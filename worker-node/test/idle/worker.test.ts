@@ -63,13 +63,14 @@ describe("idle: a worker whose owner comes back", function () {
     reading = { ...CALM, inputIdle: 0 };
     const { run } = await until("tasks stand still", () => (worker.status().run?.hold ? worker.status() : undefined));
     expect(run?.hold).to.include({ reason: "in-use" });
+    expect(worker.status().claimed, "no stake depends on them").to.equal(undefined);
     reading = CALM;
     await after_(jobId, "the job is paid", batchIs("settled"));
     expect(worker.status().run?.heldSeconds).to.have.property("in-use");
   });
 
   it("what cannot be finished in time is given back at once", async () => {
-    await hire({ run: { mode: "auto", idle_minutes: 90 }, work: { short_batch_seconds: 0 } });
+    await hire({ run: { mode: "auto", idle_minutes: 90 }, work: { short_batch_seconds: 0, claim: "before" } });
     const { jobId } = await stage.post({ ...LONG, inputs: Array(4).fill(NOTHING), batchSize: 4 });
     await after_(jobId, "the batch is claimed", (state) => state.timeline.some(({ name }) => name === "BatchClaimed"));
     reading = { ...CALM, inputIdle: 0 };

@@ -21,7 +21,7 @@ export function crewOf(execute: Execute, { cores = 1, risk = 0n, token = "", clo
   });
   const notes = new Notes(database);
   notes.set(TOKEN, token);
-  return { ...scheduler, crew: new Crew({ ...scheduler, clock, log, notes }) };
+  return { ...scheduler, crew: new Crew({ ...scheduler, now: clock, log, notes }) };
 }
 
 export function journal(version = MIGRATIONS.length): DatabaseSync {

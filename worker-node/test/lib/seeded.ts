@@ -8,3 +8,6 @@ export function seeded(seed: number): () => number {
     return ((mixed ^ (mixed >>> 14)) >>> 0) / 2 ** 32;
   };
 }
+
+/** The seed of this run: `CONUN_SEED` if it is a number, and a new one for `random`. */
+export const SEED = Number(process.env.CONUN_SEED ?? 20260101) || Math.floor(Math.random() * 2 ** 31);

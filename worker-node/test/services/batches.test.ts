@@ -56,6 +56,7 @@ function claiming(
     },
     runner: { run: async () => undefined, resume: async () => undefined, failed: () => undefined },
     committer: { claim },
+    windDown: { isFinishing: false },
     claims: { add: () => undefined },
     stateCheck: { confirms: () => true, takeUp: () => undefined },
   } as never);

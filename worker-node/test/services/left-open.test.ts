@@ -61,6 +61,7 @@ describe("what a worker leaves open", () => {
       bonds: 2n * BigInt(TENTH),
       due: NOON + 60,
     });
+    expect(atRisk(statusOf([result, { ...result, at: NOON + 60 }]), NOON)).to.include({ safeAt: NOON + 3600 });
     expect(atRisk(statusOf([]), NOON)).to.equal(undefined);
   });
 

@@ -18,6 +18,13 @@ const PRACTICE = { most: 5, restMs: 20_000 } as const;
 const riskText = ({ con, backBy }: AtRisk): string =>
   backBy * 1000 <= Date.now() ? t.backAtOnce(conText(con)) : t.backBy(conText(con), timeText(backBy));
 
+function switchOffText({ atRisk }: RunStep): string {
+  if (atRisk === undefined) return t.offNow;
+  return atRisk.safeAt === undefined
+    ? t.onUntilFinal(conText(atRisk.con))
+    : t.onUntil(conText(atRisk.con), timeText(atRisk.safeAt));
+}
+
 export function Start({ withMachine }: { readonly withMachine: boolean }): JSX.Element {
   const wanted = useSignal(withMachine);
   return (
@@ -53,7 +60,7 @@ function Off({ step, isFirst }: { readonly step: RunStep; readonly isFirst: bool
 
 /** @param isNewcomer Who waits at the machine for its first pay, and so keeps it from working. */
 function On({ step, isNewcomer }: { readonly step: RunStep; readonly isNewcomer: boolean }): JSX.Element {
-  const { atRisk, paused, rests, unpaid, withMachine } = step;
+  const { atRisk, finishing = false, paused, rests, unpaid, withMachine } = step;
   const asks = useSignal(false);
   const toggle = (): void => {
     asks.value = !asks.value;
@@ -63,9 +70,10 @@ function On({ step, isNewcomer }: { readonly step: RunStep; readonly isNewcomer:
     <>
       <h2>{paused ? t.isPaused : t.isOn}</h2>
       <p>
-        {paused ? t.pausedLead : t.onLead} {withMachine ? t.startsWithMachine : t.endsWithMachine}{" "}
-        {unpaid === 0 ? "" : t.unpaid(unpaid)}
+        {paused ? t.pausedLead : finishing ? t.finishingLead : t.onLead}{" "}
+        {withMachine ? t.startsWithMachine : t.endsWithMachine} {unpaid === 0 ? "" : t.unpaid(unpaid)}
       </p>
+      <p>{switchOffText(step)}</p>
       {rests === undefined || paused ? null : isNewcomer && rests.isNow && until === undefined ? (
         <div class="notice next">
           <p>
@@ -85,8 +93,9 @@ function On({ step, isNewcomer }: { readonly step: RunStep; readonly isNewcomer:
       )}
       {asks.value ? (
         <div class="notice stale" role="alert">
-          <p>{atRisk === undefined ? t.stopSafely : `${riskText(atRisk)} ${t.pauseInstead}`}</p>
+          <p>{atRisk === undefined ? t.stopSafely : `${riskText(atRisk)} ${t.finishInstead}`}</p>
           <div class="actions">
+            {atRisk === undefined || finishing ? null : <Do label={t.finish} request={{ act: "finish" }} />}
             <Do label={t.stopNow} request={{ act: "stop" }} />
             <button type="button" class="button quiet" onClick={toggle}>
               {t.goOn}
@@ -95,7 +104,7 @@ function On({ step, isNewcomer }: { readonly step: RunStep; readonly isNewcomer:
         </div>
       ) : (
         <div class="actions">
-          <PauseOrResume paused={paused} />
+          <PauseOrResume paused={paused || finishing} />
           <button type="button" class="button quiet" onClick={toggle}>
             {t.stop}
           </button>

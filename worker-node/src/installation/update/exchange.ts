@@ -1,6 +1,7 @@
 import { describeError } from "@conun/sdk";
 import type { LoadedConfig } from "../../config/load.ts";
 import { workerError } from "../../errors.ts";
+import { announceIntent } from "../../idle/intent.ts";
 import { SCHEMA_VERSION } from "../../store/database.ts";
 import { startService, stopService } from "../service/control.ts";
 import { untilItWorks } from "../service/proof.ts";
@@ -48,7 +49,8 @@ export async function exchange(
     await untilItWorks(service, loaded.stateDir, patience, until);
   };
   if (service !== undefined) {
-    say("The worker is finishing or releasing its batches...");
+    say("The worker is finishing its batches...");
+    announceIntent(loaded.stateDir, "restart");
     await stopService(service);
   }
   try {
@@ -60,6 +62,7 @@ export async function exchange(
     versions.keep();
   } catch (cause) {
     say("That failed: restoring the previous version...");
+    if (service !== undefined) announceIntent(loaded.stateDir, "restart");
     if (service !== undefined) await stopService(service).catch(() => undefined);
     try {
       returnJournal(loaded.databaseFile, SCHEMA_VERSION);

@@ -3,6 +3,7 @@ import { fleetCommand } from "../../commands/fleet.ts";
 import { keepPassword } from "../../commands/service-password.ts";
 import { stakeGas } from "../../commands/stake-gas.ts";
 import { setAnyway } from "../../idle/anyway.ts";
+import { announceIntent, clearIntent } from "../../idle/intent.ts";
 import { endPause, setPause } from "../../idle/pause.ts";
 import type { Outcome, Step } from "../owner-view.ts";
 import { noteProgress, type Progress } from "../progress.ts";
@@ -60,7 +61,14 @@ export const ACTS: { readonly [Name in ActName]: Act<Name> } = {
   start: { at: RUNS, isLocal: true, run: start },
   stop: { at: RUNS, isLocal: true, run: stop },
   pause: { at: RUNS, isLocal: true, run: ({ loaded }) => setPause(loaded.stateDir, {}) },
-  resume: { at: RUNS, isLocal: true, run: async ({ loaded }) => void endPause(loaded.stateDir, Date.now()) },
+  finish: { at: ["run"], isLocal: true, run: async ({ loaded }) => announceIntent(loaded.stateDir, "finish") },
+  resume: {
+    ...{ at: RUNS, isLocal: true },
+    run: async ({ loaded }) => {
+      clearIntent(loaded.stateDir, "finish");
+      endPause(loaded.stateDir, Date.now());
+    },
+  },
   computeNow: {
     ...{ at: ["run"], isLocal: true },
     run: ({ loaded }, { on }) => setAnyway(loaded.stateDir, on ? Date.now() + ANYWAY_MS : undefined),

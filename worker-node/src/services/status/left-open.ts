@@ -41,10 +41,23 @@ export function leftOpen(status: WorkerStatus, now = Date.now() / 1000, act = "s
   ];
 }
 
-/** The same in numbers: wei, and Unix seconds that may be past; undefined if nothing can be lost. */
-export function atRisk(status: WorkerStatus, now = Date.now() / 1000): { bonds: bigint; due: number } | undefined {
-  const { owed } = owedIn(status, now);
-  return owed.length === 0 ? undefined : { bonds: bondsOf(owed), due: firstDue(owed) };
+/** What can be lost while the worker is off. Times in Unix seconds. */
+export interface Risk {
+  /** Wei. */
+  readonly bonds: bigint;
+  /** When it has to run again; it may be past. */
+  readonly due: number;
+  /** When the last challenge window ends, if nothing else is open and all are known. */
+  readonly safeAt?: number;
+}
+
+/** The same in numbers; undefined if nothing can be lost. */
+export function atRisk(status: WorkerStatus, now = Date.now() / 1000): Risk | undefined {
+  const { open, owed } = owedIn(status, now);
+  if (owed.length === 0) return undefined;
+  const safeAt = Math.max(...open.map(({ at = Number.POSITIVE_INFINITY }) => at));
+  const isKnown = open.length === owed.length && Number.isFinite(safeAt) && safeAt > now;
+  return { bonds: bondsOf(owed), due: firstDue(owed), ...(isKnown && { safeAt }) };
 }
 
 function owedIn(status: WorkerStatus, now: number) {

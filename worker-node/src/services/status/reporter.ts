@@ -13,6 +13,7 @@ import type { Service, Shared } from "../service.ts";
 import type { UpgradeWatch } from "../upgrade-watch.ts";
 import type { Watcher } from "../watch/watcher.ts";
 import type { DoubtCheck } from "../work/doubt-check.ts";
+import type { WindDown } from "../work/wind-down.ts";
 import { type ProfitStatus, profitOf } from "./profit.ts";
 import type { Refutations } from "./refutations.ts";
 import { writeMetrics, writeStatus } from "./status-file.ts";
@@ -52,6 +53,7 @@ export class Reporter
       readonly upgrade: Pick<UpgradeWatch, "newer">;
       readonly unopened: Pick<Unopened, "all">;
       readonly watcher: Watcher;
+      readonly windDown: Pick<WindDown, "isFinishing">;
     }
   >
   implements Service
@@ -103,6 +105,7 @@ export class Reporter
       pid: process.pid,
       state: this.state,
       works,
+      finishing: this.parts.windDown.isFinishing || undefined,
       startedAt,
       updatedAt: Date.now(),
       operator: account.operator,

@@ -34,6 +34,8 @@ export interface WorkerStatus {
   readonly state: "starting" | "working" | "draining" | "stopped";
   /** Whether it takes on work; otherwise it only watches. */
   readonly works: boolean;
+  /** Set while it takes no new work because of `conun-worker finish`. */
+  readonly finishing?: true | undefined;
   /** Unix milliseconds. */
   readonly startedAt: number;
   readonly updatedAt: number;

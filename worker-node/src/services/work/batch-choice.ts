@@ -14,6 +14,7 @@ import type { BlockMaker } from "../block-maker.ts";
 import type { ReplayLoad } from "../disputes/replay-load.ts";
 import type { Shared } from "../service.ts";
 import type { ClaimOrder } from "./claim-order.ts";
+import { batchesDespiteLoss, claimsBeforeComputing, expectedSeconds } from "./claim-risk.ts";
 import type { Draft } from "./draft.ts";
 import type { LotteryOpener } from "./lottery-opener.ts";
 import type { PreparedJob, Preparer } from "./preparer.ts";
@@ -34,6 +35,8 @@ interface Plan extends Pace {
   readonly batches: number;
   /** Whether all cores are busy, so that it takes nothing but an audit that would lapse otherwise. */
   readonly isBusy: boolean;
+  /** Whether any batch may be claimed before it is computed. */
+  readonly mayClaim: boolean;
 }
 
 const NONE: ReadonlySet<bigint> = new Set();
@@ -53,7 +56,7 @@ export class BatchChoice extends Component<
 > {
   /** @param onlyAudits Leaves the job's other batches for later: audits go before those of all jobs. */
   async choose(prepared: PreparedJob, held: Allocation, onlyAudits = false): Promise<readonly Choice[]> {
-    const { account, blocks, draws, lotteries, order, profit, refusals } = this.parts;
+    const { account, blocks, drafts, draws, lotteries, order, profit, refusals } = this.parts;
     const { job } = prepared;
     const { self } = held;
     const { audits: drawn = NONE } = draws.prospects(job, self);
@@ -67,7 +70,7 @@ export class BatchChoice extends Component<
       refusals.refused(job.id, limit as Refusal);
       return [];
     }
-    const { mode, seconds, isLong, isBusy } = plan;
+    const { mode, seconds, isLong, isBusy, mayClaim } = plan;
     const all = await this.#search(prepared, held, limit.count);
     const { audits: offered = NONE } = all;
     const search = { ...all, audits: isLong ? order.audits(prepared, self, offered, isBusy, fillTimeout) : offered };
@@ -102,9 +105,14 @@ export class BatchChoice extends Component<
     }
     if (mode === "claim-first") return [{ mode, isLong, slots }];
     const hurried = await this.#hurried(job, slots, seconds);
+    const rest = slots.filter((slot) => !hurried.includes(slot));
+    if (!mayClaim) {
+      // Without a claim, a long batch would be closed before its result is there.
+      if (isLong) for (const { batch } of hurried) drafts.setAside({ job, batch });
+      return [{ mode, isLong, slots: isLong ? rest : slots }];
+    }
     // What pays only together is claimed together.
     if (least > 1 && hurried.length > 0) return [{ mode: "claim-first", isLong, slots }];
-    const rest = slots.filter((slot) => !hurried.includes(slot));
     return [
       { mode: "claim-first", isLong, slots: hurried },
       { mode, isLong, slots: rest },
@@ -151,13 +159,16 @@ export class BatchChoice extends Component<
     const { job, taskSeconds, timing } = prepared;
     const { spec } = job;
     const pace = preparer.paceOf(prepared);
-    const { mode, seconds, isLong } = pace;
+    const { seconds, isLong } = pace;
+    const claimable = this.#claimable(prepared);
+    const mayClaim = claimable >= least;
+    const mode = mayClaim ? pace.mode : "run-first";
     // What somebody has committed to can be filled whatever the time is.
     const canJoin = job.batches.values().some(canBeJoined);
     const postingDeadline = canJoin ? Number.POSITIVE_INFINITY : spec.postingDeadline;
     const posting = { from: prepared.postedAt, to: postingDeadline };
     const times = { mode, seconds, commitTimeout: spec.commitTimeout, posting, now: clock.now() };
-    const late = judgeTime({ ...times, ahead: 0 });
+    const late = judgeTime({ ...times, mode: pace.mode, ahead: 0 }) ?? judgeTime({ ...times, ahead: 0 });
     if (late !== undefined) {
       if (late.reason === "too-slow") preparer.retime(prepared);
       return late;
@@ -165,9 +176,9 @@ export class BatchChoice extends Component<
     const ahead = this.#ahead();
     // A fleet's machines come and go, and are reached over a network: its queue is as long as configured.
     const own =
-      config.fleet.enabled && mode === "claim-first"
+      config.fleet.enabled && pace.mode === "claim-first"
         ? work.lookahead_seconds
-        : lookaheadFor(mode, work.lookahead_seconds, taskSeconds, preparer.longSeconds);
+        : lookaheadFor(pace.mode, work.lookahead_seconds, taskSeconds, preparer.longSeconds);
     const lookahead = timing === "unknown" ? 0 : own + (helped?.(taskSeconds) ?? 0) / computer.cores;
     // Short batches are about to leave their cores.
     const free = isLong ? this.#freeCores((draft) => draft.isLong) : 0;
@@ -191,7 +202,21 @@ export class BatchChoice extends Component<
       (before) => judgeTime({ ...times, ahead: before }) === undefined,
     );
     if (inTime.length === 0) return refuse("waiting", "the cores are busy until too late for it");
-    return { ...pace, isBusy, batches: inTime.length };
+    const batches = mode === "claim-first" ? Math.min(claimable, inTime.length) : inTime.length;
+    return { ...pace, mode, isBusy, mayClaim, batches };
+  }
+
+  /** How many batches of a job may be claimed before they are computed, so that a lost machine costs no stake. */
+  #claimable(prepared: PreparedJob): number {
+    const { computer, config, drafts, preparer } = this.parts;
+    if (!claimsBeforeComputing(config)) return 0;
+    const { fallbackCores } = computer;
+    if (fallbackCores === undefined) return Number.POSITIVE_INFINITY;
+    const inHand = drafts.all.reduce((sum, { job, tasks, done, result }) => {
+      const known = result === undefined ? preparer.known(job) : undefined;
+      return known === undefined ? sum : sum + (tasks - done) * expectedSeconds(known);
+    }, 0);
+    return batchesDespiteLoss(prepared, inHand, fallbackCores);
   }
 
   /** Seconds of all cores for the tasks that have not begun, and for all that have not ended. */

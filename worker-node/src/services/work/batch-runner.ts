@@ -131,7 +131,8 @@ export class BatchRunner extends Component<
     draft.done = draft.started;
     const onStart = () => {
       draft.started++;
-      draft.startedAt ??= steadyNow();
+      draft.lastStartedAt = steadyNow();
+      draft.startedAt ??= draft.lastStartedAt;
     };
     const onDone = () => {
       draft.done++;
@@ -142,7 +143,7 @@ export class BatchRunner extends Component<
     const stepPrice = job.batches.get(batch)?.stepPrice ?? job.spec.minStepPrice;
     const pay = (steps: bigint) => taskPay(job.spec, stepPrice, steps, providerFee);
     const samples = tasks.flatMap(({ index }) => known.get(index) ?? []);
-    const work = { job, batch, program: material.program, pay, samples };
+    const work = { job, batch, program: material.program, pay, samples, isClaimed: draft.mode === "claim-first" };
     if (fresh.length === 0) computer.sampled?.(work);
     const maxOutputBytes = config.work.maxBatchOutputBytes;
     const run = { tasks: fresh, ...taskSeconds, signal: abort.signal, onStart, onDone, maxOutputBytes, work };

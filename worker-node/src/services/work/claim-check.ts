@@ -75,7 +75,9 @@ export class ClaimCheck
     const elapsed = (steadyNow() - (draft.startedAt ?? steadyNow())) / 1000;
     const left = stands + secondsLeft(draft, { taskSeconds, cores: computer.cores, elapsed });
     const isLate = mustRelease({ left, deadline: held.deadline, commitTimeout: job.spec.commitTimeout, now });
-    if (gate.standsMs > PATIENCE_SECONDS * 1000) draft.drop("tasks were paused for too long");
+    // Without a free node, the coordinator runs claimed batches itself.
+    const isPaused = gate.hold?.reason !== "no-seat" && gate.standsMs > PATIENCE_SECONDS * 1000;
+    if (isPaused) draft.drop("tasks were paused for too long");
     else if (isLate) draft.drop(`${left.toFixed(0)} s of work left, ${held.deadline - now} s of time`);
   }
 

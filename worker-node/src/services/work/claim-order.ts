@@ -8,6 +8,7 @@ import { batchSeconds } from "../../strategy/timing.ts";
 import { lotteryTurnsOf, placesOf, rivalsIn, turnsOf, waitOf } from "../../strategy/turns.ts";
 import { type BatchView, isReserved, type JobView, type Self } from "../../strategy/view.ts";
 import type { Shared } from "../service.ts";
+import { expectedSeconds } from "./claim-risk.ts";
 import type { JobPace } from "./job-pace.ts";
 import type { PreparedJob, Preparer } from "./preparer.ts";
 
@@ -112,9 +113,8 @@ export class ClaimOrder extends Component<
   }
 
   /** Seconds of a batch on this machine; by the step limit while nothing is known of its tasks. */
-  #longest({ job: { spec }, timing, taskSeconds, stepsPerSecond }: PreparedJob): number {
-    const each = timing === "unknown" ? Number(spec.limits.steps) / stepsPerSecond : taskSeconds;
-    return batchSeconds(spec.batchSize, each, this.parts.computer.cores);
+  #longest(prepared: PreparedJob): number {
+    return batchSeconds(prepared.job.spec.batchSize, expectedSeconds(prepared), this.parts.computer.cores);
   }
 
   /** How many times the usual duration a usual batch takes here; 1 while that is unknown. */

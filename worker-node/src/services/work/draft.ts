@@ -84,6 +84,8 @@ export class Draft {
   done = 0;
   /** When its first task began, in steady time. */
   startedAt: number | undefined;
+  /** When its latest task began, in steady time. */
+  lastStartedAt = 0;
   /** Commitments that others were faster than. */
   misses = 0;
   /** Block of the batch's last event when a slot was chosen last. */

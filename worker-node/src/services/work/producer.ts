@@ -13,6 +13,7 @@ import type { Committer } from "./committer.ts";
 import type { Draft } from "./draft.ts";
 import type { JobChoice } from "./job-choice.ts";
 import type { PreparedJob } from "./preparer.ts";
+import type { WindDown } from "./wind-down.ts";
 
 const CLAIM_AGAIN_MS = 10_000;
 
@@ -27,6 +28,7 @@ interface ProducerParts
   readonly committer: Committer;
   readonly claims: Pick<NotedClaims, "add">;
   readonly stateCheck: Pick<StateCheck, "confirms" | "takeUp">;
+  readonly windDown: Pick<WindDown, "isFinishing">;
 }
 
 /** Takes batches on, and has them worked on until there is a result. */
@@ -95,7 +97,7 @@ export class Producer extends Component<ProducerParts> implements Service {
       const held = account.for(job.spec);
       if (held !== undefined) this.#adopt(job, held.self);
     }
-    if (this.#draining || this.#waiting || gate.hold !== undefined) return;
+    if (this.#draining || this.#waiting || gate.hold !== undefined || this.parts.windDown.isFinishing) return;
     const staked = (await jobs.ranked()).flatMap((prepared) => {
       const held = account.for(prepared.job.spec);
       return held === undefined ? [] : [{ prepared, held }];

@@ -1,0 +1,68 @@
+import { Component } from "../../component.ts";
+import { intentSince } from "../../idle/intent.ts";
+import { steadyNow } from "../../steady-time.ts";
+import { batchSeconds } from "../../strategy/timing.ts";
+import type { Service, Shared } from "../service.ts";
+import { expectedSeconds } from "./claim-risk.ts";
+import type { Draft } from "./draft.ts";
+import type { Preparer } from "./preparer.ts";
+
+/** Decides what becomes of the batches in hand when the machine is to be switched off. */
+export class WindDown
+  extends Component<
+    Pick<Shared, "computer" | "config" | "dataDir" | "drafts" | "gate" | "log" | "startedAt"> & {
+      readonly preparer: Pick<Preparer, "known">;
+    }
+  >
+  implements Service
+{
+  #isFinishing = false;
+
+  /** Whether `conun-worker finish` has asked the worker to take no new work. */
+  get isFinishing(): boolean {
+    return this.#isFinishing;
+  }
+
+  round(): void {
+    const { dataDir, drafts, gate, log, startedAt } = this.parts;
+    const isFinishing = intentSince(dataDir, "finish") >= startedAt;
+    if (isFinishing !== this.#isFinishing)
+      log.info(isFinishing ? "finishing: no new work is taken" : "taking work again");
+    this.#isFinishing = isFinishing;
+    if (!isFinishing) return;
+    for (const draft of drafts.all) {
+      const isStuck = draft.stage === "running" ? gate.hold !== undefined : draft.waitsForJob;
+      if (isStuck && draft.held === undefined && draft.can("drop")) draft.drop("the worker is finishing");
+    }
+  }
+
+  /**
+   * While the worker stops: drops what is not claimed, and releases the claims whose results would not be revealed in time.
+   * A release costs a quarter of what an expired claim does, and an unrevealed commitment the whole bond.
+   *
+   * @param seconds Left to compute and commit.
+   */
+  handBack(seconds: number): void {
+    const { config, dataDir, drafts, startedAt } = this.parts;
+    // A coordinator is replaced by its standby or comes back, and its nodes go on.
+    const keepsClaims = config.fleet.enabled || intentSince(dataDir, "restart") >= startedAt;
+    for (const draft of drafts.all) {
+      if (draft.stage !== "running" && draft.stage !== "computed") continue;
+      if (draft.held === undefined || !(keepsClaims || this.#endsWithin(draft, seconds)))
+        draft.drop("the worker stops");
+    }
+  }
+
+  #endsWithin({ job, batch, stage, tasks, started, done, lastStartedAt }: Draft, seconds: number): boolean {
+    const { computer, preparer } = this.parts;
+    const view = job.batches.get(batch);
+    // Nobody can reveal before the other workers of a batch have committed.
+    if (seconds <= 0 || (view !== undefined && view.committed + 1 < view.slots)) return false;
+    if (stage === "computed") return true;
+    const prepared = preparer.known(job);
+    if (prepared === undefined) return false;
+    const each = expectedSeconds(prepared);
+    const spent = started > done ? Math.min(each, (steadyNow() - lastStartedAt) / 1000) : 0;
+    return batchSeconds(tasks - done, each, computer.cores) - spent <= seconds;
+  }
+}
