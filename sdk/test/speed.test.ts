@@ -1,5 +1,6 @@
 import { cpuStopwatch, TrapReason } from "@conun/vm";
 import { expect } from "chai";
+import { discounted } from "../src/requester/plan/calibration.ts";
 import { SpeedMeter } from "../src/requester/plan/speed.ts";
 
 const SLICE = 2_000_000_000n;
@@ -35,6 +36,11 @@ describe("the speed of a program", () => {
     const { runs, speed } = await meterAfter([SLICE], [cutOff(4)], 0.5);
     expect(await speed()).to.equal(1e9);
     expect(runs).to.have.length(1);
+  });
+
+  it("is corrected only for a clear difference between machines, and by a factor of two at most", () => {
+    expect([0.01, 0.75, 1.3, 100].map(discounted)).to.deep.equal([0.5, 1, 1, 2]);
+    expect(discounted(2.1)).to.be.closeTo(1.5, 1e-9);
   });
 
   it("is unknown after short tasks, faults, and runs without CPU time", async () => {

@@ -1,9 +1,11 @@
 import { cpuStopwatch } from "@conun/vm";
 
 /** Seconds that {@link sort} takes on an ordinary thread: one core of the server on which `ORDINARY_STEPS` was measured. */
-const ORDINARY_SECONDS = 0.004;
+const ORDINARY_SECONDS = 0.0045;
 /** A machine counts as at most this many times faster or slower. */
 const FARTHEST = 2;
+/** The benchmark varies this much on one busy machine, so only a difference beyond that counts. */
+const NOISE = 1.4;
 /** The first rounds run unoptimised. The others are timed together, because CPU time advances in ticks of milliseconds. */
 const ROUNDS = { warming: 3, timed: 10 } as const;
 const VALUES = 32_768;
@@ -24,7 +26,13 @@ export function machineFactor(): number {
   run(ROUNDS.timed);
   const seconds = stopwatch() / ROUNDS.timed;
   // A coarse clock may show no time at all.
-  return seconds > 0 ? Math.min(FARTHEST, Math.max(1 / FARTHEST, ORDINARY_SECONDS / seconds)) : 1;
+  return seconds > 0 ? discounted(ORDINARY_SECONDS / seconds) : 1;
+}
+
+/** The part of a measured ratio of speeds that is beyond noise, within the limits. */
+export function discounted(ratio: number): number {
+  const clamped = (value: number, bound: number): number => Math.min(bound, Math.max(1 / bound, value));
+  return clamped(ratio / clamped(ratio, NOISE), FARTHEST);
 }
 
 /** Shell sort: loads, stores and unpredictable branches. The built-in sort differs between engines and systems. */
