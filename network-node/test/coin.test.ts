@@ -6,6 +6,7 @@ import {
   type Address,
   type Client,
   type ClientOptions,
+  Conun,
   con,
   createClient,
   type Exchanged,
@@ -24,6 +25,7 @@ import { expect } from "chai";
 import { type HDNodeWallet, toQuantity, Wallet } from "ethers";
 import { primesPath } from "../../cli/src/installed.ts";
 import { conun } from "../../cli/test/lib/cli.ts";
+import { expectResults, followed, inputOf, JOB, PROGRAM } from "../../test/lib/long-runs.ts";
 import { startSigner } from "../../test/lib/signer.ts";
 import { until } from "../../test/lib/until.ts";
 import { WorkerProcess } from "../../test/lib/worker.ts";
@@ -35,8 +37,8 @@ import { describeWithEngines, startNetwork, type TestNetwork } from "./lib/netwo
 const fresh = (): HDNodeWallet => Wallet.createRandom();
 const at = ({ address }: { readonly address: string }) => address as Address;
 /** Each is sent 10 CON, and nothing else. */
-const [busy, twice, spender, asker, lone, detour, ...signing] = Array.from({ length: 9 }, fresh) as [
-  ...[HDNodeWallet, HDNodeWallet, HDNodeWallet, HDNodeWallet, HDNodeWallet, HDNodeWallet],
+const [busy, twice, spender, asker, lone, detour, patient, ...signing] = Array.from({ length: 10 }, fresh) as [
+  ...[HDNodeWallet, HDNodeWallet, HDNodeWallet, HDNodeWallet, HDNodeWallet, HDNodeWallet, HDNodeWallet],
   ...HDNodeWallet[],
 ];
 const HELD = con("10");
@@ -63,7 +65,7 @@ describeWithEngines("somebody who has nothing but CON", () => {
   const coinsOf = (who: { readonly address: string }) => reader.provider.getBalance(who.address);
 
   before(async () => {
-    const holders = [busy, twice, spender, asker, lone, detour, ...signing];
+    const holders = [busy, twice, spender, asker, lone, detour, patient, ...signing];
     network = await startNetwork(1, { grants: holders.map((one) => ({ account: at(one), con: HELD })) });
     member = network.members[0] as Member;
     deployment = member.folder.genesis.deployment;
@@ -221,5 +223,19 @@ describeWithEngines("somebody who has nothing but CON", () => {
     await done("wallet", "exchange", "back");
     expect(Number(await coinsOf(requester))).to.be.below(1e13);
     expect(Number(funds - (await conOf(requester)))).to.be.within(0, 1e13);
+  });
+
+  it("has a long task continued by the member's relay, and gets the rest back", async () => {
+    const [rpc, storage] = [`${member.url}/rpc`, `${member.url}/storage`];
+    await using owner = await Conun.connect({ rpc, storage, deployment, signer: patient });
+    const inputs = [inputOf(2)];
+    const job = await owner.map(PROGRAM, inputs, { ...JOB, timeouts: {} });
+    const run = await owner.startLongRun(job, { budget: con("1") });
+    expect(run.relayed).to.equal(true);
+    const { segments, spent } = await followed(run, { drive: true });
+    expect(segments).to.be.greaterThan(1);
+    await expectResults(run, inputs);
+    const lost = async () => HELD - spent - (await getGasFunds(reader, { address: at(patient) }));
+    await until("all is back but the gas that was used", async () => (await lost()) < con("0.0001"));
   });
 });

@@ -25,6 +25,7 @@ export interface LoopOptions extends DriveOptions {
 }
 
 const RETRY_MS = { first: 250, longest: 30_000 } as const;
+const SETTLE_FIRST = "settle the first job";
 const RENEW_MS = 3_600_000;
 /** A paused run looks at the chain this many times less often. */
 const PAUSED_PACE = 10;
@@ -100,7 +101,7 @@ export class Loop {
       if (!isRefunded) this.#beside(`settle ${job.id}`, () => job.settle({ signal }));
     }
     if (view.record.cancelled) return this.#refund(view);
-    if (!view.first.isRefunded) this.#beside("settle the first job", () => this.#settleFirst(view));
+    if (!view.first.isRefunded) this.#beside(SETTLE_FIRST, () => this.#settleFirst(view));
     if (view === this.#lastStep?.view) return false;
 
     const isExpired = view.now > (view.keptUntil ?? Infinity);
@@ -187,6 +188,7 @@ export class Loop {
       return false;
     }
     if (!later.every(({ isRefunded }) => isRefunded)) return this.#options.leaves === true;
+    await this.#background.get(SETTLE_FIRST);
     await returnGas(client, to, gas, signal);
     return true;
   }
