@@ -1,5 +1,5 @@
 import { concat, keccak, toBytes, toHex } from "@conun/vm";
-import { computeAddress, Signature, verifyTypedData, Wallet } from "ethers";
+import { BaseWallet, computeAddress, Signature, SigningKey, verifyTypedData } from "ethers";
 import type { Client } from "../../client/client.ts";
 import { createClient } from "../../client/create.ts";
 import { signing } from "../../client/write.ts";
@@ -62,5 +62,7 @@ export function mayReceiveKey({ deployment, rpc }: Pick<Client, "deployment" | "
 
 /** A client that shares a connection and signs with a run key. Closing it leaves the connection open. */
 export function clientOfKey({ provider, deployment, pollingMs, maxLogRange }: Client, key: Hex): Promise<Client> {
-  return createClient({ rpc: provider, signer: new Wallet(key), deployment, pollingMs, maxLogRange });
+  // `Wallet` would add keystores and mnemonics to a browser's bundle.
+  const signer = new BaseWallet(new SigningKey(key));
+  return createClient({ rpc: provider, signer, deployment, pollingMs, maxLogRange });
 }

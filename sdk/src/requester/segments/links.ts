@@ -115,7 +115,9 @@ export async function verifyLinks(
   const bytes = await storage.get(cid, { providers, maxBytes: MAX_LINKS_BYTES, signal });
   checkJsonSize(bytes);
   try {
-    const { batches, links } = linksSchema.parse(JSON.parse(new TextDecoder().decode(bytes)));
+    const parsed = linksSchema.safeParse(JSON.parse(new TextDecoder().decode(bytes)));
+    if (!parsed.success) throw forged("its links are malformed", parsed.error);
+    const { batches, links } = parsed.data;
     const results = batches.map(({ jobId, firstTask, leaves: rows }) => {
       const leaves = rows.map(([kind, code, root, outputLength, steps], at): ResultLeaf => {
         return { taskIndex: firstTask + at, kind, code, outputRoot: toBytes(root), outputLength, steps: BigInt(steps) };
@@ -141,7 +143,7 @@ export async function verifyLinks(
     const checkpoints = roots.map(({ checkpoint }) => checkpoint);
     return { checkpoints, results: new Map(results), stored: [manifest.cid, cid] };
   } catch (error) {
-    const isMalformed = [SyntaxError, RangeError, FormatError, z.core.$ZodError].some((kind) => error instanceof kind);
+    const isMalformed = [SyntaxError, RangeError, FormatError].some((kind) => error instanceof kind);
     throw isMalformed ? forged("its links are malformed", error) : error;
   }
 }
