@@ -157,6 +157,12 @@ export function createProgram(
     .option("--replay", "run the task locally and show its standard error")
     .action(act(async () => (await import("./commands/job/track/explain.ts")).explainCommand));
   job
+    .command("fund")
+    .description("add to a job's budget; long tasks that were paused go on from their checkpoints")
+    .argument("<job>", JOB)
+    .argument("<con>", "amount in CON", amount)
+    .action(act(async () => (await import("./commands/job/submit/fund.ts")).fundCommand));
+  job
     .command("cancel")
     .description("close a job and refund the batches that have not started")
     .argument("<job>", JOB)

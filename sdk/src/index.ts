@@ -123,7 +123,14 @@ export { type CostEstimate, estimateCost, worstCaseOf } from "./requester/plan/c
 export type { Estimate } from "./requester/plan/estimate.ts";
 export type { LazyBytes, Stdin, TaskInput, TaskInputs } from "./requester/plan/inputs.ts";
 export { expectedWindow } from "./requester/plan/judge.ts";
-export type { FailedTask, Measurement, MeasuringProgress, Trial, TriedTask } from "./requester/plan/measure.ts";
+export type {
+  FailedTask,
+  Measurement,
+  MeasuringProgress,
+  Segments,
+  Trial,
+  TriedTask,
+} from "./requester/plan/measure.ts";
 export { type Odds, type OddsOfJobSettings, type OddsSettings, oddsOf, oddsOfJob } from "./requester/plan/odds.ts";
 export type { PriceEstimate } from "./requester/plan/price-estimate.ts";
 export { DEFAULT_PRICES } from "./requester/plan/prices.ts";
@@ -172,7 +179,7 @@ export {
   whyUnsolved,
 } from "./requester/track/explain.ts";
 export { type GetJobStateParameters, getJobState } from "./requester/track/job-state.ts";
-export type { TaskResult } from "./requester/track/outputs.ts";
+export { mayHaveSegments, type TaskResult } from "./requester/track/outputs.ts";
 export { isDone, type Progress, progressOf, type Stage, stageOf } from "./requester/track/progress.ts";
 export type { RequestedOutputs, RequestOutputsOptions, Unshown } from "./requester/track/request-outputs.ts";
 export type { WaitTimeouts } from "./requester/track/waiting.ts";

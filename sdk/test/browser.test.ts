@@ -270,6 +270,7 @@ const EXPORTS: readonly string[] = [
   "logRanges",
   "machineActions",
   "marketActions",
+  "mayHaveSegments",
   "mayLag",
   "midpointRoot",
   "midpointSteps",

@@ -1,9 +1,9 @@
-import { TrapReason } from "@conun/vm";
+import { isResumable, MAX_CHECKPOINT_BYTES, pin, TrapReason } from "@conun/vm";
 import { expect } from "chai";
 import { mixed, mixer, mixerInput, readMixed } from "../../test/lib/programs.ts";
 import { until } from "../../test/lib/until.ts";
 import { ConunError, con, getJob } from "../src/index.ts";
-import { decodeExtension, PROVABLE_STEPS } from "../src/protocol/index.ts";
+import { decodeExtension, ORDINARY_STEPS, PROVABLE_STEPS } from "../src/protocol/index.ts";
 import { THREAD_RUNTIME } from "../src/requester/verify/runtime.ts";
 import { Bench } from "./support/bench.ts";
 
@@ -64,7 +64,7 @@ describe("posting a job while its trial tasks run", function () {
   it("cancels the job when a trial task never ends, and tells whoever waits for it", async () => {
     const { conun, held } = await connect();
     const before = await conun.balance();
-    const job = await conun.map(mixer, inputs(9), { budget: con("1") });
+    const job = await conun.map(mixer, inputs(9), { budget: con("1"), checkpoints: false });
     expect(await conun.balance()).to.equal(before - con("1"));
     held[1].overrun();
     const error = await job.gather().catch((one) => one);
@@ -82,7 +82,7 @@ describe("posting a job while its trial tasks run", function () {
       costs.push(expected);
       throw new ConunError({ code: "PROGRAM_FAILED", message: `${tasks} failed`, hint: "", exitCode: 9 });
     };
-    const options = { budget: con("1"), postEarly: "whole", onTrialEnded };
+    const options = { budget: con("1"), postEarly: "whole", checkpoints: false, onTrialEnded };
     const job = await conun.map(mixer, inputs(9), options);
     for (const task of held.splice(0)) task.finish();
     expect((await job.wait().catch((one) => one)).message).to.match(/was cancelled.* 4 failed$/);
@@ -107,6 +107,74 @@ describe("posting a job while its trial tasks run", function () {
     expect((await account(job)).free).to.equal(job.spec.budget + 1n);
   });
 
+  describe("with checkpoints", () => {
+    const ENDLESS = [mixerInput(-1, 1), mixerInput(-1, 2)];
+    const plain = pin(mixer).id;
+    /** The plain program is slow. The resumable one really saves a checkpoint, seemingly at 10^9 steps a second. */
+    async function connectLong() {
+      const slow = slowRuntime();
+      const run = async (task) => {
+        if (task.program.id === plain) return slow.run(task);
+        const result = await THREAD_RUNTIME.run({ ...task, limits: { ...task.limits, steps: 2n ** 27n } });
+        return { ...result, seconds: Number(result.steps) / 1e9 };
+      };
+      return { conun: await bench.conun(0, { deployment: bench.deployment, runtime: { ...slow, run } }), ...slow };
+    }
+
+    it("a budget alone gives segments of two minutes, and cancelling returns all of it", async () => {
+      const { conun, held } = await connectLong();
+      const before = await conun.balance();
+      const job = await conun.map(mixer, ENDLESS, { budget: con("5") });
+      expect(held.map(({ signal }) => signal.aborted)).to.deep.equal([true, true]);
+      expect(isResumable(await job.program())).to.equal(true);
+      expect(Number(job.spec.limits.steps)).to.be.closeTo(120e9, 1e6);
+      expect([job.spec.batchSize, job.spec.limits.outputBytes]).to.deep.equal([1, BigInt(MAX_CHECKPOINT_BYTES)]);
+      expect(decodeExtension(job.spec).backupDelay).to.be.within(150, 160);
+      const { left } = await (await job.longRun()).state();
+      expect([job.spec.budget + left, await conun.balance()]).to.deep.equal([con("5"), before - con("5")]);
+      expect(await job.cancel()).to.deep.equal({ refunded: con("5"), running: 0 });
+      expect(await conun.balance()).to.equal(before);
+    });
+
+    it("a small budget shortens the segments; one that is too small for any is named when the task does not end", async () => {
+      const { conun, held } = await connectLong();
+      const { spec, cost } = await conun.prepare(mixer, ENDLESS, { budget: con("5") });
+      const half = await conun.prepare(mixer, ENDLESS, { budget: 4n * cost.tiedUp });
+      expect(Number(half.spec.limits.steps) / Number(spec.limits.steps)).to.be.closeTo(0.5, 0.01);
+      const onCheckpointsRefused = () => held.at(-1).overrun();
+      const error = await conun
+        .prepare(mixer, ENDLESS, { budget: cost.tiedUp / 10n, onCheckpointsRefused })
+        .catch((one) => one);
+      expect([error.code, error.message]).to.satisfy(
+        ([code, text]) => code === "BUDGET_TOO_SMALL" && text.includes("that checkpoints need"),
+      );
+    });
+
+    it("a key posts and funds once", async () => {
+      const { conun } = await connectLong();
+      const before = await conun.balance();
+      const options = { budget: con("5"), key: "long" };
+      const job = await conun.map(mixer, ENDLESS, options);
+      expect(job.spec.limits.steps).to.equal(120n * ORDINARY_STEPS);
+      expect((await conun.map(mixer, ENDLESS, options)).id).to.equal(job.id);
+      expect(await conun.balance()).to.equal(before - con("5"));
+    });
+
+    it("a segment length is refused where there can be no checkpoints", async () => {
+      const { conun } = await connectLong();
+      for (const [options, why] of [
+        [{ budget: undefined }, "need a budget"],
+        [{ resolver: "votes" }, "need an optimistic job"],
+        [{ limits: { seconds: 5 } }, "limit on a task's steps"],
+        [{ checkpoints: { seconds: 0 } }, "positive"],
+        [{ checkpoints: { steps: PROVABLE_STEPS + 1n } }, `1 to ${PROVABLE_STEPS} steps`],
+      ]) {
+        const asked = { budget: con("1"), checkpoints: { seconds: 9 }, ...options };
+        expect((await conun.estimate(mixer, ENDLESS, asked).catch((one) => one)).message).to.contain(why);
+      }
+    });
+  });
+
   for (const [why, count, options, tried] of [
     ["nobody has named a budget", 9, {}, 4],
     ["the budget does not hold all tasks at the highest limit", 9, { budget: con("0.5") }, 4],
@@ -125,6 +193,7 @@ describe("posting a job while its trial tasks run", function () {
       };
       const job = await conun.map(mixer, inputs(count), {
         ...options,
+        checkpoints: false,
         onMeasuring,
         onTrialAwaited: (needed) => awaited.push(needed > con("0.6") && needed < con("0.61")),
         onMeasured: (one) => (measured = one),

@@ -172,7 +172,7 @@ describeScenarios("long runs", con("1000"), (stage) => {
 
     const { tasks } = await when(run, "a checkpoint", ({ tasks }) => tasks[0].status === "suspended");
     const { leaf } = tasks[0].segments[0].result;
-    const [{ output }] = await job.resultsOf(0n);
+    const { output } = (await job.recheck(0)).result;
     const wrong = output.map((byte, index) => (index === 20 ? byte ^ 1 : byte));
     const storage = httpStorage({ url: market.storage.url });
     /** A job that resumes one checkpoint, with links that name another. */

@@ -9,6 +9,15 @@ import { jobHandle } from "./job-handle.ts";
 
 /** What is known of a batch's outputs. */
 export type BatchOutputs = { readonly outputs: readonly Output[] } | { readonly error: unknown };
+/** Why a batch's outputs are missing: they cannot be had yet, or a long task is still at work. */
+export type Delay = "notHere" | "continues";
+
+export function delayOf(known: BatchOutputs | undefined): Delay | undefined {
+  if (known === undefined || !("error" in known)) return undefined;
+  const { code } = known.error as { readonly code?: unknown };
+  return code === "TASK_CONTINUES" || code === "RUN_OUT_OF_BUDGET" ? "continues" : "notHere";
+}
+
 /** By the number of the batch; those that are on their way are missing. */
 export type KnownOutputs = ReadonlyMap<number, BatchOutputs>;
 /** A batch whose outputs are looked at, and how far it is: once that changes they are fetched again. */

@@ -73,6 +73,10 @@ export const sdkErrors = {
     ],
   }),
   ...errorTable(exitCode.budget, {
+    RUN_OUT_OF_BUDGET: [
+      "A run of long tasks is paused, because its budget or gas does not cover the next segment.",
+      "Add to its budget with `conun job fund`; it goes on from its checkpoints.",
+    ],
     BUDGET_TOO_SMALL: [
       "The budget does not cover the worst case of one batch.",
       "Raise the budget to what `estimate` names, or lower step limit, price, replicas or batch size.",
@@ -200,7 +204,11 @@ export const sdkErrors = {
     FILES_UNREADABLE: ["A folder bundled with the program cannot be packed.", "Name a folder of ordinary files."],
     TASK_TOO_LONG: [
       "A task that was run here did not end within the 2^40 steps that the market allows.",
-      "Look for an infinite loop. If the task is just long, split it into several inputs. To post anyway, and have such tasks cut off and paid, pass `--seconds 300`.",
+      "Look for an infinite loop. If the task is just long, give a `--budget`: it then runs with checkpoints for as long as the budget lasts. To have such tasks cut off and paid instead, pass `--seconds 300`.",
+    ],
+    STATE_TOO_LARGE: [
+      "A long task's memory, input and output do not fit into a checkpoint of 254 MiB.",
+      "Let the task use less memory, or split it into several inputs. A task of at most 2^40 steps can run with `--no-checkpoints`.",
     ],
     REQUIREMENTS_UNMET: [
       "A Python script's requirements cannot be packed with it.",
@@ -213,6 +221,10 @@ export const sdkErrors = {
     ],
   }),
   ...errorTable(exitCode.detached, {
+    TASK_CONTINUES: [
+      "A task has saved a checkpoint, and has no result yet.",
+      "Follow the first job of its run with `conun job get`.",
+    ],
     DETACHED: ["The caller stopped waiting; the job continues.", "Attach to the job's id to come back."],
   }),
 } as const;

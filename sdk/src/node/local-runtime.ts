@@ -75,8 +75,8 @@ export class LocalRuntime implements TaskRuntime {
     await Promise.all([...this.#processes.values()].map(async ({ pool }) => (await pool).stop()));
   }
 
-  #mayRunInThread({ program, limits, isRepeat }: TaskRun): boolean {
-    if (this.#threadSeconds === 0) return false;
+  #mayRunInThread({ program, limits, isRepeat, isResumable }: TaskRun): boolean {
+    if (this.#threadSeconds === 0 || (isResumable && limits.steps > SHORT_STEPS)) return false;
     const allowed = this.#threadSeconds * (1 + (program.shared?.code.first.length ?? 0) / CODE_BYTES);
     if (isRepeat || (this.#spent.get(program) ?? 0) < allowed) return true;
     const isBusy = [...this.#processes.values()].some(({ limit }) => limit.activeCount >= limit.concurrency);

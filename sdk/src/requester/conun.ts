@@ -142,19 +142,30 @@ export class Conun {
    *
    * @throws ConunError `HINT_UNREACHABLE` before anything is sent, and as {@link map}; `DETACHED` if the signal aborts after the posting was sent.
    */
-  async submit(job: Pick<PreparedJob, "spec" | "hint" | "tried" | "trial">, options: SubmitOptions = {}): Promise<Job> {
-    const { spec, hint, tried, trial } = job;
-    if (trial === undefined) return new Job(this.client, this.#storages, await this.#post(job, options), tried);
+  async submit(
+    job: Pick<PreparedJob, "spec" | "hint" | "tried" | "trial" | "runBudget">,
+    options: SubmitOptions = {},
+  ): Promise<Job> {
+    const { tried, trial, runBudget } = job;
     try {
-      const follower = new (await onDemand()).TrialFollower(trial);
-      await Promise.race([trial.ended, undefined]); // throws if the trial has refused the job already
-      const posted = new Job(this.client, this.#storages, await this.#post({ spec, hint }, options), tried, follower);
-      void follower.follow(posted, options.maxFeePerGas);
+      const follower = trial && new (await onDemand()).TrialFollower(trial);
+      await Promise.race([trial?.ended, undefined]); // throws if the trial has refused the job already
+      const posted = new Job(this.client, this.#storages, await this.#post(job, options), tried, follower);
+      await this.#startRun(posted, runBudget, options.signal);
+      void follower?.follow(posted, options.maxFeePerGas);
       return posted;
     } catch (error) {
-      trial.stop();
+      trial?.stop();
       throw error;
     }
+  }
+
+  /** Funds the later segments of a job that is posted, if it has any. */
+  async #startRun(job: Job, budget: bigint | undefined, signal: AbortSignal | undefined): Promise<void> {
+    if (budget === undefined) return;
+    await this.startLongRun(job, { budget, signal }).catch((error: unknown) => {
+      throw afterPosting(error, job.id, signal);
+    });
   }
 
   async #post({ spec, hint }: Pick<PreparedJob, "spec" | "hint">, options: SubmitOptions) {
@@ -187,7 +198,7 @@ export class Conun {
   /**
    * Runs a program once for each input: stores, posts, and returns as soon as the job stands on the chain. Without a `budget`
    * it is what {@link estimate} suggests, of which what is not spent comes back. Tasks that run out of steps are posted again
-   * within it while the results are read.
+   * within it while the results are read. With a `budget`, long tasks run with checkpoints for as long as it lasts.
    *
    * With a `key` the same account never posts twice: a job posted with it before is returned. A failure after the posting
    * was sent has `details.jobId`, as in {@link submit}.
@@ -241,7 +252,11 @@ export class Conun {
       const { client, posted } = found;
       const { requireSameWork } = await onDemand();
       await requireSameWork(posted, loaded, inputs, options);
-      return new Job(client, this.#storages, posted);
+      const job = new Job(client, this.#storages, posted);
+      const rest = (options.budget ?? 0n) - job.spec.budget;
+      // The call that posted it may have ended before it had funded the later segments.
+      if (job.spec.programId !== loaded.id && rest > 0n) await this.#startRun(job, rest, signal);
+      return job;
     }
     return this.submit(await this.#prepare(loaded, inputs, options), submitting(options));
   }
@@ -321,14 +336,16 @@ export class Conun {
    * still has on its way is waited for first.
    */
   async resume(
-    job: Pick<PreparedJob, "spec" | "hint">,
+    job: Pick<PreparedJob, "spec" | "hint" | "runBudget">,
     options: { signal?: AbortSignal | undefined } = {},
   ): Promise<Job | undefined> {
     const { chainId, deployment } = this.client;
     const jobId = jobIdOf({ chainId, market: deployment.market, spec: job.spec });
     const { isPosted } = await onDemand();
     if (!(await isPosted(this.client, job.spec, jobId, options.signal))) return undefined;
-    return new Job(this.client, this.#storages, { jobId, ...job });
+    const posted = new Job(this.client, this.#storages, { jobId, ...job });
+    await this.#startRun(posted, job.runBudget, options.signal);
+    return posted;
   }
 
   /** Whether a job is what {@link map} would post for a program and inputs, which are read and hashed for it. */
@@ -339,8 +356,10 @@ export class Conun {
     options: Pick<MapOptions, "seed" | "signal"> = {},
   ): Promise<boolean> {
     const loaded = await this.load(program, options.signal);
-    const { seedingOf } = await onDemand();
-    return job.spec.programId === loaded.id && (await seedingOf(job.spec, loaded, inputs, options)) !== undefined;
+    const { isSameProgram, seedingOf } = await onDemand();
+    return (
+      (await isSameProgram(job.spec, loaded)) && (await seedingOf(job.spec, loaded, inputs, options)) !== undefined
+    );
   }
 
   /**

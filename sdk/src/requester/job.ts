@@ -1,3 +1,4 @@
+import { isResumable, isSuspended } from "@conun/vm";
 import { abortable } from "../abort.ts";
 import type { Client } from "../client/client.ts";
 import { SHALLOW } from "../client/events/depth.ts";
@@ -13,7 +14,7 @@ import type { AssignmentRef } from "../protocol/dispute.ts";
 import { keeperOf } from "../protocol/keeper.ts";
 import type { JobSpec } from "../protocol/market.ts";
 import { hasMembers } from "../protocol/own-chain.ts";
-import { type JobId, ZERO_HASH } from "../protocol/primitives.ts";
+import { type JobId, sameAddress, ZERO_HASH } from "../protocol/primitives.ts";
 import { batchOf } from "../protocol/spec.ts";
 import type { JobState } from "../protocol/state.ts";
 import { nextLook, pollUntilFound, TOGETHER_MS } from "../rpc/poll.ts";
@@ -23,8 +24,9 @@ import { type InputsReader, openInputs } from "../storage/read/inputs.ts";
 import { fetchJobManifest } from "../storage/read/objects.ts";
 import type { Storages } from "../storage/storages.ts";
 import type { TriedTask } from "./plan/measure.ts";
+import type { LongRun, LongRunState } from "./segments/types.ts";
 import { type ClaimOptions, Claims } from "./settle/claims.ts";
-import { type JobReceipt, receiptOf } from "./settle/receipt.ts";
+import { billOf, type JobReceipt, receiptOf } from "./settle/receipt.ts";
 import { closeOnce, refundAll, Settling } from "./settle/settling.ts";
 import type { TrialFollower } from "./submit/early.ts";
 import { payAndFund } from "./submit/pay.ts";
@@ -33,7 +35,7 @@ import type { ChunkOptions, RequestedData } from "./track/data-request.ts";
 import { type Explanation, explainTask } from "./track/explain.ts";
 import { fetchResults } from "./track/fetch-results.ts";
 import { getJobState } from "./track/job-state.ts";
-import { candidatesOf, Places, type TaskResult } from "./track/outputs.ts";
+import { type Candidate, candidatesOf, mayHaveSegments, Places, type TaskResult } from "./track/outputs.ts";
 import { type Progress, progressOf } from "./track/progress.ts";
 import type { RequestedOutputs, RequestOutputsOptions } from "./track/request-outputs.ts";
 import type { FollowedJob } from "./track/results.ts";
@@ -78,11 +80,15 @@ export interface ResultsOptions extends GatherOptions {
   readonly outputs?: boolean | undefined;
   /** With `final: false`, ends once no task is waiting or running, instead of after the challenge windows. */
   readonly untilRevealed?: boolean | undefined;
+  /** Whether this process posts the segments of long tasks where no relay does. True if the signer is the job's requester. */
+  readonly drive?: boolean | undefined;
+  /** Called when the segments of long tasks have moved on. */
+  readonly onSegments?: ((state: LongRunState, run: LongRun) => void) | undefined;
 }
 
 /** What a finished job cost. */
 export interface Settled {
-  /** Wei that left the budget, fees included. */
+  /** Wei that left the budget, fees included. With `refunded`, it counts all segments of long tasks; the receipt counts the first. */
   readonly spent: bigint;
   /** Wei that went back to all payers. */
   readonly refunded: bigint;
@@ -132,6 +138,7 @@ export class Job {
   /** The last ending that was begun: two at once would send the same transactions. */
   #ending: Promise<unknown> = Promise.resolve();
   #state: JobState | undefined;
+  #run: Promise<LongRun | undefined> | undefined;
   /** The last look, and when it began, in milliseconds from any start. */
   #look: { readonly at: number; readonly found: Promise<Look> } | undefined;
   #found: Look | undefined;
@@ -184,6 +191,19 @@ export class Job {
     return getJobState(this.#client, { jobId: this.id, batch, fromBlock: this.#fromBlock, signal });
   }
 
+  /** The run that continues its tasks from their checkpoints; undefined unless it is the first job of one. */
+  async longRun({ signal }: { signal?: AbortSignal | undefined } = {}): Promise<LongRun | undefined> {
+    if (!mayHaveSegments(this.spec)) return undefined;
+    const storages = this.#requireStorages();
+    const parts = { storages, jobOf: (client: Client, posted: Posted) => new Job(client, storages, posted) };
+    this.#run ??= import("./segments/long-run.ts").then(({ openLongRun }) => openLongRun(this, parts));
+    const finding = this.#run;
+    // It may be started later.
+    const forget = (): void => void (this.#run === finding && (this.#run = undefined));
+    finding.then((run) => run ?? forget(), forget);
+    return abortable(finding, signal);
+  }
+
   /** What it is made of, and what its requester calls it. Throws StorageError where nobody serves it. */
   async manifest(options: { signal?: AbortSignal | undefined } = {}): Promise<JobManifest> {
     const { storage, providers } = this.#requireStorages();
@@ -217,21 +237,62 @@ export class Job {
    * Some of each worker's tasks are computed again here, and all of one who has lied. In the place of a wrong result comes the
    * right one, with `check: "corrected"`; if the wrong one was handed out before, its task comes a second time.
    *
-   * @throws ConunError `STORAGE_*` if outputs cannot be had, `NO_MATCH`, `EXECUTE_TIMED_OUT`, `VERIFY_TIMED_OUT`,
+   * A task that saves checkpoints is followed through its segments, and comes once it has ended.
+   *
+   * @throws ConunError `RUN_OUT_OF_BUDGET`, `TASK_CONTINUES`, `SEGMENT_FORGED` for such tasks;
+   * `STORAGE_*` if outputs cannot be had, `NO_MATCH`, `EXECUTE_TIMED_OUT`, `VERIFY_TIMED_OUT`,
    * `TIMED_OUT` by the timeouts given here, `CHAIN_UNAVAILABLE`; the signal's reason.
    */
   async *results(options: ResultsOptions = {}): AsyncGenerator<TaskResult, void, undefined> {
-    const { final = true, check = {}, untilRevealed = false, signal, timeouts = {} } = options;
+    const run = await this.longRun(options);
+    if (run !== undefined) {
+      const { readLongResults } = await import("./on-demand.ts");
+      const { drive = this.#isRequester } = options;
+      return yield* readLongResults(run, (first) => this.#ownResults(first), { ...options, drive });
+    }
+    for await (const result of this.#ownResults(options)) {
+      if (isSuspended(result)) await this.#refuseCheckpoint(result.index, options.signal);
+      yield result;
+    }
+  }
+
+  get #isRequester(): boolean {
+    return sameAddress(this.#client.address, this.spec.requester);
+  }
+
+  /** Throws `TASK_CONTINUES`, unless the exit code of a checkpoint is just the choice of an ordinary program. */
+  async #refuseCheckpoint(task: number, signal: AbortSignal | undefined): Promise<void> {
+    if (!isResumable(await this.program({ signal }))) return;
+    throw (await import("./on-demand.ts")).taskContinues(this.id, task, false);
+  }
+
+  /** A batch's results. Checkpoints are not downloaded where the storage allows it, nor other outputs unless they are wanted. */
+  async #fetch(
+    candidate: Candidate,
+    hints: readonly string[],
+    wanted: boolean,
+    signal: AbortSignal = new AbortController().signal,
+  ): Promise<readonly TaskResult[]> {
     const storages = this.#requireStorages();
-    const { fetchWithoutOutputs, readResults, runtimeOf } = await import("./on-demand.ts");
+    if (!wanted || mayHaveSegments(this.spec)) {
+      const { fetchWithoutOutputs } = await import("./on-demand.ts");
+      const described = await fetchWithoutOutputs(candidate, hints, storages.storage, signal);
+      const isCheckpoint = async () => described?.every(isSuspended) && (await this.longRun({ signal })) !== undefined;
+      if (described !== undefined && (!wanted || (await isCheckpoint()))) return described;
+    }
+    return fetchResults(this.spec, candidate, hints, storages, signal);
+  }
+
+  /** The results of this job alone, in which a checkpoint is a result like others. */
+  async *#ownResults(options: ResultsOptions): AsyncGenerator<TaskResult, void, undefined> {
+    const { final = true, check = {}, untilRevealed = false, signal, timeouts = {} } = options;
+    this.#requireStorages();
+    const { readResults, runtimeOf } = await import("./on-demand.ts");
     const { id, spec } = this;
     const job: FollowedJob = {
       ...{ id, spec, source: this.#source(), runtime: runtimeOf(this.#client) },
       looks: (either) => this.#follow({ ...options, signal: either }, true),
-      fetch: async (candidate, hints, either) =>
-        (options.outputs === false
-          ? await fetchWithoutOutputs(candidate, hints, storages.storage, either)
-          : undefined) ?? fetchResults(spec, candidate, hints, storages, either),
+      fetch: (candidate, hints, either) => this.#fetch(candidate, hints, options.outputs !== false, either),
     };
     const checking = check && {
       ...check,
@@ -245,7 +306,8 @@ export class Job {
    * The results of one batch, checked as those of {@link results}, for whoever looks at some of very many. They are `final`
    * once the batch is settled; undefined while nothing is revealed, and where it ended without a result.
    *
-   * @throws ConunError `ARGUMENT_INVALID` beyond the job, `STORAGE_*` if its outputs cannot be had, `CHAIN_UNAVAILABLE`.
+   * @throws ConunError `ARGUMENT_INVALID` beyond the job, `STORAGE_*` if its outputs cannot be had, `CHAIN_UNAVAILABLE`;
+   * `TASK_CONTINUES` while one of its tasks goes on from a checkpoint.
    *
    * @example const [first] = (await job.resultsOf(0n)) ?? [];
    */
@@ -253,18 +315,34 @@ export class Job {
     batch: bigint,
     options: { signal?: AbortSignal | undefined } = {},
   ): Promise<readonly TaskResult[] | undefined> {
+    const { signal } = options;
+    const published = await this.#published(batch, signal);
+    const results = published && (await this.#fetch(...published, true, signal));
+    const ending = async (first: TaskResult): Promise<TaskResult> => {
+      if (!isSuspended(first)) return first;
+      const run = await this.longRun(options);
+      if (run === undefined) return this.#refuseCheckpoint(first.index, signal).then(() => first);
+      return (await import("./on-demand.ts")).lastResult(run, first.index, signal);
+    };
+    return results?.some(isSuspended) ? Promise.all(results.map(ending)) : results;
+  }
+
+  /** The root of a batch that is accepted or leads, and where its outputs are said to be. */
+  async #published(
+    batch: bigint,
+    signal: AbortSignal | undefined,
+  ): Promise<[candidate: Candidate, hints: readonly string[]] | undefined> {
     this.#requireTask(Number(batch) * this.spec.batchSize);
-    const storages = this.#requireStorages();
+    this.#requireStorages();
     const isSettled = this.#state?.batches.get(batch)?.status === "settled"; // which ends it
     const known = isSettled ? this.#state : undefined;
-    const { batches, ...state } = known ?? (await this.#stateOf(batch, options.signal));
+    const { batches, ...state } = known ?? (await this.#stateOf(batch, signal));
     const found = batches.get(batch);
     const only = new Map(found && [[batch, found]]);
     const [candidate] = candidatesOf({ ...state, batches: only }, false);
     if (candidate === undefined) return undefined;
     const events = state.timeline.filter((event) => "batch" in event && event.batch === batch);
-    const hints = new Places(events).of(batch, candidate.root);
-    return fetchResults(this.spec, candidate, hints, storages, options.signal);
+    return [candidate, new Places(events).of(batch, candidate.root)];
   }
 
   /**
@@ -281,16 +359,21 @@ export class Job {
     for (let i = 0; i < tasks && missing.length < LISTED; i++) if (results[i] === undefined) missing.push(i);
     if (missing.length === 0) return results;
     const found = results.filter((result) => result !== undefined);
-    const state = await this.state(options);
-    throw await unsolvedError(this.#client, state, tasks - found.length, { missing, results: found });
+    throw await this.#unsolved(tasks - found.length, { missing, results: found }, options.signal);
   }
 
   /** Why so many tasks have no result although the job is over, as the error that {@link gather} throws. */
   async unsolved(missing: number, options: { signal?: AbortSignal | undefined } = {}): Promise<ConunError> {
-    return unsolvedError(this.#client, await this.state(options), missing);
+    return this.#unsolved(missing, {}, options.signal);
   }
 
-  /** How far it is, now and whenever that changes; ends when it is done. Throws as {@link results}. */
+  async #unsolved(count: number, details: Record<string, unknown>, signal?: AbortSignal): Promise<ConunError> {
+    const segments = await (await this.longRun({ signal }))?.state({ signal });
+    const stopped = segments && (await import("./on-demand.ts")).stoppedRun(this.id, segments, details);
+    return stopped ?? unsolvedError(this.#client, await this.state({ signal }), count, details);
+  }
+
+  /** How far this job alone is, now and whenever that changes; ends when it is done. Throws as {@link results}. */
   async *progress(options: WaitOptions = {}): AsyncGenerator<Progress, void, undefined> {
     let last = "";
     for await (const { progress } of this.#follow(options)) {
@@ -318,6 +401,7 @@ export class Job {
    * Waits until no further result can come, moving on what can move, then closes the job and has all payers refunded. What
    * is left of a job that was posted out of the requester's prepaid balance goes back there. Workers whose outputs are with the
    * job's keeper, and who brought no receipt, are paid with it. The account's pledges are opened as by {@link claimRewards}.
+   * Long tasks are waited for until they have ended, or their run is paused.
    *
    * @throws ConunError as {@link results}, and what sending transactions throws.
    */
@@ -335,7 +419,10 @@ export class Job {
     const state = await this.#end(write);
     await claims.moveOn(state);
     const receipt = receiptOf(this.#client, state);
-    return { spent: receipt.spent, refunded: receipt.refunded, receipt };
+    const run = await this.longRun(write);
+    const waiting = { timeouts, signal: write.signal, drive: this.#isRequester };
+    if (run !== undefined) await (await import("./on-demand.ts")).runEnded(run, waiting);
+    return billOf(receipt, run, write.signal);
   }
 
   /**
@@ -390,15 +477,26 @@ export class Job {
 
   /**
    * Closes the job at once: nothing more is claimed, and what is not reserved goes back. Batches that are claimed run on.
+   * The run of its long tasks is cancelled with it.
    * The account's pledges are opened as by {@link claimRewards}.
    *
    * @throws ConunError ContractError `PostingStillOpen` unless the client's account is the requester.
    */
   async cancel(options: ClaimOptions = {}): Promise<Cancelled> {
+    const { signal } = options;
+    const run = this.#isRequester ? await this.longRun(options) : undefined;
+    const { returned = 0n } = (await run?.cancel({ signal, wait: false })) ?? {};
     const state = await this.#end(options);
     await new Claims(this.#client, options).moveOn(state);
-    const { claimed, committed, revealed } = progressOf(state, await chainTime(this.#client));
-    return { refunded: receiptOf(this.#client, state).refunded, running: claimed + committed + revealed };
+    const now = await chainTime(this.#client);
+    // The run's jobs are listed by its storage, which a cancellation must not depend on.
+    const later = (await run?.state({ signal }).catch(() => undefined))?.jobs.slice(1) ?? [];
+    const states = [state, ...(await Promise.all(later.map((job) => job.state({ signal }))))];
+    const running = states.map((one) => progressOf(one, now)).map((one) => one.claimed + one.committed + one.revealed);
+    return {
+      refunded: receiptOf(this.#client, state).refunded + returned,
+      running: running.reduce((all, some) => all + some),
+    };
   }
 
   /**
@@ -441,8 +539,9 @@ export class Job {
    */
   async recheck(task: number, options: RecheckOptions = {}): Promise<Recheck | undefined> {
     this.#requireTask(task);
-    const published = await this.resultsOf(batchOf(this.spec, task), options);
-    if (published === undefined) return undefined;
+    const place = await this.#published(batchOf(this.spec, task), options.signal);
+    if (place === undefined) return undefined;
+    const published = await fetchResults(this.spec, ...place, this.#requireStorages(), options.signal);
     const { recheckTask } = await import("./on-demand.ts");
     return recheckTask(this.#source(), this.id, published, task, options);
   }

@@ -4,6 +4,7 @@
  */
 
 export { estimateJob } from "./plan/estimate.ts";
+export { isSameProgram } from "./plan/segments.ts";
 export { bringReceipts } from "./settle/receipts.ts";
 export { TrialFollower } from "./submit/early.ts";
 export { findBySalt, isPosted, requireSameWork, saltOf, seedingOf } from "./submit/key.ts";
@@ -12,7 +13,9 @@ export { requireReachable } from "./submit/reach.ts";
 export { requestData } from "./track/data-request.ts";
 export { deliveredOutputs } from "./track/delivered-outputs.ts";
 export { fetchWithoutOutputs } from "./track/fetch-leaves.ts";
+export { lastResult, readLongResults, runEnded } from "./track/long-results.ts";
 export { readResults } from "./track/results.ts";
+export { stoppedRun, taskContinues } from "./track/segment-errors.ts";
 export { challengeResults } from "./verify/challenge.ts";
 export { challengerOf } from "./verify/challenger.ts";
 export { contestable } from "./verify/contest.ts";

@@ -54,6 +54,14 @@ export interface TimeoutOptions {
   readonly verify?: number | undefined;
 }
 
+/** The length of a segment, in one of two units. By default about two minutes. */
+export interface CheckpointOptions {
+  /** At the measured speed. */
+  readonly seconds?: number | undefined;
+  /** Raised to what saving and loading a checkpoint need. */
+  readonly steps?: bigint | undefined;
+}
+
 /** How a job is to be run. */
 export interface JobOptions {
   /** Wei of CON that the job may cost at most, fees included. All of it is escrowed; what is not spent comes back. */
@@ -83,6 +91,13 @@ export interface JobOptions {
    * what is left of the budget. True, unless `limits.steps` or a `callback` is given, or a project pays.
    */
   readonly repost?: boolean | undefined;
+  /**
+   * With a `budget`, tasks of an optimistic job that outlast a trial of about 5 s run in segments, each of which ends with a
+   * checkpoint. False turns that off. With a length, a job that needs checkpoints and cannot have them is refused.
+   */
+  readonly checkpoints?: CheckpointOptions | false | undefined;
+  /** Called with the reason if long tasks cannot have checkpoints. They are then measured to their end. */
+  readonly onCheckpointsRefused?: ((reason: Error) => void) | undefined;
   /** Called when tasks are posted again, or cannot be. */
   readonly onRepost?: ((repost: Repost) => void) | undefined;
   /** Gives wei of CON for a repost, up to what is wished, in addition to the budget. A pipeline lends its own this way. */

@@ -2,6 +2,7 @@ import type { CSSProperties, JSX } from "preact";
 import { numberOf } from "../../core/format.ts";
 import type { Output } from "../../core/outputs.ts";
 import type { Table } from "../../core/table.ts";
+import type { Delay } from "../../data/job-results.ts";
 import { jobWords as t } from "../../text/job.ts";
 import { endingOf } from "./ending.ts";
 import { faceOf, Picture } from "./picture.tsx";
@@ -14,7 +15,7 @@ export interface Slot {
   /** Undefined while it is on its way. */
   readonly output: Output | undefined;
   /** Whether it was asked for and did not come. */
-  readonly isLate: boolean;
+  readonly delay: Delay | undefined;
   readonly isSuspect: boolean;
 }
 
@@ -67,7 +68,7 @@ function Pictures({ slots, open, pieces }: GalleryProps): JSX.Element {
       class={pieces === undefined ? "pictures" : "pictures joined"}
       style={pieces && { "--columns": pieces.columns, "--rows": pieces.rows }}
     >
-      {slots.map(({ task, output, isLate, isSuspect }) => {
+      {slots.map(({ task, output, delay, isSuspect }) => {
         const face = output && faceOf(output);
         return (
           <li key={task} style={pieces && placeOf(task, pieces)}>
@@ -76,7 +77,7 @@ function Pictures({ slots, open, pieces }: GalleryProps): JSX.Element {
                 {face?.kind === "picture" ? (
                   <Picture bytes={face.bytes} type={face.type} label={t.pictureOf(numberOf(task))} />
                 ) : (
-                  <small>{output === undefined ? (isLate ? "…" : t.onItsWay) : summaryOf(output)}</small>
+                  <small>{output === undefined ? (delay ? "…" : t.onItsWay) : summaryOf(output)}</small>
                 )}
               </span>
               <span>
@@ -124,13 +125,13 @@ function Lines({ slots, open }: GalleryProps): JSX.Element {
         </tr>
       </thead>
       <tbody>
-        {slots.map(({ task, output, isLate, isSuspect }) => (
+        {slots.map(({ task, output, delay, isSuspect }) => (
           <tr key={task}>
             <td class="number">{numberOf(task)}</td>
             {isAsked ? <td>{firstLine(output?.asked ?? "")}</td> : null}
             <td>
               {output === undefined ? (
-                <small>{isLate ? t.notHere : t.onItsWay}</small>
+                <small>{t[delay ?? "onItsWay"]}</small>
               ) : (
                 <button type="button" class="line" onClick={() => open(task)}>
                   {summaryOf(output)}

@@ -9,7 +9,7 @@ import { isFinished, type Situation } from "../../core/job.ts";
 import { readyOf } from "../../core/ready.ts";
 import type { Suspects } from "../../core/suspects.ts";
 import { useColumns } from "../../data/job-pieces.ts";
-import { useOutputs } from "../../data/job-results.ts";
+import { delayOf, useOutputs } from "../../data/job-results.ts";
 import { Loading } from "../../parts/answer.tsx";
 import { common } from "../../text/common.ts";
 import { findingWords } from "../../text/findings.ts";
@@ -48,12 +48,11 @@ export function Results({ job, states, situation, findings, suspects, open }: Re
   const slots = tasks.map(({ task, batch }): Slot => {
     const isSuspect = suspects.tasks.has(task);
     const found = known.get(batch);
-    if (found === undefined || "error" in found)
-      return { task, output: undefined, isLate: found !== undefined, isSuspect };
+    if (found === undefined || "error" in found) return { task, output: undefined, delay: delayOf(found), isSuspect };
     const output = found.outputs.find((one) => one.task === task);
-    return { task, output: output && rightOf(output, findings), isLate: false, isSuspect };
+    return { task, output: output && rightOf(output, findings), delay: undefined, isSuspect };
   });
-  const isComing = slots.every(({ output, isLate }) => output === undefined && !isLate);
+  const isComing = slots.every(({ output, delay }) => output === undefined && !delay);
   const isText = slots.some(({ output }) => output?.printed !== undefined && "text" in output.printed);
   const text = (n: number): string => wholeNumber(n, language.value);
   if (ready.count === 0 && isFinished(situation)) return null;

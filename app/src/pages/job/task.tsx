@@ -7,7 +7,7 @@ import { numberOf } from "../../core/format.ts";
 import type { Output } from "../../core/outputs.ts";
 import { isReady } from "../../core/ready.ts";
 import { SUSPECT_SUFFIX, type Suspects } from "../../core/suspects.ts";
-import { useOutputs } from "../../data/job-results.ts";
+import { type Delay, delayOf, useOutputs } from "../../data/job-results.ts";
 import { recallPosted } from "../../data/posted.ts";
 import { Loading } from "../../parts/answer.tsx";
 import { Cell } from "../../parts/cells.tsx";
@@ -83,7 +83,7 @@ export function TaskDialog({ job, states, findings, lies, suspects, task, open, 
               findings={findings}
               output={output && rightOf(output, findings)}
               isSuspect={isSuspect}
-              isLate={known !== undefined && "error" in known}
+              delay={delayOf(known)}
             />
           ) : (
             <p class="note">{t.noResults}</p>
@@ -108,12 +108,12 @@ interface GivenProps {
   readonly job: JobView;
   readonly output: Output | undefined;
   readonly findings: Findings;
-  readonly isLate: boolean;
+  readonly delay: Delay | undefined;
   readonly isSuspect: boolean;
 }
 
-function Given({ job, output, findings, isLate, isSuspect }: GivenProps): JSX.Element {
-  if (output === undefined) return isLate ? <p class="note">{t.notHere}</p> : <Loading lines={8} />;
+function Given({ job, output, findings, delay, isSuspect }: GivenProps): JSX.Element {
+  if (output === undefined) return delay ? <p class="note">{t[delay]}</p> : <Loading lines={8} />;
   const suffix = isSuspect ? SUSPECT_SUFFIX : "";
   const isReposted = findings.reposted.has(output.task);
   const isReplaced = !isReposted && findings.corrected.has(output.task);

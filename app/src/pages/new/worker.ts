@@ -115,6 +115,7 @@ async function fulfil(wish: DraftWish): Promise<Done> {
       ...options,
       // What a project pays is no budget of the job's own, and pays no fees.
       budget: draft.project === undefined ? options.budget : 0n,
+      checkpoints: false,
       taskCount: seen.count,
       repost: false,
       onMeasuring: ({ mostSteps, isOver }) => tell(isOver ? { news: "running" } : { news: "long", mostSteps }),
@@ -144,6 +145,7 @@ async function store(
   const progress = (): void => tell({ news: "storing", bytes: Math.min(of, first + rest), of });
   const { spec, hint } = await conun.prepare(program, tasksOf(draft.inputs), {
     ...optionsOf(draft),
+    checkpoints: false, // the page posts with its own steps, and funds no run
     ...{
       name: draft.title || draft.program.name,
       mediaType,

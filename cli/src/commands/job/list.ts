@@ -1,12 +1,13 @@
 import { describeSource, roughCon, withoutCursor } from "@conun/cli-kit";
-import { address, type Client, getJobSpec, type PastJob, type PastJobs, type Provenance } from "@conun/sdk";
+import type { Conun } from "@conun/sdk";
+import { address, type PastJob, type PastJobs, type Provenance } from "@conun/sdk";
 import { connect } from "../../connect.ts";
 import type { Context } from "../../globals.ts";
 import { type Columns, table, timeText } from "../../output/output.ts";
 import { ownAddress } from "../wallet.ts";
 import { shortId } from "./job-id.ts";
 import { readRecord } from "./record/record.ts";
-import { type Standing, standingOf } from "./track/standing.ts";
+import { type Standing, standingOf, standingOfRun } from "./track/standing.ts";
 
 /** A job with what its program is called: its file where it was posted from here, else the beginning of its id. */
 export interface ListedJob extends PastJob {
@@ -25,10 +26,11 @@ export async function listCommand(
   const requester =
     options.all === true ? undefined : address(options.requester ?? (await ownAddress(context)), "requester");
   const told = await conun.history.jobs({ requester, first: options.limit, signal });
-  const jobs = await listed(conun.client, told, signal);
-  for (const { client, history } of (await conun.earlier()).toReversed()) {
+  const jobs = await listed(conun, told, signal);
+  for (const earlier of (await conun.earlier()).toReversed()) {
     const first = options.limit - jobs.length;
-    if (first > 0) jobs.push(...(await listed(client, await history.jobs({ requester, first, signal }), signal)));
+    if (first > 0)
+      jobs.push(...(await listed(earlier, await earlier.history.jobs({ requester, first, signal }), signal)));
   }
   signal.throwIfAborted();
   const older = jobs.length < options.limit ? "" : "\nOlder jobs are omitted; raise --limit to list more.";
@@ -43,21 +45,25 @@ export async function listCommand(
   );
 }
 
-function listed(client: Client, { jobs, time }: PastJobs & Provenance, signal: AbortSignal): Promise<ListedJob[]> {
+function listed(conun: Conun, { jobs, time }: PastJobs & Provenance, signal: AbortSignal): Promise<ListedJob[]> {
   return Promise.all(
     jobs.map(async (job) => {
-      const state = await standingOf(client, job, time, signal).catch(() => undefined);
-      return { ...job, program: await programOf(client, job, signal), state };
+      const unknown = () => undefined;
+      const name = (await readRecord(job.id).catch(unknown))?.program;
+      // The list is worth having where the node no longer tells of so old a block.
+      const attach = () => conun.attach(job.id, { fromBlock: job.block, signal }).catch(unknown);
+      const posted = name === undefined || job.batches === job.tasks ? await attach() : undefined;
+      const program = name ?? posted?.spec.programId.slice(0, 10);
+      const standing = async (): Promise<Partial<ListedJob>> => {
+        const run = await posted?.longRun({ signal });
+        if (run === undefined) return { state: await standingOf(conun.client, job, time, signal) };
+        const [state, returned] = await Promise.all([run.state({ signal }), run.returned({ signal })]);
+        const { spent, left } = state;
+        return { state: standingOfRun(state), spent, funded: job.funded + spent - job.spent + left + returned };
+      };
+      return { ...job, program, state: undefined, ...(await standing().catch(unknown)) };
     }),
   );
-}
-
-async function programOf(client: Client, { id, block }: PastJob, signal: AbortSignal): Promise<string | undefined> {
-  const name = (await readRecord(id).catch(() => undefined))?.program;
-  if (name !== undefined) return name;
-  // The list is worth having where the node no longer tells of so old a block.
-  const posted = await getJobSpec(client, { jobId: id, fromBlock: block, signal }).catch(() => undefined);
-  return posted?.spec.programId.slice(0, 10);
 }
 
 /** Columns of a terminal that the list takes at most. */

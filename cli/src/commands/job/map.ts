@@ -14,6 +14,7 @@ import { estimateOptions, type JobOptions, type WaitingOptions } from "./options
 import { agreeOnBudget, estimateTold, withoutOutputs } from "./plan/budget.ts";
 import { describeEstimate } from "./plan/confirm.ts";
 import { NOT_POSTED, type OwnResult, ownName, writeOwn } from "./plan/done-here.ts";
+import { longPlan } from "./plan/long-plan.ts";
 import { readerOf } from "./plan/plan-lines.ts";
 import { loadTold } from "./plan/preparing.ts";
 import { type Formed, findRowForm } from "./plan/row-form.ts";
@@ -179,6 +180,7 @@ export async function estimateCommand(
     });
     const paid = "unknown" in prices ? prices : withoutCursor(prices);
     const value = { ok: true, ...withoutOutputs(estimate), prices: paid };
-    context.out.result(value, describeEstimate(estimate, conun.client, readerOf(context), prices));
+    const long = await longPlan(context, conun, estimate, estimate.spec.budget);
+    context.out.result(value, describeEstimate(estimate, conun.client, readerOf(context), prices, long));
   });
 }

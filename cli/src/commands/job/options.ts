@@ -60,6 +60,20 @@ export function addJobOptions(command: Command): Command {
       whole(1, 86_400),
     )
     .option(
+      "--segment-seconds <n>",
+      "time between the checkpoints of long tasks; needs --budget (default: about 120)",
+      whole(1, 1800),
+    )
+    .addOption(
+      new Option("--segment-steps <n>", "like --segment-seconds, in steps").argParser(big).conflicts("segmentSeconds"),
+    )
+    .addOption(
+      new Option(
+        "--no-checkpoints",
+        "run each task in one piece, of at most 2^40 steps, even if it is long and there is a --budget",
+      ).conflicts(["segmentSeconds", "segmentSteps"]),
+    )
+    .option(
       "--match-timeout <seconds>",
       "time after which workers can no longer claim batches (default: one day)",
       whole(1, 30 * 86_400),
@@ -103,11 +117,14 @@ export interface JobOptions
   readonly taskFee?: bigint;
   readonly stepPrice?: bigint;
   readonly steps?: bigint;
+  readonly checkpoints?: boolean;
+  readonly segmentSteps?: bigint;
   /** MiB, as `maxOutput`. */
   readonly memory?: number;
   readonly maxOutput?: number;
   /** Times in seconds. */
   readonly seconds?: number;
+  readonly segmentSeconds?: number;
   readonly window?: number;
   readonly matchTimeout?: number;
   readonly executeTimeout?: number;
@@ -163,6 +180,7 @@ export function estimateOptions(options: JobOptions): EstimateOptions {
   const { budget, replicas, retries, batchSize, bond, auditRate, key, name, onNoQuorum, prepaid, project } = options;
   const { taskFee, stepPrice, steps, seconds, memory, maxOutput } = options;
   const { matchTimeout: match, executeTimeout: execute, window: verify } = options;
+  const segment = { seconds: options.segmentSeconds, steps: options.segmentSteps };
   // What an interrupted command had begun is found by these options in this order.
   const chosen: EstimateOptions = {
     ...{ budget, resolver: options.votes ? "votes" : options.resolver, replicas, retries, batchSize, bond, auditRate },
@@ -172,6 +190,8 @@ export function estimateOptions(options: JobOptions): EstimateOptions {
     timeouts: { match, execute, verify },
     ...(options.keeper === false && { keeper: false }),
     ...(options.seed !== undefined && { seed: options.seed }),
+    ...((segment.seconds ?? segment.steps) !== undefined && { checkpoints: segment }),
+    ...(options.checkpoints === false && { checkpoints: false as const }),
   };
   // A retry may have another program, so its speed is measured anew.
   return options.like === undefined ? chosen : { ...sameSettings(options.like, chosen), price: { taskFee, stepPrice } };

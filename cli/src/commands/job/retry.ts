@@ -3,7 +3,7 @@ import { resolve } from "node:path";
 import type { Job, TaskInput } from "@conun/sdk";
 import { sameTasks } from "@conun/sdk/node";
 import { ChunkPlan } from "@conun/sdk/storage";
-import { parseInputRegion } from "@conun/vm";
+import { parseInputRegion, withoutCheckpoints } from "@conun/vm";
 import { connect } from "../../connect.ts";
 import { cliError } from "../../errors.ts";
 import type { Context } from "../../globals.ts";
@@ -51,7 +51,8 @@ export async function retryCommand(
     const which =
       given === undefined ? ", with the original program; to use a fixed one, give it after the job id" : "";
     context.out.note(`posting ${tasks.length} of ${count(Number(job.spec.taskCount), "task")} again${which}`);
-    const source = given ?? (await doing(context.out, "fetching the program", false, () => job.program({ signal })));
+    const original = async (): Promise<Uint8Array> => withoutCheckpoints(await job.program({ signal }));
+    const source = given ?? (await doing(context.out, "fetching the program", false, original));
     const program = await loadTold(context, conun, source);
     const inputs = await inputsOf(job, tasks, signal);
     const order = { program, inputs, options: posting, out: undefined };

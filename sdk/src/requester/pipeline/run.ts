@@ -205,7 +205,8 @@ export class PipelineRun {
 
   #map({ program }: PlacedStep, read: () => TaskInputs, options: JobOptions): Promise<Job> {
     const { conun, options: own } = this.#parts;
-    return conun.map(program, read(), { ...options, repost: false, prepaid: own.prepaid, signal: this.#signal });
+    const plain = { repost: false, checkpoints: false } as const;
+    return conun.map(program, read(), { ...options, ...plain, prepaid: own.prepaid, signal: this.#signal });
   }
 
   /** Posts a job with as much of the purse as lets all its batches run at once. */

@@ -27,7 +27,10 @@ export async function outputSource(
   const { group = 1, signal, onLeftOut } = joining;
   checkGroup(group);
   await Promise.all(jobs.map((job) => job.wait({ signal })));
-  const stored = jobs.some(isCorrected) ? undefined : await StoredOutputs.find(jobs, storages, group, signal);
+  // The stored outputs of a run's first job are checkpoints.
+  const runs = await Promise.all(jobs.map((job) => job.longRun({ signal })));
+  const isIndirect = jobs.some(isCorrected) || runs.some((run) => run !== undefined);
+  const stored = isIndirect ? undefined : await StoredOutputs.find(jobs, storages, group, signal);
   if (stored === undefined) return { read: () => joinOutputs(jobs, joining) };
   for (const tasks of stored.leftOut) onLeftOut?.(tasks);
   if (stored.count === 0) throw nothingLeft(jobs);

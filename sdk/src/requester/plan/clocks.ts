@@ -63,6 +63,7 @@ export function planBackupDelay(
   { minWindow }: ChainParameters,
 ): number {
   const blocks = Math.min(FEW_BLOCKS.most, Math.max(FEW_BLOCKS.least, minWindow / 10));
+  if (measured?.segments !== undefined) return Math.ceil(BACKUP.factor * measured.segments.seconds + blocks);
   if (measured === undefined || measured.cut) return Math.ceil(BACKUP.unknownSeconds + blocks);
   const seconds = (tasks * Number(measured.meanSteps)) / (speed ?? Number(ORDINARY_STEPS));
   return Math.ceil(BACKUP.factor * seconds + blocks);

@@ -34,13 +34,23 @@ export function affordsEarly(
   chain: ChainView,
   funds: bigint,
 ): boolean {
-  const work = { programId: ZERO_HASH, tasksRoot: ZERO_HASH, manifestDigest: ZERO_HASH, taskCount, measured };
-  const spec = planJob(options, work, chain, { requester: NOBODY, salt: ZERO_HASH });
+  const { spec, tiedUp } = reservedByAll(options, taskCount, measured, chain);
   if (spec.maxStepPrice > AMPLE_PRICE) return false;
-  const { tiedUp } = estimateCost(spec, measured, chain.terms);
   const isAffordable = tiedUp <= (options.budget ?? funds / FUNDS_PARTS);
   if (!isAffordable) options.onTrialAwaited?.(tiedUp);
   return isAffordable;
+}
+
+/** The job that lower bounds lead to, and the wei that all its tasks reserve at once. */
+export function reservedByAll(
+  options: EstimateOptions,
+  taskCount: number,
+  measured: Measurement,
+  chain: ChainView,
+): { readonly spec: JobSpec; readonly tiedUp: bigint } {
+  const work = { programId: ZERO_HASH, tasksRoot: ZERO_HASH, manifestDigest: ZERO_HASH, taskCount, measured };
+  const spec = planJob(options, work, chain, { requester: NOBODY, salt: ZERO_HASH });
+  return { spec, tiedUp: estimateCost(spec, measured, chain.terms).tiedUp };
 }
 
 /** Wei of a job's budget that go into escrow before any trial task has succeeded. */

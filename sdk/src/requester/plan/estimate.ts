@@ -5,7 +5,7 @@ import { NOBODY, ZERO_HASH } from "../../protocol/primitives.ts";
 import { batchCount } from "../../protocol/spec.ts";
 import { getWordGas } from "../../transactions/word-gas.ts";
 import type { EstimateOptions } from "../options.ts";
-import { earlyRule, measuringFor, planWork, viewChain } from "../submit/prepare.ts";
+import { earlyRule, measuringFor, plannedProgram, planWork, viewChain } from "../submit/prepare.ts";
 import type { CostEstimate } from "./cost.ts";
 import { peekInputs, type TaskInputs } from "./inputs.ts";
 import { auditRateOf } from "./judge.ts";
@@ -61,7 +61,7 @@ export async function estimateJob(
   const { signal } = options;
   const chain = await viewChain(client, options);
   const { first, all, sizes } = await peekInputs(inputs, MEASURED_TASKS, program.name, options.seed);
-  const measuring = measuringFor(client, program, options);
+  const measuring = measuringFor(client, program, options, chain);
   await measuring.first(first);
   const most = options.taskCount === undefined ? Number.POSITIVE_INFINITY : Math.min(options.taskCount, LOOKED_AT);
   await lookAt(all, most, signal).catch((error: unknown) => {
@@ -71,7 +71,7 @@ export async function estimateJob(
   const taskCount = options.taskCount ?? sizes().count;
   const measured = await measuring.largest(sizes(), earlyRule(client, options, chain, taskCount));
   const work = {
-    programId: program.id,
+    programId: (await plannedProgram(program, measured)).id,
     tasksRoot: ZERO_HASH,
     taskCount: Math.max(1, taskCount),
     manifestDigest: ZERO_HASH,

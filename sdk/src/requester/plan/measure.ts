@@ -22,6 +22,20 @@ export interface Measurement {
   readonly warnings?: readonly string[];
   /** The tasks that still run, if the job is to be posted before they end. `cut` is true then. */
   readonly trial?: Trial;
+  /** How tasks are cut, if one outlasted the trial and the job runs with checkpoints. `cut` is true then. */
+  readonly segments?: Segments;
+}
+
+/** The segments in which long tasks run. Each ends with a checkpoint, from which the next one goes on. */
+export interface Segments {
+  /** The step limit of one. */
+  readonly steps: bigint;
+  /** What these steps take, by the measured speed. */
+  readonly seconds: number;
+  /** Bytes of the first checkpoint. */
+  readonly checkpointBytes: number;
+  /** The output limit, which holds a checkpoint. */
+  readonly outputBytes: number;
 }
 
 /** Local tasks that go on beside a job that is posted early. */

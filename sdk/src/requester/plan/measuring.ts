@@ -1,8 +1,8 @@
-import { inputRegion, type TaskResult, taskSeed, trapName } from "@conun/vm";
+import { inputRegion, isResumable, isSuspended, type TaskResult, taskSeed, trapName } from "@conun/vm";
 import { engineWarnings } from "@conun/vm/pack";
 import { ConunError } from "../../errors/error.ts";
 import { failure } from "../../errors/failure.ts";
-import { max } from "../../protocol/amounts.ts";
+import { max, min } from "../../protocol/amounts.ts";
 import { PROVABLE_STEPS } from "../../protocol/slots.ts";
 import { ownWords } from "../../scripts/places.ts";
 import type { EstimateOptions } from "../options.ts";
@@ -23,7 +23,7 @@ const PROGRESS_MS = 1_000;
 /** What a slice counts as at least, however coarse the clock is. */
 const LEAST_SECONDS = 0.01;
 
-interface Ended extends TaskResult {
+export interface Ended extends TaskResult {
   readonly seconds: number;
   /** Steps that it was allowed. */
   readonly limit: bigint;
@@ -32,6 +32,13 @@ interface Ended extends TaskResult {
 interface Sample extends Ended {
   readonly task: number;
   readonly size: number;
+}
+
+/** Tasks that have outlasted a short trial. */
+export interface Unfinished {
+  readonly tasks: readonly [SizedTask, ...SizedTask[]];
+  /** Lower bounds, without results. */
+  readonly soFar: Measurement;
 }
 
 /**
@@ -50,6 +57,10 @@ export class Measuring {
   /** The tasks that were not cut off at a slice, also after they have ended. */
   readonly #long = new Map<number, Promise<Sample | undefined>>();
   readonly #running = new Set<number>();
+  /** Long tasks that have no result: they still run, or were cut off at the trial's steps. */
+  readonly #unfinished = new Map<number, SizedTask>();
+  readonly #trialSteps: bigint | undefined;
+  #ended: Promise<Measurement | undefined> | undefined;
   /** First tasks that run only if a thread is free for them. */
   #spare: SizedTask[] = [];
   /** The slice of the first long task. */
@@ -59,7 +70,14 @@ export class Measuring {
   #compileMs: number | undefined;
   #endProgress: (() => void) | undefined;
 
-  constructor(program: LoadedProgram, options: EstimateOptions, runtime: TaskRuntime = THREAD_RUNTIME) {
+  /** @param trialSteps Cuts long tasks off, which {@link unfinished} then reports. */
+  constructor(
+    program: LoadedProgram,
+    options: EstimateOptions,
+    runtime: TaskRuntime = THREAD_RUNTIME,
+    trialSteps?: bigint,
+  ) {
+    this.#trialSteps = trialSteps;
     this.#program = program;
     this.#options = options;
     this.#runtime = runtime;
@@ -99,6 +117,43 @@ export class Measuring {
     sizes: InputSizes,
     mayStop?: (soFar: Measurement) => Promise<boolean>,
   ): Promise<Measurement | undefined> {
+    const { ended } = await this.#startAll(sizes);
+    if (mayStop === undefined || this.#running.size === 0 || this.#tasks >= sizes.count) return ended;
+    await this.#computed(ended, PATIENCE_MS);
+    const isMostlyLong = 2 * this.#running.size >= this.#tasks;
+    const soFar = this.#lowerBounds();
+    if (soFar === undefined || !isMostlyLong || soFar.failures?.length) return ended;
+    const early = { ...soFar, trial: this.#trial(ended) };
+    if (!(await mayStop(early)) || this.#running.size === 0) return ended;
+    this.#endProgress?.();
+    return early;
+  }
+
+  /** In place of {@link largest}, which may follow: the tasks that do not end within the trial's steps, or else these seconds. */
+  async unfinished(sizes: InputSizes, seconds: number): Promise<Unfinished | undefined> {
+    const { ended } = await this.#startAll(sizes);
+    await (this.#trialSteps === undefined ? this.#computed(ended, 1000 * seconds) : ended);
+    this.#signal.throwIfAborted();
+    const [first, ...others] = this.#unfinished.values();
+    const soFar = first && this.#lowerBounds();
+    return first && soFar && { tasks: [first, ...others], soFar: { ...soFar, results: [] } };
+  }
+
+  /** Starts tasks with the step limit of a job that is posted meanwhile. */
+  beside(tasks: readonly SizedTask[], steps: bigint, sizes: InputSizes): Trial {
+    for (const task of tasks.slice(0, this.#runtime.threads)) this.#start(task, undefined, steps);
+    this.#endProgress?.();
+    return this.#trial(Promise.all(this.#long.values()).then(() => this.#weighted(sizes)));
+  }
+
+  /** Whether {@link largest} can still give a whole measurement. */
+  get runsToEnd(): boolean {
+    return this.#trialSteps === undefined && !this.#signal.aborted;
+  }
+
+  /** Starts the largest task and the spare ones, once. */
+  async #startAll(sizes: InputSizes): Promise<{ readonly ended: Promise<Measurement | undefined> }> {
+    if (this.#ended !== undefined) return { ended: this.#ended };
     const { largest } = sizes;
     const isTried = ({ index }: SizedTask) => this.#long.has(index) || this.#samples.some(({ task }) => task === index);
     const isWanted = this.#tasks > 0 && !this.#samples.some(isOutOfSteps);
@@ -108,14 +163,13 @@ export class Measuring {
     }
     this.#spare = isWanted ? this.#spare.filter((task) => !isTried(task)) : [];
     this.#fill(this.#runtime.threads);
-    const ended = Promise.all(this.#long.values()).then(() => this.#weighted(sizes));
-    if (mayStop === undefined || this.#running.size === 0 || this.#tasks >= sizes.count) return ended;
-    const sliceMs = 1000 * (this.#slice?.seconds ?? 0);
-    await settledWithin(ended, this.#longBegan + PATIENCE_MS - sliceMs - performance.now());
-    const soFar = this.#lowerBounds(ended);
-    if (soFar === undefined || !(await mayStop(soFar)) || this.#running.size === 0) return ended;
-    this.#endProgress?.();
-    return soFar;
+    this.#ended = Promise.all(this.#long.values()).then(() => this.#weighted(sizes));
+    return { ended: this.#ended };
+  }
+
+  /** Waits until the long tasks have ended, or have computed for so many milliseconds with their slice. */
+  #computed(ended: Promise<unknown>, ms: number): Promise<void> {
+    return settledWithin(ended, this.#longBegan + ms - 1000 * (this.#slice?.seconds ?? 0) - performance.now());
   }
 
   /** Ends the tasks that still run. */
@@ -123,15 +177,15 @@ export class Measuring {
     this.#stopped.abort();
   }
 
-  /** Tasks that have a result or still run. */
+  /** Tasks that have a result or are unfinished. */
   get #tasks(): number {
-    return this.#samples.length + this.#running.size;
+    return this.#samples.length + this.#unfinished.size;
   }
 
   /** Runs a slice of a task. Gives nothing if this machine cannot, or the task is long and was started anew. */
   async #try(task: SizedTask): Promise<Sample | undefined> {
     const started = performance.now();
-    const slice = await this.#run(task, SHORT_STEPS);
+    const slice = await this.run(task, min(SHORT_STEPS, this.#trialSteps ?? SHORT_STEPS));
     this.#compileMs ??= performance.now() - started - 1000 * (slice?.seconds ?? 0);
     const isFinal = slice !== undefined && !(this.#mostSteps > SHORT_STEPS && isOutOfSteps(slice));
     // A page must not stand still for a minute; its workers may.
@@ -149,11 +203,17 @@ export class Measuring {
   }
 
   /** Starts a task's run to its end. @param slice What counts if this machine cannot finish it. */
-  #start(task: SizedTask, slice?: Ended): void {
+  #start(task: SizedTask, slice?: Ended, steps = this.#trialSteps ?? this.#mostSteps): void {
     if (this.#running.size === 0) this.#showProgress(task.index);
     this.#running.add(task.index);
-    const sample = this.#run(task, this.#mostSteps)
-      .then((ended = slice) => ended && this.#keep(task, ended))
+    this.#unfinished.set(task.index, task);
+    const sample = this.run(task, steps)
+      .then(async (ended = slice) => {
+        if (ended !== undefined && isOutOfSteps(ended) && ended.limit === this.#trialSteps) return undefined;
+        const kept = ended && (await this.#keep(task, ended));
+        this.#unfinished.delete(task.index);
+        return kept;
+      })
       .finally(() => {
         this.#running.delete(task.index);
         if (this.#running.size === 0) this.#endProgress?.();
@@ -166,8 +226,8 @@ export class Measuring {
     return max(SHORT_STEPS, stepCeiling(this.#options));
   }
 
-  /** Gives nothing if this machine cannot run the task. */
-  async #run({ index, task }: SizedTask, steps: bigint): Promise<Ended | undefined> {
+  /** Runs a task once, and keeps nothing of it. Gives nothing if this machine cannot run it. */
+  async run({ index, task }: SizedTask, steps: bigint): Promise<Ended | undefined> {
     const { stdin, args = [], seed = taskSeed(index) } = typeof task === "function" ? await task() : task;
     const { pages, outputBytes } = planSpace(this.#options);
     const limits = { steps, pages: Number(pages), outputBytes: Number(outputBytes) };
@@ -175,6 +235,7 @@ export class Measuring {
       program: this.#program.pinned,
       region: inputRegion({ stdin, args, seed }),
       limits,
+      isResumable: isResumable(this.#program.bytes),
       signal: this.#signal,
     };
     const started = performance.now();
@@ -186,7 +247,7 @@ export class Measuring {
     const { kind, code, steps, output, seconds, limit } = ended;
     if (isOutOfSteps(ended) && limit === PROVABLE_STEPS) throw tooLong(index, seconds);
     const result = { kind, code, steps, output, log: await ownWords(ended.log, this.#program.bytes) };
-    this.#options.onTried?.(index, result);
+    if (!isSuspended(result)) this.#options.onTried?.(index, result);
     const sample = { ...result, task: index, size, seconds, limit };
     this.#samples = [...this.#samples, sample].sort((a, b) => a.task - b.task);
     return sample;
@@ -207,13 +268,18 @@ export class Measuring {
     };
   }
 
-  /** What is known while tasks still run; undefined unless these are at least half of all, and none has failed. */
-  #lowerBounds(ended: Promise<Measurement | undefined>): Measurement | undefined {
+  /** What is known while tasks are unfinished. */
+  #lowerBounds(): Measurement | undefined {
     const [slice, known] = [this.#slice, this.#summary(() => 0)];
-    if (slice === undefined || 2 * this.#running.size < this.#tasks || known?.failures?.length) return undefined;
-    const seconds = Math.max(slice.seconds, (performance.now() - this.#longBegan) / 1000);
-    // At the speed of the slice.
-    const steps = BigInt(Math.round((Number(slice.steps) * seconds) / Math.max(slice.seconds, LEAST_SECONDS)));
+    if (slice === undefined) return undefined;
+    const speed = Number(slice.steps) / Math.max(slice.seconds, LEAST_SECONDS);
+    const elapsed = Math.max(slice.seconds, (performance.now() - this.#longBegan) / 1000);
+    const steps = this.#trialSteps ?? BigInt(Math.round(speed * elapsed));
+    const seconds = this.#trialSteps === undefined ? elapsed : Number(steps) / speed;
+    return { ...known, tasks: this.#tasks, maxSteps: steps, meanSteps: steps, seconds, cut: true };
+  }
+
+  #trial(ended: Promise<Measurement | undefined>): Trial {
     const running = [...this.#long].filter(([task]) => this.#running.has(task));
     const trial: Trial = {
       running: new Map(running.map(([task, sample]) => [task, sample.then(triedOf, () => undefined)])),
@@ -224,7 +290,7 @@ export class Measuring {
       stop: () => this.stop(),
     };
     trial.ended.catch(() => undefined); // nobody listens unless the job is posted
-    return { ...known, tasks: this.#tasks, maxSteps: steps, meanSteps: steps, seconds, cut: true, trial };
+    return trial;
   }
 
   /** One input that is far larger than the rest counts for as much as it adds to their mean size. */
@@ -244,7 +310,7 @@ export class Measuring {
     if (samples.length === 0) return undefined;
     const limit = this.#options.limits?.steps ?? stepCeiling(this.#options);
     const failed = samples.filter((one) =>
-      isOutOfSteps(one) ? one.limit >= limit : one.kind === "trapped" || one.code !== 0,
+      isOutOfSteps(one) ? one.limit >= limit : !isSuspended(one) && (one.kind === "trapped" || one.code !== 0),
     );
     const warnings = [...new Set(samples.flatMap(({ log }) => engineWarnings(log)))];
     return {
@@ -253,11 +319,11 @@ export class Measuring {
       maxSteps: samples.reduce((most, { steps }) => max(most, steps), 0n),
       meanSteps: BigInt(Math.round(average(({ steps }) => Number(steps)))),
       seconds: average(({ seconds }) => seconds),
-      cut: samples.some(isOutOfSteps),
+      cut: samples.some((one) => isOutOfSteps(one) || isSuspended(one)),
       failures: failed.map(({ task, kind, code, log }) => {
         return { task, kind, code, trap: kind === "trapped" ? trapName(code) : undefined, log };
       }),
-      results: samples.flatMap((one) => triedOf(one) ?? []),
+      results: samples.flatMap((one) => (isSuspended(one) ? [] : (triedOf(one) ?? []))),
     };
   }
 }

@@ -6,7 +6,7 @@ import type { ChainParameters, JobSpec, TaskLimits, Terms } from "../../protocol
 import { REFERENCE_PRICE } from "../../protocol/network-prices.ts";
 import { type Address, type Hex, NOBODY, ZERO_HASH } from "../../protocol/primitives.ts";
 import { PROVABLE_STEPS } from "../../protocol/slots.ts";
-import { MODEST_STEPS, ordinaryPrice, speedOfPrice } from "../../protocol/speeds.ts";
+import { MODEST_STEPS, ordinaryPrice, speedOfPrice, threadSeconds } from "../../protocol/speeds.ts";
 import { DEFAULT_LIMITS, type EstimateOptions } from "../options.ts";
 import { bestBatchSize, evenBatchSize, LEAST_WORKERS } from "./batching.ts";
 import { isFastChain, measuredSpeed, planBackupDelay, planNotice, planReplaySpeed } from "./clocks.ts";
@@ -29,6 +29,8 @@ const MAX_SLOTS = 16;
 const LEAST_EXECUTE = 300;
 /** Seconds from claim to commit for a task of unknown length. Workers claim it unseen only if its step limit fits. */
 const UNKNOWN_EXECUTE = 1_800;
+/** A worker may be this many times slower on a segment than this machine, or than an ordinary one. */
+const SEGMENT_SLOWDOWN = 4;
 const DAY = 86_400;
 const HOUR = 3_600;
 
@@ -77,7 +79,9 @@ export function planJob(
 ): JobSpec {
   const { replicas = 1, retries = 1, timeouts = {}, project = ZERO_HASH } = options;
   const { measured } = work;
-  const tight = { steps: planSteps(options, work, chain.parameters), ...planSpace(options) };
+  const { segments } = measured ?? {};
+  const space = { ...planSpace(options), ...(segments && { outputBytes: BigInt(segments.outputBytes) }) };
+  const tight = { steps: planSteps(options, work, chain.parameters), ...space };
   const resolver = planResolver(options.resolver, chain.resolver, tight);
   const provable = resolver !== NOBODY;
   // Version 2 changes nothing for quorum jobs, and research grants pay only for the windows of version 1.
@@ -118,7 +122,8 @@ export function planJob(
     return budget === undefined || reservedBy(min(taskCount, atOnce * size), size, limits, cost) <= budget;
   };
   const batchSize =
-    options.batchSize ?? (measured?.trial ? 1 : evenBatchSize(heldBatchSize(bestBatchSize(batching), holds), batching));
+    options.batchSize ??
+    (measured?.trial || segments ? 1 : evenBatchSize(heldBatchSize(bestBatchSize(batching), holds), batching));
   if (!Number.isInteger(batchSize) || batchSize < 1)
     throw failure("ARGUMENT_INVALID", `batchSize: ${batchSize} is not a number from 1.`);
   const shapeAt = ({ taskFee, stepPrice }: Prices) => ({
@@ -206,6 +211,7 @@ export const stepCeiling = ({ limits: { seconds } = {} }: EstimateOptions): bigi
  */
 function planSteps(options: EstimateOptions, { measured, taskCount }: WorkView, parameters: ChainParameters): bigint {
   if (options.limits?.steps !== undefined) return options.limits.steps;
+  if (measured?.segments !== undefined) return measured.segments.steps;
   if (measured?.trial !== undefined) return stepCeiling(options);
   // Not the ceiling: window and stake grow with the limit.
   const usual = stepsIn(options.limits?.seconds ?? DEFAULT_LIMITS.seconds);
@@ -265,6 +271,10 @@ function planBond(
 }
 
 function planExecute(batchSize: number, measured: Measurement | undefined): number {
+  if (measured?.segments !== undefined) {
+    const { seconds, steps } = measured.segments;
+    return LEAST_EXECUTE + Math.ceil(SEGMENT_SLOWDOWN * Math.max(seconds, threadSeconds(steps)));
+  }
   if (measured?.trial !== undefined) return UNKNOWN_EXECUTE;
   const steps = (measured?.maxSteps ?? 0n) * BigInt(batchSize);
   return Math.max(LEAST_EXECUTE, Number((4n * steps) / MODEST_STEPS));

@@ -72,7 +72,8 @@ export function quoteFor(options: EstimateOptions, measured: Measurement | undef
     throw failure("ARGUMENT_INVALID", `price.stepsPerSecond: ${named} is not a number above 0.`);
   }
   if (!followsMeasurement(options) || measured?.speed === undefined) return { ...quote, speed: named };
-  return { ...quote, speed: Math.max(measured.speed, measured.trial === undefined ? 0 : LEAST_EARLY_SPEED) };
+  const isAtHighestLimit = measured.trial !== undefined && measured.segments === undefined;
+  return { ...quote, speed: Math.max(measured.speed, isAtHighestLimit ? LEAST_EARLY_SPEED : 0) };
 }
 
 const stepPriceOf = ({ stepPrice, speed }: Quote): bigint =>

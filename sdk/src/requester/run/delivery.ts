@@ -1,6 +1,8 @@
+import { ConunError } from "../../errors/error.ts";
 import type { Address, JobId, ResultRoot } from "../../protocol/primitives.ts";
 import type { BatchState } from "../../protocol/state.ts";
-import type { Job, WaitOptions } from "../job.ts";
+import type { Job, ResultsOptions } from "../job.ts";
+import type { LongRunState } from "../segments/types.ts";
 import type { CheckOptions, CheckProgress, WrongResult } from "../verify/options.ts";
 import type { RunNews, RunOptions, RunPolicy, RunRecord } from "./types.ts";
 
@@ -17,6 +19,8 @@ export class Delivery {
   /** The jobs that have run some of its tasks again, because they ran out of steps. */
   readonly reposts = new Set<JobId>();
   checks: CheckProgress | undefined;
+  /** The run of the job's tasks, if they have checkpoints. */
+  segments: { readonly state: LongRunState; readonly isRelayed: boolean } | undefined;
   readonly #job: Job;
   readonly #options: DeliveryOptions;
   readonly #challenge: (results: readonly WrongResult[]) => void;
@@ -41,13 +45,24 @@ export class Delivery {
   }
 
   /** Delivers results until no further one can come. @param defaults For what the policy's `check` leaves out. */
-  async read(waiting: WaitOptions, defaults: CheckOptions): Promise<void> {
+  async read(waiting: ResultsOptions, defaults: CheckOptions): Promise<void> {
+    await this.#read(waiting, defaults).catch((error: unknown) => {
+      // Its tasks are missing like others, and `Job.unsolved` says why.
+      if (!(error instanceof ConunError && error.code === "RUN_OUT_OF_BUDGET")) throw error;
+    });
+  }
+
+  async #read(waiting: ResultsOptions, defaults: CheckOptions): Promise<void> {
     const { policy, store, dishonest, emit } = this.#options;
     const record = (await store?.read(this.#job.id)) ?? {};
     for (const owner of record.dishonest ?? []) dishonest.add(owner);
     const untilRevealed = policy.until === "revealed";
     const check = !untilRevealed && this.#checkOptions(record, defaults);
-    const reading = { ...waiting, final: false, outputs: policy.outputs, untilRevealed, check };
+    const onSegments: ResultsOptions["onSegments"] = (state, { relayed }) => {
+      this.segments = { state, isRelayed: relayed };
+      emit({ type: "segments", ...this.segments });
+    };
+    const reading = { ...waiting, final: false, outputs: policy.outputs, untilRevealed, check, onSegments };
     for await (const result of this.#job.results(reading)) {
       const { index, batch, root, repost } = result;
       if (repost !== undefined) this.reposts.add(repost);

@@ -1,4 +1,5 @@
 import { LONGEST_TIMER_MS, sleep } from "../../abort.ts";
+import { mapAtOnce } from "../../concurrent.ts";
 import { ConunError } from "../../errors/error.ts";
 import { isHeld } from "../../protocol/attempts.ts";
 import { current } from "../../protocol/batch.ts";
@@ -7,6 +8,7 @@ import type { BatchState, JobState } from "../../protocol/state.ts";
 import { windowSeconds } from "../../protocol/windows.ts";
 import type { Job, Settled, WaitOptions } from "../job.ts";
 import type { ClaimOptions } from "../settle/claims.ts";
+import { billOf } from "../settle/receipt.ts";
 import { wasPrepaid } from "../settle/settling.ts";
 import { hasRefuted, type Progress } from "../track/progress.ts";
 import { CheckBuyer, mayBuyChecks } from "../verify/check-buyer.ts";
@@ -28,7 +30,7 @@ interface Ending {
 }
 
 export interface JobOutcome extends Ending, Pick<Delivery, "checks" | "wrong"> {
-  /** Of the job and its reposts. */
+  /** Of the job, its reposts and its later segments. */
   readonly states: readonly JobState[];
   /** Of the jobs that checked its results. */
   readonly bought: readonly JobState[];
@@ -37,6 +39,7 @@ export interface JobOutcome extends Ending, Pick<Delivery, "checks" | "wrong"> {
 /** How long a run that ends early waits for an auditor's reveal, which starts a batch's challenge window. */
 const REVEAL_SECONDS = 10;
 const QUIET_MS = 50;
+const STATES_AT_ONCE = 8;
 
 const heldBatches = ({ batches }: JobState): BatchState[] =>
   [...batches.values()].filter((batch) => batch.status === "open" && current(batch).some(isHeld));
@@ -87,7 +90,10 @@ export class JobRun {
   async run(): Promise<JobOutcome> {
     const { policy, signal } = this.#options;
     const backup = this.#isOurs && policy.leave !== false;
-    const reading = this.#delivery.read(this.#waiting, { backup, buy: this.#buyer?.buy.bind(this.#buyer) });
+    const reading = this.#delivery.read(
+      { ...this.#waiting, drive: this.#isOurs },
+      { backup, buy: this.#buyer?.buy.bind(this.#buyer) },
+    );
     const finished = this.#finish(reading);
     let ending: Ending;
     try {
@@ -110,7 +116,7 @@ export class JobRun {
     if (this.#stays && this.#isOurs && ending.unfinished !== undefined) {
       await this.#job.cancel({ ...this.#claiming, signal });
       const receipt = await this.#job.receipt({ signal });
-      ending = { ...ending, settled: { spent: receipt.spent, refunded: receipt.refunded, receipt } };
+      ending = { ...ending, settled: await billOf(receipt, await this.#job.longRun({ signal }), signal) };
     }
     const bought = (await this.#buyer?.end(this.#stays, signal)) ?? [];
     const { checks, wrong } = this.#delivery;
@@ -121,6 +127,8 @@ export class JobRun {
   async #finish(reading: Promise<void>): Promise<Ending> {
     const [settled] = await Promise.all([this.#settle(), reading, this.#follow()]);
     await this.#challenges.end();
+    const disputed = this.#laterJobs.filter(({ id }) => this.#delivery.wrong.some(({ jobId }) => jobId === id));
+    for (const job of this.#settles ? disputed : []) await job.claimRewards({ ...this.#waiting, ...this.#claiming });
     // The job may have been settled before its tasks were reposted.
     return { settled: this.#hasReposts && settled?.repost === undefined ? await this.#settle() : settled };
   }
@@ -133,6 +141,11 @@ export class JobRun {
 
   get #hasReposts(): boolean {
     return this.#delivery.reposts.size > 0;
+  }
+
+  /** The jobs of the later segments of long tasks. */
+  get #laterJobs(): readonly Job[] {
+    return this.#delivery.segments?.state.jobs.slice(1) ?? [];
   }
 
   get #claiming(): ClaimOptions {
@@ -151,6 +164,9 @@ export class JobRun {
     const { emit, policy } = this.#options;
     await this.#delivery.complete();
     if (this.#stays && policy.leave === false) return undefined;
+    // Without a relay, only this process sends the rest of a run's budget back.
+    const needsUs = this.#isOurs && this.#delivery.segments?.isRelayed === false;
+    if (needsUs || (this.#stays && this.#laterJobs.length > 0)) return undefined;
     await this.#quiet();
     const windowEnd = await this.#release().catch((error: unknown) => {
       if (!this.#stays || this.#signal.aborted) throw error;
@@ -206,7 +222,7 @@ export class JobRun {
     const [job, signal] = [this.#job, this.#signal];
     const { client, spec } = job;
     const first = await this.#until(() => true);
-    if (first.done && !this.#hasReposts) return undefined;
+    if (first.done && !this.#hasReposts && this.#laterJobs.length === 0) return undefined;
     const mayReopen = this.#stays && first.waiting > 0 && !first.closed && !first.done;
     if (mayReopen && [...(await job.state({ signal })).batches.values()].some(hasRefuted)) {
       emit({ type: "reopened" });
@@ -240,7 +256,8 @@ export class JobRun {
   }
 
   async #jobOf(jobId: JobId, signal: AbortSignal | undefined): Promise<Job> {
-    const known = jobId === this.#job.id ? this.#job : (this.#buyer?.jobs.get(jobId) ?? this.#attached.get(jobId));
+    const own = [this.#job, ...this.#laterJobs].find(({ id }) => id === jobId);
+    const known = own ?? this.#buyer?.jobs.get(jobId) ?? this.#attached.get(jobId);
     if (known !== undefined) return known;
     const { postedBlock: fromBlock } = await this.#job.state({ signal });
     const repost = await this.#conun.attach(jobId, { fromBlock, signal });
@@ -250,7 +267,7 @@ export class JobRun {
   }
 
   #states(signal: AbortSignal | undefined): Promise<JobState[]> {
-    const ids = [this.#job.id, ...this.#delivery.reposts];
-    return Promise.all(ids.map(async (jobId) => (await this.#jobOf(jobId, signal)).state({ signal })));
+    const ids = [...new Set([this.#job.id, ...this.#laterJobs.map(({ id }) => id), ...this.#delivery.reposts])];
+    return mapAtOnce(STATES_AT_ONCE, ids, async (jobId) => (await this.#jobOf(jobId, signal)).state({ signal }));
   }
 }

@@ -1,6 +1,7 @@
 import type { Address, JobId } from "../../protocol/primitives.ts";
 import type { Job, Settled } from "../job.ts";
 import type { MapOptions } from "../options.ts";
+import type { LongRunState } from "../segments/types.ts";
 import type { ClaimedReward } from "../settle/claims.ts";
 import type { Repost } from "../submit/repost/options.ts";
 import type { TaskResult } from "../track/outputs.ts";
@@ -83,6 +84,8 @@ export interface RunStore {
 /** What happens in a run, without the job that it happens to. */
 export type RunNews =
   | { readonly type: "progress"; readonly progress: Progress }
+  /** The tasks run in segments. `progress` is then about the first segments only. */
+  | { readonly type: "segments"; readonly state: LongRunState; readonly isRelayed: boolean }
   | { readonly type: "checks"; readonly checks: CheckProgress }
   /** A task comes again when its result changes. The run waits for the listener. */
   | { readonly type: "result"; readonly result: TaskResult }

@@ -23,6 +23,7 @@ import { Chains } from "./chains.ts";
 import { fillGas, gasFor, gasToEnd, getPrices, sendGas } from "./funds.ts";
 import { RunJobs, type RunView } from "./jobs.ts";
 import { accountOfKey, clientOfKey, deriveRunKey, mayReceiveKey } from "./key.ts";
+import { LONG_RUN_LIMITS } from "./limits.ts";
 import { Loop, type LoopOptions } from "./loop.ts";
 import { readRecord, writeRecord } from "./record.ts";
 import { stateOf } from "./state.ts";
@@ -36,8 +37,6 @@ import type {
   StartLongRunOptions,
 } from "./types.ts";
 
-/** The largest first job. The links of a later job list the leaves of whole batches. */
-const LONG_RUN_LIMITS = { tasks: 4_096n, batchSize: 256 } as const;
 const DEFAULT_UNCONFIRMED = 32;
 /** A follower that drives makes sure this often that a relay still has the run. */
 const HAND_OVER_MS = 60_000;
@@ -204,6 +203,10 @@ class Run implements LongRun {
     const result = results?.find((one) => one.index === index && one.root === last.result?.root);
     const { steps, final } = found;
     return result && { ...result, index: task, steps, final, ...(job.id !== this.id && { repost: job.id }) };
+  }
+
+  returned({ signal }: Signal = {}): Promise<bigint> {
+    return transferred(this.job, this.account, this.job.spec.requester, { signal });
   }
 
   async topUp(amount: bigint, { gas, signal }: Pick<StartLongRunOptions, "gas" | "signal"> = {}): Promise<void> {

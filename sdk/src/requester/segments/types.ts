@@ -114,6 +114,8 @@ export interface LongRun {
   follow(options?: FollowOptions): AsyncGenerator<LongRunState, void, undefined>;
   /** The result of a task's last segment, with the steps of all of them; undefined unless the task has ended. */
   result(task: number, options?: Pick<DriveOptions, "signal">): Promise<TaskResult | undefined>;
+  /** Wei of CON that have gone back from the run's account to the requester. */
+  returned(options?: Pick<DriveOptions, "signal">): Promise<bigint>;
   /** Adds wei of CON, and gas for them. A paused or cancelled run continues from its checkpoints. */
   topUp(amount: bigint, options?: Pick<StartLongRunOptions, "gas" | "signal">): Promise<void>;
   /**

@@ -3,6 +3,8 @@ import { sum } from "../../protocol/amounts.ts";
 import type { JobSpec } from "../../protocol/market.ts";
 import type { Address, Hex, JobId } from "../../protocol/primitives.ts";
 import type { JobState } from "../../protocol/state.ts";
+import type { Settled } from "../job.ts";
+import type { LongRun } from "../segments/types.ts";
 
 /** One batch on the bill. */
 export interface ReceiptBatch {
@@ -33,6 +35,14 @@ export interface JobReceipt {
   readonly refunded: bigint;
   /** Transaction that posted it. */
   readonly posted: Hex;
+}
+
+/** What a job cost and gave back, with the later segments of its tasks if it has any. */
+export async function billOf(receipt: JobReceipt, run: LongRun | undefined, signal?: AbortSignal): Promise<Settled> {
+  const [{ spent }, returned] = run
+    ? await Promise.all([run.state({ signal }), run.returned({ signal })])
+    : [receipt, 0n];
+  return { spent, refunded: receipt.refunded + returned, receipt };
 }
 
 /** The receipt of a job as it stands: pure. */

@@ -28,6 +28,7 @@ import type { TxLogs } from "../../transactions/record.ts";
 import type { MapOptions } from "../options.ts";
 import { type TaskInputs, toTask } from "../plan/inputs.ts";
 import type { LoadedProgram } from "../plan/program.ts";
+import { isSameProgram } from "../plan/segments.ts";
 import { othersMined } from "./pending.ts";
 
 /** Inputs, a power of two, and bytes of them that are hashed in one go. */
@@ -140,7 +141,7 @@ export async function requireSameWork(
   inputs: TaskInputs,
   options: Pick<MapOptions, "seed" | "signal"> = {},
 ): Promise<void> {
-  if (job.spec.programId !== program.id) throw reused(job, "program");
+  if (!(await isSameProgram(job.spec, program))) throw reused(job, "program");
   if ((await seedingOf(job.spec, program, inputs, options)) === undefined) throw reused(job, "inputs or seed");
 }
 

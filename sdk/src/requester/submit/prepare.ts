@@ -36,6 +36,7 @@ import { type ChainView, isSponsored, planJob, stepCeiling, type WorkView } from
 import { followsMeasurement, type Quote } from "../plan/prices.ts";
 import type { LoadedProgram } from "../plan/program.ts";
 import { getQuote } from "../plan/quote.ts";
+import { allowsSegments, resumableOf, SegmentMeasuring } from "../plan/segments.ts";
 import { SpeedMeter, withinBudget } from "../plan/speed.ts";
 import { workersAtWork } from "../plan/workers-at-work.ts";
 import { OUTPUTS_KEPT_SECONDS } from "../track/outputs.ts";
@@ -58,6 +59,8 @@ export interface PreparedJob {
   readonly tried?: readonly TriedTask[];
   /** The tasks that still run here, with `postEarly`. Pass it on to `submit`. */
   readonly trial?: PreparedTrial | undefined;
+  /** Wei of the budget that are held for later segments, if the tasks have checkpoints. Pass it on to `submit`. */
+  readonly runBudget?: bigint | undefined;
 }
 
 /** What of the chain a plan depends on. Throws `RESOLVER_MISSING` if jobs cannot name the resolver that was chosen. */
@@ -119,10 +122,13 @@ export async function prepareJob(
   options: MapOptions,
   salt: Hex,
 ): Promise<PreparedJob> {
+  const requester = signing(client).address;
+  if (options.budget !== undefined) await requireFunds(client, options.budget, options); // before anything is uploaded
+  const chain = await viewChain(client, options);
   const planned = options.limits?.steps !== undefined && options.batchSize !== undefined && options.bond !== undefined;
-  const measuring = planned ? undefined : measuringFor(client, program, options);
+  const measuring = planned ? undefined : measuringFor(client, program, options, chain);
   try {
-    return await storeAndPlan(client, storage, { program, inputs, measuring, salt }, options);
+    return await storeAndPlan(client, storage, { program, inputs, measuring, chain, requester, salt }, options);
   } catch (error) {
     measuring?.stop();
     throw error;
@@ -133,38 +139,43 @@ interface Order {
   readonly program: LoadedProgram;
   readonly inputs: TaskInputs;
   readonly measuring: ReturnType<typeof measuringFor> | undefined;
+  readonly chain: ChainView;
+  readonly requester: Address;
   readonly salt: Hex;
 }
+
+const requireFunds = (client: Client, amount: bigint, { prepaid, signal }: MapOptions): Promise<unknown> =>
+  (prepaid ? requirePrepaid : requireBalance)(client, amount, signal);
 
 async function storeAndPlan(
   client: Client,
   storage: Storage,
-  { program, inputs, measuring, salt }: Order,
+  { program: given, inputs, measuring, chain, requester, salt }: Order,
   options: MapOptions,
 ): Promise<PreparedJob> {
   const { signal } = options;
-  const requester = signing(client).address;
-  const requireFunds = options.prepaid ? requirePrepaid : requireBalance;
-  if (options.budget !== undefined) await requireFunds(client, options.budget, signal); // before anything is uploaded
-  const chain = await viewChain(client, options);
-  const { first, all, sizes } = await peekInputs(inputs, MEASURED_TASKS, program.name, options.seed);
+  const { first, all, sizes } = await peekInputs(inputs, MEASURED_TASKS, given.name, options.seed);
   if (first.length === 0) throw failure("ARGUMENT_INVALID", "inputs: there is no task.");
   const soFar = await measuring?.first(first);
   if (soFar !== undefined) options.onMeasured?.(soFar);
   signal?.throwIfAborted();
-  const stored = await publishProgram(program.bytes, storage, { signal }, options.onProgramStored);
+  const publish = ({ bytes }: LoadedProgram) => publishProgram(bytes, storage, { signal }, options.onProgramStored);
+  const likely = await plannedProgram(given, soFar);
+  const storedFirst = await publish(likely);
   const { checkpoint, onStored: onProgress } = options;
-  const before = typeof checkpoint === "function" ? await checkpoint(program.name) : checkpoint;
+  const before = typeof checkpoint === "function" ? await checkpoint(given.name) : checkpoint;
   const hashesAll = (before?.stored.size ?? 0) === 0;
   const published = await publishInputs(all, storage, { signal, onProgress, checkpoint: before });
+  // Inputs that come as a stream are known only now.
+  const measured = await measuring?.largest(sizes(), earlyRule(client, options, chain, published.taskCount));
+  if (soFar === undefined && measured !== undefined) options.onMeasured?.(measured);
+  const program = await plannedProgram(given, measured);
+  const stored = program === likely ? storedFirst : await publish(program);
   lastStored.set(client, {
     cid: stored.cid,
     bytes: program.bytes,
     inputs: hashesAll ? published.index.cid : undefined,
   });
-  // Inputs that come as a stream are known only now.
-  const measured = await measuring?.largest(sizes(), earlyRule(client, options, chain, published.taskCount));
-  if (soFar === undefined && measured !== undefined) options.onMeasured?.(measured);
   const manifest = await publishJobManifest(
     {
       kind: "conun/job",
@@ -183,17 +194,36 @@ async function storeAndPlan(
   const keeper = isKept ? await storage.keeper?.({ signal }) : undefined;
   const work = { programId: program.id, tasksRoot, taskCount, manifestDigest: manifest.digest, measured, keeper };
   const { spec: whole, cost } = await planWork(client, options, work, chain, { requester, salt });
-  if (options.budget === undefined) await requireFunds(client, whole.budget, signal);
+  if (options.budget === undefined) await requireFunds(client, whole.budget, options);
   else if (!isSponsored(whole)) requireEnough(whole.budget, cost, measured);
-  const spec = measured?.trial === undefined ? whole : { ...whole, budget: starterBudget(whole, cost, options) };
+  const isLong = measured?.segments !== undefined;
+  const firstBudget = measured?.trial === undefined ? whole.budget : starterBudget(whole, cost, options);
+  const spec = { ...whole, budget: isLong ? min(whole.budget, cost.tiedUp) : firstBudget };
+  const rest = whole.budget - spec.budget;
   if (storage.expectOutputs !== undefined) {
     const playing = await gameSeconds(client, spec, signal);
     await storage.expectOutputs(expectedOf(client, spec, manifest.cid, playing), { signal });
   }
   const tried = (measured ?? options.measured)?.results?.filter(({ steps }) => steps <= spec.limits.steps) ?? [];
   const costOf = (ended: Measurement): bigint => estimateCost(spec, ended, chain.terms).expected;
-  const trial = measured?.trial && prepareTrial(measured.trial, whole.budget - spec.budget, costOf, options);
-  return { spec, hint: manifest.hint, measured, cost, tried, ...(trial && { trial }) };
+  const trial = measured?.trial && prepareTrial(measured.trial, isLong ? 0n : rest, costOf, options);
+  return {
+    spec,
+    hint: manifest.hint,
+    measured,
+    cost,
+    tried,
+    ...(trial && { trial }),
+    ...(isLong && { runBudget: rest }),
+  };
+}
+
+/** The program that a job runs: the resumable one if its tasks were found to need checkpoints. */
+export async function plannedProgram(
+  program: LoadedProgram,
+  measured: Measurement | undefined,
+): Promise<LoadedProgram> {
+  return measured?.segments === undefined ? program : resumableOf(program);
 }
 
 /** What decides whether a job is posted while its trial runs; undefined if it never is. */
@@ -247,15 +277,19 @@ export function measuringFor(
   client: Client,
   program: LoadedProgram,
   options: EstimateOptions,
+  chain: ChainView,
 ): Pick<Measuring, "first" | "largest" | "stop"> {
   const { measured } = options;
   if (measured !== undefined) {
     return { first: async () => measured, largest: async () => measured, stop: () => measured.trial?.stop() };
   }
   const runtime = runtimeOf(client);
-  if (!followsMeasurement(options) || blocksPage(runtime)) return new Measuring(program, options, runtime);
-  const meter = new SpeedMeter(runtime, options.signal);
-  return meter.around(new Measuring(program, options, meter));
+  const meter =
+    followsMeasurement(options) && !blocksPage(runtime) ? new SpeedMeter(runtime, options.signal) : undefined;
+  const measuring = allowsSegments(options, chain)
+    ? new SegmentMeasuring(program, options, meter ?? runtime, chain)
+    : new Measuring(program, options, meter ?? runtime);
+  return meter?.around(measuring) ?? measuring;
 }
 
 /** Whether tasks of a job that run out of steps may be posted again. A contract that is called back expects one job. */

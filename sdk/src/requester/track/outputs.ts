@@ -1,4 +1,4 @@
-import { trapName } from "@conun/vm";
+import { MAX_CHECKPOINT_BYTES, trapName } from "@conun/vm";
 import { current } from "../../protocol/batch.ts";
 import type { MarketEvent } from "../../protocol/events.ts";
 import { keeperOf } from "../../protocol/keeper.ts";
@@ -39,8 +39,10 @@ export interface TaskResult {
    * Missing where no check was asked for.
    */
   readonly check?: "recomputed" | "corrected" | "sampled" | "unchecked";
-  /** The job that ran it again, because it ran out of steps; `batch` and `root` are that one's. */
+  /** The job that ran it again, because it ran out of steps, or that ran its last segment; `batch` and `root` are that one's. */
   readonly repost?: JobId;
+  /** How many segments it ran in, if more than one. `steps` counts all of them. */
+  readonly segments?: number;
   /** The output as UTF-8 text. */
   text(): string;
 }
@@ -69,6 +71,10 @@ export function candidateOf(state: JobState, batch: BatchState, final: boolean):
   const root = settled ? batch.resultRoot : leadingRoot(state.spec, batch);
   return root && { batch, root, final: settled, kept: keptOf(state) };
 }
+
+/** Whether a job has the shape that the plan gives to long tasks. Others are spared the look for a run. */
+export const mayHaveSegments = ({ limits, batchSize }: JobSpec): boolean =>
+  batchSize === 1 && limits.outputBytes >= MAX_CHECKPOINT_BYTES;
 
 /** The job, if it names a storage attester. */
 export const keptOf = (state: JobState): JobState | undefined =>

@@ -1,4 +1,4 @@
-import { type ResultLeaf, resultLeafHash, toHex } from "@conun/vm";
+import { isResumable, type ResultLeaf, resultLeafHash, toHex } from "@conun/vm";
 import { abortable } from "../../abort.ts";
 import { leafOf } from "../../dispute/recompute.ts";
 import type { DisputeSource, RunResult } from "../../dispute/source.ts";
@@ -153,7 +153,9 @@ export class LocalResults {
     const [input] = await material.inputs.tasks(task, task + 1, { signal });
     if (input === undefined) throw failure("SPEC_MISMATCH", `There is no input of task ${task}.`);
     const { spec } = material;
-    const limits = { ...spec.limits, steps: limit ?? spec.limits.steps };
+    // A resumable program suspends where its steps run low, so its result depends on the limit.
+    const limits =
+      limit === undefined || isResumable(material.program) ? spec.limits : { ...spec.limits, steps: limit };
     const started = performance.now();
     const result = await this.#options.run({ ...material, spec: { ...spec, limits } }, input, { signal });
     this.#time({ seconds: (performance.now() - started) / 1000, ...result });

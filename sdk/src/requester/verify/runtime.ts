@@ -1,4 +1,4 @@
-import { Runner } from "@conun/vm";
+import { isResumable, Runner } from "@conun/vm";
 import { sleep } from "../../abort.ts";
 import type { Client } from "../../client/client.ts";
 import { originOf } from "../../client/earlier.ts";
@@ -34,6 +34,7 @@ export function runOn(runtime: TaskRuntime): NonNullable<DisputeSource["run"]> {
   return async ({ program, spec }, { region }, options) => {
     const { steps, pages, outputBytes } = spec.limits;
     const limits = { steps, pages: Number(pages), outputBytes: Number(outputBytes) };
-    return runtime.run({ program: await pinnedOf(program, spec), region, limits, signal: options?.signal });
+    const task = { region, limits, isResumable: isResumable(program), signal: options?.signal };
+    return runtime.run({ ...task, program: await pinnedOf(program, spec) });
   };
 }

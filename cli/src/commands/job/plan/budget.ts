@@ -22,6 +22,7 @@ import { topUpFailure } from "../submit/top-up.ts";
 import { describeShortfall } from "../track/short.ts";
 import { askSpending, confirmSpending, describeEstimate, warningsOf } from "./confirm.ts";
 import { doneHere, doneHereText, type OwnResult } from "./done-here.ts";
+import { longPlan } from "./long-plan.ts";
 import { showMeasuring } from "./measuring.ts";
 import { describeTrialEnd, describeTrialWait, planLines, readerOf, shortPlan, timeRows } from "./plan-lines.ts";
 import { showPreparing } from "./preparing.ts";
@@ -37,14 +38,17 @@ import {
 } from "./warnings.ts";
 
 export interface Agreed
-  extends Pick<EstimateOptions, "postEarly" | "onTrialAwaited" | "onTrialEnded" | "onTopUpError"> {
+  extends Pick<
+    EstimateOptions,
+    "postEarly" | "onTrialAwaited" | "onTrialEnded" | "onTopUpError" | "onCheckpointsRefused"
+  > {
   readonly budget: bigint;
   /** What the estimate found: no task is run here twice. */
   readonly measured?: Measurement | undefined;
   /** Where nobody has seen an estimate, these warn of tasks that fail here, and of what workers leave alone. */
   readonly onMeasured?: (measured: Measurement) => void;
   readonly onMeasuring?: (progress: MeasuringProgress) => void;
-  readonly onPlanned?: (prepared: PreparedJob) => void;
+  readonly onPlanned?: (prepared: PreparedJob) => Promise<void>;
 }
 
 /** What a command knows of its job beside the inputs. */
@@ -89,6 +93,8 @@ export async function agreeOnBudget(
       warn(describeSlowness(measured));
     },
     onTopUpError: (error) => warn(topUpFailure(error)),
+    onCheckpointsRefused: ({ message }) =>
+      warn(`the tasks run without checkpoints, and must end within 2^40 steps: ${message}`),
   } satisfies Partial<Agreed>;
   const short = (plan: Parameters<typeof shortPlan>[0], budget: bigint): string =>
     shortPlan(plan, budget, ratesOf(client.chainId, client.money), readerOf(context));
@@ -100,14 +106,16 @@ export async function agreeOnBudget(
     return {
       ...early,
       budget: options.budget,
-      onMeasuring: showMeasuring(context, mayPostEarly),
+      onMeasuring: showMeasuring(context, mayPostEarly, options),
       onMeasured: (measured) => {
         requireAble(measured, isUnseen);
         warn(describeFailures(measured));
       },
-      onPlanned: ({ spec, measured, cost }) => {
+      onPlanned: async ({ spec, measured, cost, runBudget = 0n }) => {
         const plan = { spec, measured, expected: cost.expected };
-        context.out.note(context.verbose ? pairs(timeRows(plan)) : short(plan, spec.budget));
+        const budget = spec.budget + runBudget;
+        const usual = context.verbose ? pairs(timeRows(plan)) : short(plan, budget);
+        context.out.note((await longPlan(context, conun, plan, budget)) ?? usual);
         if (!isQuorumAsked && spec.resolver === NOBODY) warn(QUORUM_WARNING);
         warnOfResults(measured);
         warn(describeRefusal(spec, client));
@@ -125,15 +133,16 @@ export async function agreeOnBudget(
   if (options.key === undefined) await require(client, budget, signal);
   if (estimate.spec.resolver === NOBODY) warn(QUORUM_WARNING);
   const shortfall = describeShortfall(estimate.spec, estimate, estimate.measured);
+  const long = await longPlan(context, conun, estimate, budget);
   if (context.dryRun) {
     warn(shortfall);
-    const text = describeEstimate(estimate, client, readerOf(context));
+    const text = describeEstimate(estimate, client, readerOf(context), undefined, long);
     const value = { ok: true, dryRun: true, budget, estimate: withoutOutputs(estimate) };
     context.out.result(value, `${text}\nnothing was sent (--dry-run)`);
     return undefined;
   }
   const warnings = warningsOf(estimate, client);
-  const plan = context.verbose ? planLines(estimate, readerOf(context)) : short(estimate, budget);
+  const plan = long ?? (context.verbose ? planLines(estimate, readerOf(context)) : short(estimate, budget));
   context.out.note([plan, ...warnings].join("\n\n"));
   const failed = estimate.measured?.failures?.slice(0, 1).map(({ task }) => task) ?? [];
   for (const [task, origin] of rows ? await originsOf(rows, failed) : []) context.out.note(`task ${task} is ${origin}`);
@@ -168,7 +177,7 @@ export async function estimateTold(
   shown.measuring();
   return await conun.estimate(program, inputs, {
     ...options,
-    onMeasuring: showMeasuring(context, Boolean(options.postEarly)),
+    onMeasuring: showMeasuring(context, Boolean(options.postEarly), options),
     signal: context.signal,
   });
 }

@@ -51,7 +51,13 @@ export function warningsOf({ measured, spec }: Pick<Estimate, "measured" | "spec
 const SOURCES = { named: "--step-price", median: "the network's median", reference: "the network's reference price" };
 
 /** The plan with all that is behind it. @param prices What the market paid of late, if that is to be told, too. */
-export function describeEstimate(estimate: Estimate, client: Client, reader: Reader, prices?: Prices): string {
+export function describeEstimate(
+  estimate: Estimate,
+  client: Client,
+  reader: Reader,
+  prices?: Prices,
+  long?: string,
+): string {
   const measured = estimate.measured;
   const rows = pairs([
     ["tasks", `${estimate.tasks} in ${count(estimate.batches, "batch", "batches")}`],
@@ -74,7 +80,8 @@ export function describeEstimate(estimate: Estimate, client: Client, reader: Rea
     ["gas to post", `${estimate.gas.units} (${roughAmount(estimate.gas.cost, "up")} ${coinName(client.deployment)})`],
     ...(prices === undefined ? [] : priceRows(estimate.spec.maxStepPrice, prices)),
   ]);
-  return [planLines(estimate, reader), rows, ...warningsOf(estimate, client)].join("\n\n");
+  const plan = long === undefined ? [planLines(estimate, reader), rows] : [long, `The first segments:\n${rows}`];
+  return [...plan, ...warningsOf(estimate, client)].join("\n\n");
 }
 
 function describePricing({ price, spec }: Estimate): string {

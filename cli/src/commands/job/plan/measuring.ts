@@ -9,6 +9,8 @@ export const LONG_STEPS = 2_000_000_000n;
 
 /** Seconds within which a job that may be posted early usually is. */
 const EARLY_SECONDS = 4;
+/** Seconds within which a job with a budget usually turns to checkpoints. */
+const LONG_SECONDS = 10;
 
 /**
  * Says why nothing is posted yet while a long task is run here, when that ends at the latest, and how long it has taken.
@@ -18,7 +20,9 @@ const EARLY_SECONDS = 4;
 export function showMeasuring(
   { out }: Pick<Context, "out">,
   mayPostEarly = false,
+  { budget, checkpoints }: { readonly budget?: bigint | undefined; readonly checkpoints?: unknown } = {},
 ): (progress: MeasuringProgress) => void {
+  const quietSeconds = budget !== undefined && checkpoints !== false ? LONG_SECONDS : mayPostEarly ? EARLY_SECONDS : 0;
   let isShown = false;
   const bar = progressBar(out, LINE_EVERY);
   return ({ task, seconds, mostSteps, isOver }) => {
@@ -28,7 +32,7 @@ export function showMeasuring(
       return bar.end();
     }
     if (isShown) return bar.tell(0, `measuring task ${task}: ${Math.round(seconds)} s`);
-    if (mayPostEarly && seconds < EARLY_SECONDS) return;
+    if (seconds < quietSeconds) return;
     isShown = true;
     const bound = `at most ${mostSteps.toLocaleString("en")} steps`;
     out.note(

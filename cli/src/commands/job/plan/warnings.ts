@@ -110,7 +110,7 @@ export function describeRefusal(spec: JobSpec, { deployment }: Pick<Client, "dep
 
 /** Why workers that are no faster than this machine give the job up; undefined if they do not, or nobody knows. */
 export function describeSlowness(measured: Measurement | undefined): string | undefined {
-  if (measured === undefined) return undefined;
+  if (measured === undefined || measured.segments !== undefined) return undefined;
   const [longest, most] = [
     (measured.seconds * Number(measured.maxSteps)) / Number(measured.meanSteps),
     defaultTaskSeconds(),

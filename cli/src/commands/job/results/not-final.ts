@@ -60,8 +60,9 @@ export class NotFinalFolder {
     if (this.#isMarked) await unmark(this.#out, this.#job.id);
   }
 
-  async #wasAnother({ batch, check, repost }: TaskResult, source: MarkedJob): Promise<boolean> {
+  async #wasAnother({ batch, check, repost, segments }: TaskResult, source: MarkedJob): Promise<boolean> {
     if (!this.#wasMarked) return false;
+    if (segments !== undefined) return true; // any of them may have been refuted
     if (check === "corrected" || repost !== undefined) return check === "corrected";
     if (!this.#changed.has(source.id)) {
       const changed = [...(await source.state()).batches.values()].filter(({ assignments }) => {

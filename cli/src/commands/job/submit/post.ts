@@ -25,7 +25,7 @@ export async function postAgreed(
   const posting = { ...options, onMeasured, signal };
   if (options.key !== undefined) return await conun.map(program, inputs, posting);
   const prepared = await conun.prepare(program, inputs, posting);
-  onPlanned?.(prepared);
+  await onPlanned?.(prepared);
   shown.posting();
   return await submit(prepared);
 }

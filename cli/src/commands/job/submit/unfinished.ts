@@ -5,7 +5,7 @@ import { ConunError, jobIdOf, type PreparedJob } from "@conun/sdk";
 import { type Conun, conunPaths, writePrivate } from "@conun/sdk/node";
 
 /** A job that a command is about to post, or has posted and not seen to its end. */
-export interface UnfinishedJob extends Pick<PreparedJob, "spec" | "hint"> {
+export interface UnfinishedJob extends Pick<PreparedJob, "spec" | "hint" | "runBudget"> {
   readonly jobId: string;
   /** That of all its inputs. */
   readonly stamp: string;
@@ -42,9 +42,9 @@ export class UnfinishedMap {
    *
    * @returns The job to post: where the same command runs twice at once, both have that of the first one.
    */
-  async keep({ spec, hint }: PreparedJob, stamp: string): Promise<UnfinishedJob> {
+  async keep({ spec, hint, runBudget }: PreparedJob, stamp: string): Promise<UnfinishedJob> {
     const { chainId, deployment } = this.#client;
-    const job = { jobId: jobIdOf({ chainId, market: deployment.market, spec }), spec, hint, stamp };
+    const job = { jobId: jobIdOf({ chainId, market: deployment.market, spec }), spec, hint, runBudget, stamp };
     try {
       await writePrivate(this.#path, toText(job), false);
       return job;

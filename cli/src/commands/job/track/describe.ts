@@ -7,6 +7,7 @@ import type { Context } from "../../../globals.ts";
 import { type Columns, pairs, table, timeText } from "../../../output/output.ts";
 import { attachJob } from "../job-id.ts";
 import { judgeOf } from "../plan/confirm.ts";
+import { segmentRows, segmentsValue } from "./segments.ts";
 
 /** `conun job describe JOB`: where a job stands. */
 export async function describeCommand(context: Context, id: string): Promise<void> {
@@ -17,10 +18,15 @@ export async function describeCommand(context: Context, id: string): Promise<voi
     timeOfBlock(conun, state.postedBlock),
     lastWindowEnd(conun.client, state, context.signal),
   ]);
+  const run = await job.longRun(context);
+  const segments = await run?.state(context);
   const { timeline: _, ...summary } = state;
+  const value = { ok: true, ...summary, postedTime, windowEnd: windowEnd ?? null, batches: batchesOf(state) };
+  const text = describeState(state, postedTime, windowEnd);
+  if (run === undefined || segments === undefined) return context.out.result(value, text);
   context.out.result(
-    { ok: true, ...summary, postedTime, windowEnd: windowEnd ?? null, batches: batchesOf(state) },
-    describeState(state, postedTime, windowEnd),
+    { ...value, run: segmentsValue(run, segments) },
+    `${pairs(segmentRows(run, segments))}\n\nThe first segments:\n${text}`,
   );
 }
 

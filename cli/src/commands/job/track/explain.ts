@@ -1,4 +1,5 @@
 import { roughCon } from "@conun/cli-kit";
+import { isSuspended } from "@conun/vm";
 import { connect } from "../../../connect.ts";
 import type { Context } from "../../../globals.ts";
 import { count, pairs, timeline } from "../../../output/output.ts";
@@ -6,6 +7,7 @@ import { quoted } from "../../../output/words.ts";
 import { attachJob } from "../job-id.ts";
 import { outcome } from "../results/results.ts";
 import { obstaclesOf } from "./obstacles.ts";
+import { segmentsTable, taskText, taskValue } from "./segments.ts";
 
 /**
  * `conun job explain JOB TASK`: what happened to a task, with transactions, times and cost.
@@ -24,17 +26,29 @@ export async function explainCommand(
   const { batch, stage, waitsFor, timeline: entries, paid } = explanation;
   const replayed = replay ? await job.replay(task, { signal: context.signal }) : undefined;
   const obstacles = stage === "waiting" ? await obstaclesOf(conun, job, batch.batch, context.signal) : [];
+  const chain = (await (await job.longRun(context))?.state(context))?.tasks[task];
+  const ending = replayed && chain && isSuspended(replayed) ? "its first segment saved a checkpoint" : undefined;
   const told = entries.map(({ told: _, ...entry }) => entry);
   context.out.result(
-    { ok: true, ...explanation, obstacles, timeline: told, ...(replayed === undefined ? {} : { replay: replayed }) },
+    {
+      ok: true,
+      ...explanation,
+      obstacles,
+      timeline: told,
+      ...(replayed && { replay: ending ? { ...replayed, output: undefined, continues: true } : replayed }),
+      ...(chain && { run: taskValue(chain) }),
+    },
     [
+      ...(chain === undefined
+        ? []
+        : [`task ${task}: ${taskText(chain)}`, "", segmentsTable(chain), "", "Its first segment:"]),
       pairs([
         ["task", `${task}, in batch ${batch.batch} of ${count(batch.count, "task")}`],
         ["stage", stage],
         ["waiting for", waitsFor],
         ...obstacles.map((text, i) => [i === 0 ? "may deter workers" : "", text] as const),
         ["paid", `${roughCon(paid)} for the batch`],
-        ["local run", replayed && `${outcome(replayed)}, ${replayed.steps} steps`],
+        ["local run", replayed && `${ending ?? outcome(replayed)}, ${replayed.steps} steps`],
       ]),
       ...(replayed === undefined ? [] : ["", quoted(replayed.log) || "it wrote nothing to standard error"]),
       "",

@@ -1,12 +1,13 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { duration, roughCon } from "@conun/cli-kit";
-import type { CheckProgress, Job, Progress, WrongResult } from "@conun/sdk";
+import type { CheckProgress, Job, LongRunState, Progress, WrongResult } from "@conun/sdk";
 import type { Conun } from "@conun/sdk/node";
 import type { Context } from "../../../globals.ts";
 import { COMMAND } from "../../../name.ts";
 import { count, mibText } from "../../../output/output.ts";
 import { PATIENCE_MS, type ProgressBar, waitingBar } from "../../../output/progress.ts";
 import { obstaclesOf } from "./obstacles.ts";
+import { segmentsText } from "./segments.ts";
 import { shortText, usedUpText } from "./short.ts";
 import { watchSilence } from "./silence.ts";
 
@@ -38,6 +39,7 @@ export class JobScreen implements Disposable {
   #shown: { readonly job: Job; readonly since: number; readonly before: number; progress: Progress } | undefined;
   #checked: Pick<CheckProgress, "results" | "recomputed"> = { results: 0, recomputed: 0 };
   #tenth = -1;
+  #segments: { readonly job: Job; readonly state: LongRunState } | undefined;
   /** Notes that wait while somebody has the screen to itself. */
   #held: string[] | undefined;
 
@@ -75,6 +77,14 @@ export class JobScreen implements Disposable {
     if (progress.done) this.#silence.pause();
     // A batch that was computed locally still waits on the chain, but holds nothing up.
     else if (this.#checked.results < progress.tasks) void this.#hint(job, progress);
+    this.#draw();
+  }
+
+  /** Long tasks have moved on. Their job's own progress tells only of their first segments. */
+  segments(job: Job, state: LongRunState, isRelayed: boolean): void {
+    if (isRelayed && this.#segments?.job.id !== job.id && state.status === "running")
+      this.detail("the storage service's relay continues the tasks, so this command may be stopped");
+    this.#segments = { job, state };
     this.#draw();
   }
 
@@ -120,15 +130,18 @@ export class JobScreen implements Disposable {
 
   #draw(): void {
     if (this.#shown === undefined || this.#held !== undefined) return;
-    const { progress, since, before } = this.#shown;
+    const { job, progress, since, before } = this.#shown;
+    const long = this.#segments?.job.id === job.id ? this.#segments.state : undefined;
+    if (long !== undefined) {
+      const share = long.tasks.filter(({ status }) => status === "ended").length / long.tasks.length;
+      this.#bar.tell(share, segmentsText(long), this.#isMinor(share));
+      return;
+    }
     const { tasks, settled, refunded } = progress;
     const { results, recomputed } = this.#checked;
     // Results that were refuted or computed locally are missing on the chain.
     const revealed = Math.max(progress.revealed, results - settled - refunded);
     const share = (settled + revealed + refunded) / tasks;
-    const tenth = Math.floor(share * 10);
-    const isMinor = this.#isSparse && tenth === this.#tenth;
-    this.#tenth = tenth;
     const checked = recomputed === 0 ? "" : `, ${recomputed} recomputed locally`;
     const text = this.context.verbose
       ? `${progressText({ ...progress, revealed })}${checked}`
@@ -137,7 +150,14 @@ export class JobScreen implements Disposable {
     const eta = etaText(settled + revealed - before, tasks - settled - revealed - refunded, seconds);
     const { size } = this.#disputed;
     const disputes = share < 1 || size === 0 ? "" : `, waiting for ${count(size, "dispute")} to end`;
-    this.#bar.tell(share, text + eta + disputes, isMinor);
+    this.#bar.tell(share, text + eta + disputes, this.#isMinor(share));
+  }
+
+  /** Whether a sparse log has had a line for this tenth of the job. */
+  #isMinor(share: number): boolean {
+    const before = this.#tenth;
+    this.#tenth = Math.floor(share * 10);
+    return this.#isSparse && this.#tenth === before;
   }
 
   /** Says once that the budget holds the job up. Where the chain is silent, it is tried again at the next change. */

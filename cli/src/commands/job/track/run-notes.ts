@@ -6,6 +6,7 @@ import {
   type Client,
   describeError,
   formatCon,
+  mayHaveSegments,
   type RunEvent,
   type WrongResult,
 } from "@conun/sdk";
@@ -119,6 +120,9 @@ function fraudText(
   const tasks = [...new Set(results.flatMap((one) => one.tasks))].sort((a, b) => a - b);
   const named = `${tasks.slice(0, NAMED).join(", ")}${tasks.length > NAMED ? ", ..." : ""}`;
   const which = tasks.length === 0 ? "" : ` for ${count(tasks.length, "task")} (${named})`;
+  const remedy = mayHaveSegments(event.job.spec)
+    ? "All their open segments are recomputed locally, and a task goes on from its last right checkpoint once the wrong one is refuted."
+    : "All their tasks are recomputed locally, so your results are correct.";
   const where = jobId === event.job.id ? "" : ` in job ${jobId}`;
-  return `warning: ${who} returned wrong results${which}${where}. All their tasks are recomputed locally, so your results are correct.`;
+  return `warning: ${who} returned wrong results${which}${where}. ${remedy}`;
 }

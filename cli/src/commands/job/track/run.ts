@@ -79,6 +79,8 @@ export async function showRun(
     switch (event.type) {
       case "progress":
         return screen.progress(event.job, event.progress);
+      case "segments":
+        return screen.segments(event.job, event.state, event.isRelayed);
       case "checks":
         return screen.checked(event.checks);
       case "result":

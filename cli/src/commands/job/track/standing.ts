@@ -1,7 +1,16 @@
-import { type Client, getJob, getJobSpec, getJobState, type PastJob, type Progress, progressOf } from "@conun/sdk";
+import {
+  type Client,
+  getJob,
+  getJobSpec,
+  getJobState,
+  type LongRunState,
+  type PastJob,
+  type Progress,
+  progressOf,
+} from "@conun/sdk";
 
 /** Where a job stands, in a word. */
-export type Standing = "waiting" | "running" | "not final" | "done" | "incomplete" | "cancelled" | "expired";
+export type Standing = "waiting" | "running" | "not final" | "done" | "incomplete" | "cancelled" | "expired" | "paused";
 
 /** What tells where a job stands that has batches left. */
 export interface Left {
@@ -21,6 +30,13 @@ export function standingBy(
   if (closed && closedAt < postingDeadline && (progress === undefined || waiting > 0)) return "cancelled";
   if (claimed + committed + revealed > 0) return "running";
   return closed || now >= postingDeadline ? "expired" : "waiting";
+}
+
+/** Where the run of a job's long tasks stands. */
+export function standingOfRun({ status, tasks }: LongRunState): Standing {
+  const hasAllEnded = tasks.every((task) => task.status === "ended");
+  if (status === "finished") return hasAllEnded ? "done" : "incomplete";
+  return status === "running" && hasAllEnded ? "not final" : status;
 }
 
 /** Where a job stands. The events of its batches are read only while somebody may be at work on it. */

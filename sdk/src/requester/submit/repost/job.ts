@@ -27,7 +27,7 @@ interface Again {
 /** What of a job's options holds for its tasks when they are posted again. */
 function keptOf(options: EstimateOptions): MapOptions {
   const { budget, key, batchSize, taskCount, measured, checkpoint, signal, ...rest } = options;
-  const { onTried, onMeasured, onProgramStored, onStored, postEarly, ...kept } = rest;
+  const { onTried, onMeasured, onProgramStored, onStored, postEarly, checkpoints, ...kept } = rest;
   return kept;
 }
 
@@ -156,7 +156,7 @@ class Reposts {
   /** Posts tasks again out of what is left of the job's budget, if that may be. */
   async #post(tasks: readonly number[], signal: AbortSignal | undefined): Promise<Job | undefined> {
     const options = { ...this.#options, signal };
-    if (!mayRepost(options, this.#job.spec)) return undefined;
+    if (!mayRepost(options, this.#job.spec) || (await this.#job.longRun({ signal })) !== undefined) return undefined;
     const onWait = () => options.onRepost?.({ kind: "waiting", tasks });
     const funds = async (needed: bigint, wished: bigint): Promise<bigint> => {
       const extra = (await options.extraFunds?.(wished)) ?? 0n;

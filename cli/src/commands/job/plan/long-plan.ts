@@ -1,0 +1,49 @@
+import { duration } from "@conun/cli-kit";
+import { type Estimate, expectedWindow } from "@conun/sdk";
+import type { Conun } from "@conun/sdk/node";
+import { ratesOf } from "@conun/sdk/protocol";
+import type { Context } from "../../../globals.ts";
+import { COMMAND } from "../../../name.ts";
+import { aboutCon, describeRates, withWorth } from "../../../output/money.ts";
+import { mibText, pairs } from "../../../output/output.ts";
+import { readerOf } from "./plan-lines.ts";
+
+const HOUR = 3_600;
+
+/** The plan of a job whose tasks run with checkpoints; undefined for other jobs. @param budget Wei for all its segments. */
+export async function longPlan(
+  context: Context,
+  conun: Conun,
+  { spec, measured, expected }: Pick<Estimate, "spec" | "measured" | "expected">,
+  budget: bigint,
+): Promise<string | undefined> {
+  if (measured?.segments === undefined) return undefined;
+  const { steps, seconds, checkpointBytes } = measured.segments;
+  const { client } = conun;
+  const [rates, reader] = [ratesOf(client.chainId, client.money), readerOf(context)];
+  const tasks = spec.taskCount;
+  // `expected` is for the steps that were measured, with fees and audits.
+  const perSegment = spec.taskFee + ((expected / tasks - spec.taskFee) * steps) / measured.meanSteps;
+  const perHour = BigInt(Math.ceil((Number(perSegment) * HOUR) / seconds));
+  // What the first and the last segments reserve and do not spend is refunded, and buys no time.
+  const usable = budget - 2n * tasks * perSegment;
+  const bought =
+    perHour === 0n
+      ? ""
+      : `, which buys about ${duration((HOUR * Number(usable)) / Number(perHour))}${tasks > 1n ? " of all tasks together" : ""}`;
+  const window = expectedWindow({ spec, measured: { ...measured, meanSteps: steps } });
+  const relay = (await conun.hasRelay(context).catch(() => false))
+    ? "the storage service continues the tasks while this machine is off; it is entrusted with the budget, but cannot forge results"
+    : `none: the tasks pause when this command ends, and \`${COMMAND} job get JOB\` resumes them`;
+  return pairs([
+    [
+      "tasks",
+      `${tasks.toLocaleString("en")}; a task takes more than ${duration(Math.max(1, Math.floor(measured.seconds)))}`,
+    ],
+    ["checkpoints", `every ${duration(Math.max(1, seconds))}; the first has ${mibText(checkpointBytes)}`],
+    ["cost", `not known yet: ${withWorth(perHour, rates, reader)} per hour of a task; ${describeRates(rates, reader)}`],
+    ["budget", `at most ${aboutCon(budget)}${bought}; the unspent part is refunded`],
+    ["relay", relay],
+    ["results", `spot-checked and open to fraud proofs; final up to ${duration(window)} after they arrive`],
+  ]);
+}

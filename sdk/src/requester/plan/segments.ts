@@ -1,0 +1,244 @@
+/** Whether a job's tasks run in segments with checkpoints, and how long a segment is. See docs/guides/long-tasks.md. */
+import {
+  isSuspended,
+  leastSegmentSteps,
+  MAX_CHECKPOINT_BYTES,
+  readCheckpoint,
+  resumable,
+  SegmentExit,
+} from "@conun/vm";
+import { ConunError } from "../../errors/error.ts";
+import { failure } from "../../errors/failure.ts";
+import { formatCon, max, min } from "../../protocol/amounts.ts";
+import type { JobSpec } from "../../protocol/market.ts";
+import { NOBODY, ZERO_HASH } from "../../protocol/primitives.ts";
+import { PROVABLE_STEPS } from "../../protocol/slots.ts";
+import { ORDINARY_STEPS } from "../../protocol/speeds.ts";
+import type { EstimateOptions } from "../options.ts";
+import { LONG_RUN_LIMITS } from "../segments/limits.ts";
+import { mayHaveSegments } from "../track/outputs.ts";
+import { stateTooLarge } from "../track/segment-errors.ts";
+import type { TaskRuntime } from "../verify/runtime.ts";
+import { isOutOfSteps, SHORT_STEPS } from "../verify/short-run.ts";
+import { reservedByAll } from "./early.ts";
+import type { InputSizes, SizedTask } from "./inputs.ts";
+import type { Measurement, Segments } from "./measure.ts";
+import { type Ended, Measuring, type Unfinished } from "./measuring.ts";
+import { type ChainView, PAGE, planSpace } from "./plan.ts";
+import { type LoadedProgram, loadProgram } from "./program.ts";
+import { SpeedMeter } from "./speed.ts";
+
+/** Seconds of a segment: by default, and at least where a small budget shortens it. */
+const SEGMENT_SECONDS = { usual: 120, least: 15 } as const;
+/** Seconds that a task runs here before it counts as long. */
+const TRIAL_SECONDS = 5;
+/** Seconds of the slice that shows the speed and the size of a checkpoint. */
+const SLICE_SECONDS = 2;
+/** A segment lasts this many times as long as uploading and downloading its checkpoint. */
+const TIMES_TRANSFER = 20;
+const BYTES_PER_SECOND = 20e6;
+/** A segment of a named length leaves room for the state to grow by this factor. */
+const GROWTH = 2n;
+/** Segments of each task that the budget should hold at once: each keeps its reservation until its window ends. */
+const HELD_SEGMENTS = { usual: 8n, least: 2n } as const;
+
+/** Whether the options and the chain allow checkpoints, whatever the trial shows. Throws `ARGUMENT_INVALID` for a bad length. */
+export function allowsSegments(options: EstimateOptions, chain: ChainView): boolean {
+  const { checkpoints, budget = 0n, limits = {}, batchSize = 1, project = ZERO_HASH, callback = NOBODY } = options;
+  if (checkpoints === false) return false;
+  const obstacles = [
+    budget === 0n && "need a budget",
+    chain.resolver === undefined && "need an optimistic job",
+    (limits.steps ?? limits.seconds) !== undefined && "cannot be combined with a limit on a task's steps or seconds",
+    batchSize !== 1 && "need batches of one task",
+    (options.prepaid === true || project !== ZERO_HASH) && "cannot be paid from a prepaid balance or by a project",
+    callback !== NOBODY && "cannot be combined with a callback",
+  ].filter((text) => text !== false);
+  const { seconds, steps } = checkpoints ?? {};
+  if (seconds === undefined && steps === undefined) return obstacles.length === 0;
+  if (seconds !== undefined && steps !== undefined) obstacles.push("take a length in seconds or in steps, not both");
+  if (seconds !== undefined && !(seconds > 0 && seconds < Infinity)) obstacles.push("need a positive segment length");
+  if (steps !== undefined && (steps < 1n || steps > PROVABLE_STEPS))
+    obstacles.push(`need a segment of 1 to ${PROVABLE_STEPS} steps`);
+  if (obstacles.length > 0) throw failure("ARGUMENT_INVALID", `Checkpoints ${obstacles[0]}.`);
+  return true;
+}
+
+const resumables = new WeakMap<LoadedProgram, Promise<LoadedProgram>>();
+
+/** The program that suspends itself. Throws `PROGRAM_REFUSED` if it cannot be made to. */
+export function resumableOf(program: LoadedProgram): Promise<LoadedProgram> {
+  const loaded =
+    resumables.get(program) ?? loadProgram({ bytes: resumable(program.bytes), name: program.name }, undefined);
+  resumables.set(program, loaded);
+  return loaded;
+}
+
+/** Whether a job runs this program, with or without checkpoints. */
+export async function isSameProgram(spec: JobSpec, program: LoadedProgram): Promise<boolean> {
+  if (spec.programId === program.id || !mayHaveSegments(spec)) return spec.programId === program.id;
+  return spec.programId === (await resumableOf(program).catch(() => undefined))?.id;
+}
+
+/** Measures like {@link Measuring}, but only for some seconds: if a task has not ended by then, it plans segments. */
+export class SegmentMeasuring {
+  readonly #program: LoadedProgram;
+  readonly #options: EstimateOptions;
+  readonly #runtime: TaskRuntime;
+  readonly #chain: ChainView;
+  /** Whether the requester has named the segments' length, and so insists on them. */
+  readonly #isNamed: boolean;
+  /** A plan with a key must not depend on timing. */
+  readonly #isKeyed: boolean;
+  readonly #trialSeconds: number;
+  #first: readonly SizedTask[] = [];
+  #measuring: Measuring;
+
+  constructor(program: LoadedProgram, options: EstimateOptions, runtime: TaskRuntime, chain: ChainView) {
+    const { seconds = Infinity, steps } = options.checkpoints || {};
+    this.#program = program;
+    this.#options = options;
+    this.#runtime = runtime;
+    this.#chain = chain;
+    this.#isNamed = seconds < Infinity || steps !== undefined;
+    this.#isKeyed = options.key !== undefined;
+    // In version 1 the window grows with the step limit, so a task that is shorter than a segment must keep its own.
+    this.#trialSeconds = Math.min(seconds, chain.version === 2 ? TRIAL_SECONDS : SEGMENT_SECONDS.usual);
+    const inTrial = stepsIn(this.#trialSeconds, Number(ORDINARY_STEPS));
+    const trialSteps =
+      steps !== undefined ? min(max(steps, leastSegmentSteps(0)), inTrial) : this.#isKeyed ? inTrial : undefined;
+    this.#measuring = new Measuring(program, options, runtime, trialSteps);
+  }
+
+  first(tasks: readonly SizedTask[]): Promise<Measurement | undefined> {
+    this.#first = tasks;
+    return this.#measuring.first(tasks);
+  }
+
+  /** @throws As `Measuring.largest`; `STATE_TOO_LARGE`, `PROGRAM_REFUSED` or `BUDGET_TOO_SMALL` if a task needs checkpoints and cannot have them. */
+  async largest(...[sizes, mayStop]: Parameters<Measuring["largest"]>): Promise<Measurement | undefined> {
+    const unfinished = await this.#measuring.unfinished(sizes, this.#trialSeconds);
+    if (unfinished === undefined) return this.#measuring.largest(sizes);
+    const planned = await this.#plan(unfinished, sizes).catch((error: unknown) => {
+      if (this.#isNamed || !(error instanceof ConunError && OBSTACLES.has(error.code))) throw error;
+      this.#options.onCheckpointsRefused?.(error);
+      return error;
+    });
+    if (planned !== undefined && !(planned instanceof ConunError)) return planned;
+    if (!this.#measuring.runsToEnd) {
+      this.#measuring.stop();
+      this.#measuring = new Measuring(this.#program, this.#options, this.#runtime);
+      await this.#measuring.first(this.#first);
+    }
+    return this.#measuring.largest(sizes, mayStop).catch((error: unknown) => {
+      throw planned !== undefined && error instanceof ConunError && error.code === "TASK_TOO_LONG" ? planned : error;
+    });
+  }
+
+  stop(): void {
+    this.#measuring.stop();
+  }
+
+  /** @returns Undefined if the task is not long after all, or this machine cannot run its slice. */
+  async #plan({ tasks, soFar }: Unfinished, sizes: InputSizes): Promise<Measurement | undefined> {
+    const [task] = tasks;
+    if (sizes.count > LONG_RUN_LIMITS.tasks) {
+      const hint = "Split the inputs into several jobs.";
+      throw failure("ARGUMENT_INVALID", `A job with checkpoints has at most ${LONG_RUN_LIMITS.tasks} tasks.`, { hint });
+    }
+    const plainSpeed = this.#speedOf({ steps: soFar.meanSteps, seconds: soFar.seconds });
+    const plain = await this.#timed(soFar);
+    this.#affordable(plain, this.#segmentsOf(plain.speed ?? plainSpeed, 0, 0), sizes.count);
+    const program = await resumableOf(this.#program);
+    this.#measuring.stop();
+    const limits = { ...this.#options.limits, outputBytes: this.#outputBytes };
+    const options = { ...this.#options, limits };
+    this.#measuring = new Measuring(program, options, this.#runtime);
+    const slice = await this.#slice(task, plainSpeed).finally(() => this.#measuring.stop());
+    if (slice === undefined || !isSuspended(slice)) return undefined;
+    const { length, pages, inputBytes, printedBytes } = readCheckpoint(slice.output);
+    const bounds = await this.#timed(soFar);
+    const wished = this.#segmentsOf(
+      bounds.speed ?? this.#speedOf(slice),
+      length,
+      pages * PAGE + inputBytes + printedBytes,
+    );
+    const segments = this.#affordable(bounds, wished, sizes.count);
+    if (!options.postEarly || this.#isKeyed) return { ...bounds, segments };
+    // The trial goes on with the job's own limits, so that its results are those of the first segments.
+    this.#measuring = new Measuring(program, options, this.#runtime);
+    const trial = this.#measuring.beside(tasks, segments.steps, sizes);
+    const ended = trial.ended.then((measured) => measured && { ...measured, segments });
+    ended.catch(() => undefined); // nobody listens unless the job is posted
+    return { ...bounds, segments, trial: { ...trial, ended } };
+  }
+
+  /** With the speed that the step price follows, if it does. */
+  async #timed(soFar: Measurement): Promise<Measurement> {
+    return this.#runtime instanceof SpeedMeter ? this.#runtime.timed(soFar) : soFar;
+  }
+
+  /** Runs the resumable program until its first checkpoint. */
+  async #slice(task: SizedTask, speed: number): Promise<Ended | undefined> {
+    const { steps: named = PROVABLE_STEPS } = this.#options.checkpoints || {};
+    const usual = max(SHORT_STEPS, stepsIn(Math.min(SLICE_SECONDS, this.#trialSeconds), speed));
+    const steps = min(max(named, leastSegmentSteps(0)), usual);
+    const most = steps + this.#leastSteps;
+    let slice = await this.#measuring.run(task, steps);
+    // With much memory, these steps do not pay for a checkpoint.
+    while (slice !== undefined && isOutOfSteps(slice) && slice.limit < most)
+      slice = await this.#measuring.run(task, min(most, 3n * slice.limit));
+    if (slice !== undefined && isOutOfSteps(slice))
+      throw failure("PROGRAM_REFUSED", `Task ${task.index} runs code in which it cannot save a checkpoint.`, {
+        hint: "Split its work into several inputs.",
+      });
+    if (slice?.kind === "halted" && slice.code === SegmentExit.stateTooLarge) throw stateTooLarge(task.index);
+    return slice;
+  }
+
+  /** State may grow, so the limit holds any checkpoint, not only that of the slice. */
+  get #outputBytes(): number {
+    return Math.max(MAX_CHECKPOINT_BYTES, Number(planSpace(this.#options).outputBytes));
+  }
+
+  /** Steps with which a task makes progress even if it uses all the memory that it may. */
+  get #leastSteps(): bigint {
+    return leastSegmentSteps(Number(planSpace(this.#options).pages) * PAGE);
+  }
+
+  #speedOf({ steps, seconds }: Pick<Ended, "steps" | "seconds">): number {
+    return this.#isKeyed || !(seconds > 0) ? Number(ORDINARY_STEPS) : Number(steps) / seconds;
+  }
+
+  /** @param stateBytes The task's memory, input and output so far. */
+  #segmentsOf(speed: number, checkpointBytes: number, stateBytes: number): Segments {
+    const usual = Math.max(SEGMENT_SECONDS.usual, TIMES_TRANSFER * transferSeconds(checkpointBytes));
+    const { seconds = usual, steps: wished = stepsIn(seconds, speed) } = this.#options.checkpoints || {};
+    const least = this.#isNamed ? GROWTH * leastSegmentSteps(stateBytes) : this.#leastSteps;
+    const steps = min(PROVABLE_STEPS, max(wished, least));
+    return { steps, seconds: Number(steps) / speed, checkpointBytes, outputBytes: this.#outputBytes };
+  }
+
+  /** The segments, shortened as far as the budget needs it. Throws `BUDGET_TOO_SMALL` if they would be too short. */
+  #affordable(soFar: Measurement, wished: Segments, taskCount: number): Segments {
+    const { budget = 0n } = this.#options;
+    const held = this.#isNamed ? HELD_SEGMENTS.least : HELD_SEGMENTS.usual;
+    const needed = held * reservedByAll(this.#options, taskCount, { ...soFar, segments: wished }, this.#chain).tiedUp;
+    if (needed <= budget) return wished;
+    const shortest = Math.max(SEGMENT_SECONDS.least, TIMES_TRANSFER * transferSeconds(wished.checkpointBytes));
+    const inShortest = stepsIn(shortest, Number(wished.steps) / wished.seconds);
+    const least = this.#isNamed ? wished.steps : min(wished.steps, max(this.#leastSteps, inShortest));
+    const steps = (wished.steps * budget) / needed;
+    if (steps >= least) return { ...wished, steps, seconds: (wished.seconds * Number(steps)) / Number(wished.steps) };
+    const enough = (needed * least) / wished.steps + 1n;
+    const message = `The budget of ${formatCon(budget)} CON is below the ${formatCon(enough)} CON that checkpoints need for this job.`;
+    const hint = "Give a larger budget: you pay only for what the job uses, and the unspent part is refunded.";
+    throw failure("BUDGET_TOO_SMALL", message, { hint, details: { budget, needed: enough, suggestedBudget: needed } });
+  }
+}
+
+/** Reasons for which a job is planned without checkpoints. */
+const OBSTACLES = new Set(["PROGRAM_REFUSED", "STATE_TOO_LARGE", "BUDGET_TOO_SMALL", "ARGUMENT_INVALID"]);
+
+const stepsIn = (seconds: number, speed: number): bigint => BigInt(Math.ceil(seconds * speed));
+const transferSeconds = (bytes: number): number => (2 * bytes) / BYTES_PER_SECOND;

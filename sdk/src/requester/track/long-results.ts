@@ -1,0 +1,193 @@
+/** The results of a job whose tasks run in segments. See docs/guides/long-tasks.md. */
+import { isSuspended, SegmentExit } from "@conun/vm";
+import { LONGEST_TIMER_MS } from "../../abort.ts";
+import { failure } from "../../errors/failure.ts";
+import type { ResultsOptions } from "../job.ts";
+import type { LongRun, LongRunState, LongTask } from "../segments/types.ts";
+import type { CheckOptions, CheckProgress } from "../verify/options.ts";
+import { runtimeOf } from "../verify/runtime.ts";
+import { SegmentChecker } from "../verify/segment-checker.ts";
+import type { TaskResult } from "./outputs.ts";
+import { endedWith, stoppedRun, taskContinues } from "./segment-errors.ts";
+
+const isResult = (one: Pick<TaskResult, "kind" | "code">): boolean =>
+  !isSuspended(one) && !(one.kind === "halted" && one.code === SegmentExit.stateTooLarge);
+/** Whether a task has ended with a result of its own in a later segment. */
+const hasLastResult = (task: LongTask): boolean =>
+  task.status === "ended" &&
+  task.segments.length > 1 &&
+  !endedWith(task, "suspended") &&
+  !endedWith(task, "stateTooLarge");
+const rootsOf = ({ segments }: LongTask): string => segments.map(({ result }) => result?.root).join();
+
+/** Aborts like the signal, and with `TIMED_OUT` after the total timeout. */
+function withTimeout(jobId: string, { signal, timeouts: { total } = {} }: ResultsOptions) {
+  const over = new AbortController();
+  const late = () => over.abort(failure("TIMED_OUT", `The job was not done after ${total} s.`, { details: { jobId } }));
+  const timer = total === undefined ? undefined : setTimeout(late, Math.min(LONGEST_TIMER_MS, 1000 * total));
+  const end = (reason?: unknown): void => {
+    clearTimeout(timer);
+    over.abort(reason);
+  };
+  return { signal: AbortSignal.any([over.signal, ...(signal === undefined ? [] : [signal])]), end };
+}
+
+/** The unchecked result of a task that has saved a checkpoint. Throws `TASK_CONTINUES`, or why its run has stopped. */
+export async function lastResult(run: LongRun, index: number, signal: AbortSignal | undefined): Promise<TaskResult> {
+  const state = await run.state({ signal });
+  const task = state.tasks[index];
+  const result = task && hasLastResult(task) ? await run.result(index, { signal }) : undefined;
+  if (task !== undefined && result !== undefined) return { ...result, segments: task.segments.length };
+  throw (state.status === "running" ? undefined : stoppedRun(run.id, state)) ?? taskContinues(run.id, index, true);
+}
+
+/** Waits until a run has finished and its money is back, or it is paused or cancelled. */
+export async function runEnded(run: LongRun, options: ResultsOptions): Promise<void> {
+  const { signal, end } = withTimeout(run.id, options);
+  try {
+    for await (const _ of run.follow({ signal, drive: options.drive }));
+  } finally {
+    end();
+  }
+}
+
+/**
+ * Follows a run to its end. Tasks that end in their first segment are read and checked like those of any job; the others
+ * get the result of their last segment.
+ *
+ * @param readFirst Reads the first job's results, checkpoints included.
+ * @throws ConunError `RUN_OUT_OF_BUDGET` after all results that there are; `SEGMENT_FORGED` if a result depends on a segment that
+ * is known to be wrong.
+ */
+export async function* readLongResults(
+  run: LongRun,
+  readFirst: (options: ResultsOptions) => AsyncIterable<TaskResult>,
+  options: ResultsOptions,
+): AsyncGenerator<TaskResult, void, undefined> {
+  const { final = true, check = {}, untilRevealed = false, drive, onSegments } = options;
+  const { signal, end } = withTimeout(run.id, options);
+  let changed = Promise.withResolvers<void>();
+  const onChange = (): void => changed.resolve();
+  signal.addEventListener("abort", onChange);
+  const { threads } = runtimeOf(run.job.client);
+  const checker = new SegmentChecker({ ...(check || { share: 0 }), threads, signal, onChange });
+  /** Tasks that ended in their first segment. */
+  const short = new Set<number>();
+  /** The roots of the segments from which a task's result was handed out. */
+  const long = new Map<number, string>();
+  let firstChecks: CheckProgress | undefined;
+  let state: LongRunState | undefined;
+  let [unchecked, told] = [0, ""];
+
+  const watching: CheckOptions = {
+    onWrong: (results) => {
+      checker.condemn(results);
+      if (check) check.onWrong?.(results);
+    },
+    onProgress: (progress) => {
+      firstChecks = progress;
+      onChange();
+    },
+    // A check that is bought is planned with another step limit, and so would save another checkpoint.
+    buy: undefined,
+  };
+  const first = readFirst({ ...options, signal, check: check && { ...check, ...watching } })[Symbol.asyncIterator]();
+  let next: IteratorResult<TaskResult> | "asked" | undefined;
+  /** Tasks whose first segment has come out of the first job's checks. */
+  const started = new Set<number>();
+  let isFollowed = true;
+  const follow = async (): Promise<void> => {
+    for await (state of run.follow({ signal, drive, until: untilRevealed ? "revealed" : "final" })) {
+      onSegments?.(state, run);
+      options.onAnswer?.();
+      onChange();
+    }
+    isFollowed = false;
+  };
+  const following = follow().then(onChange, end);
+
+  const isDue = (task: LongTask): boolean =>
+    hasLastResult(task) &&
+    (task.final || !final) &&
+    started.has(task.index) &&
+    !short.has(task.index) &&
+    long.get(task.index) !== rootsOf(task) &&
+    (checker.find(task, "pending") ?? checker.find(task, "wrong")) === undefined;
+  const isSound = (task: LongTask): boolean =>
+    short.has(task.index) || (long.get(task.index) === rootsOf(task) && checker.find(task, "wrong") === undefined);
+  const tellProgress = (tasks: readonly LongTask[]): void => {
+    if (!check || firstChecks === undefined) return;
+    const results = tasks.filter(isSound).length;
+    const progress = {
+      ...firstChecks,
+      results,
+      recomputed: firstChecks.recomputed + checker.recomputed,
+      unchecked: firstChecks.unchecked + unchecked,
+      trouble: firstChecks.trouble ?? checker.trouble,
+      isComplete: firstChecks.isComplete && results === tasks.length && !isChecking(tasks),
+    };
+    const key = Object.values(progress).join();
+    if (key !== told) check.onProgress?.(progress);
+    told = key;
+  };
+  const isChecking = (tasks: readonly LongTask[]): boolean => tasks.some((task) => checker.find(task, "pending"));
+
+  try {
+    for (;;) {
+      signal.throwIfAborted();
+      changed = Promise.withResolvers();
+      if (typeof next === "object" && !next.done) {
+        const result = next.value;
+        next = undefined;
+        started.add(result.index);
+        // A result that was handed out may have been corrected to a checkpoint.
+        if (!isResult(result) && short.delete(result.index)) long.set(result.index, "");
+        if (isResult(result)) {
+          short.add(result.index);
+          yield result;
+        }
+      }
+      if (next === undefined) {
+        next = "asked";
+        first.next().then((one) => {
+          next = one;
+          onChange();
+        }, end);
+      }
+      const [tasks, isLast] = [state?.tasks ?? [], !isFollowed];
+      if (state !== undefined) checker.see(state);
+      for (const task of tasks.filter(isDue)) {
+        const result = await run.result(task.index, { signal });
+        if (result === undefined || result.root !== task.segments.at(-1)?.result?.root) continue; // a newer state follows
+        const isUnchecked = check === false || check.share === 0 || checker.find(task, "failed") !== undefined;
+        if (checker.find(task, "failed") !== undefined) unchecked++;
+        long.set(task.index, rootsOf(task));
+        yield {
+          ...result,
+          segments: task.segments.length,
+          ...(check && { check: isUnchecked ? "unchecked" : "sampled" }),
+        };
+      }
+      if (state !== undefined) tellProgress(tasks);
+      if (isLast && typeof next === "object" && next.done === true && !isChecking(tasks) && !tasks.some(isDue)) break;
+      if (isLast && tasks.some(isDue)) state = await run.state({ signal });
+      else await changed.promise;
+    }
+    for (const task of state?.tasks.filter(({ index }) => !short.has(index)) ?? []) {
+      const wrong = checker.find(task, "wrong");
+      if (wrong === undefined && (!long.has(task.index) || isSound(task))) continue;
+      const why =
+        wrong === undefined
+          ? "a segment was refuted after its result had been delivered, and was not computed again"
+          : `its segment in job ${wrong.job.id} is wrong, and was not refuted in time`;
+      throw failure("SEGMENT_FORGED", `Task ${task.index} has no valid result: ${why}.`, {
+        hint: "Do not use its output. Post the task again, and let the command challenge wrong results (--max-coins).",
+        details: { jobId: run.id, task: task.index },
+      });
+    }
+    if (state?.paused !== undefined) throw stoppedRun(run.id, state);
+  } finally {
+    end();
+    await following;
+  }
+}

@@ -1,0 +1,126 @@
+import pLimit, { type LimitFunction } from "p-limit";
+import type { ResultRoot } from "../../protocol/primitives.ts";
+import type { JobState } from "../../protocol/state.ts";
+import type { LongRunState, LongTask, Segment } from "../segments/types.ts";
+import { endedWith } from "../track/segment-errors.ts";
+import { Findings } from "./findings.ts";
+import type { CheckOptions, WrongResult } from "./options.ts";
+import { CHECKED_SHARE } from "./sampling.ts";
+
+interface Parts extends Pick<CheckOptions, "share" | "liars" | "run" | "onWrong"> {
+  readonly threads: number;
+  readonly signal: AbortSignal;
+  /** Called when a check has ended. */
+  readonly onChange: () => void;
+}
+
+/** What this machine knows of a segment's result. */
+type Verdict = "pending" | "passed" | "right" | "wrong" | "failed";
+
+const keyOf = (jobId: string, batch: bigint, root: ResultRoot): string => `${jobId} ${batch} ${root}`.toLowerCase();
+const batchOf = ({ job, index }: Segment): bigint => BigInt(Math.floor(index / job.spec.batchSize));
+const keyOfSegment = (one: Segment): string | undefined =>
+  one.result && keyOf(one.job.id, batchOf(one), one.result.root);
+const secret = (): number => (crypto.getRandomValues(new Uint32Array(1))[0] as number) / 2 ** 32;
+
+/**
+ * Spot checks for the later segments of a run: a share of them, each worker's first one, all of a worker that was refuted, and
+ * the last one of a task that failed. Nothing is corrected here, since a wrong checkpoint spoils all that follows it: the run
+ * goes back to it once it is refuted.
+ */
+export class SegmentChecker {
+  /** Segments that were computed here. */
+  recomputed = 0;
+  /** Why the last check could not be run. */
+  trouble: unknown;
+  readonly #parts: Parts;
+  readonly #limit: LimitFunction;
+  readonly #verdicts = new Map<string, Verdict>();
+  /** Who revealed the segments that were not drawn. */
+  readonly #passed = new Map<string, readonly string[]>();
+  readonly #checkedOwners = new Set<string>();
+  readonly #dishonest: Set<string>;
+
+  constructor(parts: Parts) {
+    this.#parts = parts;
+    this.#limit = pLimit(parts.threads);
+    this.#dishonest = new Set(parts.liars?.map((owner) => owner.toLowerCase()));
+  }
+
+  /** Takes note of wrong results, also of first segments. */
+  condemn(results: readonly WrongResult[]): void {
+    for (const { jobId, batch, root, owner } of results) {
+      this.#verdicts.set(keyOf(jobId, batch, root), "wrong");
+      this.#dishonest.add(owner.toLowerCase());
+    }
+  }
+
+  /** Draws among the segments that are new. Earlier checkpoints of final segments may be gone, so these are left alone. */
+  see({ tasks }: LongRunState): void {
+    for (const task of tasks) {
+      for (const [number, segment] of task.segments.entries()) {
+        const key = keyOfSegment(segment);
+        const fromEnd = task.status === "ended" ? task.segments.length - 1 - number : Infinity;
+        if (number === 0 || key === undefined || (segment.result?.final === true && fromEnd > 0)) continue;
+        const isSuspect = this.#passed.get(key)?.some((owner) => this.#dishonest.has(owner)) === true;
+        if (this.#verdicts.has(key) && !isSuspect) continue;
+        const { kind, code } = segment.result?.leaf ?? {};
+        const isOdd =
+          fromEnd === 0 ? kind !== "halted" || code !== 0 : fromEnd === 1 && endedWith(task, "badCheckpoint");
+        this.#passed.delete(key);
+        this.#verdicts.set(key, "pending");
+        void this.#check(segment, key, isOdd).then((verdict) => {
+          this.#verdicts.set(key, verdict);
+          this.#parts.onChange();
+        });
+      }
+    }
+  }
+
+  /** The first segment of a task about which there is this verdict. */
+  find({ segments }: LongTask, verdict: Verdict): Segment | undefined {
+    return segments.find((segment) => this.#verdicts.get(keyOfSegment(segment) ?? "") === verdict);
+  }
+
+  async #check(segment: Segment, key: string, isOdd: boolean): Promise<Verdict> {
+    const { share = CHECKED_SHARE, signal } = this.#parts;
+    if (share === 0 && this.#dishonest.size === 0) return "passed";
+    try {
+      const state = await segment.job.state({ signal });
+      const attempts = state.batches.get(batchOf(segment))?.assignments ?? [];
+      for (const { owner, status } of attempts) if (status === "refuted") this.#dishonest.add(owner.toLowerCase());
+      const owners = attempts.flatMap((one) =>
+        one.resultRoot === segment.result?.root ? one.owner.toLowerCase() : [],
+      );
+      const isDisputed = attempts.some((one) => one.status === "revealed" && one.resultRoot !== segment.result?.root);
+      const isFirst = owners.some((owner) => !this.#checkedOwners.has(owner));
+      const isDrawn = share > 0 && (isOdd || isFirst || isDisputed || secret() < share);
+      if (!isDrawn && !owners.some((owner) => this.#dishonest.has(owner))) {
+        this.#passed.set(key, owners);
+        return "passed";
+      }
+      for (const owner of owners) this.#checkedOwners.add(owner);
+      return await this.#limit(() => this.#recompute(segment, state));
+    } catch (error) {
+      this.trouble = error;
+      return "failed";
+    }
+  }
+
+  async #recompute(segment: Segment, before: JobState): Promise<Verdict> {
+    const { job, index } = segment;
+    const { run, onWrong, signal } = this.#parts;
+    const found = await job.recheck(index, { run, signal });
+    // Otherwise the result has been refuted meanwhile.
+    if (found === undefined || found.root !== segment.result?.root) return "wrong";
+    this.recomputed++;
+    if (found.isEqual) return "right";
+    const findings = new Findings(job.id, job.spec);
+    findings.add(found.batch, found.root, { positions: [index % job.spec.batchSize], truth: new Map() });
+    const batch = (await job.state({ signal }).catch(() => before)).batches.get(found.batch);
+    const wrong = batch === undefined ? [] : findings.takeNew(batch);
+    this.condemn(wrong);
+    onWrong?.(wrong);
+    return "wrong";
+  }
+}
