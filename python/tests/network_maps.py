@@ -25,7 +25,7 @@ def work(trial, span):
     return everything(trial, span), 1 / (trial.seed - 2), sys.version_info[:2], Path("/data/shapes.py").exists()
 
 good, bad = [one async for one in conun.map(work, *INPUTS, return_exceptions=True, files="shapes.py")]
-assert good == (next(map(everything, *INPUTS)), -1, (3, 12), True), good
+assert good == (next(map(everything, *INPUTS)), -1, (3, 15), True), good
 assert bad.index == 1 and "ZeroDivisionError" in str(bad), bad
 """
 
@@ -67,7 +67,7 @@ class Maps(unittest.TestCase):
     def test_slow_tasks_are_posted_first_and_compared_before_the_first_result(self):
         def slow(x):
             width = struct.calcsize("P")
-            for _ in range(50_000_000 if width == 4 else 0):
+            for _ in range(300_000_000 if width == 4 else 0):
                 pass
             return x * width
 

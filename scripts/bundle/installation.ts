@@ -1,6 +1,6 @@
 // A folder with our packages and all their dependencies, which npm and pip copy as plain files. The packages are in no
 // registry, so a package that is installed from a git address cannot name them as its dependencies.
-import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { cpSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join, posix } from "node:path";
 import { mustRun } from "../lib/run.ts";
 
@@ -24,6 +24,10 @@ function writeSdkForwarder(folder: string): void {
       return Object.fromEntries(built.map(([key, inner]) => [key, forward(inner)]));
     }
     if (target.endsWith(".json")) return target;
+    if (target.endsWith(".wasm")) {
+      cpSync(join(folder, SDK, target), join(folder, "sdk", target));
+      return target;
+    }
     const module = posix.join("/", SDK, target.replace(/\.d\.(c?)ts$/, ".$1js"));
     const path = posix.relative(posix.dirname(posix.join("/sdk", target)), module);
     const code = target.endsWith(".cjs") ? `module.exports = require("${path}");\n` : `export * from "${path}";\n`;

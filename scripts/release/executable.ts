@@ -38,6 +38,7 @@ export async function makeExecutable(file: string, platform: string, from: Ingre
       "raytrace.wasm": at("examples", "raytrace", "raytrace.wasm"),
       "app.tar.gz": at("app", "app.tar.gz"),
       "primes.wasm": at("examples", "primes", "primes.wasm"),
+      "engines/python.wasm": at("sdk", "engines", "python.wasm"),
     },
   };
   writeFileSync(`${file}.json`, JSON.stringify(config));

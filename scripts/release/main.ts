@@ -40,7 +40,8 @@ async function makeFolder(folder: string, { name, node, anvil, licensed }: Parts
   else symlinkSync(conun, join(folder, worker));
   writeLauncher(folder, name);
   cpSync(at("LICENSE"), join(folder, "LICENSE"));
-  writeFileSync(join(folder, "LICENSES-OTHERS"), licencesOf(code.inputs, licensed));
+  const python = readFileSync(at("sdk", "engines", "LICENSES.txt"), "utf8");
+  writeFileSync(join(folder, "LICENSES-OTHERS"), `${licencesOf(code.inputs, licensed)}\n${python}`);
 }
 
 /** Packs a platform's folder in each way in which people get it. */

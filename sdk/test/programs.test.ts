@@ -213,7 +213,7 @@ print(sys.version_info[:2])`;
 File.write("/out/합.txt", factor * File.readlines("/data/n.txt").sum(&:to_i))
 puts RUBY_VERSION[0, 3]`;
     for (const [language, text, version] of [
-      ["python", python, "(3, 12)\n"],
+      ["python", python, "(3, 15)\n"],
       ["ruby", ruby, "3.4\n"],
     ] as const) {
       const { output, stderr } = await run(text, { ...options, language }, "5");

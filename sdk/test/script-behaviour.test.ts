@@ -42,7 +42,7 @@ const MAXSIZE_PRINTS = "5000000000 ['a', 'b'] ['a', 'b'] bc 2 0 b'x'\n";
 const RECURSIONS = {
   "functools.cache": "import functools\n@functools.cache\ndef down(n): return n and down(n - 1) + 1",
   "a generator": "def down(n): return n and sum(down(n - 1) for _ in [0]) + 1",
-  "a constructor": "class Node:\n def __init__(self, n): self.n = n and Node(n - 1).n + 1\ndown = lambda n: Node(n).n",
+  "a constructor": "class down:\n def __new__(cls, n): return n and down(n - 1) + 1",
   "a sort key":
     "def down(n):\n got = []\n sorted([n], key=lambda n: got.append(n and down(n - 1) + 1))\n return got[0]",
 };
@@ -116,6 +116,39 @@ atexit.register(print, "first")`);
       });
     }
 
+    it("raises RecursionError for deeply nested data instead of trapping, and frees it", async () => {
+      const { code, stdout, stderr } = await run(`import json, pickle
+def nested(depth):
+  x = []
+  for _ in range(depth): x = [x]
+  return x
+parse = lambda depth: json.loads("[" * depth + "]" * depth)
+for use in repr, json.dumps, pickle.dumps, None, "equal":
+  attempt = parse if use is None else lambda n: nested(n) == nested(n) if use == "equal" else use(nested(n))
+  attempt(2000)
+  try: attempt(50_000)
+  except RecursionError: print("raised")`);
+      expect([code, stdout], stderr).to.deep.equal([0, "raised\n".repeat(5)]);
+    });
+
+    it("loads every compiled and frozen module, with working libraries behind them", async () => {
+      const { stdout, stderr } = await run(`import _imp, bz2, hashlib, hmac, lzma, sqlite3, unicodedata, zlib
+from xml.etree.ElementTree import fromstring
+for name in sys.builtin_module_names: __import__(name)
+for name in _imp._frozen_module_names(): _imp.get_frozen_object(name)
+data = bytes(range(256)) * 99
+assert all(one.decompress(one.compress(data)) == data for one in (bz2, lzma, zlib))
+db = sqlite3.connect(":memory:")
+db.executescript("create virtual table t using fts5(a); insert into t values ('one two'), ('three')")
+print(db.execute("select count(*), json_array(2) from t where t match 'two'").fetchone(), zlib.crc32(data))
+print([hashlib.new(name, data).hexdigest()[:6] for name in ("md5", "sha1", "sha256", "sha512", "sha3_256", "blake2b")])
+print(fromstring("<a b='&#233;'/>").get("b"), unicodedata.name("한"), "한".encode("cp949"), "語".encode("shift_jis"))`);
+      expect(stdout, stderr).to.equal(`(1, '[2]') 449398375
+['530a43', '0ad67e', '30be7e', 'd89879', '41b297', '36f7e7']
+é HANGUL SYLLABLE HAN b'\\xc7\\xd1' b'\\x8c\\xea'
+`);
+    });
+
     it("does not blame the sandbox for Python's own recursion limit", async () => {
       const { stderr } = await run("def down(): down()\ndown()");
       expect(stderr).to.contain("RecursionError").and.not.contain("sandbox");
@@ -165,6 +198,15 @@ atexit.register(print, "first")`);
       const deep = `${RECURSIONS["functools.cache"]}\nprint(down(400))`;
       const { files, stdout, stderr } = await run([HOLDERS["a CSV writer"], MAXSIZE, deep].join("\n"));
       expect([files.a?.toString(), stdout], stderr).to.deep.equal(["data", `${MAXSIZE_PRINTS}400\n`]);
+    });
+  });
+
+  describe("in Python with a module that 3.15 lacks", () => {
+    const run = evaluator("python", { first: "import imghdr" });
+
+    it("runs on Python 3.12", async () => {
+      const { stdout, stderr } = await run("print(sys.version_info[:2], imghdr.what(None, b'GIF89a'))");
+      expect(stdout, stderr).to.equal("(3, 12) gif\n");
     });
   });
 

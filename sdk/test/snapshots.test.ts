@@ -9,7 +9,7 @@ import { createPool, type Pool } from "@conun/vm/pool";
 import { expect } from "chai";
 import { EMBEDDED, embedded } from "../../scripts/embed.ts";
 import { program } from "../../vm/test/lib/programs.ts";
-import { pythonNeeds } from "../src/scripts/python-needs.ts";
+import { needsPython312, pythonNeeds } from "../src/scripts/python-needs.ts";
 
 describe("programs that begin from a snapshot", function () {
   this.timeout(300_000);
@@ -94,6 +94,16 @@ def f():\n  import pandas\nimport tqdm`;
     });
     const pooled = Buffer.from("import json\nfrom multiprocessing import Pool");
     expect(pythonNeeds(pooled, new Map(), []).science).to.deep.equal(["multiprocessing"]);
+  });
+
+  it("choose Python 3.12 only for a removed module that the script needs and does not bring", () => {
+    const needs = (text: string, modules = {}, data: string[] = []) =>
+      needsPython312(Buffer.from(text), new Map(Object.entries(modules)), data);
+    expect(needs("import json, cgi")).to.equal(true);
+    expect(needs("def f():\n  from chunk import Chunk")).to.equal(true);
+    expect(needs("import own", { "own.py": Buffer.from("import pipes") })).to.equal(true);
+    expect(needs("import json\ntry:\n  import cgi\nexcept: pass")).to.equal(false);
+    expect(needs("import chunk, crypt.a", { "chunk.py": Buffer.alloc(0) }, ["crypt/__init__.py"])).to.equal(false);
   });
 
   it("recipes and the compiler's libraries are embedded as they are: else run `node scripts/embed.ts`", async () => {

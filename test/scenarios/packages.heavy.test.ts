@@ -62,7 +62,7 @@ const TYPESCRIPT_5 = "typescript5@npm:typescript@5.9.3";
 /** Uses every entry of the SDK, and shows that its types are more than `any`. */
 const EVERY_ENTRY = `
 ${Object.keys(JSON.parse(readFileSync(at("sdk/package.json"), "utf8")).exports)
-  .filter((path) => path !== "./package.json")
+  .filter((path) => !/\.(json|wasm)$/.test(path))
   .map((path, n) => `export * as entry${n} from "@conun/sdk${path.slice(1)}";`)
   .join("\n")}
 import type { JobMarket, market } from "@conun/contracts";

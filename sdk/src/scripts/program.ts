@@ -14,7 +14,7 @@ import type { NamedProgram } from "../requester/plan/program.ts";
 import { ENGINES, SCIENCE } from "./engines.ts";
 import { withData } from "./files.ts";
 import { packPlaces } from "./places.ts";
-import { type PythonPackages, pythonNeeds } from "./python-needs.ts";
+import { needsPython312, type PythonPackages, pythonNeeds } from "./python-needs.ts";
 import { decodeText, encodingOf } from "./text.ts";
 
 /** Languages by the endings of scripts' names. */
@@ -70,6 +70,8 @@ export interface ScriptOptions {
   readonly bundle?: ((name: string, text: string) => Promise<Bundle>) | undefined;
   /** Gives Python with numpy, for scripts that import one of its packages. Without it they do not find these. */
   readonly science?: (() => Promise<ScienceFiles>) | undefined;
+  /** Gives Python 3.12, for scripts that import a standard module which was removed since. Without it they do not find these. */
+  readonly python312?: (() => Promise<Uint8Array>) | undefined;
   /** Whether scripts in Python and JavaScript begin with their engine started; true if left out. With numpy they always do. */
   readonly snapshot?: boolean | undefined;
   /** Where that is done, and kept; in this thread, and each time, if left out. */
@@ -109,7 +111,8 @@ export async function programOf({ name, bytes }: NamedProgram, options: ScriptOp
     const engine = { engine: "science", version: SCIENCE.wheel.sha256, ...(await options.science()) } as const;
     return { bytes: await snapshotScript({ ...script, ...engine, imports }, preparer), name };
   }
-  const module = () => options.engine(language);
+  const needs312 = language === "python" && needsPython312(source, modules, data.keys(), options.required);
+  const module = (needs312 && options.python312) || (() => options.engine(language));
   if (snapshot && language !== "ruby") {
     try {
       const engine = { engine: language, version: ENGINES[language].sha256, module };

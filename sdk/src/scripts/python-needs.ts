@@ -23,6 +23,10 @@ export interface PythonPackages {
 /** Of the standard library, what works with that engine alone: pools, time zones, `.xz`. */
 const STANDARD = ["concurrent", "multiprocessing", "zoneinfo", "lzma"];
 
+/** Standard modules that work with Python 3.12 and that 3.15 lacks. */
+const REMOVED = `_compression _crypt _decimal aifc audioop cgi cgitb chunk crypt imghdr mailcap nntplib pipes sndhdr
+  sre_compile sre_constants sre_parse sunau telnetlib`.split(/\s+/);
+
 /** More are left to the script. */
 const MOST_IMPORTS = 500;
 
@@ -63,3 +67,7 @@ export function pythonNeeds(...script: Parameters<typeof foreignImports>): Pytho
     imports: [...new Set(imports)].slice(0, MOST_IMPORTS),
   };
 }
+
+/** Whether a script imports a module that 3.15 lacks, outside a `try` block. Takes the arguments of {@link foreignImports}. */
+export const needsPython312 = (...script: Parameters<typeof foreignImports>): boolean =>
+  foreignImports(...script).some(({ module, place }) => place !== "tried" && REMOVED.includes(rootOf(module)));

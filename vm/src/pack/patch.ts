@@ -1,8 +1,9 @@
 import { FormatError } from "../errors.ts";
 import { readCode } from "../wasm/code.ts";
 import { decode } from "../wasm/decode.ts";
+import { Op } from "../wasm/opcodes.ts";
 import { bodiesOf, bodyPieces, CODE_SECTION, replaceSections } from "../wasm/sections.ts";
-import type { Body, LocalRun, Module } from "../wasm/types.ts";
+import { type Body, type FuncType, type LocalRun, type Module, VOID } from "../wasm/types.ts";
 import { type Writer, written } from "../wasm/writer.ts";
 
 /** An opcode and, if it matters, the first immediate. */
@@ -29,6 +30,8 @@ export interface Patch {
   readonly replace?: readonly Replacement[];
   /** Runs first. */
   readonly prologue?: (out: Writer, context: Context) => void;
+  /** Runs last, however the function returns. It must leave the result on the stack. */
+  readonly epilogue?: (out: Writer) => void;
   readonly locals?: readonly LocalRun[];
 }
 
@@ -52,18 +55,23 @@ export function patched(engine: Uint8Array, patches: readonly Patch[]): Uint8Arr
   for (const patch of patches) {
     const index = indexOf(patch.func);
     const body = module.bodies[index - module.importedFuncs] as Body;
-    const params = module.types[module.funcs[index] as number]?.params.length ?? 0;
-    const firstLocal = body.locals.reduce((sum, { count }) => sum + count, params);
+    const { params, results } = module.types[module.funcs[index] as number] as FuncType;
+    const firstLocal = body.locals.reduce((sum, { count }) => sum + count, params.length);
     bodies[index - module.importedFuncs] = written((out) => {
       out.locals([...body.locals, ...(patch.locals ?? [])]);
       patch.prologue?.(out, { firstLocal, indexOf });
+      // The block takes the place of the function's own label.
+      if (patch.epilogue) out.op(Op.block, results[0] ?? VOID);
       writeReplaced(out, module, body, patch, { firstLocal, indexOf });
+      patch.epilogue?.(out);
+      if (patch.epilogue) out.op(Op.end);
     });
   }
   return replaceSections(engine, new Map([[CODE_SECTION, bodyPieces(bodies)]]));
 }
 
-function writeReplaced(out: Writer, module: Module, body: Body, { func, replace = [] }: Patch, context: Context): void {
+function writeReplaced(out: Writer, module: Module, body: Body, patch: Patch, context: Context): void {
+  const { func, replace = [], epilogue } = patch;
   const { length, op, a, at } = readCode(module, body);
   const writers = new Map<number, Replacement["write"]>();
   for (const { find, count = 1, write } of replace) {
@@ -77,6 +85,7 @@ function writeReplaced(out: Writer, module: Module, body: Body, { func, replace 
   }
   for (let index = 0; index < length; index++) {
     const write = writers.get(index);
+    if (op[index] === Op.return) epilogue?.(out);
     if (write) write(out, context);
     else out.copy(module.bytes, at[index] as number, index + 1 < length ? (at[index + 1] as number) : body.end);
   }

@@ -14,12 +14,12 @@ import { TODAY } from "./python/today.ts";
 import { WARN } from "./python/warn.ts";
 
 /**
- * What Python runs as its preparation. It imports what its arguments name, and exits with the address of an object whose
- * `repr` each task calls: that does for the script what the command `python` would, and ends the task.
+ * Defines `Task`, whose `repr` does for the script what the command `python` would, and ends the task.
  *
+ * @param setArguments Sets `sys.argv`.
  * @param parts What makes scripts behave as at home. They share its names.
  */
-const starter = (...parts: readonly string[]): string => `
+const definitions = (setArguments: string, parts: readonly string[]): string => `
 import atexit, builtins, gc, os, posix, sys, _frozen_importlib_external as loaders
 Module = type(sys)
 always = frozenset(sys.modules)
@@ -37,10 +37,12 @@ def forget_namesakes():
         del sys.modules[name]
 
 def explain(error):
-    """Adds a note to errors that come from a limit of this engine."""
+    """Adds a note to errors that come from a limit of this engine, and shortens a traceback that would fill the log."""
     depth, entry = 0, error.__traceback__
     while entry:
         depth, entry = depth + 1, entry.tb_next
+    for _ in range(depth - 200):
+        error.__traceback__ = error.__traceback__.tb_next
     if type(error) is RecursionError and depth + 50 < sys.getrecursionlimit():
         error.add_note("The sandbox's stack is full, which sys.setrecursionlimit cannot change: calls through C code, such as "
                        "functools.cache, nest about 1,300 deep, or 300 with numpy. Use a loop, or memoize with a dict.")
@@ -62,13 +64,15 @@ def run(main):
         return 1
     return 0
 
+def forget_own_source():
+    """Else tracebacks would show its lines for code that the script passes to exec."""
+    getattr(sys.modules.get("linecache"), "_interactive_cache", {}).clear()
+
 class Task:
     def __repr__(self):
         code = 120
         try:
-            with open("/tmp/arguments", "rb") as file:
-                sys.argv = [os.fsdecode(one) for one in file.read().split(b"\\0")[:-1]]
-            os.remove("/tmp/arguments")
+            ${setArguments}
             sys.orig_argv = ["python", *sys.argv]
             sys.path.insert(0, "/")
             seed()
@@ -85,7 +89,14 @@ class Task:
             os._exit(code)
 
 starter = sys.modules["__main__"]
-sys.path[:] = [path for path in sys.path if path]
+sys.path[:] = [path for path in sys.path if path]`;
+
+const READ_ARGUMENTS = `with open("/tmp/arguments", "rb") as file:
+                sys.argv = [os.fsdecode(one) for one in file.read().split(b"\\0")[:-1]]
+            os.remove("/tmp/arguments")`;
+
+/** What Python runs as its preparation. It imports what its arguments name, and exits with the address of a `Task`. */
+const starter = (...parts: readonly string[]): string => `${definitions(READ_ARGUMENTS, parts)}
 for wanted in sys.argv[1:]:
     module, _, name = wanted.partition(":")
     try:
@@ -93,6 +104,13 @@ for wanted in sys.argv[1:]:
     except BaseException:
         pass  # the script will hear of it
 compile("", "", "exec")  # its first call makes the classes of syntax trees
+try:
+    sys.stderr = sys.modules["_io"].StringIO()
+    print(unknown_name)
+except NameError:
+    sys.excepthook(*sys.exc_info())  # its first call imports forty modules, which a failing task could not afford
+sys.stderr = streams[1]
+forget_own_source()
 flush()
 prepared = frozenset(sys.modules)
 task = Task()
@@ -101,8 +119,17 @@ gc.freeze()
 os._exit(id(task))
 `;
 
-/** For Python without a snapshot, which starts and ends by itself. */
-export const SITE_CUSTOMIZE = `import sys${INSTEAD}${MAXSIZE}`;
-const COMMON = [FINALIZE, INSTEAD, WARN, MAXSIZE, CLOCK, TODAY, FLOAT_SEED, PROCESS_ID];
-export const PYTHON_STARTER = starter(...COMMON);
-export const SCIENCE_STARTER = starter(...COMMON, AFTER_IMPORT, FOLDERS, INTEGERS, ARRAY_FILES, PICTURES, POOLS);
+const COMMON = [FINALIZE, INSTEAD, WARN, MAXSIZE, CLOCK, TODAY, FLOAT_SEED];
+export const PYTHON_STARTER = starter(...COMMON, PROCESS_ID);
+export const SCIENCE_STARTER = starter(
+  ...[...COMMON, PROCESS_ID],
+  ...[AFTER_IMPORT, FOLDERS, INTEGERS, ARRAY_FILES, PICTURES, POOLS],
+);
+
+/** What Python runs without a snapshot: the script that its arguments name. Its generators seed themselves on import. */
+export const DIRECT_STARTER = `${definitions("del sys.argv[0]", COMMON)}
+seed, prepared = lambda: None, frozenset(sys.modules)
+forget_own_source()
+gc.freeze()
+repr(Task())
+`;

@@ -6,11 +6,10 @@ import type { Packed } from "./image.ts";
 import { javascriptWasm } from "./javascript-wasm.ts";
 import { type Builtin, join, memoryInit } from "./join.ts";
 import { packProgram } from "./pack.ts";
-import { patched } from "./patch.ts";
 import { withPlaces } from "./places.ts";
 import { preludeText } from "./prelude-text.ts";
-import { PYTHON_312_PATCHES, PYTHON_STACK_PAGES } from "./python/cpython-patches.ts";
-import { SITE_CUSTOMIZE } from "./python-starter.ts";
+import { smallPython } from "./python/small-engine.ts";
+import { DIRECT_STARTER } from "./python-starter.ts";
 import { rubyWasm } from "./ruby-wasm.ts";
 
 /** Languages whose engines `scriptProgram` knows how to start. */
@@ -37,13 +36,13 @@ export interface Script {
  * the task behind it.
  */
 export function scriptProgram({ language, engine, name, source, places, packed = {} }: Script): Uint8Array {
-  const { program, command, env, stackPages, library = [] } = STARTS[language](engine);
+  const { program, command, stackPages, library = [] } = STARTS[language](engine);
   const files = new Map([...library, ...(packed.files ?? [])]).set(name, source);
   const args = [...command, `/${name}`, ...(packed.args ?? [])];
   const made = packProgram(program, {
     files,
     args,
-    env: { ...env, ...packed.env },
+    env: { ...packed.env },
     deepStack: true,
     asAtHome: true,
     ...(stackPages && { stackPages }),
@@ -55,23 +54,16 @@ interface Start {
   readonly program: Uint8Array;
   /** What stands before the script's path. */
   readonly command: readonly string[];
-  readonly env?: Readonly<Record<string, string>>;
   readonly stackPages?: number;
   readonly library?: ReadonlyMap<string, Uint8Array>;
 }
 
-/** No bytecode is written, and nothing is looked for that is not there. */
-export const PYTHON_COMMAND: readonly string[] = ["python", "-B", "-s"];
-
 const STARTS: Readonly<Record<ScriptLanguage, (engine: Uint8Array) => Start>> = {
   javascript: (engine) => ({ program: javascriptEngine(engine), command: ["node"] }),
-  python: (engine) => ({
-    program: patched(engine, PYTHON_312_PATCHES),
-    command: PYTHON_COMMAND,
-    stackPages: PYTHON_STACK_PAGES,
-    env: { PYTHONPATH: "/.conun" },
-    library: new Map([[".conun/sitecustomize.py", new TextEncoder().encode(SITE_CUSTOMIZE)]]),
-  }),
+  python: (engine) => {
+    const { program, command, ...rest } = smallPython(engine);
+    return { ...rest, program: program(), command: [...command, "-c", DIRECT_STARTER] };
+  },
   ruby: (engine) => ({
     program: rubyEngine(engine),
     command: [RUBY_TEXT, "ruby", "-EUTF-8", "--disable=syntax_suggest", "-e_=0", "--"],

@@ -14,10 +14,11 @@ import { moveStack } from "./pack.ts";
 import { patched } from "./patch.ts";
 import { withPlaces } from "./places.ts";
 import { preludeText } from "./prelude-text.ts";
-import { PYTHON_312_PATCHES, PYTHON_315_PATCHES, PYTHON_STACK_PAGES } from "./python/cpython-patches.ts";
+import { PYTHON_315_PATCHES } from "./python/cpython-patches.ts";
 import { NUMPY_PATCHES } from "./python/numpy-patches.ts";
+import { type SmallPython, smallPython } from "./python/small-engine.ts";
 import { PYTHON_STARTER, SCIENCE_STARTER } from "./python-starter.ts";
-import { javascriptEngine, PYTHON_COMMAND, type Script } from "./script.ts";
+import { javascriptEngine, type Script } from "./script.ts";
 import { PreparationFailed, prepare, preparing, type RunPreparation, resumed } from "./snapshot.ts";
 import { callFor, exportOf } from "./snapshot-program.ts";
 import { snapshotWasm } from "./snapshot-wasm.ts";
@@ -27,7 +28,7 @@ export type SnapshotEngine = "javascript" | "python" | "science";
 
 export interface SnapshotScript extends Pick<Script, "name" | "source" | "places"> {
   readonly engine: SnapshotEngine;
-  /** Stands for the engine's module and library; the module is asked for only where nothing is kept of it. */
+  /** Stands for the engine's module and library; except for `python`, the module is asked for only if none is kept. */
   readonly version: string;
   readonly module: () => Promise<Uint8Array>;
   /** The engine's own files. */
@@ -50,6 +51,7 @@ interface Kind {
   readonly preparation: readonly string[];
   readonly task: readonly string[];
   readonly env?: Readonly<Record<string, string>>;
+  readonly library?: ReadonlyMap<string, Uint8Array>;
 }
 
 /** Raised when engines are patched or joined, or their state is written in another way, which the texts below do not show. */
@@ -64,7 +66,7 @@ function callRepr({ module }: CheckContext, out: Writer): void {
   out.get(0).get(0).op(Op.i32Load, 2, OB_TYPE, Op.i32Load, 2, TP_REPR).indexed(Op.callIndirect, unary).u32(0);
 }
 
-const KINDS: Readonly<Record<SnapshotEngine, Kind>> = {
+const KINDS: Readonly<Record<"javascript" | "science", Kind>> = {
   javascript: {
     preparation: ["node", "--prepare"],
     task: ["node"],
@@ -73,24 +75,6 @@ const KINDS: Readonly<Record<SnapshotEngine, Kind>> = {
       const { module } = base;
       const [prepare, start] = [callFor(module, exportOf(module, "_start")), callFor(module, exportOf(module, "run"))];
       return preparing(base, { ...SCRIPTS, globals: module.globals.length, prepare, start });
-    },
-  },
-  python: {
-    preparation: [...PYTHON_COMMAND, "-c", PYTHON_STARTER],
-    task: [],
-    command: (engine) => {
-      const base = checkModule(decode(patched(engine, PYTHON_312_PATCHES)));
-      const { module } = base;
-      return preparing(base, {
-        ...SCRIPTS,
-        interprets: true,
-        globals: module.globals.length,
-        prepare: (out, func) => {
-          moveStack(out, PYTHON_STACK_PAGES);
-          out.call(func(exportOf(module, "_start"))).i32(1);
-        },
-        start: (out) => callRepr(base, out),
-      });
     },
   },
   science: {
@@ -119,6 +103,29 @@ const KINDS: Readonly<Record<SnapshotEngine, Kind>> = {
   },
 };
 
+/** The small Python engine brings its own library, and says how it is started. */
+function pythonKind({ program, command, library, stackPages }: SmallPython): Kind {
+  return {
+    preparation: [...command, "-c", PYTHON_STARTER],
+    task: [],
+    library,
+    command: () => {
+      const base = checkModule(decode(program()));
+      const { module } = base;
+      return preparing(base, {
+        ...SCRIPTS,
+        interprets: true,
+        globals: module.globals.length,
+        prepare: (out, func) => {
+          moveStack(out, stackPages);
+          out.call(func(exportOf(module, "_start"))).i32(1);
+        },
+        start: (out) => callRepr(base, out),
+      });
+    },
+  };
+}
+
 const utf8 = new TextEncoder();
 const keyOf = (...parts: readonly unknown[]): string => toHex(keccak(utf8.encode(JSON.stringify(parts)))).slice(2);
 
@@ -127,14 +134,16 @@ const keyOf = (...parts: readonly unknown[]): string => toHex(keccak(utf8.encode
  * print, fail or depend on the task are left to the script.
  */
 export async function snapshotScript(script: SnapshotScript, { run, keep }: Preparer): Promise<Uint8Array> {
-  const { engine, name, source, places, library = new Map() } = script;
-  const { command, preparation, task, env = {} } = KINDS[engine];
+  const { engine, name, source, places } = script;
+  const kind = engine === "python" ? pythonKind(smallPython(await script.module())) : KINDS[engine];
+  const { command, preparation, task, env = {} } = kind;
+  const library = new Map([...(kind.library ?? []), ...(script.library ?? [])]);
   const joined = keyOf(
     FORM,
     engine,
     script.version,
     snapshotWasm,
-    engine === "javascript" && [javascriptWasm, preludeText],
+    engine === "python" ? kind.library?.size : engine === "javascript" && [javascriptWasm, preludeText],
   );
   const program = await keep(joined, async () => command(await script.module()));
   const stateAfter = (imports: readonly string[]): Promise<Uint8Array> => {

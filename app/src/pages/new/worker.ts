@@ -39,11 +39,17 @@ async function engineOf(language: ScriptLanguage): Promise<Uint8Array> {
   if (known !== undefined) return known;
   tell({ news: "engine", language });
   // Beside the page, wherever this file lies.
-  const response = await fetch(new URL(`engines/${language}.wasm`, base)).catch(() => undefined);
-  const bytes = response?.ok === true ? new Uint8Array(await response.arrayBuffer()) : undefined;
-  if (bytes === undefined || !isEngine(language, bytes)) throw new Stopped({ problem: "engine", language });
-  engines.set(language, bytes);
-  return bytes;
+  const url = new URL(`engines/${language}.wasm`, base);
+  // The browser's cache may hold the engine of an earlier version.
+  for (const cache of ["default", "reload"] as const) {
+    const response = await fetch(url, { cache }).catch(() => undefined);
+    if (response?.ok !== true) break;
+    const bytes = new Uint8Array(await response.arrayBuffer());
+    if (!isEngine(language, bytes)) continue;
+    engines.set(language, bytes);
+    return bytes;
+  }
+  throw new Stopped({ problem: "engine", language });
 }
 
 let base = "";

@@ -2,7 +2,7 @@ import { randomBytes } from "node:crypto";
 import { mkdir, readFile, rename, rm, writeFile } from "node:fs/promises";
 import { createRequire } from "node:module";
 import { join } from "node:path";
-import { isSea } from "node:sea";
+import { getAsset, isSea } from "node:sea";
 import type { ScriptLanguage } from "@conun/vm/pack";
 import { parseTarGzip } from "nanotar";
 import { failure } from "../../errors/failure.ts";
@@ -21,8 +21,8 @@ export interface EngineOptions {
 }
 
 /**
- * The engine of a language: from its package if that is installed, else from our cache, else from the registry. It is
- * checked by its digest each time.
+ * The engine of a language: from its package if that is installed, else from our cache, else from the registry. Python's
+ * is part of this package. It is checked by its digest each time.
  *
  * @throws ConunError `ENGINE_MISSING`.
  */
@@ -31,6 +31,7 @@ export const engineOf = (language: ScriptLanguage, options: EngineOptions = {}):
 
 /** As {@link engineOf}, for any engine. */
 export async function openEngine(engine: Engine, options: EngineOptions): Promise<Uint8Array> {
+  if (engine === ENGINES.python) return included(engine);
   const kept = join(conunPaths().cache, "engines", `${engine.sha256.slice(0, 16)}.wasm`);
   for (const path of [installed(engine), kept]) {
     const bytes = path === undefined ? undefined : await readFile(path).catch(() => undefined);
@@ -43,6 +44,15 @@ export async function openEngine(engine: Engine, options: EngineOptions): Promis
   });
   await keep(kept, bytes);
   return bytes;
+}
+
+async function included(engine: Engine): Promise<Uint8Array> {
+  const path = installed(engine) ?? "";
+  const bytes = isSea() ? new Uint8Array(getAsset(engine.file)) : await readFile(path).catch(() => undefined);
+  if (bytes !== undefined && digestOf(bytes) === engine.sha256) return bytes;
+  throw failure("ENGINE_MISSING", `${engine.name}, the engine of this script, is missing or damaged.`, {
+    hint: `Install CONUN again. A program that bundles the SDK needs ${engine.package}/${engine.file} in its node_modules.`,
+  });
 }
 
 function installed({ package: name, file }: Engine): string | undefined {

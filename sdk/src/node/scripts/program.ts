@@ -5,6 +5,7 @@ import { packProgram, type ScriptLanguage } from "@conun/vm/pack";
 import { failure } from "../../errors/failure.ts";
 import { pinBy } from "../../pinning.ts";
 import type { NamedProgram } from "../../requester/plan/program.ts";
+import { PYTHON_312 } from "../../scripts/engines.ts";
 import { withData } from "../../scripts/files.ts";
 import { languageOf, programOf } from "../../scripts/program.ts";
 import { foreignImports, type PythonPackages } from "../../scripts/python-needs.ts";
@@ -13,7 +14,7 @@ import type { Following } from "../packages/progress.ts";
 import { pinCached } from "../pin-cached.ts";
 import { findDeclaration } from "../requirements/declared.ts";
 import { reviewBundle, reviewSources } from "../upload/sources.ts";
-import { type EngineOptions, engineOf } from "./engines.ts";
+import { type EngineOptions, engineOf, openEngine } from "./engines.ts";
 import { readFiles } from "./folder.ts";
 import { bundled } from "./javascript.ts";
 import { modulesBeside } from "./modules.ts";
@@ -85,6 +86,7 @@ export async function buildProgram(place: string, options: BuildOptions = {}): P
     ...{ language, files, modules, required, snapshot },
     engine: (needed) => engineOf(needed, options),
     science: async () => (await import("./science.ts")).scienceFiles(options),
+    python312: () => openEngine(PYTHON_312, options),
     preparer: nodePreparer(options),
     bundle: async (name, text) =>
       reviewBundle(name, text, await bundled(found === undefined ? name : path, text), options),

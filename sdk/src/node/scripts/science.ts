@@ -14,14 +14,10 @@ const [MODULE, LIBRARY, PICTURES] = ["python.wasm", "python-stdlib.zip", "matplo
 /** Room for the inflated archive of Matplotlib's data, which has 10 MB. */
 const INFLATED_BYTES = 32 * 2 ** 20;
 
-/**
- * The files of Python with numpy: from our cache, else from PyPI.
- *
- * @throws ConunError `PACKAGE_MISSING`, `CACHE_UNWRITABLE`.
- */
-export async function scienceFiles(following: Following): Promise<ScienceFiles> {
-  const { unzipSync } = await import("fflate");
-  const folder = await folderOnce(join("engines", SCIENCE.wheel.sha256.slice(0, 16)), async (empty) => {
+/** The folder of our cache that holds Python with numpy and its licences. They are fetched from PyPI the first time. */
+export function scienceFolder(following: Following): Promise<string> {
+  return folderOnce(join("engines", SCIENCE.wheel.sha256.slice(0, 16)), async (empty) => {
+    const { unzipSync } = await import("fflate");
     following.onNotice?.(
       `fetching ${SCIENCE.name}, once for this machine: ${megabytes(SCIENCE.wheel.bytes)}. ` +
         "Made ready, it takes 500 MB of disk, and a minute with 1.5 GB of memory",
@@ -35,6 +31,16 @@ export async function scienceFiles(following: Following): Promise<ScienceFiles> 
       files.map(([name, bytes]) => [name.slice(ARTIFACTS.length), bytes]),
     );
   });
+}
+
+/**
+ * The files of Python with numpy: from our cache, else from PyPI.
+ *
+ * @throws ConunError `PACKAGE_MISSING`, `CACHE_UNWRITABLE`.
+ */
+export async function scienceFiles(following: Following): Promise<ScienceFiles> {
+  const { unzipSync } = await import("fflate");
+  const folder = await scienceFolder(following);
   const read = async (name: string, sha256: string): Promise<Uint8Array> => {
     const bytes = await readFile(join(folder, name)).catch(() => undefined);
     if (bytes !== undefined && digestOf(bytes) === sha256) return bytes;

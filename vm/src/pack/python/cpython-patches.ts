@@ -2,10 +2,8 @@ import { Op } from "../../wasm/opcodes.ts";
 import { I32, VOID } from "../../wasm/types.ts";
 import type { Patch } from "../patch.ts";
 
-/** Python 3.12 is linked with a stack of 512 KiB; it gets one of 24 MiB. */
-export const PYTHON_STACK_PAGES = 384;
 /**
- * In place of its `C_RECURSION_LIMIT` of 500. Entering the interpreter from C counts 2 or 3, and takes 8 KiB of stack
+ * In place of Python 3.12's `C_RECURSION_LIMIT` of 500. Entering the interpreter from C counts 2 or 3, and takes 8 KiB of stack
  * and some 450 slots of the machine's call-depth budget. With a higher limit the task would trap before Python raises.
  */
 const C_RECURSION_LIMIT = 4000;
@@ -53,15 +51,20 @@ const SAVED_POINTER = 10;
 /** Two functions have this name. */
 const INIT_INTERPRETER = 52;
 
-export const PYTHON_315_PATCHES: readonly Patch[] = [
+/** What both engines with Python 3.15 need. */
+export const sharedPatches = (usableStackBytes: number): Patch[] => [
   { func: "PyLong_AsSsize_t", prologue: acceptsMaxsize },
   {
     func: INIT_INTERPRETER,
     replace: [-1, 1].map((sign) => ({
       find: [[Op.i32Const, sign * 131_072]],
-      write: (out) => out.i32(sign * USABLE_STACK_BYTES),
+      write: (out) => out.i32(sign * usableStackBytes),
     })),
   },
+];
+
+export const PYTHON_315_PATCHES: readonly Patch[] = [
+  ...sharedPatches(USABLE_STACK_BYTES),
   {
     func: "_Py_Dealloc",
     locals: [{ count: 1, type: I32 }],
