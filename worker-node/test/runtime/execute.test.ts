@@ -68,4 +68,13 @@ describe("tasks on a pool", function () {
     expect(asked).to.deep.equal({ run: 3, runMany: 1 });
     expect((ended[1] as PromiseRejectedResult).reason).to.be.instanceOf(WorkerError);
   });
+
+  it("go on in the same process after a terminal's Ctrl-C: a stopping worker may want to finish them", async () => {
+    const [task] = tasks as [Task];
+    const outcome = await poolExecute(pool)(task, never);
+    const { pids } = pool;
+    for (const pid of pids) process.kill(pid, "SIGINT");
+    expect(await poolExecute(pool)(task, never)).to.deep.equal(outcome);
+    expect(pool.pids).to.deep.equal(pids);
+  });
 });
