@@ -25,6 +25,11 @@ describe("the speed of a program", () => {
     expect(runs.map(({ isRepeat }) => isRepeat)).to.deep.equal([undefined, undefined, true]);
   });
 
+  it("does not count the seconds in which a sole short task was compiled", async () => {
+    const { speed } = await meterAfter([SLICE], [halted(10n ** 9n, 2.3), halted(10n ** 9n, 0.25)]);
+    expect(await speed()).to.equal(4e9);
+  });
+
   it("is that of long runs, even if their start was faster", async () => {
     const results = [cutOff(0.25), halted(10n ** 10n, 10), halted(7n * 10n ** 10n, 30)];
     const { runs, speed } = await meterAfter([SLICE, WHOLE, WHOLE], results);
@@ -33,8 +38,8 @@ describe("the speed of a program", () => {
   });
 
   it("is corrected for this machine, and a slow slice is not repeated", async () => {
-    const { runs, speed } = await meterAfter([SLICE], [cutOff(4)], 0.5);
-    expect(await speed()).to.equal(1e9);
+    const { runs, speed } = await meterAfter([SLICE], [cutOff(10)], 0.5);
+    expect(await speed()).to.equal(4e8);
     expect(runs).to.have.length(1);
   });
 

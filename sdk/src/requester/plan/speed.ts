@@ -8,8 +8,6 @@ import type { Measuring } from "./measuring.ts";
 
 /** CPU seconds of a run beside which compiling its program, two seconds for Python, matters little. */
 const SETTLED_SECONDS = 10;
-/** A slice that took longer is not repeated: it holds up the calling thread. */
-const REPEATED_SECONDS = 2;
 
 interface Timing {
   readonly steps: number;
@@ -41,7 +39,7 @@ export class SpeedMeter implements TaskRuntime {
     const { kind, steps, cpuSeconds = 0 } = result;
     // A fault is billed at the step limit, not at the steps that ran.
     if (steps < TIMED_STEPS || !(cpuSeconds > 0) || (kind === "trapped" && !isOutOfSteps(result))) return result;
-    const isBrief = task.limits.steps <= SHORT_STEPS && cpuSeconds <= REPEATED_SECONDS;
+    const isBrief = task.limits.steps <= SHORT_STEPS && cpuSeconds < SETTLED_SECONDS;
     if (this.#timings.length === 0 && isBrief) this.#cold = task;
     this.#timings.push({ steps: Number(steps), cpuSeconds });
     return result;
