@@ -12,6 +12,7 @@ from tasks import Project
 
 import conun
 
+LONG = 6_000_000
 POSTING = """
 # /// script
 # dependencies = ["conun", "torch", "doubling @ {wheel}"]
@@ -74,6 +75,21 @@ class Conventions(Project):
         with self.assertRaises(conun.ConunError) as unknown:
             conun.attach("0x" + "1" * 64)
         self.assertEqual(unknown.exception.code, "JOB_UNKNOWN")
+
+    def test_a_long_task_goes_on_while_it_is_detached_and_can_be_topped_up(self):
+        def total(count):
+            result = 0
+            for x in range(count):
+                result = (result + x * x) % 1_000_003
+            return result
+
+        # The shortest segments that the task's memory allows.
+        results = conun.map(total, [LONG], budget=1, trial=0.001, options=["--segment-steps", "1"])
+        job = results.detach()
+        results.top_up(0.5)
+        attached = conun.attach(job)
+        self.assertEqual(list(attached), [total(LONG)])
+        self.assertRegex(attached.status, r"\d+ segments, .* spent .* left")
 
     def test_a_later_job_gets_what_is_left_of_the_budget(self):
         with conun.Executor(budget=Decimal(1)) as pool:

@@ -40,7 +40,7 @@ export const FEATURES: Readonly<Record<string, readonly Entry[]>> = {
   ],
   "guides/programs-by-name": ["cli/test/named-program.heavy.test.ts"],
   "guides/python": [[scenario("python"), "strictly typed|unit tests|example"]],
-  "guides/python-packages": [[scenario("python-numpy"), "manual's example"]],
+  "guides/python-packages": [[scenario("python-numpy"), "manual's example|has the versions"]],
   "guides/scripting": ["cli/test/local.test.ts"],
   "guides/solidity": [scenario("packages")],
   "guides/subgraph": ["subgraph/test/network.test.ts"],

@@ -1,4 +1,8 @@
 import { expect } from "chai";
+import { unzipSync } from "fflate";
+import { normalized } from "../../sdk/src/node/requirements/declared.ts";
+import { PROVIDED } from "../../sdk/src/node/requirements/provided.ts";
+import { scienceFiles } from "../../sdk/src/node/scripts/science.ts";
 import { installedPython } from "../lib/python.ts";
 
 describe("the package for Python, on the engine with numpy", function () {
@@ -8,6 +12,13 @@ describe("the package for Python, on the engine with numpy", function () {
   it("runs the manual's example", async () => {
     const [trends] = await python.examples("python run numpy");
     expect(trends?.stdout).to.match(/Busan +-1\.0\nSeoul +2\.0/);
+  });
+
+  it("has the versions that requirements are resolved against", async () => {
+    const [archive] = (await scienceFiles({})).library.values();
+    const found = Object.keys(unzipSync(archive, { filter: ({ name }) => /^[^/]+\.dist-info\/METADATA$/.test(name) }));
+    const pins = found.map((path) => path.split(".dist-info")[0].split("-"));
+    expect(pins.map(([name, version]) => [normalized(name), version])).to.have.deep.members([...PROVIDED]);
   });
 
   it("runs the manual's search", async () => {

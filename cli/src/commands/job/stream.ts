@@ -138,7 +138,7 @@ async function mostCost(job: Job, summary: RunSummary, hasReposted: boolean, sig
   const { cost, settled, unfinished } = summary;
   if (settled !== undefined && unfinished === 0) return cost;
   const { closed } = await job.state({ signal });
-  if (hasReposted || !closed) return undefined;
+  if (hasReposted || !closed || (await job.longRun({ signal })) !== undefined) return undefined;
   return cost + (await getJob(job.client, { jobId: job.id, signal })).reserved;
 }
 
