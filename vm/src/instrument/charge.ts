@@ -14,6 +14,14 @@ export interface Charges {
   readonly otherwise: Int32Array;
 }
 
+/** By how many steps an arm may exceed its sibling before it is charged apart. */
+export interface TopUps {
+  readonly inLoops?: number;
+  readonly outsideLoops?: number;
+  /** Whether the code behind an `if` or `end` runs so rarely that it always pays for itself. */
+  readonly isCold?: (index: number) => boolean;
+}
+
 interface Frame {
   readonly loop: boolean;
   /** Steps that a branch to the label must have paid for. */
@@ -32,20 +40,18 @@ interface Frame {
 
 /**
  * Divides a function into regions (its entry and each loop head start one) and finds for each the longest path to the
- * region's end; an arm that exceeds its sibling by more than `topUp` pays the difference itself. One pass from the
+ * region's end; an arm that exceeds its sibling by more than `TopUps` allows pays the difference itself. One pass from the
  * function's end to its start: `need` is what must have been paid when control is here.
  *
  * @param cost Steps of the instruction at an index (`costs.ts`).
  * @param sinks Instructions followed by a canonicalisation (non-zero): behind an `end` it runs whichever way control came.
- * @param isCold Whether the code behind an `if` or `end` runs so rarely that it always pays for itself.
  */
 export function planCharges(
   code: Code,
   shape: Shape,
   cost: (index: number) => number,
   sinks: Uint8Array | undefined,
-  usualTopUp = TOP_UP,
-  isCold: (index: number) => boolean = () => false,
+  { inLoops = TOP_UP, outsideLoops = inLoops, isCold = () => false }: TopUps = {},
 ): Charges {
   const { length, op, a } = code;
   const after = new Int32Array(length);
@@ -53,8 +59,12 @@ export function planCharges(
   const frames: Frame[] = [];
   const loops: Frame[] = [];
   let need = 0;
-  /** Infinite inside a cold arm, which pays for its longest path at once: that takes less code. */
-  let topUp = usualTopUp;
+  /** A cold arm pays for its longest path at once: that takes less code. */
+  let inColdArm = false;
+  const topUp = (): number => {
+    if (inColdArm) return Number.POSITIVE_INFINITY;
+    return loops.length > 0 ? inLoops : outsideLoops;
+  };
 
   function labelNeed(depth: number): number {
     const frame = frames[frames.length - 1 - depth] as Frame;
@@ -76,7 +86,8 @@ export function planCharges(
         const opener = shape.opener[index] as number;
         const loop = opener >= 0 && op[opener] === Op.loop;
         const cold = live === JOINED && isCold(index);
-        if (!loop && live === JOINED && (need > topUp || cold)) {
+        if (op[opener] === Op.if && isCold(opener)) inColdArm = true;
+        if (!loop && live === JOINED && (need > topUp() || cold)) {
           after[index] = need + CHARGE;
           need = 0;
         }
@@ -90,7 +101,6 @@ export function planCharges(
           exit: live === LIVE ? need : 0,
           cold,
         };
-        if (op[opener] === Op.if && isCold(opener)) topUp = Number.POSITIVE_INFINITY;
         frames.push(frame);
         if (loop) {
           loops.push(frame);
@@ -111,11 +121,11 @@ export function planCharges(
       case Op.if: {
         const frame = frames.pop() as Frame;
         const other = frame.otherwise >= 0 ? frame.otherwise : frame.need;
-        if (isCold(index)) topUp = usualTopUp;
-        if (need > other + topUp || isCold(index)) {
+        if (isCold(index)) inColdArm = false;
+        if (need > other + topUp() || isCold(index)) {
           after[index] = Math.max(0, need - other) + CHARGE;
           need = other;
-        } else if (other > need + topUp) {
+        } else if (other > need + topUp()) {
           if (frame.elseAt >= 0) after[frame.elseAt] = other - need + CHARGE;
           else {
             // The arm before jumps over the one that is added.
@@ -144,7 +154,7 @@ export function planCharges(
         const target = frames[frames.length - 1 - depth] as Frame;
         const inside = target.loops === loops.length && !target.cold;
         const taken = labelNeed(depth);
-        if (inside && need > taken + topUp) {
+        if (inside && need > taken + topUp()) {
           after[index] = need - taken + CHARGE;
           need = taken;
         } else need = Math.max(need, taken);

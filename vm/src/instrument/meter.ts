@@ -9,10 +9,9 @@ import { calleeOf, type FunctionPlan, type Plan, typeKey } from "./analyse.ts";
 import { type Charges, planCharges } from "./charge.ts";
 import { type Callee, costsOf } from "./costs.ts";
 import { type Amount, type CountedLoop, findCounted } from "./counted.ts";
-import { TOP_UP } from "./limits.ts";
 import { type Shape, shapeOf } from "./live.ts";
 import { findSinks, hasArithmetic } from "./nan.ts";
-import { comparesFuel, isCold } from "./polls.ts";
+import { comparesFuel, topUpsOf } from "./polls.ts";
 import { findVectorSinks } from "./vector-nan.ts";
 
 /** What a function charges, and where; by the indices of its own code. */
@@ -60,7 +59,7 @@ export function meterOf(func: LinkedFunction, { code, shape, sinks }: Body, own:
   };
   const costs = costsOf(func, code, sinks, true, callee);
   const cost = (index: number): number => (comparesFuel(func.source, code, index) ? 0 : costs.of(index));
-  const charges = planCharges(code, shape, cost, sinks, TOP_UP, (index) => isCold(func.source, code, index));
+  const charges = planCharges(code, shape, cost, sinks, topUpsOf(func.source, code));
   const leavesFuel = (index: number): boolean => plan.funcs[target(index)]?.prepaid === true;
   return {
     charges: { ...charges, entry: charges.entry + costs.entry },

@@ -2,6 +2,7 @@
 import type { Source } from "../shim/link.ts";
 import type { Code } from "../wasm/code.ts";
 import { Op } from "../wasm/opcodes.ts";
+import type { TopUps } from "./charge.ts";
 
 /** Whether the instruction reads or writes the steps that are left. */
 export const usesFuel = ({ fuel }: Source, { op, a }: Code, index: number): boolean =>
@@ -24,6 +25,12 @@ export function pollsFirst(source: Source, code: Code, index: number): boolean {
   return comparesFuel(source, code, first);
 }
 
-/** Whether the code behind this `if` or `end` only runs to suspend or to resume. */
-export const isCold = ({ fuel }: Source, { op }: Code, index: number): boolean =>
-  fuel !== undefined && op[index + 1] === Op.nop;
+/** Outside its loops, a function of more instructions is charged in larger steps, so that the largest engines fit the machine. */
+const LARGE = { instructions: 1000, topUp: 128 } as const;
+
+/** How a function is charged. A `nop` behind an `if` or `end` marks code that only runs to suspend or to resume. */
+export function topUpsOf({ fuel }: Source, { op, length }: Code): TopUps {
+  if (fuel === undefined) return {};
+  const isCold = (index: number): boolean => op[index + 1] === Op.nop;
+  return length > LARGE.instructions ? { isCold, outsideLoops: LARGE.topUp } : { isCold };
+}

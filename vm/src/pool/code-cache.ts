@@ -1,6 +1,7 @@
 import { createHash } from "node:crypto";
 import { PLACES } from "../pack/places.ts";
 import { type PinnedProgram, pin } from "../pin.ts";
+import { isResumable } from "../suspend/marker.ts";
 import { decodeGlobals, decodeMemories } from "../wasm/decode.ts";
 import { WasmError } from "../wasm/error.ts";
 import { isVariable } from "../wasm/initial.ts";
@@ -15,6 +16,8 @@ import { regionRoot } from "./region-roots.ts";
  * and a test says which it has to be.
  */
 export const CODE_VERSION = "686925c640afd7b7";
+/** The same for what pinning adds to resumable programs. */
+export const RESUMABLE_VERSION = "0d04666da734d44a";
 
 /** Programs whose code is kept. Less is pinned in no time; more, or more sections, would hold up the thread that looks. */
 const WORTH = { leastBytes: 256 * 1024, mostBytes: 128 * 2 ** 20, sections: 100 } as const;
@@ -92,6 +95,7 @@ export class CodeCache {
 /** The digest of all but what a program begins with, and the places of a script's lines, which pinning does not read. */
 function keyOf(program: Uint8Array): string | undefined {
   const hash = createHash("sha256").update(CODE_VERSION);
+  if (isResumable(program)) hash.update(RESUMABLE_VERSION);
   let [bytes, sections] = [0, 0];
   try {
     for (const { id, start, contents, end } of sectionsOf(program)) {

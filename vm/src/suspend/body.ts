@@ -15,6 +15,8 @@ import { ENTRY, liveLocals } from "./liveness.ts";
 
 /** Most steps that the meter charges for an instruction, and for one on vectors. */
 const STEPS = { scalar: 8, vector: 256 } as const;
+/** In compact code only loops of at most so many instructions are copied: a poll costs longer ones little. */
+const COMPACT_COPY = 32;
 const BULK: ReadonlySet<number> = new Set([Op.memoryCopy, Op.memoryFill, Op.memoryInit]);
 
 /** A block of the function as it was written. */
@@ -286,6 +288,7 @@ class BodyRewriter {
     const loop = this.counted.get(head);
     const steps = loop === undefined ? Number.POSITIVE_INFINITY : this.roundSteps(head, loop.end);
     if (loop === undefined || !Number.isFinite(steps)) return undefined;
+    if (this.around.compact && loop.end - head > COMPACT_COPY) return undefined;
     const done = labelOf();
     const { counter, bound, step, down } = loop;
     const ends = [() => out.get(counter), () => ("local" in bound ? out.get(bound.local) : out.i32(bound.value))];
@@ -303,6 +306,13 @@ class BodyRewriter {
       frame.branch(Op.br, done);
     });
     return done;
+  }
+
+  /** The most that the meter charges at once for these instructions; callees that are not small pay for themselves. */
+  private chargeOf(from: number, to: number): number {
+    const isDear = (op: number): boolean =>
+      isVector(op) || op === Op.call || op >= Op.memoryInit || op === Op.callIndirect;
+    return this.code.op.subarray(from, to).reduce((sum, op) => sum + (isDear(op) ? STEPS.vector : STEPS.scalar), 0);
   }
 
   /** Most steps of one round; infinite if they depend on operands, or the round holds a site. */
@@ -342,7 +352,12 @@ class BodyRewriter {
     }
     if (isOpen && op !== Op.loop) this.place(scope, label);
     else this.write(() => this.frame.close());
-    if (op === Op.loop) for (const local of scope.assigned) outer.scope.assigned.add(local);
+    if (op === Op.loop) {
+      for (const local of scope.assigned) outer.scope.assigned.add(local);
+      // Behind a copy without polls, the entry also pays for what follows the loop.
+      const end = done ? this.code.length : index;
+      if (scope.sites.length === 0) scope.steps += this.chargeOf(this.shape.opener[index] as number, end);
+    }
     if (done) this.place(outer.scope, done);
     if (!isOpen || base === outer.base) return;
     this.spill(base);
@@ -351,26 +366,39 @@ class BodyRewriter {
 
   private call(index: number, { results }: FuncType): void {
     const { checker } = this;
-    const { base, scope } = this.block(0);
+    const { scope } = this.block(0);
     this.copy(index);
     checker.step(index);
     const below = checker.height - results.length;
+    if (results.length === 1 && this.code.op[index + 1] === Op.drop) {
+      // Nothing has to restore this result: a zero takes its place.
+      this.write(() => this.out.op(Op.drop));
+      this.site(index, below, []);
+      this.write(() => encodeValue(this.out, zeroOf(results[0] as ValType)));
+      return;
+    }
     const shared = this.frame.resultLocal(scope, results);
-    const carries = below === base && shared === undefined;
+    if (shared !== undefined) this.write(() => this.out.set(shared));
+    this.site(index, below, shared === undefined ? results : []);
+    if (shared !== undefined) this.write(() => this.out.get(shared));
+  }
+
+  /** The site behind a call, with `results` on top of `below` other operands. */
+  private site(index: number, below: number, results: readonly ValType[]): void {
+    const { base, scope } = this.block(0);
+    const top = below + results.length;
+    const carries = below === base;
     const site: Site = {
       label: labelOf(carries ? { params: [], results } : NO_VALUES),
       values: [...(this.live.get(index) as number[]), ...this.operands(0, below)],
-      results: shared === undefined ? results : [],
-      resultLocals: carries || shared !== undefined ? [] : this.operands(below, checker.height),
+      results,
+      resultLocals: carries ? [] : this.operands(below, top),
     };
     const number = scope.sites.push(site);
-    const spilled = shared === undefined ? checker.height : below;
-    if (shared !== undefined) this.write(() => this.out.set(shared));
-    if (!carries) this.spill(base, spilled);
+    if (!carries) this.spill(base, top);
     this.write(() => this.frame.afterCall(scope, site, number));
     this.place(scope, site.label);
-    if (!carries) this.reload(base, spilled);
-    if (shared !== undefined) this.write(() => this.out.get(shared));
+    if (!carries) this.reload(base, top);
   }
 
   /** More memory needs a larger reserve: polls with that reserve first, in a loop of one round. */

@@ -58,6 +58,8 @@ export interface Scope {
   readonly kept: Set<number>;
   /** Where they are saved. */
   readonly exit: Label;
+  /** Of a loop: at least what the meter charges between its entry and its poll. */
+  steps: number;
 }
 
 /**
@@ -110,7 +112,7 @@ export class FrameWriter {
   scope(outer: Scope | undefined, head: readonly number[]): Scope {
     const [number, level] = outer ? [outer.sites.length + 1, outer.level + 1] : [0, 0];
     const empty = { assigned: new Set<number>(), sites: [], labels: [], kept: new Set<number>(), exit: labelOf() };
-    const scope = { outer, number, level, head, ...empty };
+    const scope = { outer, number, level, head, steps: ENTRY_STEPS, ...empty };
     this.scopes.push(scope);
     return scope;
   }
@@ -160,19 +162,19 @@ export class FrameWriter {
    * A loop keeps what it only reads: restoring that inside would make it a variable of the loop for engines, and for the
    * meter's analysis of NaNs. Integers that many sites share are kept to save code.
    */
-  private chooseKept({ outer, head, assigned, sites, kept }: Scope): void {
+  private chooseKept(scope: Scope): void {
+    const { outer, head, assigned, sites, kept } = scope;
     for (const local of outer?.kept ?? []) kept.add(local);
     for (const local of outer ? head : []) if (!assigned.has(local)) kept.add(local);
-    const loops = sites.flatMap(({ inner }) => inner ?? []);
     const counts = new Map<number, number>();
     for (const values of [head, ...sites.map((site) => site.values)]) {
       for (const local of values) counts.set(local, (counts.get(local) ?? 0) + 1);
     }
+    // To keep a local is to keep it alive everywhere in the scope, which costs the loops that assign it a register.
+    const busy = this.around.compact ? new Set(busyLoops(scope).flatMap((loop) => [...loop.assigned])) : undefined;
     for (const [local, count] of counts) {
       if (count < 2 || (this.locals[local] !== I32 && this.locals[local] !== I64)) continue;
-      // To keep a local is to keep it alive everywhere in the scope, which costs the loops that assign it a register.
-      const isCheap = () => outer === undefined && !loops.some((loop) => loop.assigned.has(local));
-      if (2 * count >= sites.length || (this.around.compact && isCheap())) kept.add(local);
+      if (2 * count >= sites.length || busy?.has(local) === false) kept.add(local);
     }
   }
 
@@ -184,12 +186,17 @@ export class FrameWriter {
     const onward = labelOf();
     this.isLow();
     this.openCold(onward);
+    if (!hasExit(scope)) {
+      this.save(scope.head, scope.kept);
+      this.leave(scope);
+      this.close();
+      return;
+    }
     pushResuming(out.indexed(Op.globalGet, threshold)).op(I64_NE);
     this.open(Op.if, labelOf());
     this.save(scope.head, scope.kept);
     if (scope.sites.length > 0) this.setPosition(scope, 0);
-    if (hasExit(scope)) this.branch(Op.br, scope.exit);
-    else this.leave(scope);
+    this.branch(Op.br, scope.exit);
     this.close();
     out.indexed(Op.globalGet, reserve).indexed(Op.globalSet, threshold);
     if (scope.outer === undefined) this.restore(needed(scope));
@@ -213,12 +220,29 @@ export class FrameWriter {
     for (const { label, values, inner, results = [], resultLocals = [] } of pads.keys()) {
       this.close();
       this.restore(inner ? needed(inner) : values, kept);
-      if (inner) pushResuming(out).indexed(Op.globalSet, this.around.runtime.threshold);
+      if (inner) this.enter(inner);
       const slots = new Slots(this.around.results, this.at);
       for (const type of results) slots.take(type).load(out);
       for (const local of resultLocals.toReversed()) out.set(local);
       this.branch(Op.br, label);
     }
+  }
+
+  /** Prepares a loop's poll for a resumed frame. */
+  private enter(loop: Scope): void {
+    const { out } = this;
+    const { fuel, threshold } = this.around.runtime;
+    if (hasExit(loop)) {
+      pushResuming(out).indexed(Op.globalSet, threshold);
+      return;
+    }
+    // Its poll only ever leaves, which keeps the loop simple for engines. The first round must pass, or nothing would progress.
+    const lower = () => out.indexed(Op.globalGet, fuel).i64(loop.steps).op(Op.i64Sub);
+    // Unsigned: polls stand in for the meter's tests, so the threshold must never be negative.
+    lower().indexed(Op.globalGet, threshold).op(I64_LT_U);
+    this.open(Op.if, labelOf());
+    lower().indexed(Op.globalSet, threshold);
+    this.close();
   }
 
   /** Leaves the function if the call before has suspended. */
@@ -295,10 +319,23 @@ export class FrameWriter {
   }
 }
 
+/** Covers the charges of a loop's entry and of its poll. */
+const ENTRY_STEPS = 64;
 const I64_NE = 0x52;
+const I64_LT_U = 0x54;
 
 /** A loop without sites is left in one place only, which needs no exit of its own. */
 const hasExit = ({ outer, sites }: Scope): boolean => outer === undefined || sites.length > 0;
+
+/** A loop with more sites is taken for an interpreter's. */
+const INTERPRETER_SITES = 500;
+
+/** The loops of a scope in which programs are likely to spend their time: those without calls, and interpreters. */
+function busyLoops(scope: Scope): Scope[] {
+  const { outer, sites } = scope;
+  if (outer !== undefined && (sites.length === 0 || sites.length > INTERPRETER_SITES)) return [scope];
+  return sites.flatMap(({ inner }) => (inner ? busyLoops(inner) : []));
+}
 
 /** What is restored before a scope is entered. */
 const needed = ({ head, kept }: Scope): Set<number> => new Set([...head, ...kept]);

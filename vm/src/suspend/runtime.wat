@@ -41,6 +41,7 @@
   ;; Steps to keep for the checkpoint; 0 if this segment cannot afford one.
   (global $reserve (export "reserve") (mut i64) (i64.const 0))
   ;; What polls compare the fuel with: the reserve, or $resuming on the way into a saved frame.
+  ;; Polls stand in for the tests of the meter, so it must never be negative.
   (global $threshold (export "threshold") (mut i64) (i64.const 0))
   ;; 1 while functions save their frames and return.
   (global $unwinding (mut i32) (i32.const 0))
@@ -334,12 +335,16 @@
       (i32.and (i64.eq (call $input_word (i32.const 2)) (global.get $seed2))
         (i64.eq (call $input_word (i32.const 3)) (global.get $seed3)))))
 
+  ;; The low 32 bits, as the shim reads them. Nobody has checked the header, and the reserve must not overflow.
+  (func $header_length (param $word i32) (result i64)
+    (i64.and (call $input_word (local.get $word)) (i64.const 0xffffffff)))
+
   (func (export "run")
     (local $bytes i64)
     (global.set $limit (i64.add (i64.add (global.get $fuel) (global.get $run_steps))
       (i64.mul (i64.extend_i32_u (memory.size)) (global.get $page_steps))))
-    (local.set $bytes (i64.add (i64.add (i64.const 64) (call $input_word (i32.const 5)))
-      (i64.and (i64.add (call $input_word (i32.const 4)) (i64.const 31)) (i64.const -32))))
+    (local.set $bytes (i64.add (i64.add (i64.const 64) (call $header_length (i32.const 5)))
+      (i64.and (i64.add (call $header_length (i32.const 4)) (i64.const 31)) (i64.const -32))))
     (if (call $has_resume_seed)
       (then
         (call $load_checkpoint (local.get $bytes))

@@ -16,7 +16,7 @@ import { CodeCache, createPool, DiskCache } from "@conun/vm/pool";
 import { expect } from "chai";
 import { REGION_DEPTH } from "../../src/machine/encoding.ts";
 import { withPlaces } from "../../src/pack/places.ts";
-import { CODE_VERSION } from "../../src/pool/code-cache.ts";
+import { CODE_VERSION, RESUMABLE_VERSION } from "../../src/pool/code-cache.ts";
 import { decodeLoad, HEADER_BYTES, Kind } from "../../src/pool/frames.ts";
 import { decodeCode, pinCode, pinWithCode, withoutData } from "../../src/pool/pinned-code.ts";
 import { ExecutorProcess } from "../../src/pool/process.ts";
@@ -165,6 +165,8 @@ describe("pinned code", function () {
       hash.update(pinCode(await readFile(new URL(`../fixtures/${name}.wasm`, import.meta.url))) ?? "");
     }
     expect(CODE_VERSION, "CODE_VERSION of code-cache.ts").to.equal(hash.digest("hex").slice(0, 16));
+    const unwinds = await readFile(new URL("../fixtures/exceptions/unwinds.wasm", import.meta.url));
+    expect(RESUMABLE_VERSION, "RESUMABLE_VERSION").to.equal(digestOf(pinCode(resumable(unwinds)))?.slice(0, 16));
   });
 });
 
