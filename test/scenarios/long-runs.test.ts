@@ -132,7 +132,7 @@ describeScenarios("long runs", con("1000"), (stage) => {
     expect([reserved, (await run.state()).status]).to.deep.equal([0n, "cancelled"]);
     await expectRefunded(requester, run, before);
     await run.topUp(BUDGET);
-    await followed(run, { drive: true });
+    await Promise.all([followed(run, { drive: true, until: "revealed" }), followed(run, { drive: true })]);
     await expectResults(run, inputs);
     await expectRefunded(requester, run, before);
   });

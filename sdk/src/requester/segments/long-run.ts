@@ -1,6 +1,6 @@
 // Loaded on demand. It takes jobs from its caller, because importing `Job` here would split the SDK's entry into more files.
 import pLimit from "p-limit";
-import { sleep } from "../../abort.ts";
+import { abortable, sleep } from "../../abort.ts";
 import { transfer } from "../../client/actions/token.ts";
 import type { Client } from "../../client/client.ts";
 import type { PostedJob } from "../../client/events/jobs.ts";
@@ -9,7 +9,6 @@ import { signing } from "../../client/write.ts";
 import { ConunError } from "../../errors/error.ts";
 import { failure } from "../../errors/failure.ts";
 import { type Address, type Hex, type JobId, NOBODY, sameAddress, ZERO_HASH } from "../../protocol/primitives.ts";
-import { batchOf } from "../../protocol/spec.ts";
 import { nextLook } from "../../rpc/poll.ts";
 import { StorageError } from "../../storage/errors.ts";
 import type { Storages } from "../../storage/storages.ts";
@@ -17,9 +16,10 @@ import type { Job } from "../job.ts";
 import { closeOnce, refundAll, Settling } from "../settle/settling.ts";
 import { requireBalance } from "../submit/pay.ts";
 import { othersMined } from "../submit/pending.ts";
-import type { TaskResult } from "../track/outputs.ts";
+import { fetchResults } from "../track/fetch-results.ts";
+import { Places, type TaskResult } from "../track/outputs.ts";
 import { isDone } from "../track/progress.ts";
-import { Chains } from "./chains.ts";
+import { type Chain, Chains } from "./chains.ts";
 import { fillGas, gasFor, gasToEnd, getPrices, sendGas } from "./funds.ts";
 import { RunJobs, type RunView } from "./jobs.ts";
 import { accountOfKey, clientOfKey, deriveRunKey, mayReceiveKey } from "./key.ts";
@@ -47,6 +47,16 @@ const STORAGE_PATIENCE_MS = 600_000;
 export interface RunParts {
   readonly storages: Storages;
   readonly jobOf: (client: Client, posted: PostedJob) => Job;
+}
+
+/** What keeps a run going for all who follow it with `drive`. */
+interface Driver {
+  followers: number;
+  /** Aborted when the last one leaves, or with the error that has ended it. */
+  readonly over: AbortController;
+  ended?: Promise<void>;
+  /** The last loop that ran in this process. */
+  loop?: Promise<void>;
 }
 
 type Signal = Pick<DriveOptions, "signal">;
@@ -108,6 +118,7 @@ class Run implements LongRun {
   readonly #inTurn = pLimit(1);
   readonly #states = new WeakMap<object, LongRunState>();
   #key: Hex | undefined;
+  #driver: Driver | undefined;
   #relayed = false;
 
   constructor(job: Job, account: Address, parts: RunParts, deriveKey: () => Promise<Hex>) {
@@ -150,13 +161,9 @@ class Run implements LongRun {
 
   async *follow(options: FollowOptions = {}): AsyncGenerator<LongRunState, void, undefined> {
     const { until = "final", drive = false, onTrouble } = options;
-    const over = new AbortController();
-    const signal = AbortSignal.any([over.signal, ...(options.signal ? [options.signal] : [])]);
     if (drive) await this.#getKey();
-    let looping: Promise<void> | undefined;
-    const driving = drive
-      ? this.#keepDriven({ signal, onTrouble }, (loop) => (looping = loop)).catch((error: unknown) => over.abort(error))
-      : undefined;
+    const driver = drive ? this.#joinDriver(onTrouble) : undefined;
+    const signal = AbortSignal.any([options.signal, driver?.over.signal].filter((one) => one !== undefined));
     try {
       let [last, readAt] = ["", performance.now()];
       for (; ; await nextLook(this.job.client.pollingMs, signal)) {
@@ -180,29 +187,30 @@ class Run implements LongRun {
         if (state.status === "running" || (state.status === "finished" && state.left > 0n)) continue;
         if (drive && isDone(view.first.state, view.now)) await this.#closeFirst(signal);
         // The loop's last steps renew the pins and return the gas.
-        if (state.status !== "cancelled") await looping;
+        if (state.status !== "cancelled") await abortable(driver?.loop ?? Promise.resolve(), signal);
         return;
       }
     } finally {
-      over.abort();
-      await driving;
+      if (driver !== undefined && --driver.followers === 0) {
+        driver.over.abort();
+        await driver.ended;
+      }
     }
   }
 
   async result(task: number, { signal }: Signal = {}): Promise<TaskResult | undefined> {
-    const { tasks } = await this.state({ signal });
-    const found = tasks[task];
-    if (found === undefined) {
-      throw failure("ARGUMENT_INVALID", `task: ${task} is not one of ${tasks.length}, which are counted from 0.`);
+    const { chains } = await this.#read(signal);
+    const chain = chains[task];
+    if (chain === undefined) {
+      throw failure("ARGUMENT_INVALID", `task: ${task} is not one of ${chains.length}, which are counted from 0.`);
     }
-    const last = found.segments.at(-1);
-    if (found.status !== "ended" || last === undefined) return undefined;
-    const { job, index } = last;
-    const results = await job.resultsOf(batchOf(job.spec, index), { signal });
-    // A refutation may have replaced the result since the state was read.
-    const result = results?.find((one) => one.index === index && one.root === last.result?.root);
-    const { steps, final } = found;
-    return result && { ...result, index: task, steps, final, ...(job.id !== this.id && { repost: job.id }) };
+    const { status, steps, final } = chain.task;
+    if (status !== "ended" || chain.head === undefined) return undefined;
+    const { state, candidate, leaf } = chain.head;
+    const hints = new Places(state.timeline).of(candidate.batch.batch, candidate.root);
+    const results = await fetchResults(state.spec, candidate, hints, this.#parts.storages, signal);
+    const result = results.find(({ index }) => index === leaf.taskIndex);
+    return result && { ...result, index: task, steps, final, ...(state.jobId !== this.id && { repost: state.jobId }) };
   }
 
   returned({ signal }: Signal = {}): Promise<bigint> {
@@ -259,12 +267,14 @@ class Run implements LongRun {
     return this.#inTurn(() => this.#jobs.read(signal));
   }
 
-  async #read(signal: AbortSignal | undefined): Promise<{ view: RunView; state: LongRunState }> {
+  async #read(
+    signal: AbortSignal | undefined,
+  ): Promise<{ view: RunView; chains: readonly Chain[]; state: LongRunState }> {
     const view = await this.#view(signal);
     const chains = await this.#chains.read(view, signal);
     const state = this.#states.get(chains) ?? (await stateOf(this.job.client, view, chains, signal));
     this.#states.set(chains, state);
-    return { view, state };
+    return { view, chains, state };
   }
 
   async #loop(options: LoopOptions): Promise<void> {
@@ -276,16 +286,28 @@ class Run implements LongRun {
     }
   }
 
+  #joinDriver(onTrouble: DriveOptions["onTrouble"]): Driver {
+    if (this.#driver === undefined || this.#driver.over.signal.aborted) {
+      const driver: Driver = { followers: 0, over: new AbortController() };
+      driver.ended = this.#keepDriven(driver, onTrouble).catch((error: unknown) => driver.over.abort(error));
+      this.#driver = driver;
+    }
+    this.#driver.followers++;
+    return this.#driver;
+  }
+
   /** Leaves the run to a relay for as long as one takes it, and runs the loop here otherwise. */
-  async #keepDriven(options: DriveOptions, onLoop: (loop: Promise<void>) => unknown): Promise<void> {
-    const { signal, onTrouble } = options;
-    const isRelayed = (): Promise<boolean> =>
-      this.handOver(options).catch((error: unknown) => {
-        signal?.throwIfAborted();
+  async #keepDriven(driver: Driver, onTrouble: DriveOptions["onTrouble"]): Promise<void> {
+    const { signal } = driver.over;
+    for (; ; await sleep(HAND_OVER_MS, signal)) {
+      const isRelayed = await this.handOver({ signal, onTrouble }).catch((error: unknown) => {
+        signal.throwIfAborted();
         onTrouble?.(error);
-        return false;
       });
-    for (; ; await sleep(HAND_OVER_MS, signal)) if (!(await isRelayed())) await onLoop(this.#loop(options));
+      if (isRelayed === true) continue;
+      driver.loop = this.#loop({ signal, onTrouble });
+      await driver.loop;
+    }
   }
 
   async #closeFirst(signal: AbortSignal | undefined): Promise<void> {
