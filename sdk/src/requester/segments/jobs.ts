@@ -90,7 +90,10 @@ export class RunJobs {
       mapAtOnce(READS_AT_ONCE, this.#later, ({ job }) => this.#readJob(job, block, now, signal)),
     ]);
     const isIdle = isDone(first.state, now) && later.every(({ isRefunded }) => isRefunded);
-    const newest = isIdle ? Math.max(...[first, ...later].map(({ state }) => lastBlockOf(state))) : Infinity;
+    // Closing the first job is no progress: it is also a step of giving the run up.
+    const worked = first.state.timeline.filter(({ name }) => name !== "JobClosed" && name !== "JobRefunded");
+    const states = [{ ...first.state, timeline: worked }, ...later.map(({ state }) => state)];
+    const newest = isIdle ? Math.max(...states.map(lastBlockOf)) : Infinity;
     const view = {
       ...{ block, now, first, later, balance, gas },
       // Wallet tools offer to revoke allowances. A run without a record returns its money.
