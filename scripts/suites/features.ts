@@ -26,7 +26,7 @@ export const FEATURES: Readonly<Record<string, readonly Entry[]>> = {
   "guides/governance": [`geth:${browser("economy")}`],
   "guides/inputs": ["cli/test/local.test.ts"],
   "guides/jobs": [`geth:${scenario("defaults")}`],
-  "guides/long-tasks": [scenario("long-tasks")],
+  "guides/long-tasks": [[scenario("long-tasks"), "100 segments|pauses|forged|from its checkpoints|in the plan"]],
   "guides/pipelines": [`geth:${scenario("defaults")}`],
   "guides/pricing": ["cli/test/no-options.test.ts"],
   "guides/programs": [

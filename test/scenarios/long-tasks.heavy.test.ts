@@ -1,5 +1,5 @@
 // Tasks with checkpoints, as a user of the command sees them.
-import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { Conun, con, type Hex, type LongRun, type LongRunState } from "@conun/sdk";
 import { conunPaths, filePassword, writeKeystore } from "@conun/sdk/node";
@@ -49,6 +49,11 @@ describeScenarios("long tasks", con("1"), (stage) => {
     writeFileSync(path(name), content);
     return path(name);
   };
+  function onlyOutput(folder: string): Buffer {
+    const names = readdirSync(path(folder)).filter((name) => name !== "index.csv");
+    expect(names).to.have.length(1);
+    return readFileSync(path(`${folder}/${names[0]}`));
+  }
   const balance = () => stage().requester.balance(user);
 
   function conun(args: readonly string[], storage = relay.url) {
@@ -136,7 +141,7 @@ describeScenarios("long tasks", con("1"), (stage) => {
     const { spent, refunded } = await json(["job", "get", jobId, "--out", path("walk")]);
     const whole = await ended(conun(["vm", "run", source, "--input", input]));
     expect(whole.out).to.match(/^walking 800000000 steps\n-?\d+\n$/);
-    expect(readFileSync(path("walk/0.out"), "utf8")).to.equal(whole.out);
+    expect(String(onlyOutput("walk"))).to.equal(whole.out);
     expect([BigInt(spent) + BigInt(refunded), await balance()]).to.deep.equal([con("5"), before - BigInt(spent)]);
     expect((await ended(conun(["job", "explain", jobId, "0"]))).out).to.include(`ended after ${segments} segments`);
   });
@@ -153,7 +158,7 @@ describeScenarios("long tasks", con("1"), (stage) => {
 
     expect(await json(["job", "fund", jobId, "1", "--yes"])).to.include({ relayed: true });
     const { spent, refunded } = await json(["job", "get", jobId, "--out", path("funded")]);
-    expect(readMixed(readFileSync(path("funded/0.out")))).to.equal(mixedWhole(turns, 1));
+    expect(readMixed(onlyOutput("funded"))).to.equal(mixedWhole(turns, 1));
     expect([BigInt(spent) + BigInt(refunded), await balance()]).to.deep.equal([con("1.005"), before - BigInt(spent)]);
   });
 
@@ -161,7 +166,7 @@ describeScenarios("long tasks", con("1"), (stage) => {
     const { market } = stage();
     const { url } = market.storage;
     const turns = 55_000_000;
-    const task = [file("mixer.wasm", mixer), dirname(file("forged/0", mixerInput(turns, 2)))];
+    const task = [file("mixer.wasm", mixer), dirname(file("forged/task.in", mixerInput(turns, 2)))];
     const options = ["--budget", "1", ...SHORTEST, "--window", "3600", "--audit-rate", "0", "--yes", "--no-wait"];
     const posting = await ended(conun(["job", "map", ...task, ...options], url));
     expect(posting.log).to.include("the tasks pause when this command ends");
@@ -183,7 +188,7 @@ describeScenarios("long tasks", con("1"), (stage) => {
     expect(segments).to.be.above(2);
     await pass(4_000);
     await ended(getting);
-    expect(readMixed(readFileSync(path("right/0.out")))).to.equal(mixedWhole(turns, 2));
+    expect(readMixed(onlyOutput("right"))).to.equal(mixedWhole(turns, 2));
   });
 
   const sumOf = (turns: number): string => {
@@ -230,16 +235,23 @@ describeScenarios("long tasks", con("1"), (stage) => {
     });
   }
 
-  it("state that is too large is refused with the limit, in the plan or when it has grown", async () => {
+  const grow = (input: string) => {
+    const task = [file("growing.wasm", GROWING), "--input", file("growing.in", input)];
+    return conun(["job", "run", ...task, "--budget", "1", "--segment-steps", "5500000000", ...QUICK, "--check", "0"]);
+  };
+
+  it("state that is too large is refused in the plan, with the limit", async () => {
     const before = await balance();
-    const run = (...more: string[]) =>
-      conun(["job", "run", file("growing.wasm", GROWING), "--budget", "1", "--segment-steps", "5500000000", ...more]);
-    const planned = await ended(run("--input", file("now", "1"), "--yes"), 9);
-    expect(planned.log).to.include("limit of 254 MiB");
+    expect((await ended(grow("1"), 9)).log).to.match(/STATE_TOO_LARGE.*limit of 254 MiB/);
     expect(await balance()).to.equal(before);
-    const later = await ended(run("--input", file("nothing", ""), ...QUICK, "--check", "0"), 9);
-    expect([later.out, /^job 0x.*limit of 254 MiB/ms.test(later.log)]).to.deep.equal(["", true]);
-    const { spent } = await (await runOf(await jobIn(later))).state();
+  });
+
+  it("state that outgrows the limit later ends the run, and is no failed task", async () => {
+    const before = await balance();
+    const command = await ended(grow(""), 9);
+    expect(command.out).to.equal("");
+    expect(command.log).to.match(/^job 0x.*STATE_TOO_LARGE.*limit of 254 MiB/ms);
+    const { spent } = await (await runOf(await jobIn(command))).state();
     expect(await balance()).to.equal(before - spent);
   });
 });
