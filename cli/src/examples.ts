@@ -13,6 +13,7 @@ export const EXAMPLES = [
   "job get 0x1a2b3c4d --out results",
   "job retry 0x1a2b3c4d --failed",
   "job explain 0x1a2b3c4d 0 --replay",
+  "job fund 0x1a2b3c4d 5",
   "job cancel 0x1a2b3c4d",
   "pipeline run pipeline.toml --budget 5",
   "pipeline explain pipeline.toml",
