@@ -116,11 +116,12 @@ describeScenarios("long tasks", con("1"), (stage) => {
     await writeKeystore(path("user.json"), account.privateKey, [filePassword(path(PASSWORD_FILE))], { scryptN: 4096 });
   });
 
-  it("the guide's program gives the same bytes after 100 segments, without its requester and its first worker", async function () {
+  it("a task gives the same bytes after 100 segments, without its requester and its first worker", async function () {
     this.timeout(900_000);
     const { market } = stage();
-    const [source, input, before] = [file("walk.c", WALK), file("walk.txt", "800000000"), await balance()];
-    const command = conun(["job", "run", source, "--input", input, "--budget", "5", ...SHORTEST, ...QUICK]);
+    const [turns, before] = [1_850_000_000, await balance()];
+    const task = [file("mixer.wasm", mixer), "--input", file("mixer.in", mixerInput(turns, 0x5eed))];
+    const command = conun(["job", "run", ...task, "--budget", "5", "--segment-steps", "160000000", ...QUICK]);
     const jobId = await jobIn(command);
     await command.end("SIGKILL");
     expect(command.log).to.match(/per hour of a task.*buys about.*continues the tasks while this machine is off/s);
@@ -138,10 +139,8 @@ describeScenarios("long tasks", con("1"), (stage) => {
     const { segments } = await when(run, "the end", ({ status }) => status === "finished", 600);
     expect(segments).to.be.at.least(100);
 
-    const { spent, refunded } = await json(["job", "get", jobId, "--out", path("walk")]);
-    const whole = await ended(conun(["vm", "run", source, "--input", input]));
-    expect(whole.out).to.match(/^walking 800000000 steps\n-?\d+\n$/);
-    expect(String(onlyOutput("walk"))).to.equal(whole.out);
+    const { spent, refunded } = await json(["job", "get", jobId, "--out", path("hundred")]);
+    expect(readMixed(onlyOutput("hundred"))).to.equal(mixedWhole(turns, 0x5eed));
     expect([BigInt(spent) + BigInt(refunded), await balance()]).to.deep.equal([con("5"), before - BigInt(spent)]);
     expect((await ended(conun(["job", "explain", jobId, "0"]))).out).to.include(`ended after ${segments} segments`);
   });
@@ -191,6 +190,14 @@ describeScenarios("long tasks", con("1"), (stage) => {
     expect(readMixed(onlyOutput("right"))).to.equal(mixedWhole(turns, 2));
   });
 
+  it("the guide's program goes on from its checkpoints, and prints what it prints without them", async () => {
+    const task = [file("walk.c", WALK), "--input", file("walk.txt", "100000000")];
+    const run = (...how: string[]) => json(["job", "run", ...task, "--budget", "5", ...how, ...QUICK, "--check", "0"]);
+    const [cut, whole] = [await run(...SHORTEST), await run("--no-checkpoints")];
+    expect(Buffer.from(whole.output.slice(2), "hex").toString()).to.match(/^walking 100000000 steps\n-?\d+\n$/);
+    expect([cut.output, cut.segments > 1, whole.segments]).to.deep.equal([whole.output, true, undefined]);
+  });
+
   const sumOf = (turns: number): string => {
     let sum = 0;
     for (let i = 0; i < turns; i++) sum = (sum * 31 + i) % 1_000_003;
@@ -199,7 +206,7 @@ describeScenarios("long tasks", con("1"), (stage) => {
   for (const [name, turns, source] of [
     [
       "sum.cpp",
-      10_000_000,
+      120_000_000,
       `#include <iostream>
       int main() {
         long long turns, sum = 0;
@@ -222,7 +229,7 @@ describeScenarios("long tasks", con("1"), (stage) => {
     ],
     [
       "sum.py",
-      600_000,
+      5_000_000,
       'turns, total = int(input()), 0\nprint("start")\nfor i in range(turns):\n    total = (total * 31 + i) % 1000003\nprint(total)\n',
     ],
   ] as const) {
