@@ -220,7 +220,7 @@ describeScenarios("long tasks", con("1"), (stage) => {
     ],
     [
       "sum.js",
-      1_500_000,
+      600_000,
       `const turns = Number(require("node:fs").readFileSync(0, "utf8"));
       console.log("start");
       let sum = 0;
