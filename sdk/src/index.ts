@@ -159,6 +159,7 @@ export type {
   LongTask,
   Pause,
   Segment,
+  SegmentJob,
   StartLongRunOptions,
 } from "./requester/segments/types.ts";
 export type { ClaimedReward, ClaimOptions } from "./requester/settle/claims.ts";

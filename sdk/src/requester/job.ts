@@ -24,7 +24,7 @@ import { type InputsReader, openInputs } from "../storage/read/inputs.ts";
 import { fetchJobManifest } from "../storage/read/objects.ts";
 import type { Storages } from "../storage/storages.ts";
 import type { TriedTask } from "./plan/measure.ts";
-import type { LongRun, LongRunState } from "./segments/types.ts";
+import type { LongRun } from "./segments/types.ts";
 import { type ClaimOptions, Claims } from "./settle/claims.ts";
 import { billOf, type JobReceipt, receiptOf } from "./settle/receipt.ts";
 import { closeOnce, refundAll, Settling } from "./settle/settling.ts";
@@ -39,52 +39,17 @@ import { type Candidate, candidatesOf, mayHaveSegments, Places, type TaskResult 
 import { type Progress, progressOf } from "./track/progress.ts";
 import type { RequestedOutputs, RequestOutputsOptions } from "./track/request-outputs.ts";
 import type { FollowedJob } from "./track/results.ts";
+import type { GatherOptions, ResultsOptions, WaitOptions } from "./track/results-options.ts";
 import { unsolvedError } from "./track/unsolved.ts";
-import { Silence, StallTimeouts, type WaitTimeouts } from "./track/waiting.ts";
+import { Silence, StallTimeouts } from "./track/waiting.ts";
 import type { Accused } from "./verify/challenge.ts";
 import type { Contestable } from "./verify/contest.ts";
-import type { CheckOptions } from "./verify/options.ts";
 import type { PledgeOptions } from "./verify/pledge.ts";
 import type { Recheck, RecheckOptions } from "./verify/recheck.ts";
 import type { Replay } from "./verify/replay.ts";
 import type { Verification, VerifyOptions } from "./verify/verify.ts";
 
-/** How to wait for a job. */
-export interface WaitOptions {
-  readonly timeouts?: WaitTimeouts | undefined;
-  /** Stops waiting; the job goes on. */
-  readonly signal?: AbortSignal | undefined;
-  /** Called at each look that the chain has answered: whoever hears nothing knows that it is silent. */
-  readonly onAnswer?: (() => void) | undefined;
-}
-
-/** How to wait for results. */
-export interface GatherOptions extends WaitOptions {
-  /** How results are checked on this machine; with false they are only compared with the chain. */
-  readonly check?: CheckOptions | false | undefined;
-}
-
-/** Which results. */
-export interface ResultsOptions extends GatherOptions {
-  /**
-   * Only results of settled batches (true, if left out). With false, results come as soon as they are revealed, before
-   * their spot checks unless `check.wait` is set. A task comes again if it is corrected, or if another result is accepted in the end.
-   * A long task that was run here before the job was
-   * posted comes at once, unless `check` is false.
-   */
-  readonly final?: boolean | undefined;
-  /**
-   * With false, results are checked by their hashes where the storage allows it, and `output` may be empty unless the result
-   * is `corrected` or comes from a repost.
-   */
-  readonly outputs?: boolean | undefined;
-  /** With `final: false`, ends once no task is waiting or running, instead of after the challenge windows. */
-  readonly untilRevealed?: boolean | undefined;
-  /** Whether this process posts the segments of long tasks where no relay does. True if the signer is the job's requester. */
-  readonly drive?: boolean | undefined;
-  /** Called when the segments of long tasks have moved on. */
-  readonly onSegments?: ((state: LongRunState, run: LongRun) => void) | undefined;
-}
+export type { GatherOptions, ResultsOptions, WaitOptions };
 
 /** What a finished job cost. */
 export interface Settled {
@@ -199,7 +164,9 @@ export class Job {
     this.#run ??= import("./segments/long-run.ts").then(({ openLongRun }) => openLongRun(this, parts));
     const finding = this.#run;
     // It may be started later.
-    const forget = (): void => void (this.#run === finding && (this.#run = undefined));
+    const forget = (): void => {
+      if (this.#run === finding) this.#run = undefined;
+    };
     finding.then((run) => run ?? forget(), forget);
     return abortable(finding, signal);
   }

@@ -7,6 +7,7 @@ import { type JobId, sameAddress } from "../../protocol/primitives.ts";
 import type { BatchState, JobState } from "../../protocol/state.ts";
 import { windowSeconds } from "../../protocol/windows.ts";
 import type { Job, Settled, WaitOptions } from "../job.ts";
+import type { SegmentJob } from "../segments/types.ts";
 import type { ClaimOptions } from "../settle/claims.ts";
 import { billOf } from "../settle/receipt.ts";
 import { wasPrepaid } from "../settle/settling.ts";
@@ -128,7 +129,8 @@ export class JobRun {
     const [settled] = await Promise.all([this.#settle(), reading, this.#follow()]);
     await this.#challenges.end();
     const disputed = this.#laterJobs.filter(({ id }) => this.#delivery.wrong.some(({ jobId }) => jobId === id));
-    for (const job of this.#settles ? disputed : []) await job.claimRewards({ ...this.#waiting, ...this.#claiming });
+    for (const { id } of this.#settles ? disputed : [])
+      await (await this.#jobOf(id, this.#signal)).claimRewards({ ...this.#waiting, ...this.#claiming });
     // The job may have been settled before its tasks were reposted.
     return { settled: this.#hasReposts && settled?.repost === undefined ? await this.#settle() : settled };
   }
@@ -144,7 +146,7 @@ export class JobRun {
   }
 
   /** The jobs of the later segments of long tasks. */
-  get #laterJobs(): readonly Job[] {
+  get #laterJobs(): readonly SegmentJob[] {
     return this.#delivery.segments?.state.jobs.slice(1) ?? [];
   }
 
@@ -256,8 +258,7 @@ export class JobRun {
   }
 
   async #jobOf(jobId: JobId, signal: AbortSignal | undefined): Promise<Job> {
-    const own = [this.#job, ...this.#laterJobs].find(({ id }) => id === jobId);
-    const known = own ?? this.#buyer?.jobs.get(jobId) ?? this.#attached.get(jobId);
+    const known = jobId === this.#job.id ? this.#job : (this.#buyer?.jobs.get(jobId) ?? this.#attached.get(jobId));
     if (known !== undefined) return known;
     const { postedBlock: fromBlock } = await this.#job.state({ signal });
     const repost = await this.#conun.attach(jobId, { fromBlock, signal });
@@ -267,7 +268,9 @@ export class JobRun {
   }
 
   #states(signal: AbortSignal | undefined): Promise<JobState[]> {
-    const ids = [...new Set([this.#job.id, ...this.#laterJobs.map(({ id }) => id), ...this.#delivery.reposts])];
-    return mapAtOnce(STATES_AT_ONCE, ids, async (jobId) => (await this.#jobOf(jobId, signal)).state({ signal }));
+    const later = new Map(this.#laterJobs.map((job) => [job.id, job]));
+    const ids = [...new Set([this.#job.id, ...later.keys(), ...this.#delivery.reposts])];
+    const stateOf = async (id: JobId) => (later.get(id) ?? (await this.#jobOf(id, signal))).state({ signal });
+    return mapAtOnce(STATES_AT_ONCE, ids, stateOf);
   }
 }

@@ -11,16 +11,16 @@ import { sum } from "../../protocol/amounts.ts";
 import type { MarketEvent } from "../../protocol/events.ts";
 import type { Address, Hex, JobId } from "../../protocol/primitives.ts";
 import type { JobState } from "../../protocol/state.ts";
-import type { Job } from "../job.ts";
 import { isDone } from "../track/progress.ts";
 import { type RunRecord, readRecord } from "./record.ts";
+import type { SegmentJob } from "./types.ts";
 
 /** Seconds for which a run that cannot continue keeps its checkpoints. */
 export const KEPT_SECONDS: number = 7 * 86_400;
 const READS_AT_ONCE = 8;
 
 export interface RunJob {
-  readonly job: Job;
+  readonly job: SegmentJob;
   readonly state: JobState;
   /** Whether it is settled, closed and refunded: nothing of it will change. */
   readonly isRefunded: boolean;
@@ -47,15 +47,15 @@ export interface RunView {
 /** Reads the jobs and the money of a run from the chain alone. One reading at a time. */
 export class RunJobs {
   readonly client: Client;
-  readonly first: Job;
+  readonly first: SegmentJob;
   readonly account: Address;
-  readonly #jobOf: (posted: PostedJob) => Job;
+  readonly #jobOf: (posted: PostedJob) => SegmentJob;
   readonly #refunded = new Map<JobId, RunJob>();
   #reader: EventReader<MarketEvent> | undefined;
-  #later: { readonly job: Job; readonly block: number }[] = [];
+  #later: { readonly job: SegmentJob; readonly block: number }[] = [];
   #last: { readonly hash: Hex; readonly view: RunView } | undefined;
 
-  constructor(client: Client, first: Job, account: Address, jobOf: (posted: PostedJob) => Job) {
+  constructor(client: Client, first: SegmentJob, account: Address, jobOf: (posted: PostedJob) => SegmentJob) {
     this.client = client;
     this.first = first;
     this.account = account;
@@ -105,7 +105,7 @@ export class RunJobs {
     return view;
   }
 
-  async #readJob(job: Job, block: number, now: number, signal: AbortSignal | undefined): Promise<RunJob> {
+  async #readJob(job: SegmentJob, block: number, now: number, signal: AbortSignal | undefined): Promise<RunJob> {
     const known = this.#refunded.get(job.id);
     if (known !== undefined) return known;
     const state = await job.state({ signal });

@@ -7,7 +7,7 @@ import { failure } from "../../errors/failure.ts";
 import { chainError } from "../../errors/revert.ts";
 import { hasMembers } from "../../protocol/own-chain.ts";
 import { type Address, type Hex, sameAddress } from "../../protocol/primitives.ts";
-import type { Job } from "../job.ts";
+import type { SegmentJob } from "./types.ts";
 
 const TYPES = {
   RunKey: [
@@ -18,7 +18,7 @@ const TYPES = {
 const WARNING = "Whoever has this signature can spend the budget of this long run.";
 
 /** The private key of a run: from a secret if one is given, else from the requester's signature. Throws `RUN_KEY_INVALID`. */
-export async function deriveRunKey(job: Job, secret: Hex | undefined): Promise<Hex> {
+export async function deriveRunKey(job: SegmentJob, secret: Hex | undefined): Promise<Hex> {
   if (secret !== undefined && !/^0x[0-9a-fA-F]{64}$/.test(secret)) {
     throw failure("RUN_KEY_INVALID", "key: give 32 bytes in hexadecimal, after 0x.");
   }
@@ -28,7 +28,7 @@ export async function deriveRunKey(job: Job, secret: Hex | undefined): Promise<H
 
 export const accountOfKey = (key: Hex): Address => computeAddress(key) as Address;
 
-async function signatureOf({ client, id, spec }: Job): Promise<Uint8Array> {
+async function signatureOf({ client, id, spec }: SegmentJob): Promise<Uint8Array> {
   const { chainId, deployment } = client;
   const domain = { name: "CONUN long runs", version: "1", chainId, verifyingContract: deployment.market };
   const message = { warning: WARNING, jobId: id };

@@ -20,7 +20,7 @@ import type { JobState } from "../../protocol/state.ts";
 import { checkJsonSize, listOf } from "../../storage/codec/json.ts";
 import { parseManifestUri } from "../../storage/manifest-uri.ts";
 import type { Storages } from "../../storage/storages.ts";
-import type { Job } from "../job.ts";
+import type { SegmentJob } from "./types.ts";
 
 const MAX_LINKS_BYTES = 16 * 2 ** 20;
 /** The fields in which a later job differs from the first. All others must be equal. */
@@ -94,8 +94,8 @@ export const describeLinks = (run: JobId, cid: string): string => `Continues the
  * @throws ConunError `SEGMENT_FORGED`; StorageError if its manifest or its links cannot be read.
  */
 export async function verifyLinks(
-  job: Job,
-  first: Job,
+  job: SegmentJob,
+  first: SegmentJob,
   earlier: (jobId: JobId) => JobState | undefined,
   { storage, providers: known }: Storages,
   signal: AbortSignal | undefined,

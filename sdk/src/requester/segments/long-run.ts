@@ -12,7 +12,6 @@ import { type Address, type Hex, type JobId, NOBODY, sameAddress, ZERO_HASH } fr
 import { nextLook } from "../../rpc/poll.ts";
 import { StorageError } from "../../storage/errors.ts";
 import type { Storages } from "../../storage/storages.ts";
-import type { Job } from "../job.ts";
 import { closeOnce, refundAll, Settling } from "../settle/settling.ts";
 import { requireBalance } from "../submit/pay.ts";
 import { othersMined } from "../submit/pending.ts";
@@ -34,6 +33,7 @@ import type {
   LongRun,
   LongRunOptions,
   LongRunState,
+  SegmentJob,
   StartLongRunOptions,
 } from "./types.ts";
 
@@ -46,7 +46,7 @@ const STORAGE_PATIENCE_MS = 600_000;
 /** What a run needs of its caller. */
 export interface RunParts {
   readonly storages: Storages;
-  readonly jobOf: (client: Client, posted: PostedJob) => Job;
+  readonly jobOf: (client: Client, posted: PostedJob) => SegmentJob;
 }
 
 /** What keeps a run going for all who follow it with `drive`. */
@@ -68,7 +68,7 @@ export async function hasRelay(client: Client, { storage }: Storages, { signal }
 
 /** See `Conun.longRun`. */
 export async function openLongRun(
-  job: Job,
+  job: SegmentJob,
   parts: RunParts,
   options: LongRunOptions = {},
 ): Promise<LongRun | undefined> {
@@ -77,7 +77,7 @@ export async function openLongRun(
 }
 
 /** See `Conun.startLongRun`. */
-export async function startLongRun(job: Job, parts: RunParts, options: StartLongRunOptions): Promise<LongRun> {
+export async function startLongRun(job: SegmentJob, parts: RunParts, options: StartLongRunOptions): Promise<LongRun> {
   const { budget, gas, maxUnconfirmed = DEFAULT_UNCONFIRMED, signal } = options;
   const { client, spec } = job;
   requireRequester(job);
@@ -109,7 +109,7 @@ export async function startLongRun(job: Job, parts: RunParts, options: StartLong
 
 class Run implements LongRun {
   readonly id: JobId;
-  readonly job: Job;
+  readonly job: SegmentJob;
   readonly account: Address;
   readonly #parts: RunParts;
   readonly #deriveKey: () => Promise<Hex>;
@@ -121,7 +121,7 @@ class Run implements LongRun {
   #driver: Driver | undefined;
   #relayed = false;
 
-  constructor(job: Job, account: Address, parts: RunParts, deriveKey: () => Promise<Hex>) {
+  constructor(job: SegmentJob, account: Address, parts: RunParts, deriveKey: () => Promise<Hex>) {
     this.id = job.id;
     this.job = job;
     this.account = account;
@@ -336,7 +336,7 @@ function summaryOf({ status, paused, tasks, spent, left, jobs }: LongRunState): 
 
 /** Wei of CON that one account has sent another, since the job was posted unless a block is given. */
 async function transferred(
-  job: Job,
+  job: SegmentJob,
   from: Address,
   to: Address,
   { fromBlock, signal }: Signal & { readonly fromBlock?: number },
@@ -348,12 +348,12 @@ async function transferred(
   return total;
 }
 
-function requireRequester({ client, id, spec }: Job): void {
+function requireRequester({ client, id, spec }: SegmentJob): void {
   if (sameAddress(signing(client).address, spec.requester)) return;
   throw failure("ARGUMENT_INVALID", `Only ${spec.requester}, who posted job ${id}, controls its long run.`);
 }
 
-function requireAccount({ id }: Job, key: Hex, account: Address): void {
+function requireAccount({ id }: SegmentJob, key: Hex, account: Address): void {
   if (sameAddress(accountOfKey(key), account)) return;
   throw failure("RUN_KEY_INVALID", `The long run ${id} was started with another key: its account is ${account}.`);
 }
@@ -363,7 +363,7 @@ function requireAmounts(con: bigint, gas: bigint | undefined): void {
 }
 
 /** Throws `ARGUMENT_INVALID` for a job that later jobs cannot continue. */
-export function requireContinuable({ id, spec }: Job): void {
+export function requireContinuable({ id, spec }: SegmentJob): void {
   const { tasks, batchSize } = LONG_RUN_LIMITS;
   const reasons = [
     spec.project !== ZERO_HASH && "it belongs to a research project",

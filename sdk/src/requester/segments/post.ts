@@ -13,7 +13,6 @@ import { resumeOutput } from "../../storage/outputs/resume.ts";
 import { publishJobManifest } from "../../storage/publish/objects.ts";
 import type { ResumeChunk } from "../../storage/storage.ts";
 import type { Storages } from "../../storage/storages.ts";
-import type { Job } from "../job.ts";
 import { saltOf } from "../submit/key.ts";
 import { expectedOf, gameSeconds } from "../submit/prepare.ts";
 import type { Head } from "./chains.ts";
@@ -21,6 +20,7 @@ import { costOf, getPrices, shortageOf } from "./funds.ts";
 import { KEPT_SECONDS, type RunView } from "./jobs.ts";
 import { describeLinks, encodeLinks, type Link } from "./links.ts";
 import type { RunResults } from "./results.ts";
+import type { SegmentJob } from "./types.ts";
 
 /** Tasks of one later job at most. */
 const MAX_GROUP = 256;
@@ -44,11 +44,11 @@ export class Poster {
   readonly stored: Map<Hex, string> = new Map();
   readonly #client: Client;
   readonly #storages: Storages;
-  readonly #first: Job;
+  readonly #first: SegmentJob;
   readonly #results: RunResults;
   #template: Template | undefined;
 
-  constructor(client: Client, storages: Storages, first: Job, results: RunResults) {
+  constructor(client: Client, storages: Storages, first: SegmentJob, results: RunResults) {
     this.#client = client;
     this.#storages = storages;
     this.#first = first;

@@ -4,7 +4,7 @@ import { concat, keccak, toBytes, toHex } from "@conun/vm";
 import { approve, getAllowance } from "../../client/actions/token.ts";
 import type { ReadOptions } from "../../client/read.ts";
 import { type Address, address, type JobId } from "../../protocol/primitives.ts";
-import type { Job } from "../job.ts";
+import type { SegmentJob } from "./types.ts";
 
 export interface RunRecord {
   readonly account: Address;
@@ -12,7 +12,7 @@ export interface RunRecord {
   readonly cancelled: boolean;
 }
 
-type FirstJob = Pick<Job, "id" | "spec" | "client">;
+type FirstJob = Pick<SegmentJob, "id" | "spec" | "client">;
 
 function spenderOf(id: JobId): Address {
   return address(toHex(keccak(concat([new TextEncoder().encode("conun/v1/long-run"), toBytes(id)])).subarray(12)));

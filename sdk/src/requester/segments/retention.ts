@@ -2,10 +2,9 @@ import { type Hex, toHex } from "@conun/vm";
 import { mapAtOnce } from "../../concurrent.ts";
 import { parseManifestUri } from "../../storage/manifest-uri.ts";
 import type { Storages } from "../../storage/storages.ts";
-import type { Job } from "../job.ts";
 import type { Chain, Chains } from "./chains.ts";
 import type { Poster } from "./post.ts";
-import type { Segment } from "./types.ts";
+import type { Segment, SegmentJob } from "./types.ts";
 
 /** A checkpoint is released when so many later segments are final. The margin is for requesters that check segments late. */
 const FINAL_AFTER = 3;
@@ -13,7 +12,7 @@ const PINS_AT_ONCE = 4;
 
 /** Keeps what a run needs to continue and to be verified: program, links, newest checkpoints and results. */
 export async function keepRun(
-  first: Job,
+  first: SegmentJob,
   { storage, providers: known }: Storages,
   reader: Chains,
   chains: readonly Chain[],
@@ -42,7 +41,7 @@ export async function keepRun(
  *
  * @returns CIDs of their chunks, and of the bundles of later jobs that hold nothing else.
  */
-export function takeObsolete(first: Job, chains: readonly Chain[], stored: Poster["stored"]): string[] {
+export function takeObsolete(first: SegmentJob, chains: readonly Chain[], stored: Poster["stored"]): string[] {
   const keysOf = ({ result }: Segment): Hex[] => (result ? [toHex(result.leaf.outputRoot), result.root] : []);
   const [old, needed] = [new Set<Hex>(), new Set<Hex>()];
   for (const { segments } of chains.map(({ task }) => task)) {

@@ -1,7 +1,28 @@
 import type { ResultLeaf } from "@conun/vm";
+import type { Client } from "../../client/client.ts";
+import type { JobSpec } from "../../protocol/market.ts";
 import type { Address, Hex, JobId, ResultRoot } from "../../protocol/primitives.ts";
-import type { Job } from "../job.ts";
+import type { JobState } from "../../protocol/state.ts";
+import type { JobManifest } from "../../storage/codec/manifest.ts";
+import type { AbortOptions } from "../../storage/storage.ts";
 import type { TaskResult } from "../track/outputs.ts";
+import type { Recheck, RecheckOptions } from "../verify/recheck.ts";
+import type { Verification, VerifyOptions } from "../verify/verify.ts";
+
+/** A job of a run, as far as the run needs it. `Conun.attach` gives the whole `Job`. */
+export interface SegmentJob {
+  readonly id: JobId;
+  readonly spec: JobSpec;
+  readonly hint: string;
+  readonly client: Client;
+  state(options?: AbortOptions): Promise<JobState>;
+  manifest(options?: AbortOptions): Promise<JobManifest>;
+  resultsOf(batch: bigint, options?: AbortOptions): Promise<readonly TaskResult[] | undefined>;
+  recheck(task: number, options?: RecheckOptions): Promise<Recheck | undefined>;
+  verify(options?: VerifyOptions): Promise<Verification>;
+  settle(options?: AbortOptions): Promise<unknown>;
+  leave(options?: AbortOptions): Promise<void>;
+}
 
 export interface LongRunOptions {
   /**
@@ -37,7 +58,7 @@ export interface FollowOptions extends DriveOptions {
 
 /** One task of one job, as a part of a long task. */
 export interface Segment {
-  readonly job: Job;
+  readonly job: SegmentJob;
   /** Index of the task in that job. */
   readonly index: number;
   /** Undefined until a worker has revealed one. */
@@ -81,7 +102,7 @@ export interface LongRunState {
   /** Wei of the native token in the run's account. */
   readonly gas: bigint;
   /** All jobs in the order of their posting, from the first one. */
-  readonly jobs: readonly Job[];
+  readonly jobs: readonly SegmentJob[];
 }
 
 export interface CancelledLongRun {
@@ -95,7 +116,7 @@ export interface CancelledLongRun {
 export interface LongRun {
   /** The id of the first job. */
   readonly id: JobId;
-  readonly job: Job;
+  readonly job: SegmentJob;
   /** The account of the run key, which holds the budget and posts the later segments. */
   readonly account: Address;
   /** What the last `handOver` returned. */

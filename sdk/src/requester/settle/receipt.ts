@@ -3,7 +3,6 @@ import { sum } from "../../protocol/amounts.ts";
 import type { JobSpec } from "../../protocol/market.ts";
 import type { Address, Hex, JobId } from "../../protocol/primitives.ts";
 import type { JobState } from "../../protocol/state.ts";
-import type { Settled } from "../job.ts";
 import type { LongRun } from "../segments/types.ts";
 
 /** One batch on the bill. */
@@ -38,7 +37,11 @@ export interface JobReceipt {
 }
 
 /** What a job cost and gave back, with the later segments of its tasks if it has any. */
-export async function billOf(receipt: JobReceipt, run: LongRun | undefined, signal?: AbortSignal): Promise<Settled> {
+export async function billOf(
+  receipt: JobReceipt,
+  run: LongRun | undefined,
+  signal?: AbortSignal,
+): Promise<{ readonly spent: bigint; readonly refunded: bigint; readonly receipt: JobReceipt }> {
   const [{ spent }, returned] = run
     ? await Promise.all([run.state({ signal }), run.returned({ signal })])
     : [receipt, 0n];

@@ -2,12 +2,12 @@
 import { isSuspended, SegmentExit } from "@conun/vm";
 import { LONGEST_TIMER_MS } from "../../abort.ts";
 import { failure } from "../../errors/failure.ts";
-import type { ResultsOptions } from "../job.ts";
 import type { LongRun, LongRunState, LongTask } from "../segments/types.ts";
 import type { CheckOptions, CheckProgress } from "../verify/options.ts";
 import { runtimeOf } from "../verify/runtime.ts";
 import { SegmentChecker } from "../verify/segment-checker.ts";
 import type { TaskResult } from "./outputs.ts";
+import type { ResultsOptions } from "./results-options.ts";
 import { endedWith, stoppedRun, taskContinues } from "./segment-errors.ts";
 
 const isResult = (one: Pick<TaskResult, "kind" | "code">): boolean =>

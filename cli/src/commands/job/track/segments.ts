@@ -54,7 +54,7 @@ export const segmentsTable = (task: LongTask): string =>
   });
 
 export function taskValue({ segments, ...task }: LongTask) {
-  const valueOf = (one: Segment, segment: number) => {
+  const shown = (one: Segment, segment: number) => {
     const { job, index, result } = one;
     return {
       segment,
@@ -65,7 +65,7 @@ export function taskValue({ segments, ...task }: LongTask) {
       steps: result?.leaf.steps,
     };
   };
-  return { ...task, segments: segments.map(valueOf) };
+  return { ...task, segments: segments.map(shown) };
 }
 
 export function segmentsValue({ account }: LongRun, { jobs, tasks, ...state }: LongRunState) {
