@@ -158,7 +158,7 @@ export type {
   LongRunState,
   LongTask,
   Pause,
-  Segment,
+  Segment as LongSegment,
   SegmentJob,
   StartLongRunOptions,
 } from "./requester/segments/types.ts";

@@ -1,6 +1,6 @@
 /** How the run of a job's long tasks is shown. */
 import { roughCon } from "@conun/cli-kit";
-import type { LongRun, LongRunState, LongTask, Segment } from "@conun/sdk";
+import type { LongRun, LongRunState, LongSegment, LongTask } from "@conun/sdk";
 import { isSuspended } from "@conun/vm";
 import { COMMAND } from "../../../name.ts";
 import { count, type Row, table, timeText } from "../../../output/output.ts";
@@ -38,7 +38,7 @@ export function segmentRows({ id, account }: LongRun, state: LongRunState): Row[
   ];
 }
 
-function stageOf({ result }: Segment): "running" | "checkpoint" | "ended" {
+function stageOf({ result }: LongSegment): "running" | "checkpoint" | "ended" {
   if (result === undefined) return "running";
   return isSuspended(result.leaf) ? "checkpoint" : "ended";
 }
@@ -54,7 +54,7 @@ export const segmentsTable = (task: LongTask): string =>
   });
 
 export function taskValue({ segments, ...task }: LongTask) {
-  const shown = (one: Segment, segment: number) => {
+  const shown = (one: LongSegment, segment: number) => {
     const { job, index, result } = one;
     return {
       segment,
