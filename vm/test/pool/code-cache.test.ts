@@ -238,6 +238,13 @@ describe("the cache of pinned code", function () {
     expect((await new CodeCache(join(path, "below")).pin(large(echo))).id).to.equal(pin(echo).id);
   });
 
+  it("tells a resumable program from a plain one whose marker is not its first section", async () => {
+    const marked = resumable(large(echo));
+    const plain = Buffer.concat([withPlaces(marked.subarray(0, 8), Uint8Array.of(1)), marked.subarray(8)]);
+    expect(pin(plain).id).not.to.equal(pin(marked).id);
+    for (const bytes of [plain, marked]) expect((await new CodeCache(folder).pin(bytes)).id).to.equal(pin(bytes).id);
+  });
+
   it("hashes data again where its root is damaged", async () => {
     const bytes = large(printing("a", "b".repeat(70_000)));
     await new CodeCache(folder).pin(bytes);
