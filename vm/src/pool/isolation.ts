@@ -39,9 +39,9 @@ const PLAIN_STACK_KIB = 3900;
 /**
  * Flags of the engine. Everything is compiled by the optimising compiler: the baseline compiler would run the first call
  * of every function, which for many programs is all there is. The stack is larger than the machine's call-depth budget
- * can fill.
+ * can fill. The heap has room to pin the numpy engine with checkpoints.
  */
-export const ENGINE_FLAGS = ["--no-liftoff", `--stack-size=${PLAIN_STACK_KIB}`, "--max-old-space-size=256"] as const;
+export const ENGINE_FLAGS = ["--no-liftoff", `--stack-size=${PLAIN_STACK_KIB}`, "--max-old-space-size=1024"] as const;
 
 /**
  * The command that starts one executor with these means on this platform.

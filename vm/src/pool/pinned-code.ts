@@ -7,6 +7,7 @@ import { entriesOf, layoutOf, lower, stateOf } from "../machine/lower/lower.ts";
 import { orRefused, type PinnedProgram, pinWithoutId } from "../pin.ts";
 import { remembering } from "../remember.ts";
 import type { SharedCode } from "../run/forms.ts";
+import { isResumable } from "../suspend/marker.ts";
 import type { Piece } from "../trees/sparse.ts";
 import { describe } from "../validate.ts";
 import { segmentProblems } from "../validate-module.ts";
@@ -58,12 +59,16 @@ const NOTHING = new Uint8Array(0);
 /** What {@link pinCode} takes for each MB of code, roughly. */
 const FOR_A_MEGABYTE = { seconds: 0.9, memory: 18, disk: 2.5 } as const;
 
+/** By how much checkpoints multiply the time and memory that pinning takes. */
+export const growthOf = (program: Uint8Array): number => (isResumable(program) ? 2 : 1);
+
 /** What it takes to pin a program's code, and the same for people. */
 export function pinningCost(program: Uint8Array): { readonly seconds: number; readonly words: string } {
   const size = headOf(program).length / 1e6;
-  const [seconds, memory, disk] = Object.values(FOR_A_MEGABYTE).map((each) => Math.ceil((each * size) / 10) * 10);
+  const work = growthOf(program) * size;
+  const [seconds, memory, disk] = Object.values(FOR_A_MEGABYTE).map((each) => Math.ceil((each * work) / 10) * 10);
   const words = `preparing ${Math.round(size)} MB of code, once for this machine: some ${seconds} s of one core, ${memory} MB of memory, ${disk} MB of disk`;
-  return { seconds: FOR_A_MEGABYTE.seconds * size, words };
+  return { seconds: FOR_A_MEGABYTE.seconds * work, words };
 }
 
 /** A program with all that its code knows of its data, and no more: where its passive segments begin. */

@@ -34,7 +34,7 @@ import { evict, touch } from "./held.ts";
 import { IdleProcesses } from "./idle-processes.ts";
 import { type Command, executorCommand, type Isolation } from "./isolation.ts";
 import { PausableTimer } from "./pausable-timer.ts";
-import { piecesWithoutData, pinningCost } from "./pinned-code.ts";
+import { growthOf, piecesWithoutData, pinningCost } from "./pinned-code.ts";
 import { type Executor, ExecutorProcess, type Held, ProcessGone } from "./process.ts";
 import { startsQuickly, staysQuick } from "./quick-start.ts";
 
@@ -291,7 +291,7 @@ export class Pool {
     read: Job<T>["read"],
     { signal, timeoutMs = this.#timeoutMs }: RunOptions,
   ): Promise<T> {
-    this.#makeRoom(program.length);
+    this.#makeRoom(growthOf(program) * program.length);
     const maxPayload = MAX_MODULE_BYTES;
     const first = { urgent: true, spare: true };
     return this.#submit({ program: undefined, request, maxPayload, read, timeoutMs, signal, ...first });
