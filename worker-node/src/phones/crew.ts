@@ -1,6 +1,7 @@
 import { randomBytes } from "node:crypto";
 import { setTimeout as sleep } from "node:timers/promises";
 import { untilAborted } from "@conun/cli-kit";
+import type { Hex } from "@conun/sdk";
 import { Component } from "../component.ts";
 import type { Device, Waiting } from "../fleet/dispatcher.ts";
 import type { Scheduler } from "../fleet/scheduler.ts";
@@ -141,6 +142,16 @@ export class Crew extends Component<CrewParts> {
   leave(id: string): void {
     const phone = this.#phones.get(id);
     if (phone !== undefined) Object.assign(phone, { lent: [], due: 0 });
+  }
+
+  /** Credits the devices that computed a batch with its pay. The worker does this itself. */
+  paid(job: Hex, batch: bigint, paid: { readonly amount: bigint; readonly steps: bigint }): void {
+    this.parts.roster.paid(job, batch, paid);
+  }
+
+  /** Drops the phones with unchecked answers in a refuted batch. The worker does this itself. */
+  refuted(job: Hex, batch: bigint): void {
+    this.parts.roster.refuted(job, batch);
   }
 
   /** Seconds of a core to prepare ahead for the phones that are here. */
