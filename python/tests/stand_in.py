@@ -1,7 +1,8 @@
 """A stand-in for the command `conun`, for tests without a network. It runs tasks in forks of this Python.
 
 Its jobs are folders in STAND_IN. Options that only it has: `--hang` computes nothing; `--forge FILE` gives that file
-as every output; `--correct` replaces the first result later; `--slow` has trial tasks that never end.
+as every output; `--correct` replaces the first result later; `--slow` has trial tasks that never end;
+`--refute` finds a forged segment after the last result.
 """
 
 import base64
@@ -109,6 +110,9 @@ def run_map(script):
     for index, output in enumerate(outputs):
         tell("result", **result(index, output))
     tell("cost", spent=str(SPENT), most=str(MOST))
+    if "--refute" in sys.argv:
+        failure = {"code": "SEGMENT_FORGED", "message": "Task 0 has no valid result.", "causes": [], "hint": ""}
+        print(json.dumps({"ok": False, **failure}))
 
 
 if __name__ == "__main__":

@@ -181,6 +181,13 @@ class Executing(WithStandIn):
         self.assertEqual(pool.replaced.get(first, first.result()), ["a"])
         self.assertEqual(len([one for one in caught if one.category is conun.ResultReplaced]), len(pool.replaced))
 
+    def test_a_result_of_a_forged_segment_is_an_error(self):
+        with self.assertRaisesRegex(conun.ConunError, "no valid result"):
+            list(conun.map(abs, [1, 2], options=["--refute"], progress=False, trial=False))
+        with executor(options=["--refute"]) as pool:
+            future = pool.submit(abs, 1)
+        self.assertEqual(future.exception().code, "SEGMENT_FORGED")
+
     def test_a_script_waits_for_its_calls_before_it_exits(self):
         script = "import conun; conun.Executor().submit(abs, -7).add_done_callback(lambda one: print(one.result()))"
         self.assertEqual(subprocess.check_output([sys.executable, "-c", script], stderr=subprocess.DEVNULL), b"7\n")

@@ -151,6 +151,9 @@ class Run:
         while self._arrivals.given < self.total and not self._is_stopped:
             is_over = command.is_over
             self._advance(command)
+            # Results that have arrived may descend from the forged segment.
+            if self._error and self._error.code == "SEGMENT_FORGED":
+                raise self._failure()
             # The warning comes before the first result, unless the command has failed.
             is_comparing = self._tried is not None and not (is_over and (self._error or self._awaited != set()))
             # `zip` never asks for more than the last one, which so waits for the last checks.
