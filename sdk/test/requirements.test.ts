@@ -130,7 +130,14 @@ describe("the requirements of a Python script", function () {
     const said = await refusal("import dated", "dated");
     expect(said).to.match(/^REQUIREMENTS_UNMET: .*dated 1\.0 depends on numpy<2/s);
     expect(said).to.contain(`Workers have numpy ${PROVIDED.get("numpy")}`);
-    expect(await refusal(`${header("scikit-learn<1")}import sklearn`)).to.contain("Workers have scikit-learn");
+    const both = `${header("scikit-learn<1", "words")}import sklearn, words`;
+    expect(await refusal(both)).to.contain("Workers have scikit-learn");
+  });
+
+  it("get a warning instead if the script imports only what the engine has", async () => {
+    expect(await packed(`${header("numpy<2")}import numpy`)).to.deep.include({ files: [], science: ["numpy"] });
+    expect(notices.join()).to.match(/^warning: .*Workers have numpy/s);
+    expect(await refusal("# /// script\n# dependencies = [\n# ///\n")).to.equal("accepted");
   });
 
   it("are refused with native code, unless the script can do without", async () => {
@@ -153,8 +160,10 @@ describe("the requirements of a Python script", function () {
   });
 
   it("say what is wrong with a header, or with this machine", async () => {
-    expect(await refusal("# /// script\n# dependencies = [\n# ///\n")).to.match(/header of .*a\.py is invalid/);
-    expect(await refusal(header("--index-url x"))).to.contain("not a list of requirements");
+    expect(await refusal("# /// script\n# dependencies = [\n# ///\nimport greet")).to.match(
+      /header of .*a\.py is invalid/,
+    );
+    expect(await refusal(`${header("--index-url x")}import greet`)).to.contain("not a list of requirements");
     process.env.CONUN_PYTHON = join(folder, "none");
     await packed(`${header("greet")}import greet`);
     expect(notices.join()).to.match(/ignored: .*none is not Python 3\.11/);

@@ -54,8 +54,28 @@ export async function packagesFor(
   const areProvided = (some: readonly PythonImport[]): boolean =>
     some.every(({ module }) => SCIENCE.packages.includes(rootOf(module)));
   if (isImplicit && areProvided(foreign)) return undefined;
-  const { listed, options } = header === undefined ? await readRequirements(path) : fromHeader(path, inspected);
+  // The script may work without what it only tries to import, or what a project's file lists for some other function.
+  const required = foreign.filter(({ place }) => place === "top" || (place === "inner" && !isImplicit));
+  try {
+    const requirements = header === undefined ? await readRequirements(path) : fromHeader(path, inspected);
+    return await fetchListed(declaration, requirements, { foreign, required }, { onNotice, signal });
+  } catch (error) {
+    // A script that needs only the engine runs whatever its header says, as it did before headers were read.
+    if (header === undefined || !areProvided(required) || !isUnmet(error)) throw error;
+    onNotice?.(`warning: the script runs with the engine's own packages. ${error.message} ${error.hint}`);
+    return undefined;
+  }
+}
 
+const isUnmet = (error: unknown): error is ConunError =>
+  error instanceof ConunError && error.code === "REQUIREMENTS_UNMET";
+
+function fetchListed(
+  { path, isImplicit }: Declaration,
+  { listed, options }: Requirements,
+  { foreign, required }: Readonly<Record<"foreign" | "required", readonly PythonImport[]>>,
+  { onNotice, signal }: Following,
+): Promise<PythonPackages | undefined> {
   const fetch = async (wanted: readonly PythonImport[]): Promise<PythonPackages | undefined> => {
     const chosen = chosenFor(wanted, listed);
     const isFree = ({ name, text }: Requirement): boolean => PROVIDED.has(name ?? "") && /^[\w.-]+$/.test(text);
@@ -70,11 +90,9 @@ export async function packagesFor(
     return { files, provided, imports: importsWithin(files, wanted) };
   };
 
-  // The script may work without what it only tries to import, or what a project's file lists for some other function.
-  const required = foreign.filter(({ place }) => place === "top" || (place === "inner" && !isImplicit));
   const isOptional = chosenFor(foreign, listed).length > chosenFor(required, listed).length;
   return fetch(foreign).catch(async (error: unknown) => {
-    if (!isOptional || !(error instanceof ConunError) || error.code !== "REQUIREMENTS_UNMET") throw error;
+    if (!isOptional || !isUnmet(error)) throw error;
     const packages = await fetch(required);
     onNotice?.(`warning: packages that are imported within a block are left out. ${error.message}`);
     return packages;
