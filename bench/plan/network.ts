@@ -14,13 +14,18 @@ export interface Dev {
   readonly env: Readonly<Record<string, string>>;
 }
 
-/** Starts `conun dev` with its two honest workers, and gives a requester on it to some work. */
-export async function withDev<T>(forgers: number, work: (conun: Conun, dev: Dev) => Promise<T>): Promise<T> {
+/** Starts `conun dev`, by default with its two honest workers, and gives a requester on it to some work. */
+export async function withDev<T>(
+  forgers: number,
+  work: (conun: Conun, dev: Dev) => Promise<T>,
+  honest = 2,
+): Promise<T> {
   await using stage = new AsyncDisposableStack();
   const folder = await mkdtemp(join(tmpdir(), "conun-plan-"));
   stage.defer(() => rm(folder, { recursive: true, force: true }));
   const env = { CONUN_CONFIG_DIR: join(folder, "config"), CONUN_DATA_DIR: join(folder, "data") };
-  const options = ["--port", "0", "--storage-port", "0", "--forgers", String(forgers), "--output", "json"];
+  const workers = ["--workers", String(honest), "--forgers", String(forgers)];
+  const options = ["--port", "0", "--storage-port", "0", ...workers, "--output", "json"];
   const dev = spawn(process.execPath, ["--conditions=conun-source", at("cli", "src", "main.ts"), "dev", ...options], {
     env: { ...process.env, ...env },
     stdio: ["ignore", "pipe", "inherit"],

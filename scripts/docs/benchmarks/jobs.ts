@@ -11,6 +11,17 @@ const DEFAULT_JOBS = {
   long_final_over_local: "The same task: result is final",
 };
 
+const LONG_TASKS = {
+  checkpoint_overhead: "Time with checkpoints over time without",
+  hand_over_c_s: "Hand-over between two segments, C",
+  hand_over_numpy_s: "Hand-over between two segments, numpy",
+  plan_s: "From the command to the posted job, for a task of hours: the slower of these two",
+  plan_c_s: "The same, C",
+  plan_numpy_s: "The same, numpy with its engine cached",
+  survive_c_min: "A C simulation whose worker is killed twice",
+  survive_numpy_min: "A numpy simulation whose worker is killed twice",
+};
+
 const SPEEDUPS = {
   speedup_32: "32 workers of one thread, 128 tasks",
   speedup_32_wall: "The same on the wall clock",
@@ -59,6 +70,14 @@ export const JOBS: Benchmarks = {
       "Jobs that the SDK posts on `conun dev` from a program and its inputs alone, without any option. The requester, the chain, storage and two workers share the two cores. The 5,000 tasks miss their goal: hashing their 115 MB of inputs on both sides costs about 15 % of the loop's CPU time, deliberate repeats (self-tests, audits and spot checks) 10 %, and RPC, storage and journals most of the rest.",
     labels: DEFAULT_JOBS,
     defaults: Object.keys(DEFAULT_JOBS),
+  },
+  long: {
+    title: "Long tasks",
+    about:
+      "Tasks that are posted on `conun dev` with a budget, by a command that then exits. The overhead is the geometric mean of the slowdowns below, plus the longer hand-over as a share of a segment of two minutes; it leaves out audits. A hand-over is the median time between two segments' results, less their computation. The simulations are chaotic, and the benchmark fails unless they print the same bytes as an uninterrupted native run. Their times include the work that was lost, and the wait for the dead worker's claim.",
+    labels: LONG_TASKS,
+    defaults: Object.keys(LONG_TASKS),
+    grids: [{ about: "Resumable against plain code:", key: "Workload", columns: { "CPU time": "code_*" } }],
   },
   market: {
     title: "Throughput with tuned options",

@@ -29,7 +29,7 @@ import { type LoadedProgram, loadProgram } from "./program.ts";
 import { SpeedMeter } from "./speed.ts";
 
 /** Seconds of a segment: by default, and at least where a small budget shortens it. */
-const SEGMENT_SECONDS = { usual: 120, least: 15 } as const;
+export const SEGMENT_SECONDS = { usual: 120, least: 15 } as const;
 /** Seconds that a task runs here before it counts as long. */
 const TRIAL_SECONDS = 5;
 /** Seconds of the slice that shows the speed and the size of a checkpoint. */
