@@ -1,13 +1,17 @@
-// Python with default options, beside native CPython and Dask: `pnpm bench python [map] [second]`.
+// Python with default options, beside native CPython and Dask: `pnpm bench python [plain] [arrays] [price] [map] [second]`.
 import { runParts } from "./lib/parts.ts";
 import type { Bench } from "./lib/report.ts";
 import { withDev } from "./plan/network.ts";
 import { mapRows, secondMapRows } from "./python/maps.ts";
+import { arrayRows, plainRows, priceRows } from "./python/workloads.ts";
 
 export const run: Bench = (context) =>
   runParts(
     context.args,
     Object.entries({
+      plain: () => plainRows(context),
+      arrays: () => arrayRows(context),
+      price: () => withDev(0, (conun) => priceRows(conun, context)),
       map: () => withDev(0, (_, dev) => mapRows(dev, context)),
       second: () => withDev(0, (_, dev) => secondMapRows(dev, context)),
     }),

@@ -1,7 +1,38 @@
 import type { Benchmarks } from "./benchmark.ts";
 
+const PYTHON = {
+  python_over_native: "Plain Python against native CPython",
+  arrays_over_native: "numpy against native CPython",
+  usd_per_native_hour: "Price of an hour of native work",
+  map_over_dask: "`conun.map` against Dask: 64 tasks of 0.3 s, engine cached",
+  map_s: "The same map on CONUN",
+  map_dask_s: "The same map on Dask",
+  second_map_first_result_s: "First result of a second map: new function, same numpy imports",
+  first_map_first_result_s: "First result of the first map, on workers that lack the numpy engine",
+};
+
 /** How fast programs run. */
 export const EXECUTION: Benchmarks = {
+  python: {
+    title: "Python against CPython and Dask",
+    about:
+      "Seven workloads in plain Python and three with numpy, beside the machine's `python3`. Speed compares CPU time after a first task, which compiles. Prices are what a plan for 1,000 tasks expects to pay on `conun dev`, with fees and audits. The maps run on the wall clock, with the requester, the chain, storage and two workers on one machine.",
+    labels: PYTHON,
+    defaults: [
+      "usd_per_native_hour",
+      "map_over_dask",
+      "map_s",
+      "second_map_first_result_s",
+      "first_map_first_result_s",
+    ],
+    grids: [
+      {
+        about: "Each workload:",
+        key: "Workload",
+        columns: { "CPU time": "*_time", "Price of a native hour": "*_usd" },
+      },
+    ],
+  },
   programs: {
     title: "C, C++ and numpy programs",
     about:
