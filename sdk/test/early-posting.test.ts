@@ -4,6 +4,7 @@ import { mixed, mixer, mixerInput, readMixed } from "../../test/lib/programs.ts"
 import { until } from "../../test/lib/until.ts";
 import { ConunError, con, getJob } from "../src/index.ts";
 import { decodeExtension, ORDINARY_STEPS, PROVABLE_STEPS } from "../src/protocol/index.ts";
+import { gasFor } from "../src/requester/segments/funds.ts";
 import { THREAD_RUNTIME } from "../src/requester/verify/runtime.ts";
 import { Bench } from "./support/bench.ts";
 
@@ -138,16 +139,71 @@ describe("posting a job while its trial tasks run", function () {
 
     it("a small budget shortens the segments; one that is too small for any is named when the task does not end", async () => {
       const { conun, held } = await connectLong();
-      const { spec, cost } = await conun.prepare(mixer, ENDLESS, { budget: con("5") });
-      const half = await conun.prepare(mixer, ENDLESS, { budget: 4n * cost.tiedUp });
+      const { spec, cost } = await conun.prepare(mixer, ENDLESS, { budget: con("5"), checkpoints: {} });
+      const half = await conun.prepare(mixer, ENDLESS, { budget: 4n * cost.tiedUp, checkpoints: {} });
       expect(Number(half.spec.limits.steps) / Number(spec.limits.steps)).to.be.closeTo(0.5, 0.01);
       const onCheckpointsRefused = () => held.at(-1).overrun();
       const error = await conun
-        .prepare(mixer, ENDLESS, { budget: cost.tiedUp / 10n, onCheckpointsRefused })
+        .prepare(mixer, ENDLESS, { budget: cost.tiedUp / 10n, checkpoints: {}, onCheckpointsRefused })
         .catch((one) => one);
       expect([error.code, error.message]).to.satisfy(
         ([code, text]) => code === "BUDGET_TOO_SMALL" && text.includes("that checkpoints need"),
       );
+    });
+
+    it("funding adds to the run, and leaving returns its money", async () => {
+      const { conun } = await connectLong();
+      const before = await conun.balance();
+      const job = await conun.map(mixer, ENDLESS, { budget: con("5") });
+      const run = await job.longRun();
+      const { left, gas } = await run.state();
+      expect(gas).to.be.within(1n, 2n * (await conun.longRunGas(job.spec, con("5"))));
+      await job.fund(con("1"));
+      expect([(await run.state()).left, (await job.state()).funded]).to.deep.equal([left + con("1"), job.spec.budget]);
+      await job.leave({ closeOnly: true });
+      expect(await conun.balance(run.account)).to.equal(left + con("1"));
+      await job.leave();
+      expect(await conun.balance()).to.equal(before);
+    });
+
+    it("where CON pays for gas, a run's gas is at most a quarter of its budget", async () => {
+      const { conun } = await connectLong();
+      const { spec } = await conun.estimate(mixer, ENDLESS, { budget: con("5") });
+      const client = { ...conun.client, deployment: { ...conun.client.deployment, exchange: conun.address } };
+      const free = { ...spec, taskFee: 1n, stepPrice: 0n };
+      const least = await gasFor(client, free, 10n ** 6n);
+      expect(await gasFor(client, free, 40n * least)).to.equal(10n * least);
+    });
+
+    it("prepare plans no checkpoints unless they are asked for and the signer can control a run", async () => {
+      const { conun } = await connectLong();
+      const { measured } = await conun.estimate(mixer, ENDLESS, { budget: con("5") });
+      expect(measured.segments).to.not.equal(undefined);
+      const refusals = [];
+      const usual = { budget: con("5"), postEarly: "whole", onCheckpointsRefused: ({ code }) => refusals.push(code) };
+      const expectPlain = async (options) => {
+        const { spec, runBudget, trial } = await conun.prepare(mixer, inputs(9), { ...usual, ...options });
+        trial.stop();
+        expect([spec.programId, spec.budget, runBudget]).to.deep.equal([plain, con("5"), undefined]);
+      };
+      await expectPlain({});
+      await expectPlain({ measured });
+      expect(refusals).to.deep.equal([]);
+
+      const { signer } = conun.client;
+      const { signTypedData } = signer;
+      signer.signTypedData = async () => "0x"; // as a contract wallet may
+      try {
+        await expectPlain({ checkpoints: {} });
+        await expectPlain({ checkpoints: {}, measured });
+        expect(refusals).to.deep.equal(["RUN_KEY_INVALID", "RUN_KEY_INVALID"]);
+        const before = await conun.balance();
+        const insisting = conun.map(mixer, ENDLESS, { ...usual, checkpoints: { seconds: 9 } });
+        expect(await insisting.catch((one) => one)).to.include({ code: "RUN_KEY_INVALID" });
+        expect(await conun.balance()).to.equal(before);
+      } finally {
+        signer.signTypedData = signTypedData;
+      }
     });
 
     it("a key posts and funds once", async () => {

@@ -1,12 +1,13 @@
 import { readdirSync, statSync } from "node:fs";
 import { createRequire } from "node:module";
 import { join } from "node:path";
-import { Conun, con, type Job } from "@conun/sdk";
-import { httpStorage, publishInputs, publishJobManifest } from "@conun/sdk/storage";
-import { checkpointParts, parseInputRegion, resumeInput, toBytes, toHex } from "@conun/vm";
+import { Conun, con, type Job, transfer } from "@conun/sdk";
+import { httpStorage, publishInputs, publishJobManifest, StorageError } from "@conun/sdk/storage";
+import { checkpointParts, MAX_CHECKPOINT_BYTES, parseInputRegion, resumeInput, toBytes, toHex } from "@conun/vm";
 import { expect } from "chai";
 import { TypedDataEncoder, Wallet } from "ethers";
 import { at } from "../../scripts/lib/workspace.ts";
+import { localRun } from "../../sdk/src/dispute/recompute.ts";
 import { deriveRunKey } from "../../sdk/src/requester/segments/key.ts";
 import { describeLinks, encodeLinks, verifyLinks } from "../../sdk/src/requester/segments/links.ts";
 import {
@@ -135,6 +136,47 @@ describeScenarios("long runs", con("1000"), (stage) => {
     await Promise.all([followed(run, { drive: true, until: "revealed" }), followed(run, { drive: true })]);
     await expectResults(run, inputs);
     await expectRefunded(requester, run, before);
+  });
+
+  it("the first job funds, awaits and checks all segments of its task", async () => {
+    const { requester } = stage();
+    const [before, inputs] = [await requester.balance(), [inputOf(4)]];
+    const limits = { ...JOB.limits, outputBytes: MAX_CHECKPOINT_BYTES };
+    const job = await requester.map(PROGRAM, inputs, { ...JOB, limits });
+    const run = await requester.startLongRun(job, { budget: 0n });
+    await job.fund(BUDGET);
+    await job.wait();
+    const [{ segments: count }] = await job.resultsOf(0n);
+    expect(count).to.be.at.least(4);
+    await expectResults(run, inputs);
+    await expectRefunded(requester, run, before);
+    expect(await errorOf(job.fund(1n))).to.include({ code: "ARGUMENT_INVALID" });
+
+    const jobs = (await run.state()).tasks[0].segments.map(({ job }) => job);
+    expect(await errorOf(job.recheck(0))).to.include({ code: "TASK_CONTINUES" });
+    expect(await job.recheck(0, { segment: true })).to.include({ isEqual: true });
+    const verdicts = ({ results }) => results.map(({ jobId, verdict }) => [jobId, verdict]);
+    expect(verdicts(await job.verify())).to.deep.equal(jobs.map(({ id }) => [id, "right"]));
+
+    /** Computes here, but makes something else of the second segment. */
+    const changing = (change) => async (material, input, options) => {
+      const result = await localRun()(material, input, options);
+      return material.spec.tasksRoot === jobs[1].spec.tasksRoot ? change(result) : result;
+    };
+    const differing = changing((result) => ({ ...result, steps: result.steps - 1n }));
+    const lacking = changing(() => Promise.reject(new StorageError("STORAGE_NOT_FOUND", "The checkpoint is gone.")));
+    for (const [run, verdict] of [
+      [differing, "wrong"],
+      [lacking, "withheld"],
+    ]) {
+      expect(verdicts({ results: (await job.verify({ run })).wrong })).to.deep.equal([[jobs[1].id, verdict]]);
+    }
+    const gathered = (run) => job.gather({ check: { share: 1, run } });
+    expect(await errorOf(gathered(differing))).to.include({ code: "SEGMENT_FORGED" });
+    expect((await gathered(lacking))[0]).to.include({ check: "unchecked" });
+
+    await transfer(requester.client, { to: run.account, amount: 1n });
+    expect(await followed(run)).to.include({ status: "finished", left: 1n });
   });
 
   it("returns all money when the relay and its storage are gone", async () => {

@@ -169,6 +169,7 @@ describeScenarios("long tasks", con("1"), (stage) => {
     const options = ["--budget", "1", ...SHORTEST, "--window", "3600", "--audit-rate", "0", "--yes", "--no-wait"];
     const posting = await ended(conun(["job", "map", ...task, ...options], url));
     expect(posting.log).to.include("the tasks pause when this command ends");
+    expect(posting.log).to.match(/^gas +up to [\d.]+ .*in addition to the budget/m);
     const run = await runOf(await jobIn(posting), url);
     await when(run, "the first checkpoint", ({ tasks }) => tasks[0].status === "suspended");
     await ada.kill();
@@ -188,6 +189,8 @@ describeScenarios("long tasks", con("1"), (stage) => {
     await pass(4_000);
     await ended(getting);
     expect(readMixed(onlyOutput("right"))).to.equal(mixedWhole(turns, 2));
+    const audit = await json(["audit-job", run.id], url);
+    expect(audit.results.map(({ verdict }) => verdict)).to.deep.equal(Array(segments).fill("right"));
   });
 
   it("the guide's program goes on from its checkpoints, and prints what it prints without them", async () => {

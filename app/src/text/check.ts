@@ -27,6 +27,8 @@ export const checkWords = texts({
     chain: "On the chain",
     here: "In your browser",
     right: "The result is correct. Your browser computed the same one.",
+    rightSegment:
+      "Only one segment of this long task was checked, and it is correct. To check the result, run conun audit-job with the id of this job.",
     wrong: "You found a wrong result: your browser computed a different one.",
     wrongOpen: "It can still be challenged. A successful challenger receives part of the worker's stake.",
     wrongFinal: "Nobody challenged it in time, so the worker was paid.",
@@ -62,6 +64,8 @@ export const checkWords = texts({
     chain: "체인에 기록된 값",
     here: "이 브라우저가 계산한 값",
     right: "맞는 결과입니다. 직접 계산했으니 확실합니다.",
+    rightSegment:
+      "긴 일감의 한 구간만 확인했으며, 그 구간은 맞습니다. 결과를 확인하려면 이 작업의 ID로 conun audit-job을 실행하세요.",
     wrong: "틀린 결과를 찾았습니다. 이 브라우저가 계산한 값은 다릅니다.",
     wrongOpen: "아직 이의를 제기할 수 있습니다. 틀렸음을 증명하면 그 컴퓨터가 맡긴 보증금의 일부를 받습니다.",
     wrongFinal: "제때 이의를 제기한 사람이 없어서 이미 지급되었습니다.",

@@ -20,6 +20,7 @@ import { describeError, isTimeout } from "../errors/describe.ts";
 import { ConunError } from "../errors/error.ts";
 import { failure } from "../errors/failure.ts";
 import { History } from "../history/history.ts";
+import type { JobSpec } from "../protocol/market.ts";
 import { type Address, jobId as checkJobId, type Hex, type JobId, sameAddress } from "../protocol/primitives.ts";
 import { jobIdOf } from "../protocol/spec.ts";
 import { openStorages, type StorageSource, type Storages } from "../storage/storages.ts";
@@ -122,16 +123,21 @@ export class Conun {
     return estimateJob(this.client, await this.load(program, options.signal), inputs, options);
   }
 
-  /** Stores and plans a job without posting it: a dry run, or to be looked at before {@link submit}. */
+  /**
+   * Stores and plans a job without posting it: a dry run, or to be looked at before {@link submit}.
+   * Long tasks get checkpoints only if `checkpoints` is given, such as `{}`; `submit` and `resume` then need `runBudget` too.
+   */
   async prepare(program: Program, inputs: TaskInputs, options: MapOptions = {}): Promise<PreparedJob> {
-    return this.#prepare(await this.load(program, options.signal), inputs, options);
+    const { checkpoints = false } = options;
+    return this.#prepare(await this.load(program, options.signal), inputs, { ...options, checkpoints });
   }
 
   async #prepare(program: LoadedProgram, inputs: TaskInputs, options: MapOptions): Promise<PreparedJob> {
     const requester = signing(this.client).address;
     const { storage } = this.#requireStorages();
     const { prepareJob, saltOf } = await onDemand();
-    return prepareJob(this.client, storage, program, inputs, options, saltOf(requester, options.key));
+    const requireKey = async (): Promise<void> => (await longRuns()).requireStableKey(this.client);
+    return prepareJob(this.client, storage, program, inputs, options, saltOf(requester, options.key), requireKey);
   }
 
   /**
@@ -234,8 +240,9 @@ export class Conun {
   async #map(program: Program, inputs: TaskInputs, options: MapOptions): Promise<Job> {
     const { key } = options;
     if (key === undefined) {
-      const { postEarly = options.budget === undefined ? false : "whole" } = options;
-      return this.submit(await this.prepare(program, inputs, { ...options, postEarly }), submitting(options));
+      const { postEarly = options.budget === undefined ? false : "whole", checkpoints = {} } = options;
+      const prepared = await this.prepare(program, inputs, { ...options, postEarly, checkpoints });
+      return this.submit(prepared, submitting(options));
     }
     const running = this.#posting.get(key);
     if (running !== undefined) return running;
@@ -397,6 +404,11 @@ export class Conun {
   /** Whether the storage service has a relay, so that long runs continue without this process. */
   async hasRelay(options: { signal?: AbortSignal | undefined } = {}): Promise<boolean> {
     return (await longRuns()).hasRelay(this.client, this.#requireStorages(), options);
+  }
+
+  /** Wei of gas that a long run with this first job and budget gets by default, in addition to the budget. */
+  async longRunGas(spec: JobSpec, budget: bigint, options: { signal?: AbortSignal | undefined } = {}): Promise<bigint> {
+    return (await longRuns()).gasFor(this.client, spec, budget, options.signal);
   }
 
   #runParts(): RunParts {

@@ -351,7 +351,10 @@ export class Job {
     }
   }
 
-  /** Resolves when no further result can come, or at the first poll for which `until` holds. Throws as {@link results}. */
+  /**
+   * Resolves when no further result can come, which for long tasks is when their run has ended or is paused. With `until`, it
+   * follows this job alone, and also resolves at the first poll for which that holds. Throws as {@link results}.
+   */
   async wait(
     options: WaitOptions & { readonly until?: (progress: Progress, state: JobState) => boolean } = {},
   ): Promise<Progress> {
@@ -361,6 +364,7 @@ export class Job {
       if (options.until?.(progress, state) === true) break;
     }
     if (last === undefined) throw failure("UNEXPECTED", "The job was never read.");
+    if (options.until === undefined) await this.#runEnded(options);
     return last;
   }
 
@@ -386,20 +390,32 @@ export class Job {
     const state = await this.#end(write);
     await claims.moveOn(state);
     const receipt = receiptOf(this.#client, state);
-    const run = await this.longRun(write);
-    const waiting = { timeouts, signal: write.signal, drive: this.#isRequester };
+    return billOf(receipt, await this.#runEnded({ timeouts, signal: write.signal }), write.signal);
+  }
+
+  /** Its run, if it has one, once that has ended or is paused. */
+  async #runEnded({ timeouts, signal }: WaitOptions): Promise<LongRun | undefined> {
+    const run = await this.longRun({ signal });
+    const waiting = { timeouts, signal, drive: this.#isRequester };
     if (run !== undefined) await (await import("./on-demand.ts")).runEnded(run, waiting);
-    return billOf(receipt, run, write.signal);
+    return run;
+  }
+
+  /** Its run, if it has one that the client's account controls. */
+  async #ownRun({ signal }: WriteOptions): Promise<LongRun | undefined> {
+    return this.#isRequester ? this.longRun({ signal }) : undefined;
   }
 
   /**
    * For whoever has the results and does not wait for their windows: nothing more is claimed, and what is not reserved goes
    * back. Workers settle their batches and send back the rest, unless it is for a prepaid balance: {@link settle} does that.
-   * A result that is refuted from then on is not computed by another worker.
+   * A result that is refuted from then on is not computed by another worker. The run of its long tasks is cancelled, unless
+   * `closeOnly` is set.
    *
    * @throws ConunError ContractError `PostingStillOpen` unless the client's account is the requester.
    */
-  async leave(options: WriteOptions = {}): Promise<void> {
+  async leave({ closeOnly, ...options }: WriteOptions & { readonly closeOnly?: boolean } = {}): Promise<void> {
+    if (closeOnly !== true) await (await this.#ownRun(options))?.cancel({ signal: options.signal, wait: false });
     await this.#inTurn(options, async () => {
       return this.#stateSince(await closeOnce(this.#client, await this.state(options), options), options);
     });
@@ -451,7 +467,7 @@ export class Job {
    */
   async cancel(options: ClaimOptions = {}): Promise<Cancelled> {
     const { signal } = options;
-    const run = this.#isRequester ? await this.longRun(options) : undefined;
+    const run = await this.#ownRun(options);
     const { returned = 0n } = (await run?.cancel({ signal, wait: false })) ?? {};
     const state = await this.#end(options);
     await new Claims(this.#client, options).moveOn(state);
@@ -469,12 +485,18 @@ export class Job {
   /**
    * Adds to the budget; anyone may, if results are judged by proofs. A job's money is spent in the order in which it came:
    * this pays for what is claimed once all that came before is spent or reserved, and what is not reached comes back.
+   * The requester of long tasks adds to the budget of their run, which continues if it was paused.
    *
    * @throws ConunError `BALANCE_TOO_LOW`, `JOB_NOT_PROVABLE`, ContractError `JobIsClosed`, `PostingIsOver`,
-   * `JobPaidByPot`.
+   * `JobPaidByPot`; `ARGUMENT_INVALID` for a run that has finished.
    */
-  fund(amount: bigint, options: WriteOptions = {}): Promise<Written<"market">> {
-    return payAndFund(this.#client, this.spec, amount, options);
+  async fund(amount: bigint, options: WriteOptions = {}): Promise<Written<"market">> {
+    const run = await this.#ownRun(options);
+    if ((await run?.state(options))?.status === "finished") {
+      throw failure("ARGUMENT_INVALID", `Job ${this.id} has finished; nothing was sent.`);
+    }
+    const sent = await run?.topUp(amount, options);
+    return sent === undefined ? payAndFund(this.#client, this.spec, amount, options) : { ...sent, events: [] };
   }
 
   /** What happened to a task, with transactions, times and costs. Throws `ARGUMENT_INVALID` beyond the job. */
@@ -499,8 +521,8 @@ export class Job {
    * Computes one task again and compares with the result that the chain has accepted, or with what was revealed so far;
    * undefined where there is none. `run` computes it elsewhere than in this thread.
    *
-   * @throws ConunError `ARGUMENT_INVALID` beyond the job, `STORAGE_*` if program, inputs or outputs cannot be had; what
-   * `run` throws; the signal's reason.
+   * @throws ConunError `ARGUMENT_INVALID` beyond the job, `STORAGE_*` if program, inputs or outputs cannot be had;
+   * `TASK_CONTINUES` for a task that runs in segments, unless `segment` is set; what `run` throws; the signal's reason.
    *
    * @example const { isEqual } = (await job.recheck(7)) ?? {};
    */
@@ -509,7 +531,9 @@ export class Job {
     const place = await this.#published(batchOf(this.spec, task), options.signal);
     if (place === undefined) return undefined;
     const published = await fetchResults(this.spec, ...place, this.#requireStorages(), options.signal);
-    const { recheckTask } = await import("./on-demand.ts");
+    const { recheckTask, onlyFirstSegment } = await import("./on-demand.ts");
+    const isPart = options.segment !== true && published.some(isSuspended);
+    if (isPart && (await this.longRun(options)) !== undefined) throw onlyFirstSegment(this.id, task);
     return recheckTask(this.#source(), this.id, published, task, options);
   }
 
@@ -534,6 +558,7 @@ export class Job {
   /**
    * Computes revealed results again, all or a share of their tasks, and says which are wrong. With `challenge` it
    * challenges those that can still be, and plays the games to their end; that takes bonds of the client's account.
+   * Of long tasks it computes all segments; one whose checkpoint is no longer stored counts as `withheld`.
    *
    * @throws ConunError `STORAGE_*` if program or inputs cannot be had, `SIGNER_MISSING` with `challenge` and no signer;
    * the signal's reason.
@@ -545,8 +570,10 @@ export class Job {
     }
     if (options.challenge === true) signing(this.#client);
     const storages = this.#requireStorages();
-    const { verifyJob } = await import("./on-demand.ts");
-    return verifyJob(this.#client, storages, this.#source(), await this.state(options), options);
+    const { verifyJob, verifyLaterSegments } = await import("./on-demand.ts");
+    const own = await verifyJob(this.#client, storages, this.#source(), await this.state(options), options);
+    const run = options.segment === true ? undefined : await this.longRun(options);
+    return run === undefined ? own : verifyLaterSegments(run, own, options);
   }
 
   /**

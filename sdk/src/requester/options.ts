@@ -94,6 +94,7 @@ export interface JobOptions {
   /**
    * With a `budget`, tasks of an optimistic job that outlast a trial of about 5 s run in segments, each of which ends with a
    * checkpoint. False turns that off. With a length, a job that needs checkpoints and cannot have them is refused.
+   * `prepare` uses them only if this is given, such as `{}`.
    */
   readonly checkpoints?: CheckpointOptions | false | undefined;
   /** Called with the reason if long tasks cannot have checkpoints. They are then measured to their end. */

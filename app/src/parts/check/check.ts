@@ -1,4 +1,5 @@
 import type { Job, Recheck, RecheckProgress } from "@conun/sdk";
+import { isSuspended } from "@conun/vm";
 import type { Computed } from "../../compute/computer.ts";
 import { Computer } from "../../compute/computer.ts";
 import { runOn } from "../../compute/run-task.ts";
@@ -23,6 +24,8 @@ export interface Checking {
   /** What is computed, once program and input are there. */
   readonly work?: RecheckProgress | undefined;
   readonly found?: Recheck | undefined;
+  /** Whether only one segment of a long task was computed. */
+  readonly isSegment?: boolean | undefined;
   readonly output?: Output | undefined;
   /** Seconds that the task ran. */
   readonly seconds?: number | undefined;
@@ -70,6 +73,7 @@ export async function check(asked: Asked, tell: (checking: Checking) => void, si
     let computed: Computed | undefined;
     const found = await job.recheck(task, {
       signal,
+      segment: true,
       onProgress: (work) => learn({ work }),
       run: async (material, input, options) => {
         region = input.region;
@@ -79,12 +83,14 @@ export async function check(asked: Asked, tell: (checking: Checking) => void, si
     });
     if (found === undefined) throw new Error(t.noResult);
     const { final, result } = found;
-    if (found.isEqual) noteMatch(job.id, task);
-    else suspect(job.id, { ...result, task });
+    const isSegment = isSuspended(result);
+    if (!found.isEqual) suspect(job.id, { ...result, task });
+    else if (!isSegment) noteMatch(job.id, task);
     learn({
       found,
+      isSegment,
       seconds: computed?.seconds,
-      output: outputOf({ ...result, index: task, final, trap: undefined }, region),
+      output: isSegment ? undefined : outputOf({ ...result, index: task, final, trap: undefined }, region),
     });
   } finally {
     computer.close();

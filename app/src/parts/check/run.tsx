@@ -53,7 +53,8 @@ export function Run({ asked, again, stop }: RunProps): JSX.Element {
     });
     return () => over.abort();
   }, [asked]);
-  const { work, found, output } = now.value;
+  const { work, found, output, isSegment } = now.value;
+  const right = isSegment ? t.rightSegment : t.right;
   const isOver = found !== undefined || failure.value !== undefined;
   return (
     <div class="check-run">
@@ -65,7 +66,7 @@ export function Run({ asked, again, stop }: RunProps): JSX.Element {
       {failure.value === undefined ? null : <Trouble error={failure.value} />}
       {found === undefined ? null : (
         <p class={found.isEqual ? "verdict right" : "verdict wrong"} role="status">
-          {found.isEqual ? t.right : `${t.wrong} ${found.final ? t.wrongFinal : t.wrongOpen}`}
+          {found.isEqual ? right : `${t.wrong} ${found.final ? t.wrongFinal : t.wrongOpen}`}
         </p>
       )}
       {found === undefined || found.isEqual || found.final ? null : <ObjectTo job={asked.jobId} found={found} />}

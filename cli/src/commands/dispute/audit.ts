@@ -1,4 +1,4 @@
-import { type Address, type JobState, sameAddress, type VerifiedResult, type VerifyProgress } from "@conun/sdk";
+import type { Address, JobId, JobState, PlayedGame, VerifiedResult, VerifyProgress } from "@conun/sdk";
 import { connect } from "../../connect.ts";
 import { cliError } from "../../errors.ts";
 import type { Context } from "../../globals.ts";
@@ -15,7 +15,7 @@ interface AuditOptions {
 }
 
 /**
- * `conun audit-job JOB`: computes revealed results again. Fails with RESULTS_WRONG while a wrong one stands, with
+ * `conun audit-job JOB`: computes revealed results again, of long tasks in all segments. Fails with RESULTS_WRONG while a wrong one stands, with
  * RESULTS_WITHHELD where results are not served and nothing can be said.
  */
 export async function auditCommand(
@@ -27,18 +27,28 @@ export async function auditCommand(
   const signs = challenge && !context.dryRun;
   await using conun = await connect(context, { signer: signs ? "required" : "optional" });
   const job = await attachJob(context, conun, id);
-  const chosen = worker && batchesOf(await job.state({ signal }), worker);
-  const found = await job.verify({ share, batches: chosen, signal, onProgress: (progress) => tell(context, progress) });
+  const onProgress = (progress: VerifyProgress): void => tell(context, job.id, progress);
+  const found = await job.verify({ share, owners: worker, signal, onProgress });
   const open = found.wrong.filter(({ challengeUntil, wrong, withheld }) => {
     return challengeUntil !== undefined && (wrong.length > 0 || withheld !== undefined);
   });
-  const playing = signs && open.length > 0;
-  const games = playing ? await challengeNow(context, conun, job, open) : [];
-  if (signs) await job.claimRewards({ signal, ...tellClaims(context) });
-  // Somebody else's game may have ended it, or that its leaves were not shown.
-  const { batches } = await job.state({ signal });
-  const refuted = ({ batch, slot, turn }: VerifiedResult): boolean =>
-    batches.get(batch)?.assignments.find((one) => one.slot === slot && one.turn === turn)?.status === "refuted";
+  const games: PlayedGame[] = [];
+  const states = new Map<JobId, JobState>();
+  const suspects = found.wrong.filter(({ verdict }) => verdict !== "withheld");
+  for (const jobId of new Set([job.id, ...suspects.map((result) => result.jobId)])) {
+    const one = jobId === job.id ? job : await conun.attach(jobId, { signal });
+    const accused = open.filter((result) => result.jobId === jobId);
+    if (signs && accused.length > 0) games.push(...(await challengeNow(context, conun, one, accused)));
+    if (signs) await one.claimRewards({ signal, ...tellClaims(context) });
+    // Somebody else's game may have ended it, or that its leaves were not shown.
+    states.set(jobId, await one.state({ signal }));
+  }
+  const isLater = ({ jobId }: VerifiedResult): boolean => jobId !== job.id;
+  const refuted = ({ jobId, batch, slot, turn }: VerifiedResult): boolean =>
+    states
+      .get(jobId)
+      ?.batches.get(batch)
+      ?.assignments.find((one) => one.slot === slot && one.turn === turn)?.status === "refuted";
   const standing = found.wrong.filter((result) => !refuted(result));
   out.result(
     {
@@ -49,11 +59,16 @@ export async function auditCommand(
       recomputed: found.recomputed,
       steps: found.steps,
       seconds: found.seconds,
-      results: found.results.map((result) => ({ ...plain(result), refuted: refuted(result) })),
+      results: found.results.map((result) => ({
+        ...plain(result),
+        ...(isLater(result) && { jobId: result.jobId }),
+        refuted: refuted(result),
+      })),
       games: games.map(({ id: gameId, end }) => ({ gameId, ...end })),
     },
     [
       table(found.results, {
+        ...(found.results.some(isLater) && { job: ({ jobId }: VerifiedResult) => jobId }),
         batch: ({ batch }) => batch,
         slot: ({ slot }) => slot,
         owner: ({ owner }) => owner,
@@ -75,12 +90,10 @@ export async function auditCommand(
       : (["RESULTS_WITHHELD", "not served", standing] as const);
   if (failed.length === 0) return;
   const are = `${count(failed.length, "result")} of job ${job.id} ${failed.length === 1 ? "is" : "are"} ${what}.`;
-  throw cliError(code, are, { details: { jobId: job.id } });
-}
-
-function batchesOf({ batches }: JobState, owners: readonly Address[]): bigint[] {
-  const isTheirs = ({ owner }: { readonly owner: Address }): boolean => owners.some((one) => sameAddress(one, owner));
-  return [...batches.values()].filter(({ assignments }) => assignments.some(isTheirs)).map(({ batch }) => batch);
+  const hint =
+    "A segment cannot be recomputed once its checkpoint is deleted, so the task's result is not fully checked.";
+  const lacksCheckpoints = wrong.length === 0 && failed.some(isLater);
+  throw cliError(code, are, { ...(lacksCheckpoints && { hint }), details: { jobId: job.id } });
 }
 
 const SAID: Readonly<Record<VerifiedResult["verdict"], string>> = {
@@ -102,10 +115,12 @@ function plain(result: VerifiedResult): Record<string, unknown> {
   };
 }
 
-function tell({ out }: Context, progress: VerifyProgress): void {
+function tell({ out }: Context, audited: JobId, progress: VerifyProgress): void {
   if (progress.stage !== "verified") return;
-  const { batch, slot, verdict, seconds } = progress.result;
-  out.note(`batch ${batch}, slot ${slot}: ${SAID[verdict]} (${seconds.toFixed(1)} s)`);
+  const { jobId, batch, slot, verdict, seconds } = progress.result;
+  out.note(
+    `${jobId === audited ? "" : `segment ${jobId}, `}batch ${batch}, slot ${slot}: ${SAID[verdict]} (${seconds.toFixed(1)} s)`,
+  );
 }
 
 function untilText({ challengeUntil }: VerifiedResult): string {

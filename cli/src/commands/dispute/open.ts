@@ -68,7 +68,7 @@ async function requireWrong(
 ): Promise<VerifiedResult["truth"]> {
   const { count } = batchRange(job.spec, BigInt(batch));
   out.note(`recomputing batch ${batch}, ${count === 1 ? "its one task" : `all ${count} tasks`}`);
-  const { results } = await job.verify({ batches: [BigInt(batch)], signal });
+  const { results } = await job.verify({ batches: [BigInt(batch)], segment: true, signal });
   const result = results.find((one): one is VerifiedResult => one.slot === slot);
   // Where its leaves are withheld nobody knows yet which of its positions are wrong.
   if (result === undefined || result.withheld !== undefined || result.wrong.includes(BigInt(position))) {

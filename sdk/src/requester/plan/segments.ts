@@ -64,6 +64,27 @@ export function allowsSegments(options: EstimateOptions, chain: ChainView): bool
   return true;
 }
 
+/** Whether the requester has named the segments' length, and so insists on them. */
+const namesLength = ({ checkpoints }: EstimateOptions): boolean =>
+  checkpoints !== false && (checkpoints?.seconds ?? checkpoints?.steps) !== undefined;
+
+/** The options, without an earlier measurement that plans segments which the job must not or cannot have. */
+export async function withUsableMeasurement<Options extends EstimateOptions>(
+  options: Options,
+  requireKey: () => Promise<void>,
+): Promise<Options> {
+  if (options.measured?.segments === undefined) return options;
+  try {
+    if (options.checkpoints !== false) return await requireKey().then(() => options);
+  } catch (error) {
+    options.measured.trial?.stop();
+    if (namesLength(options) || !isObstacle(error)) throw error;
+    options.onCheckpointsRefused?.(error);
+  }
+  options.measured.trial?.stop();
+  return { ...options, measured: undefined, checkpoints: false };
+}
+
 const resumables = new WeakMap<LoadedProgram, Promise<LoadedProgram>>();
 
 /** The program that suspends itself. Throws `PROGRAM_REFUSED` if it cannot be made to. */
@@ -86,7 +107,7 @@ export class SegmentMeasuring {
   readonly #options: EstimateOptions;
   readonly #runtime: TaskRuntime;
   readonly #chain: ChainView;
-  /** Whether the requester has named the segments' length, and so insists on them. */
+  readonly #requireKey: (() => Promise<void>) | undefined;
   readonly #isNamed: boolean;
   /** A plan with a key must not depend on timing. */
   readonly #isKeyed: boolean;
@@ -94,13 +115,21 @@ export class SegmentMeasuring {
   #first: readonly SizedTask[] = [];
   #measuring: Measuring;
 
-  constructor(program: LoadedProgram, options: EstimateOptions, runtime: TaskRuntime, chain: ChainView) {
+  /** @param requireKey Throws `RUN_KEY_INVALID` if the signer cannot control a run. */
+  constructor(
+    program: LoadedProgram,
+    options: EstimateOptions,
+    runtime: TaskRuntime,
+    chain: ChainView,
+    requireKey?: () => Promise<void>,
+  ) {
     const { seconds = Infinity, steps } = options.checkpoints || {};
     this.#program = program;
     this.#options = options;
     this.#runtime = runtime;
     this.#chain = chain;
-    this.#isNamed = seconds < Infinity || steps !== undefined;
+    this.#requireKey = requireKey;
+    this.#isNamed = namesLength(options);
     this.#isKeyed = options.key !== undefined;
     // In version 1 the window grows with the step limit, so a task that is shorter than a segment must keep its own.
     this.#trialSeconds = Math.min(seconds, chain.version === 2 ? TRIAL_SECONDS : SEGMENT_SECONDS.usual);
@@ -120,7 +149,7 @@ export class SegmentMeasuring {
     const unfinished = await this.#measuring.unfinished(sizes, this.#trialSeconds);
     if (unfinished === undefined) return this.#measuring.largest(sizes);
     const planned = await this.#plan(unfinished, sizes).catch((error: unknown) => {
-      if (this.#isNamed || !(error instanceof ConunError && OBSTACLES.has(error.code))) throw error;
+      if (this.#isNamed || !isObstacle(error)) throw error;
       this.#options.onCheckpointsRefused?.(error);
       return error;
     });
@@ -149,6 +178,7 @@ export class SegmentMeasuring {
     const plainSpeed = this.#speedOf({ steps: soFar.meanSteps, seconds: soFar.seconds });
     const plain = await this.#timed(soFar);
     this.#affordable(plain, this.#segmentsOf(plain.speed ?? plainSpeed, 0, 0), sizes.count);
+    await this.#requireKey?.();
     const program = await resumableOf(this.#program);
     this.#measuring.stop();
     const limits = { ...this.#options.limits, outputBytes: this.#outputBytes };
@@ -238,7 +268,14 @@ export class SegmentMeasuring {
 }
 
 /** Reasons for which a job is planned without checkpoints. */
-const OBSTACLES = new Set(["PROGRAM_REFUSED", "STATE_TOO_LARGE", "BUDGET_TOO_SMALL", "ARGUMENT_INVALID"]);
+const OBSTACLES = new Set([
+  "PROGRAM_REFUSED",
+  "STATE_TOO_LARGE",
+  "BUDGET_TOO_SMALL",
+  "ARGUMENT_INVALID",
+  "RUN_KEY_INVALID",
+]);
+const isObstacle = (error: unknown): error is ConunError => error instanceof ConunError && OBSTACLES.has(error.code);
 
 const stepsIn = (seconds: number, speed: number): bigint => BigInt(Math.ceil(seconds * speed));
 const transferSeconds = (bytes: number): number => (2 * bytes) / BYTES_PER_SECOND;

@@ -233,7 +233,7 @@ export class JobRun {
       await this.#quiet();
     }
     const closes = this.#isOurs && policy.leave !== false;
-    if (closes) await job.leave({ signal });
+    if (closes) await job.leave({ signal, closeOnly: true });
     await this.#until((_, state) => this.#awaited(state).length === 0, this.#stays ? Infinity : REVEAL_SECONDS);
     const state = await job.state({ signal });
     // A window that has not begun is estimated from the deadline of the missing result.

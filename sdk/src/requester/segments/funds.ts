@@ -15,6 +15,8 @@ import type { Pause } from "./types.ts";
 const GAS = { post: 400_000n, close: 400_000n, refund: 200_000n } as const;
 /** The default gas pays for this many jobs at most. */
 const MAX_FUNDED_JOBS = 2_000n;
+/** A small budget does not limit the gas to fewer jobs than this. */
+const MIN_FUNDED_JOBS = 4n;
 
 /** What posting costs at the moment. */
 export interface Prices {
@@ -50,13 +52,17 @@ export function shortageOf(view: RunView, prices: Prices): Omit<Pause, "keptUnti
   return gas > 0n ? { reason: "gas", needed: gas } : undefined;
 }
 
-/** Wei of gas for a budget, if each segment were a job of its own. Unless CON pays for gas, a quarter of the signer's at most. */
+/**
+ * Wei of gas for a budget, if each segment were a job of its own. At most a quarter of the signer's coins; where CON pays for
+ * gas, at most a quarter of the budget, or what a few jobs need if that is more.
+ */
 export async function gasFor(client: Client, first: JobSpec, budget: bigint, signal?: AbortSignal): Promise<bigint> {
   const prices = await getPrices(client, signal);
   const jobs = min(MAX_FUNDED_JOBS, 1n + ceilDiv(budget, max(1n, costOf(first, 1, prices).expected)));
-  const wanted = (jobs * (GAS.post + GAS.close) + GAS.refund) * prices.fee;
-  if (client.deployment.exchange !== undefined) return wanted;
-  return min(wanted, (await gasOf(client, signing(client).address, signal)) / 4n);
+  const forJobs = (count: bigint): bigint => (count * (GAS.post + GAS.close) + GAS.refund) * prices.fee;
+  const wanted = forJobs(jobs);
+  if (client.deployment.exchange !== undefined) return min(wanted, max(budget / 4n, forJobs(MIN_FUNDED_JOBS)));
+  return client.address === undefined ? wanted : min(wanted, (await gasOf(client, client.address, signal)) / 4n);
 }
 
 export async function sendGas(client: Client, to: Address, value: bigint, signal?: AbortSignal): Promise<void> {

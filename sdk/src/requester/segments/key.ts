@@ -6,7 +6,7 @@ import { signing } from "../../client/write.ts";
 import { failure } from "../../errors/failure.ts";
 import { chainError } from "../../errors/revert.ts";
 import { hasMembers } from "../../protocol/own-chain.ts";
-import { type Address, type Hex, sameAddress } from "../../protocol/primitives.ts";
+import { type Address, type Hex, type JobId, sameAddress, ZERO_HASH } from "../../protocol/primitives.ts";
 import type { SegmentJob } from "./types.ts";
 
 const TYPES = {
@@ -22,31 +22,43 @@ export async function deriveRunKey(job: SegmentJob, secret: Hex | undefined): Pr
   if (secret !== undefined && !/^0x[0-9a-fA-F]{64}$/.test(secret)) {
     throw failure("RUN_KEY_INVALID", "key: give 32 bytes in hexadecimal, after 0x.");
   }
-  const seed = secret === undefined ? await signatureOf(job) : toBytes(secret);
+  const seed = secret === undefined ? await signatureOf(job.client, job.id) : toBytes(secret);
   return toHex(keccak(concat([new TextEncoder().encode("conun/v1/run-key"), toBytes(job.id), seed])));
 }
 
 export const accountOfKey = (key: Hex): Address => computeAddress(key) as Address;
 
-async function signatureOf({ client, id, spec }: SegmentJob): Promise<Uint8Array> {
+const stable = new WeakSet<Client>();
+
+/** Throws `RUN_KEY_INVALID` unless run keys can be derived from the signer again. It signs twice, for a job that cannot exist. */
+export async function requireStableKey(client: Client): Promise<void> {
+  if (stable.has(client)) return;
+  const sign = async (): Promise<Hex> => toHex(await signatureOf(client, ZERO_HASH as JobId));
+  const first = await sign();
+  if (first !== (await sign())) {
+    throw failure("RUN_KEY_INVALID", "The signer signs the same message differently, so the run key would get lost.");
+  }
+  stable.add(client);
+}
+
+async function signatureOf(client: Client, id: JobId): Promise<Uint8Array> {
+  const { signer, address } = signing(client);
   const { chainId, deployment } = client;
   const domain = { name: "CONUN long runs", version: "1", chainId, verifyingContract: deployment.market };
   const message = { warning: WARNING, jobId: id };
-  const signature = await signing(client)
-    .signer.signTypedData(domain, TYPES, message)
-    .catch((error: unknown) => {
-      throw chainError(error, "Signing for the run key");
-    });
+  const signature = await signer.signTypedData(domain, TYPES, message).catch((error: unknown) => {
+    throw chainError(error, "Signing for the run key");
+  });
   try {
     // A contract's signature may be public, or empty.
-    if (sameAddress(verifyTypedData(domain, TYPES, message, signature), spec.requester)) {
+    if (sameAddress(verifyTypedData(domain, TYPES, message, signature), address)) {
       const { r, s } = Signature.from(signature);
       return concat([toBytes(r as Hex), toBytes(s as Hex)]);
     }
   } catch {
     // The parser's error quotes the signature, which is secret.
   }
-  throw failure("RUN_KEY_INVALID", `${spec.requester} does not sign with a private key, so no run key can be derived.`);
+  throw failure("RUN_KEY_INVALID", `${address} does not sign with a private key, so no run key can be derived.`);
 }
 
 const LOOPBACK = /^(localhost|127(\.\d+){3}|\[::1\])$/;

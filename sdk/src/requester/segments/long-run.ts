@@ -1,11 +1,11 @@
 // Loaded on demand. It takes jobs from its caller, because importing `Job` here would split the SDK's entry into more files.
 import pLimit from "p-limit";
-import { abortable, sleep } from "../../abort.ts";
+import { sleep } from "../../abort.ts";
 import { transfer } from "../../client/actions/token.ts";
 import type { Client } from "../../client/client.ts";
 import type { PostedJob } from "../../client/events/jobs.ts";
 import { eventsNamed } from "../../client/events/logs.ts";
-import { signing } from "../../client/write.ts";
+import { signing, type Written } from "../../client/write.ts";
 import { ConunError } from "../../errors/error.ts";
 import { failure } from "../../errors/failure.ts";
 import { type Address, type Hex, type JobId, NOBODY, sameAddress, ZERO_HASH } from "../../protocol/primitives.ts";
@@ -21,7 +21,7 @@ import { isDone } from "../track/progress.ts";
 import { type Chain, Chains } from "./chains.ts";
 import { fillGas, gasFor, gasToEnd, getPrices, sendGas } from "./funds.ts";
 import { RunJobs, type RunView } from "./jobs.ts";
-import { accountOfKey, clientOfKey, deriveRunKey, mayReceiveKey } from "./key.ts";
+import { accountOfKey, clientOfKey, deriveRunKey, mayReceiveKey, requireStableKey } from "./key.ts";
 import { LONG_RUN_LIMITS } from "./limits.ts";
 import { Loop, type LoopOptions } from "./loop.ts";
 import { readRecord, writeRecord } from "./record.ts";
@@ -35,13 +35,18 @@ import type {
   LongRunState,
   SegmentJob,
   StartLongRunOptions,
+  TopUpOptions,
 } from "./types.ts";
+
+export { gasFor, requireStableKey };
 
 const DEFAULT_UNCONFIRMED = 32;
 /** A follower that drives makes sure this often that a relay still has the run. */
 const HAND_OVER_MS = 60_000;
 /** A follower gives up after the storage has failed for this long. */
 const STORAGE_PATIENCE_MS = 600_000;
+/** A follower that drives waits this long for the next step of a finished run's refund, which may lack gas or a relay. */
+const REFUND_PATIENCE_MS = 90_000;
 
 /** What a run needs of its caller. */
 export interface RunParts {
@@ -92,9 +97,7 @@ export async function startLongRun(job: SegmentJob, parts: RunParts, options: St
   const account = accountOfKey(key);
   const record = await readRecord(job, { signal });
   if (record !== undefined) requireAccount(job, key, record.account);
-  else if (key !== (await deriveRunKey(job, options.key))) {
-    throw failure("RUN_KEY_INVALID", "The signer signs the same message differently, so the run key would get lost.");
-  }
+  else if (options.key === undefined) await requireStableKey(client);
   const missing = record?.cancelled ? 0n : budget - (await transferred(job, spec.requester, account, { signal }));
   if (missing > 0n) await requireBalance(client, missing, signal);
   if (record === undefined) await writeRecord(job, { account, maxUnconfirmed, cancelled: false }, signal);
@@ -165,7 +168,7 @@ class Run implements LongRun {
     const driver = drive ? this.#joinDriver(onTrouble) : undefined;
     const signal = AbortSignal.any([options.signal, driver?.over.signal].filter((one) => one !== undefined));
     try {
-      let [last, readAt] = ["", performance.now()];
+      let [last, readAt, changedAt] = ["", performance.now(), 0];
       for (; ; await nextLook(this.job.client.pollingMs, signal)) {
         const read = await this.#read(signal).catch((error: unknown) => {
           const isPassing =
@@ -180,14 +183,19 @@ class Run implements LongRun {
         readAt = performance.now();
         const { view, state } = read;
         const summary = summaryOf(state);
-        if (summary !== last) yield state;
+        if (summary !== last) {
+          yield state;
+          changedAt = performance.now();
+        }
         last = summary;
         if (until === "revealed" && state.tasks.every(({ status }) => status === "ended" || status === "unsolved"))
           return;
-        if (state.status === "running" || (state.status === "finished" && state.left > 0n)) continue;
+        const isOwed = state.status === "finished" && state.left > 0n;
+        if (state.status === "running" || (isOwed && drive && readAt < changedAt + REFUND_PATIENCE_MS)) continue;
         if (drive && isDone(view.first.state, view.now)) await this.#closeFirst(signal);
         // The loop's last steps renew the pins and return the gas.
-        if (state.status !== "cancelled") await abortable(driver?.loop ?? Promise.resolve(), signal);
+        if (driver?.loop !== undefined && state.status !== "cancelled" && !isOwed)
+          await Promise.race([driver.loop, sleep(STORAGE_PATIENCE_MS, signal)]);
         return;
       }
     } finally {
@@ -217,7 +225,8 @@ class Run implements LongRun {
     return transferred(this.job, this.account, this.job.spec.requester, { signal });
   }
 
-  async topUp(amount: bigint, { gas, signal }: Pick<StartLongRunOptions, "gas" | "signal"> = {}): Promise<void> {
+  async topUp(amount: bigint, { gas, ...write }: TopUpOptions = {}): Promise<Written<"token"> | undefined> {
+    const { signal } = write;
     const { client, spec } = this.job;
     requireAmounts(amount, gas);
     await this.#getKey();
@@ -229,8 +238,9 @@ class Run implements LongRun {
     }
     if (gas !== undefined) await sendGas(client, this.account, gas, signal);
     else await fillGas(client, this.account, await gasFor(client, spec, balance + held + amount, signal), signal);
-    if (amount > 0n) await transfer(client, { to: this.account, amount, signal });
+    const sent = amount > 0n ? await transfer(client, { ...write, to: this.account, amount }) : undefined;
     await this.handOver({ signal });
+    return sent;
   }
 
   async cancel(options: DriveOptions & { readonly wait?: boolean | undefined } = {}): Promise<CancelledLongRun> {

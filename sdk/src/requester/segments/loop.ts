@@ -158,7 +158,7 @@ export class Loop {
     const used = new Set<JobId>(chains.flatMap(({ task }) => task.segments.map(({ job }) => job.id)));
     for (const { job, state } of later) {
       if (!state.closed && !used.has(job.id))
-        this.#beside(`close ${job.id}`, () => job.leave({ signal: this.#signal }));
+        this.#beside(`close ${job.id}`, () => job.leave({ signal: this.#signal, closeOnly: true }));
     }
   }
 
@@ -181,7 +181,7 @@ export class Loop {
     const { client } = this.#jobs;
     const [to, signal] = [first.state.spec.requester, this.#signal];
     const open = later.filter(({ state }) => !state.closed);
-    for (const { job } of open) this.#beside(`close ${job.id}`, () => job.leave({ signal }));
+    for (const { job } of open) this.#beside(`close ${job.id}`, () => job.leave({ signal, closeOnly: true }));
     if (open.length > 0) return false;
     if (balance > 0n) {
       this.#sentAt = (await transfer(client, { to, amount: balance, signal })).receipt.blockNumber;

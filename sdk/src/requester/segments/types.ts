@@ -1,5 +1,6 @@
 import type { ResultLeaf } from "@conun/vm";
 import type { Client } from "../../client/client.ts";
+import type { WriteOptions, Written } from "../../client/write.ts";
 import type { JobSpec } from "../../protocol/market.ts";
 import type { Address, Hex, JobId, ResultRoot } from "../../protocol/primitives.ts";
 import type { JobState } from "../../protocol/state.ts";
@@ -21,7 +22,7 @@ export interface SegmentJob {
   recheck(task: number, options?: RecheckOptions): Promise<Recheck | undefined>;
   verify(options?: VerifyOptions): Promise<Verification>;
   settle(options?: AbortOptions): Promise<unknown>;
-  leave(options?: AbortOptions): Promise<void>;
+  leave(options?: AbortOptions & { readonly closeOnly?: boolean }): Promise<void>;
 }
 
 export interface LongRunOptions {
@@ -42,6 +43,9 @@ export interface StartLongRunOptions extends LongRunOptions {
   readonly maxUnconfirmed?: number | undefined;
 }
 
+/** The write options apply to the transfer of CON. */
+export type TopUpOptions = WriteOptions & Pick<StartLongRunOptions, "gas">;
+
 export interface DriveOptions {
   /** Stops waiting. The run continues if a relay has it. */
   readonly signal?: AbortSignal | undefined;
@@ -50,7 +54,7 @@ export interface DriveOptions {
 }
 
 export interface FollowOptions extends DriveOptions {
-  /** `revealed`: until every task has ended. `final`, the default: until all results are final and the CON is back. */
+  /** `revealed`: until every task has ended. `final`, the default: until all results are final. With `drive`, it then waits a while for the CON to come back. */
   readonly until?: "revealed" | "final" | undefined;
   /** Hands the run to the relay, or else drives it in this process, and closes the first job. Needs the requester's signer. */
   readonly drive?: boolean | undefined;
@@ -137,8 +141,8 @@ export interface LongRun {
   result(task: number, options?: Pick<DriveOptions, "signal">): Promise<TaskResult | undefined>;
   /** Wei of CON that have gone back from the run's account to the requester. */
   returned(options?: Pick<DriveOptions, "signal">): Promise<bigint>;
-  /** Adds wei of CON, and gas for them. A paused or cancelled run continues from its checkpoints. */
-  topUp(amount: bigint, options?: Pick<StartLongRunOptions, "gas" | "signal">): Promise<void>;
+  /** Adds wei of CON, and gas for them. A paused or cancelled run continues from its checkpoints. Returns the transfer of CON, if any. */
+  topUp(amount: bigint, options?: TopUpOptions): Promise<Written<"token"> | undefined>;
   /**
    * Closes all jobs, and returns CON and gas to the requester. It needs neither the relay nor the storage service.
    *

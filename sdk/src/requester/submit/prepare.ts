@@ -36,7 +36,7 @@ import { type ChainView, isSponsored, planJob, stepCeiling, type WorkView } from
 import { followsMeasurement, type Quote } from "../plan/prices.ts";
 import type { LoadedProgram } from "../plan/program.ts";
 import { getQuote } from "../plan/quote.ts";
-import { allowsSegments, resumableOf, SegmentMeasuring } from "../plan/segments.ts";
+import { allowsSegments, resumableOf, SegmentMeasuring, withUsableMeasurement } from "../plan/segments.ts";
 import { SpeedMeter, withinBudget } from "../plan/speed.ts";
 import { workersAtWork } from "../plan/workers-at-work.ts";
 import { OUTPUTS_KEPT_SECONDS } from "../track/outputs.ts";
@@ -112,6 +112,7 @@ async function resolverFor(
 /**
  * Stores a job's program, inputs and manifest and plans its specification; nothing is posted or paid.
  *
+ * @param requireKey Throws `RUN_KEY_INVALID` if the signer cannot control a long run.
  * @throws ConunError `BALANCE_TOO_LOW`, `PREPAID_TOO_LOW`, `BUDGET_TOO_SMALL`, `SIGNER_MISSING`, storage errors.
  */
 export async function prepareJob(
@@ -119,14 +120,16 @@ export async function prepareJob(
   storage: Storage,
   program: LoadedProgram,
   inputs: TaskInputs,
-  options: MapOptions,
+  given: MapOptions,
   salt: Hex,
+  requireKey: () => Promise<void>,
 ): Promise<PreparedJob> {
   const requester = signing(client).address;
+  const options = await withUsableMeasurement(given, requireKey);
   if (options.budget !== undefined) await requireFunds(client, options.budget, options); // before anything is uploaded
   const chain = await viewChain(client, options);
   const planned = options.limits?.steps !== undefined && options.batchSize !== undefined && options.bond !== undefined;
-  const measuring = planned ? undefined : measuringFor(client, program, options, chain);
+  const measuring = planned ? undefined : measuringFor(client, program, options, chain, requireKey);
   try {
     return await storeAndPlan(client, storage, { program, inputs, measuring, chain, requester, salt }, options);
   } catch (error) {
@@ -278,6 +281,7 @@ export function measuringFor(
   program: LoadedProgram,
   options: EstimateOptions,
   chain: ChainView,
+  requireKey?: () => Promise<void>,
 ): Pick<Measuring, "first" | "largest" | "stop"> {
   const { measured } = options;
   if (measured !== undefined) {
@@ -287,7 +291,7 @@ export function measuringFor(
   const meter =
     followsMeasurement(options) && !blocksPage(runtime) ? new SpeedMeter(runtime, options.signal) : undefined;
   const measuring = allowsSegments(options, chain)
-    ? new SegmentMeasuring(program, options, meter ?? runtime, chain)
+    ? new SegmentMeasuring(program, options, meter ?? runtime, chain, requireKey)
     : new Measuring(program, options, meter ?? runtime);
   return meter?.around(measuring) ?? measuring;
 }

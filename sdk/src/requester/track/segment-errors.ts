@@ -23,6 +23,12 @@ export function taskContinues(jobId: JobId, task: number, isContinued: boolean):
   return failure("TASK_CONTINUES", message, { hint, details: { jobId, task } });
 }
 
+export function onlyFirstSegment(jobId: JobId, task: number): ConunError {
+  const message = `Task ${task} runs in segments, and this job holds only the first: recomputing that does not check the result.`;
+  const hint = "`job.verify()` recomputes all segments. Pass `segment: true` to recompute only this one.";
+  return failure("TASK_CONTINUES", message, { hint, details: { jobId, task } });
+}
+
 /** Whether a task's last segment has ended with one of the runtime's exit codes. */
 export function endedWith({ segments }: LongTask, exit: keyof typeof SegmentExit): boolean {
   const leaf = segments.at(-1)?.result?.leaf;

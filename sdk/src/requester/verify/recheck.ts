@@ -8,6 +8,8 @@ import type { TaskResult } from "../track/outputs.ts";
 
 /** How to compute a task again. */
 export interface RecheckOptions extends AbortOptions {
+  /** Of a long task, computes only the segment in this job, which says nothing about the others. */
+  readonly segment?: boolean | undefined;
   /** Runs the task, where somebody has better means than this thread: a browser its worker. */
   readonly run?: DisputeSource["run"] | undefined;
   readonly onProgress?: ((progress: RecheckProgress) => void) | undefined;

@@ -55,21 +55,24 @@ export class SegmentChecker {
     }
   }
 
-  /** Draws among the segments that are new. Earlier checkpoints of final segments may be gone, so these are left alone. */
+  /** Draws among the segments that are new. The checkpoints of final middle segments may be gone, so a sample leaves them out. */
   see({ tasks }: LongRunState): void {
+    const { share = CHECKED_SHARE } = this.#parts;
     for (const task of tasks) {
       for (const [number, segment] of task.segments.entries()) {
         const key = keyOfSegment(segment);
         const fromEnd = task.status === "ended" ? task.segments.length - 1 - number : Infinity;
-        if (number === 0 || key === undefined || (segment.result?.final === true && fromEnd > 0)) continue;
+        if (number === 0 || key === undefined) continue;
         const isSuspect = this.#passed.get(key)?.some((owner) => this.#dishonest.has(owner)) === true;
         if (this.#verdicts.has(key) && !isSuspect) continue;
         const { kind, code } = segment.result?.leaf ?? {};
         const isOdd =
           fromEnd === 0 ? kind !== "halted" || code !== 0 : fromEnd === 1 && endedWith(task, "badCheckpoint");
+        const mayBeDrawn = share >= 1 || (share > 0 && (isOdd || fromEnd === 0 || segment.result?.final !== true));
+        if (!mayBeDrawn && this.#dishonest.size === 0) continue;
         this.#passed.delete(key);
         this.#verdicts.set(key, "pending");
-        void this.#check(segment, key, isOdd).then((verdict) => {
+        void this.#check(segment, key, mayBeDrawn, isOdd).then((verdict) => {
           this.#verdicts.set(key, verdict);
           this.#parts.onChange();
         });
@@ -82,9 +85,8 @@ export class SegmentChecker {
     return segments.find((segment) => this.#verdicts.get(keyOfSegment(segment) ?? "") === verdict);
   }
 
-  async #check(segment: Segment, key: string, isOdd: boolean): Promise<Verdict> {
+  async #check(segment: Segment, key: string, mayBeDrawn: boolean, isOdd: boolean): Promise<Verdict> {
     const { share = CHECKED_SHARE, signal } = this.#parts;
-    if (share === 0 && this.#dishonest.size === 0) return "passed";
     try {
       const state = await segment.job.state({ signal });
       const attempts = state.batches.get(batchOf(segment))?.assignments ?? [];
@@ -94,7 +96,7 @@ export class SegmentChecker {
       );
       const isDisputed = attempts.some((one) => one.status === "revealed" && one.resultRoot !== segment.result?.root);
       const isFirst = owners.some((owner) => !this.#checkedOwners.has(owner));
-      const isDrawn = share > 0 && (isOdd || isFirst || isDisputed || secret() < share);
+      const isDrawn = mayBeDrawn && (isOdd || isFirst || isDisputed || secret() < share);
       if (!isDrawn && !owners.some((owner) => this.#dishonest.has(owner))) {
         this.#passed.set(key, owners);
         return "passed";
@@ -110,7 +112,7 @@ export class SegmentChecker {
   async #recompute(segment: Segment, before: JobState): Promise<Verdict> {
     const { job, index } = segment;
     const { run, onWrong, signal } = this.#parts;
-    const found = await job.recheck(index, { run, signal });
+    const found = await job.recheck(index, { run, signal, segment: true });
     // Otherwise the result has been refuted meanwhile.
     if (found === undefined || found.root !== segment.result?.root) return "wrong";
     this.recomputed++;

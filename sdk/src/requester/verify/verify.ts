@@ -6,7 +6,7 @@ import type { DisputeSource } from "../../dispute/source.ts";
 import { sum } from "../../protocol/amounts.ts";
 import { current } from "../../protocol/batch.ts";
 import type { AssignmentRef } from "../../protocol/dispute.ts";
-import { type Address, type Hex, NOBODY, type ResultRoot } from "../../protocol/primitives.ts";
+import { type Address, type Hex, NOBODY, type ResultRoot, sameAddress } from "../../protocol/primitives.ts";
 import type { AssignmentState, BatchState, JobState } from "../../protocol/state.ts";
 import type { Storages } from "../../storage/storages.ts";
 import { Places } from "../track/outputs.ts";
@@ -19,6 +19,10 @@ export interface VerifyOptions extends ChallengeOptions {
   readonly share?: number | undefined;
   /** Only results of these batches; all if left out. */
   readonly batches?: readonly bigint[] | undefined;
+  /** Only batches that workers of these owners have claimed; all if left out. */
+  readonly owners?: readonly Address[] | undefined;
+  /** Of long tasks, verifies only the segments in this job. */
+  readonly segment?: boolean | undefined;
   /** Which tasks are drawn; random if left out. */
   readonly seed?: Hex | undefined;
   /** Consent to challenge what is wrong and to play the games to their end; takes bonds. Nothing is sent if left out. */
@@ -34,7 +38,7 @@ export type VerifyProgress =
   | { readonly stage: "verified"; readonly result: VerifiedResult }
   | ChallengeProgress;
 
-/** One result that was looked at: what one worker revealed for one batch. */
+/** One result that was looked at: what one worker revealed for one batch. That of a later segment has another `jobId`. */
 export interface VerifiedResult extends AssignmentRef, Omit<Examination, "ask" | "truth"> {
   readonly owner: Address;
   readonly status: AssignmentState["status"];
@@ -76,8 +80,7 @@ export async function verifyJob(
   const source: DisputeSource = options.run === undefined ? stored : { ...stored, run: options.run };
   const places = new Places(state.timeline);
   const results: VerifiedResult[] = [];
-  for (const batch of [...state.batches.values()].sort((a, b) => Number(a.batch - b.batch))) {
-    if (options.batches?.includes(batch.batch) === false) continue;
+  for (const batch of chosenBatches(state, options)) {
     for (const assignment of revealed(batch)) {
       signal?.throwIfAborted();
       const result = await verifyOne(client, storages, source, state, places, batch, assignment, options);
@@ -97,8 +100,16 @@ export async function verifyJob(
   };
 }
 
+export function chosenBatches(state: JobState, { batches, owners }: VerifyOptions): BatchState[] {
+  const isTheirs = ({ owner }: AssignmentState): boolean => owners?.some((one) => sameAddress(one, owner)) === true;
+  return [...state.batches.values()]
+    .filter(({ batch }) => batches?.includes(batch) !== false)
+    .filter(({ assignments }) => owners === undefined || assignments.some(isTheirs))
+    .sort((a, b) => Number(a.batch - b.batch));
+}
+
 /** Results that say something: revealed ones, and those that were paid. */
-function revealed(batch: BatchState): AssignmentState[] {
+export function revealed(batch: BatchState): AssignmentState[] {
   return current(batch).filter(({ resultRoot, status }) => {
     return resultRoot !== undefined && (status === "revealed" || status === "paid");
   });

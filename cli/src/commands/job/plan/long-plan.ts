@@ -1,5 +1,5 @@
-import { duration } from "@conun/cli-kit";
-import { type Estimate, expectedWindow } from "@conun/sdk";
+import { coinName, duration } from "@conun/cli-kit";
+import { type Estimate, expectedWindow, formatCon } from "@conun/sdk";
 import type { Conun } from "@conun/sdk/node";
 import { ratesOf } from "@conun/sdk/protocol";
 import type { Context } from "../../../globals.ts";
@@ -33,8 +33,9 @@ export async function longPlan(
       : `, which buys about ${duration((HOUR * Number(usable)) / Number(perHour))}${tasks > 1n ? " of all tasks together" : ""}`;
   const window = expectedWindow({ spec, measured: { ...measured, meanSteps: steps } });
   const relay = (await conun.hasRelay(context).catch(() => false))
-    ? "the storage service continues the tasks while this machine is off; it is entrusted with the budget, but cannot forge results"
+    ? "the storage service continues the tasks while this machine is off; it is entrusted with the budget and the gas, but cannot forge results"
     : `none: the tasks pause when this command ends, and \`${COMMAND} job get JOB\` resumes them`;
+  const gas = await conun.longRunGas(spec, budget, context);
   return pairs([
     [
       "tasks",
@@ -43,6 +44,10 @@ export async function longPlan(
     ["checkpoints", `every ${duration(Math.max(1, seconds))}; the first has ${mibText(checkpointBytes)}`],
     ["cost", `not known yet: ${withWorth(perHour, rates, reader)} per hour of a task; ${describeRates(rates, reader)}`],
     ["budget", `at most ${aboutCon(budget)}${bought}; the unspent part is refunded`],
+    [
+      "gas",
+      `up to ${formatCon(gas)} ${coinName(client.deployment)} in addition to the budget; the unspent part is refunded`,
+    ],
     ["relay", relay],
     ["results", `spot-checked and open to fraud proofs; final up to ${duration(window)} after they arrive`],
   ]);

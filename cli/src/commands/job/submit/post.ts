@@ -24,7 +24,7 @@ export async function postAgreed(
   };
   const posting = { ...options, onMeasured, signal };
   if (options.key !== undefined) return await conun.map(program, inputs, posting);
-  const prepared = await conun.prepare(program, inputs, posting);
+  const prepared = await conun.prepare(program, inputs, { ...posting, checkpoints: options.checkpoints ?? {} });
   await onPlanned?.(prepared);
   shown.posting();
   return await submit(prepared);

@@ -13,7 +13,7 @@ export async function topUpStarter({ out, signal }: Context, job: Job): Promise<
   try {
     const { funded, closed } = await job.state({ signal });
     const missing = BigInt(budget) - funded;
-    if (closed || missing <= 0n) return;
+    if (closed || missing <= 0n || (await job.longRun({ signal })) !== undefined) return;
     await job.fund(missing, { signal });
     out.note(`added the remaining ${roughCon(missing)} of the agreed budget`);
   } catch (error) {
