@@ -170,7 +170,7 @@ describe("posting a job while its trial tasks run", function () {
       const { conun } = await connectLong();
       const { spec } = await conun.estimate(mixer, ENDLESS, { budget: con("5") });
       const client = { ...conun.client, deployment: { ...conun.client.deployment, exchange: conun.address } };
-      const free = { ...spec, taskFee: 1n, stepPrice: 0n };
+      const free = { ...spec, taskFee: 1n, maxStepPrice: 0n };
       const least = await gasFor(client, free, 10n ** 6n);
       expect(await gasFor(client, free, 40n * least)).to.equal(10n * least);
     });

@@ -2,7 +2,7 @@ import { readdirSync, statSync } from "node:fs";
 import { createRequire } from "node:module";
 import { join } from "node:path";
 import { Conun, con, type Job, transfer } from "@conun/sdk";
-import { httpStorage, publishInputs, publishJobManifest, StorageError } from "@conun/sdk/storage";
+import { httpStorage, publishInputs, publishJobManifest } from "@conun/sdk/storage";
 import { checkpointParts, MAX_CHECKPOINT_BYTES, parseInputRegion, resumeInput, toBytes, toHex } from "@conun/vm";
 import { expect } from "chai";
 import { TypedDataEncoder, Wallet } from "ethers";
@@ -10,6 +10,7 @@ import { at } from "../../scripts/lib/workspace.ts";
 import { localRun } from "../../sdk/src/dispute/recompute.ts";
 import { deriveRunKey } from "../../sdk/src/requester/segments/key.ts";
 import { describeLinks, encodeLinks, verifyLinks } from "../../sdk/src/requester/segments/links.ts";
+import { storageError } from "../../sdk/src/storage/errors.ts";
 import {
   BUDGET,
   expectRefunded,
@@ -164,7 +165,7 @@ describeScenarios("long runs", con("1000"), (stage) => {
       return material.spec.tasksRoot === jobs[1].spec.tasksRoot ? change(result) : result;
     };
     const differing = changing((result) => ({ ...result, steps: result.steps - 1n }));
-    const lacking = changing(() => Promise.reject(new StorageError("STORAGE_NOT_FOUND", "The checkpoint is gone.")));
+    const lacking = changing(() => Promise.reject(storageError("STORAGE_NOT_FOUND", "The checkpoint is gone.")));
     for (const [run, verdict] of [
       [differing, "wrong"],
       [lacking, "withheld"],
