@@ -18,6 +18,11 @@ export const EXCEPTIONS: readonly Exception[] = [
     what: /^@conun\/network-node: ENGINES \(value\): .*"0\.38\.0"/s,
     reason: "It named CometBFT versions as fit that cannot follow the chain.",
   },
+  {
+    what: /^@conun\/worker-node: Worker \(given\): .*missing the following properties from type 'Offer': slots, onPassed$/s,
+    reason:
+      "A phone's task keeps its input and its batch. The rest was the scheduler's own state: a caller who changed it bypassed the checks of the phone's answers.",
+  },
   { what: new RegExp(`^@conun/contracts: ${PARTS}(__factory)? `), reason: PART },
   {
     what: /init --amount by default: was "1000"/,

@@ -135,7 +135,10 @@ export class Crew extends Component<CrewParts> {
     phone.lent = pick(free, { ...phone, seconds: PHONE_SECONDS * phone.speed, most });
     phone.due = this.#now + PATIENCE.ms + (PATIENCE.factor * secondsOf(phone.lent) * 1000) / phone.speed;
     if (phone.lent.length > 0) phone.pile++;
-    return { pile: phone.pile, tasks: phone.lent };
+    const tasks = phone.lent.map(({ task, run: { work, taskSeconds = 0, signal } }) => {
+      return { offer: { ...work, taskSeconds, signal }, slot: { task } };
+    });
+    return { pile: phone.pile, tasks };
   }
 
   /** Gives back what a phone has in hand. */

@@ -17,9 +17,15 @@ export interface PhoneReport {
   readonly unfit?: number | undefined;
 }
 
+/** A task for a phone, with its batch. */
+export interface PhoneTask {
+  readonly offer: BatchWork & { readonly taskSeconds: number; readonly signal: AbortSignal };
+  readonly slot: Pick<Waiting, "task">;
+}
+
 export interface Pile {
   readonly pile: number;
-  readonly tasks: readonly Lent[];
+  readonly tasks: readonly PhoneTask[];
 }
 
 /** A phone as `conun-worker phones` and the phone itself show it. Amounts as decimal text in wei. */

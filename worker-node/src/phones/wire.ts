@@ -34,19 +34,12 @@ export async function readReport(type: string, body: Uint8Array<ArrayBuffer>): P
 /** What a phone gets: `tasks` with an `input` for each, and in `me` how it is doing. */
 export function writePile({ pile, tasks }: Pile, me: PhoneStatus | undefined): FormData {
   const form = new FormData();
-  const told = tasks.map(
-    ({
-      run: {
-        work: { job },
-        taskSeconds = 0,
-      },
-    }) => {
-      const { steps, pages, outputBytes } = job.spec.limits;
-      const limits = { steps: `${steps}`, pages: Number(pages), outputBytes: Number(outputBytes) };
-      return { job: job.id, program: job.spec.programId, limits, seconds: taskSeconds };
-    },
-  );
+  const told = tasks.map(({ offer: { job, taskSeconds } }) => {
+    const { steps, pages, outputBytes } = job.spec.limits;
+    const limits = { steps: `${steps}`, pages: Number(pages), outputBytes: Number(outputBytes) };
+    return { job: job.id, program: job.spec.programId, limits, seconds: taskSeconds };
+  });
   form.set("tasks", JSON.stringify({ pile, tasks: told, me }));
-  for (const { task } of tasks) form.append("input", new Blob([task.input as Uint8Array<ArrayBuffer>]));
+  for (const { slot } of tasks) form.append("input", new Blob([slot.task.input as Uint8Array<ArrayBuffer>]));
   return form;
 }

@@ -72,7 +72,7 @@ async function phone(
     report = {
       pile,
       answers: tasks.map((lent, task) => {
-        const outcome = truth(lent.task);
+        const outcome = truth(lent.slot.task);
         const isLie = lies(++answers, draw());
         return { task, seconds, outcome: isLie ? { ...outcome, steps: outcome.steps + 1n } : outcome };
       }),
