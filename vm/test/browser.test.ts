@@ -21,7 +21,7 @@ async function bundle(contents: string): Promise<string> {
 
 /** What a browser's worker has of what we use, and nothing of Node. */
 function browserGlobals(): Record<string, unknown> {
-  return { WebAssembly, TextEncoder, TextDecoder, atob, btoa };
+  return { WebAssembly, TextEncoder, TextDecoder, atob, btoa, performance };
 }
 
 describe("browser bundle", function () {
