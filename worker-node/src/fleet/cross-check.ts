@@ -6,6 +6,7 @@ import type { Device, Dispatcher, Done, Place } from "./dispatcher.ts";
 import type { LocalPlace } from "./local-place.ts";
 import type { Roster } from "./roster.ts";
 import { OWN } from "./status.ts";
+import { draw } from "./trust.ts";
 import { hubVerdictOf, type Opinion, verdictOf } from "./verdict.ts";
 
 /** What a machine of the fleet said of a task. */
@@ -27,6 +28,8 @@ interface CrossCheckParts {
   readonly roster: Pick<Roster, "agreed" | "isOut" | "isProven" | "putOut">;
   /** Hears that it was the hub's own machine that was wrong, and about what. */
   readonly onHubWrong: (task: string) => void;
+  /** Random numbers from 0 to 1 that choose the answers to check. */
+  readonly draw?: (() => number) | undefined;
 }
 
 /** Machines that are asked about one task, at most. */
@@ -52,6 +55,11 @@ export class CrossCheck extends Component<CrossCheckParts> {
       isHub: place.who === own.who,
       isProven: roster.isProven(place.who.seat),
     };
+  }
+
+  /** Draws whether an answer is checked, of which this share is. */
+  isDrawn(share: number): boolean {
+    return (this.parts.draw ?? draw)() < share;
   }
 
   /** Whether its seat was found wrong since, whatever about. */

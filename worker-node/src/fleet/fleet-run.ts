@@ -6,7 +6,7 @@ import { steadyNow } from "../steady-time.ts";
 import type { Answer, CrossCheck } from "./cross-check.ts";
 import type { Dispatcher, Done } from "./dispatcher.ts";
 import type { Roster } from "./roster.ts";
-import { draw, stakeOf } from "./trust.ts";
+import { stakeOf } from "./trust.ts";
 
 /** A task's outcome, and on whose word it rests. */
 export interface Line {
@@ -59,7 +59,7 @@ export class FleetRun extends Component<FleetRunParts> {
     this.answers.push(answer);
     // What is no batch of ours has no second look before stake depends on it: a sample, or what a challenge rests on.
     const share = run.work === undefined ? 1 : roster.checkedShare(done.place.who.seat, stakeOf(run.work.job.spec));
-    if (!answer.isHub && draw() < share) return this.#check(answer, signal);
+    if (!answer.isHub && this.parts.checks.isDrawn(share)) return this.#check(answer, signal);
     // A phone that lies must be dropped before its next lie counts: see trust.ts.
     if (done.place.isPhone) await checks.pending(done.place);
     this.#lines.set(answer.task, { answer, outcome: answer.outcome, isChecked: answer.isHub });

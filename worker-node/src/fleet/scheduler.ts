@@ -21,17 +21,19 @@ interface Given extends Pick<Shared, "config" | "log"> {
   readonly alone: Computes | undefined;
   /** Hears that other machines have outvoted this one, and about what. */
   readonly onHubWrong: (task: string) => void;
+  /** Replaces the unpredictable numbers that choose the answers to check. */
+  readonly draw?: (() => number) | undefined;
 }
 
 export type Scheduler = ReturnType<typeof openScheduler>;
 
 /** The one queue of tasks, the checks and the books that fleet nodes and phones share. */
-export function openScheduler({ alone, config, database, execute, gate, interpret, log, onHubWrong }: Given) {
+export function openScheduler({ alone, config, database, draw, execute, gate, interpret, log, onHubWrong }: Given) {
   const dispatcher = new Dispatcher();
   const books = new SeatBooks(database);
   const roster = new Roster({ books, log, risk: { node: config.fleet.risk, phone: config.phones.risk } });
   const own = new LocalPlace({ execute, interpret, cores: config.work.cores, gate });
-  const checks = new CrossCheck({ dispatcher, own, roster, onHubWrong });
+  const checks = new CrossCheck({ dispatcher, own, roster, onHubWrong, draw });
   dispatcher.changed(own);
   return {
     ...{ books, dispatcher, own, roster },

@@ -7,13 +7,17 @@ import { Computer } from "../../src/runtime/computer.ts";
 import type { Execute } from "../../src/runtime/execute.ts";
 import { MIGRATIONS } from "../../src/store/migrations.ts";
 import { Notes } from "../../src/store/notes.ts";
+import { seeded } from "./seeded.ts";
 
 /** The scheduler and the crew of a worker without a fleet. */
-export function crewOf(execute: Execute, { cores = 1, risk = 0n, token = "", clock = Date.now, database = journal() }) {
+export function crewOf(
+  execute: Execute,
+  { cores = 1, risk = 0n, token = "", clock = Date.now, database = journal(), draw = seeded(1) },
+) {
   const log = createLog("silent");
   const config = parseConfig({ work: { cores } });
   const scheduler = openScheduler({
-    ...{ database, execute, interpret: execute, log, config: { ...config, phones: { ...config.phones, risk } } },
+    ...{ database, draw, execute, interpret: execute, log, config: { ...config, phones: { ...config.phones, risk } } },
     ...{ alone: new Computer(execute, cores, clock), gate: { hold: undefined, workingMs: clock } },
     onHubWrong: (task) => {
       throw new Error(`a phone has outvoted the worker in ${task}`);

@@ -48,7 +48,7 @@ function stage(seed: number, risk = 0n) {
     await pool.add(() => time.sleep(TASK_MS));
     return truth(task);
   };
-  return { time, draw, ...crewOf(execute, { cores: CORES, risk, clock: () => time.now }) };
+  return { time, draw, ...crewOf(execute, { cores: CORES, risk, draw, clock: () => time.now }) };
 }
 
 type Stage = ReturnType<typeof stage>;
