@@ -13,6 +13,7 @@ export async function finishedJob(outcomes: readonly Outcome[], batchSize: numbe
     taskCount: BigInt(outcomes.length),
     batchSize,
     limits: { outputBytes: 1_000_000n },
+    maxStepPrice: 0n,
     extension: ZeroHash,
   };
   const batches = new Map();
