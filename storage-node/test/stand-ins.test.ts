@@ -8,7 +8,8 @@ describe("storage: the names that releases had in the SDK", () => {
 
   it("have all members of the node", () => {
     const membersOf = ({ prototype }: { prototype: object }) => Object.getOwnPropertyNames(prototype);
-    expect(membersOf(HeliaStorage)).to.have.members(membersOf(real.HeliaStorage));
+    const internal = ["putBlocks"]; // no release had it
+    expect([...membersOf(HeliaStorage), ...internal]).to.have.members(membersOf(real.HeliaStorage));
   });
 
   it("say before the start that nothing runs", async () => {
