@@ -283,6 +283,17 @@ describe("planning a job", () => {
       expect(planned(128, 20, { replicas: 2 }).backupDelay).to.equal(0);
     });
 
+    it("times a segment by its own speed, not by the cold trial, and leaves time to pin the engine", () => {
+      const segments = { steps: 360n * 10n ** 9n, seconds: 120, checkpointBytes: 0, outputBytes: 2 ** 28 };
+      const long = (options = {}, changes = {}) =>
+        planned(1, 5, options, { speed: 3e8, cut: true, segments, ...changes });
+      expect(long()).to.include({ replaySpeed: 1_024_000_000n, challengeWindow: 120, backupDelay: 154 });
+      expect(windowSeconds(long().spec)).to.equal(471);
+      expect(long({}, { speed: 1e6 }).replaySpeed).to.equal(1_024_000_000n);
+      expect(long({}, { minWindow: 1 }).challengeWindow).to.equal(30);
+      expect(long({ key: "a" }).replaySpeed).to.equal(200_000_000n);
+    });
+
     it("trusts no timing of a job with a key, of short tasks, or of a task that is billed at its limit", () => {
       const keyed = (speed: number) => planned(128, 6e10 / speed, { key: "a" }, { speed }).spec;
       expect(keyed(1e9)).to.deep.equal(keyed(6e9));

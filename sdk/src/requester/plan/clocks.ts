@@ -7,6 +7,8 @@ import type { Measurement } from "./measure.ts";
 
 /** Seconds to notice a wrong result, challenge it, and outlast a short RPC outage. */
 const NOTICE_SECONDS = 30;
+/** Further seconds for a segment, however short: a challenger may first have to pin the engine and download the checkpoint. */
+const SEGMENT_SETUP_SECONDS = 90;
 /** Chains whose minimum window is below this many seconds are for development. */
 const DEVELOPMENT_WINDOW = 5;
 /** Chains whose minimum window is above this many seconds hold a bond for much longer than most tasks take. */
@@ -28,8 +30,10 @@ export const isFastChain = ({ minWindow }: ChainParameters): boolean => minWindo
  * the same time have to plan the same job.
  */
 export function measuredSpeed(measured: Measurement | undefined, isKeyed: boolean): number | undefined {
-  if (isKeyed || measured === undefined || measured.meanSteps < TIMED_STEPS || !(measured.seconds > 0))
-    return undefined;
+  if (isKeyed || measured === undefined) return undefined;
+  // The trial of a long task is cut short, and much of its time goes to compiling.
+  if (measured.segments !== undefined) return Number(measured.segments.steps) / measured.segments.seconds;
+  if (measured.meanSteps < TIMED_STEPS || !(measured.seconds > 0)) return undefined;
   // A fault is billed at the step limit, not at the steps that ran.
   if (measured.failures?.some(({ trap }) => trap !== undefined && trap !== "outOfSteps")) return undefined;
   return Number(measured.meanSteps) / measured.seconds;
@@ -48,10 +52,16 @@ export function planReplaySpeed(speed: number | undefined): bigint {
  * @param oldWindow The window of the same job in version 1. On a development chain, it is not exceeded.
  * @param wanted What the requester named.
  */
-export function planNotice(parameters: ChainParameters, oldWindow: number, wanted: number | undefined): number {
+export function planNotice(
+  parameters: ChainParameters,
+  oldWindow: number,
+  wanted: number | undefined,
+  hasSegments: boolean,
+): number {
   const { minWindow } = parameters;
   if (wanted !== undefined) return Math.max(minWindow, wanted);
-  const notice = minWindow < DEVELOPMENT_WINDOW ? Math.min(NOTICE_SECONDS, oldWindow) : NOTICE_SECONDS;
+  const usual = NOTICE_SECONDS + (hasSegments ? SEGMENT_SETUP_SECONDS : 0);
+  const notice = minWindow < DEVELOPMENT_WINDOW ? Math.min(NOTICE_SECONDS, oldWindow) : usual;
   return Math.max(usualWindow(parameters), notice);
 }
 

@@ -169,7 +169,8 @@ export function planJob(
       chain.parameters.minCommitTimeout,
       timeouts.execute ?? planExecute(batchSize, work.measured),
     ),
-    challengeWindow: version === 1 ? oldWindow : planNotice(parameters, oldWindow, timeouts.verify),
+    challengeWindow:
+      version === 1 ? oldWindow : planNotice(parameters, oldWindow, timeouts.verify, segments !== undefined),
     postingDeadline: planDeadline((chain.notice ?? 0) + (timeouts.match ?? DAY), options.key !== undefined, chain),
     terms: chain.terms.number,
     manifestDigest: work.manifestDigest,
